@@ -15,7 +15,8 @@ export function bootstrapUser(token: string, lookup: Lookup, nowUs: number): Use
   const [, id, shown] = TOKEN.exec(token) ?? [];
   const found = id === undefined ? undefined : lookup('secrets', TOKEN_NAMESPACE, tokenSecretName(id));
   const known = found && !found.metadata.deletionTimestamp ? bootstrapTokenOf(found as Typed<Secret>) : undefined;
-  if (known?.secret !== shown || known.expiresUs <= nowUs || !known.usages.includes('authentication')) return undefined;
+  if (!known || known.secret !== shown || known.expiresUs <= nowUs || !known.usages.includes('authentication'))
+    return undefined;
   const groups = ['system:bootstrappers', ...known.groups, AUTHENTICATED];
   return Object.freeze({ name: `system:bootstrap:${id}`, groups: Object.freeze(groups), outside: true });
 }
