@@ -14,7 +14,7 @@ export {
   type PacketVerdict,
 } from './netfilter.ts';
 export { LinuxProcess, type ProcessOptions, type Signal } from './process.ts';
-export { followed, PacketLog, packetLogOf } from './packet-log.ts';
+export { followed, packetLogOf } from './packet-log.ts';
 export { type PacketTrail } from './packet-trail.ts';
 export { methodOf, type Packet } from './routing.ts';
 export { hostAddress } from './host-address.ts';

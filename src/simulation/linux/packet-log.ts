@@ -29,7 +29,7 @@ const DNS_PORT = 53;
 const firstLabel = ({ path }: Pick<FollowedPacket, 'path'>): string => /^\S+ ([^.]*)/.exec(path)?.[1] ?? '';
 
 /** The newest requests that programs of a run made, for who looks on. Nothing in the simulation depends on it. */
-export class PacketLog {
+class PacketLog {
   /** Told when a packet of a request was answered, or given up. */
   onAnswer: ((request: FollowedRequest) => void) | undefined;
   private newest = 0;

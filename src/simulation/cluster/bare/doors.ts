@@ -5,11 +5,11 @@ import type { Host } from '../assembly.ts';
 import type { Residents } from './residents.ts';
 
 /** The name of the load balancer that stands ready before API servers that may come. */
-export const BALANCER = 'load-balancer';
+const BALANCER = 'load-balancer';
 const KUBECONFIGS = ['etc/kubernetes/kubelet.conf', 'etc/kubernetes/bootstrap-kubelet.conf'];
 
 /** The machine behind an endpoint such as `https://172.18.0.2:6443`, by its name or address; as it is when there is none. */
-export const hostOf = (endpoint: string): string => endpoint.replace(/^https?:\/\//, '').replace(/:\d*$/, '');
+const hostOf = (endpoint: string): string => endpoint.replace(/^https?:\/\//, '').replace(/:\d*$/, '');
 
 /**
  * How everybody finds an API server on bare machines: at the endpoint that stands in the kubeconfig of its machine, as kubeadm wrote it.
