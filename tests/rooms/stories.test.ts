@@ -65,7 +65,7 @@ describe('how a pod is born', () => {
         "kube-controller-manager가 새 파드를 요청합니다.",
         "파드가 머신 없이 etcd에 저장됩니다.",
         "스케줄러가 머신이 없는 파드를 발견합니다.",
-        "스케줄러가 머신 4대를 비교해 node-2를 고릅니다.",
+        "스케줄러가 머신들을 비교해 node-2를 고릅니다.",
         "선택이 기록됩니다. 이 파드의 자리는 node-2입니다.",
         "node-2의 kubelet이 자기 파드가 생겼다는 것을 듣습니다.",
         "kubelet이 containerd에 컨테이너 시작을 맡깁니다.",
@@ -115,7 +115,7 @@ describe('how a pod is born', () => {
     const told = tell({ id: 'birth', about: about! }, messages);
     const chosen = told.steps.find(({ beat }) => beat.id === 'chosen')!;
     expect(wordsOf('en', told, chosen)).toEqual({
-      title: `The scheduler chooses ${told.facts['node']}.`,
+      title: `The scheduler compares the machines and chooses ${told.facts['node']}.`,
       sub: 'It only chooses: it starts nothing.',
     });
     const nobody: Told = { ...told, facts: {} };

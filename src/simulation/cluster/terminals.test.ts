@@ -300,7 +300,8 @@ describe('completion', () => {
 });
 
 describe('a manifest', () => {
-  const run = new Run(freshSession('one', defaultTopology));
+  // The example of a canary needs the kinds of the Gateway API, and says so.
+  const run = new Run(freshSession('one', { ...defaultTopology, gateway: true }));
   run.cluster.runUntil(30 * S);
   const problems = (manifest: string) => {
     const answer = answerQuestion(run, { about: 'problems', manifest });
