@@ -42,7 +42,7 @@ export function Present({
         {/* The page's own heading is hidden with the bar that it stands in. */}
         <h1 className="visually-hidden">{t('region')}</h1>
         <SkipWait />
-        <Place />
+        <SlidePlace />
         <time className="time__clock" role="timer" aria-label={tTimeline('virtualTime')} aria-live="off">
           {formatVirtual(us)}
         </time>
@@ -72,7 +72,7 @@ export function Present({
 }
 
 /** Which slide it is. */
-function Place() {
+function SlidePlace() {
   const { t } = useTexts('slides');
   const count = useStore(glass().playback, (state) => state.ownBookmarks.length);
   const shown = useSlide();

@@ -11,7 +11,7 @@ import type { Actor, Process } from '../../engine/index.ts';
 import type { Cloud } from './cloud.ts';
 
 /** What all controllers share. */
-interface Surroundings {
+interface CloudSurroundings {
   readonly server: () => Actor;
   readonly informers: SharedInformerFactory;
   readonly cloud: Cloud;
@@ -28,7 +28,7 @@ export class CloudControllerContext {
   /** Where pods have their addresses from. */
   readonly clusterCidr: string;
 
-  constructor(name: string, self: Actor, { server, informers, cloud, clusterCidr }: Surroundings) {
+  constructor(name: string, self: Actor, { server, informers, cloud, clusterCidr }: CloudSurroundings) {
     this.log = new SyncLog(name);
     this.self = self;
     this.cloud = cloud;

@@ -1,6 +1,6 @@
 import { useTexts } from '../../../i18n/index.ts';
 import type { panels } from '../../../i18n/en/panels.ts';
-import type { Verdict } from './read.ts';
+import type { ControllerVerdict } from './read.ts';
 
 type Reason = keyof typeof panels.gateway.because;
 
@@ -9,7 +9,7 @@ export function Finding({
   verdict: { state, reason, message },
   good,
 }: {
-  readonly verdict: Verdict;
+  readonly verdict: ControllerVerdict;
   readonly good: string;
 }) {
   const { t, i18n } = useTexts('panels');

@@ -8,7 +8,7 @@ import { doorOf, FIRST_RATE } from '../ingress/visits.ts';
 type Loose = ObjectRecord['object'][string];
 
 /** What a controller has written of something, or that none has. */
-export interface Verdict {
+export interface ControllerVerdict {
   readonly state: 'yes' | 'no' | 'unheard';
   /** `NotAllowedByListeners`; '' while nobody has said anything. */
   readonly reason: string;
@@ -40,14 +40,14 @@ const specOf = (record: ObjectRecord): Loose => record.object['spec'] ?? {};
 const listOf = (value: unknown): readonly Loose[] =>
   Array.isArray(value) ? value.filter((one) => typeof one === 'object' && one !== null) : [];
 
-function verdictOf(conditions: unknown, type: string): Verdict {
+function verdictOf(conditions: unknown, type: string): ControllerVerdict {
   const found = listOf(conditions).find((one) => one.type === type);
   const state = found?.status === 'True' ? 'yes' : found?.status === 'False' ? 'no' : 'unheard';
   return { state, reason: state === 'unheard' ? '' : found.reason, message: state === 'unheard' ? '' : found.message };
 }
 
 /** Whether a Gateway works. */
-export const gatewayVerdict = ({ object }: ObjectRecord): Verdict =>
+export const gatewayVerdict = ({ object }: ObjectRecord): ControllerVerdict =>
   verdictOf(object['status']?.conditions, 'Programmed');
 
 interface ListenerView {
@@ -55,7 +55,7 @@ interface ListenerView {
   /** `HTTP 80 *.example`. */
   readonly at: string;
   readonly routes: number;
-  readonly verdict: Verdict;
+  readonly verdict: ControllerVerdict;
 }
 
 export const listenersOf = (record: ObjectRecord): readonly ListenerView[] =>
@@ -83,7 +83,7 @@ export const routesOf = (gateway: string, world: World): readonly string[] =>
   });
 
 /** Whether a route's Gateway lets it in. */
-export const routeVerdict = ({ object }: ObjectRecord): Verdict =>
+export const routeVerdict = ({ object }: ObjectRecord): ControllerVerdict =>
   verdictOf(listOf(object['status']?.parents)[0]?.conditions, 'Accepted');
 
 /** The processes that carry Gateways out, and count where requests go. */

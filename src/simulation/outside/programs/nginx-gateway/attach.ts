@@ -2,7 +2,7 @@ import { selectorFromLabelSelector } from '../../../apimachinery/labels.ts';
 import type { Known } from './known.ts';
 import type { CheckedListener } from './listeners.ts';
 import { GROUP, type HttpRoute, type Listener, type ParentRef } from './objects.ts';
-import { routeRefused, routeUnsupported, type Verdict } from './verdicts.ts';
+import { routeRefused, routeUnsupported, type GatewayVerdict } from './verdicts.ts';
 
 /** Where a route belongs to a listener: the hosts that both are for; '' for all. */
 export interface Attachment {
@@ -21,9 +21,9 @@ export function attach(
   listeners: readonly CheckedListener[],
   gatewayNamespace: string,
   known: Known,
-): { readonly attachments: readonly Attachment[]; readonly problem?: Verdict } {
+): { readonly attachments: readonly Attachment[]; readonly problem?: GatewayVerdict } {
   const named = listeners.filter(({ source }) => sectionName === '' || source.name === sectionName);
-  const refused = (problem: Verdict) => ({ attachments: [], problem });
+  const refused = (problem: GatewayVerdict) => ({ attachments: [], problem });
   if (named.length === 0) return refused(routeRefused.noParent);
   if (port !== undefined) return refused(routeUnsupported(`spec.parentRefs[${at}].port: Forbidden: cannot be set`));
   const open = named.filter(({ isAttachable }) => isAttachable);

@@ -1,7 +1,7 @@
 import { errorText, notFound, notSupported, required } from '../../../apimachinery/field.ts';
 import { isGranted, type Known } from './known.ts';
 import type { BackendRef, HttpRoute } from './objects.ts';
-import { backendRefused, type Verdict } from './verdicts.ts';
+import { backendRefused, type GatewayVerdict } from './verdicts.ts';
 
 /** A Service that has its share of a rule's requests. */
 export interface Backend {
@@ -10,7 +10,7 @@ export interface Backend {
   readonly port: number;
   readonly weight: number;
   /** Its share is answered with 500 then. */
-  readonly problem: Verdict | undefined;
+  readonly problem: GatewayVerdict | undefined;
 }
 
 /** Source: nginx-gateway-fabric v1.6 internal/mode/static/state/graph/backend_refs.go, createBackendRef. `at`: where it stands in the route. */
@@ -26,7 +26,7 @@ function problemOf(
   at: string,
   key: string,
   known: Known,
-): Verdict | undefined {
+): GatewayVerdict | undefined {
   if (group !== '' && group !== 'core')
     return backendRefused('InvalidKind', errorText(notSupported(`${at}.group`, group, ['core', ''])));
   if (kind !== 'Service')

@@ -7,13 +7,13 @@ import {
   listenerUnsupported,
   protocolConflict,
   protocolUnsupported,
-  type Verdict,
+  type GatewayVerdict,
 } from './verdicts.ts';
 
 export interface CheckedListener {
   readonly source: Listener;
   /** None: it is valid. */
-  readonly problems: readonly Verdict[];
+  readonly problems: readonly GatewayVerdict[];
   /** Routes can belong to it, even while it is not valid. */
   readonly isAttachable: boolean;
 }
@@ -31,19 +31,23 @@ export function checkListeners(gateway: Gateway, known: Known): readonly Checked
   });
 }
 
-const portProblems = (port: number): readonly Verdict[] =>
+const portProblems = (port: number): readonly GatewayVerdict[] =>
   (PORTS as readonly number[]).includes(port)
     ? []
     : listenerUnsupported(errorText(notSupported('port', port, PORTS.map(String))));
 
-function conflicts({ port, protocol }: Listener, all: readonly Listener[]): readonly Verdict[] {
+function conflicts({ port, protocol }: Listener, all: readonly Listener[]): readonly GatewayVerdict[] {
   if (all.every((other) => other.port !== port || other.protocol === protocol)) return [];
   return protocolConflict(
     `Multiple listeners for the same port ${port} specify incompatible protocols; ensure only one protocol per port`,
   );
 }
 
-function certificateProblems({ protocol, tls }: Listener, { metadata }: Gateway, known: Known): readonly Verdict[] {
+function certificateProblems(
+  { protocol, tls }: Listener,
+  { metadata }: Gateway,
+  known: Known,
+): readonly GatewayVerdict[] {
   if (protocol !== 'HTTPS') return [];
   if (!tls) return listenerUnsupported(errorText(required('TLS', 'tls must be defined for HTTPS listener')));
   const [reference] = tls.certificateRefs ?? [];

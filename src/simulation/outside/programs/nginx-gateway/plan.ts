@@ -29,7 +29,7 @@ import {
   routeUnsupported,
   settled,
   someListenersInvalid,
-  type Verdict,
+  type GatewayVerdict,
 } from './verdicts.ts';
 
 /** One way to fit a rule. */
@@ -53,22 +53,22 @@ export interface Server {
 interface ListenerVerdict {
   readonly name: string;
   readonly attachedRoutes: number;
-  readonly verdicts: readonly Verdict[];
+  readonly verdicts: readonly GatewayVerdict[];
 }
 
 /** All that follows from what the controller knows: what nginx is to do, and what is written into each status. */
 export interface Plan {
   readonly servers: ReadonlyMap<number, Server>;
-  readonly classes: readonly (readonly [GatewayClass, readonly Verdict[]])[];
+  readonly classes: readonly (readonly [GatewayClass, readonly GatewayVerdict[]])[];
   readonly gateways: readonly {
     readonly gateway: Gateway;
-    readonly verdicts: readonly Verdict[];
+    readonly verdicts: readonly GatewayVerdict[];
     /** Undefined: they were not looked at. */
     readonly listeners: readonly ListenerVerdict[] | undefined;
   }[];
   readonly routes: readonly {
     readonly route: HttpRoute;
-    readonly parents: readonly { readonly parentRef: ParentRef; readonly verdicts: readonly Verdict[] }[];
+    readonly parents: readonly { readonly parentRef: ParentRef; readonly verdicts: readonly GatewayVerdict[] }[];
   }[];
 }
 
@@ -113,12 +113,12 @@ export function planOf(known: Known, { controllerName, className }: Own): Plan {
   };
 }
 
-const problemsOf = ({ spec }: Gateway, isServed: boolean): readonly Verdict[] => [
+const problemsOf = ({ spec }: Gateway, isServed: boolean): readonly GatewayVerdict[] => [
   ...(isServed ? [] : gatewayInvalid("GatewayClass doesn't exist")),
   ...(spec.addresses?.length ? gatewayUnsupported('spec.addresses: Forbidden: addresses are not supported') : []),
 ];
 
-function listenerSum(listeners: readonly CheckedListener[] = []): readonly Verdict[] {
+function listenerSum(listeners: readonly CheckedListener[] = []): readonly GatewayVerdict[] {
   const broken = listeners.filter(({ problems }) => problems.length > 0).length;
   return broken === 0 ? [] : broken === listeners.length ? allListenersInvalid : someListenersInvalid;
 }
@@ -163,10 +163,13 @@ function bind(
 const EVERYTHING: readonly Match[] = [{ path: { type: 'PathPrefix', value: '/' } }];
 
 /** The rules of a route as they will be tried, without those that nginx cannot carry out; and what is to be said of them. */
-function entriesOf(route: HttpRoute, known: Known): Pick<Bound, 'entries'> & { readonly verdicts: readonly Verdict[] } {
+function entriesOf(
+  route: HttpRoute,
+  known: Known,
+): Pick<Bound, 'entries'> & { readonly verdicts: readonly GatewayVerdict[] } {
   const { rules = [{}] } = route.spec;
   const entries: Entry[] = [];
-  const verdicts: Verdict[] = [];
+  const verdicts: GatewayVerdict[] = [];
   const dropped: string[] = [];
   for (const [at, { matches = EVERYTHING, filters = [], backendRefs = [] }] of rules.entries()) {
     const wrong = unsupported(matches, filters, `spec.rules[${at}]`);

@@ -6,7 +6,7 @@ import { type Client, isFailure, type Resource, resources } from '../../../clien
 import type { Process } from '../../../engine/index.ts';
 import { gatewayClasses, gateways, GROUP, type GatewayStatus, httpRoutes } from './objects.ts';
 import type { Plan } from './plan.ts';
-import type { Verdict } from './verdicts.ts';
+import type { GatewayVerdict } from './verdicts.ts';
 
 /** Writes what the controller makes of the objects into their statuses, where that has changed. Source: nginx-gateway-fabric v1.6 internal/mode/static/status. */
 export class StatusWriter {
@@ -76,7 +76,7 @@ export class StatusWriter {
   /** What stays as it was keeps its time. */
   private conditions(
     { metadata: { generation } }: KubeObject,
-    verdicts: readonly Verdict[],
+    verdicts: readonly GatewayVerdict[],
     before: readonly Condition[] = [],
   ): readonly Condition[] {
     const lastTransitionTime = formatTime(this.client.actor.engine.nowUs);

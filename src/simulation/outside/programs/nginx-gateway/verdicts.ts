@@ -1,16 +1,26 @@
 /** A condition before anybody has written it into a status: when, and for which generation, is added there. */
-export interface Verdict {
+export interface GatewayVerdict {
   readonly type: string;
   readonly status: 'True' | 'False';
   readonly reason: string;
   readonly message: string;
 }
 
-const yes = (type: string, message: string, reason = type): Verdict => ({ type, status: 'True', reason, message });
-const no = (type: string, reason: string, message: string): Verdict => ({ type, status: 'False', reason, message });
+const yes = (type: string, message: string, reason = type): GatewayVerdict => ({
+  type,
+  status: 'True',
+  reason,
+  message,
+});
+const no = (type: string, reason: string, message: string): GatewayVerdict => ({
+  type,
+  status: 'False',
+  reason,
+  message,
+});
 
 /** Of each type the last one counts, in the place of the first. Source: nginx-gateway-fabric v1.6 internal/framework/conditions, DeduplicateConditions. */
-export const settled = (verdicts: readonly Verdict[]): readonly Verdict[] => [
+export const settled = (verdicts: readonly GatewayVerdict[]): readonly GatewayVerdict[] => [
   ...new Map(verdicts.map((one) => [one.type, one])).values(),
 ];
 
@@ -24,7 +34,7 @@ export const classConflict = [
 ];
 
 export const ofGateway = [yes('Accepted', 'Gateway is accepted'), yes('Programmed', 'Gateway is programmed')];
-const refusedGateway = (reason: string, message: string, programmed = reason): readonly Verdict[] => [
+const refusedGateway = (reason: string, message: string, programmed = reason): readonly GatewayVerdict[] => [
   no('Accepted', reason, message),
   no('Programmed', programmed, message),
 ];
@@ -32,8 +42,9 @@ export const gatewayConflict = refusedGateway(
   'GatewayConflict',
   'The resource is ignored due to a conflicting Gateway resource',
 );
-export const gatewayInvalid = (message: string): readonly Verdict[] => refusedGateway('Invalid', message);
-export const gatewayUnsupported = (message: string): readonly Verdict[] => refusedGateway('UnsupportedValue', message);
+export const gatewayInvalid = (message: string): readonly GatewayVerdict[] => refusedGateway('Invalid', message);
+export const gatewayUnsupported = (message: string): readonly GatewayVerdict[] =>
+  refusedGateway('UnsupportedValue', message);
 export const someListenersInvalid = [yes('Accepted', 'Gateway has at least one valid listener', 'ListenersNotValid')];
 export const allListenersInvalid = refusedGateway('ListenersNotValid', 'Gateway has no valid listeners', 'Invalid');
 
@@ -44,19 +55,19 @@ export const ofListener = [
   no('Conflicted', 'NoConflicts', 'No conflicts'),
 ];
 /** `also`: the condition that says more of it. */
-const refusedListener = (reason: string, message: string, also: readonly Verdict[] = []): readonly Verdict[] => [
-  no('Accepted', reason, message),
-  ...also,
-  no('Programmed', 'Invalid', message),
-];
-export const listenerUnsupported = (message: string): readonly Verdict[] =>
+const refusedListener = (
+  reason: string,
+  message: string,
+  also: readonly GatewayVerdict[] = [],
+): readonly GatewayVerdict[] => [no('Accepted', reason, message), ...also, no('Programmed', 'Invalid', message)];
+export const listenerUnsupported = (message: string): readonly GatewayVerdict[] =>
   refusedListener('UnsupportedValue', message);
-export const protocolUnsupported = (message: string): readonly Verdict[] =>
+export const protocolUnsupported = (message: string): readonly GatewayVerdict[] =>
   refusedListener('UnsupportedProtocol', message);
-export const protocolConflict = (message: string): readonly Verdict[] =>
+export const protocolConflict = (message: string): readonly GatewayVerdict[] =>
   refusedListener('ProtocolConflict', message, [yes('Conflicted', message, 'ProtocolConflict')]);
 /** `reason`: InvalidCertificateRef or RefNotPermitted. */
-export const certificateRefused = (reason: string, message: string): readonly Verdict[] =>
+export const certificateRefused = (reason: string, message: string): readonly GatewayVerdict[] =>
   refusedListener(reason, message, [no('ResolvedRefs', reason, message)]);
 
 export const ofRoute = [yes('Accepted', 'The route is accepted'), yes('ResolvedRefs', 'All references are resolved')];
@@ -68,8 +79,8 @@ export const routeRefused = {
   invalidGateway: no('Accepted', 'InvalidGateway', 'Gateway is invalid'),
   gatewayIgnored: no('Accepted', 'GatewayIgnored', 'The Gateway is ignored by the controller'),
 } as const;
-export const routeUnsupported = (message: string): Verdict => no('Accepted', 'UnsupportedValue', message);
-export const partlyInvalid = (message: string): Verdict =>
+export const routeUnsupported = (message: string): GatewayVerdict => no('Accepted', 'UnsupportedValue', message);
+export const partlyInvalid = (message: string): GatewayVerdict =>
   yes('PartiallyInvalid', `Dropped Rule(s): ${message}`, 'UnsupportedValue');
 /** `reason`: BackendNotFound, RefNotPermitted, InvalidKind or UnsupportedValue. */
-export const backendRefused = (reason: string, message: string): Verdict => no('ResolvedRefs', reason, message);
+export const backendRefused = (reason: string, message: string): GatewayVerdict => no('ResolvedRefs', reason, message);

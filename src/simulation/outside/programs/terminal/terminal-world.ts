@@ -16,7 +16,7 @@ export interface TerminalFiles extends Files {
 }
 
 /** Where the lines of a terminal run, and as whom. */
-export interface Place {
+export interface TerminalPlace {
   readonly hostname: string;
   readonly user: string;
   readonly home: string;
@@ -26,7 +26,7 @@ export interface Place {
 export class TerminalWorld implements World {
   readonly hostname: string;
   readonly user: string;
-  readonly place: Place;
+  readonly place: TerminalPlace;
   readonly isGnu = true;
   readonly files: TerminalFiles;
   readonly clear: () => void;
@@ -40,7 +40,7 @@ export class TerminalWorld implements World {
 
   constructor(
     actor: Actor,
-    place: Place,
+    place: TerminalPlace,
     files: TerminalFiles,
     tools: ReadonlyMap<string, Tool>,
     clear: () => void,

@@ -8,7 +8,7 @@ import type { Tool } from '../tools/call.ts';
 import { HOME, type Home } from './home.ts';
 import { MachineDisk } from './machine-place.ts';
 import { toolsOf } from './own-tools.ts';
-import { type Place, type TerminalFiles, TerminalWorld } from './terminal-world.ts';
+import { type TerminalPlace, type TerminalFiles, TerminalWorld } from './terminal-world.ts';
 
 /** Who shows what the terminal prints. Called in virtual order. */
 export interface TerminalListener {
@@ -44,9 +44,9 @@ const MAX_HISTORY = 1_000;
 const LOGGED_OUT = 'logout\nConnection to % closed.\n';
 const LOST = 'Connection to % closed by remote host.\n';
 
-const users: Place = { hostname: 'users', user: 'you', home: HOME };
+const users: TerminalPlace = { hostname: 'users', user: 'you', home: HOME };
 
-const environmentOf = ({ user, home }: Place) => ({
+const environmentOf = ({ user, home }: TerminalPlace) => ({
   HOME: home,
   USER: user,
   PATH: '/usr/local/bin:/usr/bin:/bin',
