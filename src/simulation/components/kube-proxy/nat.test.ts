@@ -12,14 +12,12 @@ function nat(spec: object, ...addresses: string[]) {
   const endpoints = addresses.map((ip, i) => ({ addresses: [ip], conditions: { ready: true }, nodeName: `node-${i}` }));
   const synced = { service, slices: [{ ports: [{ name: '', port: 8080 }], endpoints }] } as unknown as SyncedService;
   const clock = { nowUs: 0 };
-  const rules = new ServiceNat(
-    new Services(
-      new Map([['default/web', synced]]),
-      { nodeName: 'node-1', nodeIP: '172.18.0.4', clusterCidr: '10.244.0.0/16' },
-      () => clock.nowUs,
-    ),
-    undefined,
+  const services = new Services(
+    { nodeName: 'node-1', nodeIP: '172.18.0.4', clusterCidr: '10.244.0.0/16' },
+    () => clock.nowUs,
   );
+  services.set('default/web', synced);
+  const rules = new ServiceNat(services, undefined);
   let turn = 0;
   const send = (flow: Partial<Flow> = {}) =>
     rules.translate(

@@ -12,7 +12,7 @@ import { iptablesBackend } from './iptables/backend.ts';
 import { ipvsBackend } from './ipvs/backend.ts';
 import type { SchedulerName } from './ipvs/schedulers.ts';
 import { nftablesBackend } from './nftables/backend.ts';
-import { portsOf, readyEndpoints, type SyncedService } from './service-ports.ts';
+import { portsOf, readyEndpoints } from './service-ports.ts';
 import { userspaceBackend } from './userspace/backend.ts';
 
 export const SERVICE_INDEX = 'service';
@@ -47,7 +47,6 @@ export const serviceOfSlice = (slice: Typed<EndpointSlice>): string =>
  */
 export class Proxier {
   private readonly dirty = new Set<string>();
-  private readonly synced = new Map<string, SyncedService>();
   private readonly runner: BoundedFrequencyRunner;
   private readonly kernel: Kernel;
   private readonly rules: Services;
@@ -80,7 +79,6 @@ export class Proxier {
     this.slices = slices;
     this.kernel = kernelOf(self.engine, self.machine);
     this.rules = new Services(
-      this.synced,
       { nodeName, nodeIP: this.kernel.host.address, zone, clusterCidr, localhostNodePorts: mode === 'iptables' },
       () => self.engine.nowUs,
     );
@@ -121,7 +119,7 @@ export class Proxier {
     // What an earlier process left in the tables goes with the first sync of this one.
     this.kernel.netfilter.restore(OWNER, this.backend.tables, this.backend.translate);
     this.self.why('kube-proxy.synced', `nodes/${this.rules.place.nodeName}`, {
-      services: this.synced.size,
+      services: this.rules.synced.size,
       changed: count,
     });
     this.self.touch();
@@ -130,15 +128,15 @@ export class Proxier {
   private take(key: string): void {
     const slash = key.indexOf('/');
     const service = this.services.get(key.slice(0, slash), key.slice(slash + 1));
-    if (!service || service.spec?.type === 'ExternalName') this.synced.delete(key);
-    else this.synced.set(key, { service, slices: [...this.slices.store.byIndex(SERVICE_INDEX, key).values()] });
-    this.health.update(key, this.synced.get(key));
+    if (!service || service.spec?.type === 'ExternalName') this.rules.set(key, undefined);
+    else this.rules.set(key, { service, slices: [...this.slices.store.byIndex(SERVICE_INDEX, key).values()] });
+    this.health.update(key, this.rules.synced.get(key));
   }
 
   /** The rules of one Service, `namespace/name`, as of the last sync, in the words of the mode's own program; of all for ''. Undefined when it has none. */
   rulesOf(key: string): string | undefined {
     if (key === '') return this.kernel.netfilter.print(this.backend.tool);
-    const synced = this.synced.get(key);
+    const synced = this.rules.synced.get(key);
     return synced && this.backend.print(portsOf(synced, this.rules.place));
   }
 
@@ -146,7 +144,7 @@ export class Proxier {
     let endpoints = 0;
     let ports = 0;
     const list: { service: string; clusterIP: string; endpoints: number }[] = [];
-    for (const [service, synced] of this.synced) {
+    for (const [service, synced] of this.rules.synced) {
       const clusterIP = synced.service.spec?.clusterIP ?? '';
       let ready = 0;
       for (const slice of synced.slices) ready += readyEndpoints(slice);
@@ -159,7 +157,7 @@ export class Proxier {
     return {
       mode,
       tool: backend.tool,
-      services: this.synced.size,
+      services: this.rules.synced.size,
       endpoints,
       rules: backend.count(ports, endpoints),
       lastSyncUs,

@@ -11,24 +11,22 @@ function ipvs(spec: object, scheduler: SchedulerName, ...addresses: string[]) {
     spec: { clusterIP: '10.96.0.5', ports: [{ port: 80, protocol: 'TCP', nodePort: 30_080 }], ...spec },
   };
   const clock = { nowUs: 0 };
-  const synced = new Map<string, SyncedService>();
+  const services = new Services(
+    { nodeName: 'node-1', nodeIP: '172.18.0.4', clusterCidr: '10.244.0.0/16' },
+    () => clock.nowUs,
+  );
   const endpoints = (...ips: string[]): void => {
     const list = ips.map((ip) => ({
       addresses: [ip],
       conditions: { ready: true },
       nodeName: `node-${ip.split('.')[2]}`,
     }));
-    synced.set('default/web', {
+    services.set('default/web', {
       service,
       slices: [{ ports: [{ name: '', port: 8080 }], endpoints: list }],
     } as unknown as SyncedService);
   };
   endpoints(...addresses);
-  const services = new Services(
-    synced,
-    { nodeName: 'node-1', nodeIP: '172.18.0.4', clusterCidr: '10.244.0.0/16' },
-    () => clock.nowUs,
-  );
   const servers = new VirtualServers(services, scheduler);
   const send = (flow: Partial<Flow> = {}): string => {
     const verdict = servers.translate({
