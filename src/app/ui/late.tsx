@@ -10,9 +10,9 @@ export function late<P extends object>(
 ): ComponentType<P> {
   let Shown: ComponentType<P> | undefined;
   return function Late(props: P) {
-    const [, arrive] = useState(false);
+    const [isThere, arrive] = useState(Shown !== undefined);
     useEffect(() => {
-      if (Shown) return;
+      if (isThere) return;
       let isWanted = true;
       load().then(
         (component) => {
@@ -27,7 +27,7 @@ export function late<P extends object>(
         },
       );
       return () => void (isWanted = false);
-    }, []);
+    }, [isThere]);
     const Component = Shown ?? Meanwhile;
     return Component ? <Component {...props} /> : null;
   };
