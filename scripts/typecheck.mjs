@@ -18,7 +18,8 @@ const rooms = [
   'src/yaml',
 ];
 const wanted = process.argv.slice(2);
-const tsc = join('node_modules', 'typescript', 'bin', 'tsc');
+// TypeScript 7 checks several times as fast; the linter needs the programming interface of 6, so both are installed.
+const tsc = join('node_modules', 'typescript-native', 'bin', 'tsc');
 
 function hasSources(room) {
   return (
