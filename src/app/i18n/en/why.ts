@@ -223,6 +223,8 @@ export const why: Readonly<Record<string, string>> = {
   'protection.in-use': '{{name}} is still in use, so {{finalizer}} keeps it from going.',
   'flannel.no-range':
     '{{name}} gives up: its machine has no range of pod addresses. kubeadm init gives them out with --pod-network-cidr=10.244.0.0/16.',
+  'flannel.other-range':
+    '{{name}} gives up: its machine has {{range}}, but flannel was told {{network}}. Change that in the ConfigMap kube-flannel-cfg.',
   'kubeadm.preflight':
     'kubeadm looks whether {{machine}} is fit for a cluster, and fetches the images that it will need.',
   'kubeadm.certs':

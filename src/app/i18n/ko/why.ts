@@ -230,6 +230,8 @@ export const why: Readonly<Record<string, string>> = {
   'protection.in-use': '{{name}}이(가) 아직 쓰이고 있어 {{finalizer}}이(가) 사라지지 않게 붙듭니다.',
   'flannel.no-range':
     '{{name}} 파드가 포기합니다. 머신에 파드 주소 범위가 없습니다. kubeadm init에 --pod-network-cidr=10.244.0.0/16을 주면 범위를 나누어 줍니다.',
+  'flannel.other-range':
+    '{{name}} 파드가 포기합니다. 머신의 범위는 {{range}}인데 flannel 설정은 {{network}}입니다. 컨피그맵 kube-flannel-cfg를 고치세요.',
   'kubeadm.preflight': 'kubeadm이 {{machine}}에 클러스터를 만들 수 있는지 살펴보고 필요한 이미지를 받습니다.',
   'kubeadm.certs': 'kubeadm이 인증 기관과 인증서를 만듭니다. 컨트롤 플레인의 구성 요소가 이것으로 서로를 알아봅니다.',
   'kubeadm.control-plane':

@@ -6,12 +6,13 @@ import { runKubectl } from '../../components/kubectl/index.ts';
 import type { Actor, Machine, Process } from '../../engine/index.ts';
 import { hostAddress, machineFiles } from '../../linux/index.ts';
 import { coreDnsManifest } from '../../outside/programs/coredns/manifest.ts';
-import { MachineDisk, readAll, type Tool, type ToolCall } from '../../outside/programs/terminal/index.ts';
+import { instant, MachineDisk, readAll, type Tool, type ToolCall } from '../../outside/programs/terminal/index.ts';
 import type { Cluster } from '../cluster.ts';
 import { describeField } from '../descriptions.ts';
 import { kubectlPlace } from '../kubectl-place.ts';
 import { runtimeOf } from '../node-programs.ts';
 import { runOn } from './machine-process.ts';
+import { journalctl, systemctl, type Units } from './systemd.ts';
 
 type Reached = Pick<Cluster, 'assembly' | 'supervisor' | 'engine' | 'onFault'>;
 
@@ -25,9 +26,23 @@ export function machineTools(cluster: Reached, machine: Machine): readonly (read
     ['kubectl', run('kubectl', (self, call) => kubectl(cluster, self, call))],
     ['sudo', (call) => call.call(call.words.slice(1))],
     ...(cluster.assembly.residents
-      ? [['kubeadm', run('kubeadm', (self, call) => kubeadm(cluster, self, call))] as const]
+      ? ([
+          ['kubeadm', run('kubeadm', (self, call) => kubeadm(cluster, self, call))],
+          ['systemctl', instant((call) => systemctl(unitsOf(cluster, machine), call))],
+          ['journalctl', instant((call) => journalctl(unitsOf(cluster, machine), call))],
+        ] as const)
       : []),
   ];
+}
+
+function unitsOf(cluster: Reached, { name }: Machine): Units {
+  const { actors = [] } = cluster.assembly.hosts.get(name) ?? {};
+  const runtime = runtimeOf({ actors });
+  return {
+    actors: actors.filter((actor) => actor === runtime || actor.component === 'kubelet'),
+    supervisor: cluster.supervisor,
+    changed: () => cluster.onFault?.(),
+  };
 }
 
 function* kubeadm(cluster: Reached, self: Actor, call: ToolCall): Process<number> {

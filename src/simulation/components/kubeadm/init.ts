@@ -1,3 +1,4 @@
+import { isInCidr } from '../../apimachinery/cidr.ts';
 import { isValidCIDR } from '../../apimachinery/validation.ts';
 import type { Client } from '../../client-go/index.ts';
 import type { Process } from '../../engine/index.ts';
@@ -13,7 +14,7 @@ import {
   readersOfConfiguration,
 } from './cluster-objects.ts';
 import { readFlags } from './command-line.ts';
-import { type KubeadmContext, KubeadmError, MANIFESTS, SECURE_PORT, VERSION } from './context.ts';
+import { type KubeadmContext, KubeadmError, MANIFESTS, SECURE_PORT, SERVICE_SUBNET, VERSION } from './context.ts';
 import { knownEndpoint, readControlPlaneEndpoint } from './endpoint.ts';
 import { pullImages } from './images.ts';
 import { writeKubeconfigs } from './kubeconfig.ts';
@@ -48,7 +49,7 @@ const CHECKS_US = 600_000;
 
 /**
  * Makes the control plane of a new cluster, phase by phase. Source: kubernetes v1.32 cmd/kubeadm/app/cmd/init.go.
- * Differs: no configuration file; of the phases `addon` alone can be skipped, and `upload-certs` alone be run by itself.
+ * Differs: no configuration file, and no other range for Services; of the phases `addon` alone can be skipped, and `upload-certs` alone be run by itself.
  */
 export function* init(context: KubeadmContext, argv: readonly string[]): Process<void> {
   const { flags, words } = readFlags(argv, known);
@@ -57,7 +58,9 @@ export function* init(context: KubeadmContext, argv: readonly string[]): Process
   const endpoint = readControlPlaneEndpoint(context, flags.get('--control-plane-endpoint'));
   const found = endpoint ?? `${context.address}:${SECURE_PORT}`;
   const podSubnet = flags.get('--pod-network-cidr') ?? '';
-  checkSubnet(podSubnet);
+  checkSubnet(podSubnet, context.address);
+  if ((flags.get('--service-cidr') ?? SERVICE_SUBNET) !== SERVICE_SUBNET)
+    context.err(`[WARNING] --service-cidr has no effect here: Services get their addresses from ${SERVICE_SUBNET}\n`);
   const token = flags.get('--token') ?? newToken(context);
   partsOf(token);
   context.out(`[init] Using Kubernetes version: ${VERSION}\n`);
@@ -84,12 +87,17 @@ export function* init(context: KubeadmContext, argv: readonly string[]): Process
   context.out(done(context, token, endpoint === undefined ? undefined : key));
 }
 
-/** Source: kubernetes v1.32 cmd/kubeadm/app/apis/kubeadm/validation/validation.go, ValidateNetworking. */
-function checkSubnet(subnet: string): void {
+/**
+ * Source: kubernetes v1.32 cmd/kubeadm/app/apis/kubeadm/validation/validation.go, ValidateNetworking.
+ * Differs: a range for pods that holds the machine's own address is refused, where the real kubeadm takes it and the machines lose each other later.
+ */
+function checkSubnet(subnet: string, address: string): void {
   if (subnet === '') return;
   const size = Number(/^[\d.]+\/(\d+)$/.exec(subnet)?.[1]);
   const start = `networking.podSubnet: Invalid value: "${subnet}":`;
   if (!(size >= 0) || isValidCIDR(subnet).length > 0) throw new KubeadmError(`${start} couldn't parse subnet`);
+  if (isInCidr(address, subnet))
+    throw new KubeadmError(`${start} overlaps with the network of this machine, ${address}; take 10.244.0.0/16`);
   if (size > NODE_MASK)
     throw new KubeadmError(
       `${start} the size of pod subnet with mask ${size} is smaller than the size of node subnet with mask ${NODE_MASK}`,

@@ -1,4 +1,8 @@
+import { isInCidr } from '../../../apimachinery/cidr.ts';
 import { invariant, type Naming } from '../../../engine/index.ts';
+
+/** --service-cluster-ip-range: no node gets a network within it. Source: kubernetes v1.32 pkg/controller/nodeipam/ipam/range_allocator.go, filterOutServiceRange. */
+const SERVICE_RANGE = '10.96.0.0/12';
 
 /**
  * Which network a node gets first choice of: that with the number in which its own address ends, 10.244.4.0/24 for 172.18.0.4. So it has the same one
@@ -31,7 +35,7 @@ export class CidrSet {
   allocate(start = this.next): string | undefined {
     for (let tries = 0; tries < this.count; tries++) {
       const index = (start + tries) % this.count;
-      if (this.used.has(index)) continue;
+      if (this.used.has(index) || isInCidr(this.text(index).split('/')[0], SERVICE_RANGE)) continue;
       this.used.add(index);
       this.next = (index + 1) % this.count;
       return this.text(index);

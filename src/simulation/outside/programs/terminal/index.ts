@@ -6,7 +6,7 @@ export { networkTools } from './network.ts';
 export { readAll } from '../shell/streams.ts';
 export { onlyThere, sshTool } from './ssh.ts';
 export { Terminal, type TerminalListener } from './terminal.ts';
-export type { Tool, ToolCall } from '../tools/call.ts';
+export { instant, type Tool, type ToolCall } from '../tools/call.ts';
 export { etcdTool } from '../etcd/index.ts';
 export { builders, imageTool } from '../build/cli.ts';
 export { ImageStore } from '../build/store.ts';

@@ -44,6 +44,18 @@ function history({ out }: ToolCall, terminal: Terminal): number {
   return 0;
 }
 
+/** On these machines everybody has one group, of their own name and number. */
+function id({ words, out, world }: ToolCall): number {
+  const { user, uid } = world.ownerOf('.');
+  const options = words
+    .slice(1)
+    .filter((word) => word.startsWith('-'))
+    .join('');
+  const both = `${uid}(${user})`;
+  out(`${options === '' ? `uid=${both} gid=${both} groups=${both}` : options.includes('n') ? user : uid}\n`);
+  return 0;
+}
+
 /** What there is on the users' machine besides kubectl and what builds images. */
 export function toolsOf(terminal: Terminal): ReadonlyMap<string, Tool> {
   const editor: Tool = (call) => edit(call, terminal);
@@ -54,6 +66,7 @@ export function toolsOf(terminal: Terminal): ReadonlyMap<string, Tool> {
     ['help', instant((call) => help(call, terminal))],
     ['history', instant((call) => history(call, terminal))],
     ['hostname', instant(({ out, world }) => (out(`${world.hostname}\n`), 0))],
+    ['id', instant(id)],
     ['whoami', instant(({ out, world }) => (out(`${world.user}\n`), 0))],
   ]);
 }
