@@ -47,6 +47,7 @@ function unsaid(lesson: Lesson, step: Step, run: LessonRun): string[] {
 
 function done(step: Doing, run: LessonRun): string[] {
   if (step.isDone(run.seen)) return ['is done before anybody does it'];
+  if (step.halfway?.(run.seen)) return ['is half done before anybody does anything'];
   const deed = step.deed(run.seen);
   if (!deed) return ['has no deed'];
   run.give(deed.command);

@@ -1,5 +1,5 @@
 import { openShop } from '../cluster/prepared.ts';
-import { named, reasonAfter, serving, wanted } from '../cluster/read.ts';
+import { named, nameOf, reasonAfter, serving, wanted } from '../cluster/read.ts';
 import type { Expectation, Lesson, Seen, Words } from '../lesson.ts';
 
 const session = openShop('the house');
@@ -42,7 +42,7 @@ export const theHouse: Lesson = {
       sub: { en: 'Then see who lends a hand.', ko: '그리고 누가 손을 보태는지 보세요.' },
       isDone: (seen) => wanted(seen, 'shop') === 4,
       halfway: (seen) =>
-        wanted(seen, 'shop') === 3 && named(seen, 'pods').length > named(seen, 'pods', 'shop').length
+        wanted(seen, 'shop') === 3 && named(seen, 'pods').some((pod) => !/^(shop|cart)-/.test(nameOf(pod)))
           ? strangers
           : undefined,
       hints: [
