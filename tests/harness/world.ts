@@ -53,6 +53,13 @@ export class World {
     });
   }
 
+  /** What kubectl prints for a line. Throws with its complaint when it fails. */
+  printed(line: string, stdin?: string): string {
+    const { exitCode, stdout, stderr } = this.execute({ type: 'kubectl', line, stdin });
+    if (exitCode !== 0) throw new Error(`${line}: ${stderr}`);
+    return stdout;
+  }
+
   /** The text of a manifest beside the pages. */
   file(path: string): string | undefined {
     const full = join(this.folder, path);

@@ -10,12 +10,6 @@ const STEPS = 180;
 const MIN = 2;
 const MAX = 9;
 
-const run = (world: World, line: string, stdin?: string): string => {
-  const { exitCode, stdout, stderr } = world.execute({ type: 'kubectl', line, stdin });
-  expect(exitCode, `${line}: ${stderr}`).toBe(0);
-  return stdout;
-};
-
 const deployment = (name: string, random: RandomStream) => ({
   apiVersion: 'apps/v1',
   kind: 'Deployment',
@@ -44,11 +38,11 @@ test.each(['calm', 'lake'])('an autoscaled cluster never swings (seed %s)', (see
   world.create(workers({ count: 3, hollow: true, cloud: true, autoscaler: { min: MIN, max: MAX } }), seed);
   const names = ['red', 'green', 'blue'];
   const items = names.map((name) => deployment(name, random));
-  run(world, 'kubectl apply -f -', JSON.stringify({ apiVersion: 'v1', kind: 'List', items }));
+  world.printed('apply -f -', JSON.stringify({ apiVersion: 'v1', kind: 'List', items }));
   const machines = (): readonly string[] => world.cluster.assembly.provider!.group!.nodes;
   let changes = 0;
   for (let phase = 0; phase < 3; phase++) {
-    for (const name of names) run(world, `kubectl scale deployment ${name} --replicas=${random.int(12)}`);
+    for (const name of names) world.printed(`scale deployment ${name} --replicas=${random.int(12)}`);
     let before = machines();
     let hasShrunk = false;
     for (let step = 0; step < STEPS; step++) {
@@ -64,7 +58,7 @@ test.each(['calm', 'lake'])('an autoscaled cluster never swings (seed %s)', (see
       expect(now.length).toBeLessThanOrEqual(MAX);
       before = now;
     }
-    const waiting = run(world, 'kubectl get pods --field-selector=status.phase=Pending -o name');
+    const waiting = world.printed('get pods --field-selector=status.phase=Pending -o name');
     // Nobody waits for a machine that could be ordered.
     expect(waiting === '' || before.length === MAX, waiting).toBe(true);
   }
