@@ -10,7 +10,7 @@ const ROUNDS = 5;
 
 const large = { cpu: '32', memory: '128Gi' } as const;
 
-function booted(topology: Topology): Cluster {
+export function booted(topology: Topology): Cluster {
   const cluster = Cluster.create({ seed: 'bench', topology });
   runUntilDone(cluster, 'boot', () => allNodesReady(cluster), 300 * SECOND_US, SECOND_US);
   return cluster;

@@ -2,6 +2,7 @@
 import { parseArgs } from 'node:util';
 import { bundles } from './bundle.ts';
 import { deployments, idle, scale, up } from './cluster.ts';
+import { doors } from './doors.ts';
 import { endurance } from './endurance.ts';
 import { wakeUps } from './engine.ts';
 import { http, terminal } from './http.ts';
@@ -17,6 +18,7 @@ const benches: Record<string, () => Figure | Figure[] | Promise<Figure[]>> = {
   deployments,
   idle,
   scheduler,
+  doors,
   scale,
   large: up,
   running,
