@@ -160,7 +160,9 @@ test('where the only copy was on the lost machine, nobody says that users are fi
   }))!;
   await advanceTo(page, 90_000);
   await command(page, { type: 'fault', fault: 'power-off', target: stdout });
-  await advanceTo(page, 160_000);
+  await advanceTo(page, 150_000);
+  await page.getByText('node-2 is back before its pods were replaced.').first().waitFor();
+  await advanceTo(page, 170_000);
   await page.getByText('Users get no answer, and there is no new pod yet: why?').first().waitFor();
   expect(complaints).toEqual([]);
 });

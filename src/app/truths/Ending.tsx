@@ -7,12 +7,15 @@ import { useAftermath } from './useAftermath.ts';
 import { watchFrom } from './watch-from.ts';
 import './truths.css';
 
+const MOST_NAMED = 3;
+
 /** When all is well again after a machine was lost: what that cost, and what one could do now. */
 export function Ending({ onShare, onWays }: { readonly onShare: () => void; readonly onWays: () => void }) {
   const { t } = useTexts('truths');
   const [end, close] = useAftermath();
   const before = useStore(attempt, ({ lost }) => lost);
-  if (!end) return null;
+  const tells = useStore(glass().telling.state, ({ tale }) => tale !== null);
+  if (!end || tells) return null;
   const again = (): void => {
     close();
     watchFrom(end.fromUs);
@@ -40,6 +43,20 @@ export function Ending({ onShare, onWays }: { readonly onShare: () => void; read
           <li>
             {t('ending.lost', { count: end.lost })}
             {before > 0 && ` (${t('ending.before', { count: before })})`}
+          </li>
+        )}
+        {end.heirs.length > 0 && (
+          <li>
+            {t('ending.who', {
+              nodes: end.heirs.slice(0, MOST_NAMED).join(', ') + (end.heirs[MOST_NAMED] ? ' …' : ''),
+            })}{' '}
+            <button
+              type="button"
+              className="link"
+              onClick={() => glass().telling.begin({ id: 'loss', about: `nodes/${end.node}` })}
+            >
+              {t('ending.steps')}
+            </button>
           </li>
         )}
         <li>{end.emptied ? t('ending.emptied') : t('ending.whole', { span: formatSpan(end.wholeUs) })}</li>

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { inspectionOf } from '../../protocol/index.ts';
+import { inspectionOf, isReady, nodeNameOf, type ObjectRecord } from '../../protocol/index.ts';
 import { conditionOf, glass, instantOf, isPast, type World } from '../store/index.ts';
 import { attempt } from './attempt.ts';
 import { useFirstTrouble } from './useTrouble.ts';
@@ -13,6 +13,8 @@ export interface Aftermath {
   readonly wholeUs: number;
   /** Requests that got no answer meanwhile; undefined where nobody asked. */
   readonly lost: number | undefined;
+  /** The machines on which pods were born since it was given up. */
+  readonly heirs: readonly string[];
   /** Its pods had left before it went. */
   readonly emptied: boolean;
 }
@@ -23,6 +25,13 @@ function lostSoFar(world: World): number | undefined {
   if (streams.length === 0) return undefined;
   return streams.reduce((sum, { failed, refused, lost }) => sum + failed + refused + lost, 0);
 }
+
+/** The pods that were made from an instant on, and are ready. */
+const bornSince = (world: World, us: number): readonly ObjectRecord[] =>
+  world.byResource
+    .keys('pods')
+    .map((key) => world.object(key)!)
+    .filter((pod) => isReady(pod) && instantOf(pod.object.metadata.creationTimestamp) >= us);
 
 interface Begin {
   readonly node: string;
@@ -55,11 +64,15 @@ export function useAftermath(): readonly [Aftermath | undefined, () => void] {
       const record = world.object(`nodes/${node}`);
       const givenUpUs = instantOf(record && conditionOf(record, 'Ready')?.lastTransitionTime);
       const lost = lostSoFar(world);
+      const born = bornSince(world, givenUpUs);
+      // At a high tempo the clock is far past the moment by now.
+      const readyUs = born.map((pod) => instantOf(conditionOf(pod, 'Ready')?.lastTransitionTime));
       setEnd({
         node,
         fromUs: begin.fromUs,
         unnoticedUs: Math.max(0, givenUpUs - begin.fromUs),
-        wholeUs: state.nowUs - begin.fromUs,
+        wholeUs: (born.length > 0 ? Math.max(...readyUs) : state.nowUs) - begin.fromUs,
+        heirs: [...new Set(born.map(nodeNameOf))].sort(),
         lost: lost === undefined ? undefined : lost - (begin.lost ?? 0),
         emptied: begin.emptied,
       });

@@ -139,6 +139,8 @@ export const truths: Translation<typeof english> = {
     lost_one: '요청 {{count}}건이 응답을 받지 못했습니다.',
     lost_other: '요청 {{count}}건이 응답을 받지 못했습니다.',
     whole: '{{span}} 뒤에 요청한 수만큼 다시 실행되었습니다. 아무도 손대지 않았습니다.',
+    who: '컨트롤러 매니저가 그 머신을 포기하고 새 파드를 요청했습니다. 스케줄러가 {{nodes}}을(를) 골랐고, 그곳의 kubelet이 실행했습니다.',
+    steps: '한 단계씩 보기',
     again: '다시 보기',
     retry: '덜 잃어 보기',
     won: '하나도 잃지 않았습니다.',
