@@ -34,7 +34,7 @@ export function ScenarioMenu({ doors }: { readonly doors: PageDoors }) {
   return (
     <Menu items={items}>
       <Button look="quiet" className="top-bar__scenario" aria-label={`${t('scenario')}: ${name}`}>
-        {name}
+        <span title={name}>{name}</span>
         {/* Another one with another name, and not the same that jumps aside when the first comes. */}
         <Icon key={name} name="chevronDown" size={12} />
       </Button>

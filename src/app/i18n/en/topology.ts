@@ -7,6 +7,7 @@ export const topology = {
   begin: 'Begin with',
   beginHint: 'a preset …',
   current: 'The present cluster',
+  storm: 'Storm {{day}}',
   presets: {
     shop: 'A small shop',
     bare: 'Bare machines',

@@ -9,6 +9,7 @@ export const topology: Translation<typeof english> = {
   begin: '시작점',
   beginHint: '프리셋 …',
   current: '지금 클러스터',
+  storm: '{{day}} 폭풍',
   presets: {
     shop: '작은 가게',
     bare: '빈 머신',

@@ -44,7 +44,7 @@ export const BarNode = memo(function BarNode({
   const role = detailed || tight ? t('apiserver') : wordsOf(kubeApiserver, language).role;
   return (
     <div
-      className={`bar bar--${state} ${several ? 'bar--section' : narrow ? 'bar--narrow' : ''} ${tight && !several ? 'bar--tight' : ''} ${stationWidth === 0 ? 'bar--bare' : ''} ${selected ? 'is-selected' : ''}`}
+      className={`bar bar--${state} ${several ? 'bar--section' : narrow ? 'bar--narrow' : ''} ${tight && !several ? 'bar--tight' : ''} ${stationWidth === 0 ? 'bar--bare' : ''} ${!detailed && state === 'running' ? 'bar--plain' : ''} ${selected ? 'is-selected' : ''}`}
       style={{ width: rect.width / scale, height: rect.height / scale, ...scaleStyle(scale) }}
     >
       <div className="bar__name">
