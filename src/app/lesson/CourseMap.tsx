@@ -20,9 +20,11 @@ export function CourseMap({ onLesson }: { readonly onLesson: (id: string) => voi
     void import('./Lesson.tsx');
   }, []);
   return (
-    <section className="course" aria-label={say(frame.course)}>
+    <section id="learn-lessons" tabIndex={-1} className="course" aria-label={say(frame.course)}>
       <Way lessons={course} finished={finished} onLesson={onLesson} />
-      <h3 className="course__part">{say(frame.challenges)}</h3>
+      <h3 id="learn-challenges" tabIndex={-1} className="course__part">
+        {say(frame.challenges)}
+      </h3>
       <p className="course__hint">{say(frame.challengesSub)}</p>
       <Way lessons={challenges} finished={finished} onLesson={onLesson} />
       <Keeping />

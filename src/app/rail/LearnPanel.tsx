@@ -1,7 +1,7 @@
 import { useLanguage, useTexts } from '../i18n/index.ts';
 import { tours } from '../../lessons/index.ts';
 import { CourseMap } from '../lesson/CourseMap.tsx';
-import { glass } from '../store/index.ts';
+import { glass, isStill } from '../store/index.ts';
 import { Button, Icon, whenNear } from '../ui/index.ts';
 import type { RailProps } from './Rail.tsx';
 import { StormCard } from '../storm/StormCard.tsx';
@@ -14,6 +14,7 @@ export function LearnPanel({ onLesson, sheet }: Pick<RailProps, 'onLesson' | 'sh
   const language = useLanguage();
   return (
     <>
+      <Contents />
       <CourseMap onLesson={onLesson} />
       <StormCard onBegin={sheet?.close} />
       <Stories onTold={sheet?.close} />
@@ -28,11 +29,34 @@ export function LearnPanel({ onLesson, sheet }: Pick<RailProps, 'onLesson' | 'sh
   );
 }
 
+const parts = ['lessons', 'challenges', 'storm', 'stories'] as const;
+
+/** Twenty lessons fill the screen: this says what stands below them, and leads there. */
+function Contents() {
+  const { t } = useTexts('rail');
+  const go = (part: string): void => {
+    const place = document.getElementById(`learn-${part}`);
+    place?.scrollIntoView({ behavior: isStill() ? 'instant' : 'smooth' });
+    place?.focus({ preventScroll: true });
+  };
+  return (
+    <div className="rail__contents">
+      {parts.map((part) => (
+        <Button key={part} onClick={() => go(part)}>
+          {t(`contents.${part}`)}
+        </Button>
+      ))}
+    </div>
+  );
+}
+
 function Stories({ onTold }: { readonly onTold: (() => void) | undefined }) {
   const { t } = useTexts('stories');
   return (
     <>
-      <h2 className="rail__heading">{t('watch')}</h2>
+      <h2 id="learn-stories" className="rail__heading" tabIndex={-1}>
+        {t('watch')}
+      </h2>
       {readyStories.map((story) => (
         <section key={story.id} aria-label={t(`titles.${story.id}`)}>
           <button

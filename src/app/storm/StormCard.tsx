@@ -22,7 +22,7 @@ export function StormCard({ onBegin }: { readonly onBegin: (() => void) | undefi
   };
   const yesterday = new Date(Date.now() - 86_400_000);
   return (
-    <section className="rail__lesson storm" aria-label={say(words.title)}>
+    <section id="learn-storm" tabIndex={-1} className="rail__lesson storm" aria-label={say(words.title)}>
       <h2>{say(words.title)}</h2>
       <p>{say(words.about)}</p>
       <div className="storm__choice">

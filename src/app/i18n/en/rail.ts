@@ -4,6 +4,7 @@ export const rail = {
   open: 'Build and break',
   tabs: { learn: 'Learn', build: 'Build', break: 'Break', explore: 'Explore', slides: 'Slides' },
   exploreHint: 'The graph of objects stands where the stage was.',
+  contents: { lessons: 'Lessons', challenges: 'Challenges', storm: 'Storm', stories: 'Stories' },
   startLesson: 'Start',
   buildHint: 'Drag onto the stage, or press.',
   buildHintSheet: 'Press to add.',
