@@ -47,6 +47,7 @@ const glass = openGlass({
   saved: browserSessions(),
   named: async (opens) =>
     opens === '' || /^#[sz]=/.test(opens) ? undefined : (await import('./app/link/sessions.ts')).sessionOf(opens),
+  admits: async (session) => !session.topology.storm || (await import('./app/link/storm.ts')).admitsStorm(session),
   foresee,
   first: shop,
   givenBefore,

@@ -1,4 +1,5 @@
 import type { LoggedCommand, SessionFile } from './session-file.ts';
+import { PREPARATION_US } from './storm.ts';
 import { workers } from './topology.ts';
 
 const deployment = (name: string, replicas: number, image: string, containerPort: number) => ({
@@ -79,6 +80,8 @@ export const shop: SessionFile = {
 
 /** How many commands of a log nobody gave: they made the shop, and are not undone. */
 export function givenBefore({ commands, topology }: Pick<SessionFile, 'commands' | 'topology'>): number {
+  const { storm } = topology;
+  if (storm) return commands.filter(({ atUs }) => atUs < storm.fromUs - PREPARATION_US).length;
   const isShop = topology.name === shop.topology.name && commands[0]?.atUs === before[0]!.atUs;
   return isShop ? Math.min(before.length, commands.length) : 0;
 }

@@ -1,4 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { linkTo } from '../../scripts/session-link.mjs';
+import { stormOf } from '../../src/lessons/storm/draw.ts';
 import { findings } from './accessibility.ts';
 import { Kubeglass } from './page.ts';
 import { advanceTo, command, isReady } from './steps.ts';
@@ -14,7 +16,12 @@ test('the storm of a day: prepared, held out, and its result copied with a link 
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await isReady(page);
   await page.getByText('A storm comes in 10 minutes. Prepare the shop.').first().waitFor();
-  await command(page, { type: 'kubectl', line: 'kubectl scale deployment shop --replicas=10' });
+  await page.getByRole('button', { name: 'Prepare the shop' }).click();
+  for (let copies = 2; copies < 10; copies++) await page.getByRole('slider', { name: 'Copies' }).press('ArrowRight');
+  await page.getByRole('checkbox', { name: /^Spread the copies/ }).check();
+  await page.getByText('8.5 coins a minute').waitFor();
+  expect(await findings(page)).toEqual([]);
+  await page.getByRole('button', { name: 'Apply' }).click();
   await page.getByRole('button', { name: 'I am ready: let it come' }).click();
   await page.getByText('Minute 1 of 10').waitFor();
   await advanceTo(page, 1_245_000);
@@ -33,6 +40,20 @@ test('the storm of a day: prepared, held out, and its result copied with a link 
   await other.getByRole('heading', { name: coins }).waitFor({ timeout: 120_000 });
   expect(complaints).toEqual([]);
 }, 300_000);
+
+test('a link with milder weather than its day has is refused in a sentence, and does not run', async () => {
+  const session = stormOf('2026-12-22');
+  const topology = { ...session.topology, storm: { ...session.topology.storm!, events: [] } };
+  const { page, complaints } = await kubeglass.open({ first: true }, linkTo({ ...session, topology }));
+  await page.getByRole('alert').getByText('its machines or its weather were changed').waitFor();
+  await page.getByText('A small shop runs on three machines.').waitFor();
+  // The true one is a press away, though twenty lessons stand before it.
+  await page.getByRole('tab', { name: 'Learn' }).click();
+  await page.getByRole('button', { name: 'Storm', exact: true }).click();
+  const card = page.getByRole('region', { name: 'Storm of the day' });
+  await expect.poll(async () => (await card.boundingBox())!.y, { timeout: 20_000 }).toBeLessThan(600);
+  expect(complaints).toEqual([]);
+});
 
 test('a challenge is over when users are served, whatever was done for it', async () => {
   const { page, complaints } = await kubeglass.open({ reducedMotion: true }, '#lesson=lost-label');

@@ -1,4 +1,5 @@
 import { useStore } from 'zustand';
+import { STORM_ACTOR } from '../../protocol/index.ts';
 import { viewUs } from '../store/index.ts';
 import type { NowProps, Part } from './part.ts';
 import { useGlass } from './use-glass.ts';
@@ -12,7 +13,7 @@ function Now({ role }: NowProps) {
   const last = useStore(playback, (state) => {
     const nowUs = viewUs(state);
     const mark = state.done > 0 ? marks.lastAct(nowUs) : undefined;
-    return mark && nowUs - mark.atUs < RECENT_US
+    return mark && mark.actor !== STORM_ACTOR && nowUs - mark.atUs < RECENT_US
       ? `${mark.method} ${mark.kind === 'fault' ? mark.about : ''}`.trim()
       : '';
   });

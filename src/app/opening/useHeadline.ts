@@ -1,9 +1,10 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { givenBefore, inspectionOf, type MarkRecord, type StormFault } from '../../protocol/index.ts';
+import { givenBefore, inspectionOf, type MarkRecord, STORM_ACTOR, type StormFault } from '../../protocol/index.ts';
 import { formatSpan, formatVirtual, useLanguage, useTexts, whyText } from '../i18n/index.ts';
 import { glass, isNews, isPast, viewUs, type PlaybackState } from '../store/index.ts';
 import { actOf } from './acts.ts';
+import { useStormWords } from './useStormWords.ts';
 import { useBareStep } from '../cast/use-bare-step.ts';
 import type { Outage } from '../truths/outage.ts';
 import { attempt } from '../truths/attempt.ts';
@@ -23,8 +24,6 @@ export interface Headline {
 const READING_MS = 1_200;
 /** What happened longer ago is no news. */
 const NEWS_US = 20_000_000;
-/** Who does what a storm does. */
-const STORM = 'users/storm';
 
 /** What there is to say at this moment: the past, a broken machine, what just happened, else what one could do. `exploring`: on the graph of objects. */
 export function useHeadline(exploring: boolean): Headline {
@@ -37,7 +36,7 @@ export function useHeadline(exploring: boolean): Headline {
   const pastSecond = useStore(glass().playback, pastSecondOf);
   const deserted = useCalm(glass().playback, isDeserted, READING_MS);
   const bare = useBareStep();
-  const untilStorm = useStore(glass().playback, minutesToStorm);
+  const { crowd, weather } = useStormWords();
   const stands = useCalm(glass().playback, standsOf, READING_MS);
   const returned = useReturned();
   const lost = useStore(attempt, (last) => last.lost);
@@ -45,6 +44,7 @@ export function useHeadline(exploring: boolean): Headline {
   if (pastSecond !== null && !trouble && !told)
     return { title: t('past.title', { time: formatVirtual(pastSecond).slice(0, 8) }), sub: t('past.sub') };
   if (told) return told;
+  if (crowd && trouble?.rung !== 'silent') return crowd;
   if (trouble) {
     const values = {
       node: trouble.node,
@@ -58,11 +58,10 @@ export function useHeadline(exploring: boolean): Headline {
     const { node, how } = returned;
     return { title: tTruths(`say.${how}.title`, { node }), sub: tTruths(`say.${how}.sub`, { node }), explains: true };
   }
-  const storm = untilStorm > 0 && { title: t('storm.title', { count: untilStorm }), sub: t('storm.sub') };
-  // Before anybody has done anything, its own beginning is no news.
-  if (storm && stands === 'shop') return storm;
+  // Before anybody has done anything, the shop's own beginning is no news.
+  if (weather && stands === 'shop') return weather;
   if (news !== undefined) return news;
-  if (storm) return storm;
+  if (weather) return weather;
   if (bare)
     return {
       title: t(`bare.${bare.step}.title`, { node: bare.node }),
@@ -79,10 +78,6 @@ export function useHeadline(exploring: boolean): Headline {
     ? { title: t('calm.title', { count: all }), sub: t('calm.sub') }
     : { title: t('some.title', { well, count: all }), sub: t('some.sub') };
 }
-
-/** 0 when none is to come. */
-const minutesToStorm = ({ topology, nowUs }: PlaybackState): number =>
-  Math.max(0, Math.ceil(((topology?.storm?.fromUs ?? 0) - nowUs) / 60_000_000));
 
 /** Whether there are users of whom nobody gets an answer: what they asked for ran on one machine alone. */
 function isDeserted(): boolean {
@@ -133,7 +128,9 @@ function useNews(spare: Outage | undefined): Headline | undefined {
   if (!act) return { title: t('yours', { what: `${mark.method} ${mark.about}`.trim() }) };
   const { key, what: process, node, rate } = act;
   const what = node === undefined ? process : tOpening('processOf', { process, node });
-  return { title: tOpening(mark.actor === STORM ? `storm.acts.${key as StormFault}` : `acts.${key}`, { what, rate }) };
+  return {
+    title: tOpening(mark.actor === STORM_ACTOR ? `storm.acts.${key as StormFault}` : `acts.${key}`, { what, rate }),
+  };
 }
 
 /** What a broken part of the control plane means for everybody else, and what comes next. */

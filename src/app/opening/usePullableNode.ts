@@ -13,7 +13,8 @@ export function usePullableNode(): StoreApi<string> {
     const { playback, session, lesson } = glass();
     const look = (): void => {
       const state = playback.getState();
-      const untouched = state.ready && state.done === 0 && !isPast(state) && givenBefore(session.file) > 0;
+      const untouched =
+        state.ready && state.done === 0 && !isPast(state) && !state.topology?.storm && givenBefore(session.file) > 0;
       const { id, pulls = '' } = lesson.getState();
       const wanted = id !== '' ? pulls : untouched ? INVITING : '';
       if (hint.getState() !== wanted) hint.setState(wanted, true);

@@ -1,4 +1,5 @@
 import { inspectionOf, type SimulationCommand } from '../../protocol/index.ts';
+import { freeName } from '../store/free-name.ts';
 import { glass, type Target } from '../store/index.ts';
 import { ownersOf } from '../stage/pod-view.ts';
 import type { IconName } from '../ui/index.ts';
@@ -267,12 +268,6 @@ function names(resource: string): readonly string[] {
 }
 
 const free = (resource: string, base: string): string => freeName(new Set(names(resource)), base);
-
-/** `web`, then `web-2`, `web-3`; with a first number, `node-1`, `node-2`. */
-function freeName(taken: ReadonlySet<string>, base: string, first?: number): string {
-  if (first === undefined && !taken.has(base)) return base;
-  for (let number = first ?? 2; ; number++) if (!taken.has(`${base}-${number}`)) return `${base}-${number}`;
-}
 
 export async function plant({ command, line: code, before = [], shows }: Planting): Promise<void> {
   for (const one of before) if ((await glass().actAndTell({ type: 'kubectl', line: one }, one))?.exitCode !== 0) return;

@@ -43,6 +43,8 @@ export interface PageSurroundings {
   readonly saved: SavedSessions;
   /** The session that an address names without holding it, such as `#start=three`. */
   readonly named?: (hash: string) => Promise<SessionFile | undefined>;
+  /** Whether the session of a link may be run; who says no tells the person why. Absent: all may. */
+  readonly admits?: (session: SessionFile) => Promise<boolean>;
   /** What a first visit begins with; absent: a fresh cluster. */
   readonly first?: SessionFile;
   /** Calls back once when the screen can show something new. */

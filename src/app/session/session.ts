@@ -71,7 +71,8 @@ export class Session {
   /** Starts with what the link says, else with what was saved, else afresh. */
   async open(hash: string): Promise<void> {
     if (this.world.attach && !standsAlone(hash)) return this.attach();
-    const linked = (await this.world.named?.(hash)) ?? (await this.taken(await foundInLink(hash)));
+    const asked = (await this.world.named?.(hash)) ?? (await this.taken(await foundInLink(hash)));
+    const linked = asked && (await this.world.admits?.(asked)) !== false ? asked : undefined;
     if (this.world.attach && !linked) return this.attach();
     const last = linked ? undefined : await foundLast(this.world.saved);
     const session = linked ?? (await this.taken(last)) ?? this.world.first ?? freshSession();

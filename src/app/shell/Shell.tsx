@@ -1,5 +1,6 @@
 import { useCallback, useState } from 'react';
 import { useStore } from 'zustand';
+import { stormDayOf } from '../../protocol/index.ts';
 import { useTexts } from '../i18n/index.ts';
 import { useSlide } from '../deck/useSlide.ts';
 import { Stage } from '../stage/Stage.tsx';
@@ -163,10 +164,7 @@ function UnderStage({ lesson, onLearn, onTour }: UnderStageProps) {
 
 /** Whether this is the storm of a day. Of a lesson's own the lesson tells. */
 const useStorms = (): boolean =>
-  useStore(
-    glass().playback,
-    ({ topology }) => topology?.storm !== undefined && glass().session.file.seed.startsWith('storm '),
-  );
+  useStore(glass().playback, ({ seed, topology }) => Boolean(topology && stormDayOf({ seed, topology })));
 
 interface MiddleProps {
   readonly state: ShellState;
@@ -201,7 +199,7 @@ function Middle({ state, open }: MiddleProps) {
       )}
       <div className={`shell__view ${past && !tells ? 'shell__view--past' : ''}`}>
         <View state={state} told={tale !== null} open={open} />
-        {!exploring && !text && !ways && !comparing && !isOfCourse(lesson) && (
+        {!exploring && !text && !ways && !comparing && !storms && !isOfCourse(lesson) && (
           <Ending onShare={() => open({ dialog: 'share' })} onWays={() => open({ ways: true })} />
         )}
         {storms && !tells && <StormEnd />}

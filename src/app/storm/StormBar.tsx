@@ -1,7 +1,10 @@
+import { useEffect, useState } from 'react';
+import { useStore } from 'zustand';
 import { scoreOf } from '../../lessons/storm/score.ts';
 import { useSay } from '../lesson/words.ts';
 import { glass } from '../store/index.ts';
 import { Button } from '../ui/index.ts';
+import { Preparation } from './Preparation.tsx';
 import { Strip } from './Strip.tsx';
 import { useMinutes, usePhase } from './use-storm.ts';
 import { coinsText, words } from './words.ts';
@@ -9,18 +12,22 @@ import { coinsText, words } from './words.ts';
 /** As long before it as one needs to sit down. */
 const LEAD_US = 5_000_000;
 
-/** Under the stage: what preparing costs, and then how it goes, minute by minute. */
+/** Under the stage: the way to prepare, and then how it goes, minute by minute. */
 export function StormBar() {
   const say = useSay();
   const phase = usePhase();
   const minutes = useMinutes();
+  const isTouched = useStore(glass().playback, ({ done }) => done > 0);
   const storm = glass().playback.getState().topology?.storm;
   if (!storm || phase === 'none') return <div className="act-bar" />;
   if (phase === 'before')
     return (
       <div className="act-bar">
-        <span className="act-bar__wait storm__prices">{say(words.prices)}</span>
-        <Button look="primary" onClick={() => glass().skip([storm.fromUs - LEAD_US, 'storm', ''])}>
+        <Prepare look={isTouched ? 'plain' : 'primary'} label={say(words.prepare)} />
+        <Button
+          look={isTouched ? 'primary' : 'plain'}
+          onClick={() => glass().skip([storm.fromUs - LEAD_US, 'storm', ''])}
+        >
           {say(words.come)}
         </Button>
       </div>
@@ -28,9 +35,27 @@ export function StormBar() {
   const of = Math.round((storm.toUs - storm.fromUs) / 60_000_000);
   return (
     <div className="act-bar">
-      <span>{say(words.minute, { at: Math.min(of, minutes.length + 1), of })}</span>
+      <span className="storm__minute">{say(words.minute, { at: Math.min(of, minutes.length + 1), of })}</span>
       <Strip minutes={minutes} />
       <b>{say(words.coins, { coins: coinsText(scoreOf(minutes)) })}</b>
+      {phase === 'during' && <Prepare look="plain" label={say(words.change)} />}
     </div>
+  );
+}
+
+/** Time stands while somebody makes up their mind. */
+function Prepare({ look, label }: { readonly look: 'plain' | 'primary'; readonly label: string }) {
+  const [isOpen, setOpen] = useState(false);
+  useEffect(() => {
+    const goOn = isOpen ? glass().holdTime() : undefined;
+    return () => void goOn?.();
+  }, [isOpen]);
+  return (
+    <>
+      <Button look={look} onClick={() => setOpen(true)}>
+        {label}
+      </Button>
+      {isOpen && <Preparation onClose={() => setOpen(false)} />}
+    </>
   );
 }

@@ -1,14 +1,15 @@
 import { useState } from 'react';
-import { scoreOf, stripOf } from '../../lessons/storm/score.ts';
+import { foulOf } from '../../lessons/storm/rules.ts';
+import { costOf, scoreOf, stripOf } from '../../lessons/storm/score.ts';
 import { stormOf } from '../../lessons/storm/draw.ts';
-import type { StormMinute } from '../../protocol/index.ts';
+import { stormDayOf, type StormMinute } from '../../protocol/index.ts';
 import { useShareAddress } from '../export/share-address.ts';
 import { useSay } from '../lesson/words.ts';
-import { glass } from '../store/index.ts';
+import { glass, matches } from '../store/index.ts';
 import { Button, copyText, Icon, IconButton } from '../ui/index.ts';
 import { Strip } from './Strip.tsx';
 import { useMinutes, usePhase } from './use-storm.ts';
-import { coinsText, words } from './words.ts';
+import { coinsText, foulWords, words } from './words.ts';
 
 /** What came of a storm, once it is over. */
 export function StormEnd() {
@@ -21,6 +22,18 @@ export function StormEnd() {
   return <Result minutes={minutes} onClose={() => setClosed(true)} />;
 }
 
+/** Of the pods behind the shop's Service, and of every version that its Deployment had. */
+function shopImages(): readonly (readonly string[])[] {
+  const { world } = glass();
+  const matchLabels = world.object('services/default/shop')?.object['spec']?.selector ?? {};
+  return ['pods', 'replicasets']
+    .flatMap((resource) => world.byResource.keys(resource).filter((key) => key.startsWith(`${resource}/default/`)))
+    .map((key) => world.object(key)!.object)
+    .map((object) => object['spec'].template ?? object)
+    .filter(({ metadata }) => matches({ matchLabels }, metadata.labels ?? {}))
+    .map(({ spec }) => spec.containers.map(({ image }: { readonly image: string }) => image));
+}
+
 interface ResultProps {
   readonly minutes: readonly StormMinute[];
   readonly onClose: () => void;
@@ -30,15 +43,19 @@ function Result({ minutes, onClose }: ResultProps) {
   const say = useSay();
   const [copied, setCopied] = useState(false);
   const address = useShareAddress(null);
-  const { seed } = glass().session.file;
+  const { file } = glass().session;
+  const day = stormDayOf(file) ?? '';
+  // As the storm left it: what is done afterwards changes nothing.
+  const [foul] = useState(() => foulOf(file, shopImages()));
   const coins = coinsText(scoreOf(minutes));
   const sum = (of: (minute: StormMinute) => number): number => minutes.reduce((total, minute) => total + of(minute), 0);
   const failed = sum((minute) => minute.failed);
   const worst = minutes.reduce((most, minute) => (minute.failed > most.failed ? minute : most));
   const copy = async (): Promise<void> => {
     // Where the whole session is too long for a link, the storm itself is short.
-    const link = address || location.href.replace(/#.*$/, `#storm=${seed.slice('storm '.length)}`);
-    setCopied(await copyText(`Kubeglass · ${seed}\n${stripOf(minutes)} ${say(words.coins, { coins })}\n${link}`));
+    const link = address || location.href.replace(/#.*$/, `#storm=${day}`);
+    const score = say(words.coins, { coins }) + (foul ? ` (${say(words.practice)})` : '');
+    setCopied(await copyText(`Kubeglass · ${file.seed}\n${stripOf(minutes)} ${score}\n${link}`));
   };
   return (
     <section className="ending" aria-label={say(words.title)}>
@@ -59,12 +76,14 @@ function Result({ minutes, onClose }: ResultProps) {
         <li>
           {failed === 0 ? say(words.calm) : say(words.worst, { at: minutes.indexOf(worst) + 1, failed: worst.failed })}
         </li>
+        <li>{say(words.spent, { coins: Math.round(sum(costOf)) })}</li>
       </ul>
+      {foul && <p className="storm__foul">{say(foulWords[foul])}</p>}
       <div className="ending__ways">
         <Button look="primary" disabled={address === ''} onClick={() => void copy()}>
           {say(copied ? words.copied : words.copy)}
         </Button>
-        <Button onClick={() => glass().start(stormOf(seed.slice('storm '.length)))}>{say(words.again)}</Button>
+        <Button onClick={() => glass().start(stormOf(day))}>{say(words.again)}</Button>
       </div>
     </section>
   );

@@ -1,14 +1,16 @@
-import { type SessionFile, type StormEvent, type StormFault, workers } from '../../protocol/index.ts';
+import { PREPARATION_US, type SessionFile, type StormEvent, type StormFault, workers } from '../../protocol/index.ts';
 import { deployment, prepared, service } from '../cluster/prepared.ts';
 
 const SECOND_US = 1_000_000;
 const MINUTE_US = 60 * SECOND_US;
 /** The shop is open by then; ten minutes to prepare it, ten of storm. */
 const OPEN_US = 40 * SECOND_US;
-const FROM_US = OPEN_US + 10 * MINUTE_US;
+const FROM_US = OPEN_US + PREPARATION_US;
 const TO_US = FROM_US + 10 * MINUTE_US;
 /** Requests a second, before the crowd comes. */
 const QUIET = 12;
+/** Each request costs it processor time. */
+export const SHOP_IMAGE = 'registry.k8s.io/hpa-example';
 
 /** Numbers that follow from a text alone, the same everywhere. Source: mulberry32, in the public domain. */
 function drawer(text: string): (bound: number) => number {
@@ -67,7 +69,7 @@ export function stormOf(day: string, before: readonly string[] = []): SessionFil
       deployment({
         name: 'shop',
         replicas: 2,
-        image: 'registry.k8s.io/hpa-example',
+        image: SHOP_IMAGE,
         cpu: '200m',
         container: { resources: { requests: { cpu: '200m', memory: '64Mi' }, limits: { cpu: '300m' } } },
       }),

@@ -3,12 +3,17 @@ import type { StormMinute } from '../../protocol/index.ts';
 /** In hundredths of a coin: what an answered request earns, what a lost one costs, and what stands ready costs a minute. */
 const EARNED = 2;
 const LOST = 5;
-const POD = 40;
+const POD = 10;
+const PROCESSOR = 100;
 const MACHINE = 150;
 
+/** What stands ready costs a minute, in coins. */
+export const costOf = ({ pods, millicores, machines }: Omit<StormMinute, 'answered' | 'failed'>): number =>
+  (pods * POD + (millicores * PROCESSOR) / 1_000 + machines * MACHINE) / 100;
+
 /** What a minute has earned, in coins; below zero when it cost more. */
-const coinsOf = ({ answered, failed, pods, machines }: StormMinute): number =>
-  (answered * EARNED - failed * LOST - pods * POD - machines * MACHINE) / 100;
+const coinsOf = (minute: StormMinute): number =>
+  (minute.answered * EARNED - minute.failed * LOST) / 100 - costOf(minute);
 
 export const scoreOf = (minutes: readonly StormMinute[]): number =>
   Math.round(minutes.reduce((sum, minute) => sum + coinsOf(minute), 0));

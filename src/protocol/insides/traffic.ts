@@ -29,6 +29,8 @@ export interface StormMinute {
   readonly answered: number;
   readonly failed: number;
   readonly pods: number;
+  /** What these may use of processors together; one without a limit, all that its machine has. */
+  readonly millicores: number;
   readonly machines: number;
 }
 

@@ -39,6 +39,8 @@ export const notices = {
     story: 'There is no story called “{{name}}” here: choose one under Learn.',
     start: 'There is no cluster called “{{name}}” here: choose one in the menu at the top.',
   },
+  'link-forged':
+    'This link says that it holds the storm of a day, but its machines or its weather were changed. It was not opened: the true storm is under Learn.',
   'link-moment': 'The link asks for the moment “{{name}}”: write it in minutes and seconds, such as at=1:20.',
   'link-file': {
     elsewhere: 'The link names a file of another site: download {{name}} and drop it on this page.',

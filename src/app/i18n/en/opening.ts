@@ -31,6 +31,11 @@ export const opening = {
     title_one: 'A storm comes in {{count}} minute. Prepare the shop.',
     title_other: 'A storm comes in {{count}} minutes. Prepare the shop.',
     sub: 'Machines will be lost, and a crowd will come. More copies and more machines help, and cost something.',
+    lull: 'The storm holds its breath. You may still change the shop.',
+    over: 'The storm has passed.',
+    crowd: 'A crowd has come: {{rate}} requests a second.',
+    overrun: 'They queue: a copy answers only so many. More copies help, even now.',
+    served: 'The shop keeps up.',
     acts: {
       'power-off': 'The storm took the power of {{what}}.',
       'power-on': '{{what}} has power again.',

@@ -41,6 +41,8 @@ export const notices: Translation<typeof english> = {
     story: '“{{name}}” 이야기가 없습니다. 배우기에서 이야기를 고르세요.',
     start: '“{{name}}” 클러스터가 없습니다. 위쪽 메뉴에서 클러스터를 고르세요.',
   },
+  'link-forged':
+    '이 링크는 그날의 폭풍이라고 하지만 머신이나 날씨가 바뀌어 있어 열지 않았습니다. 진짜 폭풍은 배우기에서 시작하세요.',
   'link-moment': '링크의 시각 “{{name}}”을(를) 읽을 수 없습니다. at=1:20처럼 분과 초로 쓰세요.',
   'link-file': {
     elsewhere: '다른 사이트에 있는 파일입니다. {{name}} 파일을 내려받아 이 페이지에 끌어다 놓으세요.',

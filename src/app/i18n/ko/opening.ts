@@ -34,6 +34,11 @@ export const opening: Translation<typeof english> = {
     title_one: '{{count}}분 뒤에 폭풍이 옵니다. 가게를 준비하세요.',
     title_other: '{{count}}분 뒤에 폭풍이 옵니다. 가게를 준비하세요.',
     sub: '머신이 꺼지고 손님이 몰려옵니다. 복제본과 머신을 늘리면 도움이 되지만 비용이 듭니다.',
+    lull: '폭풍이 잠시 숨을 고릅니다. 지금도 가게를 바꿀 수 있습니다.',
+    over: '폭풍이 지나갔습니다.',
+    crowd: '손님이 몰려왔습니다. 1초에 요청 {{rate}}건입니다.',
+    overrun: '줄이 길어집니다. 복제본 하나가 받는 양에는 한계가 있으니 지금이라도 늘려 보세요.',
+    served: '가게가 잘 버티고 있습니다.',
     acts: {
       'power-off': '폭풍으로 {{what}}의 전원이 꺼졌습니다.',
       'power-on': '{{what}}에 다시 전원이 들어왔습니다.',

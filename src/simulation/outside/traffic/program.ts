@@ -27,7 +27,7 @@ const isMeant = (target: TrafficTarget, { service, port, host }: TrafficEnd): bo
 export interface StormBook {
   readonly fromUs: number;
   readonly toUs: number;
-  readonly ready: () => Pick<StormMinute, 'pods' | 'machines'>;
+  readonly ready: () => Pick<StormMinute, 'pods' | 'millicores' | 'machines'>;
 }
 
 const MINUTE_US = 60_000_000;
