@@ -203,3 +203,21 @@ test(
   },
   GUARD_MS,
 );
+
+test(
+  'who presses Next while a message is still on its way is not left waiting',
+  async () => {
+    const { page, complaints } = await kubeglass.open({ first: true }, '#lesson=the-house');
+    await says(page, 'Ask for a fourth.');
+    await command(page, { type: 'kubectl', line: 'scale deployment shop --replicas=4' });
+    await lesson(page).getByRole('radio', { name: 'Its machine' }).check();
+    await press(page, 'Check');
+    for (const sentence of ['only door', 'writes it down', 'one pod is missing', 'chooses a machine', 'is its own']) {
+      await says(page, sentence);
+      await press(page, 'Next');
+    }
+    await says(page, 'So its machine starts it');
+    expect(complaints).toEqual([]);
+  },
+  GUARD_MS,
+);

@@ -49,7 +49,8 @@ export function Lesson({ id, onEnd, onLesson }: LessonProps) {
   const sentence = sentenceOf(player, state);
   return (
     <section ref={band} className="lesson" aria-label={say(frame.lesson)}>
-      {player.moment?.scene && <Shown scene={player.moment.scene} />}
+      {/* A message that is still on its way would hold time in the past, where what is waited for never comes. */}
+      {player.moment?.scene && !state.waits && <Shown scene={player.moment.scene} />}
       <p className="lesson__place">
         <b>{say(title)}</b>
         <span
