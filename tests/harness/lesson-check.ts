@@ -10,6 +10,8 @@ export function problemsOf(lesson: Lesson): readonly string[] {
   const problems: string[] = [];
   const run = new LessonRun(lesson.session);
   if (lesson.isMet(run.seen)) problems.push('goal: is met before anything was done');
+  for (const [key, { pod }] of run.seen.tables.objects)
+    if (pod?.status === 'ContainerCreating') problems.push(`session: begins while ${key} is still being made`);
   for (const step of lesson.steps) {
     const found = [...played(lesson, step, run), ...unsaid(lesson, step, run), ...misworded(lesson, step, run.seen)];
     problems.push(...found.map((problem) => `${step.id}: ${problem}`));
