@@ -45,3 +45,9 @@ test('what is said of the users: the share that fails since it began, and that i
   );
   expect([1, 0.7, 0.5, 0.2, 0.05].map(fortuneOf)).toEqual(['none', 'most', 'second', 'fifth', 'few']);
 });
+
+test('one good second ends an outage of all, and not the loss of every third', () => {
+  const after = (failed: number): string =>
+    fortuneOf(failingShare([1, 2, 3, 4].map((at) => tally(at, 12 - failed, failed)).concat(tally(5, 12)), 5 * SECOND));
+  expect([after(12), after(4)]).toEqual(['well', 'fourth']);
+});

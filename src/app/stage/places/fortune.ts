@@ -35,6 +35,9 @@ export function marksOf(tallies: readonly TallyRecord[], nowUs: number, count: n
 
 /** So long without a failure, and it is over. */
 const OVER_US = 3_000_000;
+/** It is over sooner when so many in a row were answered that luck would do this less often. */
+const NO_LUCK = 0.001;
+const SECOND_US = 1_000_000;
 /** A share is told of no more than this, so that it follows what happens. */
 const RECENT_US = 20_000_000;
 
@@ -47,7 +50,10 @@ export function failingShare(tallies: readonly TallyRecord[], nowUs: number): nu
   if (!recent.some(({ atUs, failed }) => failed > 0 && atUs > nowUs - OVER_US)) return 0;
   const first = recent.findIndex(({ failed }) => failed > 0);
   const [answered, failed] = sumOf(recent.slice(first));
-  return failed / (answered + failed);
+  const share = failed / (answered + failed);
+  const lastUs = recent.findLast((tally) => tally.failed > 0)!.atUs;
+  const [since] = sumOf(recent.filter(({ atUs }) => atUs >= lastUs + SECOND_US));
+  return (1 - share) ** since < NO_LUCK ? 0 : share;
 }
 
 /** How many were answered, and how many not. */
