@@ -204,6 +204,16 @@ test(
   GUARD_MS,
 );
 
+test('on a phone the Service of which a lesson speaks is on the stage', async () => {
+  const { page } = await kubeglass.open({ first: true, size: phone, touch: true }, '#lesson=names-stay');
+  await says(page, 'Drag it out.');
+  const bottom = (what: Locator): Promise<number> => what.evaluate((element) => element.getBoundingClientRect().bottom);
+  const stage = page.getByRole('region', { name: 'Stage' });
+  await expect
+    .poll(() => bottom(stage.getByRole('group', { name: 'Service shop' })), { timeout: 20_000 })
+    .toBeLessThan(await bottom(stage));
+});
+
 test(
   'who presses Next while a message is still on its way is not left waiting',
   async () => {

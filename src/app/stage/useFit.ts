@@ -19,10 +19,12 @@ const MOST_ZOOM = 1.3;
 const LARGE_ZOOM = 2.5;
 
 /** Keeps the whole stage in view until somebody moves it; on a narrow screen its width, with the rest below. */
-export function useFit({ width, height, narrow, tight, fleet, bar }: Layout, large = false) {
+export function useFit({ width, height, narrow, tight, fleet, bar, services }: Layout, large = false) {
   const { setViewport } = useReactFlow();
   const room = useStore((state) => state.width);
   const depth = useStore((state) => state.height);
+  // A narrow stage has room to spare below, or is moved; a row of Services takes that room from a tight one.
+  const foot = fleet ? LEGEND : tight && (!narrow || services.size > 0) ? LOW_TRAY : narrow ? 0 : TRAY;
   const moved = useRef(false);
   const fitted = useRef<Viewport>({ x: 0, y: 0, zoom: 0 });
   const fitNow = useCallback(() => {
@@ -30,7 +32,6 @@ export function useFit({ width, height, narrow, tight, fleet, bar }: Layout, lar
     if (room === 0 || depth === 0) return;
     const margin = narrow ? 16 : MARGIN;
     const above = depth < LOW ? LOW_MARGIN : margin;
-    const foot = fleet ? LEGEND : narrow ? 0 : tight ? LOW_TRAY : TRAY;
     const byWidth = (room - 2 * margin) / width;
     const zoom = Math.min(
       large ? LARGE_ZOOM : MOST_ZOOM,
@@ -51,7 +52,7 @@ export function useFit({ width, height, narrow, tight, fleet, bar }: Layout, lar
     if (!narrow) document.documentElement.style.setProperty('--stage-left', `${Math.round(x)}px`);
     fitted.current = { x, y, zoom };
     void setViewport(fitted.current);
-  }, [setViewport, room, depth, width, height, narrow, tight, fleet, bar, large]);
+  }, [setViewport, room, depth, width, height, narrow, tight, foot, bar, large]);
   useEffect(() => {
     if (!moved.current) fitNow();
   }, [fitNow]);

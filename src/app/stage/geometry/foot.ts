@@ -51,12 +51,15 @@ export function footOf(input: LayoutInput, way: Way, y: number): Foot {
 
 const shownServices = ({ services = [] }: LayoutInput): readonly string[] => services.slice(0, MOST_SERVICES);
 
+/** A row in equal parts. */
+function sharing(keys: readonly string[], row: Rect, gap: number): Map<string, Rect> {
+  const share = (row.width + gap) / Math.max(1, keys.length);
+  return new Map(keys.map((key, index) => [key, { ...row, x: row.x + index * share, width: share - gap }]));
+}
+
 function wideFoot(input: LayoutInput, { width, scale }: Way, y: number): Foot {
   const keys = shownServices(input);
-  const share = (width + ROW_GAP * scale) / Math.max(1, keys.length);
-  const services = new Map(
-    keys.map((key, index) => [key, { x: index * share, y, width: share - ROW_GAP * scale, height: SERVICE * scale }]),
-  );
+  const services = sharing(keys, { x: 0, y, width, height: SERVICE * scale }, ROW_GAP * scale);
   const top = keys.length === 0 ? y : y + (SERVICE + ROW_GAP) * scale;
   const pill = { y: top, width: 138 * scale, height: PILL * scale };
   // The corner stays free for the buttons of the view.
@@ -102,15 +105,20 @@ function narrowFoot(input: LayoutInput, { width }: Way, from: number): Foot {
   };
 }
 
-/** In one line, and no more than their names. */
-function tightFoot(input: LayoutInput, { width }: Way, y: number): Foot {
+const LOW_SERVICE = 30;
+const LOW_GAP = 8;
+
+/** In one line, and no more than their names. Under a lesson on a phone two Services have a line before it: lessons speak of them. */
+function tightFoot(input: LayoutInput, { width }: Way, from: number): Foot {
+  const keys = input.tall ? shownServices(input).slice(0, 2) : [];
+  const y = keys.length === 0 ? from : from + LOW_SERVICE + LOW_GAP;
   const corner = tightCorner(width, y);
   const users = input.users ? { x: 0, y, width: 120, height: corner.height } : undefined;
   const left = users ? users.width + GUTTER : 0;
   const outsiders = rowOf(outsidersOf(input), corner, GUTTER / 2, left + LEAST_WAITING / 2 + GUTTER);
   return {
-    services: new Map(),
-    moreServices: input.services?.length ?? 0,
+    services: sharing(keys, { x: 0, y: from, width, height: LOW_SERVICE }, LOW_GAP),
+    moreServices: (input.services?.length ?? 0) - keys.length,
     outsiders,
     ...(users ? { users } : {}),
     waiting: { x: left, y, width: leftOf(outsiders, corner) - GUTTER - left, height: PILL },

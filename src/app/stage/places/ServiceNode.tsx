@@ -24,6 +24,8 @@ export type ServiceNodeType = Node<
 
 /** Less than this and only the name and a number have room. */
 const SLIM = 420;
+/** Less than this and not even the word Service has. */
+const LEAST_WORDED = 200;
 
 /** A name that stays while pods come and go. It is no machine: the line around it is dashed, and its rules live in every kube-proxy. */
 export const ServiceNode = memo(function ServiceNode({
@@ -43,7 +45,7 @@ export const ServiceNode = memo(function ServiceNode({
   return (
     <div
       ref={element}
-      className={`service ${trouble ? 'service--bad' : ''} ${selected ? 'is-selected' : ''}`}
+      className={`service ${width < LEAST_WORDED ? 'service--least' : ''} ${trouble ? 'service--bad' : ''} ${selected ? 'is-selected' : ''}`}
       style={{ width, height, ...scaleStyle(scale) }}
     >
       <div className="service__name">
