@@ -27,6 +27,7 @@ export interface PodButtonProps {
 
 /** Among more pods than this none has a birth or an end of its own to be watched: each would cost a layer. */
 const CROWD = 100;
+const LEAST_WITH_FOOT = 56;
 
 /** A pod on its node: name, phase by colour and shape, containers, its owner's stripe. */
 export const PodButton = memo(function PodButton({
@@ -61,6 +62,7 @@ export const PodButton = memo(function PodButton({
   const classes = [
     classOf(view, tone, size, stripe),
     still || size === 'dot' ? 'pod--still' : '',
+    size === 'card' && height < LEAST_WITH_FOOT ? 'pod--low' : '',
     lost ? 'pod--lost' : '',
     gone ? 'pod--gone' : '',
     marked,

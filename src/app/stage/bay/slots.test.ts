@@ -30,7 +30,7 @@ test('nothing new, same map', () => {
 
 test('large cards as long as they fit, then cards, tiles and dots', () => {
   const field = { width: 310, height: 140 };
-  expect([3, 6, 7, 20, 21, 90].map((places) => gridFor(places, field).size)).toEqual([
+  expect([3, 9, 10, 20, 21, 90].map((places) => gridFor(places, field).size)).toEqual([
     'large',
     'card',
     'tile',
@@ -42,10 +42,10 @@ test('large cards as long as they fit, then cards, tiles and dots', () => {
 
 test('once drawn smaller, pods grow again only when there is room to spare', () => {
   const field = { width: 310, height: 140 };
-  let grid = gridFor(6, field);
-  const sizes = [6, 7, 6, 5, 4, 5, 7].map((places) => (grid = nextGrid(grid, places, field)).size);
+  let grid = gridFor(9, field);
+  const sizes = [9, 10, 9, 8, 6, 8, 10].map((places) => (grid = nextGrid(grid, places, field)).size);
   expect(sizes).toEqual(['card', 'tile', 'tile', 'tile', 'card', 'card', 'tile']);
-  expect(nextGrid(grid, 8, field)).toBe(grid);
+  expect(nextGrid(grid, 11, field)).toBe(grid);
 });
 
 test('a place is found again by its corner', () => {

@@ -54,6 +54,8 @@ const sizes: readonly {
 }[] = [
   { size: 'large', width: 94, height: 98, gap: 9 },
   { size: 'card', width: 94, height: 58, gap: 7 },
+  // Without its foot: one more pod must not take their names from all.
+  { size: 'card', width: 94, height: 39, gap: 5 },
   { size: 'tile', width: 57, height: 30, gap: 6 },
   { size: 'dot', width: 30, height: 29, gap: 4 },
   { size: 'dot', width: 17, height: 17, gap: 4 },
