@@ -295,7 +295,8 @@ export class TokenPainter {
 
   /** The way of a token: where it goes faintly, where it came from clearly. */
   private drawTrail({ message, route, share }: DrawnToken): void {
-    if (message.kind === 'heartbeat') return;
+    // What a cut holds up goes no way: its line would mend the cut for the eye.
+    if (message.kind === 'heartbeat' || message.fate === 'held') return;
     const colour = this.palette[message.kind];
     this.trace(route.points, colour, 2, 0.16);
     this.trace(partOf(route, share), colour, 2.4, 0.6);
