@@ -62,6 +62,9 @@ test('a challenge is over when users are served, whatever was done for it', asyn
   // Not as the solution has it: the pods are called what the Service looks for.
   await command(page, { type: 'kubectl', line: 'kubectl label pods -l app=shop app=store --overwrite' });
   await lesson.getByRole('heading', { name: /^The Service looked for "store"/ }).waitFor({ timeout: 60_000 });
+  await lesson.getByRole('button', { name: 'Watch it, message by message' }).click();
+  await page.getByRole('region', { name: 'Story' }).getByText('A user asks for shop.').waitFor();
+  await page.getByRole('button', { name: 'Leave the story' }).click();
   await lesson.getByRole('button', { name: 'Next' }).click();
   await lesson.getByRole('heading', { name: /changes made: 1\.$/ }).waitFor();
   expect(complaints).toEqual([]);

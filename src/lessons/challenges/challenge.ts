@@ -1,5 +1,6 @@
 import type { SessionFile } from '../../protocol/index.ts';
-import type { Asking, Doing, Lesson, Seen, Words } from '../lesson.ts';
+import { nameOf, serving } from '../cluster/read.ts';
+import type { Asking, Doing, Lesson, Seen, Told, Words } from '../lesson.ts';
 
 /** A cluster that does not do what somebody wants of it, told as that somebody would. */
 export interface Challenge {
@@ -20,9 +21,22 @@ export interface Challenge {
   readonly par: number;
   /** What it was, and how one finds that out. */
   readonly cause: { readonly title: Words; readonly sub: Words };
+  /** What shows the repair at work; absent: the birth of the youngest pod that answers. */
+  readonly story?: Told;
   readonly question: Omit<Asking, 'kind' | 'id'>;
   readonly further: Words;
 }
+
+const youngest: Told = {
+  id: 'birth',
+  about: (seen) =>
+    serving(seen, '')
+      .map((pod) => `pods/default/${nameOf(pod)}`)
+      .at(-1),
+};
+
+/** For a repair that brings no new pod: the way of a request that gets through at last. */
+export const wayToShop: Told = { id: 'request', about: () => 'services/default/shop' };
 
 /** To look around changes nothing. */
 const LOOKS =
@@ -41,7 +55,7 @@ function clockOf(us: number): string {
 
 /** A challenge in the form of a lesson: a ticket, whatever repairs it, and what it was. */
 export function challenge({ session, solution, halfway, isWell, par, question, cause, ...rest }: Challenge): Lesson {
-  const { id, title, ticket, known, hints, further } = rest;
+  const { id, title, ticket, known, hints, further, story = youngest } = rest;
   return {
     id,
     title,
@@ -66,7 +80,7 @@ export function challenge({ session, solution, halfway, isWell, par, question, c
         ...(halfway && { halfway }),
         deed: solution,
       },
-      { kind: 'tell', id: 'cause', ...cause },
+      { kind: 'tell', id: 'cause', ...cause, story },
       {
         kind: 'tell',
         id: 'par',

@@ -1,7 +1,7 @@
 import { kubectl } from '../cluster/deeds.ts';
 import { deployment, prepared } from '../cluster/prepared.ts';
 import { areServed } from '../cluster/read.ts';
-import { challenge } from './challenge.ts';
+import { challenge, wayToShop } from './challenge.ts';
 
 const service = JSON.stringify({
   apiVersion: 'v1',
@@ -44,6 +44,7 @@ export const lostLabel = challenge({
   // Users keep the address of a Service that was deleted.
   solution: ({ tables }) =>
     tables.objects.has('services/default/shop') ? kubectl('kubectl set selector service shop app=shop') : undefined,
+  story: wayToShop,
   par: 2,
   cause: {
     title: {

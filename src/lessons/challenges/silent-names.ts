@@ -2,7 +2,7 @@ import { workers } from '../../protocol/index.ts';
 import { kubectl } from '../cluster/deeds.ts';
 import { deployment, prepared, service } from '../cluster/prepared.ts';
 import { areServed } from '../cluster/read.ts';
-import { challenge } from './challenge.ts';
+import { challenge, wayToShop } from './challenge.ts';
 
 const page = 'server { listen 80; location / { proxy_pass http://cart; } }';
 const settings = JSON.stringify({
@@ -72,6 +72,7 @@ export const silentNames = challenge({
     },
   ],
   solution: () => kubectl(`kubectl patch networkpolicy shop -p '${JSON.stringify({ spec: { egress: [cart, DNS] } })}'`),
+  story: wayToShop,
   par: 5,
   cause: {
     title: {
