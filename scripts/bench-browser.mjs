@@ -2,6 +2,7 @@
 // is what `window.kubeglass.frameStats()` tells, and the main thread's whole task time per frame as the browser itself counts it.
 import { chromium } from 'playwright-core';
 import { measureFleet } from './bench-fleet.mjs';
+import { measureMinutes, measureOpening } from './bench-minutes.mjs';
 import { measureLoad, measureUpdate, measureWorld } from './bench-page.mjs';
 import { findBrowser } from './browser.mjs';
 import { ensureBuilt, dist } from './fresh-build.mjs';
@@ -9,6 +10,8 @@ import { serveFolder } from './static-server.mjs';
 
 const measurements = {
   load: measureLoad,
+  opening: measureOpening,
+  minutes: measureMinutes,
   small: (browser, address) => measureUpdate(browser, address, { nodes: 20, pods: 300 }),
   middle: (browser, address) => measureUpdate(browser, address, { nodes: 60, pods: 2_000 }),
   fleet: measureFleet,

@@ -18,7 +18,7 @@ const deployment = (name, replicas, image) =>
   });
 
 /** Runs `during` for `seconds` and answers what frames took meanwhile, in ms. `cpuMs`: processor time of the main thread per frame, which other work on the machine changes least. */
-async function framesOf(page, seconds, during = async () => {}) {
+export async function framesOf(page, seconds, during = async () => {}) {
   const debug = await page.context().newCDPSession(page);
   await debug.send('Performance.enable', { timeDomain: 'threadTicks' });
   const taskSeconds = async () =>
@@ -72,7 +72,7 @@ async function painted(page, leastPods) {
 
 const apply = (page, manifest) =>
   page.evaluate((text) => void globalThis.kubeglass.command({ type: 'apply', manifest: text }), manifest);
-const advance = (page, toMs) =>
+export const advance = (page, toMs) =>
   page.evaluate(async (ms) => {
     await globalThis.kubeglass.command({ type: 'advance', toUs: ms * 1_000 });
     await globalThis.kubeglass.when((state) => state.nowMs >= ms, { timeoutMs: 300_000 });

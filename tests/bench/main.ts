@@ -6,7 +6,7 @@ import { doors } from './doors.ts';
 import { endurance } from './endurance.ts';
 import { wakeUps } from './engine.ts';
 import { http, terminal } from './http.ts';
-import { fleet, load, middle, page, world } from './page.ts';
+import { fleet, load, middle, newcomer, page, world } from './page.ts';
 import { fork } from './replay.ts';
 import { running } from './running.ts';
 import { scheduler } from './scheduler.ts';
@@ -29,13 +29,14 @@ const benches: Record<string, () => Figure | Figure[] | Promise<Figure[]>> = {
   endurance: () => endurance(minutes),
   bundles,
   load,
+  newcomer,
   page,
   middle,
   fleet,
   world,
 };
 /** `npm run bench:browser`: what a person sees of it. */
-const inBrowser = ['bundles', 'load', 'page', 'middle', 'fleet', 'world', 'scrub'];
+const inBrowser = ['bundles', 'load', 'newcomer', 'page', 'middle', 'fleet', 'world', 'scrub'];
 
 function wanted(): { names: readonly string[]; json: boolean; minutes: number } {
   const { values } = parseArgs({

@@ -25,6 +25,20 @@ export function load(): Figure[] {
   ];
 }
 
+/** What somebody waits for in their first minutes. */
+export function newcomer(): Figure[] {
+  const measured = { ...inBrowser('opening'), ...inBrowser('minutes') };
+  return [
+    ['page: the shop with its pods and users on the screen, median of five', 'shopMs', '≤ 1,500'],
+    ['… with the processor throttled to a quarter', 'throttledMs', '≤ 2,000'],
+    ['… frame interval there while pods are born, p50', 'birthP50', '≤ 18'],
+    ['… and p95', 'birthP95', ''],
+    ['a lesson, from the click to its first sentence', 'lessonMs', '≤ 500'],
+    ['the story of a pod in a session of an hour, likewise', 'storyMs', '≤ 300'],
+    ['the past is played: frame interval p95', 'pastP95', '≤ 18'],
+  ].map(([name, key, target]) => ({ name, value: measured[key], unit: 'ms', target }));
+}
+
 function frames(
   during: string,
   { workP50, workP95, cpuMs, intervalP50, intervalP95 }: Measured,
