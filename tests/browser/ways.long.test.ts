@@ -64,6 +64,10 @@ test('who tries to lose fewer is told how, and what came of it', async () => {
   const end = page.getByRole('region', { name: 'All is well again.' });
   await pull();
   await end.getByText(/^\d+ requests got no answer/).waitFor();
+  await end.getByText(/the scheduler chose node-[13], and the kubelet/).waitFor();
+  // Not the seven minutes after which the page has looked.
+  await end.getByText(/^After (5 min \d+ s|6 min( \d s)?) as many copies/).waitFor();
+  await end.getByRole('button', { name: 'Play it again' }).waitFor();
   await end.getByRole('button', { name: 'Try to lose fewer' }).click();
   await caption.getByText(/^Last time \d+ requests got no answer\. Can you lose none\?$/).waitFor();
   const drained = command(page, { type: 'kubectl', line: 'drain node-2 --ignore-daemonsets --delete-emptydir-data' });

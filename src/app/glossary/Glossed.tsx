@@ -8,8 +8,19 @@ import './glossary.css';
 /** A sentence whose special words explain themselves when they are pressed. */
 export function Glossed({ text }: { readonly text: string }) {
   const language = useLanguage();
-  return glossed(text, language).map((piece, index) =>
-    piece.term ? <Word key={index} text={piece.text} term={piece.term} /> : piece.text,
+  const pieces = glossed(text, language);
+  // A line may end after any button: the full stop or the particle that follows a word must not begin the next one.
+  const tailOf = (index: number): string =>
+    pieces[index]?.term && !pieces[index + 1]?.term ? /^\S*/.exec(pieces[index + 1]?.text ?? '')![0] : '';
+  return pieces.map((piece, index) =>
+    piece.term ? (
+      <span key={index} className="term__whole">
+        <Word text={piece.text} term={piece.term} />
+        {tailOf(index)}
+      </span>
+    ) : (
+      piece.text.slice(tailOf(index - 1).length)
+    ),
   );
 }
 

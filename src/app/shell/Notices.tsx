@@ -105,7 +105,7 @@ function NoticeCard({ notice, presenting }: { readonly notice: Notice; readonly 
   );
 }
 
-/** What was done as a command line: pressed, it stands at the terminal's prompt. */
+/** What was done as a command line: pressed, it stands at the terminal's prompt, with the manifest or patch that is left out here. */
 function Code({ code }: { readonly code: string }) {
   const { t } = useTexts('terminal');
   const { t: tNotices } = useTexts('notices');
@@ -115,7 +115,7 @@ function Code({ code }: { readonly code: string }) {
   if (!code.startsWith('kubectl ')) return <code className="notice__code">{code}</code>;
   return (
     <button className="notice__line" title={t('useLine', { line: code })} onClick={() => glass().offerLine(code)}>
-      <code className="notice__code">{code}</code>
+      <code className="notice__code">{code.replace(/<<'EOF'\n.*/s, '…').replace(/ -p '\{.*/, ' …')}</code>
     </button>
   );
 }

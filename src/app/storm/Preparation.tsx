@@ -101,5 +101,5 @@ function carryOut(lines: readonly string[], newMachines: number): void {
     taken.add(target);
     void glass().actAndTell({ type: 'fault', fault: 'add-node', target }, `fault add-node ${target}`);
   }
-  for (const line of lines) void glass().actAndTell({ type: 'kubectl', line }, line.replace(/'\{.*/, '…'));
+  for (const line of lines) void glass().actAndTell({ type: 'kubectl', line }, line);
 }

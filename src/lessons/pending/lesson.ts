@@ -173,7 +173,7 @@ export const pending: Lesson = {
       types: true,
       title: { en: 'Ask for a second "report".', ko: '"report"를 하나 더 요청해 보세요.' },
       sub: { en: 'Each of them needs two cores of four.', ko: '하나에 코어 4개 중 2개가 필요합니다.' },
-      isDone: (seen) => wanted(seen, 'report') >= 2,
+      isDone: (seen) => wanted(seen, 'report') >= 2 && reports(seen).length >= 2,
       hints: [
         {
           en: 'kubectl scale deployment report, and then --replicas= with the number.',
