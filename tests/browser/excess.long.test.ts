@@ -74,14 +74,17 @@ test('in seven million characters one can still type', async () => {
   await command(page, { type: 'pause' });
   await page.getByRole('tab', { name: 'Manifest' }).click();
   await page.getByRole('textbox', { name: 'Manifest' }).click();
-  await paste(page, 'key: value\n', 640_000);
   const workMs = await workMeter(page);
+  const idle = await workMs();
+  await paste(page, 'key: value\n', 640_000);
+  const pasteMs = (await workMs()) - idle;
   // The editor goes on reading for a moment.
   await page.waitForTimeout(3_000);
   const before = await workMs();
   for (const letter of 'abcdefghij') await page.keyboard.type(letter);
   await page.getByRole('textbox', { name: 'Manifest' }).getByText('abcdefghij').waitFor();
-  expect((await workMs()) - before).toBeLessThan(1_500);
+  // Against going through the whole text once on this machine, whatever its speed.
+  expect(((await workMs()) - before) / 10).toBeLessThan(pasteMs / 2);
 });
 
 test('a file let go over the stage is what it says it is: a manifest, a session, or nothing', async () => {

@@ -4,7 +4,7 @@ import { yaml } from '@codemirror/lang-yaml';
 import { bracketMatching, indentOnInput } from '@codemirror/language';
 import { lintGutter, setDiagnostics } from '@codemirror/lint';
 import { search, searchKeymap } from '@codemirror/search';
-import { EditorState, type Extension, Prec } from '@codemirror/state';
+import { type ChangeSet, EditorState, type Extension, Prec } from '@codemirror/state';
 import { EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view';
 import { useEffect, useRef } from 'react';
 import { excessOf, MAX_GIVEN } from '../../protocol/index.ts';
@@ -49,6 +49,16 @@ const withoutExcess = Prec.highest(
   }),
 );
 
+/** A text after changes. To join all its lines anew for each letter would leave megabytes of garbage. */
+function changedBy(text: string, changes: ChangeSet): string {
+  let [made, at] = ['', 0];
+  changes.iterChanges((from, to, _fromAfter, _toAfter, inserted) => {
+    made += text.slice(at, from) + inserted.toString();
+    at = to;
+  });
+  return made + text.slice(at);
+}
+
 /** A YAML editor. Tab indents; Escape, then Tab, leaves it, as CodeMirror does for the keyboard. */
 export function YamlEditor({
   label,
@@ -70,7 +80,7 @@ export function YamlEditor({
   useEffect(() => {
     const submit = Prec.highest(keymap.of([{ key: 'Mod-Enter', run: () => (calls.current.onSubmit(), true) }]));
     const changed = EditorView.updateListener.of((update) => {
-      if (update.docChanged) calls.current.onChange((held.current = update.state.doc.toString()));
+      if (update.docChanged) calls.current.onChange((held.current = changedBy(held.current, update.changes)));
     });
     const keys = keymap.of([...defaultKeymap, ...historyKeymap, ...searchKeymap, indentWithTab]);
     const named = EditorView.contentAttributes.of({
