@@ -160,9 +160,7 @@ test('where the only copy was on the lost machine, nobody says that users are fi
   }))!;
   await advanceTo(page, 90_000);
   await command(page, { type: 'fault', fault: 'power-off', target: stdout });
-  await advanceTo(page, 150_000);
-  await page.getByText('node-2 is back before its pods were replaced.').first().waitFor();
-  await advanceTo(page, 170_000);
+  await advanceTo(page, 160_000);
   await page.getByText('Users get no answer, and there is no new pod yet: why?').first().waitFor();
   expect(complaints).toEqual([]);
 });
@@ -179,10 +177,28 @@ test('a machine that comes back is said to be back, and no wait is offered that 
   await command(page, { type: 'fault', fault: 'power-on', target: 'node-2' });
   await page.getByText('node-2 is back. Kubernetes does not know it yet.').first().waitFor();
   expect(await page.getByRole('button', { name: 'Skip the wait' }).count()).toBe(0);
-  await advanceTo(page, 160_000);
+  await advanceTo(page, 150_000);
+  await page.getByText('node-2 is back before its pods were replaced.').first().waitFor();
+  await advanceTo(page, 170_000);
   await page
     .getByText(/^All is as you asked/)
     .first()
     .waitFor();
   expect(complaints).toEqual([]);
+});
+
+test('no wait is offered while a pod is being born', async () => {
+  const { page } = await kubeglass.open({ first: true, reducedMotion: true }, '');
+  await node(page, 'node-2').waitFor();
+  await command(page, { type: 'pause' });
+  const skip = page.getByRole('button', { name: 'Skip the wait' });
+  const type = (line: string, untilMs: number) =>
+    Promise.all([command(page, { type: 'kubectl', line }), advanceTo(page, untilMs)]);
+  await type('run deaf --image=busybox -- sleep 9999', 100_000);
+  await type('delete pod deaf --grace-period=600 --wait=false', 105_000);
+  await skip.waitFor();
+  await type('run new --image=httpd', 106_000);
+  await skip.waitFor({ state: 'detached' });
+  await advanceTo(page, 160_000);
+  await skip.waitFor();
 });

@@ -1,5 +1,6 @@
+import { nodeNameOf } from '../../protocol/index.ts';
 import { formatSpan, useTexts } from '../i18n/index.ts';
-import { glass, isPast, type PlaybackState } from '../store/index.ts';
+import { glass, instantOf, isPast, type PlaybackState } from '../store/index.ts';
 import { SkipButton } from '../truths/SkipButton.tsx';
 import { formOf, useCalm } from '../ui/index.ts';
 
@@ -9,11 +10,25 @@ const SECOND_US = 1_000_000;
 /** In a rollout each pod has its own wait, and they come and go by the dozen: nobody reads faster. */
 const READING_MS = 1_000;
 
+/** A pod that takes longer than this to be made is stuck, and no sight. */
+const BIRTH_US = 30_000_000;
+
+/** Whether a machine is making a new pod: who skipped a wait now would miss that. */
+function isBirth({ nowUs }: PlaybackState): boolean {
+  const { world } = glass();
+  return world.pendingPods.keys('').some((key) => {
+    const record = world.object(key)!;
+    const status = record.pod?.status;
+    const isMade = status === 'ContainerCreating' || (status === 'Pending' && nodeNameOf(record) !== '');
+    return isMade && nowUs - instantOf(record.object.metadata.creationTimestamp) < BIRTH_US;
+  });
+}
+
 /** The key, the object and the whole seconds left of the next wait, as one text; empty when there is none worth a word. */
 function nextWait(state: PlaybackState): string {
   const [wait] = state.upcoming;
   const leftUs = wait && !isPast(state) ? Math.ceil((wait[0] - state.nowUs) / SECOND_US) * SECOND_US : 0;
-  return leftUs < LEAST_US ? '' : `${wait![1]} ${wait![2]} ${leftUs}`;
+  return leftUs < LEAST_US || isBirth(state) ? '' : `${wait![1]} ${wait![2]} ${leftUs}`;
 }
 
 export const useWait = (): string => useCalm(glass().playback, nextWait, READING_MS);
