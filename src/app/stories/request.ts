@@ -192,6 +192,7 @@ export function requestFacts({ request, rule, service, hasPort, podAt }: Request
     serviceKey: service && `services/${service}`,
     client,
     clientKey,
+    balancer: packet.hops.find(isCloud)?.asked,
     clientPod: request.by.startsWith('pods/') ? request.by : undefined,
     node: entry?.machine,
     other: isElsewhere ? last.machine : undefined,

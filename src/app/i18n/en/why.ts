@@ -83,8 +83,7 @@ export const why: Readonly<Record<string, string>> = {
   'kube-proxy.synced': 'kube-proxy on {{machine}} wrote its rules anew: {{changed}} of {{services}} Services changed.',
   'kube-scheduler.bound':
     'kube-scheduler chose {{node}} for {{name}}: the best of {{feasible}} machines that could run it.',
-  'kube-scheduler.bound-only':
-    'kube-scheduler chose {{node}} for {{name}}: of {{evaluated}} machines no other could run it.',
+  'kube-scheduler.bound-only': 'kube-scheduler chose {{node}} for {{name}}: no other machine could run it.',
   'kube-scheduler.failed': 'kube-scheduler found no node for {{name}}: {{message}}',
   'kube-scheduler.lost-lease': 'kube-scheduler could not renew its Lease in time, so it stopped leading and exited.',
   'kube-scheduler.took-over':

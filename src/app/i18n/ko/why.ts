@@ -84,7 +84,7 @@ export const why: Readonly<Record<string, string>> = {
   'kube-scheduler.bound':
     'kube-scheduler가 {{name}} 파드의 자리로 {{node}} 노드를 골랐습니다. 실행할 수 있는 머신 {{feasible}}대 가운데 가장 알맞은 곳입니다.',
   'kube-scheduler.bound-only':
-    'kube-scheduler가 {{name}} 파드의 자리로 {{node}} 노드를 골랐습니다. 머신 {{evaluated}}대 가운데 이곳에서만 실행할 수 있었습니다.',
+    'kube-scheduler가 {{name}} 파드의 자리로 {{node}} 노드를 골랐습니다. 이곳에서만 실행할 수 있었습니다.',
   'kube-scheduler.failed': 'kube-scheduler가 {{name}} 파드를 둘 노드를 찾지 못했습니다: {{message}}',
   'kube-scheduler.lost-lease': 'kube-scheduler가 제때 Lease를 갱신하지 못해 리더에서 물러나 종료했습니다.',
   'kube-scheduler.took-over':

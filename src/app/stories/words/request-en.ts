@@ -10,11 +10,17 @@ export const request = {
     ],
   },
   asks: {
-    title: 'A user asks for {{service}}. The question arrives at {{node}}.',
+    title: [
+      { knows: 'balancer', say: 'A user asks for {{service}}, at the cloud’s load balancer.' },
+      'A user asks for {{service}}. The question arrives at {{node}}.',
+    ],
     sub: ['A Service is a name and no machine: every machine knows its rules.'],
   },
   sent: {
-    title: 'Your request for {{asked}} arrives at {{node}}.',
+    title: [
+      { knows: 'balancer', say: 'Your request for {{asked}} arrives at the cloud’s load balancer.' },
+      'Your request for {{asked}} arrives at {{node}}.',
+    ],
     sub: 'Every machine knows the rules of every Service, whichever you ask.',
   },
   balanced: {

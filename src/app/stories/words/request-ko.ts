@@ -10,11 +10,17 @@ export const request: Readonly<Record<keyof typeof english.request, BeatWords>> 
     ],
   },
   asks: {
-    title: '사용자가 {{service}}에 요청합니다. 요청이 {{node}}에 도착합니다.',
+    title: [
+      { knows: 'balancer', say: '사용자가 {{service}}에 요청합니다. 요청이 클라우드의 로드 밸런서에 도착합니다.' },
+      '사용자가 {{service}}에 요청합니다. 요청이 {{node}}에 도착합니다.',
+    ],
     sub: '서비스는 이름일 뿐 머신이 아닙니다. 모든 머신이 그 규칙을 압니다.',
   },
   sent: {
-    title: '{{asked}}(으)로 보낸 내 요청이 {{node}}에 도착합니다.',
+    title: [
+      { knows: 'balancer', say: '{{asked}}(으)로 보낸 내 요청이 클라우드의 로드 밸런서에 도착합니다.' },
+      '{{asked}}(으)로 보낸 내 요청이 {{node}}에 도착합니다.',
+    ],
     sub: '어느 머신에 물어도 됩니다. 모든 머신이 모든 서비스의 규칙을 압니다.',
   },
   balanced: {
