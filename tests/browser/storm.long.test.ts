@@ -24,6 +24,7 @@ test('the storm of a day: prepared, held out, and its result copied with a link 
   await page.getByRole('button', { name: 'Apply' }).click();
   await page.getByRole('button', { name: 'I am ready: let it come' }).click();
   await page.getByText('Minute 1 of 10').waitFor();
+  await page.getByRole('combobox', { name: 'Tempo' }).getByText('5×').waitFor();
   await advanceTo(page, 1_245_000);
   const result = page.getByRole('region', { name: 'Storm of the day' });
   await result.getByRole('heading', { name: /^The storm is over: \d+ coins\.$/ }).waitFor();

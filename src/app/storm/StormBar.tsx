@@ -11,12 +11,15 @@ import { coinsText, words } from './words.ts';
 
 /** As long before it as one needs to sit down. */
 const LEAD_US = 5_000_000;
+/** Two minutes for the whole storm: time enough to read, and to change something. */
+const STORM_SPEED = 5;
 
 /** Under the stage: the way to prepare, and then how it goes, minute by minute. */
 export function StormBar() {
   const say = useSay();
   const phase = usePhase();
   const minutes = useMinutes();
+  useStormTempo(phase === 'during');
   const isTouched = useStore(glass().playback, ({ done }) => done > 0);
   const storm = glass().playback.getState().topology?.storm;
   if (!storm || phase === 'none') return <div className="act-bar" />;
@@ -41,6 +44,18 @@ export function StormBar() {
       {phase === 'during' && <Prepare look="plain" label={say(words.change)} />}
     </div>
   );
+}
+
+/** Auto tempo would show every message, and take more than ten real minutes. A tempo that somebody chose is left alone. */
+function useStormTempo(rages: boolean): void {
+  useEffect(() => {
+    const { playback } = glass();
+    if (!rages || playback.getState().clock.mode !== 'auto') return;
+    glass().clock({ type: 'speed', speed: STORM_SPEED });
+    return () => {
+      if (playback.getState().fixedSpeed === STORM_SPEED) glass().clock({ type: 'speed', speed: 'auto' });
+    };
+  }, [rages]);
 }
 
 /** Time stands while somebody makes up their mind. */
