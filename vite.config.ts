@@ -2,7 +2,7 @@ import react from '@vitejs/plugin-react';
 import { createHash } from 'node:crypto';
 import { copyFileSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { build, defineConfig, type Plugin } from 'vite';
+import { build, defineConfig, type Plugin, type Rolldown } from 'vite';
 import { lateCode } from './scripts/late-code-plugin.mjs';
 import { licences } from './scripts/licences-plugin.mjs';
 import { styleNonce } from './src/app/ui/style-nonce.ts';
@@ -39,22 +39,42 @@ const policyMeta: Plugin = {
   ],
 };
 
-/** The simulation is the longest way to the first picture: its script stands before the page's own, and waits for nothing. */
+/** What makes a browser fetch the words of a language, once `simulation-worker.ts` has taken it out of its template. */
+function wordsOf(language: string, chunks: readonly Rolldown.OutputChunk[], html: string): string {
+  const words = chunks.find(({ facadeModuleId }) => facadeModuleId?.endsWith(`/i18n/${language}/all.ts`))!;
+  const files = [words.fileName, ...words.imports].filter((file) => !html.includes(file));
+  const links = files.map((file) => `<link rel="modulepreload" crossorigin href="./${file}">`);
+  return `<template id="words-${language}">${links.join('')}</template>`;
+}
+
+/** The simulation is the longest way to the first picture: its script stands before the page's own, and waits for nothing, not even for styles. */
 const simulationFirst: Plugin = {
   name: 'kubeglass:simulation-first',
   apply: 'build',
   transformIndexHtml: {
     order: 'post',
     handler: (html, { bundle, filename }) => {
-      const script = Object.values(bundle ?? {}).find(
-        (file) => file.type === 'chunk' && file.name === 'simulation-worker',
-      );
-      return script && filename.endsWith('index.html')
-        ? html.replace(
-            '<script type="module"',
-            `<script type="module" crossorigin src="./${script.fileName}"></script>\n    $&`,
-          )
-        : html;
+      const chunks = Object.values(bundle ?? {}).filter((file) => file.type === 'chunk');
+      const script = chunks.find(({ name }) => name === 'simulation-worker');
+      if (!script || !filename.endsWith('index.html')) return html;
+      const first = `<script type="module" async crossorigin src="./${script.fileName}"></script>`;
+      const lines = [wordsOf('en', chunks, html), wordsOf('ko', chunks, html), first, '$&'];
+      return html.replace('<script type="module"', lines.join('\n    '));
+    },
+  },
+};
+
+/** Has V8 compile these files beside the main thread while they come, and not function by function on it. To other engines it is a comment. */
+const compileHints: Plugin = {
+  name: 'kubeglass:compile-hints',
+  apply: 'build',
+  generateBundle: {
+    // It counts only as the first line, and Vite writes one of its own there.
+    order: 'post',
+    handler(_options, bundle) {
+      for (const file of Object.values(bundle))
+        if (file.type === 'chunk' && ['index', 'common', 'client', 'page'].includes(file.name))
+          file.code = `//# allFunctionsCalledOnLoad\n${file.code}`;
     },
   },
 };
@@ -113,7 +133,7 @@ const treeshake = { moduleSideEffects: [{ test: /\/src\/protocol\//, sideEffects
 export default defineConfig({
   // Relative, so that the same build works at the root of a host and under any sub-path.
   base: './',
-  plugins: [react(), policyMeta, simulationFirst, scripts, bundled.plugin()],
+  plugins: [react(), policyMeta, simulationFirst, compileHints, scripts, bundled.plugin()],
   worker: {
     format: 'es',
     plugins: () => [lateCode(), bundled.plugin()],

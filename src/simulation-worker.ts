@@ -2,7 +2,7 @@ import type { Foresight } from './protocol/index.ts';
 
 /** A served page shows a cluster that lives elsewhere; a link says which session it wants. */
 const isServed = document.querySelector('meta[name="kubeglass-served"]') !== null;
-const isLinked = /^#(s|start)=/.test(location.hash);
+const isLinked = /^#(s|z|start|lesson|story|storm|open)=/.test(location.hash);
 
 /** So long a session waits in its worker for somebody to ask for it. */
 const PATIENCE_MS = 60_000;
@@ -39,6 +39,11 @@ function forget(): void {
 // In the built page this file is a script of its own, the first: the simulation begins while the page's code is still on its way.
 if (isLinked) next = openAhead();
 else if (!isServed) foresee();
+// So do the words that a first visit is likely to want.
+const words = document.querySelector<HTMLTemplateElement>(
+  `#words-${navigator.language.startsWith('ko') ? 'ko' : 'en'}`,
+);
+if (words) document.head.append(words.content);
 
 /** A worker that no session has yet. */
 export function simulationWorker(): Worker {

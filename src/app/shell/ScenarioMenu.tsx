@@ -6,9 +6,7 @@ import { freshSession } from '../session/index.ts';
 import { glass } from '../store/index.ts';
 import { useClusterName } from '../topology/cluster-name.ts';
 import { presetIds, presetOf, type PresetId } from '../topology/presets.ts';
-import { Button } from '../ui/Button.tsx';
-import { Icon } from '../ui/Icon.tsx';
-import { Menu, type MenuItem } from '../ui/Menu.tsx';
+import { Button, Icon, Menu, type MenuItem } from '../ui/index.ts';
 
 const bySeed = (): string => String(Math.floor(Math.random() * 1e9));
 const begin = (id: PresetId): void => glass().start(freshSession(bySeed(), presetOf(id)));

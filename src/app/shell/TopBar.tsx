@@ -3,9 +3,7 @@ import { useTexts } from '../i18n/index.ts';
 import type { PageDoors } from '../palette/choice.ts';
 import { glass, type Theme } from '../store/index.ts';
 import { TimeControls } from '../timeline/TimeControls.tsx';
-import { Button, IconButton } from '../ui/Button.tsx';
-import { Icon } from '../ui/Icon.tsx';
-import { Menu, type MenuItem } from '../ui/Menu.tsx';
+import { Button, Icon, IconButton, Menu, type MenuItem } from '../ui/index.ts';
 import { systemTheme } from '../theme.ts';
 import { ScenarioMenu } from './ScenarioMenu.tsx';
 

@@ -4,13 +4,14 @@ export { Button, IconButton, type ButtonProps, type IconButtonProps } from './Bu
 export { enterFullScreen, isFullScreen, keepEscape, leaveFullScreen } from './full-screen.ts';
 export { Glyph, glyphShapes, Sign, StatusDot, type Tone } from './Glyph.tsx';
 export { Icon, type IconName } from './Icon.tsx';
-export { Menu, MenuAt, type MenuItem, type MenuProps } from './Menu.tsx';
+export type { MenuItem, MenuProps } from './Menu.tsx';
+export { Menu, MenuAt, Select } from './opened-late.tsx';
 export { saveFile } from './save-file.ts';
 export { formOf } from './form-of.ts';
 export { keyOf } from './key-of.ts';
 export { statusTone } from './status-tone.ts';
 export { takesLetters } from './takes-letters.ts';
-export { Select, type SelectOption, type SelectProps } from './Select.tsx';
+export type { SelectOption, SelectProps } from './Select.tsx';
 export { Slider, type SliderProps } from './Slider.tsx';
 export { Tabs, type Tab, type TabsProps } from './Tabs.tsx';
 export { whenNear } from './when-near.ts';

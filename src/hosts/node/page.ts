@@ -21,7 +21,11 @@ export function pageRoutes(folder: string, framedBy: readonly string[] = [], out
   if (!existsSync(index)) return app;
   const told = outside === undefined ? SERVED : `${SERVED}<meta name="kubeglass-outside" content="${outside}">`;
   const page = (c: Context): Response =>
-    c.html(readFileSync(index, 'utf8').replace('</head>', `${told}</head>`), 200, { 'cache-control': 'no-cache' });
+    c.html(
+      readFileSync(index, 'utf8').replace(/<script|<\/head>/, (tag) => told + tag),
+      200,
+      { 'cache-control': 'no-cache' },
+    );
   app.use(async (c, next) => {
     await next();
     c.header('x-content-type-options', 'nosniff');

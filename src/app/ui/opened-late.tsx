@@ -1,0 +1,29 @@
+import { Icon } from './Icon.tsx';
+import { late } from './late.tsx';
+import type { MenuProps } from './Menu.tsx';
+import type { SelectProps } from './Select.tsx';
+
+// What opens beside a button, and finds its place there, is a tenth of the page's code. The first picture has the look of the buttons alone.
+
+export const Menu = late<MenuProps>(
+  () => import('./Menu.tsx').then((module) => module.Menu),
+  ({ children }) => (
+    <span inert aria-hidden style={{ display: 'contents' }}>
+      {children}
+    </span>
+  ),
+);
+
+export const MenuAt = late(() => import('./Menu.tsx').then((module) => module.MenuAt));
+
+export const Select = late<SelectProps>(
+  () => import('./Select.tsx').then((module) => module.Select),
+  ({ value, options, placeholder, className = '' }) => (
+    <button type="button" inert aria-hidden className={`button select ${className}`}>
+      <span>{options.find((option) => option.value === value)?.label ?? placeholder}</span>
+      <span>
+        <Icon name="chevronDown" size={12} />
+      </span>
+    </button>
+  ),
+);
