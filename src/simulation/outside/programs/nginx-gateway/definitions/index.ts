@@ -13,6 +13,9 @@ const column = (name: string, jsonPath: string, more: Partial<DefinitionColumn> 
 });
 const age = column('Age', '.metadata.creationTimestamp', { type: 'date' });
 
+/** As in the published definitions: the editor suggests what a schema names. */
+const EVERY_OBJECT = { apiVersion: { type: 'string' }, kind: { type: 'string' }, metadata: { type: 'object' } };
+
 /** `versions`: the first one is stored. */
 function definition(
   names: DefinitionNames,
@@ -24,7 +27,7 @@ function definition(
     name,
     served: true,
     storage: i === 0,
-    schema: { openAPIV3Schema: schema },
+    schema: { openAPIV3Schema: { ...schema, properties: { ...EVERY_OBJECT, ...schema.properties } } },
     ...(schema.properties?.['status'] ? { subresources: { status: {} } } : {}),
     additionalPrinterColumns: columns,
   }));
