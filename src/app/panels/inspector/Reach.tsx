@@ -5,6 +5,7 @@ import { useInspection } from '../../cast/use-inspection.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { glass, nodeNameOf, splitObjectKey, type Target } from '../../store/index.ts';
 import { Button } from '../../ui/index.ts';
+import { Link } from './Link.tsx';
 
 /** More pods than these are told by their number. */
 const MOST_NAMED = 8;
@@ -90,19 +91,5 @@ function Side({ title, side, pod }: { readonly title: string; readonly side: Rea
         </p>
       )}
     </>
-  );
-}
-
-function Link({ to, name }: { readonly to: string; readonly name: string }) {
-  const { t } = useTexts('panels');
-  return (
-    <button
-      type="button"
-      className="link mono"
-      aria-label={t('inspector.open', { name })}
-      onClick={() => glass().selection.getState().select({ kind: 'object', key: to })}
-    >
-      {name}
-    </button>
   );
 }

@@ -4,7 +4,7 @@ import { glass, splitObjectKey } from '../../../store/index.ts';
 import { Button } from '../../../ui/index.ts';
 import '../ingress/routes.css';
 import { Finding } from './Finding.tsx';
-import { Link } from './Link.tsx';
+import { Link } from '../Link.tsx';
 import { gatewayVerdict, listenersOf, routesOf } from './read.ts';
 
 /** Brings the controller and its class. The kinds are there: this is an object of one of them. */

@@ -6,7 +6,7 @@ import { glass, splitObjectKey } from '../../../store/index.ts';
 import { Button, Slider } from '../../../ui/index.ts';
 import '../ingress/routes.css';
 import { Finding } from './Finding.tsx';
-import { Link } from './Link.tsx';
+import { Link } from '../Link.tsx';
 import {
   countersOf,
   parentOf,
