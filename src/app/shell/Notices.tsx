@@ -4,6 +4,7 @@ import { useStore } from 'zustand';
 import { formatSpan, formatVirtual, useTexts } from '../i18n/index.ts';
 import { glass, usersIn, type Notice } from '../store/index.ts';
 import { Button, IconButton } from '../ui/Button.tsx';
+import { watchSize } from '../ui/watch-size.ts';
 import { copyText } from '../ui/copy-text.ts';
 import { Icon } from '../ui/Icon.tsx';
 import { saveFile } from '../ui/save-file.ts';
@@ -54,9 +55,7 @@ function useWordsHeight(place: RefObject<HTMLElement | null>): void {
       const height = view.getBoundingClientRect().top - view.parentElement!.getBoundingClientRect().top;
       place.current?.style.setProperty('--words', `${Math.round(height)}px`);
     };
-    const observer = new ResizeObserver(measure);
-    observer.observe(view);
-    return () => observer.disconnect();
+    return watchSize(view, measure);
   }, [place]);
 }
 

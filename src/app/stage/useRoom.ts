@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useState } from 'react';
+import { watchSize } from '../ui/watch-size.ts';
 import type { Room } from './useLayout.ts';
 
 const ample: Room = { narrow: false, short: false, tight: false, tall: false };
@@ -11,15 +12,13 @@ const names = Object.keys(ample) as (keyof Room)[];
 export function useRoom(section: { readonly current: HTMLElement | null }, whole: boolean, large: boolean): Room {
   const [room, setRoom] = useState<Room>(() => ({ ...ample, narrow: window.innerWidth < 640 }));
   useEffect(() => {
-    const observer = new ResizeObserver(([entry]) => {
+    return watchSize(section.current!, ([entry]) => {
       const { width, height } = entry!.contentRect;
       const tight = width < 820 && height < 420;
       const narrow = width < 560 && !(large && height < 1.4 * width);
       const next: Room = { narrow, short: height < 540, tight, tall: tight && height >= 390 };
       setRoom((before) => (names.every((name) => before[name] === next[name]) ? before : next));
     });
-    observer.observe(section.current!);
-    return () => observer.disconnect();
   }, [section, large]);
   return useMemo(() => (whole ? ample : room), [whole, room]);
 }
