@@ -20,6 +20,21 @@ afterAll(() => stopServer());
 const workers = ['node-1', 'node-2', 'node-3'] as const;
 const running = expect.stringMatching(/^Running/) as string;
 
+/** Presses P on node-2. What was opened a moment ago takes the focus when its code has come: then the key has gone there, and is pressed again. */
+async function pullPlug(tab: Tab): Promise<void> {
+  const reaches = async (): Promise<boolean> => {
+    await tab.evaluate(() => {
+      const node = document.querySelector<HTMLElement>('[role=group][aria-label="node-2"]')!;
+      node.addEventListener('keydown', () => Object.assign(window, { hasReached: true }));
+      node.focus();
+    });
+    await tab.type('p');
+    return tab.evaluate(() => 'hasReached' in window);
+  };
+  await expect.poll(reaches, { timeout: 60_000, interval: 500 }).toBe(true);
+  await shows(tab, '[aria-label="node-2 (powered off)"]', /node-2/);
+}
+
 /** A deployment is applied, its pods come, a machine loses its power, and others take their place. */
 async function mainJob(tab: Tab): Promise<void> {
   await click(tab, 'tab', 'Manifest');
@@ -32,9 +47,7 @@ async function mainJob(tab: Tab): Promise<void> {
     workers.map((node) => ({ name: expect.stringMatching(/^nginx-/) as string, node, status: running, cut: false })),
   );
 
-  await tab.evaluate(() => document.querySelector<HTMLElement>('[role=group][aria-label="node-2"]')!.focus());
-  await tab.type('p');
-  await shows(tab, '[aria-label="node-2 (powered off)"]', /node-2/);
+  await pullPlug(tab);
   await advanceBy(tab, 400_000);
   expect((await podsOn(tab, 'node-1', 'node-3')).map(({ status }) => status)).toEqual([running, running, running]);
 }
@@ -82,9 +95,7 @@ async function hardUse(tab: Tab): Promise<void> {
   expect((await podsOn(tab, ...workers)).map(({ status }) => status)).toEqual(Array<string>(180).fill(running));
   await command(tab, { type: 'play' });
   await click(tab, 'button', 'Present');
-  await tab.evaluate(() => document.querySelector<HTMLElement>('[role=group][aria-label="node-2"]')!.focus());
-  await tab.type('p');
-  await shows(tab, '[aria-label="node-2 (powered off)"]', /node-2/);
+  await pullPlug(tab);
   await advanceBy(tab, 400_000);
   await click(tab, 'button', 'Stop presenting (Esc)');
   expect((await podsOn(tab, 'node-1', 'node-3')).map(({ status }) => status)).toEqual(Array<string>(180).fill(running));
