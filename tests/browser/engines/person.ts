@@ -39,9 +39,9 @@ export const command = (tab: Tab, what: object): Promise<void> =>
 export const advanceBy = (tab: Tab, ms: number): Promise<void> =>
   tab.evaluate(
     async (by, timeoutMs) => {
-      const until = (await kubeglass.state()).nowMs + by;
-      await kubeglass.command({ type: 'advance', toUs: Math.ceil(until * 1_000) });
-      await kubeglass.when((state) => state.nowMs >= until, { timeoutMs });
+      const toUs = Math.round(((await kubeglass.state()).nowMs + by) * 1_000);
+      await kubeglass.command({ type: 'advance', toUs });
+      await kubeglass.when((state) => state.nowMs >= toUs / 1_000, { timeoutMs });
     },
     ms,
     PATIENCE_MS,
