@@ -68,7 +68,10 @@ test('on a phone a table of kubectl is moved sideways, and a row of keys has wha
   ).toBeGreaterThan(200);
   const keys = page.getByRole('toolbar', { name: 'Keys' });
   await keys.getByRole('button', { name: 'Ctrl C: stop it' }).tap();
-  await rows.getByText(/^~ \$ *$/).waitFor();
+  await rows
+    .getByText(/^~ \$ *$/)
+    .nth(1)
+    .waitFor();
   await keys.getByRole('button', { name: 'The line before' }).tap();
   await rows
     .getByText(/^~ \$ kubectl get pods -o wide -w/)
