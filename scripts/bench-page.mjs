@@ -109,6 +109,8 @@ export async function measureUpdate(browser, address, { nodes, pods }) {
   );
   await apply(page, deployment('web', pods, 'nginx:1.14.2'));
   await advance(page, 180_000);
+  // Once in a browser's life the page is put away for times without a network, which takes a core for some seconds.
+  await page.evaluate(async () => void (await navigator.serviceWorker.ready));
   return framesOf(page, 15, async () => {
     await apply(page, deployment('web', pods, 'nginx:1.16.1'));
     await run(page, 1);

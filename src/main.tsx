@@ -7,13 +7,13 @@ import { createRoot } from 'react-dom/client';
 import { foresee, simulationWorker } from './simulation-worker.ts';
 import { App } from './app/App.tsx';
 import { startTexts } from './app/i18n/index.ts';
-import { nextFrame } from './app/next-frame.ts';
+import { afterFrame, beforeFrame, nextFrame } from './app/ui/frames.ts';
 import { askedBy } from './app/session/asked.ts';
 import { embedIn, embedWishes } from './app/link/embed.ts';
 import { wishesIn, withoutWishes } from './app/link/wishes.ts';
 import { givenBefore, shop } from './protocol/index.ts';
 import { openScripting } from './app/scripting.ts';
-import { browserSessions, socketPort, workerPort } from './app/session/index.ts';
+import { browserSessions, inStep, socketPort, workerPort } from './app/session/index.ts';
 import { openGlass } from './app/store/index.ts';
 import { styleNonce } from './app/ui/style-nonce.ts';
 import { applyTheme } from './app/theme.ts';
@@ -40,10 +40,11 @@ function viewerAddress(path: string): string {
   return url.href;
 }
 
+const moments = { beforeFrame, afterFrame };
 const embed = embedIn(location.search);
 const glass = openGlass({
-  connect: (listener) => workerPort(simulationWorker(), listener, import.meta.env.DEV),
-  ...(served ? { attach: (listener) => socketPort(viewerAddress(served), listener) } : {}),
+  connect: inStep((listener) => workerPort(simulationWorker(), listener, import.meta.env.DEV), moments),
+  ...(served ? { attach: inStep((listener) => socketPort(viewerAddress(served), listener), moments) } : {}),
   saved: browserSessions(),
   named: async (opens) =>
     opens === '' || /^#[sz]=/.test(opens) ? undefined : (await import('./app/link/sessions.ts')).sessionOf(opens),

@@ -1,3 +1,5 @@
+import type { FrameWatcher } from './ui/frames.ts';
+
 /** Percentiles of one measure, in real ms. */
 export interface Percentiles {
   readonly p50: number;
@@ -24,22 +26,17 @@ function percentiles(values: readonly number[]): Percentiles {
  * Measures frames as the browser makes them: from the first animation callback to the first task after painting, and
  * what taking in the host's frames cost in between.
  */
-export class FrameStatistics {
+export class FrameStatistics implements FrameWatcher {
   private work: number[] = [];
   private intervals: number[] = [];
   private lastMs = 0;
   private pendingMs = 0;
-  private startMs = 0;
-  private readonly channel = new MessageChannel();
+  /** Of the frame that is being made; undefined between two. */
+  private startMs: number | undefined;
 
-  constructor() {
-    this.channel.port1.onmessage = () => this.painted();
-    requestAnimationFrame((nowMs) => this.frame(nowMs));
-  }
-
-  /** Work for the next frame that was done outside animation callbacks. */
+  /** Work for the next frame. What is done within a frame is measured with that. */
   worked(ms: number): void {
-    this.pendingMs += ms;
+    if (this.startMs === undefined) this.pendingMs += ms;
   }
 
   take(): FrameStats {
@@ -49,18 +46,18 @@ export class FrameStatistics {
     return stats;
   }
 
-  private frame(nowMs: number): void {
-    requestAnimationFrame((next) => this.frame(next));
+  begun(nowMs: number): void {
     if (this.lastMs > 0) this.intervals.push(nowMs - this.lastMs);
     this.lastMs = nowMs;
     this.startMs = performance.now();
-    this.channel.port2.postMessage(null);
     if (this.intervals.length > KEPT) this.intervals.shift();
   }
 
-  private painted(): void {
+  done(): void {
+    if (this.startMs === undefined) return;
     this.work.push(performance.now() - this.startMs + this.pendingMs);
     this.pendingMs = 0;
+    this.startMs = undefined;
     if (this.work.length > KEPT) this.work.shift();
   }
 }

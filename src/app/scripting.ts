@@ -1,6 +1,7 @@
 import type { ClockCommand, CommandResult, SimulationCommand } from '../protocol/index.ts';
 import { viewUs, type Glass } from './store/index.ts';
 import { FrameStatistics, type FrameStats } from './frame-statistics.ts';
+import { watchFrames } from './ui/frames.ts';
 
 export type ScriptCommand =
   SimulationCommand | ClockCommand | { readonly type: 'seek'; readonly virtualTimeMs: number };
@@ -150,6 +151,7 @@ async function run(
 /** Puts `window.kubeglass` there. */
 export function openScripting(glass: Glass): void {
   const statistics = new FrameStatistics();
+  watchFrames(statistics);
   glass.onFrame = (workMs) => statistics.worked(workMs);
   const commands = new Commands(glass);
   const scripting: Scripting = {

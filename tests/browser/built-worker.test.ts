@@ -18,7 +18,11 @@ function workerEntries(): string[] {
 // WebKit would run such an entry a second time, and the page's questions would go to the wrong one of the two.
 test('nothing imports from a file that a worker begins with', () => {
   const entries = workerEntries();
-  expect(entries.map((name) => name.replace(/-[\w-]{8}\.js$/, ''))).toEqual(['layout.worker', 'worker']);
+  expect(entries.map((name) => name.replace(/-[\w-]{8}\.js$/, ''))).toEqual([
+    'easel.worker',
+    'layout.worker',
+    'worker',
+  ]);
   for (const entry of entries) {
     const importers = scripts.filter(({ code }) => code.includes(`./${entry}`));
     expect(importers.map(({ name }) => name)).toEqual([]);

@@ -7,6 +7,7 @@ import { obtain } from './engines/obtain.ts';
 import { advanceBy, click, command, complaints, isReady, podsOn, shows } from './engines/person.ts';
 import type { Tab } from './engines/tab.ts';
 import { webkit } from './engines/webkit.ts';
+import { messageCanvas } from './message-canvas.ts';
 
 let address: string;
 let stopServer: () => Promise<void>;
@@ -93,6 +94,13 @@ async function hardUse(tab: Tab): Promise<void> {
   await command(tab, { type: 'kubectl', line: 'create deployment crowd --image=nginx:1.27 --replicas=180' });
   await advanceBy(tab, 60_000);
   expect((await podsOn(tab, ...workers)).map(({ status }) => status)).toEqual(Array<string>(180).fill(running));
+  // Among so many a worker draws the messages. The clock goes on step by step until one is under way.
+  const isDrawn = async (): Promise<boolean> => {
+    const { by, ink } = await tab.evaluate(messageCanvas);
+    if (ink === 0) await command(tab, { type: 'step' });
+    return by === 'worker' && ink > 0;
+  };
+  await expect.poll(isDrawn, { timeout: 60_000, interval: 300 }).toBe(true);
   await command(tab, { type: 'play' });
   await click(tab, 'button', 'Present');
   await pullPlug(tab);

@@ -18,6 +18,7 @@ import {
   type Reset,
   type SessionNotice,
 } from '../session/index.ts';
+import { partOf } from './cell.ts';
 import { Deck } from './deck.ts';
 import { Fleet } from './fleet/fleet.ts';
 import type { GlassOptions } from './glass-options.ts';
@@ -55,6 +56,8 @@ export class Glass {
   readonly marks = new Marks();
   readonly tallies = new Tallies();
   readonly playback = createPlayback();
+  /** Of `playback`, for the many who read nothing else there: it changes with the session, and that with every frame. */
+  readonly topology = partOf(this.playback, ({ topology }) => topology);
   readonly selection: SelectionStore;
   readonly notices = createNotices();
   readonly transcript = createTranscript();
@@ -69,8 +72,6 @@ export class Glass {
   readonly settings: ReturnType<typeof createSettings>;
   /** Runs after each frame was taken in and drawn, with the real ms that took. */
   onFrame: ((workMs: number) => void) | undefined;
-  /** What taking in the host's last frame cost, in real ms; another object with each frame. */
-  taken = { workMs: 0 };
   /** The clock ran when somebody began to look back, so it runs on when they return. */
   private pausedToLook = false;
   private readonly looks = new Looks((keys) => this.session.look(keys));
@@ -362,10 +363,7 @@ export class Glass {
     this.messages.take(frame.messages, frame.fates, frame.rates);
     this.arrive(frame.nowUs);
     // React draws what has changed in a microtask that was queued before this one.
-    queueMicrotask(() => {
-      this.taken = { workMs: performance.now() - startMs };
-      this.onFrame?.(this.taken.workMs);
-    });
+    queueMicrotask(() => this.onFrame?.(performance.now() - startMs));
   }
 
   private progress({ what, fraction, done }: Progress): void {

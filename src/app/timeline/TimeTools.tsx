@@ -1,11 +1,16 @@
+import { memo } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../i18n/index.ts';
 import { glass } from '../store/index.ts';
 import { Icon, IconButton } from '../ui/index.ts';
 import type { Zoom } from './useZoom.ts';
 
+interface TimeToolsProps extends Pick<Zoom, 'closer' | 'wider' | 'isWhole'> {
+  readonly onMoments: () => void;
+}
+
 /** What can be done with time beside running and looking back: undo, redo, mark, and the list of moments and futures. */
-export function TimeTools({ onMoments, zoom }: { readonly onMoments: () => void; readonly zoom: Zoom }) {
+export const TimeTools = memo(function TimeTools({ onMoments, ...zoom }: TimeToolsProps) {
   const { t } = useTexts('timeline');
   const { playback, futures } = glass();
   const { instruments, change } = useStore(glass().settings);
@@ -52,4 +57,4 @@ export function TimeTools({ onMoments, zoom }: { readonly onMoments: () => void;
       )}
     </div>
   );
-}
+});

@@ -1,4 +1,4 @@
-import { useCallback, useRef, useState } from 'react';
+import { useCallback, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { formatVirtual, useTexts } from '../i18n/index.ts';
 import { glass, isPast, viewUs, viewUsEvery, type PlaybackState } from '../store/index.ts';
@@ -36,7 +36,8 @@ export function Timeline() {
   const zoom = useZoom({ fromUs: earliestUs, toUs: endUs }, field);
   const { range, isWhole } = zoom;
   const instruments = useStore(glass().settings, (settings) => settings.instruments);
-  useTimeKeys(useCallback(() => setOpen(true), []));
+  const openMoments = useCallback(() => setOpen(true), []);
+  useTimeKeys(openMoments);
   return (
     <section
       className={`timeline ${instruments ? '' : 'timeline--slim'} ${anyGhosts ? 'timeline--ghosts' : ''}`}
@@ -56,9 +57,9 @@ export function Timeline() {
         <OwnBookmarks {...range} />
         <Playhead {...range} presentUs={presentUs} isWhole={isWhole} />
         {isWhole && earliestUs > 0 && <Forgotten earliestUs={earliestUs} />}
-        {isWhole && <Ghosts {...range} onOpen={() => setOpen(true)} />}
+        {isWhole && <Ghosts {...range} onOpen={openMoments} />}
       </div>
-      <TimeTools onMoments={() => setOpen(true)} zoom={zoom} />
+      <TimeTools onMoments={openMoments} closer={zoom.closer} wider={zoom.wider} isWhole={isWhole} />
       {open && <Moments onClose={() => setOpen(false)} />}
     </section>
   );
@@ -198,14 +199,16 @@ function Bookmarks(range: Range) {
 function BookmarkFlag({ index, left }: { readonly index: number; readonly left: number }) {
   const { t } = useTexts('timeline');
   const textOf = useBookmarkText();
-  const flag = useRef<HTMLButtonElement>(null);
   const bookmark = useStore(glass().playback, (state) => state.bookmarks[index]);
+  // It moves whenever the run has grown; its words stay.
+  const label = useMemo(
+    () => bookmark && t('bookmark', { time: formatVirtual(bookmark.atUs), what: textOf(bookmark) }),
+    [bookmark, t, textOf],
+  );
   if (!bookmark) return null;
   const own = isOwn(bookmark.key);
-  const label = t('bookmark', { time: formatVirtual(bookmark.atUs), what: textOf(bookmark) });
   return (
     <button
-      ref={flag}
       type="button"
       className={`timeline__bookmark timeline__bookmark--${own ? 'own' : 'cluster'}`}
       style={{ translate: `${left}cqi` }}

@@ -1,5 +1,6 @@
 import { copiesOf, type ObjectRecord } from '../../protocol/index.ts';
 import { conditionOf, controllerOf, instantOf, type World } from '../store/index.ts';
+import type { Source } from '../ui/useCalm.ts';
 
 /** What follows when nobody hears of a machine any more, in the order in which Kubernetes does it. */
 export const rungs = ['silent', 'given-up', 'patience', 'replacing', 'back'] as const;
@@ -56,6 +57,13 @@ function breakageOf(world: World, node: string): Cause | undefined {
   );
   return isCut ? 'cut' : undefined;
 }
+
+/** The records of a machine that `troubleOf` reads while it is well: for as long as they stay and no link is broken, so does that. */
+export const signsOf = (world: World, node: string): readonly Source<unknown>[] => [
+  world.cell('machines', node),
+  world.cell('actors', `${node}/kubelet`),
+  world.cell('objects', `nodes/${node}`),
+];
 
 /** What stands of a node's machine and of what Kubernetes knows of it; undefined when it is well, or never joined. */
 export function troubleOf(world: World, node: string, graceUs: number): Trouble | undefined {

@@ -3,7 +3,7 @@ import { timingFields } from '../../protocol/index.ts';
 import { useGlass } from '../cast/use-glass.ts';
 import { viewUs, type Glass, type PlaybackState } from '../store/index.ts';
 import { useCalm } from '../ui/index.ts';
-import { troubleOf, type Trouble } from './ladder.ts';
+import { signsOf, troubleOf, type Trouble } from './ladder.ts';
 import { isWatched } from './outage.ts';
 
 /** Numbers count whole seconds: looked at more often than that nothing is missed. */
@@ -35,18 +35,27 @@ export function shared<T>(read: (glass: Glass, state: PlaybackState) => T): type
 
 /** How it stands with a machine and with what Kubernetes believes of it; undefined while it is well. */
 export function useTrouble(node: string): Trouble | undefined {
-  const { world, playback } = useGlass();
-  const read = useMemo(
-    () =>
-      keeping((state) => {
-        const trouble = troubleOf(world, node, graceOf(state));
-        if (!trouble || isWatched(world, viewUs(state))) return trouble;
-        const { untilUs: _, ...unwatched } = trouble;
-        return unwatched;
-      }),
-    [world, node],
-  );
-  return useCalm(playback, read, LOOK_MS);
+  const glass = useGlass();
+  const { source, read } = useMemo(() => watchMachine(glass, node), [glass, node]);
+  return useCalm(source, read, LOOK_MS);
+}
+
+/** A machine in trouble is looked at with every frame; one that is well only when something of its own has changed. */
+function watchMachine({ world, playback }: Glass, node: string) {
+  let isWell = false;
+  const read = keeping((state) => {
+    const trouble = troubleOf(world, node, graceOf(state));
+    isWell = trouble === undefined && world.linkFaults.count('') === 0;
+    if (!trouble || isWatched(world, viewUs(state))) return trouble;
+    const { untilUs: _, ...unwatched } = trouble;
+    return unwatched;
+  });
+  const subscribe = (listener: () => void): (() => void) => {
+    const signs = [...signsOf(world, node), world.linkFaults.cell('')];
+    const stops = [...signs.map((sign) => sign.subscribe(listener)), playback.subscribe(() => isWell || listener())];
+    return () => stops.forEach((stop) => stop());
+  };
+  return { source: { getState: playback.getState, subscribe }, read };
 }
 
 /** More machines than this are no longer told one by one. */

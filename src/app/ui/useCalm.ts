@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 
-interface Source<S> {
+export interface Source<S> {
   getState(): S;
   subscribe(listener: () => void): () => void;
 }

@@ -20,6 +20,8 @@ const session: SessionFile = {
 /** A host with a clock that the test turns. */
 class Bench {
   readonly posted: HostMessage[] = [];
+  /** In how many ms the next turn was asked for. */
+  delayMs = 0;
   private nowMs = 0;
   private callback: () => void = () => {};
   readonly conductor: Conductor;
@@ -28,7 +30,7 @@ class Bench {
     this.conductor = new Conductor({
       post: (message) => this.posted.push(message),
       nowMs: () => this.nowMs,
-      later: (callback) => void (this.callback = callback),
+      later: (callback, delayMs) => void ([this.callback, this.delayMs] = [callback, delayMs]),
     });
   }
 
@@ -63,6 +65,20 @@ function started(): Bench {
 }
 
 describe('conductor', () => {
+  it('takes its next turn when the viewer has shown the last, and goes on without one who shows nothing', () => {
+    const bench = started();
+    bench.say({ type: 'clock', command: { type: 'speed', speed: 1 } });
+    bench.say({ type: 'clock', command: { type: 'play' } });
+    bench.pass(8, false);
+    const { seq, nowUs } = bench.frames.at(-1)!;
+    expect(bench.delayMs).toBeGreaterThan(17);
+    bench.pass(800, false);
+    bench.say({ type: 'ack', seq });
+    expect(bench.delayMs).toBe(0);
+    bench.pass(8, false);
+    expect(bench.frames.at(-1)).toMatchObject({ seq: seq + 1, nowUs: nowUs + 808_000 });
+  });
+
   it('runs a new session to its playhead and sends the whole world once', () => {
     const bench = started();
     expect(bench.last('reset')).toMatchObject({ branch: 1, keepsPast: false, atUs: 30_000_000 });

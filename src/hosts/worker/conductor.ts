@@ -24,6 +24,9 @@ interface ConductorSurroundings {
 }
 
 const TICK_MS = 8;
+/** After a turn no longer than this, the next comes when the viewer has shown the last frame, or after so long: one turn for each picture, and none while that is drawn. */
+const LIGHT_MS = 4;
+const SHOWN_WITHIN_MS = 32;
 /** How long the worker may be kept from its inbox. Nobody else runs the clock ahead, so there is nothing to catch up with. */
 const habits = { budgetMs: 10, advanceMs: 20, lateMs: 100, lagMs: 0 };
 
@@ -50,6 +53,9 @@ export class Conductor {
   /** What is to be run first, until it runs. */
   private beginning: SessionFile | undefined;
   private dirty = true;
+  /** Counts the turns that were asked for: only the last one comes. */
+  private turns = 0;
+  private waitsForAck = false;
   private looksAt: Look = [];
   private readonly world: ConductorSurroundings;
 
@@ -76,6 +82,7 @@ export class Conductor {
         return this.clock(message.command);
       case 'ack':
         this.acked = Math.max(this.acked, message.seq);
+        if (this.waitsForAck) this.tickAfter(0);
         return;
       case 'branch':
         return this.fork(message);
@@ -185,13 +192,22 @@ export class Conductor {
   }
 
   private tick(): void {
+    const startMs = this.world.nowMs();
     try {
       this.turn();
     } catch (error) {
       this.crash(error);
     }
     // Work that somebody waits for rests only to look into the inbox.
-    this.world.later(() => this.tick(), this.driver.isReplaying ? 0 : TICK_MS);
+    if (this.driver.isReplaying) return this.tickAfter(0);
+    const isLight = this.world.nowMs() - startMs <= LIGHT_MS;
+    this.tickAfter(isLight && this.acked < this.seq ? SHOWN_WITHIN_MS : TICK_MS);
+  }
+
+  private tickAfter(delayMs: number): void {
+    const turn = ++this.turns;
+    this.waitsForAck = delayMs === SHOWN_WITHIN_MS;
+    this.world.later(() => void (turn === this.turns && this.tick()), delayMs);
   }
 
   private turn(): void {

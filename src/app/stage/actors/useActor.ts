@@ -6,8 +6,8 @@ import { useGlass } from '../../cast/use-glass.ts';
 export type ShownState = ActorState | 'absent';
 
 export function useActorState(id: string): ShownState {
-  const { world, playback } = useGlass();
-  const missing = useStore(playback, ({ topology }) => (topology?.bare ? 'absent' : 'stopped'));
+  const { world, topology } = useGlass();
+  const missing = useStore(topology, (cluster) => (cluster?.bare ? 'absent' : 'stopped'));
   return useStore(world.cell('actors', id), (record) => record?.state ?? missing);
 }
 

@@ -104,7 +104,7 @@ interface HeadProps {
 function BayHead({ name, view, off, rung }: HeadProps) {
   const { t } = useTexts('stage');
   const { t: tTruths } = useTexts('truths');
-  const isBare = useStore(useGlass().playback, ({ topology }) => topology?.bare === true);
+  const isBare = useStore(useGlass().topology, (topology) => topology?.bare === true);
   const words = {
     Ready: t('ready'),
     NotReady: t('notReady'),
@@ -112,7 +112,7 @@ function BayHead({ name, view, off, rung }: HeadProps) {
     joining: off || isBare ? t('noNode') : t('booting'),
   };
   return (
-    <div className="bay__head">
+    <div className={rung === undefined ? 'bay__head' : 'bay__head bay__head--silent'}>
       <div className="bay__title">
         <b className="bay__name mono" title={name}>
           <span className="bay__stem">{name.slice(0, -TAIL)}</span>

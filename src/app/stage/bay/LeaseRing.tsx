@@ -16,10 +16,10 @@ const STEP_US = 1_000_000;
  */
 export function LeaseRing({ node }: { readonly node: string }) {
   const { t } = useTexts('stage');
-  const { world, playback } = useGlass();
+  const { world, playback, topology } = useGlass();
   const lease = useStore(world.cell('objects', `leases/kube-node-lease/${node}`));
   const ring = useRef<HTMLSpanElement>(null);
-  const graceMs = useStore(playback, ({ topology }) => topology?.timings?.nodeMonitorGracePeriodMs ?? GRACE_MS);
+  const graceMs = useStore(topology, (cluster) => cluster?.timings?.nodeMonitorGracePeriodMs ?? GRACE_MS);
   const renewedUs = instantOf(lease?.object['spec']?.renewTime);
   useEffect(() => {
     let drawn = Infinity;
@@ -41,9 +41,11 @@ export function LeaseRing({ node }: { readonly node: string }) {
 type Translate = ReturnType<typeof useTexts<'stage'>>['t'];
 
 function paint(ring: HTMLElement, { state, share, seconds }: LeaseAge): void {
-  ring.dataset['state'] = state;
+  if (ring.dataset['state'] !== state) ring.dataset['state'] = state;
   ring.style.setProperty('--age', `${share}turn`);
-  ring.textContent = state === 'none' ? '–' : seconds > 99 ? '!' : String(seconds);
+  // Another text in the same node: a new node would have the styles of all around it looked at again.
+  (ring.firstChild ?? ring.appendChild(new Text())).nodeValue =
+    state === 'none' ? '–' : seconds > 99 ? '!' : String(seconds);
 }
 
 function labelOf({ state, seconds }: LeaseAge, graceMs: number, t: Translate): string {

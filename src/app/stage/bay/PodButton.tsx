@@ -1,10 +1,12 @@
-import { memo, useState, type CSSProperties, type PointerEvent } from 'react';
+import { memo, useMemo, useState, type CSSProperties, type PointerEvent } from 'react';
 import { useStore } from 'zustand';
+import type { Cell } from '../../store/index.ts';
 import type { Tone } from '../../ui/index.ts';
 import { targetAttribute } from '../hands/targets.ts';
 import { belongsTo, podView, stripeOf, type PodView, type Stripe } from '../pod-view.ts';
 import { PodFace, type Translate } from './PodFace.tsx';
 import { useGlass } from '../../cast/use-glass.ts';
+import { isCrowded } from './crowd.ts';
 import type { PodSize } from './slots.ts';
 import { StoppedSign } from './StoppedSign.tsx';
 
@@ -25,8 +27,6 @@ export interface PodButtonProps {
   readonly onGrab: (event: PointerEvent<HTMLElement>, podKey: string) => void;
 }
 
-/** Among more pods than this none has a birth or an end of its own to be watched: each would cost a layer. */
-const CROWD = 100;
 const LEAST_WITH_FOOT = 56;
 
 /** A pod on its node: name, phase by colour and shape, containers, its owner's stripe. */
@@ -43,22 +43,22 @@ export const PodButton = memo(function PodButton({
   t,
   onGrab,
 }: PodButtonProps) {
-  const { world, selection, telling, playback } = useGlass();
-  const current = useStore(world.cell('objects', podKey));
+  const { world, selection, telling, topology } = useGlass();
+  const record = useStore(useMemo(() => lasting(world.cell('objects', podKey)), [world, podKey]));
   const part = useStore(telling.state, ({ scene }) =>
     scene?.atPod === podKey ? 'pod--visited' : scene && !scene.cast.includes(podKey) ? 'pod--aside' : '',
   );
-  const record = useLast(current);
   const marked = useStore(selection, ({ selected: target }) =>
     target?.key === podKey ? 'is-selected' : target && record && belongsTo(record, target.key) ? 'is-kin' : '',
   );
-  // For life: pods that were born at rest do not start to move when the crowd thins out.
-  const [still] = useState(() => world.byResource.count('pods') > CROWD);
+  // In a crowd none has a birth or an end of its own to be watched: each would cost a layer. For life: pods that were born at rest do not start to move when the crowd thins out.
+  const [still] = useState(() => isCrowded(world));
   if (!record) return null;
   const view = podView(record);
   const tone = lost && view.tone !== 'bad' ? 'lost' : view.tone;
   const stripe = stripeOf(record);
-  const place: CSSProperties = { width, height, left: x, top: y };
+  const isSigned = topology.getState()?.networkPlugin === 'policy';
+  const place: CSSProperties = { width, height, marginLeft: x, marginTop: y };
   const classes = [
     classOf(view, tone, size, stripe),
     still || size === 'dot' ? 'pod--still' : '',
@@ -69,7 +69,11 @@ export const PodButton = memo(function PodButton({
     part,
   ];
   return (
-    <span className="pod__place" style={place} {...(gone ? { inert: true, 'aria-hidden': true } : {})}>
+    <span
+      className={isSigned ? 'pod__place pod__place--signed' : 'pod__place'}
+      style={place}
+      {...(gone ? { inert: true, 'aria-hidden': true } : {})}
+    >
       <button
         type="button"
         className={`${classes.filter(Boolean).join(' ')} nodrag nopan`}
@@ -85,7 +89,7 @@ export const PodButton = memo(function PodButton({
       >
         <PodFace podKey={podKey} record={record} size={size} width={width} lost={lost} tone={tone} t={t} />
       </button>
-      {playback.getState().topology?.networkPlugin === 'policy' && <StoppedSign podKey={podKey} />}
+      {isSigned && <StoppedSign podKey={podKey} />}
     </span>
   );
 });
@@ -101,8 +105,8 @@ const descriptionOf = (phase: string, status: string, ready: boolean): string =>
   status !== phase ? `${phase}, ${status}` : phase === 'Running' && !ready ? `${phase}, not ready` : phase;
 
 /** A record, or what was last known of it: something that is being seen off still has a face. */
-function useLast<T>(current: T | undefined): T | undefined {
-  const [last, setLast] = useState(current);
-  if (current !== undefined && current !== last) setLast(current);
-  return current ?? last;
+function lasting<T>(cell: Cell<T | undefined>): Cell<T | undefined> {
+  let last: T | undefined;
+  const getState = (): T | undefined => (last = cell.getState() ?? last);
+  return { ...cell, getState, getInitialState: getState };
 }

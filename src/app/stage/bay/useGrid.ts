@@ -35,7 +35,7 @@ function waysOf(
   grid: Grid,
 ): Way[] {
   return ([...children] as HTMLElement[]).flatMap((pod) => {
-    const [x, y] = [parseFloat(pod.style.left), parseFloat(pod.style.top)];
+    const [x, y] = [parseFloat(pod.style.marginLeft), parseFloat(pod.style.marginTop)];
     const slot = slotAt(grid, { x, y });
     if (slot >= before.places) return [];
     const from = placeAt(before.grid, slot);

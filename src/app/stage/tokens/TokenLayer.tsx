@@ -3,8 +3,13 @@ import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Routes } from '../geometry/route.ts';
 import { useGlass } from '../../cast/use-glass.ts';
+import { messageColours } from '../../cast/message-signs.tsx';
+import { everyFrame } from '../../ui/frames.ts';
+import { isCrowded } from '../bay/crowd.ts';
 import { useTheme } from '../useTheme.ts';
 import { Catcher, type Caught } from './Catcher.ts';
+import { Easels } from './easels.ts';
+import type { Palette } from './sketch.ts';
 import { MessageLegend } from './MessageLegend.tsx';
 import { TokenPainter } from './TokenPainter.ts';
 import './messages.css';
@@ -12,13 +17,11 @@ import { late } from '../../ui/late.tsx';
 
 const TokenCard = late(() => import('./TokenCard.tsx').then((module) => module.TokenCard));
 
-/** After a frame of the host that took longer than this to take in, the messages are drawn one frame later. */
-const MUCH_MS = 1;
-
 /** All messages, on one canvas over the graph, and the hand that catches them. `watching`: they can be read, not changed. */
 export function TokenLayer({ routes, watching = false }: { readonly routes: Routes; readonly watching?: boolean }) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const painter = useRef<TokenPainter | null>(null);
+  const palette = useRef<Palette | null>(null);
   const [catcher, setCatcher] = useState<Catcher | null>(null);
   const [caught, setCaught] = useState<Caught | null>(null);
   const flow = useStoreApi();
@@ -30,29 +33,33 @@ export function TokenLayer({ routes, watching = false }: { readonly routes: Rout
 
   useEffect(() => {
     const element = canvas.current!;
-    const own = new TokenPainter(element, routes, glass);
+    const own = new TokenPainter(routes, glass);
+    const easels = new Easels(element);
     const hand = new Catcher(element.parentElement!, glass, own, () => flow.getState().transform, setCaught);
     painter.current = own;
     setCatcher(hand);
     const stopTaking = glass.messages.subscribe((messages, rates) =>
       own.take(messages, rates, glass.playback.getState().nowUs, performance.now()),
     );
-    const stopSizing = fitToParent(element);
     const stopCatching = hand.listen(watching);
-    let [view, taken, waited] = [flow.getState().transform, glass.taken, false];
-    let frame = requestAnimationFrame(function draw(nowMs) {
-      const { transform } = flow.getState();
+    const stopDrawing = everyFrame((nowMs) => {
+      const { transform, width, height } = flow.getState();
       const [x, y, zoom] = transform;
-      // Never twice in a row, and not while a hand moves them or the stage: they would lag behind it.
-      waited = !waited && glass.taken !== taken && glass.taken.workMs > MUCH_MS && transform === view && !own.caught;
-      if (!waited) own.draw({ x, y, zoom }, nowMs);
-      [view, taken] = [transform, glass.taken];
-      frame = requestAnimationFrame(draw);
+      const ratio = devicePixelRatio;
+      const colours = (palette.current ??= readPalette(element));
+      const picture = {
+        width: Math.round(width * ratio),
+        height: Math.round(height * ratio),
+        view: { x: x * ratio, y: y * ratio, zoom: zoom * ratio },
+        palette: colours,
+        marks: own.draw({ x, y, zoom }, colours, nowMs),
+      };
+      easels.show(picture, isCrowded(glass.world) && !own.caught);
     });
     return () => {
-      cancelAnimationFrame(frame);
+      stopDrawing();
+      easels.close();
       stopTaking();
-      stopSizing();
       stopCatching();
       painter.current = null;
     };
@@ -60,7 +67,7 @@ export function TokenLayer({ routes, watching = false }: { readonly routes: Rout
   }, [flow, glass, watching]);
 
   useEffect(() => painter.current?.useRoutes(routes), [routes]);
-  useEffect(() => painter.current?.useTheme(), [theme]);
+  useEffect(() => void (palette.current = null), [theme]);
   useEffect(() => {
     if (painter.current) painter.current.bare = !instruments;
   }, [instruments]);
@@ -86,12 +93,7 @@ export function TokenLayer({ routes, watching = false }: { readonly routes: Rout
   );
 }
 
-function fitToParent(canvas: HTMLCanvasElement): () => void {
-  const observer = new ResizeObserver(([entry]) => {
-    const { width, height } = entry!.contentRect;
-    canvas.width = Math.round(width * devicePixelRatio);
-    canvas.height = Math.round(height * devicePixelRatio);
-  });
-  observer.observe(canvas.parentElement!);
-  return () => observer.disconnect();
-}
+const readPalette = (element: Element): Palette => ({
+  ...messageColours(element),
+  paper: getComputedStyle(element).getPropertyValue('--card').trim(),
+});

@@ -5,8 +5,8 @@ import type { Layout, Point } from '../geometry/layout.ts';
 import { pointAlong, STATION_RAIL, type Route, type Routes } from '../geometry/route.ts';
 import { AMONG_NODES } from '../fleet/levels.ts';
 import { Glow } from './glow.ts';
-import { drawLine } from './line.ts';
-import { RADIUS, readPalette, Sprites, type Palette } from './sprites.ts';
+import { Sketch, type Palette, type Viewport } from './sketch.ts';
+import { RADIUS } from './sprites.ts';
 
 /** More than this on the wires at once are told by light alone. */
 const MOST_TOKENS = 200;
@@ -19,12 +19,6 @@ const MOST_STREAKS = 40;
 const TOLD_SIZE = 1.6;
 /** How far back a message is looked for when none is under way. */
 const LATELY_US = 600_000_000;
-
-export interface Viewport {
-  readonly x: number;
-  readonly y: number;
-  readonly zoom: number;
-}
 
 /** A token where it is drawn, in pixels of the stage. */
 export interface DrawnToken {
@@ -47,19 +41,14 @@ function partOf(route: Route, share: number): Point[] {
   return [...route.points.filter((_, index) => route.lengths[index]! < distance), pointAlong(route, share)];
 }
 
-/** Draws the messages on one canvas over the graph. Owns no clock: it is told to draw. */
+/** Says what is to be drawn of the messages, and knows where each is. Owns no clock and no canvas: it is asked for a sketch. */
 export class TokenPainter {
-  private readonly canvas: HTMLCanvasElement;
-  private readonly context: CanvasRenderingContext2D;
   private readonly glass: Glass;
   private readonly glow = new Glow();
   private streaks: Streak[] = [];
-  private palette: Palette;
-  private sprites: Sprites;
-  private spriteScale = 0;
+  private sketch!: Sketch;
   private routes: Routes;
   private layout: Layout;
-  private blank = true;
   drawn: DrawnToken[] = [];
   /** Held where somebody caught it, until they let go. */
   caught: DrawnToken | null = null;
@@ -69,25 +58,17 @@ export class TokenPainter {
   /** Kinds that are not shown. */
   hidden: ReadonlySet<string> = new Set();
 
-  constructor(canvas: HTMLCanvasElement, routes: Routes, glass: Glass) {
+  constructor(routes: Routes, glass: Glass) {
     this.glass = glass;
-    this.canvas = canvas;
-    this.context = canvas.getContext('2d')!;
     this.routes = routes;
     this.layout = routes.layout;
-    this.palette = readPalette(canvas);
-    this.sprites = new Sprites(this.palette, 1);
   }
 
   useRoutes(routes: Routes): void {
     this.routes = routes;
     this.layout = routes.layout;
     this.streaks = [];
-  }
-
-  useTheme(): void {
-    this.palette = readPalette(this.canvas);
-    this.spriteScale = 0;
+    this.glow.clear();
   }
 
   /** What a frame brought: what has already arrived leaves only light and a streak. */
@@ -108,21 +89,27 @@ export class TokenPainter {
   }
 
   private shine(from: string, to: string, kind: MessageRecord['kind'], count = 1): void {
-    this.glow.add(this.routes.standIn(from), this.routes.standIn(to), kind, count);
+    const route = this.routes.between(this.routes.standIn(from), this.routes.standIn(to));
+    if (route) this.glow.add(route, kind, count);
   }
 
-  draw(view: Viewport, nowMs: number): void {
-    if (this.layout.fleet && view.zoom > AMONG_NODES) return this.wipe();
+  /** The marks of the picture at `nowMs` of real time. */
+  draw(view: Viewport, palette: Palette, nowMs: number): readonly number[] {
+    this.sketch = new Sketch(palette);
+    this.drawn = [];
+    if (this.layout.fleet && view.zoom > AMONG_NODES) return [];
     const { scene } = this.glass.telling.state.getState();
-    if (scene) return this.drawScene(scene, view);
+    if (scene) this.drawScene(scene);
+    else this.drawAll(nowMs);
+    return this.sketch.marks;
+  }
+
+  private drawAll(nowMs: number): void {
     const tokens = this.tokens();
-    const lights = [...this.glow.shining(nowMs)];
     this.streaks = this.streaks.filter(({ startMs }) => nowMs - startMs < STREAK_MS);
     const { steps, at } = this.glass.trail.getState();
-    if (tokens.length === 0 && lights.length === 0 && this.streaks.length === 0 && steps.length === 0 && !this.caught)
-      return this.wipe();
-    this.begin(view);
-    for (const { from, to, kind, energy } of lights) this.light(from, to, this.palette[kind], energy);
+    for (const { route, kind, energy } of this.glow.shining(nowMs))
+      this.sketch.line(kind, route.points, 1.5 + 2.5 * Math.min(1, energy), Math.min(0.75, energy * 0.8));
     for (const streak of this.streaks) this.drawStreak(streak, nowMs);
     this.drawChain(steps, steps[at]);
     this.drawn = this.still ? [this.caught ?? []].flat() : this.place(tokens);
@@ -131,38 +118,17 @@ export class TokenPainter {
     for (const token of this.drawn) this.drawToken(token);
   }
 
-  private begin(view: Viewport): void {
-    this.blank = false;
-    const ratio = devicePixelRatio;
-    const { context, canvas } = this;
-    context.setTransform(1, 0, 0, 1, 0, 0);
-    context.clearRect(0, 0, canvas.width, canvas.height);
-    context.setTransform(view.zoom * ratio, 0, 0, view.zoom * ratio, view.x * ratio, view.y * ratio);
-    this.fitSprites(view.zoom * ratio);
-  }
-
   /** The one message of which a story tells, larger than usual, on its way or where it has arrived. */
-  private drawScene({ message, atPod }: Scene, view: Viewport): void {
-    this.begin(view);
-    this.drawn = [];
+  private drawScene({ message, atPod }: Scene): void {
     if (atPod !== undefined) return;
     const route = this.routes.between(message.from, message.to);
     if (!route) return;
     const flownUs = viewUs(this.glass.playback.getState()) - message.sentUs;
     const share = Math.min(1, Math.max(0, flownUs / Math.max(1, message.receivedUs - message.sentUs)));
-    const colour = this.palette[message.kind];
-    this.trace(route.points, colour, 3, 0.3);
-    this.trace(partOf(route, share), colour, 4, 0.9);
-    this.ring(route.points[0]!, colour);
+    this.sketch.line(message.kind, route.points, 3, 0.3);
+    this.sketch.line(message.kind, partOf(route, share), 4, 0.9);
+    this.sketch.ring(message.kind, route.points[0]!, RADIUS + 3, 3);
     this.drawToken({ message, route, share, at: pointAlong(route, share) }, TOLD_SIZE);
-  }
-
-  private wipe(): void {
-    this.drawn = [];
-    if (this.blank) return;
-    this.blank = true;
-    this.context.setTransform(1, 0, 0, 1, 0, 0);
-    this.context.clearRect(0, 0, this.canvas.width, this.canvas.height);
   }
 
   /** What is under way at the instant that is looked at; a crowd becomes light. */
@@ -179,22 +145,13 @@ export class TokenPainter {
   private drawChain(steps: readonly SpanRecord[], current: SpanRecord | undefined): void {
     for (const step of steps) {
       const route = 'from' in step ? this.routes.between(step.from, step.to) : undefined;
-      if (route && step !== current) this.trace(route.points, this.palette[(step as MessageRecord).kind], 2.5, 0.3);
+      if (route && step !== current) this.sketch.line((step as MessageRecord).kind, route.points, 2.5, 0.3);
     }
     if (!current || !('from' in current)) return;
     const route = this.routes.between(current.from, current.to);
     if (!route) return;
-    this.trace(route.points, this.palette[current.kind], 5, 0.9);
-    for (const end of [route.points[0]!, route.points.at(-1)!]) this.ring(end, this.palette[current.kind]);
-  }
-
-  private ring({ x, y }: Point, colour: string): void {
-    const { context } = this;
-    context.beginPath();
-    context.arc(x, y, RADIUS + 3, 0, 2 * Math.PI);
-    context.lineWidth = 3;
-    context.strokeStyle = colour;
-    context.stroke();
+    this.sketch.line(current.kind, route.points, 5, 0.9);
+    for (const end of [route.points[0]!, route.points.at(-1)!]) this.sketch.ring(current.kind, end, RADIUS + 3, 3);
   }
 
   /** The next message under way after that id; undefined: that was the last. */
@@ -249,7 +206,7 @@ export class TokenPainter {
 
   /** The station that a request is at shines: once, however many are there, since each light would darken its name. */
   private lightStations(): void {
-    const { context, layout } = this;
+    const { layout } = this;
     const half = layout.stationWidth / 2;
     if (half === 0 || (this.bare && layout.servers.length === 1)) return;
     for (const { x, y } of layout.servers.flatMap(({ stationAt }) => [...stationAt.values()])) {
@@ -258,71 +215,34 @@ export class TokenPainter {
         ({ message: { kind }, at }) =>
           kind !== 'response' && kind !== 'watch' && Math.abs(at.x - x) <= half && Math.abs(at.y - rail) <= 1,
       );
-      if (!there) continue;
-      context.beginPath();
-      context.roundRect(x - half, y - 14 * layout.scale, 2 * half, 28 * layout.scale, 14 * layout.scale);
-      context.fillStyle = context.strokeStyle = this.palette[there.message.kind];
-      context.globalAlpha = 0.14;
-      context.fill();
-      context.globalAlpha = 1;
-      context.lineWidth = 1.8;
-      context.stroke();
+      const height = 28 * layout.scale;
+      if (there) this.sketch.lamp(there.message.kind, { x: x - half, y: y - height / 2, width: 2 * half, height });
     }
-  }
-
-  private fitSprites(scale: number): void {
-    const rounded = Math.max(0.5, Math.ceil(scale * 2) / 2);
-    if (rounded === this.spriteScale) return;
-    this.spriteScale = rounded;
-    this.sprites = new Sprites(this.palette, rounded);
   }
 
   private drawToken({ message, at }: DrawnToken, scale = 1): void {
-    const { context, sprites } = this;
-    const size = sprites.size * scale;
-    const isCaught = this.caught?.message.id === message.id;
-    context.globalAlpha = message.kind === 'heartbeat' && scale === 1 ? 0.55 : 1;
-    if (isCaught) {
-      context.beginPath();
-      context.arc(at.x, at.y, RADIUS + 5, 0, 2 * Math.PI);
-      context.lineWidth = 2;
-      context.strokeStyle = this.palette[message.kind];
-      context.stroke();
-    }
-    context.drawImage(sprites.get(message.kind, letterOf(message)), at.x - size / 2, at.y - size / 2, size, size);
-    context.globalAlpha = 1;
+    if (this.caught?.message.id === message.id) this.sketch.ring(message.kind, at, RADIUS + 5, 2);
+    this.sketch.token(
+      message.kind,
+      letterOf(message),
+      at,
+      scale,
+      message.kind === 'heartbeat' && scale === 1 ? 0.55 : 1,
+    );
   }
 
   /** The way of a token: where it goes faintly, where it came from clearly. */
   private drawTrail({ message, route, share }: DrawnToken): void {
     // What a cut holds up goes no way: its line would mend the cut for the eye.
     if (message.kind === 'heartbeat' || message.fate === 'held') return;
-    const colour = this.palette[message.kind];
-    this.trace(route.points, colour, 2, 0.16);
-    this.trace(partOf(route, share), colour, 2.4, 0.6);
-  }
-
-  private light(from: string, to: string, colour: string, energy: number): void {
-    const route = this.routes.between(from, to);
-    if (!route) return;
-    this.trace(route.points, colour, 1.5 + 2.5 * Math.min(1, energy), Math.min(0.75, energy * 0.8));
+    this.sketch.line(message.kind, route.points, 2, 0.16);
+    this.sketch.line(message.kind, partOf(route, share), 2.4, 0.6);
   }
 
   /** A bright dash that runs the whole way in a moment. */
   private drawStreak({ message, route, startMs }: Streak, nowMs: number): void {
     const share = (nowMs - startMs) / STREAK_MS;
-    const at = pointAlong(route, share);
-    const { context, sprites } = this;
-    const size = sprites.size * 0.8;
-    context.globalAlpha = 0.9 * (1 - share * share);
-    context.drawImage(sprites.get(message.kind, letterOf(message)), at.x - size / 2, at.y - size / 2, size, size);
-    context.globalAlpha = 1;
-  }
-
-  private trace(points: readonly Point[], colour: string, width: number, alpha: number): void {
-    this.context.globalAlpha = alpha;
-    drawLine(this.context, points, width, colour);
-    this.context.globalAlpha = 1;
+    this.sketch.token(message.kind, letterOf(message), pointAlong(route, share), 0.8, 0.9 * (1 - share * share));
   }
 
   /** The token nearest to a point of the stage, within reach. */

@@ -1,15 +1,11 @@
 import type { Point } from '../geometry/layout.ts';
+import type { Pen } from './sprites.ts';
 
 /**
  * Draws a line through points, each corner once, so that a pale line is evenly pale. Wires run along the axes nearly everywhere: there a rectangle is
  * filled, which costs half of what a stroke does, and a hundred of them shine at once.
  */
-export function drawLine(
-  context: CanvasRenderingContext2D,
-  points: readonly Point[],
-  width: number,
-  colour: string,
-): void {
+export function drawLine(context: Pen, points: readonly Point[], width: number, colour: string): void {
   context.fillStyle = context.strokeStyle = colour;
   context.lineWidth = width;
   for (let index = 1; index < points.length; index++) {
@@ -30,14 +26,7 @@ export function drawLine(
 
 const isStraight = (from: Point, to: Point): boolean => from.x === to.x || from.y === to.y;
 
-function fill(
-  context: CanvasRenderingContext2D,
-  from: Point,
-  to: Point,
-  width: number,
-  begins: number,
-  ends: number,
-): void {
+function fill(context: Pen, from: Point, to: Point, width: number, begins: number, ends: number): void {
   const length = Math.abs(to.x - from.x) + Math.abs(to.y - from.y) + ends - begins;
   if (length <= 0) return;
   if (from.x === to.x)

@@ -1,12 +1,16 @@
 import type { MessageKind } from '../../../protocol/index.ts';
-import { messageColours } from '../../cast/message-signs.tsx';
+import type { Palette } from './sketch.ts';
+
+/** Of the page, or of a worker. */
+export type Canvas = HTMLCanvasElement | OffscreenCanvas;
+export type Pen = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D;
 
 /** Radius of a token on the stage. */
 export const RADIUS = 9;
 const MARGIN = 2;
 
 /** Shapes about (0, 0) with radius 1, so that colour is not needed to tell kinds apart. */
-const shapes: Readonly<Record<MessageKind, (context: CanvasRenderingContext2D | Path2D) => void>> = {
+const shapes: Readonly<Record<MessageKind, (context: Pen) => void>> = {
   request: (path) => path.arc(0, 0, 1, 0, 2 * Math.PI),
   response: (path) => path.arc(0, 0, 0.92, 0, 2 * Math.PI),
   watch: (path) => polygon(path, 4, 1.18, 0),
@@ -16,7 +20,7 @@ const shapes: Readonly<Record<MessageKind, (context: CanvasRenderingContext2D | 
   packet: (path) => polygon(path, 3, 1.2, -Math.PI / 2),
 };
 
-function polygon(path: CanvasRenderingContext2D | Path2D, corners: number, radius: number, turn: number): void {
+function polygon(path: Pen, corners: number, radius: number, turn: number): void {
   for (let corner = 0; corner < corners; corner++) {
     const angle = turn + (corner * 2 * Math.PI) / corners;
     if (corner === 0) path.moveTo(Math.cos(angle) * radius, Math.sin(angle) * radius);
@@ -25,16 +29,9 @@ function polygon(path: CanvasRenderingContext2D | Path2D, corners: number, radiu
   path.closePath();
 }
 
-export type Palette = Readonly<Record<MessageKind, string>> & { readonly paper: string };
-
-/** The colours of the theme in force. */
-export function readPalette(element: Element): Palette {
-  return { ...messageColours(element), paper: getComputedStyle(element).getPropertyValue('--card').trim() };
-}
-
 /** Tokens drawn once per kind, letter and scale, and copied from then on. */
 export class Sprites {
-  private readonly drawn = new Map<string, HTMLCanvasElement>();
+  private readonly drawn = new Map<string, Canvas>();
   private readonly palette: Palette;
   private readonly scale: number;
 
@@ -44,22 +41,30 @@ export class Sprites {
     this.scale = scale;
   }
 
+  /** Whether they are drawn in these colours and for this scale. */
+  fit(palette: Palette, scale: number): boolean {
+    return (
+      scale === this.scale &&
+      Object.entries(palette).every(([of, colour]) => this.palette[of as keyof Palette] === colour)
+    );
+  }
+
   /** Side of every sprite, in pixels of the stage. */
   get size(): number {
     return 2 * (RADIUS + MARGIN) + 2;
   }
 
-  get(kind: MessageKind, letter: string): HTMLCanvasElement {
+  get(kind: MessageKind, letter: string): Canvas {
     const key = kind + letter;
     let sprite = this.drawn.get(key);
     if (!sprite) this.drawn.set(key, (sprite = this.draw(kind, letter)));
     return sprite;
   }
 
-  private draw(kind: MessageKind, letter: string): HTMLCanvasElement {
-    const canvas = document.createElement('canvas');
+  private draw(kind: MessageKind, letter: string): Canvas {
+    const canvas = typeof document === 'undefined' ? new OffscreenCanvas(0, 0) : document.createElement('canvas');
     canvas.width = canvas.height = Math.ceil(this.size * this.scale);
-    const context = canvas.getContext('2d')!;
+    const context = canvas.getContext('2d') as Pen;
     context.scale(this.scale, this.scale);
     context.translate(this.size / 2, this.size / 2);
     const outlined = kind === 'response';

@@ -1,0 +1,48 @@
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { linkTo, topologyOf } from '../../scripts/session-link.mjs';
+import { messageCanvas } from './message-canvas.ts';
+import { Kubeglass } from './page.ts';
+import { advanceTo, command, nodesAre } from './steps.ts';
+
+let kubeglass: Kubeglass;
+beforeAll(async () => {
+  kubeglass = await Kubeglass.launch();
+});
+afterAll(() => kubeglass.close());
+
+test('among many pods a worker draws the messages, and the page does while the stage is moved', async () => {
+  const session = {
+    seed: 'crowd',
+    topology: topologyOf(6, { cpu: '8', memory: '32Gi' }),
+    commands: [],
+    playheadUs: 30_000_000,
+  };
+  const { page, complaints } = await kubeglass.open({}, linkTo(session));
+  await nodesAre(page, 7);
+  const by = async () => (await page.evaluate(messageCanvas)).by;
+  const ink = async () => (await page.evaluate(messageCanvas)).ink;
+  expect(await page.locator('canvas.tokens').count()).toBe(1);
+
+  void command(page, { type: 'kubectl', line: 'kubectl create deployment web --image=nginx --replicas=120' });
+  await advanceTo(page, 90_000);
+  await expect.poll(by, { timeout: 20_000 }).toBe('worker');
+  await command(page, { type: 'play' });
+  await expect.poll(ink, { timeout: 20_000 }).toBe(0);
+  // At Auto tempo its messages are under way for seconds.
+  void command(page, { type: 'kubectl', line: 'kubectl scale deployment web --replicas=130' }).catch(() => undefined);
+  const inkOfWorker = () => page.evaluate(messageCanvas).then((seen) => (seen.by === 'worker' ? seen.ink : 0));
+  await expect.poll(inkOfWorker, { timeout: 20_000 }).toBeGreaterThan(300);
+  await command(page, { type: 'pause' });
+
+  await page.mouse.move(120, 400);
+  await page.mouse.down();
+  const moving: string[] = [];
+  for (let step = 1; step <= 10; step++) {
+    await page.mouse.move(120 + 3 * step, 400);
+    moving.push(await by());
+  }
+  await page.mouse.up();
+  expect(moving).toContain('page');
+  await expect.poll(by, { timeout: 20_000 }).toBe('worker');
+  expect(complaints).toEqual([]);
+});
