@@ -2,7 +2,7 @@ import react from '@vitejs/plugin-react';
 import { createHash } from 'node:crypto';
 import { copyFileSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { build, defineConfig, type Plugin, type Rolldown } from 'vite';
+import { build, defineConfig, type InlineConfig, type Plugin, type Rolldown } from 'vite';
 import { lateCode } from './scripts/late-code-plugin.mjs';
 import { licences } from './scripts/licences-plugin.mjs';
 import { styleNonce } from './src/app/ui/style-nonce.ts';
@@ -39,7 +39,7 @@ const policyMeta: Plugin = {
   ],
 };
 
-/** What makes a browser fetch the words of a language, once `simulation-worker.ts` has taken it out of its template. */
+/** What makes a browser fetch the words of a language, once `first-script.ts` has taken it out of its template. */
 function wordsOf(language: string, chunks: readonly Rolldown.OutputChunk[], html: string): string {
   const words = chunks.find(({ facadeModuleId }) => facadeModuleId?.endsWith(`/i18n/${language}/all.ts`))!;
   const files = [words.fileName, ...words.imports].filter((file) => !html.includes(file));
@@ -47,17 +47,22 @@ function wordsOf(language: string, chunks: readonly Rolldown.OutputChunk[], html
   return `<template id="words-${language}">${links.join('')}</template>`;
 }
 
-/** The simulation is the longest way to the first picture: its script stands before the page's own, and waits for nothing, not even for styles. */
+/** Puts `src/first-script.ts`, which says why, before the page's own scripts, waiting for nothing, and tells it where the worker is. */
 const simulationFirst: Plugin = {
   name: 'kubeglass:simulation-first',
   apply: 'build',
+  async buildStart() {
+    const built = await build(plainScript('src/first-script.ts', 'first-script.js', { write: false }));
+    const { code } = ([built].flat()[0] as Rolldown.RolldownOutput).output[0];
+    this.emitFile({ type: 'asset', name: 'first-script.js', source: code });
+  },
   transformIndexHtml: {
     order: 'post',
-    handler: (html, { bundle, filename }) => {
-      const chunks = Object.values(bundle ?? {}).filter((file) => file.type === 'chunk');
-      const script = chunks.find(({ name }) => name === 'simulation-worker');
-      if (!script || !filename.endsWith('index.html')) return html;
-      const first = `<script type="module" async crossorigin src="./${script.fileName}"></script>`;
+    handler: (html, { bundle = {}, filename }) => {
+      if (!filename.endsWith('index.html')) return html;
+      const chunks = Object.values(bundle).filter((file) => file.type === 'chunk');
+      const named = (name: string) => Object.keys(bundle).find((file) => file.startsWith(`assets/${name}-`));
+      const first = `<script async src="./${named('first-script')}" data-worker="./${named('worker')}"></script>`;
       const lines = [wordsOf('en', chunks, html), wordsOf('ko', chunks, html), first, '$&'];
       return html.replace('<script type="module"', lines.join('\n    '));
     },
@@ -96,31 +101,32 @@ function builtFiles(folder: string): { readonly url: string; readonly revision: 
   });
 }
 
-/** Builds one plain script beside the page: not every browser takes a module for a service worker, nor every host lets other pages load one. */
-const buildScript = (entry: string, name: string, define: Record<string, string> = {}): Promise<unknown> =>
-  build({
+/** How one plain script is built beside the page: not every browser takes a module for a service worker, nor every host lets other pages load one. */
+function plainScript(entry: string, name: string, { define = {}, write = true } = {}): InlineConfig {
+  return {
     configFile: false,
     logLevel: 'warn',
     publicDir: false,
     plugins: [bundled.plugin()],
     define: { ...define, 'process.env.NODE_ENV': '"production"' },
     build: {
+      write,
       outDir: dist,
       emptyOutDir: false,
       copyPublicDir: false,
       lib: { entry, formats: ['iife'], name: 'kubeglass', fileName: () => name },
     },
-  });
+  };
+}
 
 /** The service worker, when everything that it keeps is there, and the element for other people's pages. */
 const scripts: Plugin = {
   name: 'kubeglass:scripts',
   apply: 'build',
   async closeBundle() {
-    await buildScript('src/offline/service-worker.ts', 'service-worker.js', {
-      BUILT_FILES: JSON.stringify(builtFiles(dist)),
-    });
-    await buildScript('src/embed/main.ts', 'stage.js');
+    const define = { BUILT_FILES: JSON.stringify(builtFiles(dist)) };
+    await build(plainScript('src/offline/service-worker.ts', 'service-worker.js', { define }));
+    await build(plainScript('src/embed/main.ts', 'stage.js'));
     // It says nothing but types, so it is its own declaration.
     copyFileSync('src/embed/stage.ts', join(dist, 'stage.d.ts'));
     bundled.write(join(dist, 'licences.txt'));
@@ -153,7 +159,6 @@ export default defineConfig({
       output: {
         codeSplitting: {
           groups: [
-            { name: 'simulation-worker', test: /simulation-worker\.ts$/ },
             // What the first picture needs comes in a few files, not in fifty: together they are shorter, and fewer are asked for.
             // What the small pages need too stays apart from it.
             { name: 'common', tags: ['$initial'], priority: 2, test: /src\/app\/(i18n\/|ui\/|theme\.ts$)/ },

@@ -15,6 +15,7 @@ import { givenBefore, shop } from './protocol/index.ts';
 import { openScripting } from './app/scripting.ts';
 import { browserSessions, inStep, socketPort, workerPort } from './app/session/index.ts';
 import { openGlass } from './app/store/index.ts';
+import { expectFirstPicture } from './app/ui/first-picture.ts';
 import { styleNonce } from './app/ui/style-nonce.ts';
 import { applyTheme } from './app/theme.ts';
 
@@ -60,6 +61,12 @@ const glass = openGlass({
 const { theme, motion, language } = glass.settings.getState();
 applyTheme(theme, motion);
 const texts = startTexts(language);
+const pictured = expectFirstPicture();
+const stopWaiting = glass.playback.subscribe(({ ready }) => {
+  if (!ready) return;
+  stopWaiting();
+  nextFrame(() => afterFrame(pictured));
+});
 openScripting(glass);
 
 const root = document.getElementById('root');

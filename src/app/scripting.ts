@@ -1,6 +1,7 @@
 import type { ClockCommand, CommandResult, SimulationCommand } from '../protocol/index.ts';
 import { viewUs, type Glass } from './store/index.ts';
 import { FrameStatistics, type FrameStats } from './frame-statistics.ts';
+import { afterFirstPicture } from './ui/first-picture.ts';
 import { watchFrames } from './ui/frames.ts';
 
 export type ScriptCommand =
@@ -101,11 +102,9 @@ class Commands {
   private coming: Promise<void> | undefined;
   constructor(glass: Glass) {
     this.glass = glass;
-    const unsubscribe = glass.playback.subscribe(({ ready }) => {
-      if (!ready) return;
-      unsubscribe();
-      void this.load().catch(() => undefined);
-    });
+    afterFirstPicture()
+      .then(() => this.load())
+      .catch(() => undefined);
   }
 
   /** What checks them comes after the first picture. */
@@ -151,7 +150,7 @@ async function run(
 /** Puts `window.kubeglass` there. */
 export function openScripting(glass: Glass): void {
   const statistics = new FrameStatistics();
-  watchFrames(statistics);
+  void afterFirstPicture().then(() => watchFrames(statistics));
   glass.onFrame = (workMs) => statistics.worked(workMs);
   const commands = new Commands(glass);
   const scripting: Scripting = {

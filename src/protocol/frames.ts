@@ -144,8 +144,11 @@ export type HostMessage =
   /** The name of a Web Lock that the host holds until it ends, however it does. Only workers say so. */
   | { readonly type: 'lives'; readonly lock: string };
 
-/** Said to a worker that nobody uses yet: it may begin this session, or without one that of a first visit, and tells of it when that is started. */
+/** Said to a worker that nobody uses yet: it may begin this session, and tells of it when that is started. */
 export interface Foresight {
   readonly type: 'foresee';
-  readonly session?: SessionFile | undefined;
+  readonly session: SessionFile;
 }
+
+/** A worker of this name begins the session of a first visit by itself, as if that had been foreseen. */
+export type WorkerName = 'first visit';

@@ -1,6 +1,6 @@
 import i18next from 'i18next';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { formatSpan, formatVirtual } from './clock.ts';
+import { formatNumber, formatSpan, formatVirtual } from './clock.ts';
 
 const spans = [0, 350, 1_200, 42_000_000, 278_000_000, 7_260_000_000];
 
@@ -18,3 +18,10 @@ describe('spans of virtual time', () => {
     expect(formatVirtual(3_723_004_999)).toBe('01:02:03.004');
   });
 });
+
+it.each([0, 0.01, 0.1 + 0.2, 60, 999, 1_000, 1_234.5678, 10_000, 20_000_000])(
+  '%s is written as browsers write it',
+  (value) => {
+    expect(formatNumber(value)).toBe(value.toLocaleString('en-US'));
+  },
+);

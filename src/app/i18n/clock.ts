@@ -9,6 +9,12 @@ export function formatVirtual(us: number): string {
   return `${two(Math.floor(seconds / 3_600))}:${two(Math.floor(seconds / 60) % 60)}:${two(seconds % 60)}.${String(ms % 1_000).padStart(3, '0')}`;
 }
 
+/** A number with commas between its thousands and at most three decimals. For the first picture: the browser's own formats take long to wake. */
+export function formatNumber(value: number): string {
+  const [whole = '', ...decimals] = String(Math.round(value * 1_000) / 1_000).split('.');
+  return [whole.replace(/\B(?=(\d{3})+$)/g, ','), ...decimals].join('.');
+}
+
 const units = { en: { h: ' h', min: ' min', s: ' s' }, ko: { h: '시간', min: '분', s: '초' } };
 
 /** A span of virtual time in the unit that suits it, in the language of the page: `0 s`, `350 µs`, `1.2 ms`, `42 s`, `4 min 38 s`. */

@@ -2,7 +2,7 @@ import i18next from 'i18next';
 import type * as en from './en/index.ts';
 import { learnSentences } from './why.ts';
 
-export { formatSpan, formatVirtual } from './clock.ts';
+export { formatNumber, formatSpan, formatVirtual } from './clock.ts';
 export { useLanguage, useTexts } from './texts.ts';
 export { fillIn, whyExactly, whyText, type WhyParams } from './why.ts';
 
@@ -21,7 +21,8 @@ const load = { en: () => import('./en/all.ts'), ko: () => import('./ko/all.ts') 
 async function learn(language: Language): Promise<void> {
   const { texts, why } = await load[language]();
   learnSentences(language, why);
-  for (const [room, words] of Object.entries(texts)) i18next.addResourceBundle(language, room, words);
+  for (const [room, words] of Object.entries(texts))
+    i18next.addResourceBundle(language, room, words, false, false, { skipCopy: true });
 }
 
 /** Called once. Fulfilled when there are words to draw with. */

@@ -1,19 +1,25 @@
 import { useStore } from 'zustand';
 import { useTexts } from '../i18n/index.ts';
-import { glass } from '../store/index.ts';
+import { glass, type PlaybackState } from '../store/index.ts';
 import { Button } from '../ui/Button.tsx';
+import { useCalm } from '../ui/useCalm.ts';
+
+/** Each move is a frame to be drawn, by the processor that the work is waiting for. */
+const MOVES_MS = 300;
+const fractionOf = ({ progress }: PlaybackState): number => progress?.fraction ?? 0;
 
 /** Long work: how far it is, and a way out. */
 export function Progress() {
   const { t } = useTexts('shell');
-  const progress = useStore(glass().playback, (state) => state.progress);
+  const progress = useStore(glass().playback, ({ progress }) => progress?.what);
+  const fraction = useCalm(glass().playback, fractionOf, MOVES_MS);
   const ready = useStore(glass().playback, (state) => state.ready);
-  if (progress === null) return null;
-  const label = progress.what === 'start' ? t('preparing') : t('replaying');
+  if (progress === undefined) return null;
+  const label = progress === 'start' ? t('preparing') : t('replaying');
   return (
     <div className="progress">
       <span>{label}</span>
-      <progress max={1} value={progress.fraction} aria-label={label} />
+      <progress max={1} value={fraction} aria-label={label} />
       {ready && <Button onClick={() => glass().session.cancel()}>{t('cancel')}</Button>}
     </div>
   );

@@ -1,4 +1,4 @@
-import { useCallback, useState } from 'react';
+import { useCallback, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { stormDayOf } from '../../protocol/index.ts';
 import { useTexts } from '../i18n/index.ts';
@@ -33,6 +33,7 @@ import { usePageKeys } from './usePageKeys.ts';
 import { usePaletteKey } from './usePaletteKey.ts';
 import { usePanelLink } from './usePanelLink.ts';
 import './shell.css';
+import { afterFirstPicture } from '../ui/first-picture.ts';
 import { late } from '../ui/late.tsx';
 
 // What not every visit needs comes when it is first asked for; notices move, and what moves them is large.
@@ -77,9 +78,10 @@ function BeforeLesson() {
 
 /** Whether notices have their place: from the first picture on, which needs the way more, or when there is one already. */
 function useSpeaks(): boolean {
-  const ready = useStore(glass().playback, (playback) => playback.ready);
+  const [pictured, setPictured] = useState(false);
+  useEffect(() => void afterFirstPicture().then(() => setPictured(true)), []);
   const waits = useStore(glass().notices, (state) => state.notices.length > 0);
-  return ready || waits;
+  return pictured || waits;
 }
 
 const embed = embedIn(location.search);

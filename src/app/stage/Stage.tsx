@@ -41,9 +41,10 @@ import './bay.css';
 import './bay/far.css';
 import './fleet/fleet.css';
 import './told.css';
+import { afterFirstPicture } from '../ui/first-picture.ts';
 import { late } from '../ui/late.tsx';
 
-const Many = late(() => import('./many/Many.tsx').then((module) => module.Many));
+const Many = late(() => afterFirstPicture().then(async () => (await import('./many/Many.tsx')).Many));
 const FleetOverlay = late(() => import('./fleet/FleetOverlay.tsx').then((module) => module.FleetOverlay));
 
 export interface StageProps {

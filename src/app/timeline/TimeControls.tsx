@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { formatVirtual, useTexts } from '../i18n/index.ts';
+import { formatNumber, formatVirtual, useTexts } from '../i18n/index.ts';
 import { glass, isPast, viewUs, type PlaybackState } from '../store/index.ts';
 import { Icon, IconButton, Select } from '../ui/index.ts';
 import './timeline.css';
@@ -64,7 +64,7 @@ function Tempo() {
   const speeds = mode === 'fixed' && !SPEEDS.includes(fixed) ? [...SPEEDS, fixed].toSorted((a, b) => a - b) : SPEEDS;
   const options = [
     { value: 'auto', label: t('auto') },
-    ...speeds.map((speed) => ({ value: String(speed), label: t('times', { speed: speed.toLocaleString('en-US') }) })),
+    ...speeds.map((speed) => ({ value: String(speed), label: t('times', { speed: formatNumber(speed) }) })),
     { value: 'max', label: t('max') },
   ];
   const choose = (value: string): void =>
@@ -133,12 +133,10 @@ function Pace({ past }: { readonly past: boolean }) {
   // Nobody reads 0.0002× from afar.
   return (
     <span className="time__pace">
-      {pace > 0 ? t('times', { speed: grouped.format(pace) }) : t('slower', { times: grouped.format(-pace) })}
+      {pace > 0 ? t('times', { speed: formatNumber(pace) }) : t('slower', { times: formatNumber(-pace) })}
     </span>
   );
 }
-
-const grouped = new Intl.NumberFormat('en-US');
 
 /** 0 while it stands; negative: so many times slower than life. */
 const paceOf = ({ clock: { paused, speed } }: PlaybackState): number =>

@@ -1,3 +1,4 @@
+import { afterFirstPicture } from './first-picture.ts';
 import { Icon } from './Icon.tsx';
 import { late } from './late.tsx';
 import type { MenuProps } from './Menu.tsx';
@@ -6,7 +7,7 @@ import type { SelectProps } from './Select.tsx';
 // What opens beside a button, and finds its place there, is a tenth of the page's code. The first picture has the look of the buttons alone.
 
 export const Menu = late<MenuProps>(
-  () => import('./Menu.tsx').then((module) => module.Menu),
+  () => afterFirstPicture().then(async () => (await import('./Menu.tsx')).Menu),
   ({ children }) => (
     <span inert aria-hidden style={{ display: 'contents' }}>
       {children}
@@ -17,7 +18,7 @@ export const Menu = late<MenuProps>(
 export const MenuAt = late(() => import('./Menu.tsx').then((module) => module.MenuAt));
 
 export const Select = late<SelectProps>(
-  () => import('./Select.tsx').then((module) => module.Select),
+  () => afterFirstPicture().then(async () => (await import('./Select.tsx')).Select),
   ({ value, options, placeholder, className = '' }) => (
     <button type="button" inert aria-hidden className={`button select ${className}`}>
       <span>{options.find((option) => option.value === value)?.label ?? placeholder}</span>

@@ -6,6 +6,7 @@ import {
   type HostMessage,
   isFleet,
   type ViewerMessage,
+  type WorkerName,
 } from '../../protocol/index.ts';
 import { Conductor } from './conductor.ts';
 
@@ -36,8 +37,9 @@ const conductor = new Conductor({
 function post(message: HostMessage): void {
   // A first picture that needs more than most: it is begun anew, with all the code, and becomes the same run.
   if (message.type === 'crashed' && waiting !== null) return wait({ type: 'start', session: message.session });
-  if (foreseen) foreseen.untold.push(message);
-  else self.postMessage(message, { transfer: message.type === 'frame' ? buffersOf(message.fleet) : [] });
+  if (foreseen) return void foreseen.untold.push(message);
+  self.postMessage(message, { transfer: message.type === 'frame' ? buffersOf(message.fleet) : [] });
+  // Not before somebody has the picture: while that code is compiled, nobody who asks for it is heard.
   if (message.type === 'frame') loadLateCode();
 }
 
@@ -93,7 +95,9 @@ function isBegun(message: ViewerMessage): boolean {
     return false;
   }
   foreseen = null;
-  for (const said of untold) post(said);
+  // How far it had come is no news to who finds it ready.
+  const isReady = untold.some(({ type }) => type === 'reset');
+  for (const said of untold) if (!isReady || said.type !== 'progress') post(said);
   return true;
 }
 
@@ -119,7 +123,9 @@ function tellLife(): void {
 }
 
 self.onmessage = ({ data }: MessageEvent<ViewerMessage | Foresight>) => {
-  if (data.type === 'foresee') return foresee(data.session ?? shop);
+  if (data.type === 'foresee') return foresee(data.session);
   tellLife();
   if (!isBegun(data)) take(data);
 };
+
+if (self.name === ('first visit' satisfies WorkerName)) foresee(shop);
