@@ -1,8 +1,9 @@
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { formatNumber, formatVirtual, useTexts } from '../i18n/index.ts';
-import { glass, isPast, viewUs, type PlaybackState } from '../store/index.ts';
-import { Icon, IconButton, Select } from '../ui/index.ts';
+import { glass, isPast, viewUs } from '../store/index.ts';
+import { Icon, IconButton, Select, useCalm } from '../ui/index.ts';
+import { paceMeter } from './pace-meter.ts';
 import './timeline.css';
 
 const SPEEDS: readonly number[] = [0.01, 0.1, 0.25, 0.5, 1, 2, 5, 10, 60, 300, 1_000, 10_000];
@@ -122,13 +123,11 @@ function Digits() {
   );
 }
 
-/** From here down a pace is told by how much slower than life it is. */
-const SLOW = 0.1;
-
 /** How fast the clock goes at this moment, in words that do not jump: one significant digit. */
 function Pace({ past }: { readonly past: boolean }) {
   const { t } = useTexts('timeline');
-  const pace = useStore(glass().playback, paceOf);
+  const [read] = useState(() => paceMeter(() => performance.now()));
+  const pace = useCalm(glass().playback, read, 0);
   if (past || pace === 0) return <span className="time__pace">{t(past ? 'past' : 'virtual')}</span>;
   // Nobody reads 0.0002× from afar.
   return (
@@ -136,14 +135,4 @@ function Pace({ past }: { readonly past: boolean }) {
       {pace > 0 ? t('times', { speed: formatNumber(pace) }) : t('slower', { times: formatNumber(-pace) })}
     </span>
   );
-}
-
-/** 0 while it stands; negative: so many times slower than life. */
-const paceOf = ({ clock: { paused, speed } }: PlaybackState): number =>
-  paused || speed <= 0 ? 0 : speed > SLOW ? oneDigit(speed) : -oneDigit(1 / speed);
-
-/** Rounded to its first significant digit. */
-function oneDigit(speed: number): number {
-  const unit = 10 ** Math.floor(Math.log10(speed));
-  return Math.round(speed / unit) * unit;
 }
