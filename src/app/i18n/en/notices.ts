@@ -10,7 +10,7 @@ export const notices = {
   'nothing-to-undo': 'Nothing was done yet, so there is nothing to undo.',
   skipped: {
     storm: 'Skipped {{span}}: here comes the storm.',
-    eviction: 'Skipped {{span}} of toleration: {{name}} is evicted now.',
+    eviction: 'Skipped {{span}} of patience: {{name}} is written off now.',
     'back-off': 'Skipped {{span}} of back-off: {{name}} is started again now.',
     'image-pull-back-off': 'Skipped {{span}} of back-off: the image of {{name}} is tried again now.',
     grace: 'Skipped {{span}} of grace: the time of {{name}} is over.',

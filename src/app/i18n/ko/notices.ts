@@ -12,7 +12,7 @@ export const notices: Translation<typeof english> = {
   'nothing-to-undo': '아직 한 일이 없어 취소할 것이 없습니다.',
   skipped: {
     storm: '{{span}}을(를) 건너뛰었습니다. 폭풍이 옵니다.',
-    eviction: '톨러레이션 {{span}}을(를) 건너뛰었습니다. 이제 {{name}} 파드를 축출합니다.',
+    eviction: '기다림 {{span}}을(를) 건너뛰었습니다. 이제 {{name}} 파드를 포기합니다.',
     'back-off': '백오프 {{span}}을(를) 건너뛰었습니다. 이제 {{name}} 파드의 컨테이너를 다시 시작합니다.',
     'image-pull-back-off': '백오프 {{span}}을(를) 건너뛰었습니다. 이제 {{name}}의 이미지를 다시 받아 봅니다.',
     grace: '종료 유예 {{span}}을(를) 건너뛰었습니다. {{name}}의 시간이 끝났습니다.',
