@@ -2,8 +2,9 @@ import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { givenBefore, inspectionOf, type MarkRecord, STORM_ACTOR, type StormFault } from '../../protocol/index.ts';
 import { formatSpan, formatVirtual, useLanguage, useTexts, whyText } from '../i18n/index.ts';
-import { glass, isNews, isPast, viewUs, type PlaybackState } from '../store/index.ts';
+import { glass, isNews, isPast, splitObjectKey, viewUs, type PlaybackState } from '../store/index.ts';
 import { actOf } from './acts.ts';
+import { obstaclesIn } from './obstacles.ts';
 import { useStormWords } from './useStormWords.ts';
 import { useBareStep } from '../cast/use-bare-step.ts';
 import type { Outage } from '../truths/outage.ts';
@@ -118,6 +119,13 @@ function useNews(spare: Outage | undefined): Headline | undefined {
     return () => clearInterval(timer);
   }, [marks, playback]);
   if (!mark) return undefined;
+  if (mark.method === 'kube-scheduler.failed') {
+    const name = splitObjectKey(mark.about).name;
+    const obstacles = obstaclesIn(String(mark.params['message'])).slice(0, 2);
+    const why = obstacles.map(({ what, count }) => tOpening(`unplaced.${what}`, { machines: count }));
+    const sub = [...why, tOpening('unplaced.exact')].join(' ');
+    return { title: tOpening('unplaced.title', { name }), sub, explains: true };
+  }
   if (mark.kind === 'why') return { title: whyText(language, mark.method, mark.params, mark) };
   if (spare && mark.kind === 'fault' && mark.about === spare.actor) {
     const values = { name: spare.component, other: spare.other ?? '' };

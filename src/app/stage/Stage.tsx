@@ -20,7 +20,6 @@ import { HandsContext } from './hands/hands-context.ts';
 import { NodesGhost } from './hands/NodesGhost.tsx';
 import { PodGhost } from './hands/PodGhost.tsx';
 import { isOwnButton, targetAt } from './hands/targets.ts';
-import { StageMenu } from './hands/StageMenu.tsx';
 import { Tray } from './hands/Tray.tsx';
 import { useContextMenu } from './hands/useContextMenu.ts';
 import { useFingers } from './hands/useFingers.ts';
@@ -45,6 +44,7 @@ import { afterFirstPicture } from '../ui/first-picture.ts';
 import { late } from '../ui/late.tsx';
 
 const Many = late(() => afterFirstPicture().then(async () => (await import('./many/Many.tsx')).Many));
+const StageMenu = late(() => import('./hands/StageMenu.tsx').then((module) => module.StageMenu));
 const FleetOverlay = late(() => import('./fleet/FleetOverlay.tsx').then((module) => module.FleetOverlay));
 
 export interface StageProps {

@@ -7,6 +7,19 @@ export const opening = {
     title: 'An empty cluster, ready for work.',
     sub: 'Say what you want: open Manifest below and press Apply. Then pull a machine out.',
   },
+  unplaced: {
+    title: 'No machine can take {{name}}, so it waits.',
+    cpu: 'Too little CPU is left on {{machines}} of them.',
+    memory: 'Too little memory is left on {{machines}} of them.',
+    room: 'What it asks for is not left on {{machines}} of them.',
+    cordon: 'No new pods may come to {{machines}} of them.',
+    taint: 'A taint keeps it off {{machines}} of them.',
+    disk: 'Its disk cannot be had on {{machines}} of them.',
+    labels: 'The labels that it asks for are missing on {{machines}} of them.',
+    company: 'Rules about its neighbours keep it off {{machines}} of them.',
+    port: 'Its port is taken on {{machines}} of them.',
+    exact: 'A click on the pod says more.',
+  },
   bare: {
     init: {
       title: 'Machines, and no cluster yet. Make one yourself.',

@@ -10,6 +10,19 @@ export const opening: Translation<typeof english> = {
     title: '일할 준비가 된 빈 클러스터입니다.',
     sub: '원하는 것을 말해 보세요. 아래에서 매니페스트를 열고 적용을 누르세요. 그다음 머신을 하나 뽑아 보세요.',
   },
+  unplaced: {
+    title: '{{name}} 파드를 받을 머신이 없어 기다립니다.',
+    cpu: '{{machines}}대는 남은 CPU가 부족합니다.',
+    memory: '{{machines}}대는 남은 메모리가 부족합니다.',
+    room: '{{machines}}대는 남은 자리가 부족합니다.',
+    cordon: '{{machines}}대는 새 파드를 받지 않습니다.',
+    taint: '{{machines}}대는 테인트가 막습니다.',
+    disk: '{{machines}}대에서는 디스크를 쓸 수 없습니다.',
+    labels: '{{machines}}대에는 요청한 레이블이 없습니다.',
+    company: '{{machines}}대는 이웃 파드 규칙에 맞지 않습니다.',
+    port: '{{machines}}대는 포트가 이미 쓰이고 있습니다.',
+    exact: '자세한 이유는 파드를 눌러 보세요.',
+  },
   bare: {
     init: {
       title: '머신만 있고 클러스터는 아직 없습니다. 직접 만들어 보세요.',

@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest';
+import { obstaclesIn } from './obstacles.ts';
+
+const TAINT = 'node(s) had untolerated taint';
+
+test.each([
+  [`1 ${TAINT} {node-role.kubernetes.io/control-plane: }, 3 Insufficient cpu.`, ['cpu 3']],
+  ['1 node(s) were unschedulable, 2 Insufficient memory, 3 Insufficient cpu.', ['cpu 3', 'memory 2', 'cordon 1']],
+  [`1 ${TAINT} {gpu: yes}, 2 ${TAINT} {node.kubernetes.io/unreachable: }.`, ['taint 3']],
+  ['3 Insufficient nvidia.com/gpu, 3 Too many pods.', ['room 3']],
+  ["3 node(s) didn't match Pod's node affinity/selector.", ['labels 3']],
+  [
+    "1 node(s) had volume node affinity conflict, 2 node(s) didn't match pod anti-affinity rules.",
+    ['company 2', 'disk 1'],
+  ],
+  ['pod has unbound immediate PersistentVolumeClaims.', ['disk 4']],
+  ["4 node(s) didn't satisfy plugin(s) [NodeName].", []],
+])('%s', (reasons, expected) => {
+  const message = `0/4 nodes are available: ${reasons} preemption: 0/4 nodes are available: 1 Insufficient cpu, 3 Preemption is not helpful for scheduling.`;
+  expect(obstaclesIn(message).map(({ what, count }) => `${what} ${count}`)).toEqual(expected);
+});
+
+test('of any other message nothing is made up', () => {
+  expect(obstaclesIn('running PreBind plugin "VolumeBinding": binding volumes: timed out')).toEqual([]);
+});
