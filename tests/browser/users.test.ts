@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { Kubeglass } from './page.ts';
+import { Kubeglass, phone } from './page.ts';
 import { command, isReady } from './steps.ts';
 
 let kubeglass: Kubeglass;
@@ -48,5 +48,46 @@ test('users: how they fare, their last minutes, and what happened to one request
 
   await command(page, { type: 'seek', virtualTimeMs: 47_000 });
   await users.getByText('12 requests a second, all answered').waitFor();
+  expect(complaints).toEqual([]);
+});
+
+test.each(['en', 'ko'] as const)('on a phone users are in sight while a machine is pulled (%s)', async (language) => {
+  const { page, complaints } = await kubeglass.open({ first: true, size: phone, touch: true, language }, '');
+  await isReady(page);
+  await page.locator('.pull-hint').tap();
+  await page.locator('.truths').waitFor();
+  await command(page, { type: 'speed', speed: 10 });
+  await page.locator('.users__trouble').waitFor();
+  await command(page, { type: 'pause' });
+
+  const boxOf = async (selector: string) => (await page.locator(selector).first().boundingBox())!;
+  const [stage, service, users, tray, buttons] = await Promise.all(
+    ['.stage', '.service', '.users', '.tray', '.view-buttons'].map(boxOf),
+  );
+  expect(service.y).toBeGreaterThan(stage.y);
+  expect(users.y + users.height).toBeLessThanOrEqual(Math.min(tray.y, buttons.y));
+  expect(tray.x + tray.width).toBeLessThanOrEqual(buttons.x);
+  expect(complaints).toEqual([]);
+});
+
+test('a pod that fits nowhere is told in plain words, and the pace beside the clock can be read', async () => {
+  const { page, complaints } = await kubeglass.open({ first: true }, '');
+  await isReady(page);
+  const [changes, seconds] = await page.locator('.time__pace').evaluate(async (pace) => {
+    const fromMs = performance.now();
+    let count = 0;
+    new MutationObserver(() => count++).observe(pace, { subtree: true, childList: true, characterData: true });
+    await new Promise((resolve) => setTimeout(resolve, 2_500));
+    return [count, (performance.now() - fromMs) / 1_000];
+  });
+  expect(changes).toBeLessThanOrEqual(seconds + 2);
+
+  await command(page, { type: 'speed', speed: 1 });
+  const spec = { containers: [{ name: 'big', image: 'nginx', resources: { requests: { cpu: '64' } } }] };
+  const manifest = JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'big' }, spec });
+  await command(page, { type: 'apply', manifest });
+  const caption = page.getByRole('status', { name: 'Caption' });
+  await caption.getByText('No machine can take big, so it waits.').waitFor();
+  await caption.getByText(/^Too little CPU is left on 3 of them\./).waitFor();
   expect(complaints).toEqual([]);
 });

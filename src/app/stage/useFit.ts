@@ -12,6 +12,8 @@ const TRAY = 52;
 const LOW_TRAY = 44;
 /** Where there is hardly any room: smaller than this share of the width nothing can be read. */
 const LEAST_SHARE = 0.55;
+/** So far a phone's stage is made smaller to show its users: a little less, and small words would be left out. */
+const POCKET_ZOOM = 0.76;
 /** In pixels of the screen. */
 const TREMBLE = 8;
 const MOST_ZOOM = 1.3;
@@ -19,7 +21,7 @@ const MOST_ZOOM = 1.3;
 const LARGE_ZOOM = 2.5;
 
 /** Keeps the whole stage in view until somebody moves it; on a narrow screen its width, with the rest below. */
-export function useFit({ width, height, narrow, tight, fleet, bar, services }: Layout, large = false) {
+export function useFit({ width, height, narrow, tight, fleet, bar, services, inSight }: Layout, large = false) {
   const { setViewport } = useReactFlow();
   const room = useStore((state) => state.width);
   const depth = useStore((state) => state.height);
@@ -36,7 +38,10 @@ export function useFit({ width, height, narrow, tight, fleet, bar, services }: L
     const zoom = Math.min(
       large ? LARGE_ZOOM : MOST_ZOOM,
       narrow && !tight
-        ? byWidth
+        ? Math.min(
+            byWidth,
+            inSight === undefined ? Infinity : Math.max(POCKET_ZOOM, (depth - above - LOW_TRAY) / inSight),
+          )
         : Math.max(tight ? LEAST_SHARE * byWidth : 0, Math.min(byWidth, (depth - 2 * above - foot) / height)),
     );
     const spare = depth - foot - height * zoom;
@@ -52,7 +57,7 @@ export function useFit({ width, height, narrow, tight, fleet, bar, services }: L
     if (!narrow) document.documentElement.style.setProperty('--stage-left', `${Math.round(x)}px`);
     fitted.current = { x, y, zoom };
     void setViewport(fitted.current);
-  }, [setViewport, room, depth, width, height, narrow, tight, foot, bar, large]);
+  }, [setViewport, room, depth, width, height, narrow, tight, foot, inSight, bar, large]);
   useEffect(() => {
     if (!moved.current) fitNow();
   }, [fitNow]);

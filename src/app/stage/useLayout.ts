@@ -22,7 +22,7 @@ export interface Room {
 
 /** The plan of the stage; a new one only when the set of machines changed or the stage became narrow or wide. */
 export function usePlan({ narrow, short, tight, tall }: Room): StagePlan | undefined {
-  const { world, settings } = useGlass();
+  const { world, settings, session } = useGlass();
   const names = useStore(world.machinesByRole.cell('worker'));
   const controls = useStore(world.machinesByRole.cell('control-plane'));
   const control = controls[0] ?? '';
@@ -56,10 +56,12 @@ export function usePlan({ narrow, short, tight, tall }: Room): StagePlan | undef
       tall,
       outside: partsAt('outside', 'outside', outsiders),
       users,
+      usersCome: session.file.commands.some(({ command }) => command.type === 'traffic'),
     });
-    return { layout, routes: new Routes(layout) };
+    return { layout, routes: new Routes(layout, !detailed) };
   }, [
     world,
+    session,
     names,
     control,
     controls,

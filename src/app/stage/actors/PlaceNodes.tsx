@@ -74,6 +74,9 @@ export const NetworkNode = memo(function NetworkNode({
   );
 });
 
+/** What the words before the waiting pods take, the least width that has room for both, and what the round ends take. */
+const [TITLE, LEAST_TITLED, ROUND] = [130, 170, 10];
+
 export type WaitingNodeType = Node<
   { readonly width: number; readonly height: number; readonly scale: number },
   'waiting'
@@ -95,10 +98,21 @@ export const WaitingNode = memo(function WaitingNode({ data: { width, height, sc
     return apps.size === 1 && keys.length <= MOST_NAMED ? [...apps][0] : undefined;
   });
   const title = app === undefined ? t('waiting') : t('waitingOf', { name: shortName(app, 18) });
+  const words = width < LEAST_TITLED ? 0 : TITLE;
   return (
     <div className={`waiting ${some ? 'waiting--some' : ''}`} style={{ width, height, ...scaleStyle(scale) }}>
-      {some && <span className="waiting__title">{waiting > 0 ? t('fleet.waiting', { count: waiting }) : title}</span>}
-      <PodField node="" width={width - 130} height={height - 8} lost={false} onGrab={grabPod} />
+      {some && (
+        <span className={words > 0 ? 'waiting__title' : 'visually-hidden'}>
+          {waiting > 0 ? t('fleet.waiting', { count: waiting }) : title}
+        </span>
+      )}
+      <PodField
+        node=""
+        width={width - Math.max(words, ROUND) - ROUND}
+        height={height - 8}
+        lost={false}
+        onGrab={grabPod}
+      />
     </div>
   );
 });

@@ -43,7 +43,7 @@ export const UsersNode = memo(function UsersNode({ data: { width, height, scale 
   return (
     <div
       ref={element}
-      className={`users ${selected ? 'is-selected' : ''}`}
+      className={`users ${height === LOW ? 'users--low' : ''} ${selected ? 'is-selected' : ''}`}
       style={{ width, height, ...scaleStyle(scale) }}
     >
       <div className="users__head">

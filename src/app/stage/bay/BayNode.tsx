@@ -7,7 +7,7 @@ import type { Rung } from '../../truths/ladder.ts';
 import { useTrouble } from '../../truths/useTrouble.ts';
 import { Glyph } from '../../ui/index.ts';
 import { daemonsOf } from '../geometry/route.ts';
-import { isTight } from '../geometry/tight.ts';
+import { isFlat, isTight } from '../geometry/tight.ts';
 import { useHands } from '../hands/hands-context.ts';
 import { isLost, nodeView, type NodeView } from '../node-view.ts';
 import { useGlass } from '../../cast/use-glass.ts';
@@ -25,6 +25,7 @@ const LOW = 200;
 const FOOT = 30;
 /** The two truths about a machine that nobody hears of take the place of its daemons, and no more: its pods stay where they are. */
 const TRUTHS = { top: 31, height: 40 };
+const FLAT_TRUTHS = { top: 24, height: 36 };
 
 /** A machine on the rack. */
 export const BayNode = memo(function BayNode({ data: { name, width, height }, dragging }: NodeProps<BayNodeType>) {
@@ -42,10 +43,12 @@ export const BayNode = memo(function BayNode({ data: { name, width, height }, dr
   const low = height < LOW;
   const roomy = !tight && width > 300;
   const torn = roomy && trouble !== undefined && trouble.rung !== 'returning';
-  const top = tight ? 48 : 74;
+  const flat = isFlat({ width, height });
+  const top = tight ? 48 : flat ? 62 : 74;
+  const truths = flat ? FLAT_TRUTHS : TRUTHS;
   const classes = [
     'bay',
-    tight ? 'bay--tight' : '',
+    tight ? 'bay--tight' : flat ? 'bay--flat' : '',
     width < 230 ? 'bay--small' : width > 300 ? 'bay--wide' : '',
     `tone--${view.tone}`,
     off ? 'bay--off' : '',
@@ -59,7 +62,7 @@ export const BayNode = memo(function BayNode({ data: { name, width, height }, dr
     <div className={classes.filter(Boolean).join(' ')} style={{ width, height }}>
       <BayHead name={name} view={view} off={off} rung={roomy ? trouble?.rung : undefined} />
       {torn ? (
-        <div className="bay__truths" style={{ top: TRUTHS.top, left: INSET, right: INSET, height: TRUTHS.height }}>
+        <div className="bay__truths" style={{ ...truths, left: INSET, right: INSET }}>
           <BayTruths trouble={trouble} />
         </div>
       ) : (
@@ -73,7 +76,7 @@ export const BayNode = memo(function BayNode({ data: { name, width, height }, dr
         <PodField
           node={name}
           width={width - 2 * INSET}
-          height={height - top - (tight ? 8 : low ? 12 : FOOT)}
+          height={height - top - (tight ? 8 : flat ? 5 : low ? 12 : FOOT)}
           lost={lost || torn}
           onGrab={grabPod}
         />

@@ -72,3 +72,7 @@ test('who comes back (a fold backward) is not leaving any more', () => {
   expect(back.leaving.size).toBe(0);
   expect(settle(back, back.round).slots.get('a')).toBe(0);
 });
+
+test('where a tile has no room for its name, a pod is a dot', () => {
+  expect([42, 57].map((width) => gridFor(1, { width, height: 32 }).size)).toEqual(['dot', 'tile']);
+});

@@ -88,7 +88,8 @@ export function gridFor(places: number, field: Field): Grid {
       width: stretched,
       height,
       gap,
-      rows: Math.floor((field.height + gap) / (height + gap)),
+      // A tile that is pressed together loses the end of its name.
+      rows: size === 'tile' && stretched < width ? 0 : Math.floor((field.height + gap) / (height + gap)),
     };
   });
   const { rows: _, ...grid } = grids.find(({ columns, rows }) => columns * rows >= places) ?? grids.at(-1)!;

@@ -14,6 +14,8 @@ export interface Foot {
   /** What is outside the cluster, by its part, from left to right; who has a wire to the API server stands last. */
   readonly outsiders: ReadonlyMap<string, Rect>;
   readonly users?: Rect;
+  /** Down to here a phone is to show all at once, also while the Service and the users are not there yet. */
+  readonly inSight?: number;
   /** Where the lowest of them ends. */
   readonly bottom: number;
 }
@@ -24,6 +26,11 @@ const SERVICE = 46;
 const PILL = 40;
 const USERS = 76;
 const ROW_GAP = 14;
+const LOW_SERVICE = 30;
+const LOW_USERS = 60;
+const LOW_GAP = 8;
+/** Where the tray and the buttons of the view lie over the stage of a phone. */
+const TRAY = 56;
 
 /** So much is left for the pods that wait. */
 const LEAST_WAITING = 80;
@@ -80,17 +87,20 @@ function wideFoot(input: LayoutInput, { width, scale }: Way, y: number): Foot {
 }
 
 /** One under the other. */
-function narrowFoot(input: LayoutInput, { width }: Way, from: number): Foot {
+function narrowFoot(input: LayoutInput, { width, pocket }: Way, from: number): Foot {
+  const [service, crowd, gap] = pocket ? [LOW_SERVICE, LOW_USERS, LOW_GAP] : [SERVICE, USERS, ROW_GAP];
   let y = from;
   const next = (height: number): number => {
     const at = y;
-    y += height + ROW_GAP;
+    y += height + gap;
     return at;
   };
   const services = new Map(
-    shownServices(input).map((key) => [key, { x: 0, y: next(SERVICE), width, height: SERVICE }]),
+    shownServices(input).map((key) => [key, { x: 0, y: next(service), width, height: service }]),
   );
-  const users = input.users ? { x: 0, y: next(USERS), width, height: USERS } : undefined;
+  const users = input.users ? { x: 0, y: next(crowd), width, height: crowd } : undefined;
+  const inSight = Math.max(y - gap, from + service + gap + crowd);
+  if (pocket && users) next(TRAY);
   const beside = y;
   const outsiders = new Map(
     outsidersOf(input).map((id) => [id, { x: width - 150, y: next(PILL), width: 150, height: PILL }]),
@@ -99,14 +109,12 @@ function narrowFoot(input: LayoutInput, { width }: Way, from: number): Foot {
     services,
     moreServices: (input.services?.length ?? 0) - services.size,
     ...(users ? { users } : {}),
+    ...(pocket ? { inSight } : {}),
     outsiders,
     waiting: { x: 0, y: beside, width: width - 150 - GUTTER, height: PILL },
-    bottom: Math.max(y - ROW_GAP, beside + PILL),
+    bottom: Math.max(y - gap, beside + PILL),
   };
 }
-
-const LOW_SERVICE = 30;
-const LOW_GAP = 8;
 
 /** In one line, and no more than their names. Under a lesson on a phone two Services have a line before it: lessons speak of them. */
 function tightFoot(input: LayoutInput, { width }: Way, from: number): Foot {

@@ -7,6 +7,7 @@ import { GUTTER } from './racks.ts';
 import { doorsOf, type Station } from './stations.ts';
 import { crowdedWay } from './ways/crowded.ts';
 import { narrowWay } from './ways/narrow.ts';
+import { fitsPocket, pocketWay } from './ways/pocket.ts';
 import { severalWay } from './ways/several.ts';
 import { shortWay } from './ways/short.ts';
 import { tightWay } from './ways/tight.ts';
@@ -92,6 +93,8 @@ export interface LayoutInput {
   readonly outside?: readonly { readonly id: string; readonly wired?: boolean }[];
   /** Whether end users ask for something. */
   readonly users?: boolean;
+  /** Whether they do at any time of the session: machines stay where they are when one looks back to before they came. */
+  readonly usersCome?: boolean;
   /** The keys of the Services that somebody made, in their order on the stage. */
   readonly services?: readonly string[];
 }
@@ -137,10 +140,11 @@ export function layoutStage(input: LayoutInput): Layout {
 }
 
 /** Each way of laying out is a function of its own; several control planes come on top of any. */
-function wayFor({ workers, tight, narrow, short }: LayoutInput): (input: LayoutInput, demands?: Demands) => Way {
+function wayFor(input: LayoutInput): (input: LayoutInput, demands?: Demands) => Way {
+  const { workers, tight, narrow, short } = input;
   if (workers.length > MOST_WHOLE_NODES) return crowdedWay;
   if (tight === true) return tightWay;
-  if (narrow) return narrowWay;
+  if (narrow) return fitsPocket(input) ? pocketWay : narrowWay;
   return short === true ? shortWay : wideWay;
 }
 

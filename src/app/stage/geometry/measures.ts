@@ -28,6 +28,8 @@ export interface Way {
   readonly tight: boolean;
   /** One thing beside the other, or all in one column. */
   readonly narrow: boolean;
+  /** Of what is narrow: all down to the users is to be seen at once. */
+  readonly pocket?: boolean;
   /** Between the rack and what stands under it. */
   readonly footGap: number;
   /** Of several control planes. */

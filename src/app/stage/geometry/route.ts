@@ -3,7 +3,7 @@ import type { FleetZone } from './fleet-rack.ts';
 import { isMember, isStore } from './cards.ts';
 import { SOCKET, usersSocket, type Layout, type Point, type Rect } from './layout.ts';
 import { type Station, stations } from './stations.ts';
-import { isTight } from './tight.ts';
+import { isFlat, isTight } from './tight.ts';
 
 /** The way of a message: a line from point to point, with the length up to each. */
 export interface Route {
@@ -40,6 +40,10 @@ const places: Readonly<Record<string, number>> = {
 };
 const CHIP_ROW = { y: 42, tightY: 34, inset: 14 } as const;
 
+/** So far over the chips nothing is written. */
+const AISLE = 3;
+const [SMALL_BAY, LOW_BAY] = [230, 150];
+
 /** How far over the middle of the stations their messages pass. */
 export const STATION_RAIL = 15;
 
@@ -64,8 +68,11 @@ export class Routes {
   /** Zones of a fleet by the names of their nodes, and by their own. */
   private readonly zones = new Map<string, FleetZone>();
   readonly layout: Layout;
+  private readonly isPlain: boolean;
 
-  constructor(layout: Layout) {
+  /** `isPlain`: the API server says what it is for in the place of its stations, and messages go round those words. */
+  constructor(layout: Layout, isPlain = false) {
+    this.isPlain = isPlain && layout.servers.length === 1;
     this.layout = layout;
     for (const zone of layout.fleet?.zones ?? [])
       for (const name of [zone.name, ...zone.nodes]) this.zones.set(name, zone);
@@ -110,9 +117,9 @@ export class Routes {
     const railY = this.railY(entry, server);
     const steps = this.aisle(anchor, wire[0]!);
     const x = this.shaftX(server, railY);
-    if (isStore(anchor.wire))
+    if (isStore(anchor.wire) || this.isPlain)
       return measured(
-        [anchor.at, ...wire, { x: entry.x, y: railY }, { x, y: railY }, { x, y: store.y }, store],
+        [anchor.at, ...steps, ...wire, { x: entry.x, y: railY }, { x, y: railY }, { x, y: store.y }, store],
         [anchor.wire],
       );
     return measured(
@@ -154,7 +161,7 @@ export class Routes {
   private aisle({ at, bay }: Anchor, end: Point): readonly Point[] {
     const rect = bay === undefined ? undefined : this.layout.bays.get(bay);
     if (!rect) return [];
-    const y = at.y - 3;
+    const y = at.y - AISLE;
     if (end.y <= rect.y)
       return [
         { x: at.x, y },
@@ -172,7 +179,9 @@ export class Routes {
     const [a, b] = [this.anchor(from), this.anchor(to)];
     if (!a || !b) return undefined;
     if (a.bay !== undefined && a.bay === b.bay) {
-      const lift = Math.min(a.at.y, b.at.y) - 13;
+      const { width, height } = this.layout.bays.get(a.bay)!;
+      // On small bays the name comes down to the chips.
+      const lift = Math.min(a.at.y, b.at.y) - (width < SMALL_BAY || height < LOW_BAY ? AISLE : 13);
       return measured([a.at, { x: a.at.x, y: lift }, { x: b.at.x, y: lift }, b.at], []);
     }
     const raft = isStore(a.wire ?? '') && isStore(b.wire ?? '') ? this.layout.wires.get('raft') : undefined;
@@ -204,7 +213,9 @@ export class Routes {
             { x: -10, y: at.y },
             { x: -10, y },
           ];
-    const side = rect.x + rect.width - SOCKET.bay;
+    // Past the machines below it, and not through them: one of them may have no power.
+    const isAbove = [...this.layout.bays.values()].some((other) => other.x === rect.x && other.y > rect.y);
+    const side = rect.x + rect.width + (isAbove ? SOCKET.bay : -SOCKET.bay);
     return [
       { x: side, y: at.y },
       { x: side, y },
@@ -279,7 +290,7 @@ function chipAt(bay: Rect, component: string): Point {
   const width = (bay.width - 2 * CHIP_ROW.inset) / DAEMONS;
   return {
     x: bay.x + CHIP_ROW.inset + (places[component] ?? 0.5) * width,
-    y: bay.y + (isTight(bay) ? CHIP_ROW.tightY : CHIP_ROW.y),
+    y: bay.y + (isTight(bay) || isFlat(bay) ? CHIP_ROW.tightY : CHIP_ROW.y),
   };
 }
 

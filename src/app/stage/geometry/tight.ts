@@ -8,8 +8,12 @@ const TIGHT = 150;
 /** For two pods with their names, for as many without, and for a row of them. */
 const HEIGHTS = { tall: 184, usual: 128, low: 96 };
 
+/** The height of a bay that has all its words, and one row of pods right under them. */
+export const FLAT = 106;
+export const isFlat = ({ height }: BaySize): boolean => height === FLAT;
+
 /** Whether a bay is so small that its chips have no names and stand right under the head. */
-export const isTight = ({ width, height }: BaySize): boolean => Math.min(width, height) < TIGHT;
+export const isTight = (size: BaySize): boolean => !isFlat(size) && Math.min(size.width, size.height) < TIGHT;
 
 /** Bays in a row, by how many there are: rows of one length. */
 function columnsFor(count: number, narrow: boolean): number {

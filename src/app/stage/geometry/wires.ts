@@ -4,6 +4,7 @@ import type { FleetRack } from './fleet-rack.ts';
 import type { Bay, CardId, Layout, Rect, Wire } from './layout.ts';
 import type { Way } from './measures.ts';
 import { GUTTER, ZONE_LINE } from './racks.ts';
+import { isFlat } from './tight.ts';
 
 /** What the wires of a stage run between. */
 export interface WireEnds {
@@ -71,7 +72,7 @@ function bayWires(bays: ReadonlyMap<string, Bay>, bar: Rect, rackY: number, gap 
           { x, y: bay.y },
         ],
       };
-    const row = Math.round((bay.y - rackY) / 40);
+    const row = Math.round((bay.y - rackY) / (isFlat(bay) ? bay.height : 40));
     const trunk = bay.x - gap / 2 + ((row % 3) - 1) * 3;
     return {
       id: bay.name,
