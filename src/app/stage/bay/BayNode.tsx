@@ -7,7 +7,7 @@ import type { Rung } from '../../truths/ladder.ts';
 import { useTrouble } from '../../truths/useTrouble.ts';
 import { Glyph } from '../../ui/index.ts';
 import { daemonsOf } from '../geometry/route.ts';
-import { isFlat, isTight } from '../geometry/tight.ts';
+import { isFlat, isSmall, isTight } from '../geometry/tight.ts';
 import { useHands } from '../hands/hands-context.ts';
 import { isLost, nodeView, type NodeView } from '../node-view.ts';
 import { useGlass } from '../../cast/use-glass.ts';
@@ -49,7 +49,7 @@ export const BayNode = memo(function BayNode({ data: { name, width, height }, dr
   const classes = [
     'bay',
     tight ? 'bay--tight' : flat ? 'bay--flat' : '',
-    width < 230 ? 'bay--small' : width > 300 ? 'bay--wide' : '',
+    isSmall({ width, height }) ? 'bay--small' : width > 300 ? 'bay--wide' : '',
     `tone--${view.tone}`,
     off ? 'bay--off' : '',
     lost || torn ? 'bay--lost' : '',

@@ -35,6 +35,10 @@ export function byZone(workers: LayoutInput['workers']): Zones {
     .map(([zone, names]) => [zone, names.sort(compareNames)] as const);
 }
 
+/** The machines in one row, where zones are only an order. */
+export const machinesOf = (zones: Zones): LayoutInput['workers'] =>
+  zones.flatMap(([zone, names]) => names.map((name) => ({ name, zone })));
+
 /** How many columns zones take side by side. */
 export const columnsWith = (zones: Zones, rows: number): number =>
   zones.reduce((sum, [, names]) => sum + Math.ceil(names.length / rows), 0);

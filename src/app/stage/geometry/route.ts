@@ -3,7 +3,7 @@ import type { FleetZone } from './fleet-rack.ts';
 import { isMember, isStore } from './cards.ts';
 import { SOCKET, usersSocket, type Layout, type Point, type Rect } from './layout.ts';
 import { type Station, stations } from './stations.ts';
-import { isFlat, isTight } from './tight.ts';
+import { isFlat, isSmall, isTight } from './tight.ts';
 
 /** The way of a message: a line from point to point, with the length up to each. */
 export interface Route {
@@ -42,7 +42,6 @@ const CHIP_ROW = { y: 42, tightY: 34, inset: 14 } as const;
 
 /** So far over the chips nothing is written. */
 const AISLE = 3;
-const [SMALL_BAY, LOW_BAY] = [230, 150];
 
 /** How far over the middle of the stations their messages pass. */
 export const STATION_RAIL = 15;
@@ -179,9 +178,9 @@ export class Routes {
     const [a, b] = [this.anchor(from), this.anchor(to)];
     if (!a || !b) return undefined;
     if (a.bay !== undefined && a.bay === b.bay) {
-      const { width, height } = this.layout.bays.get(a.bay)!;
+      const bay = this.layout.bays.get(a.bay)!;
       // On small bays the name comes down to the chips.
-      const lift = Math.min(a.at.y, b.at.y) - (width < SMALL_BAY || height < LOW_BAY ? AISLE : 13);
+      const lift = Math.min(a.at.y, b.at.y) - (isSmall(bay) || isTight(bay) || isFlat(bay) ? AISLE : 13);
       return measured([a.at, { x: a.at.x, y: lift }, { x: b.at.x, y: lift }, b.at], []);
     }
     const raft = isStore(a.wire ?? '') && isStore(b.wire ?? '') ? this.layout.wires.get('raft') : undefined;

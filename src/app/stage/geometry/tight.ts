@@ -1,5 +1,5 @@
 import type { Bay, Rect } from './layout.ts';
-import type { BaySize, Zones } from './racks.ts';
+import { machinesOf, type BaySize, type Zones } from './racks.ts';
 
 /** Between bays; the wires to lower rows run there. */
 const GAP = 12;
@@ -12,6 +12,10 @@ const HEIGHTS = { tall: 184, usual: 128, low: 96 };
 export const FLAT = 106;
 export const isFlat = ({ height }: BaySize): boolean => height === FLAT;
 
+const SMALL = 230;
+/** Whether a bay is so narrow that the names of its chips are written smaller. */
+export const isSmall = ({ width }: BaySize): boolean => width < SMALL;
+
 /** Whether a bay is so small that its chips have no names and stand right under the head. */
 export const isTight = (size: BaySize): boolean => !isFlat(size) && Math.min(size.width, size.height) < TIGHT;
 
@@ -23,7 +27,7 @@ function columnsFor(count: number, narrow: boolean): number {
 
 /** Where hardly anything has room, over a drawer on a phone: machines are small, and their zones are only an order. */
 export function tightRack(zones: Zones, width: number, narrow: boolean, tall: boolean) {
-  const machines = zones.flatMap(([zone, names]) => names.map((name) => ({ name, zone })));
+  const machines = machinesOf(zones);
   const columns = columnsFor(Math.max(1, machines.length), narrow);
   const height = narrow && machines.length <= 3 ? HEIGHTS[tall ? 'tall' : 'usual'] : HEIGHTS.low;
   const size = { width: Math.floor((width + GAP) / columns) - GAP, height };

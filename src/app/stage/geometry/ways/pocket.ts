@@ -1,11 +1,11 @@
 import { narrowCards } from '../cards.ts';
 import type { Bay, LayoutInput } from '../layout.ts';
-import type { Measures, Way } from '../measures.ts';
-import { byZone, GUTTER } from '../racks.ts';
+import type { Way } from '../measures.ts';
+import { byZone, GUTTER, machinesOf } from '../racks.ts';
 import { FLAT } from '../tight.ts';
 import { NARROW_WIDTH } from './narrow.ts';
+import { slim } from './tight.ts';
 
-const slim: Measures = { card: { width: 126, height: 30 }, barHeight: 60, wireUp: 12, wireDown: 20 };
 const GAP = 8;
 const MOST_MACHINES = 3;
 
@@ -15,15 +15,13 @@ export const fitsPocket = ({ workers, users, usersCome, controlPlanes, etcd = []
 
 /** A small shop on a phone: what users get is seen together with the machine that is pulled. Zones are only an order. */
 export function pocketWay(input: LayoutInput): Way {
-  const bays = byZone(input.workers)
-    .flatMap(([zone, names]) => names.map((name) => ({ name, zone })))
-    .map((machine, row): Bay => ({
-      ...machine,
-      x: GUTTER,
-      y: row * (FLAT + GAP),
-      width: NARROW_WIDTH - GUTTER,
-      height: FLAT,
-    }));
+  const bays = machinesOf(byZone(input.workers)).map((machine, row): Bay => ({
+    ...machine,
+    x: GUTTER,
+    y: row * (FLAT + GAP),
+    width: NARROW_WIDTH - GUTTER,
+    height: FLAT,
+  }));
   return {
     width: NARROW_WIDTH,
     scale: 1,

@@ -6,7 +6,7 @@ import { tightRack } from '../tight.ts';
 import { NARROW_WIDTH } from './narrow.ts';
 
 /** Names and nothing else, in two rows of cards or in one. */
-const slim: Measures = { card: { width: 126, height: 30 }, barHeight: 60, wireUp: 12, wireDown: 20 };
+export const slim: Measures = { card: { width: 126, height: 30 }, barHeight: 60, wireUp: 12, wireDown: 20 };
 const wide: Measures = { card: { width: 106, height: 30 }, barHeight: 44, wireUp: 12, wireDown: 20 };
 const WIDTH = 700;
 /** Members of etcd share what is left of that. */
