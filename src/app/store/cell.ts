@@ -52,7 +52,7 @@ export class Cells<T> {
 }
 
 /** One value of a larger state as a cell, whose watchers hear of nothing else. It watches `whole` for as long as that lives. */
-export function partOf<S, T>(whole: Cell<S>, read: (state: S) => T): Cell<T> {
+export function cellOf<S, T>(whole: Cell<S>, read: (state: S) => T): Cell<T> {
   const cells = new Cells(() => read(whole.getState()));
   whole.subscribe((state, before) => void (Object.is(read(state), read(before)) || cells.tell([''])));
   return cells.cell('');

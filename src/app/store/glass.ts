@@ -18,7 +18,7 @@ import {
   type Reset,
   type SessionNotice,
 } from '../session/index.ts';
-import { partOf } from './cell.ts';
+import { cellOf } from './cell.ts';
 import { Deck } from './deck.ts';
 import { Fleet } from './fleet/fleet.ts';
 import type { GlassOptions } from './glass-options.ts';
@@ -57,7 +57,7 @@ export class Glass {
   readonly tallies = new Tallies();
   readonly playback = createPlayback();
   /** Of `playback`, for the many who read nothing else there: it changes with the session, and that with every frame. */
-  readonly topology = partOf(this.playback, ({ topology }) => topology);
+  readonly topology = cellOf(this.playback, ({ topology }) => topology);
   readonly selection: SelectionStore;
   readonly notices = createNotices();
   readonly transcript = createTranscript();
