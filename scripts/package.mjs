@@ -1,7 +1,8 @@
 // Builds what the package holds: dist/, the page, and server/, which needs no packages. npm runs this before it packs (`prepack`), and when somebody
 // installs from a git URL (`prepare`). It also runs `prepare` after each `npm install` in a checkout, where `npm start` builds when that is needed.
+import { readdirSync } from 'node:fs';
 import { isAbsolute, join, relative } from 'node:path';
-import { ensureBuilt } from './fresh-build.mjs';
+import { dist, ensureBuilt } from './fresh-build.mjs';
 import { licences } from './licences-plugin.mjs';
 import { bundle } from './run-ts.mjs';
 import { root } from './setup.mjs';
@@ -24,10 +25,27 @@ const minified = {
   }),
 };
 
+/** The API documentation is 125 KB of the packed file, so the server imports the worker's copy instead of its own. */
+const sharedDocumentation = {
+  name: 'kubeglass:shared-documentation',
+  enforce: 'pre',
+  async resolveId(source, importer) {
+    if (!source.endsWith('/descriptions.ts')) return null;
+    const { id } = await this.resolve(source, importer);
+    if (!id.endsWith('/kinds/schema/descriptions.ts')) return null;
+    const file = readdirSync(join(dist, 'assets')).find((name) => /^descriptions-.*\.js$/.test(name));
+    // A subpath import, which package.json defines, is the same from any chunk.
+    return { id: `#assets/${file}`, external: true };
+  },
+};
+
 if (process.env.npm_lifecycle_event !== 'prepare' || !isCalledHere()) {
   ensureBuilt();
   const bundled = licences();
   const outDir = join(root, 'server');
-  await bundle(join(root, 'src/hosts/node/main.ts'), { outDir, plugins: [bundled.plugin(), minified] });
+  await bundle(join(root, 'src/hosts/node/main.ts'), {
+    outDir,
+    plugins: [bundled.plugin(), sharedDocumentation, minified],
+  });
   bundled.write(join(outDir, 'licences.txt'));
 }
