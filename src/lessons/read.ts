@@ -1,3 +1,4 @@
+import { fnv1a32 } from '../simulation/apimachinery/hash.ts';
 import { actionOf } from './actions.ts';
 import { isTranslation, splitFile } from './format/file.ts';
 import { inlineOf, sectionsOf, type Section } from './format/markdown.ts';
@@ -48,12 +49,7 @@ export function readLesson(source: string): Parsed<Lesson> {
 
 const PROSE: ReadonlySet<string> = new Set(['otherwise', 'hints', 'text', 'why', 'label']);
 
-/** FNV-1a. */
-function revisionOf(text: string): string {
-  let hash = 0x811c9dc5;
-  for (let index = 0; index < text.length; index++) hash = Math.imul(hash ^ text.charCodeAt(index), 0x01000193);
-  return (hash >>> 0).toString(36);
-}
+const revisionOf = (text: string): string => fnv1a32(text).toString(36);
 
 const listOf = (actions: StepBlock['solution'] = []): readonly Action[] => [actions].flat() as Action[];
 

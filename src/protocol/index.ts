@@ -1,3 +1,4 @@
+export { bisect, indexAfter } from './bisect.ts';
 export { cellText, type Copies, copiesOf } from './cells.ts';
 export type { Checked, Refusal } from './schema.ts';
 export {
@@ -20,6 +21,7 @@ export * from './frames.ts';
 export { freshSession } from './fresh-session.ts';
 export { type Hang, HangPolicy, type HangReport } from './hang.ts';
 export type * from './insides/index.ts';
+export { Messages } from './messages.ts';
 export * from './objects.ts';
 export * from './records.ts';
 export { groupsOf } from './node-groups.ts';

@@ -1,4 +1,11 @@
-import type { Change, MutableTables, TableName, TableRecord, WireChange } from '../../protocol/index.ts';
+import {
+  indexAfter,
+  type Change,
+  type MutableTables,
+  type TableName,
+  type TableRecord,
+  type WireChange,
+} from '../../protocol/index.ts';
 import { bytesOf } from './weight.ts';
 
 /** Called for each record that changed. Null means that the record is absent. */
@@ -83,11 +90,11 @@ export class History {
 
   /** Moves to just after the last change at or before `us`. */
   seek(us: number): void {
-    const target = this.indexAfter(us);
+    const target = indexAfter(this.changes, us);
     if (target !== this.place) this.settle(target > this.place ? this.forwardTo(target) : this.backwardTo(target));
     this.place = target;
     if (this.place < this.changes.length) return;
-    if (this.sinceUs > this.earliestUs) this.forget(this.indexAfter(this.sinceUs), this.sinceUs);
+    if (this.sinceUs > this.earliestUs) this.forget(indexAfter(this.changes, this.sinceUs), this.sinceUs);
     if (this.bytes > this.mostBytes) this.forgetTenth();
   }
 
@@ -118,24 +125,13 @@ export class History {
 
   /** The changes with atUs in (fromUs, toUs], oldest first. */
   between(fromUs: number, toUs: number): readonly WireChange[] {
-    return this.changes.slice(this.indexAfter(fromUs), this.indexAfter(toUs));
+    return this.changes.slice(indexAfter(this.changes, fromUs), indexAfter(this.changes, toUs));
   }
 
   /** The last applied change that matches the predicate. */
   lastBefore(passes: (change: Change | WireChange) => boolean): Change | WireChange | undefined {
     for (let index = this.place - 1; index >= 0; index--) if (passes(this.changes[index]!)) return this.changes[index];
     return undefined;
-  }
-
-  private indexAfter(us: number): number {
-    let low = 0;
-    let high = this.changes.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (this.changes[middle]!.atUs <= us) low = middle + 1;
-      else high = middle;
-    }
-    return low;
   }
 
   private forwardTo(target: number): Outcome {

@@ -29,7 +29,7 @@ export { quantityOf } from './quantity.ts';
 export { fieldChanges, type FieldChange } from './field-changes.ts';
 export { canComparePlatforms } from './comparable.ts';
 export { isChange, isNews, type Marks } from './marks.ts';
-export type { Messages } from './messages.ts';
+export type { Messages } from '../../protocol/index.ts';
 export { TERMINAL, type TranscriptState } from './transcripts.ts';
 export { usersIn, wordsOf } from './command-words.ts';
 export type { World } from './world.ts';

@@ -1,4 +1,4 @@
-import type { MarkRecord } from '../../protocol/index.ts';
+import { indexAfter, type MarkRecord } from '../../protocol/index.ts';
 import { Cells, type Cell } from './cell.ts';
 
 const KEPT = 50_000;
@@ -6,10 +6,11 @@ const NONE: readonly MarkRecord[] = Object.freeze([]);
 
 const isAct = ({ kind }: MarkRecord): boolean => kind === 'command' || kind === 'fault';
 
-const READ_ONLY = /^kubectl (get|describe|logs|top|events|explain|version|api-resources|rollout (status|history))\b/;
+const READ_ONLY =
+  /^(k|kubectl) (get|describe|logs|top|events|explain|version|api-resources|auth (can-i|whoami)|rollout (status|history))\b|^(cat|ls|clear|Enter)\b[^>]*$/;
 
-/** Whether a command or fault did more than read. */
-export const isChange = ({ method }: MarkRecord): boolean => !READ_ONLY.test(method);
+/** Whether a command or fault did more than read. `method` is its text. */
+export const isChange = ({ method }: Pick<MarkRecord, 'method'>): boolean => !READ_ONLY.test(method);
 
 /** Reasons that are recorded for every pod and would drown out the others. */
 const QUIET = /^(kube-proxy|endpointslice)\.|^kubelet\.unconfigured$/;
@@ -59,12 +60,12 @@ export class Marks {
 
   /** Marks with atUs in (fromUs, toUs], oldest first. */
   between(fromUs: number, toUs: number): readonly MarkRecord[] {
-    return this.all.slice(this.firstAfter(fromUs), this.firstAfter(toUs));
+    return this.all.slice(indexAfter(this.all, fromUs), indexAfter(this.all, toUs));
   }
 
   /** The last matching mark at or before `us`. Searches at most `most` marks. */
   lastBefore(us: number, passes: (mark: MarkRecord) => boolean, most = 500): MarkRecord | undefined {
-    const end = this.firstAfter(us);
+    const end = indexAfter(this.all, us);
     for (let index = end - 1; index >= Math.max(0, end - most); index--)
       if (passes(this.all[index]!)) return this.all[index];
     return undefined;
@@ -81,7 +82,7 @@ export class Marks {
   }
 
   truncate(us: number): void {
-    this.all.length = this.firstAfter(us);
+    this.all.length = indexAfter(this.all, us);
     this.reindex();
   }
 
@@ -108,16 +109,5 @@ export class Marks {
     const list = this.byAbout.get(mark.about);
     if (list) list.push(mark);
     else this.byAbout.set(mark.about, [mark]);
-  }
-
-  private firstAfter(us: number): number {
-    let low = 0;
-    let high = this.all.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (this.all[middle]!.atUs <= us) low = middle + 1;
-      else high = middle;
-    }
-    return low;
   }
 }

@@ -2,6 +2,7 @@ import {
   Excess,
   excess,
   isFleet,
+  Messages,
   type ClockCommand,
   type CommandResult,
   type Frame,
@@ -28,7 +29,6 @@ import { Futures } from './futures.ts';
 import { createHighlight } from './highlight.ts';
 import { Looks } from './looks.ts';
 import { Marks } from './marks.ts';
-import { Messages } from './messages.ts';
 import { createNotices, type Notice } from './notices.ts';
 import { createPlayback } from './playback.ts';
 import { Replay } from './replay.ts';

@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla';
-import type { TallyRecord } from '../../protocol/index.ts';
+import { indexAfter, type TallyRecord } from '../../protocol/index.ts';
 
 /** Enough for a few hours of one request stream. */
 const KEPT = 20_000;
@@ -19,12 +19,12 @@ export class Tallies {
 
   /** Records with atUs in (fromUs, toUs], oldest first. */
   between(fromUs: number, toUs: number): readonly TallyRecord[] {
-    return this.all.slice(this.indexAfter(fromUs), this.indexAfter(toUs));
+    return this.all.slice(indexAfter(this.all, fromUs), indexAfter(this.all, toUs));
   }
 
   /** Removes records after `us`. */
   truncate(us: number): void {
-    this.all.length = this.indexAfter(us);
+    this.all.length = indexAfter(this.all, us);
     this.tell();
   }
 
@@ -34,16 +34,5 @@ export class Tallies {
 
   private tell(): void {
     this.version.setState((version) => version + 1, true);
-  }
-
-  private indexAfter(us: number): number {
-    let low = 0;
-    let high = this.all.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (this.all[middle]!.atUs <= us) low = middle + 1;
-      else high = middle;
-    }
-    return low;
   }
 }

@@ -6,7 +6,7 @@ import type { Action } from '../../../lessons/schema.ts';
 import { fillAll } from '../../../lessons/values.ts';
 import type { SessionFile } from '../../../protocol/index.ts';
 import type { LoadedLesson } from '../../course/load.ts';
-import { isPast, wordsOf, type PlaybackState, type Store } from '../../state/index.ts';
+import { isChange, isPast, wordsOf, type PlaybackState, type Store } from '../../state/index.ts';
 import { SpeedControl } from '../document/speed.ts';
 import { isTerminalBusy, viewOf } from './cluster-view.ts';
 import { performQuietly } from './perform.ts';
@@ -17,9 +17,6 @@ import { initialState, stepStart, type Feedback, type PlayerState } from './play
 const EFFECT_US = 12_000_000;
 /** Auto speed may show a wait or an action in slow motion for this long in real time. Then the clock speeds up. */
 const WATCHING_MS = 12_000;
-/** These commands change nothing, so they need no remark. */
-const LOOKS =
-  /^(k|kubectl) (get|describe|logs|top|events|explain|auth|rollout (status|history))\b|^(cat|ls|clear|Enter)\b/;
 
 const startOf = ({ seed, topology, commands }: SessionFile): string => JSON.stringify([seed, topology, commands]);
 
@@ -272,7 +269,7 @@ export class Player {
     this.done = done;
     this.pendingSetup -= own;
     if (added <= own) return;
-    const changes = !LOOKS.test(wordsOf(this.store.session.file.commands.at(-1)!.command));
+    const changes = isChange({ method: wordsOf(this.store.session.file.commands.at(-1)!.command) });
     this.action = { atUs: nowUs, changes };
     this.isHurrying = false;
     if (this.state.getState().waiting === 'no') this.watchingSinceMs = performance.now();

@@ -1,5 +1,6 @@
 import {
   type ActorRecord,
+  indexAfter,
   inspectionOf,
   type ObjectRecord,
   type UsageRow,
@@ -86,16 +87,6 @@ export function within<T extends { readonly atUs: number }>(
   fromUs: number,
   toUs: number,
 ): readonly T[] {
-  const end = firstAfter(list, toUs);
-  return list.slice(Math.max(0, firstAfter(list, fromUs) - 1), end);
-}
-
-function firstAfter(list: readonly { readonly atUs: number }[], us: number): number {
-  let [low, high] = [0, list.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (list[middle]!.atUs <= us) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  const end = indexAfter(list, toUs);
+  return list.slice(Math.max(0, indexAfter(list, fromUs) - 1), end);
 }

@@ -4,6 +4,8 @@ import type { Action } from '../../../lessons/schema.ts';
 import {
   applyChange,
   emptyTables,
+  indexAfter,
+  Messages,
   type CommandResult,
   type MarkRecord,
   type MessageRecord,
@@ -17,27 +19,14 @@ import { Run } from '../../../simulation/cluster/run.ts';
 
 /** The ID of the learner's terminal, as in the page. */
 const LEARNER_TERMINAL = 'page';
-/** As many messages as the page keeps. */
-const MAX_MESSAGES = 20_000;
 
 /** A command that was given. `result` is set when it ends. */
 export interface Call {
   result?: CommandResult;
 }
 
-/** The index of the first record whose key is greater than `limit`. The records are sorted by that key. */
-function firstAbove<T>(records: readonly T[], keyOf: (record: T) => number, limit: number): number {
-  let [low, high] = [0, records.length];
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (keyOf(records[middle]!) <= limit) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
-
-const after = <T>(records: readonly T[], timeOf: (record: T) => number, fromUs: number): readonly T[] =>
-  records.slice(firstAbove(records, timeOf, fromUs));
+const after = <T extends { readonly atUs: number }>(records: readonly T[], fromUs: number): readonly T[] =>
+  records.slice(indexAfter(records, fromUs));
 
 /** A running cluster without a page. It shows a lesson the same records that the page would. */
 export class HeadlessCluster implements ClusterView {
@@ -46,7 +35,7 @@ export class HeadlessCluster implements ClusterView {
   private readonly allMarks: MarkRecord[] = [];
   private readonly allTallies: TallyRecord[] = [];
   private readonly allOutput: OutputRecord[] = [];
-  private allMessages: MessageRecord[] = [];
+  private readonly allMessages = new Messages();
 
   /** Replays a session up to its playhead. */
   constructor(session: SessionFile) {
@@ -63,10 +52,10 @@ export class HeadlessCluster implements ClusterView {
     return this.mutableTables as Tables;
   }
 
-  marks = (fromUs: number): readonly MarkRecord[] => after(this.allMarks, ({ atUs }) => atUs, fromUs);
-  tallies = (fromUs: number): readonly TallyRecord[] => after(this.allTallies, ({ atUs }) => atUs, fromUs);
-  output = (fromUs: number): readonly OutputRecord[] => after(this.allOutput, ({ atUs }) => atUs, fromUs);
-  messages = (fromUs: number): readonly MessageRecord[] => after(this.allMessages, ({ sentUs }) => sentUs, fromUs);
+  marks = (fromUs: number): readonly MarkRecord[] => after(this.allMarks, fromUs);
+  tallies = (fromUs: number): readonly TallyRecord[] => after(this.allTallies, fromUs);
+  output = (fromUs: number): readonly OutputRecord[] => after(this.allOutput, fromUs);
+  messages = (fromUs: number): readonly MessageRecord[] => this.allMessages.between(fromUs, Infinity);
 
   /** The session that reproduces this cluster. */
   get session(): SessionFile {
@@ -97,12 +86,6 @@ export class HeadlessCluster implements ClusterView {
     for (const mark of marks) this.allMarks.push(mark);
     for (const tally of tallies) this.allTallies.push(tally);
     for (const record of output) if (record.terminal === LEARNER_TERMINAL) this.allOutput.push(record);
-    for (const message of messages) this.allMessages.push(message);
-    for (const [id, fate, receivedUs] of fates) {
-      const index = firstAbove(this.allMessages, (message) => message.id, id) - 1;
-      if (this.allMessages[index]?.id === id)
-        this.allMessages[index] = { ...this.allMessages[index], fate, receivedUs };
-    }
-    if (this.allMessages.length > MAX_MESSAGES * 1.1) this.allMessages = this.allMessages.slice(-MAX_MESSAGES);
+    this.allMessages.take(messages, fates, []);
   }
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { MessageRecord } from '../../protocol/index.ts';
+import type { MessageRecord } from './index.ts';
 import { Messages } from './messages.ts';
 
 const message = (id: number, sentUs: number, receivedUs: number, more: Partial<MessageRecord> = {}): MessageRecord => ({

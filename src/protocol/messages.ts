@@ -1,4 +1,6 @@
-import type { LinkRate, MessageFate, MessageRecord } from '../../protocol/index.ts';
+import { bisect } from './bisect.ts';
+import type { LinkRate } from './frames.ts';
+import type { MessageFate, MessageRecord } from './records.ts';
 
 /** How many messages are kept for rewinding. */
 const KEPT = 20_000;
@@ -94,22 +96,11 @@ export class Messages {
   }
 
   private firstAfter(us: number): number {
-    return this.bisect((message) => message.sentUs <= us);
+    return bisect(this.kept.length, (index) => this.kept[index]!.sentUs <= us);
   }
 
   private indexOf(id: number): number {
-    const index = this.bisect((message) => message.id < id);
+    const index = bisect(this.kept.length, (at) => this.kept[at]!.id < id);
     return this.kept[index]?.id === id ? index : -1;
-  }
-
-  private bisect(isBefore: (message: MessageRecord) => boolean): number {
-    let low = 0;
-    let high = this.kept.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (isBefore(this.kept[middle]!)) low = middle + 1;
-      else high = middle;
-    }
-    return low;
   }
 }
