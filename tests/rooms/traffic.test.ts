@@ -140,6 +140,19 @@ test('users of a Service without Pods, and of one that is deleted under them, ge
   expect(shop.watch(10)).toEqual([]);
 });
 
+test.each(['ClusterIP', 'NodePort'])('users find a %s Service that is created again with the same port', (type) => {
+  const shop = new Shop(1, `--type=${type}`);
+  shop.traffic(4);
+  const recreate = (port: number): TallyRecord | undefined => {
+    shop.kubectl('delete service shop');
+    shop.kubectl(`expose deployment shop --port=${port} --target-port=80 --type=${type}`);
+    shop.run(15);
+    return shop.watch(3).at(-1);
+  };
+  expect(recreate(8080)).toMatchObject({ answered: 0, failed: 4 });
+  expect(recreate(80)).toMatchObject({ answered: 4, failed: 0 });
+});
+
 test('without a machine that can be reached nobody is answered; behind externalTrafficPolicy Local only nodes with a Pod are asked', () => {
   const shop = new Shop(1, '--type=NodePort');
   shop.kubectl(`patch service shop -p {"spec":{"externalTrafficPolicy":"Local"}}`);

@@ -2,6 +2,7 @@ import type { Service } from 'kubernetes-types/core/v1.d.ts';
 import type { TrafficCommand } from '../../protocol/commands.ts';
 import type { Typed } from '../apimachinery/meta.ts';
 import type { TrafficOrder } from '../outside/traffic/program.ts';
+import type { TrafficTarget } from '../outside/traffic/stream.ts';
 import type { Cluster } from './cluster.ts';
 import { FaultRefused } from './faults.ts';
 
@@ -9,7 +10,7 @@ import { FaultRefused } from './faults.ts';
 export const serviceOf = ({ service }: TrafficCommand): string =>
   service.includes('/') ? service : `default/${service}`;
 
-/** What tells the users whom to ask. They know the Service's addresses as they are now, and keep to them. */
+/** Prepares a change to the users' requests. They keep the Service's current addresses until it is created again. */
 export function planTraffic(cluster: Cluster, command: TrafficCommand): () => void {
   const users = cluster.assembly.actors.get('users/traffic')!;
   const order = orderOf(cluster, command);
@@ -23,10 +24,20 @@ export function planTraffic(cluster: Cluster, command: TrafficCommand): () => vo
 
 function orderOf(cluster: Cluster, command: TrafficCommand): TrafficOrder {
   const service = serviceOf(command);
-  const { requestsPerSecond, path = '/', host } = command;
+  const { requestsPerSecond, host } = command;
   // Also for what is gone.
   if (requestsPerSecond === 0) return { service, port: command.port, host, requestsPerSecond };
-  const { spec, status } = (cluster.object(`services/${service}`) as Typed<Service> | undefined) ?? {};
+  return { ...targetOf(cluster, command), requestsPerSecond };
+}
+
+const findService = (cluster: Cluster, command: TrafficCommand): Typed<Service> | undefined =>
+  cluster.object(`services/${serviceOf(command)}`) as Typed<Service> | undefined;
+
+/** Throws FaultRefused if the Service doesn't exist, is headless or lacks the port. */
+function targetOf(cluster: Cluster, command: TrafficCommand): TrafficTarget {
+  const service = serviceOf(command);
+  const { path = '/', host } = command;
+  const { metadata, spec, status } = findService(cluster, command) ?? {};
   if (!spec) throw new FaultRefused(`service: there is no Service "${service}"`);
   if (!spec.clusterIP || spec.clusterIP === 'None')
     throw new FaultRefused(
@@ -51,6 +62,21 @@ function orderOf(cluster: Cluster, command: TrafficCommand): TrafficOrder {
     localOnly,
     path,
     host,
-    requestsPerSecond,
+    recreated: () => recreatedTarget(cluster, { ...command, port: port.port }, metadata?.uid),
   };
+}
+
+function recreatedTarget(
+  cluster: Cluster,
+  command: TrafficCommand,
+  uid: string | undefined,
+): TrafficTarget | undefined {
+  const current = findService(cluster, command);
+  if (!current || current.metadata.uid === uid) return undefined;
+  try {
+    return targetOf(cluster, command);
+  } catch (error) {
+    if (error instanceof FaultRefused) return undefined;
+    throw error;
+  }
 }

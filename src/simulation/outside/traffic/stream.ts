@@ -21,6 +21,8 @@ export interface TrafficTarget {
   readonly host: string | undefined;
   /** Its port of a node leads to pods on that node only (externalTrafficPolicy Local). */
   readonly localOnly: boolean;
+  /** The new addresses, if the Service was deleted and created again with this port. */
+  readonly recreated: () => TrafficTarget | undefined;
 }
 
 /** Up to so many requests a second each has a packet of its own. */
@@ -87,6 +89,7 @@ export class RequestStream {
     for (let quietUs = 0; quietUs <= PATIENCE_US;) {
       if (this.requestsPerSecond > 0) quietUs = 0;
       else quietUs += SECOND_US;
+      this.target = this.target.recreated() ?? this.target;
       yield* this.second(this.requestsPerSecond);
       this.closeSecond();
     }
