@@ -6,6 +6,8 @@ const PERIOD_MS = 5_000;
 const GRACE_MS = 50_000;
 /** What is left between our Leases and the recorded ones. */
 const MARGIN_MS = 120;
+const LEASE_INTERVAL_MS = 10_000;
+const KILL_AFTER_RENEWAL_MS = 1_000;
 const CORRECTIONS = 3;
 const RENEWAL_US = 8_000_000;
 const LITTLE_US = 50_000;
@@ -17,7 +19,8 @@ const firstUnknown = (events: readonly TimelineEvent[]): number | undefined =>
  * Our run of a case with Leases and monitor passes in the recording's phase, and nodes that fall silent together tainted
  * in its order: chance decides all three in a real cluster.
  */
-export function runInPhase(one: TimelineCase, seed: string): OurRun {
+export function runInPhase(recorded: TimelineCase, seed: string): OurRun {
+  const one = delayLateNodes(recorded);
   let phases: Phases = { startShiftUs: 0, restartShiftUs: new Map(), seed };
   const again = (change: Partial<Phases>): OurRun => new Drive(one, (phases = { ...phases, ...change })).run();
   const wanted = wantedUnknown(one);
@@ -35,6 +38,27 @@ export function runInPhase(one: TimelineCase, seed: string): OurRun {
     run = again({ restartShiftUs: shifts(one, run, phases) });
   const nodeOrder = orderFor(one, run);
   return beside(nodeOrder ? again({ nodeOrder }) : run);
+}
+
+/**
+ * Keeps a node alive for one more pass of the node monitor if the recorded controller marked it Unknown a pass late, 60 s
+ * after its last heartbeat instead of 50 to 55 s. That happens under load, and the simulation has no load. The node's
+ * last heartbeat then comes one pass later, and its kill soon after that.
+ */
+function delayLateNodes(one: TimelineCase): TimelineCase {
+  const late = new Map(
+    [...recordedLeases(one)].filter(([node, leaseMs]) => {
+      const silentMs = (firstUnknown(one.events.filter(({ name }) => name === node)) ?? 0) - leaseMs;
+      return silentMs > GRACE_MS + 2 * PERIOD_MS && silentMs < GRACE_MS + 2 * PERIOD_MS + MARGIN_MS;
+    }),
+  );
+  const events = one.events.map((event) => {
+    if (event.kind === 'Lease' && event.tMs === late.get(event.name))
+      return { ...event, tMs: event.tMs + PERIOD_MS - LEASE_INTERVAL_MS };
+    const leaseMs = late.get(/^SIGKILL kubelet .*of (\S+)$/.exec(event.what)?.[1] ?? '');
+    return leaseMs === undefined ? event : { ...event, tMs: leaseMs + PERIOD_MS + KILL_AFTER_RENEWAL_MS };
+  });
+  return late.size === 0 ? one : { ...one, events: events.sort((a, b) => a.tMs - b.tMs) };
 }
 
 /**

@@ -66,9 +66,11 @@ const rules: readonly Rule[] = [
     ([, kind, name], one) => kubectl(`patch ${kind} ${name} -n demo -p ${quote(undoPatch(find(one, kind, name)))}`),
   ],
   [
-    /^patch (\w+) (\S+) template: image ([^\s,;]+)/,
-    ([, kind, name, image], one) =>
-      kubectl(`patch ${kind} ${name} -n demo -p ${quote(imagePatch(find(one, kind, name), image))}`),
+    /^patch (\w+) (\S+) (?:template: )?image(?: ([^\s,;]+)|$)/,
+    ([, kind, name, image], one, event) =>
+      kubectl(
+        `patch ${kind} ${name} -n demo -p ${quote(imagePatch(find(one, kind, name), image ?? newImage(one, event)))}`,
+      ),
   ],
   [
     /^patch (\w+) (\S+): new image .*\(annotation (\S+?)=(\S+?)\)/,
