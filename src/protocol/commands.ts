@@ -104,6 +104,8 @@ const visible = [
     input: manifest,
     /** Width of the terminal, in characters. */
     columns: z.optional(whole(1, 1_000)),
+    /** Closes the terminal instead of typing: its commands end, and its shell is discarded. */
+    close: z.optional(z.boolean()),
   }),
   /** What became of the text of an `editor` record: null when it was left as it was. */
   z.object({ type: z.literal('editor'), terminal, edit: whole(0, 2 ** 52), text: z.nullable(manifest) }),

@@ -168,10 +168,35 @@ export interface StationRecord {
 export interface OutputRecord {
   readonly terminal: string;
   readonly atUs: number;
-  readonly kind: 'typed' | 'stdout' | 'stderr' | 'prompt' | 'clear' | 'editor' | 'editor-closed' | 'request';
+  readonly kind:
+    'typed' | 'stdout' | 'stderr' | 'prompt' | 'clear' | 'editor' | 'editor-closed' | 'request' | 'closed' | 'visit';
   readonly text: string;
   /** Number of the edit, for `editor` and `editor-closed`. */
   readonly edit?: number;
   /** Number of the request, for `request`: the way of `packet/NUMBER` is known to the users' `traffic`. */
   readonly request?: number;
+  /** For `visit`, whose text is the address. Absent while the page is loading. */
+  readonly result?: VisitResult;
 }
+
+/** Keeps at most `limit` of the latest records. Each terminal gets an equal share, so a busy one doesn't erase a quiet one. */
+export function trimOutput(records: readonly OutputRecord[], limit: number): OutputRecord[] {
+  const counts = new Map<string, number>();
+  for (const { terminal } of records) counts.set(terminal, (counts.get(terminal) ?? 0) + 1);
+  return records.filter(({ terminal }) => {
+    const left = counts.get(terminal)!;
+    counts.set(terminal, left - 1);
+    return left <= limit / counts.size;
+  });
+}
+
+/** The `terminal` of the browser's records. */
+export const BROWSER = 'page-browser';
+
+/** Why the browser has no page to show. */
+export type VisitError = 'address' | 'unresolved' | 'refused' | 'no-route' | 'timeout' | 'empty' | 'tls' | 'redirects';
+
+/** What the browser received. `isCut`: the body is only the start of the response. */
+export type VisitResult =
+  | { readonly error: VisitError }
+  | { readonly status: string; readonly body: string; readonly isCut: boolean; readonly isUntrusted: boolean };

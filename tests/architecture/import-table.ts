@@ -17,7 +17,7 @@ const shown = ['protocol/insides'];
 const ui = ['react', 'react-dom', 'i18next', 'framer-motion', 'radix-ui', 'zustand'];
 const editor = ['codemirror', '@codemirror', '@lezer'];
 const charts = ['d3-scale', 'd3-shape', '@tanstack/react-virtual'];
-const terminal = ['@xterm', 'xterm-readline'];
+const terminal = ['@xterm', 'xterm-readline', 'dompurify'];
 const view = ['app/registry/faults', 'app/state/session', 'app/state', 'app/ui', 'app/i18n', 'protocol'];
 
 /** The first room that a file's folder matches is its room: the particular stands before the general. */
@@ -172,7 +172,15 @@ export const importTable: readonly Room[] = [
   { room: 'app/shell/presenter', mayImport: view, packages: ui },
   {
     room: 'app/panels/*',
-    mayImport: [...view, 'app/registry/components', 'app/guide/glossary', 'app/panels', 'app/panels/versions', 'yaml'],
+    mayImport: [
+      ...view,
+      'app/registry/components',
+      'app/guide/glossary',
+      'app/panels',
+      'app/panels/terminal',
+      'app/panels/versions',
+      'yaml',
+    ],
     packages: [...ui, ...editor, ...terminal, ...charts],
   },
   { room: 'app/panels', mayImport: [...view, 'app/panels/*'], packages: [...ui, ...editor] },

@@ -14,7 +14,7 @@ export const panels: readonly Panel[] = [
   {
     id: 'terminal',
     title: 'terminal',
-    component: lazy(() => import('./terminal/TerminalPanel.tsx').then((module) => module.TerminalPanel)),
+    component: lazy(() => import('./terminal/TerminalTabs.tsx').then((module) => module.TerminalTabs)),
   },
   {
     id: 'manifest',

@@ -51,6 +51,8 @@ const MAP: Readonly<Record<KeyPlace, Readonly<Record<string, readonly string[]>>
     interrupt: ['Ctrl C'],
     end: ['Ctrl D'],
     clear: ['Ctrl L'],
+    tab: ['Alt T', 'Alt W'],
+    switch: ['Alt Page Up', 'Alt Page Down'],
     leave: ['Esc', 'Tab'],
   },
 };

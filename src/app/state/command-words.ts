@@ -30,7 +30,7 @@ export function wordsOf(command: SimulationCommand): string {
     case 'kubectl':
       return (command.line.startsWith('kubectl') ? command.line : `kubectl ${command.line}`).slice(0, MOST);
     case 'terminal':
-      return command.input.trim().slice(0, MOST) || 'Enter';
+      return command.close ? 'exit' : command.input.trim().slice(0, MOST) || 'Enter';
     case 'editor':
       return 'kubectl edit';
     case 'api':

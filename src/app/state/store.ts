@@ -38,7 +38,7 @@ import { createSettings } from './settings.ts';
 import { isEmptySide } from './sides.ts';
 import { type Skipping, skipNotice } from './skipping.ts';
 import { Tallies } from './tallies.ts';
-import { createTranscript, takeOutput, TERMINAL, truncateOutput } from './transcripts.ts';
+import { createTranscript, takeOutput, truncateOutput } from './transcripts.ts';
 import { StoryPlayer } from './story-player.ts';
 import { createTrail } from './trail.ts';
 import { World } from './world.ts';
@@ -166,11 +166,11 @@ export class Store {
   }
 
   /** Sends input to the terminal. The output goes to the transcript. */
-  type(input: string, columns?: number): void {
+  type(input: string, columns?: number, terminal = this.transcript.getState().active): void {
     const ended = ({ exitCode }: CommandResult): void => {
       if (exitCode !== 0) this.transcript.setState({ failedUs: this.playback.getState().nowUs });
     };
-    this.act({ type: 'terminal', terminal: TERMINAL, input, ...(columns === undefined ? {} : { columns }) }).then(
+    this.act({ type: 'terminal', terminal, input, ...(columns === undefined ? {} : { columns }) }).then(
       ended,
       (error: unknown) => {
         if (!(error instanceof Interrupted)) throw error;
@@ -181,7 +181,7 @@ export class Store {
   /** Opens the terminal with a line at the prompt. The user presses Enter to run it, unless `runs` is set. */
   offerLine(line = '', runs = false): void {
     this.settings.getState().change({ drawerOpen: true, drawerPanel: 'terminal' });
-    this.transcript.setState({ offered: line, runs });
+    this.transcript.setState({ offered: line, runs, isBrowsing: false });
   }
 
   /** In a large cluster, requests the full records of these objects, replacing the previous request from `who`. */

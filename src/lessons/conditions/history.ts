@@ -79,9 +79,13 @@ interface TerminalEntry {
 
 function entriesOf(records: readonly OutputRecord[]): TerminalEntry[] {
   const entries: TerminalEntry[] = [];
-  for (const { kind, text } of records) {
-    if (kind === 'typed') entries.push({ command: text, output: '' });
-    else if ((kind === 'stdout' || kind === 'stderr') && entries.length > 0) entries.at(-1)!.output += text;
+  const latest = new Map<string, TerminalEntry>();
+  for (const { terminal, kind, text } of records) {
+    const entry = kind === 'typed' ? { command: text, output: '' } : latest.get(terminal);
+    if (!entry) continue;
+    if (kind === 'typed') entries.push(entry);
+    else if (kind === 'stdout' || kind === 'stderr') entry.output += text;
+    latest.set(terminal, entry);
   }
   return entries;
 }

@@ -4,7 +4,7 @@ import type { KubectlResult } from '../components/kubectl/index.ts';
 import type { Machine, Process } from '../engine/index.ts';
 import { hostAddress } from '../linux/index.ts';
 import { type ImageStore, wholeName } from '../userland/build/store.ts';
-import type { Tool, ToolCall } from '../userland/terminal/index.ts';
+import type { Browser, Tool, ToolCall } from '../userland/terminal/index.ts';
 import { optionsOf } from '../userland/tools/options.ts';
 import type { Assembly } from './assembly.ts';
 import { runtimeOf } from './node-programs.ts';
@@ -13,6 +13,7 @@ interface Context {
   readonly hosts: Assembly['hosts'];
   /** The images on the terminal's machine. */
   readonly images: ImageStore;
+  readonly browser: Browser;
   /** Runs kubectl without printing its output. */
   readonly kubectl: (argv: readonly string[]) => Process<KubectlResult>;
 }
@@ -103,7 +104,9 @@ function* service(call: ToolCall, context: Context, [name]: readonly string[]): 
   if (urls.length === 0)
     return fail(call, `service ${namespace}/${name} has no node port. Use kubectl port-forward, or the type NodePort.`);
   call.out(urls.map((url) => `${url}\n`).join(''));
-  if (!options.has('url')) call.out(`* To see the page, run: curl ${urls[0]}\n`);
+  if (options.has('url')) return 0;
+  call.out(`* Opening service ${namespace}/${name} in the Browser tab...\n`);
+  context.browser.open(urls[0]);
   return 0;
 }
 

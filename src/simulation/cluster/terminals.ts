@@ -1,13 +1,15 @@
 import type { CommandResult, EditorCommand, TerminalCommand } from '../../protocol/commands.ts';
-import type { OutputRecord } from '../../protocol/records.ts';
+import { BROWSER, type OutputRecord } from '../../protocol/records.ts';
 import type { Actor, Process } from '../engine/index.ts';
 import {
+  Browser,
   builders,
   etcdTool,
   type Home,
   HOME,
   ImageStore,
   imageTool,
+  networkIo,
   networkTools,
   newHome,
   onlyThere,
@@ -72,7 +74,9 @@ export class Terminals {
   /** The images of the users' machine. */
   private images: ImageStore | undefined;
   /** The mark of the command line that asked last: `watch` asks again and again with one cause. */
-  private marked: { readonly line: string; readonly typed: number; readonly span: number } | undefined;
+  private marked:
+    { readonly line: string; readonly typed: number; readonly span: number; readonly by: Terminal } | undefined;
+  private openBrowser: Browser | undefined;
   private readonly callers: Callers;
 
   constructor(callers: Callers) {
@@ -83,8 +87,13 @@ export class Terminals {
   /** Says in the terminal whose command is behind a request that this one can be followed. */
   private offer({ id: request, by, packet }: FollowedRequest): void {
     if (by === 'users' || packet?.asked.endsWith(SSH)) return;
-    for (const [terminal, { busy }] of this.terminals)
-      if (busy && (!by.startsWith('pods/') || this.isBehind())) this.show(terminal, 'request', '', { request });
+    if (this.openBrowser?.isRunning) return this.show(BROWSER, 'request', '', { request });
+    const isFromPod = by.startsWith('pods/');
+    if (isFromPod && !this.isBehind()) return;
+    const { task } = this.callers.kubectl.engine;
+    const sender = isFromPod ? this.marked?.by : [...this.terminals.values()].find((one) => one.runs(task));
+    for (const [id, terminal] of this.terminals)
+      if (terminal.busy && (sender ?? terminal) === terminal) this.show(id, 'request', '', { request });
   }
 
   /** Whether what happens now goes back to the command line that asked last. */
@@ -102,8 +111,17 @@ export class Terminals {
     return (this.files ??= newHome());
   }
 
+  private get browser(): Browser {
+    return (this.openBrowser ??= new Browser(
+      this.callers.kubectl,
+      networkIo(usersNetwork(this.callers), this.home),
+      (url, result) => this.show(BROWSER, 'visit', url, result && { result }),
+    ));
+  }
+
   /** Takes what was typed; answers when the shell reads the next line. */
-  type({ terminal: id, input, columns }: TerminalCommand, onResult: (result: CommandResult) => void): void {
+  type({ terminal: id, input, columns, close }: TerminalCommand, onResult: (result: CommandResult) => void): void {
+    if (close) return (this.close(id), onResult({ exitCode: 0, stdout: '', stderr: '', problems: [] }));
     const terminal = this.get(id);
     if (columns !== undefined) terminal.columns = columns;
     const shown = input.replaceAll('\u0003', '').replaceAll('\u0004', '').replaceAll('\u001c', '');
@@ -115,6 +133,13 @@ export class Terminals {
       answers.splice(answers.indexOf(answer), 1);
       onResult({ exitCode, ...answer, problems: [] });
     });
+  }
+
+  private close(id: string): void {
+    const terminal = this.terminals.get(id);
+    this.terminals.delete(id);
+    terminal?.close();
+    this.show(id, 'closed', '');
   }
 
   edited({ terminal, edit, text }: EditorCommand): boolean {
@@ -129,7 +154,11 @@ export class Terminals {
 
   private create(id: string): Terminal {
     this.answering.set(id, []);
-    return new Terminal({
+    // A job that was left running on a node may still print after the terminal has been closed.
+    const print = (kind: 'stdout' | 'stderr') => (text: string) => {
+      if (this.terminals.get(id) === terminal) this.print(id, kind, text);
+    };
+    const terminal: Terminal = new Terminal({
       actor: this.callers.kubectl,
       home: this.home,
       tools: (own) => [
@@ -137,19 +166,22 @@ export class Terminals {
         ...this.etcdTools(),
         ...networkTools(usersNetwork(this.callers)),
         ['minikube', this.minikubeTool()],
+        ['open', this.browser.tool],
+        ['xdg-open', this.browser.tool],
         ['ssh', this.sshTool(own)],
         ...(this.callers.cluster().assembly.residents ? [['kubeadm', onlyThere] as const] : []),
         ['kubectl', (call) => this.kubectl(call, own)],
       ],
       listener: {
-        stdout: (text) => this.print(id, 'stdout', text),
-        stderr: (text) => this.print(id, 'stderr', text),
+        stdout: print('stdout'),
+        stderr: print('stderr'),
         prompt: (text) => this.show(id, 'prompt', text),
         clear: () => this.show(id, 'clear', ''),
         editor: (edit, text) => this.show(id, 'editor', text, { edit }),
         editorClosed: (edit) => this.show(id, 'editor-closed', '', { edit }),
       },
     });
+    return terminal;
   }
 
   private imageTools(): [string, Tool][] {
@@ -165,7 +197,7 @@ export class Terminals {
   private minikubeTool(): Tool {
     const { hosts, ownImages } = this.callers;
     const images = (this.images ??= new ImageStore(ownImages));
-    return minikubeTool({ hosts, images, kubectl: (argv) => this.silentKubectl(argv) });
+    return minikubeTool({ hosts, images, kubectl: (argv) => this.silentKubectl(argv), browser: this.browser });
   }
 
   private *silentKubectl(argv: readonly string[]): ReturnType<typeof runKubectl> {
@@ -224,7 +256,7 @@ export class Terminals {
     terminal: string,
     kind: OutputRecord['kind'],
     text: string,
-    numbers?: Pick<OutputRecord, 'edit' | 'request'>,
+    numbers?: Pick<OutputRecord, 'edit' | 'request' | 'result'>,
   ): void {
     this.callers.onOutput({
       terminal,
@@ -279,14 +311,14 @@ export class Terminals {
   }
 
   /** The span of the keystroke to which everything that follows is traced back. */
-  private markFor({ words }: ToolCall, { history }: Terminal): number {
+  private markFor({ words }: ToolCall, by: Terminal): number {
     const line = words
       .map((word) => (/^[\w@%+=:,./{}[\]*?-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`))
       .join(' ');
     const { engine } = this.callers.kubectl;
-    const typed = history.length;
-    if (this.marked?.line !== line || this.marked.typed !== typed)
-      this.marked = { line, typed, span: engine.trace.mark(0, 'command', 'users/you', line, '', engine.nowUs).id };
+    const typed = by.history.length;
+    if (this.marked?.line !== line || this.marked.typed !== typed || this.marked.by !== by)
+      this.marked = { line, typed, by, span: engine.trace.mark(0, 'command', 'users/you', line, '', engine.nowUs).id };
     this.callers.origins.addRoot(this.marked.span);
     return this.marked.span;
   }

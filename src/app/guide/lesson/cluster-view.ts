@@ -14,8 +14,9 @@ export function viewOf({ world, marks, messages, tallies, transcript, playback }
   };
 }
 
-/** Whether a command is running in the terminal. */
+/** Whether a command is running in the selected terminal tab. */
 export function isTerminalBusy({ transcript }: Store): boolean {
-  const last = transcript.getState().records.findLast(({ kind }) => kind === 'typed' || kind === 'prompt');
+  const { records, active } = transcript.getState();
+  const last = records.findLast(({ terminal, kind }) => terminal === active && (kind === 'typed' || kind === 'prompt'));
   return last?.kind === 'typed';
 }

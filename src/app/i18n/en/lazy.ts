@@ -16,6 +16,7 @@ export { search } from './search.ts';
 export { share } from './share.ts';
 export { storm } from './storm.ts';
 export { subjects } from './subjects.ts';
+export { terminalTabs } from './terminal-tabs.ts';
 export { textView } from './text-view.ts';
 export { storyQuestions, storySteps } from './story-steps.ts';
 export { versions } from './versions.ts';

@@ -108,6 +108,8 @@ export const shell = {
       interrupt: 'Interrupt the running command',
       end: 'End of input',
       clear: 'Clear the screen',
+      tab: 'Open or close a tab',
+      switch: 'Switch tabs',
       leave: 'Leave the terminal',
     },
   },

@@ -106,6 +106,8 @@ export const shell: Translation<typeof english> = {
       interrupt: '실행 중인 명령 중단',
       end: '입력 끝',
       clear: '화면 지우기',
+      tab: '탭 열기, 닫기',
+      switch: '탭 전환',
       leave: '터미널에서 나가기',
     },
   },

@@ -17,12 +17,14 @@ const GatewayRoutes = lazy(() => import('./gateway/GatewayRoutes.tsx').then((mod
 const HttpRouteRules = lazy(() => import('./gateway/HttpRouteRules.tsx').then((module) => module.HttpRouteRules));
 /** Loaded lazily, because most pods send no requests. */
 const PodRequests = lazy(() => import('./requests/PodRequests.tsx').then((module) => module.PodRequests));
+const OpenService = lazy(() => import('../terminal/OpenService.tsx').then((module) => module.OpenService));
 
 /** The view that shows where traffic is routed, by resource. */
 const leading: Readonly<Record<string, typeof IngressRoutes>> = {
   ingresses: IngressRoutes,
   gateways: GatewayRoutes,
   httproutes: HttpRouteRules,
+  services: OpenService,
 };
 
 /** A plain-language explanation of the target, followed by its details at the displayed time. */

@@ -2,7 +2,7 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { useBareStep } from '../../registry/components/use-bare-step.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { store, isPast, TERMINAL, viewUs } from '../../state/index.ts';
+import { store, isPast, TERMINAL } from '../../state/index.ts';
 import { Button, Icon } from '../../ui/index.ts';
 import { completeFocusRequest } from '../../ui/pending-focus.ts';
 import { VersionNotes } from '../versions/VersionNotes.tsx';
@@ -10,6 +10,7 @@ import { EditDialog } from './EditDialog.tsx';
 import { Emulator } from './emulator.ts';
 import { FollowRequest, requestOf } from './FollowRequest.tsx';
 import { Suggestions } from './Suggestions.tsx';
+import { recordsOf, runningCommand, useVisibleRecords } from './tabs.ts';
 import { TouchKeys } from './TouchKeys.tsx';
 import { useAppliedManifests } from './useAppliedManifests.ts';
 import { useCompletion } from './useCompletion.ts';
@@ -21,26 +22,37 @@ const tries = [
   ['tryWatch', 'kubectl get pods -w'],
 ] as const;
 
+interface TerminalPanelProps {
+  readonly terminal: string;
+  /** Whether this tab is shown. */
+  readonly isActive: boolean;
+  readonly onInput: () => void;
+}
+
 /** A terminal on a machine outside the cluster. It shows the transcript as of the displayed time. */
-export function TerminalPanel() {
+export function TerminalPanel({ terminal, isActive, onInput }: TerminalPanelProps) {
   const { t } = useTexts('terminal');
   const place = useRef<HTMLDivElement>(null);
   const emulator = useRef<Emulator>(null);
   const [search, setSearch] = useState<string>();
-  const { offer, complete, forget } = useCompletion(emulator);
+  const { offer, complete, forget } = useCompletion(emulator, terminal);
   // True while a command inserted by the page is waiting for Enter.
   const [waits, setWaits] = useState(false);
   // The request whose follow button is hidden, so that it doesn't cover the next command.
   const [passed, setPassed] = useState<number>();
-  const changed = (): void => (forget(), setWaits(false), setPassed(requestOf(store().transcript.getState().records)));
-  const calls = useRef({ complete, changed });
+  const changed = (): void => (
+    forget(),
+    setWaits(false),
+    setPassed(requestOf(recordsOf(store().transcript.getState().records, terminal)))
+  );
+  const calls = useRef({ complete, changed, onInput });
   useEffect(() => {
-    calls.current = { complete, changed };
+    calls.current = { complete, changed, onInput };
   });
   const label = t('label');
   useEffect(() => {
     const own = new Emulator(place.current!, label, {
-      onInput: (input) => store().type(input, own.columns),
+      onInput: (input) => (calls.current.onInput(), store().type(input, own.columns, terminal)),
       onComplete: (line, turn) => calls.current.complete(line, turn),
       onLine: () => calls.current.changed(),
       onSearch: setSearch,
@@ -53,9 +65,9 @@ export function TerminalPanel() {
       own.dispose();
       emulator.current = null;
     };
-  }, [label]);
-  const { records, epoch, opened } = useShown(emulator, label);
-  useOffered(emulator, records, setWaits);
+  }, [label, terminal]);
+  const { records, epoch, opened } = useShown(emulator, label, terminal);
+  useOffered(emulator, records, setWaits, isActive);
   const manifests = useAppliedManifests(records);
   const request = requestOf(records);
   const storyPlayer = useStore(store().storyPlayer.state, ({ story }) => story !== null);
@@ -64,7 +76,7 @@ export function TerminalPanel() {
       {waits ? (
         <PressEnter onEnter={() => emulator.current?.enter()} />
       ) : (
-        <Hints fresh={records.length === 0} busy={isBusy(records)} />
+        <Hints fresh={records.length === 0 && terminal === TERMINAL} busy={runningCommand(records) !== undefined} />
       )}
       {search !== undefined && <p className="terminal__search">{t('search', { what: search })}</p>}
       <div className="terminal__screen" ref={place} data-epoch={epoch} />
@@ -78,7 +90,7 @@ export function TerminalPanel() {
           text={opened.text}
           onDone={(text) =>
             void store()
-              .act({ type: 'editor', terminal: TERMINAL, edit: opened.edit!, text })
+              .act({ type: 'editor', terminal, edit: opened.edit!, text })
               .catch(() => undefined)
           }
         />
@@ -89,15 +101,12 @@ export function TerminalPanel() {
 
 type Records = ReturnType<ReturnType<typeof store>['transcript']['getState']>['records'];
 
-const isBusy = (records: Records): boolean =>
-  records.findLast(({ kind }) => kind === 'prompt' || kind === 'typed')?.kind === 'typed';
-
 /** Writes the records up to the displayed time to the terminal. */
-function useShown(emulator: React.RefObject<Emulator | null>, label: string) {
-  const { records: all, epoch } = useStore(store().transcript);
+function useShown(emulator: React.RefObject<Emulator | null>, label: string, terminal: string) {
+  const epoch = useStore(store().transcript, (state) => state.epoch);
   const past = useStore(store().playback, isPast);
-  const untilUs = useStore(store().playback, (state) => (isPast(state) ? viewUs(state) : Infinity));
-  const records = useMemo(() => (past ? all.filter(({ atUs }) => atUs <= untilUs) : all), [all, past, untilUs]);
+  const all = useVisibleRecords();
+  const records = useMemo(() => recordsOf(all, terminal), [all, terminal]);
   // Use a separate epoch for the past, so that entering or leaving it redraws the terminal.
   const shownEpoch = past ? -1 - epoch : epoch;
   useEffect(() => emulator.current?.show(records, shownEpoch), [emulator, records, shownEpoch, label]);
@@ -110,9 +119,10 @@ function useOffered(
   emulator: React.RefObject<Emulator | null>,
   records: Records,
   setWaits: (waits: boolean) => void,
+  isActive: boolean,
 ): void {
   const runs = useStore(store().transcript, (state) => state.runs);
-  const offered = useStore(store().transcript, (state) => state.offered);
+  const offered = useStore(store().transcript, (state) => (isActive ? state.offered : undefined));
   useEffect(() => {
     const own = emulator.current;
     if (offered === undefined || !own) return;
@@ -128,7 +138,7 @@ function useOffered(
       store().transcript.setState({ offered: undefined });
     }, 30);
     return () => clearInterval(timer);
-  }, [emulator, offered, runs, records, setWaits]);
+  }, [emulator, offered, runs, records.length, setWaits]);
 }
 
 /** Prompts the user to press Enter, with a button for devices that have no Enter key. */

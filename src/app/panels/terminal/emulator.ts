@@ -4,6 +4,7 @@ import { Readline } from 'xterm-readline';
 import '@xterm/xterm/css/xterm.css';
 import type { OutputRecord } from '../../../protocol/index.ts';
 import { store } from '../../state/index.ts';
+import { addressLinks } from './address-links.ts';
 import { colours, font } from './colours.ts';
 import { KeyGate } from './key-gate.ts';
 import { tableWidth } from './table-width.ts';
@@ -83,6 +84,7 @@ export class Emulator {
     withNonce(() => this.terminal.open(place));
     this.terminal.textarea?.setAttribute('aria-label', label);
     place.addEventListener('paste', refuseExcess, true);
+    this.terminal.registerLinkProvider(addressLinks(this.terminal));
     this.terminal.registerLinkProvider(objectLinks(this.terminal));
     this.keyboard = new Keyboard(this);
     this.terminal.attachCustomKeyEventHandler((event) => this.keyboard.handle(event));

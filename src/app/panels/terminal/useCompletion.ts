@@ -1,6 +1,6 @@
 import { useRef, useState, type RefObject } from 'react';
 import type { Completion } from '../../../protocol/index.ts';
-import { store, TERMINAL } from '../../state/index.ts';
+import { store } from '../../state/index.ts';
 import type { Emulator } from './emulator.ts';
 
 export interface Offer {
@@ -18,7 +18,7 @@ interface Begun {
 }
 
 /** Tab completion. Inserts the common prefix first, then cycles through the candidates. */
-export function useCompletion(emulator: RefObject<Emulator | null>) {
+export function useCompletion(emulator: RefObject<Emulator | null>, terminal: string) {
   const [offer, setOffer] = useState<Offer | undefined>();
   const begun = useRef<Begun | undefined>(undefined);
   const forget = (): void => {
@@ -39,7 +39,7 @@ export function useCompletion(emulator: RefObject<Emulator | null>) {
   const ask = async (line: string): Promise<void> => {
     const { start, completions } = await store().session.ask({
       about: 'completions',
-      terminal: TERMINAL,
+      terminal,
       line,
       cursor: line.length,
     });

@@ -2,7 +2,7 @@ import { dump } from 'js-yaml';
 import { MAX_LESSON_BYTES } from '../../../lessons/format/problems.ts';
 import { parseCommand } from '../../../protocol/commands.ts';
 import { scenarioOf, type SessionFile } from '../../../protocol/index.ts';
-import { TERMINAL, viewUs, type Store } from '../../state/index.ts';
+import { isPageTerminal, TERMINAL, viewUs, type Store } from '../../state/index.ts';
 import { manifestsOf } from '../share/manifests.ts';
 import { mentionsSecrets } from '../share/share-address.ts';
 
@@ -42,7 +42,9 @@ function historyOf(file: SessionFile, nowUs: number): string | undefined {
     .map(({ atUs, command }) => ({
       atUs,
       command:
-        'terminal' in command && command.terminal === TERMINAL ? { ...command, terminal: AUTHOR_TERMINAL } : command,
+        'terminal' in command && isPageTerminal(command.terminal)
+          ? { ...command, terminal: command.terminal.replace(TERMINAL, AUTHOR_TERMINAL) }
+          : command,
     }));
   // A lesson that started exactly now would take over the author's paused cluster instead of starting a copy.
   const session = { version, seed, naming, topology, commands, playheadUs: nowUs + 1 };

@@ -13,6 +13,7 @@ import type {
   WireChange,
 } from '../../../protocol/index.ts';
 import { isFleet } from '../../../protocol/fleet.ts';
+import { trimOutput } from '../../../protocol/records.ts';
 import type { EtcdEvent } from '../../contracts/etcd.ts';
 import {
   type Actor,
@@ -264,7 +265,7 @@ export class Observer {
       (record.kind === 'stdout' || record.kind === 'stderr');
     if (joins) this.output[this.output.length - 1] = { ...last, text: last.text + record.text };
     else this.output.push(record);
-    if (this.output.length >= 2 * MAX_OUTPUT) this.output = this.output.slice(-MAX_OUTPUT);
+    if (this.output.length >= 2 * MAX_OUTPUT) this.output = trimOutput(this.output, MAX_OUTPUT);
   }
 
   private onTally(tally: TallyRecord): void {

@@ -17,14 +17,12 @@ export interface NetworkOptions {
   readonly nameServer: string;
 }
 
-/** What asks servers from the users' machine, outside of the cluster. */
-export function networkTools({
-  actor,
-  request,
-  hosts,
-  nameServer,
-}: NetworkOptions): readonly (readonly [string, Tool])[] {
-  const io = ({ files }: Parameters<Tool>[0]): NetworkIo => ({
+/** The network and the name lookup of a machine that has these files. */
+export function networkIo(
+  { actor, request, hosts, nameServer }: NetworkOptions,
+  files: Parameters<Tool>[0]['files'],
+): NetworkIo {
+  return {
     request,
     nowUs: () => actor.engine.nowUs,
     why: (reason, params) => actor.why(reason, '', params),
@@ -36,7 +34,12 @@ export function networkTools({
       },
       write: (path, text, append) => files.write(path, text, append),
     },
-  });
+  };
+}
+
+/** What asks servers from the users' machine, outside of the cluster. */
+export function networkTools(options: NetworkOptions): readonly (readonly [string, Tool])[] {
+  const io = ({ files }: Parameters<Tool>[0]): NetworkIo => networkIo(options, files);
   return [
     ['curl', (call) => curl(Object.assign(call, { io: io(call) }))],
     ['wget', (call) => wget(Object.assign(call, { io: io(call) }))],

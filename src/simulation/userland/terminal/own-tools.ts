@@ -33,6 +33,7 @@ function help({ out }: ToolCall, { tools, columns: width }: Terminal): number {
   out(
     '\nCombine them with |  &&  ||  ;  &  and redirect with >  >>  <  <<EOF.  $(…), functions, for, while, if and case work.\n',
   );
+  out('To keep a command running, open another tab (Alt+T) or end the line with &.  To see a web page:  open URL\n');
   out(
     'Your files: ls, ls examples.  Try:  kubectl get pods -A -w   kubectl apply -f examples/deployment.yaml   watch kubectl get pods\n',
   );

@@ -99,6 +99,12 @@ export class TerminalWorld implements World {
     };
   }
 
+  /** Ends every process that was started here. */
+  hangUp(): void {
+    for (const { task } of this.running.values()) task.cancel();
+    this.running.clear();
+  }
+
   processes(): readonly ProcessLine[] {
     const all = [...this.running].filter(([, { command }]) => command !== '');
     return [

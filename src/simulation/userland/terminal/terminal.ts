@@ -191,6 +191,19 @@ export class Terminal {
     this.next();
   }
 
+  /** Whether the task is part of the foreground command. */
+  runs(task: Task | null): boolean {
+    return this.job !== undefined && task?.origin === this.job.origin;
+  }
+
+  /** Ends the foreground command and the background jobs, as closing a terminal window does. */
+  close(): void {
+    this.job?.cancel();
+    this.job = undefined;
+    for (const { world } of [...this.before, this.shell]) (world as TerminalWorld).hangUp();
+    for (const tell of this.waiting.splice(0)) tell(0);
+  }
+
   /** The text of an edit came back; undefined: it was left as it was. */
   edited(edit: number, text: string | undefined): boolean {
     if (this.editing?.id !== edit) return false;

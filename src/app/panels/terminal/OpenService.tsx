@@ -1,0 +1,53 @@
+import { useState } from 'react';
+import { useStore } from 'zustand';
+import { useTexts } from '../../i18n/index.ts';
+import { isReady, splitObjectKey, store } from '../../state/index.ts';
+import { Button } from '../../ui/index.ts';
+import { forwardAndOpen, openInBrowser } from './browse.ts';
+import './tabs.css';
+
+interface Service {
+  readonly spec?: {
+    readonly selector?: object;
+    readonly ports?: readonly { readonly port: number; readonly nodePort?: number; readonly protocol?: string }[];
+  };
+  readonly status?: { readonly loadBalancer?: { readonly ingress?: readonly { readonly ip?: string }[] } };
+}
+
+/** The address of a Ready node, preferably a worker. */
+function nodeAddress(): string | undefined {
+  const nodes = [...store().world.tables.objects].filter(
+    ([key, record]) => key.startsWith('nodes/') && isReady(record),
+  );
+  const [, node] = nodes.find(([key]) => !key.includes('control-plane')) ?? nodes[0] ?? [];
+  const addresses = node?.object['status']?.addresses as readonly { type: string; address: string }[] | undefined;
+  return addresses?.find(({ type }) => type === 'InternalIP')?.address;
+}
+
+/** Opens a Service in the Browser tab the way a user outside the cluster would: by load balancer, node port or port-forward. */
+export function OpenService({ objectKey }: { readonly objectKey: string }) {
+  const { t } = useTexts('terminalTabs');
+  const [isFull, setFull] = useState(false);
+  const { spec, status } = (useStore(store().world.cell('objects', objectKey))?.object ?? {}) as Service;
+  const first = spec?.ports?.find(({ protocol = 'TCP' }) => protocol === 'TCP');
+  if (!first) return null;
+  const balancer = status?.loadBalancer?.ingress?.[0]?.ip;
+  const node = first.nodePort && nodeAddress();
+  const address = balancer ? `${balancer}:${first.port}` : node && `${node}:${first.nodePort}`;
+  // kubectl can't forward to a Service that selects no pods.
+  if (!address && !spec?.selector) return null;
+  const { namespace, name } = splitObjectKey(objectKey);
+  const scheme = first.port === 443 ? 'https' : 'http';
+  const command = `kubectl port-forward${namespace === 'default' ? '' : ` -n ${namespace}`} svc/${name} :${first.port}`;
+  const open = (): void =>
+    address ? openInBrowser(`${scheme}://${address}`) : setFull(!forwardAndOpen(command, scheme));
+  return (
+    <div className="open-service">
+      <Button onClick={open}>{t('openService')}</Button>
+      <p className="soft">
+        {t(balancer ? 'viaBalancer' : address ? 'viaNodePort' : 'viaForward')} <code>{address || command}</code>
+      </p>
+      {isFull && <p role="alert">{t('full')}</p>}
+    </div>
+  );
+}
