@@ -20,8 +20,11 @@ const ROOM = 'storage/disks';
 /** The disks themselves. They outlive the drivers' processes. */
 export class Disks {
   readonly byHandle: Map<string, Disk>;
+  private readonly hasLostAndFound: boolean;
 
-  constructor({ disk }: Machine) {
+  /** `hasLostAndFound` is false for sessions of the first release, whose databases started on empty disks. */
+  constructor({ disk }: Machine, hasLostAndFound = true) {
+    this.hasLostAndFound = hasLostAndFound;
     const found = disk.get(ROOM) as Map<string, Disk> | undefined;
     this.byHandle = found ?? new Map<string, Disk>();
     if (!found) disk.set(ROOM, this.byHandle);
@@ -50,7 +53,7 @@ export class Disks {
       place,
       bytes,
       attachedTo: undefined,
-      files: new Map(),
+      files: new Map(this.hasLostAndFound && driver.fsType === 'ext4' ? [['lost+found/', '']] : []),
       mountedOn: new Set(),
     };
     this.byHandle.set(handle, disk);

@@ -28,7 +28,7 @@ const MAX_LISTED = 64;
  */
 export function storageProgram({ server }: StorageOptions): Program {
   return function* (self: Actor): Process<void> {
-    const disks = new Disks(self.machine);
+    const disks = new Disks(self.machine, self.engine.naming.way !== 'drawn');
     self.inspect = (): InspectionOf<'storage'> => inspect(disks);
     self.serve('csi', function* (body) {
       return answer(disks, body as CsiNodeCall, self);

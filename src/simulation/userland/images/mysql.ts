@@ -104,6 +104,12 @@ function* prepare(
     return 1;
   }
   say('Note', 'Initializing database files');
+  if (refusesLostAndFound(call, words, flavour)) {
+    const { date, time, ms } = clock(io);
+    const errors = ['--initialize specified but the data directory has files in it. Aborting.', 'Aborting'];
+    for (const text of errors) out(`${date}T${time}.${ms}000Z 0 [ERROR] ${text}\n`);
+    return 1;
+  }
   yield 4_000_000;
   io.files.makeDirectory(FOLDER);
   io.files.write(`${FOLDER}/ibdata1`, 'InnoDB', false);
@@ -120,6 +126,13 @@ function* prepare(
   out('\n');
   return words;
 }
+
+/** Only MySQL 5.7 refuses a data directory with `lost+found`, unless it's told to ignore that directory. */
+const refusesLostAndFound = ({ io }: ProgramCall, words: readonly string[], { title, version }: Flavour): boolean =>
+  title === 'MySQL' &&
+  version.startsWith('5.7') &&
+  io.files.list(`${FOLDER}/lost+found`) !== undefined &&
+  !/--ignore[-_]db[-_]dir[= ]lost\+found/.test(words.join(' '));
 
 /** The database, the users and the files that the pod asks for. Answers an exit code when a file fails. */
 function* fill(

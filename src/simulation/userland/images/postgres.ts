@@ -63,7 +63,9 @@ function* prepare(
     print(out, noPassword);
     return 1;
   }
-  print(out, initialized(folder));
+  const entries = io.files.list(folder) ?? [];
+  if (entries.length > 0) return (print(out, [...introduction, ...notEmpty(folder, entries)]), 1);
+  print(out, [...introduction, ...initialized(folder)]);
   yield 1_800_000;
   io.files.makeDirectory(folder);
   io.files.write(`${folder}/PG_VERSION`, `${version.split('.')[0]}\n`, false);
@@ -117,7 +119,7 @@ const noPassword = [
   '       https://www.postgresql.org/docs/current/auth-trust.html',
 ];
 
-const initialized = (folder: string): readonly string[] => [
+const introduction = [
   'The files belonging to this database system will be owned by user "postgres".',
   'This user must also own the server process.',
   '',
@@ -125,6 +127,26 @@ const initialized = (folder: string): readonly string[] => [
   'The default database encoding has accordingly been set to "UTF8".',
   'The default text search configuration will be set to "english".',
   '',
+];
+
+/** Why initdb refuses a directory, in the wording of PostgreSQL 15 and later. */
+function notEmpty(folder: string, entries: readonly string[]): readonly string[] {
+  const error = `initdb: error: directory "${folder}" exists but is not empty`;
+  const isHidden = entries.some((name) => name.startsWith('.'));
+  if (entries.some((name) => name !== 'lost+found' && !name.startsWith('.')))
+    return [
+      error,
+      `initdb: hint: If you want to create a new database system, either remove or empty the directory "${folder}" or run initdb with an argument other than "${folder}".`,
+    ];
+  return [
+    error,
+    `initdb: detail: It contains a ${isHidden ? 'dot-prefixed/invisible file' : 'lost+found directory'}, perhaps due to it being a mount point.`,
+    'initdb: hint: Using a mount point directly as the data directory is not recommended.',
+    'Create a subdirectory under the mount point.',
+  ];
+}
+
+const initialized = (folder: string): readonly string[] => [
   `fixing permissions on existing directory ${folder} ... ok`,
   'creating subdirectories ... ok',
   'selecting dynamic shared memory implementation ... posix',
