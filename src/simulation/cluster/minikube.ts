@@ -145,7 +145,7 @@ function* image(call: ToolCall, context: Context, [verb, ...names]: readonly str
   if (off) return fail(call, `${off.name} is powered off. Power it on, and try again.`);
   for (const name of names) {
     const whole = wholeName(name);
-    const manifest = context.images.images.get(whole);
+    const manifest = context.images.images.get(context.images.resolve(name));
     if (!manifest) return fail(call, `the image '${name}' was not found. Run docker build or docker pull first.`);
     const { digest, layers, ...details } = manifest;
     for (const store of machines.map(storeOf)) {

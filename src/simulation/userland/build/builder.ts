@@ -3,7 +3,7 @@ import { type Process, RandomStream } from '../../engine/index.ts';
 import { type Instruction, parseDockerfile } from './dockerfile.ts';
 import { runCost } from './run-cost.ts';
 import { runStep, writesFile } from './run-step.ts';
-import { type Layer, wholeName } from './store.ts';
+import type { Layer } from './store.ts';
 import { fetchLayers, type Line, manifestOf } from './transfer.ts';
 
 /** What is to be built, and of what. */
@@ -129,7 +129,7 @@ export class Builder {
       });
       return undefined;
     }
-    const whole = wholeName(image);
+    const whole = this.line.store.resolve(image);
     const sinceUs = this.line.actor.engine.nowUs;
     const manifest = yield* manifestOf(this.line, whole);
     if (typeof manifest === 'string') return `${image}: failed to resolve source metadata for ${whole}: ${manifest}`;

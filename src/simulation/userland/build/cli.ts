@@ -103,11 +103,26 @@ function* build(call: ToolCall, line: Line, args: readonly string[]): Process<nu
   const built = yield* new Builder(line, { dockerfile, files, noCache: options.has('no-cache'), tell }).run();
   if (typeof built === 'string') return (err(`ERROR: failed to solve: ${built}\n`), 1);
   const name = value('t', 'tag');
-  const whole = wholeName(name ?? built.digest.slice(7, 19));
+  const whole = newName(call, name ?? built.digest.slice(7, 19));
   line.store.make(whole, built);
   if (name === undefined) out(`${built.digest}\n`);
   else tell(`naming to ${whole} done\n`);
   return 0;
+}
+
+const isPodman = ({ words }: ToolCall): boolean => /(podman|buildah)$/.test(words[0]);
+
+/** The full name for a new tag. Podman and Buildah put a name without a registry under `localhost/`. */
+function newName(call: ToolCall, name: string): string {
+  const whole = wholeName(name);
+  return isPodman(call) && whole.startsWith('docker.io/') && !name.startsWith('docker.io/')
+    ? wholeName(`localhost/${name}`)
+    : whole;
+}
+
+/** The full name of an image on this machine. Podman and Buildah look under `localhost/` first. */
+function storedName(call: ToolCall, { store }: Line, name: string): string {
+  return store.images.has(newName(call, name)) ? newName(call, name) : store.resolve(name);
 }
 
 /** Every file below a folder, by its path from there. */
@@ -118,27 +133,33 @@ function filesUnder(home: Files, folder: string, path: string): [string, string]
   });
 }
 
-function* images({ out }: ToolCall, { store }: Line): Process<number> {
+function* images(call: ToolCall, { store }: Line): Process<number> {
+  const { out } = call;
   out(`${'REPOSITORY'.padEnd(32)} ${'TAG'.padEnd(12)} ${'IMAGE ID'.padEnd(14)} SIZE\n`);
   for (const [name, { digest, sizeBytes }] of store.images) {
     const colon = name.lastIndexOf(':');
+    const repository = name.slice(0, colon);
+    const shown = isPodman(call) ? repository : repository.replace(/^docker\.io\/(library\/)?/, '');
     out(
-      `${name
-        .slice(0, colon)
-        .replace(/^docker\.io\/(library\/)?/, '')
-        .padEnd(
-          32,
-        )} ${name.slice(colon + 1).padEnd(12)} ${digest.slice(7, 19).padEnd(14)} ${(sizeBytes / 1_000_000).toFixed(1)}MB\n`,
+      `${shown.padEnd(32)} ${name.slice(colon + 1).padEnd(12)} ${digest.slice(7, 19).padEnd(14)} ${(sizeBytes / 1_000_000).toFixed(1)}MB\n`,
     );
   }
   return 0;
 }
 
-function* send({ out, err }: ToolCall, line: Line, [name = '']: readonly string[]): Process<number> {
-  const whole = wholeName(name);
-  const manifest = line.store.images.get(whole);
+/** `push NAME`, and Podman's `push NAME DESTINATION`. A name without a registry goes to docker.io. */
+function* send(call: ToolCall, line: Line, args: readonly string[]): Process<number> {
+  const { out, err } = call;
+  const [name = '', destination = name] = optionsOf(['push', ...args]).rest;
+  const whole = wholeName(destination.replace(/^docker:\/\//, ''));
+  const manifest = line.store.images.get(storedName(call, line, name));
   out(`The push refers to repository [${whole.slice(0, whole.lastIndexOf(':'))}]\n`);
   if (!manifest) return (err(`An image does not exist locally with the tag: ${name.split(':')[0]}\n`), 1);
+  if (whole.startsWith('localhost/')) {
+    err(`${call.words[0]}: no registry runs on localhost, so tag the image as you/NAME and push that.\n`);
+    return 1;
+  }
+  line.store.claim(whole);
   const problem = yield* push(line, whole, manifest, out);
   if (problem !== undefined) return (err(`${problem}\n`), 1);
   out(`${whole.slice(whole.lastIndexOf(':') + 1)}: digest: ${manifest.digest} size: ${manifest.layers.length}\n`);
@@ -158,18 +179,25 @@ function* pull({ out, err }: ToolCall, line: Line, [name = '']: readonly string[
   return 0;
 }
 
-function* tag({ err }: ToolCall, { store }: Line, [from = '', to = '']: readonly string[]): Process<number> {
-  const manifest = store.images.get(wholeName(from));
-  if (!manifest || to === '') return (err(`Error response from daemon: No such image: ${from}\n`), 1);
-  store.make(wholeName(to), manifest);
+const noSuchImage = (call: ToolCall, name: string): number => {
+  call.err(
+    isPodman(call) ? `Error: ${name}: image not known\n` : `Error response from daemon: No such image: ${name}\n`,
+  );
+  return 1;
+};
+
+function* tag(call: ToolCall, line: Line, [from = '', to = '']: readonly string[]): Process<number> {
+  const manifest = line.store.images.get(storedName(call, line, from));
+  if (!manifest || to === '') return noSuchImage(call, from);
+  line.store.make(newName(call, to), manifest);
   return 0;
 }
 
-function* rmi({ out, err }: ToolCall, { store }: Line, names: readonly string[]): Process<number> {
+function* rmi(call: ToolCall, line: Line, names: readonly string[]): Process<number> {
   let code = 0;
   for (const name of names) {
-    if (store.images.delete(wholeName(name))) out(`Untagged: ${name}\n`);
-    else code = (err(`Error response from daemon: No such image: ${name}\n`), 1);
+    if (line.store.images.delete(storedName(call, line, name))) call.out(`Untagged: ${name}\n`);
+    else code = noSuchImage(call, name);
   }
   return code;
 }

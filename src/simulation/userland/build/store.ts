@@ -17,8 +17,20 @@ export class ImageStore {
 
   /** Keeps an image that was built or named here. */
   make(name: string, manifest: ImageManifest): void {
-    this.own.add(name.slice(0, name.lastIndexOf(':')));
+    this.claim(name);
     this.keep(name, manifest);
+  }
+
+  /** The full name that an image is stored under. A name without a registry also finds Podman's `localhost/NAME`. */
+  resolve(name: string): string {
+    const whole = wholeName(name);
+    const local = whole.replace(/^docker\.io\/(library\/)?/, 'localhost/');
+    return !this.images.has(whole) && this.images.has(local) ? local : whole;
+  }
+
+  /** Records that the image's repository is the user's own. */
+  claim(name: string): void {
+    this.own.add(name.slice(0, name.lastIndexOf(':')));
   }
 
   keep(name: string, manifest: ImageManifest): void {
