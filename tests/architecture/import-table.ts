@@ -54,7 +54,12 @@ export const importTable: readonly Room[] = [
   },
   { room: 'simulation/components/*', mayImport: world, typesOnly: shown, packages: types },
   { room: 'simulation/outside/*', mayImport: world, typesOnly: shown, packages: types },
-  { room: 'simulation/userland', mayImport: world, typesOnly: shown, packages: [...types, 'acorn'] },
+  {
+    room: 'simulation/userland',
+    mayImport: world,
+    typesOnly: shown,
+    packages: [...types, 'acorn', '@gabrielbryk/jq-ts'],
+  },
   { room: 'simulation/cluster', mayImport: ['simulation/**', 'protocol', 'yaml'], packages: types },
   { room: 'protocol/insides', mayImport: [], typesOnly: ['simulation/contracts'], packages: [] },
   {

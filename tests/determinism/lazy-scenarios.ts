@@ -122,6 +122,16 @@ export const lazyScenarios: readonly LazyScenario[] = [
       type(`echo 'resources: [a.yaml]' > kustomization.yaml; kubectl apply -k .`),
     ],
   ),
+  scenario(
+    'jq, and an NFS volume without a server',
+    ['terminal', 'shell', 'kubectl', 'jq', 'NFS'],
+    [
+      apply(
+        '{ apiVersion: v1, kind: Pod, metadata: { name: a }, spec: { containers: [{ name: a, image: nginx }], volumes: [{ name: a, nfs: { server: 192.168.77.7, path: /a } }] } }',
+      ),
+      type(`kubectl label pod a kind=$(kubectl get pod a -o json | jq -r .kind)`),
+    ],
+  ),
   scenario('a cloud with an autoscaler', ['kubectl', 'cloud controllers'], [apply(nginxDeployment())], {
     ...workers({ count: 2 }),
     cloud: true,

@@ -5,6 +5,8 @@ import * as kubeadm from '../components/kubeadm/index.ts';
 import { kustomizeModule, rareCommandsModule } from '../components/kubectl/lazy.ts';
 import * as kustomize from '../components/kubectl/manifest/kustomize/build.ts';
 import * as rareCommands from '../components/kubectl/rare-commands.ts';
+import { nfsModule } from '../components/kubelet/volumes/lazy.ts';
+import * as nfs from '../components/kubelet/volumes/nfs.ts';
 import { definitionValidationModule } from '../kinds/apiextensions/lazy.ts';
 import * as definitionValidation from '../kinds/apiextensions/validate-definition.ts';
 import * as cel from '../kinds/cel/environment.ts';
@@ -18,6 +20,7 @@ import {
   daemonsModule,
   imagesModule,
   javascriptModule,
+  jqModule,
   pythonModule,
   shellModule,
   toolsModule,
@@ -25,6 +28,7 @@ import {
 import * as python from '../userland/python/python.ts';
 import * as shell from '../userland/shell/language.ts';
 import * as tools from '../userland/tools/containers.ts';
+import * as jq from '../userland/tools/jq/jq.ts';
 import * as cloud from './cloud-module.ts';
 import * as completions from './completions.ts';
 import * as configuration from './configuration/index.ts';
@@ -54,10 +58,12 @@ definitionValidationModule.provide(definitionValidation);
 descriptionsModule.provide(descriptions);
 imagesModule.provide(images);
 javascriptModule.provide(javascript);
+jqModule.provide(jq);
 kubeadmModule.provide(kubeadm);
 kubectlModule.provide(kubectl);
 kustomizeModule.provide(kustomize);
 manifestAnswersModule.provide(manifestAnswers);
+nfsModule.provide(nfs);
 pythonModule.provide(python);
 rareCommandsModule.provide(rareCommands);
 regexpModule.provide(regexp);

@@ -1,3 +1,5 @@
+import type { NfsReply } from './nfs.ts';
+
 /** What a container runtime knows of the program that it starts. */
 export interface ProgramSpec {
   readonly image: string;
@@ -224,6 +226,8 @@ export interface Listener {
   readonly http?: (request: HttpRequest) => HttpAnswer | Generator<ProgramWait, HttpAnswer, unknown>;
   /** Answers a line of the server's own protocol, as its client sends it. */
   readonly talk?: (line: string) => string | Generator<ProgramWait, string, unknown>;
+  /** Answers a request to mount a directory. */
+  readonly nfs?: (path: string) => NfsReply;
   /** It answers gRPC's health checks. */
   readonly grpc?: boolean;
 }
@@ -260,6 +264,7 @@ export type PacketAnswer =
       readonly outcome: 'open';
       readonly http?: HttpAnswer;
       readonly dns?: DnsAnswer;
+      readonly nfs?: NfsReply;
       /** In the server's own protocol. */ readonly text?: string;
       /** To who only connects: requests of HTTP would be understood. */
       readonly speaksHttp?: true;

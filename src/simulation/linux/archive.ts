@@ -10,13 +10,19 @@ const MODE = { file: '0000644', directory: '0000755' };
 
 /**
  * Members as `tar` writes them, in text: what is not ASCII counts as many bytes as it has in UTF-8, in which texts travel.
- * Source: POSIX.1-1988, ustar interchange format. Names have up to 100 bytes.
+ * Source: POSIX.1-1988, ustar interchange format. A name of more than 99 bytes gets GNU's long-name header.
  */
 export function packArchive(members: readonly ArchiveMember[]): string {
   return `${members.map(pack).join('')}${'\0'.repeat(2 * BLOCK)}`;
 }
 
-function pack({ path, isDirectory, content }: ArchiveMember): string {
+function pack(member: ArchiveMember): string {
+  if (bytesIn(member.path) < 100) return packEntry(member, member.isDirectory ? '5' : '0');
+  const longName = packEntry({ path: '././@LongLink', isDirectory: false, content: `${member.path}\0` }, 'L');
+  return longName + pack({ ...member, path: 'long-name' });
+}
+
+function packEntry({ path, isDirectory, content }: ArchiveMember, type: string): string {
   const size = isDirectory ? 0 : bytesIn(content);
   const parts = [
     padded(isDirectory ? `${path}/` : path, 100),
@@ -26,7 +32,7 @@ function pack({ path, isDirectory, content }: ArchiveMember): string {
     `${octal(size, 11)}\0`,
     `${octal(0, 11)}\0`,
     '        ',
-    isDirectory ? '5' : '0',
+    type,
     padded('', 100),
     'ustar\0',
     '00',

@@ -7,6 +7,7 @@ import { etcdctl } from './etcdctl.ts';
 import { journalctl } from './journalctl.ts';
 import { lsmod, modprobe, swapoff, swapon, sysctl } from './kernel-settings.ts';
 import { packetToolsOn } from './network.ts';
+import { exportfs, nfsUnit } from './nfs-server.ts';
 import { addConfigurationFiles, aptGet, aptMark, containerd, gpg, kubelet } from './packages.ts';
 import { shutDown, systemctl } from './systemctl.ts';
 import { type Reached, unitsOf, unsupported } from './units.ts';
@@ -29,7 +30,7 @@ export function nodeTools(cluster: Reached, machine: Machine): readonly (readonl
   const hasEtcdctl = residents !== undefined || hosts.get(machine.name)?.role !== 'worker';
   return [
     ['sudo', sudo],
-    ['systemctl', instant((call) => systemctl(cluster, machine, call))],
+    ['systemctl', instant((call) => nfsUnit(machine, call) ?? systemctl(cluster, machine, call))],
     ['service', (call) => call.call(['systemctl', call.words[2] ?? 'status', ...call.words.slice(1, 2)])],
     ['journalctl', (call) => journalctl(cluster, machine, call)],
     ['reboot', instant(() => shutDown(cluster, machine, 'reboot'))],
@@ -48,6 +49,7 @@ export function nodeTools(cluster: Reached, machine: Machine): readonly (readonl
       'apt-get': aptGet,
     }).map(([name, run]) => [name, instant(run)] as const),
     ['apt-mark', instant((call) => aptMark(machine, call))],
+    ['exportfs', instant((call) => exportfs(machine, call))],
     ['gpg', gpg],
     ...(hasEtcdctl ? ['etcdctl', 'etcdutl'] : []).map((name) => [name, etcdctl(cluster, machine)] as const),
   ];

@@ -8,7 +8,7 @@ import { fail, unsupported } from './units.ts';
 
 const KUBERNETES = '1.32.13-1.1';
 
-/** The packages that the kubeadm guide installs, which every machine already has. */
+/** The packages that the kubeadm guide installs and those for NFS, which every machine already has. */
 const installed: ReadonlyMap<string, string> = new Map([
   ...['kubeadm', 'kubectl', 'kubelet'].map((name) => [name, KUBERNETES] as const),
   ['apt-transport-https', '2.6.1'],
@@ -19,6 +19,8 @@ const installed: ReadonlyMap<string, string> = new Map([
   ['gnupg', '2.2.40-1.1'],
   ['gpg', '2.2.40-1.1'],
   ['iptables', '1.8.9-2'],
+  ['nfs-common', '1:2.6.2-4'],
+  ['nfs-kernel-server', '1:2.6.2-4'],
 ]);
 
 const CONFIGURATION_FILES =
@@ -34,8 +36,8 @@ export function addConfigurationFiles(machine: Machine): void {
 
 /**
  * `apt-get update` and `apt-get install`.
- * Differs: machines have no package manager. `apt-get install` succeeds only for the packages of the kubeadm guide,
- * which are already installed, and there is no other Kubernetes version to upgrade to.
+ * Differs: machines have no package manager. `apt-get install` succeeds only for the packages of the kubeadm guide
+ * and for NFS, which are already installed, and there is no other Kubernetes version to upgrade to.
  */
 export function aptGet(call: ToolCall): number {
   const [verb, ...names] = optionsOf(call.words).rest;

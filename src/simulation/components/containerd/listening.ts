@@ -87,6 +87,7 @@ function ask(
   if (process.hangs || (protocol === 'GRPC' && !program.anyPort && server?.grpc !== true))
     return { outcome: 'open', afterUs: NEVER_US };
   if (program.daemon !== undefined) return askDaemon(record, packet);
+  if (protocol === 'TCP' && server?.nfs) return { outcome: 'open', nfs: server.nfs(packet.path) };
   if (protocol !== 'HTTP') {
     const text = protocol === 'TCP' ? server?.talk?.(packet.path) : undefined;
     if (typeof text === 'object') return told(text);

@@ -27,6 +27,7 @@ import { mongo } from './mongo.ts';
 import { mongoExpress } from './mongo-express.ts';
 import { mariadb, mysql } from './mysql.ts';
 import { nginx, nginxUnprivileged } from './nginx.ts';
+import { nfsServerAlpine, volumeNfs } from './nfs-server.ts';
 import { nginxGateway } from './nginx-gateway.ts';
 import { postgres } from './postgres.ts';
 import { redis } from './redis.ts';
@@ -52,6 +53,8 @@ export const families: ReadonlyMap<string, Family> = new Map<string, Family>([
   ['percona', mysql],
   ['mongo', mongo],
   ['mongo-express', mongoExpress],
+  ['volume-nfs', volumeNfs],
+  ['nfs-server-alpine', nfsServerAlpine],
   ['haproxy', haproxy],
   ['valkey', redis],
   ['postgis', postgres],

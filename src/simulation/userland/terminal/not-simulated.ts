@@ -3,9 +3,7 @@ const PACKAGES = 'use the programs that `help` lists, or run an image that has t
 const alternatives: ReadonlyMap<string, string> = new Map([
   ['helm', 'run `helm template` on your computer and apply its output here, or use real helm with `kubeglass serve`'],
   ['git', 'clone the repository on your computer and paste the files you need into `vi FILE`'],
-  ['jq', "select fields with kubectl's `-o jsonpath=...` or `-o custom-columns=...`"],
   ['yq', "select fields with kubectl's `-o jsonpath=...`, or change a file with `vi FILE`"],
-  ['tar', 'unpack the archive on your computer and paste the files you need into `vi FILE`'],
   ['sudo', 'run the command without it'],
   ...['openssl', 'ssh-keygen', 'cfssl'].map(
     (name) => [name, 'create a throwaway key or certificate on your computer and paste it into `vi FILE`'] as const,

@@ -23,7 +23,6 @@ import { nsenter } from './nsenter.ts';
 import { ping } from './ping.ts';
 import { sharedTools } from './shared.ts';
 import { netstat, route, ss } from './sockets.ts';
-import { tar } from './tar.ts';
 import { telnet } from './telnet.ts';
 import { wget } from './wget.ts';
 import { whoami } from './whoami.ts';
@@ -52,7 +51,6 @@ const containerTools: ReadonlyMap<string, ContainerTool> = new Map<string, Conta
   ['ping', ping],
   ['route', instant(route)],
   ['ss', instant(ss)],
-  ['tar', tar],
   ['telnet', telnet],
   ['top', instant(top)],
   ['uptime', instant(uptime)],

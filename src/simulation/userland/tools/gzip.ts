@@ -4,7 +4,7 @@ import { baseName } from '../shell/world.ts';
 import type { ToolCall } from './call.ts';
 import { optionsOf } from './options.ts';
 
-const HEAD = '\x1f\x8b\x08';
+export const GZIP_HEADER = '\x1f\x8b\x08';
 
 /**
  * `gzip FILE`, `gunzip FILE.gz`, `zcat`, and as parts of a pipe.
@@ -16,8 +16,8 @@ export function* gzip(call: ToolCall): Process<number> {
   const { options, rest } = optionsOf(words);
   const opens = name !== 'gzip' || options.has('d');
   const turn = (text: string, of: string): string | undefined => {
-    if (!opens) return HEAD + text;
-    if (text.startsWith(HEAD)) return text.slice(HEAD.length);
+    if (!opens) return GZIP_HEADER + text;
+    if (text.startsWith(GZIP_HEADER)) return text.slice(GZIP_HEADER.length);
     err(`${name}: ${of}: not in gzip format\n`);
     return undefined;
   };

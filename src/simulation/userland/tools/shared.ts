@@ -1,3 +1,4 @@
+import { jqModule } from '../lazy.ts';
 import { awk } from './awk/awk.ts';
 import { instant, type Tool } from './call.ts';
 import { cat } from './cat.ts';
@@ -29,6 +30,7 @@ import { sleep } from './sleep.ts';
 import { sort } from './sort.ts';
 import { stat } from './stat.ts';
 import { tail } from './tail.ts';
+import { tar } from './tar.ts';
 import { tee } from './tee.ts';
 import { test } from './test.ts';
 import { touch } from './touch.ts';
@@ -36,6 +38,10 @@ import { tr } from './tr.ts';
 import { uniq } from './uniq.ts';
 import { wc } from './wc.ts';
 import { xargs } from './xargs.ts';
+
+const jq: Tool = function* (call) {
+  return yield* (yield* jqModule.load()).jq(call);
+};
 
 /** What runs in containers and on the users' machine: a program, a file, a line. */
 export const sharedTools: ReadonlyMap<string, Tool> = new Map<string, Tool>([
@@ -66,6 +72,7 @@ export const sharedTools: ReadonlyMap<string, Tool> = new Map<string, Tool>([
   ['gunzip', gzip],
   ['gzip', gzip],
   ['head', head],
+  ['jq', jq],
   ['kill', kill],
   ['killall', instant(pidof)],
   ['less', cat],
@@ -103,6 +110,7 @@ export const sharedTools: ReadonlyMap<string, Tool> = new Map<string, Tool>([
   ['sync', instant(() => 0)],
   ['tac', turned],
   ['tail', tail],
+  ['tar', tar],
   ['tee', tee],
   ['test', instant(test)],
   ['time', time],

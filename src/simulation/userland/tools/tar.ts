@@ -1,70 +1,126 @@
-import type { ProgramFiles, ProgramIo } from '../../contracts/programs.ts';
-import { type ArchiveMember, packArchive, unpackArchive } from '../../linux/index.ts';
 import type { Process } from '../../engine/index.ts';
+import { type ArchiveMember, packArchive, unpackArchive } from '../../linux/index.ts';
 import { readAll } from '../shell/streams.ts';
-import { normal } from '../shell/world.ts';
-import type { ContainerCall } from './call.ts';
+import { baseName, type Files, isDirectory, normal, parentOf } from '../shell/world.ts';
+import type { ToolCall } from './call.ts';
+import { GZIP_HEADER } from './gzip.ts';
 import { optionsOf } from './options.ts';
 
-/** `tar cf - PATH…` and `tar xf -`, as `kubectl cp` asks for them, -t, -C, -z (which packs nothing), and files in place of `-`; in the words of busybox. */
-export function* tar(call: ContainerCall): Process<number> {
-  const { words, out, err, io, files } = call;
-  const [, first = '', ...rest] = words;
-  const { options, rest: paths } = optionsOf(['', first.startsWith('-') ? first : `-${first}`, ...rest], 'fC');
+const LONG_OPTIONS: ReadonlyMap<string, string> = new Map([
+  ['create', 'c'],
+  ['extract', 'x'],
+  ['list', 't'],
+  ['gzip', 'z'],
+  ['verbose', 'v'],
+  ['file', 'f'],
+  ['directory', 'C'],
+]);
+/** The last ones are about times, owners and permissions, which archives don't keep here. */
+const SUPPORTED = /^([cxtzvfC]|strip-components|[mpo]|no-same-owner)$/;
+
+interface TarRequest {
+  readonly options: ReadonlyMap<string, string>;
+  readonly paths: readonly string[];
+  /** The absolute path of `-C`. */
+  readonly folder: string;
+  /** `-` for the standard input or output. */
+  readonly file: string;
+}
+
+/**
+ * Creates, lists and extracts archives, also for `kubectl cp`. The messages are BusyBox's.
+ * Differs: `tar` keeps no times, owners or permissions, and `tar -tv` lists only names.
+ */
+export function* tar(call: ToolCall): Process<number> {
+  const given = optionsOf(withDashes(call.words), 'fC', ['file', 'directory', 'strip-components']);
+  const options = new Map([...given.options].map(([name, value]) => [LONG_OPTIONS.get(name) ?? name, value]));
+  const unknown = [...options.keys()].find((name) => !SUPPORTED.test(name));
+  if (unknown !== undefined)
+    return fail(
+      call,
+      `${unknown.length > 1 ? '--' : '-'}${unknown} isn't simulated. Use -c, -t or -x with -f, -z, -C and -v.`,
+    );
+  if (['c', 't', 'x'].filter((mode) => options.has(mode)).length !== 1)
+    return fail(call, 'specify one of -c (create), -t (list) and -x (extract)');
+  if (!/^\d+$/.test(options.get('strip-components') ?? '0')) return fail(call, '--strip-components takes a number');
   const folder = call.path(options.get('C') ?? '.');
-  const file = options.get('f') ?? '-';
-  if (options.has('x') || options.has('t')) {
-    const archive = file === '-' ? yield* readAll(call.input) : files.read(call.path(file));
-    if (archive === undefined) return (err(`tar: can't open '${file}': No such file or directory\n`), 1);
-    return options.has('x') ? extract(io, folder, archive, err) : list(archive, call);
-  }
-  if (!options.has('c')) return (err('tar: need at least one option\n'), 1);
-  const found = paths.map((path) => membersAt(io, normal(path, folder), path.replace(/^\/+|\/+$/g, '')));
-  const archive = packArchive(found.flatMap((members) => members ?? []));
-  // Programs here have no standard error of their own: what it says would stand in the archive.
-  if (file === '-') out(archive);
-  else files.write(call.path(file), archive, false);
-  return found.includes(undefined) ? 1 : 0;
+  if (!isDirectory(call.files, folder))
+    return fail(call, `can't change directory to '${options.get('C')}': No such file or directory`);
+  const request = { options, paths: given.rest, folder, file: options.get('f') ?? '-' };
+  return options.has('c') ? create(call, request) : yield* read(call, request);
 }
 
-function list(archive: string, { out, err }: ContainerCall): number {
-  const members = unpackArchive(archive);
-  if (members === undefined) return (err('tar: short read\n'), 1);
-  for (const { path, isDirectory } of members) out(`${path}${isDirectory ? '/' : ''}\n`);
-  return 0;
+const fail = ({ err }: ToolCall, message: string): number => (err(`tar: ${message}\n`), 1);
+const nameOf = ({ path, isDirectory }: ArchiveMember): string => `${path || '.'}${isDirectory ? '/' : ''}`;
+
+/** In the old style, `tar cfz FILE`, the values of the first word's letters follow it in order. */
+function withDashes(words: readonly string[]): readonly string[] {
+  const [program, first = '', ...rest] = words;
+  if (first.startsWith('-')) return words;
+  const options = first.split('').flatMap((letter) => [`-${letter}`, ...rest.splice(0, Number('fC'.includes(letter)))]);
+  return [program, ...options, ...rest];
 }
 
-function membersAt({ files }: ProgramIo, path: string, name: string): ArchiveMember[] | undefined {
-  const content = files.read(path);
-  if (content !== undefined) return [{ path: name, isDirectory: false, content }];
-  const names = files.list(path);
-  if (names === undefined) return undefined;
-  const inside = names.flatMap(
-    (one) =>
-      membersAt(
-        { files } as ProgramIo,
-        `${path === '/' ? '' : path}/${one.replace(/\/$/, '')}`,
-        `${name}/${one.replace(/\/$/, '')}`,
-      ) ?? [],
+function create(call: ToolCall, { options, paths, folder, file }: TarRequest): number {
+  if (paths.length === 0) return fail(call, 'empty archive');
+  // `kubectl cp` reads a container's two output streams as one, so a message would end up in the archive.
+  const isQuiet = file === '-' && 'io' in call;
+  const found = paths.map((path) =>
+    membersAt(call.files, normal(path, folder), path.replace(/^(\/|\.\.\/)+|\/+$/g, '') || '.', call.path(file)),
   );
-  return [{ path: name, isDirectory: true, content: '' }, ...inside];
-}
-
-function extract({ files }: ProgramIo, folder: string, archive: string, err: (text: string) => void): number {
-  const members = unpackArchive(archive);
-  if (members === undefined) return (err('tar: short read\n'), 1);
-  if (files.list(folder) === undefined)
-    return (err(`tar: can't change directory to '${folder}': No such file or directory\n`), 1);
-  for (const { path, isDirectory, content } of members) {
-    const place = `${folder === '/' ? '' : folder}/${path}`;
-    makeParents(files, isDirectory ? `${place}/` : place);
-    const problem = isDirectory ? undefined : files.write(place, content, false);
-    if (problem !== undefined) return (err(`tar: can't open '${path}': ${problem}\n`), 1);
+  const members = found.flatMap((some) => some ?? []);
+  const archive = (options.has('z') ? GZIP_HEADER : '') + packArchive(members);
+  if (!isQuiet) {
+    if (options.has('v')) for (const member of members) (file === '-' ? call.err : call.out)(`${nameOf(member)}\n`);
+    for (const path of paths.filter((_, i) => !found[i])) fail(call, `${path}: No such file or directory`);
   }
-  return 0;
+  if (file === '-') call.out(archive);
+  const problem = file === '-' ? undefined : call.files.write(call.path(file), archive, false);
+  return problem === undefined ? Number(found.includes(undefined)) : fail(call, `can't open '${file}': ${problem}`);
 }
 
-function makeParents(files: ProgramFiles, path: string): void {
-  for (let at = path.indexOf('/', 1); at > 0; at = path.indexOf('/', at + 1))
-    if (files.list(path.slice(0, at)) === undefined) files.makeDirectory(path.slice(0, at));
+/** Returns undefined if nothing is at `path`. The archive itself is left out. */
+function membersAt(files: Files, path: string, name: string, archivePath: string): ArchiveMember[] | undefined {
+  const content = files.read(path);
+  if (content !== undefined) return path === archivePath ? [] : [{ path: name, isDirectory: false, content }];
+  const inside = files.list(path)?.flatMap((entry) => {
+    const child = normal(entry, path);
+    return membersAt(files, child, `${name}/${baseName(child)}`, archivePath) ?? [];
+  });
+  return inside && [{ path: name, isDirectory: true, content: '' }, ...inside];
+}
+
+function* read(call: ToolCall, request: TarRequest): Process<number> {
+  const { options, paths, file } = request;
+  if (file === '-' && call.input.isTerminal) return fail(call, 'name the archive with -f FILE');
+  const text = file === '-' ? yield* readAll(call.input) : call.files.read(call.path(file));
+  if (text === undefined) return fail(call, `can't open '${file}': No such file or directory`);
+  const isCompressed = text.startsWith(GZIP_HEADER);
+  if (options.has('z') && !isCompressed) return fail(call, 'invalid magic');
+  const members = text === '' ? undefined : unpackArchive(isCompressed ? text.slice(GZIP_HEADER.length) : text);
+  if (members === undefined) return fail(call, 'short read');
+  const isBelow = ({ path }: ArchiveMember, wanted: string): boolean =>
+    `/${path}/`.startsWith(normal(wanted, '/').replace(/\/?$/, '/'));
+  for (const member of members) {
+    if (paths.length > 0 && !paths.some((path) => isBelow(member, path))) continue;
+    if (options.has('t') || options.has('v')) call.out(`${nameOf(member)}\n`);
+    const problem = options.has('x') ? extract(call.files, member, request) : undefined;
+    if (problem !== undefined) return fail(call, `can't open '${member.path}': ${problem}`);
+  }
+  const missing = paths.find((path) => !members.some((member) => isBelow(member, path)));
+  return missing === undefined ? 0 : fail(call, `${missing}: not found in archive`);
+}
+
+/** Writes one member, never outside `folder`. Returns the problem if that fails. */
+function extract(files: Files, member: ArchiveMember, { options, folder }: TarRequest): string | undefined {
+  const steps = normal(member.path, '/').slice(1).split('/');
+  const relative = steps.slice(Number(options.get('strip-components') ?? '0')).join('/');
+  if (relative === '') return undefined;
+  const path = normal(relative, folder);
+  if (member.isDirectory) return makeDirectories(files, path);
+  return makeDirectories(files, parentOf(path)) ?? files.write(path, member.content, false);
+}
+
+function makeDirectories(files: Files, path: string): string | undefined {
+  return isDirectory(files, path) ? undefined : (makeDirectories(files, parentOf(path)) ?? files.makeDirectory(path));
 }

@@ -7,6 +7,7 @@ import { type CsiVolume, isCsiError } from '../../../contracts/csi.ts';
 import { isNetworkFailure, type Process } from '../../../engine/index.ts';
 import { type KubeletContext, podAbout, type PodObject } from '../context.ts';
 import type { CsiPlugins } from './csi-plugins.ts';
+import { nfsModule } from './lazy.ts';
 import { machineDirectory, type VolumeFiles } from './machine-directories.ts';
 import { OperationBackoff } from './operation-backoff.ts';
 
@@ -103,7 +104,7 @@ export class ClaimVolumes {
   ): Process<MountFailure | undefined> {
     if (one.unique !== undefined && !(yield* this.attached(pod, one.unique, untilUs, isWanted)))
       return { isOperation: false };
-    const made = yield* this.open(one.volume);
+    const made = yield* this.open(pod, one.volume);
     if (typeof made === 'string') return { words: made, isOperation: true };
     files.set(one.name, made);
     const uid = pod.metadata.uid!;
@@ -176,9 +177,14 @@ export class ClaimVolumes {
   }
 
   /** The volume's files, or the words of what went wrong. */
-  private *open({ metadata, spec }: Typed<PersistentVolume>): Process<VolumeFiles | string> {
+  private *open(pod: PodObject, { metadata, spec }: Typed<PersistentVolume>): Process<VolumeFiles | string> {
     yield MOUNT_US;
-    const { csi, hostPath, local } = spec!;
+    const { csi, hostPath, local, nfs } = spec!;
+    if (nfs) {
+      const isMounted = (): boolean => this.mounted.has(pod.metadata.uid!);
+      const { mountNfs } = yield* nfsModule.load();
+      return yield* mountNfs(this.context, { pod, name: metadata.name!, source: nfs, isMounted });
+    }
     if (!csi) return machineDirectory(this.context.self.machine, hostPath?.path ?? local?.path ?? metadata.name!);
     const reply = yield* this.plugins.publish(csi.driver, csi.volumeHandle);
     if (isNetworkFailure(reply))

@@ -22,6 +22,7 @@ import { canChange, ConfigWatches } from './config-watches.ts';
 import { CsiPlugins } from './csi-plugins.ts';
 import { EmptyDirectory, emptyDirectory } from './empty-dir.ts';
 import { hostPathFiles } from './host-path.ts';
+import { nfsModule } from './lazy.ts';
 import type { VolumeFiles } from './machine-directories.ts';
 import { VolumeUsage, type VolumeUse } from './usage.ts';
 
@@ -88,9 +89,9 @@ export class VolumeManager {
       yield* this.refresh(pod, mounted);
     for (const volume of volumes) {
       if (isAccountVolume(volume) || isClaim(volume) || mounted?.has(volume.name)) continue;
-      const made = yield* this.make(pod, volume);
-      if (isProblem(made)) {
-        problems.push({ words: wordsOf(made), isOperation: true });
+      const made = yield* volume.nfs ? this.nfs(pod, volume) : this.make(pod, volume);
+      if (typeof made === 'string' || isProblem(made)) {
+        problems.push({ words: typeof made === 'string' ? made : wordsOf(made), isOperation: true });
         continue;
       }
       if (!mounted) this.pods.set(pod.metadata.uid!, (mounted = new Map<string, VolumeFiles>()));
@@ -125,7 +126,7 @@ export class VolumeManager {
       if (!files || !volume) continue;
       mounts.push({
         containerPath: mountPath.replace(/(.)\/$/, '$1'),
-        readOnly: readOnly === true || isReadOnly(volume),
+        readOnly: readOnly === true || isReadOnly(volume) || mounted?.get(name)?.isReadOnly === true,
         files: !subPath
           ? files
           : isWrittenByKubelet(volume)
@@ -183,6 +184,11 @@ export class VolumeManager {
     if (projected) return yield* this.projected(pod, volume);
     if (hostPath) return this.hostPath(volume.name, hostPath);
     return emptyDir ? emptyDirectory(this.context, pod, emptyDir) : new Map();
+  }
+
+  private *nfs(pod: PodObject, { name, nfs }: Volume): Process<VolumeFiles | string> {
+    const isMounted = (): boolean => this.pods.has(pod.metadata.uid!);
+    return yield* (yield* nfsModule.load()).mountNfs(this.context, { pod, name, source: nfs!, isMounted });
   }
 
   private hostPath(volume: string, source: HostPathVolumeSource): VolumeFiles | MountProblem {
@@ -268,7 +274,7 @@ function forgetLost(volumes: Map<string, VolumeFiles>, boots: number): void {
 const isWrittenByKubelet = ({ configMap, secret, projected, downwardAPI }: Volume): boolean =>
   !!(configMap ?? secret ?? projected ?? downwardAPI);
 const isReadOnly = (volume: Volume): boolean =>
-  volume.persistentVolumeClaim?.readOnly === true || isWrittenByKubelet(volume);
+  (volume.persistentVolumeClaim ?? volume.nfs)?.readOnly === true || isWrittenByKubelet(volume);
 
 /** The part of a volume below a path, or the one file that the path names, as it is now: what the kubelet writes anew does not reach it. */
 function copyOf(files: VolumeFiles, path: string): VolumeFiles {

@@ -1,0 +1,3 @@
+import { LazyModule } from '../../../loading/lazy-module.ts';
+
+export const nfsModule = new LazyModule('NFS', () => import('./nfs.ts'));

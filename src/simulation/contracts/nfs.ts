@@ -1,0 +1,15 @@
+import type { ProgramFiles } from './programs.ts';
+
+export const NFS_PORT = 2049;
+
+/** A directory that an NFS server lets a client use. Reading and writing it takes no time. */
+export interface NfsExport {
+  /** The server's own files. */
+  readonly files: Pick<ProgramFiles, 'read' | 'write' | 'remove' | 'makeDirectory' | 'removeDirectory' | 'list'>;
+  /** The directory's absolute path in `files`. */
+  readonly root: string;
+  readonly isReadOnly?: boolean;
+}
+
+/** A server's answer to a TCP packet whose `path` is the directory to mount. A string is the error of `mount.nfs`. */
+export type NfsReply = NfsExport | 'access denied' | 'no such directory';
