@@ -12,6 +12,7 @@ import { LOOPBACK, type Packet, Routing, served } from './routing.ts';
 export const LINUX = 'linux';
 /** Memory that the machine's own daemons use. */
 export const DAEMONS_BYTES = 400 * 1_048_576;
+const CORE_MILLICORES = 1_000;
 const SPARED_BYTES = 50 * 1_048_576;
 /** A process touches what it asked for little by little. */
 const RECLAIM_AFTER_US = 100_000;
@@ -61,7 +62,10 @@ export class Kernel {
   start(options: ProcessOptions, startedAtUs = this.actor.engine.nowUs): LinuxProcess {
     const process = new LinuxProcess(this.nextPid++, startedAtUs, options);
     this.processes.set(process.pid, process);
-    this.processors.steady += options.cpuMillicores;
+    const wanted = this.steadyMillicores(options);
+    this.processors.steady += wanted;
+    // Only an account throttles a process to its limit, or to its share of a busy machine.
+    if (wanted < options.cpuMillicores || wanted >= CORE_MILLICORES) this.cpuOf(process);
     this.takeMemory(options.memoryBytes);
     this.namespaceOf(process)?.enter(process);
     const { main } = options;
@@ -135,6 +139,11 @@ export class Kernel {
     return (process.cpu ??= new CpuAccount(this.processors, process.startedAtUs, cpuMillicores, cpuLimitMillicores));
   }
 
+  /** What a process uses without any requests, up to its limit and the machine's capacity. */
+  private steadyMillicores({ cpuMillicores, cpuLimitMillicores }: ProcessOptions): number {
+    return Math.min(cpuMillicores, cpuLimitMillicores || Infinity, this.processors.millicores);
+  }
+
   /** Processor time of a process since it began. */
   usedUs({ cpu, startedAtUs, options }: LinuxProcess): number {
     const { nowUs } = this.actor.engine;
@@ -191,9 +200,9 @@ export class Kernel {
     if (!process.running) return;
     process.exitCode = exitCode;
     process.exitedAtUs = this.actor.engine.nowUs;
-    this.processors.steady -= process.options.cpuMillicores;
-    this.takenBytes -= process.options.memoryBytes + process.grownBytes;
     this.processors.endedUs += this.usedUs(process);
+    this.processors.steady -= this.steadyMillicores(process.options);
+    this.takenBytes -= process.options.memoryBytes + process.grownBytes;
     if (process.cpu) this.processors.leave(process.cpu);
     process.task?.cancel();
     process.task = undefined;

@@ -179,7 +179,7 @@ export class Containers {
         podUid: status.podUid,
         name: status.name,
         memoryBytes: memoryOf(record),
-        cpuMillicores: program.cpuMillicores,
+        cpuMillicores: Math.min(program.cpuMillicores, status.cpuLimitMillicores || Infinity),
         writableLayerBytes: files?.layer.bytes ?? 0,
       });
     }
