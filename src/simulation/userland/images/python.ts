@@ -37,10 +37,21 @@ export function python(tag: string): Image {
   };
 }
 
+const SWITCHES = /^-[uBEIsSOv]+$/;
+
+/** Separates `-c` or `-m` from the switches and the value in the same word: `-uc CODE`, `-mhttp.server`. */
+function splitOptions(words: readonly string[]): readonly string[] {
+  const at = words.findIndex((word) => !SWITCHES.test(word));
+  const [, switches, option, value] = /^-([uBEIsSOv]*)([cm])(.*)$/s.exec(words[at] ?? '') ?? [];
+  if (option === undefined) return words;
+  const split = [switches && `-${switches}`, `-${option}`, value].filter(Boolean);
+  return [...words.slice(0, at), ...split, ...words.slice(at + 1)];
+}
+
 function* start(call: ProgramCall, version: string): ProgramMain {
   const { words, io, out, err, input, variables } = call;
-  const [, ...rest] = words;
-  const at = rest.findIndex((word) => !/^-[uBEIsSOv]+$/.test(word));
+  const rest = splitOptions(words.slice(1));
+  const at = rest.findIndex((word) => !SWITCHES.test(word));
   const isUnbuffered = rest.slice(0, at < 0 ? undefined : at).some((word) => word.includes('u'));
   const [first, second, ...more] = at < 0 ? [] : rest.slice(at);
   if (first === '--version' || first === '-V') return (out(`Python ${version}\n`), 0);

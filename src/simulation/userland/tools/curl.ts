@@ -80,12 +80,9 @@ function* transfer(call: NetworkCall, next: string | undefined, turnsLeft: numbe
     return code;
   };
   if (reached === 'unresolved')
-    return fail(
-      limit * SECOND_US <= RESOLVE_US ? 28 : 6,
-      limit * SECOND_US <= RESOLVE_US
-        ? `Resolving timed out after ${afterMs} milliseconds`
-        : `Could not resolve host: ${target.host}`,
-    );
+    return io.nowUs() - beganUs >= limit * SECOND_US
+      ? fail(28, `Resolving timed out after ${afterMs} milliseconds`)
+      : fail(6, `Could not resolve host: ${target.host}`);
   if ('failed' in reached) {
     if (reached.failed === 'timeout' && limit * SECOND_US < CONNECT_US)
       return fail(28, `Connection timed out after ${afterMs} milliseconds`);
