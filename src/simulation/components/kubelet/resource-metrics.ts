@@ -7,7 +7,7 @@ import type { PodCache } from './runtime/pod-cache.ts';
 /** What the daemons of a node use while nothing happens, in millicores, and what the control plane's add to it: about what an idle cluster of kind shows. */
 const SYSTEM_MILLICORES = 35;
 const MIB = 1_048_576;
-const heavy: ReadonlyMap<string, readonly [millicores: number, bytes: number]> = new Map([
+export const componentUsage: ReadonlyMap<string, readonly [millicores: number, bytes: number]> = new Map([
   ['etcd', [18, 60 * MIB]],
   ['kube-apiserver', [45, 320 * MIB]],
   ['kube-controller-manager', [14, 70 * MIB]],
@@ -29,7 +29,7 @@ export function resourceMetrics(
   let millicores = SYSTEM_MILLICORES;
   let memoryBytes = DAEMONS_BYTES + kernel.ballastBytes;
   for (const { component, state } of self.machine.actors) {
-    const [cpu, bytes] = (state === 'stopped' ? undefined : heavy.get(component)) ?? [0, 0];
+    const [cpu, bytes] = (state === 'stopped' ? undefined : componentUsage.get(component)) ?? [0, 0];
     millicores += cpu;
     memoryBytes += bytes;
   }

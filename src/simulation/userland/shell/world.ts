@@ -31,6 +31,11 @@ export interface ProcessLine {
   readonly pid: number;
   readonly user: string;
   readonly command: string;
+  readonly startedAtUs?: number;
+  /** Frozen, as by SIGSTOP. */
+  readonly isStopped?: boolean;
+  /** CPU time since the start, and resident memory. Absent if the simulation doesn't track them for this process. */
+  readonly usage?: { readonly cpuUs: number; readonly memoryBytes: number; readonly memoryPercent: number };
 }
 
 /** Whose a file is, by name and by number. */

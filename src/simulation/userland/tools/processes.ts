@@ -2,34 +2,6 @@ import { baseName } from '../shell/world.ts';
 import type { ToolCall } from './call.ts';
 import { optionsOf } from './options.ts';
 
-/** `ps` as busybox prints it, and `ps aux` and `ps -ef` in a short form of theirs. */
-export function ps({ words, out, world }: ToolCall): number {
-  const all = world.processes();
-  if (!world.isGnu) {
-    out('PID   USER     TIME  COMMAND\n');
-    for (const { pid, user, command } of all) out(`${String(pid).padStart(5)} ${user.padEnd(8)}  0:00 ${command}\n`);
-    return 0;
-  }
-  if (words.length === 1) {
-    out('    PID TTY          TIME CMD\n');
-    for (const { pid, command } of all)
-      out(`${String(pid).padStart(7)} ?        00:00:00 ${baseName(command.split(' ')[0])}\n`);
-    return 0;
-  }
-  if (!/[au]/.test(words[1])) {
-    out('UID          PID    PPID  C STIME TTY          TIME CMD\n');
-    for (const { pid, user, command } of all)
-      out(
-        `${user.padEnd(8)} ${String(pid).padStart(7)} ${String(Number(pid > 1)).padStart(7)}  0 00:00 ?        00:00:00 ${command}\n`,
-      );
-    return 0;
-  }
-  out('USER         PID %CPU %MEM    VSZ   RSS TTY      STAT START   TIME COMMAND\n');
-  for (const { pid, user, command } of all)
-    out(`${user.padEnd(8)} ${String(pid).padStart(7)}  0.0  0.0   4300  3400 ?        Ss   00:00   0:00 ${command}\n`);
-  return 0;
-}
-
 /** `pidof NAME`, `pgrep [-f] PATTERN`, `pkill` and `killall`. */
 export function pidof({ words, out, err, world }: ToolCall): number {
   const tool = baseName(words[0]);
