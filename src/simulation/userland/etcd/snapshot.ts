@@ -93,7 +93,7 @@ export function restore(command: EtcdCommand): number {
   if (!command.admin.restore || command.options.has('data-dir')) return writeDataDirectory(command, found.text);
   command.admin.restore(found.backup);
   command.call.out(
-    `${found.backup.size} keys restored. The members start again in ten seconds; what was written after the snapshot is forgotten.\n`,
+    `${found.backup.size} keys restored. The etcd members restart in 10 seconds. Changes made after the snapshot are lost.\n`,
   );
   return 0;
 }
