@@ -190,7 +190,12 @@ export class Client {
   }
 
   /** Gets what is no resource: discovery, health, versions, OpenAPI. Code 0 is a connection failure. */
-  *fetch(uri: string, accept = 'application/json', credential = this.credential): Process<NonResourceResponse> {
+  *fetch(
+    uri: string,
+    accept = 'application/json',
+    credential = this.credential,
+    timeoutUs?: number,
+  ): Process<NonResourceResponse> {
     const { user, userAgent } = this;
     const [path, search] = uri.split('?');
     const request: NonResourceRequest = { path, ...(search ? { search } : {}), accept, user, credential, userAgent };
@@ -200,6 +205,7 @@ export class Client {
       'discovery',
       `GET ${path}`,
       request,
+      { timeoutUs },
     );
     return isNetworkFailure(reply)
       ? { code: 0, contentType: 'application/json', body: connectionFailure(reply) }

@@ -14,6 +14,7 @@ import {
   newHome,
   onlyThere,
   readAll,
+  scpTool,
   sshTool,
   Terminal,
   type Tool,
@@ -24,6 +25,7 @@ import { EtcdDisk } from '../components/etcd/index.ts';
 import type { Backup } from '../contracts/etcd.ts';
 import type { Assembly } from './assembly.ts';
 import { kubectlPlace } from './kubectl-place.ts';
+import { findKubeconfig } from './node-tools/kubeconfig.ts';
 import type { Origins } from './origins.ts';
 import { OwnClient } from './own-client.ts';
 import type { FollowedRequest } from '../../protocol/index.ts';
@@ -169,6 +171,7 @@ export class Terminals {
         ['open', this.browser.tool],
         ['xdg-open', this.browser.tool],
         ['ssh', this.sshTool(own)],
+        ['scp', scpTool((name) => own.shellOn(this.callers.hosts.get(name)!.machine, []).files)],
         ...(this.callers.cluster().assembly.residents ? [['kubeadm', onlyThere] as const] : []),
         ['kubectl', (call) => this.kubectl(call, own)],
       ],
@@ -269,6 +272,8 @@ export class Terminals {
 
   /** kubectl as a program of the shell. */
   private *kubectl(call: ToolCall, own: Terminal): Process<number> {
+    const found = findKubeconfig(call, this.callers.cluster().assembly, `${HOME}/.kube/config`);
+    if ('error' in found) return (call.err(`${found.error}\n`), 1);
     const { engine } = this.callers.kubectl;
     const task = engine.task;
     const before = engine.span;
@@ -281,7 +286,7 @@ export class Terminals {
       client,
       onNote: (note: string) => void notes.add(note),
       canListen: true,
-      kubeconfig: `${HOME}/.kube/config`,
+      ...found,
       ...kubectlPlace(call, home),
       writeFile: (path: string, text: string) => writeWithFolders(home, call.path(path), text),
       edit: (text: string) => edited(own, text),

@@ -51,8 +51,8 @@ function* kubeadm(cluster: Reached, self: Actor, call: ToolCall): Process<number
 /** With the kubeconfig that its user has: on bare machines there is none before `kubeadm init`, and then it is root's to say where. */
 function* kubectl({ assembly }: Reached, self: Actor, call: ToolCall): Process<number> {
   const { files } = call;
-  const { path, error } = findKubeconfig(call, assembly.residents);
-  if (error !== undefined) return (call.err(`${error}\n`), 1);
+  const found = findKubeconfig(call, assembly);
+  if ('error' in found) return (call.err(`${found.error}\n`), 1);
   const client = new Client(self, assembly.connect(), {
     user: 'kubernetes-admin',
     userAgent: 'kubectl',
@@ -62,7 +62,7 @@ function* kubectl({ assembly }: Reached, self: Actor, call: ToolCall): Process<n
   const context = {
     client,
     canListen: true,
-    kubeconfig: path,
+    ...found,
     ...kubectlPlace(call, files),
   };
   const stdin = call.input.isTerminal ? undefined : yield* readAll(call.input);

@@ -19,13 +19,16 @@ function entry(config: unknown, kind: string, name: unknown): unknown {
     : undefined;
 }
 
-/** The server URL of a kubeconfig's current context. Throws a `StartError`. Source: client-go v0.32 tools/clientcmd. */
-export function serverOf(path: string, read: ReadFile): string {
+/**
+ * The server URL of a kubeconfig's `chosen` context, or else its current one. Throws a `StartError`.
+ * Source: client-go v0.32 tools/clientcmd.
+ */
+export function serverOf(path: string, read: ReadFile, chosen?: string): string {
   const text = read(path);
   if (text === undefined) throw new StartError(noSuchFile(path, 'stat'));
   const parsed = tryYaml(text);
   if ('error' in parsed) throw new StartError(`error loading config file "${path}": ${parsed.error.message}`);
-  const current = fieldAt(parsed.value, 'current-context');
+  const current = chosen || fieldAt(parsed.value, 'current-context');
   const context = entry(parsed.value, 'context', current);
   if (typeof current === 'string' && current !== '' && context === undefined)
     throw new StartError(`invalid configuration: context was not found for specified context: ${current}`);
@@ -57,7 +60,7 @@ export const isAddressOf = (machine: string, host: string): boolean =>
   host === machine || host === hostAddress(machine);
 
 /** Why connections to this URL fail, or undefined if an API server or their load balancer listens there. */
-export function dialError(url: string, { controlPlanes }: Residents): string | undefined {
+export function dialError(url: string, { controlPlanes }: Pick<Residents, 'controlPlanes'>): string | undefined {
   const { host, port } = splitUrl(url);
   if (isAddressOf('load-balancer', host)) return undefined;
   if (port === '6443' && [...controlPlanes].some(({ name }) => isAddressOf(name, host))) return undefined;

@@ -1,36 +1,70 @@
+import type { KubectlContext } from '../../components/kubectl/index.ts';
 import type { ToolCall } from '../../userland/terminal/index.ts';
 import { optionsOf } from '../../userland/tools/options.ts';
-import type { Residents } from '../bare/residents.ts';
+import type { Assembly } from '../assembly.ts';
 import { dialError, serverOf, splitUrl } from '../configuration/kubeconfig.ts';
+import { PRESET_SERVER } from '../configuration/kubelet-unit.ts';
 import { noSuchFile, StartError } from '../configuration/messages.ts';
 
-const DEFAULT = '/root/.kube/config';
+const ROOT_KUBECONFIG = '/root/.kube/config';
 /** A cluster that kubeadm didn't create has no kubeconfig files on its machines, but kubectl accepts these paths. */
-const IMPLIED = [DEFAULT, '/etc/kubernetes/admin.conf'];
+const IMPLIED = [ROOT_KUBECONFIG, '/etc/kubernetes/admin.conf'];
+
+/** Commands that don't contact the API server. */
+const OFFLINE = /^(config|completion|help|kustomize|options|plugin|)$/;
+
+type Servers = Pick<Assembly, 'residents' | 'apiservers'>;
+type Found = Pick<KubectlContext, 'kubeconfig' | 'isKubeconfigNew'> | { readonly error: string };
 
 const refused = (address: string): string =>
   `The connection to the server ${address} was refused - did you specify the right host or port?`;
 
 /**
- * The kubeconfig of kubectl on a machine: `--kubeconfig`, `$KUBECONFIG` or the default, and why it can't be used.
- * Differs: kubectl on a machine acts as the cluster administrator with any kubeconfig that has the right server.
+ * The kubeconfig that kubectl uses (`--kubeconfig`, `$KUBECONFIG` or the default), or why it can't be used.
+ * `preconfigured` is the default on the terminal's own machine, which works even if the file doesn't exist.
+ * Differs: kubectl acts as the cluster administrator with any kubeconfig that has the right server and no token. It
+ * doesn't merge several kubeconfig files.
  */
-export function findKubeconfig(call: ToolCall, residents: Residents | undefined): { path: string; error?: string } {
-  const { options, rest } = optionsOf(call.words, '', ['kubeconfig']);
+export function findKubeconfig(call: ToolCall, servers: Servers, preconfigured?: string): Found {
+  const { options, rest } = optionsOf(call.words, 'n', ['kubeconfig', 'context', 'namespace']);
   const given = options.get('kubeconfig');
-  const path = call.path(given || call.variables.get('KUBECONFIG') || DEFAULT);
-  if (call.files.read(path) === undefined) {
-    if (options.has('client') || (!residents && IMPLIED.includes(path))) return { path };
-    return { path, error: given ? `error: ${noSuchFile(given, 'stat')}` : refused('localhost:8080') };
+  const listed = (given ? [given] : (call.variables.get('KUBECONFIG') ?? '').split(':')).filter(Boolean);
+  const paths = [...new Set(listed.map((path) => call.path(path)))];
+  if (paths.length === 0) paths.push(preconfigured ?? ROOT_KUBECONFIG);
+  const implied = preconfigured ? [preconfigured] : servers.residents ? [] : IMPLIED;
+  const exists = (path: string): boolean => call.files.read(path) !== undefined;
+  const usable = paths.filter((path) => exists(path) || implied.includes(path));
+  if (usable.length > 1)
+    return { error: "error: Kubeglass doesn't simulate merging kubeconfig files. Set KUBECONFIG to one file." };
+  const isOffline = OFFLINE.test(rest[0] ?? '') || ['client', 'help', 'h'].some((name) => options.has(name));
+  if (usable.length === 0) {
+    if (isOffline) return { kubeconfig: paths[0], isKubeconfigNew: true };
+    return { error: given ? `error: ${noSuchFile(given, 'stat')}` : refused('localhost:8080') };
   }
-  if (!residents || rest[0] === 'config' || options.has('client')) return { path };
+  const [kubeconfig] = usable;
+  if (isOffline || !exists(kubeconfig)) return { kubeconfig };
+  const error = connectionError(call, servers, kubeconfig, options.get('context'), preconfigured !== undefined);
+  return error === undefined ? { kubeconfig } : { error };
+}
+
+function connectionError(
+  call: ToolCall,
+  servers: Servers,
+  path: string,
+  context: string | undefined,
+  isTerminal: boolean,
+): string | undefined {
+  const controlPlanes = servers.residents?.controlPlanes ?? new Set(servers.apiservers.map(({ machine }) => machine));
   try {
-    const server = serverOf(path, (file) => call.files.read(file));
+    const server = serverOf(path, (file) => call.files.read(file), context);
+    // The terminal's own kubeconfig has this address, wherever the control plane runs.
+    if (server === PRESET_SERVER && isTerminal) return undefined;
     const { host, port } = splitUrl(server);
     const local = server.replace(/\/\/(127\.0\.0\.1|localhost):/, `//${call.world.hostname}:`);
-    return dialError(local, residents) ? { path, error: refused(`${host}:${port}`) } : { path };
+    return dialError(local, { controlPlanes }) && refused(`${host}:${port}`);
   } catch (error) {
-    if (error instanceof StartError) return { path, error: `error: ${error.message}` };
-    throw error;
+    if (!(error instanceof StartError)) throw error;
+    // kubectl has its own message for an unknown --context.
+    return context && error.message.includes('context was not found') ? undefined : `error: ${error.message}`;
   }
 }

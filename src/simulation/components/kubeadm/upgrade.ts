@@ -16,6 +16,11 @@ const LINE = '__________________________________________________________________
  */
 export function* upgrade(context: KubeadmContext, [verb = '', ...argv]: readonly string[]): Process<void> {
   const { out } = context;
+  if (verb === 'apply' || verb === 'node' || verb === 'diff')
+    throw new KubeadmError(
+      `Kubeglass doesn't simulate kubeadm upgrade ${verb}, because it has only one version, ${VERSION}. You can practice the other steps of an upgrade: kubeadm upgrade plan, kubectl drain and kubectl uncordon.`,
+    );
+  if (verb !== 'plan') throw new KubeadmError(`invalid subcommand: "${verb}"`);
   readFlags(argv, [
     '--config=',
     '--kubeconfig=',
@@ -25,12 +30,6 @@ export function* upgrade(context: KubeadmContext, [verb = '', ...argv]: readonly
     '--etcd-upgrade',
     '--dry-run',
   ]);
-  if (verb !== 'plan')
-    throw new KubeadmError(
-      verb === 'apply' || verb === 'node' || verb === 'diff'
-        ? `the cluster runs ${VERSION}, the only version that Kubeglass simulates`
-        : `invalid subcommand: "${verb}"`,
-    );
   const client = adminClient(context);
   out('[preflight] Running pre-flight checks.\n');
   const problem = yield* readConfiguration(context, client, 'upgrade/config');

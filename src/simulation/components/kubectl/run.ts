@@ -40,8 +40,8 @@ export function* runKubectl(context: KubectlContext, argv: readonly string[], st
     );
     checkEntries(context, command, line);
     session = new Session(
-      inContext(context, command, line.flags.text('context')),
-      credentialOf(line),
+      { ...inContext(context, command, line.flags.text('context')), requestTimeoutUs: requestTimeoutUs(line) },
+      credentialOf(line, configuredToken(context, command, line)),
       line.flags.changed('namespace') ? line.flags.text('namespace') : undefined,
       stdin,
     );
@@ -89,7 +89,6 @@ function checkRequired(command: Command, line: ParsedLine): void {
   if (missing.length > 0) fail(`required flag(s) ${missing.sort(compareStrings).join(', ')} not set`);
 }
 
-/** `--as` and its companions, and `--token`. */
 /** The namespace of the kubeconfig's context. What changes the kubeconfig itself may find it broken. */
 function inContext(context: KubectlContext, command: Command, chosen: string): KubectlContext {
   if (chosen === '' && context.namespace !== undefined && context.kubeconfig === undefined) return context;
@@ -112,15 +111,32 @@ function checkEntries(context: KubectlContext, command: Command, { flags }: Pars
     fail(`no server found for cluster ${quote(cluster)}`);
 }
 
-function credentialOf({ flags }: ParsedLine): Credential | undefined {
+/** `--request-timeout`, or undefined for 0. */
+function requestTimeoutUs({ flags }: ParsedLine): number | undefined {
   const timeout = flags.text('request-timeout');
-  if (!/^\d+$/.test(timeout) && parseGoDuration(timeout) === undefined)
+  const us = parseGoDuration(/^\d+$/.test(timeout) ? `${timeout}s` : timeout);
+  if (us === undefined)
     fail(
       'Invalid timeout value. Timeout must be a single integer in seconds, or an integer followed by a corresponding time unit (e.g. 1s | 2m | 3h)',
     );
+  return us > 0 ? Math.ceil(us) : undefined;
+}
+
+/** The bearer token of the kubeconfig's user, or '' if it has none. A client certificate takes precedence. */
+function configuredToken(context: KubectlContext, command: Command, { flags }: ParsedLine): string {
+  if (context.kubeconfig === undefined || command.offline) return '';
+  const config = readKubeconfig(context);
+  const chosen = command.flags?.some(({ name }) => name === 'user') ? '' : flags.text('user');
+  const wanted = chosen || contextNamed(config, flags.text('context') || config['current-context'])?.context.user;
+  const user = config.users.find(({ name }) => name === wanted)?.user ?? {};
+  return user['client-certificate-data'] || user['client-certificate'] ? '' : (user.token ?? '');
+}
+
+/** `--as` and its companions, and `--token`. */
+function credentialOf({ flags }: ParsedLine, defaultToken: string): Credential | undefined {
   const [user, token, uid, groups] = [
     flags.text('as'),
-    flags.text('token'),
+    flags.text('token') || defaultToken,
     flags.text('as-uid'),
     flags.list('as-group'),
   ];
@@ -157,8 +173,16 @@ function* find(argv: readonly string[]): Process<Found> {
   return command.subcommands ? findSubcommand(found, at) : found;
 }
 
-function findSubcommand(found: Found, at: number): Found {
+/** Global flags may also come before a subcommand: `kubectl config --kubeconfig=demo view`. */
+function findSubcommand(found: Found, from: number): Found {
   const { command, path, rest } = found;
+  let at = from;
+  while (at < rest.length) {
+    const [name] = rest[at].split('=');
+    const flag = globalFlags.find((one) => name === `--${one.name}` || name === `-${one.short}`);
+    if (!flag) break;
+    at += flag.kind === 'bool' || name !== rest[at] ? 1 : 2;
+  }
   const word = rest[at];
   const sub = word === undefined ? undefined : named(command.subcommands ?? [], word);
   if (!sub) return found;

@@ -26,6 +26,10 @@ export interface KubectlContext {
   readonly namespace?: string;
   /** The kubeconfig's file, read with `readFile`; absent: there is none, and the cluster's own is meant. */
   readonly kubeconfig?: string;
+  /** The file doesn't exist yet and starts empty, instead of with the cluster's own entries. */
+  readonly isKubeconfigNew?: boolean;
+  /** How long to wait for each response (`--request-timeout`). Absent: the client's default. */
+  readonly requestTimeoutUs?: number;
   /** A file of the working folder, or undefined when there is none. `-` is stdin. */
   readonly readFile?: (path: string) => string | undefined;
   /** The names of the files in a folder, or undefined when it is none. */
@@ -110,7 +114,7 @@ export class Session {
   *send<T = KubeObject>(request: Request, options?: RequestOptions): Process<T | Status> {
     const response: ApiResponse<T> = yield* this.client.send<T>(
       this.credential === undefined ? request : { ...request, credential: this.credential },
-      options,
+      { timeoutUs: this.context.requestTimeoutUs, ...options },
     );
     for (const warning of response.warnings ?? []) this.warn(warning);
     return response.body;
@@ -118,7 +122,7 @@ export class Session {
 
   /** Asks for what is no resource. */
   fetch(path: string, accept?: string): Process<NonResourceResponse> {
-    return this.client.fetch(path, accept, this.credential);
+    return this.client.fetch(path, accept, this.credential, this.context.requestTimeoutUs);
   }
 
   *get(mapping: Mapping, namespace: string, name: string): Process<KubeObject | Status> {

@@ -5,6 +5,7 @@ export { MachineDisk } from './machine-place.ts';
 export { Browser } from './browser.ts';
 export { networkIo, networkTools } from './network.ts';
 export { readAll } from '../shell/streams.ts';
+export { scpTool } from './scp.ts';
 export { onlyThere, sshTool } from './ssh.ts';
 export { Terminal, type TerminalListener } from './terminal.ts';
 export { instant, type Tool, type ToolCall } from '../tools/call.ts';

@@ -56,8 +56,9 @@ export const pathOf = (context: KubectlContext): string => context.kubeconfig ??
 /** The kubeconfig as it stands now; the one that came with the cluster when there is no file. */
 export function readKubeconfig(context: KubectlContext): Kubeconfig {
   const text = context.kubeconfig === undefined ? undefined : context.readFile?.(context.kubeconfig);
-  if (text === undefined) return context.namespace ? withNamespace(initial, context.namespace) : initial;
-  const read = (readYaml(text) ?? {}) as Partial<Kubeconfig>;
+  if (text === undefined && !context.isKubeconfigNew)
+    return context.namespace ? withNamespace(initial, context.namespace) : initial;
+  const read = (readYaml(text ?? '') ?? {}) as Partial<Kubeconfig>;
   return {
     kind: 'Config',
     apiVersion: 'v1',
