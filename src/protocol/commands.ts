@@ -107,8 +107,22 @@ const visible = [
     /** Closes the terminal instead of typing: its commands end, and its shell is discarded. */
     close: z.optional(z.boolean()),
   }),
-  /** What became of the text of an `editor` record: null when it was left as it was. */
-  z.object({ type: z.literal('editor'), terminal, edit: whole(0, 2 ** 52), text: z.nullable(manifest) }),
+  /**
+   * Saves the text of an `editor` record and closes the editor. Null closes it without saving. With `keepOpen`, a failed
+   * write is the command's error and the editor stays open; with `always`, it also stays open after a successful one.
+   */
+  z.object({
+    type: z.literal('editor'),
+    terminal,
+    edit: whole(0, 2 ** 52),
+    text: z.nullable(manifest),
+    keepOpen: z.optional(z.enum(['always', 'on-error'])),
+  }),
+  /**
+   * Writes files below the terminal's home directory and creates their folders. Prints one line per file, in order:
+   * `PATH: created`, `PATH: overwritten`, `PATH: unchanged`, or the reason why it wasn't written.
+   */
+  z.object({ type: z.literal('write-files'), files: list(z.object({ path: text(1_000), text: manifest }), 1_000) }),
 ] as const;
 
 /** What changes the simulation. These, and only these, stand in the command log. */
@@ -126,6 +140,7 @@ type CommandOf<Type extends SimulationCommand['type']> = Extract<SimulationComma
 export type ApplyCommand = CommandOf<'apply'>;
 export type TerminalCommand = CommandOf<'terminal'>;
 export type EditorCommand = CommandOf<'editor'>;
+export type WriteFilesCommand = CommandOf<'write-files'>;
 export type ApiCommand = CommandOf<'api'>;
 
 /** A command that a person or a script may give. */

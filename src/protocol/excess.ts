@@ -42,8 +42,11 @@ export function excessOf(text: string): 'long' | 'deep' | undefined {
   return undefined;
 }
 
-const textsOf = ({ type: _, ...said }: SimulationCommand): readonly string[] =>
-  Object.values(said).filter((value): value is string => typeof value === 'string');
+/** The texts in a command, including the paths and contents of its files. */
+export const textsOf = ({ type: _, ...said }: SimulationCommand): readonly string[] =>
+  'files' in said
+    ? said.files.flatMap(({ path, text }) => [path, text])
+    : Object.values(said).filter((value): value is string => typeof value === 'string');
 
 const lengthOf = (command: SimulationCommand): number => textsOf(command).reduce((sum, { length }) => sum + length, 0);
 
@@ -64,10 +67,12 @@ export function newestThatFit<T extends { readonly commands: readonly LoggedComm
 /** Why a command cannot be added to a log; undefined when it can. */
 export function excess(command: SimulationCommand, log: readonly LoggedCommand[]): ExcessReason | undefined {
   for (const text of textsOf(command)) {
-    // What is typed reaches its reader line by line.
-    const reason = command.type === 'terminal' && text.length <= MAX_GIVEN ? undefined : excessOf(text);
+    // What is typed reaches its reader line by line, and files are only stored.
+    const isStored = command.type === 'terminal' || command.type === 'write-files';
+    const reason = isStored && text.length <= MAX_GIVEN ? undefined : excessOf(text);
     if (reason) return reason;
   }
   const length = lengthOf(command);
+  if (command.type === 'write-files' && length > MAX_GIVEN) return 'long';
   return length > SMALL && length + lengthOfLog(log) > MAX_LOG ? 'full' : undefined;
 }

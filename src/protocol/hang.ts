@@ -102,6 +102,8 @@ function describe(command: SimulationCommand): string {
       return `kubectl delete -f -\n${command.manifest}`;
     case 'editor':
       return `edit\n${command.text ?? ''}`;
+    case 'write-files':
+      return command.type;
     case 'fault':
       return `fault ${command.fault} ${String(command.target)}`;
     case 'traffic':

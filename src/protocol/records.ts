@@ -173,6 +173,8 @@ export interface OutputRecord {
   readonly text: string;
   /** Number of the edit, for `editor` and `editor-closed`. */
   readonly edit?: number;
+  /** The file's name as it was typed, for `editor`. Absent for `kubectl edit`. */
+  readonly file?: string;
   /** Number of the request, for `request`: the way of `packet/NUMBER` is known to the users' `traffic`. */
   readonly request?: number;
   /** For `visit`, whose text is the address. Absent while the page is loading. */

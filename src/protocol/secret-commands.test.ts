@@ -14,6 +14,7 @@ test.each<SimulationCommand>([
   { type: 'delete-manifest', manifest: '{"kind":"Secret"}' },
   { type: 'kubectl', line: 'apply -f -', stdin: "kind: 'Secret'" },
   { type: 'kubectl', line: '-n shop create secret generic db --from-literal=a=b' },
+  { type: 'write-files', files: [{ path: 'course/db.yaml', text: 'kind: Secret' }] },
   { type: 'editor', terminal: 'page', edit: 1, text: 'secretGenerator:\n- name: db' },
   { type: 'input', call: 1, data: 'kubectl create secret tls web\n' },
   typed('k create -n shop --dry-run=client secret generic db --from-literal=a=b\n'),

@@ -1,4 +1,5 @@
 import type { SimulationCommand } from './commands.ts';
+import { textsOf } from './excess.ts';
 
 /** A Secret in YAML or JSON (also inside a quoted string), a Kustomize generator, or a kubectl command that writes one. */
 const SECRET_TEXT =
@@ -11,8 +12,7 @@ const READ_VERBS: readonly string[] = ['get', 'list', 'watch', 'delete', 'delete
  * rejected manifests, and files that were written but not applied.
  */
 export function mayContainSecret(command: SimulationCommand): boolean {
-  if (command.type !== 'api')
-    return Object.values(command).some((value) => typeof value === 'string' && SECRET_TEXT.test(value));
+  if (command.type !== 'api') return textsOf(command).some((text) => SECRET_TEXT.test(text));
   const { request } = command;
   if (!('verb' in request) || READ_VERBS.includes(request.verb)) return false;
   return request.resource === 'secrets' || SECRET_TEXT.test(JSON.stringify(request.body ?? null));

@@ -15,7 +15,7 @@ const types = ['kubernetes-types'];
 /** What a component shows of itself has one type, for it and for the page. */
 const shown = ['protocol/insides'];
 const ui = ['react', 'react-dom', 'i18next', 'framer-motion', 'radix-ui', 'zustand'];
-const editor = ['codemirror', '@codemirror', '@lezer'];
+const editor = ['codemirror', '@codemirror', '@lezer', '@replit/codemirror-vim'];
 const charts = ['d3-scale', 'd3-shape', '@tanstack/react-virtual'];
 const terminal = ['@xterm', 'xterm-readline', 'dompurify'];
 const view = ['app/registry/faults', 'app/state/session', 'app/state', 'app/ui', 'app/i18n', 'protocol'];

@@ -1,5 +1,14 @@
 export { formatDuration, formatNumber, formatSpan, formatVirtual } from './clock.ts';
-export { changeLanguage, loadEditorTexts, loadTexts, messagesOf, translate, useLanguage, useTexts } from './texts.ts';
+export {
+  changeLanguage,
+  loadEditorTexts,
+  loadTerminalDialogTexts,
+  loadTexts,
+  messagesOf,
+  translate,
+  useLanguage,
+  useTexts,
+} from './texts.ts';
 export type { Language, Translate } from './texts.ts';
 export { fillIn, whyExactly, whyText, type WhyParams } from './why.ts';
 export { withParticles } from './particles.ts';

@@ -3,11 +3,12 @@ import { useSyncExternalStore } from 'react';
 import type * as initial from './en/index.ts';
 import type * as lazy from './en/lazy.ts';
 import type * as editor from './en/lesson-editor.ts';
+import type * as terminalDialogs from './en/terminal-dialogs.ts';
 import { withParticles } from './particles.ts';
 import type { Translation } from './translation.ts';
 
 export type Language = 'en' | 'ko';
-type Resources = typeof initial & typeof lazy & typeof editor;
+type Resources = typeof initial & typeof lazy & typeof editor & typeof terminalDialogs;
 export type Namespace = keyof Resources;
 export type Translate<N extends Namespace> = TFunction<N>;
 
@@ -27,19 +28,22 @@ interface Bundles {
   initial(): Promise<Translation<typeof initial>>;
   lazy(): Promise<Translation<typeof lazy>>;
   editor(): Promise<Translation<typeof editor>>;
+  terminalDialogs(): Promise<Translation<typeof terminalDialogs>>;
 }
 
-/** Each language is three downloads. The return types make a namespace that is missing in Korean a compile error. */
+/** Each language is several downloads. The return types make a namespace that is missing in Korean a compile error. */
 const bundles: Record<Language, Bundles> = {
   en: {
     initial: () => import('./en/index.ts'),
     lazy: () => import('./en/lazy.ts'),
     editor: () => import('./en/lesson-editor.ts'),
+    terminalDialogs: () => import('./en/terminal-dialogs.ts'),
   },
   ko: {
     initial: () => import('./ko/index.ts'),
     lazy: () => import('./ko/lazy.ts'),
     editor: () => import('./ko/lesson-editor.ts'),
+    terminalDialogs: () => import('./ko/terminal-dialogs.ts'),
   },
 };
 
@@ -98,6 +102,12 @@ export async function loadTexts(language: Language = requested): Promise<void> {
 export async function loadEditorTexts(): Promise<void> {
   needed.add('editor');
   await load(requested, 'editor');
+}
+
+/** Loads the `textEditor` and `homeFiles` namespaces, which few visits need. */
+export async function loadTerminalDialogTexts(): Promise<void> {
+  needed.add('terminalDialogs');
+  await load(requested, 'terminalDialogs');
 }
 
 /** A whole namespace, for tables that are searched or listed. Undefined until it has loaded, which this call starts. */

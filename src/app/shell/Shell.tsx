@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { loadEditorTexts, useTexts } from '../i18n/index.ts';
+import { loadEditorTexts, loadTerminalDialogTexts, useTexts } from '../i18n/index.ts';
 import { pageState, setPage, store, type PageState } from '../state/index.ts';
 import { afterFirstPicture } from '../ui/first-picture.ts';
 import { lazy } from '../ui/lazy.tsx';
@@ -37,6 +37,9 @@ const SessionsDialog = lazy(() => import('./sessions/SessionsDialog.tsx').then((
 const ShareDialog = lazy(() => import('./share/ShareDialog.tsx').then((module) => module.ShareDialog));
 const LessonEditor = lazy(() =>
   Promise.all([import('./lesson-editor/LessonEditor.tsx'), loadEditorTexts()]).then(([module]) => module.LessonEditor),
+);
+const FilesDialog = lazy(() =>
+  Promise.all([import('./files/FilesDialog.tsx'), loadTerminalDialogTexts()]).then(([module]) => module.FilesDialog),
 );
 const ClassCode = lazy(() => import('./share/ClassCode.tsx').then((module) => module.ClassCode));
 
@@ -120,6 +123,8 @@ function OpenDialog({ dialog, actions, isNarrow }: OpenDialogProps) {
       return <ClassCode onClose={closeDialog} />;
     case 'lessonEditor':
       return <LessonEditor narrow={isNarrow} onClose={closeDialog} />;
+    case 'files':
+      return <FilesDialog />;
     case null:
       return null;
   }

@@ -1,17 +1,19 @@
 import { useState, type DragEvent } from 'react';
 import { useTexts } from '../i18n/index.ts';
-import { holdsFiles, readDropped } from '../panels/manifest/dropped.ts';
 import { store } from '../state/index.ts';
+import { type FileSource, holdsFiles, sourcesOf } from '../ui/dropped-files.ts';
+import { copyToHome } from './files/drop-target.ts';
 import { useOpenFile } from './useOpenFile.ts';
 
-/** Handles files dropped on the stage: applies manifests, and opens a session or scenario. */
+/** Handles files dropped on the stage: applies or opens a single file, and copies several to the home directory. */
 export function useFileDrop() {
   const { t } = useTexts('panels');
   const openFile = useOpenFile();
   const [over, setOver] = useState(false);
-  const apply = async (transfer: DataTransfer): Promise<void> => {
-    const name = transfer.files[0]?.name ?? '';
-    const dropped = await readDropped(transfer);
+  const apply = async (sources: readonly FileSource[]): Promise<void> => {
+    if (sources.length > 1) return copyToHome(sources);
+    const name = sources[0]?.name ?? '';
+    const dropped = await (await import('../panels/manifest/dropped.ts')).readDropped(sources);
     if ('refusal' in dropped)
       store().tell({
         tone: 'error',
@@ -35,7 +37,7 @@ export function useFileDrop() {
       if (!holdsFiles(event.dataTransfer)) return;
       event.preventDefault();
       setOver(false);
-      void apply(event.dataTransfer);
+      void apply(sourcesOf(event.dataTransfer));
     },
   };
   return { over, handlers };

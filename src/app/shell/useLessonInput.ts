@@ -1,4 +1,5 @@
 import { useEffect } from 'react';
+import { takeHomeDrop } from './files/drop-target.ts';
 
 const opener = () => import('./lesson-editor/open.ts');
 
@@ -15,7 +16,8 @@ function takeFiles(event: Event, transfer: DataTransfer | null): boolean {
 
 function onDrop(event: DragEvent): void {
   // The drop zone under the pointer doesn't get this drop, so tell it to remove its highlight.
-  if (takeFiles(event, event.dataTransfer)) event.target?.dispatchEvent(new MouseEvent('dragleave', { bubbles: true }));
+  if (takeHomeDrop(event) || takeFiles(event, event.dataTransfer))
+    event.target?.dispatchEvent(new MouseEvent('dragleave', { bubbles: true }));
 }
 
 function onPaste(event: ClipboardEvent): void {
@@ -32,7 +34,7 @@ function onPaste(event: ClipboardEvent): void {
 const allowFiles = (event: DragEvent): void =>
   void (event.dataTransfer?.types.includes('Files') && event.preventDefault());
 
-/** Opens a lesson that is dropped anywhere on the page, or pasted outside a text field. */
+/** Opens a lesson that is dropped on the page or pasted outside a text field, and passes folders to the terminal. */
 export function useLessonInput(): void {
   useEffect(() => {
     addEventListener('drop', onDrop, true);

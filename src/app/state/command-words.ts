@@ -33,6 +33,11 @@ export function wordsOf(command: SimulationCommand): string {
       return command.close ? 'exit' : command.input.trim().slice(0, MOST) || 'Enter';
     case 'editor':
       return 'kubectl edit';
+    case 'write-files':
+      return `write-files ${command.files
+        .map(({ path }) => path)
+        .join(' ')
+        .slice(0, MOST)}`;
     case 'api':
       return 'verb' in command.request ? requestWords(command.request) : command.type;
     case 'input':

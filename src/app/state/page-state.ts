@@ -9,7 +9,10 @@ export type Pane = 'guide' | 'rail' | 'inspector' | 'drawer';
 /** What is open on the page. Unlike the settings, this isn't stored. */
 export interface PageState {
   readonly mode: Mode;
-  readonly dialog: 'keys' | 'share' | 'palette' | 'topology' | 'sessions' | 'classCode' | 'lessonEditor' | null;
+  readonly dialog:
+    'keys' | 'share' | 'palette' | 'topology' | 'sessions' | 'classCode' | 'lessonEditor' | 'files' | null;
+  /** What the `files` dialog copies to the terminal's home directory. */
+  readonly droppedFiles: readonly (File | FileSystemEntry)[] | null;
   /** Any mode can be presented. */
   readonly presenting: boolean;
   /** The ID of the open lesson, or null. */
@@ -23,13 +26,16 @@ export interface PageState {
 export const pageState = createStore<PageState>()(() => ({
   mode: 'stage',
   dialog: null,
+  droppedFiles: null,
   presenting: false,
   lesson: null,
   paneOrder: ['drawer', 'rail', 'inspector', 'guide'],
   maximized: null,
 }));
 
-export const setPage = (changes: Partial<PageState>): void => pageState.setState(changes);
+export const setPage = (changes: Partial<PageState>): void =>
+  // Dropped files belong to one opening of the dialog, so that opening it again doesn't copy them again.
+  pageState.setState('dialog' in changes ? { droppedFiles: null, ...changes } : changes);
 
 /** Puts a pane in front of those that compete with it for the column. */
 export function raisePane(pane: Pane): void {

@@ -24,10 +24,8 @@ export function perform(
   if (command.type === 'input') return cluster.calls.say(command.call, command.data);
   if (command.type === 'hang-up') return cluster.calls.hangUp(command.call);
   if (command.type === 'terminal') return cluster.terminals.type(command, onResult);
-  if (command.type === 'editor')
-    return onResult(
-      cluster.terminals.edited(command) ? DONE : { ...DONE, exitCode: 1, stderr: 'nothing is being edited' },
-    );
+  if (command.type === 'editor') return onResult(cluster.terminals.edited(command));
+  if (command.type === 'write-files') return onResult(cluster.terminals.writeFiles(command));
   const { engine } = cluster;
   const outer = engine.span;
   try {
@@ -59,7 +57,7 @@ const DONE: CommandResult = { exitCode: 0, stdout: '', stderr: '', problems: [] 
 
 type KubectlLike = Exclude<
   SimulationCommand,
-  { type: 'fault' | 'traffic' | 'api' | 'input' | 'hang-up' | 'terminal' | 'editor' }
+  { type: 'fault' | 'traffic' | 'api' | 'input' | 'hang-up' | 'terminal' | 'editor' | 'write-files' }
 >;
 type Visible = KubectlLike | FaultCommand | TrafficCommand;
 

@@ -250,6 +250,56 @@ describe('what runs for long', () => {
     desk.run.execute({ type: 'editor', terminal: 't', edit: 1, text: 'hello\n' });
     expect(desk.line('cat note').stdout).toBe('hello\n');
   });
+
+  it('writes the file on :w, and keeps the editor open when a write fails', () => {
+    const desk = new Desk();
+    const editor = { type: 'editor', terminal: 't', edit: 1 } as const;
+    const { home } = desk.run.cluster.terminals;
+    const onResult = vi.fn<(result: CommandResult) => void>();
+    desk.type('vi later/note\n');
+    expect(desk.records.at(-1)).toMatchObject({ kind: 'editor', file: 'later/note' });
+    desk.run.execute({ ...editor, text: 'one', keepOpen: 'on-error' }, onResult);
+    expect(onResult.mock.lastCall![0]).toMatchObject({ exitCode: 1, stderr: 'No such file or directory' });
+    home.makeDirectory('/home/you/later');
+    desk.run.execute({ ...editor, text: 'two', keepOpen: 'always' });
+    expect(home.read('/home/you/later/note')).toBe('two');
+    desk.pass(1);
+    expect(desk.records.at(-1)).toMatchObject({ kind: 'editor', edit: 1, text: 'two' });
+    desk.run.execute({ ...editor, text: null });
+    expect(desk.line('cat later/note').stdout).toBe('two');
+  });
+
+  it('applies what :w saved when kubectl edit is closed with :q', () => {
+    const desk = new Desk();
+    desk.line('kubectl create configmap colors --from-literal=sky=blue');
+    desk.type('kubectl edit configmap colors\n');
+    desk.pass(1);
+    const text = desk.records.at(-1)!.text.replace('blue', 'gray');
+    desk.run.execute({ type: 'editor', terminal: 't', edit: 1, text, keepOpen: 'always' });
+    desk.run.execute({ type: 'editor', terminal: 't', edit: 1, text: null });
+    desk.pass(1);
+    expect(desk.line('kubectl get configmap colors -o jsonpath={.data.sky}').stdout).toBe('gray');
+  });
+
+  it('writes files into the home directory and reports each one', () => {
+    const desk = new Desk();
+    desk.line('mkdir c; echo old > c/a; echo x > c/same; touch plain');
+    const paths = ['c/a', 'c/same', 'c/깊은 폴더/b', 'examples', 'plain/b', '../b', '/etc/hosts'];
+    const onResult = vi.fn<(result: CommandResult) => void>();
+    desk.run.execute({ type: 'write-files', files: paths.map((path) => ({ path, text: 'x\n' })) }, onResult);
+    const [{ exitCode, stdout }] = onResult.mock.lastCall!;
+    expect(exitCode).toBe(1);
+    expect(stdout.trimEnd().split('\n')).toEqual([
+      'c/a: overwritten',
+      'c/same: unchanged',
+      'c/깊은 폴더/b: created',
+      'examples: Is a directory',
+      'plain/b: No such file or directory',
+      '../b: Not a path in the home directory',
+      '/etc/hosts: Not a path in the home directory',
+    ]);
+    expect(desk.line("cat c/a ~/'c/깊은 폴더/b'").stdout).toBe('x\nx\n');
+  });
 });
 
 describe('a session with typed, streamed and interrupted commands', () => {

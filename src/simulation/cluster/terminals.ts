@@ -1,4 +1,4 @@
-import type { CommandResult, EditorCommand, TerminalCommand } from '../../protocol/commands.ts';
+import type { CommandResult, EditorCommand, TerminalCommand, WriteFilesCommand } from '../../protocol/commands.ts';
 import { BROWSER, type OutputRecord } from '../../protocol/records.ts';
 import type { Actor, Process } from '../engine/index.ts';
 import {
@@ -12,6 +12,7 @@ import {
   networkIo,
   networkTools,
   newHome,
+  NOT_EDITING,
   onlyThere,
   readAll,
   scpTool,
@@ -38,6 +39,7 @@ import { withReleaseKey } from './node-tools/packages.ts';
 import { processTable } from './node-tools/processes.ts';
 import { minikubeTool } from './minikube.ts';
 import { runKubectl } from './run-kubectl.ts';
+import { writeFiles, writeWithFolders } from './write-files.ts';
 
 /** Of what a command printed, its answer holds so many characters. */
 const MAX_ANSWER = 1_000_000;
@@ -144,8 +146,14 @@ export class Terminals {
     this.show(id, 'closed', '');
   }
 
-  edited({ terminal, edit, text }: EditorCommand): boolean {
-    return this.terminals.get(terminal)?.edited(edit, text ?? undefined) ?? false;
+  edited({ terminal, edit, text, keepOpen }: EditorCommand): CommandResult {
+    const own = this.terminals.get(terminal);
+    const problem = own ? own.edited(edit, text ?? undefined, keepOpen) : NOT_EDITING;
+    return { exitCode: Number(problem !== undefined), stdout: '', stderr: problem ?? '', problems: [] };
+  }
+
+  writeFiles(command: WriteFilesCommand): CommandResult {
+    return writeFiles(this.home, command);
   }
 
   get(id: string): Terminal {
@@ -180,7 +188,7 @@ export class Terminals {
         stderr: print('stderr'),
         prompt: (text) => this.show(id, 'prompt', text),
         clear: () => this.show(id, 'clear', ''),
-        editor: (edit, text) => this.show(id, 'editor', text, { edit }),
+        editor: (edit, text, file) => this.show(id, 'editor', text, file === undefined ? { edit } : { edit, file }),
         editorClosed: (edit) => this.show(id, 'editor-closed', '', { edit }),
       },
     });
@@ -259,7 +267,7 @@ export class Terminals {
     terminal: string,
     kind: OutputRecord['kind'],
     text: string,
-    numbers?: Pick<OutputRecord, 'edit' | 'request' | 'result'>,
+    numbers?: Pick<OutputRecord, 'edit' | 'file' | 'request' | 'result'>,
   ): void {
     this.callers.onOutput({
       terminal,
@@ -288,7 +296,7 @@ export class Terminals {
       canListen: true,
       ...found,
       ...kubectlPlace(call, home),
-      writeFile: (path: string, text: string) => writeWithFolders(home, call.path(path), text),
+      writeFile: (path: string, text: string) => void writeWithFolders(home, call.path(path), text),
       edit: (text: string) => edited(own, text),
       ...(call.input.isTerminal
         ? {
@@ -353,10 +361,4 @@ function readsInput(argv: readonly string[], isTerminal: boolean): boolean {
 
 function* edited(terminal: Terminal, text: string): Process<string> {
   return (yield* terminal.edit(text)) ?? text;
-}
-
-/** A program writes a file, and makes the folders that it needs on the way. */
-function writeWithFolders(home: Home, path: string, text: string): void {
-  for (let at = path.indexOf('/', 1); at > 0; at = path.indexOf('/', at + 1)) home.makeDirectory(path.slice(0, at));
-  home.write(path, text);
 }

@@ -26,6 +26,7 @@ export const palette = {
     present: 'Present',
     tour: 'Take the tour',
     cluster: 'Build a cluster',
+    files: 'Copy a folder or files to the terminal',
     sessions: 'Saved sessions',
     text: 'The stage as text',
     ways: 'Compare with Docker Compose and a deploy script',

@@ -113,7 +113,7 @@ export const shell = {
       leave: 'Leave the terminal',
     },
   },
-  dropFiles: 'Drop to apply or open',
+  dropFiles: 'Drop to apply or open a file, or to copy a folder to the terminal',
   resizeColumn: 'Width of the side column',
   resizeSheet: 'Height of the guide and panels',
   resizePane: 'Height of the lower panel',

@@ -111,7 +111,7 @@ export const shell: Translation<typeof english> = {
       leave: '터미널에서 나가기',
     },
   },
-  dropFiles: '놓으면 적용하거나 엽니다',
+  dropFiles: '파일 하나는 열거나 적용하고, 폴더는 터미널로 복사합니다',
   resizeColumn: '사이드 영역 너비',
   resizeSheet: '가이드와 패널 높이',
   resizePane: '아래쪽 패널 높이',

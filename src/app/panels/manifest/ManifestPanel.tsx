@@ -2,6 +2,7 @@ import { type DragEvent, useCallback, useDeferredValue, useMemo, useState } from
 import { useStore } from 'zustand';
 import { excessOf } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
+import { holdsFiles, sourcesOf } from '../../ui/dropped-files.ts';
 import { Button } from '../../ui/index.ts';
 import { EarlierDrafts } from '../EarlierDrafts.tsx';
 import { VersionNotes } from '../versions/VersionNotes.tsx';
@@ -9,7 +10,7 @@ import { YamlEditor } from '../YamlEditor.tsx';
 import { assist } from './assist.ts';
 import { Compare } from './Compare.tsx';
 import { draft } from './draft.ts';
-import { holdsFiles, readDropped } from './dropped.ts';
+import { readDropped } from './dropped.ts';
 import { Gallery } from './Gallery.tsx';
 import { Outcome } from './Outcome.tsx';
 import { useManifest } from './useManifest.ts';
@@ -32,7 +33,7 @@ export function ManifestPanel() {
     if (!holdsFiles(event.dataTransfer)) return;
     event.preventDefault();
     event.stopPropagation();
-    const dropped = await readDropped(event.dataTransfer);
+    const dropped = await readDropped(sourcesOf(event.dataTransfer));
     if ('refusal' in dropped) return refuse(t(`manifest.${dropped.refusal}`, dropped.params));
     const reason = excessOf(dropped.manifest);
     if (reason) refuse(tNotices(`excess.${reason}`));

@@ -1,8 +1,10 @@
 import { MAX_GIVEN } from '../../../protocol/index.ts';
-import { fileText } from './file-text.ts';
+import { type FileSource, isFolder } from '../../ui/dropped-files.ts';
+import { MAX_ENTRIES, readFiles } from '../read-files.ts';
 
-const MOST_FILES = 200;
-const manifestName = /\.(ya?ml|json)$/i;
+const LIMITS = { maxFileBytes: MAX_GIVEN, maxTotalBytes: MAX_GIVEN, maxFiles: MAX_ENTRIES };
+
+const isManifestName = (path: string): boolean => /\.(ya?ml|json)$/i.test(path);
 
 /** `refusal` is the key of a manifest error message, and `params` are its parameters. */
 export type Dropped =
@@ -12,54 +14,15 @@ export type Dropped =
       readonly params?: { readonly file: string; readonly line: number };
     };
 
-export const holdsFiles = ({ types }: DataTransfer): boolean => types.includes('Files');
-
 /** Joins the manifests in dropped files and folders into one text, each preceded by its source path. */
-export async function readDropped(transfer: DataTransfer): Promise<Dropped> {
-  // Copy the list now, because the browser clears it when the event ends.
-  const entries = [...transfer.items].map((item) => item.webkitGetAsEntry());
-  const loose = [...transfer.files];
-  const inFolders = entries.some((entry) => entry?.isDirectory)
-    ? await filesOf(entries.filter((entry) => entry !== null))
-    : undefined;
-  const files = inFolders ?? loose.map((file) => ({ path: file.name, file }));
-  const manifests = files.length === 1 ? files : files.filter(({ path }) => manifestName.test(path));
-  if (manifests.length === 0) return { refusal: 'nothingDropped' };
-  if (manifests.reduce((sum, { file }) => sum + file.size, 0) > MAX_GIVEN) return { refusal: 'tooLarge' };
-  const texts: string[] = [];
-  for (const { path, file } of manifests) {
-    const read = await fileText(file);
-    if ('line' in read) return { refusal: 'otherEncoding', params: { file: path, line: read.line } };
-    texts.push(manifests.length === 1 ? read.text : `# ${path}\n${read.text.replace(/\n*$/, '\n')}`);
-  }
-  return { manifest: texts.join('---\n') };
-}
-
-interface Found {
-  readonly path: string;
-  readonly file: File;
-}
-
-async function filesOf(entries: readonly FileSystemEntry[]): Promise<Found[]> {
-  const found: Found[] = [];
-  for (const entry of [...entries].sort((a, b) => (a.fullPath < b.fullPath ? -1 : 1))) {
-    if (found.length >= MOST_FILES) break;
-    if (entry.isFile)
-      found.push({
-        path: entry.fullPath.replace(/^\//, ''),
-        file: await new Promise<File>((resolve, reject) => (entry as FileSystemFileEntry).file(resolve, reject)),
-      });
-    else found.push(...(await filesOf(await childrenOf(entry as FileSystemDirectoryEntry))));
-  }
-  return found;
-}
-
-async function childrenOf(folder: FileSystemDirectoryEntry): Promise<FileSystemEntry[]> {
-  const reader = folder.createReader();
-  const all: FileSystemEntry[] = [];
-  for (;;) {
-    const some = await new Promise<FileSystemEntry[]>((resolve, reject) => reader.readEntries(resolve, reject));
-    if (some.length === 0) return all;
-    all.push(...some);
-  }
+export async function readDropped(sources: readonly FileSource[]): Promise<Dropped> {
+  const isOneFile = sources.length === 1 && !sources.some(isFolder);
+  const read = await readFiles(sources, { ...LIMITS, accepts: (path) => isOneFile || isManifestName(path) });
+  const problem = read?.skipped.find(({ reason }) => reason !== 'ignored');
+  if (!read || problem?.reason === 'large' || problem?.reason === 'full') return { refusal: 'tooLarge' };
+  if (problem) return { refusal: 'otherEncoding', params: { file: problem.path, line: problem.line ?? 1 } };
+  const { files } = read;
+  if (files.length === 0) return { refusal: 'nothingDropped' };
+  if (files.length === 1) return { manifest: files[0]!.text };
+  return { manifest: files.map(({ path, text }) => `# ${path}\n${text.replace(/\n*$/, '\n')}`).join('---\n') };
 }

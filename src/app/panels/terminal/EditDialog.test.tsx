@@ -1,38 +1,99 @@
 import { EditorView } from '@codemirror/view';
-import { render, screen } from '@testing-library/react';
+import { cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
-import { expect, test, vi } from 'vitest';
+import { afterEach, expect, test, vi } from 'vitest';
 import { openStore } from '../../../../tests/harness/component.ts';
-import { loadTexts } from '../../i18n/index.ts';
+import { loadTerminalDialogTexts } from '../../i18n/index.ts';
 import { EditDialog } from './EditDialog.tsx';
 
-async function openEditor(typed: string) {
-  await openStore();
-  await loadTexts();
-  const onDone = vi.fn<(text: string | null) => void>();
-  render(<EditDialog text="" onDone={onDone} />);
+vi.setConfig({ testTimeout: 60_000 });
+// jsdom has no layout, and the block cursor asks for it.
+Range.prototype.getClientRects = () => [] as unknown as DOMRectList;
+afterEach(() => localStorage.clear());
+
+/** Runs `vi FILE` and types `kind: Pod` into the editor. */
+async function openEditor(file = 'b.yaml') {
+  const { store, until } = await openStore();
+  await loadTerminalDialogTexts();
+  const find = (wanted: string) => store.transcript.getState().records.find(({ kind }) => kind === wanted);
+  store.type(`vi ${file}\n`);
+  await until(() => find('editor') !== undefined);
+  const record = find('editor')!;
+  render(<EditDialog record={record} />);
   const editor = await screen.findByRole('textbox', { name: 'Text' });
-  EditorView.findFromDOM(editor)!.dispatch({ changes: { from: 0, insert: typed } });
-  return { onDone, editor };
+  const view = EditorView.findFromDOM(editor)!;
+  view.dispatch({ changes: { from: 0, insert: 'kind: Pod' } });
+  return {
+    record,
+    view,
+    closed: () => until(() => find('editor-closed') !== undefined),
+    saved: async () =>
+      (await store.session.ask({ about: 'files' })).files.find(({ path }) => path === `/home/you/${file}`)?.text,
+  };
 }
 
-test('Esc, :q and a click outside keep changed text, and :wq saves it', async () => {
-  const { onDone, editor } = await openEditor('kind: Pod');
-  await userEvent.keyboard('{Escape}{Escape}:q{Enter}');
-  expect(screen.getByRole('alert')).toHaveTextContent('Nothing was saved.');
-  await userEvent.keyboard('i');
-  expect(editor).toHaveFocus();
-  await userEvent.click(document.querySelector('.dialog__veil')!);
-  expect(onDone).not.toHaveBeenCalled();
-  await userEvent.keyboard('{Escape}:wq{Enter}');
-  expect(onDone.mock.calls).toEqual([['kind: Pod']]);
-});
+async function enter(command: string): Promise<void> {
+  await userEvent.keyboard('{Escape}:');
+  fireEvent.keyDown(screen.getByRole('textbox', { name: 'vi command' }), { keyCode: 13, target: { value: command } });
+}
 
 test.each([
-  [':q!', 'kind: Pod'],
-  [':q', ''],
-])('%s closes without saving %j', async (command, typed) => {
-  const { onDone } = await openEditor(typed);
-  await userEvent.keyboard(`{Escape}${command}{Enter}`);
-  expect(onDone.mock.calls).toEqual([[null]]);
+  ['wq', 'kind: Pod\n'],
+  ['x', 'kind: Pod\n'],
+  ['q!', undefined],
+])('Esc :%s closes the editor and leaves %j in the file', async (command, text) => {
+  const { closed, saved } = await openEditor();
+  expect(screen.getByRole('dialog', { name: 'Edit b.yaml' })).toBeVisible();
+  await enter(command);
+  await closed();
+  expect(await saved()).toBe(text);
+});
+
+test('normal mode is shown and edits the text, and ZZ saves it', async () => {
+  const { closed, saved } = await openEditor();
+  await userEvent.keyboard('{Escape}');
+  expect(screen.getByRole('status')).toHaveTextContent('NORMAL');
+  await userEvent.keyboard('yypxi');
+  expect(screen.getByRole('status')).toHaveTextContent('INSERT');
+  await userEvent.keyboard('{Escape}ZZ');
+  await closed();
+  expect(await saved()).toBe('kind: Pod\nind: Pod\n');
+});
+
+test(':q and a click outside keep unsaved text, and :q works right after :w', async () => {
+  const { closed, saved } = await openEditor();
+  await userEvent.click(document.querySelector('.dialog__veil')!);
+  expect(await screen.findByRole('alert')).toHaveTextContent('Select Save and close');
+  screen.getByRole('textbox', { name: 'Text' }).focus();
+  await enter('q');
+  await screen.findByText(/Enter :wq to save and close, or :q!/);
+  await enter('w other.yaml');
+  await screen.findByText(/Saving under another name/);
+  expect(await saved()).toBeUndefined();
+  await enter('w');
+  await enter('q');
+  await closed();
+  expect(await saved()).toBe('kind: Pod\n');
+});
+
+test('a failed save keeps the text and says why', async () => {
+  const { view } = await openEditor('missing/b.yaml');
+  await enter('wq');
+  expect(await screen.findByRole('alert')).toHaveTextContent("wasn't saved (No such file or directory)");
+  expect(view.state.doc.toString()).toBe('kind: Pod');
+});
+
+test('the switch is remembered, and Esc respects it when it is off', async () => {
+  const { record } = await openEditor();
+  const toggleAndReopen = async (): Promise<void> => {
+    await userEvent.click(screen.getByRole('switch', { name: 'vi keys' }));
+    cleanup();
+    render(<EditDialog record={record} />);
+    (await screen.findByRole('textbox', { name: 'Text' })).focus();
+  };
+  await toggleAndReopen();
+  expect(screen.getByRole('status')).toHaveTextContent('NORMAL');
+  await toggleAndReopen();
+  await userEvent.keyboard('{Escape}');
+  expect(screen.getByRole('switch', { name: 'vi keys' })).not.toBeChecked();
 });

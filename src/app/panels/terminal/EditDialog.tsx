@@ -1,75 +1,115 @@
-import { EditorView } from '@codemirror/view';
-import { type KeyboardEvent, useRef, useState } from 'react';
-import { useTexts } from '../../i18n/index.ts';
+import { useRef, useState } from 'react';
+import type { EditorCommand } from '../../../protocol/commands.ts';
+import { Excess, type OutputRecord } from '../../../protocol/index.ts';
+import { translate, useTexts } from '../../i18n/index.ts';
+import { store } from '../../state/index.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { Button } from '../../ui/index.ts';
 import { YamlEditor } from '../YamlEditor.tsx';
+import { useViKeys } from './useViKeys.ts';
+import type { ViCommand } from './vi.ts';
+import './edit-dialog.css';
 
-/** Wrap lines, because validation errors appear as long lines at the top of the text. */
-const wrapping = EditorView.lineWrapping;
-
-export interface EditDialogProps {
+interface Message {
+  readonly role: 'status' | 'alert';
   readonly text: string;
-  /** Called with the saved text, or with null if the user canceled. */
-  readonly onDone: (text: string | null) => void;
 }
 
-/** The editor that `kubectl edit` and `vi` open. Esc moves to a command line, as in vi, and never discards text. */
-export function EditDialog({ text, onDone }: EditDialogProps) {
-  const { t } = useTexts('terminal');
+/** Resolves to the reason if the command failed. */
+async function send(command: EditorCommand): Promise<string | undefined> {
+  try {
+    const { exitCode, stderr } = await store().act(command);
+    return exitCode === 0 ? undefined : stderr;
+  } catch (error) {
+    return error instanceof Excess ? translate('notices')(`excess.${error.reason}`) : (error as Error).message;
+  }
+}
+
+/** The text being edited, and the commands that save or discard it. */
+function useEdit({ terminal, edit, text, file }: OutputRecord) {
+  const { t } = useTexts('textEditor');
+  const [initial] = useState(text);
   const current = useRef(text);
-  const save = (): void => onDone(current.current);
-  const editor = useRef<HTMLDivElement>(null);
-  const commandLine = useRef<HTMLInputElement>(null);
-  const [refused, setRefused] = useState(false);
-  const closeIfUnchanged = (): void => (current.current === text ? onDone(null) : setRefused(true));
-  const onEscape = (event: Event): void => {
-    event.preventDefault();
-    commandLine.current!.value = '';
-    commandLine.current!.focus();
+  /** Resolves to the saved text. `:q` waits for it, because it may be typed before `:w` has finished. */
+  const saved = useRef(Promise.resolve(text));
+  const [message, setMessage] = useState<Message>();
+  const warn = (warning: string): void => setMessage({ role: 'alert', text: warning });
+  const editor = { type: 'editor', terminal, edit: edit! } as const;
+  const save = async (keepOpen: EditorCommand['keepOpen']): Promise<string> => {
+    const [before, next] = [saved.current, current.current];
+    // Like vi, end a file's last line.
+    const whole = file === undefined || next === '' || next.endsWith('\n') ? next : `${next}\n`;
+    const reason = await send({ ...editor, text: whole, keepOpen });
+    if (reason !== undefined) return (warn(t('failed', { reason })), before);
+    setMessage({ role: 'status', text: file === undefined ? t('writtenForKubectl') : t('written', { file }) });
+    return next;
   };
-  const onCommandKey = (event: KeyboardEvent<HTMLInputElement>): void => {
-    const command = event.currentTarget.value.trim();
-    if (command === '' && /^[ia]$/.test(event.key) && !event.ctrlKey && !event.metaKey) {
-      event.preventDefault();
-      setRefused(false);
-      editor.current!.querySelector<HTMLElement>('.cm-content')!.focus();
-    } else if (event.key === 'Enter') {
-      event.preventDefault();
-      event.currentTarget.value = '';
-      if (/^:(wq|x)!?$/.test(command)) save();
-      else if (command === ':q!') onDone(null);
-      else if (command === ':q') closeIfUnchanged();
-      else setRefused(true);
-    }
+  const run = async (command: ViCommand, hasViKeys = true): Promise<void> => {
+    if (command === 'unsupported') return warn(t('noArguments'));
+    const isClean = (command === 'quit' || command === 'exit') && (await saved.current) === current.current;
+    if (command === 'discard' || isClean) await send({ ...editor, text: null });
+    else if (command === 'quit') warn(t(hasViKeys ? 'unsaved' : 'unsavedWithoutVi'));
+    else saved.current = save(command === 'write' ? 'always' : 'on-error');
   };
+  const onChange = (next: string): void => {
+    current.current = next;
+    setMessage(undefined);
+  };
+  return { initial, message, onChange, run };
+}
+
+/** The editor that `kubectl edit` and `vi` open, for an `editor` record. Only `:q!` and a button discard text. */
+export function EditDialog({ record }: { readonly record: OutputRecord }) {
+  const { t } = useTexts('textEditor');
+  const { initial, message, onChange, run } = useEdit(record);
+  const vi = useViKeys((command) => void run(command));
+  const save = (): void => void run('write-quit');
+  const { file } = record;
   return (
-    <Dialog open onClose={closeIfUnchanged} onEscape={onEscape} title={t('editTitle')} text={t('editHint')}>
-      <div className="edit-dialog__editor" ref={editor}>
+    <Dialog
+      open
+      className="edit-dialog"
+      onClose={() => void run('quit', vi.mode !== undefined)}
+      onEscape={(event) => void (vi.escape(event) && event.preventDefault())}
+      title={file === undefined ? t('title') : t('titleWithFile', { file })}
+      text={t('hint')}
+    >
+      <div className="edit-dialog__editor">
         <YamlEditor
-          label={t('editLabel')}
-          text={text}
-          onChange={(next) => (current.current = next)}
+          label={t('label')}
+          text={initial}
+          onChange={onChange}
           onSubmit={save}
-          extensions={wrapping}
+          extensions={vi.extensions}
           autoFocus
         />
       </div>
-      <input
-        ref={commandLine}
-        className="edit-dialog__command"
-        aria-label={t('editCommand')}
-        placeholder={t('editCommands')}
-        autoCapitalize="off"
-        spellCheck={false}
-        onKeyDown={onCommandKey}
-      />
-      {refused && <p role="alert">{t('editNotSaved')}</p>}
+      <p className="edit-dialog__status">
+        <strong role="status" data-mode={vi.mode}>
+          {vi.mode && t(`modes.${vi.mode}`)}
+        </strong>
+        {message ? (
+          <span key={message.text} role={message.role}>
+            {message.text}
+          </span>
+        ) : (
+          <span>{t(`help.${vi.mode ?? (vi.isRefused ? 'off' : 'offered')}`)}</span>
+        )}
+      </p>
       <div className="dialog__buttons">
-        <Button onClick={() => onDone(null)}>{t('editCancel')}</Button>
         <Button look="primary" onClick={save}>
-          {t('editSave')}
+          {t('save')}
         </Button>
+        <Button onClick={() => void run('discard')}>{t('discard')}</Button>
+        <label className="edit-dialog__switch">
+          <input
+            type="checkbox"
+            role="switch"
+            checked={vi.mode !== undefined}
+            onChange={({ target }) => vi.choose(target.checked)}
+          />
+          {t('viKeys')}
+        </label>
       </div>
     </Dialog>
   );

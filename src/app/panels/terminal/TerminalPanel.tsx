@@ -6,9 +6,9 @@ import { store, isPast, TERMINAL } from '../../state/index.ts';
 import { Button, Icon } from '../../ui/index.ts';
 import { completeFocusRequest } from '../../ui/pending-focus.ts';
 import { VersionNotes } from '../versions/VersionNotes.tsx';
-import { EditDialog } from './EditDialog.tsx';
 import { Emulator } from './emulator.ts';
 import { FollowRequest, requestOf } from './FollowRequest.tsx';
+import { OpenEditor } from './OpenEditor.tsx';
 import { Suggestions } from './Suggestions.tsx';
 import { recordsOf, runningCommand, useVisibleRecords } from './tabs.ts';
 import { TouchKeys } from './TouchKeys.tsx';
@@ -84,17 +84,7 @@ export function TerminalPanel({ terminal, isActive, onInput }: TerminalPanelProp
       <VersionNotes manifests={manifests} />
       <TouchKeys emulator={emulator} />
       {offer && <Suggestions offer={offer} />}
-      {opened && (
-        <EditDialog
-          key={opened.edit}
-          text={opened.text}
-          onDone={(text) =>
-            void store()
-              .act({ type: 'editor', terminal, edit: opened.edit!, text })
-              .catch(() => undefined)
-          }
-        />
-      )}
+      {opened && <OpenEditor record={opened} />}
     </div>
   );
 }

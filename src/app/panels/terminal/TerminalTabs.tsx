@@ -6,6 +6,7 @@ import { useTexts } from '../../i18n/index.ts';
 import { store, TERMINAL } from '../../state/index.ts';
 import { Button, Icon } from '../../ui/index.ts';
 import { lazy } from '../../ui/lazy.tsx';
+import { AddFiles } from './AddFiles.tsx';
 import {
   closeTab,
   MAX_TABS,
@@ -63,6 +64,7 @@ export function TerminalTabs() {
           <Icon name="plus" size={14} />
           <span>{t('new')}</span>
         </Button>
+        <AddFiles />
       </div>
       {ids.map((id) => (
         <TabContent key={id} id={id} isSelected={id === selected}>

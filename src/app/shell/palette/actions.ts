@@ -1,6 +1,6 @@
 import type { ClockCommand } from '../../../protocol/index.ts';
 import type { useTexts } from '../../i18n/index.ts';
-import { store, type Settings, canComparePlatforms } from '../../state/index.ts';
+import { setPage, store, type Settings, canComparePlatforms } from '../../state/index.ts';
 import type { Choice, PageActions } from './choice.ts';
 
 type Translate = ReturnType<typeof useTexts<'palette'>>['t'];
@@ -82,6 +82,7 @@ function pageChoices(t: Translate, actions: PageActions): Choice[] {
       'new',
     ]),
     action('sessions', t('actions.sessions'), actions.sessions, ['sessions', 'saved', 'open', 'import', 'file']),
+    action('files', t('actions.files'), () => setPage({ dialog: 'files' }), ['upload', 'folder', 'directory', 'home']),
     action('share', t('actions.share'), actions.share, ['share', 'link']),
     {
       ...action('language', t('actions.language'), change({ language: language === 'ko' ? 'en' : 'ko' }), [

@@ -7,7 +7,7 @@ export { networkIo, networkTools } from './network.ts';
 export { readAll } from '../shell/streams.ts';
 export { scpTool } from './scp.ts';
 export { onlyThere, sshTool } from './ssh.ts';
-export { Terminal, type TerminalListener } from './terminal.ts';
+export { NOT_EDITING, Terminal, type TerminalListener } from './terminal.ts';
 export { instant, type Tool, type ToolCall } from '../tools/call.ts';
 export { etcdTool } from '../etcd/index.ts';
 export { builders, imageTool } from '../build/cli.ts';

@@ -15,9 +15,15 @@ function* edit(call: ToolCall, terminal: Terminal): Process<number> {
   const path = call.path(name);
   if (isDirectory(call.files, path)) return (err(`${words[0]}: ${name}: Is a directory\n`), 1);
   const text = name === '-' ? yield* readAll(input) : (call.files.read(path) ?? '');
-  const saved = yield* terminal.edit(text);
+  let written: string | undefined;
+  const write = (next: string): string | undefined => {
+    const failure = call.files.write(path, next, false);
+    if (failure === undefined) written = next;
+    return failure;
+  };
+  const saved = yield* terminal.edit(text, { name, write });
   if (saved === undefined) return 0;
-  const problem = call.files.write(path, saved, false);
+  const problem = saved === written ? undefined : write(saved);
   if (problem === undefined) out(`"${name}" written\n`);
   else err(`${words[0]}: ${name}: ${problem}\n`);
   return Number(problem !== undefined);

@@ -17,7 +17,8 @@ export interface TerminalListener {
   /** The shell reads the next line. */
   prompt(text: string): void;
   clear(): void;
-  editor(edit: number, text: string): void;
+  /** Called again with the same `edit` after each save that leaves the editor open. */
+  editor(edit: number, text: string, file?: string): void;
   editorClosed(edit: number): void;
 }
 
@@ -29,6 +30,22 @@ export interface TerminalOptions {
   readonly tools: (terminal: Terminal) => readonly (readonly [string, Tool])[];
   readonly listener: TerminalListener;
 }
+
+/** The file behind an open editor. `write` returns the reason if it fails. */
+interface EditedFile {
+  readonly name: string;
+  write(text: string): string | undefined;
+}
+
+interface Editing {
+  readonly id: number;
+  readonly saved: Future<string | undefined>;
+  readonly file: EditedFile | undefined;
+  /** The last text that was saved while the editor stayed open. */
+  written?: string;
+}
+
+export const NOT_EDITING = 'nothing is being edited';
 
 const INTERRUPT = '\u0003';
 const END = '\u0004';
@@ -78,7 +95,7 @@ export class Terminal {
   /** The logged commands that its lines came from. */
   private begunBy: readonly number[] = [];
   private edits = 0;
-  private editing: { readonly id: number; readonly saved: Future<string | undefined> } | undefined;
+  private editing: Editing | undefined;
   /** Told the exit code when the shell reads the next line. */
   private waiting: ((code: number) => void)[] = [];
 
@@ -204,14 +221,20 @@ export class Terminal {
     for (const tell of this.waiting.splice(0)) tell(0);
   }
 
-  /** The text of an edit came back; undefined: it was left as it was. */
-  edited(edit: number, text: string | undefined): boolean {
-    if (this.editing?.id !== edit) return false;
-    const { saved } = this.editing;
+  /** Saves `text`, if any, and closes the editor. Returns the reason if it can't. See the `editor` command. */
+  edited(edit: number, text: string | undefined, keepOpen?: 'always' | 'on-error'): string | undefined {
+    const { editing } = this;
+    if (editing?.id !== edit) return NOT_EDITING;
+    if (keepOpen && text !== undefined) {
+      const problem = editing.file?.write(text);
+      if (problem !== undefined) return problem;
+      editing.written = text;
+      if (keepOpen === 'always') return void this.listener.editor(edit, text, editing.file?.name);
+    }
     this.editing = undefined;
     this.listener.editorClosed(edit);
-    saved.resolve(text);
-    return true;
+    editing.saved.resolve(text ?? editing.written);
+    return undefined;
   }
 
   private put(line: string | undefined, commands: readonly number[]): void {
@@ -314,10 +337,10 @@ export class Terminal {
   }
 
   /** Opens a text in the person's editor. Answers it as it was saved, or undefined when it was left as it was. */
-  *edit(text: string): Process<string | undefined> {
+  *edit(text: string, file?: EditedFile): Process<string | undefined> {
     const saved = new Future<string | undefined>();
-    this.editing = { id: ++this.edits, saved };
-    this.listener.editor(this.edits, text);
+    this.editing = { id: ++this.edits, saved, file };
+    this.listener.editor(this.edits, text, file?.name);
     return yield* saved.wait();
   }
 }

@@ -1,0 +1,67 @@
+// The text of the terminal's editor and of the dialog that copies files. `loadTerminalDialogTexts()` downloads it.
+export const textEditor = {
+  title: 'Edit',
+  titleWithFile: 'Edit {{file}}',
+  label: 'Text',
+  save: 'Save and close',
+  discard: 'Discard changes',
+  hint: 'Press Ctrl+Enter to save and close. The command waits until you close the editor.',
+  viKeys: 'vi keys',
+  command: 'vi command',
+  modes: { normal: 'NORMAL', insert: 'INSERT', visual: 'VISUAL', replace: 'REPLACE' },
+  help: {
+    offered: 'Press Esc to turn on vi keys, such as :wq.',
+    off: 'Press Esc, then Tab, to leave the editor.',
+    normal: 'Press i to type, :wq to save and close, :q! to discard, or Tab to leave the editor.',
+    insert: 'Press Esc to enter a command, such as :wq.',
+    visual: 'Press y to copy, d to delete, or Esc to stop selecting.',
+    replace: 'Typing overwrites the text. Press Esc to stop.',
+  },
+  written: 'Saved {{file}}.',
+  writtenForKubectl: 'Saved. kubectl applies it when you close the editor.',
+  unsaved: 'You have unsaved changes. Enter :wq to save and close, or :q! to discard them.',
+  unsavedWithoutVi: 'You have unsaved changes. Select Save and close, or Discard changes.',
+  failed: "Your text wasn't saved ({{reason}}). Copy it before you close the editor.",
+  noArguments: "Saving under another name or saving a range isn't supported. Enter :w, then use cp in the terminal.",
+} as const;
+
+export const homeFiles = {
+  title: 'Copy files to the terminal',
+  intro:
+    "Choose a folder or files, or drop them here. They're copied to the home directory (~), and nothing is applied.",
+  limits:
+    'Limits: text files only, {{fileMb}} MB per file, and {{files}} files or {{totalMb}} MB at a time. Copied files become part of the session, so shared links include them.',
+  chooseFolder: 'Choose a folder',
+  chooseFiles: 'Choose files',
+  reading: 'Reading files… ({{done}} done)',
+  copying: 'Copying files…',
+  cancel: 'Cancel',
+  close: 'Close',
+  undo: 'Undo',
+  undone: 'The copy was undone. The home directory is as it was before.',
+  cannotUndo: 'Another command ran after the copy. Use Undo on the timeline to go back one command at a time.',
+  copiedOne: 'Copied 1 file to the home directory (~). Nothing was applied to the cluster.',
+  copied: 'Copied {{number}} files to the home directory (~). Nothing was applied to the cluster.',
+  nothing: 'Nothing was copied.',
+  empty: 'There are no files in that folder.',
+  failed: 'Nothing was copied ({{reason}}).',
+  tooManyEntries:
+    'That folder has more than {{entries}} files and folders, so nothing was copied. Choose a smaller one.',
+  groups: {
+    overwritten: 'Overwritten ({{number}})',
+    skipped: 'Skipped ({{number}})',
+    created: 'New ({{number}})',
+    unchanged: 'Already there ({{number}})',
+  },
+  reasons: {
+    ignored: 'version control data or installed packages',
+    binary: 'binary, or not UTF-8 text',
+    large: 'larger than {{fileMb}} MB',
+    full: 'over the limit of {{files}} files or {{totalMb}} MB',
+    unreadable: "the browser couldn't read it",
+  },
+  applyQuestion: 'Apply a manifest now?',
+  manifest: 'Manifest to apply',
+  apply: 'Apply this file',
+  openTerminal: 'Open the terminal',
+} as const;

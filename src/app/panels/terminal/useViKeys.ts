@@ -1,0 +1,62 @@
+import { Compartment } from '@codemirror/state';
+import { EditorView, ViewPlugin } from '@codemirror/view';
+import { useEffect, useRef, useState } from 'react';
+import { translate } from '../../i18n/index.ts';
+import { keep, kept } from '../../state/local-storage.ts';
+import { pressEscape, type ViCommand, viKeys, type ViMode } from './vi.ts';
+
+/** `on` or `off` once the user has used the switch. */
+const STORAGE_KEY = 'kubeglass.viKeys';
+/** How long Tab moves the focus after Esc when vi keys are off. This is CodeMirror's own value. */
+const TAB_FOCUS_MS = 2_000;
+
+/** Connects one editor to the vi keys, which can be turned on and off without losing the cursor or the undo history. */
+function createSwitch(onMode: (mode: ViMode | undefined) => void, onCommand: (command: ViCommand) => void) {
+  const compartment = new Compartment();
+  const keys = viKeys({ onMode, onCommand, promptLabel: translate('textEditor')('command') });
+  let view: EditorView | undefined;
+  return {
+    extensions: [
+      // Validation errors appear as long lines at the top of the text.
+      EditorView.lineWrapping,
+      compartment.of(kept(STORAGE_KEY) === 'on' ? keys : []),
+      ViewPlugin.define((own) => ((view = own), {})),
+    ],
+    view: () => view,
+    turn(on: boolean): void {
+      view?.dispatch({ effects: compartment.reconfigure(on ? keys : []) });
+      if (!on) onMode(undefined);
+    },
+  };
+}
+
+/**
+ * The state of an editor's vi keys. `mode` is undefined while they're off. Until the user has used the switch, the
+ * editor opens without them and Esc turns them on, so both typing right away and Esc `:wq` work.
+ */
+export function useViKeys(onCommand: (command: ViCommand) => void) {
+  const [mode, setMode] = useState<ViMode>();
+  const [isRefused, setRefused] = useState(() => kept(STORAGE_KEY) === 'off');
+  const latest = useRef(onCommand);
+  useEffect(() => {
+    latest.current = onCommand;
+  });
+  const [editor] = useState(() => createSwitch(setMode, (command) => latest.current(command)));
+  const choose = (on: boolean): void => {
+    keep(STORAGE_KEY, on ? 'on' : 'off');
+    setRefused(!on);
+    editor.turn(on);
+  };
+  /** Returns false if Esc was pressed outside the editor. */
+  const escape = ({ target, isComposing }: KeyboardEvent): boolean => {
+    const view = editor.view();
+    if (!view?.dom.contains(target as Node)) return false;
+    // The editor's own prompts and input methods handle Esc themselves.
+    if (target !== view.contentDOM || (isComposing && !mode)) return true;
+    if (mode) pressEscape(view);
+    else if (isRefused) view.setTabFocusMode(TAB_FOCUS_MS);
+    else editor.turn(true);
+    return true;
+  };
+  return { extensions: editor.extensions, mode, isRefused, choose, escape };
+}

@@ -1,0 +1,22 @@
+import { pageState, setPage } from '../../state/index.ts';
+import { type FileSource, isFolder, sourcesOf } from '../../ui/dropped-files.ts';
+
+/** Opens the dialog that copies files to the terminal's home directory, and starts the copy. */
+export const copyToHome = (droppedFiles: readonly FileSource[]): void => setPage({ dialog: 'files', droppedFiles });
+
+/**
+ * Takes a drop that belongs in the home directory: anything on the terminal or the copy dialog, and a folder anywhere
+ * but the Manifest panel. Another open dialog is never replaced. Returns whether it took the drop.
+ */
+export function takeHomeDrop(event: DragEvent): boolean {
+  const sources = event.dataTransfer ? sourcesOf(event.dataTransfer) : [];
+  const isIn = (selector: string): boolean => Boolean((event.target as Partial<Element>).closest?.(selector));
+  const isWanted = document.querySelector('.dialog__veil')
+    ? pageState.getState().dialog === 'files'
+    : isIn('.shells') || (sources.some(isFolder) && !isIn('.manifest'));
+  if (!isWanted || sources.length === 0) return false;
+  event.preventDefault();
+  event.stopPropagation();
+  copyToHome(sources);
+  return true;
+}

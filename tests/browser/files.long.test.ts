@@ -1,0 +1,41 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { Kubeglass } from './page.ts';
+import { command, isReady } from './steps.ts';
+
+let kubeglass: Kubeglass;
+beforeAll(async () => void (kubeglass = await Kubeglass.launch()));
+afterAll(() => kubeglass.close());
+
+test('a chosen folder is copied, and vi keys edit its files without trapping the keyboard', async () => {
+  const root = mkdtempSync(join(tmpdir(), 'kubeglass-files-'));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  mkdirSync(join(root, 'course/ch1'), { recursive: true });
+  writeFileSync(join(root, 'course/ch1/a.txt'), 'one\ntwo\n');
+  const { page, complaints } = await kubeglass.open({ reducedMotion: true });
+  await isReady(page);
+  await page.getByRole('tab', { name: 'Terminal' }).click();
+  await page.getByRole('button', { name: 'Add files' }).click();
+  const chooser = page.waitForEvent('filechooser');
+  await page.getByRole('button', { name: 'Choose a folder' }).click();
+  await (await chooser).setFiles(join(root, 'course'));
+  await page.getByRole('dialog').getByRole('button', { name: 'Open the terminal' }).click();
+  await page.locator('.xterm textarea:focus').waitFor({ state: 'attached' });
+  await page.keyboard.type('vi course/ch1/a.txt\n');
+  const dialog = page.getByRole('dialog', { name: 'Edit course/ch1/a.txt' });
+  await dialog.locator('.cm-content:focus').waitFor();
+  await page.keyboard.press('Escape');
+  await page.keyboard.type('ggddA!');
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('Tab');
+  expect(await dialog.locator('button:focus').textContent()).toBe('Save and close');
+  await page.keyboard.press('Shift+Tab');
+  await page.keyboard.type(':wq\n');
+  await dialog.waitFor({ state: 'detached' });
+  await page.locator('.xterm textarea:focus').waitFor({ state: 'attached' });
+  const cat = await command(page, { type: 'terminal', terminal: 'test', input: 'cat course/ch1/a.txt\n' });
+  expect(cat?.stdout).toBe('two!\n');
+  expect(complaints).toEqual([]);
+});
