@@ -14,14 +14,15 @@ const bundled = licences();
 
 const dist = join(import.meta.dirname, 'dist');
 
-/** What the built page may load: itself and nothing else. See docs/MODULES.md, "Content Security Policy". */
+/** What the built page may load: its own code only. See docs/MODULES.md, "Content Security Policy". */
 const contentSecurityPolicy = [
   "default-src 'none'",
   "script-src 'self'",
   `style-src 'self' 'nonce-${styleNonce}'`,
   "img-src 'self' data: blob:",
   "font-src 'self'",
-  "connect-src 'self'",
+  // For the files that the user allows the page to fetch.
+  "connect-src 'self' https: http://localhost:* http://127.0.0.1:*",
   "worker-src 'self' blob:",
   "manifest-src 'self'",
   "base-uri 'none'",

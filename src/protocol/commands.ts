@@ -80,6 +80,9 @@ export const traffic = z.object({
 /** End users ask a Service over HTTP so many times a second, evenly, until told otherwise. */
 export type TrafficCommand = Taken<typeof traffic>;
 
+const fetchProblems = ['declined', 'blocked', 'redirect', 'status', 'large', 'binary', 'timeout', 'rejected'] as const;
+export type FetchProblem = (typeof fetchProblems)[number];
+
 const visible = [
   fault,
   traffic,
@@ -106,6 +109,17 @@ const visible = [
     columns: z.optional(whole(1, 1_000)),
     /** Closes the terminal instead of typing: its commands end, and its shell is discarded. */
     close: z.optional(z.boolean()),
+    /** Set by a page that answers `fetch` records. Without it, a command that needs a URL fails at once. */
+    fetches: z.optional(z.literal(true)),
+  }),
+  /** The answer to a `fetch` record: the file's text, or why there is none. `status` is the HTTP status. */
+  z.object({
+    type: z.literal('fetched'),
+    terminal,
+    url: manifest,
+    text: z.optional(manifest),
+    problem: z.optional(z.enum(fetchProblems)),
+    status: z.optional(whole(0, 999)),
   }),
   /**
    * Saves the text of an `editor` record and closes the editor. Null closes it without saving. With `keepOpen`, a failed
@@ -141,6 +155,7 @@ export type ApplyCommand = CommandOf<'apply'>;
 export type TerminalCommand = CommandOf<'terminal'>;
 export type EditorCommand = CommandOf<'editor'>;
 export type WriteFilesCommand = CommandOf<'write-files'>;
+export type FetchedCommand = CommandOf<'fetched'>;
 export type ApiCommand = CommandOf<'api'>;
 
 /** A command that a person or a script may give. */

@@ -104,6 +104,8 @@ function describe(command: SimulationCommand): string {
       return `edit\n${command.text ?? ''}`;
     case 'write-files':
       return command.type;
+    case 'fetched':
+      return `fetch ${command.url}`;
     case 'fault':
       return `fault ${command.fault} ${String(command.target)}`;
     case 'traffic':

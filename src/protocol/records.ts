@@ -163,18 +163,31 @@ export interface StationRecord {
 /**
  * A piece of what a terminal showed. `typed`: what a person typed, with its line end. `prompt`: the shell reads the next line. `clear`: the
  * screen is empty from here. `editor`: a text was opened in an editor, and `editor-closed` when that ended. `request`: what was typed has sent a request
- * over the network and heard what became of it.
+ * over the network and heard what became of it. `fetch`: a command waits for the file at the URL in `text`, until `fetch-closed`.
  */
 export interface OutputRecord {
   readonly terminal: string;
   readonly atUs: number;
   readonly kind:
-    'typed' | 'stdout' | 'stderr' | 'prompt' | 'clear' | 'editor' | 'editor-closed' | 'request' | 'closed' | 'visit';
+    | 'typed'
+    | 'stdout'
+    | 'stderr'
+    | 'prompt'
+    | 'clear'
+    | 'editor'
+    | 'editor-closed'
+    | 'request'
+    | 'closed'
+    | 'visit'
+    | 'fetch'
+    | 'fetch-closed';
   readonly text: string;
   /** Number of the edit, for `editor` and `editor-closed`. */
   readonly edit?: number;
   /** The file's name as it was typed, for `editor`. Absent for `kubectl edit`. */
   readonly file?: string;
+  /** Number of the fetch within its terminal, for `fetch` and `fetch-closed`. */
+  readonly fetch?: number;
   /** Number of the request, for `request`: the way of `packet/NUMBER` is known to the users' `traffic`. */
   readonly request?: number;
   /** For `visit`, whose text is the address. Absent while the page is loading. */

@@ -183,6 +183,7 @@ export const importTable: readonly Room[] = [
       'app/guide/glossary',
       'app/panels',
       'app/panels/terminal',
+      'app/panels/fetch',
       'app/panels/versions',
       'yaml',
     ],

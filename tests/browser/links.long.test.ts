@@ -76,7 +76,7 @@ test('a link names a file beside the page, and an instant that has not come yet 
 test.each([
   ['#lesson=nobody', 'There is no lesson called “nobody”. Choose one under Learn.'],
   ['#start=moon', 'There is no cluster called “moon”.'],
-  ['#open=https://example.com/a.json', 'This link points to a file on another site'],
+  ['#open=ftp://files.invalid/a.json', "isn't a public web address"],
   ['#open=monday.txt', "The file monday.txt wasn't found"],
   ['#at=noon', 'Use minutes and seconds'],
   ['#s=zZz', 'This link is incomplete. Copy it again'],

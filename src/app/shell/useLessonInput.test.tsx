@@ -115,7 +115,7 @@ test('a file over the limit is refused without being read', async () => {
   expect((await opened()).id).toBe('short');
 });
 
-test('links that are cut, too large, missing or on another host open nothing', async () => {
+test('links that are cut, too large, missing or not on the web open nothing', async () => {
   const fetch = serve({ '/long.md': short.padEnd(MAX_LESSON_BYTES + 1), '/gone.md': '<!doctype html>' });
   const damaged = /incomplete, damaged or too large/;
   for (const [link, message] of [
@@ -125,7 +125,7 @@ test('links that are cut, too large, missing or on another host open nothing', a
     ['#open=long.md', /larger than 256 KB/],
     ['#open=gone.md', /link-file.missing/],
     ['#open=absent.md', /link-file.missing/],
-    ['#open=https://other.invalid/lesson.md', /link-file.elsewhere/],
+    ['#open=ftp://other.invalid/lesson.md', /link-file.elsewhere/],
   ] as const) {
     store().notices.setState({ notices: [] });
     expect(await sessionOf(link)).toBeUndefined();

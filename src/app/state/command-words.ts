@@ -38,6 +38,8 @@ export function wordsOf(command: SimulationCommand): string {
         .map(({ path }) => path)
         .join(' ')
         .slice(0, MOST)}`;
+    case 'fetched':
+      return command.url.slice(0, MOST);
     case 'api':
       return 'verb' in command.request ? requestWords(command.request) : command.type;
     case 'input':

@@ -19,12 +19,15 @@ function commonPastUs(one: readonly LoggedCommand[], other: readonly LoggedComma
   return Math.min(one[index]?.atUs ?? Infinity, other[index]?.atUs ?? Infinity) - 1;
 }
 
-/** The log also has requests from an external kubectl. Read-only requests can't be undone. */
+/**
+ * The log also has requests from an external kubectl. Read-only requests can't be undone, and a fetched file
+ * is undone with the line that asked for it.
+ */
 const ASKS = /^(get|list|watch|connect)$/;
 const isDone = ({ command }: LoggedCommand): boolean =>
   command.type === 'api'
     ? 'verb' in command.request && !ASKS.test(command.request.verb)
-    : command.type !== 'input' && command.type !== 'hang-up';
+    : !['input', 'hang-up', 'fetched'].includes(command.type);
 
 const isPrefix = (start: readonly LoggedCommand[], whole: readonly LoggedCommand[]): boolean =>
   start.length <= whole.length && start.every((entry, index) => isSame(entry, whole[index]!));

@@ -170,7 +170,9 @@ export class Store {
     const ended = ({ exitCode }: CommandResult): void => {
       if (exitCode !== 0) this.transcript.setState({ failedUs: this.playback.getState().nowUs });
     };
-    this.act({ type: 'terminal', terminal, input, ...(columns === undefined ? {} : { columns }) }).then(
+    const { typedHere, epoch } = this.transcript.getState();
+    typedHere.set(input.trim(), epoch);
+    this.act({ type: 'terminal', terminal, input, fetches: true, ...(columns ? { columns } : {}) }).then(
       ended,
       (error: unknown) => {
         if (!(error instanceof Interrupted)) throw error;

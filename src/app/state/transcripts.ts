@@ -20,6 +20,8 @@ export interface TranscriptState {
   readonly runs: boolean;
   /** When the last failed command ended, in virtual µs. */
   readonly failedUs: number;
+  /** What was typed on this page, not replayed or typed by another viewer, with the `epoch` at that time. */
+  readonly typedHere: Map<string, number>;
 }
 
 /** The ID of the page's first terminal. Further tabs are `page-2` and so on. Scripts may open others. */
@@ -37,6 +39,7 @@ export const createTranscript = () =>
     offered: undefined,
     runs: false,
     failedUs: -1,
+    typedHere: new Map(),
   }));
 export type Transcript = ReturnType<typeof createTranscript>;
 

@@ -93,7 +93,9 @@ export function assemble(engine: Engine, topology: Topology, clusterCidr = clust
   const networks = topology.hollow ? new CidrSet(clusterCidr, NODE_MASK_SIZE) : undefined;
   const ownImages = new Set<string>();
   const { registry, storage, cloud } = addOutside(add, topology, connect, balancer, ownImages, provider);
-  const outsiders = { registry, storage, ...containers, podCidr: () => networks?.allocate() };
+  const kubelet = (node: string) => hosts.get(node)?.actors.find(({ component }) => component === 'kubelet');
+  const podCidr = () => networks?.allocate();
+  const outsiders: Outsiders = { registry, storage, ...containers, podCidr, kubelet, aggregated: new Map() };
   const kubectl = addUsers(add, topology, connect, trafficProgram(visits));
   const members = addEtcd(add, topology);
   const surroundings: ControlPlaneSurroundings = {
@@ -102,7 +104,6 @@ export function assemble(engine: Engine, topology: Topology, clusterCidr = clust
     outsiders,
     etcdMembers: members,
     etcdOptions: containers.residents ? stackedEtcd(containers.residents, hosts) : etcdOptions,
-    kubelet: (node) => hosts.get(node)?.actors.find(({ component }) => component === 'kubelet'),
     cloud,
     clusterCidr: networks ? '' : clusterCidr,
   };

@@ -135,7 +135,7 @@ export class Cluster {
     this.engine.runUntil(this.engine.nowUs);
     perform(this, command, onResult);
     // What takes no time, such as `ls`, is done at once, even while the clock stands still.
-    if (command.type === 'terminal' || command.type === 'editor') this.engine.runUntil(this.engine.nowUs);
+    if ('terminal' in command) this.engine.runUntil(this.engine.nowUs);
   }
 
   /** The actor of that id, or the only one with that component name. */

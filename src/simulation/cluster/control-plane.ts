@@ -29,7 +29,6 @@ export interface ControlPlaneSurroundings {
   /** Absent: each machine of the control plane has its own. */
   readonly etcdMembers: readonly Actor[] | undefined;
   readonly etcdOptions: EtcdOptions;
-  readonly kubelet: (node: string) => Actor | undefined;
   /** The API of the provider whose machines these are, if there is one. */
   readonly cloud: Actor | undefined;
   readonly clusterCidr: string;
@@ -86,15 +85,16 @@ export function controlPlanePrograms(
   index = 0,
   metricsServer?: () => Actor,
 ): readonly (readonly [string, Program])[] {
-  const { topology, connect, outsiders, etcdMembers, kubelet, cloud, clusterCidr } = surroundings;
+  const { topology, connect, outsiders, etcdMembers, cloud, clusterCidr } = surroundings;
   const timings = topology.timings ?? {};
-  const { residents } = outsiders;
+  const { residents, kubelet } = outsiders;
   const find = (component: string) => (): Actor => own().find((actor) => actor.component === component)!;
   // kubeadm leads both to the API server of their own machine, also where there are others.
   const server = find('kube-apiserver');
   const serverFor = (component: string) => residents?.unlessMisdirected(find(component), server) ?? server;
   const election = electionSettings(timings);
-  const aggregated = topology.metrics && metricsServer ? new Map([['metrics.k8s.io', metricsServer]]) : undefined;
+  const aggregated =
+    topology.metrics && metricsServer ? new Map([['metrics.k8s.io', metricsServer]]) : outsiders.aggregated;
   return [
     ...(etcdMembers ? [] : [['etcd', etcdProgram(surroundings.etcdOptions)] as const]),
     [

@@ -21,6 +21,7 @@ interface Context {
 type Command = (call: ToolCall, context: Context, args: readonly string[]) => Process<number>;
 
 const SUPPORTED = 'ip, service, status, start, addons enable, image load and kubectl';
+const METRICS_URL = 'https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml';
 const INGRESS_URL =
   'https://raw.githubusercontent.com/kubernetes/ingress-nginx/main/deploy/static/provider/baremetal/deploy.yaml';
 
@@ -114,11 +115,10 @@ function* addons(call: ToolCall, { hosts, kubectl }: Context, [verb, name]: read
   if (verb !== 'enable' || (name !== 'ingress' && name !== 'metrics-server'))
     return fail(call, 'only "addons enable ingress" and "addons enable metrics-server" are simulated.');
   if (name === 'metrics-server') {
-    if (![...hosts.values()].some(({ actors }) => actors.some(({ component }) => component === name)))
-      return fail(
-        call,
-        `adding metrics-server to a running cluster is not simulated. Turn it on under "Build a cluster".`,
-      );
+    if (![...hosts.values()].some(({ actors }) => actors.some(({ component }) => component === name))) {
+      const { exitCode, stderr } = yield* kubectl(['apply', '-f', METRICS_URL]);
+      if (exitCode !== 0) return fail(call, stderr.trim());
+    }
   } else {
     const controller = ['deployment/ingress-nginx-controller', '-n', 'ingress-nginx'];
     const isInstalled = (yield* kubectl(['get', ...controller])).exitCode === 0;

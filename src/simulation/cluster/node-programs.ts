@@ -7,6 +7,7 @@ import type { NodeCapacity } from '../components/kubelet/options.ts';
 import type { ContainerdOptions } from '../components/containerd/options.ts';
 import type { Actor, Program } from '../engine/index.ts';
 import { NETWORK_DIRECTORY, watchedDirectory } from '../linux/index.ts';
+import { metricsServerInPod } from '../components/metrics-server/program.ts';
 import type { RunProgram } from '../contracts/programs.ts';
 import { kubeletService } from './bare/kubelet-service.ts';
 import type { Residents } from './bare/residents.ts';
@@ -52,6 +53,9 @@ export interface Outsiders {
   readonly programs: RunProgram;
   /** On bare machines: who is held by containers. */
   readonly residents: Residents | undefined;
+  readonly kubelet: (node: string) => Actor | undefined;
+  /** The API groups that pods serve. */
+  readonly aggregated: Map<string, () => Actor>;
   /** The next node's range of addresses, where the cluster gives none. */
   readonly podCidr: () => string | undefined;
 }
@@ -71,7 +75,7 @@ export function nodePrograms(
   node: NodeSpec,
   topology: Topology,
   connect: Connect,
-  { registry, storage, programs, podCidr, residents }: Outsiders,
+  { registry, storage, programs, podCidr, residents, kubelet, aggregated }: Outsiders,
   own: () => readonly Actor[],
 ): (readonly [string, Program])[] {
   const find = (component: string) => (): Actor => own().find((actor) => actor.component === component)!;
@@ -92,7 +96,10 @@ export function nodePrograms(
         programs,
         loadProgram,
         kubectl: (actor, io, call) => kubectlInContainer(connect, actor, io, call),
-        daemon: (name) => daemonsModule.get().daemonOf(name)?.(connect(find(component))),
+        daemon: (name) =>
+          name === 'metrics-server'
+            ? () => metricsServerInPod({ server: connect(find(component)), kubelet }, aggregated)
+            : daemonsModule.get().daemonOf(name)?.(connect(find(component))),
         ...(residents ? bareRuntime(residents, own) : {}),
       }),
     ],

@@ -26,6 +26,7 @@ export function perform(
   if (command.type === 'terminal') return cluster.terminals.type(command, onResult);
   if (command.type === 'editor') return onResult(cluster.terminals.edited(command));
   if (command.type === 'write-files') return onResult(cluster.terminals.writeFiles(command));
+  if (command.type === 'fetched') return onResult(cluster.terminals.fetched(command));
   const { engine } = cluster;
   const outer = engine.span;
   try {
@@ -57,7 +58,7 @@ const DONE: CommandResult = { exitCode: 0, stdout: '', stderr: '', problems: [] 
 
 type KubectlLike = Exclude<
   SimulationCommand,
-  { type: 'fault' | 'traffic' | 'api' | 'input' | 'hang-up' | 'terminal' | 'editor' | 'write-files' }
+  { type: 'fault' | 'traffic' | 'api' | 'input' | 'hang-up' | 'terminal' | 'editor' | 'write-files' | 'fetched' }
 >;
 type Visible = KubectlLike | FaultCommand | TrafficCommand;
 

@@ -21,8 +21,8 @@ export const modulesForTopology = ({ running }: Topology): readonly LazyModule[]
     ? []
     : [restoreModule, kubectlModule, cloudModule, daemonsModule, ...programModules, ...validationModules];
 
-export const modulesForCommand = ({ type }: SimulationCommand): readonly LazyModule[] =>
-  type === 'terminal' || type === 'editor' || type === 'write-files' ? [terminalsModule] : [];
+export const modulesForCommand = (command: SimulationCommand): readonly LazyModule[] =>
+  'terminal' in command || command.type === 'write-files' ? [terminalsModule] : [];
 
 const byQuestion: { readonly [About in Question['about']]?: readonly LazyModule[] } = {
   completions: [terminalsModule, completionsModule],

@@ -5,5 +5,5 @@ import { kubectlModule } from './lazy.ts';
 /** Runs kubectl in a cluster whose simulated Internet serves the manifests that tutorials link to. */
 export function* runKubectl(context: KubectlContext, argv: readonly string[], stdin?: string): Process<KubectlResult> {
   const kubectl = yield* kubectlModule.load();
-  return yield* kubectl.runKubectl({ download: kubectl.publishedManifest, ...context }, argv, stdin);
+  return yield* kubectl.runKubectl({ download: kubectl.downloadBuiltIn, ...context }, argv, stdin);
 }

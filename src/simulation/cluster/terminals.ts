@@ -1,4 +1,10 @@
-import type { CommandResult, EditorCommand, TerminalCommand, WriteFilesCommand } from '../../protocol/commands.ts';
+import type {
+  CommandResult,
+  EditorCommand,
+  FetchedCommand,
+  TerminalCommand,
+  WriteFilesCommand,
+} from '../../protocol/commands.ts';
 import { BROWSER, type OutputRecord } from '../../protocol/records.ts';
 import type { Actor, Process } from '../engine/index.ts';
 import {
@@ -25,6 +31,7 @@ import { hostAddress } from '../linux/index.ts';
 import { EtcdDisk } from '../components/etcd/index.ts';
 import type { Backup } from '../contracts/etcd.ts';
 import type { Assembly } from './assembly.ts';
+import { Fetches } from './fetches.ts';
 import { kubectlPlace } from './kubectl-place.ts';
 import { findKubeconfig } from './node-tools/kubeconfig.ts';
 import type { Origins } from './origins.ts';
@@ -35,7 +42,6 @@ import { machineNetwork, usersNetwork } from './users-network.ts';
 import { machineTools } from './bare/machine-tools.ts';
 import { etcdMembersOf } from './node-tools/etcdctl.ts';
 import { nslookupOn } from './node-tools/network.ts';
-import { withReleaseKey } from './node-tools/packages.ts';
 import { processTable } from './node-tools/processes.ts';
 import { minikubeTool } from './minikube.ts';
 import { runKubectl } from './run-kubectl.ts';
@@ -65,6 +71,8 @@ interface Callers {
   readonly cluster: () => Parameters<typeof machineTools>[0];
 }
 
+type Downloader = Fetches['download'];
+
 interface Answering {
   stdout: string;
   stderr: string;
@@ -74,6 +82,7 @@ interface Answering {
 export class Terminals {
   private readonly terminals = new Map<string, Terminal>();
   private readonly answering = new Map<string, Answering[]>();
+  private readonly fetches = new Map<string, Fetches>();
   private files: Home | undefined;
   /** The images of the users' machine. */
   private images: ImageStore | undefined;
@@ -124,9 +133,13 @@ export class Terminals {
   }
 
   /** Takes what was typed; answers when the shell reads the next line. */
-  type({ terminal: id, input, columns, close }: TerminalCommand, onResult: (result: CommandResult) => void): void {
+  type(
+    { terminal: id, input, columns, close, fetches }: TerminalCommand,
+    onResult: (result: CommandResult) => void,
+  ): void {
     if (close) return (this.close(id), onResult({ exitCode: 0, stdout: '', stderr: '', problems: [] }));
     const terminal = this.get(id);
+    this.fetches.get(id)!.hasPage = fetches === true;
     if (columns !== undefined) terminal.columns = columns;
     const shown = input.replaceAll('\u0003', '').replaceAll('\u0004', '').replaceAll('\u001c', '');
     if (shown !== '') this.show(id, 'typed', shown.endsWith('\n') ? shown : `${shown}\n`);
@@ -156,6 +169,11 @@ export class Terminals {
     return writeFiles(this.home, command);
   }
 
+  fetched(command: FetchedCommand): CommandResult {
+    const stderr = this.fetches.get(command.terminal)?.answer(command) ? '' : 'no command is waiting for this URL';
+    return { exitCode: Number(stderr !== ''), stdout: '', stderr, problems: [] };
+  }
+
   get(id: string): Terminal {
     let terminal = this.terminals.get(id);
     if (!terminal) this.terminals.set(id, (terminal = this.create(id)));
@@ -164,6 +182,11 @@ export class Terminals {
 
   private create(id: string): Terminal {
     this.answering.set(id, []);
+    const fetches = new Fetches(this.callers.cluster().topology, (kind, url, fetch) =>
+      this.show(id, kind, url, { fetch }),
+    );
+    this.fetches.set(id, fetches);
+    const download: Downloader = (url) => fetches.download(url);
     // A job that was left running on a node may still print after the terminal has been closed.
     const print = (kind: 'stdout' | 'stderr') => (text: string) => {
       if (this.terminals.get(id) === terminal) this.print(id, kind, text);
@@ -174,14 +197,14 @@ export class Terminals {
       tools: (own) => [
         ...this.imageTools(),
         ...this.etcdTools(),
-        ...networkTools(usersNetwork(this.callers)),
+        ...networkTools({ ...usersNetwork(this.callers), download }),
         ['minikube', this.minikubeTool()],
         ['open', this.browser.tool],
         ['xdg-open', this.browser.tool],
-        ['ssh', this.sshTool(own)],
+        ['ssh', this.sshTool(own, download)],
         ['scp', scpTool((name) => own.shellOn(this.callers.hosts.get(name)!.machine, []).files)],
         ...(this.callers.cluster().assembly.residents ? [['kubeadm', onlyThere] as const] : []),
-        ['kubectl', (call) => this.kubectl(call, own)],
+        ['kubectl', (call) => this.kubectl(call, own, download)],
       ],
       listener: {
         stdout: print('stdout'),
@@ -220,7 +243,7 @@ export class Terminals {
     }
   }
 
-  private sshTool(own: Terminal): Tool {
+  private sshTool(own: Terminal, download: Downloader): Tool {
     const { kubectl, hosts, cluster } = this.callers;
     const find = (name: string) => hosts.get(name);
     return sshTool(
@@ -230,9 +253,9 @@ export class Terminals {
         request: usersNetwork(this.callers).request,
         system: (machine) => processTable(cluster(), machine),
         tools: (machine) => [
-          ...networkTools(withReleaseKey(machineNetwork(machine, usersNetwork(this.callers)))),
+          ...networkTools({ ...machineNetwork(machine, usersNetwork(this.callers)), download }),
           ['nslookup', nslookupOn(machineNetwork(machine, usersNetwork(this.callers)))],
-          ...machineTools(cluster(), machine),
+          ...machineTools(cluster(), machine, download),
         ],
       },
       own,
@@ -267,7 +290,7 @@ export class Terminals {
     terminal: string,
     kind: OutputRecord['kind'],
     text: string,
-    numbers?: Pick<OutputRecord, 'edit' | 'file' | 'request' | 'result'>,
+    numbers?: Pick<OutputRecord, 'edit' | 'fetch' | 'file' | 'request' | 'result'>,
   ): void {
     this.callers.onOutput({
       terminal,
@@ -279,7 +302,7 @@ export class Terminals {
   }
 
   /** kubectl as a program of the shell. */
-  private *kubectl(call: ToolCall, own: Terminal): Process<number> {
+  private *kubectl(call: ToolCall, own: Terminal, download: Downloader): Process<number> {
     const found = findKubeconfig(call, this.callers.cluster().assembly, `${HOME}/.kube/config`);
     if ('error' in found) return (call.err(`${found.error}\n`), 1);
     const { engine } = this.callers.kubectl;
@@ -293,6 +316,7 @@ export class Terminals {
     const context = {
       client,
       onNote: (note: string) => void notes.add(note),
+      download,
       canListen: true,
       ...found,
       ...kubectlPlace(call, home),

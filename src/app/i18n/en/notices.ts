@@ -73,8 +73,8 @@ export const notices = {
     "This link wasn't opened, because its nodes or failures don't match that day's storm. Start the original storm under Learn.",
   'link-moment': "The time “{{name}}” in this link isn't valid. Use minutes and seconds, such as at=1:20.",
   'link-file': {
-    elsewhere: 'This link points to a file on another site. Download {{name}} and drop it on this page.',
-    missing: "The file {{name}} wasn't found. Ask the link's author to host it on the same site as this page.",
+    elsewhere: "{{name}} isn't a public web address. Download the file and drop it on this page.",
+    missing: "The file {{name}} wasn't found. Ask the link's author to check its address.",
     broken: "The file {{name}} isn't a valid session. Ask the link's author for another copy.",
   },
   'crashed.replayed':

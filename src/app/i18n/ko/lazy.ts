@@ -2,6 +2,7 @@
 export { causes } from './causes.ts';
 export { clip } from './clip.ts';
 export { componentHelp } from './component-help.ts';
+export { fetch } from './fetch.ts';
 export { fields } from './fields.ts';
 export { glossary } from './glossary.ts';
 export { inside } from './inside.ts';

@@ -6,6 +6,7 @@ import { useTexts } from '../../i18n/index.ts';
 import { store, TERMINAL } from '../../state/index.ts';
 import { Button, Icon } from '../../ui/index.ts';
 import { lazy } from '../../ui/lazy.tsx';
+import { FetchRequests } from '../fetch/FetchRequests.tsx';
 import { AddFiles } from './AddFiles.tsx';
 import {
   closeTab,
@@ -74,6 +75,7 @@ export function TerminalTabs() {
       <Tabs.Content value={BROWSER} className="shells__content" tabIndex={-1}>
         <BrowserPane />
       </Tabs.Content>
+      <FetchRequests />
     </Tabs.Root>
   );
 }

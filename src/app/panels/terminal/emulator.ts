@@ -199,6 +199,7 @@ export class Emulator {
       record.kind !== 'editor' &&
       record.kind !== 'editor-closed' &&
       record.kind !== 'request' &&
+      record.fetch === undefined &&
       !(record.kind === 'typed' && this.unconfirmed.includes(record.text))
     );
   }
@@ -223,7 +224,8 @@ export class Emulator {
   private write({ kind, text }: OutputRecord): void {
     // The line editor clears the line on which it draws the prompt.
     if (kind === 'prompt' && this.isMidLine) this.terminal.write('\n');
-    if (kind !== 'request') this.isMidLine = (kind === 'stdout' || kind === 'stderr') && !text.endsWith('\n');
+    if (kind !== 'request' && !kind.startsWith('fetch'))
+      this.isMidLine = (kind === 'stdout' || kind === 'stderr') && !text.endsWith('\n');
     switch (kind) {
       case 'stdout':
         this.makeRoom(text);

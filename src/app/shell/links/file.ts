@@ -1,31 +1,44 @@
+import { sourceUrlOf } from '../../../protocol/fetch.ts';
 import { readScenarioText } from '../../../protocol/scenario-text.ts';
 import { MAX_FILE_BYTES, type SessionFile } from '../../../protocol/index.ts';
 import { store } from '../../state/index.ts';
 
-type Problem = 'elsewhere' | 'missing' | 'broken';
+/** With `dismissed`, the user has declined or has already seen an error. */
+type Problem = 'elsewhere' | 'missing' | 'broken' | 'dismissed';
 
 export const refuseFile = (problem: Problem, name: string): undefined =>
-  void store().tell({ tone: 'error', key: `link-file.${problem}`, params: { name } });
+  problem === 'dismissed'
+    ? undefined
+    : void store().tell({ tone: 'error', key: `link-file.${problem}`, params: { name } });
 
 /** Many hosts return their index page for a missing file. */
 export const isIndexPage = (text: string): boolean => /^\s*<!doctype html/i.test(text);
 
-/** Requests a file by a path that is relative to the page. */
-export async function fetchOwnFile(name: string): Promise<Response | Problem> {
+/**
+ * Requests a file by a URL, which may be relative to the page. Another host is contacted only after the user allows it,
+ * or if the caller passes `isAllowed` because the user just did.
+ */
+export async function fetchLinkedFile(name: string, isAllowed = false): Promise<Response | Problem> {
   const here = location.href.replace(/#.*$/, '');
   const url = URL.canParse(name, here) ? new URL(name, here) : undefined;
-  // The page never contacts other origins, and a link must not change that.
-  if (url?.origin !== location.origin) return 'elsewhere';
+  if (url?.origin !== location.origin) return fetchRemoteFile(url && sourceUrlOf(url.href), isAllowed);
   const response = await fetch(url).catch(() => undefined);
   return response?.ok ? response : 'missing';
 }
 
+async function fetchRemoteFile(url: string | undefined, isAllowed: boolean): Promise<Response | Problem> {
+  if (url === undefined) return 'elsewhere';
+  const { askAndFetch, fetchText } = await import('./remote-file.tsx');
+  const result = isAllowed ? await fetchText(url) : { text: await askAndFetch(url) };
+  return 'text' in result && result.text !== undefined ? new Response(result.text) : 'dismissed';
+}
+
 /**
- * Fetches a session or scenario file from the page's own origin, by a relative path such as `monday.json` or
- * `lessons/monday.yaml`. This keeps links short for long sessions. On failure, shows a notice and returns undefined.
+ * Fetches a session or scenario file by a URL, or by a relative path such as `lessons/monday.yaml`. This keeps links
+ * short for long sessions. On failure, shows a notice and returns undefined.
  */
 export async function sessionAt(name: string): Promise<SessionFile | undefined> {
-  const response = await fetchOwnFile(name);
+  const response = await fetchLinkedFile(name);
   if (typeof response === 'string') return refuseFile(response, name);
   const text = await response.text();
   if (isIndexPage(text)) return refuseFile('missing', name);

@@ -5,7 +5,7 @@ import type { LessonFiles } from '../lesson-editor/drafts.ts';
 import { filesInLink } from '../lesson-editor/link.ts';
 import { admit, refuse, textOf } from '../lesson-editor/open.ts';
 import { startLessonOnArrival } from './arrival.ts';
-import { fetchOwnFile, isIndexPage, refuseFile } from './file.ts';
+import { fetchLinkedFile, isIndexPage, refuseFile } from './file.ts';
 
 /** The cluster of a valid lesson, which starts once that cluster has loaded. */
 async function sessionOf(files: LessonFiles): Promise<SessionFile | undefined> {
@@ -35,20 +35,23 @@ async function boundedText({ body, headers }: Response, name: string): Promise<s
   return refuse('tooLarge');
 }
 
-/** NAME.ko.md is optional, so it is only requested for a page that is in Korean. */
+/** NAME.ko.md is optional, so it is only requested for a page that is in Korean, after NAME.md has arrived. */
 async function translationOf(name: string): Promise<string> {
   if (store().settings.getState().language !== 'ko') return '';
-  const path = name.replace(/\.md(?=$|\?)/i, '.ko.md');
-  const response = await fetchOwnFile(path);
+  // Only a path changes, never a host name that ends in .md.
+  const path = name.replace(/(?<!\/\/[^/]*)\.md(?=$|\?)/i, '.ko.md');
+  const response = await fetchLinkedFile(path, true);
   const text = typeof response === 'string' ? undefined : await boundedText(response, path).catch(() => undefined);
   return text === undefined || isIndexPage(text) ? '' : text;
 }
 
-/** Opens a lesson file from the page's own origin. On failure, shows a notice or the editor and returns undefined. */
+/** Opens a lesson file by its URL. On failure, shows a notice or the editor and returns undefined. */
 export async function lessonAt(name: string): Promise<SessionFile | undefined> {
-  const [response, translation] = await Promise.all([fetchOwnFile(name), translationOf(name)]);
+  const response = await fetchLinkedFile(name);
   if (typeof response === 'string') return refuseFile(response, name);
   const source = await boundedText(response, name).catch(() => refuseFile('missing', name));
   if (source === undefined) return undefined;
-  return isIndexPage(source) ? refuseFile('missing', name) : sessionOf({ source, translation });
+  return isIndexPage(source)
+    ? refuseFile('missing', name)
+    : sessionOf({ source, translation: await translationOf(name) });
 }

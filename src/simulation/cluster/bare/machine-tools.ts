@@ -2,7 +2,7 @@ import { MOST_WHOLE_NODES } from '../../../protocol/fleet.ts';
 import { Client } from '../../client-go/index.ts';
 import { EtcdDisk } from '../../components/etcd/index.ts';
 import type { KubeadmContext, MachineDirectory } from '../../components/kubeadm/index.ts';
-import { runKubectl } from '../../components/kubectl/index.ts';
+import { type KubectlContext, runKubectl } from '../../components/kubectl/index.ts';
 import type { Actor, Machine, Process } from '../../engine/index.ts';
 import { hostAddress, machineFiles } from '../../linux/index.ts';
 import { coreDnsManifest } from '../../userland/coredns/manifest.ts';
@@ -20,14 +20,18 @@ import type { Reached } from '../node-tools/units.ts';
 import { runOn } from './machine-process.ts';
 
 /** What is installed on the cluster's machines besides the tools of every system. */
-export function machineTools(cluster: Reached, machine: Machine): readonly (readonly [string, Tool])[] {
+export function machineTools(
+  cluster: Reached,
+  machine: Machine,
+  download: KubectlContext['download'],
+): readonly (readonly [string, Tool])[] {
   if (!cluster.assembly.residents) writeKubeletFiles(machine);
   const run =
     (name: string, program: (self: Actor, call: ToolCall) => Process<number>): Tool =>
     (call) =>
       runOn(cluster.engine, machine, name, (self) => program(self, call));
   return [
-    ['kubectl', run('kubectl', (self, call) => kubectl(cluster, self, call))],
+    ['kubectl', run('kubectl', (self, call) => kubectl(cluster, self, call, download))],
     ...nodeTools(cluster, machine),
     ...(cluster.assembly.residents
       ? [['kubeadm', run('kubeadm', (self, call) => kubeadm(cluster, self, call))] as const]
@@ -49,7 +53,12 @@ function* kubeadm(cluster: Reached, self: Actor, call: ToolCall): Process<number
 }
 
 /** With the kubeconfig that its user has: on bare machines there is none before `kubeadm init`, and then it is root's to say where. */
-function* kubectl({ assembly }: Reached, self: Actor, call: ToolCall): Process<number> {
+function* kubectl(
+  { assembly }: Reached,
+  self: Actor,
+  call: ToolCall,
+  download: KubectlContext['download'],
+): Process<number> {
   const { files } = call;
   const found = findKubeconfig(call, assembly);
   if ('error' in found) return (call.err(`${found.error}\n`), 1);
@@ -59,14 +68,19 @@ function* kubectl({ assembly }: Reached, self: Actor, call: ToolCall): Process<n
     qps: 50,
     burst: 300,
   });
+  const notes = new Set<string>();
   const context = {
     client,
+    download,
+    onNote: (note: string) => void notes.add(note),
     canListen: true,
     ...found,
     ...kubectlPlace(call, files),
   };
   const stdin = call.input.isTerminal ? undefined : yield* readAll(call.input);
-  return (yield* runKubectl(context, call.words.slice(1), stdin)).exitCode;
+  const { exitCode } = yield* runKubectl(context, call.words.slice(1), stdin);
+  for (const note of notes) call.err(`${note}\n`);
+  return exitCode;
 }
 
 function contextOf(cluster: Reached, self: Actor, call: ToolCall): KubeadmContext {

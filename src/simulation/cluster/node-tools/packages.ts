@@ -1,5 +1,4 @@
 import { compareStrings } from '../../apimachinery/equality.ts';
-import type { ProgramIo } from '../../contracts/programs.ts';
 import type { Machine, Process } from '../../engine/index.ts';
 import { machineFiles } from '../../linux/index.ts';
 import { readAll, type ToolCall } from '../../userland/terminal/index.ts';
@@ -100,22 +99,3 @@ export const kubelet = (call: ToolCall): number =>
   call.words[1] === '--version'
     ? (call.out(`Kubernetes v${KUBERNETES.split('-')[0]}\n`), 0)
     : unsupported(call, 'running the kubelet by hand', 'Use systemctl start kubelet.');
-
-const RELEASE_KEY = `-----BEGIN PGP PUBLIC KEY BLOCK-----
-
-This is a placeholder for the signing key of pkgs.k8s.io.
------END PGP PUBLIC KEY BLOCK-----
-`;
-
-/** Makes the simulated pkgs.k8s.io return a signing key, where other public sites return a placeholder page. */
-export const withReleaseKey = <Network extends Pick<ProgramIo, 'request'>>(network: Network): Network => ({
-  ...network,
-  *request(...args: Parameters<ProgramIo['request']>) {
-    const [, , , path, , , headers] = args;
-    const answer = yield* network.request(...args);
-    const isKey = headers?.host === 'pkgs.k8s.io' && path.endsWith('/Release.key');
-    return isKey && answer.outcome === 'open' && answer.isPublic
-      ? { ...answer, http: { status: 200, body: RELEASE_KEY } }
-      : answer;
-  },
-});

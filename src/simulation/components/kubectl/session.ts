@@ -2,6 +2,7 @@ import type { KubeObject } from '../../apimachinery/meta.ts';
 import type { ApiRequest, ApiResponse, Credential, NonResourceResponse } from '../../apimachinery/request.ts';
 import { isStatusFailure, type Status } from '../../apimachinery/status.ts';
 import { type Client, type RequestOptions, type WatchAnswer } from '../../client-go/index.ts';
+import type { Download } from '../../contracts/downloads.ts';
 import type { Process } from '../../engine/index.ts';
 import type { Mapping } from './arguments/mapping.ts';
 import type { Keyboard } from './interact.ts';
@@ -34,8 +35,8 @@ export interface KubectlContext {
   readonly readFile?: (path: string) => string | undefined;
   /** The names of the files in a folder, or undefined when it is none. */
   readonly listFiles?: (path: string) => readonly string[] | undefined;
-  /** What stands at an address in the Internet; undefined: nothing. */
-  readonly download?: (url: string) => string | undefined;
+  /** Gets the file at a URL. */
+  readonly download?: (url: string) => Process<Download>;
   /** The whole path of a folder, for messages. */
   readonly absolutePath?: (path: string) => string;
   readonly writeFile?: (path: string, text: string) => void;

@@ -14,13 +14,14 @@ interface MetricsServerOptions {
   readonly kubelet: (node: string) => Actor | undefined;
 }
 
+const METRICS_GROUP = 'metrics.k8s.io';
 const ANSWER_US = 300;
 const MAX_LISTED = 200;
 
 /**
  * metrics-server: asks every kubelet each 15 s and serves metrics.k8s.io/v1beta1 to kube-apiserver, as service `api`.
- * Differs: metrics-server is a process on the first control plane machine and stops with it. It isn't a Deployment in
- * kube-system. Scraping an idle cluster takes one message per node.
+ * Differs: the metrics-server that a cluster starts with is a process on the first control plane machine, not a
+ * Deployment. One installed from its URL runs in a pod and ignores its flags. Scraping an idle cluster takes one message per node.
  */
 export function metricsServerProgram({ server, kubelet }: MetricsServerOptions): Program {
   return function* (self: Actor): Process<void> {
@@ -46,6 +47,18 @@ export function metricsServerProgram({ server, kubelet }: MetricsServerOptions):
     yield* scraper.run();
   };
 }
+
+/** metrics-server in a pod. It serves metrics.k8s.io, by its entry in `aggregated`, for as long as it runs. */
+export const metricsServerInPod = (options: MetricsServerOptions, aggregated: Map<string, () => Actor>): Program =>
+  function* (self) {
+    const own = (): Actor => self;
+    aggregated.set(METRICS_GROUP, own);
+    try {
+      yield* metricsServerProgram(options)(self);
+    } finally {
+      if (aggregated.get(METRICS_GROUP) === own) aggregated.delete(METRICS_GROUP);
+    }
+  };
 
 function inspect({ nodes, containers, pods, scrapedAtUs, answered, asked }: Scraper): MetricsServerInspection {
   const busiest = [...pods]

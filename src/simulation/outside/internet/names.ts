@@ -24,7 +24,7 @@ export class PublicNames {
     const [type = 'A', full = '.'] = question.toLowerCase().split(' ');
     const name = full.replace(/\.$/, '');
     if (name.endsWith('.in-addr.arpa')) return this.reverse(full, name);
-    const ip = known.get(name) ?? embeddedAddress(name) ?? (exists(name) ? addressOf(name) : undefined);
+    const ip = known.get(name) ?? embeddedAddress(name) ?? (isPublicName(name) ? addressOf(name) : undefined);
     if (ip === undefined) return NOBODY;
     this.asked.set(ip, name);
     return { code: 'NOERROR', records: type === 'a' ? [{ name: full, type: 'A', value: ip }] : [] };
@@ -47,7 +47,8 @@ export class PublicNames {
 const embeddedAddress = (name: string): string | undefined =>
   /(?:^|[.-])((?:\d{1,3}[.-]){3}\d{1,3})\.(?:sslip|nip)\.io$/.exec(name)?.[1].replaceAll('-', '.');
 
-function exists(name: string): boolean {
+/** Whether a lowercase name is well formed and under a public top-level domain. */
+export function isPublicName(name: string): boolean {
   const labels = name.split('.');
   const last = labels.at(-1)!;
   return (

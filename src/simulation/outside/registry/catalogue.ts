@@ -174,6 +174,13 @@ export const catalogue: readonly CatalogueEntry[] = [
     startUpUs: ms(100),
   },
   {
+    repository: 'registry.k8s.io/metrics-server/metrics-server',
+    tags: /^v0\.\d\.\d$/,
+    base: scratch,
+    sizes: [[any, 19 * MB]],
+    startUpUs: ms(100),
+  },
+  {
     repository: 'registry.k8s.io/etcd',
     tags: /^3\.\d\.\d{1,2}-\d$/,
     base: scratch,

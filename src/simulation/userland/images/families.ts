@@ -23,6 +23,7 @@ import type { Family } from './image.ts';
 import { kubectlImage, kubernetesTools } from './kubectl.ts';
 import { isKnownServer, knownServer } from './known-servers.ts';
 import { memcached } from './memcached.ts';
+import { metricsServer } from './metrics-server.ts';
 import { mongo } from './mongo.ts';
 import { mongoExpress } from './mongo-express.ts';
 import { mariadb, mysql } from './mysql.ts';
@@ -42,6 +43,7 @@ import { wordpress } from './wordpress.ts';
 /** Images by the last part of their repository's name, except the basic ones in find.ts. */
 export const families: ReadonlyMap<string, Family> = new Map<string, Family>([
   ['flannel', flannel],
+  ['metrics-server', metricsServer],
   ['nginx-slim', nginx],
   ['nginx-unprivileged', nginxUnprivileged],
   ['httpd', httpd],

@@ -12,6 +12,7 @@ export function* ask({ io }: ScriptSurroundings, url: string): Run<{ readonly st
   const { host, port } = target;
   const reached = yield* reach(io, target, PATIENCE_US, { agent: 'node' }, () => {});
   if (reached === 'unresolved') throw failure('Error', `getaddrinfo ENOTFOUND ${host}`, { code: 'ENOTFOUND' });
+  if ('error' in reached) throw failure('Error', reached.error);
   if ('failed' in reached) {
     const code = { refused: 'ECONNREFUSED', 'no-route': 'EHOSTUNREACH', timeout: 'ETIMEDOUT' }[reached.failed];
     throw failure('Error', `connect ${code} ${reached.ip}:${port}`, { code });

@@ -55,7 +55,7 @@ export class Browser {
     const reached = yield* request;
     if (reached === 'unresolved') return end({ error: reached });
     if ('failed' in reached) return end({ error: reached.failed });
-    if (!reached.http) return end({ error: 'empty' });
+    if ('error' in reached || !reached.http) return end({ error: 'empty' });
     if (target.secure && !reached.secure) return end({ error: 'tls' });
     const { status, body, location } = reached.http;
     if (location !== undefined && status >= 300 && status < 400) {

@@ -1,5 +1,6 @@
+import type { Download } from '../../contracts/downloads.ts';
 import type { ProgramIo } from '../../contracts/programs.ts';
-import type { Actor } from '../../engine/index.ts';
+import type { Actor, Process } from '../../engine/index.ts';
 import type { Tool } from '../tools/call.ts';
 import { curl } from '../tools/curl.ts';
 import type { NetworkIo } from '../tools/network-io.ts';
@@ -15,15 +16,17 @@ export interface NetworkOptions {
   readonly hosts: () => string;
   /** The one that knows the names of the Internet. */
   readonly nameServer: string;
+  readonly download?: (url: string) => Process<Download>;
 }
 
 /** The network and the name lookup of a machine that has these files. */
 export function networkIo(
-  { actor, request, hosts, nameServer }: NetworkOptions,
+  { actor, request, hosts, nameServer, download }: NetworkOptions,
   files: Parameters<Tool>[0]['files'],
 ): NetworkIo {
   return {
     request,
+    download: download as NetworkIo['download'],
     nowUs: () => actor.engine.nowUs,
     why: (reason, params) => actor.why(reason, '', params),
     spec: { image: 'ubuntu' },

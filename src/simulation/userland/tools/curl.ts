@@ -1,3 +1,4 @@
+import type { Download } from '../../contracts/downloads.ts';
 import type { HttpAnswer, ProgramMain, RequestHeaders } from '../../contracts/programs.ts';
 import type { NetworkCall, NetworkIo } from './network-io.ts';
 import { optionsOf } from './options.ts';
@@ -83,6 +84,7 @@ function* transfer(call: NetworkCall, next: string | undefined, turnsLeft: numbe
     return io.nowUs() - beganUs >= limit * SECOND_US
       ? fail(28, `Resolving timed out after ${afterMs} milliseconds`)
       : fail(6, `Could not resolve host: ${target.host}`);
+  if ('error' in reached) return notFetched(call, target, reached);
   if ('failed' in reached) {
     if (reached.failed === 'timeout' && limit * SECOND_US < CONNECT_US)
       return fail(28, `Connection timed out after ${afterMs} milliseconds`);
@@ -97,11 +99,23 @@ function* transfer(call: NetworkCall, next: string | undefined, turnsLeft: numbe
   if (target.secure && !reached.isPublic && !options.has('k') && !options.has('insecure') && !options.has('cacert'))
     return fail(60, 'SSL certificate problem: unable to get local issuer certificate');
   const { location } = reached.http;
+  if (reached.note !== undefined) err(`${reached.note}\n`);
   if (location !== undefined && (options.has('L') || options.has('location')))
     return turnsLeft === 0
       ? fail(47, `Maximum (${MOST_TURNS}) redirects followed`)
       : yield* transfer(call, location, turnsLeft - 1);
   return received(reached.http, target, options, call, fail);
+}
+
+/** Fails even without `-f` and prints even with `-s`, because an empty file or pipe would hide the cause. */
+function notFetched(
+  { err }: NetworkCall,
+  { host }: Target,
+  { error, status }: Extract<Download, { error: string }>,
+): number {
+  const [code, text] =
+    status === undefined ? [7, `Failed to fetch from ${host}`] : [22, `The requested URL returned error: ${status}`];
+  return after(err, `curl: (${code}) ${text}\n${error}\n`, code);
 }
 
 /** `--resolve shop.example:80:172.18.0.4`: for that port the name has this address, as if /etc/hosts said so. */
@@ -130,8 +144,9 @@ function received(
   const isNamedByUrl = options.has('O') || options.has('remote-name');
   const file = isNamedByUrl ? path.replace(/\?.*/, '').split('/').at(-1) : (options.get('o') ?? options.get('output'));
   if (file === '') return fail(23, 'Failed to extract a filename to use for storage');
-  if (file === undefined) out(text);
-  else io.files.write(call.path(file), text, false);
+  if (file === undefined || file === '-') out(text);
+  else if (file !== '/dev/null' && io.files.write(call.path(file), text, false) !== undefined)
+    return fail(23, `Failure writing output to destination ${file}`);
   const format = options.get('w') ?? options.get('write-out');
   if (format !== undefined) out(writeOut(format, String(status), String(body.length), location));
   return 0;

@@ -1,9 +1,12 @@
-import type { ProgramFiles, ProgramIo } from '../../contracts/programs.ts';
+import type { Download } from '../../contracts/downloads.ts';
+import type { ProgramFiles, ProgramIo, ProgramWait } from '../../contracts/programs.ts';
 import type { ToolCall } from './call.ts';
 
 /** What a client of servers needs of the machine or the container in which it runs. */
 export interface NetworkIo extends Pick<ProgramIo, 'request' | 'nowUs' | 'why'> {
   readonly files: Pick<ProgramFiles, 'read' | 'write'>;
+  /** Gets a file from the real Internet. Containers don't have this. */
+  readonly download?: (url: string) => Generator<ProgramWait, Download, unknown>;
   readonly spec: { readonly image: string };
 }
 

@@ -1,3 +1,4 @@
+import type { Download } from '../../contracts/downloads.ts';
 import type { HttpAnswer, ProgramWait, RequestHeaders } from '../../contracts/programs.ts';
 import type { NetworkIo } from './network-io.ts';
 import { resolve, usesMusl } from './resolver.ts';
@@ -39,7 +40,15 @@ export function after(print: (text: string) => void, text: string, code: number)
 }
 
 type Reached =
-  | { readonly ip: string; readonly http: HttpAnswer | undefined; readonly secure: boolean; readonly isPublic: boolean }
+  | {
+      readonly ip: string;
+      readonly http: HttpAnswer | undefined;
+      readonly secure: boolean;
+      readonly isPublic: boolean;
+      /** Says that the response is a built-in file. */
+      readonly note?: string | undefined;
+    }
+  | Extract<Download, { error: string }>
   | { readonly ip: string; readonly failed: 'refused' | 'no-route' | 'timeout' }
   | 'unresolved';
 
@@ -89,6 +98,13 @@ export function* reach(
   );
   if (answer.outcome !== 'open') return { ip, failed: answer.outcome };
   const { http, secure = false, isPublic = false } = answer;
+  // A site's home page stays simulated, because people request it to test the connection.
+  if (isPublic && io.download && target.path !== '/') {
+    if (!/^(GET|HEAD)$/.test(headers.method ?? 'GET'))
+      return { error: `Kubeglass doesn't send ${headers.method} requests to the Internet. It only fetches files.` };
+    const file = yield* io.download(`${target.secure ? 'https' : 'http'}://${target.place}${target.path}`);
+    return 'error' in file ? file : { ip, http: { status: 200, body: file.text }, secure, isPublic, note: file.note };
+  }
   if (isPublic) io.why('internet.stood-in', { host: target.host });
   return { ip, http, secure, isPublic };
 }

@@ -24,6 +24,7 @@ const headersOf = (words: readonly string[]): RequestHeaders => {
   const headers = headersIn(words);
   return {
     agent: 'Wget',
+    ...(words.some((word) => word.startsWith('--post-')) ? { method: 'POST' } : {}),
     ...(host === undefined ? {} : { host }),
     ...(token === undefined ? {} : { token }),
     ...(headers === undefined ? {} : { headers }),
@@ -52,6 +53,14 @@ function* fetch(call: NetworkCall, next: string | undefined, turnsLeft: number):
   const shown = (ip: string): void => say(`Connecting to ${target.place} (${ip}:${target.port})\n`);
   const reached = yield* reach(io, target, seconds * SECOND_US, headersOf(words), shown);
   if (reached === 'unresolved') return after(err, `wget: bad address '${target.place}'\n`, 1);
+  if ('error' in reached) {
+    const { status, error } = reached;
+    const what =
+      status === undefined
+        ? `can't fetch from ${target.host}`
+        : `server returned error: HTTP/1.1 ${status} ${reason(status)}`;
+    return after(err, `wget: ${what}\n${error}\n`, 1);
+  }
   if ('failed' in reached) {
     const late = reached.failed === 'timeout' && seconds * SECOND_US < CONNECT_US;
     return after(
@@ -71,6 +80,7 @@ function* fetch(call: NetworkCall, next: string | undefined, turnsLeft: number):
   if (target.secure && !options.has('no-check-certificate'))
     say('wget: note: TLS certificate validation not implemented\n');
   const { status, body, location } = reached.http;
+  if (reached.note !== undefined) err(`${reached.note}\n`);
   if (options.has('S') || options.has('server-response'))
     err(`  HTTP/1.1 ${status} ${reason(status)}\n  Content-Length: ${body.length}\n  Connection: close\n  \n`);
   if (location !== undefined)

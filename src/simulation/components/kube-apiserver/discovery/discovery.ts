@@ -19,6 +19,7 @@ const HANDLE_US = 60;
 /** Answers what is asked about the server itself: what it serves, whether it is well, which version it is. */
 export class Discovery {
   private known: readonly ServedGroup[] = [];
+  private aggregatedCount = 0;
   private knownGeneration = -1;
   private readonly specs = new Map<string, object>();
   private readonly server: ApiServer;
@@ -39,7 +40,9 @@ export class Discovery {
 
   private get groups(): readonly ServedGroup[] {
     const { resources } = this.server;
-    if (resources.generation !== this.knownGeneration) {
+    const aggregatedCount = this.server.options.aggregated?.size ?? 0;
+    if (resources.generation !== this.knownGeneration || aggregatedCount !== this.aggregatedCount) {
+      this.aggregatedCount = aggregatedCount;
       this.known = servedGroups(
         resources.kinds(),
         aggregatedResources.filter(({ group }) => this.server.options.aggregated?.has(group)),

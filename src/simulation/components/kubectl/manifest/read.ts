@@ -63,7 +63,11 @@ function* filesOf(session: Session, flags: Flags): Process<File[]> {
   const folder = flags.text('kustomize');
   if (folder !== '' && flags.list('filename').length > 0) fail('only one of -f or -k can be specified');
   refuseMissing(session, flags.list('filename'));
-  const files = flags.list('filename').flatMap((path) => filesAt(session, path, flags.bool('recursive')));
+  const files: File[] = [];
+  for (const path of flags.list('filename'))
+    files.push(
+      ...(ADDRESS.test(path) ? [yield* download(session, path)] : filesAt(session, path, flags.bool('recursive'))),
+    );
   if (folder === '') return files;
   const { kustomize } = yield* kustomizeModule.load();
   return [...files, { source: folder, text: kustomize(session, folder) }];
@@ -84,16 +88,22 @@ function refuseMissing({ context }: Session, paths: readonly string[]): void {
 const ADDRESS = /^https?:\/\//;
 
 /** Source: cli-runtime resource/visitor.go, readHttpWithRetries. */
-function download({ context }: Session, url: string): File {
-  const text = context.download?.(url);
-  if (text !== undefined) return { source: url, text };
-  return fail(`unable to read URL "${url}", server reported 404 Not Found, status code=404
-The simulated cluster has no internet access. Paste the file's text into the Manifest panel, or pipe it to kubectl apply -f -`);
+function* download({ context }: Session, url: string): Process<File> {
+  const file = context.download ? yield* context.download(url) : { error: 'Use a local file instead.' };
+  if ('error' in file) {
+    const { status, error } = file;
+    const reported =
+      status === undefined ? '' : `, server reported ${status}${STATUS_TEXTS[status] ?? ''}, status code=${status}`;
+    return fail(`unable to read URL "${url}"${reported}\n${error}`);
+  }
+  if (file.note !== undefined) context.onNote?.(file.note);
+  return { source: url, text: file.text };
 }
+
+const STATUS_TEXTS: Readonly<Record<number, string>> = { 401: ' Unauthorized', 403: ' Forbidden', 404: ' Not Found' };
 
 function filesAt(session: Session, path: string, recursive: boolean): File[] {
   if (path === '-') return [{ source: 'STDIN', text: session.stdin ?? '' }];
-  if (ADDRESS.test(path)) return [download(session, path)];
   const text = session.context.readFile?.(path);
   if (text !== undefined) return [{ source: path, text }];
   const folder = session.context.listFiles?.(path);
