@@ -320,7 +320,6 @@ export class Terminals {
       canListen: true,
       ...found,
       ...kubectlPlace(call, home),
-      writeFile: (path: string, text: string) => void writeWithFolders(home, call.path(path), text),
       edit: (text: string) => edited(own, text),
       ...(call.input.isTerminal
         ? {

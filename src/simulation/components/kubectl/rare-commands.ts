@@ -24,6 +24,8 @@ import { top } from './commands/top.ts';
 import { version } from './commands/version.ts';
 import { wait } from './commands/wait.ts';
 
+export { helpOf } from './help/help.ts';
+
 /** The verbs that are loaded when one of them is first used. */
 export const rareCommands: readonly Command[] = [
   alpha,

@@ -10,7 +10,6 @@ import { commands } from './commands.ts';
 import { fail, KubectlError } from './errors.ts';
 import { causeOf } from './record.ts';
 import { type KubectlContext, type Problem, Session } from './session.ts';
-import { helpOf } from './help.ts';
 import { rareCommandsModule } from './lazy.ts';
 import { suggestions } from './suggestions.ts';
 
@@ -47,10 +46,11 @@ export function* runKubectl(context: KubectlContext, argv: readonly string[], st
     );
     session.err(line.flags.complaints());
     session.cause = causeOf(path, line);
-    if (line.flags.bool('help')) session.line(helpOf(command, path));
-    else if (!command.run) withoutSubcommand(session, command, path, line.args);
+    if (line.flags.bool('help')) yield* printHelp(session, command, path);
+    else if (!command.run) yield* withoutSubcommand(session, command, path, line.args);
     else {
       checkRequired(command, line);
+      checkSimulated(command, line);
       const args = command.takesDashed || !line.dashed ? line.args : [...line.args, ...line.dashed];
       yield* command.run(session, { args, dashed: line.dashed, flags: line.flags, path });
     }
@@ -75,9 +75,18 @@ const resultOf = (session: Session, exitCode: number): KubectlResult => ({
   problems: session.problems,
 });
 
-function withoutSubcommand(session: Session, command: Command, path: string, args: readonly string[]): void {
+function* printHelp(session: Session, command: Command, path: string): Process<void> {
+  session.line((yield* rareCommandsModule.load()).helpOf(command, path));
+}
+
+function checkSimulated(command: Command, { flags }: ParsedLine): void {
+  for (const { name, isRejected, fallback } of command.flags ?? [])
+    if (isRejected && flags.text(name) !== fallback) fail(`--${name} is not simulated. Run the command without it.`);
+}
+
+function* withoutSubcommand(session: Session, command: Command, path: string, args: readonly string[]): Process<void> {
   if (args.length > 0) fail(`unknown command "${args.join(' ')}"\nSee '${path} -h' for help and examples`);
-  session.line(helpOf(command, path));
+  yield* printHelp(session, command, path);
   if (!command.helpIsAnswer) throw new KubectlError('', 1);
 }
 
@@ -103,9 +112,11 @@ function inContext(context: KubectlContext, command: Command, chosen: string): K
 function checkEntries(context: KubectlContext, command: Command, { flags }: ParsedLine): void {
   const asked = (name: string): string =>
     command.offline || command.flags?.some((own) => own.name === name) ? '' : flags.text(name);
-  const [user, cluster] = [asked('user'), asked('cluster')];
-  if (user === '' && cluster === '') return;
+  const [user, cluster, server] = [asked('user'), asked('cluster'), asked('server')];
+  if (user === '' && cluster === '' && server === '') return;
   const config = readKubeconfig(context);
+  if (server !== '' && !config.clusters.some((entry) => entry.cluster['server'] === server))
+    fail("--server with an address that isn't in the kubeconfig is not simulated. Run the command without it.");
   if (user !== '' && !config.users.some(({ name }) => name === user)) fail(`auth info ${quote(user)} does not exist`);
   if (cluster !== '' && !config.clusters.some(({ name }) => name === cluster))
     fail(`no server found for cluster ${quote(cluster)}`);
@@ -161,11 +172,15 @@ interface Found {
 /** Global flags may stand before the verb: the first word that is neither a flag nor a flag's value is the verb. */
 function* find(argv: readonly string[]): Process<Found> {
   const at = verbIndex(argv);
-  if (at < 0)
-    throw new KubectlError(
-      'kubectl controls the Kubernetes cluster manager.\n\n Find more information at: https://kubernetes.io/docs/reference/kubectl/',
-      0,
-    );
+  if (at < 0) {
+    const subcommands = [...commands, ...(yield* rareCommandsModule.load()).rareCommands];
+    return {
+      command: { name: 'kubectl', subcommands, helpIsAnswer: true, offline: true },
+      path: 'kubectl',
+      rest: argv,
+    };
+  }
+  if (argv[at] === 'help') return yield* find([...argv.slice(0, at), ...argv.slice(at + 1), '--help']);
   const command = named(commands, argv[at]) ?? named((yield* rareCommandsModule.load()).rareCommands, argv[at]);
   if (!command) throw unknown(argv[at]);
   const rest = [...argv.slice(0, at), ...argv.slice(at + 1)];

@@ -39,7 +39,8 @@ export interface KubectlContext {
   readonly download?: (url: string) => Process<Download>;
   /** The whole path of a folder, for messages. */
   readonly absolutePath?: (path: string) => string;
-  readonly writeFile?: (path: string, text: string) => void;
+  /** Also creates the file's folders. Returns the reason if it fails. */
+  readonly writeFile?: (path: string, text: string) => string | undefined;
   /** Opens a text in the person's editor and answers what it has become; absent: there is no editor. May be a process that waits. */
   readonly edit?: (text: string) => string | Process<string>;
   /** What a person types meanwhile; absent: nobody sits there. */

@@ -12,9 +12,12 @@ export interface Flag {
   readonly required?: boolean;
   /** What is said whenever it is used. */
   readonly deprecated?: string;
+  /** It isn't simulated, so any value but the default is an error. */
+  readonly isRejected?: boolean;
 }
 
 export const required = (flag: Flag): Flag => ({ ...flag, required: true });
+export const rejected = (flag: Flag): Flag => ({ ...flag, isRejected: true });
 
 export const text = (name: string, short?: string, fallback = ''): Flag => ({ name, short, kind: 'text', fallback });
 export const texts = (name: string, short?: string): Flag => ({ name, short, kind: 'texts' });

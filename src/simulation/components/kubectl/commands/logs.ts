@@ -11,7 +11,7 @@ import { fail, failWith, usage } from '../errors.ts';
 import { selectorFromLabelSelector } from '../../../apimachinery/labels.ts';
 import { placeOf, type Session } from '../session.ts';
 
-interface LogAnswer {
+export interface LogAnswer {
   readonly lines: readonly { readonly atUs: number; readonly text: string }[];
 }
 
@@ -82,7 +82,7 @@ function* podsOf(session: Session, { args, flags, path }: Invocation): Process<r
     );
   if (isStatusFailure(object)) return failWith(object);
   if (mapping.kind === 'Pod') return [object as KubeObject];
-  return yield* ownPods(session, mapping, object as KubeObject);
+  return yield* ownPods(session, mapping, object as KubeObject, flags.bool('all-pods'));
 }
 
 function* matching(session: Session, labelSelector: string): Process<readonly KubeObject[]> {
@@ -92,7 +92,7 @@ function* matching(session: Session, labelSelector: string): Process<readonly Ku
   return pods as readonly KubeObject[];
 }
 
-function* ownPods(session: Session, mapping: Mapping, owner: KubeObject): Process<readonly KubeObject[]> {
+function* ownPods(session: Session, mapping: Mapping, owner: KubeObject, all: boolean): Process<readonly KubeObject[]> {
   const selector =
     mapping.kind === 'Service' || mapping.kind === 'ReplicationController'
       ? { matchLabels: owner.spec.selector }
@@ -102,6 +102,7 @@ function* ownPods(session: Session, mapping: Mapping, owner: KubeObject): Proces
       `cannot get the logs from *${mapping.version}.${mapping.kind}: selector for *${mapping.version}.${mapping.kind} not implemented`,
     );
   const pods = yield* matching(session, selectorFromLabelSelector(selector).toString());
+  if (all) return pods;
   if (pods.length > 1) session.err(`Found ${pods.length} pods, using pod/${pods[0].metadata.name}\n`);
   return pods.slice(0, 1);
 }
@@ -133,7 +134,7 @@ function* printLog(session: Session, flags: Flags, pod: KubeObject, container: s
     for (const { atUs, text: line } of lines) {
       if (atUs <= printedUs) continue;
       session.line(
-        `${flags.bool('prefix') ? `[pod/${pod.metadata.name}/${container}] ` : ''}${flags.bool('timestamps') ? `${formatMicroTime(atUs)} ` : ''}${line}`,
+        `${flags.bool('prefix') || flags.bool('all-pods') ? `[pod/${pod.metadata.name}/${container}] ` : ''}${flags.bool('timestamps') ? `${formatMicroTime(atUs)} ` : ''}${line}`,
       );
     }
     printedUs = Math.max(printedUs, lines.at(-1)?.atUs ?? 0);

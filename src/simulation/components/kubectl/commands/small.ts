@@ -1,7 +1,7 @@
 import { bool } from '../arguments/flags.ts';
 import type { Command } from '../command.ts';
 import { fail, usage } from '../errors.ts';
-import { helpOfGlobals } from '../help.ts';
+import { helpOfGlobals } from '../help/help.ts';
 
 /** What has no meaning without a shell's own completion. Source: kubectl cmd/completion. */
 export const completion: Command = {
