@@ -1,5 +1,6 @@
 import type { KubeList, KubeObject } from '../apimachinery/meta.ts';
 import type { ApiQuery, WatchEvent } from '../apimachinery/request.ts';
+import type { Status } from '../apimachinery/status.ts';
 import { Future, type MessageKind, type Process, type RandomStream, type Stream } from '../engine/index.ts';
 import { isConnectionFailure, isFailure, type ResourceClient } from './client.ts';
 
@@ -10,6 +11,7 @@ export interface ReflectorTarget<T> {
   apply(event: WatchEvent<T>): void;
 }
 
+const MAX_ERRORS = 20;
 const BACKOFF_INITIAL_US = 800_000;
 const BACKOFF_MAX_US = 30_000_000;
 
@@ -68,7 +70,7 @@ export class Reflector<T extends KubeObject> {
       query: { ...this.query, resourceVersion: '0' },
       kind: this.kind,
     });
-    if (isFailure(list)) return false;
+    if (isFailure(list)) return (this.report(list), false);
     const items = (list as KubeList<T>).items;
     this.resourceVersion = list.metadata.resourceVersion ?? '';
     yield* this.target.replace(items);
@@ -81,6 +83,7 @@ export class Reflector<T extends KubeObject> {
     const answer = yield* this.resource.watch(this.namespace, { query, kind: this.kind });
     if (isFailure(answer)) {
       if (!isConnectionFailure(answer) && answer.code === 410) this.resourceVersion = '';
+      else this.report(answer);
       return yield* this.backOff();
     }
     const ended = new Future<string>();
@@ -89,6 +92,16 @@ export class Reflector<T extends KubeObject> {
     yield ended;
     if (this.resource.client.actor.engine.nowUs - startedUs > 10_000_000) this.backoffUs = BACKOFF_INITIAL_US;
     yield* this.backOff();
+  }
+
+  private report({ message = '' }: Status): void {
+    const {
+      client: { actor },
+      resource: { resource },
+    } = this.resource;
+    const errors = (actor.watchErrors ??= []);
+    if (errors.push({ atUs: actor.engine.nowUs, resource, message }) > MAX_ERRORS) errors.shift();
+    actor.onLog?.('watch-failed', resource, { message });
   }
 
   private follow(stream: Stream, ended: Future<string>): void {

@@ -45,7 +45,7 @@ import { nslookupOn } from './node-tools/network.ts';
 import { processTable } from './node-tools/processes.ts';
 import { minikubeTool } from './minikube.ts';
 import { runKubectl } from './run-kubectl.ts';
-import { writeFiles, writeWithFolders } from './write-files.ts';
+import { writeFiles } from './write-files.ts';
 
 /** Of what a command printed, its answer holds so many characters. */
 const MAX_ANSWER = 1_000_000;

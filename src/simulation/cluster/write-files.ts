@@ -4,7 +4,7 @@ import { type Home, HOME } from '../userland/terminal/index.ts';
 const SUCCESSES: readonly string[] = ['created', 'overwritten', 'unchanged'];
 
 /** Writes a file at an absolute path and creates its folders. Returns the reason if it fails. */
-export function writeWithFolders(home: Home, path: string, text: string): string | undefined {
+function writeWithFolders(home: Home, path: string, text: string): string | undefined {
   for (let at = path.indexOf('/', 1); at > 0; at = path.indexOf('/', at + 1)) home.makeDirectory(path.slice(0, at));
   return home.write(path, text);
 }

@@ -7,6 +7,12 @@ import type { Runnable } from './queue.ts';
 import type { Route } from './route.ts';
 import type { MessageKind, SpanId } from './trace.ts';
 
+interface WatchError {
+  readonly atUs: number;
+  readonly resource: string;
+  readonly message: string;
+}
+
 /** A computer. Without power nothing on it runs, answers or remembers anything that is not on its disk. */
 export class Machine {
   powered = true;
@@ -73,6 +79,8 @@ export class Actor {
   onStart: (() => void) | undefined;
   /** Told of each `why`, and of other events that belong in a log. */
   onLog: ((key: string, about: string, params?: Readonly<Record<string, unknown>>) => void) | undefined;
+  /** Its latest failures to list or watch a resource, oldest first, for its log. */
+  watchErrors: WatchError[] | undefined;
   /** What the actor shows of its inside: plain data, read by the observer when `touched` says it changed. */
   inspect: (() => unknown) | undefined;
   /** More of its inside, for whoever asks: plain data about a topic, made at the time. `''` is the topic of all that there is; undefined for an unknown one. */

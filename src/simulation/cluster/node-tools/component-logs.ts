@@ -1,3 +1,4 @@
+import { quote } from '../../apimachinery/go-format.ts';
 import { formatMicroTime } from '../../apimachinery/time.ts';
 import type { Actor, Machine } from '../../engine/index.ts';
 import { hostAddress, writeLog } from '../../linux/index.ts';
@@ -61,10 +62,18 @@ export const startLines = (cluster: Reached, actor: Actor, atUs: number): readon
 export const leadingLine = (actor: Actor, atUs: number): string =>
   logLine(actor, atUs, 'leaderelection.go:271', `successfully acquired lease kube-system/${actor.component}`);
 
+/** What a component logs when it can't list or watch a resource, such as `services`. */
+export function watchErrorLine(actor: Actor, atUs: number, resource: string, message: string): string {
+  const cause = message === 'connection refused' ? 'dial tcp: connect: connection refused' : message;
+  const error = quote(`Failed to watch ${resource} at the API server: ${cause}`);
+  return logLine(actor, atUs, 'reflector.go:166', `"Unhandled Error" err=${error}`, 'E');
+}
+
 function eventLine(actor: Actor, key: string, about: string, params: Readonly<Record<string, unknown>>) {
   const { nowUs } = actor.engine;
   const line = (caller: string, text: string, severity?: string) => logLine(actor, nowUs, caller, text, severity);
   const pod = `pod="${about.replace('pods/', '')}"`;
+  if (key === 'watch-failed') return watchErrorLine(actor, nowUs, about, String(params['message']));
   if (key === 'leading') return leadingLine(actor, nowUs);
   if (key.endsWith('.lost-lease')) return line('server.go:337', '"Leaderelection lost"', 'E');
   if (key.startsWith('kube-scheduler.bound'))

@@ -4,7 +4,7 @@ import { formatTime, timeToUs } from '../../apimachinery/time.ts';
 import { EtcdDisk } from '../../components/etcd/index.ts';
 import type { Actor, Machine } from '../../engine/index.ts';
 import { processLog } from '../../linux/index.ts';
-import { leadingLine, logLine, startLines } from './component-logs.ts';
+import { leadingLine, logLine, startLines, watchErrorLine } from './component-logs.ts';
 import { pidOf, type Reached, serviceOf } from './units.ts';
 
 export interface Entry {
@@ -26,12 +26,16 @@ export function formatEntry({ name }: Machine, { atUs, source, text }: Entry): s
 
 /**
  * A unit's journal, oldest entry first. It's put together on demand, so that clusters don't pay for unread logs.
- * Differs: the journal has a unit's last 100 starts and exits, its configuration errors and its current Lease. For the
- * kubelet it also has the Events that are still stored in etcd. Real components log much more.
+ * Differs: the journal has a unit's last 100 starts and exits, its configuration errors, its last 20 failed watches and
+ * its current Lease. For the kubelet it also has the Events that are still stored in etcd. Real components log much more.
  */
 export function journalOf(cluster: Reached, actor: Actor): readonly Entry[] {
   const first = Math.max(1, actor.starts - MAX_STARTS + 1);
-  const recorded = recordedLines(cluster, actor);
+  const errors = (actor.watchErrors ?? []).map(({ atUs, resource, message }) => ({
+    atUs,
+    text: watchErrorLine(actor, atUs, resource, message),
+  }));
+  const recorded = [...recordedLines(cluster, actor), ...errors];
   const entries: Entry[] = [];
   for (let start = first; start <= actor.starts; start++) entries.push(...entriesOf(cluster, actor, start, recorded));
   return entries;

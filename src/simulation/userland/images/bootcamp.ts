@@ -38,7 +38,8 @@ export const bootcamp = (tag: string): Image => ({
         },
         line: () =>
           `Running On: ${podName} | Total Requests: ${requests} | App Uptime: ${(io.nowUs() - io.startedAtUs) / 1_000_000} seconds | Log Time: ${now()}`,
-        end: { exitCode: 143, afterUs: 0 },
+        // The first process has no SIGTERM handler, so the pod is Terminating for its whole grace period.
+        end: { exitCode: 143, afterUs: Infinity },
       });
     },
   },

@@ -39,7 +39,18 @@ export const helloApp = (tag: string): Image =>
 
 /** Answers with the name of its pod: which one of a Service was it? */
 export const serveHostname = (): Image =>
-  only('serve_hostname', (call) => web(call, { ports: [9376], page: () => `${call.io.spec.podName}\n` }), 3, 40);
+  only(
+    'serve_hostname',
+    (call) =>
+      web(call, {
+        ports: [9376],
+        lines: [goLog(call.io, 'Serving on port 9376.')],
+        page: () => `${call.io.spec.podName}\n`,
+        line: ({ source }) => goLog(call.io, `HTTP request from ${source}`),
+      }),
+    3,
+    40,
+  );
 
 export const nodeHello = (): Image => ({
   cmd: ['/bin/sh', '-c', 'node server.js'],

@@ -4,6 +4,16 @@ const alternatives: ReadonlyMap<string, string> = new Map([
   ['helm', 'run `helm template` on your computer and apply its output here, or use real helm with `kubeglass serve`'],
   ['git', 'clone the repository on your computer and paste the files you need into `vi FILE`'],
   ['yq', "select fields with kubectl's `-o jsonpath=...`, or change a file with `vi FILE`"],
+  ['ifconfig', 'run `ip address` on a node'],
+  ['conntrack', 'send a request with `curl` and select the button that traces it'],
+  ['dmesg', 'run `journalctl` on a node'],
+  ...['top', 'htop', 'free', 'df', 'uptime'].map(
+    (name) => [name, 'use `kubectl top node` or `kubectl describe node`'] as const,
+  ),
+  ...'ss netstat nc telnet ping traceroute tcpdump'
+    .split(' ')
+    .map((name) => [name, 'test the connection with `curl`'] as const),
+  ...['dig', 'host', 'nslookup'].map((name) => [name, 'run `nslookup NAME SERVER` on a node or in a pod'] as const),
   ['sudo', 'run the command without it'],
   ...['openssl', 'ssh-keygen', 'cfssl'].map(
     (name) => [name, 'create a throwaway key or certificate on your computer and paste it into `vi FILE`'] as const,
