@@ -27,7 +27,8 @@ export function formatEntry({ name }: Machine, { atUs, source, text }: Entry): s
 /**
  * A unit's journal, oldest entry first. It's put together on demand, so that clusters don't pay for unread logs.
  * Differs: the journal has a unit's last 100 starts and exits, its configuration errors, its last 20 failed watches and
- * its current Lease. For the kubelet it also has the Events that are still stored in etcd. Real components log much more.
+ * its current Lease. For the kubelet it also has the Events that are still stored in etcd. Real components log
+ * much more.
  */
 export function journalOf(cluster: Reached, actor: Actor): readonly Entry[] {
   const first = Math.max(1, actor.starts - MAX_STARTS + 1);
