@@ -21,6 +21,9 @@ test('forward a port in a second tab, open it in the browser, and keep the tab a
   await page.keyboard.press('Backquote');
   await enter('k run w --image=nginx; k wait --for=condition=Ready pod/w --timeout=5m');
   await page.locator('.xterm-rows', { hasText: 'condition met' }).waitFor();
+  await enter('k proxy');
+  await page.getByText('This command keeps running.').waitFor();
+  await page.keyboard.press('Control+c');
   await page.keyboard.press('Alt+t');
   await enter('k port-forward w 8080:80');
   await page.locator('.xterm-rows', { hasText: 'Forwarding from' }).waitFor();

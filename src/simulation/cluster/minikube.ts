@@ -4,9 +4,10 @@ import type { KubectlResult } from '../components/kubectl/index.ts';
 import type { Machine, Process } from '../engine/index.ts';
 import { hostAddress } from '../linux/index.ts';
 import { type ImageStore, wholeName } from '../userland/build/store.ts';
-import type { Browser, Tool, ToolCall } from '../userland/terminal/index.ts';
+import type { Tool, ToolCall } from '../userland/terminal/index.ts';
 import { optionsOf } from '../userland/tools/options.ts';
 import type { Assembly } from './assembly.ts';
+import type { Browser } from './browser.ts';
 import { runtimeOf } from './node-programs.ts';
 
 interface Context {

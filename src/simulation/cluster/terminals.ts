@@ -8,7 +8,6 @@ import type {
 import { BROWSER, type OutputRecord } from '../../protocol/records.ts';
 import type { Actor, Process } from '../engine/index.ts';
 import {
-  Browser,
   builders,
   etcdTool,
   type Home,
@@ -32,6 +31,7 @@ import { EtcdDisk } from '../components/etcd/index.ts';
 import type { Backup } from '../contracts/etcd.ts';
 import type { Assembly } from './assembly.ts';
 import { Fetches } from './fetches.ts';
+import { Browser } from './browser.ts';
 import { kubectlPlace } from './kubectl-place.ts';
 import { findKubeconfig } from './node-tools/kubeconfig.ts';
 import type { Origins } from './origins.ts';

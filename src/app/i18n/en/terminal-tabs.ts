@@ -4,6 +4,7 @@ export const terminalTabs = {
   running: 'Running: {{command}}',
   new: 'New tab',
   newHint: 'Open another shell with the same files and localhost (Alt+T)',
+  keepsRunning: 'This command keeps running. To enter another, open a new tab (+).',
   close: 'Close this tab and stop its commands (Alt+W)',
   full: 'All nine shell tabs are in use. Close one first.',
   browser: 'Browser',

@@ -7,6 +7,7 @@ export const terminalTabs: Translation<typeof english> = {
   running: '실행 중: {{command}}',
   new: '새 탭',
   newHint: '파일과 localhost를 공유하는 셸 열기(Alt+T)',
+  keepsRunning: '이 명령은 계속 실행됩니다. 다른 명령은 새 탭(+)에서 입력하세요.',
   close: '탭을 닫고 실행 중인 명령 종료(Alt+W)',
   full: '셸 탭 9개를 모두 사용 중입니다. 먼저 하나를 닫으세요.',
   browser: '브라우저',

@@ -24,7 +24,6 @@ const leading: Readonly<Record<string, typeof IngressRoutes>> = {
   ingresses: IngressRoutes,
   gateways: GatewayRoutes,
   httproutes: HttpRouteRules,
-  services: OpenService,
 };
 
 /** A plain-language explanation of the target, followed by its details at the displayed time. */
@@ -34,6 +33,7 @@ export function Overview({ target }: { readonly target: Target }) {
   const Leads = target.kind === 'object' ? leading[splitObjectKey(target.key).resource] : undefined;
   return (
     <>
+      {target.key.startsWith('services/') && <OpenService objectKey={target.key} />}
       <Explain target={target} />
       <Reach target={target} />
       {Leads && <Leads objectKey={target.key} />}

@@ -67,6 +67,7 @@ export function TerminalTabs() {
         </Button>
         <AddFiles />
       </div>
+      {ids.length === 1 && !isBrowsing && <NewTabTip records={records} />}
       {ids.map((id) => (
         <TabContent key={id} id={id} isSelected={id === selected}>
           <TerminalPanel terminal={id} isActive={id === selected} onInput={onInput} />
@@ -77,6 +78,21 @@ export function TerminalTabs() {
       </Tabs.Content>
       <FetchRequests />
     </Tabs.Root>
+  );
+}
+
+/** Tutorials say to open a second terminal after these commands. */
+function NewTabTip({ records }: { readonly records: readonly OutputRecord[] }) {
+  const { t } = useTexts('terminalTabs');
+  const isListening = /^(kubectl|k) (-\S+ ([^-\s]\S* )?)*(port-forward|proxy)( [^&]*)?$/.test(
+    runningCommand(recordsOf(records, TERMINAL)) ?? '',
+  );
+  return (
+    isListening && (
+      <p className="shells__tip" role="status">
+        {t('keepsRunning')}
+      </p>
+    )
   );
 }
 

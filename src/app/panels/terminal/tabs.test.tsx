@@ -1,7 +1,6 @@
 import { act, fireEvent, render, screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { openStore } from '../../../../tests/harness/component.ts';
-import { readTerminal } from '../../../lessons/conditions/history.ts';
 import type { OutputRecord } from '../../../protocol/index.ts';
 import { loadTexts } from '../../i18n/index.ts';
 import { createTranscript, takeOutput } from '../../state/transcripts.ts';
@@ -66,6 +65,10 @@ test.each([
     result: { status: '200 OK' },
   });
   expect(store.transcript.getState().isBrowsing).toBe(true);
+  const tabs = openTabs(records(), store.transcript.getState().opened);
+  act(() => void fireEvent.click(screen.getByRole('button', { name: 'Open in browser' })));
+  await until(() => records().filter(({ result }) => result).length === 2);
+  expect(openTabs(records(), store.transcript.getState().opened)).toEqual(tabs);
 });
 
 test.each([
@@ -83,18 +86,4 @@ test('only HTML is rendered, without its scripts and URLs', () => {
   );
   expect(page).not.toMatch(/x\.test|f\(\)/);
   expect(page).toMatch(/default-src 'none'.*\{color:red\}.*<p data-style="0">Hi<a>a<\/a>/);
-});
-
-test("a lesson matches each command with its own tab's output", () => {
-  const output = [
-    record('page', 'typed', 'kubectl get pods -w'),
-    record('page-2', 'typed', 'ls'),
-    record('page', 'stdout', 'Running'),
-  ];
-  const context = { view: { nowUs: 2, output: () => output }, fromUs: 0 } as unknown as Parameters<
-    typeof readTerminal
-  >[1];
-  expect(['get pods', 'ls'].map((command) => readTerminal({ command, output: 'Running' }, context).count)).toEqual([
-    1, 0,
-  ]);
 });

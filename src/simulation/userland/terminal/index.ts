@@ -2,7 +2,6 @@ export { completeWord, wordsBefore } from './complete.ts';
 export { Home, HOME } from './home.ts';
 export { newHome } from './new-home.ts';
 export { MachineDisk } from './machine-place.ts';
-export { Browser } from './browser.ts';
 export { networkIo, networkTools } from './network.ts';
 export { readAll } from '../shell/streams.ts';
 export { scpTool } from './scp.ts';

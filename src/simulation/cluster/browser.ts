@@ -1,8 +1,8 @@
-import type { VisitResult } from '../../../protocol/records.ts';
-import type { Actor, Process, Task } from '../../engine/index.ts';
-import { instant, type Tool } from '../tools/call.ts';
-import type { NetworkIo } from '../tools/network-io.ts';
-import { MOST_TURNS, reach, reason, SECOND_US, targetOf } from '../tools/reach.ts';
+import type { VisitResult } from '../../protocol/records.ts';
+import type { Actor, Process, Task } from '../engine/index.ts';
+import { instant, type Tool } from '../userland/tools/call.ts';
+import type { NetworkIo } from '../userland/tools/network-io.ts';
+import { MOST_TURNS, reach, reason, SECOND_US, targetOf } from '../userland/tools/reach.ts';
 
 const TIMEOUT_US = 30 * SECOND_US;
 const MAX_BODY_CHARACTERS = 200_000;
