@@ -301,7 +301,6 @@ export class Emulator {
     if (this.reading) this.events.onLine();
     else this.cook(data);
     if (this.reading && !this.listening) this.early.push(data);
-    // The editor still handles Ctrl-C and Ctrl-L between lines.
-    else this.gate.pass(data);
+    else this.gate.pass(data, this.reading);
   }
 }

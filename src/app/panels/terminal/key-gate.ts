@@ -25,7 +25,9 @@ export class KeyGate {
     return Object.create(this.terminal, { onData: { value: onData }, write: { value: write } }) as Terminal;
   }
 
-  pass(data: string): void {
+  /** Away from the prompt, only Ctrl-C and Ctrl-L pass. The line editor would add a paste to its last line and redraw it. */
+  pass(data: string, isAtPrompt: boolean): void {
+    if (!isAtPrompt && data !== '\u0003' && data !== '\f') return;
     for (const hear of this.listeners) hear(data);
   }
 }
