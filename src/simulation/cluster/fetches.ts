@@ -6,7 +6,7 @@ import { Future, type Process } from '../engine/index.ts';
 import { isPublicName } from '../outside/internet/names.ts';
 import { publishedManifest } from './published-manifests.ts';
 
-const INSTEAD = 'Download the file yourself and drop it on this page, or paste its text into a file with vi.';
+const INSTEAD = 'Download the file yourself and drop it on the terminal, or paste its text into a file with vi.';
 const NOT_PUBLIC =
   'Kubeglass fetches only URLs with a public host name and no password. For a server in the cluster, run: curl URL | kubectl apply -f -';
 

@@ -2,8 +2,8 @@ export const fetch = {
   question: 'Fetch a file from {{host}}?',
   fetching: 'Fetching from {{host}}…',
   source: {
-    typed: 'Your command needs this file from the real Internet:',
-    session: 'A command in this session is waiting for this file from the real Internet:',
+    typed: 'Your command needs this file from outside the simulation:',
+    session: 'A command in this session is waiting for this file from outside the simulation:',
     link: 'This link opens a file from another site:',
   },
   terms:

@@ -5,8 +5,8 @@ export const fetch: Translation<typeof english> = {
   question: '{{host}}에서 파일을 가져올까요?',
   fetching: '{{host}}에서 가져오는 중…',
   source: {
-    typed: '명령을 실행하려면 실제 인터넷에서 다음 파일을 가져와야 합니다.',
-    session: '이 세션의 명령이 실제 인터넷에 있는 다음 파일을 기다리고 있습니다.',
+    typed: '명령을 실행하려면 시뮬레이션 외부에서 다음 파일을 가져와야 합니다.',
+    session: '이 세션의 명령이 시뮬레이션 외부에 있는 다음 파일을 기다리고 있습니다.',
     link: '이 링크는 다른 사이트에 있는 다음 파일을 엽니다.',
   },
   terms:
