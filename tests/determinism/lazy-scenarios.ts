@@ -127,7 +127,12 @@ export const lazyScenarios: readonly LazyScenario[] = [
     ['terminal', 'shell', 'kubectl', 'jq', 'NFS'],
     [
       apply(
-        '{ apiVersion: v1, kind: Pod, metadata: { name: a }, spec: { containers: [{ name: a, image: nginx }], volumes: [{ name: a, nfs: { server: 192.168.77.7, path: /a } }] } }',
+        `apiVersion: v1
+kind: Pod
+metadata: { name: a }
+spec:
+  volumes: [{ name: a, nfs: { server: 192.168.77.7, path: /a } }]
+  containers: [{ name: a, image: nginx, volumeMounts: [{ name: a, mountPath: /a }] }]`,
       ),
       type(`kubectl label pod a kind=$(kubectl get pod a -o json | jq -r .kind)`),
     ],
