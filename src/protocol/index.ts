@@ -52,3 +52,4 @@ export {
   type VoidingAction,
 } from './storm.ts';
 export type { Storm, StormEvent, StormFault } from './topology-file.ts';
+export * from './class.ts';

@@ -1,0 +1,75 @@
+import type { OwnBookmark } from './slide-file.ts';
+
+/** The longest student name, in UTF-16 code units. */
+export const MAX_STUDENT_NAME = 60;
+
+/** Who a student is. `id` is also the name of their namespace and of their user in the cluster. */
+export interface Student {
+  readonly id: string;
+  readonly name: string;
+}
+
+/** How far a student is in a lesson, as their page reports it. `step` counts from 1. */
+export interface LessonProgress {
+  readonly lesson: string;
+  readonly title: string;
+  readonly step: number;
+  readonly steps: number;
+  readonly done: boolean;
+}
+
+export interface RosterEntry extends Student {
+  /** Whether the student has the page open. */
+  readonly connected: boolean;
+  readonly progress?: LessonProgress;
+  /** How many actions the student has taken. */
+  readonly actions: number;
+}
+
+/** A command from a student's page, or a write request from their own kubectl. */
+export interface StudentAction {
+  /** Increases with every action in the class. */
+  readonly seq: number;
+  /** The student's `id`. */
+  readonly student: string;
+  readonly atUs: number;
+  readonly via: 'page' | 'api';
+  /** Such as `kubectl get pods` or `create deployments/web`, cut to 200 characters. */
+  readonly text: string;
+}
+
+/** What one client may know about the class. A guest hasn't joined, or was removed, and can only watch. */
+export type ClassView =
+  | { readonly role: 'guest' }
+  | { readonly role: 'student'; readonly student: Student }
+  | {
+      readonly role: 'teacher';
+      readonly code: string;
+      readonly students: readonly RosterEntry[];
+      /** The latest actions, oldest first. */
+      readonly actions: readonly StudentAction[];
+    };
+
+/** The `reason` in the response to a request to join that failed. */
+export type JoinProblem = 'wrong-code' | 'invalid-name' | 'name-taken' | 'full' | 'too-fast';
+
+/** The slide that is being presented. `at` is its index, or -1 for none. */
+export interface DeckPosition {
+  readonly at: number;
+  /** Whether the answer is revealed. */
+  readonly open: boolean;
+}
+
+/**
+ * What one client may know about the server's slides. The teacher gets all of them. Everyone else gets those up to the
+ * current one, without notes, and without the current answer until it is revealed.
+ */
+export interface DeckView extends DeckPosition {
+  readonly slides: readonly OwnBookmark[];
+  /** The number of slides in the whole deck. */
+  readonly count: number;
+}
+
+/** Sent by a server when a page connects, and after every change. `class` is sent only with `--class`. */
+export type ClassMessage =
+  { readonly type: 'class'; readonly view: ClassView } | { readonly type: 'deck'; readonly view: DeckView };
