@@ -36,6 +36,7 @@ export const descriptions: Readonly<Record<string, string>> = {
   'step.rejects': 'Fake solutions that must not complete the task. Each is an action or a list of actions.',
   'step.choices': 'Makes the step a question. Exactly one choice is correct.',
   'step.predict': "Makes the question a prediction, which isn't graded until a later step reveals it.",
+  'step.notes': 'Speaker notes in Markdown, for when the lesson is presented as slides.',
   'step.reveal': 'The ID of the prediction that this step answers.',
 
   'message.method': 'What the message asks for, such as `create pods`.',

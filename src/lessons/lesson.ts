@@ -43,6 +43,8 @@ export interface StepText extends Readonly<Record<ConditionField, readonly (Inli
   readonly remarks: readonly Inline[];
   readonly choices: readonly { readonly text: Inline; readonly why: Inline | undefined }[];
   readonly slider: string | undefined;
+  /** Speaker notes, as Markdown source. They are shown only to the presenter of a deck. */
+  readonly notes: string | undefined;
 }
 
 /** A lesson's text in one language. Any of it can contain `{{values}}`, except the title and summary. */

@@ -47,7 +47,7 @@ export function readLesson(source: string): Parsed<Lesson> {
   });
 }
 
-const PROSE: ReadonlySet<string> = new Set(['otherwise', 'hints', 'text', 'why', 'label']);
+const PROSE: ReadonlySet<string> = new Set(['otherwise', 'hints', 'text', 'why', 'label', 'notes']);
 
 const revisionOf = (text: string): string => fnv1a32(text).toString(36);
 
@@ -86,6 +86,7 @@ function textOf({ title, blocks }: Section, step: Step): StepText {
     remarks: (step.remarks ?? []).map(({ text }) => inlineOf(text)),
     choices: (step.choices ?? []).map(choiceText),
     slider: step.slider?.label,
+    notes: step.notes,
   };
 }
 

@@ -1,6 +1,7 @@
 import * as z from 'zod/mini';
 import { fault, traffic } from '../protocol/commands.ts';
 import { decimal, only, text, whole, type Taken } from '../protocol/schema.ts';
+import { MAX_NOTES } from '../protocol/slide.ts';
 
 // The fields of a lesson file. docs/LESSON-FORMAT.md describes each one.
 
@@ -142,6 +143,7 @@ export const stepBlock = only({
   choices: optional(many(only({ ...choiceText, correct: optional(z.boolean()), object: optional(text()) }), 8)),
   predict: optional(z.boolean()),
   reveal: optional(id),
+  notes: optional(text(MAX_NOTES)),
 });
 export type StepBlock = Taken<typeof stepBlock>;
 
@@ -174,5 +176,6 @@ export const translatedStepBlock = only({
   hints: texts,
   choices: optional(many(only(choiceText), 8)),
   slider: optional(text()),
+  notes: optional(text(MAX_NOTES)),
 });
 export type TranslatedStepBlock = Taken<typeof translatedStepBlock>;

@@ -67,6 +67,7 @@ function translateStep(section: Section, lesson: Lesson, at: number, problems: P
     remarks: texts('remarks', original.remarks),
     choices,
     slider: fields.slider,
+    notes: fields.notes ?? original.notes,
   };
   problems.push(...textProblems(lesson.steps, at, text, line));
   return text;

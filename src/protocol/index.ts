@@ -37,7 +37,7 @@ export {
   type SessionFile,
 } from './session-file.ts';
 export { MAX_CHOICES, MAX_NAME, MAX_NOTES } from './slide.ts';
-export type { OwnBookmark, SlideStory, SlideTarget } from './slide-file.ts';
+export type { OwnBookmark, SlideCluster, SlideStory, SlideTarget } from './slide-file.ts';
 export * from './topology.ts';
 export { timingFields, type TimingField, type TimingName, type Timings } from './timings.ts';
 export { unknownFields } from './unknown-fields.ts';

@@ -1,20 +1,11 @@
 import * as z from 'zod/mini';
-import { simulationCommand } from './commands.ts';
 import { MAX_FUTURES } from './excess.ts';
 import { type Checked, instant, list, refused, take, type Taken, text } from './schema.ts';
-import { ownBookmark } from './slide-file.ts';
+import { commandLog as log, ownBookmark } from './slide-file.ts';
 import { topology } from './topology-file.ts';
 
-const loggedCommand = z.object({ atUs: instant, command: simulationCommand });
 /** One line of the command log. Carried out when everything due at `atUs` has happened. */
-export type LoggedCommand = Taken<typeof loggedCommand>;
-
-const log = list(loggedCommand, 1_000_000).check(
-  refused((commands) => {
-    const late = commands.findIndex(({ atUs }, index) => index > 0 && atUs < commands[index - 1]!.atUs);
-    return late < 0 ? undefined : { at: [late, 'atUs'], code: 'order' };
-  }),
-);
+export type LoggedCommand = Taken<typeof log>[number];
 
 export const future = z.object({ toUs: instant, commands: log });
 /** A future that was left: its whole log, and how far it had come. */

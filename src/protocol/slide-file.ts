@@ -1,6 +1,8 @@
 import * as z from 'zod/mini';
+import { simulationCommand } from './commands.ts';
 import { instant, list, refused, type Taken, text, whole } from './schema.ts';
 import { MAX_CHOICES, MAX_NAME, MAX_NOTES } from './slide.ts';
+import { topology } from './topology-file.ts';
 
 const key = text(600);
 const word = text(40);
@@ -16,12 +18,38 @@ export type SlideStory = Taken<typeof story>;
 const isTempo = (value: unknown): boolean =>
   value === 'auto' || (typeof value === 'number' && value >= 0.01 && value <= 10_000);
 
+const loggedCommand = z.object({ atUs: instant, command: simulationCommand });
+
+/** A command log, in order of time. */
+export const commandLog = list(loggedCommand, 1_000_000).check(
+  refused((commands) => {
+    const late = commands.findIndex(({ atUs }, index) => index > 0 && atUs < commands[index - 1]!.atUs);
+    return late < 0 ? undefined : { at: [late, 'atUs'], code: 'order' };
+  }),
+);
+
+const cluster = z.object({
+  seed: text(),
+  naming: z.enum(['asked', 'drawn']),
+  topology,
+  commands: commandLog,
+  playheadUs: instant,
+});
+/** The run that a slide shows a moment of, recorded up to `playheadUs`. The fields are those of a session file. */
+export type SlideCluster = Taken<typeof cluster>;
+
 export const ownBookmark = z
   .object({
     atUs: instant,
     /** What the slide says in large letters. */
     name: text(MAX_NAME),
-    /** For the one who speaks. */
+    /** The body, in the Markdown of a lesson step. */
+    text: z.optional(text(MAX_NOTES)),
+    /** What the stage highlights, as in a lesson step. */
+    show: z.optional(list(text(), 50)),
+    /** The cluster of this slide and the following ones. Slides before the first `cluster` show the session's own. */
+    cluster: z.optional(cluster),
+    /** Speaker notes, in Markdown. */
     notes: z.optional(text(MAX_NOTES)),
     selected: z.optional(target),
     /** Id of the panel that is open. */
@@ -35,6 +63,11 @@ export const ownBookmark = z
     covered: z.optional(z.boolean()),
     /** Index of the right choice. */
     right: z.optional(z.number()),
+    /** Explains the correct choice, in Markdown. It is shown with the answer. */
+    why: z.optional(text(MAX_NOTES)),
+    /** Makes the question a prediction with this ID. Its answer is shown by the slide that has the ID as `reveal`. */
+    predict: z.optional(text(63)),
+    reveal: z.optional(text(63)),
   })
   .check(
     refused(({ choices = [], right = 0 }) => {

@@ -1,0 +1,42 @@
+import type { OwnBookmark } from './slide-file.ts';
+
+/** A question as the audience may see it. `right` and `why` are there only once the answer is revealed. */
+export interface SlideQuestion {
+  /** The index of the slide that asks it. */
+  readonly at: number;
+  readonly name: string;
+  readonly choices: readonly string[];
+  readonly right?: number | undefined;
+  readonly why?: string | undefined;
+}
+
+/** What the audience may see of a slide: no notes, no cluster and no answer that is still hidden. */
+export interface AudienceSlide {
+  readonly name: string;
+  readonly text?: string | undefined;
+  /** The question that this slide asks. */
+  readonly question?: SlideQuestion | undefined;
+  /** The earlier prediction that this slide answers. */
+  readonly revealed?: SlideQuestion | undefined;
+}
+
+/** Whether a later slide shows the answer to this slide's question. */
+export const isPrediction = (slides: readonly OwnBookmark[], at: number): boolean =>
+  slides[at]?.predict !== undefined && slides.slice(at + 1).some(({ reveal }) => reveal === slides[at]!.predict);
+
+/** The slide at `at`. `open` says whether the presenter has revealed it, which never reveals a prediction's answer. */
+export function audienceSlide(slides: readonly OwnBookmark[], at: number, open: boolean): AudienceSlide | undefined {
+  const slide = slides[at];
+  if (!slide) return undefined;
+  const questionAt = (index: number, isAnswered: boolean): SlideQuestion | undefined => {
+    const { name = '', choices, right, why } = slides[index] ?? {};
+    return choices && { at: index, name, choices, ...(isAnswered && { right, why }) };
+  };
+  const asked = slides.slice(0, at).findLastIndex(({ predict }) => predict !== undefined && predict === slide.reveal);
+  return {
+    name: slide.name,
+    text: slide.text,
+    question: questionAt(at, open && !isPrediction(slides, at)),
+    revealed: questionAt(asked, true),
+  };
+}
