@@ -9,7 +9,7 @@ const MAX_SPEED = 128;
 
 /** The only way in which the guide changes the simulation's speed. */
 export class SpeedControl {
-  private readonly store: Store;
+  protected readonly store: Store;
   private speed: number | 'auto' = 'auto';
   private fastSinceMs = 0;
 

@@ -7,16 +7,14 @@ import { fillAll } from '../../../lessons/values.ts';
 import type { SessionFile } from '../../../protocol/index.ts';
 import type { LoadedLesson } from '../../course/load.ts';
 import { isChange, isPast, wordsOf, type PlaybackState, type Store } from '../../state/index.ts';
-import { SpeedControl } from '../document/speed.ts';
 import { isTerminalBusy, viewOf } from './cluster-view.ts';
 import { performQuietly } from './perform.ts';
 import { keepPlace, keptPlace } from './place.ts';
 import { initialState, stepStart, type Feedback, type PlayerState } from './player-state.ts';
+import { LessonSpeed } from './speed.ts';
 
 /** An action gets this long to take effect. Then a task says what is missing, and a reading step slows down again. */
 const EFFECT_US = 12_000_000;
-/** Auto speed may show a wait or an action in slow motion for this long in real time. Then the clock speeds up. */
-const WATCHING_MS = 12_000;
 
 const startOf = ({ seed, topology, commands }: SessionFile): string => JSON.stringify([seed, topology, commands]);
 
@@ -25,7 +23,7 @@ export class Player {
   readonly state = createStore<PlayerState>()(() => initialState);
   readonly lesson: LoadedLesson;
   private readonly store: Store;
-  private readonly speed: SpeedControl;
+  private readonly speed: LessonSpeed;
   private playthrough: Playthrough;
   /** How many commands the log had when it was last looked at. */
   private done = 0;
@@ -33,18 +31,15 @@ export class Player {
   private pendingSetup = 0;
   /** The next step's setup has been performed. */
   private hasLeft = false;
-  private watchingSinceMs = 0;
   /** The learner's latest command in this step. */
   private action: { readonly atUs: number; readonly changes: boolean } | undefined;
   private asksForCheck = false;
-  /** The clock was taken off Auto speed, so that the action's effect doesn't take minutes. */
-  private isHurrying = false;
   private isRewinding = false;
 
   constructor(store: Store, lesson: LoadedLesson) {
     this.store = store;
     this.lesson = lesson;
-    this.speed = new SpeedControl(store);
+    this.speed = new LessonSpeed(store);
     this.playthrough = new Playthrough(lesson);
   }
 
@@ -138,7 +133,7 @@ export class Player {
     const actions = this.hasLeft ? [] : setup;
     this.hasLeft = true;
     this.pendingSetup += actions.length;
-    this.watchingSinceMs = performance.now();
+    this.speed.startWatching();
     for (const action of actions) void performQuietly(this.store, action, SETUP_TERMINAL);
     if (this.approach()) return;
     this.state.setState({ ...stepStart, waiting: 'watching' });
@@ -213,19 +208,17 @@ export class Player {
 
   /** Shows the latest step. */
   private enter(answers: PlayerState['answers'], hasLeft = false): void {
-    [this.hasLeft, this.action, this.asksForCheck, this.isHurrying] = [hasLeft, undefined, false, false];
+    [this.hasLeft, this.action, this.asksForCheck] = [hasLeft, undefined, false];
+    this.speed.resetHurry();
     this.state.setState({ ...stepStart, at: this.playthrough.index, answers });
     this.setReadingSpeed();
   }
 
-  /** The speed until the learner acts: real time in a task, paused for a prediction, and nearly paused for reading. */
   private setReadingSpeed(): void {
     const { step } = this;
     if (this.state.getState().stuck) this.speed.slow();
-    else if (step?.predict) this.speed.pause();
     else if (!step || this.isAtEnding) this.speed.normal();
-    else if (isTask(step)) this.speed.realTime();
-    else this.speed.slow();
+    else this.speed.setFor(step);
   }
 
   private update(): void {
@@ -271,8 +264,8 @@ export class Player {
     if (added <= own) return;
     const changes = isChange({ method: wordsOf(this.store.session.file.commands.at(-1)!.command) });
     this.action = { atUs: nowUs, changes };
-    this.isHurrying = false;
-    if (this.state.getState().waiting === 'no') this.watchingSinceMs = performance.now();
+    this.speed.resetHurry();
+    if (this.state.getState().waiting === 'no') this.speed.startWatching();
     if (changes) {
       this.asksForCheck = false;
       this.playthrough.noteAction();
@@ -289,7 +282,7 @@ export class Player {
   private wait(): void {
     if (this.approach()) return;
     if (this.state.getState().waiting === 'skipping') this.speed.accelerate();
-    else if (performance.now() > this.watchingSinceMs + WATCHING_MS) this.skip();
+    else if (this.speed.hasWatchedEnough) this.skip();
   }
 
   /** Returns whether the wait is over, because the next step was reached or can't be. */
@@ -307,22 +300,12 @@ export class Player {
     const judgment = this.playthrough.judge(viewOf(this.store));
     if (judgment.isDone) return this.next();
     if (this.action?.changes && this.hasActionEnded()) this.asksForCheck = true;
-    if (!judgment.isSettling) this.limitSlowMotion();
+    if (!judgment.isSettling) this.speed.limitSlowMotion((this.action?.atUs ?? -Infinity) + EFFECT_US);
     const [before, feedback] = [this.state.getState().feedback, this.feedbackOf(judgment)];
     if (identityOf(feedback) === identityOf(before)) return;
     this.state.setState({ feedback });
     if (feedback?.kind === 'settling') this.speed.fastForward();
     else if (before?.kind === 'settling') this.speed.normal();
-  }
-
-  private limitSlowMotion(): void {
-    const { clock, nowUs } = this.store.playback.getState();
-    const isLate = performance.now() > this.watchingSinceMs + WATCHING_MS;
-    const hurries = isLate && nowUs < (this.action?.atUs ?? -Infinity) + EFFECT_US;
-    if (hurries === this.isHurrying || clock.paused || (hurries && clock.mode !== 'auto')) return;
-    this.isHurrying = hurries;
-    if (hurries) this.speed.realTime();
-    else this.speed.normal();
   }
 
   private feedbackOf({ broken, remark, isSettling, unmet }: Judgment): Feedback | undefined {
