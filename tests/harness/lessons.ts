@@ -9,10 +9,11 @@ const folder = join(import.meta.dirname, '../../lessons');
 
 /** The English files of the built-in lessons, in the order of the course. */
 export const lessonPaths: readonly string[] = readdirSync(folder, { recursive: true, encoding: 'utf8' })
-  .filter((name) => /(?<!\.ko)\.md$/.test(name))
+  .filter((name) => /[\\/].*(?<!\.ko)\.md$/.test(name))
   .sort()
   .map((name) => join(folder, name));
 
+export const lecturePath = join(folder, 'lecture.md');
 export const examplePath = join(import.meta.dirname, '../lessons/example.md');
 
 function valueOf<T>(parsed: Parsed<T>): T {

@@ -9,7 +9,10 @@ export interface LoadedLesson extends Lesson {
   readonly translation: LessonText | undefined;
 }
 
-const files = import.meta.glob('../../../lessons/*/*.md', { query: '?raw', import: 'default' }) as Readonly<
+/** The key of the lecture on the architecture. It's built in, but isn't part of the course. */
+export const LECTURE = 'lecture';
+
+const files = import.meta.glob('../../../lessons/**/*.md', { query: '?raw', import: 'default' }) as Readonly<
   Record<string, () => Promise<string>>
 >;
 const loaded = new Map<string, LoadedLesson>();
@@ -19,7 +22,7 @@ export const textIn = ({ text, translation }: LoadedLesson, language: Language):
   translation?.language === language ? translation : text;
 
 async function sourcesOf(key: string): Promise<OwnLesson | undefined> {
-  const path = findEntry(key)?.path;
+  const path = key === LECTURE ? '../../../lessons/lecture.md' : findEntry(key)?.path;
   if (path === undefined) return findOwnLesson(key);
   const [source, translation] = await Promise.all([files[path]!(), files[koreanPathOf(path)]?.()]);
   return { source, translation };
