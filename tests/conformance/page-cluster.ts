@@ -17,7 +17,7 @@ export interface Running {
   readonly deadlineUs: number;
 }
 
-function writeFileIn(path: string, text: string): void {
+function writeFileIn(path: string, text: string): undefined {
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(path, text);
 }
