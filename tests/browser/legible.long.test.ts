@@ -1,29 +1,15 @@
-import type { Locator, Page } from 'playwright-core';
+import type { Locator } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { nginxDeployment } from '../harness/manifests.ts';
 import { Kubeglass, phone } from './page.ts';
 import { advanceTo, command, isReady, state } from './steps.ts';
+import { textUnder } from './text-sizes.ts';
 
 let kubeglass: Kubeglass;
 beforeAll(async () => {
   kubeglass = await Kubeglass.launch();
 });
 afterAll(() => kubeglass.close());
-
-/** The stage's visible text that is smaller than `min` CSS pixels on the screen, with its size. */
-const textUnder = (page: Page, min: number): Promise<string[]> =>
-  page.locator('#stage').evaluate((stage, px) => {
-    const zoom = new DOMMatrix(getComputedStyle(stage.querySelector('.react-flow__viewport')!).transform).a;
-    const texts = [...stage.querySelectorAll('*')].flatMap((element) => {
-      const own = [...element.childNodes].filter((child) => child instanceof Text).map((child) => child.data);
-      const text = (element.getAttribute('data-text') ?? own.join('')).trim();
-      if (text === '' || element.closest('.visually-hidden') || !element.checkVisibility()) return [];
-      const scale = element.closest('.react-flow__viewport') ? zoom : 1;
-      return [{ text, size: parseFloat(getComputedStyle(element).fontSize) * scale }];
-    });
-    if (texts.length < 20) throw new Error('The stage has hardly any text.');
-    return texts.filter(({ size }) => size < px).map(({ text, size }) => `${text}: ${size} px`);
-  }, min);
 
 test('a lesson with the terminal open has no stage text under 12 px, whatever is happening', async () => {
   const { page, complaints } = await kubeglass.open({ first: true, reducedMotion: true }, '#lesson=pod-dies');

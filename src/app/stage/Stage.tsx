@@ -9,7 +9,7 @@ import { AMONG_NODES, mostZoom } from './large-cluster/levels.ts';
 import { useLargeCluster } from './large-cluster/useLargeCluster.ts';
 import { classNames } from './class-names.ts';
 import type { Routes } from './layout/route.ts';
-import { viewportOf, type Viewport } from './layout/viewport.ts';
+import { presentedTextSize, viewportOf, type Viewport } from './layout/viewport.ts';
 import { graphOf, nodeTypes } from './graph.ts';
 import { inspect } from './interactions/actions.ts';
 import { InteractionsContext } from './interactions/interactions-context.ts';
@@ -64,7 +64,8 @@ export function Stage({ large = false, onlooker }: StageProps) {
   const [subjects] = useState(createSubjects);
   const panelHeight = useStore(subjects, (state) => state.panelHeight);
   const hasSubjects = useStore(useAppStore().highlight, ({ shown }) => shown.length > 0);
-  const viewport = useMemo(() => size && viewportOf(size, large, panelHeight), [size, large, panelHeight]);
+  const minText = large ? presentedTextSize({ width: innerWidth, height: innerHeight }) : undefined;
+  const viewport = useMemo(() => size && viewportOf(size, minText, panelHeight), [size, minText, panelHeight]);
   return (
     <section
       ref={section}

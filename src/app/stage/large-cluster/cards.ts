@@ -37,6 +37,8 @@ type Css = Readonly<Record<string, string>>;
 export class Cards {
   private readonly store: Store;
   words: MoodWords;
+  /** While presenting, the smallest text in screen pixels. What doesn't fit at that size is left out. */
+  minText = 0;
 
   constructor(store: Store, words: MoodWords) {
     this.store = store;
@@ -78,17 +80,22 @@ export class Cards {
     { pad, head }: CellLook,
   ): void {
     const { name, cpu, memory } = largeCluster.nodeNow(node);
-    const size = Math.min(14, 8 + width * 0.016);
+    const { minText } = this;
+    const size = Math.max(minText, Math.min(14, 8 + width * 0.016));
     const [left, baseline] = [pad + 3, pad + size];
     context.fillStyle = css['ink']!;
     context.font = `600 ${size}px ${css['font-mono']}`;
+    const room = minText ? width - 2 * left - context.measureText(name).width : Infinity;
+    if (room < 0 || head < minText) return;
     context.fillText(name, left, baseline);
     const tone = toneOfMood[mood];
     context.fillStyle = css[tone]!;
-    context.font = `600 ${size - 2}px ${css['font-sans']}`;
+    context.font = `600 ${Math.max(minText, size - 2)}px ${css['font-sans']}`;
     context.textAlign = 'right';
-    context.fillText(this.words[mood], width - left, baseline);
+    if (context.measureText(this.words[mood]).width + 6 < room)
+      context.fillText(this.words[mood], width - left, baseline);
     context.textAlign = 'left';
+    if (minText) return;
     const barWidth = (width - 2 * left - 10) / 2;
     if (head > 30)
       for (const [index, share] of [cpu, memory].entries())
@@ -141,7 +148,9 @@ export class Cards {
   ): void {
     const { stride, slots } = largeCluster.seats;
     const lost = isLostState(largeCluster.state[node]!);
-    const letters = lettersOn(look.podHeight);
+    const least = Math.max(1, this.minText / 10.5);
+    const letters = Math.max(least, lettersOn(look.podHeight));
+    const isNamed = look.podWidth >= NAMED_POD * least && look.podHeight >= this.minText * 1.7;
     for (let place = 0, at = node * stride; place < stride; place++, at++) {
       const slot = slots[at]! - 1;
       if (slot < 0) continue;
@@ -152,6 +161,7 @@ export class Cards {
         context.fillStyle = css[`owner-${stripe}`]!;
         context.fillRect(x + 1, y + 4, 3, look.podHeight - 12);
       }
+      if (!isNamed) continue;
       context.globalAlpha = Math.min(1, (look.podWidth - NAMED_POD) / 10);
       const key = largeCluster.podKey(slot);
       context.fillStyle = css['ink']!;
@@ -161,7 +171,7 @@ export class Cards {
         x + 9,
         y + 15 * letters,
       );
-      if (look.podHeight >= TALL_POD && look.podWidth >= WORDY_POD) {
+      if (look.podHeight >= TALL_POD * least && look.podWidth >= WORDY_POD * least) {
         const record = this.store.world.object(key);
         const code = largeCluster.codeOf(slot);
         context.fillStyle = css[lost ? 'lost' : toneOfCode[code]!]!;

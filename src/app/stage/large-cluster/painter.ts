@@ -1,6 +1,7 @@
-import type { Store } from '../../state/index.ts';
+import { pageState, type Store } from '../../state/index.ts';
 import { ZONE_TITLE } from '../layout/node-grid.ts';
 import type { Rect } from '../layout/layout.ts';
+import { presentedTextSize } from '../layout/viewport.ts';
 import type { Camera } from './camera.ts';
 import { Cards, type MoodWords } from './cards.ts';
 import { readColours, type Colours } from './colours.ts';
@@ -67,9 +68,11 @@ export class LargeClusterPainter {
       look,
       look.podHeight * ratio >= SHAPED_POD ? this.spritesFor(look, ratio) : undefined,
     );
+    const minText = pageState.getState().presenting ? presentedTextSize({ width: innerWidth, height: innerHeight }) : 0;
+    this.cards.minText = minText;
     if (look.letters > 0) this.cards.paint(context, scene, camera, look);
     context.setTransform(zoom * ratio, 0, 0, zoom * ratio, camera.x, camera.y);
-    this.titles(zoom);
+    this.titles(zoom, minText);
     this.marks(view, zoom);
   }
 
@@ -85,12 +88,12 @@ export class LargeClusterPainter {
   }
 
   /** Draws the zone names, at about the same screen size at any zoom. */
-  private titles(zoom: number): void {
+  private titles(zoom: number, minText: number): void {
     const {
       context,
       colours: { css },
     } = this;
-    const size = Math.min(15, Math.max(12, 12 * zoom)) / zoom;
+    const size = Math.max(minText, Math.min(15, Math.max(12, 12 * zoom))) / zoom;
     context.textBaseline = 'alphabetic';
     for (const { name, x, y, width, nodes } of this.ground.rack.zones) {
       const baseline = y - Math.min(8, ZONE_TITLE / 3) / Math.max(1, zoom);

@@ -6,7 +6,7 @@ import { bottomOf, rightOf } from './geometry.ts';
 import { layoutStage, type Layout, type LayoutInput, type Point, type Rect } from './layout.ts';
 import { nodeRegions } from './node-card.ts';
 import { pointAlong, Routes } from './route.ts';
-import { viewportOf } from './viewport.ts';
+import { presentedTextSize, viewportOf } from './viewport.ts';
 
 const numbered = (prefix: string, count: number) => Array.from({ length: count }, (_, at) => `${prefix}${at + 1}`);
 const workers = (count: number, zones = 3) =>
@@ -14,8 +14,8 @@ const workers = (count: number, zones = 3) =>
 const planes = (count: number) => ['control-plane', ...numbered('control-plane-', count).slice(1)];
 
 /** The stage at 1280×720 with the terminal open, and on a phone with the guide open. */
-const LAPTOP = viewportOf({ width: 816, height: 618 }, false).size;
-const PHONE = viewportOf({ width: 390, height: 344 }, false).size;
+const LAPTOP = viewportOf({ width: 816, height: 618 }, undefined).size;
+const PHONE = viewportOf({ width: 390, height: 344 }, undefined).size;
 const COMPONENTS = ['kube-scheduler', 'kube-controller-manager'];
 const OUTSIDE = [{ id: 'registry' }, { id: 'storage', wired: true }, { id: 'cloud' }];
 const API = 'control-plane/kube-apiserver';
@@ -135,12 +135,15 @@ describe('any cluster in any size', () => {
 
 describe('reflow', () => {
   test.each([
-    [{ width: 390, height: 120 }, false, 1],
-    [{ width: 816, height: 618 }, false, 1],
-    [{ width: 900, height: 660 }, true, 16 / 12],
-    [{ width: 1300, height: 960 }, true, 20 / 12],
-  ])('a stage of %o (presenting: %s) is magnified at least %f times', (size, presenting, zoom) =>
-    expect(viewportOf(size, presenting).zoom).toBeGreaterThanOrEqual(zoom),
+    [{ width: 390, height: 120 }, undefined, 12],
+    [{ width: 816, height: 618 }, undefined, 12],
+    [{ width: 390, height: 344 }, { width: 390, height: 664 }, 12],
+    [{ width: 614, height: 716 }, { width: 1024, height: 768 }, 16],
+    [{ width: 820, height: 716 }, { width: 1366, height: 768 }, 16],
+    [{ width: 860, height: 1028 }, { width: 1440, height: 1080 }, 20],
+    [{ width: 700, height: 900 }, { width: 1920, height: 950 }, 20],
+  ])('a stage of %o (presented in %o) has text of at least %d px', (size, screen, px) =>
+    expect(viewportOf(size, screen && presentedTextSize(screen)).zoom * 12).toBeGreaterThanOrEqual(px),
   );
 
   test.each([LAPTOP, PHONE])('the shop fits into %o, with three named pods and a failure status per node', (size) => {

@@ -1,4 +1,4 @@
-import { clamp, type Size } from './geometry.ts';
+import type { Size } from './geometry.ts';
 
 /** How a stage of a given size on the screen is divided. */
 export interface Viewport {
@@ -16,11 +16,23 @@ export interface Viewport {
 
 /** Sizes up to which the stage is drawn at zoom 1. A larger stage is magnified, more so for a projector. */
 const NATURAL = { width: 1060, height: 790 };
-const PRESENTED = { width: 660, height: 480 };
+const PRESENTED = { width: 720, height: 560 };
 
-export function viewportOf({ width, height }: Size, presenting: boolean, panelHeight = 0): Viewport {
-  const base = presenting ? PRESENTED : NATURAL;
-  const zoom = clamp(Math.min(width / base.width, height / base.height), 1, presenting ? 3 : 1.5);
+/** The size of the stage's smallest text at zoom 1, in CSS pixels. */
+const STAGE_TEXT = 12;
+
+/**
+ * The smallest text of a presentation in a window of this size, in CSS pixels: 16 at 768p and 20 at 1080p. A window
+ * narrower than 1024 px isn't on a projector, so it gets less.
+ */
+export const presentedTextSize = ({ width, height }: Size): number =>
+  Math.max(STAGE_TEXT, Math.min(width / 64, Math.max(16, height / 54, Math.min(20, width / 96))));
+
+/** `minText` is the `presentedTextSize` while presenting. The layout then drops detail or scrolls to keep it. */
+export function viewportOf({ width, height }: Size, minText: number | undefined, panelHeight = 0): Viewport {
+  const base = minText ? PRESENTED : NATURAL;
+  const least = Math.ceil((100 * (minText ?? STAGE_TEXT)) / STAGE_TEXT) / 100;
+  const zoom = Math.max(least, Math.min(width / base.width, height / base.height, minText ? 3 : 1.5));
   const margin = width < 560 ? 6 : 10;
   const toolbar = height < 170 ? 0 : width < 560 ? 28 : 32;
   const panel = Math.ceil(panelHeight * zoom);
