@@ -36,8 +36,10 @@ const MAP: Readonly<Record<KeyPlace, Readonly<Record<string, readonly string[]>>
   },
   rail: { tabs: ['↑', '↓'], open: ['Enter', SPACE], targets: ['↑', '↓'], back: ['Esc'] },
   presenting: {
-    forward: ['Page Down'],
-    back: ['Page Up'],
+    start: ['F5'],
+    forward: ['Page Down', '→', '↓'],
+    back: ['Page Up', '←', '↑'],
+    blank: ['.', 'B'],
     spotlight: ['S'],
     laser: ['L'],
     code: ['Q'],

@@ -1,4 +1,5 @@
-import { store } from '../state/index.ts';
+import { useEffect, useRef } from 'react';
+import { pageState, store } from '../state/index.ts';
 import { isPressedIn, useKeyBindings } from '../ui/index.ts';
 import type { PageActions } from './palette/choice.ts';
 
@@ -10,7 +11,19 @@ const isReady = (): boolean => store().playback.getState().ready;
 
 /** The keys that work wherever the focus is. */
 export function usePageKeys(actions: PageActions): void {
+  const hasPresented = useRef(false);
+  useEffect(() => pageState.subscribe(({ presenting }) => void (hasPresented.current ||= presenting)), []);
+  // A clicker's start button sends F5. For someone who has nothing to present, it still reloads the page.
+  const start = (): boolean => {
+    const { deck } = store();
+    if (deck.slides.length === 0 && !hasPresented.current) return false;
+    const { at, shown } = deck.state.getState();
+    if (!shown && pageState.getState().lesson === null) void deck.show(Math.max(0, at));
+    actions.present();
+    return true;
+  };
   useKeyBindings('page', {
+    F5: start,
     '?': actions.keyMap,
     f: actions.present,
     t: actions.text,

@@ -2,6 +2,7 @@ import { render, screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { expect, test, vi } from 'vitest';
 import { useKeyBindings } from './keys.ts';
+import { commandLines } from './takes-letters.ts';
 
 type Arguments = Parameters<typeof useKeyBindings>;
 
@@ -59,4 +60,37 @@ test('bindings follow the latest render, ignore browser shortcuts and end on unm
   await userEvent.keyboard('f');
   expect(first).not.toHaveBeenCalled();
   expect(second).toHaveBeenCalledOnce();
+});
+
+test.each(['guide', 'page'] as const)('a command line leaves the %s the keys that edit nothing', async (layer) => {
+  const keys: string[] = [];
+  render(
+    <>
+      <Keys layer={layer} bindings={{ '*': ({ key }) => key !== 'Shift' && keys.push(key) }} />
+      <textarea onKeyDown={(event) => event.stopPropagation()} />
+    </>,
+  );
+  const field = screen.getByRole('textbox');
+  const pressAll = async (input: string | undefined): Promise<string[]> => {
+    commandLines.set(field, { input, press: () => {} });
+    await userEvent.type(field, '{PageDown}{PageUp}{ArrowLeft}{ArrowRight}{ArrowUp}b{Shift>}{PageUp}{/Shift}');
+    return keys.splice(0);
+  };
+  expect(await pressAll('')).toEqual(['PageDown', 'PageUp', 'ArrowLeft', 'ArrowRight']);
+  expect(await pressAll('kubectl')).toEqual(['PageDown', 'PageUp']);
+  expect(await pressAll(undefined)).toEqual(['PageDown', 'PageUp']);
+});
+
+test('a choice in the guide keeps its arrow keys, but not letters or the keys of a clicker', async () => {
+  const keys: string[] = [];
+  render(
+    <div className="guide">
+      <Keys layer="guide" bindings={{ '*': ({ key }) => keys.push(key) }} />
+      <input type="radio" />
+      <textarea />
+    </div>,
+  );
+  await userEvent.type(screen.getByRole('radio'), '{ArrowRight} w{PageDown}');
+  await userEvent.type(screen.getByRole('textbox'), '{ArrowRight} w{PageDown}');
+  expect(keys).toEqual(['w', 'PageDown']);
 });

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
 import { keyOf } from './key-of.ts';
-import { takesLetters } from './takes-letters.ts';
+import { commandLines, takesKey } from './takes-letters.ts';
 
 /**
  * Who gets a key press, from first to last. Within a layer, the bindings that were added last come first.
@@ -9,7 +9,7 @@ import { takesLetters } from './takes-letters.ts';
  * - `guide`: before the focused element, except for the arrow keys of a tab, slider, radio button or splitter.
  * - `presenting`, then `page`: only if the focused element did not handle the key.
  *
- * Only `overlay` gets keys that are pressed in a text field, a dialog or a menu.
+ * Only `overlay` gets the keys that a text field, a dialog, a menu or a command line needs: see `takesKey`.
  */
 type KeyLayer = 'overlay' | 'guide' | 'presenting' | 'page';
 
@@ -19,29 +19,17 @@ type KeyLayer = 'overlay' | 'guide' | 'presenting' | 'page';
  */
 export type KeyBindings = Readonly<Record<string, ((event: KeyboardEvent) => unknown) | undefined>>;
 
-const ARROW_CONTROLS = '[role="tab"], [role="slider"], [role="radio"], [role="separator"]';
 const BEFORE_TARGET: readonly KeyLayer[] = ['overlay', 'guide'];
 const AFTER_TARGET: readonly KeyLayer[] = ['presenting', 'page'];
 
 let registered: readonly { readonly layer: KeyLayer; readonly bindings: () => KeyBindings }[] = [];
-
-/** Whether the key was pressed in an element that matches the selector. */
-export const isPressedIn = ({ target }: KeyboardEvent, selector: string): boolean =>
-  target instanceof Element && target.closest(selector) !== null;
-
-function receives(layer: KeyLayer, event: KeyboardEvent): boolean {
-  if (layer === 'overlay') return true;
-  // A radio button uses the arrow keys and Space, but no letters.
-  if (/^[a-z]$/i.test(event.key) && isPressedIn(event, '.guide input[type="radio"]')) return true;
-  return !takesLetters(event.target) && !(event.key.startsWith('Arrow') && isPressedIn(event, ARROW_CONTROLS));
-}
 
 function dispatch(layers: readonly KeyLayer[], event: KeyboardEvent): void {
   // Autofill sends keydown events that have no key.
   if (event.defaultPrevented || event.altKey || !event.key) return;
   const hasModifier = event.ctrlKey || event.metaKey;
   const name = `${hasModifier ? 'mod+' : ''}${keyOf(event)}`;
-  for (const layer of layers.filter((candidate) => receives(candidate, event))) {
+  for (const layer of layers.filter((candidate) => candidate === 'overlay' || !takesKey(event))) {
     for (const entry of registered.filter((candidate) => candidate.layer === layer)) {
       const bindings = entry.bindings();
       const handler = bindings[name] ?? (hasModifier ? undefined : bindings['*']);
@@ -53,7 +41,12 @@ function dispatch(layers: readonly KeyLayer[], event: KeyboardEvent): void {
   }
 }
 
-const onCapture = (event: KeyboardEvent): void => dispatch(BEFORE_TARGET, event);
+function onCapture(event: KeyboardEvent): void {
+  dispatch(BEFORE_TARGET, event);
+  // A terminal stops every key from bubbling, including those that it has no use for.
+  if (commandLines.has(event.target!)) dispatch(AFTER_TARGET, event);
+}
+
 const onBubble = (event: KeyboardEvent): void => dispatch(AFTER_TARGET, event);
 
 function register(layer: KeyLayer, bindings: () => KeyBindings): () => void {

@@ -1,5 +1,6 @@
 /** The second window, for the one who presents. */
 export const presenter = {
+  endBlank: 'Show the presentation again',
   title: 'Notes',
   silent: "The main window isn't responding. It may be closed or busy. These notes resume when it responds.",
   paused: 'paused',

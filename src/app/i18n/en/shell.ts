@@ -93,9 +93,11 @@ export const shell = {
       back: 'Back to the faults',
     },
     presenting: {
-      forward: 'Next event',
+      forward: 'Next slide, step or event',
       back: 'Go back one step',
       code: 'QR code for the class',
+      blank: 'Blank the screen',
+      start: 'Start presenting',
       spotlight: 'Spotlight',
       laser: 'Laser pointer',
       leave: 'Stop presenting',

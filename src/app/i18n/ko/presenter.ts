@@ -2,6 +2,7 @@ import type { Translation } from '../translation.ts';
 import type { presenter as english } from '../en/presenter.ts';
 
 export const presenter: Translation<typeof english> = {
+  endBlank: '발표 화면 다시 보기',
   title: '발표자 노트',
   silent: '기본 창이 응답하지 않습니다. 닫혔거나 작업 중일 수 있습니다. 응답하면 자동으로 이어집니다.',
   paused: '일시 정지',

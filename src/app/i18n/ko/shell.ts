@@ -91,9 +91,11 @@ export const shell: Translation<typeof english> = {
       back: '장애 목록으로 돌아가기',
     },
     presenting: {
-      forward: '다음 이벤트',
+      forward: '다음 슬라이드, 단계 또는 이벤트',
       back: '한 단계 뒤로',
       code: '학생용 QR 코드',
+      blank: '화면 가리기',
+      start: '발표 시작',
       spotlight: '스포트라이트',
       laser: '레이저 포인터',
       leave: '발표 끝내기',

@@ -4,6 +4,7 @@ import { Readline } from 'xterm-readline';
 import '@xterm/xterm/css/xterm.css';
 import type { OutputRecord } from '../../../protocol/index.ts';
 import { store } from '../../state/index.ts';
+import { commandLines } from '../../ui/index.ts';
 import { addressLinks } from './address-links.ts';
 import { colours, font } from './colours.ts';
 import { KeyGate } from './key-gate.ts';
@@ -83,6 +84,7 @@ export class Emulator {
     this.terminal.loadAddon(this.fit);
     withNonce(() => this.terminal.open(place));
     this.terminal.textarea?.setAttribute('aria-label', label);
+    commandLines.set(this.terminal.textarea!, this);
     place.addEventListener('paste', refuseExcess, true);
     this.terminal.registerLinkProvider(addressLinks(this.terminal));
     this.terminal.registerLinkProvider(objectLinks(this.terminal));
@@ -106,6 +108,11 @@ export class Emulator {
 
   set line(text: string) {
     if (this.reading && this.listening) this.readline.updateLine(text);
+  }
+
+  /** What has been typed, at the prompt or for a running command. Undefined during a history search. */
+  get input(): string | undefined {
+    return this.keyboard.isSearching ? undefined : (this.line ?? this.early.join('') + this.keyboard.pending);
   }
 
   /** Simulates pressing Enter. */

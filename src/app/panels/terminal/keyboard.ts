@@ -9,13 +9,17 @@ const BACKSPACE = '\u007f';
 export class Keyboard {
   private search: { what: string; from: number; readonly before: string } | undefined;
   /** Input typed for a running command but not yet submitted. */
-  private pending = '';
+  pending = '';
   /** True if the last key was Escape, so that Tab moves focus out of the terminal. */
   private leaving = false;
   private readonly emulator: Emulator;
 
   constructor(emulator: Emulator) {
     this.emulator = emulator;
+  }
+
+  get isSearching(): boolean {
+    return this.search !== undefined;
   }
 
   /** Returns true if xterm and the line editor should also handle the key. */

@@ -1,9 +1,11 @@
-import { useCallback, useEffect, useEffectEvent, useRef, useState } from 'react';
+import { useCallback, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { useSlide } from '../../guide/slides/useSlide.ts';
 import { formatVirtual, useTexts } from '../../i18n/index.ts';
+import { presentedTextSize } from '../../stage/layout/viewport.ts';
 import { pageState, setPage, store, viewUs, type Pane } from '../../state/index.ts';
 import { enterFullScreen, Icon, IconButton, isFullScreen, keepEscape, leaveFullScreen } from '../../ui/index.ts';
+import { Blank } from './Blank.tsx';
 import { Pointer, type PointerLook } from './Pointer.tsx';
 import { usePresenterKeys } from './usePresenterKeys.ts';
 import { useStillness } from './useStillness.ts';
@@ -32,6 +34,7 @@ export function Present({ panes, onNotes }: { readonly panes: readonly Pane[]; r
   const stayOnce = useFullScreen(escape);
   usePresenterKeys(escape, toggle, toggleCode);
   useStillness();
+  useMinText();
   // Another window ends the full screen, not the presentation.
   const openNotes = (): void => (stayOnce(), onNotes());
   const us = useStore(store().playback, viewUs);
@@ -65,9 +68,25 @@ export function Present({ panes, onNotes }: { readonly panes: readonly Pane[]; r
           <Icon name="close" size={20} />
         </IconButton>
       </section>
+      <Blank />
       {look !== null && <Pointer look={look} />}
     </>
   );
+}
+
+/** Gives the style sheets the minimum text size that the stage uses. */
+function useMinText(): void {
+  useLayoutEffect(() => {
+    const { style } = document.documentElement;
+    const apply = (): void =>
+      style.setProperty('--min-text', `${Math.ceil(presentedTextSize({ width: innerWidth, height: innerHeight }))}px`);
+    apply();
+    addEventListener('resize', apply);
+    return () => {
+      removeEventListener('resize', apply);
+      style.removeProperty('--min-text');
+    };
+  }, []);
 }
 
 /** Shows the current slide number. */
