@@ -10,6 +10,7 @@ const rooms = [
   'src/hosts/node',
   'src/hosts/worker',
   'src/hosts/pace',
+  'src/hosts/lesson',
   'src/simulation',
   'src/offline',
   'src/embed',

@@ -2,6 +2,9 @@ import type { SimulationCommand } from '../protocol/index.ts';
 import type { CodeBlock } from './lesson.ts';
 import type { Action } from './schema.ts';
 
+/** The terminal in which a lesson runs its own commands. The learner doesn't see it. */
+export const SETUP_TERMINAL = 'lesson';
+
 /** The command that performs an action, or undefined for `sleep`. Text is typed in the terminal with this ID. */
 export function commandOf(action: Action, terminal: string): SimulationCommand | undefined {
   if (typeof action === 'string') return { type: 'terminal', terminal, input: `${action.trimEnd()}\n` };

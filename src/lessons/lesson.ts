@@ -1,5 +1,5 @@
 import type { SessionFile } from '../protocol/index.ts';
-import type { Action, Condition, StepBlock } from './schema.ts';
+import type { Action, Condition, FrontMatter, StepBlock } from './schema.ts';
 
 export type LessonLanguage = 'en' | 'ko';
 
@@ -67,7 +67,7 @@ export interface Step extends Omit<StepBlock, Normalized>, Readonly<Record<Condi
   readonly lineOf: (field: string) => number;
 }
 
-export interface Lesson {
+export interface Lesson extends Pick<FrontMatter, 'allow' | 'forbid'> {
   readonly id: string;
   readonly minutes: number;
   readonly isChallenge: boolean;

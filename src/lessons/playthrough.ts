@@ -3,7 +3,8 @@ import { evaluate, type Outcome, type Timers } from './conditions/evaluate.ts';
 import { messageMatches } from './conditions/history.ts';
 import { read } from './conditions/query.ts';
 import type { ClusterView, Context } from './conditions/view.ts';
-import type { ConditionField, Lesson, Step } from './lesson.ts';
+import { fingerprintOf } from './homework/fingerprint.ts';
+import { isTask, type ConditionField, type Lesson, type Step } from './lesson.ts';
 import type { Action } from './schema.ts';
 import { durationUs, fillAll, type Values } from './values.ts';
 
@@ -21,6 +22,14 @@ export interface Visit {
   readonly acted?: boolean | undefined;
   /** A permanent `keep` condition that was broken during this step. */
   readonly broken?: Failure | undefined;
+  /** When the step was passed: its task was complete, or the learner first went on. */
+  readonly passedUs?: number | undefined;
+  /** When the latest wait for the next step started. */
+  readonly leftUs?: number | undefined;
+  /** When the timer of a condition with `for` started or stopped. With these, a replay repeats the evaluations. */
+  readonly timersUs?: readonly number[] | undefined;
+  /** In the first step, a hash of the cluster's objects. */
+  readonly fingerprint?: string | undefined;
 }
 
 /** A condition that doesn't hold, or a value or message that couldn't be found. */
@@ -77,11 +86,18 @@ export class Playthrough {
   leave(nowUs: number): readonly Action[] {
     this.leftUs = nowUs;
     this.timers.clear();
+    this.forgetAfter(nowUs);
+    const passedUs = this.index >= 0 && isTask(this.lesson.steps[this.index]!) ? undefined : nowUs;
+    this.change({ leftUs: nowUs, passedUs: this.visits.at(-1)?.passedUs ?? passedUs });
     return fillAll(this.lesson.steps[this.index + 1]!.setup, this.values);
   }
 
   /** Reaches the next step if its `wait` is over and all that its text claims is true. */
   approach(view: ClusterView): Approach {
+    return this.recordingTimers(view.nowUs, () => this.tryNextStep(view));
+  }
+
+  private tryNextStep(view: ClusterView): Approach {
     const at = this.index + 1;
     const step = this.lesson.steps[at]!;
     const context = this.context(view, this.leftUs);
@@ -98,13 +114,21 @@ export class Playthrough {
     const { values, failure: unread } = this.readValues(at, context);
     const failure = this.failures(at, 'verify', { ...context, values })[0] ?? unread;
     if (failure) return { state: 'stuck', failure, timedOut: false };
-    this.visits = [...this.visits, { us: view.nowUs, values, message }];
+    const start = at === 0 ? { fingerprint: fingerprintOf(view.tables) } : {};
+    this.visits = [...this.visits, { us: view.nowUs, values, message, ...start }];
     this.timers.clear();
     return { state: 'reached' };
   }
 
   /** Evaluates the latest step's `check`, `keep` and `remarks`. */
   judge(view: ClusterView): Judgment {
+    const judgment = this.recordingTimers(view.nowUs, () => this.judgeStep(view));
+    if (judgment.isDone && isTask(this.lesson.steps[this.index]!) && this.visits.at(-1)!.passedUs === undefined)
+      this.change({ passedUs: view.nowUs });
+    return judgment;
+  }
+
+  private judgeStep(view: ClusterView): Judgment {
     const at = this.index;
     const context = this.context(view, this.visits[at]!.us);
     const unmet = this.failures(at, 'check', context);
@@ -134,7 +158,26 @@ export class Playthrough {
   rewindTo(index: number, nowUs: number): void {
     this.visits = this.visits.slice(0, index + 1).map((visit) => ({ ...visit, us: Math.min(visit.us, nowUs) }));
     this.change({ acted: false, broken: undefined });
+    this.forgetAfter(nowUs);
     this.timers.clear();
+  }
+
+  /** Drops the latest step's times that an undo or a rewind has put in the future. */
+  private forgetAfter(nowUs: number): void {
+    const { passedUs, leftUs, timersUs } = this.visits.at(-1) ?? {};
+    for (const [test, sinceUs] of this.timers) if (sinceUs > nowUs) this.timers.delete(test);
+    if (passedUs !== undefined && passedUs > nowUs) this.change({ passedUs: undefined });
+    if (leftUs !== undefined && leftUs > nowUs) this.change({ leftUs: undefined });
+    if (timersUs?.some((us) => us > nowUs)) this.change({ timersUs: timersUs.filter((us) => us <= nowUs) });
+  }
+
+  private recordingTimers<T>(nowUs: number, evaluation: () => T): T {
+    this.forgetAfter(nowUs);
+    const [index, before] = [this.index, [...this.timers.keys()]];
+    const result = evaluation();
+    const hasChanged = before.length !== this.timers.size || before.some((test) => !this.timers.has(test));
+    if (hasChanged && index === this.index) this.change({ timersUs: [...(this.visits.at(-1)?.timersUs ?? []), nowUs] });
+    return result;
   }
 
   private change(changes: Partial<Visit>): void {

@@ -34,15 +34,19 @@ export function readLesson(source: string): Parsed<Lesson> {
     const [opening = ''] = texts[0]!.blocks.flatMap((block) =>
       block.kind === 'paragraph' ? plainText(block.text) : [],
     );
-    const { summary = opening } = front!;
+    const { summary = opening, allow, forbid } = front!;
+    const rules = allow || forbid ? [{ allow, forbid }] : [];
     return {
       id,
       minutes,
       isChallenge: challenge,
+      ...rules[0],
       session: session!,
       steps,
       text: { language, title, summary, steps: texts },
-      revision: revisionOf(JSON.stringify([session, steps], (name, value: unknown) => (PROSE.has(name) ? 0 : value))),
+      revision: revisionOf(
+        JSON.stringify([session, steps, ...rules], (name, value: unknown) => (PROSE.has(name) ? 0 : value)),
+      ),
     };
   });
 }

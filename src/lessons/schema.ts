@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { fault, traffic } from '../protocol/commands.ts';
+import { fault, faultTypes, traffic } from '../protocol/commands.ts';
 import { decimal, only, text, whole, type Taken } from '../protocol/schema.ts';
 import { MAX_NOTES } from '../protocol/slide.ts';
 
@@ -118,6 +118,14 @@ const slider = only({
 });
 export type Slider = Taken<typeof slider>;
 
+const meansNames = ['faults', 'traffic', 'api', 'ssh', 'etcdctl', ...faultTypes];
+const means = pattern(
+  new RegExp(`^(kubectl [a-z-]+|${meansNames.join('|')})$`),
+  `kubectl VERB, ${meansNames.join(', ')}`,
+);
+/** What homework may use besides the defaults, and what it may not. */
+const meansFields = { allow: optional(many(means)), forbid: optional(many(means)) };
+
 const choiceText = { text: scalar, why: optional(prose) };
 
 export const stepBlock = only({
@@ -140,6 +148,7 @@ export const stepBlock = only({
   solution: optional(actions),
   showSolution: optional(z.boolean()),
   rejects: optional(many(actions)),
+  ...meansFields,
   choices: optional(many(only({ ...choiceText, correct: optional(z.boolean()), object: optional(text()) }), 8)),
   predict: optional(z.boolean()),
   reveal: optional(id),
@@ -156,6 +165,7 @@ export const frontMatter = only({
   language: optional(language),
   minutes: optional(whole(1, 600)),
   challenge: optional(z.boolean()),
+  ...meansFields,
   startAtMs: optional(whole(1_000, 3_600_000)),
   scenario: optional(z.record(z.string(), z.unknown())),
   files: optional(z.record(pattern(/^\w[\w.-]*$/, 'web.yaml'), text(MAX_SCRIPT))),

@@ -164,6 +164,7 @@ export interface StationRecord {
  * A piece of what a terminal showed. `typed`: what a person typed, with its line end. `prompt`: the shell reads the next line. `clear`: the
  * screen is empty from here. `editor`: a text was opened in an editor, and `editor-closed` when that ended. `request`: what was typed has sent a request
  * over the network and heard what became of it. `fetch`: a command waits for the file at the URL in `text`, until `fetch-closed`.
+ * `tool`: a program that bypasses the API server was started, `ssh` or `etcdctl`. It isn't shown.
  */
 export interface OutputRecord {
   readonly terminal: string;
@@ -179,6 +180,7 @@ export interface OutputRecord {
     | 'request'
     | 'closed'
     | 'visit'
+    | 'tool'
     | 'fetch'
     | 'fetch-closed';
   readonly text: string;
@@ -198,10 +200,11 @@ export interface OutputRecord {
 export function trimOutput(records: readonly OutputRecord[], limit: number): OutputRecord[] {
   const counts = new Map<string, number>();
   for (const { terminal } of records) counts.set(terminal, (counts.get(terminal) ?? 0) + 1);
-  return records.filter(({ terminal }) => {
+  return records.filter(({ terminal, kind }) => {
     const left = counts.get(terminal)!;
     counts.set(terminal, left - 1);
-    return left <= limit / counts.size;
+    // Homework rules read the `tool` records, so a flood of output must not hide one.
+    return kind === 'tool' || left <= limit / counts.size;
   });
 }
 

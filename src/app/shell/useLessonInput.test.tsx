@@ -7,7 +7,7 @@ import { loadLesson } from '../course/load.ts';
 import { loadEditorTexts, translate } from '../i18n/index.ts';
 import { pageState, setPage, store } from '../state/index.ts';
 import { originOfLink } from '../state/session/found.ts';
-import { packText } from '../state/session/share-link.ts';
+import { packText } from '../../protocol/packed-text.ts';
 import { sessionOf } from './links/sessions.ts';
 import { useLessonInput } from './useLessonInput.ts';
 import { drafts } from './lesson-editor/drafts.ts';

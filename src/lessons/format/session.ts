@@ -1,4 +1,5 @@
 import { parseScenario, type LoggedCommand, type SessionFile } from '../../protocol/index.ts';
+import { SETUP_TERMINAL } from '../actions.ts';
 import type { FrontMatter } from '../schema.ts';
 import { seedOf } from '../seeds.ts';
 import type { Problem } from './problems.ts';
@@ -7,8 +8,7 @@ import { lineOf, problemOf, type YamlBlock } from './yaml-block.ts';
 /** By default, a lesson starts this long after its scenario's last command, so that the command has taken effect. */
 const SETTLING_US = 20_000_000;
 
-/** The terminal in which a lesson runs its own commands. The learner doesn't see it. */
-export const SETUP_TERMINAL = 'lesson';
+export { SETUP_TERMINAL };
 
 /** Writes the files to the home directory, before the scenario's own commands. */
 function fileCommands(files: FrontMatter['files'] = {}): LoggedCommand[] {

@@ -191,17 +191,20 @@ export class Terminals {
     const print = (kind: 'stdout' | 'stderr') => (text: string) => {
       if (this.terminals.get(id) === terminal) this.print(id, kind, text);
     };
+    const reported =
+      (name: string, tool: Tool): Tool =>
+      (call) => (this.show(id, 'tool', name), tool(call));
     const terminal: Terminal = new Terminal({
       actor: this.callers.kubectl,
       home: this.home,
       tools: (own) => [
         ...this.imageTools(),
-        ...this.etcdTools(),
+        ...this.etcdTools().map(([name, tool]) => [name, reported('etcdctl', tool)] as const),
         ...networkTools({ ...usersNetwork(this.callers), download }),
         ['minikube', this.minikubeTool()],
         ['open', this.browser.tool],
         ['xdg-open', this.browser.tool],
-        ['ssh', this.sshTool(own, download)],
+        ['ssh', reported('ssh', this.sshTool(own, download))],
         ['scp', scpTool((name) => own.shellOn(this.callers.hosts.get(name)!.machine, []).files)],
         ...(this.callers.cluster().assembly.residents ? [['kubeadm', onlyThere] as const] : []),
         ['kubectl', (call) => this.kubectl(call, own, download)],

@@ -206,6 +206,7 @@ export class Emulator {
       record.kind !== 'editor' &&
       record.kind !== 'editor-closed' &&
       record.kind !== 'request' &&
+      record.kind !== 'tool' &&
       record.fetch === undefined &&
       !(record.kind === 'typed' && this.unconfirmed.includes(record.text))
     );
@@ -223,7 +224,7 @@ export class Emulator {
     let prompt = from === 0 ? FIRST_PROMPT : '';
     for (const record of this.records.slice(from)) {
       if (record.kind === 'typed' && prompt !== '') this.terminal.write(`${BLUE}${prompt}${PLAIN}`);
-      prompt = record.kind === 'prompt' ? record.text : '';
+      if (record.kind !== 'tool') prompt = record.kind === 'prompt' ? record.text : '';
       this.write(record);
     }
   }
@@ -231,7 +232,7 @@ export class Emulator {
   private write({ kind, text }: OutputRecord): void {
     // The line editor clears the line on which it draws the prompt.
     if (kind === 'prompt' && this.isMidLine) this.terminal.write('\n');
-    if (kind !== 'request' && !kind.startsWith('fetch'))
+    if (kind !== 'request' && kind !== 'tool' && !kind.startsWith('fetch'))
       this.isMidLine = (kind === 'stdout' || kind === 'stderr') && !text.endsWith('\n');
     switch (kind) {
       case 'stdout':

@@ -1,5 +1,5 @@
 import { MAX_LESSON_BYTES } from '../../../lessons/format/problems.ts';
-import { packText, unpackText } from '../../state/session/share-link.ts';
+import { packText, unpackText } from '../../../protocol/packed-text.ts';
 import type { LessonFiles } from './drafts.ts';
 
 const PREFIX = '#md=';

@@ -5,7 +5,8 @@ import { Playthrough, type Approach, type Judgment, type Visit } from '../../../
 import type { Action } from '../../../lessons/schema.ts';
 import { durationUs, fillAll } from '../../../lessons/values.ts';
 import type { CommandResult, SessionFile } from '../../../protocol/index.ts';
-import { HeadlessCluster } from './headless-cluster.ts';
+import '../../../simulation/cluster/preload.ts';
+import { HeadlessCluster } from '../../lesson/headless-cluster.ts';
 
 export const SECOND_US = 1_000_000;
 /** A task must be complete this long after its solution, unless it has a `timeout`. */

@@ -1,6 +1,6 @@
-import { commandOf } from '../../../lessons/actions.ts';
-import type { ClusterView } from '../../../lessons/conditions/view.ts';
-import type { Action } from '../../../lessons/schema.ts';
+import { commandOf, SETUP_TERMINAL } from '../../lessons/actions.ts';
+import type { ClusterView } from '../../lessons/conditions/view.ts';
+import type { Action } from '../../lessons/schema.ts';
 import {
   applyChange,
   emptyTables,
@@ -11,11 +11,11 @@ import {
   type MessageRecord,
   type OutputRecord,
   type SessionFile,
+  type SimulationCommand,
   type Tables,
   type TallyRecord,
-} from '../../../protocol/index.ts';
-import '../../../simulation/cluster/preload.ts';
-import { Run } from '../../../simulation/cluster/run.ts';
+} from '../../protocol/index.ts';
+import { Run } from '../../simulation/cluster/run.ts';
 
 /** The ID of the learner's terminal, as in the page. */
 const LEARNER_TERMINAL = 'page';
@@ -28,7 +28,10 @@ export interface Call {
 const after = <T extends { readonly atUs: number }>(records: readonly T[], fromUs: number): readonly T[] =>
   records.slice(indexAfter(records, fromUs));
 
-/** A running cluster without a page. It shows a lesson the same records that the page would. */
+/**
+ * A running cluster without a page. It shows a lesson the same records that the page would. Every lazy module of the
+ * simulation must be loaded first, as `preload.ts` does.
+ */
 export class HeadlessCluster implements ClusterView {
   private readonly run: Run;
   private readonly mutableTables = emptyTables();
@@ -70,6 +73,12 @@ export class HeadlessCluster implements ClusterView {
     return call;
   }
 
+  /** Carries out a command from a log. */
+  execute(command: SimulationCommand): void {
+    this.run.execute(command);
+    this.observe();
+  }
+
   /** Presses Ctrl+C in the learner's terminal. */
   interrupt(): void {
     this.run.execute({ type: 'terminal', terminal: LEARNER_TERMINAL, input: '\u0003' });
@@ -85,7 +94,7 @@ export class HeadlessCluster implements ClusterView {
     for (const change of changes) applyChange(this.mutableTables, change);
     for (const mark of marks) this.allMarks.push(mark);
     for (const tally of tallies) this.allTallies.push(tally);
-    for (const record of output) if (record.terminal === LEARNER_TERMINAL) this.allOutput.push(record);
+    for (const record of output) if (record.terminal !== SETUP_TERMINAL) this.allOutput.push(record);
     this.allMessages.take(messages, fates, []);
   }
 }

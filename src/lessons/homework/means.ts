@@ -1,0 +1,177 @@
+import type { FaultType, LoggedCommand, SimulationCommand } from '../../protocol/index.ts';
+import { actionOf, commandOf, describeAction, SETUP_TERMINAL } from '../actions.ts';
+import type { ClusterView } from '../conditions/view.ts';
+import { isTask, type Lesson } from '../lesson.ts';
+import type { Visit } from '../playthrough.ts';
+import type { Action } from '../schema.ts';
+import { fillAll } from '../values.ts';
+
+// A means is a way to change the cluster: a fault's type, `traffic`, `api`, `ssh`, `etcdctl`, or `kubectl VERB`.
+
+/** The first thing that a student did with means that the lesson doesn't allow. */
+export interface Violation {
+  /** The index of the step in which it happened. */
+  readonly step: number;
+  readonly atUs: number;
+  readonly means: string;
+}
+
+/** Faults that a task's `check` can't be expected to tell apart. */
+const ALIKE: readonly (readonly FaultType[])[] = [
+  ['power-off', 'shutdown'],
+  ['stop', 'crash'],
+  ['start', 'restart'],
+];
+const NOT_FAULTS = /^(traffic|api|ssh|etcdctl|kubectl .*)$/;
+
+/** The means of a kubectl command line. A word after a flag may be the flag's value or the verb, so both count. */
+function meansOfKubectl(line: string): string[] {
+  const words = line
+    .replace(/["'\\]/g, '')
+    .replace(/^\s*\S*kubectl\s/, '')
+    .trim()
+    .split(/\s+/);
+  const last = words.findIndex((word, at) => !word.startsWith('-') && !/^-[^=]*$/.test(words[at - 1] ?? ''));
+  const verbs = words.slice(0, last < 0 ? undefined : last + 1).filter((word) => !word.startsWith('-'));
+  const opensNode = verbs.includes('debug') && words.some((word) => /^(no|nodes?)\//i.test(word));
+  return [...verbs.map((verb) => `kubectl ${verb}`), ...(opensNode ? ['ssh'] : [])];
+}
+
+/** What is typed in a terminal isn't read here, because a shell can disguise it. The cluster reports what it ran. */
+function meansOf(command: SimulationCommand): string[] {
+  switch (command.type) {
+    case 'fault':
+      return [command.fault];
+    case 'traffic':
+      return ['traffic'];
+    case 'kubectl':
+      return meansOfKubectl(command.line);
+    case 'apply':
+      return ['kubectl apply'];
+    case 'delete-manifest':
+      return ['kubectl delete'];
+    case 'terminal':
+    case 'editor':
+    case 'fetched':
+    case 'write-files':
+      return [];
+    default:
+      return ['api'];
+  }
+}
+
+function meansOfAction(action: Action): string[] {
+  if (typeof action !== 'string') return [commandOf(action, '') ?? []].flat().flatMap(meansOf);
+  return [
+    ...(/\b(ssh|scp)\s|\bdebug\s+nodes?\//.test(action) ? ['ssh'] : []),
+    ...(/\betcd[cu]tl\s/.test(action) ? ['etcdctl'] : []),
+  ];
+}
+
+/** The tools that any solution or button of the lesson uses, and the faults and traffic of this task's solution. */
+function defaultMeans({ steps, text }: Lesson, task: number): readonly string[] {
+  const buttons = text.steps.flatMap(({ blocks }) =>
+    blocks.flatMap((one) => (one.kind === 'code' && actionOf(one)) || []),
+  );
+  const typed = [...steps.flatMap(({ solution }) => solution), ...buttons].filter((one) => typeof one === 'string');
+  return [...typed, ...steps[task]!.solution]
+    .flatMap(meansOfAction)
+    .flatMap((means): readonly string[] => ALIKE.find((alike) => alike.includes(means as FaultType)) ?? [means]);
+}
+
+/**
+ * Whether homework may use a means in a step. A step without a task has the rules of the next task, and nothing is
+ * restricted after the last task. The step's `forbid` and `allow` come first, then the lesson's, then the defaults.
+ */
+export function isAllowed(lesson: Lesson, step: number, means: string): boolean {
+  const task = lesson.steps.findIndex((one, at) => at >= step && isTask(one));
+  if (task < 0) return true;
+  const group = NOT_FAULTS.test(means) ? means : 'faults';
+  for (const { allow = [], forbid = [] } of [lesson.steps[step] ?? {}, lesson.steps[task]!, lesson])
+    for (const name of [means, group]) if (forbid.includes(name) || allow.includes(name)) return !forbid.includes(name);
+  return means.startsWith('kubectl ') || defaultMeans(lesson, task).includes(means);
+}
+
+/** The commands that set up the step after `step`, with the values that it had. */
+export const setupAfter = ({ steps }: Lesson, visits: readonly Visit[], step: number): SimulationCommand[] =>
+  fillAll(steps[step + 1]?.setup ?? [], visits[step]?.values ?? {}).flatMap(
+    (action) => commandOf(action, SETUP_TERMINAL) ?? [],
+  );
+
+const canonical = (command: SimulationCommand): string => JSON.stringify(command, Object.keys(command).sort());
+
+export const isSameCommand = (a: SimulationCommand, b: SimulationCommand): boolean =>
+  a.type === b.type && canonical(a) === canonical(b);
+
+/** The steps that can have been current at a time, in order. There are several if a step began at that very time. */
+function stepsAt(visits: readonly Visit[], atUs: number): number[] {
+  // A rewind moves the start of a step back by 1 µs.
+  const first = visits.findLastIndex(({ us }) => us + 1 < atUs);
+  const last = visits.findLastIndex(({ us }) => us <= atUs);
+  return Array.from({ length: last - first + 1 }, (_, index) => first + index);
+}
+
+/** The commands of a log, after the scenario's, that aren't the setup of the step that was about to begin. */
+export const ownCommands = (lesson: Lesson, visits: readonly Visit[], log: readonly LoggedCommand[]): LoggedCommand[] =>
+  log
+    .slice(lesson.session.commands.length)
+    .filter(
+      ({ atUs, command }) =>
+        !stepsAt(visits, atUs).some(
+          (step) =>
+            (step < 0 || (visits[step]!.passedUs ?? Infinity) <= atUs) &&
+            setupAfter(lesson, visits, step).some((setup) => isSameCommand(setup, command)),
+        ),
+    );
+
+const unquoted = (line: string): string => line.replace(/\\\n|["'\\\s]/g, '');
+
+/** What ran in the terminals, however it was typed. */
+function toolUses(lesson: Lesson, visits: readonly Visit[], view: ClusterView): Omit<Violation, 'step'>[] {
+  const fromUs = lesson.session.playheadUs - 1;
+  // A mark doesn't say which terminal ran kubectl, so the setup's commands are recognized by their text.
+  const setup = fillAll(lesson.steps.flatMap((step) => step.setup).map(describeAction), visits.at(-1)?.values ?? {});
+  const lines = view
+    .marks(fromUs)
+    .filter(
+      ({ kind, method }) => kind === 'command' && !setup.some((text) => unquoted(text).includes(unquoted(method))),
+    );
+  return [
+    ...lines.flatMap(({ atUs, method }) => meansOfKubectl(method).map((means) => ({ atUs, means }))),
+    ...view
+      .output(fromUs)
+      .filter(({ kind, terminal }) => kind === 'tool' && terminal !== SETUP_TERMINAL)
+      .map(({ atUs, text }) => ({ atUs, means: text })),
+  ];
+}
+
+/**
+ * The first use of means that the lesson doesn't allow. No task that is completed after it counts, until it is undone.
+ * `log` is the whole command log, including the scenario's commands.
+ */
+export function firstViolation(
+  lesson: Lesson,
+  visits: readonly Visit[],
+  log: readonly LoggedCommand[],
+  view: ClusterView,
+): Violation | undefined {
+  const given = ownCommands(lesson, visits, log).flatMap(({ atUs, command }) =>
+    meansOf(command).map((means) => ({ atUs, means })),
+  );
+  for (const use of [...given, ...toolUses(lesson, visits, view)].sort((a, b) => a.atUs - b.atUs)) {
+    const steps = stepsAt(visits, use.atUs).map((step) => Math.max(0, step));
+    // A command that completes a task at once is logged at the time at which the next step begins.
+    const open = steps.filter((step) => lesson.steps.slice(step).some(isTask));
+    if (open.length > 0 && !open.some((step) => isAllowed(lesson, step, use.means))) return { ...use, step: open[0]! };
+  }
+  return undefined;
+}
+
+/** How many steps count as passed, from the first on: none after a task that `violation` may have helped with. */
+export function passedSteps({ steps }: Lesson, visits: readonly Visit[], violation: Violation | undefined): number {
+  return steps.findIndex((step, at) => {
+    const passedUs = visits[at]?.passedUs;
+    if (passedUs === undefined || at === steps.length - 1) return true;
+    return violation !== undefined && isTask(step) && at >= violation.step && passedUs >= violation.atUs;
+  });
+}
