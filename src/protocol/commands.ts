@@ -9,6 +9,8 @@ const manifest = text(MAX_FILE_BYTES);
 /** `namespace/pod/container`: three names, each as long as names may be. */
 const target = text(600);
 const terminal = text(40);
+/** The ID of the student in a served class who gave the command. It runs as that user, with their own terminals. */
+const as = z.optional(text(63));
 /** Numbers the requests from outside within a run. */
 const call = whole(1, 2 ** 52);
 
@@ -89,20 +91,22 @@ const visible = [
   /** `kubectl apply -f -` with a manifest of one or more YAML or JSON documents. */
   z.object({
     type: z.literal('apply'),
+    as,
     manifest,
     dryRun: z.optional(z.enum(['server', 'client'])),
     namespace: z.optional(text()),
   }),
   /** `kubectl delete -f -`. */
-  z.object({ type: z.literal('delete-manifest'), manifest, namespace: z.optional(text()) }),
+  z.object({ type: z.literal('delete-manifest'), as, manifest, namespace: z.optional(text()) }),
   /** A kubectl command line, without or with the leading `kubectl`. */
-  z.object({ type: z.literal('kubectl'), line: text(100_000), stdin: z.optional(manifest) }),
+  z.object({ type: z.literal('kubectl'), as, line: text(100_000), stdin: z.optional(manifest) }),
   /**
    * What a person types into a terminal on the users' machine: whole lines with their ends, `\u0003` for Ctrl-C, `\u0004` for Ctrl-D. It goes to what
    * runs in the foreground, else to the shell. Answered when the shell reads the next line; what is printed comes as `OutputRecord`s.
    */
   z.object({
     type: z.literal('terminal'),
+    as,
     terminal,
     input: manifest,
     /** Width of the terminal, in characters. */
@@ -115,6 +119,7 @@ const visible = [
   /** The answer to a `fetch` record: the file's text, or why there is none. `status` is the HTTP status. */
   z.object({
     type: z.literal('fetched'),
+    as,
     terminal,
     url: manifest,
     text: z.optional(manifest),
@@ -127,6 +132,7 @@ const visible = [
    */
   z.object({
     type: z.literal('editor'),
+    as,
     terminal,
     edit: whole(0, 2 ** 52),
     text: z.nullable(manifest),
@@ -136,7 +142,7 @@ const visible = [
    * Writes files below the terminal's home directory and creates their folders. Prints one line per file, in order:
    * `PATH: created`, `PATH: overwritten`, `PATH: unchanged`, or the reason why it wasn't written.
    */
-  z.object({ type: z.literal('write-files'), files: list(z.object({ path: text(1_000), text: manifest }), 1_000) }),
+  z.object({ type: z.literal('write-files'), as, files: list(z.object({ path: text(1_000), text: manifest }), 1_000) }),
 ] as const;
 
 /** What changes the simulation. These, and only these, stand in the command log. */

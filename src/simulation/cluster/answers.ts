@@ -6,8 +6,8 @@ import { doneBetween } from './story/done.ts';
 import { saidOf } from './story/said.ts';
 import { storyOf } from './story/story.ts';
 
-/** Answers a question about the inside. Reads only. Needs the modules that `modulesForQuestion` lists. */
-export function answerQuestion(run: Run, question: Question): Answer {
+/** Answers a question about the inside. Reads only. Needs the modules that `modulesForQuestion` lists. `student` selects whose files and namespace. */
+export function answerQuestion(run: Run, question: Question, student?: string): Answer {
   const { cluster } = run;
   switch (question.about) {
     case 'chain':
@@ -31,9 +31,11 @@ export function answerQuestion(run: Run, question: Question): Answer {
     case 'arrival':
       return { about: 'arrival', ...run.arrival() };
     case 'completions':
-      return completionsModule.get().completionsOf(cluster, question.terminal, question.line.slice(0, question.cursor));
+      return completionsModule
+        .get()
+        .completionsOf(cluster, question.terminal, question.line.slice(0, question.cursor), student);
     case 'files':
-      return { about: 'files', files: cluster.terminals.home.all() };
+      return { about: 'files', files: cluster.terminals.of(student).home.all() };
     case 'schema':
       return schemaAnswersModule.get().schemaOf(cluster, question.apiVersion, question.kind, question.path);
     case 'kinds':
@@ -41,7 +43,7 @@ export function answerQuestion(run: Run, question: Question): Answer {
     case 'problems':
       return manifestAnswersModule.get().problemsOf(cluster, question.manifest);
     case 'live':
-      return manifestAnswersModule.get().liveOf(cluster, question.manifest);
+      return manifestAnswersModule.get().liveOf(cluster, question.manifest, student);
     case 'hash': {
       const { trace, state } = cluster.hash();
       return { about: 'hash', traceHash: trace, stateHash: state, nowUs: cluster.nowUs };

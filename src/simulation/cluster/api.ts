@@ -27,3 +27,4 @@ export { parsePath, type ResourcePath, verbOf } from '../apimachinery/request-pa
 export { inGoOrder, isCustomKind } from '../kinds/schema/in-go-order.ts';
 export type { ApiAnswer, ApiSink } from './api-calls.ts';
 export { withInstants, withInstantsOf } from './instants.ts';
+export { STUDENT_PREFIX, STUDENT_ROLE } from '../contracts/students.ts';

@@ -1,4 +1,5 @@
 import type { KubectlCall, ProgramIo } from '../contracts/programs.ts';
+import { studentOf } from '../contracts/students.ts';
 import type { Actor, Process } from '../engine/index.ts';
 import { kubectlPlace } from './kubectl-place.ts';
 import type { Connect } from './node-programs.ts';
@@ -15,7 +16,9 @@ const ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount';
 export function* kubectlInContainer(connect: Connect, actor: Actor, io: ProgramIo, call: KubectlCall): Process<number> {
   const { files } = io;
   const kubeconfig = call.variables.get('KUBECONFIG') ?? `${call.variables.get('HOME') ?? '/root'}/.kube/config`;
-  const isConfigured = files.read(kubeconfig) !== undefined;
+  const student = studentOf(io.spec.podNamespace);
+  // Any kubeconfig makes kubectl the administrator, so a student's pod can't use one.
+  const isConfigured = !student && files.read(kubeconfig) !== undefined;
   const argv = call.words.slice(1);
   if (!isConfigured && files.read(`${ACCOUNT}/token`) === undefined && !argv.includes('--client')) {
     call.err('The connection to the server localhost:8080 was refused - did you specify the right host or port?\n');
@@ -28,6 +31,7 @@ export function* kubectlInContainer(connect: Connect, actor: Actor, io: ProgramI
   );
   const context = {
     client,
+    student,
     ...(isConfigured ? { kubeconfig } : { namespace: files.read(`${ACCOUNT}/namespace`) ?? 'default' }),
     ...kubectlPlace(call, files),
   };

@@ -93,16 +93,17 @@ function invalid(kind: NonNullable<ReturnType<typeof kindByKind>>, object: KubeO
   }
 }
 
-/** What applying a manifest would change: the objects as they are, of each only what the manifest or the one applied before says, and as it wants them. */
-export function liveOf(cluster: Cluster, manifest: string): Extract<Answer, { about: 'live' }> {
+/** What applying a manifest would change: the objects as they are, of each only what the manifest or the one applied before says, and as it wants them. A student sees only their own namespace. */
+export function liveOf(cluster: Cluster, manifest: string, student?: string): Extract<Answer, { about: 'live' }> {
   const live: string[] = [];
   const wanted: string[] = [];
   const find = finderIn(cluster);
   for (const decoded of decodeManifest(manifest)) {
     if ('error' in decoded) continue;
     for (const value of itemsOf(decoded.value)) {
-      const object = liveObject(cluster, find, value as KubeObject);
-      if (object) live.push(toYaml(spokenOf(object, [value, lastApplied(object)])));
+      const object = liveObject(cluster, find, value as KubeObject, student);
+      if (object && (!student || object.metadata.namespace === student))
+        live.push(toYaml(spokenOf(object, [value, lastApplied(object)])));
       wanted.push(toYaml(value));
     }
   }
@@ -126,14 +127,14 @@ function finderIn(cluster: Cluster): Find {
   };
 }
 
-function liveObject(cluster: Cluster, find: Find, object: KubeObject): KubeObject | undefined {
+function liveObject(cluster: Cluster, find: Find, object: KubeObject, namespace = 'default'): KubeObject | undefined {
   const name = object?.metadata?.name;
   if (typeof object?.apiVersion !== 'string' || typeof object.kind !== 'string' || !name) return undefined;
   const { group } = parseApiVersion(object.apiVersion);
   const kind = kindByKind(group, object.kind);
   const resource = kind?.resource ?? customResource(cluster, group, object.kind);
   if (resource === undefined) return undefined;
-  const live = find(resource, object.metadata.namespace ?? 'default', name);
+  const live = find(resource, object.metadata.namespace ?? namespace, name);
   return live && { ...live, apiVersion: kind ? apiVersionOf(kind) : object.apiVersion, kind: object.kind };
 }
 

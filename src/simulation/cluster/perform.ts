@@ -23,10 +23,10 @@ export function perform(
   if (command.type === 'api') return cluster.calls.place(command);
   if (command.type === 'input') return cluster.calls.say(command.call, command.data);
   if (command.type === 'hang-up') return cluster.calls.hangUp(command.call);
-  if (command.type === 'terminal') return cluster.terminals.type(command, onResult);
-  if (command.type === 'editor') return onResult(cluster.terminals.edited(command));
-  if (command.type === 'write-files') return onResult(cluster.terminals.writeFiles(command));
-  if (command.type === 'fetched') return onResult(cluster.terminals.fetched(command));
+  if (command.type === 'terminal') return cluster.terminals.of(command.as).type(command, onResult);
+  if (command.type === 'editor') return onResult(cluster.terminals.of(command.as).edited(command));
+  if (command.type === 'write-files') return onResult(cluster.terminals.of(command.as).writeFiles(command));
+  if (command.type === 'fetched') return onResult(cluster.terminals.of(command.as).fetched(command));
   const { engine } = cluster;
   const outer = engine.span;
   try {
@@ -67,21 +67,21 @@ function spawnKubectl(cluster: Cluster, command: KubectlLike, onResult: ResultLi
   kubectl.start();
   const { argv, stdin } = argumentsOf(command);
   const client = new Client(kubectl, connect(), {
-    user: 'kubernetes-admin',
+    user: command.as ?? 'kubernetes-admin',
     userAgent: 'kubectl',
     qps: 50,
     burst: 300,
   });
-  kubectl.spawn(run(client, argv, stdin, onResult));
+  kubectl.spawn(run({ client, student: command.as }, argv, stdin, onResult));
 }
 
 function* run(
-  client: Client,
+  context: Parameters<typeof runKubectl>[0],
   argv: readonly string[],
   stdin: string | undefined,
   onResult: ResultListener,
 ): Process<void> {
-  onResult(yield* runKubectl({ client }, argv, stdin));
+  onResult(yield* runKubectl(context, argv, stdin));
 }
 
 function argumentsOf(command: KubectlLike): { argv: readonly string[]; stdin: string | undefined } {

@@ -5,5 +5,6 @@ import { kubectlModule } from './lazy.ts';
 /** Runs kubectl in a cluster whose simulated Internet serves the manifests that tutorials link to. */
 export function* runKubectl(context: KubectlContext, argv: readonly string[], stdin?: string): Process<KubectlResult> {
   const kubectl = yield* kubectlModule.load();
+  if (context.student) yield* kubectl.throttle(context.client.actor.engine, context.student);
   return yield* kubectl.runKubectl({ download: kubectl.downloadBuiltIn, ...context }, argv, stdin);
 }

@@ -9,7 +9,6 @@ import { BROWSER, type OutputRecord } from '../../protocol/records.ts';
 import type { Actor, Process } from '../engine/index.ts';
 import {
   builders,
-  etcdTool,
   type Home,
   HOME,
   ImageStore,
@@ -26,9 +25,7 @@ import {
   type Tool,
   type ToolCall,
 } from '../userland/terminal/index.ts';
-import { hostAddress } from '../linux/index.ts';
-import { EtcdDisk } from '../components/etcd/index.ts';
-import type { Backup } from '../contracts/etcd.ts';
+import { instant } from '../userland/tools/call.ts';
 import type { Assembly } from './assembly.ts';
 import { Fetches } from './fetches.ts';
 import { Browser } from './browser.ts';
@@ -40,7 +37,7 @@ import type { FollowedRequest } from '../../protocol/index.ts';
 import { packetLogOf } from '../linux/index.ts';
 import { machineNetwork, usersNetwork } from './users-network.ts';
 import { machineTools } from './bare/machine-tools.ts';
-import { etcdMembersOf } from './node-tools/etcdctl.ts';
+import { etcdTools } from './etcd-tools.ts';
 import { nslookupOn } from './node-tools/network.ts';
 import { processTable } from './node-tools/processes.ts';
 import { minikubeTool } from './minikube.ts';
@@ -51,6 +48,11 @@ import { writeFiles } from './write-files.ts';
 const MAX_ANSWER = 1_000_000;
 /** To ssh a connection is the way to a machine, and nobody's question. */
 const SSH = ':22';
+
+const teacherOnly = instant(({ words, err }) => {
+  err(`${words[0]}: only the teacher can use this in a class, because it affects the whole cluster\n`);
+  return 1;
+});
 
 /** Who asks. What runs in terminals runs as `users/kubectl`. */
 interface Callers {
@@ -92,9 +94,29 @@ export class Terminals {
   private openBrowser: Browser | undefined;
   private readonly callers: Callers;
 
-  constructor(callers: Callers) {
+  /** The student whose terminals these are. Undefined for the administrator's. */
+  private readonly student: string | undefined;
+  private readonly students = new Map<string, Terminals>();
+
+  constructor(callers: Callers, student?: string) {
     this.callers = callers;
-    packetLogOf(callers.kubectl.engine).onAnswer = (request) => this.offer(request);
+    this.student = student;
+    if (student !== undefined) return;
+    packetLogOf(callers.kubectl.engine).onAnswer = (request) =>
+      ([...this.students.values()].find((theirs) => theirs.hasSent(request)) ?? this).offer(request);
+  }
+
+  /** A student's terminals, with their own files and browser. Their output records are named `STUDENT/TERMINAL`. */
+  of(student: string | undefined): Terminals {
+    if (student === undefined) return this;
+    if (!this.students.has(student)) this.students.set(student, new Terminals(this.callers, student));
+    return this.students.get(student)!;
+  }
+
+  private hasSent({ by }: FollowedRequest): boolean {
+    if (by.startsWith('pods/')) return this.isBusy && this.isBehind();
+    const { task } = this.callers.kubectl.engine;
+    return this.openBrowser?.isRunning === true || [...this.terminals.values()].some((one) => one.runs(task));
   }
 
   /** Says in the terminal whose command is behind a request that this one can be followed. */
@@ -191,21 +213,14 @@ export class Terminals {
     const print = (kind: 'stdout' | 'stderr') => (text: string) => {
       if (this.terminals.get(id) === terminal) this.print(id, kind, text);
     };
-    const reported =
-      (name: string, tool: Tool): Tool =>
-      (call) => (this.show(id, 'tool', name), tool(call));
     const terminal: Terminal = new Terminal({
       actor: this.callers.kubectl,
       home: this.home,
       tools: (own) => [
-        ...this.imageTools(),
-        ...this.etcdTools().map(([name, tool]) => [name, reported('etcdctl', tool)] as const),
+        ...this.adminTools(id, own, download).map(([name, tool]) => [name, this.student ? teacherOnly : tool] as const),
         ...networkTools({ ...usersNetwork(this.callers), download }),
-        ['minikube', this.minikubeTool()],
         ['open', this.browser.tool],
         ['xdg-open', this.browser.tool],
-        ['ssh', reported('ssh', this.sshTool(own, download))],
-        ['scp', scpTool((name) => own.shellOn(this.callers.hosts.get(name)!.machine, []).files)],
         ...(this.callers.cluster().assembly.residents ? [['kubeadm', onlyThere] as const] : []),
         ['kubectl', (call) => this.kubectl(call, own, download)],
       ],
@@ -219,6 +234,20 @@ export class Terminals {
       },
     });
     return terminal;
+  }
+
+  /** The programs that reach the nodes, etcd or the registry without the API server's authorization. */
+  private adminTools(id: string, own: Terminal, download: Downloader): (readonly [string, Tool])[] {
+    const reported =
+      (name: string, tool: Tool): Tool =>
+      (call) => (this.show(id, 'tool', name), tool(call));
+    return [
+      ...this.imageTools(),
+      ...etcdTools(this.callers.cluster()).map(([name, tool]) => [name, reported('etcdctl', tool)] as const),
+      ['minikube', this.minikubeTool()],
+      ['ssh', reported('ssh', this.sshTool(own, download))],
+      ['scp', scpTool((name) => own.shellOn(this.callers.hosts.get(name)!.machine, []).files)],
+    ];
   }
 
   private imageTools(): [string, Tool][] {
@@ -265,24 +294,6 @@ export class Terminals {
     );
   }
 
-  private etcdTools(): [string, Tool][] {
-    const { kubectl: actor, hosts, cluster } = this.callers;
-    const tool = etcdTool({
-      actor,
-      get members() {
-        return etcdMembersOf(cluster());
-      },
-      machineAt: (host) => [...hosts.keys()].find((name) => hostAddress(name) === host) ?? host,
-      restore(backup) {
-        restoreEtcd(this.members, backup);
-      },
-    });
-    return [
-      ['etcdctl', tool],
-      ['etcdutl', tool],
-    ];
-  }
-
   private print(id: string, kind: 'stdout' | 'stderr', text: string): void {
     if (text === '') return;
     this.show(id, kind, text);
@@ -296,7 +307,7 @@ export class Terminals {
     numbers?: Pick<OutputRecord, 'edit' | 'fetch' | 'file' | 'request' | 'result'>,
   ): void {
     this.callers.onOutput({
-      terminal,
+      terminal: this.student ? `${this.student}/${terminal}` : terminal,
       atUs: this.callers.kubectl.engine.nowUs,
       kind,
       text,
@@ -318,6 +329,7 @@ export class Terminals {
     const notes = new Set<string>();
     const context = {
       client,
+      student: this.student,
       onNote: (note: string) => void notes.add(note),
       download,
       canListen: true,
@@ -346,7 +358,8 @@ export class Terminals {
 
   private client(): OwnClient {
     const { kubectl, connect } = this.callers;
-    return new OwnClient(kubectl, connect(), { user: 'kubernetes-admin', userAgent: 'kubectl', qps: 50, burst: 300 });
+    const user = this.student ?? 'kubernetes-admin';
+    return new OwnClient(kubectl, connect(), { user, userAgent: 'kubectl', qps: 50, burst: 300 });
   }
 
   /** The span of the keystroke to which everything that follows is traced back. */
@@ -361,16 +374,6 @@ export class Terminals {
     this.callers.origins.addRoot(this.marked.span);
     return this.marked.span;
   }
-}
-
-/** Every member stops, finds the backup in the place of its data, and is started again by whoever starts it. */
-function restoreEtcd(members: readonly Actor[], backup: Backup): void {
-  const [first, ...others] = members.map(({ machine }) => EtcdDisk.of(machine));
-  for (const member of members) if (member.alive) member.crash();
-  first!.restoreBackup(backup, members[0]!.engine.nowUs);
-  for (const disk of others) disk.become(first!.snapshot());
-  const machines = members.map(({ machine }) => machine.name);
-  for (const { machine } of members) EtcdDisk.of(machine).foundCluster(machines, machine.name);
 }
 
 /** Whether a command line reads its input to the end: for `-f -`, and with `-i` what comes through a pipe. All others leave it to who comes after them. */

@@ -9,6 +9,7 @@ export interface ProgramSpec {
   readonly annotations: Readonly<Record<string, string>>;
   /** As the pod is called inside: its name, or spec.hostname. */
   readonly podName: string;
+  readonly podNamespace?: string;
   /** Hollow nodes pretend: shells end at once and servers listen at once. */
   readonly hollow: boolean;
   /** The container's `containerPort` values and the ports of its probes. Absent: it has no `containerPort`. */

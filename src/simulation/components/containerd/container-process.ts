@@ -87,6 +87,7 @@ export function specOf(
   const common = {
     annotations,
     podName: hostnameOf(sandbox.status),
+    podNamespace: sandbox.status.podNamespace,
     hollow,
     containerPorts: ports,
     isTask,

@@ -1,11 +1,13 @@
 import { readJson } from '../../apimachinery/json-syntax.ts';
 import type { ApiQuery, ApiRequest } from '../../apimachinery/request.ts';
 import { parsePath, type ResourcePath, verbOf } from '../../apimachinery/request-path.ts';
-import { badRequest, failure, type Status } from '../../apimachinery/status.ts';
+import { badRequest, failure, isStatusFailure, type Status, unauthorized } from '../../apimachinery/status.ts';
 import type { HttpAnswer, PacketAnswer, PacketRequest } from '../../contracts/programs.ts';
+import { STUDENT_ROLE } from '../../contracts/students.ts';
 import type { Process } from '../../engine/index.ts';
 import { inGoOrder } from '../../kinds/schema/in-go-order.ts';
 import { kernelOf } from '../../linux/index.ts';
+import { serviceAccountOf } from './authentication.ts';
 import type { Discovery } from './discovery/discovery.ts';
 import { loopbackContext } from './loopback.ts';
 import type { ApiServer } from './server.ts';
@@ -43,6 +45,7 @@ function* answered(server: ApiServer, discovery: Discovery, packet: PacketReques
 function* ask(server: ApiServer, discovery: Discovery, packet: PacketRequest): Process<HttpAnswer> {
   const { token, agent = '', method = 'GET' } = packet;
   const who = { user: '', userAgent: agent, credential: token === undefined ? {} : { token } };
+  if (token !== undefined && isForeignInClass(server, token, packet.source)) return written(unauthorized());
   const [path, search = ''] = packet.path.split('?');
   const place = placeIn(path);
   if (place === 'malformed') return written(badRequest('invalid URL escape'));
@@ -54,6 +57,18 @@ function* ask(server: ApiServer, discovery: Discovery, packet: PacketRequest): P
   if ('code' in request) return written(request);
   const { code, body } = yield* server.handle({ ...request, ...who }, loopbackContext(server));
   return { status: code, body: JSON.stringify(inGoOrder(body as object), undefined, 2) };
+}
+
+/** Students know the seed, so they can derive any token. In a class, one works only from a pod in its own namespace. */
+function isForeignInClass({ access, resources }: ApiServer, token: string, source = ''): boolean {
+  if (!resources.get('rbac.authorization.k8s.io', 'clusterroles')?.cached('', STUDENT_ROLE)) return false;
+  const user = access.identify({ user: '', credential: { token } });
+  const namespace = isStatusFailure(user) ? undefined : serviceAccountOf(user.name)?.namespace;
+  if (namespace === undefined) return true;
+  return !resources
+    .get('', 'pods')!
+    .cacher.shelves.list(namespace)
+    .some(({ spec, status }) => !spec.hostNetwork && status?.podIP === source && status.phase === 'Running');
 }
 
 const written = (status: Status): HttpAnswer => ({

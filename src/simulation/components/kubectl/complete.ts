@@ -10,6 +10,8 @@ const commands = [...commonCommands, ...rareCommands].sort((a, b) => compareStri
 
 /** What is in the cluster, for completion only. */
 export interface ClusterNames {
+  /** The namespace to use without `-n`, if it isn't `default`. */
+  readonly namespace?: string | undefined;
   /** The objects of a resource such as `pods`. */
   objects(resource: string): readonly KubeObject[];
 }
@@ -62,7 +64,7 @@ export function completeKubectl(words: readonly string[], word: string, names: C
       subcommands.flatMap(({ name, aliases = [] }) => [name, ...(word === '' ? [] : aliases)]),
       word,
     );
-  return command === undefined ? [] : argumentsOf(command.name, args, word, namespaceOf(words), names);
+  return command === undefined ? [] : argumentsOf(command.name, args, word, namespaceOf(words, names), names);
 }
 
 interface Walked {
@@ -130,13 +132,13 @@ function valuesOf(flag: Flag | undefined, start: string, prefix: string, names: 
   }
 }
 
-function namespaceOf(words: readonly string[]): string | undefined {
+function namespaceOf(words: readonly string[], { namespace = 'default' }: ClusterNames): string | undefined {
   for (const [i, word] of words.entries()) {
     if (word === '-n' || word === '--namespace') return words[i + 1];
     const attached = /^(?:--namespace=|-n=?)(.+)$/.exec(word);
     if (attached) return attached[1];
   }
-  return 'default';
+  return namespace;
 }
 
 function argumentsOf(

@@ -17,6 +17,8 @@ export class LocalPorts {
   private readonly open: number[] = [];
 
   constructor({ context, client: { actor } }: Session, command: string, addresses: readonly string[]) {
+    if (context.student)
+      fail(`kubectl ${command} isn't available to students here. Use curl with the Service's IP, or your own kubectl.`);
     if (!context.canListen) fail(`kubectl ${command} is only simulated in the terminal and on nodes. Run it there.`);
     this.network = kernelOf(actor.engine, actor.machine).host;
     this.isLoopback = addresses.every((address) => LOOPBACK.test(address));

@@ -38,9 +38,13 @@ export function* runKubectl(context: KubectlContext, argv: readonly string[], st
       path,
     );
     checkEntries(context, command, line);
+    const credential = credentialOf(line, configuredToken(context, command, line));
+    // Anyone who knows the seed can derive a token.
+    if (context.student && credential?.token !== undefined && !command.offline)
+      fail("students can't use tokens in a class. To act as your ServiceAccount, use --as.");
     session = new Session(
       { ...inContext(context, command, line.flags.text('context')), requestTimeoutUs: requestTimeoutUs(line) },
-      credentialOf(line, configuredToken(context, command, line)),
+      credential,
       line.flags.changed('namespace') ? line.flags.text('namespace') : undefined,
       stdin,
     );

@@ -23,6 +23,8 @@ export interface KubectlContext {
   readonly client: Client;
   /** Receives explanations that real kubectl doesn't print. */
   readonly onNote?: (note: string) => void;
+  /** The student in a served class who runs kubectl, or whose pod does. */
+  readonly student?: string | undefined;
   /** Of the kubeconfig's context; 'default' when absent. */
   readonly namespace?: string;
   /** The kubeconfig's file, read with `readFile`; absent: there is none, and the cluster's own is meant. */

@@ -56,8 +56,10 @@ export const pathOf = (context: KubectlContext): string => context.kubeconfig ??
 /** The kubeconfig as it stands now; the one that came with the cluster when there is no file. */
 export function readKubeconfig(context: KubectlContext): Kubeconfig {
   const text = context.kubeconfig === undefined ? undefined : context.readFile?.(context.kubeconfig);
-  if (text === undefined && !context.isKubeconfigNew)
+  if (text === undefined && !context.isKubeconfigNew) {
+    if (context.student) return ofStudent(context.student);
     return context.namespace ? withNamespace(initial, context.namespace) : initial;
+  }
   const read = (readYaml(text ?? '') ?? {}) as Partial<Kubeconfig>;
   return {
     kind: 'Config',
@@ -69,6 +71,13 @@ export function readKubeconfig(context: KubectlContext): Kubeconfig {
     'current-context': read['current-context'] ?? '',
   };
 }
+
+const ofStudent = (name: string): Kubeconfig => ({
+  ...initial,
+  users: initial.users.map((one) => ({ ...one, name })),
+  contexts: [{ name: `${name}@kubernetes`, context: { cluster: 'kubernetes', user: name, namespace: name } }],
+  'current-context': `${name}@kubernetes`,
+});
 
 const withNamespace = (config: Kubeconfig, namespace: string): Kubeconfig => ({
   ...config,
