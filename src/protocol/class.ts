@@ -1,3 +1,4 @@
+import type { AudienceSlide } from './slide-audience.ts';
 import type { OwnBookmark } from './slide-file.ts';
 
 /** The longest student name, in UTF-16 code units. */
@@ -66,6 +67,8 @@ export interface DeckPosition {
  */
 export interface DeckView extends DeckPosition {
   readonly slides: readonly OwnBookmark[];
+  /** What the audience sees of the current slide. */
+  readonly current?: AudienceSlide;
   /** The number of slides in the whole deck. */
   readonly count: number;
 }

@@ -76,6 +76,9 @@ export class HangPolicy {
   }
 }
 
+/** A command as a person would type it, shortened. */
+export const describeCommand = (command: SimulationCommand): string => shorten(describe(command).trimEnd());
+
 const changesUntil = ({ commands }: SessionFile, untilUs: number): number[] =>
   commands.flatMap(({ atUs, command }, index) => (atUs <= untilUs && isChange(command) ? [index] : []));
 

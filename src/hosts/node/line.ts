@@ -1,5 +1,15 @@
-import { type ApiAnswer, type ApiSink, internalError } from '../../simulation/cluster/api.ts';
+import type { ApiCommand } from '../../protocol/index.ts';
+import { type ApiAnswer, type ApiSink, internalError, type Status } from '../../simulation/cluster/api.ts';
 import type { Run } from '../../simulation/cluster/run.ts';
+
+/** Limits on some users' requests. Those requests never make the clock run ahead. */
+export interface LineLimits {
+  appliesTo(user: string): boolean;
+  /** Returns the response if the request is refused. */
+  admit(line: Line, request: ApiCommand['request']): Status | undefined;
+  /** Returns the reason if the input is refused. */
+  admitInput(line: Line, data: string | null): string | undefined;
+}
 
 /** The host's side of one request from an external client, from start to finish. */
 export class Line {
@@ -13,10 +23,28 @@ export class Line {
   onEvent: (() => void) | undefined;
   /** An exec or attach, which has a channel for errors. */
   isInteractive = false;
+  readonly user: string;
+  readonly limits: LineLimits | undefined;
   private readonly sink: ApiSink;
 
-  constructor(sink: ApiSink) {
+  constructor(sink: ApiSink, user: string, limits: LineLimits | undefined) {
     this.sink = sink;
+    this.user = user;
+    this.limits = limits?.appliesTo(user) ? limits : undefined;
+  }
+
+  /** Answers with an error, and returns false, if the request is over its user's limits. */
+  admits(request: ApiCommand['request']): boolean {
+    const refusal = this.limits?.admit(this, request);
+    if (refusal) this.answer({ code: refusal.code, body: refusal } as ApiAnswer, false);
+    return !refusal;
+  }
+
+  /** Ends the request, and returns false, if the input is over its user's limits. */
+  admitsInput(data: string | null): boolean {
+    const problem = this.limits?.admitInput(this, data);
+    if (problem !== undefined) this.fail(problem);
+    return problem === undefined;
   }
 
   answer(answer: ApiAnswer, streams: boolean): void {

@@ -1,4 +1,4 @@
-import { outsideNames, urlOf } from './address.ts';
+import { outsideAddress, outsideNames, urlOf } from './address.ts';
 import { writeKubeconfig } from './kubeconfig-file.ts';
 import { kubeconfigFor } from './kubeconfig.ts';
 import { parseServeOptions, type ServeOptions, UsageError } from './options.ts';
@@ -20,13 +20,21 @@ const HOLLOW_NODES =
   "The nodes are hollow: they report pods as Running but don't pull images or run programs.\n" +
   'For nodes that do, start without --nodes, or use a --scenario file without "hollow: true".';
 
+const classGreeting = ({ token, code }: NonNullable<RunningServer['class']>, url: string, outside?: string) => [
+  `Teacher's link (keep it secret): ${url}/?token=${encodeURIComponent(token)}`,
+  `Students open ${outside ?? url}/ and enter the join code ${code}`,
+  ...(outside ? [] : ['Only this machine can connect. To let students in, start with --host 0.0.0.0.']),
+];
+
 /** The startup message, with the URLs for this machine and for others. */
-function greeting({ url, port }: RunningServer, { host, kubeconfig, session }: ServeOptions): string {
+function greeting({ url, port, class: joining }: RunningServer, { host, kubeconfig, session }: ServeOptions): string {
   const [scheme] = url.split(':');
+  const outside = outsideAddress(host);
   const others = outsideNames(host).map((name) => urlOf(scheme!, name, port));
   return [
     `Kubeglass is at ${url}/${kubeconfig === undefined ? '' : `, its kubeconfig at ${kubeconfig}`}`,
     ...(others.length > 0 && others[0] !== url ? [`From other machines: ${others.join(', ')}`] : []),
+    ...(joining ? classGreeting(joining, url, outside && urlOf(scheme!, outside, port)) : []),
     ...(session.topology.hollow ? [HOLLOW_NODES] : []),
   ].join('\n');
 }

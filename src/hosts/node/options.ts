@@ -18,6 +18,8 @@ export interface ServeOptions {
   readonly kubeconfig: string | undefined;
   /** The token required for write access. If undefined, none is required. */
   readonly token?: string;
+  /** Students can join. Without `token`, the server generates one. */
+  readonly class?: boolean;
   /** Serve HTTPS with a certificate that the server generates. */
   readonly tls?: boolean;
   /**
@@ -37,6 +39,7 @@ export const flags = {
   port: { type: 'string', default: '8001' },
   host: { type: 'string', default: '127.0.0.1' },
   token: { type: 'string' },
+  class: { type: 'boolean', default: false },
   tls: { type: 'boolean', default: false },
   nodes: { type: 'string' },
   zones: { type: 'string' },
@@ -53,10 +56,11 @@ export function parseServeOptions(argv: readonly string[]): ServeOptions {
   const { values, positionals } = parsed(argv);
   if (positionals.length > 1 || (positionals[0] ?? 'serve') !== 'serve')
     throw new UsageError(`${positionals.join(' ')}: unknown command; the only command is "serve"`);
-  refuseOpenDoor(values.host, values.token);
+  refuseOpenDoor(values.host, values.token, values.class);
   return {
     host: values.host,
     token: values.token,
+    class: values.class,
     tls: values.tls,
     port: whole('port', values.port, 0, 65_535),
     speed: speedOf(values.speed),
@@ -67,11 +71,11 @@ export function parseServeOptions(argv: readonly string[]): ServeOptions {
   };
 }
 
-function refuseOpenDoor(host: string, token: string | undefined): void {
+function refuseOpenDoor(host: string, token: string | undefined, isClass: boolean): void {
   if (token !== undefined && token.length < MIN_TOKEN)
     throw new UsageError(`--token: must have at least ${MIN_TOKEN} characters`);
   if (host === '') throw new UsageError('--host: requires an address, such as 127.0.0.1 or 0.0.0.0');
-  if (token === undefined && !isLoopback(host))
+  if (token === undefined && !isClass && !isLoopback(host))
     throw new UsageError(`--host ${host}: a non-loopback address requires --token`);
 }
 

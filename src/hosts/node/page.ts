@@ -15,11 +15,14 @@ self.addEventListener('activate', (event) => event.waitUntil(self.registration.u
  * Routes for the built page, if it exists. `framedBy` lists the origins that may frame it. `outside` is the name or
  * address that other machines use, which a page opened locally can't determine.
  */
-export function pageRoutes(folder: string, framedBy: readonly string[] = [], outside?: string): Hono {
+export function pageRoutes(folder: string, framedBy: readonly string[] = [], outside?: string, isClass = false): Hono {
   const app = new Hono();
   const index = join(folder, 'index.html');
   if (!existsSync(index)) return app;
-  const told = outside === undefined ? SERVED : `${SERVED}<meta name="kubeglass-outside" content="${outside}">`;
+  const told =
+    SERVED +
+    (outside === undefined ? '' : `<meta name="kubeglass-outside" content="${outside}">`) +
+    (isClass ? '<meta name="kubeglass-class" content="on">' : '');
   const page = (c: Context): Response =>
     c.html(readFileSync(index, 'utf8').replace(/<script|<\/head>/, (tag) => told + tag));
   app.use(pageHeaders(frameAncestors(framedBy)));

@@ -1,5 +1,6 @@
-import type { HttpBindings } from '@hono/node-server';
 import { Hono, type Context } from 'hono';
+import { type Env, senderOf } from './class/member.ts';
+import { ClassStore } from './class/state.ts';
 import { MAX_VOTERS_PER_CLIENT, VoteLimit } from './vote-limit.ts';
 
 /** These limits exceed the size of a class and the number of questions in a lesson. */
@@ -10,6 +11,7 @@ const ID = /^[\w-]{1,64}$/;
 
 interface Poll {
   readonly choices: number;
+  revealed: boolean;
   readonly answers: Map<string, number>;
   readonly limit: VoteLimit;
 }
@@ -26,22 +28,45 @@ const overLimit = {
   'too-many': { status: 403, error: `voter: this address already has ${MAX_VOTERS_PER_CLIENT} voters in this poll` },
 } as const;
 
-/** Audience polls that people answer on their phones. They're kept in memory and aren't part of the cluster. */
+/** Audience polls that people answer on their phones. They aren't part of the cluster. */
 export class Polls {
   /** By ID, oldest first. */
   private readonly polls = new Map<string, Poll>();
   private readonly nowMs: () => number;
+  private readonly store: ClassStore;
 
-  constructor(nowMs = () => performance.now()) {
+  constructor(nowMs = () => performance.now(), store = new ClassStore()) {
     this.nowMs = nowMs;
+    this.store = store;
+    for (const { id, answers, ...poll } of store.state.polls)
+      this.polls.set(id, { ...poll, answers: new Map(answers), limit: new VoteLimit() });
   }
 
   /** Starts a poll. An existing poll with the same ID and number of choices keeps its answers. */
-  open(id: string, choices: number): void {
-    if (this.polls.get(id)?.choices === choices) return;
-    this.polls.delete(id);
-    if (this.polls.size >= MOST_POLLS) this.polls.delete(this.polls.keys().next().value!);
-    this.polls.set(id, { choices, answers: new Map(), limit: new VoteLimit() });
+  open(id: string, choices: number, revealed?: boolean): void {
+    if (this.polls.get(id)?.choices !== choices) {
+      this.polls.delete(id);
+      if (this.polls.size >= MOST_POLLS) this.polls.delete(this.polls.keys().next().value!);
+      this.polls.set(id, { choices, revealed: false, answers: new Map(), limit: new VoteLimit() });
+    } else if (revealed === undefined) return;
+    this.polls.get(id)!.revealed = revealed ?? false;
+    this.save(id);
+  }
+
+  isRevealed(id: string): boolean {
+    return this.polls.get(id)?.revealed === true;
+  }
+
+  choiceOf(id: string, voter: string): number | undefined {
+    return this.polls.get(id)?.answers.get(voter);
+  }
+
+  private save(changed: string): void {
+    const before = new Map(this.store.state.polls.map((poll) => [poll.id, poll]));
+    const polls = [...this.polls].map(([id, { choices, revealed, answers }]) =>
+      id === changed ? { id, choices, revealed, answers: [...answers] } : before.get(id)!,
+    );
+    this.store.update({ polls });
   }
 
   /** Records a voter's latest answer, sent from an IP address. Changing an answer is not rate limited. */
@@ -56,6 +81,7 @@ export class Polls {
       if (verdict !== 'admitted') return overLimit[verdict];
     }
     poll.answers.set(voter, choice as number);
+    this.save(id);
     return undefined;
   }
 
@@ -73,19 +99,27 @@ export class Polls {
 export const isAnswer = (method = 'GET', url = ''): boolean =>
   method === 'PUT' && /^\/kubeglass\/v1\/polls\/[\w-]+\/answers\/[\w-]+$/.test(url);
 
-/** `PUT /ID {choices}` starts a poll, `PUT /ID/answers/VOTER {choice}` votes, and `GET /ID` returns the counts. */
-export function pollRoutes(polls = new Polls()): Hono<{ Bindings: HttpBindings }> {
-  const app = new Hono<{ Bindings: HttpBindings }>();
+/** A student has one vote. Nobody else can use this voter ID, because it has a colon. */
+const voterOf = (student: string): string => `student:${student}`;
+
+/**
+ * `PUT /ID {choices, revealed?}` starts a poll, `PUT /ID/answers/VOTER {choice}` votes, and `GET /ID` returns the
+ * counts. In a class, only the teacher gets the counts before they're revealed.
+ */
+export function pollRoutes(polls = new Polls(), isClass = false): Hono<Env> {
+  const app = new Hono<Env>();
   const named = (c: Context, name: string): string | undefined => {
     const value = c.req.param(name) ?? '';
     return ID.test(value) ? value : undefined;
   };
   app.put('/:poll', async (c) => {
-    const [id, { choices }] = [named(c, 'poll'), await bodyOf(c)];
+    const [id, { choices, revealed }] = [named(c, 'poll'), await bodyOf(c)];
     if (id === undefined) return c.json({ error: 'poll: must be up to 64 letters, digits, - and _' }, 400);
     if (!Number.isInteger(choices) || (choices as number) < 2 || (choices as number) > MOST_CHOICES)
       return c.json({ error: `choices: must be a number from 2 to ${MOST_CHOICES}` }, 400);
-    polls.open(id, choices as number);
+    if (revealed !== undefined && typeof revealed !== 'boolean')
+      return c.json({ error: 'revealed: must be true or false' }, 400);
+    polls.open(id, choices as number, revealed);
     return c.json({ counts: polls.counts(id) });
   });
   app.put('/:poll/answers/:voter', async (c) => {
@@ -94,13 +128,26 @@ export function pollRoutes(polls = new Polls()): Hono<{ Bindings: HttpBindings }
       return c.json({ error: 'voter: must be up to 64 letters, digits, - and _' }, 400);
     // Read first: the socket forgets its address when the client disconnects.
     const address = c.env.incoming.socket.remoteAddress ?? '';
-    const rejection = polls.answer(id, voter, (await bodyOf(c)).choice, address);
+    const sender = senderOf(c);
+    const { choice } = await bodyOf(c);
+    const rejection =
+      sender.role === 'student'
+        ? polls.answer(id, voterOf(sender.id), choice, sender.id)
+        : polls.answer(id, voter, choice, address);
     if (rejection?.status === 429) c.header('retry-after', '1');
     return rejection ? c.json({ error: rejection.error }, rejection.status) : c.json({});
   });
   app.get('/:poll', (c) => {
-    const counts = polls.counts(c.req.param('poll'));
-    return counts ? c.json({ counts }) : c.json({ error: 'poll: it has ended or was never started' }, 404);
+    const id = c.req.param('poll');
+    const counts = polls.counts(id);
+    if (!counts) return c.json({ error: 'poll: it has ended or was never started' }, 404);
+    if (!isClass) return c.json({ counts });
+    const sender = senderOf(c);
+    return c.json({
+      answers: counts.reduce((sum, count) => sum + count),
+      ...((sender.role === 'teacher' || polls.isRevealed(id)) && { counts }),
+      ...(sender.role === 'student' && { choice: polls.choiceOf(id, voterOf(sender.id)) }),
+    });
   });
   return app;
 }

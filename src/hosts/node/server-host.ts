@@ -11,7 +11,7 @@ import type { ApiSink } from '../../simulation/cluster/api.ts';
 import type { Run } from '../../simulation/cluster/run.ts';
 import { Driver, forkOf } from '../pace/driver.ts';
 import { HangRecovery, type Recovery } from './hang-recovery.ts';
-import { Line } from './line.ts';
+import { Line, type LineLimits } from './line.ts';
 import type { Speed } from './options.ts';
 import { Questions } from './questions.ts';
 import { Chronicle, type ChroniclePlace } from './viewers/chronicle.ts';
@@ -58,6 +58,7 @@ export class ServerHost {
   /** Called after `onReset`, if the simulation hung and was restarted. */
   onHang: ((report: HangReport) => void) | undefined;
   watched: () => boolean = () => false;
+  limits: LineLimits | undefined;
   private readonly driver = new Driver({ ...habits, nowMs: () => performance.now() });
   private successor: Successor | undefined;
   private readonly hangs: HangRecovery;
@@ -166,7 +167,7 @@ export class ServerHost {
 
   /** Passes a request on. The sink is never called before this returns. */
   call(request: ApiCommand['request'], sink: ApiSink): Line {
-    const line = new Line(sink);
+    const line = new Line(sink, request.user, this.limits);
     this.whenReady(() => this.place(line, request));
     return line;
   }
@@ -175,10 +176,11 @@ export class ServerHost {
   say(line: Line, data: string | null): void {
     this.turn(() => {
       if (line.ended || line.run !== this.run) return;
+      if (!line.admitsInput(data)) return this.hangUp(line);
       let heard = false;
       line.onEvent = () => (heard = true);
       this.run.execute({ type: 'input', call: line.number, data });
-      this.hurry(() => heard || line.ended);
+      if (!line.limits) this.hurry(() => heard || line.ended);
     });
   }
 
@@ -239,7 +241,7 @@ export class ServerHost {
   }
 
   private place(line: Line, asked: ApiCommand['request']): void {
-    if (line.ended) return;
+    if (line.ended || !line.admits(asked)) return;
     const request = this.questions.same(asked);
     const connects = 'verb' in request && (request.verb === 'connect' || request.verb === 'watch');
     line.run = this.run;
@@ -250,7 +252,7 @@ export class ServerHost {
       onEvent: (event) => line.event(event),
       onEnd: () => line.end(),
     });
-    this.hurry(() => (connects ? line.ended : line.answered));
+    if (!line.limits) this.hurry(() => (connects ? line.ended : line.answered));
     if (line.ended) this.lines.delete(line);
   }
 

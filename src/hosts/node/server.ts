@@ -3,7 +3,7 @@ import { createServer as createTlsServer } from 'node:https';
 import type { Duplex } from 'node:stream';
 import { getRequestListener, type HttpBindings } from '@hono/node-server';
 import { Hono } from 'hono';
-import { forbidden, internalError } from '../../simulation/cluster/api.ts';
+import { forbidden, internalError, type Status } from '../../simulation/cluster/api.ts';
 import { bare, isLoopback, outsideAddress, outsideNames, urlOf } from './address.ts';
 import { knock } from './api/handler.ts';
 import { statusReply } from './api/reply.ts';
@@ -11,7 +11,15 @@ import { StreamHandler } from './api/streams/handler.ts';
 import { makePki, type Pki } from './auth/certificates.ts';
 import { Authenticator, VIEWERS_ONLY_WATCH } from './auth/authenticator.ts';
 import { hasSecrets } from './auth/secret-access.ts';
-import { controlRoutes } from './control/routes.ts';
+import { MAX_STUDENT_BYTES } from './class/allowance.ts';
+import { studentApiLimits } from './class/api-limits.ts';
+import { Classroom } from './class/classroom.ts';
+import { adoptSlides } from './class/deck.ts';
+import { classRefusal } from './class/gate.ts';
+import { memberOf } from './class/member.ts';
+import { Seat } from './class/seat.ts';
+import { ClassStore } from './class/state.ts';
+import { controlRoutes, type ControlState } from './control/routes.ts';
 import { ServerHost } from './server-host.ts';
 import { type Door, refusal } from './guard.ts';
 import { listen } from './listen.ts';
@@ -29,6 +37,8 @@ export interface RunningServer {
   readonly apiUrl: string;
   /** With --tls: the certificates. */
   readonly pki: Pki | undefined;
+  /** With --class: the teacher's token, and the join code when the server started. */
+  readonly class: { readonly token: string; readonly code: string } | undefined;
   /** Milliseconds since the cluster started. */
   virtualTimeMs(): number;
   close(): Promise<void>;
@@ -39,6 +49,8 @@ interface ServerSurroundings {
   readonly appFolder?: string;
   /** Called when the simulation violates an invariant. The simulation has stopped. */
   readonly onCrash: (error: unknown) => void;
+  /** The students, slides and polls. By default, there are none yet. */
+  readonly classStore?: ClassStore;
   /** Whether a page's connection may change the cluster. By default, all may. */
   readonly mayTouch?: (incoming: IncomingMessage) => boolean;
 }
@@ -57,14 +69,25 @@ export async function startServer(options: ServeOptions, surroundings: ServerSur
       `serve: --scenario: at ${astrayUs / 1e6} s this session differs from the one that was saved, because the simulation has changed`,
     );
   const streams = new StreamHandler(serverHost);
-  const viewers = new ViewerHandler(new Viewers(serverHost));
+  const store = surroundings.classStore ?? new ClassStore();
+  if (store.state.slides.length === 0) adoptSlides(store, options.session.bookmarks);
+  const classroom = options.class ? new Classroom(serverHost, store) : undefined;
+  if (classroom) serverHost.limits = studentApiLimits(serverHost, classroom);
+  const token = options.token ?? (classroom && store.state.token);
+  const viewers = new ViewerHandler(new Viewers(serverHost, store, classroom));
   const pki = options.tls === true ? await makePki(namesOf(options.host)) : undefined;
   const scheme = pki === undefined ? 'http' : 'https';
   const gate: Gate = {
-    keeper: new Authenticator(options, () => hasSecrets(serverHost.run)),
+    keeper: new Authenticator({ token, identify: classroom?.identify.bind(classroom) }, () =>
+      hasSecrets(serverHost.run),
+    ),
+    classroom,
     door: { anyName: !isLoopback(options.host), scheme },
   };
-  const server = serverFor(pki, listenerFor(serverHost, gate, pageOf(options, surroundings)));
+  const server = serverFor(
+    pki,
+    listenerFor(serverHost, gate, { store, classroom, pki }, pageOf(options, surroundings)),
+  );
   const doors: Doors = { gate, streams, viewers, mayTouch: surroundings.mayTouch ?? (() => true) };
   server.on('upgrade', (incoming, socket, head) => upgrade(doors, incoming, socket, head));
   try {
@@ -74,6 +97,7 @@ export async function startServer(options: ServeOptions, surroundings: ServerSur
       port,
       pki,
       url,
+      class: classroom && { token: token!, code: store.state.code },
       apiUrl: pki === undefined ? url + gate.keeper.adminPath : url,
       virtualTimeMs: () => serverHost.nowUs / 1000,
       close: () => (streams.close(), viewers.close(), close(serverHost, server)),
@@ -94,6 +118,7 @@ const asksForJson = ({ headers }: IncomingMessage): boolean => headers.accept?.s
 interface Gate {
   readonly keeper: Authenticator;
   readonly door: Door;
+  readonly classroom: Classroom | undefined;
 }
 
 /** The names in the server certificate. */
@@ -130,27 +155,40 @@ function serverFor(pki: Pki | undefined, listener: RequestListener): Server {
 }
 
 /** Returns undefined if only the API is served. */
-const pageOf = ({ headless, framedBy, host }: ServeOptions, { appFolder }: ServerSurroundings): Hono | undefined =>
-  headless || appFolder === undefined ? undefined : pageRoutes(appFolder, framedBy, outsideAddress(host));
+const pageOf = (
+  { headless, framedBy, host, class: isClass }: ServeOptions,
+  { appFolder }: ServerSurroundings,
+): Hono | undefined =>
+  headless || appFolder === undefined ? undefined : pageRoutes(appFolder, framedBy, outsideAddress(host), isClass);
 
-function listenerFor(serverHost: ServerHost, { keeper, door }: Gate, page: Hono | undefined): RequestListener {
-  const rest = getRequestListener(routesFor(serverHost, page).fetch);
+function listenerFor(
+  serverHost: ServerHost,
+  { keeper, door, classroom }: Gate,
+  state: ControlState,
+  page: Hono | undefined,
+): RequestListener {
+  const rest = getRequestListener(routesFor(serverHost, state, page).fetch);
   return (incoming, outgoing) => {
     const { host, origin } = incoming.headers;
     const { right, cookie, redirect } = keeper.admit(incoming);
     const api = apiPath.test(incoming.url!) || (incoming.url === '/' && (page === undefined || asksForJson(incoming)));
     const idle =
+      !classroom &&
       !Authenticator.looks(incoming) &&
       !isAnswer(incoming.method, incoming.url) &&
       (right === 'viewer' || (right === 'subject' && !api))
         ? VIEWERS_ONLY_WATCH
         : undefined;
     const problem = refusal(host, origin, door) ?? idle;
-    if (problem !== undefined) return refuse(outgoing, problem);
+    if (problem !== undefined) return refuse(outgoing, forbidden('', '', '', problem));
+    const denial = classroom && classRefusal(classroom, incoming, api);
+    if (denial) return refuse(outgoing, denial);
     if (cookie !== undefined) outgoing.setHeader('set-cookie', cookie);
     if (redirect !== undefined)
       return void outgoing.writeHead(303, { location: redirect, 'cache-control': 'no-store' }).end();
-    if (api) return void knock(serverHost, incoming, outgoing).catch((error: unknown) => fail(outgoing, error));
+    const maxBytes = classroom && right !== 'admin' ? MAX_STUDENT_BYTES : undefined;
+    if (api)
+      return void knock(serverHost, incoming, outgoing, maxBytes).catch((error: unknown) => fail(outgoing, error));
     return void rest(incoming, outgoing);
   };
 }
@@ -163,14 +201,18 @@ function fail(outgoing: ServerResponse, error: unknown): void {
   outgoing.writeHead(code, headers).end(body);
 }
 
-function refuse(outgoing: ServerResponse, problem: string): void {
-  const { code, headers, body } = statusReply(forbidden('', '', '', problem));
+function refuse(outgoing: ServerResponse, status: Status): void {
+  const { code, headers, body } = statusReply(status);
   outgoing.writeHead(code, headers).end(body);
 }
 
-function routesFor(serverHost: ServerHost, page: Hono | undefined): Hono<{ Bindings: HttpBindings }> {
+function routesFor(
+  serverHost: ServerHost,
+  state: ControlState,
+  page: Hono | undefined,
+): Hono<{ Bindings: HttpBindings }> {
   const app = new Hono<{ Bindings: HttpBindings }>();
-  app.route('/kubeglass/v1', controlRoutes(serverHost));
+  app.route('/kubeglass/v1', controlRoutes(serverHost, state));
   if (page !== undefined) app.route('/', page);
   app.all('/*', (c) => c.text('404 page not found\n', 404));
   return app;
@@ -194,8 +236,15 @@ function upgrade(
   const { host, origin } = incoming.headers;
   const { right } = gate.keeper.admit(incoming);
   if (refusal(host, origin, gate.door) !== undefined) return turnAway(socket, '403 Forbidden');
-  if (incoming.url === VIEWER_PATH)
-    return viewers.upgrade(incoming, socket, head, right !== 'admin' || !mayTouch(incoming));
+  const { classroom } = gate;
+  const denial = classroom && classRefusal(classroom, incoming, incoming.url !== VIEWER_PATH);
+  if (denial) return turnAway(socket, `${denial.code} ${denial.reason}`);
+  if (incoming.url === VIEWER_PATH) {
+    const seat = classroom && new Seat(classroom, memberOf(incoming));
+    if (seat?.allowance && seat.allowance.pages >= seat.allowance.maxPages)
+      return turnAway(socket, '429 Too Many Requests');
+    return viewers.upgrade(incoming, socket, head, right !== 'admin' || !mayTouch(incoming), seat);
+  }
   if (right === 'viewer' || !streams.upgrade(incoming, socket, head))
     turnAway(socket, right === 'viewer' ? '403 Forbidden' : '404 Not Found');
 }

@@ -24,7 +24,7 @@ export class VoteLimit {
 }
 
 /** One machine can use any address in 127.0.0.0/8 or in its IPv6 /64, so each of those is one client. */
-function clientOf(address: string): string {
+export function clientOf(address: string): string {
   const plain = address.replace(/^::ffff:(?=\d+\.)/, '');
   if (!plain.includes(':')) return plain.startsWith('127.') ? '127.0.0.1' : plain;
   const [head = [], tail = []] = plain.split('::').map((part) => part.split(':').filter(Boolean));

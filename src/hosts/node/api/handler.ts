@@ -33,10 +33,11 @@ export async function knock(
   serverHost: ServerHost,
   incoming: IncomingMessage,
   outgoing: ServerResponse,
+  maxBytes = MAX_BODY_BYTES,
 ): Promise<void> {
-  const body = await readBody(incoming, MAX_BODY_BYTES);
+  const body = await readBody(incoming, maxBytes);
   if (body === 'gone') return;
-  if (body === 'too-large') return refuseBody(outgoing);
+  if (body === 'too-large') return refuseBody(outgoing, maxBytes);
   const { method = 'GET', headers } = incoming;
   const url = new URL(incoming.url!, 'http://localhost');
   const request = toApiRequest({
@@ -73,8 +74,8 @@ function inClusterTime(
 }
 
 /** The caller must keep draining the oversized body, or the client won't read this response. */
-function refuseBody(outgoing: ServerResponse): void {
-  write(outgoing, statusReply(requestEntityTooLarge(`limit is ${MAX_BODY_BYTES}`)), { connection: 'close' });
+function refuseBody(outgoing: ServerResponse, maxBytes: number): void {
+  write(outgoing, statusReply(requestEntityTooLarge(`limit is ${maxBytes}`)), { connection: 'close' });
 }
 
 function place(

@@ -1,7 +1,8 @@
-import { createHash, timingSafeEqual } from 'node:crypto';
+import { createHash } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import type { TLSSocket } from 'node:tls';
-import { bearerOf, callerOf, trust } from './caller.ts';
+import { bearerOf, callerOf, markStudent, trust } from './caller.ts';
+import { equal } from './equal.ts';
 import { restrict } from './secret-access.ts';
 
 /** `admin` has full access, `viewer` is read-only, and `subject` has a credential for kube-apiserver to check. */
@@ -17,10 +18,14 @@ interface Admission {
 
 interface DoorRules {
   /** The value of `--token`, or undefined if no token is required. */
-  readonly token?: string;
+  readonly token?: string | undefined;
+  /** With `--class`: returns the ID of the student who has a key. */
+  readonly identify?: ((key: string) => string | undefined) | undefined;
 }
 
 const COOKIE = 'kubeglass-token';
+const STUDENT_COOKIE = 'kubeglass-student';
+const STUDENT_COOKIE_SECONDS = 30 * 24 * 3_600;
 const PAGE = /^\/(?:index\.html|notes\.html)?(?:\?|$)/;
 const admins = new Set(['system:masters']);
 const reading = new Set(['GET', 'HEAD', 'OPTIONS']);
@@ -29,6 +34,7 @@ const reachingIn = /\/(exec|attach|portforward|proxy)(?:[/?#]|$)/;
 
 /** The prefix of a kubeconfig's server path. It's followed by a key derived from the token, then the actual path. */
 const keyed = /^\/kubeglass\/v1\/key\/([^/?]*)/;
+export const keyPath = (key: string): string => `/kubeglass/v1/key/${key}`;
 const keyOf = (token: string): string => createHash('sha256').update(`kubeconfig ${token}`).digest('base64url');
 
 /** Why a viewer's request was refused. */
@@ -40,11 +46,13 @@ export const VIEWERS_ONLY_WATCH = 'access is read-only without the token of this
  */
 export class Authenticator {
   private readonly token: string | undefined;
+  private readonly identify: DoorRules['identify'];
   private readonly hasSecrets: () => boolean;
 
   /** `hasSecrets` tells whether the running session contains Secrets. */
-  constructor({ token }: DoorRules, hasSecrets: () => boolean) {
+  constructor({ token, identify }: DoorRules, hasSecrets: () => boolean) {
     this.token = token;
+    this.identify = identify;
     this.hasSecrets = hasSecrets;
   }
 
@@ -53,7 +61,7 @@ export class Authenticator {
    * but it keeps the path of the server URL in its kubeconfig.
    */
   get adminPath(): string {
-    return this.token === undefined ? '' : `/kubeglass/v1/key/${keyOf(this.token)}`;
+    return this.token === undefined ? '' : keyPath(keyOf(this.token));
   }
 
   /**
@@ -69,7 +77,7 @@ export class Authenticator {
     const redirect = moved ? { redirect: `${key === '' ? '.' : ''}${incoming.url}` } : {};
     if (token === undefined) return { right: rightOf(incoming, 'admin'), ...redirect };
     const inUrl = equal(key, keyOf(token)) || given.some((one) => equal(one, token));
-    if (!inUrl && !showsInHeaders(incoming, token)) return { right: this.withoutToken(incoming), ...redirect };
+    if (!inUrl && !showsInHeaders(incoming, token)) return { right: this.withoutToken(incoming, key), ...redirect };
     trust(incoming);
     const setsCookie = inUrl && (isPage || given.length > 0);
     return { right: 'admin', ...(setsCookie ? { cookie: cookieFor(incoming, token) } : {}), ...redirect };
@@ -77,10 +85,17 @@ export class Authenticator {
 
   /**
    * ServiceAccount and bootstrap tokens are derived from the seed, which every viewer knows. They therefore give no
-   * access to Secrets, and no write access (which could mount one) while the session contains any.
+   * access to Secrets, and no write access (which could mount one) while the session contains any. In a class,
+   * they give no access at all.
    */
-  private withoutToken(incoming: IncomingMessage): Right {
+  private withoutToken(incoming: IncomingMessage, key: string): Right {
     const right = rightOf(incoming, 'viewer');
+    if (this.identify && right !== 'admin') {
+      const id = this.identify(key || (bearerOf(incoming) ?? cookieOf(incoming, studentCookieName(incoming)) ?? ''));
+      if (id === undefined) return (restrict(incoming), 'viewer');
+      markStudent(incoming, id);
+      return 'subject';
+    }
     if (right !== 'viewer' && bearerOf(incoming) === undefined) return right;
     restrict(incoming);
     return right === 'subject' && !this.hasSecrets() ? right : 'viewer';
@@ -111,9 +126,17 @@ const cookieName = ({ socket }: IncomingMessage): string => `${COOKIE}-${socket.
 
 /** A page can't add headers to every request, so it authenticates with a cookie. */
 function cookieFor(incoming: IncomingMessage, token: string): string {
-  const secure = (incoming.socket as Partial<TLSSocket>).encrypted === true ? '; Secure' : '';
-  return `${cookieName(incoming)}=${keyOf(token)}; HttpOnly; SameSite=Strict; Path=/${secure}`;
+  return `${cookieName(incoming)}=${keyOf(token)}; ${cookieAttributes(incoming)}`;
 }
+
+const cookieAttributes = ({ socket }: IncomingMessage): string =>
+  `HttpOnly; SameSite=Strict; Path=/${(socket as Partial<TLSSocket>).encrypted === true ? '; Secure' : ''}`;
+
+const studentCookieName = ({ socket }: IncomingMessage): string => `${STUDENT_COOKIE}-${socket.localPort}`;
+
+/** Outlasts the browser, so that a student who closes it doesn't lose their name and namespace. */
+export const studentCookie = (incoming: IncomingMessage, key: string): string =>
+  `${studentCookieName(incoming)}=${key}; Max-Age=${STUDENT_COOKIE_SECONDS}; ${cookieAttributes(incoming)}`;
 
 /** Whether a browser is navigating to one of the pages. */
 const opensPage = ({ method, url = '', headers }: IncomingMessage): boolean =>
@@ -123,11 +146,6 @@ function takeKey(incoming: IncomingMessage): string {
   const [start = '', key = ''] = keyed.exec(incoming.url ?? '') ?? [];
   if (start !== '') incoming.url = incoming.url!.slice(start.length).replace(/^(?!\/)/, '/');
   return key;
-}
-
-function equal(given: string, token: string): boolean {
-  const [a, b] = [Buffer.from(given), Buffer.from(token)];
-  return a.length === b.length && timingSafeEqual(a, b);
 }
 
 function cookieOf({ headers }: IncomingMessage, name: string): string | undefined {

@@ -12,6 +12,12 @@ const trusted = new WeakSet<IncomingMessage>();
 
 export const trust = (incoming: IncomingMessage): void => void trusted.add(incoming);
 
+/** Requests that presented a student's key, and that student's ID. */
+const students = new WeakMap<IncomingMessage, string>();
+
+export const markStudent = (incoming: IncomingMessage, id: string): void => void students.set(incoming, id);
+export const studentOf = (incoming: IncomingMessage): string | undefined => students.get(incoming);
+
 /** The bearer token of a request, if it has one. */
 export const bearerOf = ({ headers }: IncomingMessage): string | undefined =>
   /^Bearer +(\S+) *$/i.exec(headers.authorization ?? '')?.[1];
@@ -22,6 +28,7 @@ export const bearerOf = ({ headers }: IncomingMessage): string | undefined =>
  */
 export function callerOf(incoming: IncomingMessage): Caller {
   if (trusted.has(incoming)) return ADMIN;
+  if (students.has(incoming)) return { user: students.get(incoming)! };
   const token = bearerOf(incoming);
   if (token !== undefined) return { user: '', credential: { token } };
   const socket = incoming.socket as Partial<TLSSocket>;

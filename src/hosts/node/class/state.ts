@@ -21,6 +21,8 @@ export interface ClassState {
   readonly token: string;
   readonly code: string;
   readonly students: readonly StudentRecord[];
+  /** The IDs of removed students. They aren't reused, because their files are still in the session. */
+  readonly removed: readonly string[];
   readonly actions: readonly StudentAction[];
   readonly slides: readonly OwnBookmark[];
   readonly position: DeckPosition;
@@ -46,6 +48,7 @@ export class ClassStore {
       token: newKey(),
       code: newCode(),
       students: [],
+      removed: [],
       actions: [],
       slides: [],
       position: { at: -1, open: true },

@@ -5,7 +5,13 @@ import { spansBetween, traceBetween } from '../../../simulation/cluster/story/re
 import { unknownFields } from '../../../protocol/index.ts';
 import { hasSecrets, isRestricted, SESSION_HAS_SECRETS } from '../auth/secret-access.ts';
 import type { ServerHost } from '../server-host.ts';
-import { pollRoutes } from '../polls.ts';
+import type { Pki } from '../auth/certificates.ts';
+import type { Classroom } from '../class/classroom.ts';
+import { adoptSlides, deckRoutes } from '../class/deck.ts';
+import { senderOf } from '../class/member.ts';
+import { classRoutes } from '../class/routes.ts';
+import type { ClassStore } from '../class/state.ts';
+import { pollRoutes, Polls } from '../polls.ts';
 import { redactSpan } from '../viewers/redact.ts';
 import { parseClockOrder } from './clock.ts';
 import { parseFault } from './fault.ts';
@@ -13,24 +19,38 @@ import { parseStartOrder } from './start.ts';
 
 /** The largest expected body is a session file. */
 const MAX_BODY_BYTES = 32 * 1024 * 1024;
+/** Students and guests send only names, votes and progress. */
+const MAX_GUEST_BODY_BYTES = 16 * 1024;
+
+const limitTo = (maxSize: number) =>
+  bodyLimit({ maxSize, onError: (c) => c.json({ error: `the body is larger than ${maxSize} bytes` }, 413) });
+
+/** What the server has besides its cluster. */
+export interface ControlState {
+  readonly store: ClassStore;
+  /** Undefined without `--class`. */
+  readonly classroom: Classroom | undefined;
+  readonly pki: Pki | undefined;
+}
 
 /** The JSON control API for the clock, faults and traces. An invalid request gets a 400 with `{"error": "…"}`. */
-export function controlRoutes(serverHost: ServerHost): Hono<{ Bindings: HttpBindings }> {
+export function controlRoutes(
+  serverHost: ServerHost,
+  { store, classroom, pki }: ControlState,
+): Hono<{ Bindings: HttpBindings }> {
   const app = new Hono<{ Bindings: HttpBindings }>();
-  app.use(
-    bodyLimit({
-      maxSize: MAX_BODY_BYTES,
-      onError: (c) => c.json({ error: `the body is larger than ${MAX_BODY_BYTES} bytes` }, 413),
-    }),
-  );
+  const [large, small] = [limitTo(MAX_BODY_BYTES), limitTo(MAX_GUEST_BODY_BYTES)];
+  app.use((c, next) => (senderOf(c).role === 'teacher' ? large : small)(c, next));
   const hidesSecrets = (c: Context<{ Bindings: HttpBindings }>): boolean =>
     isRestricted(c.env.incoming) && hasSecrets(serverHost.run);
   app.get('/state', (c) => c.json(stateOf(serverHost)));
   app.post('/clock', (c) => setClock(serverHost, c));
   app.post('/faults', (c) => fault(serverHost, c));
-  app.post('/start', (c) => start(serverHost, c));
+  app.post('/start', (c) => start(serverHost, store, c));
   app.get('/trace', (c) => trace(serverHost, c, hidesSecrets(c)));
-  app.route('/polls', pollRoutes());
+  app.route('/polls', pollRoutes(new Polls(undefined, store), classroom !== undefined));
+  app.route('/deck', deckRoutes(store));
+  if (classroom) app.route('/class', classRoutes(classroom, pki));
   app.get('/share', (c) =>
     hidesSecrets(c) ? c.json({ error: SESSION_HAS_SECRETS }, 403) : c.json(serverHost.run.signed()),
   );
@@ -78,10 +98,11 @@ async function fault(serverHost: ServerHost, c: Context): Promise<Response> {
  * Replaces the cluster with a new one and runs it until it has settled. The body is `{nodes?, zones?, seed?}`, or
  * `{scenario}` with a scenario or session file.
  */
-async function start(serverHost: ServerHost, c: Context): Promise<Response> {
+async function start(serverHost: ServerHost, store: ClassStore, c: Context): Promise<Response> {
   const order = parseStartOrder(await bodyOf(c));
   if (typeof order === 'string') return c.json({ error: order }, 400);
   const { session, ...unknown } = order;
+  adoptSlides(store, session.bookmarks);
   const warnings = await serverHost.restart(session);
   const { astrayUs } = serverHost.run;
   const astray = astrayUs === undefined ? {} : { arrivesElsewhereAtMs: astrayUs / 1000 };

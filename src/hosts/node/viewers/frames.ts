@@ -1,4 +1,4 @@
-import { type Frame, plainColumns } from '../../../protocol/index.ts';
+import { type Frame, type OutputRecord, plainColumns } from '../../../protocol/index.ts';
 import { hasSecrets } from '../auth/secret-access.ts';
 import type { ServerHost } from '../server-host.ts';
 import type { ChroniclePlace } from './chronicle.ts';
@@ -8,6 +8,8 @@ import { redactObservation } from './redact.ts';
 interface SharedFrame {
   /** What follows `{"type":"frame","seq":N,`. */
   readonly rest: Buffer;
+  /** In a class, the terminal output, which `rest` leaves out because each page gets only its own. */
+  readonly output: readonly OutputRecord[];
   readonly nowUs: number;
   /** The clock state and time as one string, for comparison. */
   readonly clock: string;
@@ -28,8 +30,10 @@ const KEPT_MS = 2_000;
 export class Frames {
   private readonly serverHost: ServerHost;
   private readonly written = new Map<string, { readonly frame: SharedFrame; readonly atMs: number }>();
+  private readonly isClass: boolean;
 
-  constructor(serverHost: ServerHost) {
+  constructor(serverHost: ServerHost, isClass = false) {
+    this.isClass = isClass;
     this.serverHost = serverHost;
   }
 
@@ -80,7 +84,8 @@ export class Frames {
       ...(fleet ? { fleet } : {}),
       upcoming: observer.waits.upcoming(cluster.nowUs),
     };
-    const rest = Buffer.from(JSON.stringify(frame, fleet && plainColumns).slice(1));
-    return { rest, nowUs: cluster.nowUs, clock: this.clock, next };
+    const shared = this.isClass ? { ...frame, output: undefined } : frame;
+    const rest = Buffer.from(JSON.stringify(shared, fleet && plainColumns).slice(1));
+    return { rest, output: this.isClass ? passage.output : [], nowUs: cluster.nowUs, clock: this.clock, next };
   }
 }

@@ -2,17 +2,22 @@ import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { type WebSocket, WebSocketServer } from 'ws';
 import { parseViewerMessage } from '../../../protocol/index.ts';
+import { Budget } from '../class/budget.ts';
+import type { Seat } from '../class/seat.ts';
 import type { Viewer, ViewerWire } from './viewer.ts';
 import type { Viewers } from './viewers.ts';
 
 export const VIEWER_PATH = '/kubeglass/v1/viewer';
 /** The largest message that a page sends is a session file. */
 const MAX_FRAME_BYTES = 32 * 1024 * 1024;
+/** For students and guests. It's more than a command may have, so that a large one gets an error message. */
+const MAX_STUDENT_FRAME_BYTES = 2 * 1024 * 1024;
 const PING_EVERY_MS = 15_000;
 
 /** Accepts viewer connections. Each page has one WebSocket, which carries protocol messages as JSON. */
 export class ViewerHandler {
   private readonly server = new WebSocketServer({ noServer: true, maxPayload: MAX_FRAME_BYTES });
+  private readonly limitedServer = new WebSocketServer({ noServer: true, maxPayload: MAX_STUDENT_FRAME_BYTES });
   private readonly viewers: Viewers;
   private readonly timer: ReturnType<typeof setInterval>;
   private readonly silent = new Set<WebSocket>();
@@ -24,25 +29,37 @@ export class ViewerHandler {
   }
 
   /** Upgrades a connection to a WebSocket. A `readOnly` viewer can't change the cluster. */
-  upgrade(incoming: IncomingMessage, socket: Duplex, head: Buffer, readOnly: boolean): void {
-    this.server.handleUpgrade(incoming, socket, head, (client) => this.welcome(client, readOnly));
+  upgrade(incoming: IncomingMessage, socket: Duplex, head: Buffer, readOnly: boolean, seat?: Seat): void {
+    const server = seat?.allowance ? this.limitedServer : this.server;
+    server.handleUpgrade(incoming, socket, head, (client) => this.welcome(client, readOnly, seat));
   }
 
   close(): void {
     clearInterval(this.timer);
-    for (const client of this.server.clients) client.terminate();
+    for (const client of this.clients) client.terminate();
     this.server.close();
+    this.limitedServer.close();
   }
 
-  private welcome(client: WebSocket, readOnly: boolean): void {
-    const viewer = this.viewers.add(wireOf(client), readOnly);
+  private get clients(): readonly WebSocket[] {
+    return [...this.server.clients, ...this.limitedServer.clients];
+  }
+
+  private welcome(client: WebSocket, readOnly: boolean, seat: Seat | undefined): void {
+    const viewer = this.viewers.add(wireOf(client), readOnly, seat);
     client.on('error', () => client.terminate());
     client.on('pong', () => this.silent.delete(client));
     client.once('close', () => {
       this.silent.delete(client);
       this.viewers.remove(viewer);
     });
-    client.on('message', (data, isBinary) => this.hear(viewer, client, isBinary ? '' : (data as Buffer).toString()));
+    // Each message counts as one, plus one per KB. A page acknowledges up to 60 frames per second.
+    const messages = seat?.allowance && new Budget(3_000, 200);
+    client.on('message', (data: Buffer, isBinary) => {
+      if (messages && (client.readyState !== client.OPEN || !messages.take(1 + data.length / 1_000)))
+        return client.terminate();
+      this.hear(viewer, client, isBinary ? '' : data.toString());
+    });
   }
 
   private hear(viewer: Viewer, client: WebSocket, text: string): void {
@@ -56,7 +73,7 @@ export class ViewerHandler {
 
   /** Pings all clients, and disconnects those that didn't answer the previous ping. */
   private ping(): void {
-    for (const client of this.server.clients) {
+    for (const client of this.clients) {
       if (this.silent.has(client)) client.terminate();
       else {
         this.silent.add(client);
@@ -78,10 +95,11 @@ const wireOf = (client: WebSocket): ViewerWire => ({
   send: (message) => {
     if (client.readyState === client.OPEN) client.send(JSON.stringify(message));
   },
+  close: (reason) => client.close(1008, reason),
   // Send two fragments, so that the shared bytes aren't copied for each page.
-  sendFrame: (seq, rest) => {
+  sendFrame: (seq, rest, output) => {
     if (client.readyState !== client.OPEN) return;
-    client.send(`{"type":"frame","seq":${seq},`, { fin: false });
+    client.send(`{"type":"frame","seq":${seq},${output ? `"output":${JSON.stringify(output)},` : ''}`, { fin: false });
     client.send(rest, { binary: false });
   },
   get waitingBytes() {

@@ -1,13 +1,15 @@
-import type { HostMessage, Look } from '../../../protocol/index.ts';
+import type { ClassMessage, HostMessage, Look, OutputRecord } from '../../../protocol/index.ts';
+import type { Seat } from '../class/seat.ts';
 import type { ServerHost } from '../server-host.ts';
 import type { ChroniclePlace } from './chronicle.ts';
 import type { Frames } from './frames.ts';
 
 /** The connection to one page. */
 export interface ViewerWire {
-  send(message: HostMessage): void;
-  /** Sends a frame, given its sequence number and the bytes that follow it. */
-  sendFrame(seq: number, rest: Buffer): void;
+  send(message: HostMessage | ClassMessage): void;
+  close(reason: string): void;
+  /** Sends a frame, given its sequence number and the bytes that follow it. `output` is added if they have none. */
+  sendFrame(seq: number, rest: Buffer, output?: readonly OutputRecord[]): void;
   /** Bytes that are queued but not yet transmitted. */
   readonly waitingBytes: number;
 }
@@ -20,7 +22,10 @@ const MAX_WAITING_BYTES = 8 * 1024 * 1024;
  * never delays the others.
  */
 export class Viewer {
+  /** The page can't control the simulation or read Secrets. A student's page can still run commands. */
   readonly readOnly: boolean;
+  /** Undefined without `--class`. */
+  readonly seat: Seat | undefined;
   /** The read position. If undefined, the next frame contains the full state. */
   private place: ChroniclePlace | undefined;
   private seq = 0;
@@ -34,7 +39,8 @@ export class Viewer {
   private readonly frames: Frames;
   private readonly wire: ViewerWire;
 
-  constructor(serverHost: ServerHost, frames: Frames, wire: ViewerWire, readOnly: boolean) {
+  constructor(serverHost: ServerHost, frames: Frames, wire: ViewerWire, readOnly: boolean, seat?: Seat) {
+    this.seat = seat;
     this.serverHost = serverHost;
     this.frames = frames;
     this.wire = wire;
@@ -42,8 +48,12 @@ export class Viewer {
     this.tellReset(false);
   }
 
-  send(message: HostMessage): void {
+  send(message: HostMessage | ClassMessage): void {
     this.wire.send(message);
+  }
+
+  close(reason: string): void {
+    this.wire.close(reason);
   }
 
   ack(seq: number): void {
@@ -66,13 +76,14 @@ export class Viewer {
     const { chronicle } = this.serverHost;
     if (place !== undefined && chronicle.isBehind(place)) return this.reset(undefined);
     if (place !== undefined && frames.clock === this.clock && chronicle.isAtEnd(place)) return;
-    const { rest, clock, nowUs, next } = frames.after(place, this.nowUs, this.readOnly);
+    const { rest, output, clock, nowUs, next } = frames.after(place, this.nowUs, this.readOnly);
     Object.assign(this, { clock, nowUs, place: next });
-    this.wire.sendFrame(++this.seq, rest);
+    this.wire.sendFrame(++this.seq, rest, this.seat?.ownOutput(output));
   }
 
   private tellReset(keepsPast: boolean): void {
-    const { serverHost, readOnly } = this;
+    const { serverHost } = this;
+    const readOnly = this.readOnly && this.seat?.student === undefined;
     const { astrayUs } = serverHost.run;
     const { topology, nowUs } = serverHost.run.cluster;
     this.wire.send({

@@ -31,6 +31,8 @@ class Page implements ViewerWire {
     this.told.push(message);
   }
 
+  close(): void {}
+
   sendFrame(_seq: number, rest: Buffer): void {
     this.frames.push(rest);
     const endMs = performance.now() + this.busyMs;

@@ -1,6 +1,19 @@
-import type { ClockCommand, Question, Refusal, SimulationCommand, ViewerMessage } from '../../../protocol/index.ts';
+import type {
+  Answer,
+  ClockCommand,
+  Question,
+  Refusal,
+  SimulationCommand,
+  ViewerMessage,
+} from '../../../protocol/index.ts';
 import { answerQuestion } from '../../../simulation/cluster/answers.ts';
+import type { Run } from '../../../simulation/cluster/run.ts';
 import { hasSecrets } from '../auth/secret-access.ts';
+import { Announcer } from '../class/announcer.ts';
+import type { Classroom } from '../class/classroom.ts';
+import { adoptSlides } from '../class/deck.ts';
+import type { Seat } from '../class/seat.ts';
+import { ClassStore } from '../class/state.ts';
 import type { ServerHost } from '../server-host.ts';
 import { Frames } from './frames.ts';
 import { redactedAnswer } from './redact.ts';
@@ -15,20 +28,26 @@ export class Viewers {
   private readonly viewers = new Set<Viewer>();
   private readonly serverHost: ServerHost;
   private readonly frames: Frames;
+  private readonly store: ClassStore;
+  private readonly announcer: Announcer;
 
-  constructor(serverHost: ServerHost) {
+  constructor(serverHost: ServerHost, store = new ClassStore(), classroom?: Classroom) {
     this.serverHost = serverHost;
-    this.frames = new Frames(serverHost);
+    this.store = store;
+    this.announcer = new Announcer(this.viewers, store, classroom);
+    this.frames = new Frames(serverHost, classroom !== undefined);
     serverHost.onTurn = () => this.turn();
     serverHost.onReset = (keepsPast, place) => {
       this.frames.forget();
       for (const viewer of this.viewers) viewer.reset(keepsPast ? place : undefined);
       this.look();
+      classroom?.setUpAll();
     };
     serverHost.onProgress = (fraction, done) => {
       for (const viewer of this.viewers) viewer.send({ type: 'progress', what: 'replay', fraction, done });
     };
     serverHost.onHang = (report) => {
+      classroom?.afterHang(report);
       // The command and the log may contain Secrets.
       const redacted = { removed: report.removed, isGuess: report.isGuess, command: '' };
       for (const viewer of this.viewers) viewer.send({ type: 'hung', ...(viewer.readOnly ? redacted : report) });
@@ -41,14 +60,16 @@ export class Viewers {
   }
 
   /** Adds a page that has connected. A `readOnly` page can't change the cluster. */
-  add(wire: ViewerWire, readOnly = false): Viewer {
-    const viewer = new Viewer(this.serverHost, this.frames, wire, readOnly);
+  add(wire: ViewerWire, readOnly = false, seat?: Seat): Viewer {
+    const viewer = new Viewer(this.serverHost, this.frames, wire, readOnly, seat);
     this.viewers.add(viewer);
+    this.announcer.connected(viewer);
     return viewer;
   }
 
   remove(viewer: Viewer): void {
     this.viewers.delete(viewer);
+    this.announcer.disconnected(viewer);
     this.look();
   }
 
@@ -92,15 +113,30 @@ export class Viewers {
   }
 
   private ask(viewer: Viewer, id: number, question: Question): void {
-    this.serverHost
-      .read((run) => (viewer.readOnly && hasSecrets(run) ? redactedAnswer : answerQuestion)(run, question))
-      .then((answer) => viewer.send({ type: 'answer', id, answer }))
-      .catch((error: unknown) => console.error(`serve: a viewer's question wasn't answered: ${String(error)}`));
+    const allowance = viewer.seat?.allowance;
+    if (!allowance) void this.reply(viewer, id, question);
+    else if (!allowance.ask(() => this.reply(viewer, id, question))) viewer.close('too many questions');
+  }
+
+  /** Resolves with the time that the answer took, in ms. */
+  private async reply(viewer: Viewer, id: number, question: Question): Promise<number> {
+    let startMs = performance.now();
+    try {
+      const answer = await this.serverHost.read((run) => {
+        startMs = performance.now();
+        return answerFor(viewer, run, question);
+      });
+      viewer.send({ type: 'answer', id, answer });
+    } catch (error) {
+      console.error(`serve: a viewer's question wasn't answered: ${String(error)}`);
+    }
+    return performance.now() - startMs;
   }
 
   private command(viewer: Viewer, id: number, command: SimulationCommand): void {
-    if (viewer.readOnly) return this.answer(viewer, id, READ_ONLY);
-    void this.serverHost.execute(command).then((result) => viewer.send({ type: 'result', id, result }));
+    const admitted = viewer.readOnly ? (viewer.seat?.admit(command) ?? READ_ONLY) : command;
+    if (typeof admitted === 'string') return this.answer(viewer, id, admitted);
+    void this.serverHost.execute(admitted).then((result) => viewer.send({ type: 'result', id, result }));
   }
 
   private answer(viewer: Viewer, id: number, stderr: string): void {
@@ -110,6 +146,7 @@ export class Viewers {
   private steer(message: Exclude<ViewerMessage, { type: 'ack' | 'ask' | 'look' | 'command' }>): void {
     switch (message.type) {
       case 'start':
+        adoptSlides(this.store, message.session.bookmarks);
         return void this.serverHost.restart(message.session);
       case 'branch':
         return void this.serverHost.fork(message.atUs, message.future, message.resend);
@@ -137,4 +174,9 @@ export class Viewers {
         return serverHost.stepOn(command.type);
     }
   }
+}
+
+function answerFor({ readOnly, seat }: Viewer, run: Run, question: Question): Answer {
+  if (readOnly && seat) return seat.answer(run, question);
+  return (readOnly && hasSecrets(run) ? redactedAnswer : answerQuestion)(run, question);
 }

@@ -1,0 +1,32 @@
+import * as z from 'zod/mini';
+import type { DeckPosition, LessonProgress } from './class.ts';
+import { type Checked, list, take, text, whole } from './schema.ts';
+import { type OwnBookmark, ownBookmark } from './slide-file.ts';
+
+const MAX_SLIDES = 500;
+
+/** The body of `POST /class/join`. The server checks the code and the name. */
+export const parseJoinRequest = (value: unknown): Checked<{ readonly code: string; readonly name: string }> =>
+  take(z.object({ code: z.string(), name: z.string() }), value, 'body');
+
+const progress = z.object({
+  lesson: text(),
+  title: text(),
+  step: whole(0, 10_000),
+  steps: whole(0, 10_000),
+  done: z.boolean(),
+});
+
+/** The body of `PUT /class/progress`. */
+export const parseProgress = (value: unknown): Checked<LessonProgress> => take(progress, value, 'body');
+
+const deckChange = z.object({
+  slides: z.optional(list(ownBookmark, MAX_SLIDES)),
+  at: z.optional(whole(-1, MAX_SLIDES)),
+  open: z.optional(z.boolean()),
+});
+
+/** The body of `PUT /deck`. */
+export const parseDeckChange = (
+  value: unknown,
+): Checked<Partial<DeckPosition> & { readonly slides?: readonly OwnBookmark[] }> => take(deckChange, value, 'body');
