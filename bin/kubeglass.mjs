@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 // kubeglass [serve] [OPTIONS]: a cluster behind HTTP for kubectl, and the page on the same port.
 // kubeglass lesson check FILE…: plays lesson files without a browser.
+// kubeglass grade LESSON.md HAND-IN…: grades homework by replaying it.
 // The package holds the built page and server. In a checkout, which has scripts/, they are built from the sources when needed.
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -15,10 +16,13 @@ const argv = process.argv.slice(2);
 async function run() {
   requireNode();
   const isLesson = argv[0] === 'lesson';
-  const { main, lesson } = existsSync(checkout)
-    ? await (await import(checkout.href)).freshServer({ page: !isLesson && !argv.includes('--headless') })
+  const isGrade = argv[0] === 'grade';
+  const page = !isLesson && !isGrade && !argv.includes('--headless');
+  const { main, lesson, grade } = existsSync(checkout)
+    ? await (await import(checkout.href)).freshServer({ page, threads: isGrade })
     : await import(beside('../server/main.mjs').href);
   if (isLesson) process.exitCode = await lesson(argv.slice(1));
+  else if (isGrade) process.exitCode = await grade(argv.slice(1));
   else await main(argv, fileURLToPath(beside('../dist')));
 }
 

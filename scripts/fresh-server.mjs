@@ -8,16 +8,19 @@ import { ensureReady, root } from './setup.mjs';
 
 /**
  * Installs and builds what is missing. Throws when that fails.
- * @param {{ page: boolean }} wanted `page`: whether dist/ is needed too
+ * @param {{ page: boolean, threads?: boolean }} wanted `page`: whether dist/ is needed too. `threads`: whether worker
+ *   threads will load the bundle, which then stays until the process exits
  * @returns {Promise<typeof import('../src/hosts/node/main.ts')>}
  */
-export async function freshServer({ page }) {
+export async function freshServer({ page, threads = false }) {
   ensureReady();
   if (page) ensureBuilt();
   const file = await bundle(join(root, 'src/hosts/node/main.ts'));
   try {
     return await import(pathToFileURL(file).href);
   } finally {
-    rmSync(dirname(file), { recursive: true, force: true });
+    const remove = () => rmSync(dirname(file), { recursive: true, force: true });
+    if (threads) process.once('exit', remove);
+    else remove();
   }
 }

@@ -4,6 +4,7 @@ import { kubeconfigFor } from './kubeconfig.ts';
 import { parseServeOptions, type ServeOptions, UsageError } from './options.ts';
 import { type RunningServer, startServer } from './server.ts';
 
+export { runGradeCommand as grade } from './grade/command.ts';
 export { runLessonCommand as lesson } from './lesson/command.ts';
 
 function onCrash(error: unknown): void {

@@ -14,6 +14,9 @@ import { cleanName, lessonFor, MAX_NAME_LENGTH } from './student.ts';
 export const HAND_IN_PREFIX = '#handin=';
 /** The limit on a file, and on the decompressed content of a link. */
 export const MAX_HAND_IN_BYTES = 8_000_000;
+/** The limits for all the links in one text. */
+const MAX_LINKS = 1_000;
+const MAX_LINKED_BYTES = 200_000_000;
 const VERSION = 1;
 
 const stepRecord = z.object({
@@ -111,11 +114,15 @@ export function readHandIns(source: string): ReadHandIn[] {
   const content = source.trim();
   const codes = [...content.matchAll(/(?:#|%23)handin(?:=|%3D)([\w-]*)/gi)].map(([, code]) => code!);
   const file = content.startsWith('{') ? readJson(content) : failure('notHandIn');
-  return file.ok || codes.length === 0 ? [file] : codes.map(readCode);
+  if (file.ok || codes.length === 0) return [file];
+  // Each link gets an equal share of the limit, so that many small decompression bombs can't exhaust the memory.
+  const distinct = [...new Set(codes)];
+  if (distinct.length > MAX_LINKS) return [failure('tooLarge')];
+  return distinct.map((code) => readCode(code, Math.min(MAX_HAND_IN_BYTES, MAX_LINKED_BYTES / distinct.length)));
 }
 
-function readCode(code: string): ReadHandIn {
-  const json = unpackText(code, MAX_HAND_IN_BYTES);
+function readCode(code: string, maxBytes: number): ReadHandIn {
+  const json = unpackText(code, maxBytes);
   return json === undefined ? failure('damaged') : readJson(json);
 }
 

@@ -7,6 +7,7 @@ import type { Action } from '../schema.ts';
 import { fillAll } from '../values.ts';
 
 // A means is a way to change the cluster: a fault's type, `traffic`, `api`, `ssh`, `etcdctl`, or `kubectl VERB`.
+// `past` stands for changing the cluster before the lesson's start, which no lesson allows.
 
 /** The first thing that a student did with means that the lesson doesn't allow. */
 export interface Violation {
@@ -22,6 +23,8 @@ const ALIKE: readonly (readonly FaultType[])[] = [
   ['stop', 'crash'],
   ['start', 'restart'],
 ];
+/** Each rewind to the first step moves its start back by 1 µs. */
+const START_SLACK_US = 1_000;
 const NOT_FAULTS = /^(traffic|api|ssh|etcdctl|kubectl .*)$/;
 
 /** The means of a kubectl command line. A word after a flag may be the flag's value or the verb, so both count. */
@@ -155,6 +158,8 @@ export function firstViolation(
   log: readonly LoggedCommand[],
   view: ClusterView,
 ): Violation | undefined {
+  const firstUs = Math.min(visits[0]?.us ?? Infinity, log[lesson.session.commands.length]?.atUs ?? Infinity);
+  if (firstUs < lesson.session.playheadUs - START_SLACK_US) return { step: 0, atUs: firstUs, means: 'past' };
   const given = ownCommands(lesson, visits, log).flatMap(({ atUs, command }) =>
     meansOf(command).map((means) => ({ atUs, means })),
   );

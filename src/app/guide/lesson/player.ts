@@ -16,6 +16,9 @@ import { LessonSpeed } from './speed.ts';
 /** An action gets this long to take effect. Then a task says what is missing, and a reading step slows down again. */
 const EFFECT_US = 12_000_000;
 
+/** Each rewind to a step moves its start back by 1 µs. This leaves room for many. */
+const REWIND_US = 50;
+
 const startOf = ({ seed, topology, commands }: SessionFile): string => JSON.stringify([seed, topology, commands]);
 
 /** Plays a lesson in the page: it drives a Playthrough from the store, and sets the speed of the clock. */
@@ -234,6 +237,7 @@ export class Player {
     if (state.progress) return;
     // The learner undid something, or acted in the past.
     if (state.nowUs < (this.visits.at(-1)?.us ?? 0)) return this.returnTo(this.stepAt(state.nowUs), state.nowUs);
+    if (this.hasLeft && state.done < this.done) return this.returnTo(this.playthrough.index, state.nowUs);
     this.noticeCommands(state);
     if (isPast(state)) return;
     if (this.isBehind) return this.state.setState({ ...stepStart, at: this.playthrough.index });
@@ -287,13 +291,23 @@ export class Player {
 
   /** Returns whether the wait is over, because the next step was reached or can't be. */
   private approach(): boolean {
-    if (this.pendingSetup > 0) return false;
+    if (this.pendingSetup > 0 || this.isAtLastCommand()) return false;
     const approach = this.playthrough.approach(viewOf(this.store));
     if (approach.state === 'reached') this.enter(this.state.getState().answers);
     if (approach.state !== 'stuck') return approach.state === 'reached';
     this.state.setState({ ...stepStart, stuck: approach.failure });
     this.speed.slow();
     return true;
+  }
+
+  /** A step must start after its setup and after what completed the task before it, or a rewind would undo them. */
+  private isAtLastCommand(): boolean {
+    const { index } = this.playthrough;
+    const [from, to] = [this.lesson.steps[index], this.lesson.steps[index + 1]!];
+    const lastUs = this.store.session.file.commands.at(-1)?.atUs ?? -Infinity;
+    return (
+      (to.setup.length > 0 || (!!from && isTask(from))) && this.store.playback.getState().nowUs < lastUs + REWIND_US
+    );
   }
 
   private watchTask(): void {

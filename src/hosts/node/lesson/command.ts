@@ -21,7 +21,7 @@ const findingsOf = (problems: readonly Problem[]): Finding[] =>
   problems.map((problem) => ({ line: problem.line, message: problemMessage(problem) }));
 
 /** Throws an Error if the file is missing, too large or not text. */
-function textOf(path: string): string {
+export function textOf(path: string): string {
   if (!existsSync(path)) throw new Error(`${path} doesn't exist`);
   // UTF-16 takes up to twice the space. The reader checks the exact limit.
   if (statSync(path).size > MAX_LESSON_BYTES * 2) throw new Error(problemMessage(tooLarge));

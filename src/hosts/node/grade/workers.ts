@@ -1,0 +1,71 @@
+import { availableParallelism } from 'node:os';
+import { parentPort, Worker, workerData } from 'node:worker_threads';
+import type { HandIn } from '../../../lessons/homework/hand-in.ts';
+import type { Row } from '../../../lessons/homework/result.ts';
+import type { Lesson } from '../../../lessons/lesson.ts';
+import '../../../simulation/cluster/preload.ts';
+import { gradeHandIn } from '../../lesson/grade.ts';
+
+const MAX_WORKERS = 4;
+const HEAP_MIB = 1_024;
+
+type Outcome = Pick<Row, 'grade' | 'problem'>;
+
+// The server is bundled into one file, so a worker thread loads that same file and starts here.
+const lessonJson = (workerData as { readonly lessonToGrade?: string } | null | undefined)?.lessonToGrade;
+if (lessonJson !== undefined) {
+  const lesson = JSON.parse(lessonJson) as Lesson;
+  parentPort!.on('message', (handIn: HandIn) => parentPort!.postMessage(gradeHandIn(lesson, handIn)));
+  parentPort!.postMessage('ready');
+}
+
+/** Resolves once the worker has loaded, so that its start doesn't count toward a hand-in's time limit. */
+function startWorker(lesson: Lesson): Promise<Worker> {
+  const worker = new Worker(new URL(import.meta.url), {
+    workerData: { lessonToGrade: JSON.stringify(lesson) },
+    resourceLimits: { maxOldGenerationSizeMb: HEAP_MIB },
+  });
+  return new Promise((resolve, reject) => worker.once('message', () => resolve(worker)).on('error', reject));
+}
+
+function ask(worker: Worker, handIn: HandIn, limitMs: number): Promise<Outcome> {
+  return new Promise((resolve) => {
+    const end = (outcome: Outcome): void => {
+      clearTimeout(timer);
+      worker.off('message', end).off('error', fail);
+      resolve(outcome);
+    };
+    const fail = ({ message }: Error): void => end({ problem: { reason: 'crashed', detail: message } });
+    const timer = setTimeout(() => end({ problem: { reason: 'timeout' } }), limitMs);
+    worker.on('message', end).on('error', fail).postMessage(handIn);
+  });
+}
+
+/**
+ * Grades hand-ins in worker threads, and returns the outcomes in the same order. A worker that takes longer than
+ * `limitMs` of real time for one hand-in, or runs out of memory, is replaced. Rejects if a worker can't start.
+ */
+export async function gradeAll(
+  lesson: Lesson,
+  handIns: readonly HandIn[],
+  limitMs: number,
+  onProgress: (done: number) => void,
+): Promise<Outcome[]> {
+  const outcomes: Outcome[] = [];
+  let [next, done] = [0, 0];
+  const work = async (): Promise<void> => {
+    let worker: Worker | undefined;
+    while (next < handIns.length) {
+      const index = next++;
+      worker ??= await startWorker(lesson);
+      const { problem } = (outcomes[index] = await ask(worker, handIns[index]!, limitMs));
+      onProgress(++done);
+      if (problem?.reason !== 'timeout' && problem?.reason !== 'crashed') continue;
+      await worker.terminate();
+      worker = undefined;
+    }
+    await worker?.terminate();
+  };
+  await Promise.all(Array.from({ length: Math.min(MAX_WORKERS, availableParallelism()) }, work));
+  return outcomes;
+}
