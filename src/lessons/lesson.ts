@@ -45,6 +45,8 @@ export interface StepText extends Readonly<Record<ConditionField, readonly (Inli
   readonly slider: string | undefined;
   /** Speaker notes, as Markdown source. They are shown only to the presenter of a deck. */
   readonly notes: string | undefined;
+  /** The Markdown that `title` and `blocks` were read from. */
+  readonly source: { readonly title: string; readonly body: string };
 }
 
 /** A lesson's text in one language. Any of it can contain `{{values}}`, except the title and summary. */
@@ -79,6 +81,9 @@ export interface Lesson extends Pick<FrontMatter, 'allow' | 'forbid'> {
   /** Changes when the cluster or the steps do, but not when only the prose does. */
   readonly revision: string;
 }
+
+/** Whether the file is a saved deck, which is presented instead of played. */
+export const isDeck = ({ steps }: Lesson): boolean => steps[0]!.slide !== undefined;
 
 export const isTask = ({ check }: Step): boolean => check.length > 0;
 

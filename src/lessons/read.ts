@@ -27,7 +27,8 @@ export function readLesson(source: string): Parsed<Lesson> {
   return parsed(problems, () => {
     const last = steps.at(-1)!;
     // A lesson that ends with a task or a question gets an ending without text.
-    const ending: Section[] = isTask(last) || last.choices ? [{ title: [], line: last.lineOf(''), blocks: [] }] : [];
+    const empty = { title: [], line: last.lineOf(''), blocks: [], source: { title: '', body: '' } };
+    const ending: Section[] = isTask(last) || last.choices ? [empty] : [];
     steps.push(...ending.map((section) => stepOf(section, steps.length, [])!));
     const texts = [...sections, ...ending].map((section, at) => textOf(section, steps[at]!));
     const { id, title, minutes = DEFAULT_MINUTES, challenge = false, language = 'en' } = front!;
@@ -76,7 +77,7 @@ function stepOf({ step: block, line, blocks }: Section, index: number, problems:
   };
 }
 
-function textOf({ title, blocks }: Section, step: Step): StepText {
+function textOf({ title, blocks, source }: Section, step: Step): StepText {
   const otherwise = (conditions: readonly Condition[]) =>
     conditions.map((condition) => (condition.otherwise === undefined ? undefined : inlineOf(condition.otherwise)));
   return {
@@ -91,6 +92,7 @@ function textOf({ title, blocks }: Section, step: Step): StepText {
     choices: (step.choices ?? []).map(choiceText),
     slider: step.slider?.label,
     notes: step.notes,
+    source,
   };
 }
 

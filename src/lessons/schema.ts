@@ -1,7 +1,8 @@
 import * as z from 'zod/mini';
 import { fault, faultTypes, traffic } from '../protocol/commands.ts';
-import { decimal, only, text, whole, type Taken } from '../protocol/schema.ts';
-import { MAX_NOTES } from '../protocol/slide.ts';
+import { decimal, instant, only, text, whole, type Taken } from '../protocol/schema.ts';
+import { story, target } from '../protocol/slide-file.ts';
+import { MAX_NAME, MAX_NOTES } from '../protocol/slide.ts';
 
 // The fields of a lesson file. docs/LESSON-FORMAT.md describes each one.
 
@@ -128,6 +129,19 @@ const meansFields = { allow: optional(many(means)), forbid: optional(many(means)
 
 const choiceText = { text: scalar, why: optional(prose) };
 
+const slide = only({
+  atUs: instant,
+  scenario: optional(z.record(z.string(), z.unknown())),
+  selected: optional(target),
+  panel: optional(text(40)),
+  tempo: optional(z.union([z.literal('auto'), decimal(0.01, 10_000)])),
+  story: optional(story),
+  message: optional(whole(0, Number.MAX_SAFE_INTEGER)),
+  covered: optional(z.boolean()),
+  title: optional(text(MAX_NAME)),
+  text: optional(text(MAX_NOTES)),
+});
+
 export const stepBlock = only({
   id: optional(id),
   show: optional(many(text())),
@@ -153,6 +167,7 @@ export const stepBlock = only({
   predict: optional(z.boolean()),
   reveal: optional(id),
   notes: optional(text(MAX_NOTES)),
+  slide: optional(slide),
 });
 export type StepBlock = Taken<typeof stepBlock>;
 

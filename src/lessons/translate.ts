@@ -68,6 +68,7 @@ function translateStep(section: Section, lesson: Lesson, at: number, problems: P
     choices,
     slider: fields.slider,
     notes: fields.notes ?? original.notes,
+    source: original.source,
   };
   problems.push(...textProblems(lesson.steps, at, text, line));
   return text;

@@ -40,3 +40,10 @@ export function audienceSlide(slides: readonly OwnBookmark[], at: number, open: 
     revealed: questionAt(asked, true),
   };
 }
+
+/** Whether the audience is still waiting for an answer at this slide, which anything later could give away. */
+export function isAnswerHidden(slides: readonly OwnBookmark[], at: number, open: boolean): boolean {
+  const isAsked = ({ predict }: OwnBookmark): boolean =>
+    predict !== undefined && slides.slice(at + 1).some(({ reveal }) => reveal === predict);
+  return at >= 0 && (!open || slides.slice(0, at + 1).some(isAsked));
+}

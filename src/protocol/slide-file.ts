@@ -7,11 +7,11 @@ import { topology } from './topology-file.ts';
 const key = text(600);
 const word = text(40);
 
-const target = z.object({ kind: z.enum(['object', 'actor']), key, view: z.optional(word) });
+export const target = z.object({ kind: z.enum(['object', 'actor']), key, view: z.optional(word) });
 /** What the inspector shows: an object by its key (`pods/default/web`) or a process by its id, and from which side. */
 export type SlideTarget = Taken<typeof target>;
 
-const story = z.object({ id: word, about: key, step: z.optional(whole(0, 1_000)) });
+export const story = z.object({ id: word, about: key, step: z.optional(whole(0, 1_000)) });
 /** A story that is told of an object. With `step`, counted from 0, this one of its sentences and no other. */
 export type SlideStory = Taken<typeof story>;
 
@@ -57,6 +57,8 @@ export const ownBookmark = z
     /** How time goes on from there, in virtual ms per real ms; without it, it stands still. */
     tempo: z.optional(z.custom<number | 'auto'>(isTempo, { params: { code: 'between', limit: '0.01 … 10000' } })),
     story: z.optional(story),
+    /** The ID of a message that is in transit at `atUs`, which the stage follows to its receiver. */
+    message: z.optional(whole(0, Number.MAX_SAFE_INTEGER)),
     /** What the class may answer to the name, which then is a question; the next press shows which one is right. */
     choices: z.optional(list(text(MAX_NAME), MAX_CHOICES)),
     /** The stage is covered until the next press. */

@@ -112,6 +112,7 @@ export const importTable: readonly Room[] = [
       'app/guide/document',
       'app/guide/glossary',
       'app/guide/story',
+      'app/guide/slides',
       'app/panels/manifest',
       'app/shell/lesson-editor',
       'app/course',
@@ -152,6 +153,7 @@ export const importTable: readonly Room[] = [
       ...view,
       'app/course',
       'app/guide/document',
+      'app/guide/slides',
       'app/panels',
       'app/panels/manifest',
       'app/shell/share',
@@ -195,6 +197,7 @@ export const importTable: readonly Room[] = [
     packages: [...ui, ...editor, ...terminal, ...charts],
   },
   { room: 'app/panels', mayImport: [...view, 'app/panels/*'], packages: [...ui, ...editor] },
+  { room: 'app/guide/slides', mayImport: ['app/**', 'protocol', 'lessons'], packages: ui },
   { room: 'app/guide/story', mayImport: [...view, 'app/registry/components', 'app/guide/document'], packages: ui },
   { room: 'app/guide/document', mayImport: [...view, 'app/guide/glossary'], typesOnly: ['lessons'], packages: ui },
   {

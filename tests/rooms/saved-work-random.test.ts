@@ -95,7 +95,6 @@ const switchTabs: Action = async (user, tab) => {
 const actions: Readonly<Record<string, readonly [weight: number, Action]>> = {
   command: [12, runCommand],
   slide: [5, (user, { page }) => page.addSlide(user.make('slide'))],
-  readySlides: [1, (_, { page }) => page.store.deck.replace([{ atUs: 0, name: 'ready-made' }])],
   undo: [8, (_, { page }) => void page.store.futures.undo()],
   redo: [2, (_, { page }) => void page.store.futures.redo()],
   returnToFuture: [2, returnToFuture],

@@ -139,15 +139,6 @@ describe('while a saved session is still loading', () => {
 });
 
 describe('within a session', () => {
-  test('replacing the slides keeps a backup of the old ones', async () => {
-    const browser = new FakeBrowser();
-    const page = await browser.open();
-    page.addSlide('MY TALK');
-    page.store.deck.replace([{ atUs: 0, name: 'READY-MADE' }]);
-    expect(noticeOf(await page.settle(), 'slides-kept')).toBeDefined();
-    expect(await browser.savedText()).toMatch(/READY-MADE.*MY TALK/);
-  });
-
   test('deleting a slide can be undone', async () => {
     const page = await new FakeBrowser().open();
     for (const name of ['one', 'two', 'three']) page.addSlide(name);

@@ -6,7 +6,7 @@ import type { Notice } from './notices.ts';
 export function backUp(
   store: Store,
   session: SessionFile,
-  key: 'slides-kept' | 'future-kept' | 'shared-kept',
+  key: 'slides-kept' | 'future-kept' | 'cluster-kept' | 'shared-kept',
   action?: Notice['action'],
 ): void {
   const download = { name: 'kubeglass-backup.json', content: () => JSON.stringify(session) };

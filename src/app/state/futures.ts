@@ -29,7 +29,7 @@ const isDone = ({ command }: LoggedCommand): boolean =>
     ? 'verb' in command.request && !ASKS.test(command.request.verb)
     : !['input', 'hang-up', 'fetched'].includes(command.type);
 
-const isPrefix = (start: readonly LoggedCommand[], whole: readonly LoggedCommand[]): boolean =>
+export const isPrefix = (start: readonly LoggedCommand[], whole: readonly LoggedCommand[]): boolean =>
   start.length <= whole.length && start.every((entry, index) => isSame(entry, whole[index]!));
 
 /** Whether the undoable commands of `part` are a prefix of those of `whole`. */
@@ -88,6 +88,7 @@ export class Futures {
   /** Leaves the present, which `ghost` describes. Resolves to `ghost` plus the commands given during the replay. */
   private async branch(ghost: GhostLane, atUs: number, future?: Future): Promise<GhostLane> {
     const { session, playback } = this.store;
+    this.store.deck.keepMoments(ghost.commands, atUs);
     const commands = await session.branch(atUs, future, atUs < playback.getState().earliestUs);
     if (commands.length <= ghost.commands.length) return ghost;
     return { ...ghost, commands, toUs: Math.max(ghost.toUs, commands.at(-1)!.atUs) };

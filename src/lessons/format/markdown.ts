@@ -15,6 +15,8 @@ export interface Section {
   readonly line: number;
   readonly blocks: TextBlock[];
   step?: YamlBlock;
+  /** The Markdown of the heading, and of the text without the step block. */
+  readonly source: { title: string; body: string };
 }
 
 function spansOf(tokens: readonly Token[]): Inline {
@@ -47,7 +49,7 @@ export const inlineOf = (text: string): Inline => spansOf(markdown.parseInline(t
 /** Turns a flat stream of tokens into sections of blocks. Nested lists and quotes are flattened. */
 class SectionReader {
   /** The first one holds the text before the first heading. */
-  readonly sections: Section[] = [{ title: [], line: 0, blocks: [] }];
+  readonly sections: Section[] = [{ title: [], line: 0, blocks: [], source: { title: '', body: '' } }];
   private readonly firstLine: number;
   private readonly lines: readonly string[];
   private readonly problems: Problem[];
@@ -70,7 +72,7 @@ class SectionReader {
     if (token.type === 'table_open') this.add({ kind: 'table', rows: (this.rows = []) });
     else if (token.type === 'tr_open') this.rows.push([]);
     else if (token.type === 'fence' || token.type === 'code_block') this.readCode(token);
-    else if (token.type === 'inline') this.readText(token.children ?? []);
+    else if (token.type === 'inline') this.readText(token);
     else if (token.type.endsWith('list_close') && this.open.length === 0) this.items = undefined;
   }
 
@@ -83,13 +85,15 @@ class SectionReader {
     this.problems.push({ line: this.line, field: '', reason, detail });
   }
 
-  private readText(tokens: readonly Token[]): void {
+  private readText({ children, content }: Token): void {
+    const tokens = children ?? [];
     for (const link of tokens.filter(({ type }) => type === 'link_open'))
       if (!SAFE_LINK.test(String(link.attrGet('href')))) this.report('unsafeLink', String(link.attrGet('href')));
     const text = spansOf(tokens);
     const { tag } = this.open.at(-1)!;
     const item = this.open.findLast(({ type }) => type === 'list_item_open');
-    if (tag === 'h2') this.sections.push({ title: text, line: this.line, blocks: [] });
+    if (tag === 'h2')
+      this.sections.push({ title: text, line: this.line, blocks: [], source: { title: content, body: '' } });
     // The title comes from the front matter.
     else if (tag === 'h1' && this.sections.length === 1) return;
     else if (/^h\d/.test(tag)) this.add({ kind: 'heading', text });
@@ -126,5 +130,18 @@ export function sectionsOf(text: string, firstLine: number, problems: Problem[])
   const [introduction, ...sections] = reader.sections;
   if (sections.length === 0) problems.push({ line: firstLine, field: '', reason: 'noSteps' });
   sections[0]?.blocks.unshift(...introduction!.blocks);
+  const lines = text.split('\n');
+  for (const [at, { line, step, source }] of sections.entries()) {
+    const part = (from: number, to = Infinity): string => lines.slice(from - firstLine, to - firstLine).join('\n');
+    const [start, end] = [line + (/^\s*#/.test(part(line, line + 1)) ? 1 : 2), sections[at + 1]?.line];
+    const parts = step
+      ? [part(start, step.line - 1), part(step.line + step.text.split('\n').length, end)]
+      : [part(start, end)];
+    if (at === 0 && introduction!.blocks.length > 0) parts.unshift(part(firstLine, line).replace(/^\s*# .*/, ''));
+    source.body = parts
+      .map((one) => one.trim())
+      .filter(Boolean)
+      .join('\n\n');
+  }
   return sections;
 }

@@ -1,3 +1,4 @@
+import { parseScenario } from '../../protocol/index.ts';
 import { isStageSubject } from '../../protocol/stage-subjects.ts';
 import { parseTemplate } from '../../simulation/apimachinery/jsonpath/parse.ts';
 import { isSelectorError, parseSelector } from '../../simulation/apimachinery/labels.ts';
@@ -101,6 +102,20 @@ function checkStructure(steps: readonly Step[], at: number, report: Report): voi
     if (!isStageSubject(name.replace(/\{\{\w+\}\}/g, 'x'))) report(`show[${index}]`, 'unknownSubject', name);
 }
 
+/** A slide shows a recorded moment, so nothing is performed or checked. Its question can be a poll without an answer. */
+function checkSlide(steps: readonly Step[], at: number, report: Report): void {
+  const step = steps[at]!;
+  if (!steps[0]!.slide) report('slide', 'needs', 'slide (## 1)');
+  if (steps.findIndex(({ id }) => id === step.id) < at) report('id', 'duplicateId', step.id);
+  for (const field of [...conditionFields, 'setup', 'values', 'message', 'slider'] as const)
+    if (Object.keys(step[field] ?? {}).length > 0) report(field, 'misplaced', 'slide');
+  if ((step.choices ?? []).filter(({ correct }) => correct).length > 1) report('choices', 'choices');
+  for (const [index, name] of (step.show ?? []).entries())
+    if (!isStageSubject(name)) report(`show[${index}]`, 'unknownSubject', name);
+  const scenario = step.slide!.scenario && parseScenario(step.slide!.scenario);
+  if (scenario?.ok === false) report('slide.scenario', 'invalid', scenario.refusal.field);
+}
+
 const valueNames = (steps: readonly Step[]): string[] => steps.flatMap(({ values = {} }) => Object.keys(values));
 
 const unknownValues = (data: unknown, known: readonly string[]): string[] =>
@@ -111,6 +126,7 @@ export function stepProblems(steps: readonly Step[], at: number): Problem[] {
   const step = steps[at]!;
   const problems: Problem[] = [];
   const report: Report = (field, reason, detail) => problems.push({ line: step.lineOf(field), field, reason, detail });
+  if (step.slide) return (checkSlide(steps, at, report), problems);
   checkStructure(steps, at, report);
   checkConditions(steps, at, report);
   for (const [field, data] of Object.entries(step)) {
@@ -123,9 +139,11 @@ export function stepProblems(steps: readonly Step[], at: number): Problem[] {
 
 /** The `{{values}}` in a step's text that aren't defined. `line` is the line of its heading. */
 export const textProblems = (steps: readonly Step[], at: number, text: Partial<StepText>, line: number): Problem[] =>
-  unknownValues(text, valueNames(steps.slice(0, at + 1))).map((detail) => ({
-    line,
-    field: '',
-    reason: 'unknownValue',
-    detail,
-  }));
+  unknownValues(steps[at]!.slide ? '' : { ...text, source: undefined }, valueNames(steps.slice(0, at + 1))).map(
+    (detail) => ({
+      line,
+      field: '',
+      reason: 'unknownValue',
+      detail,
+    }),
+  );

@@ -29,7 +29,7 @@ export function CourseLinks() {
         {t('course.glossary')}
       </button>
       {showsGlossary && <GlossaryDialog onClose={() => setShowsGlossary(false)} />}
-      <button type="button" className="link" onClick={pickLesson}>
+      <button type="button" className="link" onClick={() => pickLesson()}>
         {t('course.open')}
       </button>
       <button type="button" className="link" onClick={openLessonEditor}>

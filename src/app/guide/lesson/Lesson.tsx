@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { TOUR } from '../../../lessons/index.ts';
-import { isTask } from '../../../lessons/lesson.ts';
+import { isDeck, isTask } from '../../../lessons/lesson.ts';
 import type { Failure } from '../../../lessons/playthrough.ts';
 import type { MessageRecord } from '../../../protocol/index.ts';
 import { entryAfter, findEntry } from '../../course/catalog.ts';
@@ -45,7 +45,12 @@ export function Lesson(props: LessonProps) {
     const { change } = store().settings.getState();
     change({ railTab: '', ...(id === TOUR && { tourSeen: true }) });
   }, [id]);
-  if (lesson) return <PlayedLesson {...props} lesson={lesson} />;
+  useEffect(() => {
+    if (!lesson || !isDeck(lesson)) return;
+    const present = import('../slides/present-lesson.ts').then(({ presentLesson }) => presentLesson(lesson));
+    void present.catch(() => false).then((isOpen) => isOpen || setHasFailed(true));
+  }, [lesson]);
+  if (lesson && !isDeck(lesson)) return <PlayedLesson {...props} lesson={lesson} />;
   const step = hasFailed
     ? { id: 'failed', title: t('failed.title'), blocks: paragraphs(t('failed.text')) }
     : { id: 'loading', title: t('loading'), blocks: [] };

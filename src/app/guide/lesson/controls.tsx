@@ -20,7 +20,7 @@ const valuesOf = ({ visits, state }: Player) => visits[state.getState().at]?.val
 const isSame = (one: LessonAction, other: LessonAction): boolean =>
   JSON.stringify(one).replaceAll('\\n"', '"') === JSON.stringify(other).replaceAll('\\n"', '"');
 
-function editManifest(text: string): void {
+export function editManifest(text: string): void {
   void import('../../panels/manifest/draft.ts').then(({ draft }) => {
     draft.replace(`${text}\n`, 'example');
     store().settings.getState().change({ drawerOpen: true, drawerPanel: 'manifest' });

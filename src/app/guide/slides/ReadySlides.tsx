@@ -1,52 +1,47 @@
-import { useState } from 'react';
-import type { OwnBookmark } from '../../../protocol/index.ts';
+import { useStore } from 'zustand';
 import { course } from '../../course/catalog.ts';
 import { loadLesson } from '../../course/load.ts';
 import { useLanguage, useTexts } from '../../i18n/index.ts';
-import { stayInCluster } from '../lesson/leave.ts';
-import { readyStories } from '../story/ready.ts';
+import { pickLesson } from '../../shell/lesson-editor/pick.ts';
 import { store } from '../../state/index.ts';
 import { Button, Icon, Menu, type MenuItem } from '../../ui/index.ts';
-import { slidesOfLesson } from './of-lesson.ts';
+import { readyStories } from '../story/ready.ts';
 import { slidesOfStory } from './of-story.ts';
+import { insertFrom, lessonSource, making } from './present-lesson.ts';
 
-/** Creates a presentation from a lesson or story. Each step becomes a slide, in a new cluster. */
+const insertFile = (key: string): void =>
+  void loadLesson(key).then((lesson) => lesson && insertFrom(lessonSource(lesson)));
+
+/** Inserts the steps of a lesson or story into the deck, with their own cluster. */
 export function ReadySlides() {
   const { t } = useTexts('slides');
   const { t: tStories } = useTexts('stories');
   const language = useLanguage();
-  const [making, setMaking] = useState<string>();
-  const make = (title: string, seed: string, slides: () => Promise<readonly OwnBookmark[]>): void => {
-    setMaking(title);
-    void slides()
-      .then((made) => {
-        // The user opened another cluster in the meantime, and the slides don't belong there.
-        if (store().playback.getState().seed !== seed || made.length === 0) return undefined;
-        stayInCluster(store());
-        store().deck.replace(made);
-        return store().deck.show(0);
-      })
-      .finally(() => setMaking(undefined));
-  };
+  const progress = useStore(making);
   const items: MenuItem[] = [
-    ...course.map((lesson) => ({
-      id: lesson.id,
-      label: lesson.title[language],
-      onSelect: () =>
-        make(lesson.title[language], lesson.seed, async () => slidesOfLesson((await loadLesson(lesson.id))!, language)),
-    })),
-    { kind: 'separator', id: 'stories' },
-    ...readyStories.map((story) => ({
-      id: story.id,
-      label: tStories(`titles.${story.id}`),
-      onSelect: () => make(tStories(`titles.${story.id}`), story.session.seed, () => slidesOfStory(story, language)),
+    { id: 'file', label: t('fromFile'), onSelect: () => pickLesson(insertFile) },
+    { kind: 'label', id: 'stories', label: t('stories') },
+    ...readyStories.map((story) => {
+      const title = tStories(`titles.${story.id}`);
+      const onSelect = () => void insertFrom({ title, make: (options) => slidesOfStory(store(), story, options) });
+      return { id: story.id, label: title, onSelect };
+    }),
+    { kind: 'label', id: 'lessons', label: t('lessons') },
+    ...course.map(({ id, title }) => ({
+      id,
+      label: title[language],
+      onSelect: () => void insertFrom(lessonSource(id)),
     })),
   ];
-  if (making !== undefined)
+  if (progress)
     return (
-      <p className="rail__hint" role="status">
-        {t('making', { title: making })}
-      </p>
+      <div className="slides__making">
+        <p className="rail__hint" role="status">
+          {t('making', { title: progress.title })}
+        </p>
+        <progress value={progress.fraction} aria-label={t('making', { title: progress.title })} />
+        <Button onClick={progress.cancel}>{t('cancel')}</Button>
+      </div>
     );
   return (
     <Menu items={items}>

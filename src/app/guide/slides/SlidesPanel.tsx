@@ -1,12 +1,33 @@
-import { useState } from 'react';
+import { useState, type KeyboardEvent } from 'react';
 import { useStore } from 'zustand';
-import { useLanguage, useTexts } from '../../i18n/index.ts';
+import { inlineOf } from '../../../lessons/format/markdown.ts';
+import { plainText } from '../../../lessons/lesson.ts';
+import { isAnswerHidden } from '../../../protocol/slide-audience.ts';
+import { translate, useLanguage, useTexts, type Language } from '../../i18n/index.ts';
 import { store } from '../../state/index.ts';
 import { Button, Icon } from '../../ui/index.ts';
-import { ReadySlides } from './ReadySlides.tsx';
 import { defaultSlideName, currentView } from './current-view.ts';
+import { insertSlides, MAX_SLIDES, moveSlide } from './edit.ts';
+import { ReadySlides } from './ReadySlides.tsx';
 import { SlideFields } from './SlideFields.tsx';
 import './deck.css';
+
+const deckFile = () => import('./deck-file.ts');
+
+/** Adds the current view after the slide that is shown, or else at the end. Resolves to its index, or to -1. */
+async function addSlide(language: Language): Promise<number> {
+  const { deck } = store();
+  const { at, shown } = deck.state.getState();
+  if (deck.slides.length >= MAX_SLIDES) {
+    const message = translate('slides')('tooMany', { limit: MAX_SLIDES });
+    return (store().tell({ tone: 'error', key: 'refused', params: { message } }), -1);
+  }
+  const index = shown ? at + 1 : deck.slides.length;
+  await insertSlides(store(), index, [{ ...currentView(), name: defaultSlideName(language) }]);
+  // The guide previews the slide, and the clock keeps running.
+  deck.state.setState({ at: index, shown: true, open: true, live: false, ran: 0 });
+  return index;
+}
 
 /** Lists a presentation's slides next to the stage. Selecting a slide shows it and opens it for editing. */
 export function SlidesPanel({ onPresent }: { readonly onPresent: () => void }) {
@@ -14,51 +35,79 @@ export function SlidesPanel({ onPresent }: { readonly onPresent: () => void }) {
   const language = useLanguage();
   const { deck, playback } = store();
   const slides = useStore(playback, (state) => state.ownBookmarks);
-  const shownAt = useStore(deck.state, ({ at, shown }) => (shown ? at : -1));
-  const [chosen, setChosen] = useState(-1);
-  const add = (): void => setChosen(deck.add({ ...currentView(), name: defaultSlideName(language) }));
-  const choose = (index: number): void => (setChosen(index), void deck.show(index));
-  const move = (by: 1 | -1): void => (deck.move(chosen, by), setChosen(chosen + by));
+  const { at, shown, open } = useStore(deck.state);
+  // `turn` changes whenever the fields have to start again from the slide.
+  const [{ chosen, isNew, turn }, setChoice] = useState({ chosen: -1, isNew: false, turn: 0 });
+  const edit = (index: number, isAdded = false): void =>
+    setChoice((before) => ({ chosen: index, isNew: isAdded, turn: before.turn + 1 }));
+  const add = (): void => void addSlide(language).then((index) => edit(index, true));
+  const choose = (index: number): void => void deck.show(index).then(() => edit(index));
+  const move = (by: 1 | -1): void => {
+    moveSlide(store(), chosen, by);
+    setChoice({ chosen: chosen + by, isNew: false, turn });
+  };
+  // Once the user steps through the slides, an audience may be watching.
+  if (chosen >= 0 && at !== chosen) edit(-1);
+  const edited = at === chosen ? chosen : -1;
+  const hidesAfter = shown && edited < 0 && isAnswerHidden(slides, at, open) ? at : Infinity;
+  const addOnEnter = (event: KeyboardEvent): void => {
+    if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) (event.preventDefault(), add());
+  };
   return (
-    <section className="slides" aria-label={t('title')}>
-      <Button look="primary" onClick={add}>
+    <section className="slides" aria-label={t('title')} onKeyDown={addOnEnter}>
+      <Button look="primary" onClick={add} aria-keyshortcuts="Control+Enter Meta+Enter">
         <Icon name="build" size={14} />
         {t('add')}
       </Button>
       {slides.length === 0 && <p className="rail__hint">{t('hint')}</p>}
       <ol className="slides__list">
         {slides.map(({ name }, index) => (
-          <li key={index} className={index === chosen ? 'slides__slide slides__slide--chosen' : 'slides__slide'}>
+          <li key={index} className={index === edited ? 'slides__slide slides__slide--chosen' : 'slides__slide'}>
             <button
               type="button"
               className="slides__name"
-              aria-current={index === shownAt ? 'step' : undefined}
-              aria-expanded={index === chosen}
+              aria-current={shown && index === at ? 'step' : undefined}
+              aria-expanded={index === edited}
               onClick={() => choose(index)}
             >
               <i aria-hidden="true">{index + 1}</i>
-              <span>{name}</span>
+              {index > hidesAfter ? <em>{t('hidden')}</em> : <span>{plainText(inlineOf(name))}</span>}
             </button>
-            {index === chosen && (
+            {index === edited && (
               <SlideFields
-                key={index}
+                key={turn}
                 index={index}
-                slide={slides[index]!}
-                count={slides.length}
+                slides={slides}
+                isNew={isNew}
                 onMove={move}
-                onDelete={() => (deck.forget(index), setChosen(-1))}
+                onDelete={() => (deck.forget(index), edit(-1))}
               />
             )}
           </li>
         ))}
       </ol>
       {slides.length > 0 && (
-        <Button onClick={() => (void deck.show(0), onPresent())}>
+        <Button onClick={() => (edit(-1), void deck.show(0), onPresent())}>
           <Icon name="present" />
           {t('present')}
         </Button>
       )}
       <ReadySlides />
+      {slides.length > 0 && <FileButtons />}
     </section>
+  );
+}
+
+function FileButtons() {
+  const { t } = useTexts('slides');
+  return (
+    <>
+      <Button look="quiet" className="slides__ready" onClick={() => void deckFile().then(({ saveDeck }) => saveDeck())}>
+        {t('save')}
+      </Button>
+      <Button look="quiet" className="slides__ready" onClick={() => void deckFile().then(({ editDeck }) => editDeck())}>
+        {t('edit')}
+      </Button>
+    </>
   );
 }

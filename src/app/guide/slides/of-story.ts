@@ -1,25 +1,31 @@
-import { MAX_NAME, type OwnBookmark } from '../../../protocol/index.ts';
-import type { Language } from '../../i18n/index.ts';
+import { clusterOf, tidySlide } from '../../../lessons/deck/read.ts';
+import type { Store } from '../../state/index.ts';
+import { textOf } from '../story/build.ts';
 import { loadStory } from '../story/load.ts';
 import type { ReadyStory } from '../story/ready.ts';
-import { textOf } from '../story/build.ts';
-import { subjectWhenLoaded } from '../story/start-ready.ts';
-import { store } from '../../state/index.ts';
+import type { MadeSlides, MakeOptions } from './of-lesson.ts';
+import { Recorder } from './recorder.ts';
 
-/** Starts the cluster of a story, and makes a slide of each step. */
-export async function slidesOfStory(story: ReadyStory, language: Language): Promise<readonly OwnBookmark[]> {
-  store().start(story.session, 'story');
-  const about = await subjectWhenLoaded(story);
-  store().clock({ type: 'pause' });
-  const loaded = await loadStory(store(), { id: story.id, about }, new AbortController().signal);
-  const { nowUs } = store().playback.getState();
-  return loaded.steps.map((step, index) => {
-    const { title, text } = textOf(language, loaded, step);
-    return {
-      atUs: Math.round(Math.min(step.untilUs, nowUs - 1)),
-      name: title.slice(0, MAX_NAME),
-      ...(text === undefined ? {} : { notes: text }),
-      story: { id: story.id, about, step: index },
-    };
-  });
+/** Runs the cluster of a story out of sight, and makes a slide of each step. */
+export async function slidesOfStory(
+  page: Store,
+  { id, subject, session }: ReadyStory,
+  { language, signal }: MakeOptions,
+): Promise<MadeSlides> {
+  const recorder = new Recorder(page, signal);
+  try {
+    const cluster = clusterOf(session);
+    await recorder.start(cluster);
+    const keys = recorder.store.world.byResource.keys(subject.slice(0, subject.indexOf('/')));
+    const about = keys.find((key) => key.startsWith(subject))!;
+    const story = await recorder.unlessStopped(loadStory(recorder.store, { id, about }, signal));
+    const slides = story.steps.map((step, index) => {
+      const { title, text } = textOf(language, story, step);
+      const atUs = Math.round(Math.min(step.untilUs, cluster.playheadUs - 1));
+      return tidySlide({ atUs, name: title, notes: text, story: { id, about, step: index }, cluster });
+    });
+    return { slides };
+  } finally {
+    recorder.close();
+  }
 }

@@ -8,6 +8,7 @@ export const lessonEditor = {
   download: 'Download',
   copyLink: 'Copy link',
   copied: 'Link copied',
+  asSlides: 'Open as slides',
   play: 'Play',
   cluster: {
     label: 'Start from the current cluster',

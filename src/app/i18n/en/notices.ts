@@ -47,6 +47,7 @@ export const notices = {
   'session-kept': 'Your previous cluster is saved in Sessions.',
   'slides-kept': 'Your previous slides are saved in Sessions as a backup.',
   'future-kept': 'The timeline is full, so its oldest future was moved to Sessions as a backup.',
+  'cluster-kept': 'This slide has another cluster. Your commands in the previous one are saved in Sessions.',
   'backup-failed': 'This browser couldn’t save a backup of the work that was replaced. Download it to keep it.',
   'slide-deleted': 'Deleted the slide “{{name}}”.',
   'draft-kept': 'Your previous text is saved under Drafts.',

@@ -3,6 +3,7 @@ export const share = {
   title: 'Share this session',
   text: 'The link contains the seed, the cluster and every command so far, and replays them when opened. Nothing is uploaded.',
   opens: 'The link opens',
+  firstSlide: 'the first slide',
   moment: 'this moment, {{time}}',
   present: 'the present',
   link: 'Share',

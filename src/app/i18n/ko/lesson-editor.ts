@@ -10,6 +10,7 @@ export const lessonEditor: Translation<typeof english> = {
   download: '내려받기',
   copyLink: '링크 복사',
   copied: '복사 완료',
+  asSlides: '슬라이드로 열기',
   play: '레슨 실행',
   cluster: {
     label: '현재 클러스터에서 시작',

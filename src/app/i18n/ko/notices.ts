@@ -49,6 +49,7 @@ export const notices: Translation<typeof english> = {
   'session-kept': '이전 클러스터는 세션 목록에 저장되어 있습니다.',
   'slides-kept': '이전 슬라이드를 세션 목록에 백업으로 저장했습니다.',
   'future-kept': '타임라인이 가득 차서 가장 오래된 미래를 세션 목록에 백업으로 옮겼습니다.',
+  'cluster-kept': '이 슬라이드는 다른 클러스터를 사용합니다. 이전 클러스터에서 실행한 명령은 세션 목록에 저장했습니다.',
   'backup-failed': '교체된 작업의 백업을 이 브라우저에 저장하지 못했습니다. 보관하려면 내려받으세요.',
   'slide-deleted': '“{{name}}” 슬라이드를 삭제했습니다.',
   'draft-kept': '이전 내용은 초안 목록에 저장되어 있습니다.',

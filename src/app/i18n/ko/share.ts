@@ -5,6 +5,7 @@ export const share: Translation<typeof english> = {
   title: '이 세션 공유',
   text: '이 링크에는 시드와 클러스터, 지금 이 순간까지의 모든 명령이 들어 있고, 열면 다시 재생합니다. 아무것도 업로드하지 않습니다.',
   opens: '링크를 열면 보이는 시점',
+  firstSlide: '첫 번째 슬라이드',
   moment: '지금 보는 순간, {{time}}',
   present: '현재',
   link: '공유',

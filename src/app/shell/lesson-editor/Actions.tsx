@@ -41,7 +41,7 @@ export function StartActions({
   return (
     <div className="lesson-editor__start">
       <Button onClick={startNew}>{t('new')}</Button>
-      <Button onClick={pickLesson}>{t('open')}</Button>
+      <Button onClick={() => pickLesson()}>{t('open')}</Button>
       <Button onClick={() => void takeCluster()}>{t('cluster.label')}</Button>
       <EarlierDrafts draft={drafts[file]} />
     </div>

@@ -3,6 +3,7 @@ import { EditorView } from '@codemirror/view';
 import { useDeferredValue, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { useLanguage, useTexts } from '../../i18n/index.ts';
+import { setPage } from '../../state/index.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { Button, Icon, IconButton, Tabs } from '../../ui/index.ts';
 import { CopyLink, Download, StartActions } from './Actions.tsx';
@@ -16,13 +17,18 @@ import { cursor, jumpTo, Source } from './Source.tsx';
 import { templateOf } from './template.ts';
 import './lesson-editor.css';
 
-function playDraft(): void {
+function playDraft(open = play): void {
   const files = draftFiles();
   const { lesson, problems } = readFiles(files);
   if (problems[0]) return jumpTo(problems[0].file, problems[0].line);
   const key = register(lesson!, files);
   markAsPlayed(key);
-  play(key);
+  open(key);
+}
+
+function present(key: string): void {
+  setPage({ dialog: null });
+  void import('../../guide/slides/present-lesson.ts').then(({ presentLesson }) => presentLesson(key));
 }
 
 /** In the text, where Tab indents, Escape closes the search or moves on to the next control. The dialog stays open. */
@@ -88,7 +94,11 @@ export function LessonEditor({ narrow, onClose }: LessonEditorProps) {
         <Icon name="close" />
       </IconButton>
       <Tabs tabs={tabs} value={showsPreview ? 'preview' : file} onChange={selectTab} label={t('title')}>
-        {showsPreview ? preview : <Source file={file} problems={marks} onSubmit={playDraft} quietAt={quietAt} />}
+        {showsPreview ? (
+          preview
+        ) : (
+          <Source file={file} problems={marks} onSubmit={() => playDraft()} quietAt={quietAt} />
+        )}
       </Tabs>
       {!narrow && preview}
       <Problems problems={reading.problems} onSelect={(problem) => jumpTo(problem.file, problem.line)} />
@@ -98,7 +108,10 @@ export function LessonEditor({ narrow, onClose }: LessonEditorProps) {
       <div className="lesson-editor__foot">
         <Download file={file} />
         <CopyLink version={files} disabled={isInvalid} />
-        <Button look="primary" disabled={isInvalid} onClick={playDraft}>
+        <Button disabled={isInvalid} onClick={() => playDraft(present)}>
+          {t('asSlides')}
+        </Button>
+        <Button look="primary" disabled={isInvalid} onClick={() => playDraft()}>
           <Icon name="play" size={12} />
           {t('play')}
         </Button>

@@ -44,9 +44,9 @@ export async function admit(files: LessonFiles): Promise<{ lesson: Lesson; key: 
 export const play = (key: string): void => setPage({ lesson: key, mode: 'stage', dialog: null });
 
 /** Plays a lesson, or puts it in the editor if it has mistakes or the editor is open. */
-export async function openLesson(source: string, translation = ''): Promise<void> {
+export async function openLesson(source: string, translation = '', use = play): Promise<void> {
   const admitted = await admit({ source, translation });
-  if (admitted) play(admitted.key);
+  if (admitted) use(admitted.key);
 }
 
 /** Offers to open a text that was pasted where a manifest belongs. */
@@ -69,7 +69,7 @@ function translates(text: string): boolean {
 }
 
 /** Opens a lesson file, alone or with its translation, in either order. */
-export async function openLessonFiles(files: readonly File[]): Promise<void> {
+export async function openLessonFiles(files: readonly File[], use = play): Promise<void> {
   if (files.length > 2) return refuse('several');
   if (files.some(({ size }) => size > MAX_LESSON_BYTES)) return refuse('tooLarge');
   const [originals, translations]: [string[], string[]] = [[], []];
@@ -81,6 +81,6 @@ export async function openLessonFiles(files: readonly File[]): Promise<void> {
     (isSecond ? translations : originals).push(text);
   }
   if (originals.length > 1) return refuse('several');
-  if (originals[0] !== undefined) return openLesson(originals[0], translations[0]);
+  if (originals[0] !== undefined) return openLesson(originals[0], translations[0], use);
   if (translations.length > 0) return refuse('onlyTranslation');
 }

@@ -15,7 +15,11 @@ export function arrive({ opens, at, slide }: Asked, before: Topology | null): vo
     store().tell({ tone: 'error', key: 'link-moment', params: { name: at.unreadable } });
   const [, what, name = ''] = /^#(\w+)=(.*)$/.exec(opens) ?? [];
   const other = opens === '' ? undefined : before;
-  if (slide !== undefined) return whenThere(other, () => void store().deck.show(slide - 1));
+  if (slide !== undefined || what === 'slides') {
+    // Without the player, the end of the session would be on screen for a moment.
+    void store().deck.load();
+    return whenThere(other, () => void store().deck.show((slide ?? 1) - 1));
+  }
   if (typeof at === 'number') return whenThere(other, () => look(at));
   const story = what === 'story' && readyStories.find(({ id }) => id === decoded(name));
   const lesson = what === 'lesson' && findEntry(decoded(name));

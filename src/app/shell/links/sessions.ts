@@ -29,6 +29,7 @@ export async function sessionOf(opens: string): Promise<SessionFile | undefined>
     const { lessonAt, lessonInLink } = await import('./own-lesson.ts');
     return what === 'md' ? lessonInLink(name) : lessonAt(name);
   }
+  if (what === 'slides') return (await import('../../guide/slides/present-lesson.ts')).deckNamed(name);
   if (what === 'open') return sessionAt(name);
   const session = what === 'lesson' ? findEntry(name) && (await loadLesson(name))?.session : named[what]?.(name);
   if (!session) store().tell({ tone: 'error', key: `link-unknown.${what}`, params: { name } });

@@ -77,7 +77,7 @@ export function ownLessonChoices(language: Language): Choice[] {
       group: 'action',
       label: t('course.open'),
       words: ['markdown', 'file', 'import'],
-      run: pickLesson,
+      run: () => pickLesson(),
     },
     {
       id: 'action write-lesson',

@@ -1,5 +1,6 @@
 import type { MarkRecord } from '../../../protocol/index.ts';
-import { whyText } from '../../i18n/index.ts';
+import { isAnswerHidden } from '../../../protocol/slide-audience.ts';
+import { translate, whyText } from '../../i18n/index.ts';
 import { store, isNews, isPast, viewUs } from '../../state/index.ts';
 import { channelOf, type Happening, type NotesWord, type StageWord } from './channel.ts';
 import { walk } from './walk.ts';
@@ -74,7 +75,7 @@ const textOf = (mark: MarkRecord, language: 'en' | 'ko'): string =>
 
 function slideOf(): StageWord['slide'] {
   const { deck } = store();
-  const { at } = deck.state.getState();
+  const { at, open } = deck.state.getState();
   const slide = deck.slides[Math.max(0, at)];
   if (!slide) return null;
   const next = at < 0 ? slide : deck.slides[at + 1];
@@ -83,7 +84,8 @@ function slideOf(): StageWord['slide'] {
     count: deck.slides.length,
     name: at < 0 ? '' : slide.name,
     notes: at < 0 ? '' : (slide.notes ?? ''),
-    next: next?.name ?? null,
+    // This window may be on a mirrored screen.
+    next: next ? (isAnswerHidden(deck.slides, at, open) ? translate('slides')('hidden') : next.name) : null,
   };
 }
 

@@ -23,7 +23,7 @@ function SessionCode() {
   const { t } = useTexts('share');
   const [atUs] = useState(() => store().playback.getState().playheadUs);
   const [secrets, setSecrets] = useState(false);
-  const link = useShareLink(atUs, { secrets });
+  const link = useShareLink(atUs, { secrets, fromStart: true, isLive: true });
   if (link.status !== 'ready') return <LinkProblem link={link} onShareSecrets={() => setSecrets(true)} />;
   return <QrCode text={roomAddress() + new URL(link.address).hash} label={t('code')} tooLong={t('codeTooLong')} />;
 }

@@ -16,13 +16,13 @@ import './export.css';
 export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
   const { t } = useTexts('share');
   const [seenUs] = useState(() => store().playback.getState().playheadUs);
-  const [atUs, setAtUs] = useState(seenUs);
+  const [start, setStart] = useState(() => startsAt(seenUs)[0]!);
   const [included, setIncluded] = useState<Included>({});
   const include = (changes: Included): void => setIncluded((before) => ({ ...before, ...changes }));
-  const link = useShareLink(atUs, included);
+  const link = useShareLink(start === 'moment' ? seenUs : null, { ...included, fromStart: start === 'firstSlide' });
   return (
     <Dialog open onClose={onClose} title={t('title')} text={t('text')} className="share">
-      {seenUs !== null && <Opens seenUs={seenUs} atUs={atUs} onChoose={setAtUs} />}
+      <Opens seenUs={seenUs} start={start} onChoose={setStart} />
       <SlideExtras included={included} onChange={include} />
       <LinkProblem link={link} onShareSecrets={() => include({ secrets: true })} />
       {link.status === 'ready' && <Link link={link.address} />}
@@ -37,26 +37,32 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
+type Start = 'firstSlide' | 'moment' | 'present';
+
 interface OpensProps {
-  readonly seenUs: number;
-  readonly atUs: number | null;
-  readonly onChoose: (atUs: number | null) => void;
+  readonly seenUs: number | null;
+  readonly start: Start;
+  readonly onChoose: (start: Start) => void;
 }
 
-/** Chooses whether the link opens at the displayed past time (the default) or at the present. */
-function Opens({ seenUs, atUs, onChoose }: OpensProps) {
+/** Where a link can open. The first is the default. */
+const startsAt = (seenUs: number | null): Start[] => [
+  ...(store().deck.slides.length > 0 ? (['firstSlide'] as const) : []),
+  ...(seenUs === null ? [] : (['moment'] as const)),
+  'present',
+];
+
+function Opens({ seenUs, start, onChoose }: OpensProps) {
   const { t } = useTexts('share');
-  const choices = [
-    { us: seenUs, label: t('moment', { time: formatVirtual(seenUs) }) },
-    { us: null, label: t('present') },
-  ];
+  const starts = startsAt(seenUs);
+  if (starts.length < 2) return null;
   return (
     <fieldset className="share__opens">
       <legend>{t('opens')}</legend>
-      {choices.map(({ us, label }) => (
-        <label key={label}>
-          <input type="radio" name="opens" checked={atUs === us} onChange={() => onChoose(us)} />
-          {label}
+      {starts.map((one) => (
+        <label key={one}>
+          <input type="radio" name="opens" checked={start === one} onChange={() => onChoose(one)} />
+          {t(one, { time: formatVirtual(seenUs ?? 0) })}
         </label>
       ))}
     </fieldset>

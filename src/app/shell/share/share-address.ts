@@ -1,6 +1,8 @@
 import { useEffect, useState } from 'react';
-import type { SessionFile } from '../../../protocol/index.ts';
+import type { SessionFile, SlideCluster } from '../../../protocol/index.ts';
 import { mayContainSecret } from '../../../protocol/secret-commands.ts';
+import { isAnswerHidden } from '../../../protocol/slide-audience.ts';
+import { withClusters, withSharedClusters } from '../../state/deck.ts';
 import { writtenInstant } from '../../state/session/link-request.ts';
 import { Interrupted } from '../../state/session/index.ts';
 import { store, isPast } from '../../state/index.ts';
@@ -11,6 +13,10 @@ export interface Included {
   readonly notes?: boolean;
   readonly answers?: boolean;
   readonly secrets?: boolean;
+  /** The link opens at the first slide, if there are slides. */
+  readonly fromStart?: boolean;
+  /** While the audience waits for an answer, the link ends at the current slide. */
+  readonly isLive?: boolean;
 }
 
 export type ShareLink =
@@ -21,17 +27,34 @@ export type ShareLink =
   | { readonly status: 'loading' | 'too-long' | 'withheld' };
 
 function forAudience(session: SessionFile, included: Included): SessionFile {
-  const bookmarks = session.bookmarks?.map(({ notes, right, ...slide }) => ({
+  const bookmarks = session.bookmarks?.map(({ notes, right, why, ...slide }) => ({
     ...slide,
     ...(included.notes && notes !== undefined ? { notes } : {}),
-    ...(included.answers && right !== undefined ? { right } : {}),
+    ...(included.answers && right !== undefined ? { right, why } : {}),
   }));
   return bookmarks ? { ...session, bookmarks } : session;
 }
 
-/** A link also contains undone commands, as other history branches. */
-export const mentionsSecrets = ({ commands, futures = [] }: SessionFile): boolean =>
-  [{ commands }, ...futures].some((log) => log.commands.some(({ command }) => mayContainSecret(command)));
+/** The session without anything that happens after the slide at `at`. */
+function upToSlide({ version, seed, naming, topology, commands, bookmarks }: SessionFile, at: number): SessionFile {
+  const slides = withClusters(bookmarks!).slice(0, at + 1);
+  const cut = <Run extends SlideCluster>(run: Run, untilUs: number): Run => ({
+    ...run,
+    commands: run.commands.filter(({ atUs }) => atUs <= untilUs),
+    playheadUs: untilUs,
+  });
+  const { cluster, atUs } = slides[at]!;
+  const untilUs = Math.max(atUs, ...slides.map((slide) => (slide.cluster === cluster ? slide.atUs : 0)));
+  const last = cut(cluster ?? { seed, naming, topology, commands, playheadUs: 0 }, untilUs);
+  const kept = slides.map((slide) => (cluster && slide.cluster === cluster ? { ...slide, cluster: last } : slide));
+  return { version, ...last, bookmarks: withSharedClusters(kept) };
+}
+
+/** A link also contains undone commands, as other history branches, and the clusters of slides. */
+export const mentionsSecrets = ({ commands, futures = [], bookmarks = [] }: SessionFile): boolean =>
+  [{ commands }, ...futures, ...bookmarks.flatMap(({ cluster }) => cluster ?? [])].some((log) =>
+    log.commands.some(({ command }) => mayContainSecret(command)),
+  );
 
 /** A link that replays the session and then shows the current slide, or the time `atUs` (null for the present). */
 async function shareLinkAt(atUs: number | null, included: Included): Promise<ShareLink> {
@@ -43,9 +66,13 @@ async function shareLinkAt(atUs: number | null, included: Included): Promise<Sha
   const { names, withheld } = await store().session.ask({ about: 'secrets' });
   if (withheld) return { status: 'withheld' };
   if (!included.secrets && (names.length > 0 || mentionsSecrets(session))) return { status: 'has-secrets', names };
-  const link = await shareLink(forAudience(session, included));
+  const { at, shown, open } = store().deck.state.getState();
+  const { bookmarks = [] } = session;
+  const isCut = included.isLive === true && isAnswerHidden(bookmarks, at, open);
+  const link = await shareLink(forAudience(isCut ? upToSlide(session, at) : session, included));
   if (link === undefined) return { status: 'too-long' };
-  const { at, shown } = store().deck.state.getState();
+  if (included.fromStart && bookmarks.length > 0)
+    return { status: 'ready', address: pageAddress() + link.replace('#', '#slide=1&') };
   // Link to the current slide, unless the user is viewing the past and chose to share the present.
   const isSlide = shown && (atUs !== null || !isPast(store().playback.getState()));
   const asks = isSlide ? `#slide=${at + 1}&` : atUs === null ? '#' : `#at=${writtenInstant(atUs)}&`;
@@ -53,13 +80,16 @@ async function shareLinkAt(atUs: number | null, included: Included): Promise<Sha
 }
 
 /** Builds the share link. A link that was built with other options is never returned, not even for one render. */
-export function useShareLink(atUs: number | null, { notes, answers, secrets }: Included = {}): ShareLink {
-  const key = [atUs, notes, answers, secrets].join();
+export function useShareLink(
+  atUs: number | null,
+  { notes, answers, secrets, fromStart, isLive }: Included = {},
+): ShareLink {
+  const key = [atUs, notes, answers, secrets, fromStart, isLive].join();
   const [built, setBuilt] = useState<{ readonly key: string; readonly link: ShareLink }>();
   useEffect(() => {
     let isWanted = true;
     const build = (): void =>
-      void shareLinkAt(atUs, { notes, answers, secrets }).then(
+      void shareLinkAt(atUs, { notes, answers, secrets, fromStart, isLive }).then(
         (link) => isWanted && setBuilt({ key, link }),
         (error: unknown) => {
           if (!(error instanceof Interrupted)) throw error;
@@ -68,6 +98,6 @@ export function useShareLink(atUs: number | null, { notes, answers, secrets }: I
       );
     build();
     return () => void (isWanted = false);
-  }, [key, atUs, notes, answers, secrets]);
+  }, [key, atUs, notes, answers, secrets, fromStart, isLive]);
   return built?.key === key ? built.link : { status: 'loading' };
 }

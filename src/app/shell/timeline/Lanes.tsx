@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
 import { messageColours } from '../../registry/components/message-symbols.tsx';
-import { store } from '../../state/index.ts';
+import { store, viewUs } from '../../state/index.ts';
 import { ticksOf } from './axis.ts';
 import { Density, LANES } from './density.ts';
 
@@ -52,7 +52,10 @@ function paint(
   toUs: number,
 ): void {
   const scale = devicePixelRatio;
-  const state = `${fromUs}/${toUs}/${width}/${height}/${scale}/${document.documentElement.dataset['theme']}`;
+  const { deck, playback } = store();
+  // A slide doesn't give away what happens after it.
+  const untilUs = deck.state.getState().shown ? Math.min(toUs, viewUs(playback.getState())) : toUs;
+  const state = `${untilUs}/${fromUs}/${toUs}/${width}/${height}/${scale}/${document.documentElement.dataset['theme']}`;
   if (width === 0 || drawn.get(canvas) === state) return;
   drawn.set(canvas, state);
   const context = canvas.getContext('2d');
@@ -69,6 +72,7 @@ function paint(
     context.fillStyle = ink.getPropertyValue(`--lane-${lane}`);
     paintLane(context, density.counts[lane], (row * lanes) / LANES.length, lanes / LANES.length);
   });
+  if (untilUs < toUs) context.clearRect(((untilUs - fromUs) / (toUs - fromUs)) * width, 0, width + 1, lanes);
 }
 
 interface Field {

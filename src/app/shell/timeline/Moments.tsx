@@ -5,6 +5,7 @@ import { store, viewUs, type GhostLane } from '../../state/index.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { Button, Icon, IconButton } from '../../ui/index.ts';
 import { useBookmarkText } from './useBookmarkText.ts';
+import { useHiddenAfter } from './useHiddenAfter.ts';
 import './moments.css';
 
 /** The maximum number of automatic bookmarks shown. The newest are kept. */
@@ -93,7 +94,12 @@ function Ghost({
 function Bookmarks({ onClose }: { readonly onClose: () => void }) {
   const { t } = useTexts('timeline');
   const own = useStore(store().playback, (state) => state.ownBookmarks);
-  const all = useStore(store().playback, (state) => state.bookmarks);
+  const hiddenAfterUs = useHiddenAfter();
+  const all = useStore(store().playback, (state) => state.bookmarks).filter(({ atUs }) => atUs <= hiddenAfterUs);
+  const { at, shown } = useStore(store().deck.state);
+  const { t: tSlides } = useTexts('slides');
+  const titleOf = (name: string, index: number) =>
+    shown && index > at ? tSlides('numbered', { at: index + 1 }) : name;
   const textOf = useBookmarkText();
   const go = (us: number): void => (store().seek(us), onClose());
   if (own.length + all.length === 0) return <p className="moments__empty">{t('noBookmarks')}</p>;
@@ -105,9 +111,9 @@ function Bookmarks({ onClose }: { readonly onClose: () => void }) {
           <li key={`own ${index}`} className="moments__bookmark moments__bookmark--own">
             <button type="button" onClick={() => (void store().deck.show(index), onClose())}>
               <time>{formatVirtual(atUs)}</time>
-              {name}
+              {titleOf(name, index)}
             </button>
-            <IconButton label={`${t('forget')}: ${name}`} onClick={() => store().deck.forget(index)}>
+            <IconButton label={`${t('forget')}: ${titleOf(name, index)}`} onClick={() => store().deck.forget(index)}>
               <Icon name="trash" />
             </IconButton>
           </li>

@@ -2,11 +2,13 @@ import { useCallback, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { formatVirtual, useTexts } from '../../i18n/index.ts';
 import { store, isPast, viewUs, viewUsEvery, type PlaybackState } from '../../state/index.ts';
+import { withClusters } from '../../state/deck.ts';
 import { Button, Slider } from '../../ui/index.ts';
 import { Forgotten } from './Forgotten.tsx';
 import { stepOf } from './axis.ts';
 import { TimeTools } from './TimeTools.tsx';
 import { isOwn, useBookmarkText } from './useBookmarkText.ts';
+import { useHiddenAfter } from './useHiddenAfter.ts';
 import { useTimeKeys } from './useTimeKeys.ts';
 import { useZoom } from './useZoom.ts';
 import type { Range } from './zoom.ts';
@@ -189,9 +191,11 @@ const APART_PERCENT = 1.2;
 
 function Bookmarks(range: Range) {
   const bookmarks = useStore(store().playback, (state) => state.bookmarks);
+  const hiddenAfterUs = useHiddenAfter();
   const placed: { index: number; left: number }[] = [];
   for (let index = bookmarks.length - 1; index >= 0 && placed.length < MAX_BOOKMARKS; index--) {
     const left = percent(bookmarks[index]!.atUs, range);
+    if (bookmarks[index]!.atUs > hiddenAfterUs) continue;
     if (left < 0 || left > 100 || placed.some((other) => Math.abs(other.left - left) < APART_PERCENT)) continue;
     placed.push({ index, left });
   }
@@ -226,9 +230,12 @@ function BookmarkFlag({ index, left }: { readonly index: number; readonly left: 
 function OwnBookmarks(range: Range) {
   const { t } = useTexts('timeline');
   const bookmarks = useStore(store().playback, (state) => state.ownBookmarks);
-  return bookmarks.map(({ atUs, name }, index) => {
+  const { at, shown } = useStore(store().deck.state);
+  const slides = withClusters(bookmarks);
+  return slides.map(({ atUs, name, cluster }, index) => {
     const left = percent(atUs, range);
-    if (left < 0 || left > 100) return null;
+    // A later slide's title or time could give an answer away.
+    if (left < 0 || left > 100 || (shown && index > at) || cluster !== slides[Math.max(0, at)]?.cluster) return null;
     const label = t('bookmark', { time: formatVirtual(atUs), what: name });
     return (
       <button

@@ -1,0 +1,112 @@
+import type { LoggedCommand, SessionFile, SlideCluster } from '../../protocol/index.ts';
+import { backUp } from './backup.ts';
+import { withClusters } from './deck.ts';
+import { isPrefix } from './futures.ts';
+import type { PlaybackState } from './playback.ts';
+import { hasWork } from './session/user-work.ts';
+import { beforeReplacing } from './session/index.ts';
+import type { Store } from './store.ts';
+
+/** A replay that has stopped without a result for this long in real time was canceled. */
+const CANCELED_MS = 1_000;
+
+type Log = readonly LoggedCommand[];
+
+/** Whether two runs start from the same cluster, so that they can be branches of one session. */
+export const hasSameStart = (one: SlideCluster, other: SlideCluster): boolean =>
+  one.seed === other.seed &&
+  one.naming === other.naming &&
+  (one.topology === other.topology || JSON.stringify(one.topology) === JSON.stringify(other.topology));
+
+/** Whether `log` has the cluster's commands, and no others before the end of its recording. */
+const continues = (log: Log, { commands, playheadUs }: SlideCluster): boolean =>
+  isPrefix(commands, log) && (log[commands.length]?.atUs ?? Infinity) >= playheadUs;
+
+/** Whether everything in `part` also happens in `whole`. */
+export const contains = (whole: SlideCluster, part: SlideCluster): boolean =>
+  hasSameStart(whole, part) && continues(whole.commands, part);
+
+/** The open cluster, with the commands that others gave if it is served. */
+export const openCluster = async ({ deck, session }: Store): Promise<SlideCluster> =>
+  deck.cluster((await session.whole()).commands);
+
+/** Resolves, before the page is painted again, once the condition is true. */
+export function when({ playback }: Store, holds: (state: PlaybackState) => boolean): Promise<void> {
+  return new Promise((resolve) => {
+    if (holds(playback.getState())) return resolve();
+    const stop = playback.subscribe((state) => void (holds(state) && (stop(), resolve())));
+  });
+}
+
+/** Resolves to true when the replay has ended, or to false if the user canceled it. */
+export function unlessCanceled({ playback }: Store, replay: Promise<unknown>): Promise<boolean> {
+  return new Promise((resolve, reject) => {
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const stop = playback.subscribe((state, before) => {
+      if (state.progress || state.branch !== before.branch) clearTimeout(timer);
+      else if (before.progress) timer = setTimeout(() => (stop(), resolve(false)), CANCELED_MS);
+    });
+    replay.finally(() => (stop(), clearTimeout(timer))).then(() => resolve(true), reject);
+  });
+}
+
+/** Switches to another branch of the open session. */
+async function switchBranch(store: Store, cluster: SlideCluster): Promise<boolean> {
+  const { playback, futures, session } = store;
+  const find = () => playback.getState().ghosts.find(({ commands }) => continues(commands, cluster));
+  if (!find())
+    futures.take([...(session.file.futures ?? []), { commands: cluster.commands, toUs: cluster.playheadUs }]);
+  const { id, toUs } = find()!;
+  // Pause so that the branch stays at the time where it was left.
+  store.clock({ type: 'pause' });
+  if (!(await unlessCanceled(store, futures.returnTo(id)))) return false;
+  // The page stays at the fork until the next frame. Until then, later slides would seem to be in the future.
+  const { branch } = playback.getState();
+  await when(store, (state) => state.nowUs >= toUs || state.branch !== branch);
+  return true;
+}
+
+/**
+ * Starts a session, and resolves to whether it opened. Under `kubeglass serve` it opens in this browser only, as a lesson
+ * does. With `place`, it is saved in place of the session that has this ID.
+ */
+export async function startAndWait(store: Store, file: SessionFile, place?: string): Promise<boolean> {
+  const { session } = store;
+  // A new object, by which this start is told from any other.
+  const topology = { ...file.topology };
+  const before = store.playback.getState().topology;
+  session.start({ ...file, topology }, session.isServed ? { paused: true, origin: 'lesson' } : { paused: true, place });
+  await when(store, () => session.wanted.topology !== topology);
+  if (store.playback.getState().topology === before) return false;
+  await when(store, () => hasFirstFrame(store));
+  return session.file.seed === file.seed;
+}
+
+const hasFirstFrame = ({ world, largeCluster }: Store): boolean =>
+  largeCluster.exists || world.tables.machines.size > 0;
+
+/** Replaces the open cluster and takes the deck along. Commands that no slide has are kept as a backup. */
+function switchCluster(store: Store, open: SlideCluster, cluster: SlideCluster): Promise<boolean> {
+  const { deck, session } = store;
+  deck.put(withClusters(deck.slides), open);
+  const logs = deck.slides.flatMap(
+    (slide) => (slide.cluster && hasSameStart(slide.cluster, open) && slide.cluster) || [],
+  );
+  const { bookmarks: _, ...left } = session.file;
+  const isLost = ({ commands }: { readonly commands: Log }): boolean =>
+    !logs.some((log) => isPrefix(commands, log.commands));
+  if (!session.isServed)
+    beforeReplacing<SessionFile>(left, {
+      isWork: (file) => hasWork(file) && [file, ...(file.futures ?? [])].some(isLost),
+      keep: (file) => backUp(store, file, 'cluster-kept'),
+    });
+  return startAndWait(store, { version: 1, ...cluster, bookmarks: deck.slides }, session.saved.present);
+}
+
+/** Makes a slide's cluster the open one. Resolves to false if the user canceled that, or opened something else. */
+export async function goToCluster(store: Store, cluster: SlideCluster): Promise<boolean> {
+  const isSameSession = hasSameStart(store.deck.cluster(), cluster);
+  const open = store.session.isServed ? await openCluster(store) : store.deck.cluster();
+  if (!isSameSession) return switchCluster(store, open, cluster);
+  return continues(open.commands, cluster) || switchBranch(store, cluster);
+}
