@@ -82,7 +82,8 @@ export const describeCommand = (command: SimulationCommand): string => shorten(d
 const changesUntil = ({ commands }: SessionFile, untilUs: number): number[] =>
   commands.flatMap(({ atUs, command }, index) => (atUs <= untilUs && isChange(command) ? [index] : []));
 
-function isChange(command: SimulationCommand): boolean {
+/** False for read requests and disconnects. */
+export function isChange(command: SimulationCommand): boolean {
   if (command.type !== 'api') return command.type !== 'hang-up';
   return 'verb' in command.request && !['get', 'list', 'watch'].includes(command.request.verb);
 }

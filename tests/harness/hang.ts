@@ -1,6 +1,8 @@
 /** Shell commands that hang once `injectHang` has been called. Without it they only print a word. */
 export const HANG = 'w=hang; echo ${w^^}';
 export const EXHAUST_MEMORY = 'w=grow; echo ${w^^}';
+/** A terminal line that crashes the simulation of hanging-server.ts. */
+export const CRASH = 'crash-the-simulation';
 
 /**
  * Makes those commands hang, by patching the built-in method behind `${w^^}`. With `onHang`, calls that instead of

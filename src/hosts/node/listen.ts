@@ -6,6 +6,8 @@ interface ListenPlace {
   readonly host: string;
   /** 0 takes any free port. */
   readonly port: number;
+  /** With port 0, the port to try first. */
+  readonly preferredPort?: number;
 }
 
 /** Error messages that say what to do, by socket error code. */
@@ -19,11 +21,14 @@ const remedies: Readonly<Record<string, (place: ListenPlace) => string>> = {
 
 /** Resolves with the port. Rejects with an Error that says what to do and has the socket error as its `cause`. */
 export function listen(server: Server, place: ListenPlace): Promise<number> {
+  const { host, port, preferredPort } = place;
+  if (port === 0 && preferredPort !== undefined)
+    return listen(server, { host, port: preferredPort }).catch(() => listen(server, { host, port }));
   return new Promise((resolve, reject) => {
     server.once('error', (error: NodeJS.ErrnoException) => {
       const remedy = remedies[error.code ?? ''];
       reject(remedy === undefined ? error : new Error(remedy(place), { cause: error }));
     });
-    server.listen(place.port, bare(place.host), () => resolve((server.address() as AddressInfo).port));
+    server.listen(port, bare(host), () => resolve((server.address() as AddressInfo).port));
   });
 }

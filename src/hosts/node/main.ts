@@ -1,4 +1,5 @@
 import { outsideAddress, outsideNames, urlOf } from './address.ts';
+import { DataDirectory } from './data/data-directory.ts';
 import { writeKubeconfig } from './kubeconfig-file.ts';
 import { kubeconfigFor } from './kubeconfig.ts';
 import { parseServeOptions, type ServeOptions, UsageError } from './options.ts';
@@ -10,6 +11,13 @@ export { runLessonCommand as lesson } from './lesson/command.ts';
 function onCrash(error: unknown): void {
   console.error(error instanceof Error ? error.stack : String(error));
   process.exit(70);
+}
+
+/** Stopping is the only way to avoid acknowledging a change that isn't saved. */
+function onDiskFailure({ message }: Error): void {
+  console.error(`kubeglass: ${message}`);
+  console.error("The server stopped because it can't save changes. Fix this and start it again to continue.");
+  process.exit(74);
 }
 
 function closeOnSignal(server: RunningServer): void {
@@ -40,10 +48,11 @@ function greeting({ url, port, class: joining }: RunningServer, { host, kubeconf
   ].join('\n');
 }
 
-async function open(options: ServeOptions, appFolder: string): Promise<RunningServer> {
-  const server = await startServer(options, { appFolder, onCrash });
+async function open(options: ServeOptions, appFolder: string, data?: DataDirectory): Promise<RunningServer> {
+  const server = await startServer(options, { appFolder, onCrash, ...data?.surroundings });
   try {
     if (options.kubeconfig !== undefined) writeKubeconfig(options.kubeconfig, kubeconfigFor(server.apiUrl, server.pki));
+    data?.record(server, onDiskFailure);
   } catch (error) {
     await server.close();
     throw error;
@@ -58,9 +67,12 @@ async function open(options: ServeOptions, appFolder: string): Promise<RunningSe
  */
 export async function main(argv: readonly string[], appFolder: string): Promise<RunningServer | undefined> {
   try {
-    const options = parseServeOptions(argv);
-    const server = await open(options, appFolder);
-    console.log(greeting(server, options));
+    const given = parseServeOptions(argv);
+    const data = given.data && new DataDirectory(given.data.path, given);
+    if (data) process.once('exit', () => data.close());
+    const options = data?.options ?? given;
+    const server = await open(options, appFolder, data);
+    console.log(greeting(server, options) + (data ? `\n${data.summary}` : ''));
     return server;
   } catch (error) {
     console.error(`kubeglass: ${(error as Error).message}`);

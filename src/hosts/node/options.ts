@@ -1,6 +1,7 @@
 import { parseArgs } from 'node:util';
 import { freshSession, MAX_NODES, type SessionFile, type Topology, workers } from '../../protocol/index.ts';
 import { isLoopback } from './address.ts';
+import { type DataOptions, dataOptionsOf } from './data/options.ts';
 import { readScenario } from './scenario.ts';
 
 /** Virtual seconds per real second, `max` for as fast as possible, or `auto` for a speed that a person can follow. */
@@ -10,9 +11,13 @@ export interface ServeOptions {
   readonly host: string;
   /** 0 takes any free port. */
   readonly port: number;
+  /** With port 0, the port to try first. */
+  readonly preferredPort?: number;
   readonly speed: Speed;
   /** The initial cluster and the commands to run in it. */
   readonly session: SessionFile;
+  /** Where to keep the session on disk. If undefined, it's only in memory. */
+  readonly data?: DataOptions;
   readonly headless: boolean;
   /** Where to write a kubeconfig. If undefined, none is written. */
   readonly kubeconfig: string | undefined;
@@ -36,16 +41,17 @@ export class UsageError extends Error {
 
 /** These flags are documented in bin/usage.txt. */
 export const flags = {
-  port: { type: 'string', default: '8001' },
+  port: { type: 'string' },
   host: { type: 'string', default: '127.0.0.1' },
   token: { type: 'string' },
   class: { type: 'boolean', default: false },
   tls: { type: 'boolean', default: false },
   nodes: { type: 'string' },
   zones: { type: 'string' },
-  speed: { type: 'string', default: '1' },
+  speed: { type: 'string' },
   seed: { type: 'string' },
   scenario: { type: 'string' },
+  data: { type: 'string' },
   kubeconfig: { type: 'string' },
   headless: { type: 'boolean', default: false },
   'framed-by': { type: 'string' },
@@ -56,15 +62,17 @@ export function parseServeOptions(argv: readonly string[]): ServeOptions {
   const { values, positionals } = parsed(argv);
   if (positionals.length > 1 || (positionals[0] ?? 'serve') !== 'serve')
     throw new UsageError(`${positionals.join(' ')}: unknown command; the only command is "serve"`);
+  if (values.data === '') throw new UsageError('--data: requires a directory, such as --data my-class');
   refuseOpenDoor(values.host, values.token, values.class);
   return {
     host: values.host,
     token: values.token,
     class: values.class,
     tls: values.tls,
-    port: whole('port', values.port, 0, 65_535),
-    speed: speedOf(values.speed),
+    port: whole('port', values.port ?? '8001', 0, 65_535),
+    speed: speedOf(values.speed ?? '1'),
     session: sessionOf(values),
+    data: dataOptionsOf(values),
     headless: values.headless,
     kubeconfig: values.kubeconfig,
     framedBy: framersIn(values['framed-by'], values.headless),

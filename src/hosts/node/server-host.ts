@@ -10,6 +10,7 @@ import type {
 import type { ApiSink } from '../../simulation/cluster/api.ts';
 import type { Run } from '../../simulation/cluster/run.ts';
 import { Driver, forkOf } from '../pace/driver.ts';
+import type { Journal } from './data/journal.ts';
 import { HangRecovery, type Recovery } from './hang-recovery.ts';
 import { Line, type LineLimits } from './line.ts';
 import type { Speed } from './options.ts';
@@ -59,6 +60,8 @@ export class ServerHost {
   onHang: ((report: HangReport) => void) | undefined;
   watched: () => boolean = () => false;
   limits: LineLimits | undefined;
+  /** With `--data`, saves changes before any client hears of them. */
+  journal: Journal | undefined;
   private readonly driver = new Driver({ ...habits, nowMs: () => performance.now() });
   private successor: Successor | undefined;
   private readonly hangs: HangRecovery;
@@ -167,7 +170,7 @@ export class ServerHost {
 
   /** Passes a request on. The sink is never called before this returns. */
   call(request: ApiCommand['request'], sink: ApiSink): Line {
-    const line = new Line(sink, request.user, this.limits);
+    const line = new Line(this.journal?.holding(sink) ?? sink, request.user, this.limits);
     this.whenReady(() => this.place(line, request));
     return line;
   }
@@ -193,8 +196,10 @@ export class ServerHost {
   }
 
   execute(command: SimulationCommand): Promise<CommandResult> {
-    return new Promise((resolve) =>
+    return new Promise((respond) =>
       this.whenReady(() => {
+        const resolve = (result: CommandResult): void =>
+          this.journal ? this.journal.afterSaving(() => respond(result)) : respond(result);
         this.executions.add(resolve);
         this.run.execute(command, (result) => (this.executions.delete(resolve), resolve(result)));
       }),
@@ -316,6 +321,7 @@ export class ServerHost {
     this.seed = seed;
     this.branch++;
     const place = this.takeOver(run);
+    this.journal?.save();
     this.onReset?.(keeps, place);
     this.letIn();
   }
@@ -356,6 +362,7 @@ export class ServerHost {
         work();
       } catch (error) {
         this.stop();
+        if (this.job === 'run') this.journal?.crashed();
         this.onCrash(error);
       }
     });
@@ -383,6 +390,7 @@ export class ServerHost {
     if (did === 'replayed') return;
     const watched = this.watched();
     if (startMs - this.lastLookMs < (watched ? OBSERVE_MS : OBSERVE_UNWATCHED_MS)) return;
+    this.journal?.saveIfDue();
     this.observe();
     this.onTurn?.();
   }

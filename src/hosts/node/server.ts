@@ -8,7 +8,7 @@ import { bare, isLoopback, outsideAddress, outsideNames, urlOf } from './address
 import { knock } from './api/handler.ts';
 import { statusReply } from './api/reply.ts';
 import { StreamHandler } from './api/streams/handler.ts';
-import { makePki, type Pki } from './auth/certificates.ts';
+import { type Identity, makePki, type Pki } from './auth/certificates.ts';
 import { Authenticator, VIEWERS_ONLY_WATCH } from './auth/authenticator.ts';
 import { hasSecrets } from './auth/secret-access.ts';
 import { MAX_STUDENT_BYTES } from './class/allowance.ts';
@@ -51,6 +51,10 @@ interface ServerSurroundings {
   readonly onCrash: (error: unknown) => void;
   /** The students, slides and polls. By default, there are none yet. */
   readonly classStore?: ClassStore;
+  /** Called before the host's clock first runs. */
+  readonly onHost?: (serverHost: ServerHost) => void;
+  /** With --tls: the certificate authority of an earlier start. */
+  readonly authority?: Identity;
   /** Whether a page's connection may change the cluster. By default, all may. */
   readonly mayTouch?: (incoming: IncomingMessage) => boolean;
 }
@@ -63,6 +67,7 @@ const PROBE_MS = 30_000;
 /** Starts a cluster and resolves once the server is listening. Rejects with an Error that says what to do. */
 export async function startServer(options: ServeOptions, surroundings: ServerSurroundings): Promise<RunningServer> {
   const serverHost = await ServerHost.start(options.session, options.speed, surroundings.onCrash);
+  surroundings.onHost?.(serverHost);
   const { astrayUs } = serverHost.run;
   if (astrayUs !== undefined)
     console.error(
@@ -75,7 +80,7 @@ export async function startServer(options: ServeOptions, surroundings: ServerSur
   if (classroom) serverHost.limits = studentApiLimits(serverHost, classroom);
   const token = options.token ?? (classroom && store.state.token);
   const viewers = new ViewerHandler(new Viewers(serverHost, store, classroom));
-  const pki = options.tls === true ? await makePki(namesOf(options.host)) : undefined;
+  const pki = options.tls === true ? await makePki(namesOf(options.host), surroundings.authority) : undefined;
   const scheme = pki === undefined ? 'http' : 'https';
   const gate: Gate = {
     keeper: new Authenticator({ token, identify: classroom?.identify.bind(classroom) }, () =>

@@ -11,7 +11,7 @@ import {
   PemConverter,
   SubjectAlternativeNameExtension,
   X509CertificateGenerator,
-  type X509Certificate,
+  X509Certificate,
 } from '@peculiar/x509';
 
 /** A certificate and its key, in PEM. */
@@ -23,6 +23,7 @@ export interface Identity {
 /** This server's certificate authority and the certificates it has signed. */
 export interface Pki {
   readonly authority: string;
+  readonly authorityKey: string;
   readonly server: Identity;
   /** The identity of kubernetes-admin, in the group system:masters. */
   readonly admin: Identity;
@@ -37,7 +38,7 @@ const LEEWAY_MS = 3_600_000;
 
 interface Signer {
   readonly certificate: X509Certificate;
-  readonly keys: webcrypto.CryptoKeyPair;
+  readonly key: webcrypto.CryptoKey;
 }
 
 const validity = (): { notBefore: Date; notAfter: Date } => ({
@@ -48,9 +49,18 @@ const serialNumber = (): string => randomBytes(16).toString('hex');
 const newKeys = (): Promise<webcrypto.CryptoKeyPair> =>
   webcrypto.subtle.generateKey(algorithm, true, ['sign', 'verify']);
 
-/** Creates a new certificate authority, a server certificate for `names`, and an admin certificate. */
-export async function makePki(names: readonly string[]): Promise<Pki> {
-  cryptoProvider.set(webcrypto as unknown as Exclude<Parameters<typeof cryptoProvider.set>[0], string>);
+const pemOf = async (key: webcrypto.CryptoKey): Promise<string> =>
+  PemConverter.encode(await webcrypto.subtle.exportKey('pkcs8', key), 'PRIVATE KEY');
+
+/** Returns undefined if the authority has expired. */
+async function savedSigner(saved: Identity): Promise<Signer | undefined> {
+  const certificate = new X509Certificate(saved.certificate);
+  if (certificate.notAfter.getTime() < Date.now()) return undefined;
+  const bytes = PemConverter.decodeFirst(saved.key);
+  return { certificate, key: await webcrypto.subtle.importKey('pkcs8', bytes, algorithm, true, ['sign']) };
+}
+
+async function newSigner(): Promise<Signer> {
   const keys = await newKeys();
   const certificate = await X509CertificateGenerator.createSelfSigned({
     serialNumber: serialNumber(),
@@ -63,11 +73,21 @@ export async function makePki(names: readonly string[]): Promise<Pki> {
       new KeyUsagesExtension(KeyUsageFlags.keyCertSign | KeyUsageFlags.digitalSignature, true),
     ],
   });
-  const signer = { certificate, keys };
+  return { certificate, key: keys.privateKey };
+}
+
+/**
+ * Creates a server certificate for `names` and an admin certificate. They are signed by the `saved` certificate
+ * authority while that is valid, and otherwise by a new one.
+ */
+export async function makePki(names: readonly string[], saved?: Identity): Promise<Pki> {
+  cryptoProvider.set(webcrypto as unknown as Exclude<Parameters<typeof cryptoProvider.set>[0], string>);
+  const signer = (saved && (await savedSigner(saved))) ?? (await newSigner());
   const clientFor = (name: string, groups: readonly string[]): Promise<Identity> =>
     sign(signer, name, groups, ExtendedKeyUsage.clientAuth, []);
   return {
-    authority: certificate.toString('pem'),
+    authority: signer.certificate.toString('pem'),
+    authorityKey: await pemOf(signer.key),
     clientFor,
     server: await sign(signer, 'kube-apiserver', [], ExtendedKeyUsage.serverAuth, names),
     admin: await clientFor('kubernetes-admin', ['system:masters']),
@@ -75,7 +95,7 @@ export async function makePki(names: readonly string[]): Promise<Pki> {
 }
 
 async function sign(
-  { certificate: issuer, keys: authority }: Signer,
+  { certificate: issuer, key: signingKey }: Signer,
   name: string,
   groups: readonly string[],
   usage: ExtendedKeyUsage,
@@ -87,7 +107,7 @@ async function sign(
     subject: [...groups.map((group) => ({ O: [group] })), { CN: [name] }],
     issuer: issuer.subject,
     publicKey: keys.publicKey,
-    signingKey: authority.privateKey,
+    signingKey,
     signingAlgorithm: algorithm,
     ...validity(),
     extensions: [
@@ -103,6 +123,5 @@ async function sign(
           ]),
     ],
   });
-  const key = PemConverter.encode(await webcrypto.subtle.exportKey('pkcs8', keys.privateKey), 'PRIVATE KEY');
-  return { certificate: certificate.toString('pem'), key };
+  return { certificate: certificate.toString('pem'), key: await pemOf(keys.privateKey) };
 }

@@ -81,6 +81,7 @@ async function setClock(serverHost: ServerHost, c: Context): Promise<Response> {
   const error =
     order.advanceMs === undefined ? undefined : await serverHost.advanceBy(Math.round(order.advanceMs * 1000));
   if (error !== undefined) return c.json({ error }, 500);
+  serverHost.journal?.save();
   return c.json({ virtualTimeMs: serverHost.nowUs / 1000, speed: serverHost.speed, paused: serverHost.paused });
 }
 

@@ -1,0 +1,30 @@
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { basename } from 'node:path';
+
+/** `--data`, and which flags were given that a saved session has its own values for. */
+export interface DataOptions {
+  readonly path: string;
+  /** The flags that describe a new cluster, by name. */
+  readonly clusterFlags: Readonly<Record<string, string>>;
+  readonly hasPort: boolean;
+  readonly hasSpeed: boolean;
+}
+
+type Values = Readonly<Partial<Record<'data' | 'nodes' | 'zones' | 'seed' | 'scenario' | 'port' | 'speed', string>>>;
+
+/** Returns undefined without `--data`. The scenario file must be readable. */
+export function dataOptionsOf({ data, nodes, zones, seed, scenario, port, speed }: Values): DataOptions | undefined {
+  if (data === undefined) return undefined;
+  const flags = Object.entries({ nodes, zones, seed, scenario: scenario && identify(scenario) });
+  return {
+    path: data,
+    clusterFlags: Object.fromEntries(flags.filter((flag): flag is [string, string] => flag[1] !== undefined)),
+    hasPort: port !== undefined,
+    hasSpeed: speed !== undefined,
+  };
+}
+
+/** The result changes when the file is edited, but not when it's moved to another directory. */
+const identify = (path: string): string =>
+  `${basename(path)} (when its SHA-256 began with ${createHash('sha256').update(readFileSync(path)).digest('hex').slice(0, 8)})`;
