@@ -175,6 +175,13 @@ test('a loop starts kubectl 5 times per virtual second after its burst', async (
   expect(to! - from!).toBeGreaterThanOrEqual(6);
 });
 
+test('requests from terminals and pods share 25 per virtual second after their burst', async () => {
+  const loop = 'for i in $(seq 125); do curl -s localhost:1; done';
+  const output = await ben.type(`date +%s; ${loop}; kubectl exec curl -- sh -c '${loop}'; date +%s`);
+  const [from, to] = output.split('\n').map(Number);
+  expect(to! - from!).toBeGreaterThanOrEqual(4);
+});
+
 test("the session replays with the students' commands", async () => {
   await teacher.request('POST', 'clock', { paused: true, advanceMs: 1 });
   const session = (await teacher.request('GET', 'share')).body;

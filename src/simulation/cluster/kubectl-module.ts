@@ -2,4 +2,3 @@
 export { runKubectl } from '../components/kubectl/index.ts';
 export { manifestOf } from './add-on-manifests.ts';
 export { downloadBuiltIn } from './published-manifests.ts';
-export { throttle } from './student-throttle.ts';

@@ -149,7 +149,7 @@ export class Terminals {
   private get browser(): Browser {
     return (this.openBrowser ??= new Browser(
       this.callers.kubectl,
-      networkIo(usersNetwork(this.callers), this.home),
+      networkIo(usersNetwork(this.callers, this.student), this.home),
       (url, result) => this.show(BROWSER, 'visit', url, result && { result }),
     ));
   }
@@ -218,7 +218,7 @@ export class Terminals {
       home: this.home,
       tools: (own) => [
         ...this.adminTools(id, own, download).map(([name, tool]) => [name, this.student ? teacherOnly : tool] as const),
-        ...networkTools({ ...usersNetwork(this.callers), download }),
+        ...networkTools({ ...usersNetwork(this.callers, this.student), download }),
         ['open', this.browser.tool],
         ['xdg-open', this.browser.tool],
         ...(this.callers.cluster().assembly.residents ? [['kubeadm', onlyThere] as const] : []),

@@ -9,6 +9,7 @@ import {
   methodOf,
   type Packet,
   runningKernel,
+  throttle,
 } from '../linux/index.ts';
 import type { Assembly } from './assembly.ts';
 
@@ -18,13 +19,17 @@ type Reply = PacketAnswer | { readonly outcome: 'timeout' };
 const SERVICES = /^10\.(9[6-9]|10\d|11[01])\./;
 
 /** How programs in terminals reach servers: the cluster's machines at their addresses, Services' own addresses over a route that leads to the machines, as `minikube tunnel` makes it, and the Internet. */
-export function usersNetwork({ kubectl, visits, hosts }: Pick<Assembly, 'kubectl' | 'visits' | 'hosts'>) {
+export function usersNetwork(
+  { kubectl, visits, hosts }: Pick<Assembly, 'kubectl' | 'visits' | 'hosts'>,
+  student?: string,
+) {
   const names = (): string =>
     [...hosts.values()]
       .filter(({ role }) => role !== 'outside')
       .map(({ machine }) => `${hostAddress(machine.name)} ${machine.name}`)
       .join('\n');
   const request: ProgramIo['request'] = function* (ip, port, protocol, path, timeoutUs, secure, headers) {
+    if (student) yield* throttle(kubectl.engine, student, 'request');
     const kernel = kernelOf(kubectl.engine, kubectl.machine);
     const packet = { ip, port, protocol, path, ...(secure ? { secure } : {}), ...headers, trail: { hops: [] } };
     const gate = SERVICES.test(ip) ? visits.gates.find((machine) => runningKernel(machine)) : undefined;

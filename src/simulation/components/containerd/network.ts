@@ -1,5 +1,6 @@
 import type { PacketAnswer, PacketRequest, ProgramWait } from '../../contracts/programs.ts';
-import { followed } from '../../linux/index.ts';
+import { studentOf } from '../../contracts/students.ts';
+import { followed, throttle } from '../../linux/index.ts';
 import type { Runtime } from './runtime.ts';
 import type { ContainerRecord } from './store.ts';
 
@@ -19,6 +20,7 @@ export function* request(
 ): Waiting<Answer> {
   const { podNamespace, podName } = record.sandbox.status;
   const about = `pods/${podNamespace}/${podName}`;
+  if (studentOf(podNamespace)) yield* throttle(kernel.actor.engine, podNamespace, 'request');
   const sent = { ...packet, trail: { hops: [] } };
   const sending = kernel.routing.send(networkOf(record), sent, about, timeoutUs);
   return (yield* followed(kernel.actor.engine, { by: about, isCommand }, sent, sending)) as Answer;
