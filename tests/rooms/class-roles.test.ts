@@ -108,6 +108,11 @@ test("another namespace's token and a kubeconfig give a student nothing, even in
   expect(await inPod(`$(cat ${account}/token)`)).toContain('system:serviceaccount:student-ben:default');
 });
 
+test("a student's pod can't replace a cluster component", async () => {
+  await ben.type('kubectl run fake --restart Never --image registry.k8s.io/metrics-server/metrics-server:v0.7.2');
+  await eventually(async () => expect(await ben.type('kubectl logs fake')).toContain('only the teacher'));
+});
+
 test("a student can't control the simulation", async () => {
   expect(await ben.run({ type: 'fault', fault: 'power-off', target: 'node-0' })).toContain('only the teacher');
   expect(await ben.run({ type: 'traffic', service: 'web', requestsPerSecond: 9 })).toContain('only the teacher');

@@ -1,4 +1,5 @@
 import type { PacketRequest, ProgramIo } from '../../contracts/programs.ts';
+import { studentOf } from '../../contracts/students.ts';
 import { Actor, Future, type Process } from '../../engine/index.ts';
 import { processLog } from '../../linux/index.ts';
 import type { DaemonAnswer } from './options.ts';
@@ -15,6 +16,9 @@ export function* runDaemon(
   record: ContainerRecord,
   io: ProgramIo,
 ): Process<number> {
+  // These programs have their component's identity, or take its place in the cluster.
+  if (studentOf(io.spec.podNamespace))
+    return (io.print(`${name}: only the teacher can run a cluster component in a class`), 1);
   const { command, args } = record.status;
   const resident = options.resident && (yield* options.resident(name, [...command, ...args], io));
   if (typeof resident === 'number') return resident;
