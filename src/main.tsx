@@ -50,11 +50,13 @@ function viewerAddress(path: string): string {
 }
 
 const toWorker: Connect = (listener) => workerPort(simulationWorker(), listener, import.meta.env.DEV);
+// In development a silent worker is probably at a breakpoint.
+const connect = import.meta.env.DEV ? toWorker : withWatchdog(toWorker);
 const moments = { beforeFrame, afterFrame };
 const embed = embedIn(location.search);
 const store = createAppStore({
-  // In development a silent worker is probably at a breakpoint.
-  connect: inStep(import.meta.env.DEV ? toWorker : withWatchdog(toWorker), moments),
+  connect: inStep(connect, moments),
+  connectUnseen: connect,
   ...(served ? { attach: inStep((listener) => socketPort(viewerAddress(served), listener), moments) } : {}),
   // An embedded stage belongs to the page around it, not to the reader's own sessions.
   saved: embed ? memorySessions() : browserSessions(),

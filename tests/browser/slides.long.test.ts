@@ -1,5 +1,7 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { FIRST_LESSON } from '../../src/lessons/index.ts';
+import { builtInLesson } from '../harness/lessons.ts';
 import { findings } from './accessibility.ts';
 import { Kubeglass, phone } from './page.ts';
 import { advanceTo, command, isReady, state } from './steps.ts';
@@ -12,7 +14,8 @@ afterAll(() => kubeglass.close());
 
 async function addSlide(page: Page, name: string, notes: string): Promise<void> {
   await page.getByRole('button', { name: 'Add the current view' }).click();
-  await page.getByRole('textbox', { name: 'Slide title' }).fill(name);
+  await expect.poll(() => page.locator('input:focus').getAttribute('aria-label')).toBe('Slide title');
+  await page.keyboard.insertText(name);
   await page.getByRole('textbox', { name: 'Your notes' }).fill(notes);
 }
 
@@ -33,10 +36,11 @@ test('five slides are made beside the stage and shown with PageDown alone, with 
   await addSlide(page, 'Who notices first?', 'Let them vote');
   await page.getByRole('textbox', { name: 'Answer choices' }).fill('The scheduler\n* The node controller');
   await advanceTo(page, 110_000);
-  await addSlide(page, 'Too early', 'To be moved');
-  await page.getByRole('button', { name: 'Move up' }).click();
   await addSlide(page, 'The end', 'Homework');
   await page.getByRole('checkbox', { name: /Hide the stage/ }).check();
+  await addSlide(page, 'Too early', 'To be moved');
+  await page.getByRole('button', { name: 'Move up' }).click();
+  await page.getByRole('button', { name: 'Move up' }).click();
   await expect
     .poll(() => slides.getByRole('listitem').locator('.slides__name span').allInnerTexts())
     .toEqual(['The shop is open', 'What is a machine?', 'Too early', 'Who notices first?', 'The end']);
@@ -72,7 +76,7 @@ test('five slides are made beside the stage and shown with PageDown alone, with 
 
   // What is tried out between two slides does not keep the next one from coming.
   await command(page, { type: 'kubectl', line: 'kubectl delete deployment cart' });
-  await page.getByRole('region', { name: /^Slide / }).waitFor({ state: 'detached' });
+  await shows(4, 'Who notices first?', 'Let them vote');
   await page.keyboard.press('PageDown');
   await shows(5, 'The end', 'Homework');
   const cover = page.getByRole('button', { name: 'Show the stage' });
@@ -172,8 +176,8 @@ test('a lesson becomes slides with one press: a sentence each, with its message 
   await isReady(page);
   await page.getByRole('button', { name: 'More' }).click();
   await page.getByRole('menuitem', { name: 'Make slides' }).click();
-  await page.getByRole('button', { name: 'Create slides from a lesson or story' }).click();
-  await page.getByRole('menuitem').first().click();
+  await page.getByRole('button', { name: 'Insert a lesson or story' }).click();
+  await page.getByRole('menuitem', { name: builtInLesson(FIRST_LESSON).text.title, exact: true }).click();
   const slides = page.getByRole('region', { name: 'Slides' });
   const moments: number[] = [];
   for (const name of ['etcd stores the change', 'The scheduler picks', 'The kubelet starts the pod']) {

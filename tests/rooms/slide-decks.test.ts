@@ -5,7 +5,7 @@ import { slidesOfLesson } from '../../src/app/guide/slides/of-lesson.ts';
 import { loadTexts } from '../../src/app/i18n/index.ts';
 import { insertSlides } from '../../src/app/guide/slides/edit.ts';
 import { viewUs } from '../../src/app/state/index.ts';
-import { withClusters } from '../../src/app/state/deck.ts';
+import { withClusters } from '../../src/app/state/slide-clusters.ts';
 import { clusterOf } from '../../src/lessons/deck/read.ts';
 import { deckFile } from '../../src/lessons/deck/write.ts';
 import { readLesson } from '../../src/lessons/read.ts';

@@ -1,6 +1,6 @@
 import type { LoggedCommand, SessionFile, SlideCluster } from '../../protocol/index.ts';
 import { backUp } from './backup.ts';
-import { withClusters } from './deck.ts';
+import { withClusters } from './slide-clusters.ts';
 import { isPrefix } from './futures.ts';
 import type { PlaybackState } from './playback.ts';
 import { hasWork } from './session/user-work.ts';

@@ -1,7 +1,7 @@
 import type { OwnBookmark } from '../../protocol/index.ts';
 import { isPrediction } from '../../protocol/slide-audience.ts';
 import { goToCluster, unlessCanceled, when } from './deck-clusters.ts';
-import { withClusters } from './deck.ts';
+import { withClusters } from './slide-clusters.ts';
 import { isPast, type PlaybackState } from './playback.ts';
 import type { View } from './selection.ts';
 import type { Store } from './store.ts';

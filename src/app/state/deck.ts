@@ -1,5 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 import { MAX_NAME, type OwnBookmark, type SessionFile, type SlideCluster } from '../../protocol/index.ts';
+import { withClusters, withSharedClusters } from './slide-clusters.ts';
 import type { Store } from './store.ts';
 
 export interface DeckState {
@@ -14,18 +15,6 @@ export interface DeckState {
   /** The position of the next Run or Apply button that the clicker presses. */
   readonly ran?: number;
 }
-
-/** Gives each slide the cluster that it inherits from an earlier one, so that slides can be rearranged. */
-export function withClusters(slides: readonly OwnBookmark[]): OwnBookmark[] {
-  let cluster: SlideCluster | undefined;
-  return slides.map((slide) => ((cluster = slide.cluster ?? cluster) ? { ...slide, cluster } : slide));
-}
-
-/** The reverse of `withClusters`: only the first of the consecutive slides of a cluster stores it. */
-export const withSharedClusters = (slides: readonly OwnBookmark[]): OwnBookmark[] =>
-  slides.map(({ cluster, ...slide }, index) =>
-    cluster && cluster !== slides[index - 1]?.cluster ? { ...slide, cluster } : slide,
-  );
 
 /** The user's bookmarks, which are also slides. The code that shows them is in `deck-player.ts`. */
 export class Deck {

@@ -5,6 +5,8 @@ import type { Settings, KeyValueStorage } from './settings.ts';
 
 /** The store's dependencies and options. */
 export interface StoreOptions extends PageSurroundings {
+  /** Like `connect`, for a simulation that isn't shown: its messages don't wait for the screen's frames. */
+  readonly connectUnseen?: PageSurroundings['connect'];
   readonly storage?: KeyValueStorage;
   readonly languages?: readonly string[];
   /** Settings from the URL, such as the language. They override the user's settings and aren't saved. */

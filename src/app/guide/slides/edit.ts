@@ -1,7 +1,7 @@
 import { tidySlide } from '../../../lessons/deck/read.ts';
 import type { OwnBookmark } from '../../../protocol/index.ts';
 import { contains, openCluster } from '../../state/deck-clusters.ts';
-import { withClusters } from '../../state/deck.ts';
+import { withClusters } from '../../state/slide-clusters.ts';
 import type { Store } from '../../state/index.ts';
 
 /** A session file holds this many slides. */

@@ -4,7 +4,7 @@ import { findEntry } from '../../course/catalog.ts';
 import { loadLesson, textIn, type LoadedLesson } from '../../course/load.ts';
 import { loadTexts, translate } from '../../i18n/index.ts';
 import { startAndWait } from '../../state/deck-clusters.ts';
-import { withClusters, withSharedClusters } from '../../state/deck.ts';
+import { withClusters, withSharedClusters } from '../../state/slide-clusters.ts';
 import { setPage, store, type Notice } from '../../state/index.ts';
 import { insertSlides, MAX_SLIDES } from './edit.ts';
 import { slidesOfLesson, type MadeSlides, type MakeOptions } from './of-lesson.ts';

@@ -18,7 +18,15 @@ export class Recorder {
   /** Everything that is under way rejects when `signal` is aborted or the simulation fails. */
   constructor(page: Store, signal: AbortSignal) {
     const nextFrame = (callback: () => void): void => queueMicrotask(callback);
-    this.store = new Store({ ...page.options, attach: undefined, saved: memorySessions(), beside: page, nextFrame });
+    const connect = page.options.connectUnseen ?? page.options.connect;
+    this.store = new Store({
+      ...page.options,
+      connect,
+      attach: undefined,
+      saved: memorySessions(),
+      beside: page,
+      nextFrame,
+    });
     this.stopped = new Promise((_, reject) => {
       signal.throwIfAborted();
       signal.addEventListener('abort', () => reject(signal.reason as Error));

@@ -19,7 +19,7 @@ const patiently = { timeout: 30_000 };
 const qrText = async (): Promise<string> => (await screen.findByLabelText('QR', {}, patiently)).textContent;
 
 function slidesIn(address: string): unknown {
-  const session = decodeShareLink(/#z=[\w-]+/.exec(address)![0]);
+  const session = decodeShareLink(`#${/[#&;](z=[\w-]+)/.exec(address)![1]}`);
   return session.ok && session.value.bookmarks;
 }
 
@@ -44,6 +44,7 @@ test('the link and the embed code have no token, notes or answers until the send
   const link = await qrText();
   expect(screen.getByRole('textbox', { name: 'Share' })).toHaveValue(link);
   expect(new URL(link).search).toBe('?lang=en');
+  expect(link).toContain('#slide=1&');
   const embedded = await embedCode();
   expect(embedded).not.toContain('chalkboard');
   expect([slidesIn(link), slidesIn(embedded)]).toEqual([[slide], [slide]]);
@@ -62,6 +63,20 @@ test('the class QR code has no token, notes or answers', async () => {
   render(<ClassCode onClose={close} />);
   const link = await qrText();
   expect([new URL(link).search, slidesIn(link)]).toEqual(['', [slide]]);
+});
+
+test('between a prediction and its answer, the class QR code has nothing that comes later', async () => {
+  const { store } = await openStore();
+  const [asked, between] = [
+    { ...slide, atUs: 1, predict: 'a' },
+    { atUs: 2, name: 'Watch' },
+  ];
+  store.deck.put([{ ...asked, right: 1, why: 'Because' }, between, { atUs: 3, name: 'The answer', reveal: 'a' }]);
+  store.deck.state.setState({ at: 1, shown: true, open: true });
+  render(<ClassCode onClose={close} />);
+  const link = await qrText();
+  expect(link).toContain('#slide=1&');
+  expect(slidesIn(link)).toEqual([asked, between]);
 });
 
 test('a deleted Secret is named in a warning, and there is no link until the sender confirms', async () => {

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import type { SessionFile, SlideCluster } from '../../../protocol/index.ts';
 import { mayContainSecret } from '../../../protocol/secret-commands.ts';
 import { isAnswerHidden } from '../../../protocol/slide-audience.ts';
-import { withClusters, withSharedClusters } from '../../state/deck.ts';
+import { withClusters, withSharedClusters } from '../../state/slide-clusters.ts';
 import { writtenInstant } from '../../state/session/link-request.ts';
 import { Interrupted } from '../../state/session/index.ts';
 import { store, isPast } from '../../state/index.ts';

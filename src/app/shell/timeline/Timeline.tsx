@@ -2,7 +2,7 @@ import { useCallback, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { formatVirtual, useTexts } from '../../i18n/index.ts';
 import { store, isPast, viewUs, viewUsEvery, type PlaybackState } from '../../state/index.ts';
-import { withClusters } from '../../state/deck.ts';
+import { withClusters } from '../../state/slide-clusters.ts';
 import { Button, Slider } from '../../ui/index.ts';
 import { Forgotten } from './Forgotten.tsx';
 import { stepOf } from './axis.ts';
