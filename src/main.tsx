@@ -68,6 +68,7 @@ const store = createAppStore({
   admits: async (session) =>
     !session.topology.storm || (await import('./app/shell/links/storm.ts')).admitsStorm(session),
   prefetch,
+  openWorker: simulationWorker,
   first: shop,
   givenBefore,
   nextFrame,

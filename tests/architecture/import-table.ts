@@ -127,7 +127,7 @@ export const importTable: readonly Room[] = [
   },
   {
     room: 'app/shell/rail',
-    mayImport: [...view, 'app/stage', 'app/guide/**', 'app', 'lessons'],
+    mayImport: [...view, 'app/shell/homework', 'app/stage', 'app/guide/**', 'app', 'lessons'],
     packages: ui,
   },
   {
@@ -139,6 +139,7 @@ export const importTable: readonly Room[] = [
       'app/shell/rail',
       'app/shell/cluster-editor',
       'app/shell/lesson-editor',
+      'app/shell/homework',
       'app/guide/glossary',
       'app/guide/story',
       'app/search',
@@ -157,10 +158,12 @@ export const importTable: readonly Room[] = [
       'app/panels',
       'app/panels/manifest',
       'app/shell/share',
+      'app/shell/homework',
       'lessons',
     ],
     packages: [...ui, ...editor, 'js-yaml'],
   },
+  { room: 'app/shell/homework', mayImport: ['app/**', 'protocol', 'lessons'], packages: ui },
   { room: 'app/shell/share/svg', mayImport: [], packages: [] },
   {
     room: 'app/shell/share/clip',

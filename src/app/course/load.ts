@@ -1,12 +1,16 @@
+import { lessonFor } from '../../lessons/homework/student.ts';
 import type { Lesson, LessonText } from '../../lessons/lesson.ts';
 import { store, type Language } from '../state/index.ts';
 import { findEntry, koreanPathOf } from './catalog.ts';
+import { findHomework } from './homework.ts';
 import { findOwnLesson, type OwnLesson } from './own-lessons.ts';
 
 export interface LoadedLesson extends Lesson {
   /** The ID of a built-in lesson, or the key of an own one. */
   readonly key: string;
   readonly translation: LessonText | undefined;
+  /** The name of the student whose homework this is. */
+  readonly student?: string | undefined;
 }
 
 /** The key of the lecture on the architecture. It's built in, but isn't part of the course. */
@@ -21,9 +25,10 @@ const loaded = new Map<string, LoadedLesson>();
 export const textIn = ({ text, translation }: LoadedLesson, language: Language): LessonText =>
   translation?.language === language ? translation : text;
 
-async function sourcesOf(key: string): Promise<OwnLesson | undefined> {
+/** The files of a lesson. Rejects if a download fails. */
+export async function sourcesOf(key: string): Promise<OwnLesson | undefined> {
   const path = key === LECTURE ? '../../../lessons/lecture.md' : findEntry(key)?.path;
-  if (path === undefined) return findOwnLesson(key);
+  if (path === undefined) return findOwnLesson(key) ?? findHomework(key);
   const [source, translation] = await Promise.all([files[path]!(), files[koreanPathOf(path)]?.()]);
   return { source, translation };
 }
@@ -41,7 +46,9 @@ export async function loadLesson(key: string): Promise<LoadedLesson | undefined>
   if (!lesson.ok) return undefined;
   const translation =
     sources.translation === undefined ? undefined : readTranslation(sources.translation, lesson.value);
-  loaded.set(key, { ...lesson.value, key, translation: translation?.ok ? translation.value : undefined });
+  const student = findHomework(key)?.work.name;
+  const own = student === undefined ? lesson.value : lessonFor(lesson.value, student);
+  loaded.set(key, { ...own, key, student, translation: translation?.ok ? translation.value : undefined });
   return loaded.get(key);
 }
 

@@ -1,6 +1,7 @@
 import { useLayoutEffect } from 'react';
 import { useStore } from 'zustand';
 import { stormDayOf } from '../../protocol/index.ts';
+import { loadHomeworkTexts } from '../i18n/index.ts';
 import { store } from '../state/index.ts';
 import { lazy } from '../ui/lazy.tsx';
 import { requestFocus } from '../ui/pending-focus.ts';
@@ -11,6 +12,9 @@ import { Status, type StatusProps } from './status/Status.tsx';
 const Lesson = lazy(() => import('./lesson/Lesson.tsx').then((module) => module.Lesson));
 const BackToEditor = lazy(() =>
   import('../shell/lesson-editor/BackToEditor.tsx').then((module) => module.BackToEditor),
+);
+const Homework = lazy(() =>
+  Promise.all([import('../shell/homework/HomeworkGuide.tsx'), loadHomeworkTexts()]).then(([m]) => m.HomeworkGuide),
 );
 const Story = lazy(() => import('./story/Story.tsx').then((module) => module.Story));
 const Slide = lazy(() => import('./slides/Slide.tsx').then((module) => module.Slide));
@@ -30,13 +34,15 @@ export function Guide(props: GuideProps) {
     Boolean(topology && stormDayOf({ seed, topology })),
   );
   useLayoutEffect(() => void (lesson !== null && requestFocus()), [lesson]);
+  const isReplay = lesson?.startsWith('hand-in:') === true;
   const idle = slide ? <Slide presenting={presenting} /> : isStorm ? <Storm {...props} /> : <Status {...props} />;
   return (
     <div className={presenting ? 'guide guide--large' : 'guide'}>
       {lesson?.startsWith('own:') && <BackToEditor lesson={lesson} />}
       <ObjectNamesContext value>
+        {(isReplay || lesson?.startsWith('homework:')) && <Homework isReplay={isReplay} hidden={story !== null} />}
         {/* A lesson keeps its place while a story is shown instead. */}
-        {lesson !== null && (
+        {lesson !== null && !isReplay && (
           <Lesson key={lesson} id={lesson} hidden={story !== null} onLesson={onLesson} onLearn={onLearn} />
         )}
         {story && (

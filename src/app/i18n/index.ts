@@ -2,6 +2,7 @@ export { formatDuration, formatNumber, formatSpan, formatVirtual } from './clock
 export {
   changeLanguage,
   loadEditorTexts,
+  loadHomeworkTexts,
   loadTerminalDialogTexts,
   loadTexts,
   messagesOf,

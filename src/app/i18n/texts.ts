@@ -1,5 +1,6 @@
 import i18next, { type TFunction } from 'i18next';
 import { useSyncExternalStore } from 'react';
+import type * as homework from './en/homework.ts';
 import type * as initial from './en/index.ts';
 import type * as lazy from './en/lazy.ts';
 import type * as editor from './en/lesson-editor.ts';
@@ -8,7 +9,7 @@ import { withParticles } from './particles.ts';
 import type { Translation } from './translation.ts';
 
 export type Language = 'en' | 'ko';
-type Resources = typeof initial & typeof lazy & typeof editor & typeof terminalDialogs;
+type Resources = typeof initial & typeof lazy & typeof editor & typeof homework & typeof terminalDialogs;
 export type Namespace = keyof Resources;
 export type Translate<N extends Namespace> = TFunction<N>;
 
@@ -27,6 +28,7 @@ interface Texts<N extends Namespace> {
 interface Bundles {
   initial(): Promise<Translation<typeof initial>>;
   lazy(): Promise<Translation<typeof lazy>>;
+  homework(): Promise<Translation<typeof homework>>;
   editor(): Promise<Translation<typeof editor>>;
   terminalDialogs(): Promise<Translation<typeof terminalDialogs>>;
 }
@@ -36,12 +38,14 @@ const bundles: Record<Language, Bundles> = {
   en: {
     initial: () => import('./en/index.ts'),
     lazy: () => import('./en/lazy.ts'),
+    homework: () => import('./en/homework.ts'),
     editor: () => import('./en/lesson-editor.ts'),
     terminalDialogs: () => import('./en/terminal-dialogs.ts'),
   },
   ko: {
     initial: () => import('./ko/index.ts'),
     lazy: () => import('./ko/lazy.ts'),
+    homework: () => import('./ko/homework.ts'),
     editor: () => import('./ko/lesson-editor.ts'),
     terminalDialogs: () => import('./ko/terminal-dialogs.ts'),
   },
@@ -96,6 +100,12 @@ export async function changeLanguage(language: Language): Promise<void> {
 export async function loadTexts(language: Language = requested): Promise<void> {
   needed.add('lazy');
   await Promise.all([load(language, 'initial'), load(language, 'lazy')]);
+}
+
+/** Loads the `homework` namespace, which few visits need. */
+export async function loadHomeworkTexts(): Promise<void> {
+  needed.add('homework');
+  await load(requested, 'homework');
 }
 
 /** Loads the `lessonEditor` namespace. It isn't in `lazy.ts`, because every visit downloads that and few need this. */

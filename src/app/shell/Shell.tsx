@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { loadEditorTexts, loadTerminalDialogTexts, useTexts } from '../i18n/index.ts';
+import { loadEditorTexts, loadHomeworkTexts, loadTerminalDialogTexts, useTexts } from '../i18n/index.ts';
 import { pageState, setPage, store, type PageState } from '../state/index.ts';
 import { afterFirstPicture } from '../ui/first-picture.ts';
 import { lazy } from '../ui/lazy.tsx';
@@ -40,6 +40,9 @@ const LessonEditor = lazy(() =>
 );
 const FilesDialog = lazy(() =>
   Promise.all([import('./files/FilesDialog.tsx'), loadTerminalDialogTexts()]).then(([module]) => module.FilesDialog),
+);
+const HomeworkDialog = lazy(() =>
+  Promise.all([import('./homework/HomeworkDialog.tsx'), loadHomeworkTexts()]).then(([module]) => module.HomeworkDialog),
 );
 const ClassCode = lazy(() => import('./share/ClassCode.tsx').then((module) => module.ClassCode));
 
@@ -125,6 +128,8 @@ function OpenDialog({ dialog, actions, isNarrow }: OpenDialogProps) {
       return <LessonEditor narrow={isNarrow} onClose={closeDialog} />;
     case 'files':
       return <FilesDialog />;
+    case 'homework':
+      return <HomeworkDialog />;
     case null:
       return null;
   }

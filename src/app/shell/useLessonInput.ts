@@ -1,4 +1,5 @@
 import { useEffect } from 'react';
+import { pageState } from '../state/index.ts';
 import { takeHomeDrop } from './files/drop-target.ts';
 
 const opener = () => import('./lesson-editor/open.ts');
@@ -14,13 +15,18 @@ function takeFiles(event: Event, transfer: DataTransfer | null): boolean {
   return true;
 }
 
+/** The homework dialog takes its own files and links. */
+const isInHomework = (): boolean => pageState.getState().dialog === 'homework';
+
 function onDrop(event: DragEvent): void {
+  if (isInHomework()) return;
   // The drop zone under the pointer doesn't get this drop, so tell it to remove its highlight.
   if (takeHomeDrop(event) || takeFiles(event, event.dataTransfer))
     event.target?.dispatchEvent(new MouseEvent('dragleave', { bubbles: true }));
 }
 
 function onPaste(event: ClipboardEvent): void {
+  if (isInHomework()) return;
   const text = event.clipboardData?.getData('text/plain') ?? '';
   if (takeFiles(event, event.clipboardData) || !/^\s*---/.test(text) || !/^kubeglass:/m.test(text)) return;
   const field = (event.target as Partial<Element>).closest?.('input, textarea, [contenteditable="true"]');

@@ -12,6 +12,8 @@ export function useOpenFile(): (name: string, text: string, usual: Usual) => Pro
   const { t } = useTexts('sessions');
   const { t: tNotices } = useTexts('notices');
   return async (file, text, usual) => {
+    if (/^\s*\{\s*"kubeglass":\s*"hand-in"/.test(text))
+      return void (await (await import('./homework/open.ts')).gradeText(file, text));
     const { contentOf, readScenarioText } = await import('../../protocol/scenario-text.ts');
     const content = contentOf(text);
     if (content === 'nothing') return t('empty', { file });

@@ -13,7 +13,7 @@ const isSame = (a: LoggedCommand, b: LoggedCommand): boolean =>
   a === b || (a.atUs === b.atUs && JSON.stringify(a.command) === JSON.stringify(b.command));
 
 /** The last time at which two logs produce the same state, or Infinity if they are identical. */
-function commonPastUs(one: readonly LoggedCommand[], other: readonly LoggedCommand[]): number {
+export function commonPastUs(one: readonly LoggedCommand[], other: readonly LoggedCommand[]): number {
   let index = 0;
   while (index < one.length && index < other.length && isSame(one[index]!, other[index]!)) index++;
   return Math.min(one[index]?.atUs ?? Infinity, other[index]?.atUs ?? Infinity) - 1;

@@ -10,7 +10,7 @@ export type Pane = 'guide' | 'rail' | 'inspector' | 'drawer';
 export interface PageState {
   readonly mode: Mode;
   readonly dialog:
-    'keys' | 'share' | 'palette' | 'topology' | 'sessions' | 'classCode' | 'lessonEditor' | 'files' | null;
+    'keys' | 'share' | 'palette' | 'topology' | 'sessions' | 'classCode' | 'lessonEditor' | 'files' | 'homework' | null;
   /** What the `files` dialog copies to the terminal's home directory. */
   readonly droppedFiles: readonly (File | FileSystemEntry)[] | null;
   /** Any mode can be presented. */

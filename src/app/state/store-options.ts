@@ -15,6 +15,8 @@ export interface StoreOptions extends PageSurroundings {
   readonly givenBefore?: (session: SessionFile) => number;
   /** Prepares a session that the user is likely to start. */
   readonly prefetch?: (session: SessionFile) => void;
+  /** Starts a simulation worker for grading. The caller must terminate it. */
+  readonly openWorker?: () => Worker;
   /** The page is a stage inside another site's page. It doesn't save sessions or the position in a lesson. */
   readonly embedded?: boolean;
   /** The main store, if this one shows a branch for comparison. */

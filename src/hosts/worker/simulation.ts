@@ -1,3 +1,4 @@
+import type { GradeRequest } from '../../lessons/homework/messages.ts';
 import {
   buffersOf,
   shop,
@@ -87,7 +88,14 @@ function tellLife(): void {
     .catch(() => undefined);
 }
 
-self.onmessage = ({ data }: MessageEvent<ViewerMessage | Foresight>) => {
+/** Grading uses this worker, because a worker of its own would put the simulation in the build twice. */
+function startGrading(request: GradeRequest): void {
+  drop();
+  import('./grading.ts').then(({ grade }) => grade(request)).catch(reportError);
+}
+
+self.onmessage = ({ data }: MessageEvent<ViewerMessage | Foresight | GradeRequest>) => {
+  if (data.type === 'grade') return startGrading(data);
   if (data.type === 'foresee') return prefetch(data.session);
   tellLife();
   if (!isBegun(data)) workerHost.receive(data);

@@ -12,6 +12,7 @@ import { store } from '../../state/index.ts';
 import { DocumentView } from '../document/DocumentView.tsx';
 import { compact, paragraphs, type Action, type Block, type GuideDocument } from '../document/model.ts';
 import { useScene } from '../story/useScene.ts';
+import { activePlayer } from './active-player.ts';
 import { buttonBlock, rewindAction, stepControls } from './controls.tsx';
 import { diagnosisOf, scoreOf, stepText } from './document.ts';
 import { returnToOwnCluster, stayInCluster } from './leave.ts';
@@ -65,6 +66,10 @@ function PlayedLesson(props: LessonProps & { readonly lesson: LoadedLesson }) {
   const [player] = useState(() => new Player(store(), lesson));
   const { at, waiting, stuck, left } = useStore(player.state);
   useEffect(() => player.begin(), [player]);
+  useEffect(() => {
+    activePlayer.setState({ player });
+    return () => activePlayer.setState({ player: undefined });
+  }, [player]);
   useEffect(() => void (left && onLesson(null)), [left, onLesson]);
   usePublishedStep(player, at, language);
   useEffect(() => {
@@ -152,6 +157,7 @@ function endingOf(player: Player, text: GuideDocument['step'], { onLesson, onLea
   const next = entryAfter(player.lesson.key);
   const { right, of } = scoreOf(player);
   const stay = (): void => (onLesson(null), stayInCluster(store()));
+  if (player.lesson.student !== undefined) return homeworkEnding(text, language);
   return {
     step: {
       ...text,
@@ -163,5 +169,13 @@ function endingOf(player: Player, text: GuideDocument['step'], { onLesson, onLea
       ],
     },
     next: next ? { label: t('nextLesson'), run: () => onLesson(next.id) } : { label: t('allLessons'), run: onLearn },
+  } satisfies Partial<GuideDocument>;
+}
+
+function homeworkEnding(text: GuideDocument['step'], language: Language) {
+  const t = translate('homework', language);
+  return {
+    step: { ...text, blocks: [...text.blocks, ...paragraphs(t('handIn.atEnd'))] },
+    next: { label: t('handIn.title'), run: () => activePlayer.getState().handIn?.() },
   } satisfies Partial<GuideDocument>;
 }

@@ -1,5 +1,7 @@
 import type { Visit } from '../../../lessons/playthrough.ts';
 import { findEntry } from '../../course/catalog.ts';
+import { findHomework } from '../../course/homework.ts';
+import type { LoadedLesson } from '../../course/load.ts';
 import { keep, kept } from '../../state/index.ts';
 
 /** The position in a lesson, which is restored after a reload. */
@@ -45,6 +47,15 @@ function readPlace(text: string): LessonPlace | undefined {
 
 /** This tab's position, or in a new tab the one that any tab stored last. */
 export const keptPlace = (): LessonPlace | undefined => readPlace(kept(KEY, 'tab') ?? kept(KEY) ?? '');
+
+/** Where to continue a lesson: the stored position, if it may be used. Homework also has one after it was left. */
+export function placeIn({ key, session, revision }: LoadedLesson, usesStored: boolean): LessonPlace | undefined {
+  const place = usesStored ? keptPlace() : undefined;
+  const work = findHomework(key)?.work;
+  if (!work || (place?.lesson === key && kept(KEY, 'tab') !== undefined)) return place;
+  const visits = areVisits(work.visits) ? work.visits : [];
+  return { lesson: key, seed: session.seed, revision, visits, answers: work.answers };
+}
 
 /** Stores this tab's position. Undefined means that it left the lesson, which doesn't affect other tabs. */
 export function keepPlace(place: LessonPlace | undefined): void {

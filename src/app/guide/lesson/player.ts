@@ -9,7 +9,7 @@ import type { LoadedLesson } from '../../course/load.ts';
 import { isChange, isPast, wordsOf, type PlaybackState, type Store } from '../../state/index.ts';
 import { isTerminalBusy, viewOf } from './cluster-view.ts';
 import { performQuietly } from './perform.ts';
-import { keepPlace, keptPlace } from './place.ts';
+import { keepPlace, placeIn } from './place.ts';
 import { initialState, stepStart, type Feedback, type PlayerState } from './player-state.ts';
 import { LessonSpeed } from './speed.ts';
 
@@ -81,7 +81,7 @@ export class Player {
   }
 
   private resume(): 'resumed' | 'outdated' | 'none' {
-    const place = this.keepsPlace ? keptPlace() : undefined;
+    const place = placeIn(this.lesson, this.keepsPlace);
     const { seed, nowUs, ready } = this.store.playback.getState();
     if (!ready || place?.lesson !== this.lesson.key || seed !== place.seed) return 'none';
     if (place.revision !== this.lesson.revision) return 'outdated';
@@ -90,6 +90,8 @@ export class Player {
     this.playthrough = new Playthrough(this.lesson, visits);
     this.done = this.store.playback.getState().done;
     this.enter(place.answers);
+    // The next step's setup may already have changed what the task checks.
+    if (isTask(this.step!) && (visits.at(-1)!.leftUs ?? Infinity) <= nowUs) this.next();
     return 'resumed';
   }
 
@@ -191,6 +193,12 @@ export class Player {
       this.isRewinding = false;
     }
     this.returnTo(index, us);
+  }
+
+  /** Forgets the steps after a time, because another branch has replaced the commands that led to them. */
+  forgetAfter(us: number): void {
+    if (this.isRewinding || us >= (this.visits.at(-1)?.us ?? 0)) return;
+    this.returnTo(this.stepAt(us), this.store.playback.getState().nowUs);
   }
 
   private returnTo(index: number, nowUs: number): void {

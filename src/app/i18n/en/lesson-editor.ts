@@ -6,6 +6,7 @@ export const lessonEditor = {
   open: 'Open…',
   close: 'Close',
   download: 'Download',
+  handOut: 'Hand out',
   copyLink: 'Copy link',
   copied: 'Link copied',
   asSlides: 'Open as slides',

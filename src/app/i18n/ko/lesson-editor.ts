@@ -8,6 +8,7 @@ export const lessonEditor: Translation<typeof english> = {
   open: '열기…',
   close: '닫기',
   download: '내려받기',
+  handOut: '숙제로 배포',
   copyLink: '링크 복사',
   copied: '복사 완료',
   asSlides: '슬라이드로 열기',

@@ -6,6 +6,7 @@ import { useLanguage, useTexts } from '../../i18n/index.ts';
 import { setPage } from '../../state/index.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { Button, Icon, IconButton, Tabs } from '../../ui/index.ts';
+import { handOut } from '../homework/open.ts';
 import { CopyLink, Download, StartActions } from './Actions.tsx';
 import { draftFiles, drafts, type FileName } from './drafts.ts';
 import { play, register } from './open.ts';
@@ -108,6 +109,9 @@ export function LessonEditor({ narrow, onClose }: LessonEditorProps) {
       <div className="lesson-editor__foot">
         <Download file={file} />
         <CopyLink version={files} disabled={isInvalid} />
+        <Button disabled={isInvalid} onClick={() => void handOut(draftFiles())}>
+          {t('handOut')}
+        </Button>
         <Button disabled={isInvalid} onClick={() => playDraft(present)}>
           {t('asSlides')}
         </Button>

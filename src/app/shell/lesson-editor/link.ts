@@ -7,10 +7,10 @@ const PREFIX = '#md=';
 const SEPARATOR = '\0';
 
 /** The URL fragment that contains a lesson. */
-export function lessonLink({ source, translation }: LessonFiles): string {
+export function lessonLink({ source, translation }: LessonFiles, prefix: string = PREFIX): string {
   const files = translation.trim() === '' ? [source] : [source, translation];
   // Markdown also reads a NUL as the replacement character.
-  return PREFIX + packText(files.map((text) => text.replaceAll(SEPARATOR, '\uFFFD')).join(SEPARATOR));
+  return prefix + packText(files.map((text) => text.replaceAll(SEPARATOR, '\uFFFD')).join(SEPARATOR));
 }
 
 /** The lesson in the value of `#md=`. Returns undefined if it is damaged, or larger than two files can be. */

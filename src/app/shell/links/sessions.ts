@@ -30,6 +30,8 @@ export async function sessionOf(opens: string): Promise<SessionFile | undefined>
     return what === 'md' ? lessonInLink(name) : lessonAt(name);
   }
   if (what === 'slides') return (await import('../../guide/slides/present-lesson.ts')).deckNamed(name);
+  if (what === 'homework' || what === 'handin')
+    return void import('../homework/link.ts').then(({ openHomeworkLink }) => openHomeworkLink(opens));
   if (what === 'open') return sessionAt(name);
   const session = what === 'lesson' ? findEntry(name) && (await loadLesson(name))?.session : named[what]?.(name);
   if (!session) store().tell({ tone: 'error', key: `link-unknown.${what}`, params: { name } });

@@ -6,6 +6,7 @@ import { translate, type Language } from '../../i18n/index.ts';
 import { setPage } from '../../state/index.ts';
 import { presetIds, type PresetId } from '../cluster-editor/presets.ts';
 import { startPreset } from '../cluster-editor/start-preset.ts';
+import { openHomework } from '../homework/open.ts';
 import { openLessonEditor, pickLesson } from '../lesson-editor/pick.ts';
 import type { Choice } from './choice.ts';
 
@@ -86,6 +87,13 @@ export function ownLessonChoices(language: Language): Choice[] {
       words: ['markdown', 'editor', 'author', 'exercise'],
       run: openLessonEditor,
     },
+    ...(['handOut', 'grade'] as const).map((view): Choice => ({
+      id: `action homework-${view}`,
+      group: 'action',
+      label: t(`course.${view}`),
+      words: ['assignment', 'teacher', ...(view === 'grade' ? ['hand-in', 'CSV'] : [])],
+      run: () => openHomework({ view }),
+    })),
   ];
 }
 

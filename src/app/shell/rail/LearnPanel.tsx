@@ -2,6 +2,7 @@ import { useTexts } from '../../i18n/index.ts';
 import { CourseMap } from '../../guide/lesson/CourseMap.tsx';
 import { store, isStill } from '../../state/index.ts';
 import { Button, Icon, whenNear } from '../../ui/index.ts';
+import { openTeacherDialog } from '../homework/open.ts';
 import type { RailPanelProps } from './Rail.tsx';
 import { StormCard } from '../../guide/storm/StormCard.tsx';
 import { readyStories } from '../../guide/story/ready.ts';
@@ -24,6 +25,7 @@ const parts = ['lessons', 'challenges', 'storm', 'stories'] as const;
 /** Links to the panel's sections, since the lesson list pushes the others out of view. */
 function Contents() {
   const { t } = useTexts('rail');
+  const { t: tLesson } = useTexts('lesson');
   const go = (part: string): void => {
     const place = document.getElementById(`learn-${part}`);
     place?.scrollIntoView({ behavior: isStill() ? 'instant' : 'smooth' });
@@ -36,6 +38,9 @@ function Contents() {
           {t(`contents.${part}`)}
         </Button>
       ))}
+      <Button aria-haspopup="dialog" onClick={() => openTeacherDialog()}>
+        {tLesson('course.homework')}
+      </Button>
     </div>
   );
 }

@@ -1,0 +1,11 @@
+import { createStore } from 'zustand/vanilla';
+import type { Player } from './player.ts';
+
+interface ActivePlayer {
+  /** The player of the open lesson, once that lesson has loaded. */
+  readonly player?: Player | undefined;
+  /** Opens the dialog that hands in the lesson, if it is homework. */
+  readonly handIn?: (() => void) | undefined;
+}
+
+export const activePlayer = createStore<ActivePlayer>()(() => ({}));
