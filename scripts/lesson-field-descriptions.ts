@@ -126,6 +126,8 @@ export const descriptions: Readonly<Record<string, string>> = {
   for: 'The condition must have been true for this long.',
   equals: 'The value must be this text.',
   matches: 'The value must match this regular expression (Go syntax).',
+  allow: 'What homework may use besides kubectl and what the solutions use, such as `ssh`, `faults` or `traffic`.',
+  forbid: 'What homework may not use, such as `kubectl delete` or `ssh`.',
   atLeast: 'The lowest allowed value, as a number or a quantity such as 500m.',
   atMost: 'The highest allowed value, as a number or a quantity such as 500m.',
   count: "How many must be found, such as 3 or '>= 2'.",

@@ -4,6 +4,7 @@ import { deployments, idle, scale, up } from './cluster.ts';
 import { doors } from './doors.ts';
 import { endurance } from './endurance.ts';
 import { wakeUps } from './engine.ts';
+import { grading } from './grading.ts';
 import { http, terminal } from './http.ts';
 import { download, fleet, load, middle, newcomer, page, startup, world } from './page.ts';
 import { fork } from './replay.ts';
@@ -26,6 +27,7 @@ const benches: Record<string, () => Figure | Figure[] | Promise<Figure[]>> = {
   terminal,
   scrub,
   fork,
+  grading,
   endurance: () => endurance(minutes),
   download,
   startup,

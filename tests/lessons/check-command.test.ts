@@ -25,6 +25,12 @@ test('the example passes, also in UTF-16 and with a careless learner', () => {
   expect(check(utf16, '--seed', '1')).toEqual({ code: 0, output: 'ok     a.md\n1 passed, 0 failed' });
 });
 
+test("--student plays in that student's cluster", () => {
+  const source = webLesson(['Look', 'values: {pod: {get: pods}}']);
+  const podOf = (name: string) => /\{\{pod\}\} = (.*)/.exec(check(source, '--verbose', '--student', name).output)![1];
+  expect(podOf('Ada')).not.toBe(podOf('Bo'));
+});
+
 test('the exercise in the guide for authors passes', () => {
   const guide = readFileSync(join(import.meta.dirname, '../../docs/LESSONS.md'), 'utf8');
   const { code, output } = check(/````md\n([^]*?)````/.exec(guide)![1]!, '--verbose');

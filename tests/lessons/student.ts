@@ -4,13 +4,6 @@ import { handInOf, handInText, readHandIns, type HandIn, type Work } from '../..
 import type { Row } from '../../src/lessons/homework/result.ts';
 import { lessonFor } from '../../src/lessons/homework/student.ts';
 import { isTask, type Lesson } from '../../src/lessons/lesson.ts';
-import { readLesson } from '../../src/lessons/read.ts';
-
-export function lessonOf(source: string): Lesson {
-  const lesson = readLesson(source);
-  if (!lesson.ok) throw new Error(JSON.stringify(lesson.problems));
-  return lesson.value;
-}
 
 /** A learner who does a lesson as homework, and has reached its first step. */
 export class Student extends Learner {

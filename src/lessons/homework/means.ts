@@ -114,23 +114,38 @@ function stepsAt(visits: readonly Visit[], atUs: number): number[] {
   return Array.from({ length: last - first + 1 }, (_, index) => first + index);
 }
 
-/** The commands of a log, after the scenario's, that aren't the setup of the step that was about to begin. */
+/** If a command is the setup of the step that was about to begin, the index of that step. */
+function setupStepOf(lesson: Lesson, visits: readonly Visit[], { atUs, command }: LoggedCommand): number | undefined {
+  const before = stepsAt(visits, atUs).find(
+    (step) =>
+      (step < 0 || (visits[step]!.passedUs ?? Infinity) <= atUs) &&
+      setupAfter(lesson, visits, step).some((setup) => isSameCommand(setup, command)),
+  );
+  return before === undefined ? undefined : before + 1;
+}
+
+/** The commands of a log that are neither the scenario's nor a step's setup. */
 export const ownCommands = (lesson: Lesson, visits: readonly Visit[], log: readonly LoggedCommand[]): LoggedCommand[] =>
-  log
-    .slice(lesson.session.commands.length)
-    .filter(
-      ({ atUs, command }) =>
-        !stepsAt(visits, atUs).some(
-          (step) =>
-            (step < 0 || (visits[step]!.passedUs ?? Infinity) <= atUs) &&
-            setupAfter(lesson, visits, step).some((setup) => isSameCommand(setup, command)),
-        ),
-    );
+  log.slice(lesson.session.commands.length).filter((entry) => setupStepOf(lesson, visits, entry) === undefined);
+
+/** `setUp` is the latest step whose setup came before it in the log. */
+interface Use extends Omit<Violation, 'step'> {
+  readonly setUp?: number;
+}
+
+function commandUses(lesson: Lesson, visits: readonly Visit[], log: readonly LoggedCommand[]): Use[] {
+  let setUp = 0;
+  return log.slice(lesson.session.commands.length).flatMap((entry) => {
+    const step = setupStepOf(lesson, visits, entry);
+    setUp = step ?? setUp;
+    return step === undefined ? meansOf(entry.command).map((means) => ({ atUs: entry.atUs, means, setUp })) : [];
+  });
+}
 
 const unquoted = (line: string): string => line.replace(/\\\n|["'\\\s]/g, '');
 
 /** What ran in the terminals, however it was typed. */
-function toolUses(lesson: Lesson, visits: readonly Visit[], view: ClusterView): Omit<Violation, 'step'>[] {
+function toolUses(lesson: Lesson, visits: readonly Visit[], view: ClusterView): Use[] {
   const fromUs = lesson.session.playheadUs - 1;
   // A mark doesn't say which terminal ran kubectl, so the setup's commands are recognized by their text.
   const setup = fillAll(lesson.steps.flatMap((step) => step.setup).map(describeAction), visits.at(-1)?.values ?? {});
@@ -160,14 +175,15 @@ export function firstViolation(
 ): Violation | undefined {
   const firstUs = Math.min(visits[0]?.us ?? Infinity, log[lesson.session.commands.length]?.atUs ?? Infinity);
   if (firstUs < lesson.session.playheadUs - START_SLACK_US) return { step: 0, atUs: firstUs, means: 'past' };
-  const given = ownCommands(lesson, visits, log).flatMap(({ atUs, command }) =>
-    meansOf(command).map((means) => ({ atUs, means })),
-  );
-  for (const use of [...given, ...toolUses(lesson, visits, view)].sort((a, b) => a.atUs - b.atUs)) {
-    const steps = stepsAt(visits, use.atUs).map((step) => Math.max(0, step));
-    // A command that completes a task at once is logged at the time at which the next step begins.
-    const open = steps.filter((step) => lesson.steps.slice(step).some(isTask));
-    if (open.length > 0 && !open.some((step) => isAllowed(lesson, step, use.means))) return { ...use, step: open[0]! };
+  const uses = [...commandUses(lesson, visits, log), ...toolUses(lesson, visits, view)];
+  for (const { atUs, means, setUp = 0 } of uses.sort((a, b) => a.atUs - b.atUs)) {
+    const current = stepsAt(visits, atUs);
+    // While the next step is awaited, its rules apply. A command that completes a task can be in either step.
+    const open = current
+      .map((step) => Math.max(setUp, (visits[step]?.passedUs ?? Infinity) < atUs ? step + 1 : step))
+      .filter((step) => lesson.steps.slice(step).some(isTask));
+    if (open.length > 0 && !open.some((step) => isAllowed(lesson, step, means)))
+      return { atUs, means, step: Math.max(0, Math.min(open[0]!, current.at(-1)!)) };
   }
   return undefined;
 }

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { tooLarge } from '../../../lessons/format/file.ts';
 import { MAX_LESSON_BYTES, problemMessage, type Problem } from '../../../lessons/format/problems.ts';
+import { lessonFor } from '../../../lessons/homework/student.ts';
 import { readLesson } from '../../../lessons/read.ts';
 import { readTranslation } from '../../../lessons/translate.ts';
 import { encodingOf } from '../../../protocol/encoding.ts';
@@ -10,10 +11,11 @@ import { playCarelessly } from './careless-learner.ts';
 import { checkLesson, type Finding } from './check.ts';
 import type { Log } from './learner.ts';
 
-const USAGE = 'usage: kubeglass lesson check [--verbose] [--seed N] FILE…';
+const USAGE = 'usage: kubeglass lesson check [--verbose] [--seed N] [--student NAME] FILE…';
 
 interface Options {
   readonly seed: number | undefined;
+  readonly student: string | undefined;
   readonly log: Log;
 }
 
@@ -43,7 +45,7 @@ function checkTranslation(path: string, text: string): readonly Finding[] {
   return translation.ok ? [] : findingsOf(translation.problems);
 }
 
-function checkFile(path: string, { seed, log }: Options): readonly Finding[] {
+function checkFile(path: string, { seed, student, log }: Options): readonly Finding[] {
   try {
     const text = textOf(path);
     const lesson = readLesson(text);
@@ -51,9 +53,10 @@ function checkFile(path: string, { seed, log }: Options): readonly Finding[] {
       return lesson.problems[0]!.reason === 'isTranslation'
         ? checkTranslation(path, text)
         : findingsOf(lesson.problems);
-    const findings = checkLesson(lesson.value, log);
+    const played = student === undefined ? lesson.value : lessonFor(lesson.value, student);
+    const findings = checkLesson(played, log);
     const isPlayable = findings.every(({ isWarning }) => isWarning);
-    return seed === undefined || !isPlayable ? findings : [...findings, ...playCarelessly(lesson.value, seed, log)];
+    return seed === undefined || !isPlayable ? findings : [...findings, ...playCarelessly(played, seed, log)];
   } catch (error) {
     return [{ line: 1, message: (error as Error).message }];
   }
@@ -69,7 +72,7 @@ const expand = (path: string): string[] =>
     : [path];
 
 function parse(argv: readonly string[], print: Log): Options & { readonly files: readonly string[] } {
-  const options = { verbose: { type: 'boolean' }, seed: { type: 'string' } } as const;
+  const options = { verbose: { type: 'boolean' }, seed: { type: 'string' }, student: { type: 'string' } } as const;
   const { values, positionals } = parseArgs({ args: [...argv], options, allowPositionals: true });
   const [command, ...paths] = positionals;
   const files = paths.flatMap(expand);
@@ -77,7 +80,7 @@ function parse(argv: readonly string[], print: Log): Options & { readonly files:
   if (files.length === 0) throw new Error('no lesson files given');
   if (values.seed !== undefined && !/^\d{1,9}$/.test(values.seed)) throw new Error('--seed must be a whole number');
   const seed = values.seed === undefined ? undefined : Number(values.seed);
-  return { files, seed, log: values.verbose ? print : () => undefined };
+  return { files, seed, student: values.student, log: values.verbose ? print : () => undefined };
 }
 
 /** Runs `kubeglass lesson …`. Returns the exit code: 1 if a file fails, and 2 for an invalid command line. */
