@@ -28,7 +28,7 @@ test('a damaged or endless hand-in fails alone', { timeout: 240_000 }, () => {
   writeFileSync(at('in/.DS_Store'), '');
   writeFileSync(at('links.txt'), `https://example.test/${handInLink(partial)}\r\n#handin=AAAA\r\n`);
   const bin = join(import.meta.dirname, '../../bin/kubeglass.mjs');
-  const argv = [bin, 'grade', 'web.md', 'in', 'links.txt', '--csv', 'out.csv', '--timeout', '10'];
+  const argv = [bin, 'grade', 'web.md', 'in', 'links.txt', '--csv', 'out.csv', '--timeout', '6'];
   const { status, stdout, stderr } = spawnSync(process.execPath, argv, { cwd: folder, encoding: 'utf8' });
   expect(stdout.split('\n')).toEqual([
     'NAME       STEPS  TASKS  ANSWERS  HINTS  SOLUTIONS  MINUTES  SOURCE',

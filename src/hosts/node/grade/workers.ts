@@ -8,6 +8,7 @@ import { gradeHandIn } from '../../lesson/grade.ts';
 
 const MAX_WORKERS = 4;
 const HEAP_MIB = 1_024;
+const POLL_MS = 100;
 
 type Outcome = Pick<Row, 'grade' | 'problem'>;
 
@@ -28,22 +29,44 @@ function startWorker(lesson: Lesson): Promise<Worker> {
   return new Promise((resolve, reject) => worker.once('message', () => resolve(worker)).on('error', reject));
 }
 
+/** How many hand-ins are being replayed. */
+let running = 0;
+
+/**
+ * Calls `onLimit` once a replay has used `limitMs` of CPU time, so that a busy or sleeping machine fails no one. Node.js
+ * measures only the whole process, which the running replays share equally. Returns a function that ends the count.
+ */
+function limitCpuTime(limitMs: number, onLimit: () => void): () => void {
+  let [usedMs, cpu, wallMs] = [0, process.cpuUsage(), performance.now()];
+  running++;
+  const timer = setInterval(() => {
+    const { user, system } = process.cpuUsage(cpu);
+    usedMs += Math.min((user + system) / 1_000 / running, performance.now() - wallMs);
+    [cpu, wallMs] = [process.cpuUsage(), performance.now()];
+    if (usedMs > limitMs) onLimit();
+  }, POLL_MS);
+  return () => {
+    running--;
+    clearInterval(timer);
+  };
+}
+
 function ask(worker: Worker, handIn: HandIn, limitMs: number): Promise<Outcome> {
   return new Promise((resolve) => {
     const end = (outcome: Outcome): void => {
-      clearTimeout(timer);
+      stopCounting();
       worker.off('message', end).off('error', fail);
       resolve(outcome);
     };
     const fail = ({ message }: Error): void => end({ problem: { reason: 'crashed', detail: message } });
-    const timer = setTimeout(() => end({ problem: { reason: 'timeout' } }), limitMs);
+    const stopCounting = limitCpuTime(limitMs, () => end({ problem: { reason: 'timeout' } }));
     worker.on('message', end).on('error', fail).postMessage(handIn);
   });
 }
 
 /**
  * Grades hand-ins in worker threads, and returns the outcomes in the same order. A worker that takes longer than
- * `limitMs` of real time for one hand-in, or runs out of memory, is replaced. Rejects if a worker can't start.
+ * `limitMs` of CPU time for one hand-in, or runs out of memory, is replaced. Rejects if a worker can't start.
  */
 export async function gradeAll(
   lesson: Lesson,
