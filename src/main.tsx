@@ -23,6 +23,7 @@ import {
   type Connect,
 } from './app/state/session/index.ts';
 import { createAppStore } from './app/state/index.ts';
+import { createServerFeed, withServerFeed } from './app/state/server-feed.ts';
 import { expectFirstPicture } from './app/ui/first-picture.ts';
 import { styleNonce } from './app/ui/style-nonce.ts';
 import { applyTheme } from './app/theme.ts';
@@ -54,10 +55,12 @@ const toWorker: Connect = (listener) => workerPort(simulationWorker(), listener,
 const connect = import.meta.env.DEV ? toWorker : withWatchdog(toWorker);
 const moments = { beforeFrame, afterFrame };
 const embed = embedIn(location.search);
+const feed = createServerFeed();
+const toServer: Connect = (listener) => socketPort(viewerAddress(served!), listener);
 const store = createAppStore({
   connect: inStep(connect, moments),
   connectUnseen: connect,
-  ...(served ? { attach: inStep((listener) => socketPort(viewerAddress(served), listener), moments) } : {}),
+  ...(served ? { attach: inStep(withServerFeed(toServer, feed), moments), feed } : {}),
   // An embedded stage belongs to the page around it, not to the reader's own sessions.
   saved: embed ? memorySessions() : browserSessions(),
   embedded: embed !== undefined,
@@ -86,7 +89,7 @@ const stopWaiting = store.playback.subscribe(({ ready }) => {
   nextFrame(() => afterFrame(pictured));
 });
 openScripting(store);
-if (served && !embed) void import('./app/state/served-work.ts').then(({ keepServedWork }) => keepServedWork(store));
+if (served && !embed) void import('./app/classroom/start.ts').then(({ startServed }) => startServed(store, feed));
 
 const root = document.getElementById('root');
 if (root === null) throw new Error('index.html has no #root');

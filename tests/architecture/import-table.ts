@@ -126,8 +126,13 @@ export const importTable: readonly Room[] = [
     packages: ui,
   },
   {
+    room: 'app/classroom',
+    mayImport: [...view, 'app/guide/**', 'app/shell/share', 'app/shell/cluster-editor', 'app', 'lessons'],
+    packages: ui,
+  },
+  {
     room: 'app/shell/rail',
-    mayImport: [...view, 'app/shell/homework', 'app/stage', 'app/guide/**', 'app', 'lessons'],
+    mayImport: [...view, 'app/classroom', 'app/shell/homework', 'app/stage', 'app/guide/**', 'app', 'lessons'],
     packages: ui,
   },
   {

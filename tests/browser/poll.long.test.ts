@@ -53,6 +53,8 @@ test('telephones answer a slide, and the wall counts them while the question can
   }
   await code.getByText('3 answers').waitFor();
   const choices = page.getByRole('region', { name: 'Slide 1 of 1' }).getByRole('listitem');
+  expect(await choices.getByTitle(/answer/).count()).toBe(0);
+  await page.keyboard.press('PageDown');
   await choices.filter({ hasText: 'The scheduler' }).getByText('1', { exact: true }).waitFor();
   await choices.filter({ hasText: 'The node controller' }).getByText('2', { exact: true }).waitFor();
   const [question, card] = [await choices.last().boundingBox(), await code.boundingBox()];

@@ -1,10 +1,14 @@
 import { WebSocket } from 'ws';
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { publishSlides } from '../../src/app/classroom/publish.ts';
 import { returnToOwnCluster } from '../../src/app/guide/lesson/leave.ts';
 import { Player } from '../../src/app/guide/lesson/player.ts';
 import { type Connect, memorySessions } from '../../src/app/state/session/index.ts';
 import { Store } from '../../src/app/state/index.ts';
+import { markLent, textOf } from '../../src/app/state/served-deck.ts';
 import { keepServedWork } from '../../src/app/state/served-work.ts';
+import { createServerFeed, withServerFeed } from '../../src/app/state/server-feed.ts';
+import { requestsTo, type ServerRequest } from '../../src/app/state/server-request.ts';
 import { parseServeOptions } from '../../src/hosts/node/options.ts';
 import { type RunningServer, startServer } from '../../src/hosts/node/server.ts';
 import { freshSession, type HostMessage, type SessionFile } from '../../src/protocol/index.ts';
@@ -16,6 +20,8 @@ const teacher = { authorization: `Bearer ${TOKEN}` };
 const options = parseServeOptions(['--headless', '--port', '0', '--nodes', '1', '--token', TOKEN, '--seed', 'class']);
 const lesson = builtInLesson('pod-dies');
 const slide = { atUs: 1_000_000, name: 'My talk', notes: 'Speak slowly' };
+const otherSlide = { atUs: 0, name: 'Another talk' };
+const BROWSER_COPY = 'kubeglass.served-slides';
 
 let server: RunningServer;
 beforeAll(async () => {
@@ -31,7 +37,9 @@ beforeEach(async () => {
   vi.stubGlobal('localStorage', {
     getItem: (key: string) => stored.get(key) ?? null,
     setItem: stored.set.bind(stored),
+    removeItem: stored.delete.bind(stored),
   });
+  await control('PUT', 'deck', { slides: [] });
   await post('/kubeglass/v1/start', { nodes: 1, seed: 'class' });
   await post('/kubeglass/v1/clock', { paused: false });
   await post('/api/v1/namespaces', { metadata: { name: 'class-work' } });
@@ -43,6 +51,8 @@ const post = (path: string, body: object): Promise<Response> =>
     headers: { ...teacher, 'content-type': 'application/json' },
     body: JSON.stringify(body),
   });
+const control: ServerRequest = (...request) => requestsTo(`${server.url}/kubeglass/v1`, teacher)(...request);
+const serverDeck = () => expect.poll(async () => (await control('GET', 'deck')).body, { timeout: 10_000 });
 const classClock = async (): Promise<unknown> => (await fetch(`${server.url}/kubeglass/v1/state`)).json();
 const hasClassWork = async (): Promise<boolean> => (await fetch(`${server.url}/api/v1/namespaces/class-work`)).ok;
 
@@ -53,12 +63,15 @@ async function visit(headers: Record<string, string>): Promise<Tab> {
     socket.on('message', (data: Buffer) => listener.message(JSON.parse(data.toString()) as HostMessage));
     return { post: (message) => socket.send(JSON.stringify(message)), close: () => socket.terminate() };
   };
-  const tab = await openTab({ attach, saved: memorySessions() }, (all) => {
+  const feed = createServerFeed();
+  const tab = await openTab({ attach: withServerFeed(attach, feed), feed, saved: memorySessions() }, (all) => {
     const store = new Store(all);
-    keepServedWork(store);
+    keepServedWork(store, feed, requestsTo(`${server.url}/kubeglass/v1`, headers));
+    publishSlides(store, feed, requestsTo(`${server.url}/kubeglass/v1`, headers));
     return store;
   });
   onTestFinished(() => tab.close());
+  await tab.until(() => feed.getState().deck !== undefined);
   return tab;
 }
 
@@ -66,20 +79,59 @@ const shows = ({ store, until }: Tab, seed: string): Promise<void> =>
   until(() => store.playback.getState().seed === seed);
 const noticeOf = ({ store }: Tab, key: string) => store.notices.getState().notices.find((notice) => notice.key === key);
 
-test('slides are in the downloaded session and survive a reload', async () => {
+async function backedUpSlides(tab: Tab): Promise<unknown> {
+  await tab.until(() => noticeOf(tab, 'slides-kept') !== undefined);
+  const { saved } = tab.store.session;
+  return ((await saved.peek((await saved.list())[0]!.id)) as SessionFile).bookmarks;
+}
+
+test('slides are in the downloaded session, and reach another browser through the server', async () => {
   const { store } = await visit(teacher);
   store.deck.add(slide);
   expect((await store.session.signed()).bookmarks).toEqual([slide]);
+  await serverDeck().toMatchObject({ slides: [slide] });
+  localStorage.setItem(BROWSER_COPY, '[]');
   expect((await visit(teacher)).store.deck.slides).toEqual([slide]);
+});
+
+test("the browser's slides go to a server that has none", async () => {
+  localStorage.setItem(BROWSER_COPY, JSON.stringify([slide]));
+  await visit(teacher);
+  await serverDeck().toMatchObject({ slides: [slide] });
+});
+
+test("the browser's slides are backed up if the server has others", async () => {
+  localStorage.setItem(BROWSER_COPY, JSON.stringify([slide]));
+  await control('PUT', 'deck', { slides: [otherSlide] });
+  const tab = await visit(teacher);
+  expect([await backedUpSlides(tab), tab.store.deck.slides]).toEqual([[slide], [otherSlide]]);
+});
+
+test("a deck that was lent to the class gives way to the teacher's own", async () => {
+  localStorage.setItem(BROWSER_COPY, JSON.stringify([slide]));
+  markLent(textOf([otherSlide]));
+  await control('PUT', 'deck', { slides: [otherSlide] });
+  expect((await visit(teacher)).store.deck.slides).toEqual([slide]);
+  await serverDeck().toMatchObject({ slides: [slide] });
 });
 
 test("slides that another tab stored are backed up before they're overwritten", async () => {
   const [one, other] = [await visit(teacher), await visit(teacher)];
   one.store.deck.add(slide);
-  other.store.deck.add({ atUs: 0, name: 'Another talk' });
-  await other.until(() => noticeOf(other, 'slides-kept') !== undefined);
-  const { saved } = other.store.session;
-  expect(await saved.peek((await saved.list())[0]!.id)).toMatchObject({ bookmarks: [slide] });
+  other.store.deck.add(otherSlide);
+  expect(await backedUpSlides(other)).toEqual([slide]);
+});
+
+test("a viewer's own slides stay in their browser, and the presenter's position goes to the server", async () => {
+  const { store } = await visit(teacher);
+  store.deck.add(otherSlide);
+  await store.deck.show(0);
+  await serverDeck().toMatchObject({ slides: [otherSlide], at: 0 });
+  const viewer = await visit({});
+  viewer.store.deck.add(slide);
+  store.deck.leave();
+  await serverDeck().toMatchObject({ slides: [otherSlide], at: -1 });
+  expect(viewer.store.deck.slides).toContainEqual(slide);
 });
 
 test('a session file brings its slides, and the replaced cluster and slides can be brought back', async () => {

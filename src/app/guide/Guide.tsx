@@ -2,7 +2,7 @@ import { useLayoutEffect } from 'react';
 import { useStore } from 'zustand';
 import { stormDayOf } from '../../protocol/index.ts';
 import { loadHomeworkTexts } from '../i18n/index.ts';
-import { store } from '../state/index.ts';
+import { pageState, store } from '../state/index.ts';
 import { lazy } from '../ui/lazy.tsx';
 import { requestFocus } from '../ui/pending-focus.ts';
 import { ObjectNamesContext } from './document/ObjectNames.tsx';
@@ -18,6 +18,7 @@ const Homework = lazy(() =>
 );
 const Story = lazy(() => import('./story/Story.tsx').then((module) => module.Story));
 const Slide = lazy(() => import('./slides/Slide.tsx').then((module) => module.Slide));
+const FollowedSlide = lazy(() => import('../classroom/FollowedSlide.tsx').then((module) => module.FollowedSlide));
 const Storm = lazy(() => import('./storm/Storm.tsx').then((module) => module.Storm));
 
 export interface GuideProps extends StatusProps {
@@ -35,7 +36,9 @@ export function Guide(props: GuideProps) {
   );
   useLayoutEffect(() => void (lesson !== null && requestFocus()), [lesson]);
   const isReplay = lesson?.startsWith('hand-in:') === true;
-  const idle = slide ? <Slide presenting={presenting} /> : isStorm ? <Storm {...props} /> : <Status {...props} />;
+  const follows = useStore(pageState, ({ followsSlide }) => followsSlide);
+  const Idle = follows ? FollowedSlide : isStorm ? Storm : Status;
+  const idle = slide ? <Slide presenting={presenting} /> : <Idle {...props} />;
   return (
     <div className={presenting ? 'guide guide--large' : 'guide'}>
       {lesson?.startsWith('own:') && <BackToEditor lesson={lesson} />}

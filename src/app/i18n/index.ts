@@ -1,6 +1,7 @@
 export { formatDuration, formatNumber, formatSpan, formatVirtual } from './clock.ts';
 export {
   changeLanguage,
+  loadClassroomTexts,
   loadEditorTexts,
   loadHomeworkTexts,
   loadTerminalDialogTexts,

@@ -2,6 +2,7 @@ import i18next, { type TFunction } from 'i18next';
 import { useSyncExternalStore } from 'react';
 import type * as homework from './en/homework.ts';
 import type * as initial from './en/index.ts';
+import type * as classroom from './en/classroom.ts';
 import type * as lazy from './en/lazy.ts';
 import type * as editor from './en/lesson-editor.ts';
 import type * as terminalDialogs from './en/terminal-dialogs.ts';
@@ -9,7 +10,12 @@ import { withParticles } from './particles.ts';
 import type { Translation } from './translation.ts';
 
 export type Language = 'en' | 'ko';
-type Resources = typeof initial & typeof lazy & typeof editor & typeof homework & typeof terminalDialogs;
+type Resources = typeof initial &
+  typeof classroom &
+  typeof lazy &
+  typeof editor &
+  typeof homework &
+  typeof terminalDialogs;
 export type Namespace = keyof Resources;
 export type Translate<N extends Namespace> = TFunction<N>;
 
@@ -27,6 +33,7 @@ interface Texts<N extends Namespace> {
 
 interface Bundles {
   initial(): Promise<Translation<typeof initial>>;
+  classroom(): Promise<Translation<typeof classroom>>;
   lazy(): Promise<Translation<typeof lazy>>;
   homework(): Promise<Translation<typeof homework>>;
   editor(): Promise<Translation<typeof editor>>;
@@ -37,6 +44,7 @@ interface Bundles {
 const bundles: Record<Language, Bundles> = {
   en: {
     initial: () => import('./en/index.ts'),
+    classroom: () => import('./en/classroom.ts'),
     lazy: () => import('./en/lazy.ts'),
     homework: () => import('./en/homework.ts'),
     editor: () => import('./en/lesson-editor.ts'),
@@ -44,6 +52,7 @@ const bundles: Record<Language, Bundles> = {
   },
   ko: {
     initial: () => import('./ko/index.ts'),
+    classroom: () => import('./ko/classroom.ts'),
     lazy: () => import('./ko/lazy.ts'),
     homework: () => import('./ko/homework.ts'),
     editor: () => import('./ko/lesson-editor.ts'),
@@ -106,6 +115,12 @@ export async function loadTexts(language: Language = requested): Promise<void> {
 export async function loadHomeworkTexts(): Promise<void> {
   needed.add('homework');
   await load(requested, 'homework');
+}
+
+/** Loads the `classroom` namespace, which only a page from `kubeglass serve` needs. */
+export async function loadClassroomTexts(): Promise<void> {
+  needed.add('classroom');
+  await load(requested, 'classroom');
 }
 
 /** Loads the `lessonEditor` namespace. It isn't in `lazy.ts`, because every visit downloads that and few need this. */

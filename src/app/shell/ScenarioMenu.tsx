@@ -2,7 +2,7 @@ import { useStore } from 'zustand';
 import { useTexts } from '../i18n/index.ts';
 import type { PageActions } from './palette/choice.ts';
 import { freshSession } from '../state/session/index.ts';
-import { KUBERNETES_VERSION, store } from '../state/index.ts';
+import { KUBERNETES_VERSION, store, useLocked } from '../state/index.ts';
 import { useClusterName } from './cluster-editor/cluster-name.ts';
 import { presetIds } from './cluster-editor/presets.ts';
 import { randomSeed, startPreset } from './cluster-editor/start-preset.ts';
@@ -16,7 +16,7 @@ export function ScenarioMenu({ actions }: { readonly actions: PageActions }) {
   const seed = useStore(store().playback, (state) => state.seed);
   const name = useClusterName()(topology?.name ?? '');
   const items: MenuItem[] = [
-    { kind: 'label', id: 'begin', label: t('startWith') },
+    { kind: 'label', id: 'begin', label: t(useLocked() ? 'startPrivately' : 'startWith') },
     { id: 'shop', label: tTopology('presets.shop'), onSelect: () => startPreset('shop') },
     ...presetIds.map((id) => ({ id, label: tTopology(`presets.${id}`), onSelect: () => startPreset(id) })),
     { kind: 'separator', id: 'own' },

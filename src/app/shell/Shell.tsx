@@ -44,6 +44,7 @@ const FilesDialog = lazy(() =>
 const HomeworkDialog = lazy(() =>
   Promise.all([import('./homework/HomeworkDialog.tsx'), loadHomeworkTexts()]).then(([module]) => module.HomeworkDialog),
 );
+const Classroom = lazy(() => import('../classroom/Classroom.tsx').then((module) => module.Classroom));
 const ClassCode = lazy(() => import('./share/ClassCode.tsx').then((module) => module.ClassCode));
 
 /** The code for notices is large, so it loads after the first frame, unless a notice is already waiting. */
@@ -58,7 +59,7 @@ const embed = embedIn(location.search);
 /** The page's frame: the top bar, the side column, the main view and the time bar. */
 export function Shell() {
   const { t } = useTexts('shell');
-  const { dialog, presenting, maximized } = useStore(pageState);
+  const { dialog, presenting, maximized, hasClass } = useStore(pageState);
   const screen = useScreen();
   const panes = usePanes(screen);
   const actions = usePageActions();
@@ -90,6 +91,7 @@ export function Shell() {
         {t('asText')}
       </button>
       <TopBar actions={actions} isRailShown={panes.includes('rail')} />
+      {hasClass && <Classroom />}
       <Column panes={panes} screen={screen} />
       <MainView isNarrow={screen.isNarrow} />
       <footer className="time-bar">
@@ -123,13 +125,15 @@ function OpenDialog({ dialog, actions, isNarrow }: OpenDialogProps) {
     case 'palette':
       return <Palette actions={actions} onClose={closeDialog} />;
     case 'classCode':
-      return <ClassCode onClose={closeDialog} />;
+      // In a class, Classroom shows the join code instead.
+      return pageState.getState().hasClass ? null : <ClassCode onClose={closeDialog} />;
     case 'lessonEditor':
       return <LessonEditor narrow={isNarrow} onClose={closeDialog} />;
     case 'files':
       return <FilesDialog />;
     case 'homework':
       return <HomeworkDialog />;
+    case 'class':
     case null:
       return null;
   }

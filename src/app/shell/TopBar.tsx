@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import { useTexts } from '../i18n/index.ts';
 import type { PageActions } from './palette/choice.ts';
-import { KUBERNETES_VERSION, store, type Theme } from '../state/index.ts';
+import { KUBERNETES_VERSION, store, useLocked, type Theme } from '../state/index.ts';
 import { ColumnToggle } from './column/ColumnToggle.tsx';
 import { openRail } from './column/panes.ts';
 import { Rail } from './rail/Rail.tsx';
@@ -20,6 +20,7 @@ function otherTheme(theme: Theme): Theme {
 export function TopBar({ actions, isRailShown }: { readonly actions: PageActions; readonly isRailShown: boolean }) {
   const { t } = useTexts('shell');
   const { t: tPalette } = useTexts('palette');
+  const isLocked = useLocked();
   return (
     <header className="top-bar">
       <ColumnToggle />
@@ -44,10 +45,12 @@ export function TopBar({ actions, isRailShown }: { readonly actions: PageActions
           <Icon name="share" />
           <span className="top-bar__word">{t('share')}</span>
         </Button>
-        <Button look="quiet" className="top-bar__wide" title={`${t('present')} (F)`} onClick={actions.present}>
-          <Icon name="present" />
-          <span className="top-bar__word">{t('present')}</span>
-        </Button>
+        {!isLocked && (
+          <Button look="quiet" className="top-bar__wide" title={`${t('present')} (F)`} onClick={actions.present}>
+            <Icon name="present" />
+            <span className="top-bar__word">{t('present')}</span>
+          </Button>
+        )}
         <MoreMenu actions={actions} />
       </div>
     </header>
@@ -99,12 +102,15 @@ function MoreMenu({ actions }: { readonly actions: PageActions }) {
   const { t } = useTexts('shell');
   const { t: tPalette } = useTexts('palette');
   const settings = useStore(store().settings);
-  const items: MenuItem[] = [
-    { id: 'palette', label: tPalette('title'), shortcut: 'Ctrl K', onSelect: actions.palette },
-    { id: 'share', label: t('share'), onSelect: actions.share },
+  const presenterItems: MenuItem[] = [
     { id: 'present', label: t('present'), shortcut: 'F', onSelect: actions.present },
     { id: 'slides', label: t('slides'), onSelect: () => actions.rail('slides') },
     { id: 'notes', label: t('notes'), onSelect: actions.notes },
+  ];
+  const items: MenuItem[] = [
+    { id: 'palette', label: tPalette('title'), shortcut: 'Ctrl K', onSelect: actions.palette },
+    { id: 'share', label: t('share'), onSelect: actions.share },
+    ...(useLocked() ? [] : presenterItems),
     { id: 'cluster', label: t('buildCluster'), onSelect: actions.cluster },
     { id: 'sessions', label: t('sessions'), onSelect: actions.sessions },
     { id: 'text', label: t('asText'), shortcut: 'T', onSelect: actions.text },

@@ -25,7 +25,7 @@ export function usePageKeys(actions: PageActions): void {
   useKeyBindings('page', {
     F5: start,
     '?': actions.keyMap,
-    f: actions.present,
+    f: () => !store().playback.getState().isLocked && void actions.present(),
     t: actions.text,
     '`': () => store().offerLine(),
     ' ': (event) => isReady() && !isPressedIn(event, TAKES_SPACE) && void store().replay.toggle(),

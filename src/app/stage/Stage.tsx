@@ -4,7 +4,7 @@ import { useMemo, useRef, useState, type DOMAttributes, type MouseEvent, type Po
 import { useStore } from 'zustand';
 import { useTexts } from '../i18n/index.ts';
 import { useAppStore } from '../registry/components/use-app-store.ts';
-import { store, voidsStorm } from '../state/index.ts';
+import { store, useLocked, voidsStorm } from '../state/index.ts';
 import { AMONG_NODES, mostZoom } from './large-cluster/levels.ts';
 import { useLargeCluster } from './large-cluster/useLargeCluster.ts';
 import { classNames } from './class-names.ts';
@@ -111,6 +111,7 @@ function Graph({ routes, viewport, watching }: SizedProps & { readonly routes: R
     () => ({ readOnly: watching, grabPod: watching ? () => undefined : grabPod }),
     [grabPod, watching],
   );
+  const isLocked = useLocked();
   const drag = useNodeDrag(graph);
   const { draggedItem: taken, take } = useDraggedNodes(drag.tray);
   const over = drag.over || taken?.over === true;
@@ -145,7 +146,7 @@ function Graph({ routes, viewport, watching }: SizedProps & { readonly routes: R
           onNodeDragStop={drag.stop}
           onMove={fit.onMove}
           panOnScroll={fit.overflows && !large}
-          nodesDraggable={!watching && !fingers}
+          nodesDraggable={!watching && !fingers && !isLocked}
           noPanClassName={fingers ? 'nopan-by-finger' : 'nopan'}
           maxZoom={layout.grid ? mostZoom(layout.grid.pitch.width) : 3}
           {...flowOptions}

@@ -108,5 +108,7 @@ export async function goToCluster(store: Store, cluster: SlideCluster): Promise<
   const isSameSession = hasSameStart(store.deck.cluster(), cluster);
   const open = store.session.isServed ? await openCluster(store) : store.deck.cluster();
   if (!isSameSession) return switchCluster(store, open, cluster);
-  return continues(open.commands, cluster) || switchBranch(store, cluster);
+  if (continues(open.commands, cluster)) return true;
+  // Switching a class's cluster to another branch would discard the students' work.
+  return store.isInClass ? switchCluster(store, open, cluster) : switchBranch(store, cluster);
 }

@@ -58,6 +58,8 @@ export class Futures {
 
   /** If the playhead is in the past, starts a new branch there and runs its clock. Call this before a command. */
   async forkHere(): Promise<void> {
+    // In a class, a new branch would discard the students' work, so the command runs in the present.
+    if (this.store.isInClass) this.store.toPresent();
     const { session, playback } = this.store;
     const { playheadUs } = playback.getState();
     playback.setState({ undone: [] });
@@ -96,6 +98,7 @@ export class Futures {
 
   /** Undoes the last command by forking just before it. The branch with the command stays as a ghost lane. */
   async undo(): Promise<void> {
+    if (this.store.isForTeacher('history')) return;
     const { session, playback } = this.store;
     const { commands } = await session.whole();
     const index = commands.findLastIndex(isDone);

@@ -10,13 +10,27 @@ export type Pane = 'guide' | 'rail' | 'inspector' | 'drawer';
 export interface PageState {
   readonly mode: Mode;
   readonly dialog:
-    'keys' | 'share' | 'palette' | 'topology' | 'sessions' | 'classCode' | 'lessonEditor' | 'files' | 'homework' | null;
+    | 'keys'
+    | 'share'
+    | 'palette'
+    | 'topology'
+    | 'sessions'
+    | 'classCode'
+    | 'lessonEditor'
+    | 'files'
+    | 'homework'
+    | 'class'
+    | null;
   /** What the `files` dialog copies to the terminal's home directory. */
   readonly droppedFiles: readonly (File | FileSystemEntry)[] | null;
   /** Any mode can be presented. */
   readonly presenting: boolean;
   /** The ID of the open lesson, or null. */
   readonly lesson: string | null;
+  /** Whether the server runs a class. */
+  readonly hasClass: boolean;
+  /** Whether the guide shows the slide that someone else is presenting through the server. */
+  readonly followsSlide: boolean;
   /** All panes, open or not, starting with the one that was asked for last. */
   readonly paneOrder: readonly Pane[];
   /** The pane that is expanded to the full height. */
@@ -29,6 +43,8 @@ export const pageState = createStore<PageState>()(() => ({
   droppedFiles: null,
   presenting: false,
   lesson: null,
+  hasClass: false,
+  followsSlide: false,
   paneOrder: ['drawer', 'rail', 'inspector', 'guide'],
   maximized: null,
 }));

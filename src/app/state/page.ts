@@ -19,3 +19,13 @@ export function store(): Store {
  */
 export const isStill = (): boolean =>
   store().settings.getState().motion === 'reduced' || matchMedia('(prefers-reduced-motion: reduce)').matches;
+
+/** The namespace of commands that don't name one. In a class's shared cluster, it is the student's own. */
+export function currentNamespace(): string {
+  const view = page?.options.feed?.getState().class;
+  return view?.role === 'student' && page!.session.isServed ? view.student.id : 'default';
+}
+
+/** kubectl's ` -n NAME` flag, or '' if the command doesn't need it. */
+export const namespaceFlag = (namespace: string): string =>
+  namespace === '' || namespace === currentNamespace() ? '' : ` -n ${namespace}`;

@@ -39,6 +39,8 @@ export interface PlaybackState {
   readonly topology: Topology | null;
   /** Whether the first frame has arrived. */
   readonly ready: boolean;
+  /** Whether a student is viewing a class's shared cluster, where the teacher controls the clock, faults and history. */
+  readonly isLocked: boolean;
   /** The last fixed speed that the user chose. It is kept here because a paused clock reports speed 0. */
   readonly fixedSpeed: number;
 }
@@ -63,6 +65,7 @@ const initial: PlaybackState = {
   seed: '',
   topology: null,
   ready: false,
+  isLocked: false,
   fixedSpeed: 1,
 };
 

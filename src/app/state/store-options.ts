@@ -1,5 +1,6 @@
 import type { SessionFile } from '../../protocol/index.ts';
 import type { PageSurroundings } from './session/index.ts';
+import type { ServerFeed } from './server-feed.ts';
 import type { Store } from './store.ts';
 import type { Settings, KeyValueStorage } from './settings.ts';
 
@@ -19,6 +20,8 @@ export interface StoreOptions extends PageSurroundings {
   readonly openWorker?: () => Worker;
   /** The page is a stage inside another site's page. It doesn't save sessions or the position in a lesson. */
   readonly embedded?: boolean;
+  /** The class and the slides of the server that `attach` connects to. */
+  readonly feed?: ServerFeed | undefined;
   /** The main store, if this one shows a branch for comparison. */
   readonly beside?: Store;
 }

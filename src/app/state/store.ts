@@ -30,6 +30,7 @@ import { createHighlight } from './highlight.ts';
 import { Looks } from './looks.ts';
 import { Marks } from './marks.ts';
 import { createNotices, type Notice } from './notices.ts';
+import { notifyIfPaused } from './paused-notice.ts';
 import { createPlayback } from './playback.ts';
 import { Replay } from './replay.ts';
 import { createSelection, type SelectionStore } from './selection.ts';
@@ -43,8 +44,6 @@ import { StoryPlayer } from './story-player.ts';
 import { createTrail } from './trail.ts';
 import { World } from './world.ts';
 
-/** If a command is pending for this long in real time while the clock is paused, it needs the clock to run. */
-const PATIENCE_MS = 350;
 /** Limit for bookmarks that the simulation creates. The newest are kept. */
 const MAX_BOOKMARKS = 1_000;
 
@@ -128,7 +127,8 @@ export class Store {
 
   /** Runs a command and shows a notice with its command line (`code`) and any error. */
   async actAndNotify(command: SimulationCommand, code: string): Promise<CommandResult | undefined> {
-    const waiting = this.notifyIfPaused(code);
+    if (command.type === 'fault' && this.isForTeacher('faults')) return undefined;
+    const waiting = notifyIfPaused(this, code);
     try {
       const result = await this.act(command);
       if (result.exitCode === 0) this.tell({ tone: 'done', key: 'done', params: {}, code });
@@ -148,21 +148,6 @@ export class Store {
     } finally {
       waiting.over();
     }
-  }
-
-  /** Commands complete in virtual time. If the clock is paused, this shows a notice until `over` is called. */
-  private notifyIfPaused(code: string): { over(): void } {
-    let told: number | undefined;
-    const timer = setTimeout(() => {
-      if (this.playback.getState().clock.paused)
-        told = this.notices.getState().tell({ tone: 'info', key: 'paused', params: {}, code, plays: true });
-    }, PATIENCE_MS);
-    return {
-      over: () => {
-        clearTimeout(timer);
-        if (told !== undefined) this.notices.getState().dismiss(told);
-      },
-    };
   }
 
   /** Sends input to the terminal. The output goes to the transcript. */
@@ -196,8 +181,21 @@ export class Store {
     this.notices.getState().tell(notice);
   }
 
+  /** Whether the page shows a class's shared cluster. */
+  get isInClass(): boolean {
+    return this.session.isServed && this.options.feed?.getState().class !== undefined;
+  }
+
+  /** Whether only the teacher may use this control. If so, tells the student. */
+  isForTeacher(control: 'clock' | 'faults' | 'history'): boolean {
+    const { isLocked } = this.playback.getState();
+    if (isLocked) this.tell({ tone: 'info', key: `teacher.${control}`, params: {} });
+    return isLocked;
+  }
+
   /** Controls the clock. Any command that advances time returns to the present first. */
   clock(command: ClockCommand): void {
+    if (this.isForTeacher('clock')) return;
     this.skipping = undefined;
     if (command.type === 'pause') this.pausedToLook = false;
     else if (command.type !== 'speed') this.toPresent();
@@ -247,6 +245,7 @@ export class Store {
 
   /** Skips to the end of `wait` or the next upcoming wait and shows a notice. Without one, goes to the next event. */
   skip(wait?: readonly [number, string, string]): void {
+    if (this.isForTeacher('clock')) return;
     const { upcoming, nowUs, clock } = this.playback.getState();
     const next = wait ?? upcoming[0];
     if (!next) return this.clock({ type: 'next' });
@@ -281,6 +280,7 @@ export class Store {
       nowUs: atUs,
       earliestUs: Math.max(this.world.earliestUs, this.largeCluster.earliestUs),
       playheadUs: null,
+      isLocked: this.session.isServed && this.session.isStudent,
       progress: null,
       upcoming: [],
       bookmarks: keepsPast ? state.bookmarks.filter((bookmark) => bookmark.atUs <= atUs) : [],

@@ -35,13 +35,16 @@ export function Slide({ presenting }: { readonly presenting: boolean }) {
   if (!slide || !visible) return null;
   const isLast = at === total - 1 && open && ran >= commandsOn(slide).length;
   const leave = (): void => deck.leave();
+  const showsVotes = open && !isPrediction(slides, at);
   const { title, blocks } = slideContent(visible, language, {
     run: (block) => void deck.load().then((player) => player.inTurn(() => pressButton(store(), block))),
     // Votes would sway those who haven't answered yet.
-    votes: open && !isPrediction(slides, at) ? votes : undefined,
+    votes: showsVotes ? votes : undefined,
     revealedVotes,
   });
   const ending = compact<Block>(
+    votes &&
+      !showsVotes && { kind: 'note', text: tGuide('votes', { count: votes.reduce((sum, one) => sum + one, 0) }) },
     isLast && !presenting && { kind: 'actions', actions: [{ label: t('explore'), run: leave }] },
   );
   const document: GuideDocument = {

@@ -3,7 +3,7 @@ import { FIRST_LESSON, TOUR } from '../../../lessons/index.ts';
 import { givenBefore } from '../../../protocol/index.ts';
 import { formatDuration, translate, useLanguage, type Language } from '../../i18n/index.ts';
 import { watchFrom } from '../../stage/failures/watch-from.ts';
-import { store, type StoryRef, canComparePlatforms } from '../../state/index.ts';
+import { store, useLocked, type StoryRef, canComparePlatforms } from '../../state/index.ts';
 import { DocumentView } from '../document/DocumentView.tsx';
 import { compact, paragraphs, type Action, type Block, type GuideDocument } from '../document/model.ts';
 import type { StatusFacts, Wait } from './facts.ts';
@@ -31,6 +31,7 @@ export function Status(props: StatusProps) {
   const t = translate('status', language);
   const facts = useFacts(props.exploring);
   const tourSeen = useStore(store().settings, (settings) => settings.tourSeen);
+  const isLocked = useLocked();
   const headline = headlineOf(facts, language);
   const { topic, eyebrow, title, text } = headline;
   const { recovery, wait } = facts;
@@ -53,7 +54,7 @@ export function Status(props: StatusProps) {
     step: { id: isFailure ? `${eyebrow} ${recovery?.stage}` : 'status', title, blocks },
     next: ending
       ? { label: t('ending.firstLesson'), run: () => props.onLesson(FIRST_LESSON) }
-      : skipAction(wait, language),
+      : skipAction(isLocked ? undefined : wait, language),
   };
   return <DocumentView document={document} />;
 }
@@ -87,9 +88,10 @@ function endingActions(recovery: Recovery, props: StatusProps, language: Languag
   const t = translate('status', language);
   const { node, cause, startUs, evicted, failedRequests } = recovery;
   const { storyPlayer, session } = store();
+  const canPowerOn = (cause === 'off' || cause === 'shutdown') && !store().playback.getState().isLocked;
   const canRetry = !!failedRequests && !session.isServed;
   return compact<Action>(
-    (cause === 'off' || cause === 'shutdown') && { label: t('ending.powerOn', { node }), run: fault('power-on', node) },
+    canPowerOn && { label: t('ending.powerOn', { node }), run: fault('power-on', node) },
     { label: t('ending.replay'), run: () => watchFrom(startUs) },
     evicted > 0 && { label: t('ending.story'), run: () => storyPlayer.begin({ id: 'loss', about: `nodes/${node}` }) },
     canRetry && { label: t('ending.retry'), run: () => void retryFrom(startUs, failedRequests) },

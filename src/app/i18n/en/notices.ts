@@ -112,7 +112,14 @@ export const notices = {
   'opened-privately':
     'This is a separate cluster in your browser. The shared cluster is unchanged; reload the page to return to it.',
   'slides-not-saved': 'This browser couldn’t save your slides. To keep them, download the session under Share.',
+  'slides-not-sent': 'The server didn’t save your slides ({{message}}). They’re still in this browser.',
   'shared-kept': 'You replaced the shared cluster for everyone. The previous one is saved in Sessions.',
+  teacher: {
+    clock: 'Your teacher controls the clock.',
+    paused: 'This takes effect when your teacher starts the clock.',
+    faults: 'Only your teacher can inject faults in the shared cluster.',
+    history: 'Only your teacher can undo in the shared cluster.',
+  },
   'read-only': 'You have view-only access: you can inspect this cluster but not change it.',
   newer: 'A new version of Kubeglass is available. Reload at any time: your session is kept.',
   copied: 'Copied',

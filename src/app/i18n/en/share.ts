@@ -27,6 +27,7 @@ export const share = {
     seeWarning: 'This session contains Secrets. See the warning above.',
   },
   classHint: 'Everyone who opens this gets their own copy of the cluster, as it is now.',
+  teacherOnly: 'Only your teacher can share this session, because it contains everyone’s commands.',
   onlyHere:
     "Phones can't open this page, because its address only works on this computer. Host it where your audience can reach it, or run kubeglass --host 0.0.0.0 --token WORD.",
   poll: {
@@ -34,7 +35,7 @@ export const share = {
     open: 'Preview the phone view',
     tooLong: 'This question is too long for a QR code. Shorten it, or click here to open it.',
     hint: 'Scan the code, choose an answer and hold up your phone to show its letter and color.',
-    scan: 'Scan and choose. The answers are counted above.',
+    scan: 'Scan the code and choose an answer.',
     answers_one: '{{count}} answer',
     answers_other: '{{count}} answers',
     counted: 'Your answer was counted. Watch the main screen.',

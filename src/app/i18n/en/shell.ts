@@ -23,6 +23,7 @@ export const shell = {
   download: 'Download',
   reload: 'Reload',
   newSession: 'Restart this cluster',
+  startPrivately: 'Start a private cluster in this browser',
   startWith: 'Start from',
   buildCluster: 'Build a cluster …',
   sessions: 'Sessions …',

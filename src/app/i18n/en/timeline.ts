@@ -24,6 +24,8 @@ export const timeline = {
   before: 'Before {{time}}',
   beforeText:
     'This page keeps the latest {{megabytes}} MB of history, which starts at {{time}}. To see an earlier time, replay the session from its log. The present is kept as another future that you can return to.',
+  teacherControls: 'Your teacher controls the clock',
+  teacherPaused: 'Your teacher paused the clock',
   beforeServed:
     "This page keeps the latest {{megabytes}} MB of history, which starts at {{time}}. This cluster is shared, so it can't be replayed.",
   replayMoment: 'Moment',

@@ -26,6 +26,7 @@ export const shell: Translation<typeof english> = {
   download: '내려받기',
   reload: '새로 고침',
   newSession: '이 클러스터 다시 시작',
+  startPrivately: '이 브라우저에서 개인 클러스터 시작',
   startWith: '시작 구성',
   buildCluster: '클러스터 만들기 …',
   sessions: '세션 …',

@@ -27,6 +27,8 @@ export const timeline: Translation<typeof english> = {
   before: '{{time}} 이전',
   beforeText:
     '이 페이지는 최근 기록을 {{megabytes}} MB까지 보관하며, 현재 {{time}}부터 남아 있습니다. 그 이전을 보려면 세션을 처음부터 재현하세요. 현재 상태는 다른 미래로 남아 언제든 돌아올 수 있습니다.',
+  teacherControls: '시계는 강사가 제어합니다',
+  teacherPaused: '강사가 시계를 멈췄습니다',
   beforeServed:
     '이 페이지는 최근 기록을 {{megabytes}} MB까지 보관하며, 현재 {{time}}부터 남아 있습니다. 공유 클러스터이므로 재현할 수 없습니다.',
   replayMoment: '시점',

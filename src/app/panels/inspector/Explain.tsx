@@ -3,7 +3,7 @@ import type { SimulationCommand } from '../../../protocol/index.ts';
 import { componentOf } from '../../registry/components/index.ts';
 import { Glossed } from '../../guide/glossary/Glossed.tsx';
 import { messagesOf, useLanguage, useTexts } from '../../i18n/index.ts';
-import { store, splitObjectKey, type Target, voidsStorm } from '../../state/index.ts';
+import { namespaceFlag, store, splitObjectKey, type Target, voidsStorm } from '../../state/index.ts';
 import { Button } from '../../ui/index.ts';
 import { useNow } from './useNow.ts';
 
@@ -92,7 +92,7 @@ function useTaskRunner({ kind, key }: Target): Deed | undefined {
   if (resource === 'nodes' && powered === true) return fault('unplug', 'power-off', name);
   if (resource === 'nodes' && powered === false && canPowerOn) return fault('plug', 'power-on', name);
   if (resource !== 'pods' || !world.object(key)) return undefined;
-  const line = `kubectl delete pod ${name}${namespace === 'default' ? '' : ` -n ${namespace}`} --wait=false`;
+  const line = `kubectl delete pod ${name}${namespaceFlag(namespace)} --wait=false`;
   return { word: 'delete', command: { type: 'kubectl', line }, code: line };
 }
 

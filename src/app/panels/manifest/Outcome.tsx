@@ -1,7 +1,8 @@
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { store } from '../../state/index.ts';
-import { Button, copyText, Icon, IconButton } from '../../ui/index.ts';
+import { copyText, Icon, IconButton } from '../../ui/index.ts';
+import { PlayButton } from '../PlayButton.tsx';
 import { ErrorDetails, NamespaceOffer, useErrorSummary } from '../ErrorSummary.tsx';
 import type { PlacedProblem } from './locate.ts';
 import type { Shown } from './useManifest.ts';
@@ -105,10 +106,7 @@ function Waiting() {
   return (
     <div className="manifest__paused" role="status">
       <p>{t('manifest.paused')}</p>
-      <Button look="primary" onClick={() => store().clock({ type: 'play' })}>
-        <Icon name="play" size={14} />
-        {t('manifest.play')}
-      </Button>
+      <PlayButton label={t('manifest.play')} />
     </div>
   );
 }

@@ -3,7 +3,8 @@ import { useStore } from 'zustand';
 import { BROWSER, type OutputRecord, type VisitResult } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { isPast, pageState, setPage, store } from '../../state/index.ts';
-import { Button, Icon, IconButton } from '../../ui/index.ts';
+import { Icon, IconButton } from '../../ui/index.ts';
+import { PlayButton } from '../PlayButton.tsx';
 import { openInBrowser } from './browse.ts';
 import { FollowRequest } from './FollowRequest.tsx';
 import { isHtml, pageDocument } from './page-document.ts';
@@ -118,12 +119,7 @@ function Loading() {
   return (
     <div className="browser__message" role="status">
       <p>{t(isPaused ? 'paused' : 'loading')}</p>
-      {isPaused && (
-        <Button look="primary" onClick={() => store().clock({ type: 'play' })}>
-          <Icon name="play" size={14} />
-          {t('resume')}
-        </Button>
-      )}
+      {isPaused && <PlayButton label={t('resume')} />}
     </div>
   );
 }

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
-import { isReady, splitObjectKey, store } from '../../state/index.ts';
+import { namespaceFlag, isReady, splitObjectKey, store } from '../../state/index.ts';
 import { Button } from '../../ui/index.ts';
 import { forwardAndOpen, openInBrowser } from './browse.ts';
 import './tabs.css';
@@ -38,7 +38,7 @@ export function OpenService({ objectKey }: { readonly objectKey: string }) {
   if (!address && !spec?.selector) return null;
   const { namespace, name } = splitObjectKey(objectKey);
   const scheme = first.port === 443 ? 'https' : 'http';
-  const command = `kubectl port-forward${namespace === 'default' ? '' : ` -n ${namespace}`} svc/${name} :${first.port}`;
+  const command = `kubectl port-forward${namespaceFlag(namespace)} svc/${name} :${first.port}`;
   const open = (): void =>
     address ? openInBrowser(`${scheme}://${address}`) : setFull(!forwardAndOpen(command, scheme));
   return (

@@ -3,7 +3,8 @@ import { useStore } from 'zustand';
 import { useBareStep } from '../../registry/components/use-bare-step.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { store, isPast, TERMINAL } from '../../state/index.ts';
-import { Button, Icon } from '../../ui/index.ts';
+import { Button } from '../../ui/index.ts';
+import { PlayButton } from '../PlayButton.tsx';
 import { completeFocusRequest } from '../../ui/pending-focus.ts';
 import { VersionNotes } from '../versions/VersionNotes.tsx';
 import { Emulator } from './emulator.ts';
@@ -150,15 +151,12 @@ function Hints({ fresh, busy }: { readonly fresh: boolean; readonly busy: boolea
   const past = useStore(store().playback, isPast);
   const bare = useBareStep();
   const learns = useStore(store().lesson, ({ id }) => id !== '');
-  if (past) return <p className="terminal__hint">{t('past')}</p>;
+  if (past) return <p className="terminal__hint">{t(store().isInClass ? 'pastInClass' : 'past')}</p>;
   if (busy && paused) {
     return (
       <div className="terminal__hint terminal__hint--paused" role="status">
         <span>{t('paused')}</span>
-        <Button look="primary" onClick={() => store().clock({ type: 'play' })}>
-          <Icon name="play" size={14} />
-          {t('play')}
-        </Button>
+        <PlayButton label={t('play')} />
       </div>
     );
   }

@@ -1,5 +1,5 @@
 import type { ILink, ILinkProvider, Terminal } from '@xterm/xterm';
-import { store } from '../../state/index.ts';
+import { currentNamespace, store } from '../../state/index.ts';
 
 /** The resources to search for a name, most likely first. `web` can be both a Deployment and a Service. */
 const resources = [
@@ -37,7 +37,7 @@ function objectNamed(word: string): string | undefined {
   for (const resource of likely) {
     for (const key of [
       `${resource}/${name}`,
-      `${resource}/default/${name}`,
+      `${resource}/${currentNamespace()}/${name}`,
       ...namespaces.map((namespace) => `${resource}/${namespace}/${name}`),
     ])
       if (world.get('objects', key)) return key;

@@ -70,7 +70,7 @@ function followRequests(): (() => void)[] {
 }
 
 function useGuideContent(isEditingSlides: boolean): PaneFacts['guide'] {
-  const hasLesson = useStore(pageState, ({ lesson }) => lesson !== null);
+  const hasLesson = useStore(pageState, ({ lesson, followsSlide }) => lesson !== null || followsSlide);
   const hasStory = useStore(store().storyPlayer.state, ({ story }) => story !== null);
   const hasSlide = useSlide() !== undefined && !isEditingSlides;
   if (hasStory || hasSlide) return 'story';

@@ -6,10 +6,12 @@ import type { Choice, PageActions } from './choice.ts';
 type Translate = ReturnType<typeof useTexts<'palette'>>['t'];
 
 const SPEEDS = [0.1, 1, 10, 100, 1_000] as const;
+const FOR_TEACHER = /^action (present|notes|slides)$/;
 
 /** Returns the page actions that need no target. */
 export function actionChoices(t: Translate, actions: PageActions): Choice[] {
-  return [...timeChoices(t), ...pageChoices(t, actions)];
+  if (!store().playback.getState().isLocked) return [...timeChoices(t), ...pageChoices(t, actions)];
+  return pageChoices(t, actions).filter(({ id }) => !FOR_TEACHER.test(id));
 }
 
 function timeChoices(t: Translate): Choice[] {

@@ -11,14 +11,19 @@ import {
   type FaultAction,
   type FaultTool,
 } from '../../registry/faults/index.ts';
-import { store } from '../../state/index.ts';
+import { store, useLocked } from '../../state/index.ts';
 import { Button, Icon } from '../../ui/index.ts';
+import { lazy } from '../../ui/lazy.tsx';
 import { DragPreview } from './DragPreview.tsx';
 import type { RailPanelProps } from './Rail.tsx';
 import { targetsAt, useDragOnto, type Judgement } from './useDragOnto.ts';
 
+const PrivateFaults = lazy(() => import('../../classroom/PrivateFaults.tsx').then((module) => module.PrivateFaults));
+
 /** Lists faults. The user drags one onto a target, or selects it and then picks a target with the keyboard. */
-export function BreakPanel({ sheet }: RailPanelProps) {
+export const BreakPanel = (props: RailPanelProps) => (useLocked() ? <PrivateFaults /> : <Faults {...props} />);
+
+function Faults({ sheet }: RailPanelProps) {
   const { t } = useTexts('rail');
   const [aiming, setAiming] = useState<FaultTool | null>(null);
   const { draggedItem, grab, wasDragged } = useDragOnto();

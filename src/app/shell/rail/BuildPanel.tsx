@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
-import { store, voidsStorm } from '../../state/index.ts';
+import { store, useLocked, voidsStorm } from '../../state/index.ts';
 import { copyText, Icon, IconButton } from '../../ui/index.ts';
 import { DragPreview } from './DragPreview.tsx';
 import { iconOf, runBuildAction, buildAction, offeredBuildActions, type BuildActionId } from './build-actions.ts';
@@ -13,6 +13,8 @@ export function BuildPanel({ sheet }: RailPanelProps) {
   const { t } = useTexts('rail');
   const { draggedItem, grab, wasDragged } = useDragOnto();
   const inStorm = useStore(store().playback, voidsStorm('traffic'));
+  const isLocked = useLocked();
+  const { t: tClass } = useTexts('classroom');
   const nothing = (id: BuildActionId): void =>
     store().tell({ tone: 'info', key: id === 'service' ? 'nothing-to-expose' : 'nothing-to-ask', params: {} });
   const put = (id: BuildActionId, at?: Element): void => {
@@ -32,6 +34,7 @@ export function BuildPanel({ sheet }: RailPanelProps) {
   return (
     <>
       <p className="rail__hint">{sheet ? t('buildHintSheet') : t('buildHint')}</p>
+      {isLocked && <p className="rail__hint">{tClass('build')}</p>}
       <ul className="rail__items">
         {offeredBuildActions(inStorm).map((id) => (
           <li key={id} className="rail__row">

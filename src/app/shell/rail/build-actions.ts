@@ -1,6 +1,6 @@
 import { inspectionOf, type SimulationCommand } from '../../../protocol/index.ts';
 import { freeName } from '../../state/free-name.ts';
-import { store, type Target, voidsStorm } from '../../state/index.ts';
+import { currentNamespace, store, type Target, voidsStorm } from '../../state/index.ts';
 import { ownersOf } from '../../stage/pod-view.ts';
 import type { IconName } from '../../ui/index.ts';
 
@@ -20,10 +20,16 @@ const buildActionIds = [
 ] as const;
 export type BuildActionId = (typeof buildActionIds)[number];
 
+/** These change the whole cluster, so a student doesn't get them in the shared one. */
+const FOR_TEACHER: readonly BuildActionId[] = ['node', 'gateway', 'traffic'];
+
 /** The items to offer. `inStorm` leaves out traffic, which would void the storm's result. */
 export const offeredBuildActions = (
   inStorm = voidsStorm('traffic')(store().playback.getState()),
-): readonly BuildActionId[] => buildActionIds.filter((id) => id !== 'traffic' || !inStorm);
+): readonly BuildActionId[] => {
+  const { isLocked } = store().playback.getState();
+  return buildActionIds.filter((id) => !(inStorm && id === 'traffic') && !(isLocked && FOR_TEACHER.includes(id)));
+};
 
 /** A command and its equivalent command line. */
 export interface BuildAction {
@@ -108,25 +114,30 @@ function traffic(at?: Target): BuildAction | undefined {
   const services = names('services').filter(
     (name) =>
       name !== 'kubernetes' &&
-      (world.object(`services/default/${name}`)?.object['spec']?.clusterIP ?? 'None') !== 'None',
+      (world.object(`services/${currentNamespace()}/${name}`)?.object['spec']?.clusterIP ?? 'None') !== 'None',
   );
   const name =
     services.find((one) => selects(one, at)) ??
-    services.find((one) => (asked.get(`default/${one}`) ?? 0) === 0) ??
+    services.find((one) => (asked.get(`${currentNamespace()}/${one}`) ?? 0) === 0) ??
     services[0];
   if (name === undefined) return undefined;
-  const requestsPerSecond = Math.min(MOST_RATE, 2 * (asked.get(`default/${name}`) ?? 0) || FIRST_RATE);
+  const requestsPerSecond = Math.min(MOST_RATE, 2 * (asked.get(`${currentNamespace()}/${name}`) ?? 0) || FIRST_RATE);
   const command = { type: 'traffic', service: name, requestsPerSecond } as const;
   return { command, line: `kubeglass.command(${JSON.stringify(command)})` };
 }
 
-/** Whether the target is this Service in the default namespace, or a pod that it selects. */
+/** Whether the target is this Service in the current namespace, or a pod that it selects. */
 function selects(service: string, at?: Target): boolean {
   if (at?.kind !== 'object') return false;
-  if (at.key === `services/default/${service}`) return true;
-  const labels = at.key.startsWith('pods/default/') ? store().world.object(at.key)?.object.metadata.labels : undefined;
+  if (at.key === `services/${currentNamespace()}/${service}`) return true;
+  const labels = at.key.startsWith(`pods/${currentNamespace()}/`)
+    ? store().world.object(at.key)?.object.metadata.labels
+    : undefined;
   const selector = Object.entries(
-    (store().world.object(`services/default/${service}`)?.object['spec']?.selector ?? {}) as Record<string, string>,
+    (store().world.object(`services/${currentNamespace()}/${service}`)?.object['spec']?.selector ?? {}) as Record<
+      string,
+      string
+    >,
   );
   return labels !== undefined && selector.length > 0 && selector.every(([key, value]) => labels[key] === value);
 }
@@ -154,10 +165,11 @@ spec:
 function networkPolicy(at?: Target): BuildAction {
   const deployments = names('deployments');
   const asked = ratesByService();
-  const name = deploymentOf(at) ?? deployments.find((one) => asked.get(`default/${one}`)) ?? deployments[0];
+  const name =
+    deploymentOf(at) ?? deployments.find((one) => asked.get(`${currentNamespace()}/${one}`)) ?? deployments[0];
   const policy = free('networkpolicies', `access-${name ?? 'all'}`);
-  const labels = store().world.object(`deployments/default/${name}`)?.object['spec']?.selector?.matchLabels as
-    Readonly<Record<string, string>> | undefined;
+  const labels = store().world.object(`deployments/${currentNamespace()}/${name}`)?.object['spec']?.selector
+    ?.matchLabels as Readonly<Record<string, string>> | undefined;
   const manifest = `apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: { name: ${policy} }
@@ -167,7 +179,7 @@ spec:
   - from:
     - podSelector: { matchLabels: { access: 'true' } }
 `;
-  return { ...applied(manifest), shows: `networkpolicies/default/${policy}` };
+  return { ...applied(manifest), shows: `networkpolicies/${currentNamespace()}/${policy}` };
 }
 
 const applied = (manifest: string): BuildAction => ({
@@ -179,7 +191,9 @@ const applied = (manifest: string): BuildAction => ({
 function service(at?: Target): BuildAction | undefined {
   const name =
     deploymentOf(at) ??
-    names('deployments').find((deployment) => store().world.object(`services/default/${deployment}`) === undefined);
+    names('deployments').find(
+      (deployment) => store().world.object(`services/${currentNamespace()}/${deployment}`) === undefined,
+    );
   if (name === undefined) return undefined;
   const free = freeName(new Set(names('services')), name);
   return line(`kubectl expose deployment ${name} --port=80${free === name ? '' : ` --name=${free}`}`);
@@ -198,7 +212,7 @@ function serviceAt(at?: Target): { readonly to: string; readonly port: Port | un
   const services = names('services').filter((name) => name !== 'kubernetes');
   const to = services.find((one) => selects(one, at)) ?? services[0];
   if (to === undefined) return undefined;
-  const [port] = (store().world.object(`services/default/${to}`)?.object['spec']?.ports ?? []) as Port[];
+  const [port] = (store().world.object(`services/${currentNamespace()}/${to}`)?.object['spec']?.ports ?? []) as Port[];
   return { to, port };
 }
 
@@ -209,7 +223,7 @@ function ingress(at?: Target): BuildAction | undefined {
   const name = free('ingresses', to);
   return {
     ...line(`kubectl create ingress ${name} --class=nginx --rule='${name}.example/*=${to}:${port?.port ?? 80}'`),
-    shows: `ingresses/default/${name}`,
+    shows: `ingresses/${currentNamespace()}/${name}`,
   };
 }
 
@@ -266,18 +280,25 @@ spec:
     spec: { containers: [{ name: nginx, image: 'nginx:1.28' }] }
 `;
   const isKnown = store().world.object('customresourcedefinitions/gateways.gateway.networking.k8s.io') !== undefined;
-  return { ...applied(manifest), shows: `httproutes/default/${route}`, ...(isKnown ? {} : { before: GATEWAY_API }) };
+  return {
+    ...applied(manifest),
+    shows: `httproutes/${currentNamespace()}/${route}`,
+    ...(isKnown ? {} : { before: GATEWAY_API }),
+  };
 }
 
 function deploymentOf(at?: Target): string | undefined {
-  const record = at?.kind === 'object' && at.key.startsWith('pods/default/') ? store().world.object(at.key) : undefined;
+  const record =
+    at?.kind === 'object' && at.key.startsWith(`pods/${currentNamespace()}/`)
+      ? store().world.object(at.key)
+      : undefined;
   const [, kind, name] = (record ? ownersOf(record)?.root : undefined)?.split('/') ?? [];
   return kind === 'Deployment' ? name : undefined;
 }
 
-/** Lists object names in the default namespace, where the Build panel creates objects. */
+/** Lists object names in the current namespace, where the Build panel creates objects. */
 function names(resource: string): readonly string[] {
-  const prefix = `${resource}/default/`;
+  const prefix = `${resource}/${currentNamespace()}/`;
   return [...store().world.tables.objects.keys()]
     .filter((key) => key.startsWith(prefix))
     .map((key) => key.slice(prefix.length))

@@ -1,4 +1,5 @@
 import { useTexts } from '../../i18n/index.ts';
+import { useLocked } from '../../state/index.ts';
 import { Button } from '../../ui/index.ts';
 import type { ShareLink } from './share-address.ts';
 
@@ -13,10 +14,11 @@ interface LinkProblemProps {
 /** Says why there is no link. Renders nothing if the link is ready or still loading. */
 export function LinkProblem({ link, onShareSecrets }: LinkProblemProps) {
   const { t } = useTexts('share');
+  const isLocked = useLocked();
   if (link.status === 'too-long' || link.status === 'withheld')
     return (
       <p className="share__warning" role="status">
-        {t(link.status === 'too-long' ? 'tooLong' : 'secrets.withheld')}
+        {t(link.status === 'too-long' ? 'tooLong' : isLocked ? 'teacherOnly' : 'secrets.withheld')}
       </p>
     );
   if (link.status !== 'has-secrets') return null;

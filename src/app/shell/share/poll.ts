@@ -17,6 +17,10 @@ interface Poll {
 const polls = createStore<Readonly<Record<string, Poll>>>()(() => ({}));
 const keyOf = ({ text, choices }: Question): string => JSON.stringify([text, ...choices]);
 
+/** Sets what `useCounts` returns for a question. */
+export const showCounts = (question: Question, id: string, counts: readonly number[]): void =>
+  polls.setState({ [keyOf(question)]: { id, counts } });
+
 export const randomId = (): string =>
   [...crypto.getRandomValues(new Uint8Array(12))].map((byte) => byte.toString(16).padStart(2, '0')).join('');
 
@@ -35,7 +39,7 @@ export async function beginPoll(question: Question, isAsked: () => boolean): Pro
   const key = keyOf(question);
   const id = polls.getState()[key]?.id ?? randomId();
   const take = (answer: Awaited<ReturnType<typeof ask>>): void =>
-    void (answer?.counts && polls.setState({ [key]: { id, counts: answer.counts } }));
+    void (answer?.counts && showCounts(question, id, answer.counts));
   const begun = await ask(id, { choices: question.choices.length });
   if (!begun) return undefined;
   take(begun);

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { formatNumber, formatVirtual, useTexts } from '../../i18n/index.ts';
-import { store, isPast, viewUs } from '../../state/index.ts';
+import { store, isPast, useLocked, viewUs } from '../../state/index.ts';
 import { Icon, IconButton, Select, useThrottled } from '../../ui/index.ts';
 import { paceMeter } from './pace-meter.ts';
 import './timeline.css';
@@ -18,6 +18,7 @@ export function TimeControls() {
   const replaying = useStore(store().replay.playing);
   const runs = past ? replaying : !paused;
   const clock = (type: 'step' | 'next') => () => store().clock({ type });
+  if (useLocked()) return <LockedControls />;
   return (
     <div className="time" role="group" aria-label={t('tempo')}>
       <IconButton label={t('start')} className="time__extra" disabled={!ready} onClick={() => store().seek(0)}>
@@ -50,6 +51,18 @@ export function TimeControls() {
         <Icon name="next" />
       </IconButton>
       <Tempo />
+      <Clock />
+    </div>
+  );
+}
+
+/** A student sees the class's clock, and who controls it. */
+function LockedControls() {
+  const { t } = useTexts('timeline');
+  const paused = useStore(store().playback, (state) => state.clock.paused);
+  return (
+    <div className="time" role="group" aria-label={t('tempo')}>
+      <p className="time__locked">{t(paused ? 'teacherPaused' : 'teacherControls')}</p>
       <Clock />
     </div>
   );

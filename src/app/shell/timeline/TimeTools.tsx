@@ -1,7 +1,7 @@
 import { memo } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
-import { store } from '../../state/index.ts';
+import { store, useLocked } from '../../state/index.ts';
 import { Icon, IconButton } from '../../ui/index.ts';
 import type { Zoom } from './useZoom.ts';
 
@@ -14,14 +14,16 @@ export const TimeTools = memo(function TimeTools({ onMoments, ...zoom }: TimeToo
   const { t } = useTexts('timeline');
   const { playback, futures } = store();
   const { instruments, change } = useStore(store().settings);
+  const { t: tNotices } = useTexts('notices');
+  const isLocked = useLocked();
   const undoable = useStore(playback, (state) => state.done > 0 && state.progress === null);
   const redoable = useStore(playback, (state) => state.undone.length > 0 && state.progress === null);
   return (
     <div className="timeline__tools">
       <IconButton
         label={t('undo')}
-        title={`${t('undo')} (Ctrl Z)`}
-        disabled={!undoable}
+        title={isLocked ? tNotices('teacher.history') : `${t('undo')} (Ctrl Z)`}
+        disabled={!undoable || isLocked}
         onClick={() => void futures.undo()}
       >
         <Icon name="undo" />
@@ -47,9 +49,11 @@ export const TimeTools = memo(function TimeTools({ onMoments, ...zoom }: TimeToo
       >
         <Icon name={instruments ? 'chevronDown' : 'chevronUp'} />
       </IconButton>
-      <IconButton label={t('moments')} title={`${t('moments')} (B)`} className="time__extra" onClick={onMoments}>
-        <Icon name="flag" />
-      </IconButton>
+      {!isLocked && (
+        <IconButton label={t('moments')} title={`${t('moments')} (B)`} className="time__extra" onClick={onMoments}>
+          <Icon name="flag" />
+        </IconButton>
+      )}
       {instruments && (
         <IconButton label={t('wider')} title={`${t('wider')} (-)`} disabled={zoom.isWhole} onClick={zoom.wider}>
           <Icon name="minus" size={14} />

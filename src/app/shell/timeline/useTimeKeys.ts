@@ -10,6 +10,6 @@ export function useTimeKeys(onMoments: () => void): void {
   useKeyBindings('page', {
     'mod+z': whenReady(({ shiftKey }) => (shiftKey ? futures.redo() : futures.undo())),
     'mod+y': whenReady(() => futures.redo()),
-    b: whenReady(onMoments),
+    b: whenReady(() => store().playback.getState().isLocked || onMoments()),
   });
 }

@@ -1,6 +1,7 @@
+import { namespaceFlag } from '../../state/index.ts';
 import type { Workload } from './workloads.ts';
 
-const inNamespace = ({ namespace }: Workload): string => (namespace === 'default' ? '' : ` -n ${namespace}`);
+const inNamespace = ({ namespace }: Workload): string => namespaceFlag(namespace);
 const reference = ({ kind, name }: Workload): string => `${kind.toLowerCase()}/${name}`;
 
 export const scaleCommand = (workload: Workload, replicas: number): string =>

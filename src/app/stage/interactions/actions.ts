@@ -1,5 +1,5 @@
 import type { FaultType } from '../../../protocol/index.ts';
-import { store, splitObjectKey, type Target, type View } from '../../state/index.ts';
+import { namespaceFlag, store, splitObjectKey, type Target, type View } from '../../state/index.ts';
 
 /** Runs a fault and shows the equivalent script command in a notice. */
 export function fault(
@@ -28,8 +28,7 @@ export function deleteObject(key: string, now = false): void {
   const words = [
     'kubectl delete',
     resource.replace(/s$/, ''),
-    name,
-    namespace === '' || namespace === 'default' ? '' : `-n ${namespace}`,
+    name + namespaceFlag(namespace),
     now ? '--now' : '',
     '--wait=false',
   ];

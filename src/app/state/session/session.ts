@@ -28,6 +28,8 @@ export class Session {
   readonly saved: SavedSessions;
   /** Called just before this page tells the server to replace the shared cluster. */
   onReplaceServed: ((next: SessionFile) => void) | undefined;
+  /** Whether the user is a student of the server's class, and so can't replace the shared cluster. */
+  isStudent = false;
   private port: HostPort | undefined;
   private listener: SessionListener | undefined;
   private readonly replies = new Replies();
@@ -140,7 +142,7 @@ export class Session {
 
   /** Starts another session. The current one is paused until the new one is ready, so `cancel` can return to it. */
   start(session: SessionFile, options: StartOptions = {}): void {
-    if (this.attached && !this.connection.opensPrivately(session, options))
+    if (this.attached && !this.isStudent && !this.connection.opensPrivately(session, options))
       return (this.onReplaceServed?.(session), this.port?.post({ type: 'start', session }));
     this.requests++;
     this.forgetNext();

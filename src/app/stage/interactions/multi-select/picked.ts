@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla';
-import { splitObjectKey } from '../../../state/index.ts';
+import { namespaceFlag, splitObjectKey } from '../../../state/index.ts';
 
 /**
  * The keys of the selected nodes and pods, in the order of selection. `frame` is the selection rectangle while it is
@@ -29,7 +29,6 @@ export function deletionLines(keys: readonly string[]): string[] {
   for (const { resource, namespace, name } of keys.map(splitObjectKey))
     if (resource === 'pods') names.set(namespace, [...(names.get(namespace) ?? []), name]);
   return [...names].map(
-    ([namespace, pods]) =>
-      `kubectl delete pod ${pods.join(' ')}${namespace === 'default' ? '' : ` -n ${namespace}`} --wait=false`,
+    ([namespace, pods]) => `kubectl delete pod ${pods.join(' ')}${namespaceFlag(namespace)} --wait=false`,
   );
 }

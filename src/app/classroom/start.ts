@@ -1,0 +1,23 @@
+import { loadClassroomTexts } from '../i18n/index.ts';
+import { setPage, type Store } from '../state/index.ts';
+import { keepServedWork } from '../state/served-work.ts';
+import type { ServerFeed } from '../state/server-feed.ts';
+import { askServer } from '../state/server-request.ts';
+import { followSlides } from './follow.ts';
+import { applyRole, reportProgress, stayPresent } from './membership.ts';
+import { publishSlides } from './publish.ts';
+
+/** Starts everything that only a page from `kubeglass serve` does. */
+export async function startServed(store: Store, feed: ServerFeed): Promise<void> {
+  keepServedWork(store, feed, askServer);
+  publishSlides(store, feed, askServer);
+  applyRole(store, feed);
+  const hasClass = document.querySelector('meta[name="kubeglass-class"]') !== null;
+  if (hasClass) {
+    stayPresent(store, feed);
+    reportProgress(store, feed, askServer);
+  }
+  await loadClassroomTexts();
+  setPage({ hasClass });
+  followSlides(store, feed);
+}
