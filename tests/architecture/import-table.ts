@@ -146,6 +146,7 @@ export const importTable: readonly Room[] = [
       'app/shell/lesson-editor',
       'app/shell/homework',
       'app/guide/glossary',
+      'app/guide/slides',
       'app/guide/story',
       'app/search',
       'app/course',

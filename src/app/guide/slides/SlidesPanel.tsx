@@ -8,6 +8,7 @@ import { store } from '../../state/index.ts';
 import { Button, Icon } from '../../ui/index.ts';
 import { defaultSlideName, currentView } from './current-view.ts';
 import { insertSlides, MAX_SLIDES, moveSlide } from './edit.ts';
+import { LectureButton } from './LectureButton.tsx';
 import { ReadySlides } from './ReadySlides.tsx';
 import { SlideFields } from './SlideFields.tsx';
 import './deck.css';
@@ -92,6 +93,7 @@ export function SlidesPanel({ onPresent }: { readonly onPresent: () => void }) {
           {t('present')}
         </Button>
       )}
+      {slides.length === 0 && <LectureButton />}
       <ReadySlides />
       {slides.length > 0 && <FileButtons />}
     </section>

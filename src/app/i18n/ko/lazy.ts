@@ -6,6 +6,7 @@ export { fetch } from './fetch.ts';
 export { fields } from './fields.ts';
 export { glossary } from './glossary.ts';
 export { inside } from './inside.ts';
+export { lecture } from './lecture.ts';
 export { lesson } from './lesson.ts';
 export { insideFields } from './inside-fields.ts';
 export { kinds } from './kinds.ts';

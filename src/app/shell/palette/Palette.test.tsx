@@ -21,3 +21,11 @@ test('an empty result says what to try, and Enter starts the lesson that an Engl
   await userEvent.type(input, 'HPA{Enter}');
   await expect.poll(() => pageState.getState().lesson).toBe('scale-out');
 });
+
+test('a search for the lecture finds it first', async () => {
+  await openStore();
+  await loadTexts();
+  render(<Palette actions={actions} onClose={() => undefined} />);
+  await userEvent.type(screen.getByRole('combobox'), 'lecture');
+  expect(screen.getAllByRole('option')[0]).toHaveTextContent('Open the 45-minute lecture');
+});

@@ -1,4 +1,5 @@
 import { catalog } from '../../course/catalog.ts';
+import { LECTURE } from '../../course/load.ts';
 import { termsIn } from '../../guide/glossary/terms.ts';
 import { readyStories, type ReadyStory } from '../../guide/story/ready.ts';
 import { startReadyStory } from '../../guide/story/start-ready.ts';
@@ -67,6 +68,19 @@ export function learningChoices(language: Language, showTerm: (word: string) => 
       run: () => startPreset(id),
     })),
   ];
+}
+
+/** The action that opens the built-in lecture. */
+export function lectureChoice(language: Language): Choice {
+  const t = translate('lecture', language);
+  return {
+    id: 'action lecture',
+    group: 'action',
+    label: t('open'),
+    description: t('about'),
+    words: ['teach', 'class', 'slides', 'deck'],
+    run: () => void import('../../guide/slides/present-lesson.ts').then(({ presentLesson }) => presentLesson(LECTURE)),
+  };
 }
 
 /** The actions for the user's own lessons. */

@@ -1,7 +1,8 @@
-import { render, screen } from '@testing-library/react';
+import { act, render, screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { expect, onTestFinished, test } from 'vitest';
 import { openStore } from '../../../../tests/harness/component.ts';
+import { loadTexts } from '../../i18n/index.ts';
 import { pageState, setPage } from '../../state/index.ts';
 import { Present } from './Present.tsx';
 
@@ -25,4 +26,14 @@ test('opening the notes before full screen has begun does not stop the presentat
   setFullScreen(document.documentElement);
   setFullScreen(null);
   expect(pageState.getState().presenting).toBe(false);
+});
+
+test('the lecture is offered until there is something else to present', async () => {
+  await openStore();
+  await loadTexts();
+  onTestFinished(() => setPage({ lesson: null }));
+  render(<Present panes={['guide']} onNotes={() => {}} />);
+  const offer = screen.getByRole('button', { name: 'Open the 45-minute lecture' });
+  act(() => setPage({ lesson: 'pod-dies' }));
+  expect(offer).not.toBeInTheDocument();
 });

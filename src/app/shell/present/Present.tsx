@@ -1,5 +1,6 @@
 import { useCallback, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
+import { LectureButton } from '../../guide/slides/LectureButton.tsx';
 import { useSlide } from '../../guide/slides/useSlide.ts';
 import { formatVirtual, useTexts } from '../../i18n/index.ts';
 import { presentedTextSize } from '../../stage/layout/viewport.ts';
@@ -45,6 +46,7 @@ export function Present({ panes, onNotes }: { readonly panes: readonly Pane[]; r
         <h1 className="visually-hidden">{t('region')}</h1>
         <ColumnToggle />
         <SlidePlace />
+        <LectureOffer />
         <time className="time__clock" role="timer" aria-label={tTimeline('virtualTime')} aria-live="off">
           {formatVirtual(us)}
         </time>
@@ -87,6 +89,19 @@ function useMinText(): void {
       style.removeProperty('--min-text');
     };
   }, []);
+}
+
+/** Offers the built-in lecture to a presenter who has no slides, lesson or story to show. */
+function LectureOffer() {
+  const hasSlides = useStore(store().playback, (state) => state.ownBookmarks.length > 0);
+  const hasLesson = useStore(pageState, ({ lesson }) => lesson !== null);
+  const hasStory = useStore(store().storyPlayer.state, ({ story }) => Boolean(story));
+  if (hasSlides || hasLesson || hasStory) return null;
+  return (
+    <span className="presenter__lecture">
+      <LectureButton />
+    </span>
+  );
 }
 
 /** Shows the current slide number. */
