@@ -48,10 +48,12 @@ test('the teacher sees who is connected, what they did and how far they are', as
 test('poll results are hidden until revealed, and a student has one vote', async () => {
   await teacher.request('PUT', 'polls/q', { choices: 2 });
   for (const voter of ['a', 'b']) await ana.request('PUT', `polls/q/answers/${voter}`, { choice: 1 });
+  expect((await served.guest().request('PUT', 'polls/q/answers/c', { choice: 0 })).status).toBe(403);
   expect((await ana.request('GET', 'polls/q')).body).toEqual({ answers: 1, choice: 1 });
   expect((await served.guest().request('GET', 'polls/q')).body).toEqual({ answers: 1 });
   expect((await teacher.request('GET', 'polls/q')).body.counts).toEqual([0, 1]);
   await teacher.request('PUT', 'polls/q', { choices: 2, revealed: true });
+  expect((await ana.request('PUT', 'polls/q/answers/a', { choice: 0 })).status).toBe(403);
   expect((await ana.request('GET', 'polls/q')).body.counts).toEqual([0, 1]);
 });
 

@@ -104,7 +104,7 @@ const voterOf = (student: string): string => `student:${student}`;
 
 /**
  * `PUT /ID {choices, revealed?}` starts a poll, `PUT /ID/answers/VOTER {choice}` votes, and `GET /ID` returns the
- * counts. In a class, only the teacher gets the counts before they're revealed.
+ * counts. In a class, only the teacher gets the counts before they're revealed, and only members vote until then.
  */
 export function pollRoutes(polls = new Polls(), isClass = false): Hono<Env> {
   const app = new Hono<Env>();
@@ -130,6 +130,8 @@ export function pollRoutes(polls = new Polls(), isClass = false): Hono<Env> {
     const address = c.env.incoming.socket.remoteAddress ?? '';
     const sender = senderOf(c);
     const { choice } = await bodyOf(c);
+    if (isClass && sender.role === 'guest') return c.json({ error: 'voter: join the class to answer' }, 403);
+    if (isClass && polls.isRevealed(id)) return c.json({ error: 'poll: its results have been revealed' }, 403);
     const rejection =
       sender.role === 'student'
         ? polls.answer(id, voterOf(sender.id), choice, sender.id)
