@@ -6,6 +6,7 @@ export {
   loadHomeworkTexts,
   loadTerminalDialogTexts,
   loadTexts,
+  loadHandoutTexts,
   messagesOf,
   translate,
   useLanguage,

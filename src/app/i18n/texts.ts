@@ -1,6 +1,7 @@
 import i18next, { type TFunction } from 'i18next';
 import { useSyncExternalStore } from 'react';
 import type * as homework from './en/homework.ts';
+import type * as handout from './en/handout.ts';
 import type * as initial from './en/index.ts';
 import type * as classroom from './en/classroom.ts';
 import type * as lazy from './en/lazy.ts';
@@ -15,6 +16,7 @@ type Resources = typeof initial &
   typeof lazy &
   typeof editor &
   typeof homework &
+  typeof handout &
   typeof terminalDialogs;
 export type Namespace = keyof Resources;
 export type Translate<N extends Namespace> = TFunction<N>;
@@ -38,6 +40,7 @@ interface Bundles {
   homework(): Promise<Translation<typeof homework>>;
   editor(): Promise<Translation<typeof editor>>;
   terminalDialogs(): Promise<Translation<typeof terminalDialogs>>;
+  handout(): Promise<Translation<typeof handout>>;
 }
 
 /** Each language is several downloads. The return types make a namespace that is missing in Korean a compile error. */
@@ -49,6 +52,7 @@ const bundles: Record<Language, Bundles> = {
     homework: () => import('./en/homework.ts'),
     editor: () => import('./en/lesson-editor.ts'),
     terminalDialogs: () => import('./en/terminal-dialogs.ts'),
+    handout: () => import('./en/handout.ts'),
   },
   ko: {
     initial: () => import('./ko/index.ts'),
@@ -57,6 +61,7 @@ const bundles: Record<Language, Bundles> = {
     homework: () => import('./ko/homework.ts'),
     editor: () => import('./ko/lesson-editor.ts'),
     terminalDialogs: () => import('./ko/terminal-dialogs.ts'),
+    handout: () => import('./ko/handout.ts'),
   },
 };
 
@@ -133,6 +138,12 @@ export async function loadEditorTexts(): Promise<void> {
 export async function loadTerminalDialogTexts(): Promise<void> {
   needed.add('terminalDialogs');
   await load(requested, 'terminalDialogs');
+}
+
+/** Loads the `handout` namespace. */
+export async function loadHandoutTexts(): Promise<void> {
+  needed.add('handout');
+  await load(requested, 'handout');
 }
 
 /** A whole namespace, for tables that are searched or listed. Undefined until it has loaded, which this call starts. */

@@ -1,6 +1,12 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { loadEditorTexts, loadHomeworkTexts, loadTerminalDialogTexts, useTexts } from '../i18n/index.ts';
+import {
+  loadEditorTexts,
+  loadHandoutTexts,
+  loadHomeworkTexts,
+  loadTerminalDialogTexts,
+  useTexts,
+} from '../i18n/index.ts';
 import { pageState, setPage, store, type PageState } from '../state/index.ts';
 import { afterFirstPicture } from '../ui/first-picture.ts';
 import { lazy } from '../ui/lazy.tsx';
@@ -37,6 +43,9 @@ const SessionsDialog = lazy(() => import('./sessions/SessionsDialog.tsx').then((
 const ShareDialog = lazy(() => import('./share/ShareDialog.tsx').then((module) => module.ShareDialog));
 const LessonEditor = lazy(() =>
   Promise.all([import('./lesson-editor/LessonEditor.tsx'), loadEditorTexts()]).then(([module]) => module.LessonEditor),
+);
+const HandoutDialog = lazy(() =>
+  Promise.all([import('./handout/HandoutDialog.tsx'), loadHandoutTexts()]).then(([module]) => module.HandoutDialog),
 );
 const FilesDialog = lazy(() =>
   Promise.all([import('./files/FilesDialog.tsx'), loadTerminalDialogTexts()]).then(([module]) => module.FilesDialog),
@@ -127,6 +136,8 @@ function OpenDialog({ dialog, actions, isNarrow }: OpenDialogProps) {
     case 'classCode':
       // In a class, Classroom shows the join code instead.
       return pageState.getState().hasClass ? null : <ClassCode onClose={closeDialog} />;
+    case 'handout':
+      return <HandoutDialog onClose={closeDialog} />;
     case 'lessonEditor':
       return <LessonEditor narrow={isNarrow} onClose={closeDialog} />;
     case 'files':

@@ -18,6 +18,7 @@ export interface PageState {
     | 'classCode'
     | 'lessonEditor'
     | 'files'
+    | 'handout'
     | 'homework'
     | 'class'
     | null;

@@ -4,7 +4,7 @@ import { inlineOf } from '../../../lessons/format/markdown.ts';
 import { plainText } from '../../../lessons/lesson.ts';
 import { isAnswerHidden } from '../../../protocol/slide-audience.ts';
 import { translate, useLanguage, useTexts, type Language } from '../../i18n/index.ts';
-import { store } from '../../state/index.ts';
+import { setPage, store } from '../../state/index.ts';
 import { Button, Icon } from '../../ui/index.ts';
 import { defaultSlideName, currentView } from './current-view.ts';
 import { insertSlides, MAX_SLIDES, moveSlide } from './edit.ts';
@@ -109,6 +109,9 @@ function FileButtons() {
       </Button>
       <Button look="quiet" className="slides__ready" onClick={() => void deckFile().then(({ editDeck }) => editDeck())}>
         {t('edit')}
+      </Button>
+      <Button look="quiet" className="slides__ready" onClick={() => setPage({ dialog: 'handout' })}>
+        {t('handout')}
       </Button>
     </>
   );

@@ -16,6 +16,7 @@ export const slides = {
   failed: 'Couldn’t make slides from “{{title}}”. Check your connection and try again.',
   tooMany: 'A deck can have at most {{limit}} slides. Delete some first.',
   tooLarge: 'The deck is larger than a lesson file’s limit of {{limit}} KB. Download the session under Share instead.',
+  handout: 'Print a handout',
   save: 'Save as a lesson file',
   edit: 'Edit as a lesson file',
   text: 'Slide text',

@@ -18,6 +18,7 @@ export const slides: Translation<typeof english> = {
   failed: '“{{title}}” 슬라이드를 만들지 못했습니다. 네트워크 연결을 확인하고 다시 시도하세요.',
   tooMany: '슬라이드는 최대 {{limit}}개까지 만들 수 있습니다. 먼저 일부를 삭제하세요.',
   tooLarge: '슬라이드가 레슨 파일의 최대 크기인 {{limit}} KB를 넘습니다. 대신 공유에서 세션을 내려받으세요.',
+  handout: '유인물 인쇄',
   save: '레슨 파일로 저장',
   edit: '레슨 파일로 편집',
   text: '슬라이드 본문',

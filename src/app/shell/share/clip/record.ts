@@ -3,17 +3,14 @@ import { sceneOf, textOf } from '../../../guide/story/build.ts';
 import { loadStory } from '../../../guide/story/load.ts';
 import { formatVirtual, translate, type Language } from '../../../i18n/index.ts';
 import { store, type StoryRef } from '../../../state/index.ts';
-import { nextFrame } from '../../../ui/frames.ts';
 import { imageOf, stageElement } from '../picture.ts';
+import { settleStage } from '../settle.ts';
 import { FrameCanvas } from './frame-canvas.ts';
 import { durationMs, framesOfRange, framesOfStory, type Caption, type Frame } from './frames.ts';
 import { GifWriter } from './gif.ts';
 import type { TimeRange } from './range.ts';
 
 const MAX_MEGABYTES = 15;
-/** Parts of the stage refresh up to 300 ms after a seek, and pods take several frames to move. */
-const SETTLE_MS = 350;
-const SETTLE_FRAMES = 10;
 
 interface RecordOptions {
   readonly language: Language;
@@ -83,12 +80,5 @@ async function show({ atUs, step }: Frame, signal: AbortSignal): Promise<void> {
   // Seeking to the present would restart the clock.
   store().seek(Math.min(atUs, store().playback.getState().nowUs - 1));
   store().storyPlayer.state.setState({ scene: step?.scene ?? null });
-  const settled = new Promise((resolve) => setTimeout(resolve, SETTLE_MS));
-  const paint = () => new Promise<void>((resolve) => nextFrame(resolve));
-  for (let count = 0; count < SETTLE_FRAMES && !signal.aborted; count++) await paint();
-  await settled;
-  await paint();
-  signal.throwIfAborted();
-  for (const animation of stageElement().getAnimations({ subtree: true }))
-    if (animation.effect?.getComputedTiming().endTime !== Infinity) animation.finish();
+  await settleStage(signal);
 }

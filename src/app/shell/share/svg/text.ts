@@ -1,4 +1,5 @@
 import { escapeXml, tag, type Box, type Drawing } from './markup.ts';
+import './text.css';
 
 interface TextPlace {
   readonly scale: number;
