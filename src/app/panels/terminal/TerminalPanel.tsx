@@ -179,7 +179,7 @@ function Hints({ fresh, busy }: { readonly fresh: boolean; readonly busy: boolea
   // Hide the suggestions during a lesson, where they would distract from its instructions.
   if (!fresh || learns) return null;
   return (
-    <div className="terminal__hint">
+    <div className="terminal__hint terminal__hint--welcome">
       <span>{t('welcome')}</span>
       <div className="terminal__tries">
         {tries.map(([key, line]) => (
