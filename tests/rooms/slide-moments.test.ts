@@ -66,3 +66,15 @@ test("a slide from before the page's history is replayed, and the next slide sti
   expect(tab.store.playback.getState().branch).not.toBe(firstBranch);
   expect(await show(tab, 2)).toEqual([50, 'later']);
 });
+
+test('a slide that shows the scheduler’s memory becomes the present, and later slides keep their commands', async () => {
+  const tab = await openLecture();
+  const { deck, playback } = tab.store;
+  deck.put(deck.slides.with(1, { ...deck.slides[1]!, show: ['kube-scheduler'] }));
+  expect(await show(tab, 1)).toEqual([40]);
+  expect(playback.getState().nowUs).toBe(40 * S);
+  tab.store.clock({ type: 'play' });
+  await finish(tab, tab.store.act({ type: 'kubectl', line: 'create namespace live' }));
+  expect(await show(tab, 1)).toEqual([40]);
+  expect(await show(tab, 2)).toEqual([50, 'later']);
+});

@@ -112,3 +112,23 @@ export async function goToCluster(store: Store, cluster: SlideCluster): Promise<
   // Switching a class's cluster to another branch would discard the students' work.
   return store.isInClass ? switchCluster(store, open, cluster) : switchBranch(store, cluster);
 }
+
+/**
+ * Replays the cluster of the slide at `index` only up to `toUs`, which makes that time the present. The slides keep the
+ * rest of the log. Resolves to false if the user canceled.
+ */
+export async function replayUpTo(store: Store, index: number, toUs: number): Promise<boolean> {
+  const { deck, session } = store;
+  deck.keepMoments(session.file.commands, 0);
+  const cluster = withClusters(deck.slides)[index]!.cluster!;
+  const isInSlides = (): boolean =>
+    hasSameStart(deck.cluster(), cluster) && isPrefix(session.file.commands, cluster.commands);
+  if (!isInSlides() && !(await goToCluster(store, cluster))) return false;
+  // Commands that were given after the end of the recording are kept as a branch.
+  if (!isInSlides()) return unlessCanceled(store, store.futures.replayTo(toUs));
+  store.clock({ type: 'pause' });
+  const commands = cluster.commands.filter(({ atUs }) => atUs <= toUs);
+  if (!(await unlessCanceled(store, session.branch(toUs, { commands, toUs }, true)))) return false;
+  await when(store, () => hasFirstFrame(store));
+  return true;
+}

@@ -1,6 +1,6 @@
 import type { OwnBookmark } from '../../protocol/index.ts';
 import { isPrediction } from '../../protocol/slide-audience.ts';
-import { goToCluster, unlessCanceled, when } from './deck-clusters.ts';
+import { goToCluster, replayUpTo, unlessCanceled, when } from './deck-clusters.ts';
 import { withClusters } from './slide-clusters.ts';
 import { isPast, type PlaybackState } from './playback.ts';
 import type { View } from './selection.ts';
@@ -11,6 +11,11 @@ const VIEWS: readonly string[] = ['overview', 'why', 'yaml', 'events', 'requests
 /** Ignores unknown view names. */
 const viewOf = (selected: OwnBookmark['selected']): View | undefined =>
   VIEWS.includes(selected?.view ?? '') ? (selected!.view as View) : undefined;
+
+/** The stage draws these from a component's memory, which only has its latest work. */
+const FROM_MEMORY = /^(kube-scheduler|cri|rules|watch|kube-apiserver\/stages)$/;
+/** A message has been received and handled this long after it was halfway. */
+const MESSAGE_US = 50_000;
 
 /** Takes the page to each slide's cluster and moment. Use it through `store.deck`. */
 export class DeckPlayer {
@@ -30,6 +35,8 @@ export class DeckPlayer {
 
   /** Forward, a press reveals the slide, then runs its commands one by one, and then goes to the next slide. */
   walk(by: 1 | -1): Promise<void> {
+    // Impatient presses during a replay would skip slides, and could show an answer.
+    if (this.store.deck.isMoving && this.store.playback.getState().progress) return Promise.resolve();
     return this.inTurn(async () => {
       const { deck } = this.store;
       const { at, shown, open, ran = 0 } = deck.state.getState();
@@ -62,7 +69,7 @@ export class DeckPlayer {
     deck.isMoving = true;
     try {
       this.store.replay.pause();
-      if (!(await this.reach(slide))) return deck.state.setState({ shown: false, open: true });
+      if (!(await this.reach(slide, index))) return deck.state.setState({ shown: false, open: true });
       const open = !(slide.covered === true || slide.choices !== undefined);
       this.turnTo(slide);
       deck.state.setState({ at: index, shown: true, open, live: false, ran: 0 });
@@ -73,9 +80,17 @@ export class DeckPlayer {
   }
 
   /** Gets the slide's moment into the page's history. Resolves to false if the user canceled a replay. */
-  private async reach({ cluster, atUs, story }: OwnBookmark): Promise<boolean> {
+  private async reach(
+    { cluster, atUs, story, tempo, message, show = [] }: OwnBookmark,
+    index: number,
+  ): Promise<boolean> {
     const { store } = this;
     const { playback, futures, session } = store;
+    // A long replay doesn't keep early messages either.
+    const needsPresent = message !== undefined || show.some((name) => FROM_MEMORY.test(name));
+    const isEarlier = cluster !== undefined || atUs + MESSAGE_US < playback.getState().nowUs;
+    if (needsPresent && isEarlier && (tempo ?? story) === undefined && !session.isServed)
+      return replayUpTo(store, index, atUs + (message === undefined ? 0 : MESSAGE_US));
     if (cluster && !(await goToCluster(store, cluster))) return false;
     // The slides keep their log, so the next one returns to it.
     if (atUs < playback.getState().earliestUs && !session.isServed)

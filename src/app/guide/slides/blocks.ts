@@ -38,10 +38,15 @@ function questionBlocks({ choices, right, why }: SlideQuestion, label: string, v
 
 /** The result of an earlier prediction. Without votes, only its correct choice is repeated. */
 function revealedBlocks(question: SlideQuestion, language: Language, votes?: readonly number[]): Block[] {
-  const { choices, right } = question;
-  if (votes) return questionBlocks({ ...question, why: undefined }, translate('guide', language)('prediction'), votes);
+  const { name, choices, right, why } = question;
+  const asked: Block = { kind: 'paragraph', text: inlineOf(name) };
+  if (votes) return [asked, ...questionBlocks(question, translate('guide', language)('prediction'), votes)];
   if (right === undefined) return [];
-  return [{ kind: 'verdict', correct: true, text: `${String.fromCharCode(65 + right)}. ${choices[right]}` }];
+  return compact<Block>(
+    asked,
+    { kind: 'verdict', correct: true, text: `${String.fromCharCode(65 + right)}. ${choices[right]}` },
+    why !== undefined && { kind: 'paragraph', text: inlineOf(why) },
+  );
 }
 
 /** What the guide shows for a slide. Call `loadTexts` first. */
