@@ -1,5 +1,6 @@
 // npm run bench [-- --json] [-- --only NAME] [-- --minutes N]: figures in one run, so that their ratios hold however busy the machine is.
 import { parseArgs } from 'node:util';
+import { servedClass } from './class.ts';
 import { deployments, idle, scale, up } from './cluster.ts';
 import { doors } from './doors.ts';
 import { endurance } from './endurance.ts';
@@ -25,6 +26,7 @@ const benches: Record<string, () => Figure | Figure[] | Promise<Figure[]>> = {
   running,
   http,
   terminal,
+  class: servedClass,
   scrub,
   fork,
   grading,
