@@ -116,6 +116,7 @@ addEventListener('pagehide', () => store.session.saveAtOnce());
 document.addEventListener('visibilitychange', () => void (document.hidden && store.session.saveAtOnce()));
 addEventListener('hashchange', () => void openAddress(false));
 void openAddress(true);
+if (embed && parent !== window) (await import('./app/shell/links/parent-input.ts')).shareInputWithParent();
 // The translations load while the worker starts.
 await texts;
 createRoot(root).render(

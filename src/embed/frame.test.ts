@@ -16,6 +16,7 @@ test.each([
   [{ scenario: 'week 1/monday.yaml' }, '#open=week%201%2Fmonday.yaml'],
   [{ link: 'https://a.example/#slide=2&z=abc' }, '#slide=2&z=abc'],
   [{ link: 'z=abc', slide: '3' }, '#slide=3&z=abc'],
+  [{ lesson: 'pod-dies', step: '3' }, '#step=3&lesson=pod-dies'],
   [{ story: 'a&b=c', lesson: '' }, '#story=a%26b%3Dc'],
 ])('%j opens %s', (asks, hash) => {
   expect(hashOf(asks)).toBe(hash);

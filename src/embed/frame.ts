@@ -9,6 +9,7 @@ export const asks = [
   'scenario',
   'at',
   'slide',
+  'step',
   'lang',
   'theme',
   'show',
@@ -17,6 +18,7 @@ export const asks = [
 /** What the page in a frame tells the one around it. */
 export type FrameWord =
   | { readonly kubeglass: 'ready'; readonly detail: null }
+  | { readonly kubeglass: 'key'; readonly detail: string }
   | { readonly kubeglass: 'lesson'; readonly detail: LessonProgress };
 
 /** The address that shows a stage within another page. `page`: that of Kubeglass, with anything behind it. */
@@ -31,11 +33,11 @@ export function frameAddress(page: string, { show, lang, theme, ...opens }: Part
   return `${page.replace(/[?#].*$/s, '')}?${looks.join('&')}${hashOf(opens)}`;
 }
 
-function hashOf({ link, lesson, story, start, scenario, at, slide }: Partial<StageAsks>): string {
+function hashOf({ link, lesson, story, start, scenario, at, slide, step }: Partial<StageAsks>): string {
   const name = (what: string, value: string | undefined): string | undefined =>
     value ? `${what}=${encodeURIComponent(value)}` : undefined;
   const opens =
     link?.replace(/^[^#]*#/s, '') ||
     (name('lesson', lesson) ?? name('story', story) ?? name('open', scenario) ?? name('start', start || 'shop'));
-  return `#${[at && `at=${encodeURIComponent(at).replaceAll('%3A', ':')}`, name('slide', slide), opens].filter(Boolean).join('&')}`;
+  return `#${[at && `at=${encodeURIComponent(at).replaceAll('%3A', ':')}`, name('slide', slide), name('step', step), opens].filter(Boolean).join('&')}`;
 }

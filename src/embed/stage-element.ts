@@ -1,4 +1,5 @@
 import { asks, frameAddress, type FrameWord } from './frame.ts';
+import { slideKeyCodes, slideKeyEvent } from './slide-keys.ts';
 import type { StageAsks } from './stage.ts';
 
 /** Servers render pages too, and know no elements: there the import does nothing. */
@@ -78,6 +79,7 @@ export class StageElement extends Element {
 
   private readonly hear = ({ source, data }: MessageEvent<FrameWord | null>): void => {
     if (!this.frame || source !== this.frame.contentWindow || typeof data !== 'object') return;
+    if (data?.kubeglass === 'key' && slideKeyCodes.has(data.detail)) this.dispatchEvent(slideKeyEvent(data.detail));
     if (data?.kubeglass === 'ready' || data?.kubeglass === 'lesson')
       this.dispatchEvent(new CustomEvent(data.kubeglass, { detail: data.detail }));
   };

@@ -32,6 +32,8 @@ export interface StageAsks {
   at: string;
   /** The slide to show, counted from 1. */
   slide: string;
+  /** Shows only this step of the lesson, as a figure: its number, counted from 1, or its `id`. */
+  step: string;
   /** `en` or `ko`; else as the reader has it. */
   lang: string;
   /** `light` or `dark`; else as the reader has it. */

@@ -182,6 +182,7 @@ export const importTable: readonly Room[] = [
       ...view,
       'app/shell/share/clip',
       'app/shell/share/svg',
+      'app/shell/lesson-editor',
       'app/guide/story',
       'embed',
       'app/course',

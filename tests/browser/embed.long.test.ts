@@ -40,6 +40,46 @@ test('a course page of another host shows a stage, whose time stands still out o
   await page.close();
 }, 240_000);
 
+test('a figure shows one step, and leaves the focus, the wheel and the keys to a deck on another origin', async () => {
+  const { origin } = new URL(kubeglass.address);
+  const port = await coursePage(
+    origin,
+    `<script src="${kubeglass.address}stage.js"></script><input autofocus aria-label="Search">
+<kubeglass-stage lesson="pod-dies" step="3" show="terminal" width="800"></kubeglass-stage>${'<p>Text</p>'.repeat(200)}`,
+    origin,
+  );
+  const page = await kubeglass.browser.newPage({ locale: 'en-US', viewport: { width: 900, height: 400 } });
+  onTestFinished(() => page.close());
+  await page.goto(`http://127.0.0.1:${port}/`);
+  const stage = page.frameLocator('iframe');
+  const figure = stage.getByRole('region', { name: 'Figure' });
+  await figure.getByRole('link', { name: 'Open the whole lesson' }).waitFor({ timeout: 120_000 });
+  await stage.getByRole('textbox', { name: 'Terminal' }).waitFor({ state: 'attached' });
+  expect(await figure.getByRole('heading').textContent()).toBe('A new pod took its place');
+  expect(await figure.getByRole('button', { name: 'Next' }).count()).toBe(0);
+  expect(await page.evaluate(() => [document.activeElement!.tagName, scrollY])).toEqual(['INPUT', 0]);
+
+  await page.evaluate(() =>
+    document.addEventListener('keydown', (event) => {
+      event.preventDefault();
+      document.title += ` ${event.key}`;
+    }),
+  );
+  await figure.getByRole('heading').click({ position: { x: 1, y: 1 } });
+  await page.keyboard.press('ArrowRight');
+  await expect.poll(() => page.title()).toBe('Course ArrowRight');
+  await stage.getByRole('textbox', { name: 'Terminal' }).focus();
+  await page.keyboard.press('PageDown');
+  await expect.poll(() => page.title()).toBe('Course ArrowRight PageDown');
+  await page.keyboard.press('n');
+  await expect.poll(() => page.title()).toBe('Course ArrowRight PageDown n');
+
+  await page.evaluate(() => scrollTo(0, 0));
+  await page.mouse.move(540, 350);
+  await page.mouse.wheel(0, 120);
+  await expect.poll(() => page.evaluate(() => scrollY), { timeout: 20_000 }).toBeGreaterThan(0);
+}, 240_000);
+
 test('a teacher picks a lesson, a language and a theme under Share, and her page shows them', async () => {
   const { page, complaints } = await kubeglass.open();
   await isReady(page);
@@ -58,6 +98,8 @@ test('a teacher picks a lesson, a language and a theme under Share, and her page
   await pick('Theme', 'dark');
   await page.getByRole('checkbox', { name: 'Timeline' }).check();
   const snippet = await html.inputValue();
+  await pick('Step', 'only step 2:');
+  expect(await html.inputValue()).toContain('#step=2&amp;lesson=pod-dies');
   await pick('Embed as', 'custom element with events');
   await pick('Opens', 'Story: How a pod is created');
   expect(await html.inputValue()).toBe(

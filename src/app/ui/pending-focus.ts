@@ -17,7 +17,11 @@ export function requestFocus(): void {
   window.addEventListener('focusin', onFocus, true);
 }
 
+/** Whether this page is in a frame that the reader isn't using. Focusing or revealing anything would disturb them. */
+export const isIdleFrame = (): boolean => window.parent !== window && !document.hasFocus();
+
 /** Focuses the target, unless the user has put the focus on another element since the last `requestFocus`. */
 export function completeFocusRequest(target: Pick<HTMLElement, 'focus'> | null): void {
+  if (isIdleFrame()) return;
   if (!hasMovedFocus || document.activeElement === document.body) target?.focus({ preventScroll: true });
 }

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef, type RefObject } from 'react';
-import { completeFocusRequest } from '../../ui/pending-focus.ts';
+import { completeFocusRequest, isIdleFrame } from '../../ui/pending-focus.ts';
 
 const TYPING = 'input:not([type="radio"]), textarea, [contenteditable="true"], [role="dialog"], [role="menu"]';
 
@@ -38,8 +38,7 @@ export function useFocus(ref: RefObject<HTMLElement | null>, stepId: string, lea
     if (leads) lastStep.current = stepId;
     const isLost = active === document.body || active.matches(':disabled');
     if (!isNew && !(hadFocus && (isLost || active.matches('.guide__body[data-fallback]')))) return;
-    // An embedded page must not pull the focus, and the scroll position, from the page around it.
-    if (window.parent !== window && !document.hasFocus()) return;
+    if (isIdleFrame()) return;
     const isTyping = active.closest(TYPING) && !(isLent && active.closest('.xterm'));
     if (isTyping && active.checkVisibility?.() !== false) return;
     const target = targetIn(root);

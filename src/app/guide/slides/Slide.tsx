@@ -11,6 +11,7 @@ import { sceneOf } from '../lesson/scene.ts';
 import { useScene } from '../story/useScene.ts';
 import { slideContent } from './blocks.ts';
 import { commandsOn, pressButton, pressNth } from './buttons.ts';
+import { figureDocument } from './figure.ts';
 import { useSlide } from './useSlide.ts';
 import './deck.css';
 
@@ -60,7 +61,7 @@ export function Slide({ presenting }: { readonly presenting: boolean }) {
   return (
     <>
       {!live && <SlideMessage key={at} slide={slide} />}
-      <DocumentView document={document} />
+      <DocumentView document={figureDocument(slides, { title, blocks }, language) ?? document} />
     </>
   );
 }

@@ -22,6 +22,8 @@ const GAP_US = 1_000;
 export interface MakeOptions {
   readonly language: Language;
   readonly signal: AbortSignal;
+  /** Stop after this many slides. */
+  readonly count?: number;
   /** Reports the fraction that is done. */
   readonly onProgress?: (fraction: number) => void;
 }
@@ -147,7 +149,8 @@ async function play(
   }
 }
 
-const cutAt = (cluster: SlideCluster, us: number): SlideCluster => ({
+/** The cluster without what happened after that time. */
+export const cutAt = (cluster: SlideCluster, us: number): SlideCluster => ({
   ...cluster,
   commands: cluster.commands.filter(({ atUs }) => atUs <= us),
   playheadUs: us,
@@ -160,7 +163,9 @@ const cutAt = (cluster: SlideCluster, us: number): SlideCluster => ({
 export async function slidesOfLesson(page: Store, lesson: LoadedLesson, options: MakeOptions): Promise<MadeSlides> {
   // The ending that a lesson gets after a last task shows its result. After a question, it would show nothing new.
   const hasEmptyEnding = lesson.text.steps.at(-1)!.title.length === 0 && lesson.steps.at(-2)?.choices !== undefined;
-  const given = slidesInFile(lesson).slice(0, hasEmptyEnding ? -1 : undefined);
+  const given = slidesInFile(lesson)
+    .slice(0, hasEmptyEnding ? -1 : undefined)
+    .slice(0, options.count);
   const slides: OwnBookmark[] = [];
   while (slides.length < given.length) {
     const from = slides.length;

@@ -7,7 +7,8 @@ import { startAndWait } from '../../state/deck-clusters.ts';
 import { withClusters, withSharedClusters } from '../../state/slide-clusters.ts';
 import { setPage, store, type Notice } from '../../state/index.ts';
 import { insertSlides, MAX_SLIDES } from './edit.ts';
-import { slidesOfLesson, type MadeSlides, type MakeOptions } from './of-lesson.ts';
+import { shownFigure } from './figure.ts';
+import { cutAt, slidesOfLesson, type MadeSlides, type MakeOptions } from './of-lesson.ts';
 
 /** Something that slides can be made of. */
 export interface SlideSource {
@@ -103,6 +104,28 @@ export async function deckNamed(name: string): Promise<SessionFile | undefined> 
   if (!lesson) return void store().tell({ tone: 'error', key: 'link-unknown.lesson', params: { name } });
   const slides = await makeWithNotice(lessonSource(lesson));
   return slides.length > 0 ? sessionOf(slides) : undefined;
+}
+
+/** A figure's cluster runs this long after its moment, so that a message on the stage can arrive. */
+const FIGURE_TAIL_US = 100_000;
+
+/**
+ * The session that shows one step by itself. `step` is its number, counted from 1, or its ID. `link` opens the whole
+ * lesson. If there is no such step, shows a notice and resolves to undefined.
+ */
+export async function figureOf(lesson: LoadedLesson, step: string, link: string): Promise<SessionFile | undefined> {
+  const { title, make } = lessonSource(lesson);
+  const total = lesson.text.steps.filter((text) => text.title.length > 0).length;
+  const count = /^\d+$/.test(step) ? Number(step) : lesson.steps.findIndex(({ id }) => id === step) + 1;
+  if (count < 1 || count > total)
+    return void tell('error', translate('slides')('figure.noStep', { title, step, total }));
+  const made = (await makeWithNotice({ title, make: (options) => make({ ...options, count }) }))[count - 1];
+  if (!made) return undefined;
+  // No other slide is there to reveal a prediction, so it becomes a question.
+  const { notes: _, predict: _predict, reveal: _reveal, cluster, ...slide } = made;
+  const playheadUs = slide.atUs + FIGURE_TAIL_US;
+  shownFigure.setState({ slide, title, link }, true);
+  return sessionOf([{ ...slide, cluster: { ...cutAt(cluster!, slide.atUs), playheadUs } }]);
 }
 
 /** Inserts slides after the current one, or else at the end, and shows the first. A notice offers to undo that. */

@@ -2,6 +2,13 @@
 export const slides = {
   title: 'Slides',
   hint: 'Go to the moment you want to show, select what to highlight, and add a slide.',
+  figure: {
+    label: 'Figure',
+    answer: 'Show the answer',
+    whole: 'Open the whole lesson',
+    noStep: '“{{title}}” has no step “{{step}}”. Use a number from 1 to {{total}}, or the ID of a step.',
+    noLesson: 'This link names a step but no lesson. Remove “step”, or add a lesson or a lesson file.',
+  },
   add: 'Add the current view',
   present: 'Present',
   from: 'Insert a lesson or story',

@@ -4,6 +4,13 @@ import type { slides as english } from '../en/slides.ts';
 export const slides: Translation<typeof english> = {
   title: '슬라이드',
   hint: '보여 주고 싶은 순간으로 가서 중요한 것을 선택한 다음 추가하세요.',
+  figure: {
+    label: '그림',
+    answer: '정답 보기',
+    whole: '전체 레슨 열기',
+    noStep: '“{{title}}”에는 “{{step}}” 단계가 없습니다. 1부터 {{total}}까지의 번호나 단계의 ID를 사용하세요.',
+    noLesson: '이 링크에는 단계만 있고 레슨이 없습니다. “step”을 지우거나 레슨 또는 레슨 파일을 지정하세요.',
+  },
   add: '지금 화면 추가',
   present: '발표 시작',
   from: '레슨이나 이야기 삽입',

@@ -1,6 +1,7 @@
 import { useEffect, useRef } from 'react';
 import type { SpanRecord } from '../../../protocol/index.ts';
 import { formatSpan, useLanguage, useTexts, whyText } from '../../i18n/index.ts';
+import { isIdleFrame } from '../../ui/pending-focus.ts';
 
 export interface StepsProps {
   readonly steps: readonly SpanRecord[];
@@ -17,7 +18,7 @@ export function Steps({ steps, at, onStep }: StepsProps) {
   const list = useRef<HTMLOListElement>(null);
   useEffect(() => {
     const button = list.current?.children[at]?.querySelector('button');
-    button?.scrollIntoView({ block: 'nearest' });
+    if (!isIdleFrame()) button?.scrollIntoView({ block: 'nearest' });
     // Move focus to the current step during keyboard navigation.
     if (list.current?.contains(document.activeElement)) button?.focus({ preventScroll: true });
   }, [at]);

@@ -20,6 +20,7 @@ import {
   useVisibleRecords,
 } from './tabs.ts';
 import { TerminalPanel } from './TerminalPanel.tsx';
+import { isIdleFrame } from '../../ui/pending-focus.ts';
 import './tabs.css';
 
 const BrowserPane = lazy(() => import('./BrowserPane.tsx').then((module) => module.BrowserPane));
@@ -35,6 +36,7 @@ export function TerminalTabs() {
   const isFull = ids.length === MAX_TABS;
   const list = useRef<HTMLDivElement>(null);
   useEffect(() => {
+    if (isIdleFrame()) return;
     list.current?.querySelector('[aria-selected="true"]')?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
   }, [selected]);
   return (

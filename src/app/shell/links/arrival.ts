@@ -15,7 +15,7 @@ export function arrive({ opens, at, slide }: Asked, before: Topology | null): vo
     store().tell({ tone: 'error', key: 'link-moment', params: { name: at.unreadable } });
   const [, what, name = ''] = /^#(\w+)=(.*)$/.exec(opens) ?? [];
   const other = opens === '' ? undefined : before;
-  if (slide !== undefined || what === 'slides') {
+  if (slide !== undefined || what === 'slides' || what === 'step') {
     // Without the player, the end of the session would be on screen for a moment.
     void store().deck.load();
     return whenThere(other, () => void store().deck.show((slide ?? 1) - 1));

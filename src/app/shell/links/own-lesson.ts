@@ -15,9 +15,9 @@ async function sessionOf(files: LessonFiles): Promise<SessionFile | undefined> {
 }
 
 /** Opens the value of `#md=`. On failure, shows a notice or the editor and returns undefined. */
-export function lessonInLink(code: string): Promise<SessionFile | undefined> {
+export function lessonInLink(code: string, open = sessionOf): Promise<SessionFile | undefined> {
   const files = filesInLink(code);
-  return files ? sessionOf(files) : refuse('link');
+  return files ? open(files) : refuse('link');
 }
 
 /** Stops the download at the size limit, because a response doesn't have to state its length. */
@@ -46,12 +46,10 @@ async function translationOf(name: string): Promise<string> {
 }
 
 /** Opens a lesson file by its URL. On failure, shows a notice or the editor and returns undefined. */
-export async function lessonAt(name: string): Promise<SessionFile | undefined> {
+export async function lessonAt(name: string, open = sessionOf): Promise<SessionFile | undefined> {
   const response = await fetchLinkedFile(name);
   if (typeof response === 'string') return refuseFile(response, name);
   const source = await boundedText(response, name).catch(() => refuseFile('missing', name));
   if (source === undefined) return undefined;
-  return isIndexPage(source)
-    ? refuseFile('missing', name)
-    : sessionOf({ source, translation: await translationOf(name) });
+  return isIndexPage(source) ? refuseFile('missing', name) : open({ source, translation: await translationOf(name) });
 }

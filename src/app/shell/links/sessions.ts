@@ -25,6 +25,7 @@ const named: Readonly<Record<string, (name: string) => SessionFile | undefined>>
 export async function sessionOf(opens: string): Promise<SessionFile | undefined> {
   const [, what = '', written = ''] = /^#(\w+)=(.*)$/.exec(opens) ?? [];
   const name = decoded(written);
+  if (what === 'step') return (await import('./figure.ts')).figureIn(written);
   if (OWN_LESSON.test(opens)) {
     const { lessonAt, lessonInLink } = await import('./own-lesson.ts');
     return what === 'md' ? lessonInLink(name) : lessonAt(name);

@@ -13,12 +13,14 @@ import {
   frameSizes,
   type FrameOptions,
 } from './embed-snippet.ts';
+import { openLessonFile, useStepTitles } from './embed-lessons.ts';
 import { pageAddress } from './class-address.ts';
 import { type Included, useShareLink } from './share-address.ts';
 
 const beginning: FrameOptions = { form: 'iframe', size: 'medium', language: '', theme: '', parts: ['time'] };
 const PRESENT = 'present';
 const MOMENT = 'moment';
+const ALL_STEPS = 'all';
 
 interface EmbedFieldsProps {
   readonly seenUs: number | null;
@@ -39,21 +41,35 @@ export function EmbedFields({ seenUs, included }: EmbedFieldsProps) {
   const language = wishes.language === '' ? own : wishes.language;
   const readyOnes = useReadyOnes();
   const ready = readyOnes.find(({ value }) => value === opens);
+  const [step, setStep] = useState(ALL_STEPS);
+  const steps = useStepTitles(ready?.lesson, own).map((name, index) => ({
+    value: String(index + 1),
+    label: t('embed.oneStep', { number: index + 1, name }),
+  }));
   const begins =
-    ready?.begins ?? (shared.status === 'ready' ? { link: new URL(shared.address).hash.slice(1) } : undefined);
+    (ready && { ...ready.begins, step: step === ALL_STEPS ? '' : step }) ??
+    (shared.status === 'ready' ? { link: new URL(shared.address).hash.slice(1) } : undefined);
   return (
     <>
       <div className="share__options">
         <Option
           label={t('embed.opens')}
           value={opens}
-          onChange={setOpens}
+          onChange={(value) => (setOpens(value), setStep(ALL_STEPS))}
           options={[
             ...(seenUs === null ? [] : [{ value: MOMENT, label: t('moment', { time: formatVirtual(seenUs) }) }]),
             { value: PRESENT, label: t('embed.present') },
             ...readyOnes,
           ]}
         />
+        {steps.length > 0 && (
+          <Option
+            label={t('embed.step')}
+            value={step}
+            onChange={setStep}
+            options={[{ value: ALL_STEPS, label: t('embed.allSteps') }, ...steps]}
+          />
+        )}
         <Looks wishes={wishes} onChange={change} />
       </div>
       <Parts chosen={wishes.parts} onChange={(parts) => change({ parts })} />
@@ -75,19 +91,30 @@ interface ReadyOne {
   /** The frame's accessible name. */
   readonly title: CatalogEntry['title'];
   readonly begins: Partial<StageAsks>;
+  /** The key of the lesson, if it is one. */
+  readonly lesson?: string;
 }
 
-/** Lists what can be embedded besides this session: the lessons in course order, and the stories. */
+/** Lists what can be embedded besides this session: the open lesson file, the course's lessons, and the stories. */
 function useReadyOnes(): ReadyOne[] {
   const { t } = useTexts('share');
   const { t: tStories } = useTexts('stories');
   const own = useLanguage();
+  const [file] = useState(openLessonFile);
   return [
+    ...(file ? [file] : []).map(({ key, link, title }) => ({
+      value: `lesson ${key}`,
+      label: t('embed.lesson', { name: title[own] }),
+      title,
+      begins: { link },
+      lesson: key,
+    })),
     ...catalog.map(({ id, title }) => ({
       value: `lesson ${id}`,
       label: t('embed.lesson', { name: title[own] }),
       title,
       begins: { lesson: id },
+      lesson: id,
     })),
     ...readyStories.map(({ id }) => {
       const name = tStories(`titles.${id}`);

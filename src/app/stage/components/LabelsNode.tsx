@@ -1,6 +1,7 @@
 import type { Node, NodeProps } from '@xyflow/react';
 import { memo, useContext } from 'react';
 import { useTexts } from '../../i18n/index.ts';
+import { store } from '../../state/index.ts';
 import { NodeLabel } from '../decisions/NodeLabel.tsx';
 import { VerdictsContext } from '../decisions/useVerdicts.ts';
 import { bottomOf } from '../layout/geometry.ts';
@@ -26,13 +27,19 @@ export const LabelsNode = memo(function LabelsNode({ data: { layout } }: NodePro
       .filter((wire) => wire.length === 2)
       .map(([start]) => start!.x),
   );
+  // An embed has no legend, so there the heading moves behind a wire that is in its way.
+  const isBehindWire = firstWire <= WORKERS_WIDTH + 12;
+  const hasHeading = !isBehindWire || (store().options.embedded === true && zones.length === 0 && nodes.size <= 3);
   return (
     <>
       <span className="stage-label" style={{ left: 4, top: bottomOf(title) - LINE }} aria-hidden="true">
         {t('controlPlane')}
       </span>
-      {headings && !grid && firstWire > WORKERS_WIDTH + 12 && (
-        <span className="stage-label" style={{ left: 4, top }}>
+      {headings && !grid && hasHeading && (
+        <span
+          className={isBehindWire ? 'stage-label stage-label--moved' : 'stage-label'}
+          style={{ left: isBehindWire ? firstWire + 8 : 4, top }}
+        >
           {t('workers')}
         </span>
       )}

@@ -11,6 +11,9 @@ import { useEndpoints } from './endpoints.ts';
 import { useDescription } from './useDescription.ts';
 import './traffic.css';
 
+/** What a card needs for the word Service and its status, and for each character of its name, in pixels. */
+const [KIND_WIDTH, CHARACTER_WIDTH] = [168, 7.5];
+
 const displayName = (key: string): string => {
   const { namespace, name } = splitObjectKey(key);
   return namespace === 'default' ? name : `${name}.${namespace}`;
@@ -51,7 +54,7 @@ export const ServiceNode = memo(function ServiceNode({
       )}
     >
       <b className="service__name mono" title={`Service ${displayName(key)}`}>
-        {width >= 240 && 'Service '}
+        {width >= Math.min(240, KIND_WIDTH + CHARACTER_WIDTH * displayName(key).length) && 'Service '}
         {displayName(key)}
       </b>
       {wide && typeof address === 'string' && (

@@ -2,7 +2,8 @@
 export interface Asked {
   /**
    * The part that contains or names a session, including its `#`, or '' if there is none: `#z=…`, `#s=…`, `#start=ha`,
-   * `#lesson=pod-dies`, `#story=birth`, `#storm=2026-12-22`, `#open=monday.json`, `#md=…`.
+   * `#lesson=pod-dies`, `#story=birth`, `#storm=2026-12-22`, `#open=monday.json`, `#md=…`. For one step of a
+   * lesson, it starts with that step: `#step=3&lesson=pod-dies`.
    */
   readonly opens: string;
   /** The slide to show, counted from 1. */
@@ -23,8 +24,9 @@ export function askedBy(hash: string): Asked {
   const opens = parts.find((part) => OPENS.test(part));
   const at = parts.find((part) => part.startsWith('at='))?.slice('at='.length);
   const slide = parts.map((part) => /^slide=([1-9]\d{0,2})$/.exec(part)?.[1]).find(Boolean);
+  const step = parts.find((part) => part.startsWith('step='));
   return {
-    opens: opens === undefined ? '' : `#${opens}`,
+    opens: opens === undefined ? '' : step === undefined ? `#${opens}` : `#${step}&${opens}`,
     ...(slide === undefined ? {} : { slide: Number(slide) }),
     ...(at === undefined ? {} : { at: instantIn(at) }),
   };
