@@ -1,5 +1,6 @@
 import { WebSocket } from 'ws';
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { applyRole } from '../../src/app/classroom/membership.ts';
 import { publishSlides } from '../../src/app/classroom/publish.ts';
 import { returnToOwnCluster } from '../../src/app/guide/lesson/leave.ts';
 import { Player } from '../../src/app/guide/lesson/player.ts';
@@ -57,17 +58,18 @@ const classClock = async (): Promise<unknown> => (await fetch(`${server.url}/kub
 const hasClassWork = async (): Promise<boolean> => (await fetch(`${server.url}/api/v1/namespaces/class-work`)).ok;
 
 /** A page that the server provides. It can also run a cluster of its own. */
-async function visit(headers: Record<string, string>): Promise<Tab> {
+async function visit(headers: Record<string, string>, { url } = server): Promise<Tab> {
   const attach: Connect = (listener) => {
-    const socket = new WebSocket(`${server.url.replace('http', 'ws')}/kubeglass/v1/viewer`, { headers });
+    const socket = new WebSocket(`${url.replace('http', 'ws')}/kubeglass/v1/viewer`, { headers });
     socket.on('message', (data: Buffer) => listener.message(JSON.parse(data.toString()) as HostMessage));
     return { post: (message) => socket.send(JSON.stringify(message)), close: () => socket.terminate() };
   };
   const feed = createServerFeed();
   const tab = await openTab({ attach: withServerFeed(attach, feed), feed, saved: memorySessions() }, (all) => {
     const store = new Store(all);
-    keepServedWork(store, feed, requestsTo(`${server.url}/kubeglass/v1`, headers));
-    publishSlides(store, feed, requestsTo(`${server.url}/kubeglass/v1`, headers));
+    keepServedWork(store, feed, requestsTo(`${url}/kubeglass/v1`, headers));
+    publishSlides(store, feed, requestsTo(`${url}/kubeglass/v1`, headers));
+    applyRole(store, feed);
     return store;
   });
   onTestFinished(() => tab.close());
@@ -184,4 +186,45 @@ test('any cluster that a viewer starts runs privately', async () => {
   tab.store.start(freshSession('mine', options.session.topology));
   await shows(tab, 'mine');
   expect([tab.store.session.isServed, await hasClassWork()]).toEqual([false, true]);
+});
+
+test('slides that are inserted with a cluster of their own stay in the deck of the server', async () => {
+  const tab = await visit(teacher);
+  const { store } = tab;
+  store.deck.add(slide);
+  const cluster = store.deck.cluster([]);
+  const bookmarks = [{ ...slide, cluster }, otherSlide];
+  store.start({ ...options.session, seed: 'inserted', bookmarks }, 'lesson');
+  await shows(tab, 'inserted');
+  await serverDeck().toMatchObject({ count: 2 });
+  await store.open('');
+  await shows(tab, 'class');
+  expect(store.deck.slides.map(({ name }) => name)).toEqual([slide.name, otherSlide.name]);
+});
+
+test("in a class, a student's controls are off, and the teacher's command in the past starts no branch", async () => {
+  const flags = ['--headless', '--port', '0', '--nodes', '1', '--token', TOKEN, '--class'];
+  const room = await startServer(parseServeOptions(flags), { onCrash: (error) => expect.fail(String(error)) });
+  onTestFinished(() => room.close());
+  const { code } = (await requestsTo(`${room.url}/kubeglass/v1`, teacher)('GET', 'class')).body;
+  const joined = await fetch(`${room.url}/kubeglass/v1/class/join`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({ code, name: 'Ada' }),
+  });
+  const ada = await visit({ cookie: joined.headers.get('set-cookie')!.split(';')[0]! }, room);
+  ada.store.clock({ type: 'pause' });
+  await ada.store.futures.undo();
+  await ada.store.actAndNotify({ type: 'fault', fault: 'power-off', target: 'node-0' }, 'fault');
+  const told = ada.store.notices.getState().notices.map(({ key }) => key);
+  expect(told).toEqual(['teacher.clock', 'teacher.history', 'teacher.faults']);
+  ada.store.start(freshSession('mine', options.session.topology));
+  await shows(ada, 'mine');
+  expect(ada.store.playback.getState().isLocked).toBe(false);
+
+  const { store } = await visit(teacher, room);
+  const { branch } = store.playback.getState();
+  store.seek(0);
+  await store.act({ type: 'kubectl', line: 'get nodes' });
+  expect(store.playback.getState()).toMatchObject({ branch, playheadUs: null, isLocked: false });
 });
