@@ -32,12 +32,20 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 const barOf = (page: Page) => page.getByRole('region', { name: 'Class', exact: true });
 const slideOf = (page: Page) => page.getByRole('region', { name: "Teacher's slide" });
 
+/** Runs in the page. Four pages that draw at the full frame rate would keep every core busy. */
+function drawRarely(): void {
+  window.requestAnimationFrame = (callback) => window.setTimeout(() => callback(performance.now()), 200);
+  window.cancelAnimationFrame = (id) => clearTimeout(id);
+}
+
 async function visit(query: string, width: number, stored: Record<string, string> = {}): Promise<Page> {
   const viewport = { width, height: 720 };
   const context = await (await sharedBrowser()).newContext({ viewport, locale: 'en-US', reducedMotion: 'reduce' });
   onTestFinished(() => context.close());
   await context.addInitScript((items) => Object.entries(items).forEach(([k, v]) => (localStorage[k] ??= v)), stored);
+  await context.addInitScript(drawRarely);
   const page = await context.newPage();
+  page.setDefaultTimeout(60_000);
   page.on('pageerror', (error) => errors.push(error.message));
   await page.goto(`${server.url}/${query}`);
   return page;
@@ -90,7 +98,7 @@ async function poll(teacher: Page, ada: Page, eve: Page): Promise<void> {
   expect(await findings(ada)).toEqual([]);
   await teacher.keyboard.press('PageDown');
   for (const slide of [projected, slideOf(ada), slideOf(eve)])
-    await expect.poll(() => slide.getByTitle(/answer/).allInnerTexts(), { timeout: 30_000 }).toEqual(['1', '1']);
+    await expect.poll(() => slide.getByTitle(/answer/).allInnerTexts()).toEqual(['1', '1']);
   // The slide's moment is in the past. A command there must not start a branch without the students' work.
   await teacher.evaluate("kubeglass.command({ type: 'kubectl', line: 'get nodes' })");
   await teacher.getByRole('button', { name: /\(Esc\)/ }).click();
@@ -150,4 +158,4 @@ test("a class of three works, and one student can't disturb the others", async (
   await slideOf(minjun).getByText('Who notices first?').waitFor();
   expect((await asTeacher('/api/v1/namespaces/student-ada/configmaps/mine')).status).toBe(200);
   expect(errors).toEqual([]);
-}, 300_000);
+}, 480_000);
