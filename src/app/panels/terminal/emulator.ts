@@ -169,7 +169,9 @@ export class Emulator {
 
   dispose(): void {
     this.watcher.disconnect();
-    this.terminal.dispose();
+    this.terminal.element?.remove();
+    // The line editor still uses the terminal when its queued writes finish.
+    this.terminal.write('', () => queueMicrotask(() => this.terminal.dispose()));
   }
 
   complete(turn: 1 | -1): void {
