@@ -1,12 +1,14 @@
 import react from '@vitejs/plugin-react';
 import { createHash } from 'node:crypto';
-import { copyFileSync, readdirSync, readFileSync } from 'node:fs';
+import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build, defineConfig, type InlineConfig, type Plugin, type Rolldown } from 'vite';
 import { lessonCatalog } from './scripts/lesson-catalog-plugin.ts';
 import { isLessonPageFile } from './scripts/lesson-pages/pages.ts';
 import { lessonPages } from './scripts/lesson-pages/plugin.ts';
 import { licences } from './scripts/licences-plugin.mjs';
+import { buildSingleFile } from './scripts/single-file.ts';
+import { SINGLE_FILE } from './src/app/ui/single-file.ts';
 import { styleNonce } from './src/app/ui/style-nonce.ts';
 
 /** Of the page, its workers and its service worker together. */
@@ -122,7 +124,7 @@ function plainScript(entry: string, name: string, { define = {}, write = true } 
   };
 }
 
-/** The service worker, when everything that it keeps is there, and the element for other people's pages. */
+/** Builds the service worker once all the files that it caches exist, then the embed element and the single file. */
 const scripts: Plugin = {
   name: 'kubeglass:scripts',
   apply: 'build',
@@ -135,6 +137,9 @@ const scripts: Plugin = {
     // It says nothing but types, so it is its own declaration.
     copyFileSync('src/embed/stage.ts', join(dist, 'stage.d.ts'));
     bundled.write(join(dist, 'licences.txt'));
+    const licenses = readFileSync(join(dist, 'licences.txt'), 'utf8');
+    const options = { plugins: [react(), lessonCatalog], treeshake, policy: contentSecurityPolicy, licenses };
+    writeFileSync(join(dist, SINGLE_FILE), await buildSingleFile(options));
   },
 };
 

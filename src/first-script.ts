@@ -16,7 +16,15 @@ const address = document.currentScript?.dataset['worker'];
 const isServed = document.querySelector('meta[name="kubeglass-served"]') !== null;
 const isLinked = /^#(s|z|start|lesson|story|storm|open)=/.test(location.hash);
 
-if (address && (window as Begun).kubeglassWorker !== null && (isLinked || !isServed)) {
+/** Browsers load no modules from file://, so the page would stay blank. */
+function explainFileAddress(): void {
+  document.getElementById('root')!.replaceChildren(document.querySelector<HTMLTemplateElement>('#from-file')!.content);
+}
+
+if (location.protocol === 'file:') {
+  if (document.readyState === 'loading') addEventListener('DOMContentLoaded', explainFileAddress);
+  else explainFileAddress();
+} else if (address && (window as Begun).kubeglassWorker !== null && (isLinked || !isServed)) {
   // Pass the hint as the worker's name, because a message would have to wait for the main thread.
   const worker = new Worker(address, { type: 'module', name: isLinked ? '' : ('first visit' satisfies WorkerName) });
   // Nothing handles errors yet. The next worker will fail too and report the error.

@@ -6,6 +6,7 @@ import { ColumnToggle } from './column/ColumnToggle.tsx';
 import { openRail } from './column/panes.ts';
 import { Rail } from './rail/Rail.tsx';
 import { Button, Icon, IconButton, Menu, type MenuItem } from '../ui/index.ts';
+import { isSingleFile, SINGLE_FILE } from '../ui/single-file.ts';
 import { systemTheme } from '../theme.ts';
 import { ScenarioMenu } from './ScenarioMenu.tsx';
 import './top-bar.css';
@@ -97,6 +98,10 @@ function ThemeButton() {
   );
 }
 
+function downloadSingleFile(): void {
+  Object.assign(document.createElement('a'), { href: `./${SINGLE_FILE}`, download: SINGLE_FILE }).click();
+}
+
 /** Actions that are rarely needed, and those that don't fit in the bar on a phone. */
 function MoreMenu({ actions }: { readonly actions: PageActions }) {
   const { t } = useTexts('shell');
@@ -123,6 +128,9 @@ function MoreMenu({ actions }: { readonly actions: PageActions }) {
     { id: 'theme', label: t('switchTheme'), onSelect: () => settings.change({ theme: otherTheme(settings.theme) }) },
     { id: 'keys', label: t('keyMap'), shortcut: '?', onSelect: actions.keyMap },
   ];
+  // The npm package, which `kubeglass serve` runs from, leaves the single file out.
+  if (!isSingleFile() && !import.meta.env.DEV && !document.querySelector('meta[name="kubeglass-served"]'))
+    items.push({ id: 'download', label: t('downloadApp'), onSelect: downloadSingleFile });
   return (
     <Menu items={items} align="end">
       <IconButton label={t('more')}>

@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { store } from '../state/index.ts';
+import { isSingleFile } from '../ui/single-file.ts';
 
 /** Delay offline caching so that it doesn't compete with the first render. */
 const PATIENCE_MS = 4_000;
@@ -10,8 +11,9 @@ export function useNewer(presenting: boolean): void {
   const ready = useStore(store().playback, (state) => state.ready);
   const [goOver, setGoOver] = useState<(() => void) | null>(null);
   useEffect(() => {
-    // A server-hosted cluster can't work offline, and the development server builds no service worker.
-    if (!ready || store().session.isServed || import.meta.env.DEV || !('serviceWorker' in navigator)) return undefined;
+    // A server-hosted cluster can't work offline, and the development server and the single file have no service worker.
+    const hasServiceWorker = !import.meta.env.DEV && !isSingleFile() && 'serviceWorker' in navigator;
+    if (!ready || store().session.isServed || !hasServiceWorker) return undefined;
     const keep = (): void =>
       void import('../offline.ts')
         .then(({ keepOffline }) => keepOffline((next) => setGoOver(() => next)))

@@ -1,5 +1,6 @@
 import { useCallback, useEffect, useRef } from 'react';
 import { pageState, setPage } from '../state/index.ts';
+import { isSingleFile } from '../ui/single-file.ts';
 
 /** Kept in sessionStorage, so that the page reconnects to its presenter window after a reload. */
 const KEY = 'kubeglass.notes-window';
@@ -24,7 +25,8 @@ export function useNotes(): () => void {
   return useCallback(() => {
     const id = connected.current || remembered() || Math.random().toString(36).slice(2);
     remember(id);
-    window.open(`./notes.html#${id}`, `kubeglass-notes-${id}`, 'popup,width=560,height=820');
+    const page = isSingleFile() ? '?notes' : './notes.html';
+    window.open(`${page}#${id}`, `kubeglass-notes-${id}`, 'popup,width=560,height=820');
     connect(id);
   }, [connect]);
 }

@@ -67,6 +67,8 @@ const pageHeaders =
     const isImmutable = c.res.ok && /\/assets\/[^/]+$/.test(c.req.path);
     c.header('cache-control', isImmutable ? 'public, max-age=31536000, immutable' : 'no-cache');
     c.header('x-content-type-options', 'nosniff');
+    // The policy below would block this file's inline script.
+    if (c.req.path.endsWith('/kubeglass.html')) c.header('content-disposition', 'attachment');
     c.header('referrer-policy', 'no-referrer');
     c.header('content-security-policy', policy);
   };

@@ -28,6 +28,8 @@ export const share = {
   },
   classHint: 'Everyone who opens this gets their own copy of the cluster, as it is now.',
   teacherOnly: 'Only your teacher can share this session, because it contains everyone’s commands.',
+  fileLink:
+    'This link works only on this computer, because Kubeglass is running from a file. For other people, download the session and send that file.',
   onlyHere:
     "Phones can't open this page, because its address only works on this computer. Host it where your audience can reach it, or run kubeglass --host 0.0.0.0 --token WORD.",
   poll: {

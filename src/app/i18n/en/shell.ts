@@ -45,6 +45,7 @@ export const shell = {
   switchTheme: 'Switch between light and dark',
   scenario: 'Scenario',
   keyMap: 'Keyboard',
+  downloadApp: 'Download Kubeglass as one file',
   keyPlaces: {
     anywhere: 'Anywhere',
     timeline: 'On the timeline',

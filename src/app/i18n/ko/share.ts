@@ -29,6 +29,8 @@ export const share: Translation<typeof english> = {
   },
   classHint: '링크를 여는 사람마다 현재 상태의 클러스터 사본을 받습니다.',
   teacherOnly: '이 세션에는 모든 학생의 명령이 들어 있어 강사만 공유할 수 있습니다.',
+  fileLink:
+    'Kubeglass를 파일에서 실행하고 있어 이 링크는 이 컴퓨터에서만 열립니다. 다른 사람에게는 세션을 다운로드해 파일로 보내세요.',
   onlyHere:
     '이 주소는 이 컴퓨터에서만 열리므로 휴대폰으로는 열 수 없습니다. 교실에서 접속할 수 있는 서버에서 페이지를 열거나, kubeglass --host 0.0.0.0 --token 암호 명령으로 시작하세요.',
   poll: {

@@ -48,6 +48,7 @@ export const shell: Translation<typeof english> = {
   switchTheme: '밝은 테마와 어두운 테마 전환',
   scenario: '시나리오',
   keyMap: '키보드',
+  downloadApp: 'Kubeglass를 파일 하나로 다운로드',
   keyPlaces: {
     anywhere: '어디서나',
     timeline: '타임라인에서',

@@ -127,7 +127,11 @@ function Link({ link }: { readonly link: string }) {
           {copied ? t('copied') : t('copy')}
         </Button>
       </div>
-      {link !== '' && <QrCode text={link} label={t('code')} tooLong={t('codeTooLong')} />}
+      {location.protocol === 'file:' ? (
+        <p className="share__note">{t('fileLink')}</p>
+      ) : (
+        link !== '' && <QrCode text={link} label={t('code')} tooLong={t('codeTooLong')} />
+      )}
     </div>
   );
 }

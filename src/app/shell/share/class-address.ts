@@ -29,4 +29,5 @@ export function roomAddress(): string {
 }
 
 /** Whether the page's URL works only on this machine. */
-export const isOnlyHere = (): boolean => LOOPBACK.test(new URL(roomAddress()).hostname);
+export const isOnlyHere = (): boolean =>
+  location.protocol === 'file:' || LOOPBACK.test(new URL(roomAddress()).hostname);
