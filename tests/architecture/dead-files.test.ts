@@ -7,6 +7,7 @@ import { importsOf, isTest, sourceFiles, sourceRoot } from './sources.ts';
 const entries = [
   'main.tsx',
   'notes.tsx',
+  'single-file.ts',
   'offline/service-worker.ts',
   'embed/main.ts',
   'hosts/worker/worker.ts',
