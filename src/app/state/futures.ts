@@ -59,7 +59,11 @@ export class Futures {
   /** If the playhead is in the past, starts a new branch there and runs its clock. Call this before a command. */
   async forkHere(): Promise<void> {
     // In a class, a new branch would discard the students' work, so the command runs in the present.
-    if (this.store.isInClass) this.store.toPresent();
+    if (this.store.isInClass) {
+      // As with a branch, the slide stays shown.
+      this.store.deck.state.setState({ live: true });
+      this.store.toPresent();
+    }
     const { session, playback } = this.store;
     const { playheadUs } = playback.getState();
     playback.setState({ undone: [] });
