@@ -146,6 +146,21 @@ test('a session that was saved after a live command still shows each slide’s m
   expect(await show(reloaded, 1)).toEqual(['later']);
 });
 
+test.each([
+  ['kubectl get nodes', true],
+  ['kubectl create namespace live', false],
+])('after `%s` on a slide, the clock is paused: %s', async (line, isPaused) => {
+  const tab = await open(talk);
+  const { store } = tab;
+  await show(tab, 0);
+  await finish(tab, store.futures.forkHere());
+  store.runInNewFuture();
+  await finish(tab, store.act({ type: 'terminal', terminal: 'page', input: `${line}\n` }));
+  await tab.until(() => store.transcript.getState().records.at(-1)?.kind === 'prompt');
+  await tab.until(() => store.playback.getState().clock.paused || store.playback.getState().nowUs > 50 * S);
+  expect(store.playback.getState().clock.paused).toBe(isPaused);
+});
+
 test('quick clicker presses all count, and a question takes one press to reveal unless it is a prediction', async () => {
   const choices = ['One', 'Two'];
   const extras = [{ choices, predict: 'a' }, { reveal: 'a' }, { choices }, {}];

@@ -1,6 +1,8 @@
-import type { OwnBookmark } from '../../protocol/index.ts';
+import { indexAfter, type OwnBookmark } from '../../protocol/index.ts';
 import { isPrediction } from '../../protocol/slide-audience.ts';
+import { wordsOf } from './command-words.ts';
 import { goToCluster, replayUpTo, unlessCanceled, when } from './deck-clusters.ts';
+import { isChange } from './marks.ts';
 import { withClusters } from './slide-clusters.ts';
 import { isPast, type PlaybackState } from './playback.ts';
 import type { View } from './selection.ts';
@@ -22,11 +24,16 @@ export class DeckPlayer {
   /** Presses a slide's Run or Apply button, by position. Resolves to false if there is none. The slide's view sets it. */
   press: ((slide: OwnBookmark, index: number) => Promise<boolean>) | undefined;
   private readonly store: Store;
+  /** How many commands lead up to the current slide's moment. */
+  private prepared = 0;
   private queue: Promise<unknown> = Promise.resolve();
 
   constructor(store: Store) {
     this.store = store;
     store.playback.subscribe((state, before) => this.leaveIfMoved(state, before));
+    store.transcript.subscribe(({ records }, before) => {
+      if (records !== before.records && records.at(-1)?.kind === 'prompt') this.pauseAfterReading();
+    });
     store.storyPlayer.state.subscribe(({ story }, { story: before }) => void (before && !story && store.deck.leave()));
     store.deck.state.subscribe(({ at, shown, open }, before) => {
       if (shown && open && !before.open && !store.deck.isMoving) this.begin(store.deck.slides[at]!);
@@ -71,6 +78,7 @@ export class DeckPlayer {
       this.store.replay.pause();
       if (!(await this.reach(slide, index))) return deck.state.setState({ shown: false, open: true });
       const open = !(slide.covered === true || slide.choices !== undefined);
+      this.prepared = indexAfter(this.store.session.file.commands, slide.atUs);
       this.turnTo(slide);
       deck.state.setState({ at: index, shown: true, open, live: false, ran: 0 });
       if (open) this.begin(slide);
@@ -114,6 +122,17 @@ export class DeckPlayer {
     const moved = isPast(state) ? state.playheadUs !== slide?.atUs : isPast(before);
     const moves = live === true || (slide?.tempo ?? slide?.story ?? slide?.message) !== undefined;
     if (state.scrubbing || (moved && !moves)) deck.leave();
+  }
+
+  /** After a command that only reads, the clock would race on and show what a later slide reveals. */
+  private pauseAfterReading(): void {
+    const { deck, session } = this.store;
+    const { at, shown } = deck.state.getState();
+    const slide = deck.slides[at];
+    if (!shown || deck.isMoving || session.isServed || (slide?.tempo ?? slide?.story) !== undefined) return;
+    const given = session.file.commands.slice(this.prepared);
+    if (given.length > 0 && !given.some(({ command }) => isChange({ method: wordsOf(command) })))
+      this.store.clock({ type: 'pause' });
   }
 
   private turnTo({ atUs, selected, panel, story }: OwnBookmark): void {
