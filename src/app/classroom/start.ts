@@ -1,4 +1,4 @@
-import { loadClassroomTexts } from '../i18n/index.ts';
+import { loadBundle } from '../i18n/index.ts';
 import { setPage, type Store } from '../state/index.ts';
 import { keepServedWork } from '../state/served-work.ts';
 import type { ServerFeed } from '../state/server-feed.ts';
@@ -17,7 +17,7 @@ export async function startServed(store: Store, feed: ServerFeed): Promise<void>
     stayPresent(store, feed);
     reportProgress(store, feed, askServer);
   }
-  await loadClassroomTexts();
+  await loadBundle('classroom');
   setPage({ hasClass });
   followSlides(store, feed);
 }

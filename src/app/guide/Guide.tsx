@@ -1,7 +1,7 @@
 import { useLayoutEffect } from 'react';
 import { useStore } from 'zustand';
 import { stormDayOf } from '../../protocol/index.ts';
-import { loadHomeworkTexts } from '../i18n/index.ts';
+import { loadBundle } from '../i18n/index.ts';
 import { pageState, store } from '../state/index.ts';
 import { lazy } from '../ui/lazy.tsx';
 import { requestFocus } from '../ui/pending-focus.ts';
@@ -14,7 +14,7 @@ const BackToEditor = lazy(() =>
   import('../shell/lesson-editor/BackToEditor.tsx').then((module) => module.BackToEditor),
 );
 const Homework = lazy(() =>
-  Promise.all([import('../shell/homework/HomeworkGuide.tsx'), loadHomeworkTexts()]).then(([m]) => m.HomeworkGuide),
+  Promise.all([import('../shell/homework/HomeworkGuide.tsx'), loadBundle('homework')]).then(([m]) => m.HomeworkGuide),
 );
 const Story = lazy(() => import('./story/Story.tsx').then((module) => module.Story));
 const Slide = lazy(() => import('./slides/Slide.tsx').then((module) => module.Slide));

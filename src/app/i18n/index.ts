@@ -1,17 +1,5 @@
 export { formatDuration, formatNumber, formatSpan, formatVirtual } from './clock.ts';
-export {
-  changeLanguage,
-  loadClassroomTexts,
-  loadEditorTexts,
-  loadHomeworkTexts,
-  loadTerminalDialogTexts,
-  loadTexts,
-  loadHandoutTexts,
-  messagesOf,
-  translate,
-  useLanguage,
-  useTexts,
-} from './texts.ts';
+export { changeLanguage, loadBundle, loadTexts, messagesOf, translate, useLanguage, useTexts } from './texts.ts';
 export type { Language, Translate } from './texts.ts';
 export { fillIn, whyExactly, whyText, type WhyParams } from './why.ts';
 export { withParticles } from './particles.ts';

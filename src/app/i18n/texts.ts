@@ -116,34 +116,10 @@ export async function loadTexts(language: Language = requested): Promise<void> {
   await Promise.all([load(language, 'initial'), load(language, 'lazy')]);
 }
 
-/** Loads the `homework` namespace, which few visits need. */
-export async function loadHomeworkTexts(): Promise<void> {
-  needed.add('homework');
-  await load(requested, 'homework');
-}
-
-/** Loads the `classroom` namespace, which only a page from `kubeglass serve` needs. */
-export async function loadClassroomTexts(): Promise<void> {
-  needed.add('classroom');
-  await load(requested, 'classroom');
-}
-
-/** Loads the `lessonEditor` namespace. It isn't in `lazy.ts`, because every visit downloads that and few need this. */
-export async function loadEditorTexts(): Promise<void> {
-  needed.add('editor');
-  await load(requested, 'editor');
-}
-
-/** Loads the `textEditor` and `homeFiles` namespaces, which few visits need. */
-export async function loadTerminalDialogTexts(): Promise<void> {
-  needed.add('terminalDialogs');
-  await load(requested, 'terminalDialogs');
-}
-
-/** Loads the `handout` namespace. */
-export async function loadHandoutTexts(): Promise<void> {
-  needed.add('handout');
-  await load(requested, 'handout');
+/** Loads the text of a feature that few visits need. It isn't in `lazy.ts`, because every visit downloads that. */
+export async function loadBundle(bundle: Exclude<keyof Bundles, 'initial' | 'lazy'>): Promise<void> {
+  needed.add(bundle);
+  await load(requested, bundle);
 }
 
 /** A whole namespace, for tables that are searched or listed. Undefined until it has loaded, which this call starts. */

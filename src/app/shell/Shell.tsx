@@ -1,12 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import {
-  loadEditorTexts,
-  loadHandoutTexts,
-  loadHomeworkTexts,
-  loadTerminalDialogTexts,
-  useTexts,
-} from '../i18n/index.ts';
+import { loadBundle, useTexts } from '../i18n/index.ts';
 import { pageState, setPage, store, type PageState } from '../state/index.ts';
 import { afterFirstPicture } from '../ui/first-picture.ts';
 import { lazy } from '../ui/lazy.tsx';
@@ -42,16 +36,22 @@ const TopologyDialog = lazy(() =>
 const SessionsDialog = lazy(() => import('./sessions/SessionsDialog.tsx').then((module) => module.SessionsDialog));
 const ShareDialog = lazy(() => import('./share/ShareDialog.tsx').then((module) => module.ShareDialog));
 const LessonEditor = lazy(() =>
-  Promise.all([import('./lesson-editor/LessonEditor.tsx'), loadEditorTexts()]).then(([module]) => module.LessonEditor),
+  Promise.all([import('./lesson-editor/LessonEditor.tsx'), loadBundle('editor')]).then(
+    ([module]) => module.LessonEditor,
+  ),
 );
 const HandoutDialog = lazy(() =>
-  Promise.all([import('./handout/HandoutDialog.tsx'), loadHandoutTexts()]).then(([module]) => module.HandoutDialog),
+  Promise.all([import('./handout/HandoutDialog.tsx'), loadBundle('handout')]).then(([module]) => module.HandoutDialog),
 );
 const FilesDialog = lazy(() =>
-  Promise.all([import('./files/FilesDialog.tsx'), loadTerminalDialogTexts()]).then(([module]) => module.FilesDialog),
+  Promise.all([import('./files/FilesDialog.tsx'), loadBundle('terminalDialogs')]).then(
+    ([module]) => module.FilesDialog,
+  ),
 );
 const HomeworkDialog = lazy(() =>
-  Promise.all([import('./homework/HomeworkDialog.tsx'), loadHomeworkTexts()]).then(([module]) => module.HomeworkDialog),
+  Promise.all([import('./homework/HomeworkDialog.tsx'), loadBundle('homework')]).then(
+    ([module]) => module.HomeworkDialog,
+  ),
 );
 const Classroom = lazy(() => import('../classroom/Classroom.tsx').then((module) => module.Classroom));
 const ClassCode = lazy(() => import('./share/ClassCode.tsx').then((module) => module.ClassCode));

@@ -4,7 +4,7 @@ import { openStore } from '../../../tests/harness/component.ts';
 import example from '../../../tests/lessons/example.md?raw';
 import { MAX_LESSON_BYTES } from '../../lessons/format/problems.ts';
 import { loadLesson } from '../course/load.ts';
-import { loadEditorTexts, translate } from '../i18n/index.ts';
+import { loadBundle, translate } from '../i18n/index.ts';
 import { pageState, setPage, store } from '../state/index.ts';
 import { originOfLink } from '../state/session/found.ts';
 import { packText } from '../../protocol/packed-text.ts';
@@ -43,7 +43,7 @@ function serve(files: Readonly<Record<string, string>>) {
 
 beforeEach(async () => {
   await openStore();
-  await loadEditorTexts();
+  await loadBundle('editor');
   const reset = (): void => setPage({ lesson: null, dialog: null });
   reset();
   return reset;

@@ -1,4 +1,4 @@
-/** Handing out, doing, handing in and grading homework. `loadHomeworkTexts()` downloads it. */
+/** Handing out, doing, handing in and grading homework. `loadBundle('homework')` downloads it. */
 export const homework = {
   title: 'Homework',
   close: 'Close',

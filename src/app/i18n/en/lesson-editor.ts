@@ -1,4 +1,4 @@
-/** The lesson editor, and messages about opening a lesson file. It is a download of its own: see `loadEditorTexts`. */
+/** The lesson editor, and messages about opening a lesson file. It is a download of its own: see `loadBundle`. */
 export const lessonEditor = {
   title: 'Write a lesson',
   tabs: { source: 'Lesson', translation: 'Translation', preview: 'Preview' },

@@ -1,4 +1,4 @@
-// The text of the terminal's editor and of the dialog that copies files. `loadTerminalDialogTexts()` downloads it.
+// The text of the terminal's editor and of the dialog that copies files. `loadBundle('terminalDialogs')` downloads it.
 export const textEditor = {
   title: 'Edit',
   titleWithFile: 'Edit {{file}}',

@@ -1,10 +1,10 @@
 import { useEffect } from 'react';
 import type { OutputRecord } from '../../../protocol/index.ts';
-import { loadTerminalDialogTexts } from '../../i18n/index.ts';
+import { loadBundle } from '../../i18n/index.ts';
 import { lazy } from '../../ui/lazy.tsx';
 
 const EditDialog = lazy(() =>
-  Promise.all([import('./EditDialog.tsx'), loadTerminalDialogTexts()]).then(([module]) => module.EditDialog),
+  Promise.all([import('./EditDialog.tsx'), loadBundle('terminalDialogs')]).then(([module]) => module.EditDialog),
 );
 
 function focusTerminal(): void {

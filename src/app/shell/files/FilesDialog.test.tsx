@@ -4,7 +4,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { useStore } from 'zustand';
 import { openStore } from '../../../../tests/harness/component.ts';
 import { folderEntry } from '../../../../tests/harness/folder-entry.ts';
-import { loadTerminalDialogTexts } from '../../i18n/index.ts';
+import { loadBundle } from '../../i18n/index.ts';
 import { pageState, setPage } from '../../state/index.ts';
 import { useFileDrop } from '../useFileDrop.ts';
 import { useLessonInput } from '../useLessonInput.ts';
@@ -31,7 +31,7 @@ afterEach(() => setPage({ dialog: null }));
 
 async function openPage() {
   const tab = await openStore();
-  await loadTerminalDialogTexts();
+  await loadBundle('terminalDialogs');
   render(<Page />);
   const read = async (name: string) =>
     (await tab.store.session.ask({ about: 'files' })).files.find(({ path }) => path === `/home/you/${name}`)?.text;

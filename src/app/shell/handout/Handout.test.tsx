@@ -2,7 +2,7 @@ import { render, screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { openStore } from '../../../../tests/harness/component.ts';
 import type { OwnBookmark } from '../../../protocol/index.ts';
-import { loadHandoutTexts } from '../../i18n/index.ts';
+import { loadBundle } from '../../i18n/index.ts';
 import { Handout, type HandoutOptions } from './Handout.tsx';
 
 const slides: OwnBookmark[] = [
@@ -20,7 +20,7 @@ const slides: OwnBookmark[] = [
 ];
 
 async function print(options: HandoutOptions): Promise<HTMLElement> {
-  await Promise.all([openStore(), loadHandoutTexts()]);
+  await Promise.all([openStore(), loadBundle('handout')]);
   return render(<Handout slides={slides} pictures={['a', 'b', 'c', 'd']} {...options} />).container;
 }
 

@@ -2,7 +2,7 @@ import { act, fireEvent, render, screen, waitFor } from '@testing-library/react'
 import { expect, test } from 'vitest';
 import { openStore } from '../../../../tests/harness/component.ts';
 import { webLesson } from '../../../../tests/harness/lessons.ts';
-import { loadHomeworkTexts } from '../../i18n/index.ts';
+import { loadBundle } from '../../i18n/index.ts';
 import { pageState } from '../../state/index.ts';
 import { lessonLink } from '../lesson-editor/link.ts';
 import { HomeworkDialog } from './HomeworkDialog.tsx';
@@ -21,7 +21,7 @@ const alerts = (text: string): Promise<void> =>
 
 test("only a valid lesson that the teacher chose becomes the original, and a student's doesn't", async () => {
   const { store } = await openStore();
-  await loadHomeworkTexts();
+  await loadBundle('homework');
   render(<HomeworkDialog />);
   drop({ 'web.md': source.replace('startAtMs', 'startAt') });
   await alerts('web.md has a mistake on line 6.');

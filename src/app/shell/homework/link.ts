@@ -1,4 +1,4 @@
-import { loadHomeworkTexts, loadTexts, translate } from '../../i18n/index.ts';
+import { loadBundle, loadTexts, translate } from '../../i18n/index.ts';
 import { store } from '../../state/index.ts';
 import { filesInLink } from '../lesson-editor/link.ts';
 import { gradeText, openHomework } from './open.ts';
@@ -6,7 +6,7 @@ import { readOriginal } from './original.ts';
 
 /** Opens `#homework=…`, which asks the student for their name, or `#handin=…`, which is added to the teacher's table. */
 export async function openHomeworkLink(hash: string): Promise<void> {
-  await Promise.all([loadTexts(), loadHomeworkTexts()]);
+  await Promise.all([loadTexts(), loadBundle('homework')]);
   if (hash.startsWith('#handin=')) return gradeText(translate('homework')('grade.link'), hash);
   const files = filesInLink(hash.slice('#homework='.length));
   const read = files && readOriginal(files);

@@ -6,7 +6,7 @@ import type { Tab } from '../../../../tests/harness/tab.ts';
 import example from '../../../../tests/lessons/example.md?raw';
 import { readLesson } from '../../../lessons/read.ts';
 import { shop, type SimulationCommand } from '../../../protocol/index.ts';
-import { loadEditorTexts, type Language } from '../../i18n/index.ts';
+import { loadBundle, type Language } from '../../i18n/index.ts';
 import { pageState, setPage, TERMINAL } from '../../state/index.ts';
 import { BackToEditor } from './BackToEditor.tsx';
 import { currentCluster, withCluster } from './current-cluster.ts';
@@ -19,7 +19,7 @@ vi.setConfig({ testTimeout: 60_000 });
 beforeAll(() => {
   // CodeMirror measures text, and jsdom has no layout.
   Range.prototype.getClientRects = () => [] as unknown as DOMRectList;
-  return loadEditorTexts();
+  return loadBundle('editor');
 });
 afterEach(() => setPage({ lesson: null, dialog: null }));
 

@@ -3,7 +3,7 @@ import { MAX_LESSON_BYTES } from '../../../lessons/format/problems.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { excessOf } from '../../../protocol/index.ts';
 import { addOwnLesson } from '../../course/own-lessons.ts';
-import { loadEditorTexts, translate, type Translate } from '../../i18n/index.ts';
+import { loadBundle, translate, type Translate } from '../../i18n/index.ts';
 import { fileText } from '../../panels/manifest/file-text.ts';
 import { pageState, setPage, store } from '../../state/index.ts';
 import { replaceDrafts, type LessonFiles } from './drafts.ts';
@@ -12,7 +12,7 @@ import { readFiles } from './reading.ts';
 type Refusal = 'tooLarge' | 'encoding' | 'unreadable' | 'several' | 'onlyTranslation' | 'link';
 
 async function texts(): Promise<Translate<'lessonEditor'>> {
-  await loadEditorTexts();
+  await loadBundle('editor');
   return translate('lessonEditor');
 }
 
