@@ -61,3 +61,18 @@ export async function openTab(
   };
   return { store, nowMs, until, close };
 }
+
+/** A `connect` option for a tab whose simulations all run at once, as workers do. */
+export const connectConcurrently: StoreOptions['connect'] = (listener) => {
+  let isOpen = true;
+  const soon = (callback: () => void): void => void setImmediate(() => isOpen && callback());
+  const host = new WorkerHost({
+    post: (message) => {
+      const copy = structuredClone(message);
+      soon(() => listener.message(copy));
+    },
+    nowMs: () => performance.now(),
+    later: soon,
+  });
+  return { post: (message) => host.receive(structuredClone(message)), close: () => void (isOpen = false) };
+};

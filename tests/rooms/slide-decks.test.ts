@@ -11,9 +11,8 @@ import { deckFile } from '../../src/lessons/deck/write.ts';
 import { readLesson } from '../../src/lessons/read.ts';
 import { freshSession, workers, type OwnBookmark, type SessionFile } from '../../src/protocol/index.ts';
 import { parseSessionFile } from '../../src/protocol/session-file.ts';
-import { WorkerHost } from '../../src/hosts/worker/worker-host.ts';
 import { audienceSlide } from '../../src/protocol/slide-audience.ts';
-import { openTab, type Tab } from '../harness/tab.ts';
+import { connectConcurrently, openTab, type Tab } from '../harness/tab.ts';
 
 const S = 1_000_000;
 const talk: SessionFile = {
@@ -63,24 +62,8 @@ wait: [{machine: node-1, powered: false}]
 
 beforeAll(() => loadTexts());
 
-/** A tab whose simulations all run at once, as workers do. */
 async function open(first: SessionFile): Promise<Tab> {
-  const tab = await openTab({
-    first,
-    connect: (listener) => {
-      let isOpen = true;
-      const soon = (callback: () => void): void => void setImmediate(() => isOpen && callback());
-      const host = new WorkerHost({
-        post: (message) => {
-          const copy = structuredClone(message);
-          soon(() => listener.message(copy));
-        },
-        nowMs: () => performance.now(),
-        later: soon,
-      });
-      return { post: (message) => host.receive(structuredClone(message)), close: () => void (isOpen = false) };
-    },
-  });
+  const tab = await openTab({ first, connect: connectConcurrently });
   onTestFinished(() => tab.close());
   return tab;
 }

@@ -16,7 +16,7 @@ function drop(files: Readonly<Record<string, string>>): void {
   fireEvent.drop(screen.getByRole('dialog'), { dataTransfer });
 }
 
-const alerts = (text: string): Promise<void> =>
+const alerts = (text: string): Promise<unknown> =>
   waitFor(() => expect(screen.getByRole('alert')).toHaveTextContent(text));
 
 test("only a valid lesson that the teacher chose becomes the original, and a student's doesn't", async () => {
