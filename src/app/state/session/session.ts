@@ -178,6 +178,7 @@ export class Session {
     this.forgetNext();
     const early = !this.port && this.branchNumber === 0 && this.current.bookmarks;
     this.replace(early ? { ...session, bookmarks: [...(session.bookmarks ?? []), ...early] } : session, options);
+    if (early) void this.saveNow();
     this.listener?.loading?.();
   }
 
