@@ -40,9 +40,10 @@ const LessonEditor = lazy(() =>
     ([module]) => module.LessonEditor,
   ),
 );
-const HandoutDialog = lazy(() =>
-  Promise.all([import('./handout/HandoutDialog.tsx'), loadBundle('handout')]).then(([module]) => module.HandoutDialog),
-);
+const HandoutDialog = lazy(async () => {
+  const [{ HandoutDialog }] = await Promise.all([import('./handout/HandoutDialog.tsx'), loadBundle('handout')]);
+  return HandoutDialog;
+});
 const FilesDialog = lazy(() =>
   Promise.all([import('./files/FilesDialog.tsx'), loadBundle('terminalDialogs')]).then(
     ([module]) => module.FilesDialog,

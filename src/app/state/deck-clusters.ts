@@ -13,7 +13,7 @@ const CANCELED_MS = 1_000;
 type Log = readonly LoggedCommand[];
 
 /** Whether two runs start from the same cluster, so that they can be branches of one session. */
-export const hasSameStart = (one: SlideCluster, other: SlideCluster): boolean =>
+const hasSameStart = (one: SlideCluster, other: SlideCluster): boolean =>
   one.seed === other.seed &&
   one.naming === other.naming &&
   (one.topology === other.topology || JSON.stringify(one.topology) === JSON.stringify(other.topology));

@@ -52,7 +52,9 @@ export function SlidesPanel({ onPresent }: { readonly onPresent: () => void }) {
   const edited = at === chosen ? chosen : -1;
   const hidesAfter = shown && edited < 0 && isAnswerHidden(slides, at, open) ? at : Infinity;
   const addOnEnter = (event: KeyboardEvent): void => {
-    if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) (event.preventDefault(), add());
+    if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
+    event.preventDefault();
+    add();
   };
   return (
     <section className="slides" aria-label={t('title')} onKeyDown={addOnEnter}>

@@ -13,7 +13,7 @@ export function openWhenLoaded(story: ReadyStory): void {
 }
 
 /** Resolves to the key of the story's object once its cluster has loaded. */
-export function subjectWhenLoaded({ subject, session }: ReadyStory): Promise<string> {
+function subjectWhenLoaded({ subject, session }: ReadyStory): Promise<string> {
   const { playback, world } = store();
   const find = ({ seed, nowUs, progress }: PlaybackState): string | undefined =>
     seed !== session.seed || nowUs < session.playheadUs || progress

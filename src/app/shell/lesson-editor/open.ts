@@ -44,9 +44,9 @@ export async function admit(files: LessonFiles): Promise<{ lesson: Lesson; key: 
 export const play = (key: string): void => setPage({ lesson: key, mode: 'stage', dialog: null });
 
 /** Plays a lesson, or puts it in the editor if it has mistakes or the editor is open. */
-export async function openLesson(source: string, translation = '', use = play): Promise<void> {
+export async function openLesson(source: string, translation = '', onAdmitted = play): Promise<void> {
   const admitted = await admit({ source, translation });
-  if (admitted) use(admitted.key);
+  if (admitted) onAdmitted(admitted.key);
 }
 
 /** Offers to open a text that was pasted where a manifest belongs. */

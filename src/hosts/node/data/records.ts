@@ -2,7 +2,7 @@
 import type { LoggedCommand, SessionFile } from '../../../protocol/index.ts';
 import type { Speed } from '../options.ts';
 
-export const FORMAT_VERSION = 1;
+const FORMAT_VERSION = 1;
 
 export interface SavedClock {
   readonly atUs: number;
