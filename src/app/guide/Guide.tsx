@@ -13,9 +13,13 @@ const Lesson = lazy(() => import('./lesson/Lesson.tsx').then((module) => module.
 const BackToEditor = lazy(() =>
   import('../shell/lesson-editor/BackToEditor.tsx').then((module) => module.BackToEditor),
 );
-const Homework = lazy(() =>
-  Promise.all([import('../shell/homework/HomeworkGuide.tsx'), loadBundle('homework')]).then(([m]) => m.HomeworkGuide),
-);
+const Homework = lazy(async () => {
+  const [{ HomeworkGuide }] = await Promise.all([
+    import('../shell/homework/HomeworkGuide.tsx'),
+    loadBundle('homework'),
+  ]);
+  return HomeworkGuide;
+});
 const Story = lazy(() => import('./story/Story.tsx').then((module) => module.Story));
 const Slide = lazy(() => import('./slides/Slide.tsx').then((module) => module.Slide));
 const FollowedSlide = lazy(() => import('../classroom/FollowedSlide.tsx').then((module) => module.FollowedSlide));
