@@ -56,8 +56,11 @@ export function isCurrent({ atUs, params }: MarkRecord, nowUs: number): boolean 
   return nowUs - atUs < Math.max(CURRENT_US, waitUs);
 }
 
-/** Finds the latest decisions about the user's own objects at `nowUs`. */
-export function activityAt(marks: Marks, nowUs: number): Activity {
+/**
+ * Finds the latest decisions about the user's own objects at `nowUs`. The scheduler's current decision about `subject`,
+ * which is the key of the object that a story follows, comes before its later ones.
+ */
+export function activityAt(marks: Marks, nowUs: number, subject = ''): Activity {
   let [controller, scheduler, refusal]: (MarkRecord | undefined)[] = [];
   const kubelets = new Map<string, MarkRecord>();
   const seen = new Set<string>();
@@ -68,8 +71,9 @@ export function activityAt(marks: Marks, nowUs: number): Activity {
     if (kind !== 'why' || BACKGROUND.test(about)) return false;
     const current = isCurrent(mark, nowUs);
     if (CONTROLLER.has(method) && (current || atUs >= actedUs)) controller ??= mark;
-    else if (SCHEDULER.test(method) && (current || atUs >= actedUs)) scheduler ??= mark;
-    else if (REFUSAL.test(method) && current && atUs >= actedUs) refusal ??= mark;
+    else if (SCHEDULER.test(method) && (current || atUs >= actedUs)) {
+      if (!scheduler || (current && about === subject && scheduler.about !== subject)) scheduler = mark;
+    } else if (REFUSAL.test(method) && current && atUs >= actedUs) refusal ??= mark;
     else if (KUBELET.test(method) && !seen.has(about)) {
       // Only a pod's latest mark counts, and one that is Ready or deleted needs nothing more from its kubelet.
       seen.add(about);

@@ -16,10 +16,11 @@ const cache = new WeakMap<Store, { readonly moment: string; readonly activity: A
 function activityOf(store: Store, state: PlaybackState): Activity {
   const nowUs = viewUs(state);
   const lastMark = store.marks.lastBefore(nowUs, ({ kind }) => kind !== 'commit', 50);
-  const moment = `${state.seed} ${state.branch} ${lastMark?.id} ${Math.floor(nowUs / EXPIRY_STEP_US)}`;
+  const subject = store.storyPlayer.state.getState().story?.about;
+  const moment = `${subject} ${state.seed} ${state.branch} ${lastMark?.id} ${Math.floor(nowUs / EXPIRY_STEP_US)}`;
   const known = cache.get(store);
   if (known?.moment === moment) return known.activity;
-  const activity = activityAt(store.marks, nowUs);
+  const activity = activityAt(store.marks, nowUs, subject);
   cache.set(store, { moment, activity });
   return activity;
 }

@@ -144,3 +144,13 @@ test('with too many workloads, the selected and the changing ones come first and
   expect(rows(6, '')).toEqual(['web', 'b', 'c', 'd', 'e+']);
   expect(rows(4, 'c')).toEqual(['c+', 'e', 'web', 'b', 'd']);
 });
+
+test("the scheduler's card shows the decision about a story's pod, although others were scheduled after it", async () => {
+  const { store, now } = await open();
+  const bound = store.marks
+    .between(0, now())
+    .filter(({ method, about }) => method === 'kube-scheduler.bound' && about.startsWith('pods/default/web-'));
+  const [first, last] = [bound[0]!, bound[2]!];
+  expect(activityAt(store.marks, last.atUs).scheduler).toBe(last);
+  expect(activityAt(store.marks, last.atUs, first.about).scheduler).toBe(first);
+});
