@@ -44,7 +44,7 @@ export function useViolation(player: Player): Violation | undefined {
     if (!violation) return;
     const { tell, dismiss } = store().notices.getState();
     const params = { message: violationText(violation) };
-    const action = { label: 'undo', run: () => takeBack(player, violation) } as const;
+    const action = { label: 'goBack', run: () => takeBack(player, violation) } as const;
     const id = tell({ tone: 'error', key: 'refused', params, action });
     return () => dismiss(id);
   }, [player, violation]);
