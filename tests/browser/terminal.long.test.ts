@@ -170,7 +170,7 @@ test('the terminal is part of time: it looks back, and a reload brings it back',
   const { page, complaints } = await kubeglass.open();
   await openTerminal(page);
   await enter(page, 'echo before');
-  await shows(page, /before\s*\n/);
+  await shows(page, /^before\s*\n/m);
   const { nowMs } = await state(page);
   await advanceTo(page, nowMs + 30_000);
   await enter(page, 'echo after');
