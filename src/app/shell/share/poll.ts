@@ -44,8 +44,9 @@ export async function beginPoll(question: Question, isAsked: () => boolean): Pro
   if (!begun) return undefined;
   take(begun);
   const timer = setInterval(() => {
-    if (isAsked()) void ask(id).then(take);
-    else clearInterval(timer);
+    // Count once more after the question closes, for the answers of its last second.
+    void ask(id).then(take);
+    if (!isAsked()) clearInterval(timer);
   }, COUNT_MS);
   return id;
 }
