@@ -45,7 +45,9 @@ test('a returning user finds their lesson, sessions, slides and progress, and sc
     expect.stringContaining('Four <b>machines</b> 네 대'),
     expect.stringContaining('누가 먼저 <img src=x onerror=alert(1)>?'),
   ]);
-  expect(await page.locator('.slides__fields textarea').first().inputValue()).toBe('Say <i>why</i> 왜');
+  expect(await page.getByRole('textbox', { name: /^(Your notes|발표자 노트)$/ }).inputValue()).toBe(
+    'Say <i>why</i> 왜',
+  );
 
   await page.locator('#rail-learn').click();
   await page.locator('.course__stop').first().waitFor();
