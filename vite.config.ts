@@ -7,6 +7,7 @@ import { lessonCatalog } from './scripts/lesson-catalog-plugin.ts';
 import { isLessonPageFile } from './scripts/lesson-pages/pages.ts';
 import { lessonPages } from './scripts/lesson-pages/plugin.ts';
 import { licences } from './scripts/licences-plugin.mjs';
+import sharedChunks from './scripts/shared-chunks.json' with { type: 'json' };
 import { buildSingleFile } from './scripts/single-file.ts';
 import { SINGLE_FILE } from './src/app/ui/single-file.ts';
 import { styleNonce } from './src/app/ui/style-nonce.ts';
@@ -143,6 +144,17 @@ const scripts: Plugin = {
   },
 };
 
+/** Gives large modules of the simulation worker a file with stable exports, which the packaged server imports too. */
+const emitSharedChunks = (): Plugin => ({
+  name: 'kubeglass:emit-shared-chunks',
+  buildStart({ input }) {
+    if (!Object.values(input).some((entry) => entry.endsWith('/hosts/worker/worker.ts'))) return;
+    const importer = join(import.meta.dirname, 'package.json');
+    for (const [name, id] of Object.entries(sharedChunks))
+      this.emitFile({ type: 'chunk', name, id, importer, preserveSignature: 'strict' });
+  },
+});
+
 /** Modules of the protocol do nothing when they are loaded: what nobody uses of them, such as a check beside a type, is left out. */
 const treeshake = { moduleSideEffects: [{ test: /\/src\/protocol\//, sideEffects: false }] };
 
@@ -163,7 +175,7 @@ export default defineConfig({
   ],
   worker: {
     format: 'es',
-    plugins: () => [bundled.plugin()],
+    plugins: () => [bundled.plugin(), emitSharedChunks()],
     rolldownOptions: {
       treeshake,
       // Keeps the worker's entry apart from what lazy modules import: hosts/worker/worker.ts says why.
@@ -177,6 +189,8 @@ export default defineConfig({
     rolldownOptions: {
       treeshake,
       input: ['index.html', 'notes.html'],
+      // The nested builds take most of the time by design.
+      checks: { pluginTimings: false },
       output: {
         codeSplitting: {
           groups: [

@@ -16,6 +16,7 @@ const inputs = [
   'scripts/licences-plugin.mjs',
   'scripts/lesson-pages',
   'scripts/lesson-catalog-plugin.ts',
+  'scripts/shared-chunks.json',
   'scripts/single-file.ts',
   'lessons',
   'tsconfig.base.json',

@@ -1,6 +1,6 @@
 // Builds what the package holds: dist/, the page, and server/, which needs no packages. npm runs this before it packs (`prepack`), and when somebody
 // installs from a git URL (`prepare`). It also runs `prepare` after each `npm install` in a checkout, where `npm start` builds when that is needed.
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { isAbsolute, join, relative } from 'node:path';
 import { dist, ensureBuilt } from './fresh-build.mjs';
 import { licences } from './licences-plugin.mjs';
@@ -25,19 +25,27 @@ const minified = {
   }),
 };
 
-/** The API documentation is 125 KB of the packed file, so the server imports the worker's copy instead of its own. */
-const sharedDocumentation = {
-  name: 'kubeglass:shared-documentation',
-  enforce: 'pre',
-  async resolveId(source, importer) {
-    if (!source.endsWith('/descriptions.ts')) return null;
-    const { id } = await this.resolve(source, importer);
-    if (!id.endsWith('/kinds/schema/descriptions.ts')) return null;
-    const file = readdirSync(join(dist, 'assets')).find((name) => /^descriptions-.*\.js$/.test(name));
-    // A subpath import, which package.json defines, is the same from any chunk.
-    return { id: `#assets/${file}`, external: true };
-  },
-};
+const sharedChunks = JSON.parse(readFileSync(join(root, 'scripts/shared-chunks.json'), 'utf8'));
+
+/** Makes the server import the worker's copy of each module in shared-chunks.json, so that the package has only one. */
+function importSharedChunks() {
+  const files = readdirSync(join(dist, 'assets'));
+  const chunks = new Map(
+    Object.entries(sharedChunks).map(([name, source]) => [
+      source.startsWith('.') ? join(root, source) : source,
+      files.find((file) => file.startsWith(`${name}-`)),
+    ]),
+  );
+  return {
+    name: 'kubeglass:import-shared-chunks',
+    enforce: 'pre',
+    resolveId(source, importer) {
+      const id = source.startsWith('.') && importer ? join(importer, '..', source) : source;
+      // A subpath import, which package.json defines, is the same from any chunk.
+      return chunks.has(id) ? { id: `#assets/${chunks.get(id)}`, external: true } : null;
+    },
+  };
+}
 
 if (process.env.npm_lifecycle_event !== 'prepare' || !isCalledHere()) {
   ensureBuilt();
@@ -45,7 +53,7 @@ if (process.env.npm_lifecycle_event !== 'prepare' || !isCalledHere()) {
   const outDir = join(root, 'server');
   await bundle(join(root, 'src/hosts/node/main.ts'), {
     outDir,
-    plugins: [bundled.plugin(), sharedDocumentation, minified],
+    plugins: [bundled.plugin(), importSharedChunks(), minified],
   });
   bundled.write(join(outDir, 'licences.txt'));
 }
