@@ -43,7 +43,7 @@ test('presenting focuses the stage at once, and leaves the focus alone when its 
 });
 
 test('a terminal that loads slowly leaves the focus where the user has put it since', async () => {
-  const { page, release } = await openWithout('TerminalPanel');
+  const { page, release } = await openWithout('TerminalTabs');
   await page.keyboard.press('`');
   await focusNode(page);
   expect(await page.locator('.xterm').count()).toBe(0);
