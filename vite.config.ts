@@ -144,7 +144,10 @@ const scripts: Plugin = {
   },
 };
 
-/** Gives large modules of the simulation worker a file with stable exports, which the packaged server imports too. */
+/**
+ * Gives large modules of the simulation worker a file with stable exports, which the packaged server imports too.
+ * Their names must sort after the worker's own file, because Vite starts the first entry. built-worker.test.ts checks.
+ */
 const emitSharedChunks = (): Plugin => ({
   name: 'kubeglass:emit-shared-chunks',
   buildStart({ input }) {
