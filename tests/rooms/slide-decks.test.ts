@@ -4,6 +4,7 @@ import type { LoadedLesson } from '../../src/app/course/load.ts';
 import { slidesOfLesson } from '../../src/app/guide/slides/of-lesson.ts';
 import { loadTexts } from '../../src/app/i18n/index.ts';
 import { insertSlides } from '../../src/app/guide/slides/edit.ts';
+import { outagesOf } from '../../src/app/stage/failures/outage.ts';
 import { viewUs } from '../../src/app/state/index.ts';
 import { withClusters } from '../../src/app/state/slide-clusters.ts';
 import { clusterOf } from '../../src/lessons/deck/read.ts';
@@ -142,6 +143,12 @@ test.each([
   await tab.until(() => store.transcript.getState().records.at(-1)?.kind === 'prompt');
   await tab.until(() => store.playback.getState().clock.paused || store.playback.getState().nowUs > 50 * S);
   expect(store.playback.getState().clock.paused).toBe(isPaused);
+});
+
+test('a slide that is replayed to show a message reports no outage in a healthy cluster', async () => {
+  const tab = await open({ ...talk, bookmarks: [{ atUs: 20 * S, name: 'A message', message: 1 }] });
+  await show(tab, 0);
+  expect(outagesOf(tab.store.world, 20 * S, { renewDeadlineUs: 10 * S })).toEqual([]);
 });
 
 test('quick clicker presses all count, and a question takes one press to reveal unless it is a prediction', async () => {

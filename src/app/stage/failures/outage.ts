@@ -180,8 +180,10 @@ function unled(
   const old = broken.find(({ machine }) => lease.holder.startsWith(`${machine}_`)) ?? broken[0];
   if (!old) {
     const [restarted] = candidates;
+    // A replay reports a candidate's state only at its end, so an earlier moment may not have one.
+    if (!restarted || !candidacyOf(restarted)) return undefined;
     // A candidate already holds the Lease, and will report that it leads in its next update.
-    if (!restarted || candidates.some((member) => candidacyOf(member)?.identity === lease.holder)) return undefined;
+    if (candidates.some((member) => candidacyOf(member)?.identity === lease.holder)) return undefined;
     // A candidate waits from when it first saw the Lease, however old the Lease is.
     const untilUs = candidacyOf(restarted)?.waitsUntilUs ?? Infinity;
     const waits = Number.isFinite(untilUs) ? during(untilUs - durationUs, untilUs, nowUs) : {};
