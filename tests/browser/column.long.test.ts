@@ -61,7 +61,8 @@ test('the column can be resized, widened and collapsed, and a reload remembers i
 test('at 1280×720 no panel resizes the stage, and a lesson and a half-typed command outlast them', async () => {
   const { page, complaints } = await open(1280, 720, '#lesson=pod-dies');
   const lesson = page.getByRole('region', { name: 'Lesson' });
-  await lesson.getByRole('button', { name: 'Start over' }).waitFor();
+  // Until its first step, a lesson may still replace the cluster, and the terminal with it.
+  await lesson.getByRole('group', { name: 'Prediction' }).waitFor();
   const lessonElement = await lesson.elementHandle();
   await openTab(page, 'Terminal');
   await page.locator('.xterm textarea:focus').waitFor({ state: 'attached' });

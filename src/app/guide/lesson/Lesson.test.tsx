@@ -1,4 +1,4 @@
-import { render, screen, waitFor } from '@testing-library/react';
+import { act, render, screen, waitFor } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { expect, test } from 'vitest';
 import { openStore } from '../../../../tests/harness/component.ts';
@@ -78,4 +78,12 @@ test("a step whose claim is false isn't shown, and a translation gets the right 
   expect(container).not.toHaveTextContent('9개입니다');
   await press('이 단계의 시작으로 되감기');
   await shows('web을 보세요');
+});
+
+test('a panel that the learner opens while the cluster is being set up stays open', async () => {
+  const { store, shows } = await open(webLesson(['Read this', 'id: first'], ['Done', 'id: last']));
+  await screen.findByRole('button', { name: 'Start over' }, { timeout: 20_000 });
+  act(() => store.offerLine());
+  await shows('Read this');
+  expect(store.settings.getState().drawerOpen).toBe(true);
 });

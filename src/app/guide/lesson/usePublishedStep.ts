@@ -47,9 +47,11 @@ export function usePublishedStep(player: Player, at: number, language: Language)
 
 /** Opens the step's panel. A panel that was closed before the lesson closes again for a step that doesn't need one. */
 function usePanel({ lesson }: Player, at: number): void {
-  const wasOpen = useRef(store().settings.getState().drawerOpen);
+  const wasOpen = useRef<boolean>(undefined);
   useEffect(() => {
-    const { change } = store().settings.getState();
+    const { change, drawerOpen } = store().settings.getState();
+    // The learner may open a panel while the cluster is being set up.
+    if (at >= 0) wasOpen.current ??= drawerOpen;
     const types = (index: number): boolean =>
       lesson.text.steps[index]?.blocks.some((block) => block.kind === 'code' && block.button === 'run') === true;
     const [step, previous] = [lesson.steps[at], lesson.steps[at - 1]];
