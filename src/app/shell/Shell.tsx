@@ -145,6 +145,7 @@ function OpenDialog({ dialog, actions, isNarrow }: OpenDialogProps) {
       return <FilesDialog />;
     case 'homework':
       return <HomeworkDialog />;
+    case 'drill':
     case 'class':
     case null:
       return null;

@@ -19,6 +19,7 @@ export interface PageState {
     | 'lessonEditor'
     | 'files'
     | 'handout'
+    | 'drill'
     | 'homework'
     | 'class'
     | null;
