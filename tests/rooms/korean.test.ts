@@ -1,12 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import * as initialEnglish from '../../src/app/i18n/en/index.ts';
-import * as lazyEnglish from '../../src/app/i18n/en/lazy.ts';
-import * as initialKorean from '../../src/app/i18n/ko/index.ts';
-import * as lazyKorean from '../../src/app/i18n/ko/lazy.ts';
 import { lessonAt, lessonPaths } from '../harness/lessons.ts';
 
-const english = { ...initialEnglish, ...lazyEnglish };
-const korean = { ...initialKorean, ...lazyKorean };
+/** Every namespace of a language, whichever bundle it is downloaded in. */
+const namespacesIn = (files: Record<string, object>): object => Object.assign({}, ...Object.values(files)) as object;
+
+const english = namespacesIn(import.meta.glob<object>('../../src/app/i18n/en/*.ts', { eager: true }));
+const korean = namespacesIn(import.meta.glob<object>('../../src/app/i18n/ko/*.ts', { eager: true }));
 
 const HANGUL = /[가-힣]/;
 /** What Kubernetes, keyboards and file formats call something is the same in every language. */
