@@ -13,6 +13,8 @@ test("a first visit downloads at most 900 KB until a powered-off node's pod is r
   const { kilobytes, files } = await measureDownload(kubeglass.browser, kubeglass.address);
   // The worker's own requests must be part of the sum.
   expect(files.map(({ path }) => path)).toContainEqual(expect.stringMatching(/^assets\/simulation-/));
+  // The text of panels and dialogs loads when one opens.
+  expect(files.map(({ path }) => path)).not.toContainEqual(expect.stringMatching(/^assets\/lazy-/));
   expect(kilobytes, files.map((file) => `${file.kilobytes} ${file.path}`).join('\n')).toBeLessThanOrEqual(900);
 }, 180_000);
 

@@ -116,7 +116,7 @@ export async function loadTexts(language: Language = requested): Promise<void> {
   await Promise.all([load(language, 'initial'), load(language, 'lazy')]);
 }
 
-/** Loads the text of a feature that few visits need. It isn't in `lazy.ts`, because every visit downloads that. */
+/** Loads the text of a feature that few visits need. It isn't in `lazy.ts`, because most visits download that. */
 export async function loadBundle(bundle: Exclude<keyof Bundles, 'initial' | 'lazy'>): Promise<void> {
   needed.add(bundle);
   await load(requested, bundle);

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { loadBundle, useTexts } from '../i18n/index.ts';
 import { pageState, setPage, store, type PageState } from '../state/index.ts';
 import { afterFirstPicture } from '../ui/first-picture.ts';
-import { lazy } from '../ui/lazy.tsx';
+import { lazy, lazyWithoutTexts } from '../ui/lazy.tsx';
 import { saveFile } from '../ui/save-file.ts';
 import { Column } from './column/Column.tsx';
 import { usePanes } from './column/panes.ts';
@@ -26,7 +26,7 @@ import { useScreen } from './useScreen.ts';
 import { useStoryPrefetch } from './useStoryPrefetch.ts';
 import './shell.css';
 
-const Notices = lazy(() => import('./Notices.tsx').then((module) => module.Notices));
+const Notices = lazyWithoutTexts(() => import('./Notices.tsx').then((module) => module.Notices));
 const KeyMap = lazy(() => import('./KeyMap.tsx').then((module) => module.KeyMap));
 const Palette = lazy(() => import('./palette/Palette.tsx').then((module) => module.Palette));
 const Present = lazy(() => import('./present/Present.tsx').then((module) => module.Present));

@@ -1,14 +1,15 @@
 import { useEffect } from 'react';
+import { loadTexts } from '../i18n/index.ts';
 import { store } from '../state/index.ts';
 
-/** Prefetches a story and its view as soon as the user is likely to open it. */
+/** Prefetches a story, its view and its text as soon as the user is likely to open it. */
 export function useStoryPrefetch(): void {
   useEffect(
     () =>
       store().storyPlayer.state.subscribe(({ likely }, before) => {
         if (!likely || likely === before.likely) return;
         void import('../guide/story/prefetch.ts').then(({ prefetchStory }) => prefetchStory(likely));
-        void import('../guide/story/Story.tsx');
+        void Promise.all([import('../guide/story/Story.tsx'), loadTexts()]);
       }),
     [],
   );

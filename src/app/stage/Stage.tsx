@@ -38,9 +38,9 @@ import './nodes/pods.css';
 import './large-cluster/large-cluster.css';
 import './highlight.css';
 import { afterFirstPicture } from '../ui/first-picture.ts';
-import { lazy } from '../ui/lazy.tsx';
+import { lazy, lazyWithoutTexts } from '../ui/lazy.tsx';
 
-const MultiSelectBar = lazy(() =>
+const MultiSelectBar = lazyWithoutTexts(() =>
   afterFirstPicture().then(async () => (await import('./interactions/multi-select/MultiSelectBar.tsx')).MultiSelectBar),
 );
 const StageMenu = lazy(() => import('./interactions/StageMenu.tsx').then((module) => module.StageMenu));

@@ -1,7 +1,7 @@
 import { cloneElement, useState, type ReactElement } from 'react';
 import { afterFirstPicture } from './first-picture.ts';
 import { Icon } from './Icon.tsx';
-import { lazy } from './lazy.tsx';
+import { lazy, lazyWithoutTexts } from './lazy.tsx';
 import type { MenuProps } from './Menu.tsx';
 import type { SelectProps } from './Select.tsx';
 
@@ -20,12 +20,12 @@ function usePending(): Pending {
 
 const placeholderProps = (onPointerDown: () => void) => ({ 'aria-hidden': true, tabIndex: -1, onPointerDown });
 
-const LazyMenu = lazy<MenuProps & Pending>(
+const LazyMenu = lazyWithoutTexts<MenuProps & Pending>(
   () => afterFirstPicture().then(async () => (await import('./Menu.tsx')).Menu),
   ({ children, onEarlyPress }) => cloneElement(children as ReactElement, placeholderProps(onEarlyPress)),
 );
 
-const LazySelect = lazy<SelectProps & Pending>(
+const LazySelect = lazyWithoutTexts<SelectProps & Pending>(
   () => afterFirstPicture().then(async () => (await import('./Select.tsx')).Select),
   ({ value, options, placeholder, className = '', onEarlyPress }) => (
     <button type="button" className={`button select ${className}`} {...placeholderProps(onEarlyPress)}>

@@ -6,7 +6,13 @@ import { loadTexts } from '../i18n/index.ts';
  * until then; React's own `lazy` would keep it for at least 300 ms. A failed download goes to the nearest error
  * boundary.
  */
-export function lazy<P extends object>(
+export const lazy = <P extends object>(
+  load: () => Promise<ComponentType<P>>,
+  Fallback?: ComponentType<P>,
+): ComponentType<P> => lazyWithoutTexts(async () => (await Promise.all([load(), loadTexts()]))[0], Fallback);
+
+/** Like `lazy`, for a component that every visit renders. It must not read the lazy text namespaces. */
+export function lazyWithoutTexts<P extends object>(
   load: () => Promise<ComponentType<P>>,
   Fallback?: ComponentType<P>,
 ): ComponentType<P> {
@@ -16,8 +22,8 @@ export function lazy<P extends object>(
     useEffect(() => {
       if (isThere) return;
       let isWanted = true;
-      Promise.all([load(), loadTexts()]).then(
-        ([component]) => {
+      load().then(
+        (component) => {
           Shown = component;
           if (isWanted) arrive(true);
         },

@@ -18,3 +18,4 @@ export { stories } from './stories.ts';
 export { timeline } from './timeline.ts';
 export { terminal } from './terminal.ts';
 export { topology } from './topology.ts';
+export { why } from './why.ts';

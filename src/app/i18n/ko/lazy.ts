@@ -22,4 +22,3 @@ export { terminalTabs } from './terminal-tabs.ts';
 export { textView } from './text-view.ts';
 export { storyQuestions, storySteps } from './story-steps.ts';
 export { versions } from './versions.ts';
-export { why } from './why.ts';
