@@ -96,6 +96,8 @@ const visible = [
     dryRun: z.optional(z.enum(['server', 'client'])),
     namespace: z.optional(text()),
   }),
+  /** Creates the objects of an import, given as a JSON array. Prints the refused ones as a JSON array. */
+  z.object({ type: z.literal('import'), manifest }),
   /** `kubectl delete -f -`. */
   z.object({ type: z.literal('delete-manifest'), as, manifest, namespace: z.optional(text()) }),
   /** A kubectl command line, without or with the leading `kubectl`. */

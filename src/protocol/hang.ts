@@ -106,6 +106,7 @@ function describe(command: SimulationCommand): string {
       return `kubectl delete -f -\n${command.manifest}`;
     case 'editor':
       return `edit\n${command.text ?? ''}`;
+    case 'import':
     case 'write-files':
       return command.type;
     case 'fetched':

@@ -49,6 +49,8 @@ export interface ObjectName {
  * - `scheduler`: pods for another scheduler (`detail`). The default scheduler places them.
  * - `not-running`: a pod or Job that has finished or is being deleted, a static pod or a Helm test. It's left out.
  * - `node-not-ready`: a node that was NotReady. It's imported as a cordoned node.
+ * - `pod-not-ready`: a pod that wasn't Ready in the dump. As a stand-in, it becomes Ready.
+ * - `readiness-gate`: a readiness gate (`detail`) whose controller doesn't run. It's removed.
  */
 export type LimitationCode =
   | 'operator'
@@ -59,7 +61,9 @@ export type LimitationCode =
   | 'volume'
   | 'scheduler'
   | 'not-running'
-  | 'node-not-ready';
+  | 'node-not-ready'
+  | 'pod-not-ready'
+  | 'readiness-gate';
 
 export interface Limitation {
   readonly code: LimitationCode;

@@ -38,6 +38,8 @@ export const node = z.object({
       whole(0, 1_000_000),
     ),
   ),
+  /** The Node's `status.allocatable`, where it isn't what the kubelet would compute: `{cpu: '3920m'}`. */
+  allocatable: z.optional(map(text(320), quantity)),
   /** Size of its disk, 100Gi unless said otherwise. */
   disk: z.optional(quantity),
   /** Container runtime, that of the topology unless said otherwise. */

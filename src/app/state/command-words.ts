@@ -25,6 +25,8 @@ export function wordsOf(command: SimulationCommand): string {
       return `traffic ${command.service} ${command.requestsPerSecond}/s`;
     case 'apply':
       return `kubectl apply -f -${command.dryRun ? ` --dry-run=${command.dryRun}` : ''}`;
+    case 'import':
+      return 'import';
     case 'delete-manifest':
       return 'kubectl delete -f -';
     case 'kubectl':

@@ -1,4 +1,5 @@
 import type { GradeRequest } from '../../lessons/homework/messages.ts';
+import type { ImportRequest } from '../../protocol/import.ts';
 import {
   buffersOf,
   shop,
@@ -94,7 +95,13 @@ function startGrading(request: GradeRequest): void {
   import('./grading.ts').then(({ grade }) => grade(request)).catch(reportError);
 }
 
-self.onmessage = ({ data }: MessageEvent<ViewerMessage | Foresight | GradeRequest>) => {
+function startImport(request: ImportRequest): void {
+  drop();
+  import('./importing.ts').then(({ answerImport }) => answerImport(request)).catch(reportError);
+}
+
+self.onmessage = ({ data }: MessageEvent<ViewerMessage | Foresight | GradeRequest | ImportRequest>) => {
+  if (data.type === 'import') return startImport(data);
   if (data.type === 'grade') return startGrading(data);
   if (data.type === 'foresee') return prefetch(data.session);
   tellLife();

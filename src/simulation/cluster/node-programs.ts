@@ -22,12 +22,20 @@ import { loadProgram } from '../userland/load-program.ts';
 export const clusterCidrOf = ({ nodes }: Topology): string => (nodes.length > 200 ? '10.128.0.0/9' : '10.244.0.0/16');
 
 /** What a node's machine has. */
-export const capacityOf = ({ cpu, memory, pods = 110, disk = '100Gi', extended }: NodeSpec): NodeCapacity => ({
+export const capacityOf = ({
+  cpu,
+  memory,
+  pods = 110,
+  disk = '100Gi',
+  extended,
+  allocatable,
+}: NodeSpec): NodeCapacity => ({
   cpu,
   memory,
   pods,
   ephemeralStorage: disk,
   extended,
+  allocatable,
 });
 
 /** The process of each runtime that holds the containers, and where its kubelet reaches it. */

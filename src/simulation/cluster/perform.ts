@@ -9,6 +9,7 @@ import { Client } from '../client-go/index.ts';
 import { isMessage, type Process } from '../engine/index.ts';
 import type { Cluster, ResultListener } from './cluster.ts';
 import { FaultRefused, planFault } from './faults.ts';
+import { importModule } from './lazy.ts';
 import { runKubectl } from './run-kubectl.ts';
 import { planTraffic, serviceOf } from './traffic.ts';
 import { splitLine } from '../components/kubectl/split-line.ts';
@@ -45,6 +46,7 @@ export function perform(
 
 /** What is to be done, once all that could speak against it was looked at. Throws FaultRefused. */
 function planOf(cluster: Cluster, command: Visible, onResult: ResultListener): () => void {
+  if (command.type === 'import') return () => spawnImport(cluster, command.manifest, onResult);
   if (command.type !== 'fault' && command.type !== 'traffic') return () => spawnKubectl(cluster, command, onResult);
   const act = command.type === 'fault' ? planFault(cluster, command) : planTraffic(cluster, command);
   return () => {
@@ -56,11 +58,8 @@ function planOf(cluster: Cluster, command: Visible, onResult: ResultListener): (
 
 const DONE: CommandResult = { exitCode: 0, stdout: '', stderr: '', problems: [] };
 
-type KubectlLike = Exclude<
-  SimulationCommand,
-  { type: 'fault' | 'traffic' | 'api' | 'input' | 'hang-up' | 'terminal' | 'editor' | 'write-files' | 'fetched' }
->;
-type Visible = KubectlLike | FaultCommand | TrafficCommand;
+type KubectlLike = Extract<SimulationCommand, { type: 'apply' | 'delete-manifest' | 'kubectl' }>;
+type Visible = KubectlLike | FaultCommand | TrafficCommand | Extract<SimulationCommand, { type: 'import' }>;
 
 function spawnKubectl(cluster: Cluster, command: KubectlLike, onResult: ResultListener): void {
   const { kubectl, connect } = cluster.assembly;
@@ -73,6 +72,17 @@ function spawnKubectl(cluster: Cluster, command: KubectlLike, onResult: ResultLi
     burst: 300,
   });
   kubectl.spawn(run({ client, student: command.as }, argv, stdin, onResult));
+}
+
+function spawnImport({ assembly }: Cluster, manifest: string, onResult: ResultListener): void {
+  const { kubectl, connect, registry } = assembly;
+  kubectl.start();
+  const client = new Client(kubectl, connect(), { user: 'kubernetes-admin', userAgent: 'kubectl', qps: -1 });
+  function* create(): Process<void> {
+    const { createObjects } = yield* importModule.load();
+    onResult(yield* createObjects(client, registry.machine, manifest));
+  }
+  kubectl.spawn(create());
 }
 
 function* run(
@@ -100,6 +110,7 @@ const dryRun = (command: ApplyCommand): string[] => (command.dryRun ? [`--dry-ru
 function nameOf(command: Visible): string {
   if (command.type === 'fault') return command.fault;
   if (command.type === 'traffic') return `traffic ${command.requestsPerSecond}/s`;
+  if (command.type === 'import') return 'import';
   if (command.type === 'apply') return 'kubectl apply -f -';
   if (command.type === 'delete-manifest') return 'kubectl delete -f -';
   return command.line.startsWith('kubectl') ? command.line : `kubectl ${command.line}`;

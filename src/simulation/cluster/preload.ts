@@ -32,11 +32,13 @@ import * as jq from '../userland/tools/jq/jq.ts';
 import * as cloud from './cloud-module.ts';
 import * as completions from './completions.ts';
 import * as configuration from './configuration/index.ts';
+import * as importCommand from './import/create.ts';
 import * as kubectl from './kubectl-module.ts';
 import {
   cloudModule,
   completionsModule,
   configurationModule,
+  importModule,
   kubeadmModule,
   kubectlModule,
   manifestAnswersModule,
@@ -57,6 +59,7 @@ daemonsModule.provide(daemons);
 definitionValidationModule.provide(definitionValidation);
 descriptionsModule.provide(descriptions);
 imagesModule.provide(images);
+importModule.provide(importCommand);
 javascriptModule.provide(javascript);
 jqModule.provide(jq);
 kubeadmModule.provide(kubeadm);

@@ -52,6 +52,7 @@ export class Seat {
     switch (command.type) {
       case 'fault':
       case 'traffic':
+      case 'import':
       case 'api':
       case 'input':
       case 'hang-up':

@@ -9,6 +9,8 @@ export interface NodeCapacity {
   readonly ephemeralStorage: string;
   /** What device plugins report, in whole units. */
   readonly extended?: Readonly<Record<string, number>>;
+  /** Replaces the allocatable amounts. A resource that only this names has the same capacity. */
+  readonly allocatable?: Readonly<Record<string, string>>;
 }
 
 /** The part of KubeletConfiguration that the simulation reads. Defaults: kubernetes v1.32 pkg/kubelet/apis/config/v1beta1/defaults.go. */

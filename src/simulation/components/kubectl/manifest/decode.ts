@@ -25,7 +25,7 @@ export function decodeManifest(manifest: string): Decoded[] {
   return decoded;
 }
 
-function decodeYaml(document: DocumentText): Decoded {
+export function decodeYaml(document: DocumentText): Decoded {
   const { text, firstLine, separator } = document;
   if (separator !== undefined)
     return {

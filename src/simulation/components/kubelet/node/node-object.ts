@@ -75,10 +75,15 @@ export function machineResources({ capacity: given, hollow }: Pick<KubeletOption
   const devices = Object.fromEntries(
     Object.entries(extended).map(([name, count]) => [name, canonicalQuantity(String(count))]),
   );
+  const stated = Object.fromEntries(
+    Object.entries(given.allocatable ?? {}).map(([name, amount]) => [name, canonicalQuantity(amount)]),
+  );
+  const { cpu: _cpu, 'ephemeral-storage': _disk, ...others } = stated;
   const capacity = {
     cpu,
     'ephemeral-storage': bytesQuantity(value(ephemeralStorage)),
     ...(hollow ? {} : NO_HUGE_PAGES),
+    ...others,
     memory: kibibytes(value(memory)),
     ...devices,
     pods: String(pods),
@@ -90,7 +95,7 @@ export function machineResources({ capacity: given, hollow }: Pick<KubeletOption
         'ephemeral-storage': canonicalQuantity(String(Math.floor((value(ephemeralStorage) * 9) / 10))),
         memory: kibibytes(value(memory) - EVICTION_MEMORY_BYTES),
       };
-  return { capacity, allocatable };
+  return { capacity, allocatable: { ...allocatable, ...stated } };
 }
 
 /** Everything of the status but the conditions. */

@@ -1,14 +1,13 @@
 import type { KubeObject } from '../../../../apimachinery/meta.ts';
 import { fail } from '../../errors.ts';
 import { readYaml, toYaml } from '../../../../../yaml/index.ts';
-import type { Session } from '../../session.ts';
 import { decodeManifest } from '../decode.ts';
 import { nameHash } from '../name-hash.ts';
 import { generate } from './generate.ts';
 import { labelled } from './labels.ts';
 import { byKind } from './order.ts';
 import { patched } from './patches.ts';
-import { deprecated, type Kustomization } from './plan.ts';
+import { deprecated, type Kustomization, type Workspace } from './plan.ts';
 import { renamed } from './names.ts';
 import { annotated, withImages, withNamespace, withReplicas } from './transform.ts';
 
@@ -18,10 +17,10 @@ export interface Resource {
   readonly hashed: boolean;
 }
 
-const fileNames = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
+export const kustomizationNames = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
 
 /** The manifest that a kustomization makes. Source: sigs.k8s.io/kustomize v5.5, for the fields of Kustomization. */
-export function kustomize(session: Session, folder: string): string {
+export function kustomize(session: Workspace, folder: string): string {
   const built = resourcesIn(session, folder);
   const named = renamed(built, ({ object, hashed }) =>
     hashed ? `${object.metadata.name}-${nameHash(object)}` : object.metadata.name!,
@@ -33,14 +32,16 @@ export function kustomize(session: Session, folder: string): string {
     .join('---\n');
 }
 
-function resourcesIn(session: Session, folder: string): readonly Resource[] {
+function resourcesIn(session: Workspace, folder: string): readonly Resource[] {
   const { context } = session;
   const whole = context.absolutePath?.(folder) ?? folder;
   if (context.listFiles && context.listFiles(folder) === undefined)
     fail(
       `must build at directory: not a valid directory: evalsymlink failure on '${folder}' : lstat ${whole}: no such file or directory`,
     );
-  const text = fileNames.map((name) => context.readFile?.(`${folder}/${name}`)).find((one) => one !== undefined);
+  const text = kustomizationNames
+    .map((name) => context.readFile?.(`${folder}/${name}`))
+    .find((one) => one !== undefined);
   if (text === undefined)
     fail(`unable to find one of 'kustomization.yaml', 'kustomization.yml' or 'Kustomization' in directory '${whole}'`);
   const plan = (readYaml(text) ?? {}) as Kustomization;
@@ -54,7 +55,7 @@ function resourcesIn(session: Session, folder: string): readonly Resource[] {
   return transformed(session, folder, plan, [...found, ...generated(session, folder, plan)]);
 }
 
-function resource(session: Session, folder: string, path: string): readonly Resource[] {
+function resource(session: Workspace, folder: string, path: string): readonly Resource[] {
   const text = session.context.readFile?.(`${folder}/${path}`);
   if (text === undefined) return resourcesIn(session, `${folder}/${path}`);
   return decodeManifest(text).flatMap((one) =>
@@ -66,13 +67,13 @@ function resource(session: Session, folder: string, path: string): readonly Reso
   );
 }
 
-function generated(session: Session, folder: string, plan: Kustomization): Resource[] {
+function generated(session: Workspace, folder: string, plan: Kustomization): Resource[] {
   const maps = (plan.configMapGenerator ?? []).map((one) => generate(session, folder, plan, one, 'ConfigMap'));
   return [...maps, ...(plan.secretGenerator ?? []).map((one) => generate(session, folder, plan, one, 'Secret'))];
 }
 
 function transformed(
-  session: Session,
+  session: Workspace,
   folder: string,
   plan: Kustomization,
   resources: readonly Resource[],

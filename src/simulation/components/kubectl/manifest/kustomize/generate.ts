@@ -1,12 +1,11 @@
 import { base64 } from '../../base64.ts';
 import { fail } from '../../errors.ts';
-import type { Session } from '../../session.ts';
 import type { Resource } from './build.ts';
-import type { Generator, GeneratorOptions, Kustomization } from './plan.ts';
+import type { Generator, GeneratorOptions, Kustomization, Workspace } from './plan.ts';
 
 /** A ConfigMap or Secret of literals, files and lines of `KEY=value`. */
 export function generate(
-  session: Session,
+  session: Workspace,
   folder: string,
   plan: Kustomization,
   generator: Generator,

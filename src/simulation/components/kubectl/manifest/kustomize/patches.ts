@@ -6,15 +6,14 @@ import { applyStrategicMergePatch } from '../../../../apimachinery/patch/strateg
 import { compileGoRegExp } from '../../../../apimachinery/regexp/safe-regexp.ts';
 import { isStatusFailure, type Status } from '../../../../apimachinery/status.ts';
 import { fail } from '../../errors.ts';
-import type { Session } from '../../session.ts';
 import { decodeManifest } from '../decode.ts';
 import { readYaml } from '../../../../../yaml/index.ts';
 import type { Resource } from './build.ts';
-import type { Kustomization, Patch, Target } from './plan.ts';
+import type { Kustomization, Patch, Target, Workspace } from './plan.ts';
 
 /** Applies the plan's patches in their order, each to all that it means. */
 export function patched(
-  session: Session,
+  session: Workspace,
   folder: string,
   plan: Kustomization,
   resources: readonly Resource[],

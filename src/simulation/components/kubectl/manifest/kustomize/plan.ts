@@ -1,3 +1,10 @@
+import type { Session } from '../../session.ts';
+
+/** The files that a build reads, and where its warnings go. */
+export type Workspace = Pick<Session, 'err'> & {
+  readonly context: Pick<Session['context'], 'readFile' | 'listFiles' | 'absolutePath'>;
+};
+
 /** What a generator makes a ConfigMap or Secret of. */
 export interface Generator {
   readonly name: string;

@@ -1,4 +1,4 @@
-import { splitDocuments, tryYaml } from '../../../yaml/index.ts';
+import { splitDocuments, tryYaml } from '../yaml/index.ts';
 
 /** Something in a manifest that Kubernetes v1.32 rejects or drops, and the first version that enables it by default. */
 export interface NewerFeature {
@@ -80,10 +80,11 @@ function valuesAt(value: unknown, [step, ...rest]: readonly string[]): unknown[]
   return (step === '*' ? items(value) : [field(value, step)]).flatMap((next) => valuesAt(next, rest));
 }
 
-function inObject(object: unknown): NewerFeature[] {
+/** The newer fields of one object, or its kind if that is newer. */
+export function newerFeaturesOf(object: unknown): NewerFeature[] {
   const [apiVersion, kind] = [field(object, 'apiVersion'), field(object, 'kind')];
   if (typeof apiVersion !== 'string' || typeof kind !== 'string') return [];
-  if (kind === 'List') return items(field(object, 'items')).flatMap(inObject);
+  if (kind === 'List') return items(field(object, 'items')).flatMap(newerFeaturesOf);
   const type = `${apiVersion.includes('/') ? apiVersion.split('/')[0] : ''}/${kind}`;
   if (newerKinds[type]) return [{ name: kind, version: newerKinds[type] }];
   return Object.entries(fieldsByKind[type] ?? {}).flatMap(([rule, version]) => {
@@ -91,6 +92,16 @@ function inObject(object: unknown): NewerFeature[] {
     const isUsed = valuesAt(object, path.split('.')).some((value) => wanted === undefined || value === wanted);
     return isUsed ? [{ name: rule.replaceAll('.*', '[]').replace('=', ': '), version }] : [];
   });
+}
+
+/** Deletes a field that `newerFeaturesOf` found, in place. */
+export function removeNewerFeature(object: unknown, { name }: NewerFeature): void {
+  const [path = '', wanted] = name.replaceAll('[]', '.*').split(': ');
+  const steps = path.split('.');
+  const last = steps.pop()!;
+  for (const parent of valuesAt(object, steps))
+    if (typeof parent === 'object' && (wanted === undefined || field(parent, last) === wanted))
+      Reflect.deleteProperty(parent!, last);
 }
 
 /** The last field name of every rule. Most manifests have none of them and don't have to be parsed. */
@@ -104,7 +115,7 @@ const markers = new RegExp(
 export function newerFeatures(manifest: string): NewerFeature[] {
   const found = splitDocuments(manifest).flatMap(({ text }) => {
     const parsed = markers.test(text) ? tryYaml(text) : undefined;
-    return parsed && 'value' in parsed ? inObject(parsed.value) : [];
+    return parsed && 'value' in parsed ? newerFeaturesOf(parsed.value) : [];
   });
   return [...new Map(found.map((feature) => [feature.name, feature])).values()];
 }

@@ -1,0 +1,11 @@
+import type { ImportFile, ImportOptions, ImportRefusal, ImportResult } from '../../../protocol/import.ts';
+import { planImport } from './plan.ts';
+import { tryImport } from './trial.ts';
+
+export { planImport, tryImport };
+
+/** Plans an import and tries it. Every lazy module must be loaded first, as `preload.ts` does. */
+export function runImport(files: readonly ImportFile[], options: ImportOptions = {}): ImportResult | ImportRefusal {
+  const plan = planImport(files, options);
+  return 'code' in plan ? plan : tryImport(plan, options);
+}
