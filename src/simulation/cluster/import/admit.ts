@@ -46,6 +46,8 @@ export function admit(found: readonly Found[], inventory: Inventory): void {
       for (const feature of newer) removeNewerFeature(object, feature);
       const decoded = strictDecode(schema, object, version);
       if (decoded.error !== undefined) refuse(decoded.error);
+      else if (decoded.object.metadata.ownerReferences?.some((one) => !one.apiVersion || !one.kind || !one.name))
+        refuse('metadata.ownerReferences: each needs apiVersion, kind and name');
       else {
         inventory.set(decoded.object);
         // A pod and its ReplicaSet repeat the Deployment's fields.

@@ -65,8 +65,8 @@ export function forCreation(object: KubeObject): KubeObject {
     ownerReferences: owner && [owner],
   };
   if (isKind(object, object.kind)) removeAssigned(rest as KubeObject);
-  const startTime = isKind(object, 'Pod') ? status?.startTime : undefined;
-  return { ...rest, metadata, status: startTime && { startTime } } as KubeObject;
+  const isDumpedPod = isKind(object, 'Pod') && (object.metadata.uid ?? status?.phase) !== undefined;
+  return { ...rest, metadata, status: isDumpedPod ? { startTime: status?.startTime } : undefined } as KubeObject;
 }
 
 function removeAssigned(object: KubeObject): void {

@@ -72,7 +72,7 @@ function parse(manifest: string): KubeObject[] | undefined {
 }
 
 const isRunning = (object: KubeObject): boolean =>
-  isKind(object, 'Pod') && object.spec?.nodeName !== undefined && object.status !== undefined;
+  isKind(object, 'Pod') && object.spec?.nodeName !== undefined && Boolean(object.status);
 
 class Creator {
   readonly refused: ImportProblem[] = [];

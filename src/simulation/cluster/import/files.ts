@@ -10,6 +10,8 @@ export interface Manifests {
   readonly hasChart: boolean;
 }
 
+const UNSUPPORTED_FIELDS = ['components', 'helmCharts', 'replacements', 'vars', 'transformers', 'generators'];
+
 /** Resolves `.` and `..`. The top folder is `.`. */
 function normalize(path: string): string {
   const steps: string[] = [];
@@ -54,9 +56,21 @@ export function manifestsIn(
   return { files: [...loose, ...built], kustomizations, hasChart: charts.length > 0 };
 }
 
-function includedPaths({ path, text }: ImportFile): string[] {
+function fieldsOf(text: string): Kustomization {
   const read = tryYaml(text);
-  const { resources, bases } = ('value' in read ? (read.value ?? {}) : {}) as Kustomization;
+  return 'value' in read ? (read.value ?? {}) : {};
+}
+
+const unsupportedFields = ({ path, text }: ImportFile): ImportProblem[] =>
+  Object.entries(fieldsOf(text))
+    .filter(([field, value]) => UNSUPPORTED_FIELDS.includes(field) && value?.length > 0)
+    .map(([field]) => ({
+      path,
+      message: `Kubeglass ignored \`${field}\`. To include it, import the output of \`kubectl kustomize\`.`,
+    }));
+
+function includedPaths({ path, text }: ImportFile): string[] {
+  const { resources, bases } = fieldsOf(text);
   return [resources, bases].flat().map((entry) => normalize(`${folderOf(path)}/${String(entry)}`));
 }
 
@@ -64,7 +78,13 @@ function build(files: readonly ImportFile[], folder: string, problems: ImportPro
   const texts = new Map(files.map(({ path, text }) => [normalize(path), text]));
   const path = normalize(`${folder}/kustomization.yaml`);
   try {
-    const context = { readFile: (name: string) => texts.get(normalize(name)), absolutePath: normalize };
+    const readFile = (name: string): string | undefined => {
+      const text = texts.get(normalize(name));
+      if (text !== undefined && kustomizationNames.includes(baseName(name)))
+        problems.push(...unsupportedFields({ path: normalize(name), text }));
+      return text;
+    };
+    const context = { readFile, absolutePath: normalize };
     return [{ path: `${path} (output)`, text: kustomize({ context, err: () => undefined }, folder) }];
   } catch (error) {
     const reason = error instanceof Error ? error.message.replace(/^error: /, '') : String(error);
