@@ -2,6 +2,7 @@ import * as z from 'zod/mini';
 import { MAX_FILE_BYTES, MAX_GIVEN } from './excess.ts';
 import { apiRequest } from './request-file.ts';
 import { type Checked, form, instant, list, meets, refused, take, type Taken, text, whole } from './schema.ts';
+import { MAX_STARTUP_SECONDS } from './stand-in.ts';
 import { MAX_NODES } from './topology.ts';
 
 /** What stands in a log was accepted once, so a log is read as far as its file may go. */
@@ -82,12 +83,25 @@ export const traffic = z.object({
 /** End users ask a Service over HTTP so many times a second, evenly, until told otherwise. */
 export type TrafficCommand = Taken<typeof traffic>;
 
+const standIn = z.object({
+  type: z.literal('stand-in'),
+  /** As pod specs write them. `nginx` and `docker.io/library/nginx:latest` are the same image. */
+  images: list(text(600), 10_000).check(meets((names) => names.length > 0 && !names.includes(''), 'text')),
+  /** Applies to containers that start from now on. Default: `DEFAULT_STARTUP_SECONDS`. */
+  startupSeconds: z.optional(whole(0, MAX_STARTUP_SECONDS)),
+  /** Turns the stand-ins for these images off. */
+  off: z.optional(z.boolean()),
+});
+/** Runs images as healthy stand-ins on every node. Containers that already run such an image are restarted. */
+export type StandInCommand = Taken<typeof standIn>;
+
 const fetchProblems = ['declined', 'blocked', 'redirect', 'status', 'large', 'binary', 'timeout', 'rejected'] as const;
 export type FetchProblem = (typeof fetchProblems)[number];
 
 const visible = [
   fault,
   traffic,
+  standIn,
   /** `kubectl apply -f -` with a manifest of one or more YAML or JSON documents. */
   z.object({
     type: z.literal('apply'),

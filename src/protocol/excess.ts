@@ -46,7 +46,9 @@ export function excessOf(text: string): 'long' | 'deep' | undefined {
 export const textsOf = ({ type: _, ...said }: SimulationCommand): readonly string[] =>
   'files' in said
     ? said.files.flatMap(({ path, text }) => [path, text])
-    : Object.values(said).filter((value): value is string => typeof value === 'string');
+    : 'images' in said
+      ? said.images
+      : Object.values(said).filter((value): value is string => typeof value === 'string');
 
 const lengthOf = (command: SimulationCommand): number => textsOf(command).reduce((sum, { length }) => sum + length, 0);
 

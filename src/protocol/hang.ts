@@ -115,6 +115,8 @@ function describe(command: SimulationCommand): string {
       return `fault ${command.fault} ${String(command.target)}`;
     case 'traffic':
       return `traffic ${command.service} ${command.requestsPerSecond}/s`;
+    case 'stand-in':
+      return `stand-in ${command.images.join(' ')}`;
     case 'input':
       return command.data ?? '^D';
     case 'hang-up':

@@ -137,6 +137,11 @@ spec:
       type(`kubectl label pod a kind=$(kubectl get pod a -o json | jq -r .kind)`),
     ],
   ),
+  scenario(
+    'a stand-in',
+    ['stand-ins', 'kubectl'],
+    [{ type: 'stand-in', images: ['my-app:1.0'] }, kubectl(`run a --image=my-app:1.0 -- sh -c 'exit 1'`)],
+  ),
   scenario('a cloud with an autoscaler', ['kubectl', 'cloud controllers'], [apply(nginxDeployment())], {
     ...workers({ count: 2 }),
     cloud: true,

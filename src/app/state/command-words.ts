@@ -23,6 +23,8 @@ export function wordsOf(command: SimulationCommand): string {
       return `fault ${command.fault} ${typeof command.target === 'string' ? command.target : command.target.join(',')}`;
     case 'traffic':
       return `traffic ${command.service} ${command.requestsPerSecond}/s`;
+    case 'stand-in':
+      return `stand-in ${command.off ? 'off ' : ''}${command.images.join(' ')}`.slice(0, MOST);
     case 'apply':
       return `kubectl apply -f -${command.dryRun ? ` --dry-run=${command.dryRun}` : ''}`;
     case 'import':

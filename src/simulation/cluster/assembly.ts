@@ -4,6 +4,7 @@ import { milliValue } from '../apimachinery/quantity.ts';
 import { etcdProgram } from '../components/etcd/program.ts';
 import { sealOnce } from '../components/kube-apiserver/program.ts';
 import { CidrSet } from '../components/kube-controller-manager/node-ipam/cidr-set.ts';
+import type { StandIn } from '../contracts/stand-ins.ts';
 import { Actor, type Engine, Machine, type Program } from '../engine/index.ts';
 import { routePackets } from '../linux/index.ts';
 import { cloudProgram } from '../outside/cloud/program.ts';
@@ -55,6 +56,8 @@ export interface Assembly {
   readonly provider: Provider | undefined;
   /** Repositories under whose names images were made on the users' machine. */
   readonly ownImages: Set<string>;
+  /** By the image's full name. */
+  readonly standIns: Map<string, StandIn>;
   /** On bare machines: the processes that containers hold. */
   readonly residents: Residents | undefined;
   /** There: how everybody finds an API server. */
@@ -91,8 +94,8 @@ export function assemble(engine: Engine, topology: Topology, clusterCidr = clust
   const connect: Connect = (client) => (doors ?? balancer)?.connect(client) ?? (() => apiservers[0]);
   // Nobody gives hollow nodes networks: their runtimes have some.
   const networks = topology.hollow ? new CidrSet(clusterCidr, NODE_MASK_SIZE) : undefined;
-  const ownImages = new Set<string>();
-  const { registry, storage, cloud } = addOutside(add, topology, connect, balancer, ownImages, provider);
+  const images = { ownImages: new Set<string>(), standIns: containers.standIns };
+  const { registry, storage, cloud } = addOutside(add, topology, connect, balancer, images, provider);
   const kubelet = (node: string) => hosts.get(node)?.actors.find(({ component }) => component === 'kubelet');
   const podCidr = () => networks?.allocate();
   const outsiders: Outsiders = { registry, storage, ...containers, podCidr, kubelet, aggregated: new Map() };
@@ -136,7 +139,7 @@ export function assemble(engine: Engine, topology: Topology, clusterCidr = clust
     kubectl,
     registry,
     provider,
-    ownImages,
+    ...images,
     residents: outsiders.residents,
     doors,
     visits,
@@ -201,10 +204,10 @@ const visitsTo = (provider: Provider | undefined): Visits => ({
 });
 
 /** What containers do; on bare machines they hold the parts of Kubernetes as well. */
-function containersOf(engine: Engine, topology: Topology): Pick<Outsiders, 'programs' | 'residents'> {
+function containersOf(engine: Engine, topology: Topology): Pick<Outsiders, 'programs' | 'residents' | 'standIns'> {
   const programs = programsOf(engine);
   const residents = topology.bare ? new Residents() : undefined;
-  return { programs: residents ? withKubernetes(programs, residents) : programs, residents };
+  return { programs: residents ? withKubernetes(programs, residents) : programs, residents, standIns: new Map() };
 }
 
 /** Whose machines these are. */
@@ -226,11 +229,11 @@ function addOutside(
   topology: Topology,
   connect: Connect,
   balancer: LoadBalancer | undefined,
-  ownImages: ReadonlySet<string>,
+  { ownImages, standIns }: Pick<Assembly, 'ownImages' | 'standIns'>,
   provider: Provider | undefined,
 ) {
   const [registry, ...others] = add('outside', 'outside', 'outside', [
-    ['registry', imageRegistryProgram({ isOwn: (repository) => ownImages.has(repository) })],
+    ['registry', imageRegistryProgram({ isOwn: (repository) => ownImages.has(repository), standIns })],
     ...(topology.storage ? [['storage', storageProgram({ server: connect(() => find('storage')!) })] as const] : []),
     ...(balancer ? [['load-balancer', loadBalancerProgram(balancer)] as const] : []),
     ...(provider ? [['cloud', cloudProgram(provider)] as const] : []),

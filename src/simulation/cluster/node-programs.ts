@@ -1,5 +1,6 @@
 import type { NodeSpec, RuntimeName, Topology } from '../../protocol/topology.ts';
 import { cniProgram } from '../components/cni/program.ts';
+import { normalize } from '../components/containerd/image-name.ts';
 import { containerdProgram } from '../components/containerd/program.ts';
 import { criDockerdProgram } from '../components/cri-dockerd/program.ts';
 import { kubeProxyProgram } from '../components/kube-proxy/program.ts';
@@ -9,6 +10,7 @@ import type { Actor, Program } from '../engine/index.ts';
 import { NETWORK_DIRECTORY, watchedDirectory } from '../linux/index.ts';
 import { metricsServerInPod } from '../components/metrics-server/program.ts';
 import type { RunProgram } from '../contracts/programs.ts';
+import type { FindStandIn, StandIn } from '../contracts/stand-ins.ts';
 import { kubeletService } from './bare/kubelet-service.ts';
 import type { Residents } from './bare/residents.ts';
 import { kubectlInContainer } from './kubectl-in-containers.ts';
@@ -59,6 +61,8 @@ export interface Outsiders {
   readonly storage: Actor | undefined;
   /** What a container of an image does. */
   readonly programs: RunProgram;
+  /** By the image's full name. */
+  readonly standIns: Map<string, StandIn>;
   /** On bare machines: who is held by containers. */
   readonly residents: Residents | undefined;
   readonly kubelet: (node: string) => Actor | undefined;
@@ -83,13 +87,14 @@ export function nodePrograms(
   node: NodeSpec,
   topology: Topology,
   connect: Connect,
-  { registry, storage, programs, podCidr, residents, kubelet, aggregated }: Outsiders,
+  { registry, storage, programs, podCidr, residents, kubelet, aggregated, standIns }: Outsiders,
   own: () => readonly Actor[],
 ): (readonly [string, Program])[] {
   const find = (component: string) => (): Actor => own().find((actor) => actor.component === component)!;
   const server = connect(find('kubelet'));
   const { runtime = topology.runtime ?? 'containerd' } = node;
   const { component, endpoint } = runtimes[runtime];
+  const standIn: FindStandIn = (image) => (standIns.size > 0 ? standIns.get(normalize(image)) : undefined);
   return [
     ['cni', cniProgram({ nodeName: node.name, policyServer: enforces(topology) ? connect(find('cni')) : undefined })],
     [
@@ -103,6 +108,7 @@ export function nodePrograms(
         podCidr: podCidr(),
         programs,
         loadProgram,
+        standIn,
         kubectl: (actor, io, call) => kubectlInContainer(connect, actor, io, call),
         daemon: (name) =>
           name === 'metrics-server'
@@ -128,6 +134,7 @@ export function nodePrograms(
         taints: node.taints,
         config: kubeletSettings(topology.timings),
         hollow: topology.hollow,
+        standIn,
         findsNetwork: residents !== undefined,
       }),
     ],

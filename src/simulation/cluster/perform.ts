@@ -3,13 +3,14 @@ import type {
   CommandResult,
   FaultCommand,
   SimulationCommand,
+  StandInCommand,
   TrafficCommand,
 } from '../../protocol/commands.ts';
 import { Client } from '../client-go/index.ts';
 import { isMessage, type Process } from '../engine/index.ts';
 import type { Cluster, ResultListener } from './cluster.ts';
 import { FaultRefused, planFault } from './faults.ts';
-import { importModule } from './lazy.ts';
+import { importModule, standInsModule } from './lazy.ts';
 import { runKubectl } from './run-kubectl.ts';
 import { planTraffic, serviceOf } from './traffic.ts';
 import { splitLine } from '../components/kubectl/split-line.ts';
@@ -47,6 +48,11 @@ export function perform(
 /** What is to be done, once all that could speak against it was looked at. Throws FaultRefused. */
 function planOf(cluster: Cluster, command: Visible, onResult: ResultListener): () => void {
   if (command.type === 'import') return () => spawnImport(cluster, command.manifest, onResult);
+  if (command.type === 'stand-in')
+    return () => {
+      standInsModule.get().setStandIns(cluster, command);
+      onResult(DONE);
+    };
   if (command.type !== 'fault' && command.type !== 'traffic') return () => spawnKubectl(cluster, command, onResult);
   const act = command.type === 'fault' ? planFault(cluster, command) : planTraffic(cluster, command);
   return () => {
@@ -59,7 +65,8 @@ function planOf(cluster: Cluster, command: Visible, onResult: ResultListener): (
 const DONE: CommandResult = { exitCode: 0, stdout: '', stderr: '', problems: [] };
 
 type KubectlLike = Extract<SimulationCommand, { type: 'apply' | 'delete-manifest' | 'kubectl' }>;
-type Visible = KubectlLike | FaultCommand | TrafficCommand | Extract<SimulationCommand, { type: 'import' }>;
+type Visible =
+  KubectlLike | FaultCommand | TrafficCommand | StandInCommand | Extract<SimulationCommand, { type: 'import' }>;
 
 function spawnKubectl(cluster: Cluster, command: KubectlLike, onResult: ResultListener): void {
   const { kubectl, connect } = cluster.assembly;
@@ -111,6 +118,7 @@ function nameOf(command: Visible): string {
   if (command.type === 'fault') return command.fault;
   if (command.type === 'traffic') return `traffic ${command.requestsPerSecond}/s`;
   if (command.type === 'import') return 'import';
+  if (command.type === 'stand-in') return standInsModule.get().standInMark(command);
   if (command.type === 'apply') return 'kubectl apply -f -';
   if (command.type === 'delete-manifest') return 'kubectl delete -f -';
   return command.line.startsWith('kubectl') ? command.line : `kubectl ${command.line}`;
@@ -118,6 +126,7 @@ function nameOf(command: Visible): string {
 
 function aboutOf({ engine }: Cluster, command: Visible): string {
   if (command.type === 'traffic') return `services/${serviceOf(command)}`;
+  if (command.type === 'stand-in') return command.images.map((image) => `images/${image}`).join(',');
   if (command.type !== 'fault') return '';
   const message = command.fault === 'drop' ? engine.trace.get(Number(command.target)) : undefined;
   if (message && isMessage(message)) return message.about || message.to;

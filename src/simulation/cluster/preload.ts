@@ -44,11 +44,13 @@ import {
   manifestAnswersModule,
   restoreModule,
   schemaAnswersModule,
+  standInsModule,
   terminalsModule,
 } from './lazy.ts';
 import * as manifestAnswers from './manifest-answers.ts';
 import * as restore from './running/restore.ts';
 import * as schemaAnswers from './schema-answers.ts';
+import * as standIns from './stand-ins.ts';
 import * as terminals from './terminals.ts';
 
 celModule.provide(cel);
@@ -73,5 +75,6 @@ regexpModule.provide(regexp);
 restoreModule.provide(restore);
 schemaAnswersModule.provide(schemaAnswers);
 shellModule.provide(shell);
+standInsModule.provide(standIns);
 terminalsModule.provide(terminals);
 toolsModule.provide(tools);

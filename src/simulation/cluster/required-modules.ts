@@ -10,6 +10,7 @@ import {
   manifestAnswersModule,
   restoreModule,
   schemaAnswersModule,
+  standInsModule,
   terminalsModule,
 } from './lazy.ts';
 
@@ -21,8 +22,10 @@ export const modulesForTopology = ({ running }: Topology): readonly LazyModule[]
     ? []
     : [restoreModule, kubectlModule, cloudModule, daemonsModule, ...programModules, ...validationModules];
 
-export const modulesForCommand = (command: SimulationCommand): readonly LazyModule[] =>
-  'terminal' in command || command.type === 'write-files' ? [terminalsModule] : [];
+export const modulesForCommand = (command: SimulationCommand): readonly LazyModule[] => {
+  if (command.type === 'stand-in') return [standInsModule];
+  return 'terminal' in command || command.type === 'write-files' ? [terminalsModule] : [];
+};
 
 const byQuestion: { readonly [About in Question['about']]?: readonly LazyModule[] } = {
   completions: [terminalsModule, completionsModule],

@@ -121,6 +121,8 @@ export interface Container extends ContainerConfig {
   /** Its program may read files: what the kubelet writes late has to be there before it starts. */
   readonly readsFiles?: true;
   readonly imageId: string;
+  /** It runs a stand-in instead of its image. */
+  readonly isStandIn?: boolean;
 }
 
 export interface Image {

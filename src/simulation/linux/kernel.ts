@@ -207,6 +207,7 @@ export class Kernel {
     process.task?.cancel();
     process.task = undefined;
     this.namespaceOf(process)?.leave(process);
+    process.notifyWatchers();
     process.options.onExit(process);
   }
 }

@@ -32,6 +32,8 @@ export interface ProcessOptions {
   readonly cpuLimitMillicores: number;
   /** Answers a packet that reached a port on which it listens. */
   readonly answer: (packet: unknown, process: LinuxProcess) => unknown;
+  /** Set only for a stand-in: how long it takes to pass its probes. */
+  readonly standInStartupUs?: number | undefined;
   /** Told once, when the process has ended. */
   readonly onExit: (process: LinuxProcess) => void;
 }
@@ -48,6 +50,8 @@ export class LinuxProcess {
   terminating = false;
   /** It accepts connections and answers none. */
   hangs = false;
+  /** Called when it starts to hang and when it ends. */
+  watchers: (() => void)[] | undefined;
   /** What SIGTERM does now; the process may change it. */
   onTerminate: Termination | undefined;
   /** Opened when somebody first looks, or asks it something. */
@@ -65,6 +69,10 @@ export class LinuxProcess {
     this.startedAtUs = startedAtUs;
     this.options = options;
     this.onTerminate = options.onTerminate;
+  }
+
+  notifyWatchers(): void {
+    for (const watcher of this.watchers?.splice(0) ?? []) watcher();
   }
 
   get running(): boolean {

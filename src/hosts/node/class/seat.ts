@@ -53,6 +53,7 @@ export class Seat {
       case 'fault':
       case 'traffic':
       case 'import':
+      case 'stand-in':
       case 'api':
       case 'input':
       case 'hang-up':

@@ -46,6 +46,10 @@ export class ContainerProcess implements ProcessOptions {
     return this.record.program.onTerminate;
   }
 
+  get standInStartupUs(): number | undefined {
+    return this.record.program.standInStartupUs;
+  }
+
   listens(port: number): boolean {
     return listensOn(this.containers.runtime, this.record, port);
   }

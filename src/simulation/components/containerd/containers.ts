@@ -77,10 +77,11 @@ export class Containers {
       exitCode: 0,
       reason: '',
       imageId: image.id,
+      isStandIn: image.program !== undefined,
     };
     const spec = specOf(config, sandbox, runtime.options.instant === true, image.config);
-    if (runtime.options.loadProgram) yield* runtime.options.loadProgram(spec);
-    const program = runtime.options.programs?.(spec) ?? idle;
+    if (!image.program && runtime.options.loadProgram) yield* runtime.options.loadProgram(spec);
+    const program = image.program ?? runtime.options.programs?.(spec) ?? idle;
     const failure = program.startError === undefined ? undefined : runtime.flavour.startFailure(program.startError);
     if (failure && !failure.end) return { error: failure.text };
     runtime.store.addContainer({
@@ -192,6 +193,7 @@ export class Containers {
       if (!process?.running || (name !== undefined && status.name !== name)) continue;
       if (how === 'hang') process.hangs = true;
       else this.runtime.kernel.crash(process, how);
+      process.notifyWatchers();
     }
   }
 

@@ -6,6 +6,7 @@ import type {
   ProgramSpec,
   RunProgram,
 } from '../../contracts/programs.ts';
+import type { FindStandIn } from '../../contracts/stand-ins.ts';
 import type { Actor, Process, Program } from '../../engine/index.ts';
 import type { RuntimeName } from './flavours.ts';
 
@@ -36,6 +37,7 @@ export interface ContainerdOptions {
   readonly programs?: RunProgram;
   /** Loads the code that `programs` and `daemon` need for a container. */
   readonly loadProgram?: (spec: ProgramSpec) => Process<void>;
+  readonly standIn?: FindStandIn;
   /** The programs that `ProgramDescription.daemon` names. */
   readonly daemon?: (name: string) => Daemon | undefined;
   /** The process of the machine that the program of that name is, with the words that started it. Absent, or undefined: none. */

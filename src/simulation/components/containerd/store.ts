@@ -49,6 +49,8 @@ export interface StoredImage extends Image {
   readonly layers: readonly string[];
   /** Of an image that somebody built. */
   readonly config?: ImageConfig;
+  /** Set only for a stand-in. */
+  readonly program?: ProgramDescription;
 }
 
 /** One pod's sandboxes and containers, oldest first. */

@@ -1,4 +1,5 @@
 import type { Taint } from 'kubernetes-types/core/v1.d.ts';
+import type { FindStandIn } from '../../contracts/stand-ins.ts';
 import type { Actor } from '../../engine/index.ts';
 
 /** Quantities as Kubernetes writes them. */
@@ -77,6 +78,7 @@ export interface KubeletOptions {
   readonly findsNetwork?: boolean;
   /** A kubelet as kubemark has it: of its machine it knows only what it was told. */
   readonly hollow?: boolean;
+  readonly standIn?: FindStandIn;
 }
 
 export const CONTAINERD_SOCKET = '/run/containerd/containerd.sock';

@@ -128,6 +128,11 @@ function serveOthers(context: KubeletContext, kubelet: Kubelet, cache: PodCache)
   self.serve('http', function* (path) {
     return kubeletPage({ context, workers, used }, path as string);
   });
+  self.serve('retry-images', function* (body) {
+    const isChanged = body as (image: string) => boolean;
+    for (const worker of workers.workers.values())
+      if (worker.state === 'sync' && kubelet.runtime.forgetBackoff(worker.pod, isChanged)) workers.update(worker);
+  });
   if (context.options.hollow) return;
   listenForHealth(self);
   showLogFiles(self.machine, cache);

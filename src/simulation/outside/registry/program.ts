@@ -1,6 +1,7 @@
 import type { InspectionOf } from '../../../protocol/insides/index.ts';
 import type { ImageRegistryInspection } from '../../../protocol/insides/registry.ts';
 import type { ImageManifest, RegistryCall, RegistryError } from '../../contracts/registry.ts';
+import type { StandIn } from '../../contracts/stand-ins.ts';
 import { type Actor, type Machine, type Process, type Program, RandomStream } from '../../engine/index.ts';
 import { catalogue, type CatalogueEntry, unknownEntry } from './catalogue.ts';
 import { noRegistryAt } from './hosts.ts';
@@ -13,6 +14,8 @@ export interface ImageRegistryOptions {
   readonly catalogue?: readonly CatalogueEntry[];
   /** Whether somebody has built images under a repository's name on the users' machine: then it is theirs, and holds what they pushed. */
   readonly isOwn?: (repository: string) => boolean;
+  /** Nodes don't pull these. The registry only lists them for the page. */
+  readonly standIns?: ReadonlyMap<string, StandIn>;
 }
 
 /** Every image registry of the world in one process: Docker Hub, registry.k8s.io and the others of the catalogue. */
@@ -23,7 +26,10 @@ export function imageRegistryProgram(options: ImageRegistryOptions): Program {
       pushedTo(self.machine),
       options.isOwn,
     );
-    self.inspect = (): InspectionOf<'registry'> => registry.inspect();
+    self.inspect = (): InspectionOf<'registry'> => {
+      const times = [...(options.standIns ?? [])].map(([image, one]) => [image, one.startupSeconds] as const);
+      return { ...registry.inspect(), ...(times.length > 0 && { standIns: Object.fromEntries(times) }) };
+    };
     self.serve('registry', function* (body) {
       self.touch();
       return registry.answer(body as RegistryCall);

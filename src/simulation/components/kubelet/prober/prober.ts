@@ -2,7 +2,7 @@ import type { Container as ContainerSpec, PodStatus, Probe } from 'kubernetes-ty
 import { type ExecResult, isCriError } from '../../../contracts/cri.ts';
 import type { PacketAnswer, PacketRequest } from '../../../contracts/programs.ts';
 import { isNetworkFailure, type Process } from '../../../engine/index.ts';
-import { kernelOf } from '../../../linux/index.ts';
+import { kernelOf, type LinuxProcess } from '../../../linux/index.ts';
 import { type KubeletContext, podAbout, type PodObject } from '../context.ts';
 import { containerField } from '../runtime/fields.ts';
 import type { ProbeType } from '../../../../protocol/insides/kubelet.ts';
@@ -37,8 +37,11 @@ export class Prober {
     spec: ContainerSpec,
     containerId: string,
     probe: Probe,
+    standIn: LinuxProcess | undefined,
   ): Process<boolean> {
-    const result = yield* this.run(type, pod, status, spec, containerId, probe);
+    const result = yield* standIn
+      ? probeStandIn(standIn, probe)
+      : this.run(type, pod, status, spec, containerId, probe);
     if (!result.ok)
       this.context.containerEvent(
         pod,
@@ -142,6 +145,13 @@ export class Prober {
     );
     return isNetworkFailure(reply) ? 'timeout' : reply;
   }
+}
+
+/** A stand-in passes every kind of probe, on any host and port, unless it hangs. */
+function* probeStandIn({ hangs }: LinuxProcess, { timeoutSeconds = 1 }: Probe): Process<ProbeTry> {
+  if (!hangs) return OK;
+  yield timeoutSeconds * 1_000_000;
+  return { ok: false, output: 'context deadline exceeded' };
 }
 
 /** Of the two addresses of `localhost` Go tells the first. */

@@ -1,6 +1,7 @@
 import type { Container as ContainerSpec, ContainerStatus, PodStatus, Probe } from 'kubernetes-types/core/v1.d.ts';
 import { parseTime } from '../../../apimachinery/time.ts';
 import { Future, type Process, type Task } from '../../../engine/index.ts';
+import { kernelOf, type LinuxProcess } from '../../../linux/index.ts';
 import type { KubeletContext, PodObject } from '../context.ts';
 import type { Prober } from './prober.ts';
 import type { ProbeInspection, ProbeResult, ProbeType } from '../../../../protocol/insides/kubelet.ts';
@@ -19,9 +20,15 @@ export interface WorkerHost {
   report(worker: ProbeWorker, containerId: string, result: ProbeResult): void;
 }
 
-/** Probes one container in one way, for as long as its pod lives. Source: kubernetes v1.32 pkg/kubelet/prober/worker.go. */
+/**
+ * Probes one container in one way, for as long as its pod lives. Source: kubernetes v1.32 pkg/kubelet/prober/worker.go.
+ * Differs: a stand-in isn't probed until its start-up time is over, so no probe restarts it for starting slowly. Once
+ * it passes a probe, the probe isn't repeated until the container hangs or exits.
+ */
 export class ProbeWorker {
   private containerId = '';
+  /** The container's process, if it's a stand-in. */
+  private standIn: LinuxProcess | undefined;
   private onHold = false;
   private last: ProbeResult | undefined;
   private run = 0;
@@ -82,10 +89,33 @@ export class ProbeWorker {
     if (context.nowUs - context.startedUs < periodUs) yield context.random.int(periodUs);
     while (yield* this.doProbe()) {
       const bell = (this.bell = new Future<true>());
-      const timer = context.self.engine.after(periodUs, () => bell.resolve(true));
+      const { engine } = context.self;
+      const ring = (): void => bell.resolve(true);
+      const sinceUs = engine.nowUs;
+      const timer = this.isSettled() ? undefined : engine.after(periodUs, ring);
+      if (!timer)
+        (this.standIn!.watchers ??= []).push(() =>
+          engine.after(periodUs - ((engine.nowUs - sinceUs) % periodUs), ring),
+        );
       yield bell;
-      timer.target = null;
+      if (timer) timer.target = null;
     }
+  }
+
+  /** Whether the result can't change until the stand-in hangs or exits. */
+  private isSettled(): boolean {
+    const { standIn } = this;
+    if (!standIn?.running || standIn.hangs) return false;
+    return this.last === 'success' && this.results.get(this.containerId) === 'success';
+  }
+
+  private findStandIn(): LinuxProcess | undefined {
+    const { self, options } = this.host.context;
+    if (!options.standIn?.(this.spec.image!)) return undefined;
+    const id = this.containerId.slice(this.containerId.indexOf('://') + 2);
+    return [...kernelOf(self.engine, self.machine).processes.values()].find(
+      (process) => process.options.standInStartupUs !== undefined && process.options.cgroup.endsWith(id),
+    );
   }
 
   /** False when there is nothing left to probe. */
@@ -108,10 +138,20 @@ export class ProbeWorker {
       this.set('success');
       return false;
     }
+    const standIn = (this.standIn ??= this.findStandIn());
+    if (standIn && context.nowUs < standIn.startedAtUs + standIn.options.standInStartupUs!) return true;
     if (!this.isDue(container)) return true;
     const id = this.containerId;
     if (this.last === undefined) yield context.random.between(FIRST_US.least, FIRST_US.most);
-    const ok = yield* host.prober.probe(this.type, pod, status, this.spec, id.slice(id.indexOf('://') + 3), this.probe);
+    const ok = yield* host.prober.probe(
+      this.type,
+      pod,
+      status,
+      this.spec,
+      id.slice(id.indexOf('://') + 3),
+      this.probe,
+      standIn,
+    );
     this.count(ok ? 'success' : 'failure');
     return true;
   }
@@ -129,6 +169,7 @@ export class ProbeWorker {
     if (this.containerId !== '') this.results.remove(this.containerId);
     this.containerId = containerId;
     this.set(initial[this.type]);
+    this.standIn = undefined;
     this.onHold = false;
     this.last = undefined;
     this.run = 0;

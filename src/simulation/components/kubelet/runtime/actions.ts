@@ -32,6 +32,9 @@ export interface FailedProbes {
   sidecarStarted(container: Container): boolean;
 }
 
+/** Whether a running container must be replaced although its spec hasn't changed. */
+type IsOutdated = (container: Container) => boolean;
+
 const NO_CONTAINERS: readonly ContainerSpec[] = Object.freeze([]);
 const NO_KILLS: readonly Kill[] = Object.freeze([]);
 
@@ -50,11 +53,16 @@ const killOnly: PodActions = Object.freeze({
  * Compares what a pod's spec asks with what runs. Source: kubernetes v1.32 pkg/kubelet/kuberuntime/kuberuntime_manager.go, computePodActions.
  * Differs: pods can't be resized in place.
  */
-export function computePodActions(pod: PodObject, runtimePod: RuntimePod, probes: FailedProbes): PodActions {
+export function computePodActions(
+  pod: PodObject,
+  runtimePod: RuntimePod,
+  probes: FailedProbes,
+  isOutdated: IsOutdated,
+): PodActions {
   const { sandbox } = runtimePod;
   if (sandbox?.state !== 'SANDBOX_READY') return withNewSandbox(pod, runtimePod);
   const ephemeralToStart = newEphemeral(pod, runtimePod);
-  const init = initActions(pod, runtimePod, probes);
+  const init = initActions(pod, runtimePod, probes, isOutdated);
   if (init.blocked)
     return {
       killPod: init.failed,
@@ -74,7 +82,7 @@ export function computePodActions(pod: PodObject, runtimePod: RuntimePod, probes
       if (shouldContainerBeRestarted(pod, spec.name, runtimePod)) toStart.push(spec);
       continue;
     }
-    const kill = reasonToKill(pod, spec, container, probes);
+    const kill = reasonToKill(pod, spec, container, probes, isOutdated);
     if (!kill) {
       kept++;
       continue;
@@ -151,10 +159,15 @@ const noInit: InitActions = Object.freeze({ blocked: false, failed: false, toSta
  * One init container after the other; sidecars stay and are restarted. The last one that ever ran says how far the pod has come.
  * Source: pkg/kubelet/kuberuntime/kuberuntime_container.go, computeInitContainerActions.
  */
-function initActions(pod: PodObject, runtimePod: RuntimePod, probes: FailedProbes): InitActions {
+function initActions(
+  pod: PodObject,
+  runtimePod: RuntimePod,
+  probes: FailedProbes,
+  isOutdated: IsOutdated,
+): InitActions {
   const specs = pod.spec!.initContainers;
   if (!specs) return noInit;
-  const plan: Plan = { pod, probes, toStart: [], toKill: [] };
+  const plan: Plan = { pod, probes, isOutdated, toStart: [], toKill: [] };
   const find = (spec: ContainerSpec): Container | undefined => newestContainer(runtimePod, spec.name);
   const isActive = pod.spec!.containers.some((spec) => /CREATED|RUNNING/.test(find(spec)?.state ?? ''));
   const reached = isActive ? specs.length : specs.findLastIndex((spec) => find(spec) !== undefined);
@@ -174,17 +187,22 @@ function initActions(pod: PodObject, runtimePod: RuntimePod, probes: FailedProbe
 interface Plan {
   readonly pod: PodObject;
   readonly probes: FailedProbes;
+  readonly isOutdated: IsOutdated;
   readonly toStart: ContainerSpec[];
   readonly toKill: Kill[];
 }
 
 /** An init container that runs to its end: whether the next one may come. */
 function follow(
-  { pod, toStart }: Plan,
+  { pod, isOutdated, toStart, toKill }: Plan,
   spec: ContainerSpec,
-  { state, exitCode }: Container,
+  container: Container,
 ): 'done' | 'waiting' | 'failed' {
-  if (state === 'CONTAINER_RUNNING') return 'waiting';
+  const { state, exitCode } = container;
+  if (state === 'CONTAINER_RUNNING') {
+    if (!isOutdated(container)) return 'waiting';
+    toKill.push(definitionChanged(spec, container));
+  }
   if (state === 'CONTAINER_EXITED' && exitCode === 0) return 'done';
   if (state === 'CONTAINER_EXITED' && pod.spec!.restartPolicy === 'Never') return 'failed';
   toStart.push(spec);
@@ -193,7 +211,7 @@ function follow(
 
 /** A sidecar: it is up again when it ended, and the next one may come when it has started. */
 function keep(
-  { pod, probes, toStart, toKill }: Plan,
+  { pod, probes, isOutdated, toStart, toKill }: Plan,
   spec: ContainerSpec,
   container: Container | undefined,
 ): 'done' | 'waiting' {
@@ -201,7 +219,7 @@ function keep(
     toStart.push(spec);
     return 'waiting';
   }
-  const kill = reasonToKill(pod, spec, container, probes);
+  const kill = reasonToKill(pod, spec, container, probes, isOutdated);
   if (kill) {
     toKill.push({ ...kill, message: `Init c${kill.message.slice(1).replace(', will be restarted', '')}` });
     toStart.push(spec);
@@ -214,15 +232,11 @@ function reasonToKill(
   spec: ContainerSpec,
   container: Container,
   probes: FailedProbes,
+  isOutdated: IsOutdated,
 ): Kill | undefined {
   const after = pod.spec!.restartPolicy === 'Never' ? '' : ', will be restarted';
-  if (container.image !== '' && changedImage(spec, container))
-    return {
-      container,
-      spec,
-      reason: 'Unknown',
-      message: `Container ${spec.name} definition changed, will be restarted`,
-    };
+  if ((container.image !== '' && changedImage(spec, container)) || isOutdated(container))
+    return definitionChanged(spec, container);
   if (probes.livenessFailed(container.id))
     return {
       container,
@@ -234,6 +248,13 @@ function reasonToKill(
     return { container, spec, reason: 'StartupProbe', message: `Container ${spec.name} failed startup probe${after}` };
   return undefined;
 }
+
+const definitionChanged = (spec: ContainerSpec, container: Container): Kill => ({
+  container,
+  spec,
+  reason: 'Unknown',
+  message: `Container ${spec.name} definition changed, will be restarted`,
+});
 
 function changedImage(spec: ContainerSpec, container: Container): boolean {
   return spec.image !== container.image && `${spec.image}:latest` !== container.image;

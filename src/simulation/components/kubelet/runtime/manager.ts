@@ -68,8 +68,12 @@ export class RuntimeManager {
     this.environment = new Environment(context, configs, services);
   }
 
+  /** Whether the stand-in for a container's image was turned on or off since the container was created. */
+  private readonly isOutdated = ({ image, isStandIn }: Container): boolean =>
+    !isStandIn !== !this.context.options.standIn?.(image);
+
   *syncPod(pod: PodObject, runtimePod: RuntimePod): Process<SyncOutcome> {
-    const actions = computePodActions(pod, runtimePod, this.probes);
+    const actions = computePodActions(pod, runtimePod, this.probes, this.isOutdated);
     if (actions.killPod) {
       if (actions.createSandbox)
         this.context.recorder.event(
@@ -241,12 +245,18 @@ export class RuntimeManager {
     };
   }
 
+  /** Resets the restart and pull back-off of a pod's containers with matching images. False if it has none. */
+  forgetBackoff({ metadata: { uid }, spec }: PodObject, matches: (image: string) => boolean): boolean {
+    const specs = [...spec!.containers, ...(spec!.initContainers ?? [])].filter(({ image }) => matches(image!));
+    for (const { name } of specs) this.backoff.forget(`${uid}/${name}`);
+    this.images.forgetPod(uid!, specs);
+    return specs.length > 0;
+  }
+
   /** Takes the sandbox and what is left of the containers away, once the pod is gone from the API. */
   *removePod(pod: PodObject): Process<void> {
     const { uid } = pod.metadata;
-    const specs = [...pod.spec!.containers, ...(pod.spec!.initContainers ?? [])];
-    for (const spec of specs) this.backoff.forget(`${uid}/${spec.name}`);
-    this.images.forgetPod(uid!, specs);
+    this.forgetBackoff(pod, () => true);
     this.attempts.forget(uid!);
     yield* this.garbage.removeAll(this.cache.newest(uid!), podAbout(pod));
   }

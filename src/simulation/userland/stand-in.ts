@@ -1,0 +1,41 @@
+import type { Listener, ProgramDescription, ProgramIo, ProgramMain } from '../contracts/programs.ts';
+import { Future } from '../engine/index.ts';
+
+/** How long a stand-in runs as an init container or in a Job. */
+const TASK_US = 1_000_000;
+
+/**
+ * The program that runs instead of an image, whatever the container's command is.
+ * Differs: a stand-in uses almost no CPU or memory, calls no other service and answers every HTTP request with 200. With
+ * `hostNetwork`, it listens only on the ports that its container declares.
+ */
+export function standInProgram(startupUs: number): ProgramDescription {
+  return {
+    main: (io) => run(io, startupUs),
+    ports: [],
+    anyPort: false,
+    onTerminate: { exitCode: 0, afterUs: 0 },
+    exec: refuseCommand,
+    standInStartupUs: startupUs,
+    memoryBytes: 0,
+    cpuMillicores: 1,
+  };
+}
+
+function* run(io: ProgramIo, startupUs: number): ProgramMain {
+  const { image, podName, containerPorts = [], isTask } = io.spec;
+  io.print(`This is a Kubeglass stand-in for ${image}. The real program isn't running.`);
+  yield isTask ? TASK_US : startupUs;
+  if (isTask) return 0;
+  const answer = { status: 200, body: `Kubeglass stand-in for ${image} on ${podName}\n` };
+  const server: Listener = { ports: containerPorts, anyPort: true, grpc: true, http: () => answer };
+  // Another container of the pod may have one of the declared ports.
+  if (!io.listen(server)) io.listen({ ...server, ports: [] });
+  yield new Future();
+  return 0;
+}
+
+function* refuseCommand(_command: readonly string[], io: ProgramIo): ProgramMain {
+  io.print(`This container is a Kubeglass stand-in for ${io.spec.image}, not the real program. It can't run commands.`);
+  return 1;
+}
