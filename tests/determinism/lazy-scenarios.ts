@@ -147,6 +147,11 @@ spec:
     cloud: true,
     autoscaler: { min: 1, max: 3 },
   }),
+  scenario(
+    'an import',
+    ['import'],
+    [{ type: 'import', manifest: '[{"apiVersion":"v1","kind":"Namespace","metadata":{"name":"a"}}]' }],
+  ),
   scenario('hollow nodes', ['kubectl', ...everyProgram], [apply(nginxDeployment())], {
     ...workers({ count: 3 }),
     hollow: true,

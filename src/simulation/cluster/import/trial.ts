@@ -32,10 +32,12 @@ export function tryImport(
   { summary, topology, manifest, places }: ImportPlan,
   options: ImportOptions = {},
 ): ImportResult {
-  const { startupSeconds = DEFAULT_STARTUP_SECONDS } = options;
+  const { standIns = true, startupSeconds = DEFAULT_STARTUP_SECONDS } = options;
   const session = freshSession('1', topology);
   const cluster = Cluster.create(session);
   const commands: SimulationCommand[] = [{ type: 'import', manifest }];
+  if (standIns && summary.images.length > 0)
+    commands.unshift({ type: 'stand-in', images: summary.images, startupSeconds });
   const results: CommandResult[] = [];
   cluster.runUntil(SETTLED_US);
   for (const command of commands) cluster.execute(command, (result) => results.push(result));
