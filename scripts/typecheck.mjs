@@ -11,6 +11,7 @@ const rooms = [
   'src/hosts/worker',
   'src/hosts/pace',
   'src/hosts/lesson',
+  'src/hosts/drill',
   'src/simulation',
   'src/offline',
   'src/embed',

@@ -1,7 +1,13 @@
 import type { SimulationCommand } from './commands.ts';
 import type { LoggedCommand, SessionFile } from './session-file.ts';
 
-/** Powering off a node, powering off every node of a zone, or draining a node. */
+/**
+ * `capSeconds`: the longest virtual time that a failure runs if the cluster doesn't settle. `orders`: the most eviction
+ * orders that are tried when pods compete for the last free capacity.
+ */
+export const DRILL_LIMITS = { capSeconds: 1_200, orders: 4 } as const;
+
+/** Powering off a node, powering off every worker node of a zone, or draining a node. */
 export interface Failure {
   readonly kind: 'node' | 'zone' | 'drain';
   readonly target: string;
@@ -10,12 +16,15 @@ export interface Failure {
 /** The lowest and highest value in the orders that were tried. */
 export type Range = readonly [least: number, most: number];
 
-/** What a failure does to a Service, in ready endpoints. With several orders, these are the worst order's values. */
+/**
+ * What a failure does to a Service, in ready endpoints as its EndpointSlices list them. The count is 0 while all listed
+ * pods are on nodes without power. With several orders, these are the worst order's values.
+ */
 export interface ServiceOutcome {
   readonly before: number;
   readonly least: number;
   readonly after: number;
-  /** Seconds without a ready endpoint. If `after` is 0, the outage still lasts at the end of the run. */
+  /** Seconds without a ready endpoint. If `after` is 0, the outage outlasts the run. 0 if `before` is 0. */
   readonly secondsWithout: number;
   /** Set if `after` depends on the order. */
   readonly afterRange?: Range;
@@ -30,12 +39,18 @@ export interface PendingPods {
   readonly workload: string;
   readonly count: number;
   readonly countRange?: Range;
-  /** The scheduler's or the kubelet's message. */
+  /**
+   * `starting`: not created, or on a working node but not Ready. `terminating`: a StatefulSet's pod that stays on a node
+   * without power, and so isn't replaced. `not-evicted`: any other pod that stays there.
+   */
+  readonly state: 'unschedulable' | 'starting' | 'terminating' | 'not-evicted';
+  /** The scheduler's or the kubelet's message. Empty for `terminating` and `not-evicted`. */
   readonly message: string;
 }
 
+/** `operator`: the pod belongs to an operator, which doesn't run in the simulation. */
 export type Cause =
-  'one-replica' | 'one-node' | 'one-zone' | 'no-capacity' | 'zonal-volume' | 'budget' | 'no-controller';
+  'operator' | 'one-replica' | 'one-node' | 'one-zone' | 'no-capacity' | 'zonal-volume' | 'budget' | 'no-controller';
 
 /** A clear cause of an outage, of Pending pods or of a blocked drain. */
 export interface Finding {
@@ -46,7 +61,7 @@ export interface Finding {
   readonly services: readonly string[];
   /** Absent if no change to the YAML helps. */
   readonly fix?: {
-    /** The changed part of the manifest, before and after, as YAML. */
+    /** The changed part of the manifest, before and after, as YAML. `before` is empty for a new object. */
     readonly before: string;
     readonly after: string;
     /** Makes the change in the simulated cluster. */
@@ -61,10 +76,14 @@ export interface FailureOutcome extends Failure {
   /** For a drain that never finishes: the pods that stay, and the PodDisruptionBudgets that keep them. */
   readonly blocked?: { readonly pods: readonly string[]; readonly budgets: readonly string[] };
   readonly findings: readonly Finding[];
-  /** For each order that was tried, the commands to add to the session's log. The worst order is first. */
+  /** For each order that was tried, the commands that follow the session's playhead. The worst order is first. */
   readonly runs: readonly (readonly LoggedCommand[])[];
+  /** The virtual time of the failure. */
+  readonly startUs: number;
   /** The virtual time that shows the worst order's result. */
   readonly atUs: number;
+  /** Set if the cluster was still changing after `DRILL_LIMITS.capSeconds`. */
+  readonly capped?: true;
 }
 
 /** The cluster before any failure. */
@@ -78,7 +97,8 @@ export interface DrillPlan {
 
 /**
  * Asks a simulation worker for one step of a drill, on the session as it is at its playhead. A worker answers any number
- * of requests, in order. `fix` runs commands and answers with the session once the cluster has settled.
+ * of requests, in order. `fix` runs commands and answers with the session once the cluster has settled, and with
+ * the error messages of the commands that failed.
  */
 export type DrillRequest = { readonly type: 'drill'; readonly session: SessionFile } & (
   | { readonly step: 'plan' }
@@ -89,4 +109,4 @@ export type DrillRequest = { readonly type: 'drill'; readonly session: SessionFi
 export type DrillReply =
   | { readonly step: 'plan'; readonly plan: DrillPlan }
   | { readonly step: 'failure'; readonly outcome: FailureOutcome }
-  | { readonly step: 'fix'; readonly session: SessionFile };
+  | { readonly step: 'fix'; readonly session: SessionFile; readonly errors?: readonly string[] };

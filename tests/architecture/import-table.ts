@@ -71,13 +71,26 @@ export const importTable: readonly Room[] = [
   { room: 'hosts/pace', mayImport: ['simulation/cluster', 'protocol'], packages: [] },
   { room: 'hosts/lesson', mayImport: ['simulation/cluster', 'protocol', 'lessons'], packages: [] },
   {
+    room: 'hosts/drill',
+    // The drill reads pods, taints and selectors with the simulation's own functions.
+    mayImport: [
+      'simulation/cluster',
+      'simulation/apimachinery',
+      'simulation/kinds',
+      'simulation/components/kube-controller-manager',
+      'protocol',
+      'yaml',
+    ],
+    packages: types,
+  },
+  {
     room: 'hosts/worker',
-    mayImport: ['hosts/pace', 'hosts/lesson', 'lessons', 'simulation/cluster', 'protocol'],
+    mayImport: ['hosts/pace', 'hosts/lesson', 'hosts/drill', 'lessons', 'simulation/cluster', 'protocol'],
     packages: ['fflate', 'idb'],
   },
   {
     room: 'hosts/node',
-    mayImport: ['hosts/pace', 'hosts/lesson', 'simulation/cluster', 'protocol', 'yaml', 'lessons'],
+    mayImport: ['hosts/pace', 'hosts/lesson', 'hosts/drill', 'simulation/cluster', 'protocol', 'yaml', 'lessons'],
     packages: ['node:', 'hono', '@hono/node-server', '@peculiar/x509', 'reflect-metadata', 'ws'],
   },
   { room: 'hosts/*', mayImport: ['simulation/cluster', 'protocol'], packages: ['node:'] },

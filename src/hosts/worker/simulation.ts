@@ -1,5 +1,6 @@
 import type { GradeRequest } from '../../lessons/homework/messages.ts';
 import type { ImportRequest } from '../../protocol/import.ts';
+import type { DrillRequest } from '../../protocol/drill.ts';
 import {
   buffersOf,
   shop,
@@ -100,9 +101,15 @@ function startImport(request: ImportRequest): void {
   import('./importing.ts').then(({ answerImport }) => answerImport(request)).catch(reportError);
 }
 
-self.onmessage = ({ data }: MessageEvent<ViewerMessage | Foresight | GradeRequest | ImportRequest>) => {
+function startDrill(request: DrillRequest): void {
+  drop();
+  import('./drill.ts').then(({ drill }) => drill(request)).catch(reportError);
+}
+
+self.onmessage = ({ data }: MessageEvent<ViewerMessage | Foresight | GradeRequest | ImportRequest | DrillRequest>) => {
   if (data.type === 'import') return startImport(data);
   if (data.type === 'grade') return startGrading(data);
+  if (data.type === 'drill') return startDrill(data);
   if (data.type === 'foresee') return prefetch(data.session);
   tellLife();
   if (!isBegun(data)) workerHost.receive(data);

@@ -35,7 +35,7 @@ function plan(cluster: Cluster, command: FaultCommand, target: string): () => vo
     case 'power-on':
       return onHost(cluster, target, (host) => supervisor.powerOn(host));
     case 'add-node':
-      return addNode(cluster, command.target);
+      return addNode(cluster, command);
     case 'delete-machine':
       return deleteMachine(cluster, target);
     case 'freeze':
@@ -99,7 +99,7 @@ function onHost(cluster: Cluster, target: string, action: (host: Host) => void):
   return () => action(host);
 }
 
-function addNode(cluster: Cluster, name: FaultCommand['target']): () => void {
+function addNode(cluster: Cluster, { target: name, peer }: FaultCommand): () => void {
   const { hosts } = cluster.assembly;
   const workers = [...hosts.values()].filter(({ role }) => role === 'worker');
   if (typeof name !== 'string' || isDNS1123Subdomain(name).length > 0)
@@ -109,7 +109,9 @@ function addNode(cluster: Cluster, name: FaultCommand['target']): () => void {
     throw new FaultRefused(`target: a running cluster grows to at most ${MOST_WHOLE_NODES} nodes`);
   const refusal = cluster.assembly.provider?.refuseMachine();
   if (refusal) throw new FaultRefused(`target: ${refusal.error}`);
-  return () => joinMachine(cluster, name);
+  const like = cluster.topology.nodes.find((node) => node.name === peer);
+  if (peer !== undefined && !like) throw new FaultRefused(`peer: the cluster didn't start with a node named "${peer}"`);
+  return () => (like ? cluster.join({ ...like, name }) : joinMachine(cluster, name));
 }
 
 /** The provider lets the account have more, or less. */
