@@ -1,0 +1,122 @@
+import { describe, expect, test } from 'vitest';
+import { parseSessionFile } from '../../src/protocol/index.ts';
+import { runImport } from '../../src/simulation/cluster/import/index.ts';
+import { readYaml } from '../../src/yaml/index.ts';
+import { sixNodes } from '../harness/dumps.ts';
+import { openRun } from '../harness/session-run.ts';
+
+/** Imports a file, then opens the session as the page does and lets two minutes pass. */
+function open(file, options) {
+  const result = runImport([typeof file === 'string' ? { path: 'app.yaml', text: file } : file], options);
+  const { run, answer } = openRun(result.session, result.session.playheadUs / 1000 + 120_000);
+  return { ...result, cluster: run.cluster, answer };
+}
+
+const placeOf = ({ metadata, spec }) => `${metadata.namespace}/${metadata.name} ${spec.nodeName}`;
+const ownerOf = ({ metadata }) => metadata.ownerReferences?.map(({ kind, name }) => `${kind}/${name}`);
+const { items } = readYaml(sixNodes('short.yaml').text);
+const dumped = (kind) => items.filter((item) => item.kind === kind);
+
+describe.each(['short.yaml', 'full.yaml', 'cluster-info-dump.txt'])('a copy of %s', (name) => {
+  const { cluster, session, summary, readyPods, notReady } = open(sixNodes(name));
+
+  test('has every pod Ready on its node, with its owner, and starts no rollout', () => {
+    expect({ readyPods, notReady, problems: summary.problems }).toEqual({ readyPods: 26, notReady: [], problems: [] });
+    const describePod = (pod) => `${placeOf(pod)} ${ownerOf(pod)}`;
+    expect(cluster.objects('pods').map(describePod).sort()).toEqual(dumped('Pod').map(describePod).sort());
+    const reasons = cluster.objects('events').map(({ reason }) => reason);
+    expect(reasons.filter((reason) => /Scal|Successful(Create|Delete)|Killing|Scheduled/.test(reason))).toEqual([]);
+  });
+
+  test('has the same nodes', () => {
+    const describeNode = ({ metadata, spec, status }) => [
+      metadata.name,
+      metadata.labels,
+      spec.taints,
+      status.capacity.cpu,
+      status.allocatable,
+    ];
+    expect(cluster.objects('nodes').map(describeNode)).toMatchObject(dumped('Node').map(describeNode));
+  });
+
+  test('keeps each disk in its zone', () => {
+    const zoneOf = (claim) =>
+      JSON.stringify(
+        cluster.object(`persistentvolumes//${claim.spec.volumeName}`) ??
+          cluster.object(`persistentvolumes/${claim.spec.volumeName}`),
+      ).match(/east-1[abc]/)[0];
+    expect(cluster.objects('persistentvolumeclaims').map(zoneOf)).toEqual(['east-1b', 'east-1a', 'east-1c']);
+  });
+
+  test('keeps the order of start times, which decides preemption', () => {
+    const ranks = (pods) => {
+      const times = [...new Set(pods.map(({ status }) => status.startTime))].sort();
+      return Object.fromEntries(pods.map(({ metadata, status }) => [metadata.name, times.indexOf(status.startTime)]));
+    };
+    expect(ranks(cluster.objects('pods'))).toEqual(ranks(dumped('Pod')));
+  });
+
+  test('can be saved and opened', () => {
+    expect(parseSessionFile(JSON.parse(JSON.stringify(session)))).toMatchObject({ value: session });
+  });
+});
+
+const deployment = (name, podSpec = '') => `apiVersion: apps/v1
+kind: Deployment
+metadata: {name: ${name}, namespace: shop}
+spec:
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec: {containers: [{name: web, image: "my-app:1.0", envFrom: [{secretRef: {name: db}}]}], ${podSpec}}
+`;
+
+test('an object that the API server refuses is reported with its place, and the rest starts', () => {
+  const { summary, readyPods, notReady } = open(
+    [deployment('web'), deployment('Bad_Name'), deployment('picky', 'nodeSelector: {pool: gpu}')].join('---\n'),
+  );
+  expect(summary.problems).toMatchObject([
+    {
+      object: { kind: 'Deployment', name: 'Bad_Name' },
+      path: 'app.yaml',
+      line: 10,
+      message: expect.stringContaining('metadata.name'),
+    },
+  ]);
+  expect(readyPods).toBe(1);
+  expect(notReady).toMatchObject([{ message: expect.stringContaining("didn't match Pod's node affinity/selector") }]);
+});
+
+test('without stand-ins, an unknown image fails to pull', () => {
+  expect(open(deployment('web'), { standIns: false }).notReady).toMatchObject([
+    { message: expect.stringContaining('my-app:1.0') },
+  ]);
+});
+
+test("pods that admission refuses are reported by their controller's name", () => {
+  const namespace =
+    '{apiVersion: v1, kind: Namespace, metadata: {name: shop, labels: {pod-security.kubernetes.io/enforce: restricted}}}';
+  expect(open(`${namespace}\n---\n${deployment('web')}`).summary.problems).toMatchObject([
+    { object: { kind: 'ReplicaSet' }, message: expect.stringContaining('violates PodSecurity') },
+  ]);
+});
+
+test('a dump of only Deployments, pods and nodes keeps its pods, and a cordoned node stays cordoned', () => {
+  const [first, ...others] = dumped('Node');
+  const kept = [{ ...first, spec: { unschedulable: true } }, ...others, ...dumped('Deployment'), ...dumped('Pod')];
+  const { cluster } = open(JSON.stringify({ apiVersion: 'v1', kind: 'List', items: kept }));
+  expect(cluster.objects('pods').map(placeOf).sort()).toEqual(dumped('Pod').map(placeOf).sort());
+  expect(cluster.objects('nodes').map(({ spec }) => spec.unschedulable === true)).toEqual([
+    true,
+    ...others.map(() => false),
+  ]);
+});
+
+test('an import command with any other text fails without a crash', () => {
+  const { answer } = open(deployment('web'));
+  for (const manifest of ['kind: Pod', '{}', '[null]', '[{"apiVersion":"v1","kind":"Pod"}]'])
+    expect(answer({ type: 'import', manifest })).toMatchObject({
+      exitCode: 1,
+      stderr: expect.stringContaining('JSON array'),
+    });
+});
