@@ -123,8 +123,11 @@ export interface ImportRequest {
   readonly options: ImportOptions;
 }
 
-/** The worker replies with `refused`, or with `planned` and later `imported`. */
+/**
+ * The worker replies with `refused`, or with `planned` and later `imported`. The planned session is the result's, unless
+ * the pods take unusually long to start, so the page can prefetch it during the trial.
+ */
 export type ImportReply =
   | { readonly type: 'refused'; readonly refusal: ImportRefusal }
-  | { readonly type: 'planned'; readonly summary: ImportSummary }
+  | { readonly type: 'planned'; readonly summary: ImportSummary; readonly session: SessionFile }
   | { readonly type: 'imported'; readonly result: ImportResult };

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { parseSessionFile } from '../../src/protocol/index.ts';
-import { runImport } from '../../src/simulation/cluster/import/index.ts';
+import { planImport, runImport } from '../../src/simulation/cluster/import/index.ts';
 import { readYaml } from '../../src/yaml/index.ts';
 import { sixNodes } from '../harness/dumps.ts';
 import { openRun } from '../harness/session-run.ts';
@@ -54,6 +54,10 @@ describe.each(['short.yaml', 'full.yaml', 'cluster-info-dump.txt'])('a copy of %
       return Object.fromEntries(pods.map(({ metadata, status }) => [metadata.name, times.indexOf(status.startTime)]));
     };
     expect(ranks(cluster.objects('pods'))).toEqual(ranks(dumped('Pod')));
+  });
+
+  test('is the session that was planned, so the page can prefetch it', () => {
+    expect(session).toEqual(planImport([sixNodes(name)]).session);
   });
 
   test('can be saved and opened', () => {

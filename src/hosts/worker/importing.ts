@@ -8,6 +8,6 @@ const reply = (message: ImportReply): void => self.postMessage(message);
 export function answerImport({ files, options }: ImportRequest): void {
   const plan = planImport(files, options);
   if ('code' in plan) return reply({ type: 'refused', refusal: plan });
-  reply({ type: 'planned', summary: plan.summary });
-  reply({ type: 'imported', result: tryImport(plan, options) });
+  reply({ type: 'planned', summary: plan.summary, session: plan.session });
+  reply({ type: 'imported', result: tryImport(plan) });
 }

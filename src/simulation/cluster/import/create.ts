@@ -95,7 +95,7 @@ class Creator {
   }
 
   *createDependencies(): Process<void> {
-    const later = ['Namespace', 'Node', ...RULES, ...WORKLOADS, ...LAST];
+    const later = ['Namespace', 'Node', 'Service', ...RULES, ...WORKLOADS, ...LAST];
     const namespaces = this.ofKind('Namespace');
     yield* this.createAll(namespaces.map((one) => ({ ...one, metadata: { name: one.metadata.name } })));
     for (const node of this.ofKind('Node')) yield* this.patch(node, { spec: node.spec });
@@ -124,7 +124,8 @@ class Creator {
 
   *createWorkloads(): Process<void> {
     for (const one of this.ofKind('Namespace')) yield* this.patch(one, { metadata: one.metadata });
-    yield* this.createAll(this.ofKind(...RULES));
+    // After the pods, so that each EndpointSlice is written once or twice instead of once per pod.
+    yield* this.createAll(this.ofKind('Service', ...RULES));
     // Each controller must have seen the pods before it sees their owner.
     yield SECOND_US;
     yield* this.createAll(this.ofKind('ReplicaSet', 'StatefulSet'));

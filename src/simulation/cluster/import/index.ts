@@ -7,5 +7,5 @@ export { planImport, tryImport };
 /** Plans an import and tries it. Every lazy module must be loaded first, as `preload.ts` does. */
 export function runImport(files: readonly ImportFile[], options: ImportOptions = {}): ImportResult | ImportRefusal {
   const plan = planImport(files, options);
-  return 'code' in plan ? plan : tryImport(plan, options);
+  return 'code' in plan ? plan : tryImport(plan);
 }

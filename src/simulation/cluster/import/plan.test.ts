@@ -14,9 +14,10 @@ function plan(files, options) {
     options,
   );
   if ('code' in result) throw new Error(`Refused: ${JSON.stringify(result)}`);
-  const objects = JSON.parse(result.manifest);
+  const { manifest } = result.session.commands.at(-1).command;
+  const objects = JSON.parse(manifest);
   const get = (kind, name) => objects.find((one) => one.kind === kind && one.metadata.name === name);
-  return { ...result, ...result.summary, objects, get };
+  return { ...result, ...result.summary, topology: result.session.topology, manifest, objects, get };
 }
 
 const configMap = (name) => `{apiVersion: v1, kind: ConfigMap, metadata: {name: ${name}}}`;
@@ -211,7 +212,7 @@ test('a dump with any value replaced or missing is planned without an exception'
           if (typeof parent === 'object' && parent !== null) parent[path.at(-1)] = structuredClone(value);
         }
         const result = planImport([file(JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objects }))]);
-        expect(topology.safeParse(result.topology).error).toBeUndefined();
+        expect(topology.safeParse(result.session.topology).error).toBeUndefined();
       },
     ),
     { seed: 30, numRuns: 300 },

@@ -1,13 +1,17 @@
+import type { SimulationCommand } from '../../../protocol/commands.ts';
 import { MAX_GIVEN } from '../../../protocol/excess.ts';
+import { freshSession, SETTLED_US } from '../../../protocol/fresh-session.ts';
 import {
   DEFAULT_SHAPE,
+  DEFAULT_STARTUP_SECONDS,
   IMPORT_LIMITS,
   type ImportFile,
   type ImportOptions,
   type ImportRefusal,
   type ImportSummary,
 } from '../../../protocol/import.ts';
-import type { NodeSpec, Topology } from '../../../protocol/topology.ts';
+import type { SessionFile } from '../../../protocol/session-file.ts';
+import type { NodeSpec } from '../../../protocol/topology.ts';
 import { compareStrings } from '../../apimachinery/equality.ts';
 import { controllerOf, type KubeObject } from '../../apimachinery/meta.ts';
 import { admit } from './admit.ts';
@@ -25,15 +29,19 @@ import { simulateStorage } from './storage.ts';
 /** What an import will do. It holds no value of a Secret. */
 export interface ImportPlan {
   readonly summary: ImportSummary;
-  readonly topology: Topology;
-  /** The `manifest` of the `import` command. */
-  readonly manifest: string;
+  /** Its playhead is an estimate of when the pods will have started. */
+  readonly session: SessionFile;
+  readonly startupSeconds: number;
   /** Where each object was found, by `keyOf`. */
   readonly places: ReadonlyMap<string, Omit<Found, 'object'>>;
 }
 
 /** ConfigMap values beyond this length, in characters, are replaced if the objects don't fit into a session. */
 const MAX_VALUE_LENGTH = 1_000;
+
+/** For estimating how long the pods take to start, in virtual time. The controllers' rate limits decide the second. */
+const START_SECONDS = 45;
+const PODS_PER_SECOND = 10;
 
 const tooLarge = (limit: keyof typeof IMPORT_LIMITS): ImportRefusal => ({ code: 'too-large', limit });
 
@@ -56,25 +64,35 @@ export function planImport(given: readonly ImportFile[], options: ImportOptions 
   if ((options.shape?.nodes ?? ownNodes.length) > IMPORT_LIMITS.nodes) return tooLarge('nodes');
   const nodes = areOwnNodes ? ownNodes : nodesOfShape(options.shape ?? DEFAULT_SHAPE);
   complete(inventory, nodes, areOwnNodes);
-  if (countPods(inventory, nodes.length) > IMPORT_LIMITS.pods) return tooLarge('pods');
+  const pods = countPods(inventory, nodes.length);
+  if (pods > IMPORT_LIMITS.pods) return tooLarge('pods');
   const { objects, added, limitations } = inventory;
   const manifest = serialize(objects.map(forCreation));
   if (manifest.length > MAX_GIVEN) return tooLarge('characters');
   const cluster = { nodes: ownNodes.length, zones: new Set(ownNodes.map(({ zone }) => zone)).size };
+  const { standIns = true, startupSeconds = DEFAULT_STARTUP_SECONDS } = options;
+  const images = imagesOf(objects);
+  const commands: SimulationCommand[] = [{ type: 'import', manifest }];
+  if (standIns && images.length > 0) commands.unshift({ type: 'stand-in', images, startupSeconds });
+  // Stand-ins look up no names, and a dump has its own DNS.
+  const topology = topologyOf(nodes, !standIns && !inventory.get('Service', 'kube-system', 'kube-dns'));
   return {
     summary: {
       found: countKinds(found),
       ...(ownNodes.length > 0 ? { cluster } : {}),
       kustomizations,
-      images: imagesOf(objects),
+      images,
       added,
       secretsReplaced,
       limitations,
       problems,
     },
-    // Stand-ins look up no names, and a dump has its own DNS.
-    topology: topologyOf(nodes, options.standIns === false && !inventory.get('Service', 'kube-system', 'kube-dns')),
-    manifest,
+    session: {
+      ...freshSession('1', topology),
+      commands: commands.map((command) => ({ atUs: SETTLED_US, command })),
+      playheadUs: SETTLED_US + (START_SECONDS + startupSeconds + Math.ceil(pods / PODS_PER_SECOND)) * 1_000_000,
+    },
+    startupSeconds,
     places: new Map(found.map(({ object, ...place }) => [keyOf(nameOf(object)), place])),
   };
 }

@@ -1,12 +1,7 @@
 import type { Pod } from 'kubernetes-types/core/v1.d.ts';
-import type { CommandResult, SimulationCommand } from '../../../protocol/commands.ts';
-import { freshSession, SETTLED_US } from '../../../protocol/fresh-session.ts';
-import {
-  DEFAULT_STARTUP_SECONDS,
-  type ImportOptions,
-  type ImportProblem,
-  type ImportResult,
-} from '../../../protocol/import.ts';
+import type { CommandResult } from '../../../protocol/commands.ts';
+import { SETTLED_US } from '../../../protocol/fresh-session.ts';
+import type { ImportProblem, ImportResult } from '../../../protocol/import.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import { Cluster } from '../cluster.ts';
 import { containersOf, keyOf, nameOf } from './objects.ts';
@@ -28,21 +23,15 @@ const WATCHED = [
 ];
 
 /** Runs a planned import until its pods have started or stopped changing. Every lazy module must be loaded. */
-export function tryImport(
-  { summary, topology, manifest, places }: ImportPlan,
-  options: ImportOptions = {},
-): ImportResult {
-  const { standIns = true, startupSeconds = DEFAULT_STARTUP_SECONDS } = options;
-  const session = freshSession('1', topology);
+export function tryImport({ summary, session, startupSeconds, places }: ImportPlan): ImportResult {
   const cluster = Cluster.create(session);
-  const commands: SimulationCommand[] = [{ type: 'import', manifest }];
-  if (standIns && summary.images.length > 0)
-    commands.unshift({ type: 'stand-in', images: summary.images, startupSeconds });
+  const commands = session.commands.map(({ command }) => command);
   const results: CommandResult[] = [];
   cluster.runUntil(SETTLED_US);
   for (const command of commands) cluster.execute(command, (result) => results.push(result));
   while (results.length < commands.length) cluster.runUntil(cluster.nowUs + SECOND_US);
   settle(cluster, startupSeconds);
+  cluster.runUntil(Math.max(cluster.nowUs, session.playheadUs));
   const refused = (JSON.parse(results.at(-1)!.stdout) as ImportProblem[]).map((problem) => ({
     ...problem,
     ...places.get(keyOf(problem.object!)),
@@ -52,11 +41,7 @@ export function tryImport(
     .filter((pod) => !isReady(pod))
     .map((pod) => ({ pod: nameOf(pod), message: reasonOf(pod as Pod) }));
   return {
-    session: {
-      ...session,
-      commands: commands.map((command) => ({ atUs: SETTLED_US, command })),
-      playheadUs: cluster.nowUs,
-    },
+    session: { ...session, playheadUs: cluster.nowUs },
     summary: { ...summary, problems: [...summary.problems, ...refused, ...failedCreations(cluster)] },
     readyPods: pods.length - notReady.length,
     notReady,
