@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { BOX } from '../../src/app/views/explore/arrange.ts';
+import { BOX } from '../../src/app/views/explore/box-size.ts';
 import { findings } from './accessibility.ts';
 import { Kubeglass } from './page.ts';
 import { command, isReady } from './steps.ts';

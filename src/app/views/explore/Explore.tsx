@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { store } from '../../state/index.ts';
 import { Button, Icon, IconButton } from '../../ui/index.ts';
-import { BOX } from './arrange.ts';
+import { BOX } from './box-size.ts';
 import { Filters } from './Filters.tsx';
 import { ObjectNode, type ObjectNodeData } from './ObjectNode.tsx';
 import { relationKinds } from './relations.ts';

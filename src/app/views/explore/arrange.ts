@@ -1,4 +1,5 @@
 import { Graph, layout } from '@dagrejs/dagre';
+import { BOX } from './box-size.ts';
 
 export interface LayoutRequest {
   readonly number: number;
@@ -13,8 +14,6 @@ export interface LayoutAnswer {
   readonly number: number;
   readonly places: Places;
 }
-
-export const BOX = { width: 208, height: 46 } as const;
 
 /** Lays out the graph deterministically from left to right with dagre. Unconnected boxes go in rows below it. */
 export function arrange({ boxes, edges }: LayoutRequest): Places {
