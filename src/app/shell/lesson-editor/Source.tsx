@@ -1,5 +1,3 @@
-import { markdown } from '@codemirror/lang-markdown';
-import { yamlFrontmatter, yamlLanguage } from '@codemirror/lang-yaml';
 import { HighlightStyle, syntaxHighlighting } from '@codemirror/language';
 import { EditorView } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
@@ -9,6 +7,7 @@ import { createStore } from 'zustand/vanilla';
 import { useTexts } from '../../i18n/index.ts';
 import { YamlEditor, type EditorProblem } from '../../panels/YamlEditor.tsx';
 import { drafts, type FileName } from './drafts.ts';
+import { lessonLanguage } from './lesson-language.ts';
 
 interface Cursor {
   readonly file: FileName;
@@ -23,13 +22,6 @@ export const cursor = createStore<Cursor>()(() => ({ file: 'source', line: 1, ju
 
 export const jumpTo = (file: FileName, line: number): void =>
   cursor.setState(({ jumps }) => ({ file, line, jumps: jumps + 1 }));
-
-const language = yamlFrontmatter({
-  content: markdown({
-    codeLanguages: (name) => (name === 'yaml' || name === 'step' ? yamlLanguage : null),
-    completeHTMLTags: false,
-  }),
-});
 
 const style = HighlightStyle.define([
   { tag: [tags.heading, tags.strong], fontWeight: '700' },
@@ -75,7 +67,7 @@ export function Source({ file, problems, onSubmit, quietAt }: SourceProps) {
         problems={problems}
         onChange={(next) => drafts[file].edit(next)}
         onSubmit={onSubmit}
-        language={language}
+        language={lessonLanguage}
         extensions={extensions}
       />
     </div>
