@@ -7,7 +7,7 @@ import { lessonCatalog } from './scripts/lesson-catalog-plugin.ts';
 import { isLessonPageFile } from './scripts/lesson-pages/pages.ts';
 import { lessonPages } from './scripts/lesson-pages/plugin.ts';
 import { licences } from './scripts/licences-plugin.mjs';
-import sharedChunks from './scripts/shared-chunks.json' with { type: 'json' };
+import { pageChunks, workerChunks } from './scripts/shared-chunks.ts';
 import { buildSingleFile } from './scripts/single-file.ts';
 import { SINGLE_FILE } from './src/app/ui/single-file.ts';
 import { styleNonce } from './src/app/ui/style-nonce.ts';
@@ -144,20 +144,6 @@ const scripts: Plugin = {
   },
 };
 
-/**
- * Gives large modules of the simulation worker a file with stable exports, which the packaged server imports too.
- * Their names must sort after the worker's own file, because Vite starts the first entry. built-worker.test.ts checks.
- */
-const emitSharedChunks = (): Plugin => ({
-  name: 'kubeglass:emit-shared-chunks',
-  buildStart({ input }) {
-    if (!Object.values(input).some((entry) => entry.endsWith('/hosts/worker/worker.ts'))) return;
-    const importer = join(import.meta.dirname, 'package.json');
-    for (const [name, id] of Object.entries(sharedChunks))
-      this.emitFile({ type: 'chunk', name, id, importer, preserveSignature: 'strict' });
-  },
-});
-
 /** Modules of the protocol do nothing when they are loaded: what nobody uses of them, such as a check beside a type, is left out. */
 const treeshake = { moduleSideEffects: [{ test: /\/src\/protocol\//, sideEffects: false }] };
 
@@ -173,12 +159,13 @@ export default defineConfig({
     policyMeta,
     simulationFirst,
     compileHints,
+    pageChunks,
     scripts,
     bundled.plugin(),
   ],
   worker: {
     format: 'es',
-    plugins: () => [bundled.plugin(), emitSharedChunks()],
+    plugins: () => [bundled.plugin(), workerChunks()],
     rolldownOptions: {
       treeshake,
       // Keeps the worker's entry apart from what lazy modules import: hosts/worker/worker.ts says why.

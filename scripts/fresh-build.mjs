@@ -17,6 +17,7 @@ const inputs = [
   'scripts/lesson-pages',
   'scripts/lesson-catalog-plugin.ts',
   'scripts/shared-chunks.json',
+  'scripts/shared-chunks.ts',
   'scripts/single-file.ts',
   'lessons',
   'tsconfig.base.json',

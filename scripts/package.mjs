@@ -27,7 +27,7 @@ const minified = {
 
 const sharedChunks = JSON.parse(readFileSync(join(root, 'scripts/shared-chunks.json'), 'utf8'));
 
-/** Makes the server import the worker's copy of each module in shared-chunks.json, so that the package has only one. */
+/** Makes the server import the page's or the worker's copy of each module in shared-chunks.json, so that the package has only one. */
 function importSharedChunks() {
   const files = readdirSync(join(dist, 'assets'));
   const chunks = new Map(

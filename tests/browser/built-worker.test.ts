@@ -33,3 +33,11 @@ test("notes.html, which a class opens on its phones, doesn't load the main page'
   expect(scripts.map(({ name }) => name)).toContainEqual(expect.stringMatching(/^page-/));
   expect(readFileSync(join(dist, 'notes.html'), 'utf8')).not.toContain('assets/page-');
 });
+
+test.each([
+  ['re2js', 'missing closing ]'],
+  ['cel-js', 'First param to error must be a string or object'],
+  ['dagre', 'network-simplex'],
+])('the page and its workers have one copy of %s', (_library, text) => {
+  expect(scripts.filter(({ code }) => code.includes(text)).map(({ name }) => name)).toHaveLength(1);
+});

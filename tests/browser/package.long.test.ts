@@ -5,6 +5,8 @@ import { expect, onTestFinished, test } from 'vitest';
 import { installed, pack, served, sh } from './installed.ts';
 import { sharedBrowser } from './shared-browser.ts';
 
+const LESSON = join(import.meta.dirname, '../../lessons/2-workloads/06-scale-out.md');
+
 const kubectlThere = spawnSync('kubectl', ['version', '--client']).status === 0;
 
 test('a packed file, installed in a clean folder, serves a page and a cluster, and carries the licences of what it bundles', async ({
@@ -16,6 +18,8 @@ test('a packed file, installed in a clean folder, serves a page and a cluster, a
   expect(readdirSync(join(folder, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['kubeglass']);
   expectLicences(join(folder, 'node_modules', 'kubeglass'));
   await expectElement(folder);
+  // The server reads lessons with the page's copies of the Markdown and YAML libraries. A problem would reject this.
+  await sh(folder, join(folder, 'node_modules/.bin/kubeglass'), 'lesson', 'check', LESSON);
   const kubeconfig = join(folder, 'kubeconfig');
   const address = await served(folder, '--kubeconfig', kubeconfig);
 

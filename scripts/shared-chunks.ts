@@ -1,0 +1,58 @@
+// The page, the simulation worker and the packaged server are built separately, so each would have its own copy of a
+// library. Each module in shared-chunks.json gets one file with stable exports instead. The name's prefix says which
+// build emits it. The page imports the worker's files, and the server (package.mjs) imports both kinds.
+import { basename, join } from 'node:path';
+import type { Plugin, Rolldown } from 'vite';
+import sharedChunks from './shared-chunks.json' with { type: 'json' };
+
+const importer = join(import.meta.dirname, '../package.json');
+
+const chunksOf = (build: 'page' | 'worker') =>
+  Object.entries(sharedChunks).filter(([name]) => name.startsWith(`${build}.`));
+
+function emit(context: Rolldown.PluginContext, build: 'page' | 'worker'): void {
+  for (const [name, id] of chunksOf(build))
+    context.emitFile({ type: 'chunk', name, id, importer, preserveSignature: 'strict' });
+}
+
+/** The worker's file for each shared module. Vite builds workers before it renders the page's chunks. */
+const workerFiles = new Map<string, string>();
+
+/**
+ * For the workers' builds. The names must sort after the worker's own file, because Vite starts the first entry.
+ * built-worker.test.ts checks.
+ */
+export const workerChunks = (): Plugin => ({
+  name: 'kubeglass:worker-chunks',
+  buildStart({ input }) {
+    if (Object.values(input).some((entry) => entry.endsWith('/hosts/worker/worker.ts'))) emit(this, 'worker');
+  },
+  generateBundle(_options, bundle) {
+    for (const [name, id] of chunksOf('worker')) {
+      const file = Object.values(bundle).find((output) => output.name === name);
+      if (file) workerFiles.set(id, `./${basename(file.fileName)}`);
+    }
+  },
+});
+
+/** For the page's build. */
+export const pageChunks: Plugin = {
+  name: 'kubeglass:page-chunks',
+  apply: 'build',
+  enforce: 'pre',
+  buildStart() {
+    emit(this, 'page');
+  },
+  resolveId: (source) =>
+    chunksOf('worker').some(([, id]) => id === source)
+      ? { id: source, external: true, moduleSideEffects: false }
+      : null,
+  outputOptions: (options) => ({
+    ...options,
+    paths(id) {
+      const file = workerFiles.get(id);
+      if (file === undefined) throw new Error(`The page imports ${id}, but the worker's build has no file for it.`);
+      return file;
+    },
+  }),
+};
