@@ -3,9 +3,10 @@ import type { LoggedCommand, SessionFile } from './session-file.ts';
 
 /**
  * `capSeconds`: the longest virtual time that a failure runs if the cluster doesn't settle. `orders`: the most eviction
- * orders that are tried when pods compete for the last free capacity.
+ * orders that the scheduler compares when pods compete for the last free capacity. `runs`: the most orders that run in
+ * full, which are the first one and those that the scheduler expects to end differently.
  */
-export const DRILL_LIMITS = { capSeconds: 1_200, orders: 4 } as const;
+export const DRILL_LIMITS = { capSeconds: 1_200, orders: 24, runs: 4 } as const;
 
 /** Powering off a node, powering off every worker node of a zone, or draining a node. */
 export interface Failure {
@@ -76,8 +77,10 @@ export interface FailureOutcome extends Failure {
   /** For a drain that never finishes: the pods that stay, and the PodDisruptionBudgets that keep them. */
   readonly blocked?: { readonly pods: readonly string[]; readonly budgets: readonly string[] };
   readonly findings: readonly Finding[];
-  /** For each order that was tried, the commands that follow the session's playhead. The worst order is first. */
+  /** For each order that ran in full, the commands that follow the session's playhead. The worst order is first. */
   readonly runs: readonly (readonly LoggedCommand[])[];
+  /** How many eviction orders were compared. Set only if pods compete for capacity. */
+  readonly orders?: number;
   /** The virtual time of the failure. */
   readonly startUs: number;
   /** The virtual time that shows the worst order's result. */

@@ -72,12 +72,14 @@ export const importTable: readonly Room[] = [
   { room: 'hosts/lesson', mayImport: ['simulation/cluster', 'protocol', 'lessons'], packages: [] },
   {
     room: 'hosts/drill',
-    // The drill reads pods, taints and selectors with the simulation's own functions.
+    // The drill reads pods, taints and selectors with the simulation's own functions, and asks its scheduler.
     mayImport: [
       'simulation/cluster',
       'simulation/apimachinery',
       'simulation/kinds',
+      'simulation/engine',
       'simulation/components/kube-controller-manager',
+      'simulation/components/kube-scheduler',
       'protocol',
       'yaml',
     ],

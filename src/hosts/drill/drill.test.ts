@@ -96,10 +96,10 @@ describe('the plan', () => {
 describe('a failure', () => {
   test('is the run that the page replays', () => {
     const start = startTrial(shop);
-    const { runs, atUs, services } = tryFailure(shop, node('node-1'));
+    const { runs, atUs, services } = tryFailure(shop, drain('node-1'));
     const run = new Run(shop);
     for (const _ of run.replay([...shop.commands, ...runs[0]!], atUs));
-    attempt(start, { kind: 'node', nodes: ['node-1'], commands: runs[0]! });
+    attempt(start, { kind: 'drain', nodes: ['node-1'], commands: runs[0]! });
     expect(start.trial.cluster.hash()).toEqual(run.cluster.hash());
     expect(services['default/shop']).toMatchObject({ before: 3, least: 2, after: 3, secondsWithout: 0 });
   });

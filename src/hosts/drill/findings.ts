@@ -4,7 +4,7 @@ import { type KubeObject, objectKey } from '../../simulation/apimachinery/meta.t
 import type { PodObject } from '../../simulation/components/kube-controller-manager/pod-state.ts';
 import { matchesNodeSelectorTerms } from '../../simulation/kinds/core/node/affinity.ts';
 import { allowsNothing, budgetsOf } from './budgets.ts';
-import { lacksCapacity, nodesWithoutRequests } from './capacity.ts';
+import { lacksCapacity, nodesIfRoom } from './capacity.ts';
 import type { Fix } from './change.ts';
 import type { EndpointHistory } from './endpoints.ts';
 import { budgetFix, deploymentFix, spareNodeFix } from './fixes.ts';
@@ -93,8 +93,10 @@ function budgetCauses({ cluster }: Trial, { kept, budgetsBefore }: Evidence): Fo
 }
 
 function capacityCauses(trial: Trial, { stuck }: Evidence): Found[] {
-  const short = stuck.filter((pods) => lacksCapacity(pods) && !isNodeBound(pods.pods[0]!));
-  const nodes = nodesWithoutRequests(
+  const short = stuck.filter(
+    ({ state, message, pods }) => state === 'unschedulable' && lacksCapacity(message) && !isNodeBound(pods[0]!),
+  );
+  const nodes = nodesIfRoom(
     trial,
     short.map(({ pods }) => pods[0]!),
   );
@@ -114,7 +116,7 @@ export const mergeFindings = (findings: readonly Finding[]): Finding[] =>
     services: [...new Set(same.flatMap(({ services }) => services))],
   }));
 
-/** The causes that are clear from the objects and this run. Runs the trial further, so call it last. */
+/** The causes that are clear from the objects and this run. */
 export function findingsOf(trial: Trial, evidence: Evidence): Finding[] {
   const pods = new Map(evidence.podsBefore.map((pod) => [objectKey(pod), pod]));
   const services = [...evidence.services].map(([name, history]) => {

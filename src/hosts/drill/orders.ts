@@ -3,6 +3,7 @@
 import { DRILL_LIMITS } from '../../protocol/drill.ts';
 import type { LoggedCommand, SimulationCommand } from '../../protocol/index.ts';
 import type { PodObject } from '../../simulation/components/kube-controller-manager/pod-state.ts';
+import { RandomStream } from '../../simulation/engine/index.ts';
 import { podRequests } from '../../simulation/kinds/core/pod/requests.ts';
 import { SECOND_US } from './trial.ts';
 import { groupBy } from './workloads.ts';
@@ -12,7 +13,7 @@ const GAP_US = 100_000;
 /** The nodes of a zone are tainted 10 s apart. Evictions that are further apart have different tolerations. */
 const WAVE_GAP_US = 15 * SECOND_US;
 
-/** A pod that left a failed node and has a controller that replaces it. */
+/** A pod that left a failed node and that its controller replaces. */
 export interface Eviction {
   readonly pod: PodObject;
   readonly atUs: number;
@@ -20,6 +21,8 @@ export interface Eviction {
 
 /** Pods with the same labels on the same node. They are evicted together. */
 type Group = readonly PodObject[];
+/** The groups of each wave of evictions, first to last. */
+export type Order = readonly (readonly Group[])[];
 type Compare = (a: PodObject, b: PodObject) => number;
 
 const byPriority: Compare = (a, b) => (a.spec!.priority ?? 0) - (b.spec!.priority ?? 0);
@@ -28,15 +31,22 @@ const bySize: Compare = (a, b) => {
   return first.milliCpu - second.milliCpu || first.memoryBytes - second.memoryBytes;
 };
 
+/** Keeps each node's pods together, as the taint eviction controller does. */
+const byNode = (groups: readonly Group[]): Group[][] => [...groupBy(groups, ([pod]) => pod!.spec!.nodeName!).values()];
+
+const sorted = (groups: readonly Group[], compare: Compare): Group[] =>
+  byNode(groups).flatMap((own) => own.sort(([a], [b]) => compare(a!, b!)));
+
 /**
  * Low priority first causes the most preemption. Small pods first leaves the least room for large ones, and large pods
- * first the least for small ones. `reversed` applies to the nodes and to pods that compare equal.
+ * first the least for small ones.
  */
-const ORDERS: readonly { readonly compare: Compare; readonly reversed: boolean }[] = [
-  { compare: (a, b) => byPriority(a, b) || bySize(a, b), reversed: true },
-  { compare: (a, b) => byPriority(a, b) || bySize(b, a), reversed: false },
-  { compare: () => 0, reversed: true },
+const EXTREMES: readonly ((groups: readonly Group[]) => Group[])[] = [
+  (groups) => sorted(groups.toReversed(), (a, b) => byPriority(a, b) || bySize(a, b)),
+  (groups) => sorted(groups, (a, b) => byPriority(a, b) || bySize(b, a)),
+  (groups) => groups.toReversed(),
 ];
+export const EXTREME_ORDERS = EXTREMES.length;
 
 export const drainCommand = (node: string, flags = ''): SimulationCommand => ({
   type: 'kubectl',
@@ -64,41 +74,36 @@ function wavesOf(evictions: readonly Eviction[]): Eviction[][] {
   return waves;
 }
 
-/** Keeps each node's pods together, as the taint eviction controller does. */
-function arrange(groups: readonly Group[], { compare, reversed }: (typeof ORDERS)[number]): Group[] {
-  const nodes = groupBy(reversed ? groups.toReversed() : groups, ([pod]) => pod!.spec!.nodeName!);
-  return [...nodes.values()].flatMap((own) => own.sort(([a], [b]) => compare(a!, b!)));
+/** Up to `DRILL_LIMITS.orders` different orders: the one that happened, the extreme ones, and then random ones. */
+export function ordersOf(evictions: readonly Eviction[]): Order[] {
+  const waves = wavesOf(evictions).map(groupsOf);
+  const random = new RandomStream('drill/orders');
+  const shuffle = (groups: readonly Group[]): Group[] => {
+    const left = [...groups];
+    return byNode(groups.flatMap(() => left.splice(random.int(left.length), 1))).flat();
+  };
+  const shuffles = Array.from({ length: 3 * DRILL_LIMITS.orders }, () => shuffle);
+  const orders = [waves, ...[...EXTREMES, ...shuffles].map((arrange) => waves.map(arrange))];
+  const nameOf = (order: Order): string => order.flat().reduce((text, [pod]) => text + pod!.metadata.uid, '');
+  return [...groupBy<Order>(orders, nameOf).values()].slice(0, DRILL_LIMITS.orders).map(([order]) => order!);
 }
 
-/** The orders that differ from the given one and from each other, each as its waves. */
-function otherOrders(waves: readonly (readonly Group[])[]): Group[][][] {
-  const nameOf = (order: typeof waves): string => order.flat().reduce((text, [pod]) => text + pod!.metadata.uid, '');
-  const seen = new Set([nameOf(waves)]);
-  return ORDERS.map((order) => waves.map((groups) => arrange(groups, order)))
-    .filter((order) => seen.size < seen.add(nameOf(order)).size)
-    .slice(0, DRILL_LIMITS.orders - 1);
+/** Commands that delete the pods in that order, each wave just before Kubernetes would begin to evict it. */
+export function deletionCommands(order: Order, evictions: readonly Eviction[], startUs: number): LoggedCommand[] {
+  let nextUs = startUs;
+  return wavesOf(evictions).flatMap(([first], wave) => {
+    const groups = order[wave]!;
+    nextUs = Math.max(nextUs, first!.atUs - (groups.length + 2) * GAP_US);
+    return groups.map((pods): LoggedCommand => {
+      const names = pods.map(({ metadata }) => metadata.name).join(' ');
+      const line = `kubectl delete pod ${names} -n ${pods[0]!.metadata.namespace} --wait=false`;
+      return { atUs: (nextUs += GAP_US), command: { type: 'kubectl', line } };
+    });
+  });
 }
 
-/** For each other order, commands that delete the pods one after the other, just before Kubernetes would begin to. */
-export function deletionOrders(evictions: readonly Eviction[], startUs: number): LoggedCommand[][] {
-  const waves = wavesOf(evictions);
-  return otherOrders(waves.map(groupsOf)).map((order) =>
-    order.flatMap((groups, wave) => {
-      const firstUs = Math.max(startUs, waves[wave]![0]!.atUs - (groups.length + 1) * GAP_US);
-      return groups.map((pods, index): LoggedCommand => {
-        const names = pods.map(({ metadata }) => metadata.name).join(' ');
-        const line = `kubectl delete pod ${names} -n ${pods[0]!.metadata.namespace} --wait=false`;
-        return { atUs: firstUs + index * GAP_US, command: { type: 'kubectl', line } };
-      });
-    }),
-  );
-}
-
-/** For each other order, commands that drain the node one workload at a time, and then entirely. */
-export function drainOrders(node: string, evictions: readonly Eviction[], startUs: number): LoggedCommand[][] {
-  return otherOrders([groupsOf(evictions)]).map(([groups]) =>
-    [...groups!.map(([pod]) => drainCommand(node, ` --pod-selector=${selectorOf(pod!)}`)), drainCommand(node)].map(
-      (command, index) => ({ atUs: startUs + index * GAP_US, command }),
-    ),
-  );
+/** Commands that drain the node one workload at a time in that order, and then entirely. */
+export function drainCommands(order: Order, node: string, startUs: number): LoggedCommand[] {
+  const parts = order.flat().map(([pod]) => drainCommand(node, ` --pod-selector=${selectorOf(pod!)}`));
+  return [...parts, drainCommand(node)].map((command, index) => ({ atUs: startUs + index * GAP_US, command }));
 }

@@ -2,7 +2,8 @@ import type { Failure, FailureOutcome, PendingPods, Range, ServiceOutcome } from
 import type { SessionFile } from '../../protocol/index.ts';
 import { attempt, type Attempt, type Disruption, type Start, startTrial } from './attempt.ts';
 import { mergeFindings } from './findings.ts';
-import { deletionOrders, drainOrders } from './orders.ts';
+import { deletionCommands, drainCommands } from './orders.ts';
+import { screenOrders } from './screening.ts';
 import { SECOND_US } from './trial.ts';
 import { groupBy } from './workloads.ts';
 
@@ -70,12 +71,15 @@ export function outcomeOf(
 ): Omit<FailureOutcome, keyof Failure> {
   const first = attempt(start, disruption);
   const { evictions, startUs } = first;
-  const others = !first.isRace
-    ? []
-    : disruption.kind === 'drain'
-      ? drainOrders(disruption.nodes[0]!, evictions, startUs)
-      : deletionOrders(evictions, startUs).map((deletions) => [...disruption.commands, ...deletions]);
-  const rest = others.map((commands) => attempt(startTrial(session), { ...disruption, commands }));
+  const { kind, nodes } = disruption;
+  const race = screenOrders({ ...first, trial: start.trial, nodes });
+  const rest = (race?.orders ?? []).map((order) => {
+    const commands =
+      kind === 'drain'
+        ? drainCommands(order, nodes[0]!, startUs)
+        : [...disruption.commands, ...deletionCommands(order, evictions, startUs)];
+    return attempt(startTrial(session), { kind, nodes, commands });
+  });
   const attempts = worstFirst([first, ...rest], harmOf);
   const blocked = attempts.find((one) => one.blocked)?.blocked;
   return {
@@ -84,6 +88,7 @@ export function outcomeOf(
     ...(blocked && { blocked }),
     findings: mergeFindings(attempts.flatMap(({ findings }) => findings)),
     runs: attempts.map(({ commands }) => commands),
+    ...(race && { orders: race.compared }),
     startUs,
     atUs: attempts[0]!.endUs,
     ...(attempts.some(({ isSettled }) => !isSettled) && { capped: true }),

@@ -25,7 +25,9 @@ const QUARANTINE_US = 40_000_000;
 /**
  * Clears away pods that nobody else will: of nodes that are gone or out of service, terminating ones that never had a node, and finished ones beyond
  * a threshold. Source: kubernetes v1.32 pkg/controller/podgc/gc_controller.go.
- * Differs in cost only: candidate pods are tracked in small sets, instead of listing all pods on each pass.
+ * Candidate pods are tracked in small sets, instead of listing all pods on each pass.
+ * Differs: the pods of deleted nodes are deleted node by node, always in the same order. The real order is random, which
+ * matters when their replacements compete for capacity.
  */
 export class PodGcController {
   private readonly pods: SharedInformer<PodObject>;

@@ -26,7 +26,7 @@ const RETRY_US = 10_000;
  * Evicts pods from nodes with NoExecute taints once their tolerations run out.
  * Source: kubernetes v1.32 pkg/controller/tainteviction/taint_eviction.go.
  * Differs: nodes and pods are handled as soon as they are seen. The real controller uses queues to spread the work
- * across threads.
+ * across threads, so it evicts a node's pods in a random order.
  */
 export class TaintEvictionController {
   private readonly nodes: SharedInformer<NodeObject>;
