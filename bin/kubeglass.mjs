@@ -2,6 +2,7 @@
 // kubeglass [serve] [OPTIONS]: a cluster behind HTTP for kubectl, and the page on the same port.
 // kubeglass lesson check FILE…: plays lesson files without a browser.
 // kubeglass grade LESSON.md HAND-IN…: grades homework by replaying it.
+// kubeglass drill FILE…: tries node and zone failures on manifests or a dump.
 // The package holds the built page and server. In a checkout, which has scripts/, they are built from the sources when needed.
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -15,18 +16,22 @@ const argv = process.argv.slice(2);
 
 async function run() {
   requireNode();
-  const isLesson = argv[0] === 'lesson';
-  const isGrade = argv[0] === 'grade';
-  const page = !isLesson && !isGrade && !argv.includes('--headless');
-  const { main, lesson, grade } = existsSync(checkout)
-    ? await (await import(checkout.href)).freshServer({ page, threads: isGrade })
+  const command = ['lesson', 'grade', 'drill'].find((name) => name === argv[0]);
+  const page = !command && !argv.includes('--headless');
+  const server = existsSync(checkout)
+    ? await (await import(checkout.href)).freshServer({ page, threads: command === 'grade' || command === 'drill' })
     : await import(beside('../server/main.mjs').href);
-  if (isLesson) process.exitCode = await lesson(argv.slice(1));
-  else if (isGrade) process.exitCode = await grade(argv.slice(1));
-  else await main(argv, fileURLToPath(beside('../dist')));
+  if (command) process.exitCode = await server[command](argv.slice(1));
+  else await server.main(argv, fileURLToPath(beside('../dist')));
 }
 
-if (argv.includes('--help') || argv.includes('-h')) console.log(read('usage.txt'));
+/** `drill --help` prints only its own section, which is the last. */
+function usage() {
+  const all = read('usage.txt');
+  return argv[0] === 'drill' ? all.slice(all.indexOf('usage: kubeglass drill ')) : all;
+}
+
+if (argv.includes('--help') || argv.includes('-h')) console.log(usage());
 else if (argv.includes('--version')) console.log(JSON.parse(read('../package.json')).version);
 else
   await run().catch((error) => {

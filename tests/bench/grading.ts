@@ -12,7 +12,7 @@ const LESSON = 'lessons/7-challenges/02-wrong-image.md';
 const LOOKS = ['kubectl get pods', 'kubectl describe pods', 'kubectl get events', 'kubectl get deploy -o yaml'];
 const THINKING_US = 75_000_000;
 /** Makes the command print the CPU time of all its threads. */
-const REPORT = 'data:text/javascript,process.on("exit", () => console.log(JSON.stringify(process.cpuUsage())))';
+export const REPORT = 'data:text/javascript,process.on("exit", () => console.log(JSON.stringify(process.cpuUsage())))';
 
 /** `kubeglass grade` for a class in which each student looks around for five minutes and then repairs the cluster. */
 export function grading(): Figure[] {

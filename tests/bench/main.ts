@@ -3,6 +3,7 @@ import { parseArgs } from 'node:util';
 import { servedClass } from './class.ts';
 import { deployments, idle, scale, up } from './cluster.ts';
 import { doors } from './doors.ts';
+import { drill, importing } from './drill.ts';
 import { endurance } from './endurance.ts';
 import { wakeUps } from './engine.ts';
 import { grading } from './grading.ts';
@@ -30,6 +31,8 @@ const benches: Record<string, () => Figure | Figure[] | Promise<Figure[]>> = {
   scrub,
   fork,
   grading,
+  import: importing,
+  drill,
   endurance: () => endurance(minutes),
   download,
   startup,

@@ -5,6 +5,7 @@ import { kubeconfigFor } from './kubeconfig.ts';
 import { parseServeOptions, type ServeOptions, UsageError } from './options.ts';
 import { type RunningServer, startServer } from './server.ts';
 
+export { runDrillCommand as drill } from './drill/command.ts';
 export { runGradeCommand as grade } from './grade/command.ts';
 export { runLessonCommand as lesson } from './lesson/command.ts';
 

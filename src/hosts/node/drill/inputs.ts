@@ -1,0 +1,72 @@
+import { createReadStream, readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Readable } from 'node:stream';
+import { gunzipSync } from 'node:zlib';
+import { encodingOf } from '../../../protocol/encoding.ts';
+import { IMPORT_LIMITS, type ImportFile } from '../../../protocol/import.ts';
+
+const MAX_BYTES = IMPORT_LIMITS.characters;
+/** A kustomization's generators read files of any type, so a folder's other files are read too if they are small. */
+const MAX_OTHER_BYTES = 100_000;
+const MANIFEST = /\.(ya?ml|json)(\.gz)?$|\.txt\.gz$|dump[^/\\]*\.txt$/i;
+const KUSTOMIZATION = /(^|[/\\])(kustomization\.ya?ml|Kustomization)$/;
+
+export const TOO_LARGE = `the input is larger than ${MAX_BYTES / 1_000_000} MB; export fewer namespaces or kinds`;
+
+function walk(folder: string): string[] {
+  return readdirSync(folder, { withFileTypes: true })
+    .sort((a, b) => (a.name < b.name ? -1 : 1))
+    .flatMap((entry) => {
+      const path = join(folder, entry.name);
+      if (entry.isDirectory()) return entry.name.startsWith('.') || entry.name === 'node_modules' ? [] : walk(path);
+      return statSync(path, { throwIfNoEntry: false })?.isFile() ? [path] : [];
+    });
+}
+
+function filesIn(folder: string): string[] {
+  const paths = walk(folder);
+  const hasKustomization = paths.some((path) => KUSTOMIZATION.test(path));
+  return paths.filter((path) => MANIFEST.test(path) || (hasKustomization && statSync(path).size <= MAX_OTHER_BYTES));
+}
+
+async function readBytes(stream: Readable, maxBytes: number): Promise<Buffer> {
+  const chunks: Buffer[] = [];
+  let size = 0;
+  for await (const chunk of stream as AsyncIterable<Buffer>) {
+    if ((size += chunk.length) > maxBytes) throw new Error(TOO_LARGE);
+    chunks.push(chunk);
+  }
+  return Buffer.concat(chunks);
+}
+
+function unzip(path: string, bytes: Buffer): Buffer {
+  if (bytes[0] !== 0x1f || bytes[1] !== 0x8b) return bytes;
+  try {
+    return gunzipSync(bytes, { maxOutputLength: MAX_BYTES });
+  } catch (error) {
+    throw new Error(error instanceof RangeError ? TOO_LARGE : `${path} is a damaged gzip file`);
+  }
+}
+
+function pathsOf(word: string): string[] {
+  if (word === '-') return [word];
+  const stats = statSync(word, { throwIfNoEntry: false });
+  if (!stats) throw new Error(`${word} doesn't exist`);
+  return stats.isDirectory() ? filesIn(word) : [word];
+}
+
+/**
+ * Reads files, folders with their subfolders, and standard input for `-`. Each may be compressed with gzip. Rejects with
+ * a message for the user if a path can't be read or the input is too large.
+ */
+export async function readInputs(words: readonly string[]): Promise<ImportFile[]> {
+  const files: ImportFile[] = [];
+  let leftBytes = MAX_BYTES;
+  for (const path of new Set(words.flatMap(pathsOf))) {
+    const stream = path === '-' ? process.stdin : createReadStream(path);
+    const bytes = unzip(path, await readBytes(stream, leftBytes));
+    if ((leftBytes -= bytes.length) < 0) throw new Error(TOO_LARGE);
+    files.push({ path: path === '-' ? 'stdin' : path, text: new TextDecoder(encodingOf(bytes)).decode(bytes) });
+  }
+  return files;
+}

@@ -1,0 +1,26 @@
+export const COLUMNS = 100;
+
+export const plural = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
+
+/** Wraps at spaces. Later lines are indented by `hanging` more. A word that is too long gets a line of its own. */
+export function wrap(text: string, indent = 0, hanging = 2): string[] {
+  const [first = '', ...words] = text.trim().split(/\s+/);
+  const lines = [' '.repeat(indent) + first];
+  for (const word of words) {
+    if (lines.at(-1)!.length + 1 + word.length <= COLUMNS) lines[lines.length - 1] += ` ${word}`;
+    else lines.push(' '.repeat(indent + hanging) + word);
+  }
+  return lines;
+}
+
+export function listOf(names: readonly string[], most = 6): string {
+  const more = names.length - most;
+  return more > 1 ? `${names.slice(0, most).join(', ')} and ${more} more` : names.join(', ');
+}
+
+/** `tickets/Deployment/api` becomes `Deployment tickets/api`. */
+export const objectText = (id: string): string => id.replace(/^([^/]*)\/([^/]*)\//, '$2 $1/');
+
+/** Joins lines for a terminal, without the control characters that names and messages from a file may hold. */
+export const printable = (lines: readonly string[]): string =>
+  lines.map((line) => line.replace(/\p{Cc}/gu, ' ')).join('\n');
