@@ -47,9 +47,9 @@ export interface ObjectName {
  * - `unknown-kind`: a kind that is neither built in nor defined in the files. It's left out.
  * - `volume`: a volume whose driver isn't simulated (`detail`). A simulated volume replaces it.
  * - `scheduler`: pods for another scheduler (`detail`). The default scheduler places them.
- * - `not-running`: a pod or Job that has finished or is being deleted, a static pod or a Helm test. It's left out.
- * - `node-not-ready`: a node that was NotReady. It's imported as a cordoned node.
- * - `pod-not-ready`: a pod that wasn't Ready in the dump. As a stand-in, it becomes Ready.
+ * - `not-running`: a pod or Job that has finished or is being deleted, or a Helm test. It's left out.
+ * - `node-not-ready`: a node that was NotReady or under pressure. It's imported as a cordoned node.
+ * - `pod-not-ready`: a pod that wasn't Ready in the dump. It stays that way, but its replacement becomes Ready.
  * - `readiness-gate`: a readiness gate (`detail`) whose controller doesn't run. It's removed.
  */
 export type LimitationCode =

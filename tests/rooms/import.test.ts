@@ -1,35 +1,41 @@
 import { describe, expect, test } from 'vitest';
+import type { ImportFile, ImportOptions, ImportResult } from '../../src/protocol/import.ts';
 import { parseSessionFile } from '../../src/protocol/index.ts';
+import type { KubeObject } from '../../src/simulation/apimachinery/meta.ts';
 import { planImport, runImport } from '../../src/simulation/cluster/import/index.ts';
 import { readYaml } from '../../src/yaml/index.ts';
-import { sixNodes } from '../harness/dumps.ts';
+import { eightNodes, sixNodes } from '../harness/dumps.ts';
 import { openRun } from '../harness/session-run.ts';
 
 /** Imports a file, then opens the session as the page does and lets two minutes pass. */
-function open(file, options) {
-  const result = runImport([typeof file === 'string' ? { path: 'app.yaml', text: file } : file], options);
+function open(file: string | ImportFile, options?: ImportOptions) {
+  const result = runImport(
+    [typeof file === 'string' ? { path: 'app.yaml', text: file } : file],
+    options,
+  ) as ImportResult;
   const { run, answer } = openRun(result.session, result.session.playheadUs / 1000 + 120_000);
   return { ...result, cluster: run.cluster, answer };
 }
 
-const placeOf = ({ metadata, spec }) => `${metadata.namespace}/${metadata.name} ${spec.nodeName}`;
-const ownerOf = ({ metadata }) => metadata.ownerReferences?.map(({ kind, name }) => `${kind}/${name}`);
-const { items } = readYaml(sixNodes('short.yaml').text);
-const dumped = (kind) => items.filter((item) => item.kind === kind);
+const placeOf = ({ metadata, spec }: KubeObject) => `${metadata.namespace}/${metadata.name} ${spec.nodeName}`;
+const ownerOf = ({ metadata }: KubeObject) => metadata.ownerReferences?.map(({ kind, name }) => `${kind}/${name}`);
+const itemsOf = ({ text }: ImportFile) => (readYaml(text) as { items: KubeObject[] }).items;
+const items = itemsOf(sixNodes('short.yaml'));
+const dumped = (kind: string) => items.filter((item) => item.kind === kind);
 
 describe.each(['short.yaml', 'full.yaml', 'cluster-info-dump.txt'])('a copy of %s', (name) => {
   const { cluster, session, summary, readyPods, notReady } = open(sixNodes(name));
 
   test('has every pod Ready on its node, with its owner, and starts no rollout', () => {
     expect({ readyPods, notReady, problems: summary.problems }).toEqual({ readyPods: 26, notReady: [], problems: [] });
-    const describePod = (pod) => `${placeOf(pod)} ${ownerOf(pod)}`;
+    const describePod = (pod: KubeObject) => `${placeOf(pod)} ${ownerOf(pod)?.join()}`;
     expect(cluster.objects('pods').map(describePod).sort()).toEqual(dumped('Pod').map(describePod).sort());
     const reasons = cluster.objects('events').map(({ reason }) => reason);
     expect(reasons.filter((reason) => /Scal|Successful(Create|Delete)|Killing|Scheduled/.test(reason))).toEqual([]);
   });
 
   test('has the same nodes', () => {
-    const describeNode = ({ metadata, spec, status }) => [
+    const describeNode = ({ metadata, spec, status }: KubeObject) => [
       metadata.name,
       metadata.labels,
       spec.taints,
@@ -40,24 +46,23 @@ describe.each(['short.yaml', 'full.yaml', 'cluster-info-dump.txt'])('a copy of %
   });
 
   test('keeps each disk in its zone', () => {
-    const zoneOf = (claim) =>
-      JSON.stringify(
-        cluster.object(`persistentvolumes//${claim.spec.volumeName}`) ??
-          cluster.object(`persistentvolumes/${claim.spec.volumeName}`),
-      ).match(/east-1[abc]/)[0];
+    const zoneOf = ({ spec }: KubeObject) => {
+      const volume = cluster.objects('persistentvolumes').find(({ metadata }) => metadata.name === spec.volumeName)!;
+      return volume.spec.nodeAffinity.required.nodeSelectorTerms[0].matchExpressions[0].values[0];
+    };
     expect(cluster.objects('persistentvolumeclaims').map(zoneOf)).toEqual(['east-1b', 'east-1a', 'east-1c']);
   });
 
   test('keeps the order of start times, which decides preemption', () => {
-    const ranks = (pods) => {
-      const times = [...new Set(pods.map(({ status }) => status.startTime))].sort();
+    const ranks = (pods: KubeObject[]) => {
+      const times = [...new Set(pods.map(({ status }) => String(status.startTime)))].sort();
       return Object.fromEntries(pods.map(({ metadata, status }) => [metadata.name, times.indexOf(status.startTime)]));
     };
     expect(ranks(cluster.objects('pods'))).toEqual(ranks(dumped('Pod')));
   });
 
   test('is the session that was planned, so the page can prefetch it', () => {
-    expect(session).toEqual(planImport([sixNodes(name)]).session);
+    expect(planImport([sixNodes(name)])).toMatchObject({ session });
   });
 
   test('can be saved and opened', () => {
@@ -65,7 +70,7 @@ describe.each(['short.yaml', 'full.yaml', 'cluster-info-dump.txt'])('a copy of %
   });
 });
 
-const deployment = (name, podSpec = '') => `apiVersion: apps/v1
+const deployment = (name: string, podSpec = '') => `apiVersion: apps/v1
 kind: Deployment
 metadata: {name: ${name}, namespace: shop}
 spec:
@@ -77,7 +82,11 @@ spec:
 
 test('an object that the API server refuses is reported with its place, and the rest starts', () => {
   const { summary, readyPods, notReady } = open(
-    [deployment('web'), deployment('Bad_Name'), deployment('picky', 'nodeSelector: {pool: gpu}')].join('---\n'),
+    [
+      deployment('web'),
+      deployment('Bad_Name'),
+      deployment('big', 'initContainers: [{name: a, image: a, resources: {requests: {cpu: 99}}}]'),
+    ].join('---\n'),
   );
   expect(summary.problems).toMatchObject([
     {
@@ -88,7 +97,40 @@ test('an object that the API server refuses is reported with its place, and the 
     },
   ]);
   expect(readyPods).toBe(1);
-  expect(notReady).toMatchObject([{ message: expect.stringContaining("didn't match Pod's node affinity/selector") }]);
+  expect(notReady).toMatchObject([{ message: expect.stringContaining('Insufficient cpu') }]);
+});
+
+test('made-up nodes get the labels, zone names and devices that workloads ask for', () => {
+  const gpu = 'initContainers: [{name: a, image: a, resources: {limits: {nvidia.com/gpu: 1}}}]';
+  const { summary, readyPods } = open(
+    [
+      deployment('a', 'nodeSelector: {pool: web, kubernetes.io/os: linux, topology.kubernetes.io/zone: east-1a}'),
+      deployment('b', `nodeSelector: {pool: gpu}, ${gpu}`),
+    ].join('---\n'),
+  );
+  expect(readyPods).toBe(2);
+  expect(summary.added.filter(({ kind }) => kind.startsWith('Node')).map(({ name }) => name)).toEqual([
+    'pool=web',
+    'pool=gpu',
+    'nvidia.com/gpu=1',
+    'node-4',
+    'node-5',
+    'node-6',
+  ]);
+});
+
+test('a copy keeps static pods, running Jobs and a stuck rollout as they were', () => {
+  const states = (pods: KubeObject[]) =>
+    pods
+      .filter(({ kind, spec, status }) => kind === 'Pod' && spec.nodeName && status.phase !== 'Succeeded')
+      .map(
+        (pod) =>
+          `${placeOf(pod)} ${ownerOf(pod)?.join()} ${pod.status.conditions.find(({ type }: KubeObject) => type === 'Ready')?.status}`,
+      )
+      .sort();
+  const { cluster, summary } = open(eightNodes());
+  expect(states(cluster.objects('pods'))).toEqual(states(itemsOf(eightNodes())));
+  expect(summary.problems).toEqual([]);
 });
 
 test('without stand-ins, an unknown image fails to pull', () => {

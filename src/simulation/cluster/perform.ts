@@ -82,12 +82,12 @@ function spawnKubectl(cluster: Cluster, command: KubectlLike, onResult: ResultLi
 }
 
 function spawnImport({ assembly }: Cluster, manifest: string, onResult: ResultListener): void {
-  const { kubectl, connect, registry } = assembly;
+  const { kubectl, connect } = assembly;
   kubectl.start();
   const client = new Client(kubectl, connect(), { user: 'kubernetes-admin', userAgent: 'kubectl', qps: -1 });
   function* create(): Process<void> {
     const { createObjects } = yield* importModule.load();
-    onResult(yield* createObjects(client, registry.machine, manifest));
+    onResult(yield* createObjects(client, assembly, manifest));
   }
   kubectl.spawn(create());
 }

@@ -3,6 +3,7 @@ import { parseApiVersion } from '../../apimachinery/group.ts';
 import { controllerOf, type KubeObject } from '../../apimachinery/meta.ts';
 import { strictDecode } from '../../kinds/schema/decode.ts';
 import { kindSchema } from '../../kinds/schema/structure.ts';
+import { invalidQuantity, noMatchMessage } from './hints.ts';
 import { builtInKind, type Inventory, isKind, nameOf } from './objects.ts';
 import type { Found } from './read.ts';
 
@@ -19,9 +20,8 @@ const WEBHOOK_KINDS: readonly string[] = [
 const isBuiltInGroup = (group: string): boolean => !group.includes('.');
 
 function isGenerated(object: KubeObject): boolean {
-  const { name = '', namespace, uid } = object.metadata;
+  const { name = '', namespace } = object.metadata;
   if (isKind(object, ...GENERATED_KINDS) || object.apiVersion.startsWith('metrics.k8s.io/')) return true;
-  if (isKind(object, 'Endpoints', 'EndpointSlice')) return uid !== undefined;
   if (isKind(object, 'ConfigMap')) return name === 'kube-root-ca.crt';
   if (isKind(object, 'Service')) return name === 'kubernetes' && namespace === 'default';
   if (object.kind === 'APIService') return !object.spec?.service;
@@ -39,13 +39,13 @@ export function admit(found: readonly Found[], inventory: Inventory): void {
       void inventory.problems.push({ object: nameOf(object), ...place, message });
     if (WEBHOOK_KINDS.includes(object.kind)) inventory.limit('webhook', object);
     else if (!kind && !isBuiltInGroup(group)) admitCustom(object, definitions, inventory);
-    else if (!kind || !schema) refuse(`no matches for kind "${object.kind}" in version "${object.apiVersion}"`);
+    else if (!kind || !schema) refuse(noMatchMessage(object));
     else {
       setScope(object, kind.namespaced);
       const newer = newerFeaturesOf(object);
       for (const feature of newer) removeNewerFeature(object, feature);
       const decoded = strictDecode(schema, object, version);
-      if (decoded.error !== undefined) refuse(decoded.error);
+      if (decoded.error !== undefined) refuse([invalidQuantity(object), decoded.error].filter(Boolean).join(': '));
       else if (decoded.object.metadata.ownerReferences?.some((one) => !one.apiVersion || !one.kind || !one.name))
         refuse('metadata.ownerReferences: each needs apiVersion, kind and name');
       else {

@@ -7,9 +7,8 @@ const SIMULATED_VOLUMES: readonly string[] =
   'configMap secret projected downwardAPI emptyDir hostPath persistentVolumeClaim'.split(' ');
 
 /** State that controllers of the original cluster kept in annotations. */
-const STATE_ANNOTATION = /^(pv\.kubernetes\.io\/|volume\.(beta\.)?kubernetes\.io\/(selected-node|storage-provisioner))/;
-
-const JOB_LABELS = ['controller-uid', 'batch.kubernetes.io/controller-uid'];
+const STATE_ANNOTATION =
+  /^(pv\.kubernetes\.io\/|volume\.(beta\.)?kubernetes\.io\/(selected-node|storage-provisioner)|kubernetes\.io\/config\.)/;
 
 /** A larger CustomResourceDefinition loses its schema, which would take most of a session's space. In characters. */
 const MAX_DEFINITION_LENGTH = 50_000;
@@ -82,10 +81,8 @@ function removeAssigned(object: KubeObject): void {
     remove(spec, ['clusterIPs', 'ipFamilies', 'ipFamilyPolicy', 'healthCheckNodePort']);
     if (spec.clusterIP !== 'None') delete spec.clusterIP;
   }
-  if (kind === 'Job' && !spec.manualSelector) {
-    delete spec.selector;
-    remove(spec.template?.metadata?.labels, JOB_LABELS);
-  }
+  // A dumped Job's selector has the original Job's UID, and so do the pods that it must adopt.
+  if (kind === 'Job' && spec.selector) spec.manualSelector = true;
   if (kind === 'CustomResourceDefinition') {
     delete spec.conversion;
     if (JSON.stringify(spec).length <= MAX_DEFINITION_LENGTH) return;

@@ -1,5 +1,6 @@
 import type { CommandResult } from '../../../protocol/commands.ts';
 import type { ImportProblem } from '../../../protocol/import.ts';
+import { toYaml } from '../../../yaml/index.ts';
 import { compareStrings } from '../../apimachinery/equality.ts';
 import { parseApiVersion } from '../../apimachinery/group.ts';
 import { controllerOf, type KubeObject } from '../../apimachinery/meta.ts';
@@ -10,9 +11,12 @@ import {
   newRevision,
   POD_REVISION_LABEL,
 } from '../../components/kube-controller-manager/history/revision.ts';
-import type { Machine, Process } from '../../engine/index.ts';
+import type { Process } from '../../engine/index.ts';
+import { MANIFEST_DIRECTORY, machineFiles } from '../../linux/index.ts';
 import { Disks } from '../../outside/storage/disks.ts';
 import { driverOf } from '../../outside/storage/drivers.ts';
+import type { Assembly } from '../assembly.ts';
+import { noMatchMessage } from './hints.ts';
 import { builtInKind, isKind, keyOf, nameOf, POD_OWNERS } from './objects.ts';
 
 const SECOND_US = 1_000_000;
@@ -24,6 +28,8 @@ const GIB = 1_073_741_824;
 /** Applied after the running pods exist, because they may be older than the rule. */
 const RULES = ['LimitRange', 'ResourceQuota'];
 const WORKLOADS = ['Pod', 'Deployment', 'Job', 'CronJob', ...POD_OWNERS];
+/** Controllers that can only adopt their own pods, because they also match a hash, a UID or a name. */
+const FIRST_OWNERS = ['ReplicaSet', 'StatefulSet', 'Job'];
 /** Created last, because they only act on the rest. */
 const LAST = [
   'HorizontalPodAutoscaler',
@@ -35,18 +41,26 @@ const LAST = [
 /**
  * Runs an `import` command. Everything goes through the API server, in an order that starts no rollout: running pods
  * are created first, on their nodes and without an owner, and their controllers adopt them. Prints the refused objects
- * as a JSON array of `ImportProblem`. `storageMachine` holds the disks of the simulated CSI drivers.
+ * as a JSON array of `ImportProblem`.
  */
-export function* createObjects(client: Client, storageMachine: Machine, manifest: string): Process<CommandResult> {
+export function* createObjects(
+  client: Client,
+  { hosts, registry }: Assembly,
+  manifest: string,
+): Process<CommandResult> {
   const objects = parse(manifest);
   if (!objects) return { exitCode: 1, stdout: '[]', stderr: 'manifest: must be a JSON array of objects', problems: [] };
-  const creator = new Creator(client, objects);
-  const disks = new Disks(storageMachine);
+  const creator = new Creator(
+    client,
+    objects.filter((object) => !isMirrorPod(object)),
+  );
+  const disks = new Disks(registry.machine);
   for (const { spec } of creator.ofKind('PersistentVolume')) {
     const driver = driverOf(spec?.csi?.driver);
     if (driver) disks.create(driver, spec.csi.volumeHandle, spec.csi.volumeHandle, GIB);
   }
   yield* creator.createDependencies();
+  for (const pod of objects.filter(isMirrorPod)) writeStaticPod(pod, hosts);
   yield* creator.createRunningPods();
   yield* creator.createWorkloads();
   const { refused } = creator;
@@ -71,6 +85,18 @@ function parse(manifest: string): KubeObject[] | undefined {
   }
 }
 
+const isMirrorPod = (object: KubeObject): boolean => isKind(object, 'Pod') && controllerOf(object)?.kind === 'Node';
+
+/** The kubelet creates a mirror pod from a file on its node, and adds the node's name to the pod's. */
+function writeStaticPod({ apiVersion, kind, metadata, spec }: KubeObject, hosts: Assembly['hosts']): void {
+  const { ownerReferences: _, name: fullName = '', ...rest } = metadata;
+  const machine = hosts.get(spec?.nodeName)?.machine;
+  if (!machine) return;
+  const name = fullName.endsWith(`-${machine.name}`) ? fullName.slice(0, -machine.name.length - 1) : fullName;
+  const text = toYaml({ apiVersion, kind, metadata: { ...rest, name }, spec });
+  machineFiles(machine).set(`${MANIFEST_DIRECTORY.slice(1)}/${name.replaceAll('/', '-')}.yaml`, text);
+}
+
 const isRunning = (object: KubeObject): boolean =>
   isKind(object, 'Pod') && object.spec?.nodeName !== undefined && Boolean(object.status);
 
@@ -80,7 +106,7 @@ class Creator {
   private readonly objects: readonly KubeObject[];
   /** The UIDs of custom resources, by `keyOf`. */
   private readonly uids = new Map<string, string>();
-  /** The pods that wait for a ReplicaSet or StatefulSet to adopt them, by UID. */
+  /** The pods that wait for one of `FIRST_OWNERS` to adopt them, by UID. */
   private readonly orphans = new Set<string>();
   /** The revision label for the pods of each StatefulSet and DaemonSet, by `keyOf`. */
   private readonly revisions = new Map<string, string>();
@@ -128,10 +154,10 @@ class Creator {
     yield* this.createAll(this.ofKind('Service', ...RULES));
     // Each controller must have seen the pods before it sees their owner.
     yield SECOND_US;
-    yield* this.createAll(this.ofKind('ReplicaSet', 'StatefulSet'));
+    yield* this.createAll(this.ofKind(...FIRST_OWNERS));
     // The other controllers would adopt any pod without an owner that their selectors match.
     yield* this.waitForAdoption();
-    yield* this.createAll(this.ofKind('DaemonSet', 'ReplicationController', 'Deployment', 'Job', 'CronJob'));
+    yield* this.createAll(this.ofKind('DaemonSet', 'ReplicationController', 'Deployment', 'CronJob'));
     for (const pod of this.ofKind('Pod')) if (!isRunning(pod)) yield* this.createPod(pod);
     yield* this.createAll(this.ofKind(...LAST));
   }
@@ -155,7 +181,7 @@ class Creator {
     const uid = isUnknown ? owner.uid : this.uids.get(key);
     const ownerReferences = uid ? [{ ...owner!, uid }] : undefined;
     const created = yield* this.create({ ...pod, metadata: { ...metadata, ownerReferences } } as KubeObject);
-    if (created && owner && isKind(owner, 'ReplicaSet', 'StatefulSet')) this.orphans.add(created.metadata.uid!);
+    if (created && owner && isKind(owner, ...FIRST_OWNERS)) this.orphans.add(created.metadata.uid!);
   }
 
   private *waitForAdoption(): Process<void> {
@@ -178,7 +204,7 @@ class Creator {
   /** An object that the cluster already has, such as a default ServiceAccount, is kept. */
   private *create(object: KubeObject): Process<KubeObject | undefined> {
     const resource = this.resourceOf(object);
-    if (!resource) return this.refuse(object, `no matches for kind "${object.kind}" in version "${object.apiVersion}"`);
+    if (!resource) return this.refuse(object, noMatchMessage(object));
     const reply = yield* resource.create(object, {
       query: { fieldManager: 'kubectl-create', fieldValidation: 'Ignore' },
     });

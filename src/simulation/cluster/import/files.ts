@@ -10,7 +10,7 @@ export interface Manifests {
   readonly hasChart: boolean;
 }
 
-const UNSUPPORTED_FIELDS = ['components', 'helmCharts', 'replacements', 'vars', 'transformers', 'generators'];
+const UNSUPPORTED_FIELDS = ['helmCharts', 'replacements', 'vars', 'transformers', 'generators'];
 
 /** Resolves `.` and `..`. The top folder is `.`. */
 function normalize(path: string): string {
@@ -70,8 +70,8 @@ const unsupportedFields = ({ path, text }: ImportFile): ImportProblem[] =>
     }));
 
 function includedPaths({ path, text }: ImportFile): string[] {
-  const { resources, bases } = fieldsOf(text);
-  return [resources, bases].flat().map((entry) => normalize(`${folderOf(path)}/${String(entry)}`));
+  const { resources, bases, components } = fieldsOf(text);
+  return [resources, bases, components].flat().map((entry) => normalize(`${folderOf(path)}/${String(entry)}`));
 }
 
 function build(files: readonly ImportFile[], folder: string, problems: ImportProblem[]): ImportFile[] {

@@ -1,7 +1,6 @@
 import type { Node } from 'kubernetes-types/core/v1.d.ts';
-import type { ClusterShape } from '../../../protocol/import.ts';
 import { node as nodeSchema } from '../../../protocol/topology-file.ts';
-import { type NodeSpec, type Topology, workers } from '../../../protocol/topology.ts';
+import type { NodeSpec, Topology } from '../../../protocol/topology.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import { value } from '../../apimachinery/quantity.ts';
 import { type Inventory, nameOf } from './objects.ts';
@@ -19,7 +18,7 @@ const CONDITION_TAINT = /^node\.(cloudprovider\.)?kubernetes\.io\//;
 const RESERVED_NAMES: readonly string[] = ['users', 'outside'];
 
 /**
- * Takes the Node objects out of the inventory and returns them as machines. A cordoned or NotReady node stays in the
+ * Takes the Node objects out of the inventory and returns them as machines. A node that takes no new pods stays in the
  * inventory as a patch that cordons it.
  */
 export function takeNodes(inventory: Inventory): NodeSpec[] {
@@ -32,7 +31,9 @@ export function takeNodes(inventory: Inventory): NodeSpec[] {
       return [];
     }
     const conditions = (object as Node).status?.conditions ?? [];
-    const isNotReady = conditions.some(({ type, status }) => type === 'Ready' && status !== 'True');
+    const isNotReady = conditions.some(({ type, status }) =>
+      type === 'Ready' ? status !== 'True' : /Pressure$/.test(type) && status === 'True',
+    );
     if (isNotReady) inventory.limit('node-not-ready', object);
     if (isNotReady || object.spec?.unschedulable) inventory.set(cordon(spec.name));
     return [spec];
@@ -81,9 +82,4 @@ export function topologyOf(nodes: readonly NodeSpec[], hasDns: boolean): Topolog
     storage: true,
     ...(hasDns ? { dns: true } : {}),
   };
-}
-
-export function nodesOfShape({ nodes, zones, cpu, memory }: ClusterShape): readonly NodeSpec[] {
-  const names = Array.from({ length: zones }, (_, i) => `zone-${i < 26 ? String.fromCharCode(97 + i) : i + 1}`);
-  return workers({ count: nodes, zones: names, cpu, memory }).nodes;
 }

@@ -12,7 +12,7 @@ const POD_LABEL = /^(controller-revision-hash|pod-template-generation|(statefuls
  * Adds the controllers that pods name but the files don't have, so that the pods are replaced after a failure. For
  * example, `kubectl cluster-info dump` has no StatefulSets.
  */
-export function inferOwners(inventory: Inventory): void {
+export function inferOwners(inventory: Inventory, nodeCount: number): void {
   const groups = new Map<string, KubeObject[]>();
   for (const pod of inventory.ofKind('Pod')) {
     const [owner, { namespace }] = [controllerOf(pod), pod.metadata];
@@ -25,6 +25,7 @@ export function inferOwners(inventory: Inventory): void {
     const { apiVersion, kind, name } = controllerOf(pods[0])!;
     const labels = commonLabels(pods);
     const spec = specOf(controllerOf(pods[0])!, pods, labels, inventory);
+    if (kind === 'DaemonSet' && pods.length < nodeCount) keepToNodes(spec.template.spec, pods);
     inventory.ensure({ apiVersion, kind, metadata: { name, namespace: pods[0].metadata.namespace, labels }, spec });
   }
 }
@@ -38,7 +39,12 @@ const commonLabels = ([first, ...others]: readonly KubeObject[]): Labels =>
 
 const copy = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T;
 
-function specOf(owner: OwnerReference, pods: readonly KubeObject[], labels: Labels, inventory: Inventory): object {
+function specOf(
+  owner: OwnerReference,
+  pods: readonly KubeObject[],
+  labels: Labels,
+  inventory: Inventory,
+): KubeObject['spec'] {
   const [{ metadata, spec: podSpec }] = pods;
   const { nodeName: _node, hostname: _hostname, subdomain, ...spec } = copy<PodSpec>(podSpec);
   const common = { selector: { matchLabels: labels }, template: { metadata: { labels }, spec } };
@@ -64,6 +70,17 @@ function specOf(owner: OwnerReference, pods: readonly KubeObject[], labels: Labe
   return { replicas, template, selector: { ...selector, matchLabels: { ...selector.matchLabels, ...hash } } };
 }
 
+function keepToNodes(spec: PodSpec, pods: readonly KubeObject[]): void {
+  const nodeSelectorTerms = pods
+    .filter((pod) => pod.spec.nodeName)
+    .map((pod) => ({ matchFields: [{ key: 'metadata.name', operator: 'In', values: [pod.spec.nodeName] }] }));
+  if (nodeSelectorTerms.length > 0)
+    spec.affinity = {
+      ...spec.affinity,
+      nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms } },
+    };
+}
+
 const lastOrdinal = (pods: readonly KubeObject[]): number =>
   pods.reduce((last, { metadata }) => Math.max(last, Number(/\d{1,4}$/.exec(metadata.name ?? '')?.[0] ?? 0)), 0);
 
@@ -74,7 +91,7 @@ function takeClaimTemplates(spec: PodSpec, podName: string): { volumeClaimTempla
   return { volumeClaimTemplates: own.map(({ name }) => ({ metadata: { name }, spec: placeholderClaimSpec() })) };
 }
 
-export const placeholderClaimSpec = (): object => ({
-  accessModes: ['ReadWriteOnce'],
+export const placeholderClaimSpec = (isShared = false): object => ({
+  accessModes: [isShared ? 'ReadWriteMany' : 'ReadWriteOnce'],
   resources: { requests: { storage: '1Gi' } },
 });

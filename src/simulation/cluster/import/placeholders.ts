@@ -57,6 +57,7 @@ export function addPlaceholders(inventory: Inventory): void {
     }
     for (const needed of objectsFor(spec, namespace)) inventory.ensure(needed);
   }
+  addClaims(inventory);
   for (const name of new Set(inventory.objects.map(({ metadata }) => metadata.namespace)))
     if (name && !BUILT_IN_NAMESPACES.includes(name))
       inventory.ensure({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } });
@@ -81,12 +82,21 @@ function* objectsFor(spec: PodSpec, namespace: string | undefined): Generator<Ku
       metadata: { name: runtimeClassName },
       overhead: overhead && { podFixed: overhead },
     };
-  for (const { persistentVolumeClaim: claim } of spec.volumes ?? [])
-    if (claim?.claimName)
-      yield {
-        apiVersion: 'v1',
-        kind: 'PersistentVolumeClaim',
-        metadata: { name: claim.claimName, namespace },
-        spec: placeholderClaimSpec(),
-      };
+}
+
+/** A missing claim that several pods use is assumed to be shared storage. */
+function addClaims(inventory: Inventory): void {
+  const users = new Map<string, { pods: number; replicas: number }>();
+  for (const object of inventory.objects)
+    for (const { persistentVolumeClaim: claim } of podSpecOf(object)?.volumes ?? []) {
+      if (!claim?.claimName) continue;
+      const key = JSON.stringify({ name: claim.claimName, namespace: object.metadata.namespace });
+      const { pods, replicas } = users.get(key) ?? { pods: 0, replicas: 0 };
+      const wanted = object.kind === 'DaemonSet' ? Infinity : (object.spec.replicas ?? 1);
+      users.set(key, { pods: pods + Number(object.kind === 'Pod'), replicas: Math.max(replicas, wanted) });
+    }
+  for (const [key, { pods, replicas }] of users) {
+    const spec = placeholderClaimSpec(pods > 1 || replicas > 1);
+    inventory.ensure({ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: JSON.parse(key), spec });
+  }
 }

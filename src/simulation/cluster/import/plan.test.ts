@@ -1,27 +1,28 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { sixNodes } from '../../../../tests/harness/dumps.ts';
-import { IMPORT_LIMITS } from '../../../protocol/import.ts';
+import { IMPORT_LIMITS, type ImportFile, type ImportOptions, type ObjectName } from '../../../protocol/import.ts';
 import { topology } from '../../../protocol/topology-file.ts';
-import { planImport } from './plan.ts';
+import type { KubeObject } from '../../apimachinery/meta.ts';
+import { type ImportPlan, planImport } from './plan.ts';
 
-const file = (text, path = 'app.yaml') => ({ path, text });
-const names = (objects) => objects.map(({ kind, name }) => `${kind}/${name}`);
+const file = (text: string, path = 'app.yaml') => ({ path, text });
+const names = (objects: readonly ObjectName[]) => objects.map(({ kind, name }) => `${kind}/${name}`);
 
-function plan(files, options) {
+function plan(files: string | ImportFile | ImportFile[], options?: ImportOptions) {
   const result = planImport(
     [files].flat().map((one) => (typeof one === 'string' ? file(one) : one)),
     options,
   );
   if ('code' in result) throw new Error(`Refused: ${JSON.stringify(result)}`);
-  const { manifest } = result.session.commands.at(-1).command;
-  const objects = JSON.parse(manifest);
-  const get = (kind, name) => objects.find((one) => one.kind === kind && one.metadata.name === name);
+  const { manifest } = result.session.commands.at(-1)!.command as { manifest: string };
+  const objects: KubeObject[] = JSON.parse(manifest);
+  const get = (kind: string, name: string) => objects.find((one) => one.kind === kind && one.metadata.name === name)!;
   return { ...result, ...result.summary, topology: result.session.topology, manifest, objects, get };
 }
 
-const configMap = (name) => `{apiVersion: v1, kind: ConfigMap, metadata: {name: ${name}}}`;
-const deployment = (podSpec = '', replicas = 1) => `apiVersion: apps/v1
+const configMap = (name: string) => `{apiVersion: v1, kind: ConfigMap, metadata: {name: ${name}}}`;
+const deployment = (podSpec = '', replicas: number | string = 1) => `apiVersion: apps/v1
 kind: Deployment
 metadata: {name: web, namespace: shop}
 spec:
@@ -43,9 +44,9 @@ describe('reading', () => {
   test('an object with a wrong type or a removed API version is reported by name', () => {
     const old = '{apiVersion: extensions/v1beta1, kind: Deployment, metadata: {name: old}}';
     const { problems, get } = plan(`${deployment('', '"two"')}---\n${old}\n---\n${configMap('a')}`);
-    expect(problems.map(({ object, message }) => `${object.name}: ${message}`)).toEqual([
+    expect(problems.map(({ object, message }) => `${object?.name}: ${message}`)).toEqual([
       expect.stringMatching(/^web: .*spec\.replicas/),
-      'old: no matches for kind "Deployment" in version "extensions/v1beta1"',
+      'old: no matches for kind "Deployment" in version "extensions/v1beta1". Use apps/v1.',
     ]);
     expect(get('ConfigMap', 'a')).toBeDefined();
   });
@@ -66,7 +67,7 @@ describe('reading', () => {
   );
 
   test('a folder with overlays builds the chosen one, and skips its other files', () => {
-    const overlay = (name) =>
+    const overlay = (name: string) =>
       file(`resources: [../../base]\nnamePrefix: ${name}-`, `app/overlays/${name}/kustomization.yaml`);
     const files = [
       file('resources: [map.yaml]', 'app/base/kustomization.yaml'),
@@ -83,17 +84,50 @@ describe('reading', () => {
 
   test("a kustomization field that isn't supported is reported, not ignored", () => {
     const files = [
-      file('resources: [map.yaml]\ncomponents: [../ha]', 'kustomization.yaml'),
+      file('resources: [map.yaml]\nhelmCharts: [{name: a}]', 'kustomization.yaml'),
       file(`---\n${configMap('a')}`, 'map.yaml'),
     ];
     expect(plan(files).problems).toEqual([
-      { path: 'kustomization.yaml', message: expect.stringContaining('`components`') },
+      { path: 'kustomization.yaml', message: expect.stringContaining('`helmCharts`') },
     ]);
   });
 
+  test('a component changes the resources of the overlay that lists it', () => {
+    const { get } = plan([
+      file('resources: [web.yaml]\ncomponents: [../ha]', 'prod/kustomization.yaml'),
+      file(deployment(), 'prod/web.yaml'),
+      file('kind: Component\nreplicas: [{name: web, count: 3}]', 'ha/kustomization.yaml'),
+    ]);
+    expect(get('Deployment', 'web').spec.replicas).toBe(3);
+  });
+
+  test('files that were joined without a separator keep all their objects', () => {
+    const { found, problems } = plan(
+      `${deployment()}apiVersion: v1\nitems: [${configMap('a')}]\nkind: List\n${deployment('', '[')}`,
+    );
+    expect(found.map(({ kind }) => kind)).toEqual(['ConfigMap', 'Deployment']);
+    expect(problems).toMatchObject([{ line: 19, message: expect.stringMatching(/^Invalid YAML: [a-z]/) }]);
+  });
+
+  test.each([
+    ['-o yaml', 'NAME  READY\nweb   1/1'],
+    ['helm template', 'kind: Service\nmetadata:\n  name: {{ include "web.name" . }}\n  {{- if .Values.a }}'],
+    ['Docker Compose', 'services:\n  web:\n    image: nginx'],
+    ['cut off', sixNodes('short.yaml').text.slice(0, 50_000)],
+    ['cut off', '{\n    "apiVersion": "v1",\n    "items": [\n        {'],
+  ])("input that isn't a manifest gets the hint %s", (hint, text) => {
+    expect(planImport([file(text)])).toMatchObject({ problems: [{ message: expect.stringContaining(hint) }] });
+  });
+
+  test('an invalid quantity is reported with its field and value', () => {
+    const { problems } = plan(deployment('initContainers: [{name: a, resources: {limits: {memory: 1GB}}}]'));
+    expect(problems[0].message).toContain('initContainers.0.resources.limits.memory: 1GB');
+  });
+
   test('a kustomization without its base says what to do', () => {
-    const { problems } = planImport([file('resources: [../base]', 'kustomization.yaml')]);
-    expect(problems[0].message).toContain('Include every file it refers to');
+    expect(planImport([file('resources: [../base]', 'kustomization.yaml')])).toMatchObject({
+      problems: [{ message: expect.stringContaining('Include every file it refers to') }],
+    });
   });
 });
 
@@ -114,11 +148,28 @@ describe('Secrets', () => {
 ---
 {apiVersion: v1, kind: ConfigMap, metadata: {name: c, annotations: {url: "db://me:hunter2-a@db", b: hunter2-b}}}`);
     expect(JSON.stringify([result.manifest, result.summary])).not.toContain('hunter2');
-    expect(result.get('ConfigMap', 'c').metadata.annotations.url).toBe('db://me:placeholder@db');
+    expect(result.get('ConfigMap', 'c').metadata.annotations?.url).toBe('db://me:placeholder@db');
   });
 });
 
+test("a Secret's value is replaced in ConfigMaps, arguments and environments, and isn't quoted by the parser", () => {
+  const { manifest, summary } = plan(`{apiVersion: v1, kind: Secret, metadata: {name: a}, stringData: {a: hunter2}}
+---
+{apiVersion: v1, kind: Secret, metadata: {name: b}, stringData: {a: *hunter2}}
+---
+{apiVersion: v1, kind: ConfigMap, metadata: {name: c}, data: {ini: "password = hunter2"}}
+---
+${deployment('initContainers: [{name: a, args: [--password=hunter2], env: [{name: A, value: hunter2}]}]')}`);
+  expect(JSON.stringify([manifest, summary])).not.toContain('hunter2');
+  expect(manifest).toContain('--password=placeholder');
+});
+
 describe('what is added and left out', () => {
+  test('a missing claim that several replicas use is shared', () => {
+    const { get } = plan(deployment('volumes: [{name: a, persistentVolumeClaim: {claimName: a}}]', 2));
+    expect(get('PersistentVolumeClaim', 'a').spec.accessModes).toEqual(['ReadWriteMany']);
+  });
+
   test('a workload gets its namespace, Secret keys, account, claim and class', () => {
     const { added, get } = plan(
       `${deployment('serviceAccountName: web, volumes: [{name: a, persistentVolumeClaim: {claimName: a}}, {name: b, configMap: {name: b, optional: true}}]')}---
@@ -177,8 +228,8 @@ describe('what is added and left out', () => {
   test('another shape replaces the nodes of a dump, and its pods and volumes are placed again', () => {
     const result = plan(sixNodes('full.yaml'), { shape: { nodes: 2, zones: 1, cpu: '8', memory: '32Gi' } });
     expect(result.topology.nodes.map(({ name, zone }) => `${name} ${zone}`)).toEqual([
-      'node-1 zone-a',
-      'node-2 zone-a',
+      'node-1 east-1a',
+      'node-2 east-1a',
     ]);
     expect(result.objects.filter(({ kind }) => kind === 'Pod' || kind === 'PersistentVolume')).toMatchObject([
       { metadata: { name: 'sessions-0' } },
@@ -197,11 +248,11 @@ test('a dump with any value replaced or missing is planned without an exception'
     status: { capacity: { cpu: '1', memory: '1Gi' } },
   };
   const samples = [node, ...new Map(items.map((one) => [one.kind, one])).values()];
-  const paths = (value, path = []) =>
+  const paths = (value: KubeObject['spec'], path: string[] = []): string[][] =>
     typeof value === 'object'
       ? Object.keys(value).flatMap((key) => [[...path, key], ...paths(value[key], [...path, key])])
       : [];
-  const junk = fc.constantFrom(undefined, null, 7, '', 'x', [], [null], [{}], {});
+  const junk = fc.constantFrom<unknown>(undefined, null, 7, '', 'x', [], [null], [{}], {});
   fc.assert(
     fc.property(
       fc.array(fc.tuple(fc.constantFrom(...paths(samples)), junk), { minLength: 6, maxLength: 12 }),
@@ -209,10 +260,10 @@ test('a dump with any value replaced or missing is planned without an exception'
         const objects = JSON.parse(JSON.stringify(samples));
         for (const [path, value] of changes) {
           const parent = path.slice(0, -1).reduce((at, key) => at?.[key], objects);
-          if (typeof parent === 'object' && parent !== null) parent[path.at(-1)] = structuredClone(value);
+          if (typeof parent === 'object' && parent !== null) parent[path.at(-1)!] = structuredClone(value);
         }
         const result = planImport([file(JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objects }))]);
-        expect(topology.safeParse(result.session.topology).error).toBeUndefined();
+        expect(topology.safeParse((result as ImportPlan).session.topology).error).toBeUndefined();
       },
     ),
     { seed: 30, numRuns: 300 },

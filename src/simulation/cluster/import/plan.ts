@@ -2,6 +2,7 @@ import type { SimulationCommand } from '../../../protocol/commands.ts';
 import { MAX_GIVEN } from '../../../protocol/excess.ts';
 import { freshSession, SETTLED_US } from '../../../protocol/fresh-session.ts';
 import {
+  type ClusterShape,
   DEFAULT_SHAPE,
   DEFAULT_STARTUP_SECONDS,
   IMPORT_LIMITS,
@@ -17,12 +18,13 @@ import { controllerOf, type KubeObject } from '../../apimachinery/meta.ts';
 import { admit } from './admit.ts';
 import { forCreation, simulatePodSpecs } from './clean.ts';
 import { manifestsIn } from './files.ts';
-import { nodesOfShape, takeNodes, topologyOf } from './nodes.ts';
+import { nodesOfShape } from './node-pools.ts';
+import { takeNodes, topologyOf } from './nodes.ts';
 import { containersOf, Inventory, isKind, keyOf, nameOf, podSpecOf } from './objects.ts';
 import { inferOwners } from './owners.ts';
 import { addPlaceholders } from './placeholders.ts';
 import { type Found, KUBECONFIG_MESSAGE, readObjects } from './read.ts';
-import { keepRunning, unbindPods } from './running.ts';
+import { keepRunning, placePods } from './running.ts';
 import { PLACEHOLDER, replaceSecrets } from './secrets.ts';
 import { simulateStorage } from './storage.ts';
 
@@ -62,8 +64,7 @@ export function planImport(given: readonly ImportFile[], options: ImportOptions 
   const ownNodes = takeNodes(inventory);
   const areOwnNodes = ownNodes.length > 0 && !options.shape;
   if ((options.shape?.nodes ?? ownNodes.length) > IMPORT_LIMITS.nodes) return tooLarge('nodes');
-  const nodes = areOwnNodes ? ownNodes : nodesOfShape(options.shape ?? DEFAULT_SHAPE);
-  complete(inventory, nodes, areOwnNodes);
+  const nodes = complete(inventory, areOwnNodes ? ownNodes : [], options.shape ?? DEFAULT_SHAPE);
   const pods = countPods(inventory, nodes.length);
   if (pods > IMPORT_LIMITS.pods) return tooLarge('pods');
   const { objects, added, limitations } = inventory;
@@ -97,14 +98,18 @@ export function planImport(given: readonly ImportFile[], options: ImportOptions 
   };
 }
 
-function complete(inventory: Inventory, nodes: readonly NodeSpec[], areOwnNodes: boolean): void {
+/** Makes the objects able to run, and returns the cluster's nodes: the dump's own, or else those of the shape. */
+function complete(inventory: Inventory, ownNodes: readonly NodeSpec[], shape: ClusterShape): readonly NodeSpec[] {
+  const areOwnNodes = ownNodes.length > 0;
   if (!areOwnNodes) for (const cordon of inventory.ofKind('Node')) inventory.delete(cordon);
   keepRunning(inventory);
   simulatePodSpecs(inventory);
-  inferOwners(inventory);
+  inferOwners(inventory, ownNodes.length);
   addPlaceholders(inventory);
-  unbindPods(inventory, new Set(areOwnNodes ? nodes.map(({ name }) => name) : []));
+  placePods(inventory, ownNodes);
+  const nodes = areOwnNodes ? ownNodes : nodesOfShape(shape, inventory);
   simulateStorage(inventory, nodes, areOwnNodes);
+  return nodes;
 }
 
 /** Parsing a large YAML dump takes seconds, so its nodes and running pods are first counted by their lines. */

@@ -1,7 +1,8 @@
 import type { ImportFile, ImportProblem } from '../../../protocol/import.ts';
-import { splitDocuments } from '../../../yaml/index.ts';
+import { type DocumentText, splitDocuments } from '../../../yaml/index.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import { type Decoded, decodeManifest, decodeYaml } from '../../components/kubectl/manifest/decode.ts';
+import { hintFor, syntaxMessage } from './hints.ts';
 
 /** An object with its place. Items of a list have no line. */
 export interface Found {
@@ -20,7 +21,11 @@ export function readObjects({ path, text }: ImportFile, problems: ImportProblem[
   return decodeAll(text.replace(/^\ufeff/, '').replace(LOGS, (logs) => logs.replace(/.+/g, ''))).flatMap((decoded) => {
     const line = decoded.document.firstLine;
     if ('error' in decoded) {
-      problems.push({ path, line: decoded.position?.line ?? line, message: decoded.error });
+      problems.push({
+        path,
+        line: decoded.position?.line ?? line,
+        message: hintFor(decoded.document.text) ?? syntaxMessage(decoded.error),
+      });
       return [];
     }
     const items = itemsOf(decoded.value);
@@ -28,7 +33,7 @@ export function readObjects({ path, text }: ImportFile, problems: ImportProblem[
       const place = item === decoded.value ? { path, line } : { path };
       const message = problemWith(item);
       if (message === undefined) return [{ object: item as KubeObject, ...place }];
-      problems.push({ ...place, message });
+      problems.push({ ...place, message: (item === decoded.value && hintFor(decoded.document.text)) || message });
       return [];
     });
   });
@@ -36,7 +41,26 @@ export function readObjects({ path, text }: ImportFile, problems: ImportProblem[
 
 function decodeAll(text: string): Decoded[] {
   const json = /^\s*\{\s*"/.test(text) && !/^---/m.test(text);
-  return json ? decodeManifest(text) : splitDocuments(text).map(decodeYaml);
+  return json ? decodeManifest(text) : splitDocuments(text).flatMap(splitJoined).map(decodeYaml);
+}
+
+/** `cat *.yaml` and `>>` join objects without `---`. YAML would keep only the last, so a repeated key starts a new one. */
+function splitJoined(document: DocumentText): DocumentText[] {
+  const starts = [0];
+  const seen = new Set<string>();
+  for (const { 0: key, index } of document.text.matchAll(/^(?:apiVersion|kind):/gm)) {
+    if (seen.has(key)) {
+      starts.push(index);
+      seen.clear();
+    }
+    seen.add(key);
+  }
+  let { firstLine } = document;
+  return starts.map((start, i) => {
+    const part = { ...document, text: document.text.slice(start, starts[i + 1]), firstLine };
+    if (i + 1 < starts.length) firstLine += part.text.split('\n').length - 1;
+    return part;
+  });
 }
 
 const isMap = (value: unknown): value is Record<string, unknown> =>

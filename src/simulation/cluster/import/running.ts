@@ -1,5 +1,9 @@
+import type { NodeSpec } from '../../../protocol/topology.ts';
 import { controllerOf, type KubeObject } from '../../apimachinery/meta.ts';
 import { type Inventory, isKind, POD_OWNERS } from './objects.ts';
+
+/** A readiness gate that nothing sets. It keeps a pod from becoming Ready, but not the pod that replaces it. */
+export const NOT_READY_GATE = 'kubeglass.dev/was-not-ready';
 
 const hasCondition = ({ status }: KubeObject, type: string): boolean =>
   (status?.conditions ?? []).some(
@@ -8,48 +12,63 @@ const hasCondition = ({ status }: KubeObject, type: string): boolean =>
 
 function isNotRunning(object: KubeObject): boolean {
   const { annotations = {}, deletionTimestamp } = object.metadata;
-  if (
-    deletionTimestamp ||
-    (/test|delete|rollback/.test(annotations['helm.sh/hook'] ?? '') && !/install/.test(annotations['helm.sh/hook']))
-  )
-    return true;
+  const hook = annotations['helm.sh/hook'];
+  if (deletionTimestamp || (hook !== undefined && !/install|upgrade/.test(hook))) return true;
   if (isKind(object, 'Job')) return hasCondition(object, 'Complete') || hasCondition(object, 'Failed');
-  if (!isKind(object, 'Pod')) return false;
-  return 'kubernetes.io/config.mirror' in annotations || ['Succeeded', 'Failed'].includes(object.status?.phase);
+  return isKind(object, 'Pod') && ['Succeeded', 'Failed'].includes(object.status?.phase);
 }
 
-/** Whether a controller of the copy makes this object again, or it's only history. */
-function isReplaceable(object: KubeObject): boolean {
-  const owner = controllerOf(object);
+/** Whether the object is only history, or a controller of the copy makes its own. */
+function isUnneeded(object: KubeObject, inventory: Inventory): boolean {
+  const [owner, { namespace, name = '', labels, uid }] = [controllerOf(object), object.metadata];
+  if (isKind(object, 'Endpoints')) {
+    const service = inventory.get('Service', namespace, name);
+    return uid !== undefined && (!service || service.spec?.selector !== undefined);
+  }
+  if (isKind(object, 'EndpointSlice'))
+    return /\.k8s\.io$/.test(labels?.['endpointslice.kubernetes.io/managed-by'] ?? '') || name === 'kubernetes';
   if (!owner) return false;
   if (isKind(object, 'ReplicaSet')) return object.spec?.replicas === 0;
-  return isKind(object, 'Pod') ? isKind(owner, 'Job') : isKind(object, 'PersistentVolumeClaim') && isKind(owner, 'Pod');
+  return isKind(object, 'PersistentVolumeClaim') && isKind(owner, 'Pod');
 }
 
-/** Leaves out what isn't running, and reports pods that will behave differently in the copy. */
+/** Leaves out what isn't running, and reports the pods that depend on an operator. */
 export function keepRunning(inventory: Inventory): void {
   for (const object of inventory.objects) {
     if (!isKind(object, object.kind)) continue;
-    if (isReplaceable(object)) inventory.delete(object);
+    const owner = controllerOf(object);
+    if (isUnneeded(object, inventory)) inventory.delete(object);
     else if (isNotRunning(object)) {
       inventory.delete(object);
-      inventory.limit('not-running', object);
-    } else if (isKind(object, 'Pod')) {
-      const owner = controllerOf(object);
-      if (owner && !isKind(owner, ...POD_OWNERS)) inventory.limit('operator', object, owner.kind);
-      if (object.spec?.nodeName && object.status && !hasCondition(object, 'Ready'))
-        inventory.limit('pod-not-ready', object);
-    }
+      if (!owner || owner.kind !== 'Job') inventory.limit('not-running', object);
+    } else if (isKind(object, 'Pod') && owner && !isKind(owner, owner.kind))
+      inventory.limit('operator', object, owner.kind);
   }
 }
 
-/** Leaves it to the controllers and the scheduler to place the pods whose nodes aren't in the copy. */
-export function unbindPods(inventory: Inventory, nodeNames: ReadonlySet<string>): void {
+/**
+ * Keeps each dumped pod on its node, in the state it had. If the copy doesn't have the node, a controller and the
+ * scheduler place the pod again.
+ */
+export function placePods(inventory: Inventory, nodes: readonly NodeSpec[]): void {
+  const byName = new Map(nodes.map((node) => [node.name, node]));
   for (const pod of inventory.ofKind('Pod')) {
-    const isDumped = pod.metadata.uid !== undefined;
-    if (!isDumped || !pod.spec || nodeNames.has(pod.spec.nodeName)) continue;
-    const owner = controllerOf(pod);
-    if (owner && isKind(owner, ...POD_OWNERS)) inventory.delete(pod);
+    if (pod.metadata.uid === undefined || !pod.spec) continue;
+    const [node, owner] = [byName.get(pod.spec.nodeName), controllerOf(pod)];
+    if (node) keepState(pod, node, inventory);
+    else if (owner && isKind(owner, 'Node', 'Job', ...POD_OWNERS)) inventory.delete(pod);
     else delete pod.spec.nodeName;
   }
+}
+
+function keepState(pod: KubeObject, { labels = {} }: NodeSpec, inventory: Inventory): void {
+  const { spec, status } = pod;
+  // A stand-in exits at once in a pod that is meant to finish, which would free capacity that the real pod still holds.
+  spec.restartPolicy = 'Always';
+  delete spec.activeDeadlineSeconds;
+  // A node may lose a label while a pod keeps running, but its kubelet would refuse to start the pod now.
+  if (Object.entries(spec.nodeSelector ?? {}).some(([key, value]) => labels[key] !== value)) delete spec.nodeSelector;
+  if (!status || hasCondition(pod, 'Ready')) return;
+  spec.readinessGates = [{ conditionType: NOT_READY_GATE }];
+  inventory.limit('pod-not-ready', pod);
 }

@@ -4,7 +4,7 @@ import { isKind } from './objects.ts';
 
 export const PLACEHOLDER = 'placeholder';
 
-/** Shorter values, such as `true` or a port, also occur in annotations by chance. */
+/** Shorter values, such as `true` or a port, also occur by chance. */
 const MIN_COPY_LENGTH = 6;
 
 /** The API server checks that these keys hold JSON. */
@@ -20,14 +20,17 @@ const entriesOf = (value: unknown): [string, unknown][] =>
   typeof value === 'object' && value !== null ? Object.entries(value) : [];
 
 /**
- * Replaces the values of every Secret, and their copies in any object's annotations, in place. Runs before validation,
+ * Replaces the values of every Secret, and their copies in annotations, ConfigMaps, commands and environments, in place. Runs before validation,
  * so that no error message can quote a value. Returns the number of Secrets.
  */
 export function replaceSecrets(objects: readonly KubeObject[]): number {
   const secrets = objects.filter((object) => isKind(object, 'Secret'));
   const values = new Set(secrets.flatMap(replaceValues));
-  const copies = [...values].filter(({ length }) => length >= MIN_COPY_LENGTH).sort((a, b) => b.length - a.length);
-  for (const object of objects) if (!isKind(object, 'CustomResourceDefinition')) cleanAnnotations(object, copies);
+  const replace = replacerOf([...values]);
+  for (const object of objects) {
+    if (isKind(object, 'ConfigMap')) replaceIn(object.data, replace);
+    if (!isKind(object, 'CustomResourceDefinition')) replaceCopies(object, replace);
+  }
   return secrets.length;
 }
 
@@ -55,19 +58,42 @@ function replaceValues(secret: KubeObject): string[] {
 /** Tools such as kubectl and kapp keep a copy of the whole object in an annotation. */
 const isObjectCopy = (value: string): boolean => /^\s*\{/.test(value) && /"(apiVersion|env|stringData)"/.test(value);
 
-function cleanAnnotations(value: unknown, copies: readonly string[]): void {
+type Replace = (text: string) => string;
+
+/** Looks values up by their first characters, so that the cost doesn't grow with the number of Secrets. */
+function replacerOf(values: readonly string[]): Replace {
+  const byStart = new Map<string, string[]>();
+  for (const value of values.filter(({ length }) => length >= MIN_COPY_LENGTH).sort((a, b) => b.length - a.length)) {
+    const start = value.slice(0, MIN_COPY_LENGTH);
+    byStart.set(start, [...(byStart.get(start) ?? []), value]);
+  }
+  return (text) => {
+    let [result, from] = ['', 0];
+    for (let at = 0; byStart.size > 0 && at < text.length; at++) {
+      const copy = byStart.get(text.slice(at, at + MIN_COPY_LENGTH))?.find((value) => text.startsWith(value, at));
+      if (copy === undefined) continue;
+      result += text.slice(from, at) + PLACEHOLDER;
+      from = at + copy.length;
+      at = from - 1;
+    }
+    return result + text.slice(from);
+  };
+}
+
+function replaceIn(texts: unknown, replace: Replace): void {
+  for (const [key, text] of entriesOf(texts))
+    if (typeof text === 'string') Reflect.set(texts as object, key, replace(text));
+}
+
+/** Names and labels are left alone, because objects refer to each other by them. */
+function replaceCopies(value: unknown, replace: Replace): void {
   for (const [field, child] of entriesOf(value)) {
-    if (field !== 'annotations') cleanAnnotations(child, copies);
-    else
-      for (const [key, text] of entriesOf(child)) {
-        if (typeof text !== 'string') continue;
-        if (isObjectCopy(text)) Reflect.deleteProperty(child as object, key);
-        else
-          Reflect.set(
-            child as object,
-            key,
-            copies.reduce((rest, copy) => rest.replaceAll(copy, PLACEHOLDER), text),
-          );
-      }
+    if (field === 'annotations')
+      for (const [key, text] of entriesOf(child))
+        if (isObjectCopy(String(text))) Reflect.deleteProperty(child as object, key);
+    if (field === 'annotations' || field === 'command' || field === 'args') replaceIn(child, replace);
+    else if (field === 'value' && typeof child === 'string' && 'name' in (value as object))
+      Reflect.set(value as object, field, replace(child));
+    else replaceCopies(child, replace);
   }
 }

@@ -6,6 +6,7 @@ import type { KubeObject } from '../../apimachinery/meta.ts';
 import { Cluster } from '../cluster.ts';
 import { containersOf, keyOf, nameOf } from './objects.ts';
 import type { ImportPlan } from './plan.ts';
+import { NOT_READY_GATE } from './running.ts';
 
 const SECOND_US = 1_000_000;
 /** The trial ends after this much virtual time, even if pods still change. */
@@ -54,6 +55,8 @@ const activePods = (cluster: Cluster): KubeObject[] =>
 const isReady = (pod: KubeObject): boolean =>
   (pod as Pod).status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') ?? false;
 
+const wasNotReady = ({ spec }: Pod): boolean => spec?.readinessGates?.[0]?.conditionType === NOT_READY_GATE;
+
 function settle(cluster: Cluster, startupSeconds: number): void {
   let [version, quietSeconds] = [0, 0];
   for (let second = 0; second < MAX_SECONDS; second++) {
@@ -69,7 +72,7 @@ function settle(cluster: Cluster, startupSeconds: number): void {
 }
 
 function patienceSeconds(cluster: Cluster, startupSeconds: number): number {
-  const waiting = activePods(cluster).filter((pod) => !isReady(pod));
+  const waiting = activePods(cluster).filter((pod) => !isReady(pod) && !wasNotReady(pod as Pod));
   const starting = waiting.filter(({ spec, status }) => spec.nodeName && status?.phase !== 'Failed');
   const probes = starting
     .flatMap(({ spec }) => containersOf(spec))
@@ -84,7 +87,9 @@ function patienceSeconds(cluster: Cluster, startupSeconds: number): number {
   return waiting.length > 0 ? QUIET_SECONDS.pending : QUIET_SECONDS.ready;
 }
 
-function reasonOf({ status }: Pod): string {
+function reasonOf(pod: Pod): string {
+  if (wasNotReady(pod)) return "It wasn't Ready in the dump.";
+  const { status } = pod;
   const containers = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
   const waiting = containers.find(({ state }) => state?.waiting)?.state?.waiting;
   const condition = status?.conditions?.find((one) => one.status === 'False' && one.message);

@@ -5,7 +5,7 @@ import { kustomize } from '../manifest/kustomize/build.ts';
 /**
  * Source: kubectl cmd/kustomize.
  * Differs: kustomize supports resources, names, namespace, labels, annotations, images, replicas, generators, strategic
- * merge patches and JSON 6902 patches. It doesn't support components, replacements, Helm charts or remote bases.
+ * merge patches, JSON 6902 patches and components. It doesn't support replacements, Helm charts or remote bases.
  */
 export const kustomizeCommand: Command = {
   name: 'kustomize',

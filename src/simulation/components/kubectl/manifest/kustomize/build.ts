@@ -32,7 +32,8 @@ export function kustomize(session: Workspace, folder: string): string {
     .join('---\n');
 }
 
-function resourcesIn(session: Workspace, folder: string): readonly Resource[] {
+/** A component gets the resources that its parent has collected so far as `inherited`, and changes them too. */
+function resourcesIn(session: Workspace, folder: string, inherited: readonly Resource[] = []): readonly Resource[] {
   const { context } = session;
   const whole = context.absolutePath?.(folder) ?? folder;
   if (context.listFiles && context.listFiles(folder) === undefined)
@@ -52,7 +53,12 @@ function resourcesIn(session: Workspace, folder: string): readonly Resource[] {
       );
   }
   const found = [...(plan.resources ?? []), ...(plan.bases ?? [])].flatMap((path) => resource(session, folder, path));
-  return transformed(session, folder, plan, [...found, ...generated(session, folder, plan)]);
+  const own = [...inherited, ...found, ...generated(session, folder, plan)];
+  const all = (plan.components ?? []).reduce<readonly Resource[]>(
+    (sofar, path) => resourcesIn(session, `${folder}/${path}`, sofar),
+    own,
+  );
+  return transformed(session, folder, plan, all);
 }
 
 function resource(session: Workspace, folder: string, path: string): readonly Resource[] {

@@ -55,6 +55,7 @@ export interface Labels {
 export interface Kustomization {
   readonly resources?: readonly string[];
   readonly bases?: readonly string[];
+  readonly components?: readonly string[];
   readonly namePrefix?: string;
   readonly nameSuffix?: string;
   readonly namespace?: string;
