@@ -39,7 +39,7 @@ export class Polls {
     this.nowMs = nowMs;
     this.store = store;
     for (const { id, answers, ...poll } of store.state.polls)
-      this.polls.set(id, { ...poll, answers: new Map(answers), limit: new VoteLimit() });
+      this.polls.set(id, { ...poll, answers: new Map(answers), limit: new VoteLimit(this.nowMs) });
   }
 
   /** Starts a poll. An existing poll with the same ID and number of choices keeps its answers. */
@@ -47,7 +47,7 @@ export class Polls {
     if (this.polls.get(id)?.choices !== choices) {
       this.polls.delete(id);
       if (this.polls.size >= MOST_POLLS) this.polls.delete(this.polls.keys().next().value!);
-      this.polls.set(id, { choices, revealed: false, answers: new Map(), limit: new VoteLimit() });
+      this.polls.set(id, { choices, revealed: false, answers: new Map(), limit: new VoteLimit(this.nowMs) });
     } else if (revealed === undefined) return;
     this.polls.get(id)!.revealed = revealed ?? false;
     this.save(id);
@@ -77,7 +77,7 @@ export class Polls {
       return invalid(`choice: must be a number from 0 to ${poll.choices - 1}`);
     if (!poll.answers.has(voter)) {
       if (poll.answers.size >= MOST_VOTERS) return invalid(`voter: there are ${MOST_VOTERS} already`);
-      const verdict = poll.limit.admit(address, this.nowMs());
+      const verdict = poll.limit.admit(address);
       if (verdict !== 'admitted') return overLimit[verdict];
     }
     poll.answers.set(voter, choice as number);

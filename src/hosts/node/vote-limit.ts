@@ -1,24 +1,31 @@
+import { Budget } from './budget.ts';
+
 // A class behind one NAT address looks like a single client, so the limits leave room for a full lecture hall.
 /** New voters that one client can add at once. */
 const BURST = 100;
-/** After the burst, one more voter is admitted per interval. */
-const INTERVAL_MS = 200;
+/** New voters per second after the burst. */
+const PER_SECOND = 5;
 /** A quarter of what a poll holds. */
 export const MAX_VOTERS_PER_CLIENT = 500;
 
 /** Limits how fast, and how often, each client adds voters to one poll. */
 export class VoteLimit {
-  /** `refilledAtMs` is when the client has its whole burst again. */
-  private readonly clients = new Map<string, { readonly voters: number; readonly refilledAtMs: number }>();
+  private readonly clients = new Map<string, { voters: number; readonly budget: Budget }>();
+  private readonly nowMs: () => number;
 
-  /** Counts a new voter from an IP address if it is within the limits. `nowMs` is any monotonic clock. */
-  admit(address: string, nowMs: number): 'admitted' | 'too-fast' | 'too-many' {
-    const client = clientOf(address);
-    const { voters, refilledAtMs } = this.clients.get(client) ?? { voters: 0, refilledAtMs: nowMs };
-    if (voters >= MAX_VOTERS_PER_CLIENT) return 'too-many';
-    const nextMs = Math.max(refilledAtMs, nowMs) + INTERVAL_MS;
-    if (nextMs - nowMs > BURST * INTERVAL_MS) return 'too-fast';
-    this.clients.set(client, { voters: voters + 1, refilledAtMs: nextMs });
+  /** `nowMs` is any monotonic clock. */
+  constructor(nowMs: () => number) {
+    this.nowMs = nowMs;
+  }
+
+  /** Counts a new voter from an IP address if it is within the limits. */
+  admit(address: string): 'admitted' | 'too-fast' | 'too-many' {
+    const key = clientOf(address);
+    const client = this.clients.get(key) ?? { voters: 0, budget: new Budget(BURST, PER_SECOND, this.nowMs) };
+    if (client.voters >= MAX_VOTERS_PER_CLIENT) return 'too-many';
+    if (!client.budget.take()) return 'too-fast';
+    client.voters++;
+    this.clients.set(key, client);
     return 'admitted';
   }
 }

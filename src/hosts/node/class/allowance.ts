@@ -1,5 +1,5 @@
 import type { Line } from '../line.ts';
-import { Budget } from './budget.ts';
+import { Budget } from '../budget.ts';
 
 /** The largest command, question or request body of a student, in bytes. */
 export const MAX_STUDENT_BYTES = 256 * 1024;

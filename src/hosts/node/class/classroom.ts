@@ -11,7 +11,7 @@ import { equal } from '../auth/equal.ts';
 import type { ServerHost } from '../server-host.ts';
 import { clientOf } from '../vote-limit.ts';
 import { Allowance } from './allowance.ts';
-import { Budget } from './budget.ts';
+import { Budget } from '../budget.ts';
 import { CLASS_MANIFEST, studentManifest } from './manifests.ts';
 import { cleanName, idFor, isSameName } from './names.ts';
 import { type ClassStore, newCode, newKey, type StudentRecord } from './state.ts';

@@ -2,7 +2,7 @@ import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { type WebSocket, WebSocketServer } from 'ws';
 import { parseViewerMessage } from '../../../protocol/index.ts';
-import { Budget } from '../class/budget.ts';
+import { Budget } from '../budget.ts';
 import type { Seat } from '../class/seat.ts';
 import type { Viewer, ViewerWire } from './viewer.ts';
 import type { Viewers } from './viewers.ts';
