@@ -129,7 +129,7 @@ function MoreMenu({ actions }: { readonly actions: PageActions }) {
     { id: 'keys', label: t('keyMap'), shortcut: '?', onSelect: actions.keyMap },
   ];
   // The npm package, which `kubeglass serve` runs from, leaves the single file out.
-  if (!isSingleFile() && !import.meta.env.DEV && !document.querySelector('meta[name="kubeglass-served"]'))
+  if (!isSingleFile() && !import.meta.env.DEV && !store().options.attach)
     items.push({ id: 'download', label: t('downloadApp'), onSelect: downloadSingleFile });
   return (
     <Menu items={items} align="end">
