@@ -1,4 +1,4 @@
-export { indexAfter } from './bisect.ts';
+export { bisect, indexAfter } from './bisect.ts';
 export { cellText, type Copies, copiesOf } from './cells.ts';
 export type { Checked, Refusal } from './schema.ts';
 export {

@@ -1,3 +1,5 @@
+import { bisect } from '../../protocol/index.ts';
+
 /** Event times by category. Uses binary search to count the events in a time range. */
 export class ChangeTimes<Sort extends string> {
   private readonly lists = new Map<Sort, number[]>();
@@ -26,13 +28,4 @@ export class ChangeTimes<Sort extends string> {
   }
 }
 
-function indexAfter(list: readonly number[], us: number): number {
-  let low = 0;
-  let high = list.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if (list[middle]! <= us) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
+const indexAfter = (list: readonly number[], us: number): number => bisect(list.length, (index) => list[index]! <= us);

@@ -1,3 +1,5 @@
+import { bisect } from '../../../protocol/index.ts';
+
 /** The maximum gap between two events, in pixels. Shorter gaps are scaled by `PX_PER_US`. */
 const MOST_PX = 60;
 const PX_PER_US = 0.09;
@@ -35,13 +37,8 @@ export class Axis {
 
   /** Returns the position of a time, in pixels from the first event. */
   at(us: number): number {
-    let low = 0;
-    let high = this.instants.length - 1;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (this.instants[middle]! < us) low = middle + 1;
-      else high = middle;
-    }
+    // A time after the last event gets that event's position.
+    const low = bisect(this.instants.length - 1, (index) => this.instants[index]! < us);
     const [to, toX] = [this.instants[low] ?? 0, this.places[low] ?? 0];
     if (low === 0 || us >= to) return toX;
     const [from, fromX] = [this.instants[low - 1]!, this.places[low - 1]!];

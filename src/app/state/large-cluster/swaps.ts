@@ -1,4 +1,4 @@
-import type { Column } from '../../../protocol/index.ts';
+import { bisect, type Column } from '../../../protocol/index.ts';
 
 const FIRST_ROOM = 1_024;
 
@@ -29,14 +29,7 @@ export class Swaps {
 
   /** The index of the first row after `us`. */
   indexAfter(us: number): number {
-    let low = 0;
-    let high = this.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (this.atUs[middle]! <= us) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return bisect(this.length, (index) => this.atUs[index]! <= us);
   }
 
   /** Drops the oldest rows, which must already be applied. Returns the time of the last one dropped. */
