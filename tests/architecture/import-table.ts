@@ -18,7 +18,15 @@ const ui = ['react', 'react-dom', 'i18next', 'framer-motion', 'radix-ui', 'zusta
 const editor = ['codemirror', '@codemirror', '@lezer', '@replit/codemirror-vim'];
 const charts = ['d3-scale', 'd3-shape', '@tanstack/react-virtual'];
 const terminal = ['@xterm', 'xterm-readline', 'dompurify'];
-const view = ['app/registry/faults', 'app/state/session', 'app/state', 'app/ui', 'app/i18n', 'protocol'];
+const view = [
+  'app/registry/faults',
+  'app/registry/stand-ins',
+  'app/state/session',
+  'app/state',
+  'app/ui',
+  'app/i18n',
+  'protocol',
+];
 
 /** The first room that a file's folder matches is its room: the particular stands before the general. */
 export const importTable: readonly Room[] = [
@@ -109,6 +117,7 @@ export const importTable: readonly Room[] = [
   { room: 'app/state/session', mayImport: ['protocol'], packages: ['idb', 'fflate'] },
   { room: 'app/state', mayImport: ['app/state/session', 'protocol'], packages: ['zustand'] },
   { room: 'app/registry/components', mayImport: view, packages: ui },
+  { room: 'app/registry/stand-ins', mayImport: view, packages: ui },
   { room: 'app/registry/attachments', mayImport: view, packages: [] },
   { room: 'app/registry/faults', mayImport: [...view, 'app/registry/components'], packages: [] },
   { room: 'app/search', mayImport: [], packages: ['minisearch'] },

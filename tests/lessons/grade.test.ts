@@ -156,6 +156,13 @@ describe('means', () => {
     expect([outcome(handIn, twice), outcome({ ...handIn, commands }, twice)]).toEqual([[2], [1, 'power-on']]);
   });
 
+  test('a stand-in voids the tasks after it, even if faults and API requests are allowed', () => {
+    const generous = withRules('allow: [faults, api]');
+    const handIn = new Student(generous, 'Eve').solve().handIn();
+    const standIn = { atUs: handIn.commands[0]!.atUs, command: { type: 'stand-in', images: ['my-app'] } } as const;
+    expect(outcome({ ...handIn, commands: [standIn, ...handIn.commands] }, generous)).toEqual([1, 'stand-in']);
+  });
+
   test("a solution's fault is allowed up to its own task, and anything after the last", () => {
     const task = (solution: string) => ['Task', `check: [{get: cm/x}]\nsolution: ${solution}`] as const;
     const faults = lessonFrom(webLesson(['Read'], task('{fault: power-off, target: node-0}'), task('ls'), ['End']));

@@ -40,6 +40,7 @@ describe('a result', () => {
     ['a rehearsal', storm.fromUs - 1, powerOn, undefined],
     ['play after the end', storm.toUs, crowd, undefined],
     ['a machine that was plugged in again', storm.fromUs, powerOn, 'weather'],
+    ['a stand-in for the shop', storm.fromUs - 1, { type: 'stand-in', images: [SHOP_IMAGE] }, 'shop'],
     ['users of its own', storm.fromUs - 1, crowd, 'users'],
   ])('with %s', (_, atUs, command, foul) =>
     expect(foulOf({ ...session, commands: [...session.commands, { atUs, command }] }, [[SHOP_IMAGE]])).toBe(foul),

@@ -1,5 +1,6 @@
 import type { ObjectRecord, PodFamily } from '../../protocol/index.ts';
 import { usesObject } from '../registry/attachments/index.ts';
+import { runsStandIn } from '../registry/stand-ins/containers.ts';
 import { controllerOf, store, isReady, matches } from '../state/index.ts';
 import { statusTone, type Tone } from '../ui/index.ts';
 
@@ -15,6 +16,8 @@ export interface PodView {
   readonly containers: readonly { readonly name: string }[];
   /** The image of its first container. */
   readonly image: ShortImage;
+  /** Whether any of its containers is a stand-in. */
+  readonly isStandIn: boolean;
   /** When taint eviction will delete it, in virtual µs; undefined when it will not. */
   readonly evictedAtUs: number | undefined;
 }
@@ -41,6 +44,7 @@ function makeView(record: ObjectRecord): PodView {
     tone: statusTone(word, ready),
     ready,
     restarts: pod?.restarts ?? 0,
+    isStandIn: runsStandIn(record),
     evictedAtUs: pod?.evictedAtUs,
     containers: object['spec']?.containers ?? [],
     image: shortImage(object['spec']?.containers?.[0]?.image ?? ''),

@@ -7,7 +7,7 @@ import type { Action } from '../schema.ts';
 import { fillAll } from '../values.ts';
 
 // A means is a way to change the cluster: a fault's type, `traffic`, `api`, `ssh`, `etcdctl`, or `kubectl VERB`.
-// `past` stands for changing the cluster before the lesson's start, which no lesson allows.
+// No lesson allows `stand-in`, or `past`, which stands for changing the cluster before the lesson's start.
 
 /** The first thing that a student did with means that the lesson doesn't allow. */
 export interface Violation {
@@ -25,7 +25,7 @@ const ALIKE: readonly (readonly FaultType[])[] = [
 ];
 /** Each rewind to the first step moves its start back by 1 µs. */
 const START_SLACK_US = 1_000;
-const NOT_FAULTS = /^(traffic|api|ssh|etcdctl|kubectl .*)$/;
+const NOT_FAULTS = /^(traffic|stand-in|api|ssh|etcdctl|kubectl .*)$/;
 
 /** The means of a kubectl command line. A word after a flag may be the flag's value or the verb, so both count. */
 function meansOfKubectl(line: string): string[] {
@@ -46,7 +46,8 @@ function meansOf(command: SimulationCommand): string[] {
     case 'fault':
       return [command.fault];
     case 'traffic':
-      return ['traffic'];
+    case 'stand-in':
+      return [command.type];
     case 'kubectl':
       return meansOfKubectl(command.line);
     case 'apply':

@@ -43,10 +43,11 @@ export function foulOf(session: SessionFile, images: readonly (readonly string[]
     own.some(({ atUs, command }) => actionOf(command) === action && voidsResult(session.topology.storm!, action, atUs));
   if (did('traffic')) return 'users';
   if (did('restore')) return 'weather';
-  return images.every((ofOne) => ofOne.includes(SHOP_IMAGE)) ? undefined : 'shop';
+  return !did('image') && images.every((ofOne) => ofOne.includes(SHOP_IMAGE)) ? undefined : 'shop';
 }
 
 function actionOf(command: SimulationCommand): VoidingAction | undefined {
   if (command.type === 'traffic') return 'traffic';
+  if (command.type === 'stand-in') return 'image';
   return command.type === 'fault' && restoresNodeOrLink(command.fault) ? 'restore' : undefined;
 }

@@ -16,6 +16,8 @@ export interface ContainerInspection {
   readonly image: string;
   readonly state: ContainerState;
   readonly attempt: number;
+  /** Kubeglass doesn't recognize its image, and guesses what it does. */
+  readonly isUnknownImage?: true;
 }
 
 /** How the processes of a node hang together below its first one. */

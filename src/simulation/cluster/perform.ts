@@ -126,7 +126,7 @@ function nameOf(command: Visible): string {
 
 function aboutOf({ engine }: Cluster, command: Visible): string {
   if (command.type === 'traffic') return `services/${serviceOf(command)}`;
-  if (command.type === 'stand-in') return command.images.map((image) => `images/${image}`).join(',');
+  if (command.type === 'stand-in') return standInsModule.get().standInSubject(command);
   if (command.type !== 'fault') return '';
   const message = command.fault === 'drop' ? engine.trace.get(Number(command.target)) : undefined;
   if (message && isMessage(message)) return message.about || message.to;

@@ -28,3 +28,7 @@ export function setStandIns({ assembly, engine }: Cluster, command: StandInComma
 /** The name of the command's mark on the timeline. */
 export const standInMark = ({ off, startupSeconds = DEFAULT_STARTUP_SECONDS }: StandInCommand): string =>
   `stand-in ${off ? 'off' : `${startupSeconds}s`}`;
+
+/** What the mark is about: `images/NAME`, or a count such as `12 images`. */
+export const standInSubject = ({ images }: StandInCommand): string =>
+  images.length === 1 ? `images/${images[0]}` : `${images.length} images`;

@@ -295,6 +295,8 @@ export interface ProgramDescription {
   readonly exec: (command: readonly string[], io: ProgramIo) => ProgramMain;
   /** It speaks to the API server: its name among the runtime's daemons, which also answer for it. */
   readonly daemon?: string;
+  /** Kubeglass doesn't recognize the image, so what this program does is a guess. */
+  readonly isUnknownImage?: boolean;
   /** Set only for a stand-in: how long it takes to pass its probes. */
   readonly standInStartupUs?: number;
   /** Why it cannot be started at all, such as a command that is not in the image. */

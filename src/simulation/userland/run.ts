@@ -64,6 +64,7 @@ function find({ image: name, command, args, hollow }: ProgramSpec): ProgramDescr
     ...(daemon ? { daemon: daemon.name } : {}),
     ...(byImage && image.prepare ? {} : startError(name, words[0])),
     words,
+    isUnknownImage: image.isUnknown,
     ...brings,
   };
 }

@@ -4,6 +4,7 @@ import { givenBefore } from '../../../protocol/index.ts';
 import { formatDuration, translate, useLanguage, type Language } from '../../i18n/index.ts';
 import { watchFrom } from '../../stage/failures/watch-from.ts';
 import { store, useLocked, type StoryRef, canComparePlatforms } from '../../state/index.ts';
+import { lazy } from '../../ui/lazy.tsx';
 import { DocumentView } from '../document/DocumentView.tsx';
 import { compact, paragraphs, type Action, type Block, type GuideDocument } from '../document/model.ts';
 import type { StatusFacts, Wait } from './facts.ts';
@@ -13,6 +14,10 @@ import { retryFrom } from './retry.ts';
 import { timelineOf } from './timeline.ts';
 import { useFacts } from './useFacts.ts';
 import { DEMO_NODE } from './usePullableNode.ts';
+
+const StandInOffer = lazy(() =>
+  import('../../registry/stand-ins/StandInOffer.tsx').then((module) => module.StandInOffer),
+);
 
 export interface StatusProps {
   readonly exploring: boolean;
@@ -44,6 +49,7 @@ export function Status(props: StatusProps) {
     ...promptOf(headline, facts, language),
     ...timelineOf(facts, language),
     ending && { kind: 'actions', actions: endingActions(ending, props, language) },
+    ...(isFailure ? [] : standInBlocks(facts, language)),
     !isFailure && hasMenu && menuOf(props, tourSeen, language),
     !isFailure && wait && { kind: 'note', text: waitText(wait, facts.nowUs, language) },
   );
@@ -57,6 +63,18 @@ export function Status(props: StatusProps) {
       : skipAction(isLocked ? undefined : wait, language),
   };
   return <DocumentView document={document} />;
+}
+
+function standInBlocks({ imageProblems = [], hasStandIns, isPast }: StatusFacts, language: Language): Block[] {
+  const key = (
+    <p className="guide__note">
+      <i className="stand-in-sample" /> {translate('status', language)('standIn.key')}
+    </p>
+  );
+  return compact<Block>(
+    imageProblems.length > 0 && !isPast && { kind: 'figure', content: <StandInOffer problems={imageProblems} /> },
+    hasStandIns === true && { kind: 'figure', content: key },
+  );
 }
 
 const skipAction = (wait: Wait | undefined, language: Language): Action | undefined =>

@@ -1,6 +1,8 @@
 import { podCodes } from '../../../protocol/index.ts';
 import { givenBefore, inspectionOf, isReady, nodeNameOf, type MarkRecord } from '../../../protocol/index.ts';
 import type { BareStep } from '../../registry/components/use-bare-step.ts';
+import { allowsStandIns, imageProblemsOf, type ImageProblem } from '../../registry/stand-ins/problems.ts';
+import { runsStandIn } from '../../registry/stand-ins/containers.ts';
 import { movable, type NodeFailure } from '../../stage/failures/node-failure.ts';
 import type { Outage } from '../../stage/failures/outage.ts';
 import { isPast, isWorthSkipping, parseTime, viewUs, type Store, isChange } from '../../state/index.ts';
@@ -33,6 +35,9 @@ export interface StatusFacts {
   readonly setup?: BareStep | undefined;
   /** The failed requests of the previous attempt. `pending` until the user acts again. */
   readonly retry?: { readonly failed: number; readonly pending: boolean } | undefined;
+  /** The failing images for which a stand-in can be offered. */
+  readonly imageProblems?: readonly ImageProblem[];
+  readonly hasStandIns?: boolean;
   /** A wait that can be skipped. */
   readonly wait?: Wait | undefined;
 }
@@ -69,6 +74,7 @@ export function readFacts(store: Store, { failure, outage, ...watched }: Watched
     nowUs,
     isPast: isPast(state),
     pods: countPods(store),
+    ...standInFacts(store),
     users: usersOf(store),
     outage: outage && { ...outage, startUs },
     // The ending stays until the user changes something else.
@@ -90,6 +96,19 @@ function countPods({ world, largeCluster }: Store): StatusFacts['pods'] {
   return {
     ready: count(ready),
     total: [ready, pending, creating, notReady, failing].reduce((sum, code) => sum + count(code), 0),
+  };
+}
+
+/** Looking at every pod of a busy cluster several times a second would slow the page down. */
+const MAX_EXAMINED_PODS = 200;
+
+function standInFacts(store: Store): Pick<StatusFacts, 'imageProblems' | 'hasStandIns'> {
+  const { world } = store;
+  const running = world.ownPods.keys('').slice(-MAX_EXAMINED_PODS);
+  const keys = [...running, ...world.pendingPods.keys('').slice(-MAX_EXAMINED_PODS)];
+  return {
+    imageProblems: allowsStandIns(store) ? imageProblemsOf(store, keys) : [],
+    hasStandIns: !store.largeCluster.exists && running.some((key) => runsStandIn(world.object(key)!)),
   };
 }
 

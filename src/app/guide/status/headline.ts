@@ -1,6 +1,7 @@
 import { STORM_ACTOR, type MarkRecord, type StormFault } from '../../../protocol/index.ts';
 import { formatDuration, formatVirtual, translate, whyText, type Language } from '../../i18n/index.ts';
 import { describeFault, faultTargetName } from '../../registry/faults/index.ts';
+import { describeStandIn } from '../../registry/stand-ins/describe.ts';
 import { splitObjectKey } from '../../state/index.ts';
 import { compact } from '../document/model.ts';
 import type { StatusFacts } from './facts.ts';
@@ -32,6 +33,10 @@ export function headlineOf(facts: StatusFacts, language: Language): Headline {
     const text = returned.pods > 0 ? t('returned.kept', { count: returned.pods }) : t('returned.empty');
     return { topic: 'news', eyebrow, title: t('returned.title', returned), text };
   }
+  // The kubelet's reasons would blame the app for what may be a limit of the simulation.
+  const hasUnknownImage = facts.imageProblems?.some(({ cause }) => cause === 'unknown');
+  if (hasUnknownImage && (!news || news.method.startsWith('kubelet.')))
+    return { topic: 'news', eyebrow, title: t('standIn.cannotRun') };
   const latest = news && cluster !== 'demo' ? newsOf(news, facts, language) : undefined;
   if (latest?.title) return { topic: 'news', eyebrow, ...latest };
   if (setup) {
@@ -125,5 +130,5 @@ function newsOf(mark: MarkRecord, facts: StatusFacts, language: Language): Pick<
     return { title: t(isStorm ? 'storm.users' : 'traffic', { name: splitObjectKey(about).name, rate }) };
   if (method === 'kubectl apply -f -') return { title: t('applied') };
   if (method === 'kubectl delete -f -') return { title: t('deleted') };
-  return { title: t('ran', { line: `${method} ${about}`.trim() }) };
+  return { title: describeStandIn(method, about, language) ?? t('ran', { line: `${method} ${about}`.trim() }) };
 }

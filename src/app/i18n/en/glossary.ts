@@ -128,6 +128,10 @@ export const glossary = {
       word: 'container',
       text: 'An isolated process that is packaged with its dependencies, the same as in Docker.',
     },
+    'stand-in': {
+      word: 'stand-in',
+      text: "A simulated program that runs instead of an image that Kubeglass can't run. It passes its probes and answers every request. Stand-ins exist only in Kubeglass, not in Kubernetes.",
+    },
     image: {
       word: 'image',
       text: 'The read-only package that a container starts from. Each version of an app is a separate image.',

@@ -16,6 +16,7 @@ export { requestSteps } from './request-steps.ts';
 export { requests } from './requests.ts';
 export { search } from './search.ts';
 export { share } from './share.ts';
+export { standIns } from './stand-ins.ts';
 export { storm } from './storm.ts';
 export { subjects } from './subjects.ts';
 export { terminalTabs } from './terminal-tabs.ts';

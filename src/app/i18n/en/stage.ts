@@ -142,6 +142,7 @@ export const stage = {
   pods: '{{count}} pods',
   pod: {
     new: 'new',
+    standIn: 'stand-in',
     notReady: 'Not ready',
     restarts: '{{count}} restarts',
     evictedIn: 'evicted in {{time}}',

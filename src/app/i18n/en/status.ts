@@ -38,6 +38,13 @@ export const status = {
   },
   ran: 'You ran `{{line}}`',
   traffic: '{{name}} now gets {{rate}} requests per second.',
+  standIn: {
+    on: 'Using a stand-in for {{what}}, with a start-up time of {{seconds}} s.',
+    off: 'Stopped using a stand-in for {{what}}.',
+    images: '{{number}} images',
+    cannotRun: "Kubeglass can't run this image.",
+    key: 'Pods with this corner mark run a stand-in, not the real program. Select one for details.',
+  },
   applied: 'You applied a manifest.',
   deleted: 'You deleted the objects in a manifest.',
   commandFailed: { title: 'The command failed.', text: 'The terminal shows the error.' },

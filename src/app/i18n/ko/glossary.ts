@@ -130,6 +130,10 @@ export const glossary: Translation<typeof english> = {
       word: '컨테이너',
       text: '의존성과 함께 패키징되어 격리된 채 실행되는 프로세스입니다. Docker의 컨테이너와 같습니다.',
     },
+    'stand-in': {
+      word: '대체 프로그램',
+      text: 'Kubeglass가 실행할 수 없는 이미지 대신 실행하는 가상 프로그램입니다. 프로브를 통과하고 모든 요청에 응답합니다. Kubeglass에만 있고 쿠버네티스에는 없습니다.',
+    },
     image: {
       word: '이미지',
       text: '컨테이너를 시작하는 데 쓰는 읽기 전용 패키지입니다. 앱의 버전마다 이미지가 다릅니다.',

@@ -151,6 +151,7 @@ export const stage: Translation<typeof english> = {
   pods: '파드 {{count}}개',
   pod: {
     new: '신규',
+    standIn: '대체 프로그램',
     notReady: '준비 안 됨',
     restarts: '재시작 {{count}}회',
     evictedIn: '{{time}} 후 축출',

@@ -40,6 +40,13 @@ export const status: Translation<typeof english> = {
   },
   ran: '실행한 명령: `{{line}}`',
   traffic: '{{name}}에 초당 {{rate}}건의 요청이 들어옵니다.',
+  standIn: {
+    on: '{{what}}에 시작 시간이 {{seconds}}초인 대체 프로그램을 사용합니다.',
+    off: '{{what}}의 대체 프로그램을 껐습니다.',
+    images: '이미지 {{number}}개',
+    cannotRun: 'Kubeglass가 실행할 수 없는 이미지입니다.',
+    key: '모서리에 이 표시가 있는 파드는 실제 프로그램 대신 대체 프로그램(stand-in)을 실행합니다. 파드를 선택하면 자세히 볼 수 있습니다.',
+  },
   applied: '매니페스트를 적용했습니다.',
   deleted: '매니페스트의 오브젝트를 삭제했습니다.',
   commandFailed: { title: '명령이 실패했습니다.', text: '터미널에서 오류를 확인하세요.' },

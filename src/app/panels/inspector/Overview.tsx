@@ -17,6 +17,7 @@ const GatewayRoutes = lazy(() => import('./gateway/GatewayRoutes.tsx').then((mod
 const HttpRouteRules = lazy(() => import('./gateway/HttpRouteRules.tsx').then((module) => module.HttpRouteRules));
 /** Loaded lazily, because most pods send no requests. */
 const PodRequests = lazy(() => import('./requests/PodRequests.tsx').then((module) => module.PodRequests));
+const PodStandIns = lazy(() => import('../../registry/stand-ins/PodStandIns.tsx').then((module) => module.PodStandIns));
 const OpenService = lazy(() => import('../terminal/OpenService.tsx').then((module) => module.OpenService));
 
 /** The view that shows where traffic is routed, by resource. */
@@ -34,6 +35,7 @@ export function Overview({ target }: { readonly target: Target }) {
   return (
     <>
       {target.key.startsWith('services/') && <OpenService objectKey={target.key} />}
+      {target.key.startsWith('pods/') && <PodStandIns podKey={target.key} />}
       <Explain target={target} />
       <Reach target={target} />
       {Leads && <Leads objectKey={target.key} />}

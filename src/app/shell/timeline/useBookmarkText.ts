@@ -2,6 +2,7 @@ import { useCallback } from 'react';
 import type { Bookmark } from '../../../protocol/index.ts';
 import { useLanguage, whyText } from '../../i18n/index.ts';
 import { describeFault } from '../../registry/faults/index.ts';
+import { describeStandIn } from '../../registry/stand-ins/describe.ts';
 
 /** The text of a bookmark: the fault, the command, or the reason that a component gave. */
 export function useBookmarkText(): (bookmark: Bookmark) => string {
@@ -10,7 +11,8 @@ export function useBookmarkText(): (bookmark: Bookmark) => string {
     ({ key, about, params }) => {
       const what = String(params['what'] ?? '');
       if (key === 'fault') return describeFault(what, about);
-      return key === 'command' ? `${what} ${about}`.trim() : whyText(language, key, params, { about, actor: '' });
+      if (key === 'command') return describeStandIn(what, about, language) ?? `${what} ${about}`.trim();
+      return whyText(language, key, params, { about, actor: '' });
     },
     [language],
   );

@@ -61,6 +61,7 @@ export const PodButton = memo(function PodButton(props: PodButtonProps) {
   );
   if (!record) return null;
   const view = podView(record);
+  const standIn = view.isStandIn ? `, ${t('pod.standIn')}` : '';
   const isSigned = topology.getState()?.networkPlugin === 'policy';
   const place: CSSProperties = { width, height, marginLeft: x, marginTop: y };
   const className = classNames(
@@ -68,6 +69,7 @@ export const PodButton = memo(function PodButton(props: PodButtonProps) {
     (still || size === 'dot') && 'pod--still',
     lost && `pod--${lost}`,
     lost === 'unreachable' && view.phase === 'Running' && 'pod--running',
+    view.isStandIn && 'pod--stand-in',
     gone && 'pod--gone',
     marked,
     linked && 'is-linked',
@@ -87,8 +89,8 @@ export const PodButton = memo(function PodButton(props: PodButtonProps) {
         style={color}
         tabIndex={first ? 0 : -1}
         aria-label={view.name}
-        aria-description={descriptionOf(view.phase, view.status, view.ready)}
-        title={`${view.name} · ${view.status}${mark ? ` · ${mark.text}` : ''}`}
+        aria-description={descriptionOf(view.phase, view.status, view.ready) + standIn}
+        title={`${view.name} · ${view.status}${standIn}${mark ? ` · ${mark.text}` : ''}`}
         onPointerDown={(event) => onGrab(event, podKey)}
         {...targetAttribute({ kind: 'object', key: podKey })}
       >

@@ -7,7 +7,7 @@ import { controllerOf, parseTime, viewUs } from '../../state/index.ts';
 import { Sign } from '../../ui/index.ts';
 import { PodMarkBadge } from '../attachments/PodMarkBadge.tsx';
 import { classNames } from '../class-names.ts';
-import { nameParts, podView, shortStatus } from '../pod-view.ts';
+import { nameParts, podView, shortStatus, type PodView } from '../pod-view.ts';
 import type { PodSize } from './slots.ts';
 
 /** Passed down as a prop, because a hook in each of hundreds of pods is measurably slower. */
@@ -45,10 +45,10 @@ export function PodFace({ podKey, record, size, height, lost, mark: given, t }: 
   const { workload, suffix } = nameParts(record);
   if (size === 'suffix') return <b className="pod__suffix" data-text={view.name.slice(-5)} />;
   const mark = given ?? namespaceMark(record);
-  const status = view.status === 'Running' && !view.ready ? t('pod.notReady') : shortStatus(view.status);
   const extra = (lost || view.restarts > 0) && <Counters podKey={podKey} restarts={view.restarts} lost={lost} t={t} />;
   const wraps = workload.length > ONE_LINE_NAME && height >= FOUR_LINES;
   const hasImageLine = size === 'large' && height >= (wraps ? FIVE_LINES : FOUR_LINES);
+  const status = statusText(view, hasImageLine || lost, t);
   const badge = mark && <PodMarkBadge mark={mark} small={!hasImageLine || lost || view.restarts > 0} />;
   // Without a line of its own, a mark with a word takes the place of the suffix.
   const id = (hasImageLine ||
@@ -94,8 +94,8 @@ export function PodFace({ podKey, record, size, height, lost, mark: given, t }: 
           {badge}
           {!mark && !lost && view.restarts === 0 && (
             <span className="pod__image">
-              <span className="pod__word" data-text={view.image.name} />
-              <span data-text={view.image.tag} />
+              <span className="pod__word" data-text={view.isStandIn ? t('pod.standIn') : view.image.name} />
+              {!view.isStandIn && <span data-text={view.image.tag} />}
             </span>
           )}
           {extra}
@@ -104,6 +104,13 @@ export function PodFace({ podKey, record, size, height, lost, mark: given, t }: 
       <span className="pod__word pod__status" data-text={status} />
     </>
   );
+}
+
+/** The fill shows that a pod is Ready, so a stand-in can say what it is here unless `keepsStatus` is set. */
+function statusText({ status, ready, isStandIn }: PodView, keepsStatus: boolean, t: Translate): string {
+  if (status !== 'Running') return shortStatus(status);
+  if (!ready) return t('pod.notReady');
+  return isStandIn && !keepsStatus ? t('pod.standIn') : status;
 }
 
 function Counters({

@@ -1,3 +1,5 @@
+import type { ContainerStatus } from 'kubernetes-types/core/v1.d.ts';
+import { STAND_IN_DIGEST } from '../../../protocol/stand-in.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import { timeToUs } from '../../apimachinery/time.ts';
 import type { MarkSpan } from '../../engine/index.ts';
@@ -39,6 +41,13 @@ const MISSED_US = 14_000_000;
 const SHOWN = 12;
 const LEASES = 'leases/kube-node-lease/';
 
+function hasStartedStandIn({ metadata, status }: KubeObject): boolean {
+  const containers: readonly ContainerStatus[] | undefined = status?.containerStatuses;
+  if (!Array.isArray(containers) || metadata.deletionTimestamp) return false;
+  const all: readonly ContainerStatus[] = [...containers, ...(status.initContainerStatuses ?? [])];
+  return all.every(({ state }) => !state?.waiting) && all.some(({ imageID }) => imageID?.endsWith(STAND_IN_DIGEST));
+}
+
 /**
  * The moments that are waited for, from what components say and write. Costs follow what happens: nothing here looks at what did not change.
  */
@@ -73,6 +82,9 @@ export class Waits {
     if (about.startsWith(LEASES)) return this.onLease(about.slice(LEASES.length), object, nowUs);
     if (!object) return this.forget(about);
     if (about.startsWith('deployments/')) this.onDeployment(about, object);
+    // Turning a stand-in on ends a back-off early.
+    else if (this.known.size > 0 && hasStartedStandIn(object))
+      for (const key of ['back-off', 'image-pull-back-off', 'grace']) this.known.delete(`${key} ${about}`);
   }
 
   /** What is still to come, soonest first, a dozen at most. */

@@ -140,7 +140,7 @@ class Containerd {
     const containers: ContainerInspection[] = [];
     let running = 0;
     let skip = store.containers.size - MAX_LISTED;
-    for (const { status, sandbox } of store.containers.values()) {
+    for (const { status, sandbox, program } of store.containers.values()) {
       if (status.state === 'CONTAINER_RUNNING') running++;
       if (skip-- > 0) continue;
       const { id, name, image, state, attempt } = status;
@@ -153,6 +153,7 @@ class Containerd {
         image,
         state,
         attempt,
+        ...(program.isUnknownImage && { isUnknownImage: true }),
       });
     }
     const images = [...store.images.entries()].slice(-MAX_LISTED).map(([name, { sizeBytes }]) => ({ name, sizeBytes }));

@@ -43,6 +43,8 @@ export interface Image {
   readonly programs?: Readonly<Record<string, ImageProgram>>;
   /** Runs whatever name is asked for: nobody knows what the image holds. */
   readonly otherwise?: ImageProgram;
+  /** Kubeglass doesn't recognize it, so what its programs do is a guess. */
+  readonly isUnknown?: boolean;
   /** It holds its own programs and nothing else: no shell, no `ls`. */
   readonly isBare?: boolean;
   /** Of its server. Absent: of a small tool. */

@@ -15,6 +15,7 @@ const WORK_US = 2_000_000;
 export function unknown(tag: string, repository: string): Image {
   const title = `${repository.slice(repository.lastIndexOf('/') + 1)} ${tag}`;
   return {
+    isUnknown: true,
     entrypoint: ['/entrypoint'],
     programs: { grpc_health_probe: grpcHealthProbe, cp: (call) => copy(call, title) },
     otherwise: (call) => (isTask(call) ? work(call) : server(call, title)),

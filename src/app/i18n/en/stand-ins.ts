@@ -1,0 +1,19 @@
+/** Stand-ins for images, in the inspector and the status. */
+export const standIns = {
+  title: 'Stand-in',
+  runs: 'This pod runs a stand-in.',
+  meaning:
+    "A stand-in replaces the real program. It passes its probes and answers every request with 200, so you can test your manifests, but not your app's code.",
+  pull: "This image can't be pulled. Check its name and tag. Kubeglass's simulated registry doesn't have your private or local images.",
+  unknown: "Kubeglass doesn't know this image. It fails here, but may work in a real cluster.",
+  use: 'This image exists: use a stand-in',
+  useAll: 'Use stand-ins for all {{number}} images',
+  more: 'These images fail too: {{images}}',
+  settings: 'Stand-in for {{image}}',
+  startup: 'Start-up time (seconds)',
+  startupHint: 'How long a new container takes to accept requests. Running containers keep running.',
+  invalid: 'Enter a whole number from 0 to {{max}}.',
+  set: 'Set',
+  turnOff: 'Turn off this stand-in',
+  legend: 'A pod with a corner mark runs a stand-in instead of its real image.',
+};

@@ -1,0 +1,117 @@
+import { act, render, screen, waitFor } from '@testing-library/react';
+import { userEvent } from '@testing-library/user-event';
+import { expect, test, vi } from 'vitest';
+import { openCluster } from '../../tests/harness/cluster-tab.ts';
+import { openStore } from '../../tests/harness/component.ts';
+import { givenBefore, shop } from '../protocol/index.ts';
+import { describeStandIn } from './registry/stand-ins/describe.ts';
+import { PodStandIns } from './registry/stand-ins/PodStandIns.tsx';
+import { imageProblemsOf } from './registry/stand-ins/problems.ts';
+import { PodField } from './stage/nodes/PodField.tsx';
+import { StageText } from './views/text/StageText.tsx';
+import { Status } from './guide/status/Status.tsx';
+
+vi.setConfig({ testTimeout: 60_000 });
+
+const KEY = 'pods/default/app';
+const OFFER = { name: 'This image exists: use a stand-in' };
+const UNKNOWN = 'ghcr.io/acme/worker:1';
+const failingProbe = { exec: { command: ['cat', '/tmp/alive'] } };
+const ignore = (): void => {};
+
+/** Runs the pod `app` on node-1 for a while. */
+async function open(container: object, seconds = 60) {
+  const tab = await openStore({ first: { ...shop, commands: [] }, givenBefore });
+  tab.store.settings.getState().change({ motion: 'reduced' });
+  const cluster = openCluster(tab);
+  const spec = { nodeName: 'node-1', containers: [{ name: 'app', ...container }] };
+  await cluster.apply(JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'app' }, spec }));
+  await cluster.wait(seconds);
+  const lastCommand = () => tab.store.session.file.commands.at(-1)!.command;
+  return { ...tab, ...cluster, lastCommand, problems: () => imageProblemsOf(tab.store, [KEY]) };
+}
+
+test("the status says that it can't run an unknown image, and its offer makes the pod a marked stand-in", async () => {
+  const { store, wait } = await open({ image: UNKNOWN, livenessProbe: failingProbe }, 400);
+  render(
+    <>
+      <Status
+        exploring={false}
+        presenting={false}
+        onLesson={ignore}
+        onLearn={ignore}
+        onShare={ignore}
+        onComparePlatforms={ignore}
+      />
+      <PodField node="node-1" width={300} height={100} lost={false} onGrab={ignore} />
+    </>,
+  );
+  expect(screen.getByRole('heading', { name: "Kubeglass can't run this image." })).toBeVisible();
+  await userEvent.click(await screen.findByRole('button', OFFER, { timeout: 10_000 }));
+  await wait(10);
+  const pod = screen.getByRole('button', { name: 'app' });
+  expect(pod).toHaveAttribute('aria-description', 'Running, stand-in');
+  expect(pod).toHaveClass('pod--stand-in');
+  await screen.findByText(/Pods with this corner mark run a stand-in/, {}, { timeout: 10_000 });
+  await waitFor(() => expect(screen.queryByRole('button', OFFER)).toBeNull());
+  expect(store.playback.getState().upcoming).toEqual([]);
+  const { method, about } = store.marks.lastAct(Infinity)!;
+  expect(describeStandIn(method, about, 'en')).toBe(`Using a stand-in for ${UNKNOWN}, with a start-up time of 5 s.`);
+  render(<StageText onClose={ignore} />);
+  expect(await screen.findByRole('list', { name: 'Pods on node-1' })).toHaveTextContent(/app Running · stand-in/);
+});
+
+test('the inspector offers a stand-in for a failed pull, sets its start-up time and turns it off', async () => {
+  const { wait, lastCommand } = await open({ image: 'my-app' });
+  render(<PodStandIns podKey={KEY} />);
+  await userEvent.click(await screen.findByRole('button', OFFER));
+  await wait(10);
+  const field = screen.getByRole('textbox', { name: 'Start-up time (seconds)' });
+  expect(field).toHaveValue('5');
+  await userEvent.type(field, '000{Enter}');
+  expect(screen.getByRole('alert')).toHaveTextContent('Enter a whole number from 0 to 3600.');
+  await userEvent.type(field, '{Backspace}{Backspace}{Enter}');
+  await wait(1);
+  expect(lastCommand()).toEqual({ type: 'stand-in', images: ['my-app'], startupSeconds: 50 });
+  expect(field).toHaveValue('50');
+  await userEvent.click(screen.getByRole('button', { name: 'Turn off this stand-in' }));
+  await wait(40);
+  expect(screen.getByRole('button', OFFER)).toBeVisible();
+  expect(screen.queryByText('This pod runs a stand-in.')).toBeNull();
+});
+
+test('there is no offer during a lesson or for a student in a class', async () => {
+  const { store } = await open({ image: 'ngnix' });
+  render(<PodStandIns podKey={KEY} />);
+  await screen.findByRole('button', OFFER);
+  act(() => store.lesson.setState({ id: 'broken-image' }));
+  expect(screen.queryByRole('button', OFFER)).toBeNull();
+  act(() => store.lesson.setState({ id: '' }));
+  expect(screen.getByRole('button', OFFER)).toBeVisible();
+  act(() => store.playback.setState({ isLocked: true }));
+  expect(screen.queryByRole('button', OFFER)).toBeNull();
+});
+
+test.each([
+  ['an unknown image that never becomes ready', { image: UNKNOWN, readinessProbe: failingProbe }, true],
+  ['an unknown image that a probe just restarted', { image: UNKNOWN, livenessProbe: failingProbe }, true],
+  ['an unknown image that crashes', { image: UNKNOWN, command: ['sh', '-c', 'exit 1'] }, true],
+  ['an unknown image that works', { image: UNKNOWN }, false],
+  [
+    'an unknown image with a slow probe',
+    { image: UNKNOWN, readinessProbe: { ...failingProbe, initialDelaySeconds: 90 } },
+    false,
+  ],
+  ['a known image that crashes', { image: 'busybox', command: ['sh', '-c', 'exit 1'] }, false],
+])('%s', async (_, container, isOffered) => {
+  const { problems } = await open(container);
+  expect(problems()).toEqual(isOffered ? [{ image: UNKNOWN, cause: 'unknown' }] : []);
+});
+
+test("a container that the user made hang isn't blamed on its image", async () => {
+  const { store, wait, problems } = await open({ image: UNKNOWN, readinessProbe: { httpGet: { port: 80 } } });
+  void store.session.command({ type: 'fault', fault: 'hang-container', target: 'default/app' });
+  await wait(60);
+  expect(store.world.readyPods.keys('')).toEqual([]);
+  expect(problems()).toEqual([]);
+});
