@@ -17,7 +17,7 @@ type Probes = Partial<
   Record<'startupProbe' | 'readinessProbe', { readonly initialDelaySeconds?: number; readonly periodSeconds?: number }>
 >;
 
-export interface ContainerSpec extends Probes {
+interface ContainerSpec extends Probes {
   readonly name: string;
   readonly image: string;
 }
