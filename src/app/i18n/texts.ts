@@ -4,6 +4,7 @@ import type * as homework from './en/homework.ts';
 import type * as handout from './en/handout.ts';
 import type * as initial from './en/index.ts';
 import type * as classroom from './en/classroom.ts';
+import type * as drill from './en/drill.ts';
 import type * as lazy from './en/lazy.ts';
 import type * as editor from './en/lesson-editor.ts';
 import type * as terminalDialogs from './en/terminal-dialogs.ts';
@@ -13,6 +14,7 @@ import type { Translation } from './translation.ts';
 export type Language = 'en' | 'ko';
 type Resources = typeof initial &
   typeof classroom &
+  typeof drill &
   typeof lazy &
   typeof editor &
   typeof homework &
@@ -36,6 +38,7 @@ interface Texts<N extends Namespace> {
 interface Bundles {
   initial(): Promise<Translation<typeof initial>>;
   classroom(): Promise<Translation<typeof classroom>>;
+  drill(): Promise<Translation<typeof drill>>;
   lazy(): Promise<Translation<typeof lazy>>;
   homework(): Promise<Translation<typeof homework>>;
   editor(): Promise<Translation<typeof editor>>;
@@ -48,6 +51,7 @@ const bundles: Record<Language, Bundles> = {
   en: {
     initial: () => import('./en/index.ts'),
     classroom: () => import('./en/classroom.ts'),
+    drill: () => import('./en/drill.ts'),
     lazy: () => import('./en/lazy.ts'),
     homework: () => import('./en/homework.ts'),
     editor: () => import('./en/lesson-editor.ts'),
@@ -57,6 +61,7 @@ const bundles: Record<Language, Bundles> = {
   ko: {
     initial: () => import('./ko/index.ts'),
     classroom: () => import('./ko/classroom.ts'),
+    drill: () => import('./ko/drill.ts'),
     lazy: () => import('./ko/lazy.ts'),
     homework: () => import('./ko/homework.ts'),
     editor: () => import('./ko/lesson-editor.ts'),

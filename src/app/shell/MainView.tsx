@@ -16,6 +16,7 @@ const PlatformComparison = lazy(() =>
   import('../views/compare/platforms/PlatformComparison.tsx').then((module) => module.PlatformComparison),
 );
 const StageText = lazy(() => import('../views/text/StageText.tsx').then((module) => module.StageText));
+const FailureBar = lazy(() => import('./drill/FailureBar.tsx').then((module) => module.FailureBar));
 const SlideCover = lazy(() => import('../guide/slides/Slide.tsx').then((module) => module.SlideCover));
 
 const showStage = (): void => setPage({ mode: 'stage' });
@@ -27,10 +28,12 @@ export function MainView({ isNarrow }: { readonly isNarrow: boolean }) {
   const hasStory = useStore(store().storyPlayer.state, ({ story }) => story !== null);
   const hasScene = useStore(store().storyPlayer.state, ({ scene }) => scene !== null);
   const slide = useSlide();
+  const showsFailure = useStore(pageState, (state) => state.showsFailure);
   // Stories and slides move through the past by themselves.
   const isRewound = useStore(store().playback, isPast) && !hasStory && !hasScene && !slide;
   return (
     <main className="shell__stage" {...files.handlers}>
+      {showsFailure && <FailureBar />}
       <div className={`shell__view ${isRewound ? 'shell__view--past' : ''}`}>
         <View needsStage={hasStory} isNarrow={isNarrow} />
         {slide && <SlideCover />}

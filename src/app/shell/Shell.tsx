@@ -54,6 +54,9 @@ const HomeworkDialog = lazy(() =>
     ([module]) => module.HomeworkDialog,
   ),
 );
+const DrillDialog = lazy(() =>
+  Promise.all([import('./drill/DrillDialog.tsx'), loadBundle('drill')]).then(([module]) => module.DrillDialog),
+);
 const Classroom = lazy(() => import('../classroom/Classroom.tsx').then((module) => module.Classroom));
 const ClassCode = lazy(() => import('./share/ClassCode.tsx').then((module) => module.ClassCode));
 
@@ -146,6 +149,7 @@ function OpenDialog({ dialog, actions, isNarrow }: OpenDialogProps) {
     case 'homework':
       return <HomeworkDialog />;
     case 'drill':
+      return <DrillDialog />;
     case 'class':
     case null:
       return null;

@@ -33,6 +33,8 @@ export interface PageState {
   readonly hasClass: boolean;
   /** Whether the guide shows the slide that someone else is presenting through the server. */
   readonly followsSlide: boolean;
+  /** Whether the stage shows a failure from the drill's report, in place of the user's cluster. */
+  readonly showsFailure: boolean;
   /** All panes, open or not, starting with the one that was asked for last. */
   readonly paneOrder: readonly Pane[];
   /** The pane that is expanded to the full height. */
@@ -47,6 +49,7 @@ export const pageState = createStore<PageState>()(() => ({
   lesson: null,
   hasClass: false,
   followsSlide: false,
+  showsFailure: false,
   paneOrder: ['drawer', 'rail', 'inspector', 'guide'],
   maximized: null,
 }));

@@ -3,7 +3,7 @@ import { FIRST_LESSON, TOUR } from '../../../lessons/index.ts';
 import { givenBefore } from '../../../protocol/index.ts';
 import { formatDuration, translate, useLanguage, type Language } from '../../i18n/index.ts';
 import { watchFrom } from '../../stage/failures/watch-from.ts';
-import { store, useLocked, type StoryRef, canComparePlatforms } from '../../state/index.ts';
+import { setPage, store, useLocked, type StoryRef, canComparePlatforms } from '../../state/index.ts';
 import { lazy } from '../../ui/lazy.tsx';
 import { DocumentView } from '../document/DocumentView.tsx';
 import { compact, paragraphs, type Action, type Block, type GuideDocument } from '../document/model.ts';
@@ -47,6 +47,7 @@ export function Status(props: StatusProps) {
   const blocks = compact<Block>(
     ...paragraphs(text),
     ...promptOf(headline, facts, language),
+    ...(hasMenu && !isFailure ? drillOffer(language) : []),
     ...timelineOf(facts, language),
     ending && { kind: 'actions', actions: endingActions(ending, props, language) },
     ...(isFailure ? [] : standInBlocks(facts, language)),
@@ -100,6 +101,14 @@ function promptOf({ topic }: Headline, { setup }: StatusFacts, language: Languag
   if (!setup || (topic !== 'setup' && topic !== 'news')) return [];
   const text = t(`setup.${setup.step === 'init' ? 'initHa' : 'joinControlPlane'}`);
   return [command(setup.line), ...(setup.several ? [{ kind: 'note', text } as const, command(setup.several)] : [])];
+}
+
+/** After an import, the failure drill is the next thing to do. */
+function drillOffer(language: Language): Block[] {
+  const t = translate('status', language);
+  if (!store().session.file.commands.some(({ command }) => command.type === 'import')) return [];
+  const run = { label: t('drill.run'), primary: true, run: () => setPage({ dialog: 'drill' }) };
+  return [...paragraphs(t('drill.text')), { kind: 'actions', actions: [run] }];
 }
 
 function endingActions(recovery: Recovery, props: StatusProps, language: Language): Action[] {

@@ -21,6 +21,7 @@ export const palette = {
     hideInspector: 'Hide the legend',
     build: 'Open the Build tab',
     break: 'Open the Break tab',
+    drill: 'Run failure drill',
     explore: 'Explore the objects',
     stage: 'Back to the stage',
     present: 'Present',

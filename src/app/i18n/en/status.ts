@@ -17,6 +17,10 @@ export const status = {
     lessons: 'All lessons',
     yaml: 'Try your own YAML',
   },
+  drill: {
+    text: 'What survives when a node or a zone fails? The drill tries each failure on a copy of this cluster.',
+    run: 'Run failure drill',
+  },
   empty: {
     title: 'This cluster has no workloads running.',
     text: 'Open **Manifest** and select **Apply** to create a Deployment.',

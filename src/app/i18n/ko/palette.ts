@@ -23,6 +23,7 @@ export const palette: Translation<typeof english> = {
     hideInspector: '범례 숨기기',
     build: '만들기 탭 열기',
     break: '장애 탭 열기',
+    drill: '장애 훈련 실행',
     explore: '오브젝트 탐색',
     stage: '스테이지로 돌아가기',
     present: '발표',

@@ -19,6 +19,10 @@ export const status: Translation<typeof english> = {
     lessons: '모든 레슨',
     yaml: '내 YAML 실행해 보기',
   },
+  drill: {
+    text: '노드나 영역에 장애가 나면 어떤 서비스가 계속 동작할까요? 장애 훈련은 클러스터 복사본에서 각 장애를 시험합니다.',
+    run: '장애 훈련 실행',
+  },
   empty: {
     title: '실행 중인 워크로드가 없습니다.',
     text: '**매니페스트**를 열고 **적용**을 눌러 디플로이먼트를 만드세요.',

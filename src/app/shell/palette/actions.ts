@@ -53,6 +53,7 @@ function pageChoices(t: Translate, actions: PageActions): Choice[] {
     ),
     action('rail-build', t('actions.build'), () => actions.rail('build'), ['rail', 'build', 'add']),
     action('rail-break', t('actions.break'), () => actions.rail('break'), ['rail', 'break', 'fault', 'chaos']),
+    action('drill', t('actions.drill'), () => setPage({ dialog: 'drill' }), ['drill', 'outage', 'resilience']),
     action('explore', t('actions.explore'), () => actions.explore(true), ['graph', 'objects', 'explore']),
     action('stage', t('actions.stage'), () => actions.explore(false), ['stage']),
     {

@@ -11,7 +11,7 @@ import {
   type FaultAction,
   type FaultTool,
 } from '../../registry/faults/index.ts';
-import { store, useLocked } from '../../state/index.ts';
+import { setPage, store, useLocked } from '../../state/index.ts';
 import { Button, Icon } from '../../ui/index.ts';
 import { lazy } from '../../ui/lazy.tsx';
 import { DragPreview } from './DragPreview.tsx';
@@ -66,6 +66,7 @@ function Faults({ sheet }: RailPanelProps) {
     );
   return (
     <>
+      <DrillButton />
       <p className="rail__hint">{sheet ? t('breakHintSheet') : t('breakHint')}</p>
       <ul className="rail__items" ref={list}>
         {faultTools().map((breakage) => (
@@ -90,6 +91,19 @@ function Faults({ sheet }: RailPanelProps) {
       </ul>
       {draggedItem && <DragPreview {...draggedItem} />}
     </>
+  );
+}
+
+function DrillButton() {
+  const { t } = useTexts('rail');
+  return (
+    <p className="rail__hint">
+      <Button aria-description={t('drill.effect')} onClick={() => setPage({ dialog: 'drill' })}>
+        <Icon name="list" />
+        {t('drill.run')}
+      </Button>{' '}
+      <span data-text={t('drill.effect')} />
+    </p>
   );
 }
 

@@ -1,0 +1,123 @@
+import { useState } from 'react';
+import { useStore } from 'zustand';
+import { findEntry } from '../../course/catalog.ts';
+import { useLanguage, useTexts } from '../../i18n/index.ts';
+import { setPage } from '../../state/index.ts';
+import { Button, copyText, Icon } from '../../ui/index.ts';
+import { isComplete, type Fix, type Report } from './drill.ts';
+import { distinctFixes, LESSONS, type MergedFinding } from './merged-findings.ts';
+import { failureLabel, objectLabel } from './labels.ts';
+import { drill, drillView } from './page-drill.ts';
+
+const MAX_NAMES = 3;
+
+interface FindingsProps {
+  readonly report: Report;
+  readonly findings: readonly MergedFinding[];
+}
+
+/** The causes that the drill found, each with its change to the YAML and its lesson. */
+export function Findings({ report, findings }: FindingsProps) {
+  const { t } = useTexts('drill');
+  const isOutdated = useStore(drillView, (view) => view.isOutdated);
+  const canTry = isComplete(report) && !isOutdated;
+  const fixes = distinctFixes(findings);
+  if (findings.length === 0) return <p>{t(isComplete(report) ? 'findings.none' : 'findings.noneYet')}</p>;
+  return (
+    <div className="drill__stack">
+      {fixes.length > 0 && (
+        <div className="drill__row">
+          <p className="drill__note">{t(canTry ? 'findings.help' : 'findings.cannotTry')}</p>
+          {fixes.length > 1 && (
+            <Button disabled={!canTry} onClick={() => drill.tryFixes(fixes)}>
+              {t('findings.tryAll', { total: fixes.length })}
+            </Button>
+          )}
+        </div>
+      )}
+      {findings.map((finding) => (
+        <FindingCard key={finding.id} finding={finding} canTry={canTry} />
+      ))}
+    </div>
+  );
+}
+
+function FindingCard({ finding, canTry }: { readonly finding: MergedFinding; readonly canTry: boolean }) {
+  const { t } = useTexts('drill');
+  const language = useLanguage();
+  const { cause, objects, services, failures, fix } = finding;
+  const some = (names: readonly string[]): string =>
+    names.length > MAX_NAMES
+      ? t('findings.andMore', { names: names.slice(0, MAX_NAMES).join(', '), more: names.length - MAX_NAMES })
+      : names.join(', ');
+  const object = some(objects.map(objectLabel));
+  const title = t(`cause.${cause}.title`, { object });
+  const lesson = findEntry(LESSONS[cause])!;
+  return (
+    <section className="drill-finding" aria-label={title}>
+      <h4>{title}</h4>
+      <p>
+        {t(`cause.${cause}.text`, { object })} {t(`cause.${cause}.${fix ? 'fix' : 'noFix'}`)}
+      </p>
+      <p className="drill__note">
+        {services.length > 0 && `${t('findings.services', { names: some(services) })} `}
+        {t('findings.failures', { names: some(failures.map((failure) => failureLabel(t, failure))) })}
+      </p>
+      {fix && <Change fix={fix} />}
+      <div className="drill__row">
+        {fix && (
+          <Button look="primary" disabled={!canTry} onClick={() => drill.tryFixes([fix])}>
+            {t('findings.try')}
+          </Button>
+        )}
+        <button
+          type="button"
+          className="link"
+          onClick={() => setPage({ dialog: null, lesson: lesson.id, mode: 'stage' })}
+        >
+          {t('findings.lesson', { title: lesson.title[language] })}
+        </button>
+      </div>
+    </section>
+  );
+}
+
+/** The YAML before and after a change. */
+export function Change({ fix: { before, after } }: { readonly fix: Fix }) {
+  const { t } = useTexts('drill');
+  const [isCopied, setCopied] = useState(false);
+  return (
+    <div className="drill__pair">
+      {before !== '' && (
+        <div>
+          <p className="drill__caption">{t('before')}</p>
+          <Yaml text={before} other={after} Mark="del" />
+        </div>
+      )}
+      <div>
+        <p className="drill__caption">
+          {t(before === '' ? 'findings.added' : 'after')}
+          <Button look="quiet" onClick={() => void copyText(after).then(setCopied)} onBlur={() => setCopied(false)}>
+            <Icon name="copy" size={14} />
+            {t(isCopied ? 'findings.copied' : 'findings.copy')}
+          </Button>
+        </p>
+        <Yaml text={after} other={before} Mark="ins" />
+      </div>
+    </div>
+  );
+}
+
+/** Marks the lines that `other` doesn't have. */
+function Yaml({ text, other, Mark }: { readonly text: string; readonly other: string; readonly Mark: 'ins' | 'del' }) {
+  const common = new Set(other.split('\n'));
+  const lines = text.trimEnd().split('\n');
+  return (
+    <pre className="drill__yaml">
+      {lines.map((line, index) => {
+        const Line = common.has(line) ? 'span' : Mark;
+        return <Line key={index}>{`${line}\n`}</Line>;
+      })}
+    </pre>
+  );
+}
