@@ -86,7 +86,7 @@ export const drill = {
     unaffected: 'Not affected by any failure tried: {{names}}',
   },
   cell: {
-    none: 'No change',
+    none: 'Not affected',
     down: 'Outage',
     reduced: 'Up, but reduced',
     recovers: 'Stays up',
@@ -125,7 +125,7 @@ export const drill = {
     resources: 'not enough free capacity',
     cordon: 'nodes are cordoned',
     taint: "nodes have taints that it doesn't tolerate",
-    disk: "its volume isn't available on other nodes",
+    disk: 'no suitable node can use its volume',
     labels: "nodes don't match its node selector or affinity",
     affinity: 'pod affinity or spread constraints rule out nodes',
     port: 'its host port is in use',
@@ -204,6 +204,7 @@ export const drill = {
     errors: "Part of the change couldn't be made: {{errors}}",
     yaml: 'Show the YAML',
     table: 'Results that changed',
+    subject: 'Result and failure',
     totals: 'Results that changed: {{better}} better, {{worse}} worse.',
     same: 'No result got better or worse.',
     better: 'Better',
@@ -234,9 +235,9 @@ export const drill = {
       'Timings are the defaults of Kubernetes v1.32: a silent node is marked NotReady after about 50 s, and its pods are evicted 5 minutes later unless they set tolerationSeconds.',
     ownTimings: "Timings are the defaults of Kubernetes v1.32, except for those that this cluster's settings change.",
     orders_one:
-      'In 1 failure, pods competed for the last free capacity, so the drill tried {{orders}} eviction orders. The report shows the worst one and the range. Other orders are possible.',
+      'In 1 failure, pods competed for the last free capacity, so the drill compared {{orders}} eviction orders and simulated {{runs}} of them in full. The report shows the worst one and the range. Other orders are possible.',
     orders_other:
-      'In {{count}} failures, pods competed for the last free capacity, so the drill tried up to {{orders}} eviction orders. The report shows the worst one and the range. Other orders are possible.',
+      'In {{count}} failures, pods competed for the last free capacity, so the drill compared up to {{orders}} eviction orders for each, and simulated up to {{runs}} of them in full. The report shows the worst one and the range. Other orders are possible.',
     oneOrder:
       'Each failure was tried in one eviction order. The drill tries more only if pods compete for the last free capacity.',
   },

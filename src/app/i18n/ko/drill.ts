@@ -85,7 +85,7 @@ export const drill: Translation<typeof english> = {
     unaffected: '실행한 장애에 영향받지 않은 서비스: {{names}}',
   },
   cell: {
-    none: '변화 없음',
+    none: '영향 없음',
     down: '중단',
     reduced: '줄어든 채 동작',
     recovers: '계속 동작',
@@ -124,7 +124,7 @@ export const drill: Translation<typeof english> = {
     resources: '여유 용량 부족',
     cordon: '노드의 스케줄링이 비활성화됨',
     taint: '노드의 테인트에 맞는 톨러레이션이 없음',
-    disk: '다른 노드에서 볼륨을 사용할 수 없음',
+    disk: '볼륨을 사용할 수 있는 알맞은 노드가 없음',
     labels: '노드 셀렉터나 어피니티와 맞지 않음',
     affinity: '파드 어피니티나 분배 제약 조건과 맞지 않음',
     port: '호스트 포트가 사용 중임',
@@ -202,6 +202,7 @@ export const drill: Translation<typeof english> = {
     errors: '변경의 일부를 반영하지 못했습니다: {{errors}}',
     yaml: 'YAML 보기',
     table: '달라진 결과',
+    subject: '대상과 장애',
     totals: '달라진 결과: 개선 {{better}}건, 악화 {{worse}}건',
     same: '개선되거나 악화된 결과가 없습니다.',
     better: '개선',
@@ -231,9 +232,9 @@ export const drill: Translation<typeof english> = {
       '시간 설정은 쿠버네티스 v1.32의 기본값입니다. 응답이 없는 노드는 약 50초 뒤 NotReady로 표시되고, tolerationSeconds를 지정하지 않은 파드는 그로부터 5분 뒤 축출됩니다.',
     ownTimings: '시간 설정은 이 클러스터에서 바꾼 항목을 제외하면 쿠버네티스 v1.32의 기본값입니다.',
     orders_one:
-      '장애 {{count}}건에서는 파드들이 마지막 여유 용량을 두고 경쟁하므로 축출 순서를 최대 {{orders}}가지로 바꿔 실행했습니다. 보고서에는 최악의 결과와 범위를 표시합니다. 실제로는 다른 순서도 가능합니다.',
+      '장애 {{count}}건에서는 파드들이 마지막 여유 용량을 두고 경쟁하므로 축출 순서를 최대 {{orders}}가지 비교하고, 그중 최대 {{runs}}가지를 끝까지 시뮬레이션했습니다. 보고서에는 최악의 결과와 범위를 표시합니다. 실제로는 다른 순서도 가능합니다.',
     orders_other:
-      '장애 {{count}}건에서는 파드들이 마지막 여유 용량을 두고 경쟁하므로 축출 순서를 최대 {{orders}}가지로 바꿔 실행했습니다. 보고서에는 최악의 결과와 범위를 표시합니다. 실제로는 다른 순서도 가능합니다.',
+      '장애 {{count}}건에서는 파드들이 마지막 여유 용량을 두고 경쟁하므로 축출 순서를 최대 {{orders}}가지 비교하고, 그중 최대 {{runs}}가지를 끝까지 시뮬레이션했습니다. 보고서에는 최악의 결과와 범위를 표시합니다. 실제로는 다른 순서도 가능합니다.',
     oneOrder:
       '각 장애를 한 가지 축출 순서로 실행했습니다. 파드들이 마지막 여유 용량을 두고 경쟁할 때만 여러 순서를 실행합니다.',
   },

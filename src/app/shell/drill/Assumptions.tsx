@@ -22,8 +22,9 @@ export function Assumptions({ report }: { readonly report: Report }) {
   const { t } = useTexts('drill');
   const { session } = report;
   const startups = startupSeconds(session);
-  const orders = outcomesOf(report).map(({ runs }) => runs.length);
-  const races = orders.filter((count) => count > 1).length;
+  const races = outcomesOf(report).filter(({ orders }) => orders !== undefined);
+  const orders = Math.max(...races.map((race) => race.orders!));
+  const runs = Math.max(...races.map((race) => race.runs.length));
   const hasOwnTimings = Object.keys(session.topology.timings ?? {}).length > 0;
   const items = [
     t('assume.copy', { time: formatVirtual(session.playheadUs).slice(0, 8), minutes: DRILL_LIMITS.capSeconds / 60 }),
@@ -33,7 +34,7 @@ export function Assumptions({ report }: { readonly report: Report }) {
     t('assume.controlPlane'),
     t('assume.noCloud'),
     t(hasOwnTimings ? 'assume.ownTimings' : 'assume.timings'),
-    races > 0 ? t('assume.orders', { count: races, orders: Math.max(...orders) }) : t('assume.oneOrder'),
+    races.length > 0 ? t('assume.orders', { count: races.length, orders, runs }) : t('assume.oneOrder'),
   ];
   return <ul className="drill__list">{items.map((item) => item && <li key={item}>{item}</li>)}</ul>;
 }

@@ -5,7 +5,7 @@ import { useLanguage, useTexts } from '../../i18n/index.ts';
 import { setPage } from '../../state/index.ts';
 import { Button, copyText, Icon } from '../../ui/index.ts';
 import { isComplete, type Fix, type Report } from './drill.ts';
-import { distinctFixes, LESSONS, type MergedFinding } from './merged-findings.ts';
+import { groupByFix, LESSONS, type MergedFinding } from './merged-findings.ts';
 import { failureLabel, objectLabel } from './labels.ts';
 import { drill, drillView } from './page-drill.ts';
 
@@ -21,7 +21,8 @@ export function Findings({ report, findings }: FindingsProps) {
   const { t } = useTexts('drill');
   const isOutdated = useStore(drillView, (view) => view.isOutdated);
   const canTry = isComplete(report) && !isOutdated;
-  const fixes = distinctFixes(findings);
+  const groups = groupByFix(findings);
+  const fixes = groups.flatMap(([first]) => first!.fix ?? []);
   if (findings.length === 0) return <p>{t(isComplete(report) ? 'findings.none' : 'findings.noneYet')}</p>;
   return (
     <div className="drill__stack">
@@ -35,34 +36,24 @@ export function Findings({ report, findings }: FindingsProps) {
           )}
         </div>
       )}
-      {findings.map((finding) => (
-        <FindingCard key={finding.id} finding={finding} canTry={canTry} />
+      {groups.map((group) => (
+        <FindingCard key={group[0]!.id} findings={group} canTry={canTry} />
       ))}
     </div>
   );
 }
 
-function FindingCard({ finding, canTry }: { readonly finding: MergedFinding; readonly canTry: boolean }) {
+/** Findings that share a change, or a single one without any. */
+function FindingCard({ findings, canTry }: { readonly findings: readonly MergedFinding[]; readonly canTry: boolean }) {
   const { t } = useTexts('drill');
   const language = useLanguage();
-  const { cause, objects, services, failures, fix } = finding;
-  const some = (names: readonly string[]): string =>
-    names.length > MAX_NAMES
-      ? t('findings.andMore', { names: names.slice(0, MAX_NAMES).join(', '), more: names.length - MAX_NAMES })
-      : names.join(', ');
-  const object = some(objects.map(objectLabel));
-  const title = t(`cause.${cause}.title`, { object });
-  const lesson = findEntry(LESSONS[cause])!;
+  const { fix } = findings[0]!;
+  const lessons = [...new Set(findings.map(({ cause }) => findEntry(LESSONS[cause])!))];
   return (
-    <section className="drill-finding" aria-label={title}>
-      <h4>{title}</h4>
-      <p>
-        {t(`cause.${cause}.text`, { object })} {t(`cause.${cause}.${fix ? 'fix' : 'noFix'}`)}
-      </p>
-      <p className="drill__note">
-        {services.length > 0 && `${t('findings.services', { names: some(services) })} `}
-        {t('findings.failures', { names: some(failures.map((failure) => failureLabel(t, failure))) })}
-      </p>
+    <article className="drill-finding">
+      {findings.map((finding) => (
+        <Explanation key={finding.id} finding={finding} />
+      ))}
       {fix && <Change fix={fix} />}
       <div className="drill__row">
         {fix && (
@@ -70,15 +61,39 @@ function FindingCard({ finding, canTry }: { readonly finding: MergedFinding; rea
             {t('findings.try')}
           </Button>
         )}
-        <button
-          type="button"
-          className="link"
-          onClick={() => setPage({ dialog: null, lesson: lesson.id, mode: 'stage' })}
-        >
-          {t('findings.lesson', { title: lesson.title[language] })}
-        </button>
+        {lessons.map(({ id, title }) => (
+          <button
+            key={id}
+            type="button"
+            className="link"
+            onClick={() => setPage({ dialog: null, lesson: id, mode: 'stage' })}
+          >
+            {t('findings.lesson', { title: title[language] })}
+          </button>
+        ))}
       </div>
-    </section>
+    </article>
+  );
+}
+
+function Explanation({ finding: { cause, objects, services, failures, fix } }: { readonly finding: MergedFinding }) {
+  const { t } = useTexts('drill');
+  const some = (names: readonly string[]): string =>
+    names.length > MAX_NAMES
+      ? t('findings.andMore', { names: names.slice(0, MAX_NAMES).join(', '), more: names.length - MAX_NAMES })
+      : names.join(', ');
+  const object = some(objects.map(objectLabel));
+  return (
+    <div>
+      <h4>{t(`cause.${cause}.title`, { object })}</h4>
+      <p>
+        {t(`cause.${cause}.text`, { object })} {t(`cause.${cause}.${fix ? 'fix' : 'noFix'}`)}
+      </p>
+      <p className="drill__note">
+        {services.length > 0 && `${t('findings.services', { names: some(services) })} `}
+        {t('findings.failures', { names: some(failures.map((failure) => failureLabel(t, failure))) })}
+      </p>
+    </div>
   );
 }
 

@@ -47,8 +47,10 @@ export function RowNotes({ row: { outcome, crash }, shown, onOpen }: RowNotesPro
     notes.unshift({ tone: 'bad', content: t(values.budgets ? 'notes.budget' : 'notes.blocked', values) });
   }
   if (capped) notes.unshift({ tone: 'lost', content: t('notes.capped', { minutes: DRILL_LIMITS.capSeconds / 60 }) });
-  for (const pods of pending) notes.push({ tone: 'wait', content: pendingText(t, pods), title: pods.message });
-  notes.push(...others.filter((name) => !isOutage(impactOf(services[name]))).map(serviceNote));
+  for (const pods of pending)
+    notes.push({ tone: 'wait', content: pendingText(t, pods, outcome.findings), title: pods.message });
+  notes.push(...others.filter((name) => impactOf(services[name]) === 'reduced').map(serviceNote));
+  if (notes.length === 0) notes.push(...others.map(serviceNote));
   if (notes.length === 0 && shown && affectedServices([outcome]).length === 0)
     notes.push({ tone: 'ok', content: t('notes.none') });
   const isLong = notes.length > MAX_NOTES + 1;

@@ -71,7 +71,7 @@ function Differences({ differences }: { readonly differences: readonly Differenc
     <table className="drill-differences" aria-label={t('trial.table')}>
       <thead>
         <tr>
-          <th scope="col">{t('table.failure')}</th>
+          <th scope="col">{t('trial.subject')}</th>
           <th scope="col">{t('before')}</th>
           <th scope="col">{t('after')}</th>
         </tr>

@@ -1,4 +1,4 @@
-import type { Failure, FailureOutcome, PendingPods, Range } from '../../../protocol/drill.ts';
+import type { Failure, FailureOutcome, Finding, PendingPods, Range } from '../../../protocol/drill.ts';
 import { obstaclesIn } from '../../guide/status/obstacles.ts';
 import { formatSpan, type Translate } from '../../i18n/index.ts';
 import type { Tone } from '../../ui/index.ts';
@@ -56,12 +56,19 @@ export function serviceLabel(t: T, outcome: FailureOutcome, name: string): Label
 }
 
 /** Says why pods aren't running. The scheduler's message is summarized, because it lists every node. */
-export function pendingText(t: T, { workload, count, countRange, state, message }: PendingPods): string {
+export function pendingText(t: T, pods: PendingPods, findings: readonly Finding[] = []): string {
+  const { workload, count, countRange, state, message } = pods;
   const values = { name: nameOf(workload), count: countRange?.[1] ?? count, amount: amount(count, countRange) };
   const reasons = state === 'unschedulable' ? obstaclesIn(message).map(({ what }) => what) : [];
   // The failed nodes have taints or are cordoned, which says nothing about why the other nodes don't fit.
   const telling = reasons.filter((what) => what !== 'taint' && what !== 'cordon');
-  const why = (telling.length > 0 ? telling : reasons).map((what) => t(`obstacle.${what}`)).join(', ') || message;
+  // The scheduler reports only the first filter that rejects a node, which can hide the volume.
+  const isStranded =
+    reasons.length > 0 && findings.some(({ cause, object }) => cause === 'zonal-volume' && object === workload);
+  const why =
+    (isStranded ? ['disk' as const] : telling.length > 0 ? telling : reasons)
+      .map((what) => t(`obstacle.${what}`))
+      .join(', ') || message;
   return t(`pending.${state}`, values) + (why && `: ${why}`);
 }
 

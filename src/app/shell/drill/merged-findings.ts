@@ -48,7 +48,12 @@ export function mergedFindings({ rows }: Report): MergedFinding[] {
   return [...merged.values()].sort((a, b) => order.indexOf(a.cause) - order.indexOf(b.cause));
 }
 
-/** Different findings can have the same change. */
-export const distinctFixes = (findings: readonly MergedFinding[]): Fix[] => [
-  ...new Map(findings.flatMap(({ fix }) => (fix ? [[fix.after, fix] as const] : []))).values(),
-];
+/** Groups the findings that one change fixes, so that the change is offered once. */
+export function groupByFix(findings: readonly MergedFinding[]): MergedFinding[][] {
+  const groups = new Map<string, MergedFinding[]>();
+  for (const finding of findings) {
+    const key = JSON.stringify(finding.fix?.commands ?? finding.id);
+    groups.set(key, [...(groups.get(key) ?? []), finding]);
+  }
+  return [...groups.values()];
+}

@@ -5,7 +5,16 @@ import { setPage, store, wordsOf } from '../../state/index.ts';
 import { Drill, emptyReason, type Report, type Trial } from './drill.ts';
 import { freshnessOf } from './freshness.ts';
 import { failureId } from './impact.ts';
-import { continueOwnCluster, isOwnClusterManaged, leaveFailure, ownSession, showFailure, whenLoaded } from './visit.ts';
+import { quietSinceUs } from './quiet-since.ts';
+import {
+  continueOwnCluster,
+  isOwnClusterManaged,
+  leaveFailure,
+  ownSession,
+  showFailure,
+  visit,
+  whenLoaded,
+} from './visit.ts';
 
 /** The page's drill. It outlives the dialog, so that the report is kept while the stage shows a failure. */
 export const drill = new Drill({
@@ -70,7 +79,8 @@ export async function runDrill(again: boolean): Promise<void> {
   drillView.setState({ ...drillView.getInitialState(), isChecking: false, refusal });
   if (refusal || !own) return drill.clear();
   const { bookmarks, futures, arrivesAt, ...session } = own;
-  drill.start(session);
+  // While the stage shows a failure, the page doesn't have the history of the user's cluster.
+  drill.start(visit.getState() ? session : { ...session, playheadUs: quietSinceUs(store(), session) });
 }
 
 /** Call this while the dialog is open. It pauses the clock, which leaves the CPU to the workers. Returns the undo. */
@@ -105,7 +115,9 @@ export function openRow({ session }: Report, outcome: FailureOutcome, service?: 
 /** Makes the trial's changes in the user's cluster. If nothing else has happened there, the trial becomes the report. */
 export async function applyTrial({ session: changed }: Trial): Promise<void> {
   const { session: tested } = drill.state.getState().report!;
-  if (!isOwnClusterManaged() && freshnessOf(tested, await ownSession()) === 'same') {
+  const own = isOwnClusterManaged() ? undefined : await ownSession();
+  // A slide may show a time after the drill's start, which the trial's log would rewrite.
+  if (own && !own.bookmarks?.length && freshnessOf(tested, own) === 'same') {
     drillView.setState({ isApplying: true });
     const wasApplied = await continueOwnCluster(changed);
     if (wasApplied) drill.endTrial(true);
