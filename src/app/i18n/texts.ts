@@ -2,6 +2,7 @@ import i18next, { type TFunction } from 'i18next';
 import { useSyncExternalStore } from 'react';
 import type * as homework from './en/homework.ts';
 import type * as handout from './en/handout.ts';
+import type * as importing from './en/importing.ts';
 import type * as initial from './en/index.ts';
 import type * as classroom from './en/classroom.ts';
 import type * as drill from './en/drill.ts';
@@ -19,6 +20,7 @@ type Resources = typeof initial &
   typeof editor &
   typeof homework &
   typeof handout &
+  typeof importing &
   typeof terminalDialogs;
 export type Namespace = keyof Resources;
 export type Translate<N extends Namespace> = TFunction<N>;
@@ -43,6 +45,7 @@ interface Bundles {
   homework(): Promise<Translation<typeof homework>>;
   editor(): Promise<Translation<typeof editor>>;
   terminalDialogs(): Promise<Translation<typeof terminalDialogs>>;
+  importing(): Promise<Translation<typeof importing>>;
   handout(): Promise<Translation<typeof handout>>;
 }
 
@@ -56,6 +59,7 @@ const bundles: Record<Language, Bundles> = {
     homework: () => import('./en/homework.ts'),
     editor: () => import('./en/lesson-editor.ts'),
     terminalDialogs: () => import('./en/terminal-dialogs.ts'),
+    importing: () => import('./en/importing.ts'),
     handout: () => import('./en/handout.ts'),
   },
   ko: {
@@ -66,6 +70,7 @@ const bundles: Record<Language, Bundles> = {
     homework: () => import('./ko/homework.ts'),
     editor: () => import('./ko/lesson-editor.ts'),
     terminalDialogs: () => import('./ko/terminal-dialogs.ts'),
+    importing: () => import('./ko/importing.ts'),
     handout: () => import('./ko/handout.ts'),
   },
 };

@@ -1,5 +1,5 @@
 import type { FileSource } from '../ui/dropped-files.ts';
-import { fileText } from './manifest/file-text.ts';
+import { type FileText, fileText } from './manifest/file-text.ts';
 
 /** A folder with more entries is refused, so that dropping a whole disk fails quickly. */
 export const MAX_ENTRIES = 10_000;
@@ -11,6 +11,10 @@ export interface ReadOptions {
   readonly maxFiles: number;
   /** Files that this rejects are left out without being reported. */
   readonly accepts?: (path: string) => boolean;
+  /** If the files don't all fit into `maxTotalBytes`, reads none of them and reports each as `full`. */
+  readonly isAllOrNothing?: boolean;
+  /** Default: `fileText`. If it throws, the file is reported as `unreadable`. */
+  readonly readText?: (file: File) => Promise<FileText>;
   readonly signal?: AbortSignal;
   /** Called with the number of files that have been read. */
   readonly onProgress?: (done: number) => void;
@@ -38,14 +42,16 @@ export async function readFiles(sources: readonly FileSource[], options: ReadOpt
   const listed = await listFiles(sources, options.signal);
   if (!listed) return undefined;
   const read: ReadFiles = { files: [], skipped: listed.skipped };
-  let roomBytes = options.maxTotalBytes;
-  for (const { path, source } of listed.found.filter((one) => options.accepts?.(one.path) ?? true).sort(byPath)) {
+  const accepted = listed.found.filter((one) => options.accepts?.(one.path) ?? true).sort(byPath);
+  const isRefused = options.isAllOrNothing && (await totalBytes(accepted)) > options.maxTotalBytes;
+  let roomBytes = isRefused ? -1 : options.maxTotalBytes;
+  for (const { path, source } of accepted) {
     options.signal?.throwIfAborted();
     try {
-      const file = 'fullPath' in source ? await fileOf(source as FileSystemFileEntry) : source;
+      const file = await fileOf(source);
       const isFull = file.size > roomBytes || read.files.length >= options.maxFiles;
       const reason = file.size > options.maxFileBytes ? 'large' : isFull ? 'full' : undefined;
-      const content = reason ? undefined : await fileText(file);
+      const content = reason ? undefined : await (options.readText ?? fileText)(file);
       if (content && 'text' in content && !content.text.includes('\0')) {
         roomBytes -= file.size;
         read.files.push({ path, text: content.text });
@@ -65,7 +71,13 @@ const byPath = (a: { readonly path: string }, b: { readonly path: string }): num
 const pathOf = (source: FileSource): string =>
   ('fullPath' in source ? source.fullPath.replace(/^\//, '') : source.webkitRelativePath || source.name).normalize();
 
-const fileOf = (entry: FileSystemFileEntry): Promise<File> => new Promise((done, fail) => entry.file(done, fail));
+const fileOf = (source: FileSource): Promise<File> =>
+  new Promise((done, fail) => ('fullPath' in source ? (source as FileSystemFileEntry).file(done, fail) : done(source)));
+
+async function totalBytes(found: readonly { readonly source: FileSource }[]): Promise<number> {
+  const files = await Promise.all(found.map(({ source }) => fileOf(source).catch(() => undefined)));
+  return files.reduce((sum, file) => sum + (file?.size ?? 0), 0);
+}
 
 async function listFiles(sources: readonly FileSource[], signal: AbortSignal | undefined) {
   const found: { readonly path: string; readonly source: FileSource }[] = [];

@@ -6,6 +6,7 @@ import { KUBERNETES_VERSION, store, useLocked } from '../state/index.ts';
 import { useClusterName } from './cluster-editor/cluster-name.ts';
 import { presetIds } from './cluster-editor/presets.ts';
 import { randomSeed, startPreset } from './cluster-editor/start-preset.ts';
+import { openImport } from './import/open.ts';
 import { Button, Icon, Menu, type MenuItem } from '../ui/index.ts';
 
 /** Shows the current cluster's name and a menu for switching to another. */
@@ -21,6 +22,7 @@ export function ScenarioMenu({ actions }: { readonly actions: PageActions }) {
     ...presetIds.map((id) => ({ id, label: tTopology(`presets.${id}`), onSelect: () => startPreset(id) })),
     { kind: 'separator', id: 'own' },
     { id: 'build', label: t('buildCluster'), onSelect: actions.cluster },
+    { id: 'import', label: t('importApp'), onSelect: () => openImport() },
     { id: 'sessions', label: t('sessions'), onSelect: actions.sessions },
     {
       id: 'new',

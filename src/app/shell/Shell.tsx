@@ -49,6 +49,9 @@ const FilesDialog = lazy(() =>
     ([module]) => module.FilesDialog,
   ),
 );
+const ImportDialog = lazy(() =>
+  Promise.all([import('./import/ImportDialog.tsx'), loadBundle('importing')]).then(([module]) => module.ImportDialog),
+);
 const HomeworkDialog = lazy(() =>
   Promise.all([import('./homework/HomeworkDialog.tsx'), loadBundle('homework')]).then(
     ([module]) => module.HomeworkDialog,
@@ -146,6 +149,8 @@ function OpenDialog({ dialog, actions, isNarrow }: OpenDialogProps) {
       return <LessonEditor narrow={isNarrow} onClose={closeDialog} />;
     case 'files':
       return <FilesDialog />;
+    case 'import':
+      return <ImportDialog />;
     case 'homework':
       return <HomeworkDialog />;
     case 'drill':

@@ -15,18 +15,18 @@ function takeFiles(event: Event, transfer: DataTransfer | null): boolean {
   return true;
 }
 
-/** The homework dialog takes its own files and links. */
-const isInHomework = (): boolean => pageState.getState().dialog === 'homework';
+/** These dialogs take whatever is dropped or pasted. */
+const isInDialog = (): boolean => ['homework', 'import'].includes(pageState.getState().dialog ?? '');
 
 function onDrop(event: DragEvent): void {
-  if (isInHomework()) return;
+  if (isInDialog()) return;
   // The drop zone under the pointer doesn't get this drop, so tell it to remove its highlight.
   if (takeHomeDrop(event) || takeFiles(event, event.dataTransfer))
     event.target?.dispatchEvent(new MouseEvent('dragleave', { bubbles: true }));
 }
 
 function onPaste(event: ClipboardEvent): void {
-  if (isInHomework()) return;
+  if (isInDialog()) return;
   const text = event.clipboardData?.getData('text/plain') ?? '';
   if (takeFiles(event, event.clipboardData) || !/^\s*---/.test(text) || !/^kubeglass:/m.test(text)) return;
   const field = (event.target as Partial<Element>).closest?.('input, textarea, [contenteditable="true"]');
@@ -40,7 +40,7 @@ function onPaste(event: ClipboardEvent): void {
 const allowFiles = (event: DragEvent): void =>
   void (event.dataTransfer?.types.includes('Files') && event.preventDefault());
 
-/** Opens a lesson that is dropped on the page or pasted outside a text field, and passes folders to the terminal. */
+/** Opens a lesson that is dropped on the page or pasted outside a text field, and passes on dropped folders. */
 export function useLessonInput(): void {
   useEffect(() => {
     addEventListener('drop', onDrop, true);

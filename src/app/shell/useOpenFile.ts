@@ -5,7 +5,7 @@ import { store } from '../state/index.ts';
 export type Usual = 'cluster' | 'objects';
 
 /**
- * Returns a function that starts a session or scenario file, or applies a manifest, and resolves to an error message on
+ * Returns a function that starts a session or scenario file, or applies or imports a manifest, and resolves to an error message on
  * failure. An unrecognized file is treated as `usual`, so that the matching parser reports the error.
  */
 export function useOpenFile(): (name: string, text: string, usual: Usual) => Promise<string | undefined> {
@@ -14,14 +14,13 @@ export function useOpenFile(): (name: string, text: string, usual: Usual) => Pro
   return async (file, text, usual) => {
     if (/^\s*\{\s*"kubeglass":\s*"hand-in"/.test(text))
       return void (await (await import('./homework/open.ts')).gradeText(file, text));
+    const { openManifest, isLargeManifest } = await import('./import/apply.ts');
+    if (isLargeManifest(text)) return void (await openManifest(file, text));
     const { contentOf, readScenarioText } = await import('../../protocol/scenario-text.ts');
     const content = contentOf(text);
     if (content === 'nothing') return t('empty', { file });
-    if (content === 'objects' || (content === 'unknown' && usual === 'objects')) {
-      await store().actAndNotify({ type: 'apply', manifest: text }, `cat ${file} | kubectl apply -f -`);
-      await (await import('../panels/versions/notes.ts')).notifyVersionNotes(text);
-      return undefined;
-    }
+    if (content === 'objects' || (content === 'unknown' && usual === 'objects'))
+      return void (await openManifest(file, text));
     const seed = String(Math.floor(Math.random() * 1e9));
     const { session, refusal, broken = '', unknown } = readScenarioText(text, { seed });
     if (refusal) {

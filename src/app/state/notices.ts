@@ -15,7 +15,10 @@ export interface Notice {
   /** Shows a reload button that calls this function. */
   readonly reloads?: () => void;
   /** A button, such as one that brings back what was replaced. `label` is a key of the `notices` texts. */
-  readonly action?: { readonly label: 'undo' | 'goBack' | 'open' | 'tryAgain'; readonly run: () => void };
+  readonly action?: {
+    readonly label: 'undo' | 'goBack' | 'open' | 'tryAgain' | 'import' | 'details';
+    readonly run: () => void;
+  };
   /** Shows a button that starts the clock. */
   readonly plays?: boolean;
   /** A file that can be saved, such as a session that could not be read. */

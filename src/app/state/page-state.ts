@@ -18,12 +18,13 @@ export interface PageState {
     | 'classCode'
     | 'lessonEditor'
     | 'files'
+    | 'import'
     | 'handout'
     | 'drill'
     | 'homework'
     | 'class'
     | null;
-  /** What the `files` dialog copies to the terminal's home directory. */
+  /** What the `files` dialog copies to the terminal's home directory, or what the `import` dialog reads. */
   readonly droppedFiles: readonly (File | FileSystemEntry)[] | null;
   /** Any mode can be presented. */
   readonly presenting: boolean;

@@ -129,8 +129,7 @@ function endingActions(recovery: Recovery, props: StatusProps, language: Languag
 
 function menuOf({ onLesson, onLearn }: StatusProps, tourSeen: boolean, language: Language): Block {
   const t = translate('status', language);
-  const { world, storyPlayer, settings, session } = store();
-  const openEditor = (): void => settings.getState().change({ drawerOpen: true, drawerPanel: 'manifest' });
+  const { world, storyPlayer, session } = store();
   const isDemo = givenBefore(session.file) > 0;
   const actions = compact<Action>(
     (isDemo || world.ownPods.count('') > 0) && {
@@ -141,7 +140,7 @@ function menuOf({ onLesson, onLearn }: StatusProps, tourSeen: boolean, language:
     !isDemo && !tourSeen && { label: t('menu.tour'), run: () => onLesson(TOUR) },
     { label: t('menu.course'), run: () => onLesson(FIRST_LESSON) },
     { label: t('menu.lessons'), run: onLearn },
-    { label: t('menu.yaml'), run: openEditor },
+    { label: t('menu.yaml'), run: () => setPage({ dialog: 'import' }) },
   );
   return { kind: 'menu', label: t('menu.label'), actions };
 }

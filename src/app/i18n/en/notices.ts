@@ -55,6 +55,8 @@ export const notices = {
   undo: 'Undo',
   goBack: 'Go back',
   open: 'Open',
+  import: 'Import instead',
+  details: 'Details',
   tryAgain: 'Try again',
   astray:
     'At {{time}}, this session differs from the one that was saved{{maker}}, because the simulation has changed. Names and times may be different.',

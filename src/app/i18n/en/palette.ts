@@ -28,6 +28,7 @@ export const palette = {
     tour: 'Take the tour',
     cluster: 'Build a cluster',
     files: 'Copy a folder or files to the terminal',
+    importApp: 'Import your app or a cluster dump',
     sessions: 'Saved sessions',
     text: 'The stage as text',
     ways: 'Compare with Docker Compose and a deploy script',

@@ -63,5 +63,6 @@ export const homeFiles = {
   applyQuestion: 'Apply a manifest now?',
   manifest: 'Manifest to apply',
   apply: 'Apply this file',
+  importApp: 'Import as an app',
   openTerminal: 'Open the terminal',
 } as const;

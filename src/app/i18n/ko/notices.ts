@@ -57,6 +57,8 @@ export const notices: Translation<typeof english> = {
   undo: '실행 취소',
   goBack: '돌아가기',
   open: '열기',
+  import: '대신 가져오기',
+  details: '자세히',
   tryAgain: '다시 시도',
   astray: '시뮬레이션이 달라져 {{time}} 시점의 상태가 저장 당시{{maker}}와 다릅니다. 이름과 시각이 다를 수 있습니다.',
   'unknown-fields':

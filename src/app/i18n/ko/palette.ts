@@ -30,6 +30,7 @@ export const palette: Translation<typeof english> = {
     tour: '둘러보기 시작',
     cluster: '클러스터 만들기',
     files: '폴더나 파일을 터미널로 복사',
+    importApp: '내 앱이나 클러스터 덤프 가져오기',
     sessions: '저장된 세션',
     text: '텍스트로 보기',
     ways: 'Docker Compose, 배포 스크립트와 비교하기',

@@ -1,3 +1,5 @@
+import './fields.css';
+
 /** A labeled checkbox. */
 export function Check({
   label,

@@ -1,4 +1,5 @@
 import { useId, useState, type HTMLInputTypeAttribute } from 'react';
+import './fields.css';
 
 export interface FieldProps {
   readonly label: string;

@@ -27,7 +27,7 @@ function Page() {
   );
 }
 
-afterEach(() => setPage({ dialog: null }));
+afterEach(() => setPage({ dialog: null, lesson: null }));
 
 async function openPage() {
   const tab = await openStore();
@@ -43,7 +43,8 @@ const drop = (role: string, files: File[], folder?: FileSystemEntry) =>
     dataTransfer: { types: ['Files'], files, items: folder ? [{ webkitGetAsEntry: () => folder }] : [] },
   });
 
-test('a folder dropped on the stage is copied by one command, and applied only on request', async () => {
+test('in a lesson, a folder dropped on the stage is copied by one command, and applied only on request', async () => {
+  setPage({ lesson: 'pods' });
   const { store, read } = await openPage();
   const before = store.session.file.commands.length;
   const tree = { '.git': {}, 'ch 1': { "it's.yaml": manifest }, 'big.txt': 'x'.repeat(1_000_001) };
@@ -68,8 +69,11 @@ test('a file dropped on the terminal is copied, and Undo brings back what it ove
   expect(await read('notes.md')).toBe('mine');
 });
 
-test('several files dropped on the stage are copied instead of applied', async () => {
+test('in a lesson, several files dropped on the stage are copied, and can be imported from there', async () => {
+  setPage({ lesson: 'pods' });
   await openPage();
   drop('main', [new File([manifest], 'a.yaml'), new File([manifest], 'b.yaml')]);
   expect(await screen.findByRole('list', { name: 'New (2)' })).toHaveTextContent('a.yamlb.yaml');
+  await userEvent.click(screen.getByRole('button', { name: 'Import as an app' }));
+  expect(pageState.getState()).toMatchObject({ dialog: 'import', droppedFiles: { length: 2 } });
 });

@@ -1,8 +1,9 @@
 import { type ChangeEvent, useRef, useState } from 'react';
 import { useTexts } from '../../i18n/index.ts';
-import { setPage, store } from '../../state/index.ts';
+import { pageState, setPage, store } from '../../state/index.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { Button } from '../../ui/index.ts';
+import { openImport } from '../import/open.ts';
 import { copyToHome } from './drop-target.ts';
 import { LIMITS, type Report, useCopy } from './useCopy.ts';
 import './files.css';
@@ -115,6 +116,7 @@ function ApplyOne({ paths }: { readonly paths: readonly string[] }) {
       <Button title={applyLine(path)} onClick={() => showTerminal(applyLine(path))}>
         {t('apply')}
       </Button>
+      <Button onClick={() => openImport(pageState.getState().droppedFiles ?? [])}>{t('importApp')}</Button>
     </fieldset>
   );
 }

@@ -1,12 +1,16 @@
 import { pageState, setPage } from '../../state/index.ts';
 import { type FileSource, isFolder, sourcesOf } from '../../ui/dropped-files.ts';
+import { isGuided, openImport } from '../import/open.ts';
 
 /** Opens the dialog that copies files to the terminal's home directory, and starts the copy. */
 export const copyToHome = (droppedFiles: readonly FileSource[]): void => setPage({ dialog: 'files', droppedFiles });
 
+/** Opens a folder or several files in the import dialog, or copies them if they're for the cluster that is open. */
+export const openFiles = (sources: readonly FileSource[]): void => (isGuided() ? copyToHome : openImport)(sources);
+
 /**
- * Takes a drop that belongs in the home directory: anything on the terminal or the copy dialog, and a folder anywhere
- * but the Manifest panel. Another open dialog is never replaced. Returns whether it took the drop.
+ * Takes anything that is dropped on the terminal or the copy dialog, and a folder anywhere but the Manifest panel.
+ * Another open dialog is never replaced. Returns whether it took the drop.
  */
 export function takeHomeDrop(event: DragEvent): boolean {
   const sources = event.dataTransfer ? sourcesOf(event.dataTransfer) : [];
@@ -17,6 +21,7 @@ export function takeHomeDrop(event: DragEvent): boolean {
   if (!isWanted || sources.length === 0) return false;
   event.preventDefault();
   event.stopPropagation();
-  copyToHome(sources);
+  if (isIn('.shells') || pageState.getState().dialog === 'files') copyToHome(sources);
+  else openFiles(sources);
   return true;
 }

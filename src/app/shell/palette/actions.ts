@@ -84,7 +84,14 @@ function pageChoices(t: Translate, actions: PageActions): Choice[] {
       'yaml',
       'new',
     ]),
-    action('sessions', t('actions.sessions'), actions.sessions, ['sessions', 'saved', 'open', 'import', 'file']),
+    action('sessions', t('actions.sessions'), actions.sessions, ['sessions', 'saved', 'open', 'file']),
+    action('import', t('actions.importApp'), () => setPage({ dialog: 'import' }), [
+      'import',
+      'helm',
+      'kustomize',
+      'dump',
+      'own yaml',
+    ]),
     action('files', t('actions.files'), () => setPage({ dialog: 'files' }), ['upload', 'folder', 'directory', 'home']),
     action('share', t('actions.share'), actions.share, ['share', 'link']),
     {

@@ -2,7 +2,9 @@ import { useRef, useState, type DragEvent } from 'react';
 import { MAX_FILE_BYTES } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { fileText } from '../../panels/manifest/file-text.ts';
+import { pageState } from '../../state/index.ts';
 import { Button } from '../../ui/Button.tsx';
+import { openImport } from '../import/open.ts';
 import { useOpenFile } from '../useOpenFile.ts';
 
 /** Imports a session, scenario or manifest file from a file picker or a drop, and shows any errors. */
@@ -15,12 +17,14 @@ export function ImportFile({ onOpened }: { readonly onOpened: () => void }) {
   const [problem, setProblem] = useState<string>();
   const open = async (file: File | undefined): Promise<void> => {
     if (!file) return;
+    if (/\.gz$/i.test(file.name)) return openImport([file]);
     if (file.size > MAX_FILE_BYTES) return setProblem(t('large', { file: file.name, limit: '48 MiB' }));
     const read = await fileText(file);
     if ('line' in read) return setProblem(tPanels('manifest.otherEncoding', { file: file.name, line: read.line }));
     const refusal = await openFile(file.name, read.text, 'cluster');
     if (refusal !== undefined) return setProblem(refusal);
-    onOpened();
+    // The file may have opened a dialog of its own.
+    if (pageState.getState().dialog === 'sessions') onOpened();
   };
   const drop = (event: DragEvent): void => {
     event.preventDefault();
@@ -40,7 +44,7 @@ export function ImportFile({ onOpened }: { readonly onOpened: () => void }) {
       <input
         ref={input}
         type="file"
-        accept=".json,.yaml,.yml"
+        accept=".json,.yaml,.yml,.gz"
         hidden
         onChange={(event) => void open(event.target.files?.[0])}
       />

@@ -24,7 +24,9 @@ export class Connection {
   }
 
   /** Whether a session opens in this browser only. Otherwise it replaces the shared cluster for everyone. */
-  opensPrivately({ topology }: SessionFile, { origin }: StartOptions): boolean {
+  opensPrivately({ topology, commands }: SessionFile, { origin }: StartOptions): boolean {
+    // Imported files never leave the browser.
+    if (commands.some(({ command }) => command.type === 'import')) return true;
     return this.readOnly || origin === 'lesson' || origin === 'story' || topology.storm !== undefined;
   }
 
