@@ -6,10 +6,8 @@ import { controllerOf, type KubeObject, objectKey } from '../../../apimachinery/
 import { isConflict, isNotFound } from '../../../apimachinery/status.ts';
 import { formatTime } from '../../../apimachinery/time.ts';
 import {
-  byNamespace,
   type EventRecorder,
   isFailure,
-  NAMESPACE_INDEX,
   resources,
   type SharedInformer,
   type Workqueue,
@@ -23,6 +21,20 @@ import type { PodObject } from '../pod-state.ts';
 import { replicationControllerFlavour } from '../replicaset/flavour.ts';
 import { selectorMatches } from '../selector.ts';
 import { type BudgetObject, judgeBudget, needsScale } from './budget.ts';
+
+const LABEL_INDEX = 'label';
+
+/** `namespace/key=value` for each label, and `namespace/` for the pod itself. */
+const labelKeys = ({ metadata: { namespace, labels = {} } }: PodObject): string[] => [
+  `${namespace}/`,
+  ...Object.entries(labels).map(([key, value]) => `${namespace}/${key}=${value}`),
+];
+
+/** One of the `labelKeys` that all of a budget's pods have. */
+function labelKeyOf({ metadata, spec }: BudgetObject): string {
+  const label = Object.entries(spec?.selector?.matchLabels ?? {}).at(-1);
+  return `${metadata.namespace}/${label?.join('=') ?? ''}`;
+}
 
 /**
  * Works out how many pods of each PodDisruptionBudget may be evicted now.
@@ -41,9 +53,8 @@ export class DisruptionController {
   constructor(context: ControllerContext) {
     this.context = context;
     this.budgets = context.informer(podDisruptionBudgets);
-    this.budgets.addIndex(NAMESPACE_INDEX, byNamespace);
+    this.budgets.addIndex(LABEL_INDEX, (budget) => [labelKeyOf(budget)]);
     this.pods = context.informer(resources.pods);
-    this.pods.addIndex(NAMESPACE_INDEX, byNamespace);
     const any = (informer: unknown): SharedInformer<KubeObject> => informer as SharedInformer<KubeObject>;
     this.owners = new Map([
       ['ReplicaSet', any(context.informer(resources.replicaSets))],
@@ -67,14 +78,17 @@ export class DisruptionController {
 
   private podSeen(pod: PodObject): void {
     if (this.budgets.store.size === 0) return;
-    for (const [key, budget] of this.budgets.store.byIndex(NAMESPACE_INDEX, pod.metadata.namespace ?? ''))
-      if (selectorMatches(budget.spec?.selector, pod.metadata.labels)) this.queue.add(key);
+    for (const label of labelKeys(pod))
+      for (const [key, budget] of this.budgets.store.byIndex(LABEL_INDEX, label))
+        if (selectorMatches(budget.spec?.selector, pod.metadata.labels)) this.queue.add(key);
   }
 
   private *sync(key: string): Process<SyncResult> {
     const budget = this.budgets.store.get(key);
     if (!budget) return undefined;
-    const all = this.pods.store.byIndex(NAMESPACE_INDEX, budget.metadata.namespace ?? '').values();
+    // Only a cluster with budgets pays for this index.
+    this.pods.addIndex(LABEL_INDEX, labelKeys);
+    const all = this.pods.store.byIndex(LABEL_INDEX, labelKeyOf(budget)).values();
     const pods = [...all].filter((pod) => selectorMatches(budget.spec?.selector, pod.metadata.labels));
     if (pods.length === 0) this.recorder.event(budget, 'Normal', 'NoPods', 'No matching pods found');
     const scale = needsScale(budget) ? this.scaleOf(budget, pods) : 0;
