@@ -15,7 +15,7 @@ import { importLines, refusalLines } from './import-text.ts';
 import { readInputs } from './inputs.ts';
 import { reportLines } from './report.ts';
 import { listOf, printable } from './text.ts';
-import { tryFailures } from './workers.ts';
+import { optimizeOnlyHotCode, tryFailures } from './workers.ts';
 
 const USAGE = 'usage: kubeglass drill [options] FILE…  (- reads standard input; --help lists the options)';
 
@@ -108,6 +108,7 @@ export async function runDrillCommand(argv: readonly string[]): Promise<number> 
   const files = await readInputs(paths).catch((error: Error) => error);
   if (files instanceof Error) return fail([files.message]);
   showProgress('Importing…');
+  optimizeOnlyHotCode();
   const result = runImport(files, options);
   if ('code' in result) return fail(refusalLines(result));
   const { kustomizations } = result.summary;

@@ -18,13 +18,13 @@ const LIMITATIONS: Readonly<Record<LimitationCode, string>> = {
   operator: 'No operator runs for',
   webhook: 'Webhooks and aggregated APIs left out',
   'newer-field': 'Fields newer than v1.32 removed',
-  'unknown-field': 'Unknown fields removed',
+  'unknown-field': 'Unknown fields removed; check the spelling',
   'unknown-kind': 'Unknown kinds left out',
   volume: 'Volumes replaced with simulated ones',
   scheduler: 'Placed by the default scheduler instead',
-  'not-running': 'Finished, terminating, static and test pods left out',
-  'node-not-ready': 'NotReady nodes imported as cordoned',
-  'pod-not-ready': "Pods that weren't Ready in the dump",
+  'not-running': 'Finished, terminating and Helm test pods left out',
+  'node-not-ready': 'Nodes that were NotReady or under pressure, imported as cordoned',
+  'pod-not-ready': "Pods that weren't Ready in the dump, whose replacements will be",
   'readiness-gate': 'Readiness gates removed',
 };
 
@@ -51,7 +51,7 @@ export function importLines({ summary, session, readyPods }: ImportResult, optio
   const objects = found.reduce((sum, { count }) => sum + count, 0);
   const zones = plural(new Set(nodes.map(({ zone }) => zone)).size, 'zone');
   const size =
-    summary.cluster && !options.shape ? '' : ` Each node has ${nodes[0]!.cpu} CPUs and ${nodes[0]!.memory} of memory.`;
+    summary.cluster && !options.shape ? '' : ` Each node has ${nodes[0]!.cpu} CPUs and ${nodes[0]!.memory} of memory; --help lists the options for other nodes.`;
   const built = options.kustomization ?? kustomizations[0];
   const skipped = kustomizations.filter((folder) => folder !== built);
   return [

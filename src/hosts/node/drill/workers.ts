@@ -1,5 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { setImmediate } from 'node:timers/promises';
+import { setFlagsFromString } from 'node:v8';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
 import type { Failure, FailureOutcome } from '../../../protocol/drill.ts';
 import type { SessionFile } from '../../../protocol/index.ts';
@@ -7,6 +8,14 @@ import '../../../simulation/cluster/preload.ts';
 import { tryFailure } from '../../drill/answer.ts';
 
 const MAX_THREADS = 4;
+
+/**
+ * A drill runs a lot of code a few thousand times each. Node.js 20 would spend a third of the CPU time optimizing that
+ * code, on cores that the other threads need. Later versions don't have this flag.
+ */
+export function optimizeOnlyHotCode(): void {
+  if (process.versions.node.startsWith('20.')) setFlagsFromString('--interrupt-budget=1000000');
+}
 
 interface Job {
   readonly session: SessionFile;
