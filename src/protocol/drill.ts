@@ -45,6 +45,11 @@ export interface PendingPods {
    * without power, and so isn't replaced. `not-evicted`: any other pod that stays there.
    */
   readonly state: 'unschedulable' | 'starting' | 'terminating' | 'not-evicted';
+  /**
+   * Why a pod is `not-evicted`: it tolerates the node's taint for longer than the run, or Kubernetes has paused evictions
+   * because most but not all nodes of the zone, or all nodes of the cluster, are NotReady.
+   */
+  readonly reason?: 'toleration' | 'evictions-paused';
   /** The scheduler's or the kubelet's message. Empty for `terminating` and `not-evicted`. */
   readonly message: string;
 }

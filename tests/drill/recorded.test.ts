@@ -132,4 +132,10 @@ describe("the drill's row", () => {
       'zonal-volume tickets/StatefulSet/db',
     ]);
   });
+
+  test('blames missing capacity for search, but not for storefront, which a spread constraint holds back', () => {
+    const { pending, findings } = tryFailure(session, { kind: 'drain', target: nodeName('3-11') });
+    expect(pending.map(({ workload }) => workload.split('/')[2])).toEqual(['search', 'storefront']);
+    expect(findings).toMatchObject([{ cause: 'no-capacity', object: 'tickets/Deployment/search' }]);
+  });
 });

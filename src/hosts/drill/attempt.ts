@@ -80,7 +80,7 @@ export function attempt({ trial, settler }: Start, { kind, nodes, commands }: Di
   const isLeft = (pod: PodObject): boolean => nodes.includes(pod.spec!.nodeName!) && !isNodeBound(pod);
   const kept = isBlocked ? trial.pods().filter(isLeft) : [];
   const budgets = new Set(kept.filter(isPodActive).flatMap((pod) => budgetsOf(budgetsBefore, pod).map(objectKey)));
-  const stuck = newlyStuck(stuckBefore, stuckPods(trial));
+  const stuck = newlyStuck(stuckBefore, stuckPods(trial, stuckBefore));
   const { services } = counter;
   return {
     commands,

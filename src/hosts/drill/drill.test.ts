@@ -125,8 +125,14 @@ describe('a failure', () => {
     expect(tryFailure(session, node(nodeOf(session, 'web')))).toMatchObject({
       capped: true,
       services: { 'default/web': { least: 0, after: 0, secondsWithout: 1_200 } },
-      pending: [{ state: 'not-evicted', count: 1 }],
+      pending: [{ state: 'not-evicted', reason: 'toleration', count: 1 }],
     });
+  });
+
+  test('says that Kubernetes pauses evictions when every node is down', () => {
+    const outcome = tryFailure(sessionWith(app('web', 2), cluster(2, ['zone-a'])), zone('zone-a'));
+    expect(outcome.pending).toMatchObject([{ state: 'not-evicted', reason: 'evictions-paused', count: 2 }]);
+    expect(outcome.capped).toBeUndefined();
   });
 
   test("reports a replacement that waits for its volume, but not a dead node's DaemonSet pod", () => {
@@ -144,6 +150,23 @@ describe('a failure', () => {
     // A second replica couldn't mount the volume.
     expect(findings).toEqual([{ cause: 'one-replica', object: 'default/Deployment/web', services: ['default/web'] }]);
   });
+});
+
+test('a drain reports the range of the orders in which two pods can take the last room', () => {
+  const on = (name: string) => ({ nodeSelector: { 'kubernetes.io/hostname': name } });
+  const preference = { matchFields: [{ key: 'metadata.name', operator: 'In', values: ['node-1'] }] };
+  const affinity = { nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, preference }] } };
+  const rivals = ['a', 'b'].flatMap((name) => app(name, 1, { ...cpu('900m'), affinity }));
+  const session = sessionWith([...app('filler', 1, { ...cpu('1'), ...on('node-2') }), ...rivals], cluster(2));
+  const { services, runs, orders, pending } = tryFailure(session, drain('node-1'));
+  expect([orders, runs.length]).toEqual([2, 2]);
+  expect(pending).toMatchObject([{ countRange: [0, 1] }, { countRange: [0, 1] }]);
+  for (const name of ['default/a', 'default/b']) {
+    const { after, afterRange, run, atUs } = services[name]!;
+    expect([after, afterRange]).toEqual([0, [0, 1]]);
+    const opened = { ...session, commands: [...session.commands, ...runs[run]!], playheadUs: atUs };
+    expect(planDrill(opened).services[name]).toBe(0);
+  }
 });
 
 describe('a fix', () => {
@@ -199,6 +222,18 @@ describe('a fix', () => {
     const { pending, findings } = tryFailure(sessionWith(app('web', 3, { ...cpu('1500m'), affinity })), node('node-1'));
     expect(pending[0]!.message).toContain('Insufficient cpu');
     expect(findings).toEqual([]);
+  });
+
+  test("isn't offered for a pod that needs the only GPU", () => {
+    const topology = cluster(2);
+    const nodes = [{ ...topology.nodes[0]!, extended: { 'nvidia.com/gpu': 1 } }, topology.nodes[1]!];
+    const pod = { containers: containers({ resources: { limits: { 'nvidia.com/gpu': '1' } } }) };
+    const session = sessionWith([...app('web', 1, pod), budget('web', { minAvailable: 1 })], { ...topology, nodes });
+    const findings = [node('node-1'), drain('node-1')].flatMap((failure) => tryFailure(session, failure).findings);
+    expect(findings.map(({ cause, fix }) => [cause, fix])).toEqual([
+      ['one-replica', undefined],
+      ['budget', undefined],
+    ]);
   });
 
   test('for a volume in one zone adds a replica with its own volume', () => {

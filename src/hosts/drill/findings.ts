@@ -46,7 +46,7 @@ function outageCauses({ cluster }: Trial, { kind, nodes }: Evidence, pods: reado
     const { replicas } = workload.object.spec;
     // With replicas that weren't Ready before, the placement isn't the clear cause.
     if (own.length < replicas) return [];
-    const fix = spreadFix(cluster, workload.object);
+    const fix = spreadFix(cluster, workload.object, pod);
     const cause = pods.length === 1 ? 'one-replica' : nodeCount === 1 ? 'one-node' : 'one-zone';
     const zones = new Set(nodesFor(cluster, pod.spec!).map(zoneOf));
     const isPinned = kind === 'zone' && cause !== 'one-zone' && zones.size === 1 && nodeCount === 1;
@@ -76,7 +76,7 @@ function volumeCauses(trial: Trial, evidence: Evidence): Found[] {
     if (!pod) return [];
     // No change moves the volume. A second replica with a volume of its own keeps the Service up.
     const workload = workloadOf(cluster, pod).object;
-    const fix = workload?.spec.replicas === 1 ? spreadFix(cluster, workload) : undefined;
+    const fix = workload?.spec.replicas === 1 ? spreadFix(cluster, workload, pod) : undefined;
     return { cause: 'zonal-volume', object, fix };
   });
 }
@@ -87,7 +87,7 @@ function budgetCauses({ cluster }: Trial, { kept, budgetsBefore }: Evidence): Fo
       .filter(allowsNothing)
       .map((budget): Found => {
         const { id, object } = workloadOf(cluster, pod);
-        return { cause: 'budget', object: idOf(budget), workload: id, fix: budgetFix(cluster, budget, object) };
+        return { cause: 'budget', object: idOf(budget), workload: id, fix: budgetFix(cluster, budget, object, pod) };
       }),
   );
 }
@@ -101,11 +101,11 @@ function capacityCauses(trial: Trial, { stuck }: Evidence): Found[] {
     short.map(({ pods }) => pods[0]!),
   );
   const fitting = short.flatMap((pods, index) => (nodes[index] ? { ...pods, node: nodes[index] } : []));
-  const pods = fitting.flatMap((own) => own.pods);
+  const podsFor = (node: string): PodObject[] => fitting.flatMap((own) => (own.node === node ? own.pods : []));
   return fitting.map(({ workload, node }) => ({
     cause: 'no-capacity',
     object: workload,
-    fix: spareNodeFix(trial.cluster, node, pods),
+    fix: spareNodeFix(trial.cluster, node, podsFor(node)),
   }));
 }
 

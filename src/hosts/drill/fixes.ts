@@ -1,17 +1,29 @@
 import { MOST_WHOLE_NODES, type SimulationCommand } from '../../protocol/index.ts';
 import type { KubeObject } from '../../simulation/apimachinery/meta.ts';
 import type { Cluster } from '../../simulation/cluster/cluster.ts';
+import type { NodeObject } from '../../simulation/components/kube-controller-manager/node-conditions.ts';
 import type { PodObject } from '../../simulation/components/kube-controller-manager/pod-state.ts';
-import { podRequests, resourcesOf } from '../../simulation/kinds/core/pod/requests.ts';
 import { toYaml } from '../../yaml/index.ts';
+import { podsPerNode } from './capacity.ts';
 import { combine, type Fix, patchOf } from './change.ts';
 import { nodesFor, sharesSingleNodeVolume, spreadConstraint, spreadFix, zoneOf } from './spread-fix.ts';
 import { ZONE_LABEL } from './workloads.ts';
 
-/** Lets a budget allow one eviction. A single replica also gets a second one, or the drain would cause an outage. */
-export function budgetFix(cluster: Cluster, budget: KubeObject, workload: KubeObject | undefined): Fix {
+/**
+ * Lets a budget allow one eviction. A single replica also gets a second one, or the drain would cause an outage.
+ * Undefined if the evicted pod would have no other node to go to.
+ */
+export function budgetFix(
+  cluster: Cluster,
+  budget: KubeObject,
+  workload: KubeObject | undefined,
+  pod: PodObject,
+): Fix | undefined {
   const { minAvailable, maxUnavailable } = budget.spec;
-  const spread = workload?.spec.replicas === 1 ? spreadFix(cluster, workload) : undefined;
+  const isStranded = nodesFor(cluster, pod.spec!).length < 2;
+  const spread =
+    workload && (workload.spec.replicas === 1 || isStranded) ? spreadFix(cluster, workload, pod) : undefined;
+  if (!spread && (isStranded || !workload)) return undefined;
   if (spread && minAvailable === 1) return spread;
   const change = patchOf(budget, { minAvailable, maxUnavailable }, { minAvailable: null, maxUnavailable: 1 });
   return spread ? combine([spread, change]) : change;
@@ -50,12 +62,10 @@ export function deploymentFix(cluster: Cluster, { metadata, spec: podSpec }: Pod
 
 /** Adds as many copies of a node as the pods' requests need. Undefined if the simulation can't add that many. */
 export function spareNodeFix(cluster: Cluster, like: string, pods: readonly PodObject[]): Fix | undefined {
-  const node = cluster.object(`nodes/${like}`)!;
-  const { cpu, memory } = node.status.allocatable;
-  const room = resourcesOf({ cpu, memory });
-  const share = (resource: 'milliCpu' | 'memoryBytes'): number =>
-    pods.reduce((sum, { spec }) => sum + podRequests(spec!)[resource], 0) / room[resource];
-  const count = Math.max(1, Math.ceil(share('milliCpu')), Math.ceil(share('memoryBytes')));
+  const node = cluster.object(`nodes/${like}`) as NodeObject;
+  const { pods: _, 'ephemeral-storage': __, ...offered } = node.status!.allocatable!;
+  const allocatable = Object.fromEntries(Object.entries(offered).filter(([, amount]) => amount !== '0'));
+  const count = Math.ceil(pods.reduce((sum, { spec }) => sum + 1 / podsPerNode(spec!, node), 0));
   const { hosts } = cluster.assembly;
   const workers = [...hosts.values()].filter(({ role }) => role === 'worker').length;
   if (workers + count > MOST_WHOLE_NODES || !cluster.topology.nodes.some(({ name }) => name === like)) return undefined;
@@ -69,7 +79,7 @@ export function spareNodeFix(cluster: Cluster, like: string, pods: readonly PodO
     toYaml({
       kind: 'Node',
       metadata: { name, ...(zone && { labels: { [ZONE_LABEL]: zone } }) },
-      status: { allocatable: { cpu, memory } },
+      status: { allocatable },
     });
   return {
     before: '',

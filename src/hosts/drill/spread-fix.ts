@@ -5,6 +5,7 @@ import type { Cluster } from '../../simulation/cluster/cluster.ts';
 import type { NodeObject } from '../../simulation/components/kube-controller-manager/node-conditions.ts';
 import { matchesNodeAffinity } from '../../simulation/kinds/core/node/affinity.ts';
 import { tolerationsTolerateTaint } from '../../simulation/kinds/core/node/taints.ts';
+import { podsPerNode } from './capacity.ts';
 import { combine, type Fix, patchOf } from './change.ts';
 import { claimsOf, HOSTNAME_LABEL, ZONE_LABEL } from './workloads.ts';
 
@@ -13,14 +14,14 @@ const PLACE_LABELS = [ZONE_LABEL, HOSTNAME_LABEL];
 
 export const zoneOf = ({ metadata }: KubeObject): string | undefined => metadata.labels?.[ZONE_LABEL];
 
-/** The nodes that a pod's selector, affinity and tolerations allow. Ignores the taints that a failure adds. */
+/** The nodes that a pod's selector, affinity, tolerations and size allow. Ignores the taints that a failure adds. */
 export function nodesFor(cluster: Cluster, spec: PodSpec): NodeObject[] {
   const allows = (taint: Taint): boolean =>
     taint.effect === 'PreferNoSchedule' ||
     taint.key.startsWith('node.kubernetes.io/') ||
     tolerationsTolerateTaint(spec.tolerations, taint);
   return (cluster.objects('nodes') as NodeObject[]).filter(
-    (node) => matchesNodeAffinity(spec, node) && (node.spec?.taints ?? []).every(allows),
+    (node) => matchesNodeAffinity(spec, node) && podsPerNode(spec, node) > 0 && (node.spec?.taints ?? []).every(allows),
   );
 }
 
@@ -102,10 +103,11 @@ function autoscalerFixes(cluster: Cluster, { kind, metadata }: KubeObject): Fix[
  * Gives a Deployment or StatefulSet at least two replicas in different zones, or on different nodes if there is only
  * one zone. It removes a rule that pins the pods to one zone or node. Undefined if they can't run in two places.
  */
-export function spreadFix(cluster: Cluster, workload: KubeObject): Fix | undefined {
+export function spreadFix(cluster: Cluster, workload: KubeObject, pod: KubeObject): Fix | undefined {
   const { kind, metadata } = workload;
   const { replicas, selector, template } = workload.spec;
-  const spec = template.spec as PodSpec;
+  // The pod's containers have the requests that the API server adds by default.
+  const spec: PodSpec = { ...template.spec, containers: pod.spec.containers };
   if ((kind !== 'Deployment' && kind !== 'StatefulSet') || spec.nodeName) return undefined;
   if (sharesSingleNodeVolume(cluster, metadata.namespace, spec)) return undefined;
   const unpinned = unpin(spec);

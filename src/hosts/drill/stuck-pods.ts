@@ -1,6 +1,10 @@
 import type { PendingPods } from '../../protocol/drill.ts';
 import type { KubeObject } from '../../simulation/apimachinery/meta.ts';
 import {
+  type NodeObject,
+  noExecuteTaints,
+} from '../../simulation/components/kube-controller-manager/node-conditions.ts';
+import {
   isPodFinished,
   isPodReady,
   isPodTerminating,
@@ -26,6 +30,12 @@ function stateOf(trial: Trial, pod: PodObject): PendingPods['state'] | undefined
   }
   if (isPodTerminating(pod) || isPodReady(pod)) return undefined;
   return nodeName === undefined ? 'unschedulable' : 'starting';
+}
+
+/** The node lifecycle controller pauses evictions by not tainting the node. */
+function stayReason({ cluster }: Trial, { spec }: PodObject): NonNullable<PendingPods['reason']> {
+  const node = cluster.object(`nodes/${spec!.nodeName}`) as NodeObject | undefined;
+  return node && noExecuteTaints(node).length > 0 ? 'toleration' : 'evictions-paused';
 }
 
 /** The latest Warning event's message, by the UID of its object. */
@@ -57,9 +67,14 @@ function notCreated({ cluster }: Trial): StuckPods[] {
   });
 }
 
-/** The pods that should be Ready but aren't, by workload. Each workload has the state and message of its first pod. */
-export function stuckPods(trial: Trial): StuckPods[] {
+/**
+ * The pods that should be Ready but aren't, by workload. A workload has the state and message of a pod that isn't in
+ * `before`, if it has one.
+ */
+export function stuckPods(trial: Trial, before: readonly StuckPods[] = []): StuckPods[] {
+  const old = new Set(before.flatMap(({ pods }) => pods.map(({ metadata }) => metadata.uid)));
   const stuck = trial.pods().filter((pod) => stateOf(trial, pod));
+  stuck.sort((a, b) => Number(old.has(a.metadata.uid)) - Number(old.has(b.metadata.uid)));
   const warnings = stuck.length > 0 ? warningsOf(trial) : undefined;
   const created = [...groupBy(stuck, (pod) => workloadOf(trial.cluster, pod).id)].map(([workload, pods]) => {
     const pod = pods[0]!;
@@ -68,7 +83,8 @@ export function stuckPods(trial: Trial): StuckPods[] {
       unschedulable: podCondition(pod, 'PodScheduled')?.message,
       starting: startMessage(pod, warnings?.get(pod.metadata.uid)),
     };
-    return { workload, count: pods.length, state, message: messages[state] ?? '', pods };
+    const reason = state === 'not-evicted' && { reason: stayReason(trial, pod) };
+    return { workload, count: pods.length, state, ...reason, message: messages[state] ?? '', pods };
   });
   return [...groupBy([...created, ...notCreated(trial)], ({ workload }) => workload).values()].map((all) => ({
     ...all[0]!,

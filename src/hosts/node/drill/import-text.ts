@@ -51,7 +51,9 @@ export function importLines({ summary, session, readyPods }: ImportResult, optio
   const objects = found.reduce((sum, { count }) => sum + count, 0);
   const zones = plural(new Set(nodes.map(({ zone }) => zone)).size, 'zone');
   const size =
-    summary.cluster && !options.shape ? '' : ` Each node has ${nodes[0]!.cpu} CPUs and ${nodes[0]!.memory} of memory; --help lists the options for other nodes.`;
+    summary.cluster && !options.shape
+      ? ''
+      : ` Each node has ${nodes[0]!.cpu} CPUs and ${nodes[0]!.memory} of memory; --help lists the options for other nodes.`;
   const built = options.kustomization ?? kustomizations[0];
   const skipped = kustomizations.filter((folder) => folder !== built);
   return [
@@ -65,6 +67,11 @@ export function importLines({ summary, session, readyPods }: ImportResult, optio
       ? wrap(`Built the kustomization in ${built}. For another, use --kustomization with: ${listOf(skipped)}`)
       : []),
     ...(secretsReplaced > 0 ? [`Replaced the values of ${plural(secretsReplaced, 'Secret')}.`] : []),
+    ...(summary.cluster && !found.some(({ kind }) => kind === 'PodDisruptionBudget')
+      ? wrap(
+          'The dump has no PodDisruptionBudgets. If the cluster has any, export them too: they change how drains end.',
+        )
+      : []),
     ...(added.length > 0 ? wrap(`Added: ${listOf(added.map(nameText))}`) : []),
     ...section(
       'Not simulated:',

@@ -29,11 +29,16 @@ const CAUSES: Readonly<Record<Cause, string>> = {
   operator: "needs an operator to replace its pod. Operators don't run here, so the real outage may be shorter.",
 };
 
+const CHANGES: Readonly<Partial<Record<Cause, string>>> = {
+  'no-capacity': 'add capacity like this',
+  'no-controller': "replace it with a Deployment that has the pod's spec",
+};
+
 const STATES: Readonly<Record<PendingPods['state'], string>> = {
   unschedulable: 'Pending',
   starting: 'not Ready',
   terminating: "stuck Terminating: a StatefulSet doesn't replace a pod until it's deleted.",
-  'not-evicted': 'not evicted from the node without power.',
+  'not-evicted': 'not evicted, because of a long toleration for unreachable nodes.',
 };
 
 const rangeText = (value: number, range: Range | undefined): string => range?.join(' to ') ?? String(value);
@@ -58,6 +63,15 @@ function pendingLines({ workload, count, countRange, state, message }: PendingPo
   return wrap(`! ${objectText(workload)}: ${pods} ${STATES[state]}${reason && `: ${reason}`}`, 2);
 }
 
+function pausedLines(paused: readonly PendingPods[]): string[] {
+  const count = paused.reduce((sum, pods) => sum + pods.count, 0);
+  return wrap(
+    `! ${plural(count, 'pod')} not evicted: Kubernetes pauses evictions when most but not all nodes of a zone are ` +
+      'NotReady, or all nodes of the cluster. Control-plane nodes count, and the drill keeps them up.',
+    2,
+  );
+}
+
 function blockedLines({ pods, budgets }: NonNullable<FailureOutcome['blocked']>): string[] {
   const reason = budgets.length > 0 ? `PodDisruptionBudget ${listOf(budgets)} keeps` : 'it still waits for';
   return wrap(`! The drain never finishes: ${reason} ${listOf(pods, 3)}.`, 2);
@@ -69,6 +83,7 @@ function failureLines({ kind, target, services, pending, blocked, orders, capped
   const folded = recovered.length > MAX_RECOVERED ? recovered : [];
   const shown = changed.filter((entry) => !folded.includes(entry));
   shown.sort(([, a], [, b]) => Number(isOutage(b)) - Number(isOutage(a)));
+  const paused = pending.filter(({ reason }) => reason === 'evictions-paused');
   const otherwise = Object.values(services).some(({ before }) => before > 0) ? 'no outage found' : 'no Service to test';
   const verdict = changed.some(([, one]) => isOutage(one)) ? 'OUTAGE' : otherwise;
   return [
@@ -76,7 +91,8 @@ function failureLines({ kind, target, services, pending, blocked, orders, capped
     ...shown.flatMap(serviceRow),
     ...(folded.length > 0 ? [`  ${folded.length} Services lose some of their endpoints and get them back.`] : []),
     ...(blocked ? blockedLines(blocked) : []),
-    ...pending.flatMap(pendingLines),
+    ...pending.filter((pods) => !paused.includes(pods)).flatMap(pendingLines),
+    ...(paused.length > 0 ? pausedLines(paused) : []),
     ...(capped ? [`  ! The cluster was still changing after ${DRILL_LIMITS.capSeconds / 60} minutes.`] : []),
     '',
   ];
@@ -116,7 +132,7 @@ function findingLines(outcomes: readonly FailureOutcome[]): string[] {
     if (!fix) return [...lines, ''];
     if (shown.has(fix.after)) return [...lines, `   Suggested change: the same as for ${shown.get(fix.after)}.`, ''];
     shown.set(fix.after, index + 1);
-    const title = fix.before === '' ? 'add capacity like this' : 'edit these fields and keep the others';
+    const title = CHANGES[cause] ?? 'edit these fields and keep the others';
     return [...lines, `   Suggested change: ${title}.`, ...changeLines(fix).map((line) => `     ${line}`), ''];
   });
 }
