@@ -17,6 +17,11 @@ export const share = {
     title: 'Also include in the link',
     notes: 'Speaker notes',
     answers: 'Correct answers',
+    env: 'Environment values of imported objects',
+    envOut:
+      'The link has placeholders for these values, including those from ConfigMaps. It does contain the rest of your manifests, such as arguments and mounted ConfigMaps, and anything you typed.',
+    envIn: 'Anyone with the link can read these values.',
+    envFiles: 'The session and YAML files contain the environment values.',
     file: 'The session file is a complete copy, including speaker notes and correct answers.',
   },
   secrets: {

@@ -4,7 +4,8 @@ import { parseCommand } from '../../../protocol/commands.ts';
 import { scenarioOf, type SessionFile } from '../../../protocol/index.ts';
 import { isPageTerminal, TERMINAL, viewUs, type Store } from '../../state/index.ts';
 import { manifestsOf } from '../share/manifests.ts';
-import { mentionsSecrets } from '../share/share-address.ts';
+import { ImportedValues } from '../share/imported-values.ts';
+import { secretsIn } from '../share/share-address.ts';
 
 /** The range of the front matter's `startAtMs`. */
 const [MIN_START_MS, MAX_START_MS] = [1_000, 3_600_000];
@@ -63,11 +64,12 @@ export async function currentCluster({ session, playback, world }: Store): Promi
   const file = isWithheld ? session.file : await session.whole();
   // Asked after the session, so that the answer covers all of it.
   const { names, withheld } = await session.ask({ about: 'secrets' });
-  const hasSecrets = withheld || names.length > 0 || mentionsSecrets({ ...file, futures: [] });
-  const history = hasSecrets ? undefined : historyOf(file, viewUs(playback.getState()));
+  const imported = new ImportedValues(file);
+  const hasSecrets = withheld || secretsIn({ ...file, futures: [] }, names, imported) !== undefined;
+  const history = hasSecrets ? undefined : historyOf(imported.hideIn(file), viewUs(playback.getState()));
   if (history !== undefined) return { yaml: history, content: 'history' };
-  const manifests = manifestsOf(
-    new Map([...world.tables.objects].filter(([, { resource }]) => resource !== 'secrets')),
+  const manifests = imported.hideInYaml(
+    manifestsOf(new Map([...world.tables.objects].filter(([, { resource }]) => resource !== 'secrets'))),
   );
   const yaml = yamlOf({ scenario: { ...clusterOf(file), ...(manifests !== '' && { manifests }) } });
   return { yaml, content: hasSecrets ? 'secrets' : 'objects' };

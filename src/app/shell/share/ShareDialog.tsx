@@ -5,6 +5,7 @@ import { Dialog } from '../../ui/Dialog.tsx';
 import { Button, copyText, Icon, saveFile } from '../../ui/index.ts';
 import { ClipFields } from './clip/ClipFields.tsx';
 import { EmbedFields } from './EmbedFields.tsx';
+import { ImportedValues } from './imported-values.ts';
 import { LinkProblem } from './LinkProblem.tsx';
 import { QrCode } from './QrCode.tsx';
 import { type Included, useShareLink } from './share-address.ts';
@@ -18,16 +19,17 @@ export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
   const [seenUs] = useState(() => store().playback.getState().playheadUs);
   const [start, setStart] = useState(() => startsAt(seenUs)[0]!);
   const [included, setIncluded] = useState<Included>({});
+  const [hasEnv] = useState(() => new ImportedValues(store().session.file).hasValues);
   const include = (changes: Included): void => setIncluded((before) => ({ ...before, ...changes }));
   const link = useShareLink(start === 'moment' ? seenUs : null, { ...included, fromStart: start === 'firstSlide' });
   return (
     <Dialog open onClose={onClose} title={t('title')} text={t('text')} className="share">
       <Opens seenUs={seenUs} start={start} onChoose={setStart} />
-      <SlideExtras included={included} onChange={include} />
+      <Extras hasEnv={hasEnv} included={included} onChange={include} />
       <LinkProblem link={link} onShareSecrets={() => include({ secrets: true })} />
       {link.status === 'ready' && <Link link={link.address} />}
       {link.status === 'loading' && <Link link="" />}
-      <Take withheld={link.status === 'withheld'} />
+      <Take withheld={link.status === 'withheld'} hasEnv={hasEnv} />
       <Clip />
       <Embed seenUs={seenUs} included={included} />
       <div className="dialog__buttons">
@@ -78,15 +80,16 @@ function slideExtras(): readonly ('notes' | 'answers')[] {
   ];
 }
 
-interface SlideExtrasProps {
+interface ExtrasProps {
+  readonly hasEnv: boolean;
   readonly included: Included;
   readonly onChange: (changes: Included) => void;
 }
 
-/** Lets the sender add speaker notes and correct answers, for example in a link for another teacher. */
-function SlideExtras({ included, onChange }: SlideExtrasProps) {
+/** Lets the sender add speaker notes, correct answers and imported values, for example in a link for another teacher. */
+function Extras({ hasEnv, included, onChange }: ExtrasProps) {
   const { t } = useTexts('share');
-  const extras = slideExtras();
+  const extras = [...slideExtras(), ...(hasEnv ? (['env'] as const) : [])];
   if (extras.length === 0) return null;
   return (
     <fieldset className="share__opens">
@@ -101,6 +104,7 @@ function SlideExtras({ included, onChange }: SlideExtrasProps) {
           {t(`include.${extra}`)}
         </label>
       ))}
+      {hasEnv && <p className="share__env-note">{t(included.env ? 'include.envIn' : 'include.envOut')}</p>}
     </fieldset>
   );
 }
@@ -174,7 +178,7 @@ async function take(what: What): Promise<void> {
 }
 
 /** The files that can be made of a session. `withheld`: this viewer can't download the session itself. */
-function Take({ withheld }: { readonly withheld: boolean }) {
+function Take({ withheld, hasEnv }: { readonly withheld: boolean; readonly hasEnv: boolean }) {
   const { t } = useTexts('share');
   const [busy, setBusy] = useState<What>();
   const [problem, setProblem] = useState<string>();
@@ -188,6 +192,7 @@ function Take({ withheld }: { readonly withheld: boolean }) {
     <section aria-label={t('take')}>
       <h3 className="share__title">{t('take')}</h3>
       {slideExtras().length > 0 && <p className="share__file-note">{t('include.file')}</p>}
+      {hasEnv && <p className="share__file-note">{t('include.envFiles')}</p>}
       <div className="share__files">
         {(['session', 'yaml', 'png', 'svg'] as const).map((what) => (
           <Button

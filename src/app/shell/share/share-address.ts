@@ -7,12 +7,15 @@ import { writtenInstant } from '../../state/session/link-request.ts';
 import { Interrupted } from '../../state/session/index.ts';
 import { store, isPast } from '../../state/index.ts';
 import { pageAddress } from './class-address.ts';
+import { ImportedValues, logsOf } from './imported-values.ts';
 
 /** What the sender has agreed to put in a link. Everything is off by default. */
 export interface Included {
   readonly notes?: boolean;
   readonly answers?: boolean;
   readonly secrets?: boolean;
+  /** The environment values of imported objects. */
+  readonly env?: boolean;
   /** The link opens at the first slide, if there are slides. */
   readonly fromStart?: boolean;
   /** While the audience waits for an answer, the link ends at the current slide. */
@@ -50,11 +53,17 @@ function upToSlide({ version, seed, naming, topology, commands, bookmarks }: Ses
   return { version, ...last, bookmarks: withSharedClusters(kept) };
 }
 
-/** A link also contains undone commands, as other history branches, and the clusters of slides. */
-export const mentionsSecrets = ({ commands, futures = [], bookmarks = [] }: SessionFile): boolean =>
-  [{ commands }, ...futures, ...bookmarks.flatMap(({ cluster }) => cluster ?? [])].some((log) =>
-    log.commands.some(({ command }) => mayContainSecret(command)),
+/** Whether a command may hold a Secret's values. An import has only placeholders. */
+const mentionsSecrets = (session: SessionFile): boolean =>
+  logsOf(session).some(({ commands }) =>
+    commands.some(({ command }) => command.type !== 'import' && mayContainSecret(command)),
   );
+
+/** Which of the stored Secrets to warn about, or undefined if the session has no Secret values. */
+export function secretsIn(session: SessionFile, stored: readonly string[], imported: ImportedValues) {
+  const names = stored.filter((name) => !imported.secrets.has(name));
+  return mentionsSecrets(session) ? stored : names.length > 0 ? names : undefined;
+}
 
 /** A link that replays the session and then shows the current slide, or the time `atUs` (null for the present). */
 async function shareLinkAt(atUs: number | null, included: Included): Promise<ShareLink> {
@@ -63,13 +72,16 @@ async function shareLinkAt(atUs: number | null, included: Included): Promise<Sha
     store().session.signed(),
   ]);
   // Asked after the session, so that the answer covers all of it.
-  const { names, withheld } = await store().session.ask({ about: 'secrets' });
+  const { names: stored, withheld } = await store().session.ask({ about: 'secrets' });
   if (withheld) return { status: 'withheld' };
-  if (!included.secrets && (names.length > 0 || mentionsSecrets(session))) return { status: 'has-secrets', names };
+  const imported = new ImportedValues(session);
+  const names = secretsIn(session, stored, imported);
+  if (names && !included.secrets) return { status: 'has-secrets', names };
   const { at, shown, open } = store().deck.state.getState();
   const { bookmarks = [] } = session;
   const isCut = included.isLive === true && isAnswerHidden(bookmarks, at, open);
-  const link = await shareLink(forAudience(isCut ? upToSlide(session, at) : session, included));
+  const shared = forAudience(isCut ? upToSlide(session, at) : session, included);
+  const link = await shareLink(included.env ? shared : imported.hideIn(shared));
   if (link === undefined) return { status: 'too-long' };
   if (included.fromStart && bookmarks.length > 0)
     return { status: 'ready', address: pageAddress() + link.replace('#', '#slide=1&') };
@@ -82,14 +94,14 @@ async function shareLinkAt(atUs: number | null, included: Included): Promise<Sha
 /** Builds the share link. A link that was built with other options is never returned, not even for one render. */
 export function useShareLink(
   atUs: number | null,
-  { notes, answers, secrets, fromStart, isLive }: Included = {},
+  { notes, answers, secrets, env, fromStart, isLive }: Included = {},
 ): ShareLink {
-  const key = [atUs, notes, answers, secrets, fromStart, isLive].join();
+  const key = [atUs, notes, answers, secrets, env, fromStart, isLive].join();
   const [built, setBuilt] = useState<{ readonly key: string; readonly link: ShareLink }>();
   useEffect(() => {
     let isWanted = true;
     const build = (): void =>
-      void shareLinkAt(atUs, { notes, answers, secrets, fromStart, isLive }).then(
+      void shareLinkAt(atUs, { notes, answers, secrets, env, fromStart, isLive }).then(
         (link) => isWanted && setBuilt({ key, link }),
         (error: unknown) => {
           if (!(error instanceof Interrupted)) throw error;
@@ -98,6 +110,6 @@ export function useShareLink(
       );
     build();
     return () => void (isWanted = false);
-  }, [key, atUs, notes, answers, secrets, fromStart, isLive]);
+  }, [key, atUs, notes, answers, secrets, env, fromStart, isLive]);
   return built?.key === key ? built.link : { status: 'loading' };
 }

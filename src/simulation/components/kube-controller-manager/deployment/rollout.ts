@@ -1,6 +1,7 @@
 import { canonicalJson, deepEqual } from '../../../apimachinery/equality.ts';
 import { fnv1a32, safeEncodeString } from '../../../apimachinery/hash.ts';
 import { controllerRef } from '../pod-control.ts';
+import { hashedTemplate } from '../hashed-template.ts';
 import { byAge, type DeploymentObject, type ReplicaSetObject } from './objects.ts';
 
 const TEMPLATE_HASH = 'pod-template-hash';
@@ -47,7 +48,7 @@ export function newReplicaSet(
   annotations: Readonly<Record<string, string>>,
 ): ReplicaSetObject {
   const { template, selector, minReadySeconds } = deployment.spec!;
-  const hash = templateHash(template, deployment.status?.collisionCount);
+  const hash = templateHash(hashedTemplate(deployment.metadata, template), deployment.status?.collisionCount);
   const labels = { ...template.metadata?.labels, [TEMPLATE_HASH]: hash };
   return {
     apiVersion: 'apps/v1',

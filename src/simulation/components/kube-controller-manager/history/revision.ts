@@ -4,6 +4,7 @@ import { canonicalJson, deepEqual } from '../../../apimachinery/equality.ts';
 import { fnv1a32, safeEncodeString } from '../../../apimachinery/hash.ts';
 import type { KubeObject, Typed } from '../../../apimachinery/meta.ts';
 import { timeToUs } from '../../../apimachinery/time.ts';
+import { hashedTemplate } from '../hashed-template.ts';
 import { controllerRef } from '../pod-control.ts';
 
 export type RevisionObject = Typed<ControllerRevision>;
@@ -23,8 +24,9 @@ const dataOf = (template: PodTemplateSpec): { spec: { template: object } } => ({
 export function newRevision(owner: Owner, revision: number, collisionCount: number | undefined): RevisionObject {
   const template = owner.spec!.template!;
   const data = dataOf(template);
+  const hashed = dataOf(hashedTemplate(owner.metadata, template));
   const hash = safeEncodeString(
-    String(fnv1a32(canonicalJson(data) + (collisionCount === undefined ? '' : `/${collisionCount}`))),
+    String(fnv1a32(canonicalJson(hashed) + (collisionCount === undefined ? '' : `/${collisionCount}`))),
   );
   return {
     apiVersion: 'apps/v1',
