@@ -115,7 +115,8 @@ export class Futures {
     const ghost = await this.branch(present, last.atUs - 1, { commands: before, toUs: last.atUs });
     this.keep([...playback.getState().ghosts, ghost], before);
     playback.setState({ undone: [...undone, ghost.id] });
-    this.store.tell({ tone: 'info', key: 'undone', params: {}, code: wordsOf(last.command) });
+    const what = last.command.type === 'import' ? { key: 'import-undone' } : { code: wordsOf(last.command) };
+    this.store.tell({ tone: 'info', key: 'undone', params: {}, ...what });
   }
 
   /** Returns to the branch that the last undo left. */

@@ -45,7 +45,7 @@ export function Status(props: StatusProps) {
   // The menu leads to panels that a presentation or an embedded page doesn't show.
   const hasMenu = topic !== 'loading' && !props.presenting && !store().options.embedded;
   const blocks = compact<Block>(
-    ...paragraphs(text),
+    ...paragraphs(topic === 'summary' ? withSystemPods(text, language) : text),
     ...promptOf(headline, facts, language),
     ...(hasMenu && !isFailure ? drillOffer(language) : []),
     ...timelineOf(facts, language),
@@ -103,10 +103,19 @@ function promptOf({ topic }: Headline, { setup }: StatusFacts, language: Languag
   return [command(setup.line), ...(setup.several ? [{ kind: 'note', text } as const, command(setup.several)] : [])];
 }
 
+const isImported = (): boolean => store().session.file.commands.some(({ command }) => command.type === 'import');
+
+/** The status counts only the user's pods, but an import's summary counted all of them. */
+function withSystemPods(text: string | undefined, language: Language): string | undefined {
+  const keys = isImported() ? store().world.byResource.keys('pods') : [];
+  const count = keys.filter((key) => key.startsWith('pods/kube-system/')).length;
+  return count > 0 ? `${translate('status', language)('systemPods', { count })} ${text ?? ''}` : text;
+}
+
 /** After an import, the failure drill is the next thing to do. */
 function drillOffer(language: Language): Block[] {
   const t = translate('status', language);
-  if (!store().session.file.commands.some(({ command }) => command.type === 'import')) return [];
+  if (!isImported()) return [];
   const run = { label: t('drill.run'), primary: true, run: () => setPage({ dialog: 'drill' }) };
   return [...paragraphs(t('drill.text')), { kind: 'actions', actions: [run] }];
 }

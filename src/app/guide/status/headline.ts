@@ -130,5 +130,6 @@ function newsOf(mark: MarkRecord, facts: StatusFacts, language: Language): Pick<
     return { title: t(isStorm ? 'storm.users' : 'traffic', { name: splitObjectKey(about).name, rate }) };
   if (method === 'kubectl apply -f -') return { title: t('applied') };
   if (method === 'kubectl delete -f -') return { title: t('deleted') };
+  if (method === 'import') return { title: t('imported') };
   return { title: describeStandIn(method, about, language) ?? t('ran', { line: `${method} ${about}`.trim() }) };
 }

@@ -25,6 +25,7 @@ export const notices = {
   },
   paused: 'The clock is paused. Select Play to see this take effect.',
   forked: 'A new future begins at {{time}}. The old one stays on the timeline.',
+  'import-undone': 'The import was undone. Select Redo to get your objects back.',
   undone: 'Undone. The previous future stays on the timeline.',
   'nothing-to-undo': 'There is nothing to undo.',
   skipped: {

@@ -40,6 +40,9 @@ export const status = {
     title: "You're viewing the past, at {{time}}.",
     text: 'If you change anything here, the simulation continues from this moment as another future.',
   },
+  imported: 'You imported your app.',
+  systemPods_one: '1 more pod runs in `kube-system`.',
+  systemPods_other: '{{count}} more pods run in `kube-system`.',
   ran: 'You ran `{{line}}`',
   traffic: '{{name}} now gets {{rate}} requests per second.',
   standIn: {

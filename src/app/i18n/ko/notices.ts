@@ -27,6 +27,7 @@ export const notices: Translation<typeof english> = {
   },
   paused: '시간이 일시 정지되어 있습니다. 재생하면 적용됩니다.',
   forked: '{{time}}에서 새로운 미래가 시작됩니다. 이전 미래는 타임라인에 남습니다.',
+  'import-undone': '가져오기를 취소했습니다. 오브젝트를 되돌리려면 다시 실행을 선택하세요.',
   undone: '실행을 취소했습니다. 이전 미래는 타임라인에 남습니다.',
   'nothing-to-undo': '실행 취소할 작업이 없습니다.',
   skipped: {

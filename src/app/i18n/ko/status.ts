@@ -42,6 +42,9 @@ export const status: Translation<typeof english> = {
     title: '과거 시점({{time}})을 보고 있습니다.',
     text: '여기서 무언가를 바꾸면 이 시점부터 다른 미래가 시작됩니다.',
   },
+  imported: '앱을 가져왔습니다.',
+  systemPods_one: '`kube-system`에 파드 {{count}}개가 더 있습니다.',
+  systemPods_other: '`kube-system`에 파드 {{count}}개가 더 있습니다.',
   ran: '실행한 명령: `{{line}}`',
   traffic: '{{name}}에 초당 {{rate}}건의 요청이 들어옵니다.',
   standIn: {

@@ -1,6 +1,6 @@
 import { useCallback } from 'react';
 import type { Bookmark } from '../../../protocol/index.ts';
-import { useLanguage, whyText } from '../../i18n/index.ts';
+import { translate, useLanguage, whyText } from '../../i18n/index.ts';
 import { describeFault } from '../../registry/faults/index.ts';
 import { describeStandIn } from '../../registry/stand-ins/describe.ts';
 
@@ -11,6 +11,7 @@ export function useBookmarkText(): (bookmark: Bookmark) => string {
     ({ key, about, params }) => {
       const what = String(params['what'] ?? '');
       if (key === 'fault') return describeFault(what, about);
+      if (key === 'command' && what === 'import') return translate('status', language)('imported');
       if (key === 'command') return describeStandIn(what, about, language) ?? `${what} ${about}`.trim();
       return whyText(language, key, params, { about, actor: '' });
     },

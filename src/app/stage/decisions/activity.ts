@@ -65,7 +65,9 @@ export function activityAt(marks: Marks, nowUs: number, subject = ''): Activity 
   const kubelets = new Map<string, MarkRecord>();
   const seen = new Set<string>();
   // A decision from before the user's last action is no longer shown once it isn't current.
-  const actedUs = marks.lastAct(nowUs)?.atUs ?? 0;
+  // Neither is one that only set up an import.
+  const act = marks.lastAct(nowUs);
+  const actedUs = act?.method === 'import' ? Infinity : (act?.atUs ?? 0);
   const visit = (mark: MarkRecord): boolean => {
     const { kind, method, about, actor, atUs } = mark;
     if (kind !== 'why' || BACKGROUND.test(about)) return false;

@@ -8,7 +8,7 @@ import { classNames } from '../class-names.ts';
 import type { Size } from '../layout/layout.ts';
 import { useWorkloads } from './useWorkloads.ts';
 import { WorkloadRows } from './WorkloadRows.tsx';
-import { arrange, contains } from './workloads.ts';
+import { arrange, contains, type Workload } from './workloads.ts';
 import './desired-state.css';
 
 /** The height of a line, and the smallest height that a list of a few lines is squeezed to, in pixels. */
@@ -16,6 +16,8 @@ const LINE = 23;
 const NARROW_LINE = 19;
 const NARROW_WIDTH = 240;
 const MAX_WORKLOADS = 30;
+/** From this many, workloads that don't all fit share lines. A selected one still gets a line with its controls. */
+const MANY_WORKLOADS = 7;
 
 /** The user's workloads as etcd stores them, with one slot for each desired pod. */
 export const DesiredState = memo(function DesiredState({ width, height }: Size) {
@@ -27,25 +29,29 @@ export const DesiredState = memo(function DesiredState({ width, height }: Size) 
   const narrow = width < NARROW_WIDTH;
   const lines = Math.floor(height / (narrow ? NARROW_LINE : LINE));
   const attached = useContext(AttachmentsContext).lines;
-  const rows = arrange(
-    workloads,
-    lines,
-    (workload) =>
-      contains(workload, selected) ||
-      (attached[workload.key] ?? []).some(({ key }) => key === selected) ||
-      isNamed(workload.key) ||
-      isNamed(workload.autoscaler?.key) ||
-      workload.sets.some(({ key }) => isNamed(key)),
-    ({ key }) => attached[key] ?? [],
-  );
+  const isFocused = (workload: Workload): boolean =>
+    contains(workload, selected) ||
+    (attached[workload.key] ?? []).some(({ key }) => key === selected) ||
+    isNamed(workload.key) ||
+    isNamed(workload.autoscaler?.key) ||
+    workload.sets.some(({ key }) => isNamed(key));
+  const rows = arrange(workloads, lines, isFocused, ({ key }) => attached[key] ?? []);
+  const isDense = !narrow && rows.length >= MANY_WORKLOADS && rows.length > lines;
   if (rows.length === 0) return <p className="desired-state__note">{t('noWorkloads')}</p>;
   return (
-    <div className={classNames('desired-state nowheel nopan nopan-by-finger', narrow && 'desired-state--narrow')}>
+    <div
+      className={classNames(
+        'desired-state nowheel nopan nopan-by-finger',
+        narrow && 'desired-state--narrow',
+        isDense && 'desired-state--dense',
+      )}
+    >
       {rows.slice(0, MAX_WORKLOADS).map(({ workload, expanded }, index) => (
         <WorkloadRows
           key={workload.key}
           workload={workload}
           expanded={expanded}
+          isBrief={isDense && !isFocused(workload)}
           attachments={attached[workload.key]}
           narrow={narrow}
           // On a phone, only one line has room for buttons that a finger can hit. A second line can need that room.

@@ -16,6 +16,8 @@ interface WorkloadRowsProps {
   readonly workload: Workload;
   /** Whether its ReplicaSets and image get lines of their own. */
   readonly expanded: boolean;
+  /** Whether it shows only its name and its count. */
+  readonly isBrief?: boolean;
   readonly attachments?: readonly AttachmentLine[] | undefined;
   readonly narrow: boolean;
   /** Whether there is room for the scale buttons. */
@@ -28,17 +30,17 @@ const UPDATABLE = new Set(['Deployment', 'StatefulSet', 'DaemonSet']);
 
 /** A workload with its pod slots and its controls. */
 export const WorkloadRows = memo(
-  function WorkloadRows({ workload, expanded, attachments, narrow, controls }: WorkloadRowsProps) {
+  function WorkloadRows({ workload, expanded, isBrief = false, attachments, narrow, controls }: WorkloadRowsProps) {
     const { t } = useTexts('mechanism');
     const { readOnly } = useInteractions();
     const { key, kind, name, namespace, desired, ready, sets, autoscaler, container } = workload;
-    const open = expanded && kind !== 'Pod';
+    const open = expanded && !isBrief && kind !== 'Pod';
     const current = sets.findLast(({ image }) => image === container.image);
     const description = t(kind === 'Job' ? 'completed' : 'ready', { ready, desired });
-    const scalable = SCALABLE.has(kind) && controls && !readOnly;
+    const scalable = SCALABLE.has(kind) && controls && !isBrief && !readOnly;
     return (
       <div
-        className="workload"
+        className={classNames('workload', isBrief && 'workload--brief')}
         role="group"
         aria-label={`${kind} ${name}`}
         aria-description={description}
@@ -82,10 +84,8 @@ export const WorkloadRows = memo(
               </Line>
             </SetGroup>
           ))}
-        {autoscaler && <AutoscalerRow autoscaler={autoscaler} narrow={narrow} />}
-        {attachments?.map((line) => (
-          <AttachmentRow key={line.key} line={line} narrow={narrow} />
-        ))}
+        {autoscaler && !isBrief && <AutoscalerRow autoscaler={autoscaler} narrow={narrow} />}
+        {!isBrief && attachments?.map((line) => <AttachmentRow key={line.key} line={line} narrow={narrow} />)}
       </div>
     );
   },

@@ -12,6 +12,7 @@ import type { NodeFailure } from '../failures/node-failure.ts';
 import { useNodeFailure } from '../failures/useNodeFailure.ts';
 import { useInteractions } from '../interactions/interactions-context.ts';
 import type { Rect } from '../layout/layout.ts';
+import { shortNodeName } from '../layout/names.ts';
 import { nodeRegions } from '../layout/node-card.ts';
 import { isLost, nodeView, type NodeView } from '../node-view.ts';
 import { useSubjects } from '../subjects/subjects.ts';
@@ -133,6 +134,7 @@ function NodeHeader({ name, view, off, failure, rect }: HeaderProps) {
   const { t } = useTexts('stage');
   const { topology, settings } = useAppStore();
   const isBare = useStore(topology, (cluster) => cluster?.bare === true);
+  const label = useStore(topology, (cluster) => shortNodeName(name, cluster?.nodes ?? []));
   const detailed = useStore(settings, ({ instruments }) => instruments);
   // `kubectl get nodes` prints NotReady for both values of the condition, False and Unknown.
   const joining = off || isBare ? t('noNode') : t('booting');
@@ -143,8 +145,8 @@ function NodeHeader({ name, view, off, failure, rect }: HeaderProps) {
   return (
     <div className="node-card__header" style={place(rect)}>
       <b className="node-card__name mono" title={name}>
-        <span>{name.slice(0, -TAIL)}</span>
-        {name.slice(-TAIL)}
+        <span>{label.slice(0, -TAIL)}</span>
+        {label.slice(-TAIL)}
       </b>
       <span className="node-card__status" title={status}>
         <Glyph tone={view.tone} />

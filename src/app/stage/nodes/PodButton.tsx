@@ -29,6 +29,8 @@ export interface PodButtonProps {
   /** Undefined if its content decides. */
   readonly height: number | undefined;
   readonly lost: Lost;
+  /** Whether its node has pods of several workloads. A small pod then shows its workload instead of its suffix. */
+  readonly isMixed?: boolean;
   /** Whether it has been deleted and is only fading out. */
   readonly gone: boolean;
   /** Whether it is its node's tab stop. */
@@ -98,7 +100,9 @@ export const PodButton = memo(function PodButton(props: PodButtonProps) {
           podKey={podKey}
           record={record}
           size={size}
+          width={width}
           height={height ?? 0}
+          isMixed={props.isMixed === true}
           lost={lost !== false}
           mark={mark}
           t={t}

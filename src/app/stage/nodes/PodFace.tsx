@@ -17,7 +17,10 @@ interface FaceProps {
   readonly podKey: string;
   readonly record: ObjectRecord;
   readonly size: PodSize;
+  readonly width: number;
   readonly height: number;
+  /** Whether its node has pods of several workloads. */
+  readonly isMixed: boolean;
   /** Whether its node has failed. */
   readonly lost: boolean;
   readonly mark: PodMark | undefined;
@@ -30,21 +33,28 @@ const FIVE_LINES = 84;
 /** A longer name is set in smaller type, and wraps if there is room. */
 const SHORT_NAME = 8;
 const ONE_LINE_NAME = 10;
+/** The pixels that a tile needs for each character of its name and namespace, with their padding. */
+const CHARACTER_WIDTH = 8;
 
-/** Names the namespace of a user's pod outside `default`. An add-on's pod usually starts with its namespace anyway. */
-function namespaceMark({ object: { metadata } }: ObjectRecord): PodMark | undefined {
+/**
+ * Names the namespace of a user's pod outside `default`, if it fits into `room` characters. An add-on's pod usually
+ * starts with its namespace anyway.
+ */
+function namespaceMark({ object: { metadata } }: ObjectRecord, room: number): PodMark | undefined {
   const { namespace = 'default', name = '' } = metadata;
+  if (namespace.length > room) return undefined;
   return /^(default$|kube-)/.test(namespace) || name.startsWith(`${namespace}-`) ? undefined : { text: namespace };
 }
 
 /** As much of a pod's name, version and status as its size allows. The text is generated content, set by `data-text`. */
-export function PodFace({ podKey, record, size, height, lost, mark: given, t }: FaceProps) {
+export function PodFace({ podKey, record, size, width, height, isMixed, lost, mark: given, t }: FaceProps) {
   const view = podView(record);
   const sign = view.tone === 'ok' ? null : <Sign tone={view.tone} />;
   if (size === 'dot') return height >= 18 && view.tone === 'bad' ? sign : null;
   const { workload, suffix } = nameParts(record);
+  if (size === 'suffix' && isMixed) return <span className="pod__workload" data-text={workload} />;
   if (size === 'suffix') return <b className="pod__suffix" data-text={view.name.slice(-5)} />;
-  const mark = given ?? namespaceMark(record);
+  const mark = given ?? namespaceMark(record, size === 'tile' ? width / CHARACTER_WIDTH - workload.length : Infinity);
   const extra = (lost || view.restarts > 0) && <Counters podKey={podKey} restarts={view.restarts} lost={lost} t={t} />;
   const wraps = workload.length > ONE_LINE_NAME && height >= FOUR_LINES;
   const hasImageLine = size === 'large' && height >= (wraps ? FIVE_LINES : FOUR_LINES);

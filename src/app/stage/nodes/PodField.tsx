@@ -1,8 +1,10 @@
 import { memo, useCallback, useContext, type PointerEvent } from 'react';
 import { useStore } from 'zustand';
+import type { ObjectRecord } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { AttachmentsContext } from '../attachments/useAttachments.ts';
+import { nameParts } from '../pod-view.ts';
 import { EndpointStubs } from '../traffic/EndpointStubs.tsx';
 import { PodButton, type Lost } from './PodButton.tsx';
 import { placeAt, type Grid, type Occupancy } from './slots.ts';
@@ -23,12 +25,14 @@ export interface PodFieldProps {
 /** The pods of a node. Each keeps its slot for its lifetime. */
 export const PodField = memo(function PodField({ node, width, height, lost, depth, onGrab }: PodFieldProps) {
   const { t } = useTexts('stage');
-  const keys = useStore(useAppStore().world.podsByNode.cell(node));
+  const { world } = useAppStore();
+  const keys = useStore(world.podsByNode.cell(node));
   const occupancy = usePodSlots(keys, node === '');
   const { grid, ref } = useGrid(placesOf(occupancy), { width, height });
   const { marks } = useContext(AttachmentsContext);
   const { slots } = occupancy;
   const startOf = useCallback((pod: string) => lineStart(grid, slots.get(pod)), [grid, slots]);
+  const isMixed = grid.size === 'suffix' && new Set(keys.map((key) => workloadOf(world.object(key)))).size > 1;
   const shown = [...occupancy.keys, ...occupancy.leaving.keys()];
   return (
     <div ref={ref} className="pod-field" style={{ width, height }}>
@@ -44,6 +48,7 @@ export const PodField = memo(function PodField({ node, width, height, lost, dept
             width={grid.width}
             height={grid.height}
             lost={lost}
+            isMixed={isMixed}
             gone={occupancy.leaving.has(key)}
             first={key === keys[0]}
             mark={marks[key]}
@@ -56,6 +61,8 @@ export const PodField = memo(function PodField({ node, width, height, lost, dept
     </div>
   );
 });
+
+const workloadOf = (pod: ObjectRecord | undefined): string | undefined => pod && nameParts(pod).workload;
 
 /** Where the line to a Service leaves the pod in a slot. Pods in one column start their lines side by side. */
 function lineStart(grid: Grid, slot: number | undefined) {

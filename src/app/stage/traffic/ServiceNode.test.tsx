@@ -6,8 +6,8 @@ import { openStore } from '../../../../tests/harness/component.ts';
 import { loadTexts } from '../../i18n/index.ts';
 import { ServiceNode } from './ServiceNode.tsx';
 
-function card(name: string) {
-  const props = { id: `services/default/${name}`, data: { width: 700 } } as ComponentProps<typeof ServiceNode>;
+function card(name: string, namespace = 'default', width = 700) {
+  const props = { id: `services/${namespace}/${name}`, data: { width } } as ComponentProps<typeof ServiceNode>;
   return render(<ServiceNode {...props} />).container.firstElementChild;
 }
 
@@ -20,4 +20,16 @@ test('a Service without endpoints is drawn as failing, unless it is an ExternalN
   expect(card('empty')).toHaveClass('service--bad');
   expect(card('db')).not.toHaveClass('service--bad');
   expect(card('db')).toHaveTextContent('a DNS alias for db.example.com');
+});
+
+test('a narrow card drops the namespace before it cuts the name, unless two Services have that name', async () => {
+  const { kubectl, wait } = openCluster(await openStore());
+  await kubectl('create namespace tickets');
+  for (const name of ['storefront -n tickets', 'search -n tickets', 'search'])
+    await kubectl(`create service clusterip ${name} --tcp=80`);
+  await wait(1);
+  const label = (name: string, width: number) => card(name, 'tickets', width)?.firstElementChild?.textContent;
+  expect(label('storefront', 700)).toBe('Service storefront.tickets');
+  expect(label('storefront', 190)).toBe('storefront');
+  expect(label('search', 190)).toBe('search.tickets');
 });

@@ -11,13 +11,21 @@ import { useEndpoints } from './endpoints.ts';
 import { useDescription } from './useDescription.ts';
 import './traffic.css';
 
-/** What a card needs for the word Service and its status, and for each character of its name, in pixels. */
-const [KIND_WIDTH, CHARACTER_WIDTH] = [168, 7.5];
+/** What a card needs for its status, for that and the word Service, and for each character of its name, in pixels. */
+const [STATUS_WIDTH, KIND_WIDTH, CHARACTER_WIDTH] = [108, 168, 7.5];
 
 const displayName = (key: string): string => {
   const { namespace, name } = splitObjectKey(key);
   return namespace === 'default' ? name : `${name}.${namespace}`;
 };
+
+/** The longest label that fits. The namespace is left out only if no other Service has the same name. */
+function labelOf(key: string, keys: readonly string[], width: number): string {
+  const [full, { name }] = [displayName(key), splitObjectKey(key)];
+  const short = keys.some((other) => other !== key && other.endsWith(`/${name}`)) ? full : name;
+  const fitting = [full, short].find(({ length }) => width >= KIND_WIDTH + CHARACTER_WIDTH * length);
+  return fitting === undefined ? short : `Service ${fitting}`;
+}
 
 /** A Service. Its border is dashed because it is not a machine: its rules are on every node. */
 export const ServiceNode = memo(function ServiceNode({
@@ -38,11 +46,13 @@ export const ServiceNode = memo(function ServiceNode({
   const element = useDescription<HTMLDivElement>(
     alias === undefined ? t('service.endpoints', { ready, total }) : t('service.alias', { name: alias }),
   );
+  const label = useStore(useAppStore().world.byResource.cell('services'), (keys) => labelOf(key, keys, width));
+  const hasRoom = width >= Math.max(160, STATUS_WIDTH + CHARACTER_WIDTH * label.length);
   const wide = width >= 620;
   const status =
     dead > 0
       ? t(wide ? 'service.dead' : 'service.deadShort', { count: ready, answer: ready - dead })
-      : t(width >= 160 ? 'service.answers' : 'service.answersShort', { count: ready });
+      : t(hasRoom ? 'service.answers' : 'service.answersShort', { count: ready });
   return (
     <div
       ref={element}
@@ -54,8 +64,7 @@ export const ServiceNode = memo(function ServiceNode({
       )}
     >
       <b className="service__name mono" title={`Service ${displayName(key)}`}>
-        {width >= Math.min(240, KIND_WIDTH + CHARACTER_WIDTH * displayName(key).length) && 'Service '}
-        {displayName(key)}
+        {label}
       </b>
       {wide && typeof address === 'string' && (
         <span className="service__role">
