@@ -46,6 +46,7 @@ export interface ObjectName {
  * - `unknown-field`: any other field that v1.32 doesn't have. It's removed; `detail` is its path.
  * - `unknown-kind`: a kind that is neither built in nor defined in the files. It's left out.
  * - `volume`: a volume whose driver isn't simulated (`detail`). A simulated volume replaces it.
+ * - `volume-guessed`: a claim whose PersistentVolume isn't in the files. It's assumed to be a disk in its pod's zone.
  * - `scheduler`: pods for another scheduler (`detail`). The default scheduler places them.
  * - `not-running`: a pod or Job that has finished or is being deleted, or a Helm test. It's left out.
  * - `node-not-ready`: a node that was NotReady or under pressure. It's imported as a cordoned node.
@@ -63,7 +64,8 @@ export type LimitationCode =
   | 'not-running'
   | 'node-not-ready'
   | 'pod-not-ready'
-  | 'readiness-gate';
+  | 'readiness-gate'
+  | 'volume-guessed';
 
 export interface Limitation {
   readonly code: LimitationCode;
@@ -84,7 +86,7 @@ export interface ImportProblem {
 export interface ImportSummary {
   /** How many objects of each kind the files have, most first. */
   readonly found: readonly { readonly kind: string; readonly count: number }[];
-  /** The nodes and zones in the files. Absent if there are no Node objects. */
+  /** The nodes and zones in the files; 0 zones if no node has a zone label. Absent if there are no Node objects. */
   readonly cluster?: { readonly nodes: number; readonly zones: number };
   /** The folders with a kustomization that no other one includes. */
   readonly kustomizations: readonly string[];

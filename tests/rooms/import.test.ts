@@ -158,6 +158,13 @@ test('a dump of only Deployments, pods and nodes keeps its pods, and a cordoned 
   ]);
 });
 
+test('nodes without a zone label get none', () => {
+  const nodes = dumped('Node').map((node) => ({ ...node, metadata: { name: node.metadata.name } }));
+  const { cluster, summary } = open(JSON.stringify({ apiVersion: 'v1', kind: 'List', items: nodes }));
+  expect(JSON.stringify(cluster.objects('nodes').map(({ metadata }) => metadata.labels))).not.toContain('topology.');
+  expect(summary.cluster).toEqual({ nodes: 6, zones: 0 });
+});
+
 test('an import command with any other text fails without a crash', () => {
   const { answer } = open(deployment('web'));
   for (const manifest of ['kind: Pod', '{}', '[null]', '[{"apiVersion":"v1","kind":"Pod"}]'])

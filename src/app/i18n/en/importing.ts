@@ -58,6 +58,10 @@ export const importing = {
       text: "Its kind isn't built in or defined in your files, so it's left out.",
     },
     volume: { topic: 'volume drivers', text: 'A simulated volume replaces its {{detail}} volume.' },
+    'volume-guessed': {
+      topic: 'missing volumes',
+      text: "Its PersistentVolume isn't in your files, so Kubeglass guesses where it is: usually a disk in its pod's zone. Add pv to the kubectl command for an exact result.",
+    },
     scheduler: { topic: 'other schedulers', text: 'The default scheduler places its pods instead of {{detail}}.' },
     'not-running': {
       topic: 'finished pods',

@@ -60,6 +60,10 @@ export const importing: Translation<typeof english> = {
       text: '기본 제공 종류(kind)가 아니고 파일에도 정의가 없으므로 제외합니다.',
     },
     volume: { topic: '볼륨 드라이버', text: '{{detail}} 볼륨 대신 시뮬레이션한 볼륨을 사용합니다.' },
+    'volume-guessed': {
+      topic: '파일에 없는 볼륨',
+      text: '퍼시스턴트볼륨이 파일에 없어서 위치를 추정합니다. 보통은 파드와 같은 영역의 디스크로 가정합니다. 정확한 결과를 얻으려면 kubectl 명령에 pv를 추가하세요.',
+    },
     scheduler: { topic: '다른 스케줄러', text: '{{detail}} 대신 기본 스케줄러가 파드를 배치합니다.' },
     'not-running': {
       topic: '종료된 파드',

@@ -25,6 +25,7 @@ const LIMITATIONS: Readonly<Record<LimitationCode, string>> = {
   'not-running': 'Finished, terminating and Helm test pods left out',
   'node-not-ready': 'Nodes that were NotReady or under pressure, imported as cordoned',
   'pod-not-ready': "Pods that weren't Ready in the dump, whose replacements will be",
+  'volume-guessed': "Claims whose volume is guessed, usually as a disk in its pod's zone (add pv to the dump)",
   'readiness-gate': 'Readiness gates removed',
 };
 

@@ -8,7 +8,7 @@ import { builtInKind, type Inventory, isKind, nameOf } from './objects.ts';
 import type { Found } from './read.ts';
 
 /** What a cluster creates for itself. The simulated cluster has its own. */
-const GENERATED_KINDS: readonly string[] = `Event Lease ControllerRevision ComponentStatus CSINode CSIDriver
+const GENERATED_KINDS: readonly string[] = `Event Lease ControllerRevision ComponentStatus CSINode
   CSIStorageCapacity VolumeAttachment CertificateSigningRequest FlowSchema PriorityLevelConfiguration`.split(/\s+/);
 const WEBHOOK_KINDS: readonly string[] = [
   'MutatingWebhookConfiguration',

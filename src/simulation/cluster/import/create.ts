@@ -124,7 +124,7 @@ class Creator {
     const later = ['Namespace', 'Node', 'Service', ...RULES, ...WORKLOADS, ...LAST];
     const namespaces = this.ofKind('Namespace');
     yield* this.createAll(namespaces.map((one) => ({ ...one, metadata: { name: one.metadata.name } })));
-    for (const node of this.ofKind('Node')) yield* this.patch(node, { spec: node.spec });
+    for (const node of this.ofKind('Node')) yield* this.patch(node, { metadata: node.metadata, spec: node.spec });
     yield* this.createAll(this.objects.filter((object) => builtInKind(object) && !isKind(object, ...later)));
     // Admission needs each namespace's default ServiceAccount, and definitions must be established.
     yield SECOND_US + namespaces.length * 100_000;

@@ -8,7 +8,7 @@ import { type Inventory, nameOf } from './objects.ts';
 export const ZONE_LABEL = 'topology.kubernetes.io/zone';
 const REGION_LABEL = 'topology.kubernetes.io/region';
 
-/** Every simulated node is in a zone. This one is for nodes without a zone label. */
+/** Every simulated node is in a zone. This one is for nodes without a zone label, which don't get one. */
 const NO_ZONE = 'default-zone';
 
 /** Controllers set these from a node's conditions, so the copy gets its own. */
@@ -18,8 +18,8 @@ const CONDITION_TAINT = /^node\.(cloudprovider\.)?kubernetes\.io\//;
 const RESERVED_NAMES: readonly string[] = ['users', 'outside'];
 
 /**
- * Takes the Node objects out of the inventory and returns them as machines. A node that takes no new pods stays in the
- * inventory as a patch that cordons it.
+ * Takes the Node objects out of the inventory and returns them as machines. A node that must be cordoned, or lose
+ * the zone label that its kubelet adds, stays in the inventory as a patch.
  */
 export function takeNodes(inventory: Inventory): NodeSpec[] {
   return inventory.ofKind('Node').flatMap((object) => {
@@ -35,16 +35,18 @@ export function takeNodes(inventory: Inventory): NodeSpec[] {
       type === 'Ready' ? status !== 'True' : /Pressure$/.test(type) && status === 'True',
     );
     if (isNotReady) inventory.limit('node-not-ready', object);
-    if (isNotReady || object.spec?.unschedulable) inventory.set(cordon(spec.name));
+    const unschedulable = isNotReady || object.spec?.unschedulable === true;
+    const absent = [ZONE_LABEL, REGION_LABEL].filter((key) => spec.labels?.[key] === undefined);
+    if (unschedulable || absent.length > 0) inventory.set(patchOf(spec.name, unschedulable, absent));
     return [spec];
   });
 }
 
-const cordon = (name: string): KubeObject => ({
+const patchOf = (name: string, unschedulable: boolean, absentLabels: readonly string[]): KubeObject => ({
   apiVersion: 'v1',
   kind: 'Node',
-  metadata: { name },
-  spec: { unschedulable: true },
+  metadata: { name, labels: Object.fromEntries(absentLabels.map((key) => [key, null as never])) },
+  spec: { unschedulable },
 });
 
 function specOf({ metadata, spec, status }: Node): NodeSpec {

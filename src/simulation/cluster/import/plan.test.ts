@@ -216,6 +216,20 @@ describe('what is added and left out', () => {
     expect(Object.keys(get('Deployment', 'web').spec.template.spec)).toEqual(['containers', 'volumes']);
   });
 
+  test("a volume that isn't in the dump is reported as guessed", () => {
+    const guessed = (name: string) => plan(sixNodes(name)).limitations.filter(({ code }) => code === 'volume-guessed');
+    expect(guessed('short.yaml').map(({ object }) => object.name)).toEqual(['data-db-0', 'data-db-1', 'data-db-2']);
+    expect(guessed('full.yaml')).toEqual([]);
+  });
+
+  test('a volume is attached only if its CSIDriver says so', () => {
+    const { text } = sixNodes('full.yaml');
+    const driverIn = (dump: string) =>
+      plan(dump).objects.find(({ kind }) => kind === 'PersistentVolume')!.spec.csi.driver;
+    expect(driverIn(text)).toBe('local.csi.kubeglass.dev');
+    expect(driverIn(text.replace('attachRequired: false', 'attachRequired: true'))).toBe('disk.csi.kubeglass.dev');
+  });
+
   test('a Helm test and an unknown kind are left out', () => {
     const { limitations, objects } =
       plan(`{apiVersion: v1, kind: Pod, metadata: {name: check, annotations: {helm.sh/hook: test}}}

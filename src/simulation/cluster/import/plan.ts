@@ -19,7 +19,7 @@ import { admit } from './admit.ts';
 import { forCreation, simulatePodSpecs } from './clean.ts';
 import { manifestsIn } from './files.ts';
 import { nodesOfShape } from './node-pools.ts';
-import { takeNodes, topologyOf } from './nodes.ts';
+import { takeNodes, topologyOf, ZONE_LABEL } from './nodes.ts';
 import { containersOf, Inventory, isKind, keyOf, nameOf, podSpecOf } from './objects.ts';
 import { inferOwners } from './owners.ts';
 import { addPlaceholders } from './placeholders.ts';
@@ -70,7 +70,10 @@ export function planImport(given: readonly ImportFile[], options: ImportOptions 
   const { objects, added, limitations } = inventory;
   const manifest = serialize(objects.map(forCreation));
   if (manifest.length > MAX_GIVEN) return tooLarge('characters');
-  const cluster = { nodes: ownNodes.length, zones: new Set(ownNodes.map(({ zone }) => zone)).size };
+  const cluster = {
+    nodes: ownNodes.length,
+    zones: new Set(ownNodes.flatMap(({ labels }) => labels?.[ZONE_LABEL] ?? [])).size,
+  };
   const { standIns = true, startupSeconds = DEFAULT_STARTUP_SECONDS } = options;
   const images = imagesOf(objects);
   const commands: SimulationCommand[] = [{ type: 'import', manifest }];
@@ -101,7 +104,7 @@ export function planImport(given: readonly ImportFile[], options: ImportOptions 
 /** Makes the objects able to run, and returns the cluster's nodes: the dump's own, or else those of the shape. */
 function complete(inventory: Inventory, ownNodes: readonly NodeSpec[], shape: ClusterShape): readonly NodeSpec[] {
   const areOwnNodes = ownNodes.length > 0;
-  if (!areOwnNodes) for (const cordon of inventory.ofKind('Node')) inventory.delete(cordon);
+  if (!areOwnNodes) for (const patch of inventory.ofKind('Node')) inventory.delete(patch);
   keepRunning(inventory);
   simulatePodSpecs(inventory);
   inferOwners(inventory, ownNodes.length);

@@ -26,7 +26,7 @@ const entriesOf = (value: unknown): [string, unknown][] =>
 export function replaceSecrets(objects: readonly KubeObject[]): number {
   const secrets = objects.filter((object) => isKind(object, 'Secret'));
   const values = new Set(secrets.flatMap(replaceValues));
-  const replace = replacerOf([...values]);
+  const replace = replacerOf([...values].flatMap((value) => [value, JSON.stringify(value).slice(1, -1)]));
   for (const object of objects) {
     if (isKind(object, 'ConfigMap')) replaceIn(object.data, replace);
     if (!isKind(object, 'CustomResourceDefinition')) replaceCopies(object, replace);

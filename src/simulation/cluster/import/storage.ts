@@ -23,6 +23,7 @@ export function simulateStorage(inventory: Inventory, nodes: readonly NodeSpec[]
   if (!areOwnNodes) unbindClaims(inventory);
   for (const volume of inventory.ofKind('PersistentVolume')) if (volume.spec) replaceSource(volume, inventory);
   for (const storageClass of inventory.ofKind('StorageClass')) replaceProvisioner(storageClass, inventory);
+  for (const driver of inventory.ofKind('CSIDriver')) inventory.delete(driver);
   const users = nodesByClaim(inventory);
   for (const claim of inventory.ofKind('PersistentVolumeClaim')) {
     if (!claim.spec) continue;
@@ -68,7 +69,10 @@ function replaceSource(volume: KubeObject, inventory: Inventory): void {
   if (rest.hostPath || rest.local) return void delete rest.hostPath?.type;
   const original =
     rest.csi?.driver ?? Object.keys(rest).find((key) => typeof rest[key] === 'object' && key !== 'mountOptions') ?? '';
-  const driver = isShared({ accessModes }) ? nfsDriver : driverLike(original);
+  const like = isShared({ accessModes }) ? nfsDriver : driverLike(original);
+  // Only a volume that must be attached keeps a replacement pod waiting for the dead node.
+  const isAttached = inventory.get('CSIDriver', undefined, original)?.spec?.attachRequired !== false;
+  const driver = like.attachRequired && !isAttached ? localDriver : like;
   if (driver.name !== original) inventory.limit('volume', volume, original);
   const spec = {
     accessModes,
@@ -102,9 +106,10 @@ function addVolume(claim: KubeObject, node: NodeSpec | undefined, inventory: Inv
     ? nfsDriver
     : driverLike(annotations?.[PROVISIONER] ?? provisioner ?? storageClassName ?? '');
   const key = driver.topologyKey;
-  const place = node && key && (key === ZONE_LABEL ? node.zone : (node.labels?.[key] ?? node.name));
+  const place = node && key && (node.labels?.[key] ?? (key === ZONE_LABEL ? undefined : node.name));
   claim.spec.volumeName ??= `${namespace}-${name}`;
   claim.spec.storageClassName ??= '';
+  if (!inventory.get('PersistentVolume', undefined, claim.spec.volumeName)) inventory.limit('volume-guessed', claim);
   inventory.ensure({
     apiVersion: 'v1',
     kind: 'PersistentVolume',
