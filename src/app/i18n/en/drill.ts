@@ -15,6 +15,7 @@ export const drill = {
       'This cluster has no Service that selects pods, so there is nothing to measure. Add a Service in the Build tab or import your own YAML, then run the drill again.',
     noNode: 'This cluster has no running worker node. Add one or power one on, then run the drill again.',
     tooLarge: 'This cluster is too large. The drill handles up to {{nodes}} nodes and {{pods}} pods.',
+    storm: "The drill can't run during a storm, because the storm's own failures would be in every result.",
     noWorker: "This page can't run simulations in the background. Open the cluster in the full Kubeglass page.",
     noSession: "The server didn't send the cluster. Check your connection, then run the drill again.",
   },

@@ -192,6 +192,28 @@ test('a finding is listed once, and its change is compared before it reaches the
   await until(() => replicas() === 4 && !drill.state.getState().trial);
   expect(store.session.saved.present).toBe(place);
   expect(screen.getByRole('heading', { name: 'No outage found' })).toBeVisible();
+  expect(screen.getByText('replicas: 4')).toBeInTheDocument();
+});
+
+test('a change is applied as commands if the log has grown, and a Service with more replicas is not worse off', async () => {
+  const { store, until, reply, fail, plan } = await setUp();
+  await plan(planOf(1));
+  await fail(3, 3, { findings: [finding] });
+  openTab(/Causes and fixes/);
+  await press('Try this change');
+  await reply(({ session }) => {
+    const commands = [...session.commands, { atUs: session.playheadUs, command: scale }];
+    return { step: 'fix', session: { ...session, commands } };
+  });
+  await plan(planOf(1));
+  await fail(3, 3, { services: { [SHOP]: { before: 4, least: 3, after: 3, secondsWithout: 0, run: 0, atUs: 0 } } });
+  expect(screen.getByText('No result got better or worse.')).toBeVisible();
+  const read = { type: 'kubectl', line: 'get pods' } as const;
+  void store.act(read).catch(() => {});
+  await until(() => store.session.file.commands.length > shop.commands.length);
+  await press('Apply to my cluster');
+  await until(() => store.notices.getState().notices.some(({ key }) => key === 'done'));
+  expect(store.session.file.commands.slice(-2).map(({ command }) => command)).toEqual([read, scale]);
 });
 
 test('idle time at the end of the session is not replayed', async () => {
@@ -205,6 +227,11 @@ test('a cluster without a Service of its own gets an explanation', async () => {
   await plan(planOf(3, { 'kube-system/kube-dns': 2 }));
   expect(screen.getByRole('alert')).toHaveTextContent('This cluster has no Service');
   expect(workers).toMatchObject([{ isEnded: true }]);
+});
+
+test('a page without workers gets an explanation', async () => {
+  await setUp({ openWorker: undefined });
+  expect(screen.getByRole('alert')).toHaveTextContent("can't run simulations in the background");
 });
 
 test('every cause links to a built-in lesson', () => {

@@ -8,7 +8,7 @@ import { Button, Icon, IconButton, Tabs } from '../../ui/index.ts';
 import { AlreadyBroken, Assumptions } from './Assumptions.tsx';
 import { emptyReason, type Report } from './drill.ts';
 import { FailureTable } from './FailureTable.tsx';
-import { Findings } from './Findings.tsx';
+import { Changes, Findings } from './Findings.tsx';
 import { mergedFindings } from './merged-findings.ts';
 import { drill, drillView, enterDrill, runDrill } from './page-drill.ts';
 import { RunStatus, Verdict } from './RunStatus.tsx';
@@ -70,7 +70,7 @@ function Content() {
 
 function ReportView({ report }: { readonly report: Report }) {
   const { t } = useTexts('drill');
-  const { tab, isOutdated, wasApplied } = useStore(drillView);
+  const { tab, isOutdated, applied } = useStore(drillView);
   const hasResults = report.rows.some(({ outcome, crash }) => outcome ?? crash);
   const findings = mergedFindings(report);
   const tabs = (['failures', 'findings', 'assumptions'] as const).map((id) => ({
@@ -80,10 +80,13 @@ function ReportView({ report }: { readonly report: Report }) {
   return (
     <>
       <RunStatus report={report} preparing={t('run.planning')} />
-      {wasApplied && (
-        <p className="drill__banner tone--ok" role="status">
-          {t('trial.applied')}
-        </p>
+      {applied.length > 0 && (
+        <>
+          <p className="drill__banner tone--ok" role="status">
+            {t('trial.applied')}
+          </p>
+          <Changes fixes={applied} />
+        </>
       )}
       {hasResults ? <Verdict report={report} /> : <p>{t('intro')}</p>}
       {report.plan && <AlreadyBroken report={report} />}

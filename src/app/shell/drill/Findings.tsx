@@ -97,8 +97,21 @@ function Explanation({ finding: { cause, objects, services, failures, fix } }: {
   );
 }
 
+/** The YAML of several changes, collapsed. */
+export function Changes({ fixes }: { readonly fixes: readonly Fix[] }) {
+  const { t } = useTexts('drill');
+  return (
+    <details className="drill__details">
+      <summary>{t('trial.yaml')}</summary>
+      {fixes.map((fix, index) => (
+        <Change key={index} fix={fix} />
+      ))}
+    </details>
+  );
+}
+
 /** The YAML before and after a change. */
-export function Change({ fix: { before, after } }: { readonly fix: Fix }) {
+function Change({ fix: { before, after } }: { readonly fix: Fix }) {
   const { t } = useTexts('drill');
   const [isCopied, setCopied] = useState(false);
   return (

@@ -4,7 +4,7 @@ import { useTexts } from '../../i18n/index.ts';
 import { Button, Icon } from '../../ui/index.ts';
 import { differencesOf, type Difference } from './differences.ts';
 import { isComplete, type Report, type Trial } from './drill.ts';
-import { Change } from './Findings.tsx';
+import { Changes } from './Findings.tsx';
 import { failureId } from './impact.ts';
 import { failureLabel } from './labels.ts';
 import { applyTrial, drill, drillView } from './page-drill.ts';
@@ -49,12 +49,7 @@ export function TrialView({ report, trial }: { readonly report: Report; readonly
           {isDone ? <Verdict report={trial} /> : <p className="drill__verdict tone--done">{t('trial.waiting')}</p>}
         </section>
       </div>
-      <details className="drill__details">
-        <summary>{t('trial.yaml')}</summary>
-        {trial.fixes.map((fix) => (
-          <Change key={fix.after} fix={fix} />
-        ))}
-      </details>
+      <Changes fixes={trial.fixes} />
       {isDone && (
         <p>
           {differences.length > 0 ? t('trial.totals', { better, worse: differences.length - better }) : t('trial.same')}

@@ -48,6 +48,9 @@ export function differencesOf(t: T, report: Report, trial: Report): Difference[]
     return [...measuresOf(t, failure)].flatMap(([subject, after]) => {
       const { harm, label } = before?.get(subject) ?? untried;
       if (harm === after.harm) return [];
+      // A Service that has gained replicas can lose one and still be no worse off.
+      const [was, is] = [old?.services[subject], failure.services[subject]];
+      if (after.harm > harm && was && is && is.least > 0 && is.after >= was.after) return [];
       const trend = after.harm > harm ? 'worse' : 'better';
       const isNewOutage = trend === 'worse' && isOutage(impactOf(failure.services[subject]));
       const weight = isNewOutage ? Infinity : Math.max(harm, after.harm);

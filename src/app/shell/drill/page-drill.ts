@@ -2,7 +2,7 @@ import { createStore } from 'zustand/vanilla';
 import type { FailureOutcome } from '../../../protocol/drill.ts';
 import { IMPORT_LIMITS } from '../../../protocol/import.ts';
 import { setPage, store, wordsOf } from '../../state/index.ts';
-import { Drill, emptyReason, type Report, type Trial } from './drill.ts';
+import { Drill, emptyReason, type Fix, type Report, type Trial } from './drill.ts';
 import { freshnessOf } from './freshness.ts';
 import { failureId } from './impact.ts';
 import { quietSinceUs } from './quiet-since.ts';
@@ -34,8 +34,9 @@ interface DrillView {
   readonly isChecking: boolean;
   readonly isOutdated: boolean;
   readonly isApplying: boolean;
-  readonly wasApplied: boolean;
-  readonly refusal: 'tooLarge' | 'noWorker' | 'noSession' | undefined;
+  /** The changes that were just applied to the user's cluster. */
+  readonly applied: readonly Fix[];
+  readonly refusal: 'tooLarge' | 'storm' | 'noWorker' | 'noSession' | undefined;
 }
 
 export const drillView = createStore<DrillView>()(() => ({
@@ -46,7 +47,7 @@ export const drillView = createStore<DrillView>()(() => ({
   isChecking: true,
   isOutdated: false,
   isApplying: false,
-  wasApplied: false,
+  applied: [],
   refusal: undefined,
 }));
 
@@ -56,6 +57,7 @@ const SYSTEM_PODS = 4 * IMPORT_LIMITS.nodes;
 function refusalOf(): DrillView['refusal'] {
   const { options, world, largeCluster, session } = store();
   if (!options.openWorker) return 'noWorker';
+  if (session.file.topology.storm) return 'storm';
   const pods = largeCluster.exists ? largeCluster.podCount : world.byResource.count('pods');
   const isLarge = session.file.topology.nodes.length > IMPORT_LIMITS.nodes || pods > IMPORT_LIMITS.pods + SYSTEM_PODS;
   return isLarge ? 'tooLarge' : undefined;
@@ -100,7 +102,7 @@ export function enterDrill(): () => void {
     isOpen = false;
     stop();
     drill.cancel();
-    drillView.setState({ isChecking: true, wasApplied: false });
+    drillView.setState({ isChecking: true, applied: [] });
     if (wasPlaying) session.clock({ type: 'play' });
   };
 }
@@ -113,7 +115,7 @@ export function openRow({ session }: Report, outcome: FailureOutcome, service?: 
 }
 
 /** Makes the trial's changes in the user's cluster. If nothing else has happened there, the trial becomes the report. */
-export async function applyTrial({ session: changed }: Trial): Promise<void> {
+export async function applyTrial({ session: changed, fixes }: Trial): Promise<void> {
   const { session: tested } = drill.state.getState().report!;
   const own = isOwnClusterManaged() ? undefined : await ownSession();
   // A slide may show a time after the drill's start, which the trial's log would rewrite.
@@ -121,7 +123,7 @@ export async function applyTrial({ session: changed }: Trial): Promise<void> {
     drillView.setState({ isApplying: true });
     const wasApplied = await continueOwnCluster(changed);
     if (wasApplied) drill.endTrial(true);
-    return drillView.setState({ isApplying: false, wasApplied, tab: 'failures', service: '' });
+    return drillView.setState({ isApplying: false, applied: wasApplied ? fixes : [], tab: 'failures', service: '' });
   }
   setPage({ dialog: null });
   if (!(await leaveFailure())) return;

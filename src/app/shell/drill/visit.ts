@@ -64,7 +64,8 @@ export async function showFailure(
   wasPlaying: boolean,
 ): Promise<void> {
   const { session, selection, notices } = store();
-  const own = visit.getState()?.own ?? {
+  const earlier = visit.getState();
+  const own = earlier?.own ?? {
     session: await session.whole(),
     place: session.isServed ? undefined : session.saved.present,
     wasPlaying,
@@ -76,8 +77,9 @@ export async function showFailure(
   // Like a story's, this session is private on a server, and is kept only if the user works in it.
   if (!(await open({ ...failed, commands: logOf(failed) }, { origin: 'story', paused: true }))) return;
   setVisit({ outcome, place: session.saved.present, own });
-  // The bar above the stage already offers the way back.
-  for (const { id, key } of notices.getState().notices) if (key === 'session-kept') notices.getState().dismiss(id);
+  // The bar above the stage offers the way back to the user's cluster, but not to their work in an earlier failure.
+  if (!earlier)
+    for (const { id, key } of notices.getState().notices) if (key === 'session-kept') notices.getState().dismiss(id);
   const key = service ? `services/${service}` : outcome.kind === 'zone' ? undefined : `nodes/${outcome.target}`;
   if (key) selection.getState().select({ kind: 'object', key }, 'overview');
 }
