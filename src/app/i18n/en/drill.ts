@@ -120,6 +120,10 @@ export const drill = {
     'not-evicted_one': "{{amount}} pod of {{name}} stays on a failed node and isn't replaced",
     'not-evicted_other': "{{amount}} pods of {{name}} stay on a failed node and aren't replaced",
   },
+  notEvicted: {
+    toleration: "it tolerates the node's taint for longer than the drill runs",
+    'evictions-paused': 'Kubernetes pauses evictions when this many nodes are NotReady',
+  },
   obstacle: {
     cpu: 'not enough free CPU',
     memory: 'not enough free memory',
@@ -229,6 +233,7 @@ export const drill = {
       "Only ready endpoints are counted. If one Service depends on another, the drill doesn't know. Until a failed node is marked NotReady, some requests still go to its pods and fail.",
     requests:
       "Pods are placed by their resource requests. The drill doesn't check whether the remaining pods can handle the load.",
+    probes: 'A container without a readiness or startup probe counts as ready as soon as it starts.',
     controlPlane: 'The control plane stays up.',
     noCloud:
       "No autoscaler, operator or cloud provider replaces or deletes nodes, and a failed node doesn't come back.",

@@ -119,6 +119,10 @@ export const drill: Translation<typeof english> = {
     'not-evicted_one': '{{name}} 파드 {{amount}}개가 장애 노드에 남아 교체되지 않음',
     'not-evicted_other': '{{name}} 파드 {{amount}}개가 장애 노드에 남아 교체되지 않음',
   },
+  notEvicted: {
+    toleration: '톨러레이션 시간이 훈련 시간보다 길어 축출되지 않음',
+    'evictions-paused': 'NotReady인 노드가 많아 쿠버네티스가 축출을 일시 중지함',
+  },
   obstacle: {
     cpu: 'CPU 여유 부족',
     memory: '메모리 여유 부족',
@@ -226,6 +230,7 @@ export const drill: Translation<typeof english> = {
     endpoints:
       '준비된 엔드포인트 수만 셉니다. 서비스 사이의 의존 관계는 반영하지 않습니다. 장애 노드가 NotReady로 표시되기 전까지는 일부 요청이 그 노드의 파드로 전달되어 실패합니다.',
     requests: '파드는 리소스 요청을 기준으로 배치합니다. 남은 파드가 실제 부하를 감당할 수 있는지는 확인하지 않습니다.',
+    probes: 'readiness 프로브와 startup 프로브가 없는 컨테이너는 시작하자마자 준비된 것으로 봅니다.',
     controlPlane: '컨트롤 플레인은 계속 동작합니다.',
     noCloud:
       '오토스케일러, 오퍼레이터, 클라우드 공급자가 노드를 교체하거나 삭제하지 않으며, 장애가 난 노드는 복구되지 않습니다.',

@@ -29,6 +29,7 @@ export function Assumptions({ report }: { readonly report: Report }) {
   const items = [
     t('assume.copy', { time: formatVirtual(session.playheadUs).slice(0, 8), minutes: DRILL_LIMITS.capSeconds / 60 }),
     startups.length > 0 && t('assume.standIns', { seconds: [...new Set([startups[0], startups.at(-1)])].join('–') }),
+    t('assume.probes'),
     t('assume.endpoints'),
     t('assume.requests'),
     t('assume.controlPlane'),

@@ -57,8 +57,9 @@ export function serviceLabel(t: T, outcome: FailureOutcome, name: string): Label
 
 /** Says why pods aren't running. The scheduler's message is summarized, because it lists every node. */
 export function pendingText(t: T, pods: PendingPods, findings: readonly Finding[] = []): string {
-  const { workload, count, countRange, state, message } = pods;
+  const { workload, count, countRange, state, reason, message } = pods;
   const values = { name: nameOf(workload), count: countRange?.[1] ?? count, amount: amount(count, countRange) };
+  if (reason) return `${t(`pending.${state}`, values)}: ${t(`notEvicted.${reason}`)}`;
   const reasons = state === 'unschedulable' ? obstaclesIn(message).map(({ what }) => what) : [];
   // The failed nodes have taints or are cordoned, which says nothing about why the other nodes don't fit.
   const telling = reasons.filter((what) => what !== 'taint' && what !== 'cordon');
