@@ -2,9 +2,10 @@ import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import type { ImportFile } from '../../src/protocol/import.ts';
 
+// The path is relative to the repository, because the benchmarks run this file from a bundle.
 const dump = (folder: string, name: string): ImportFile => ({
   path: name,
-  text: gunzipSync(readFileSync(new URL(`../fixtures/${folder}/${name}.gz`, import.meta.url))).toString(),
+  text: gunzipSync(readFileSync(`tests/fixtures/${folder}/${name}.gz`)).toString(),
 });
 
 /** A dump of the cluster in `tests/fixtures/six-nodes`, such as `short.yaml`. */

@@ -129,6 +129,20 @@ describe('a failure', () => {
     });
   });
 
+  test("settles although a pod's probe keeps failing without its backend", () => {
+    const on = (name: string) => ({ nodeSelector: { 'kubernetes.io/hostname': name } });
+    const readinessProbe = {
+      exec: { command: ['sh', '-c', 'curl -sf -m 1 http://$DB_SERVICE_HOST'] },
+      timeoutSeconds: 3,
+    };
+    const web = app('web', 1, { ...on('node-2'), containers: containers({ readinessProbe }) });
+    const session = sessionWith([...app('db', 1, on('node-1')), ...web], cluster(2));
+    const { services, capped, findings } = tryFailure(session, drain('node-1'));
+    expect(services['default/web']).toMatchObject({ before: 1, after: 0 });
+    expect(capped).toBeUndefined();
+    expect(findings.map(({ object }) => object)).toEqual(['default/Deployment/db']);
+  });
+
   test('says that Kubernetes pauses evictions when every node is down', () => {
     const outcome = tryFailure(sessionWith(app('web', 2), cluster(2, ['zone-a'])), zone('zone-a'));
     expect(outcome.pending).toMatchObject([{ state: 'not-evicted', reason: 'evictions-paused', count: 2 }]);

@@ -39,7 +39,12 @@ function harmOf({ services, blocked, pending }: Attempt): number[] {
 
 function serviceOutcome(attempts: readonly Attempt[], name: string): ServiceOutcome {
   const all = attempts.map(({ services }, run) => ({ ...services.get(name)!, run }));
-  const { before, least, now, withoutUs, leastListedUs, run } = worstFirst(all, (one) => [-one.now, -one.least])[0]!;
+  const { before, least, now, withoutUs, leastListedUs, run } = worstFirst(all, (one) => [
+    Number(one.now === 0),
+    Number(one.least === 0),
+    -one.now,
+    -one.least,
+  ])[0]!;
   const afterRange = rangeOf(all.map((one) => one.now));
   return {
     before,

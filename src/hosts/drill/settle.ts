@@ -1,4 +1,5 @@
 import { DRILL_LIMITS } from '../../protocol/drill.ts';
+import { STAND_IN_DIGEST } from '../../protocol/stand-in.ts';
 import { controllerOf, type KubeObject } from '../../simulation/apimachinery/meta.ts';
 import { timeToUs } from '../../simulation/apimachinery/time.ts';
 import {
@@ -37,6 +38,15 @@ export const containerStatusesOf = ({ status }: PodObject) => [
 export const creationFailureOf = ({ status }: KubeObject): { message: string } | undefined =>
   status?.conditions?.find(({ type }: { type: string }) => type === 'ReplicaFailure');
 
+/** The longest time that a pod's probes need to notice that its backend has failed. A stand-in has no backend. */
+function probeUs(pod: PodObject): number {
+  if (containerStatusesOf(pod).every(({ imageID }) => imageID.endsWith(STAND_IN_DIGEST))) return 0;
+  const seconds = pod
+    .spec!.containers.flatMap(({ readinessProbe, livenessProbe }) => [readinessProbe ?? [], livenessProbe ?? []].flat())
+    .map((probe) => (probe.failureThreshold! + 1) * Math.max(probe.periodSeconds!, probe.timeoutSeconds!));
+  return Math.max(0, ...seconds) * SECOND_US;
+}
+
 /** The part of a pod's state that counts as a change. Jobs come and go in a settled cluster too. */
 const podState = (pod: PodObject): string | undefined =>
   controllerOf(pod)?.kind === 'Job' ? undefined : `${pod.spec?.nodeName} ${isPodReady(pod)} ${isPodTerminating(pod)}`;
@@ -47,6 +57,7 @@ const nodeState = (node: NodeObject): string => `${isNodeReady(node)} ${node.spe
 export class Settler {
   private readonly trial: Trial;
   private changedUs = 0;
+  private warmedUs = 0;
   /** The workloads that weren't Ready after the warm-up. Undefined until then. */
   private unready: ReadonlySet<string> | undefined;
 
@@ -60,6 +71,7 @@ export class Settler {
   warmUp(): void {
     const { trial } = this;
     this.run(SECOND_US);
+    this.warmedUs = trial.nowUs;
     const pods = trial.pods().filter((pod) => !isPodReady(pod) && !isPodFinished(pod));
     this.unready = new Set(pods.map((pod) => workloadOf(trial.cluster, pod).id));
   }
@@ -130,7 +142,8 @@ export class Settler {
     const isReachable = isNodeReady(node);
     if (isPodTerminating(pod)) return isReachable && trial.nowUs < timeToUs(pod.metadata.deletionTimestamp)! + QUIET_US;
     if (stayOf(noExecuteTaints(node), tolerations).kind !== 'forever') return true;
-    return isReachable && !isPodReady(pod) && this.isStarting(pod);
+    if (!isReachable) return false;
+    return isPodReady(pod) ? this.unready !== undefined && this.changedWithin(probeUs(pod)) : this.isStarting(pod);
   }
 
   /** Whether a pod that isn't Ready may still become so. */
@@ -138,8 +151,11 @@ export class Settler {
     const { trial, unready } = this;
     const statuses = containerStatusesOf(pod);
     if (statuses.some(({ state }) => FAILING.test(state?.waiting?.reason ?? ''))) return false;
-    const ageUs = trial.nowUs - timeToUs(pod.metadata.creationTimestamp)!;
+    const createdUs = timeToUs(pod.metadata.creationTimestamp)!;
+    const ageUs = trial.nowUs - createdUs;
     if (!unready || unready.has(workloadOf(trial.cluster, pod).id)) return ageUs < WARM_UP_US;
+    // It was Ready before, so its probe fails because of something else that failed.
+    if (createdUs + SECOND_US < this.warmedUs) return this.changedWithin(WARM_UP_US);
     return ageUs < VOLUME_US || statuses.some(({ state }) => state?.running);
   }
 }
