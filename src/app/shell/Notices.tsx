@@ -52,6 +52,7 @@ function NoticeCard({ notice, presenting }: { readonly notice: Notice; readonly 
   const copy = async (): Promise<void> => {
     setCopied(await copyText(code ?? ''));
   };
+  const actionButton = action && <Button onClick={() => (dismiss(), action.run())}>{tNotices(action.label)}</Button>;
   return (
     <div className={`notice notice--${tone}`} {...(tone === 'error' ? { role: 'alert' } : {})}>
       <div className="notice__body">
@@ -59,6 +60,8 @@ function NoticeCard({ notice, presenting }: { readonly notice: Notice; readonly 
           <NoticeText notice={notice} text={text} onToggleDetails={setShowsDetails} />
         )}
         {code !== undefined && <Code code={code} />}
+        {/* A command's error needs the full width. */}
+        {notice.failed && actionButton}
       </div>
       {code !== undefined && (
         <IconButton label={copied ? t('copied') : t('copy')} onClick={() => void copy()}>
@@ -66,7 +69,7 @@ function NoticeCard({ notice, presenting }: { readonly notice: Notice; readonly 
         </IconButton>
       )}
       {plays && <Button onClick={() => (store().clock({ type: 'play' }), dismiss())}>{tTimeline('play')}</Button>}
-      {action && <Button onClick={() => (dismiss(), action.run())}>{tNotices(action.label)}</Button>}
+      {!notice.failed && actionButton}
       {reloads && <Button onClick={reloads}>{t('reload')}</Button>}
       {download && (
         <Button
