@@ -106,6 +106,8 @@ export const drill = {
     budget: 'The drain never finishes: PodDisruptionBudget {{budgets}} blocks the eviction of {{pods}}',
     blocked: "The drain never finishes: {{pods}} can't be evicted",
     capped: 'The cluster was still changing after {{minutes}} minutes, when the simulation stopped.',
+    dips_one: '1 other Service loses endpoints for a while, but stays up and recovers',
+    dips_other: '{{count}} other Services lose endpoints for a while, but stay up and recover',
     more: 'Show {{more}} more',
   },
   pending: {

@@ -38,7 +38,7 @@ export const rail = {
   nothingToAsk: 'Traffic needs a Service with an address. Add one first.',
   copyLine: 'Copy the kubectl command for {{kind}}',
   copied: 'Copied',
-  drill: { run: 'Run failure drill', effect: 'tries every node and zone' },
+  drill: { run: 'Run failure drill', effect: 'Tries every node and zone' },
   breakHint: 'Drag a fault onto a target, or click it and choose one.',
   breakHintSheet: 'Tap a fault, then choose a target.',
   itNeeds: 'It needs {{needs}}.',

@@ -105,6 +105,8 @@ export const drill: Translation<typeof english> = {
     budget: '드레인이 끝나지 않음: PodDisruptionBudget {{budgets}}이(가) {{pods}} 파드의 축출을 막음',
     blocked: '드레인이 끝나지 않음: {{pods}} 파드를 축출할 수 없음',
     capped: '{{minutes}}분 뒤 시뮬레이션을 멈출 때까지도 클러스터가 계속 바뀌고 있었습니다.',
+    dips_one: '다른 서비스 {{count}}개는 엔드포인트가 잠시 줄지만 계속 동작하고 복구됨',
+    dips_other: '다른 서비스 {{count}}개는 엔드포인트가 잠시 줄지만 계속 동작하고 복구됨',
     more: '{{more}}개 더 보기',
   },
   pending: {

@@ -122,10 +122,13 @@ test('a large report keeps a few columns and rows, and can show any one Service'
   const names = Array.from({ length: 40 }, (_, index) => `default/app-${index + 10}`);
   await plan(planOf(25, Object.fromEntries(names.map((name) => [name, 3]))));
   await fail(0, 0, {}, names);
-  for (let left = 24; left > 0; left--) await fail(1, 1, {}, names.slice(0, 1));
+  for (let left = 24; left > 0; left--) await (left > 20 ? fail(2, 3, {}, names) : fail(1, 1, {}, names.slice(0, 1)));
   expect(document.querySelectorAll('thead th')).toHaveLength(8);
   expect(document.querySelectorAll('tbody')).toHaveLength(20);
   expect(screen.getByText('Show 29 more')).toBeVisible();
+  fireEvent.click(screen.getByText('Show all 25 failures'));
+  expect(screen.getAllByText(/^33 other Services lose endpoints for a while/)).toHaveLength(4);
+  fireEvent.click(screen.getByText('Show fewer'));
   fireEvent.change(screen.getByLabelText('Service to show'), { target: { value: 'default/app-49' } });
   expect(document.querySelector('thead')).toHaveTextContent('Failuredefault/app-49');
   expect(document.querySelectorAll('tbody')).toHaveLength(1);
@@ -136,14 +139,14 @@ test("each row opens from the drill's cluster, which stays as it was, and the re
   const { commands } = store.session.file;
   const place = store.session.saved.present;
   await plan(planOf(2));
-  await fail(0, 0);
   await fail(0, 3);
+  await fail(1, 1);
   const count = workers.length;
   for (const node of ['node-1', 'node-2']) {
     await press(`Show on stage: Node ${node} loses power`);
     await until(() => visit.getState()?.outcome.target === node && store.world.poweredOff.count('') > 0);
     expect(store.world.poweredOff.keys('')).toEqual([node]);
-    expect(store.selection.getState().selected?.key).toBe(`nodes/${node}`);
+    expect(store.selection.getState().selected?.key).toBe(node === 'node-1' ? `services/${SHOP}` : 'nodes/node-2');
     expect(store.playback.getState()).toMatchObject({ nowUs: visit.getState()!.outcome.atUs, clock: { paused: true } });
     await press('Back to the report');
     expect(screen.queryByRole('alert')).toBeNull();

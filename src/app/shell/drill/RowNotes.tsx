@@ -50,7 +50,9 @@ export function RowNotes({ row: { outcome, crash }, shown, onOpen }: RowNotesPro
   for (const pods of pending)
     notes.push({ tone: 'wait', content: pendingText(t, pods, outcome.findings), title: pods.message });
   notes.push(...others.filter((name) => impactOf(services[name]) === 'reduced').map(serviceNote));
-  if (notes.length === 0) notes.push(...others.map(serviceNote));
+  const dips = others.filter((name) => impactOf(services[name]) === 'dip');
+  if (dips.length > 0)
+    notes.push({ tone: 'ok', content: t('notes.dips', { count: dips.length }), title: dips.join(', ') });
   if (notes.length === 0 && shown && affectedServices([outcome]).length === 0)
     notes.push({ tone: 'ok', content: t('notes.none') });
   const isLong = notes.length > MAX_NOTES + 1;

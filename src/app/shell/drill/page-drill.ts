@@ -4,7 +4,7 @@ import { IMPORT_LIMITS } from '../../../protocol/import.ts';
 import { setPage, store, wordsOf } from '../../state/index.ts';
 import { Drill, emptyReason, type Fix, type Report, type Trial } from './drill.ts';
 import { freshnessOf } from './freshness.ts';
-import { failureId } from './impact.ts';
+import { affectedServices, failureId, impactOf, isOutage } from './impact.ts';
 import { quietSinceUs } from './quiet-since.ts';
 import {
   continueOwnCluster,
@@ -107,8 +107,9 @@ export function enterDrill(): () => void {
   };
 }
 
-/** Closes the dialog and shows a failure on the stage. */
+/** Closes the dialog and shows a failure on the stage: by default its worst outage, or else how it ends. */
 export function openRow({ session }: Report, outcome: FailureOutcome, service?: string): void {
+  service ??= affectedServices([outcome]).find((name) => isOutage(impactOf(outcome.services[name])));
   drillView.setState({ opened: failureId(outcome) });
   void showFailure(session, outcome, service, wasPlaying);
   wasPlaying = false;

@@ -63,7 +63,7 @@ export async function showFailure(
   service: string | undefined,
   wasPlaying: boolean,
 ): Promise<void> {
-  const { session, selection, notices } = store();
+  const { session, selection, notices, settings } = store();
   const earlier = visit.getState();
   const own = earlier?.own ?? {
     session: await session.whole(),
@@ -74,6 +74,8 @@ export async function showFailure(
   const { run, atUs } = service ? outcome.services[service]! : { run: 0, atUs: outcome.atUs };
   const failed = { ...base, commands: [...logOf(base), ...outcome.runs[run]!], playheadUs: atUs };
   setPage({ dialog: null, lesson: null, mode: 'stage' });
+  // The guide explains what has happened, and the Break panel would hide it.
+  settings.getState().change({ railTab: '' });
   // Like a story's, this session is private on a server, and is kept only if the user works in it.
   if (!(await open({ ...failed, commands: logOf(failed) }, { origin: 'story', paused: true }))) return;
   setVisit({ outcome, place: session.saved.present, own });

@@ -97,11 +97,11 @@ function Faults({ sheet }: RailPanelProps) {
 function DrillButton() {
   const { t } = useTexts('rail');
   return (
-    <p className="rail__hint">
+    <p className="rail__hint rail__drill">
       <Button aria-description={t('drill.effect')} onClick={() => setPage({ dialog: 'drill' })}>
         <Icon name="list" />
         {t('drill.run')}
-      </Button>{' '}
+      </Button>
       <span data-text={t('drill.effect')} />
     </p>
   );
