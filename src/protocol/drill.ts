@@ -79,12 +79,15 @@ export interface FailureOutcome extends Failure {
   /** By `namespace/name`. */
   readonly services: Readonly<Record<string, ServiceOutcome>>;
   readonly pending: readonly PendingPods[];
-  /** For a drain that never finishes: the pods that stay, and the PodDisruptionBudgets that keep them. */
-  readonly blocked?: { readonly pods: readonly string[]; readonly budgets: readonly string[] };
+  /**
+   * For a drain that doesn't finish: the pods that stay, and the PodDisruptionBudgets that keep them. `error` is kubectl's
+   * reason if it gave up. Without budgets or an error, pods were still terminating at the cap.
+   */
+  readonly blocked?: { readonly pods: readonly string[]; readonly budgets: readonly string[]; readonly error?: string };
   readonly findings: readonly Finding[];
   /** For each order that ran in full, the commands that follow the session's playhead. The worst order is first. */
   readonly runs: readonly (readonly LoggedCommand[])[];
-  /** How many eviction orders were compared. Set only if pods compete for capacity. */
+  /** How many eviction orders were compared. Set only if pods compete for capacity, or timing decides. */
   readonly orders?: number;
   /** The virtual time of the failure. */
   readonly startUs: number;

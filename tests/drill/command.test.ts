@@ -62,6 +62,19 @@ test('a folder gives its manifests, and other files only to a kustomization', as
   ]);
 });
 
+test('an overlay brings its base along', async () => {
+  write('kust/base/kustomization.yaml', 'resources: [web.yaml]');
+  write('kust/base/web.yaml', deployment);
+  write('kust/other/kustomization.yaml', '');
+  const overlay = write('kust/overlays/prod/kustomization.yaml', 'resources:\n# - ../../other\n- ../../base\n');
+  const files = await readInputs([join(overlay, '..')]);
+  expect(files.map(({ path }) => path.slice(folder.length + 6))).toEqual([
+    'overlays/prod/kustomization.yaml',
+    'base/kustomization.yaml',
+    'base/web.yaml',
+  ]);
+});
+
 const web = write('web.yaml', deployment);
 
 test.each([
@@ -73,7 +86,7 @@ test.each([
   [[web, '--memory', '8'], '--memory must be an amount with a unit'],
   [[web, '--cpu', 'many'], '--cpu must be a number'],
   [[web, '--kustomization', 'prod'], '--kustomization must be one of'],
-  [[write('notes.yaml', 'a: [\u001b[2J')], 'no Kubernetes objects found'],
+  [[write('notes.yaml', 'a: [\u001b[2J')], 'no Kubernetes objects could be read'],
   [[write('only.yaml', service('web', 80))], 'no workload'],
   [[write('cut.yaml.gz', gzipSync(deployment).subarray(0, 30))], 'damaged gzip file'],
   [[write('huge.yaml.gz', gzipSync(Buffer.alloc(41_000_000)))], 'larger than 40 MB'],

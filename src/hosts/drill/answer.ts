@@ -8,18 +8,16 @@ import { zoneOf } from './spread-fix.ts';
 import { stuckPods, withoutPods } from './stuck-pods.ts';
 import { SECOND_US, type Trial } from './trial.ts';
 
-const CONTROL_PLANE_LABELS = ['node-role.kubernetes.io/control-plane', 'node-role.kubernetes.io/master'];
 const COMMAND_SECONDS = 60;
 
-/** The worker nodes that have power. `zone` is the name that the stage shows, and is unset without a zone label. */
+/**
+ * The nodes that have power, except those that run the simulated control plane. An imported control-plane node is an
+ * ordinary node. `zone` is the name that the stage shows, and is unset without a zone label.
+ */
 function workersOf({ cluster }: Trial): { readonly name: string; readonly zone: string | undefined }[] {
   return [...cluster.assembly.hosts.values()].flatMap(({ role, machine: { name, zone, powered } }) => {
     const node = role === 'worker' && powered ? cluster.object(`nodes/${name}`) : undefined;
-    if (!node) return [];
-    const isControlPlane = CONTROL_PLANE_LABELS.some((label) => node.metadata.labels?.[label] !== undefined);
-    // The nodes of a small cluster often have both roles, and then no taint keeps pods away.
-    const isReserved = node.spec.taints?.some(({ key }: { key: string }) => CONTROL_PLANE_LABELS.includes(key));
-    return isControlPlane && isReserved ? [] : { name, zone: zoneOf(node) && zone };
+    return node ? { name, zone: zoneOf(node) && zone } : [];
   });
 }
 

@@ -76,7 +76,9 @@ export function attempt({ trial, settler }: Start, { kind, nodes, commands }: Di
   const isSettled = settler.settle();
   counter.update();
 
-  const isBlocked = kind === 'drain' && calls.at(-1)!.result?.exitCode !== 0;
+  const { result } = calls.at(-1)!;
+  const isBlocked = kind === 'drain' && result?.exitCode !== 0;
+  const error = result?.stderr.trim().split('\n').at(-1);
   const isLeft = (pod: PodObject): boolean => nodes.includes(pod.spec!.nodeName!) && !isNodeBound(pod);
   const kept = isBlocked ? trial.pods().filter(isLeft) : [];
   const budgets = new Set(kept.filter(isPodActive).flatMap((pod) => budgetsOf(budgetsBefore, pod).map(objectKey)));
@@ -89,7 +91,7 @@ export function attempt({ trial, settler }: Start, { kind, nodes, commands }: Di
     isSettled,
     services,
     pending: stuck.map(withoutPods),
-    blocked: isBlocked ? { pods: kept.map(objectKey), budgets: [...budgets] } : undefined,
+    blocked: isBlocked ? { pods: kept.map(objectKey), budgets: [...budgets], ...(error && { error }) } : undefined,
     evictions,
     podsBefore,
     findings: findingsOf(trial, { kind, nodes, podsBefore, budgetsBefore, services, stuck, kept }),

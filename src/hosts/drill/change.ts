@@ -5,7 +5,7 @@ import { toYaml } from '../../yaml/index.ts';
 export type Fix = NonNullable<Finding['fix']>;
 
 /** Shows only the given part of an object's `spec`. Fields that are null, undefined or empty objects are left out. */
-function excerpt({ kind, metadata: { name } }: KubeObject, spec: object): string {
+function excerpt({ kind, metadata: { name, namespace } }: KubeObject, spec: object): string {
   const prune = (value: unknown): unknown => {
     if (typeof value !== 'object' || value === null || Array.isArray(value)) return value ?? undefined;
     const entries = Object.entries(value).flatMap(([key, field]) =>
@@ -13,7 +13,7 @@ function excerpt({ kind, metadata: { name } }: KubeObject, spec: object): string
     );
     return entries.length > 0 ? Object.fromEntries(entries) : undefined;
   };
-  return toYaml(prune({ kind, metadata: { name }, spec }));
+  return toYaml(prune({ kind, metadata: { name, namespace }, spec }));
 }
 
 /** A change to an object's `spec`. `after` is a strategic merge patch, and `before` has the values that it replaces. */

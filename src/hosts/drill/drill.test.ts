@@ -143,6 +143,23 @@ describe('a failure', () => {
     expect(findings.map(({ object }) => object)).toEqual(['default/Deployment/db']);
   });
 
+  test('shows no eviction as the worst case when most of a zone fails', () => {
+    const topology = cluster(6, ['zone-a']);
+    const nodes = topology.nodes.map((one, index) => (index === 5 ? { ...one, zone: 'zone-b' } : one));
+    const controlPlane = { ...topology.controlPlane, node: true };
+    const session = sessionWith(app('web', 6), { ...topology, controlPlane, nodes });
+    // This node misses its heartbeats first, so it's tainted before the others are NotReady.
+    const stop = { atUs: 45_000_000, command: { type: 'fault', fault: 'stop', target: 'node-4/kubelet' } } as const;
+    const late = { ...session, commands: [...session.commands, stop], playheadUs: 60_000_000 };
+    expect(tryFailure(late, zone('zone-a')).services['default/web']).toMatchObject({ after: 2, afterRange: [2, 3] });
+  });
+
+  test("gives kubectl's reason if a pod has two budgets", () => {
+    const budgets = ['one', 'two'].map((name) => ({ ...budget('web', { maxUnavailable: 1 }), metadata: { name } }));
+    const { blocked } = tryFailure(sessionWith([...app('web', 3), ...budgets]), drain('node-1'));
+    expect(blocked?.error).toContain('more than one PodDisruptionBudget');
+  });
+
   test('says that Kubernetes pauses evictions when every node is down', () => {
     const outcome = tryFailure(sessionWith(app('web', 2), cluster(2, ['zone-a'])), zone('zone-a'));
     expect(outcome.pending).toMatchObject([{ state: 'not-evicted', reason: 'evictions-paused', count: 2 }]);
@@ -192,6 +209,7 @@ describe('a fix', () => {
     ]);
     const outcome = tryFailure(session, node(nodeOf(session, 'web')));
     expect(causesOf(outcome)).toEqual(['one-replica']);
+    expect(outcome.findings[0]!.fix!.after).not.toContain(' replicas:');
     expect(JSON.stringify(outcome)).not.toContain('hunter2');
     expect(leastOf(fixed(session, outcome, 'one-replica'), 'zone', 'web')).toBe(1);
   });
@@ -238,15 +256,15 @@ describe('a fix', () => {
     expect(findings).toEqual([]);
   });
 
-  test("isn't offered for a pod that needs the only GPU", () => {
+  test('adds no replica or node for a pod that needs the only GPU', () => {
     const topology = cluster(2);
     const nodes = [{ ...topology.nodes[0]!, extended: { 'nvidia.com/gpu': 1 } }, topology.nodes[1]!];
     const pod = { containers: containers({ resources: { limits: { 'nvidia.com/gpu': '1' } } }) };
     const session = sessionWith([...app('web', 1, pod), budget('web', { minAvailable: 1 })], { ...topology, nodes });
     const findings = [node('node-1'), drain('node-1')].flatMap((failure) => tryFailure(session, failure).findings);
-    expect(findings.map(({ cause, fix }) => [cause, fix])).toEqual([
+    expect(findings.map(({ cause, fix }) => [cause, fix?.after.split('\n')[0]])).toEqual([
       ['one-replica', undefined],
-      ['budget', undefined],
+      ['budget', 'kind: PodDisruptionBudget'],
     ]);
   });
 

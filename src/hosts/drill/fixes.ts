@@ -9,21 +9,12 @@ import { combine, type Fix, patchOf } from './change.ts';
 import { nodesFor, sharesSingleNodeVolume, spreadConstraint, spreadFix, zoneOf } from './spread-fix.ts';
 import { ZONE_LABEL } from './workloads.ts';
 
-/**
- * Lets a budget allow one eviction. A single replica also gets a second one, or the drain would cause an outage.
- * Undefined if the evicted pod would have no other node to go to.
- */
-export function budgetFix(
-  cluster: Cluster,
-  budget: KubeObject,
-  workload: KubeObject | undefined,
-  pod: PodObject,
-): Fix | undefined {
+/** Lets a budget allow one eviction. Where possible, a single replica gets a second one, which avoids an outage. */
+export function budgetFix(cluster: Cluster, budget: KubeObject, workload: KubeObject | undefined, pod: PodObject): Fix {
   const { minAvailable, maxUnavailable } = budget.spec;
   const isStranded = nodesFor(cluster, pod.spec!).length < 2;
   const spread =
     workload && (workload.spec.replicas === 1 || isStranded) ? spreadFix(cluster, workload, pod) : undefined;
-  if (!spread && (isStranded || !workload)) return undefined;
   if (spread && minAvailable === 1) return spread;
   const change = patchOf(budget, { minAvailable, maxUnavailable }, { minAvailable: null, maxUnavailable: 1 });
   return spread ? combine([spread, change]) : change;

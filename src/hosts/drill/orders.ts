@@ -2,6 +2,7 @@
 // simulation always evicts them in the same order, whatever the seed. These commands bring about other orders.
 import { DRILL_LIMITS } from '../../protocol/drill.ts';
 import type { LoggedCommand, SimulationCommand } from '../../protocol/index.ts';
+import { formatMicroTime } from '../../simulation/apimachinery/time.ts';
 import type { PodObject } from '../../simulation/components/kube-controller-manager/pod-state.ts';
 import { RandomStream } from '../../simulation/engine/index.ts';
 import { podRequests } from '../../simulation/kinds/core/pod/requests.ts';
@@ -106,4 +107,15 @@ export function deletionCommands(order: Order, evictions: readonly Eviction[], s
 export function drainCommands(order: Order, node: string, startUs: number): LoggedCommand[] {
   const parts = order.flat().map(([pod]) => drainCommand(node, ` --pod-selector=${selectorOf(pod!)}`));
   return [...parts, drainCommand(node)].map((command, index) => ({ atUs: startUs + index * GAP_US, command }));
+}
+
+/**
+ * Commands that make the nodes' last heartbeats simultaneous. Kubernetes pauses evictions once most of a zone is
+ * NotReady, so whether it evicts the first node's pods depends on timing. With these commands, it evicts none.
+ */
+export function lastHeartbeats(nodes: readonly string[], startUs: number): LoggedCommand[] {
+  const atUs = startUs + GAP_US;
+  const patch = JSON.stringify({ spec: { renewTime: formatMicroTime(atUs) } });
+  const line = `kubectl patch lease ${nodes.join(' ')} -n kube-node-lease --type=merge -p '${patch}'`;
+  return [{ atUs, command: { type: 'kubectl', line } }];
 }

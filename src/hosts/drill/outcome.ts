@@ -2,7 +2,7 @@ import type { Failure, FailureOutcome, PendingPods, Range, ServiceOutcome } from
 import type { SessionFile } from '../../protocol/index.ts';
 import { attempt, type Attempt, type Disruption, type Start, startTrial } from './attempt.ts';
 import { mergeFindings } from './findings.ts';
-import { deletionCommands, drainCommands } from './orders.ts';
+import { deletionCommands, drainCommands, lastHeartbeats } from './orders.ts';
 import { screenOrders } from './screening.ts';
 import { SECOND_US } from './trial.ts';
 import { groupBy } from './workloads.ts';
@@ -85,6 +85,10 @@ export function outcomeOf(
         : [...disruption.commands, ...deletionCommands(order, evictions, startUs)];
     return attempt(startTrial(session), { kind, nodes, commands });
   });
+  if (evictions.length > 0 && first.pending.some(({ reason }) => reason === 'evictions-paused')) {
+    const commands = [...disruption.commands, ...lastHeartbeats(nodes, startUs)];
+    rest.push(attempt(startTrial(session), { kind, nodes, commands }));
+  }
   const attempts = worstFirst([first, ...rest], harmOf);
   const blocked = attempts.find((one) => one.blocked)?.blocked;
   return {
@@ -93,7 +97,7 @@ export function outcomeOf(
     ...(blocked && { blocked }),
     findings: mergeFindings(attempts.flatMap(({ findings }) => findings)),
     runs: attempts.map(({ commands }) => commands),
-    ...(race && { orders: race.compared }),
+    ...((race ?? rest.length > 0) && { orders: Math.max(race?.compared ?? 0, attempts.length) }),
     startUs,
     atUs: attempts[0]!.endUs,
     ...(attempts.some(({ isSettled }) => !isSettled) && { capped: true }),

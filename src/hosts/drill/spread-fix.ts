@@ -121,6 +121,11 @@ export function spreadFix(cluster: Cluster, workload: KubeObject, pod: KubeObjec
     ...(replicas < 2 && { replicas: count }),
     template: { spec: { ...(isPinned && pins), topologySpreadConstraints: one && [one] } },
   });
-  const change = patchOf(workload, part(replicas, unpinned.before, old), part(2, unpinned.after, constraint));
-  return combine([...autoscalerFixes(cluster, workload), change]);
+  const [before, after] = [part(replicas, unpinned.before, old), part(2, unpinned.after, constraint)];
+  const change = patchOf(workload, before, after);
+  const autoscalers = autoscalerFixes(cluster, workload);
+  if (autoscalers.length === 0) return change;
+  // The manifest leaves `replicas` to the HPA. The command still sets it, because the HPA may have no metrics.
+  const shown = patchOf(workload, { template: before.template }, { template: after.template });
+  return combine([...autoscalers, { ...shown, commands: change.commands }]);
 }

@@ -1,3 +1,5 @@
+import { existsSync } from 'node:fs';
+import { join, sep } from 'node:path';
 import { parseArgs } from 'node:util';
 import { DRILL_LIMITS, type DrillPlan, type FailureOutcome } from '../../../protocol/drill.ts';
 import {
@@ -67,6 +69,14 @@ function parse(argv: readonly string[]) {
   return { paths: positionals, isJson: values.json === true, options };
 }
 
+/** `--kustomization` may be relative to a folder on the command line. */
+function withFolder<Options extends ImportOptions>(options: Options, paths: readonly string[]): Options {
+  const { kustomization } = options;
+  if (kustomization === undefined) return options;
+  const folder = paths.map((path) => join(path, kustomization)).find((path) => existsSync(path));
+  return { ...options, kustomization: folder?.replaceAll(sep, '/').replace(/^\//, '') ?? kustomization };
+}
+
 /** Replaces the previous progress text. An empty text clears the line. */
 function showProgress(progress: string): void {
   if (process.stderr.isTTY) process.stderr.write(`\r\u001b[K${progress}`);
@@ -104,9 +114,10 @@ export async function runDrillCommand(argv: readonly string[]): Promise<number> 
   } catch (error) {
     return fail([(error as Error).message.replace(/\. To specify a positional.*/, ''), USAGE]);
   }
-  const { paths, isJson, options } = job;
+  const { paths, isJson } = job;
   const files = await readInputs(paths).catch((error: Error) => error);
   if (files instanceof Error) return fail([files.message]);
+  const options = withFolder(job.options, paths);
   showProgress('Importing…');
   optimizeOnlyHotCode();
   const result = runImport(files, options);
@@ -128,6 +139,6 @@ export async function runDrillCommand(argv: readonly string[]): Promise<number> 
   const outcomes = await tryFailures(result.session, plan.failures, onProgress);
   showProgress('');
   if (isJson) console.log(JSON.stringify(jsonOf(result, plan, outcomes), null, 2));
-  else console.log(printable(reportLines(plan, outcomes, options.startupSeconds)));
+  else console.log(printable(reportLines(plan, outcomes, options.startupSeconds, result.session.topology.nodes)));
   return 0;
 }

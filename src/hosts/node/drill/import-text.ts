@@ -22,7 +22,7 @@ const LIMITATIONS: Readonly<Record<LimitationCode, string>> = {
   'unknown-kind': 'Unknown kinds left out',
   volume: 'Volumes replaced with simulated ones',
   scheduler: 'Placed by the default scheduler instead',
-  'not-running': 'Finished, terminating and Helm test pods left out',
+  'not-running': 'Left out, because not running',
   'node-not-ready': 'Nodes that were NotReady or under pressure, imported as cordoned',
   'pod-not-ready': "Pods that weren't Ready in the dump, whose replacements will be",
   'volume-guessed': "Claims whose volume is guessed, usually as a disk in its pod's zone (add pv to the dump)",
@@ -50,16 +50,18 @@ export function importLines({ summary, session, readyPods }: ImportResult, optio
   const { found, added, limitations, problems, kustomizations, secretsReplaced } = summary;
   const { nodes } = session.topology;
   const objects = found.reduce((sum, { count }) => sum + count, 0);
-  const zones = plural(new Set(nodes.map(({ zone }) => zone)).size, 'zone');
-  const size =
-    summary.cluster && !options.shape
-      ? ''
-      : ` Each node has ${nodes[0]!.cpu} CPUs and ${nodes[0]!.memory} of memory; --help lists the options for other nodes.`;
+  const isMadeUp = !summary.cluster || options.shape !== undefined;
+  const hasZones = isMadeUp || summary.cluster!.zones > 0;
+  const zones = hasZones ? `in ${plural(new Set(nodes.map(({ zone }) => zone)).size, 'zone')}` : 'without zone labels';
+  const size = isMadeUp
+    ? ` The nodes are made up, with ${nodes[0]!.cpu} CPUs and ${nodes[0]!.memory} each. To change them, for example if ` +
+      'pods are Pending, use --nodes, --zones, --cpu and --memory.'
+    : '';
   const built = options.kustomization ?? kustomizations[0];
   const skipped = kustomizations.filter((folder) => folder !== built);
   return [
     ...wrap(
-      `Read ${plural(objects, 'object')}. The cluster has ${plural(nodes.length, 'node')} in ${zones} and ` +
+      `Read ${plural(objects, 'object')}. The cluster has ${plural(nodes.length, 'node')} ${zones} and ` +
         `${plural(readyPods, 'Ready pod')}.${size}`,
       0,
       0,
@@ -89,11 +91,13 @@ export function refusalLines(refusal: ImportRefusal): string[] {
   if (refusal.code === 'too-large') {
     const { limit } = refusal;
     if (limit === 'characters') return [TOO_LARGE];
-    return [`the cluster has more than ${IMPORT_LIMITS[limit]} ${limit}; export a part of it`];
+    return [
+      `the cluster has more than ${IMPORT_LIMITS[limit]} ${limit}; ${limit === 'pods' ? 'import fewer workloads or lower their replicas' : 'export fewer nodes'}`,
+    ];
   }
   if (refusal.code === 'helm-chart')
     return ['this is a Helm chart; render it first: helm template CHART | kubeglass drill -'];
-  if (refusal.code === 'empty') return ['no Kubernetes objects found', ...problemLines(refusal.problems)];
+  if (refusal.code === 'empty') return ['no Kubernetes objects could be read', ...problemLines(refusal.problems)];
   return [
     'this is a kubeconfig, and Kubeglass never connects to a cluster; export the objects instead:',
     '  kubectl get all,nodes,pdb,pvc,pv,priorityclass -A -o yaml | kubeglass drill -',

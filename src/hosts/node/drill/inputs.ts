@@ -1,5 +1,5 @@
-import { createReadStream, readdirSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { createReadStream, existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { gunzipSync } from 'node:zlib';
 import { encodingOf } from '../../../protocol/encoding.ts';
@@ -52,7 +52,22 @@ function pathsOf(word: string): string[] {
   if (word === '-') return [word];
   const stats = statSync(word, { throwIfNoEntry: false });
   if (!stats) throw new Error(`${word} doesn't exist`);
-  return stats.isDirectory() ? filesIn(word) : [word];
+  if (stats.isDirectory()) return filesIn(word);
+  return KUSTOMIZATION.test(basename(word)) ? filesIn(dirname(word)) : [word];
+}
+
+/** Adds what the kustomizations list outside of their folders, such as `../../base`. */
+function withBases(given: readonly string[]): Set<string> {
+  const paths = new Set(given);
+  // The loop also visits the paths that it adds.
+  for (const path of paths) {
+    if (!KUSTOMIZATION.test(path)) continue;
+    for (const [, entry] of readFileSync(path, 'utf8').matchAll(/^[^#\n]*?[\s"'[](\.\.(?:\/[^\s"',\]#]*)?)/gm)) {
+      const base = join(dirname(path), entry!);
+      if (existsSync(base)) for (const file of pathsOf(base)) paths.add(file);
+    }
+  }
+  return paths;
 }
 
 /**
@@ -62,7 +77,7 @@ function pathsOf(word: string): string[] {
 export async function readInputs(words: readonly string[]): Promise<ImportFile[]> {
   const files: ImportFile[] = [];
   let leftBytes = MAX_BYTES;
-  for (const path of new Set(words.flatMap(pathsOf))) {
+  for (const path of withBases(words.flatMap(pathsOf))) {
     const stream = path === '-' ? process.stdin : createReadStream(path);
     const bytes = unzip(path, await readBytes(stream, leftBytes));
     if ((leftBytes -= bytes.length) < 0) throw new Error(TOO_LARGE);

@@ -1,4 +1,4 @@
-export const COLUMNS = 100;
+const COLUMNS = 100;
 
 export const plural = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
