@@ -30,14 +30,18 @@ export class TrialRunner {
   run(files: readonly ImportFile[], options: ImportOptions, listen: (event: TrialEvent) => void): () => void {
     const { worker, isLoading } = this.spare ?? { worker: this.openWorker(), isLoading: false };
     this.spare = undefined;
-    let ignoresReply = isLoading;
+    let isWaiting = isLoading;
+    const send = (): void => {
+      isWaiting = false;
+      worker.postMessage({ type: 'import', files, options } satisfies ImportRequest);
+    };
     const end = (): void => {
       worker.onmessage = worker.onerror = null;
       worker.terminate();
     };
     worker.onmessage = ({ data }) => {
       if (!isReply(data)) return;
-      if (ignoresReply) return void (ignoresReply = false);
+      if (isWaiting) return send();
       if (data.type !== 'planned') end();
       listen(data);
     };
@@ -46,7 +50,8 @@ export class TrialRunner {
       end();
       listen({ type: 'crashed', message: event.message ?? '' });
     };
-    worker.postMessage({ type: 'import', files, options } satisfies ImportRequest);
+    // A worker that is still loading may answer two requests in either order.
+    if (!isWaiting) send();
     return end;
   }
 
