@@ -76,6 +76,11 @@ export class Marks {
     return this.acts.findLast(({ atUs }) => atUs <= us);
   }
 
+  /** Whether nothing has been done to the cluster since it was imported, as of `us`. */
+  isJustImported(us: number): boolean {
+    return this.acts.findLast((act) => act.atUs <= us && isChange(act))?.method === 'import';
+  }
+
   /** The commands and faults at or before `us`, oldest first. */
   actsUntil(us: number): readonly MarkRecord[] {
     return this.acts.filter(({ atUs }) => atUs <= us);

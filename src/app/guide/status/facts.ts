@@ -140,6 +140,7 @@ function waitOf(store: Store, outage: Outage | undefined, recovery: Recovery | u
   if (recovery?.stage === 'unnoticed') return ifLong([recovery.dueUs ?? 0, 'silence', `nodes/${recovery.node}`]);
   if (recovery)
     return recovery.stage === 'tolerating' ? ifLong(upcoming.find(([, kind]) => kind === 'eviction')) : undefined;
+  if (store.marks.isJustImported(nowUs)) return undefined;
   return upcoming[0] && upcoming[0][0] - nowUs >= MIN_WAIT_US ? upcoming[0] : undefined;
 }
 

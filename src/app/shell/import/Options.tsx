@@ -64,7 +64,9 @@ export function Options({ summary, choices, onChange }: OptionsProps) {
 function Shape({ summary: { cluster }, choices, onChange }: OptionsProps) {
   const { t } = useTexts('importing');
   const size = ({ nodes, zones }: { readonly nodes: number; readonly zones: number }): string =>
-    t('size', { nodes: t('nodes', { count: nodes }), zones: t('zones', { count: zones }) });
+    zones === 0
+      ? t('nodes', { count: nodes })
+      : t('size', { nodes: t('nodes', { count: nodes }), zones: t('zones', { count: zones }) });
   const choose = (shape: Choices['shape']): void =>
     onChange({ shape, ...(shape === 'default' || shape === 'custom' ? {} : fieldsOf(SHAPES[shape])) });
   return (

@@ -69,7 +69,7 @@ export function Summary({ summary, notReady, skipped }: SummaryProps) {
       <Finding
         tone="bad"
         title={t('notReady', { count: notReady.length })}
-        preview={notReady[0]?.message}
+        preview={notReady.map(({ pod }) => pod.name).join(', ')}
         rows={notReady.map(({ pod, message }) => ({ name: labelOf(pod), text: message }))}
       />
     </section>

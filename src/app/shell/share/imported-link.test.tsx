@@ -3,10 +3,9 @@ import { userEvent } from '@testing-library/user-event';
 import { expect, test, vi } from 'vitest';
 import { openCluster } from '../../../../tests/harness/cluster-tab.ts';
 import { openStore } from '../../../../tests/harness/component.ts';
+import { importedSession } from '../../../../tests/harness/imported-session.ts';
 import { openTab } from '../../../../tests/harness/tab.ts';
 import type { SessionFile } from '../../../protocol/index.ts';
-import type { ImportResult } from '../../../protocol/import.ts';
-import { runImport } from '../../../simulation/cluster/import/index.ts';
 import type { Store } from '../../state/index.ts';
 import { decodeShareLink } from '../../state/session/share-link.ts';
 import { ShareDialog } from './ShareDialog.tsx';
@@ -16,7 +15,7 @@ vi.setConfig({ testTimeout: 120_000 });
 const text = `
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: api, annotations: {kubeglass.dev/hash-without-env: 'true'}}
+metadata: {name: api}
 spec:
   replicas: 3
   selector: {matchLabels: {app: api}}
@@ -40,8 +39,7 @@ const podsOf = ({ world }: Store): string[] =>
 
 test('a link to an import opens the same pods without the environment values, until the user includes them', async () => {
   const tab = await openStore();
-  const { session } = runImport([{ path: 'app.yaml', text }]) as ImportResult;
-  tab.store.start(session);
+  tab.store.start(importedSession(text));
   await tab.until(() => podsOf(tab.store).length === 3);
   const { kubectl, wait } = openCluster(tab);
   await kubectl('set env deployment/api STAGE=two');

@@ -66,8 +66,8 @@ export function activityAt(marks: Marks, nowUs: number, subject = ''): Activity 
   const seen = new Set<string>();
   // A decision from before the user's last action is no longer shown once it isn't current.
   // Neither is one that only set up an import.
-  const act = marks.lastAct(nowUs);
-  const actedUs = act?.method === 'import' ? Infinity : (act?.atUs ?? 0);
+  const lastActUs = marks.lastAct(nowUs)?.atUs ?? 0;
+  const actedUs = marks.isJustImported(nowUs) ? Infinity : lastActUs;
   const visit = (mark: MarkRecord): boolean => {
     const { kind, method, about, actor, atUs } = mark;
     if (kind !== 'why' || BACKGROUND.test(about)) return false;
@@ -75,7 +75,7 @@ export function activityAt(marks: Marks, nowUs: number, subject = ''): Activity 
     if (CONTROLLER.has(method) && (current || atUs >= actedUs)) controller ??= mark;
     else if (SCHEDULER.test(method) && (current || atUs >= actedUs)) {
       if (!scheduler || (current && about === subject && scheduler.about !== subject)) scheduler = mark;
-    } else if (REFUSAL.test(method) && current && atUs >= actedUs) refusal ??= mark;
+    } else if (REFUSAL.test(method) && current && atUs >= lastActUs) refusal ??= mark;
     else if (KUBELET.test(method) && !seen.has(about)) {
       // Only a pod's latest mark counts, and one that is Ready or deleted needs nothing more from its kubelet.
       seen.add(about);

@@ -40,8 +40,12 @@ export function useVerdicts(): Verdicts | undefined {
   const pod = useStore(store.world.cell('objects', latest?.about ?? ''));
   const pending = pod !== undefined && !nodeNameOf(pod);
   const showsCause = useShowsCause(/^kube-scheduler$/);
+  const isSelected = useStore(store.selection, ({ selected }) => selected?.key === latest?.about);
+  // A pod that was imported as Pending would mark every node as failing for as long as it waits.
+  const isNews = latest !== undefined && (isSelected || !store.marks.isJustImported(latest.atUs));
   const wanted =
     showsCause &&
+    isNews &&
     pod &&
     latest?.method !== 'kube-scheduler.preempted' &&
     (pending || (current && !isReady(pod) && pod.pod?.restarts === 0));

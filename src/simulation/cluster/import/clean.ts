@@ -1,5 +1,6 @@
 import type { PodSpec, Volume } from 'kubernetes-types/core/v1.d.ts';
 import { controllerOf, type KubeObject } from '../../apimachinery/meta.ts';
+import { HASH_WITHOUT_ENV } from '../../components/kube-controller-manager/hashed-template.ts';
 import { type Inventory, isKind, podSpecOf } from './objects.ts';
 
 /** Volume types that mount in the simulation without anything else. */
@@ -54,6 +55,7 @@ export function forCreation(object: KubeObject): KubeObject {
   const { status, ...rest } = object;
   const { name, generateName, namespace, labels, annotations } = object.metadata;
   const kept = Object.entries(annotations ?? {}).filter(([key]) => !STATE_ANNOTATION.test(key));
+  if (isKind(object, 'Deployment', 'StatefulSet', 'DaemonSet')) kept.push([HASH_WITHOUT_ENV, 'true']);
   const owner = isKind(object, 'Pod') ? controllerOf(object) : undefined;
   const metadata = {
     name,

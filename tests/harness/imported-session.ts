@@ -1,0 +1,9 @@
+import type { SessionFile } from '../../src/protocol/index.ts';
+import { runImport } from '../../src/simulation/cluster/import/index.ts';
+
+/** The session that importing a manifest opens. Throws if the import is refused. */
+export function importedSession(text: string): SessionFile {
+  const result = runImport([{ path: 'app.yaml', text }]);
+  if ('code' in result) throw new Error(`The import was refused: ${result.code}`);
+  return result.session;
+}
