@@ -52,8 +52,8 @@ export const drill = {
     outages_other: 'Of the {{tried}} failures tried, {{count}} cause an outage.',
     stuck_one: "1 leaves pods that can't run.",
     stuck_other: "{{count}} leave pods that can't run.",
-    blocked_one: '1 drain never finishes.',
-    blocked_other: '{{count}} drains never finish.',
+    blocked_one: "1 drain doesn't finish.",
+    blocked_other: "{{count}} drains don't finish.",
   },
   already: {
     summary: 'Already not Ready before any failure: {{what}}',
@@ -104,8 +104,13 @@ export const drill = {
   notes: {
     none: 'No Service loses an endpoint.',
     budget: 'The drain never finishes: PodDisruptionBudget {{budgets}} blocks the eviction of {{pods}}',
-    blocked: "The drain never finishes: {{pods}} can't be evicted",
+    gaveUp: 'The drain stops with an error: {{error}}',
+    blocked: "The drain hadn't finished when the simulation stopped. Still terminating: {{pods}}",
     capped: 'The cluster was still changing after {{minutes}} minutes, when the simulation stopped.',
+    paused:
+      'Kubernetes pauses evictions when this many nodes are NotReady, so pods on them ({{total}}) are not replaced. Depending on timing, a few may be evicted before the pause.',
+    outOfService:
+      'Once you know that a node is off, taint it with node.kubernetes.io/out-of-service to release its pods and volumes.',
     dips_one: '1 other Service loses endpoints for a while, but stays up and recovers',
     dips_other: '{{count}} other Services lose endpoints for a while, but stay up and recover',
     more: 'Show {{more}} more',
@@ -156,7 +161,7 @@ export const drill = {
     'one-replica': {
       title: '{{object}} has only one replica',
       text: 'When its node fails or is drained, the Service has no endpoint until a replacement is Ready.',
-      fix: 'Run a second replica on another node, if your application supports that.',
+      fix: 'Run a second replica on another node, but only if your application supports that. A database or a cache needs replication, or each replica has different data.',
       noFix: "The drill can't suggest a change, because a second replica couldn't run on another node.",
     },
     'one-node': {
@@ -181,7 +186,8 @@ export const drill = {
       title: '{{object}} allows no eviction',
       text: 'Evicting any of its pods would break the budget, so kubectl drain retries forever and node upgrades get stuck.',
       fix: 'With this change, one pod at a time can be evicted.',
-      noFix: 'Add a replica, or allow one pod to be unavailable.',
+      noFix:
+        'Set maxUnavailable: 1 to let the drain finish. With a single replica, that causes an outage until the replacement is Ready.',
     },
     'no-capacity': {
       title: "The cluster doesn't have enough spare capacity",
@@ -217,7 +223,7 @@ export const drill = {
     better: 'Better',
     worse: 'Worse',
     drain: 'Drain',
-    blocked: 'Never finishes',
+    blocked: "Doesn't finish",
     finishes: 'Finishes',
     pods: "Pods that can't run",
     stuck_one: '1 pod',
@@ -243,9 +249,9 @@ export const drill = {
       'Timings are the defaults of Kubernetes v1.32: a silent node is marked NotReady after about 50 s, and its pods are evicted 5 minutes later unless they set tolerationSeconds.',
     ownTimings: "Timings are the defaults of Kubernetes v1.32, except for those that this cluster's settings change.",
     orders_one:
-      'In 1 failure, pods competed for the last free capacity, so the drill compared {{orders}} eviction orders and simulated {{runs}} of them in full. The report shows the worst one and the range. Other orders are possible.',
+      'In 1 failure, pods competed for the last free capacity or timing mattered, so the drill compared {{orders}} eviction orders and simulated {{runs}} of them in full. The report shows the worst one and the range. Other orders are possible.',
     orders_other:
-      'In {{count}} failures, pods competed for the last free capacity, so the drill compared up to {{orders}} eviction orders for each, and simulated up to {{runs}} of them in full. The report shows the worst one and the range. Other orders are possible.',
+      'In {{count}} failures, pods competed for the last free capacity or timing mattered, so the drill compared up to {{orders}} eviction orders for each, and simulated up to {{runs}} of them in full. The report shows the worst one and the range. Other orders are possible.',
     oneOrder:
       'Each failure was tried in one eviction order. The drill tries more only if pods compete for the last free capacity.',
   },

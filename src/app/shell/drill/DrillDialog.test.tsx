@@ -219,6 +219,19 @@ test('a change is applied as commands if the log has grown, and a Service with m
   expect(store.session.file.commands.slice(-2).map(({ command }) => command)).toEqual([read, scale]);
 });
 
+test('a row leads with an outage that has no column, and explains paused evictions once', async () => {
+  const { fail, plan } = await setUp();
+  const names = Array.from({ length: 8 }, (_, index) => `default/app-${index}`);
+  await plan(planOf(2, Object.fromEntries(names.map((name) => [name, 3]))));
+  await fail(0, 0, {}, names.slice(0, 7));
+  const pods = { workload: finding.object, count: 2, message: '' };
+  const paused = { ...pods, state: 'not-evicted', reason: 'evictions-paused' } as const;
+  await fail(0, 3, { pending: [paused, paused, { ...pods, state: 'terminating' }] }, names.slice(7));
+  expect(rows()[1]).toHaveTextContent(/Show on stagedefault\/app-7: Outage/);
+  expect(screen.getByText(/pauses evictions/)).toHaveTextContent('pods on them (4)');
+  expect(rows()[1]).toHaveTextContent('node.kubernetes.io/out-of-service');
+});
+
 test('idle time at the end of the session is not replayed', async () => {
   const { next } = await setUp({ first: { ...shop, playheadUs: shop.playheadUs + 200_000_000 } });
   expect(next().request!.session.playheadUs).toBeLessThan(shop.playheadUs + 60_000_000);

@@ -4,7 +4,7 @@ import type { FailureOutcome } from '../../../protocol/drill.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { Button, Icon } from '../../ui/index.ts';
 import type { Report, Row } from './drill.ts';
-import { affectedServices, failureId, impactOf, notableRows, outcomesOf } from './impact.ts';
+import { affectedServices, failureId, impactOf, isOutage, notableRows, outcomesOf } from './impact.ts';
 import { failureLabel, nameOf, namespaceOf, serviceLabel } from './labels.ts';
 import { drillView, openRow } from './page-drill.ts';
 import { Result } from './Result.tsx';
@@ -94,6 +94,11 @@ interface FailureRowProps {
 function FailureRow({ report, row, columns, isFiltered }: FailureRowProps) {
   const { t } = useTexts('drill');
   const { outcome, kind } = row;
+  const worst = outcome && !isFiltered ? affectedServices([outcome])[0] : undefined;
+  // A line of "Not affected" would draw attention away from an outage in the notes.
+  const hasCells =
+    !isOutage(impactOf(outcome?.services[worst ?? ''])) ||
+    columns.some((name) => impactOf(outcome?.services[name]) !== 'none');
   const open = (service?: string): void => openRow(report, outcome!, service);
   return (
     <tbody>
@@ -106,6 +111,7 @@ function FailureRow({ report, row, columns, isFiltered }: FailureRowProps) {
           <span>{row.target}</span> {outcome && <OpenButton outcome={outcome} onClick={() => open()} />}
         </th>
         {outcome &&
+          hasCells &&
           columns.map((name) => {
             const label = serviceLabel(t, outcome, name);
             const impact = impactOf(outcome.services[name]);

@@ -1,6 +1,6 @@
 import { useState, type ReactNode } from 'react';
-import { DRILL_LIMITS } from '../../../protocol/drill.ts';
-import { useTexts } from '../../i18n/index.ts';
+import { DRILL_LIMITS, type FailureOutcome } from '../../../protocol/drill.ts';
+import { useTexts, type Translate } from '../../i18n/index.ts';
 import { Glyph, type Tone } from '../../ui/index.ts';
 import type { Row } from './drill.ts';
 import { affectedServices, impactOf, isOutage } from './impact.ts';
@@ -27,7 +27,7 @@ export function RowNotes({ row: { outcome, crash }, shown, onOpen }: RowNotesPro
   const { t } = useTexts('drill');
   const [showsAll, setShowsAll] = useState(false);
   if (!outcome) return <Notes notes={[{ tone: 'lost', content: crashText(t, crash!) }]} />;
-  const { blocked, pending, capped, services } = outcome;
+  const { services } = outcome;
   const others = shown ? affectedServices([outcome]).filter((name) => !shown.includes(name)) : [];
   const serviceNote = (name: string): Note => {
     const { tone, title, details } = serviceLabel(t, outcome, name);
@@ -42,13 +42,7 @@ export function RowNotes({ row: { outcome, crash }, shown, onOpen }: RowNotesPro
     return { tone, content };
   };
   const notes: Note[] = others.filter((name) => isOutage(impactOf(services[name]))).map(serviceNote);
-  if (blocked) {
-    const values = { pods: blocked.pods.map(nameOf).join(', '), budgets: blocked.budgets.map(nameOf).join(', ') };
-    notes.unshift({ tone: 'bad', content: t(values.budgets ? 'notes.budget' : 'notes.blocked', values) });
-  }
-  if (capped) notes.unshift({ tone: 'lost', content: t('notes.capped', { minutes: DRILL_LIMITS.capSeconds / 60 }) });
-  for (const pods of pending)
-    notes.push({ tone: 'wait', content: pendingText(t, pods, outcome.findings), title: pods.message });
+  notes.push(...podNotes(t, outcome));
   notes.push(...others.filter((name) => impactOf(services[name]) === 'reduced').map(serviceNote));
   const dips = others.filter((name) => impactOf(services[name]) === 'dip');
   if (dips.length > 0)
@@ -66,6 +60,27 @@ export function RowNotes({ row: { outcome, crash }, shown, onOpen }: RowNotesPro
       )}
     </>
   );
+}
+
+/** A drain that doesn't finish and pods that don't run, with what to do about those that a dead node holds. */
+function podNotes(t: Translate<'drill'>, { blocked, pending, capped, findings }: FailureOutcome): Note[] {
+  const notes: Note[] = [];
+  if (blocked) {
+    const values = { pods: blocked.pods.map(nameOf).join(', '), budgets: blocked.budgets.map(nameOf).join(', ') };
+    const why = blocked.error ? 'gaveUp' : values.budgets ? 'budget' : 'blocked';
+    notes.push({ tone: 'bad', content: t(`notes.${why}`, { ...values, error: blocked.error ?? '' }) });
+  }
+  const paused = pending.filter(({ reason }) => reason === 'evictions-paused');
+  const total = paused.reduce((sum, { count }) => sum + count, 0);
+  const title = paused.map(({ workload }) => nameOf(workload)).join(', ');
+  if (total > 0) notes.push({ tone: 'wait', content: t('notes.paused', { total }), title });
+  if (capped) notes.push({ tone: 'lost', content: t('notes.capped', { minutes: DRILL_LIMITS.capSeconds / 60 }) });
+  for (const pods of pending)
+    if (!paused.includes(pods))
+      notes.push({ tone: 'wait', content: pendingText(t, pods, findings), title: pods.message });
+  if (pending.some(({ state, message }) => state === 'terminating' || message.includes('Multi-Attach')))
+    notes.push({ tone: 'done', content: t('notes.outOfService') });
+  return notes;
 }
 
 function Notes({ notes }: { readonly notes: readonly Note[] }) {
