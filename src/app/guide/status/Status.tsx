@@ -58,7 +58,7 @@ export function Status(props: StatusProps) {
     source: 'status',
     label: t('label'),
     eyebrow,
-    step: { id: isFailure ? `${eyebrow} ${recovery?.stage}` : 'status', title, blocks },
+    step: { id: isFailure ? `${eyebrow} ${recovery?.stage}` : isImported() ? 'imported' : 'status', title, blocks },
     next: ending
       ? { label: t('ending.firstLesson'), run: () => props.onLesson(FIRST_LESSON) }
       : skipAction(isLocked ? undefined : wait, language),

@@ -50,10 +50,10 @@ test('a later edit of an imported object gets the same placeholders, and keeps w
   const text = toYaml({ metadata: { annotations }, spec: { containers: [{ env }] } });
   const other = { type: 'apply', manifest: '# Mine\nkind: Namespace' } as const;
   const { commands } = hidden(sessionOf({ type: 'editor', terminal: '1', edit: 1, text }, other));
-  const [imported, edited, applied] = commands.map(({ command }) => command as { manifest: string; text: string });
+  const [imported, edited, applied] = commands.map(({ command }) => command as { manifest?: string; text?: string });
   expect(edited!.text).not.toContain('private-');
-  const value = /"URL","value":"(.*?)"/.exec(imported!.manifest)![1];
-  expect(readYaml(edited!.text)).toMatchObject({ spec: { containers: [{ env: [{ value }, { value: 'typed' }] }] } });
+  const value = /"URL","value":"(.*?)"/.exec(imported!.manifest!)![1];
+  expect(readYaml(edited!.text!)).toMatchObject({ spec: { containers: [{ env: [{ value }, { value: 'typed' }] }] } });
   expect(applied).toEqual(other);
 });
 

@@ -12,7 +12,7 @@ import { useDescription } from './useDescription.ts';
 import './traffic.css';
 
 /** What a card needs for its status, for that and the word Service, and for each character of its name, in pixels. */
-const [STATUS_WIDTH, KIND_WIDTH, CHARACTER_WIDTH] = [108, 168, 7.5];
+const [STATUS_WIDTH, KIND_WIDTH, CHARACTER_WIDTH] = [108, 178, 7.5];
 
 const displayName = (key: string): string => {
   const { namespace, name } = splitObjectKey(key);
