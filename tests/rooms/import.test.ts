@@ -31,7 +31,7 @@ describe.each(['short.yaml', 'full.yaml', 'cluster-info-dump.txt'])('a copy of %
     const describePod = (pod: KubeObject) => `${placeOf(pod)} ${ownerOf(pod)?.join()}`;
     expect(cluster.objects('pods').map(describePod).sort()).toEqual(dumped('Pod').map(describePod).sort());
     const reasons = cluster.objects('events').map(({ reason }) => reason);
-    expect(reasons.filter((reason) => /Scal|Successful(Create|Delete)|Killing|Scheduled/.test(reason))).toEqual([]);
+    expect(reasons.filter((reason) => /Scal|Successful(Create|Delete)|Killing|Scheduled|Pulled|Started/.test(reason))).toEqual([]);
   });
 
   test('has the same nodes', () => {

@@ -1,5 +1,6 @@
 import type { NodeSpec } from '../../../protocol/topology.ts';
 import { controllerOf, type KubeObject } from '../../apimachinery/meta.ts';
+import { WAS_RUNNING } from '../../contracts/stand-ins.ts';
 import { type Inventory, isKind, POD_OWNERS } from './objects.ts';
 
 /** A readiness gate that nothing sets. It keeps a pod from becoming Ready, but not the pod that replaces it. */
@@ -66,6 +67,9 @@ function keepState(pod: KubeObject, { labels = {} }: NodeSpec, inventory: Invent
   // A stand-in exits at once in a pod that is meant to finish, which would free capacity that the real pod still holds.
   spec.restartPolicy = 'Always';
   delete spec.activeDeadlineSeconds;
+  // The image is on the node already, and the kubelet would read these Secrets at every sync.
+  delete spec.imagePullSecrets;
+  Object.assign(pod.metadata, { annotations: { ...pod.metadata.annotations, [WAS_RUNNING]: 'true' } });
   // A node may lose a label while a pod keeps running, but its kubelet would refuse to start the pod now.
   if (Object.entries(spec.nodeSelector ?? {}).some(([key, value]) => labels[key] !== value)) delete spec.nodeSelector;
   if (!status || hasCondition(pod, 'Ready')) return;
