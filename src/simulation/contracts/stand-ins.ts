@@ -10,5 +10,5 @@ export interface StandIn {
 /** Finds the stand-in for an image name, in any of its spellings. Every node has it without a pull. */
 export type FindStandIn = (image: string) => StandIn | undefined;
 
-/** An annotation on a pod that was already running in the dump it comes from. Its first start here isn't an event. */
+/** An annotation on a pod that was already running in the dump it comes from. Its first start here isn't reported. */
 export const WAS_RUNNING = 'kubeglass.dev/was-running';

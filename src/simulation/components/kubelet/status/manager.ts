@@ -1,8 +1,9 @@
 import type { ContainerStatus, PodCondition, PodStatus } from 'kubernetes-types/core/v1.d.ts';
 import { deepEqual, deepFreeze } from '../../../apimachinery/equality.ts';
 import { isNotFound } from '../../../apimachinery/status.ts';
-import { formatTime } from '../../../apimachinery/time.ts';
+import { formatTime, timeToUs } from '../../../apimachinery/time.ts';
 import { isFailure, type ResourceClient, resources, type SharedInformer } from '../../../client-go/index.ts';
+import { WAS_RUNNING } from '../../../contracts/stand-ins.ts';
 import { type Process, Signal, type SpanId } from '../../../engine/index.ts';
 import { isStaticPod, mirrored } from '../config/static-pod.ts';
 import { type KubeletContext, podAbout, type PodObject } from '../context.ts';
@@ -26,6 +27,8 @@ interface Entry {
 }
 
 const SYNC_PERIOD_US = 10_000_000;
+/** After this long, an imported pod that isn't Ready reports its status like any other. */
+const RESUME_US = 20_000_000;
 
 /**
  * Keeps the newest status of every pod and tells the API of changes, one pod at a time.
@@ -227,6 +230,7 @@ export class StatusManager {
   private *sync(uid: string, entry: Entry): Process<void> {
     const current = this.current(uid, entry);
     if (!current) return entry.isStatic ? undefined : this.onGone?.(uid);
+    if (this.isResuming(current, entry)) return this.retryLater(uid, entry);
     const { namespace, name } = current.metadata;
     const patch = statusPatch(
       current.metadata.uid!,
@@ -249,6 +253,12 @@ export class StatusManager {
     }
     if (entry.finished && !entry.isStatic && (entry.answered ?? current).metadata.deletionTimestamp)
       yield* this.delete(uid, entry, namespace!, name!);
+  }
+
+  /** An imported pod's first status is sent when it's Ready again, which saves two of its three writes. */
+  private isResuming({ metadata, status: sent }: PodObject, { status, finished }: Entry): boolean {
+    if (!metadata.annotations?.[WAS_RUNNING] || sent?.startTime || finished || isReady(status.conditions)) return false;
+    return this.context.nowUs - (timeToUs(status.startTime) ?? 0) < RESUME_US;
   }
 
   /** A pod is not called ended while a container of it may still run: others would take its place. Source: mergePodStatus. */
