@@ -4,7 +4,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { useStore } from 'zustand';
 import { openStore } from '../../../../tests/harness/component.ts';
 import { folderEntry } from '../../../../tests/harness/folder-entry.ts';
-import { freshSession } from '../../../protocol/index.ts';
+import { freshSession, workers as equalNodes } from '../../../protocol/index.ts';
 import type { ImportReply, ImportRequest, ImportResult, ImportSummary } from '../../../protocol/import.ts';
 import { loadBundle } from '../../i18n/index.ts';
 import { pageState, setPage } from '../../state/index.ts';
@@ -128,6 +128,20 @@ test('Import can be pressed during the trial, and what the trial finds is then r
   expect(screen.getByRole('progressbar')).toBeVisible();
   worker.reply({ type: 'imported', result: { ...result, notReady: [{ pod: api, message: 'Insufficient cpu' }] } });
   expect(store.session.wanted.seed).toBe('imported');
+  expect(store.notices.getState().notices.at(-1)?.params['message']).toContain("1 pod doesn't become Ready");
+});
+
+test('a large cluster opens without waiting for its trial, which runs afterward', async () => {
+  const { store, worker, asked, until, workers } = await openPlanned();
+  const large = freshSession('large', equalNodes({ count: 21 }));
+  worker.reply({ type: 'planned', summary, session: large });
+  await click('Import');
+  expect([store.session.wanted.seed, worker.isEnded]).toEqual(['large', true]);
+  await until(() => workers.length > 1);
+  (await asked(1)).reply({
+    type: 'imported',
+    result: { ...result, notReady: [{ pod: api, message: 'Insufficient cpu' }] },
+  });
   expect(store.notices.getState().notices.at(-1)?.params['message']).toContain("1 pod doesn't become Ready");
 });
 

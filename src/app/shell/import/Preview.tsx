@@ -1,11 +1,12 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { MAX_GIVEN } from '../../../protocol/index.ts';
-import type { ImportResult } from '../../../protocol/import.ts';
+import type { ImportOptions, ImportResult } from '../../../protocol/import.ts';
 import { translate, useTexts } from '../../i18n/index.ts';
 import { setPage, store } from '../../state/index.ts';
 import { type FileSource, isFolder } from '../../ui/dropped-files.ts';
 import { Button } from '../../ui/index.ts';
 import { openDrill } from '../drill/open.ts';
+import { whenLoaded } from '../drill/visit.ts';
 import { copyToHome } from '../files/drop-target.ts';
 import { applyFile } from './apply.ts';
 import { type Choices, DEFAULT_CHOICES, optionsOf } from './choices.ts';
@@ -15,7 +16,7 @@ import { needsImport } from './own-app.ts';
 import type { Input } from './read-input.ts';
 import { Refusal } from './Refusal.tsx';
 import { Summary } from './Summary.tsx';
-import type { TrialRunner } from './trial-runner.ts';
+import { TrialRunner } from './trial-runner.ts';
 import { type Trial, useTrial } from './useTrial.ts';
 
 type Goal = 'open' | 'drill';
@@ -23,7 +24,7 @@ type Goal = 'open' | 'drill';
 /** So that opening the dialog again for the same files shows the same summary. */
 const lastChoices = new WeakMap<readonly FileSource[], Choices>();
 
-function openResult({ session }: ImportResult, goal: Goal): void {
+function openResult({ session }: Pick<ImportResult, 'session'>, goal: Goal): void {
   store().start(session);
   setPage({ dialog: null, lesson: null, mode: 'stage' });
   if (goal === 'drill') openDrill();
@@ -39,6 +40,17 @@ function notifyProblems({ summary, notReady }: ImportResult, sources: readonly F
   store().tell({ tone: 'info', key: 'refused', params: { message }, stays: true, action });
 }
 
+/** Above this many nodes, waiting for the trial would delay the import by several seconds. */
+const MAX_NODES_TRIED_FIRST = 20;
+
+/** Runs the trial once the cluster has opened, so that the two don't share the CPU. */
+async function tryLater(sources: readonly FileSource[], { files }: Input, options: ImportOptions): Promise<void> {
+  await whenLoaded();
+  new TrialRunner(() => store().options.openWorker!()).run(files, options, (event) => {
+    if (event.type === 'imported') notifyProblems(event.result, sources);
+  });
+}
+
 interface PreviewProps {
   readonly runner: TrialRunner;
   readonly sources: readonly FileSource[];
@@ -51,7 +63,7 @@ export function Preview({ runner, sources, onClose }: PreviewProps) {
   const [choices, setChoices] = useState(lastChoices.get(sources) ?? DEFAULT_CHOICES);
   const options = useMemo(() => optionsOf(choices), [choices]);
   const trial = useTrial(runner, sources, options);
-  const { input, summary, result, failure } = trial;
+  const { input, summary, planned, result, failure } = trial;
   const [goal, setGoal] = useState<Goal>();
   const primary = useRef<HTMLButtonElement>(null);
   useEffect(() => primary.current?.focus(), []);
@@ -60,6 +72,11 @@ export function Preview({ runner, sources, onClose }: PreviewProps) {
     openResult(result, goal);
     notifyProblems(result, sources);
   }, [goal, result, sources]);
+  useEffect(() => {
+    if (!goal || !planned || !input || !options || planned.topology.nodes.length <= MAX_NODES_TRIED_FIRST) return;
+    openResult({ session: planned }, goal);
+    void tryLater(sources, input, options);
+  }, [goal, planned, input, options, sources]);
   const change = (changes: Partial<Choices>): void => {
     lastChoices.set(sources, { ...choices, ...changes });
     setChoices({ ...choices, ...changes });

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import type { ImportOptions, ImportRefusal, ImportResult, ImportSummary } from '../../../protocol/import.ts';
+import type { SessionFile } from '../../../protocol/index.ts';
 import { store } from '../../state/index.ts';
 import type { FileSource } from '../../ui/dropped-files.ts';
 import { type Input, readInput } from './read-input.ts';
@@ -17,7 +18,8 @@ export interface Trial {
   readonly input?: Input;
   /** The latest summary of these files. It stays while other options are tried. */
   readonly summary?: ImportSummary;
-  /** Set only if it's for the current options, as is `failure`. */
+  /** The session before its trial. Set only if it's for the current options, as are `result` and `failure`. */
+  readonly planned?: SessionFile;
   readonly result?: ImportResult;
   readonly failure?: Failure;
 }
@@ -50,7 +52,7 @@ interface Progress extends Trial {
 }
 
 function advance({ summary }: Progress, event: TrialEvent, options: ImportOptions): Progress {
-  if (event.type === 'planned') return { options, summary: event.summary };
+  if (event.type === 'planned') return { options, summary: event.summary, planned: event.session };
   if (event.type === 'imported') return { options, summary: event.result.summary, result: event.result };
   return { options, summary, failure: event.type === 'refused' ? event.refusal : { code: 'crashed', ...event } };
 }
