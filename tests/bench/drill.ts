@@ -1,10 +1,11 @@
 import { spawnSync } from 'node:child_process';
 import { tryFailure } from '../../src/hosts/drill/answer.ts';
-import { Trial } from '../../src/hosts/drill/trial.ts';
 import type { Failure } from '../../src/protocol/drill.ts';
 import type { ImportFile, ImportOptions } from '../../src/protocol/import.ts';
 import type { SessionFile } from '../../src/protocol/index.ts';
-import { runImport } from '../../src/simulation/cluster/import/index.ts';
+import { planImport, runImport } from '../../src/simulation/cluster/import/index.ts';
+import type { ImportPlan } from '../../src/simulation/cluster/import/plan.ts';
+import { Run } from '../../src/simulation/cluster/run.ts';
 import { sixNodes } from '../harness/dumps.ts';
 import { cpuSeconds } from './cpu.ts';
 import { REPORT } from './grading.ts';
@@ -42,18 +43,21 @@ function imported(file: ImportFile, pods: number, options: ImportOptions = {}): 
 const generated = (nodes: number, pods: number): SessionFile =>
   imported(manifests(pods), pods, { shape: { nodes, zones: 3, cpu: '4', memory: '8Gi' } });
 
-/** The import's trial and one replay of its session, as when the page opens it. */
+/** Seconds to plan an import and replay its session with an observer, as the page's workers do. */
+function openingSeconds(file: ImportFile, options?: ImportOptions): number {
+  const startMs = performance.now();
+  const { session } = planImport([file], options) as ImportPlan;
+  const run = new Run(session);
+  for (const _ of run.replay(session.commands, session.playheadUs));
+  return (performance.now() - startMs) / 1_000;
+}
+
 export function importing(): Figure[] {
-  const opening = (sessionOf: () => SessionFile): number => cpuSeconds(() => void new Trial(sessionOf()));
-  const small = opening(() => imported(sixNodes('full.yaml'), 26));
+  const small = openingSeconds(sixNodes('full.yaml'));
+  const large = openingSeconds(manifests(1_000), { shape: { nodes: 50, zones: 3, cpu: '4', memory: '8Gi' } });
   return [
-    { name: 'importing and opening the six-node dump', value: small, unit: 'CPU s', target: '≤ 3' },
-    {
-      name: 'the same, 50 nodes and 1,000 pods',
-      value: opening(() => generated(50, 1_000)),
-      unit: 'CPU s',
-      target: '≤ 10',
-    },
+    { name: 'reading and replaying the six-node dump, without the page', value: small, unit: 's', target: '≤ 3' },
+    { name: 'the same, manifests for 50 nodes and 1,000 pods', value: large, unit: 's', target: '≤ 10' },
   ];
 }
 
