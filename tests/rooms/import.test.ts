@@ -31,7 +31,9 @@ describe.each(['short.yaml', 'full.yaml', 'cluster-info-dump.txt'])('a copy of %
     const describePod = (pod: KubeObject) => `${placeOf(pod)} ${ownerOf(pod)?.join()}`;
     expect(cluster.objects('pods').map(describePod).sort()).toEqual(dumped('Pod').map(describePod).sort());
     const reasons = cluster.objects('events').map(({ reason }) => reason);
-    expect(reasons.filter((reason) => /Scal|Successful(Create|Delete)|Killing|Scheduled|Pulled|Started/.test(reason))).toEqual([]);
+    expect(
+      reasons.filter((reason) => /Scal|Successful(Create|Delete)|Killing|Scheduled|Pulled|Started/.test(reason)),
+    ).toEqual([]);
   });
 
   test('has the same nodes', () => {
@@ -131,6 +133,15 @@ test('a copy keeps static pods, running Jobs and a stuck rollout as they were', 
   const { cluster, summary } = open(eightNodes());
   expect(states(cluster.objects('pods'))).toEqual(states(itemsOf(eightNodes())));
   expect(summary.problems).toEqual([]);
+});
+
+test('in a large cluster, a Service gets all its endpoints in one write', () => {
+  const service =
+    '{apiVersion: v1, kind: Service, metadata: {name: web, namespace: shop}, spec: {selector: {app: web}, ports: [{port: 80}]}}';
+  const text = `${deployment('web').replace('spec:\n', 'spec:\n  replicas: 20\n')}---\n${service}`;
+  const { cluster } = open(text, { shape: { nodes: 12, zones: 3, cpu: '4', memory: '8Gi' } });
+  const slice = cluster.objects('endpointslices').find(({ metadata }) => metadata.namespace === 'shop')!;
+  expect([slice.endpoints.length, slice.metadata.generation]).toEqual([20, 1]);
 });
 
 test('without stand-ins, an unknown image fails to pull', () => {

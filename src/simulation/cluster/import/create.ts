@@ -11,6 +11,7 @@ import {
   newRevision,
   POD_REVISION_LABEL,
 } from '../../components/kube-controller-manager/history/revision.ts';
+import { isPodReady } from '../../components/kube-controller-manager/pod-state.ts';
 import type { Process } from '../../engine/index.ts';
 import { MANIFEST_DIRECTORY, machineFiles } from '../../linux/index.ts';
 import { Disks } from '../../outside/storage/disks.ts';
@@ -23,6 +24,9 @@ const SECOND_US = 1_000_000;
 /** Pods start in the order of their original start times, over at most this many seconds. */
 const MAX_START_SECONDS = 20;
 const MAX_ADOPTION_SECONDS = 120;
+const LARGE_MACHINES = 12;
+const POD_ROUND_US = 8 * SECOND_US;
+const MAX_POD_ROUNDS = 30;
 const GIB = 1_073_741_824;
 
 /** Applied after the running pods exist, because they may be older than the rule. */
@@ -62,7 +66,7 @@ export function* createObjects(
   yield* creator.createDependencies();
   for (const pod of objects.filter(isMirrorPod)) writeStaticPod(pod, hosts);
   yield* creator.createRunningPods();
-  yield* creator.createWorkloads();
+  yield* creator.createWorkloads(hosts.size > LARGE_MACHINES);
   const { refused } = creator;
   return { exitCode: refused.length > 0 ? 1 : 0, stdout: JSON.stringify(refused), stderr: '', problems: [] };
 }
@@ -148,10 +152,10 @@ class Creator {
     }
   }
 
-  *createWorkloads(): Process<void> {
+  /** Every node gets each change of an EndpointSlice, so a large cluster gets its Services when the pods are Ready. */
+  *createWorkloads(isLarge: boolean): Process<void> {
     for (const one of this.ofKind('Namespace')) yield* this.patch(one, { metadata: one.metadata });
-    // After the pods, so that each EndpointSlice is written once or twice instead of once per pod.
-    yield* this.createAll(this.ofKind('Service', ...RULES));
+    yield* this.createAll(this.ofKind(...(isLarge ? [] : ['Service']), ...RULES));
     // Each controller must have seen the pods before it sees their owner.
     yield SECOND_US;
     yield* this.createAll(this.ofKind(...FIRST_OWNERS));
@@ -159,7 +163,22 @@ class Creator {
     yield* this.waitForAdoption();
     yield* this.createAll(this.ofKind('DaemonSet', 'ReplicationController', 'Deployment', 'CronJob'));
     for (const pod of this.ofKind('Pod')) if (!isRunning(pod)) yield* this.createPod(pod);
-    yield* this.createAll(this.ofKind(...LAST));
+    if (isLarge) yield* this.waitForPods();
+    yield* this.createAll(this.ofKind(...(isLarge ? ['Service'] : []), ...LAST));
+  }
+
+  /** Returns when the number of pods and of Ready pods has stopped changing. */
+  private *waitForPods(): Process<void> {
+    const pods = this.resourceOf({ apiVersion: 'v1', kind: 'Pod' })!;
+    let before = '';
+    for (let round = 0; round < MAX_POD_ROUNDS; round++) {
+      yield POD_ROUND_US;
+      const list = yield* pods.list('');
+      if (isFailure(list)) return;
+      const counts = `${list.items.length} ${list.items.filter(isPodReady).length}`;
+      if (counts === before) return;
+      before = counts;
+    }
   }
 
   /** The simulated controllers hash templates differently, so pods with their original label would be replaced. */
