@@ -1,5 +1,5 @@
 import { act, fireEvent, render, screen, within } from '@testing-library/react';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { useStore } from 'zustand';
 import { openStore } from '../../../../tests/harness/component.ts';
 import { connectConcurrently, type TabOptions } from '../../../../tests/harness/tab.ts';
@@ -243,6 +243,22 @@ test('a cluster without a Service of its own gets an explanation', async () => {
   await plan(planOf(3, { 'kube-system/kube-dns': 2 }));
   expect(screen.getByRole('alert')).toHaveTextContent('This cluster has no Service');
   expect(workers).toMatchObject([{ isEnded: true }]);
+});
+
+test('on a narrow screen, a row opens without the inspector', async () => {
+  const { store, until, fail, plan } = await setUp();
+  await plan(planOf(1));
+  await fail(0, 3);
+  const narrow = vi.spyOn(globalThis, 'matchMedia').mockReturnValue({ matches: true } as MediaQueryList);
+  onTestFinished(() => narrow.mockRestore());
+  await press('Show on stage: Node node-1 loses power');
+  await until(() => visit.getState() !== undefined);
+  expect(store.selection.getState().selected).toBeFalsy();
+});
+
+test('a cluster without a running worker node gets an explanation', async () => {
+  await (await setUp()).plan(planOf(0));
+  expect(screen.getByRole('alert')).toHaveTextContent('no running worker node');
 });
 
 test('a page without workers gets an explanation', async () => {

@@ -2,6 +2,7 @@ import { createStore } from 'zustand/vanilla';
 import type { FailureOutcome } from '../../../protocol/drill.ts';
 import type { SessionFile } from '../../../protocol/index.ts';
 import { pageState, setPage, store, type PlaybackState } from '../../state/index.ts';
+import { breakpoints } from '../../ui/breakpoints.ts';
 
 /** The user's cluster, as it was when the stage switched to a failure. */
 interface OwnCluster {
@@ -83,7 +84,8 @@ export async function showFailure(
   if (!earlier)
     for (const { id, key } of notices.getState().notices) if (key === 'session-kept') notices.getState().dismiss(id);
   const key = service ? `services/${service}` : outcome.kind === 'zone' ? undefined : `nodes/${outcome.target}`;
-  if (key) selection.getState().select({ kind: 'object', key }, 'overview');
+  // On a narrow screen, the inspector would cover the stage.
+  if (key && !matchMedia(breakpoints.narrow).matches) selection.getState().select({ kind: 'object', key }, 'overview');
 }
 
 /** Goes back from a failure to the user's cluster. Resolves to whether the stage now shows that cluster. */
