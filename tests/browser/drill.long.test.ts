@@ -40,7 +40,7 @@ test('a dump is drilled, an outage opens on the stage, and a change is tried and
   await drill.getByText(/^Results that changed: /).waitFor(patiently);
   await drill.getByRole('row', { name: /tickets\/checkout Better Zone east-1a loses power Outage/ }).waitFor();
   expect(await findings(page)).toEqual([]);
-  await button('Apply to my cluster').click();
+  await button('Apply to the simulation').click();
   await drill.getByText(/^Your simulated cluster now has the change/).waitFor(patiently);
   await button('Close').click();
   await button('Run failure drill').waitFor();

@@ -71,7 +71,7 @@ export const drill = {
   },
   table: {
     label: 'Failures and their effect on each Service',
-    help: "The numbers count a Service's ready endpoints (the pods that can take its traffic). An outage means that it has none. Select a result to see it on the stage.",
+    help: "The numbers count a Service's ready endpoints (the pods that can take its traffic). In an outage, none of its pods can answer. Select a result to see it on the stage.",
     failure: 'Failure',
     result: 'Result',
     filter: 'Service to show',
@@ -145,7 +145,7 @@ export const drill = {
   findings: {
     none: 'The drill found no clear cause to fix. If a failure has an effect, show it on the stage to find out why.',
     noneYet: 'No clear cause has been found so far.',
-    help: 'Trying a change runs the drill again on a copy of your cluster. Your cluster changes only if you apply it.',
+    help: 'Trying a change runs the drill again on a copy of your cluster. The simulated cluster changes only if you apply the change.',
     cannotTry: 'To try a change, you need a complete report that is up to date.',
     try: 'Try this change',
     tryAll: 'Try all {{total}} changes',
@@ -161,7 +161,7 @@ export const drill = {
     'one-replica': {
       title: '{{object}} has only one replica',
       text: 'When its node fails or is drained, the Service has no endpoint until a replacement is Ready.',
-      fix: 'Run a second replica on another node, but only if your application supports that. A database or a cache needs replication, or each replica has different data.',
+      fix: 'Run a second replica on another node, but only if your application supports that. For a database or a cache, set up replication first. Otherwise, each replica holds different data.',
       noFix: "The drill can't suggest a change, because a second replica couldn't run on another node.",
     },
     'one-node': {
@@ -229,7 +229,7 @@ export const drill = {
     stuck_one: '1 pod',
     stuck_other: '{{count}} pods',
     newNode: "Didn't exist",
-    apply: 'Apply to my cluster',
+    apply: 'Apply to the simulation',
     applying: 'Applying…',
     applied:
       'Your simulated cluster now has the change, and this report includes it. Remember to update your own manifests.',

@@ -89,7 +89,7 @@ export const importing = {
   },
   tooLarge: {
     characters:
-      'This is too much to import. The limit is {{megabytes}} MB of files, which must fit into 8 MB as compact JSON. Import fewer files or namespaces.',
+      'This is too much to import. The files can total {{megabytes}} MB, and the objects in them 8 MB without status and managedFields. Import fewer files or namespaces.',
     nodes: 'This cluster has more than {{nodes}} nodes. Leave the nodes out of the dump, and choose a smaller cluster.',
     pods: 'These workloads have more than {{pods}} pods. Import fewer namespaces, or lower the replicas.',
     entries: 'This folder has more than {{entries}} entries. Choose the folder that holds your manifests.',

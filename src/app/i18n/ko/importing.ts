@@ -103,7 +103,7 @@ export const importing: Translation<typeof english> = {
     zones: '영역 수',
     cpu: '노드당 CPU',
     memory: '노드당 메모리',
-    startup: '시작 시간',
+    startup: '시작 소요 시간',
   },
   invalid: {
     nodes: '1부터 {{max}}까지의 정수를 입력하세요.',
@@ -130,7 +130,7 @@ export const importing: Translation<typeof english> = {
   trying: '어떤 파드가 시작되는지 확인하는 중입니다. 기다리지 않아도 됩니다.',
   importing: '가져오는 중입니다. 파드가 시작되면 클러스터가 열립니다…',
   allReady_one: '파드가 Ready가 됩니다.',
-  allReady_other: '파드 {{count}}개가 모두 Ready가 됩니다.',
+  allReady_other: '모든 파드({{count}}개)가 Ready가 됩니다.',
   someReady: '파드 {{count}}개 중 {{ready}}개가 Ready가 됩니다.',
   noPods: '이 파일로 시작되는 파드는 없습니다.',
   newSession: '새 세션으로 열리며, 지금 작업은 보관됩니다.',

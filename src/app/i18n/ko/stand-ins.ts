@@ -12,7 +12,7 @@ export const standIns: Translation<typeof english> = {
   useAll: '이미지 {{number}}개 모두 대체 프로그램 사용',
   more: '다음 이미지도 실패합니다: {{images}}',
   settings: '{{image}}의 대체 프로그램',
-  startup: '시작 시간(초)',
+  startup: '시작 소요 시간(초)',
   startupHint: '새 컨테이너가 요청을 받기까지 걸리는 시간입니다. 실행 중인 컨테이너는 계속 실행됩니다.',
   invalid: '0부터 {{max}}까지의 정수를 입력하세요.',
   set: '설정',

@@ -48,7 +48,7 @@ export const status: Translation<typeof english> = {
   ran: '실행한 명령: `{{line}}`',
   traffic: '{{name}}에 초당 {{rate}}건의 요청이 들어옵니다.',
   standIn: {
-    on: '{{what}}에 시작 시간이 {{seconds}}초인 대체 프로그램을 사용합니다.',
+    on: '{{what}}에 시작 소요 시간이 {{seconds}}초인 대체 프로그램을 사용합니다.',
     off: '{{what}}의 대체 프로그램을 껐습니다.',
     images: '이미지 {{number}}개',
     cannotRun: 'Kubeglass가 실행할 수 없는 이미지입니다.',

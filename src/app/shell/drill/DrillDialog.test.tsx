@@ -182,7 +182,7 @@ test('a finding is listed once, and its change is compared before it reaches the
   });
   await plan(planOf(2));
   await fail(2, 3);
-  expect(screen.getByRole('button', { name: 'Apply to my cluster' })).toBeDisabled();
+  expect(screen.getByRole('button', { name: 'Apply to the simulation' })).toBeDisabled();
   await fail(2, 3);
   expect(within(screen.getByRole('region', { name: 'After' })).getByRole('heading')).toHaveTextContent(
     /^No outage found$/,
@@ -191,7 +191,7 @@ test('a finding is listed once, and its change is compared before it reaches the
   const replicas = () => store.world.object('deployments/default/shop')?.object['spec'].replicas;
   const place = store.session.saved.present;
   expect(replicas()).toBe(3);
-  await press('Apply to my cluster');
+  await press('Apply to the simulation');
   await until(() => replicas() === 4 && !drill.state.getState().trial);
   expect(store.session.saved.present).toBe(place);
   expect(screen.getByRole('heading', { name: 'No outage found' })).toBeVisible();
@@ -214,7 +214,7 @@ test('a change is applied as commands if the log has grown, and a Service with m
   const read = { type: 'kubectl', line: 'get pods' } as const;
   void store.act(read).catch(() => {});
   await until(() => store.session.file.commands.length > shop.commands.length);
-  await press('Apply to my cluster');
+  await press('Apply to the simulation');
   await until(() => store.notices.getState().notices.some(({ key }) => key === 'done'));
   expect(store.session.file.commands.slice(-2).map(({ command }) => command)).toEqual([read, scale]);
 });

@@ -7,7 +7,7 @@ const SPREAD = 'Let the pods run in several places, and spread them with topolog
 const CAUSES: Readonly<Record<Cause, readonly [title: string, advice: string]>> = {
   'one-replica': [
     'Only one replica',
-    'Add a replica, but only if the application can run as several: a database needs replication, and replicas on ' +
+    'Add a replica, but only if the application supports that: a database needs replication, and replicas on ' +
       "different nodes can't share a ReadWriteOnce volume.",
   ],
   'one-node': ['All replicas on one node', `${SPREAD} If only one node suits them, add another like it.`],
@@ -75,7 +75,7 @@ function changeLines({ before, after }: NonNullable<Finding['fix']>): string[] {
 /** Changes of the same shape differ only in their values, so one stands for all. */
 const shapeOf = ({ before, after }: NonNullable<Finding['fix']>): string => (before + after).replace(/: .*/g, '');
 
-function causeLines(findings: readonly Finding[], shown: Set<string>): string[] {
+function causeLines(findings: readonly Finding[], shown: Map<string, string>): string[] {
   const [title, advice] = CAUSES[findings[0]!.cause];
   const unique = [...groupBy(findings, ({ object }) => object).values()].map(
     (same) => same.find(({ fix }) => fix) ?? same[0]!,
@@ -91,8 +91,9 @@ function causeLines(findings: readonly Finding[], shown: Set<string>): string[] 
   );
   const changes = [...fixable.values()].flatMap(([first, ...others]) => {
     const { object, fix } = first!;
-    if (shown.has(fix!.after)) return wrap(`The change above also covers ${objectText(object)}.`, 2);
-    shown.add(fix!.after);
+    if (shown.has(fix!.after))
+      return wrap(`For ${objectText(object)}, see the change for ${shown.get(fix!.after)} above.`, 2);
+    shown.set(fix!.after, objectText(object));
     const likewise = others.length > 0 ? `, and likewise for ${namesOf(others, 3)}` : '';
     return [
       ...wrap(`Change for ${objectText(object)}${likewise}:`, 2),
@@ -104,7 +105,7 @@ function causeLines(findings: readonly Finding[], shown: Set<string>): string[] 
 
 /** The findings by cause, with advice and changes, and then advice for stuck pods. */
 export function findingLines(outcomes: readonly FailureOutcome[]): string[] {
-  const shown = new Set<string>();
+  const shown = new Map<string, string>();
   const byCause = groupBy(
     outcomes.flatMap(({ findings }) => findings),
     ({ cause }) => cause,

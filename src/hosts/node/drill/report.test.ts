@@ -57,7 +57,7 @@ test('shows outages, ranges, stuck pods and changes within 100 columns', () => {
   const lines = reportLines(plan, [failure], 5, []);
   expect(lines.filter((line) => line.length > 100)).toEqual([]);
   const text = lines.join('\n').replace(/\s+/g, ' ');
-  expect(text).toContain(`OUTAGE (24 orders compared) ${long} 3 0 0 to 1 no recovery a/b 3 0 3 366 s`);
+  expect(text).toContain(`OUTAGE (24 eviction orders) ${long} 3 0 0 to 1 no recovery a/b 3 0 3 366 s`);
   expect(text).toContain('Deployment a/b: 1 to 2 pods Pending: Too many pods.');
   expect(text).toContain('spec: - replicas: 1 + replicas: 2');
 });

@@ -73,7 +73,10 @@ function pausedLines(paused: readonly PendingPods[]): string[] {
 function blockedLines({ pods, budgets, error }: NonNullable<FailureOutcome['blocked']>): string[] {
   if (error) return wrap(`! kubectl gives up: ${error}`, 2);
   if (budgets.length === 0) return wrap(`! After ${CAP}, the drain still waits for ${listOf(pods, 3)}.`, 2);
-  return wrap(`! The drain never finishes: PodDisruptionBudget ${listOf(budgets)} keeps ${listOf(pods, 3)}.`, 2);
+  return wrap(
+    `! The drain never finishes: PodDisruptionBudget ${listOf(budgets)} blocks the eviction of ${listOf(pods, 3)}.`,
+    2,
+  );
 }
 
 function failureLines({ kind, target, services, pending, blocked, orders, capped }: FailureOutcome): string[] {
@@ -87,7 +90,7 @@ function failureLines({ kind, target, services, pending, blocked, orders, capped
   const verdict = changed.some(([, one]) => isOutage(one)) ? 'OUTAGE' : otherwise;
   return [
     ...wrap(
-      `${FAILURES[kind]} ${target}: ${blocked ? 'UNFINISHED, ' : ''}${verdict}${orders ? ` (${orders} orders compared)` : ''}`,
+      `${FAILURES[kind]} ${target}: ${blocked ? 'UNFINISHED, ' : ''}${verdict}${orders ? ` (${orders} eviction orders)` : ''}`,
     ),
     ...shown.flatMap((entry) => serviceRow(entry, capped === true)),
     ...(folded.length > 0 ? [`  ${folded.length} Services lose some of their endpoints and get them back.`] : []),
