@@ -37,6 +37,17 @@ function timeChoices(t: Translate): Choice[] {
   ];
 }
 
+const ownAppChoices = (t: Translate): Choice[] => [
+  action('import', t('actions.importApp'), () => setPage({ dialog: 'import' }), [
+    'import',
+    'helm',
+    'kustomize',
+    'dump',
+    'own yaml',
+  ]),
+  action('drill', t('actions.drill'), () => setPage({ dialog: 'drill' }), ['drill', 'outage', 'resilience']),
+];
+
 function pageChoices(t: Translate, actions: PageActions): Choice[] {
   const change = (changes: Partial<Settings>) => () => store().settings.getState().change(changes);
   const { inspectorOpen, language } = store().settings.getState();
@@ -53,7 +64,6 @@ function pageChoices(t: Translate, actions: PageActions): Choice[] {
     ),
     action('rail-build', t('actions.build'), () => actions.rail('build'), ['rail', 'build', 'add']),
     action('rail-break', t('actions.break'), () => actions.rail('break'), ['rail', 'break', 'fault', 'chaos']),
-    action('drill', t('actions.drill'), () => setPage({ dialog: 'drill' }), ['drill', 'outage', 'resilience']),
     action('explore', t('actions.explore'), () => actions.explore(true), ['graph', 'objects', 'explore']),
     action('stage', t('actions.stage'), () => actions.explore(false), ['stage']),
     {
@@ -85,13 +95,7 @@ function pageChoices(t: Translate, actions: PageActions): Choice[] {
       'new',
     ]),
     action('sessions', t('actions.sessions'), actions.sessions, ['sessions', 'saved', 'open', 'file']),
-    action('import', t('actions.importApp'), () => setPage({ dialog: 'import' }), [
-      'import',
-      'helm',
-      'kustomize',
-      'dump',
-      'own yaml',
-    ]),
+    ...ownAppChoices(t),
     action('files', t('actions.files'), () => setPage({ dialog: 'files' }), ['upload', 'folder', 'directory', 'home']),
     action('share', t('actions.share'), actions.share, ['share', 'link']),
     {
