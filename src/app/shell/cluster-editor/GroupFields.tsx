@@ -23,7 +23,11 @@ export function GroupFields({
 }) {
   const { t } = useTexts('topology');
   const at = `nodes[${index}]`;
-  const set = (name: keyof NodeGroup, value: unknown): void => scenario.set(['nodes', index, name], value);
+  const set = (name: keyof NodeGroup, value: unknown): void => {
+    // An imported node's allocatable amount would override the new capacity.
+    if (group.allocatable?.[name] !== undefined) scenario.set(['nodes', index, 'allocatable', name], undefined);
+    scenario.set(['nodes', index, name], value);
+  };
   const field = (name: keyof NodeGroup, label: string, usual?: string) => ({
     label,
     usual,
