@@ -11,7 +11,7 @@ import {
   newRevision,
   POD_REVISION_LABEL,
 } from '../../components/kube-controller-manager/history/revision.ts';
-import { isPodReady } from '../../components/kube-controller-manager/pod-state.ts';
+import { isPodReady, type PodObject } from '../../components/kube-controller-manager/pod-state.ts';
 import type { Process } from '../../engine/index.ts';
 import { MANIFEST_DIRECTORY, machineFiles } from '../../linux/index.ts';
 import { Disks } from '../../outside/storage/disks.ts';
@@ -175,7 +175,7 @@ class Creator {
       yield POD_ROUND_US;
       const list = yield* pods.list('');
       if (isFailure(list)) return;
-      const counts = `${list.items.length} ${list.items.filter(isPodReady).length}`;
+      const counts = `${list.items.length} ${(list.items as PodObject[]).filter(isPodReady).length}`;
       if (counts === before) return;
       before = counts;
     }
