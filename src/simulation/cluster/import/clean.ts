@@ -1,7 +1,7 @@
 import type { PodSpec, Volume } from 'kubernetes-types/core/v1.d.ts';
 import { controllerOf, type KubeObject } from '../../apimachinery/meta.ts';
 import { HASH_WITHOUT_ENV } from '../../components/kube-controller-manager/hashed-template.ts';
-import { type Inventory, isKind, podSpecOf } from './objects.ts';
+import { containersOf, type Inventory, isKind, podSpecOf } from './objects.ts';
 
 /** Volume types that mount in the simulation without anything else. */
 const SIMULATED_VOLUMES: readonly string[] =
@@ -43,8 +43,7 @@ export function simulatePodSpecs(inventory: Inventory): void {
 function removeTokenVolume(spec: PodSpec): void {
   const isOther = ({ name }: { name: string }): boolean => !name?.startsWith('kube-api-access-');
   spec.volumes = spec.volumes?.filter(isOther);
-  for (const container of [...(spec.initContainers ?? []), ...(spec.containers ?? [])])
-    container.volumeMounts = container.volumeMounts?.filter(isOther);
+  for (const container of containersOf(spec)) container.volumeMounts = container.volumeMounts?.filter(isOther);
 }
 
 /**

@@ -3,6 +3,7 @@ import type { CommandResult } from '../../../protocol/commands.ts';
 import { SETTLED_US } from '../../../protocol/fresh-session.ts';
 import type { ImportProblem, ImportResult } from '../../../protocol/import.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
+import { isPodReady } from '../../kinds/core/pod/conditions.ts';
 import { Cluster } from '../cluster.ts';
 import { containersOf, keyOf, nameOf } from './objects.ts';
 import type { ImportPlan } from './plan.ts';
@@ -39,7 +40,7 @@ export function tryImport({ summary, session, startupSeconds, places }: ImportPl
   }));
   const pods = activePods(cluster);
   const notReady = pods
-    .filter((pod) => !isReady(pod))
+    .filter((pod) => !isPodReady(pod as Pod))
     .map((pod) => ({ pod: nameOf(pod), message: reasonOf(pod as Pod) }));
   return {
     session: { ...session, playheadUs: cluster.nowUs },
@@ -51,9 +52,6 @@ export function tryImport({ summary, session, startupSeconds, places }: ImportPl
 
 const activePods = (cluster: Cluster): KubeObject[] =>
   cluster.objects('pods').filter(({ status }) => status?.phase !== 'Succeeded');
-
-const isReady = (pod: KubeObject): boolean =>
-  (pod as Pod).status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') ?? false;
 
 const wasNotReady = ({ spec }: Pod): boolean => spec?.readinessGates?.[0]?.conditionType === NOT_READY_GATE;
 
@@ -72,7 +70,7 @@ function settle(cluster: Cluster, startupSeconds: number): void {
 }
 
 function patienceSeconds(cluster: Cluster, startupSeconds: number): number {
-  const waiting = activePods(cluster).filter((pod) => !isReady(pod) && !wasNotReady(pod as Pod));
+  const waiting = activePods(cluster).filter((pod) => !isPodReady(pod as Pod) && !wasNotReady(pod as Pod));
   const starting = waiting.filter(({ spec, status }) => spec.nodeName && status?.phase !== 'Failed');
   const probes = starting
     .flatMap(({ spec }) => containersOf(spec))
