@@ -11,12 +11,15 @@ export default defineConfig({
     testTimeout: 180_000,
     hookTimeout: 180_000,
     projects: [
-      { extends: true, test: { name: 'unit', include: ['src/**/*.test.ts', 'scripts/**/*.test.ts'] } },
+      {
+        extends: true,
+        test: { name: 'unit', include: ['src/**/*.test.ts', 'scripts/**/*.test.ts'], exclude: ['**/tests/**'] },
+      },
       {
         extends: true,
         test: {
           name: 'component',
-          include: ['src/**/*.test.tsx'],
+          include: ['{src,tests}/**/*.test.tsx'],
           environment: 'jsdom',
           testTimeout: 60_000,
           setupFiles: ['tests/harness/component-setup.ts'],
@@ -26,11 +29,18 @@ export default defineConfig({
         extends: true,
         test: {
           name: 'integration',
-          include: ['tests/**/*.test.ts'],
-          exclude: ['tests/browser/**', '**/*.long.test.ts'],
+          include: ['{,src/features/*/}tests/**/*.test.ts'],
+          exclude: ['{,src/features/*/}tests/browser/**', '**/*.long.test.ts'],
         },
       },
-      { extends: true, test: { name: 'long', include: ['tests/**/*.long.test.ts'], exclude: ['tests/browser/**'] } },
+      {
+        extends: true,
+        test: {
+          name: 'long',
+          include: ['{,src/features/*/}tests/**/*.long.test.ts'],
+          exclude: ['{,src/features/*/}tests/browser/**'],
+        },
+      },
     ],
   },
 });

@@ -20,7 +20,7 @@ const inputs = [
   'scripts/shared-chunks.ts',
   'scripts/single-file.ts',
   'lessons',
-  'tsconfig.base.json',
+  'tsconfig',
   'public',
   'src',
 ];

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { frontMatter, stepBlock } from '../src/lessons/schema.ts';
+import { frontMatter, stepBlock } from '../src/features/lesson/logic/schema.ts';
 import { descriptions } from './lesson-field-descriptions.ts';
 
 type Json = Record<string, unknown>;
@@ -47,7 +47,7 @@ function jsonSchemaOf(schema: z.ZodMiniType, name: string, title: string): Json 
   return { $schema: json['$schema'], title, ...json };
 }
 
-/** The files in public/schemas. To update them, run `npx vitest run tests/lessons/json-schemas.test.ts -u`. */
+/** The files in public/schemas. To update them, run `npx vitest run src/features/lesson/tests/json-schemas.test.ts -u`. */
 export const lessonSchemas = () => ({
   'lesson-front-matter.json': jsonSchemaOf(frontMatter, 'front', 'Front matter of a Kubeglass lesson'),
   'lesson-step.json': jsonSchemaOf(stepBlock, 'step', 'Step block of a Kubeglass lesson'),

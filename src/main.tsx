@@ -69,7 +69,7 @@ const store = createAppStore({
       ? undefined
       : (await import('./app/shell/links/sessions.ts')).sessionOf(opens),
   admits: async (session) =>
-    !session.topology.storm || (await import('./app/shell/links/storm.ts')).admitsStorm(session),
+    !session.topology.storm || (await import('./features/storm/page/link.ts')).admitsStorm(session),
   prefetch,
   openWorker: simulationWorker,
   first: shop,
@@ -89,7 +89,8 @@ const stopWaiting = store.playback.subscribe(({ ready }) => {
   nextFrame(() => afterFrame(pictured));
 });
 openScripting(store);
-if (served && !embed) void import('./app/classroom/start.ts').then(({ startServed }) => startServed(store, feed));
+if (served && !embed)
+  void import('./features/classroom/page/start.ts').then(({ startServed }) => startServed(store, feed));
 
 const root = document.getElementById('root');
 if (root === null) throw new Error('index.html has no #root');

@@ -3,9 +3,9 @@ import './app/ui/base.css';
 import './app/ui/controls.css';
 import { createRoot } from 'react-dom/client';
 import { changeLanguage, loadTexts } from './app/i18n/index.ts';
-import { asksClass } from './app/shell/share/ballot.ts';
-import { Ballot } from './app/shell/share/Ballot.tsx';
-import { Notes } from './app/shell/presenter/Notes.tsx';
+import { asksClass } from './features/share/page/question-link.ts';
+import { Ballot } from './features/share/page/Ballot.tsx';
+import { Notes } from './features/slides/page/presenter/Notes.tsx';
 import { applyTheme } from './app/theme.ts';
 import { styleNonce } from './app/ui/style-nonce.ts';
 

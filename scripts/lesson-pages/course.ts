@@ -1,9 +1,9 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { problemMessage, type Parsed } from '../../src/lessons/format/problems.ts';
-import type { Lesson, LessonText } from '../../src/lessons/lesson.ts';
-import { readLesson } from '../../src/lessons/read.ts';
-import { readTranslation } from '../../src/lessons/translate.ts';
+import { problemMessage, type Parsed } from '../../src/features/lesson/logic/format/problems.ts';
+import type { Lesson, LessonText } from '../../src/features/lesson/logic/lesson.ts';
+import { readLesson } from '../../src/features/lesson/logic/read.ts';
+import { readTranslation } from '../../src/features/lesson/logic/translate.ts';
 
 export interface CourseLesson {
   /** The folder's name without its number, such as `workloads`. */

@@ -1,5 +1,5 @@
-import type { Inline, Lesson, LessonText, Span, TextBlock } from '../../src/lessons/lesson.ts';
-import { fillAll, type Values } from '../../src/lessons/values.ts';
+import type { Inline, Lesson, LessonText, Span, TextBlock } from '../../src/features/lesson/logic/lesson.ts';
+import { fillAll, type Values } from '../../src/features/lesson/logic/values.ts';
 
 export const escapeHtml = (text: string): string => text.replace(/[&<>"']/g, (char) => `&#${char.charCodeAt(0)};`);
 

@@ -1,5 +1,5 @@
-import type { LessonLanguage, LessonText } from '../../src/lessons/lesson.ts';
-import { fill, placeholdersIn } from '../../src/lessons/values.ts';
+import type { LessonLanguage, LessonText } from '../../src/features/lesson/logic/lesson.ts';
+import { fill, placeholdersIn } from '../../src/features/lesson/logic/values.ts';
 import type { CourseLesson } from './course.ts';
 import { escapeHtml, placeholdersOf, publicSteps, renderSteps } from './lesson-text.ts';
 import { texts } from './texts.ts';

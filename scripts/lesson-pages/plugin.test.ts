@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { build } from 'vite';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { placeholdersIn } from '../../src/lessons/values.ts';
+import { placeholdersIn } from '../../src/features/lesson/logic/values.ts';
 import { readCourse } from './course.ts';
 import { isLessonPageFile, lessonPageFiles } from './pages.ts';
 import { lessonPages } from './plugin.ts';

@@ -1,5 +1,5 @@
-import { lesson as english } from '../../src/app/i18n/en/lesson.ts';
-import { lesson as korean } from '../../src/app/i18n/ko/lesson.ts';
+import { lesson as english } from '../../src/features/lesson/text/en/lesson.ts';
+import { lesson as korean } from '../../src/features/lesson/text/ko/lesson.ts';
 
 const en = {
   languageName: 'English',

@@ -18,6 +18,7 @@ const ui = ['react', 'react-dom', 'i18next', 'framer-motion', 'radix-ui', 'zusta
 const editor = ['codemirror', '@codemirror', '@lezer', '@replit/codemirror-vim'];
 const charts = ['d3-scale', 'd3-shape', '@tanstack/react-virtual'];
 const terminal = ['@xterm', 'xterm-readline', 'dompurify'];
+const onNode = ['features/*/logic', 'hosts/node', 'session', 'simulation/cluster', 'protocol', 'yaml'];
 const view = [
   'app/registry/faults',
   'app/registry/stand-ins',
@@ -76,43 +77,33 @@ export const importTable: readonly Room[] = [
     typesOnly: ['simulation/apimachinery'],
     packages: [...types, 'zod', 'fflate'],
   },
-  { room: 'hosts/pace', mayImport: ['simulation/cluster', 'protocol'], packages: [] },
-  { room: 'hosts/lesson', mayImport: ['simulation/cluster', 'protocol', 'lessons'], packages: [] },
+  { room: 'session', mayImport: ['simulation/cluster', 'protocol', 'features/*/logic'], packages: [] },
   {
-    room: 'hosts/drill',
-    // The drill reads pods, taints and selectors with the simulation's own functions, and asks its scheduler.
-    mayImport: [
-      'simulation/cluster',
-      'simulation/apimachinery',
-      'simulation/kinds',
-      'simulation/engine',
-      'simulation/components/kube-controller-manager',
-      'simulation/components/kube-scheduler',
-      'protocol',
-      'yaml',
-    ],
-    packages: types,
+    room: 'features/*/logic',
+    // Lessons and the drill read objects with the simulation's own functions.
+    mayImport: ['features/*/logic', 'session', 'simulation/**', 'protocol', 'yaml'],
+    packages: [...types, 'js-yaml', 'markdown-it', 'markdown-it-cjk-friendly', 'zod'],
   },
   {
+    room: 'features/*/page',
+    mayImport: ['features/*/page', 'features/*/logic', 'app/**', 'embed', 'protocol', 'yaml'],
+    packages: [...ui, ...editor, 'js-yaml', 'gifenc', 'uqr'],
+  },
+  { room: 'features/*/text', mayImport: ['app/i18n'], packages: [] },
+  { room: 'features/*/command', mayImport: [...onNode, 'features/*/command'], packages: ['node:'] },
+  { room: 'features/*/server', mayImport: onNode, packages: ['node:', 'hono', '@hono/node-server'] },
+  {
     room: 'hosts/worker',
-    mayImport: ['hosts/pace', 'hosts/lesson', 'hosts/drill', 'lessons', 'simulation/cluster', 'protocol'],
+    mayImport: ['session', 'features/*/logic', 'simulation/cluster', 'protocol'],
     packages: ['fflate', 'idb'],
   },
   {
     room: 'hosts/node',
-    mayImport: ['hosts/pace', 'hosts/lesson', 'hosts/drill', 'simulation/cluster', 'protocol', 'yaml', 'lessons'],
+    mayImport: [...onNode, 'features/*/command', 'features/*/server'],
     packages: ['node:', 'hono', '@hono/node-server', '@peculiar/x509', 'reflect-metadata', 'ws'],
   },
   { room: 'hosts/*', mayImport: ['simulation/cluster', 'protocol'], packages: ['node:'] },
-  { room: 'lessons/storm', mayImport: ['protocol'], packages: [] },
-  {
-    room: 'lessons',
-    // Conditions use the simulation's own JSONPath, label selectors, regular expressions and CEL.
-    mayImport: ['protocol', 'yaml', 'simulation/apimachinery', 'simulation/kinds', 'simulation/components/kubectl'],
-    packages: ['js-yaml', 'markdown-it', 'markdown-it-cjk-friendly', 'zod'],
-  },
-  { room: 'app/course', mayImport: ['app/state', 'lessons'], packages: [] },
-  { room: 'app/i18n', mayImport: [], packages: ['i18next', 'react'] },
+  { room: 'app/i18n', mayImport: ['features/*/text'], packages: ['i18next', 'react'] },
   { room: 'app/ui', mayImport: ['app/i18n'], packages: ui },
   { room: 'app/state/session', mayImport: ['protocol'], packages: ['idb', 'fflate'] },
   { room: 'app/state', mayImport: ['app/state/session', 'protocol'], packages: ['zustand'] },
@@ -130,33 +121,8 @@ export const importTable: readonly Room[] = [
   },
   { room: 'app/views/explore', mayImport: view, packages: [...ui, '@xyflow', '@dagrejs/dagre'] },
   {
-    room: 'app/guide/lesson',
-    mayImport: [
-      ...view,
-      'app/guide/document',
-      'app/guide/glossary',
-      'app/guide/story',
-      'app/guide/slides',
-      'app/panels/manifest',
-      'app/shell/lesson-editor',
-      'app/course',
-      'lessons',
-    ],
-    packages: ui,
-  },
-  {
-    room: 'app/guide/storm',
-    mayImport: [...view, 'app/shell/share', 'app/guide/document', 'app/guide/status', 'lessons', 'lessons/storm'],
-    packages: ui,
-  },
-  {
-    room: 'app/classroom',
-    mayImport: [...view, 'app/guide/**', 'app/shell/share', 'app/shell/cluster-editor', 'app', 'lessons'],
-    packages: ui,
-  },
-  {
     room: 'app/shell/rail',
-    mayImport: [...view, 'app/classroom', 'app/shell/homework', 'app/stage', 'app/guide/**', 'app', 'lessons'],
+    mayImport: [...view, 'features/*/page', 'app/stage', 'app/guide/**', 'app', 'features/*/logic'],
     packages: ui,
   },
   {
@@ -167,55 +133,15 @@ export const importTable: readonly Room[] = [
       'app/stage',
       'app/shell/rail',
       'app/shell/cluster-editor',
-      'app/shell/lesson-editor',
-      'app/shell/homework',
+      'features/*/page',
+
       'app/guide/glossary',
-      'app/guide/slides',
-      'app/guide/story',
+
       'app/search',
-      'app/course',
     ],
     packages: [...ui, 'cmdk'],
   },
   { room: 'app/shell/cluster-editor', mayImport: [...view, 'app/panels', 'yaml'], packages: [...ui, ...editor] },
-  {
-    room: 'app/shell/lesson-editor',
-    mayImport: [
-      ...view,
-      'app/course',
-      'app/guide/document',
-      'app/guide/slides',
-      'app/panels',
-      'app/panels/manifest',
-      'app/shell/share',
-      'app/shell/homework',
-      'lessons',
-    ],
-    packages: [...ui, ...editor, 'js-yaml'],
-  },
-  { room: 'app/shell/homework', mayImport: ['app/**', 'protocol', 'lessons'], packages: ui },
-  { room: 'app/shell/share/svg', mayImport: [], packages: [] },
-  {
-    room: 'app/shell/share/clip',
-    mayImport: [...view, 'app/shell/share', 'app/guide/status', 'app/guide/story'],
-    packages: [...ui, 'gifenc'],
-  },
-  {
-    room: 'app/shell/share',
-    mayImport: [
-      ...view,
-      'app/shell/share/clip',
-      'app/shell/share/svg',
-      'app/shell/lesson-editor',
-      'app/guide/story',
-      'embed',
-      'app/course',
-      'lessons',
-      'yaml',
-    ],
-    packages: [...ui, 'uqr'],
-  },
-  { room: 'app/shell/presenter', mayImport: view, packages: ui },
   {
     room: 'app/panels/*',
     mayImport: [
@@ -231,23 +157,26 @@ export const importTable: readonly Room[] = [
     packages: [...ui, ...editor, ...terminal, ...charts],
   },
   { room: 'app/panels', mayImport: [...view, 'app/panels/*'], packages: [...ui, ...editor] },
-  { room: 'app/guide/slides', mayImport: ['app/**', 'protocol', 'lessons'], packages: ui },
-  { room: 'app/guide/story', mayImport: [...view, 'app/registry/components', 'app/guide/document'], packages: ui },
-  { room: 'app/guide/document', mayImport: [...view, 'app/guide/glossary'], typesOnly: ['lessons'], packages: ui },
+  {
+    room: 'app/guide/document',
+    mayImport: [...view, 'app/guide/glossary'],
+    typesOnly: ['features/*/logic'],
+    packages: ui,
+  },
   {
     room: 'app/guide/status',
-    mayImport: [...view, 'app/guide/document', 'app/registry/**', 'app/stage/failures', 'lessons'],
+    mayImport: [...view, 'app/guide/document', 'app/registry/**', 'app/stage/failures', 'features/*/logic'],
     packages: ui,
   },
   {
     room: 'app',
-    mayImport: ['app/**', 'embed', 'protocol', 'lessons', 'lessons/storm'],
+    mayImport: ['app/**', 'embed', 'protocol', 'features/*/logic', 'features/*/page'],
     packages: [...ui, 'workbox-window'],
   },
   { room: 'embed', mayImport: [], packages: [] },
   { room: 'offline', mayImport: [], packages: ['workbox-core', 'workbox-precaching'] },
   // Only main.tsx: it mounts the app and hands it the worker.
-  { room: '', mayImport: ['app/**', 'hosts/worker', 'protocol'], packages: ui },
+  { room: '', mayImport: ['app/**', 'features/*/page', 'hosts/worker', 'protocol'], packages: ui },
 ];
 
 /** The row that the table has for a file (its path from src/), and the room's own name: `simulation/components/*` and `simulation/components/kubelet`. */

@@ -5,6 +5,8 @@ import { importsOf, isTest, sourceFiles } from './sources.ts';
 const testPackages = ['vitest', 'fast-check', 'node:', '@testing-library/', 'fake-indexeddb'];
 
 function complaintsOf(file: string): string[] {
+  // A feature's integration tests, like those in tests/, may import anything.
+  if (file.includes('/tests/')) return [];
   return importsOf(file).flatMap(({ specifier, target, typeOnly }) => {
     if (target === undefined) {
       if (isTest(file) && testPackages.some((name) => specifier === name || specifier.startsWith(name))) return [];
@@ -12,8 +14,8 @@ function complaintsOf(file: string): string[] {
     }
     // The version is defined once, in package.json.
     if (file === 'protocol/engine.ts' && target === '../package.json') return [];
-    if (target.startsWith('../'))
-      return isTest(file) && target.startsWith('../tests/') ? [] : `imports ${specifier}, which is outside src/`;
+    if (target.includes('/tests/')) return isTest(file) ? [] : `imports ${specifier}, which is test code`;
+    if (target.startsWith('../')) return `imports ${specifier}, which is outside src/`;
     return /\.tsx?$/.test(target) ? (objection(file, target, typeOnly) ?? []) : [];
   });
 }
@@ -108,7 +110,7 @@ describe('the table itself', () => {
     ],
     ['app/state/world.ts', 'app/stage/stage.tsx', 'app/state may not import app/stage'],
     ['hosts/node/serve.ts', 'hosts/worker/worker.ts', 'hosts/node may not import hosts/worker'],
-    ['lessons/read.ts', 'simulation/cluster/run.ts', 'lessons may not import simulation/cluster'],
+    ['features/lesson/logic/read.ts', 'app/state/store.ts', 'features/lesson/logic may not import app/state'],
   ])('%s may not import %s', (from, to, complaint) => {
     expect(objection(from, to, false)).toBe(complaint);
   });

@@ -24,7 +24,7 @@ export function sourceFiles(): string[] {
 }
 
 export function isTest(file: string): boolean {
-  return /\.(test|bench|sweep)\.tsx?$/.test(file);
+  return /\.(test|bench|sweep)\.tsx?$|\/tests\//.test(file);
 }
 
 export function read(file: string): string {

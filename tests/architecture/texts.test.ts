@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
 import { importsOf, isTest, read, sourceFiles } from './sources.ts';
 
-const pageFiles = sourceFiles().filter((file) => file.startsWith('app/') && !isTest(file));
+const pageFiles = sourceFiles().filter((file) => /^(app|features\/\w+\/(page|text))\//.test(file) && !isTest(file));
+
+const TEXT_FILE = /^(app\/i18n|features\/\w+\/text)\/(en|ko)\//;
 
 const allowed = [
-  'app/i18n/ko/',
   // Korean grammar and units, not text.
   'app/i18n/particles.ts',
   'app/i18n/clock.ts',
@@ -12,19 +13,19 @@ const allowed = [
   'app/search/synonyms.ts',
 ];
 
-test('Korean text is only in i18n/ko', () => {
+test('Korean text is only in the Korean text files', () => {
   // The name of the language is written in Korean in every language.
   const hasKorean = (file: string): boolean =>
     /\p{Script=Hangul}/u.test(read(file).replaceAll(/한국어(로 보기)?/g, ''));
-  const others = pageFiles.filter((file) => !allowed.some((path) => file.startsWith(path)));
+  const others = pageFiles.filter(
+    (file) => TEXT_FILE.exec(file)?.[2] !== 'ko' && !allowed.some((path) => file.startsWith(path)),
+  );
   expect(others.filter(hasKorean)).toEqual([]);
 });
 
 test('only the loader imports text files, so that a page downloads one language', () => {
   const importers = pageFiles
-    .filter((file) => !/^app\/i18n\/(en|ko)\//.test(file))
-    .filter((file) =>
-      importsOf(file).some(({ target = '', typeOnly }) => !typeOnly && /^app\/i18n\/(en|ko)\//.test(target)),
-    );
+    .filter((file) => !TEXT_FILE.test(file))
+    .filter((file) => importsOf(file).some(({ target = '', typeOnly }) => !typeOnly && TEXT_FILE.test(target)));
   expect(importers).toEqual(['app/i18n/texts.ts']);
 });

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { tryFailure } from '../../src/hosts/drill/answer.ts';
+import { tryFailure } from '../../src/features/drill/logic/answer.ts';
 import type { Failure } from '../../src/protocol/drill.ts';
 import type { ImportFile, ImportOptions } from '../../src/protocol/import.ts';
 import type { SessionFile } from '../../src/protocol/index.ts';

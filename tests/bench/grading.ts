@@ -2,9 +2,9 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { handInText } from '../../src/lessons/homework/hand-in.ts';
-import { readLesson } from '../../src/lessons/read.ts';
-import { Student } from '../lessons/student.ts';
+import { handInText } from '../../src/features/homework/logic/hand-in.ts';
+import { readLesson } from '../../src/features/lesson/logic/read.ts';
+import { Student } from '../../src/features/homework/tests/student.ts';
 import type { Figure } from './table.ts';
 
 const STUDENTS = 40;

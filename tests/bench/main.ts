@@ -2,7 +2,7 @@
 import { parseArgs } from 'node:util';
 import { servedClass } from './class.ts';
 import { deployments, idle, scale, up } from './cluster.ts';
-import { doors } from './doors.ts';
+import { doors } from './services.ts';
 import { drill, importing } from './drill.ts';
 import { endurance } from './endurance.ts';
 import { wakeUps } from './engine.ts';

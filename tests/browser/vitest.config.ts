@@ -5,8 +5,8 @@ import { nodeTests } from '../harness/vitest-options.ts';
 export default defineConfig({
   test: {
     ...nodeTests,
-    include: ['tests/browser/**/*.test.ts'],
-    exclude: ['tests/browser/**/*.long.test.ts'],
+    include: ['{,src/features/*/}tests/browser/**/*.test.ts'],
+    exclude: ['{,src/features/*/}tests/browser/**/*.long.test.ts'],
     setupFiles: [],
     globalSetup: ['tests/browser/built-page.ts'],
     // One page keeps two cores busy.

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { underGlass } from '../harness/glass.ts';
+import { underGlass } from '../harness/determinism-guard.ts';
 import { digest, scenarios } from './scenarios.ts';
 
 describe('determinism', () => {

@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { LoadedLesson } from '../../src/app/course/load.ts';
-import { problemMessage, type Parsed } from '../../src/lessons/format/problems.ts';
-import { readLesson } from '../../src/lessons/read.ts';
-import { readTranslation } from '../../src/lessons/translate.ts';
+import type { LoadedLesson } from '../../src/features/lesson/page/course/load.ts';
+import { problemMessage, type Parsed } from '../../src/features/lesson/logic/format/problems.ts';
+import { readLesson } from '../../src/features/lesson/logic/read.ts';
+import { readTranslation } from '../../src/features/lesson/logic/translate.ts';
 
 const folder = join(import.meta.dirname, '../../lessons');
 
@@ -14,7 +14,7 @@ export const lessonPaths: readonly string[] = readdirSync(folder, { recursive: t
   .map((name) => join(folder, name));
 
 export const lecturePath = join(folder, 'lecture.md');
-export const examplePath = join(import.meta.dirname, '../lessons/example.md');
+export const examplePath = join(import.meta.dirname, '../../src/features/lesson/tests/example.md');
 
 function valueOf<T>(parsed: Parsed<T>): T {
   if (parsed.ok) return parsed.value;

@@ -7,13 +7,19 @@ import type { TestUserConfig } from 'vitest/config';
  */
 const nativeSimulation = {
   execArgv: ['--import', '@oxc-node/core/register'],
-  server: { deps: { external: [/\/src\/(simulation|protocol|yaml|hosts|lessons)\/(?!.*\.test\.ts$)/] } },
+  server: {
+    deps: {
+      external: [
+        /\/src\/(simulation|protocol|yaml|hosts|session|features\/\w+\/(logic|command|server))\/(?!.*\.test\.ts$)/,
+      ],
+    },
+  },
 } satisfies TestUserConfig;
 
 /** The options that every Vitest configuration shares. */
 export const nodeTests = {
   root: join(import.meta.dirname, '../..'),
-  setupFiles: ['tests/harness/under-glass.ts'],
+  setupFiles: ['tests/harness/setup.ts'],
   pool: 'forks',
   // Test files share a worker's modules, so the simulation and the browser start once for each worker.
   isolate: false,

@@ -4,7 +4,7 @@ import { Cluster } from '../../src/simulation/cluster/cluster.ts';
 import type { CommandResult, SimulationCommand } from '../../src/protocol/commands.ts';
 import { workers, type Topology } from '../../src/protocol/topology.ts';
 import type { KubeObject } from '../../src/simulation/apimachinery/meta.ts';
-import { underGlass } from './glass.ts';
+import { underGlass } from './determinism-guard.ts';
 
 const SECOND = 1_000_000;
 /** How long a command may take in virtual time before the page gives up. */

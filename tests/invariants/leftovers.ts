@@ -3,7 +3,7 @@ import { type SimulationCommand, workers } from '../../src/protocol/index.ts';
 import type { KubeObject } from '../../src/simulation/apimachinery/meta.ts';
 import { Cluster } from '../../src/simulation/cluster/cluster.ts';
 import { RandomStream } from '../../src/simulation/engine/index.ts';
-import { underGlass } from '../harness/glass.ts';
+import { underGlass } from '../harness/determinism-guard.ts';
 
 const SECOND = 1_000_000;
 const RESOURCES = [

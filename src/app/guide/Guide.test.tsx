@@ -3,8 +3,8 @@ import { userEvent } from '@testing-library/user-event';
 import { useState } from 'react';
 import { expect, test } from 'vitest';
 import { openStore } from '../../../tests/harness/component.ts';
-import { course } from '../course/catalog.ts';
-import { loadLesson } from '../course/load.ts';
+import { course } from '../../features/lesson/page/course/catalog.ts';
+import { loadLesson } from '../../features/lesson/page/course/load.ts';
 import { shop, type LoggedCommand } from '../../protocol/index.ts';
 import { Guide } from './Guide.tsx';
 

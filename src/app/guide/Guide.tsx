@@ -6,24 +6,24 @@ import { pageState, store } from '../state/index.ts';
 import { lazy } from '../ui/lazy.tsx';
 import { requestFocus } from '../ui/pending-focus.ts';
 import { ObjectNamesContext } from './document/ObjectNames.tsx';
-import { useSlide } from './slides/useSlide.ts';
+import { useSlide } from '../../features/slides/page/useSlide.ts';
 import { Status, type StatusProps } from './status/Status.tsx';
 
-const Lesson = lazy(() => import('./lesson/Lesson.tsx').then((module) => module.Lesson));
+const Lesson = lazy(() => import('../../features/lesson/page/Lesson.tsx').then((module) => module.Lesson));
 const BackToEditor = lazy(() =>
-  import('../shell/lesson-editor/BackToEditor.tsx').then((module) => module.BackToEditor),
+  import('../../features/lesson/page/editor/BackToEditor.tsx').then((module) => module.BackToEditor),
 );
 const Homework = lazy(async () => {
   const [{ HomeworkGuide }] = await Promise.all([
-    import('../shell/homework/HomeworkGuide.tsx'),
+    import('../../features/homework/page/HomeworkGuide.tsx'),
     loadBundle('homework'),
   ]);
   return HomeworkGuide;
 });
-const Story = lazy(() => import('./story/Story.tsx').then((module) => module.Story));
-const Slide = lazy(() => import('./slides/Slide.tsx').then((module) => module.Slide));
-const FollowedSlide = lazy(() => import('../classroom/FollowedSlide.tsx').then((module) => module.FollowedSlide));
-const Storm = lazy(() => import('./storm/Storm.tsx').then((module) => module.Storm));
+const Story = lazy(() => import('../../features/story/page/Story.tsx').then((module) => module.Story));
+const Slide = lazy(() => import('../../features/slides/page/Slide.tsx').then((module) => module.Slide));
+const FollowedSlide = lazy(() => import('../../features/classroom/page/FollowedSlide.tsx').then((module) => module.FollowedSlide));
+const Storm = lazy(() => import('../../features/storm/page/Storm.tsx').then((module) => module.Storm));
 
 export interface GuideProps extends StatusProps {
   /** The ID of the open lesson, or null. */

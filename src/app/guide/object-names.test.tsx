@@ -3,9 +3,9 @@ import { userEvent } from '@testing-library/user-event';
 import { expect, test } from 'vitest';
 import { openStore } from '../../../tests/harness/component.ts';
 import { webLesson } from '../../../tests/harness/lessons.ts';
-import { loadLesson } from '../course/load.ts';
-import { addOwnLesson } from '../course/own-lessons.ts';
-import { Lesson } from './lesson/Lesson.tsx';
+import { loadLesson } from '../../features/lesson/page/course/load.ts';
+import { addOwnLesson } from '../../features/lesson/page/course/own-lessons.ts';
+import { Lesson } from '../../features/lesson/page/Lesson.tsx';
 import { ObjectNamesContext } from './document/ObjectNames.tsx';
 import { Text } from './document/Text.tsx';
 

@@ -1,13 +1,13 @@
 import i18next, { type TFunction } from 'i18next';
 import { useSyncExternalStore } from 'react';
-import type * as homework from './en/homework.ts';
-import type * as handout from './en/handout.ts';
-import type * as importing from './en/importing.ts';
+import type * as homework from '../../features/homework/text/en/homework.ts';
+import type * as handout from '../../features/slides/text/en/handout.ts';
+import type * as importing from '../../features/import/text/en/importing.ts';
 import type * as initial from './en/index.ts';
-import type * as classroom from './en/classroom.ts';
-import type * as drill from './en/drill.ts';
+import type * as classroom from '../../features/classroom/text/en/classroom.ts';
+import type * as drill from '../../features/drill/text/en/drill.ts';
 import type * as lazy from './en/lazy.ts';
-import type * as editor from './en/lesson-editor.ts';
+import type * as editor from '../../features/lesson/text/en/lesson-editor.ts';
 import type * as terminalDialogs from './en/terminal-dialogs.ts';
 import { withParticles } from './particles.ts';
 import type { Translation } from './translation.ts';
@@ -53,25 +53,25 @@ interface Bundles {
 const bundles: Record<Language, Bundles> = {
   en: {
     initial: () => import('./en/index.ts'),
-    classroom: () => import('./en/classroom.ts'),
-    drill: () => import('./en/drill.ts'),
+    classroom: () => import('../../features/classroom/text/en/classroom.ts'),
+    drill: () => import('../../features/drill/text/en/drill.ts'),
     lazy: () => import('./en/lazy.ts'),
-    homework: () => import('./en/homework.ts'),
-    editor: () => import('./en/lesson-editor.ts'),
+    homework: () => import('../../features/homework/text/en/homework.ts'),
+    editor: () => import('../../features/lesson/text/en/lesson-editor.ts'),
     terminalDialogs: () => import('./en/terminal-dialogs.ts'),
-    importing: () => import('./en/importing.ts'),
-    handout: () => import('./en/handout.ts'),
+    importing: () => import('../../features/import/text/en/importing.ts'),
+    handout: () => import('../../features/slides/text/en/handout.ts'),
   },
   ko: {
     initial: () => import('./ko/index.ts'),
-    classroom: () => import('./ko/classroom.ts'),
-    drill: () => import('./ko/drill.ts'),
+    classroom: () => import('../../features/classroom/text/ko/classroom.ts'),
+    drill: () => import('../../features/drill/text/ko/drill.ts'),
     lazy: () => import('./ko/lazy.ts'),
-    homework: () => import('./ko/homework.ts'),
-    editor: () => import('./ko/lesson-editor.ts'),
+    homework: () => import('../../features/homework/text/ko/homework.ts'),
+    editor: () => import('../../features/lesson/text/ko/lesson-editor.ts'),
     terminalDialogs: () => import('./ko/terminal-dialogs.ts'),
-    importing: () => import('./ko/importing.ts'),
-    handout: () => import('./ko/handout.ts'),
+    importing: () => import('../../features/import/text/ko/importing.ts'),
+    handout: () => import('../../features/slides/text/ko/handout.ts'),
   },
 };
 

@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import { useSlide } from '../guide/slides/useSlide.ts';
+import { useSlide } from '../../features/slides/page/useSlide.ts';
 import { usePullableNode } from '../guide/status/usePullableNode.ts';
 import { useTexts } from '../i18n/index.ts';
 import { PullHintContext } from '../stage/nodes/PullHint.tsx';
@@ -16,8 +16,8 @@ const PlatformComparison = lazy(() =>
   import('../views/compare/platforms/PlatformComparison.tsx').then((module) => module.PlatformComparison),
 );
 const StageText = lazy(() => import('../views/text/StageText.tsx').then((module) => module.StageText));
-const FailureBar = lazy(() => import('./drill/FailureBar.tsx').then((module) => module.FailureBar));
-const SlideCover = lazy(() => import('../guide/slides/Slide.tsx').then((module) => module.SlideCover));
+const FailureBar = lazy(() => import('../../features/drill/page/FailureBar.tsx').then((module) => module.FailureBar));
+const SlideCover = lazy(() => import('../../features/slides/page/Slide.tsx').then((module) => module.SlideCover));
 
 const showStage = (): void => setPage({ mode: 'stage' });
 

@@ -6,7 +6,7 @@ import { KUBERNETES_VERSION, store, useLocked } from '../state/index.ts';
 import { useClusterName } from './cluster-editor/cluster-name.ts';
 import { presetIds } from './cluster-editor/presets.ts';
 import { randomSeed, startPreset } from './cluster-editor/start-preset.ts';
-import { openImport } from './import/open.ts';
+import { openImport } from '../../features/import/page/open.ts';
 import { Button, Icon, Menu, type MenuItem } from '../ui/index.ts';
 
 /** Shows the current cluster's name and a menu for switching to another. */

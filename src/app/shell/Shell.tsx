@@ -14,34 +14,34 @@ import { TimeControls } from './timeline/TimeControls.tsx';
 import { Timeline } from './timeline/Timeline.tsx';
 import { TopBar } from './TopBar.tsx';
 import { useFocusRequests } from './useFocusRequests.ts';
-import { useKeptLesson } from './useKeptLesson.ts';
-import { useLessonInput } from './useLessonInput.ts';
-import { useLinkedLesson } from './useLinkedLesson.ts';
+import { useKeptLesson } from '../../features/lesson/page/useKeptLesson.ts';
+import { useLessonInput } from '../../features/lesson/page/useLessonInput.ts';
+import { useLinkedLesson } from '../../features/lesson/page/useLinkedLesson.ts';
 import { useNewer } from './useNewer.ts';
 import { useOutOfSight } from './useOutOfSight.ts';
 import { usePageActions } from './usePageActions.ts';
 import { usePageKeys } from './usePageKeys.ts';
 import { usePanelLink } from './usePanelLink.ts';
 import { useScreen } from './useScreen.ts';
-import { useStoryPrefetch } from './useStoryPrefetch.ts';
+import { useStoryPrefetch } from '../../features/story/page/useStoryPrefetch.ts';
 import './shell.css';
 
 const Notices = lazyWithoutTexts(() => import('./Notices.tsx').then((module) => module.Notices));
 const KeyMap = lazy(() => import('./KeyMap.tsx').then((module) => module.KeyMap));
 const Palette = lazy(() => import('./palette/Palette.tsx').then((module) => module.Palette));
-const Present = lazy(() => import('./present/Present.tsx').then((module) => module.Present));
+const Present = lazy(() => import('../../features/slides/page/present/Present.tsx').then((module) => module.Present));
 const TopologyDialog = lazy(() =>
   import('./cluster-editor/TopologyDialog.tsx').then((module) => module.TopologyDialog),
 );
 const SessionsDialog = lazy(() => import('./sessions/SessionsDialog.tsx').then((module) => module.SessionsDialog));
-const ShareDialog = lazy(() => import('./share/ShareDialog.tsx').then((module) => module.ShareDialog));
+const ShareDialog = lazy(() => import('../../features/share/page/ShareDialog.tsx').then((module) => module.ShareDialog));
 const LessonEditor = lazy(() =>
-  Promise.all([import('./lesson-editor/LessonEditor.tsx'), loadBundle('editor')]).then(
+  Promise.all([import('../../features/lesson/page/editor/LessonEditor.tsx'), loadBundle('editor')]).then(
     ([module]) => module.LessonEditor,
   ),
 );
 const HandoutDialog = lazy(async () => {
-  const [{ HandoutDialog }] = await Promise.all([import('./handout/HandoutDialog.tsx'), loadBundle('handout')]);
+  const [{ HandoutDialog }] = await Promise.all([import('../../features/slides/page/handout/HandoutDialog.tsx'), loadBundle('handout')]);
   return HandoutDialog;
 });
 const FilesDialog = lazy(() =>
@@ -50,18 +50,18 @@ const FilesDialog = lazy(() =>
   ),
 );
 const ImportDialog = lazy(() =>
-  Promise.all([import('./import/ImportDialog.tsx'), loadBundle('importing')]).then(([module]) => module.ImportDialog),
+  Promise.all([import('../../features/import/page/ImportDialog.tsx'), loadBundle('importing')]).then(([module]) => module.ImportDialog),
 );
 const HomeworkDialog = lazy(() =>
-  Promise.all([import('./homework/HomeworkDialog.tsx'), loadBundle('homework')]).then(
+  Promise.all([import('../../features/homework/page/HomeworkDialog.tsx'), loadBundle('homework')]).then(
     ([module]) => module.HomeworkDialog,
   ),
 );
 const DrillDialog = lazy(() =>
-  Promise.all([import('./drill/DrillDialog.tsx'), loadBundle('drill')]).then(([module]) => module.DrillDialog),
+  Promise.all([import('../../features/drill/page/DrillDialog.tsx'), loadBundle('drill')]).then(([module]) => module.DrillDialog),
 );
-const Classroom = lazy(() => import('../classroom/Classroom.tsx').then((module) => module.Classroom));
-const ClassCode = lazy(() => import('./share/ClassCode.tsx').then((module) => module.ClassCode));
+const Classroom = lazy(() => import('../../features/classroom/page/Classroom.tsx').then((module) => module.Classroom));
+const ClassCode = lazy(() => import('../../features/share/page/ClassCode.tsx').then((module) => module.ClassCode));
 
 /** The code for notices is large, so it loads after the first frame, unless a notice is already waiting. */
 function useNoticesNeeded(): boolean {

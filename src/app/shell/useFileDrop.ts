@@ -3,7 +3,7 @@ import { useTexts } from '../i18n/index.ts';
 import { store } from '../state/index.ts';
 import { type FileSource, holdsFiles, sourcesOf } from '../ui/dropped-files.ts';
 import { openFiles } from './files/drop-target.ts';
-import { openImport } from './import/open.ts';
+import { openImport } from '../../features/import/page/open.ts';
 import { useOpenFile } from './useOpenFile.ts';
 
 /** Handles files dropped on the stage: applies or opens a single file, and imports or copies several. */

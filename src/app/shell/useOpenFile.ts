@@ -13,8 +13,8 @@ export function useOpenFile(): (name: string, text: string, usual: Usual) => Pro
   const { t: tNotices } = useTexts('notices');
   return async (file, text, usual) => {
     if (/^\s*\{\s*"kubeglass":\s*"hand-in"/.test(text))
-      return void (await (await import('./homework/open.ts')).gradeText(file, text));
-    const { openManifest, isLargeManifest } = await import('./import/apply.ts');
+      return void (await (await import('../../features/homework/page/open.ts')).gradeText(file, text));
+    const { openManifest, isLargeManifest } = await import('../../features/import/page/apply.ts');
     if (isLargeManifest(text)) return void (await openManifest(file, text));
     const { contentOf, readScenarioText } = await import('../../protocol/scenario-text.ts');
     const content = contentOf(text);

@@ -5,7 +5,7 @@ import { pageState, setPage } from '../state/index.ts';
 import { openPanel, openRail } from './column/panes.ts';
 import type { PageActions } from './palette/choice.ts';
 import { bufferTyping } from './palette/early-letters.ts';
-import { useNotes } from './useNotes.ts';
+import { useNotes } from '../../features/slides/page/useNotes.ts';
 
 /** The actions that the menus, the command palette and the keyboard share. */
 export function usePageActions(): PageActions {

@@ -1,6 +1,6 @@
 import { HangPolicy, type HangReport, type SessionFile, type Topology } from '../../protocol/index.ts';
 import { Run } from '../../simulation/cluster/run.ts';
-import { ProgressMonitor } from '../pace/progress-monitor.ts';
+import { ProgressMonitor } from '../../session/pace/progress-monitor.ts';
 import { type InterruptReason, Watchdog } from './watchdog.ts';
 
 /** How the server continues after a hang. */

@@ -5,9 +5,9 @@ import { kubeconfigFor } from './kubeconfig.ts';
 import { parseServeOptions, type ServeOptions, UsageError } from './options.ts';
 import { type RunningServer, startServer } from './server.ts';
 
-export { runDrillCommand as drill } from './drill/command.ts';
-export { runGradeCommand as grade } from './grade/command.ts';
-export { runLessonCommand as lesson } from './lesson/command.ts';
+export { runDrillCommand as drill } from '../../features/drill/command/command.ts';
+export { runGradeCommand as grade } from '../../features/homework/command/command.ts';
+export { runLessonCommand as lesson } from '../../features/lesson/command/command.ts';
 
 function onCrash(error: unknown): void {
   console.error(error instanceof Error ? error.stack : String(error));

@@ -9,7 +9,7 @@ import type {
 } from '../../protocol/index.ts';
 import type { ApiSink } from '../../simulation/cluster/api.ts';
 import type { Run } from '../../simulation/cluster/run.ts';
-import { Driver, forkOf } from '../pace/driver.ts';
+import { Driver, forkOf } from '../../session/pace/driver.ts';
 import type { Journal } from './data/journal.ts';
 import { HangRecovery, type Recovery } from './hang-recovery.ts';
 import { Line, type LineLimits } from './line.ts';

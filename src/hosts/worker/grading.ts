@@ -1,6 +1,6 @@
-import type { GradeReply, GradeRequest } from '../../lessons/homework/messages.ts';
+import type { GradeReply, GradeRequest } from '../../features/homework/logic/messages.ts';
 import '../../simulation/cluster/preload.ts';
-import { gradeHandIn } from '../lesson/grade.ts';
+import { gradeHandIn } from '../../features/homework/logic/grade.ts';
 
 const reply = (message: GradeReply): void => self.postMessage(message);
 

@@ -1,6 +1,6 @@
 import type { Hang, Heartbeat } from '../../protocol/index.ts';
 import type { Run } from '../../simulation/cluster/run.ts';
-import { ProgressMonitor } from '../pace/progress-monitor.ts';
+import { ProgressMonitor } from '../../session/pace/progress-monitor.ts';
 
 const INTERVAL_MS = 400;
 /** Tracing slows the simulation, so it ends after this many heartbeats (about 30 seconds). */

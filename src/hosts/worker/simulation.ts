@@ -1,4 +1,4 @@
-import type { GradeRequest } from '../../lessons/homework/messages.ts';
+import type { GradeRequest } from '../../features/homework/logic/messages.ts';
 import type { ImportRequest } from '../../protocol/import.ts';
 import type { DrillRequest } from '../../protocol/drill.ts';
 import {

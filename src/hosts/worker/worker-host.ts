@@ -13,7 +13,7 @@ import type {
 import { answerQuestion } from '../../simulation/cluster/answers.ts';
 import { type LazyModule, modulesForQuestion } from '../../simulation/cluster/required-modules.ts';
 import { Run, SimulationCrash } from '../../simulation/cluster/run.ts';
-import { Driver, forkOf } from '../pace/driver.ts';
+import { Driver, forkOf } from '../../session/pace/driver.ts';
 import { Downloads } from './downloads.ts';
 import { Heartbeats } from './heartbeats.ts';
 

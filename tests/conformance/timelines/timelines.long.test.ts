@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { repository } from '../../architecture/sources.ts';
-import { underGlass } from '../../harness/glass.ts';
+import { underGlass } from '../../harness/determinism-guard.ts';
 import { testSuite } from '../suite-tests.ts';
 import { loadCases, type TimelineCase, type TimelineEvent } from './case.ts';
 import { check } from './check.ts';

@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import { FIRST_LESSON, TOUR } from '../../../lessons/index.ts';
+import { FIRST_LESSON, TOUR } from '../../../features/lesson/logic/index.ts';
 import { givenBefore } from '../../../protocol/index.ts';
 import { formatDuration, translate, useLanguage, type Language } from '../../i18n/index.ts';
 import { watchFrom } from '../../stage/failures/watch-from.ts';

@@ -1,6 +1,6 @@
 import { useLayoutEffect } from 'react';
 import { useStore } from 'zustand';
-import { useSlide } from '../../guide/slides/useSlide.ts';
+import { useSlide } from '../../../features/slides/page/useSlide.ts';
 import { pageState, raisePane, setPage, store, type Pane, type Settings } from '../../state/index.ts';
 import type { Screen } from '../useScreen.ts';
 import { visiblePanes, type PaneFacts } from './visible-panes.ts';

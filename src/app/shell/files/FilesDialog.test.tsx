@@ -7,7 +7,7 @@ import { folderEntry } from '../../../../tests/harness/folder-entry.ts';
 import { loadBundle } from '../../i18n/index.ts';
 import { pageState, setPage } from '../../state/index.ts';
 import { useFileDrop } from '../useFileDrop.ts';
-import { useLessonInput } from '../useLessonInput.ts';
+import { useLessonInput } from '../../../features/lesson/page/useLessonInput.ts';
 import { FilesDialog } from './FilesDialog.tsx';
 
 vi.setConfig({ testTimeout: 60_000 });

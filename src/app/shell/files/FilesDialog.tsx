@@ -3,7 +3,7 @@ import { useTexts } from '../../i18n/index.ts';
 import { pageState, setPage, store } from '../../state/index.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { Button } from '../../ui/index.ts';
-import { openImport } from '../import/open.ts';
+import { openImport } from '../../../features/import/page/open.ts';
 import { copyToHome } from './drop-target.ts';
 import { LIMITS, type Report, useCopy } from './useCopy.ts';
 import './files.css';

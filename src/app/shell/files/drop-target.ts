@@ -1,6 +1,6 @@
 import { pageState, setPage } from '../../state/index.ts';
 import { type FileSource, isFolder, sourcesOf } from '../../ui/dropped-files.ts';
-import { isGuided, openImport } from '../import/open.ts';
+import { isGuided, openImport } from '../../../features/import/page/open.ts';
 
 /** Opens the dialog that copies files to the terminal's home directory, and starts the copy. */
 export const copyToHome = (droppedFiles: readonly FileSource[]): void => setPage({ dialog: 'files', droppedFiles });

@@ -1,10 +1,10 @@
 import type { Topology } from '../../../protocol/index.ts';
-import { findEntry } from '../../course/catalog.ts';
+import { findEntry } from '../../../features/lesson/page/course/catalog.ts';
 import { store, type PlaybackState } from '../../state/index.ts';
-import { readyStories } from '../../guide/story/ready.ts';
-import { openWhenLoaded } from '../../guide/story/start-ready.ts';
+import { readyStories } from '../../../features/story/page/ready.ts';
+import { openWhenLoaded } from '../../../features/story/page/start-ready.ts';
 import { decoded, type Asked } from '../../state/session/link-request.ts';
-import { linked } from './linked.ts';
+import { linked } from '../../../features/lesson/page/linked.ts';
 
 /**
  * Handles the rest of a link once its session has loaded: starts the lesson or story, or shows a slide or a point in

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { embedClass, embedIn, embedSettings } from './embed.ts';
-import { embedSnippet } from '../share/embed-snippet.ts';
+import { embedSnippet } from '../../../features/share/page/embed-snippet.ts';
 import { linkOptionsIn } from './link-options.ts';
 
 test('a page of its own has all that it has', () => {

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import { catalog } from '../../course/catalog.ts';
+import { catalog } from '../../../features/lesson/page/course/catalog.ts';
 import { termsIn } from '../../guide/glossary/terms.ts';
 import { loadTexts, type Language } from '../../i18n/index.ts';
 import type { Choice } from './choice.ts';

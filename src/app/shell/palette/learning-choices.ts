@@ -1,14 +1,14 @@
-import { catalog } from '../../course/catalog.ts';
-import { LECTURE } from '../../course/load.ts';
+import { catalog } from '../../../features/lesson/page/course/catalog.ts';
+import { LECTURE } from '../../../features/lesson/page/course/load.ts';
 import { termsIn } from '../../guide/glossary/terms.ts';
-import { readyStories, type ReadyStory } from '../../guide/story/ready.ts';
-import { startReadyStory } from '../../guide/story/start-ready.ts';
+import { readyStories, type ReadyStory } from '../../../features/story/page/ready.ts';
+import { startReadyStory } from '../../../features/story/page/start-ready.ts';
 import { translate, type Language } from '../../i18n/index.ts';
 import { setPage } from '../../state/index.ts';
 import { presetIds, type PresetId } from '../cluster-editor/presets.ts';
 import { startPreset } from '../cluster-editor/start-preset.ts';
-import { openHomework } from '../homework/open.ts';
-import { openLessonEditor, pickLesson } from '../lesson-editor/pick.ts';
+import { openHomework } from '../../../features/homework/page/open.ts';
+import { openLessonEditor, pickLesson } from '../../../features/lesson/page/editor/pick.ts';
 import type { Choice } from './choice.ts';
 
 const storyKeywords: Record<ReadyStory['id'], readonly string[]> = {
@@ -79,7 +79,7 @@ export function lectureChoice(language: Language): Choice {
     label: t('open'),
     description: t('about'),
     words: ['teach', 'class', 'slides', 'deck'],
-    run: () => void import('../../guide/slides/present-lesson.ts').then(({ presentLesson }) => presentLesson(LECTURE)),
+    run: () => void import('../../../features/slides/page/present-lesson.ts').then(({ presentLesson }) => presentLesson(LECTURE)),
   };
 }
 

@@ -18,7 +18,9 @@ import { DragPreview } from './DragPreview.tsx';
 import type { RailPanelProps } from './Rail.tsx';
 import { targetsAt, useDragOnto, type Judgement } from './useDragOnto.ts';
 
-const PrivateFaults = lazy(() => import('../../classroom/PrivateFaults.tsx').then((module) => module.PrivateFaults));
+const PrivateFaults = lazy(() =>
+  import('../../../features/classroom/page/PrivateFaults.tsx').then((module) => module.PrivateFaults),
+);
 
 /** Lists faults. The user drags one onto a target, or selects it and then picks a target with the keyboard. */
 export const BreakPanel = (props: RailPanelProps) => (useLocked() ? <PrivateFaults /> : <Faults {...props} />);

@@ -1,12 +1,12 @@
 import { useTexts } from '../../i18n/index.ts';
-import { CourseMap } from '../../guide/lesson/CourseMap.tsx';
+import { CourseMap } from '../../../features/lesson/page/CourseMap.tsx';
 import { store, isStill } from '../../state/index.ts';
 import { Button, Icon, whenNear } from '../../ui/index.ts';
-import { openTeacherDialog } from '../homework/open.ts';
+import { openTeacherDialog } from '../../../features/homework/page/open.ts';
 import type { RailPanelProps } from './Rail.tsx';
-import { StormCard } from '../../guide/storm/StormCard.tsx';
-import { readyStories } from '../../guide/story/ready.ts';
-import { startReadyStory } from '../../guide/story/start-ready.ts';
+import { StormCard } from '../../../features/storm/page/StormCard.tsx';
+import { readyStories } from '../../../features/story/page/ready.ts';
+import { startReadyStory } from '../../../features/story/page/start-ready.ts';
 
 /** Lists the lessons, stories and tours. */
 export function LearnPanel({ onLesson, sheet }: RailPanelProps & { readonly onLesson: (id: string) => void }) {

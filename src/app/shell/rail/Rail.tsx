@@ -10,7 +10,7 @@ import './rail.css';
 const LearnPanel = lazy(() => import('./LearnPanel.tsx').then((module) => module.LearnPanel));
 const BuildPanel = lazy(() => import('./BuildPanel.tsx').then((module) => module.BuildPanel));
 const BreakPanel = lazy(() => import('./BreakPanel.tsx').then((module) => module.BreakPanel));
-const SlidesPanel = lazy(() => import('../../guide/slides/SlidesPanel.tsx').then((module) => module.SlidesPanel));
+const SlidesPanel = lazy(() => import('../../../features/slides/page/SlidesPanel.tsx').then((module) => module.SlidesPanel));
 
 const TABS = ['learn', 'build', 'break', 'explore'] as const;
 const PANEL_ID = 'rail-panel';

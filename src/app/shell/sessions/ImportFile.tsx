@@ -4,7 +4,7 @@ import { useTexts } from '../../i18n/index.ts';
 import { fileText } from '../../panels/manifest/file-text.ts';
 import { pageState } from '../../state/index.ts';
 import { Button } from '../../ui/Button.tsx';
-import { openImport } from '../import/open.ts';
+import { openImport } from '../../../features/import/page/open.ts';
 import { useOpenFile } from '../useOpenFile.ts';
 
 /** Imports a session, scenario or manifest file from a file picker or a drop, and shows any errors. */

@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'react';
 import { givenBefore, type SessionFile } from '../../../protocol/index.ts';
 import { parseSessionFile } from '../../../protocol/session-file.ts';
-import { catalog } from '../../course/catalog.ts';
+import { catalog } from '../../../features/lesson/page/course/catalog.ts';
 import { useLanguage, useTexts } from '../../i18n/index.ts';
 import type { SavedSession } from '../../state/session/index.ts';
 import { store, wordsOf } from '../../state/index.ts';
-import { readyStories } from '../../guide/story/ready.ts';
+import { readyStories } from '../../../features/story/page/ready.ts';
 import { useClusterName } from '../cluster-editor/cluster-name.ts';
 
 /** What tells a saved session apart from others on the same kind of cluster. */

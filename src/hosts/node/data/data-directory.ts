@@ -2,7 +2,7 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { thisEngine } from '../../../protocol/engine.ts';
 import type { Identity } from '../auth/certificates.ts';
-import { type ClassState, ClassStore } from '../class/state.ts';
+import { type ClassState, ClassStore } from '../../../features/classroom/server/state.ts';
 import type { ServeOptions } from '../options.ts';
 import type { ServerHost } from '../server-host.ts';
 import type { RunningServer } from '../server.ts';

@@ -1,5 +1,5 @@
 import type { ClassMessage, HostMessage, Look, OutputRecord } from '../../../protocol/index.ts';
-import type { Seat } from '../class/seat.ts';
+import type { Seat } from '../../../features/classroom/server/seat.ts';
 import type { ServerHost } from '../server-host.ts';
 import type { ChroniclePlace } from './chronicle.ts';
 import type { Frames } from './frames.ts';

@@ -9,11 +9,11 @@ import type {
 import { answerQuestion } from '../../../simulation/cluster/answers.ts';
 import type { Run } from '../../../simulation/cluster/run.ts';
 import { hasSecrets } from '../auth/secret-access.ts';
-import { Announcer } from '../class/announcer.ts';
-import type { Classroom } from '../class/classroom.ts';
-import { adoptSlides } from '../class/deck.ts';
-import type { Seat } from '../class/seat.ts';
-import { ClassStore } from '../class/state.ts';
+import { Announcer } from '../../../features/classroom/server/announcer.ts';
+import type { Classroom } from '../../../features/classroom/server/classroom.ts';
+import { adoptSlides } from '../../../features/classroom/server/deck.ts';
+import type { Seat } from '../../../features/classroom/server/seat.ts';
+import { ClassStore } from '../../../features/classroom/server/state.ts';
 import type { ServerHost } from '../server-host.ts';
 import { Frames } from './frames.ts';
 import { redactedAnswer } from './redact.ts';

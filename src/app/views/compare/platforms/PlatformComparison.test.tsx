@@ -1,7 +1,7 @@
 import { render, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { openStore } from '../../../../../tests/harness/component.ts';
-import { stormOf } from '../../../../lessons/storm/draw.ts';
+import { stormOf } from '../../../../features/storm/logic/draw.ts';
 import { shop, type SessionFile, type SimulationCommand } from '../../../../protocol/index.ts';
 import { Status } from '../../../guide/status/Status.tsx';
 import { translate } from '../../../i18n/index.ts';

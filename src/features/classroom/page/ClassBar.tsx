@@ -1,0 +1,85 @@
+import type { ClassView, Student } from '../../../protocol/index.ts';
+import { useTexts } from '../../../app/i18n/index.ts';
+import { showGuide } from '../../../app/shell/column/panes.ts';
+import { setPage, store } from '../../../app/state/index.ts';
+import { CONTROL_API } from '../../../app/state/server-request.ts';
+import { Button, Icon } from '../../../app/ui/index.ts';
+import { pollsOf } from './polls.ts';
+import { useClassView, useDeckView, usePrivate } from './use-server.ts';
+
+const openDialog = (): void => setPage({ dialog: 'class' });
+
+function returnToClass(): void {
+  void store().open('');
+  setPage({ lesson: null, presenting: false });
+  showGuide();
+}
+
+/** Says who the user is in the class, and which cluster the page shows. */
+export function ClassBar({ view }: { readonly view: ClassView }) {
+  const { t } = useTexts('classroom');
+  const isPrivate = usePrivate();
+  return (
+    <section className={isPrivate ? 'class-bar class-bar--private' : 'class-bar'} aria-label={t('class')}>
+      {isPrivate ? <PrivateCluster /> : view.role === 'student' && <Identity {...view.student} />}
+      {!isPrivate && view.role === 'guest' && <p>{t('bar.guest')}</p>}
+      {!isPrivate && view.role === 'teacher' && (
+        <p>
+          <b>{t('bar.code', { code: view.code })}</b>
+          <span>{t('connected', { count: view.students.filter(({ connected }) => connected).length })}</span>
+        </p>
+      )}
+      {view.role !== 'student' && (
+        <Button look={isPrivate ? 'plain' : 'primary'} onClick={openDialog}>
+          {t(view.role === 'guest' ? 'join.submit' : 'view.title')}
+        </Button>
+      )}
+    </section>
+  );
+}
+
+function Identity({ id, name }: Student) {
+  const { t } = useTexts('classroom');
+  return (
+    <>
+      <p>
+        <b>
+          <bdi>{name}</bdi>
+        </b>
+        <span>
+          {t('namespace')} <code>{id}</code>
+        </span>
+      </p>
+      <Button onClick={() => store().offerLine()}>{t('bar.terminal')}</Button>
+      <a
+        className="button"
+        href={`${CONTROL_API}/class/kubeconfig`}
+        download={`${id}.kubeconfig`}
+        aria-label={t('bar.kubeconfig')}
+        title={t('bar.kubeconfigHint', { file: `${id}.kubeconfig` })}
+      >
+        <Icon name="download" />
+        kubeconfig
+      </a>
+    </>
+  );
+}
+
+function PrivateCluster() {
+  const { t } = useTexts('classroom');
+  const deck = useDeckView();
+  const isStudent = useClassView()?.role === 'student';
+  const slide = isStudent ? deck?.slides[deck.at] : undefined;
+  const status = !slide ? 'privateHint' : pollsOf(deck!).asked ? 'asking' : 'presenting';
+  return (
+    <>
+      <p>
+        <b>{t('bar.private')}</b>
+        <span role="status">{t(`bar.${status}`)}</span>
+      </p>
+      <Button look="primary" onClick={returnToClass}>
+        {t('bar.back')}
+      </Button>
+    </>
+  );
+}

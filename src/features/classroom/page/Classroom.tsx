@@ -1,0 +1,45 @@
+import { useEffect, useState } from 'react';
+import { useStore } from 'zustand';
+import { pageState, setPage, store } from '../../../app/state/index.ts';
+import { ClassBar } from './ClassBar.tsx';
+import { ClassDialog } from './ClassDialog.tsx';
+import { ProjectedCode } from './JoinCode.tsx';
+import { JoinDialog } from './JoinDialog.tsx';
+import { useClassView } from './use-server.ts';
+import './classroom.css';
+
+const close = (): void => setPage({ dialog: null });
+
+/** Whether the teacher has removed this student since they last joined. */
+function useRemoved(): boolean {
+  const [isRemoved, setRemoved] = useState(false);
+  useEffect(
+    () =>
+      store().options.feed!.subscribe(({ class: view }, before) => {
+        if (view?.role !== before.class?.role) setRemoved(before.class?.role === 'student' && view?.role === 'guest');
+      }),
+    [],
+  );
+  return isRemoved;
+}
+
+/** The class bar and the dialogs of a class. */
+export function Classroom() {
+  const view = useClassView();
+  const dialog = useStore(pageState, (state) => state.dialog);
+  const isRemoved = useRemoved();
+  const role = view?.role;
+  useEffect(() => {
+    if (role === 'guest') setPage({ dialog: 'class' });
+    else if (role === 'student' && pageState.getState().dialog === 'class') close();
+  }, [role]);
+  if (!view) return null;
+  return (
+    <>
+      <ClassBar view={view} />
+      {dialog === 'class' && view.role === 'guest' && <JoinDialog isRemoved={isRemoved} onClose={close} />}
+      {dialog === 'class' && view.role === 'teacher' && <ClassDialog view={view} onClose={close} />}
+      {dialog === 'classCode' && view.role === 'teacher' && <ProjectedCode view={view} onClose={close} />}
+    </>
+  );
+}

@@ -1,0 +1,24 @@
+import { showGuide } from '../../../app/shell/column/panes.ts';
+import { pageState, setPage, type Store } from '../../../app/state/index.ts';
+import type { ServerFeed } from '../../../app/state/server-feed.ts';
+import { pollsOf } from './polls.ts';
+
+/** Shows the presenter's slide to students and read-only viewers while they view the shared cluster. */
+export function followSlides(store: Store, feed: ServerFeed): void {
+  let followed = '';
+  const update = (): void => {
+    const { deck, readOnly, class: view } = feed.getState();
+    const isAudience = view ? view.role !== 'teacher' : readOnly === true;
+    const slide = isAudience && store.session.isServed ? deck?.slides[deck.at] : undefined;
+    const key = slide ? `${deck!.at} ${deck!.open}` : '';
+    if (key === followed) return;
+    followed = key;
+    setPage({ followsSlide: slide !== undefined });
+    if (!slide || pageState.getState().lesson !== null) return;
+    // A student who is using the terminal or another panel is interrupted only by a question.
+    if (!store.settings.getState().drawerOpen || pollsOf(deck!).asked) showGuide();
+  };
+  feed.subscribe(update);
+  store.playback.subscribe(({ topology }, before) => topology !== before.topology && queueMicrotask(update));
+  update();
+}

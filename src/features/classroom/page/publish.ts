@@ -1,0 +1,63 @@
+import type { DeckPosition } from '../../../protocol/index.ts';
+import type { SlideQuestion } from '../../../protocol/slide-audience.ts';
+import { showCounts } from '../../share/page/poll.ts';
+import { pageState, type Store } from '../../../app/state/index.ts';
+import { markLent, textOf } from '../../../app/state/served-deck.ts';
+import type { ServerFeed } from '../../../app/state/server-feed.ts';
+import type { ServerRequest } from '../../../app/state/server-request.ts';
+import { pollIdOf, pollsOf } from './polls.ts';
+
+const COUNT_MS = 1_000;
+const NOWHERE: DeckPosition = { at: -1, open: true };
+
+/** The slide that the audience may see. Previews in the slide editor or in a private cluster aren't published. */
+function positionOf({ deck, session, settings }: Store, hasClass: boolean): DeckPosition {
+  const { at, shown, open } = deck.state.getState();
+  const { presenting } = pageState.getState();
+  const isPublic = session.isServed ? presenting || settings.getState().railTab !== 'slides' : presenting && hasClass;
+  return shown && isPublic ? { at, open } : NOWHERE;
+}
+
+/** Tells the server which slide the teacher shows. In a class, it also opens, counts and reveals that slide's polls. */
+export function publishSlides(store: Store, feed: ServerFeed, request: ServerRequest): void {
+  let published = NOWHERE;
+  let queue = Promise.resolve();
+  let timer: ReturnType<typeof setInterval> | undefined;
+  const count = async (question: SlideQuestion, revealed?: boolean): Promise<void> => {
+    const [id, { name: text, choices }] = [pollIdOf(question), question];
+    const change = revealed === undefined ? undefined : { choices: choices.length, revealed };
+    const { counts } = (await request(change ? 'PUT' : 'GET', `polls/${id}`, change)).body;
+    if (counts) showCounts({ text, choices }, id, counts as number[]);
+  };
+  const publish = async (position: DeckPosition): Promise<void> => {
+    clearInterval(timer);
+    const { slides } = store.deck;
+    const { class: view, deck } = feed.getState();
+    // The polls come first, so that they are ready when the students see the slide.
+    if (view) {
+      const { asked, revealed } = pollsOf({ slides, ...position });
+      for (const question of revealed) await count(question, true);
+      if (asked) await count(asked, false);
+      if (asked) timer = setInterval(() => void count(asked), COUNT_MS);
+    }
+    const lends = position.at >= 0 && !store.session.isServed && textOf(slides) !== textOf(deck?.slides ?? []);
+    if (lends) markLent(textOf(slides));
+    await request('PUT', 'deck', { ...position, ...(lends && { slides }) });
+  };
+  const update = (isForced = false): void => {
+    const { readOnly, class: view } = feed.getState();
+    if (view ? view.role !== 'teacher' : readOnly !== false) return;
+    const position = positionOf(store, view !== undefined);
+    if (!isForced && position.at === published.at && position.open === published.open) return;
+    published = position;
+    queue = queue.then(() => publish(position));
+  };
+  for (const source of [store.deck.state, store.settings, pageState]) source.subscribe(() => update());
+  // The server may have been restarted, or may have received the position before the slide.
+  let toldConnection = 0;
+  feed.subscribe(({ deck, connection }, before) => {
+    if (deck === before.deck || (connection === toldConnection && deck?.count === before.deck?.count)) return;
+    toldConnection = connection;
+    if (published.at >= 0) update(true);
+  });
+}

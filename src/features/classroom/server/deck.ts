@@ -1,0 +1,44 @@
+import { Hono } from 'hono';
+import { parseDeckChange } from '../../../protocol/class-file.ts';
+import type { DeckView, OwnBookmark } from '../../../protocol/index.ts';
+import { audienceSlide } from '../../../protocol/slide-audience.ts';
+import { problemText } from '../../../hosts/node/scenario.ts';
+import { type Env, senderOf } from './member.ts';
+import type { ClassState, ClassStore } from './state.ts';
+
+/** The deck for the presenter or for the audience. A field of a slide stays hidden unless it's listed here. */
+export function deckView({ slides, position }: ClassState, isPresenter: boolean): DeckView {
+  const current = audienceSlide(slides, position.at, position.open);
+  const view = { ...position, count: slides.length, ...(current && { current }) };
+  if (isPresenter) return { ...view, slides };
+  const shown = slides.slice(0, position.at + 1).map((slide, at): OwnBookmark => {
+    const { atUs, name, text, show, selected, panel, choices, covered, predict, reveal } = slide;
+    const { right, why } = [current?.question, current?.revealed].find((question) => question?.at === at) ?? {};
+    return { atUs, name, text, show, selected, panel, choices, covered, predict, reveal, right, why };
+  });
+  return { ...view, slides: shown };
+}
+
+/** Replaces the deck with a session's slides, if it has any. */
+export function adoptSlides(store: ClassStore, slides: readonly OwnBookmark[] = []): void {
+  if (slides.length > 0) store.update({ slides, position: { at: -1, open: true } });
+}
+
+/** `GET /` returns the deck, and `PUT / {slides?, at?, open?}` changes it. */
+export function deckRoutes(store: ClassStore): Hono<Env> {
+  const app = new Hono<Env>();
+  app.get('/', (c) => c.json(deckView(store.state, senderOf(c).role === 'teacher')));
+  app.put('/', async (c) => {
+    const change = parseDeckChange(await c.req.json().catch(() => undefined));
+    if (!change.ok) return c.json({ error: problemText(change.refusal) }, 400);
+    const { position } = store.state;
+    const { slides = store.state.slides, at = Math.min(position.at, slides.length - 1) } = change.value;
+    if (at >= slides.length) return c.json({ error: `at: must be a number from -1 to ${slides.length - 1}` }, 400);
+    // Another slide's answer is hidden until it is revealed explicitly.
+    const { open = position.open && at === position.at && slides[at]?.name === store.state.slides[at]?.name } =
+      change.value;
+    store.update({ ...(change.value.slides && { slides }), position: { at, open } });
+    return c.json({ at, open, count: slides.length });
+  });
+  return app;
+}

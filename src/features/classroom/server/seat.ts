@@ -1,0 +1,109 @@
+import {
+  type Answer,
+  excessOf,
+  type OutputRecord,
+  type Question,
+  type SimulationCommand,
+} from '../../../protocol/index.ts';
+import { answerQuestion } from '../../../simulation/cluster/answers.ts';
+import { STUDENT_PREFIX } from '../../../simulation/cluster/api.ts';
+import type { Run } from '../../../simulation/cluster/run.ts';
+import { hasSecrets } from '../../../hosts/node/auth/secret-access.ts';
+import { redactedAnswer } from '../../../hosts/node/viewers/redact.ts';
+import { type Allowance, MAX_STUDENT_BYTES, TOO_FAST } from './allowance.ts';
+import type { Classroom, Member } from './classroom.ts';
+
+const MAX_TERMINALS = 16;
+
+/** One page's place in a class: what it may see and do. */
+export class Seat {
+  readonly member: Member;
+  /** Undefined for the teacher, who has no limits. */
+  readonly allowance: Allowance | undefined;
+  private readonly classroom: Classroom;
+
+  constructor(classroom: Classroom, member: Member) {
+    this.classroom = classroom;
+    this.member = member;
+    this.allowance = member.role === 'teacher' ? undefined : classroom.allowanceOf(member);
+  }
+
+  /** The student's ID, unless they have been removed. */
+  get student(): string | undefined {
+    return this.member.role === 'student' ? this.classroom.find(this.member.id)?.id : undefined;
+  }
+
+  /** The output of this person's own terminals, under the IDs that their page uses. */
+  ownOutput(records: readonly OutputRecord[]): readonly OutputRecord[] {
+    const { member } = this;
+    if (member.role === 'guest') return [];
+    if (member.role === 'teacher') return records.filter(({ terminal }) => !terminal.startsWith(STUDENT_PREFIX));
+    const prefix = `${member.id}/`;
+    return records
+      .filter(({ terminal }) => terminal.startsWith(prefix))
+      .map((record) => ({ ...record, terminal: record.terminal.slice(prefix.length) }));
+  }
+
+  /** Returns the command to run as the student, and records it. Returns a string if it's refused. */
+  admit(command: SimulationCommand): SimulationCommand | string {
+    const { student: as, allowance } = this;
+    if (as === undefined || !allowance) return 'join the class to run commands';
+    // No default case: a new type of command doesn't compile until it is listed here.
+    switch (command.type) {
+      case 'fault':
+      case 'traffic':
+      case 'import':
+      case 'stand-in':
+      case 'api':
+      case 'input':
+      case 'hang-up':
+        return 'only the teacher can do this in a class, because it affects the whole cluster';
+      case 'apply':
+      case 'delete-manifest':
+      case 'kubectl':
+      case 'terminal':
+      case 'editor':
+      case 'fetched':
+      case 'write-files': {
+        const own = { ...command, as };
+        const problem = this.problemWith(own, allowance);
+        if (problem === undefined && own.type !== 'fetched') this.classroom.record(as, own);
+        return problem ?? own;
+      }
+    }
+  }
+
+  /** Answers a student or a guest. They never get the log, which has everyone's terminal input. */
+  answer(run: Run, question: Question): Answer {
+    const { student } = this;
+    switch (question.about) {
+      case 'completions':
+        if (!student || !this.opens(question.terminal)) return { about: 'completions', start: 0, completions: [] };
+        return answerQuestion(run, question, student);
+      case 'files':
+      case 'live':
+        return student ? answerQuestion(run, question, student) : redactedAnswer(run, question);
+      case 'session':
+      case 'secrets':
+        return redactedAnswer(run, question);
+      default:
+        return (hasSecrets(run) ? redactedAnswer : answerQuestion)(run, question);
+    }
+  }
+
+  private problemWith(command: SimulationCommand, allowance: Allowance): string | undefined {
+    if (Buffer.byteLength(JSON.stringify(command)) > MAX_STUDENT_BYTES)
+      return `in a class, a command or file can have at most ${MAX_STUDENT_BYTES / 1024} KB`;
+    if ('manifest' in command && excessOf(command.manifest ?? '')) return 'the brackets are nested too deeply';
+    const problem = allowance.commands.take() ? allowance.log(command) : TOO_FAST;
+    if (problem !== undefined || command.type !== 'terminal') return problem;
+    if (command.close) return void allowance.terminals.delete(command.terminal);
+    return this.opens(command.terminal) ? undefined : `you have ${MAX_TERMINALS} terminals open; close one first`;
+  }
+
+  private opens(terminal: string): boolean {
+    const { terminals } = this.allowance!;
+    if (terminals.size < MAX_TERMINALS) terminals.add(terminal);
+    return terminals.has(terminal);
+  }
+}

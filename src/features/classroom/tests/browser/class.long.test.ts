@@ -1,0 +1,161 @@
+import { readFileSync } from 'node:fs';
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { dist } from '../../../../../scripts/fresh-build.mjs';
+import { parseServeOptions } from '../../../../hosts/node/options.ts';
+import { startServer, type RunningServer } from '../../../../hosts/node/server.ts';
+import { findings } from '../../../../../tests/browser/accessibility.ts';
+import { sharedBrowser } from '../../../../../tests/browser/shared-browser.ts';
+
+const TOKEN = 'chalkboard';
+const MARKUP = 'Eve <img src=x> **`b`**';
+const slides = [
+  { atUs: 0, name: 'Welcome', notes: 'Only for the speaker' },
+  { atUs: 0, name: 'Who notices first?', choices: ['The scheduler', 'The node controller'], right: 1 },
+];
+
+let server: RunningServer;
+const errors: string[] = [];
+beforeAll(async () => {
+  server = await startServer(parseServeOptions(['--port', '0', '--class', '--token', TOKEN]), {
+    appFolder: dist,
+    onCrash: (error) => errors.push(String(error)),
+  });
+});
+afterAll(() => server.close());
+
+const asTeacher = (path: string): Promise<Response> =>
+  fetch(server.url + path, { headers: { authorization: `Bearer ${TOKEN}` } });
+const read = async (path: string): Promise<Record<string, unknown>> =>
+  (await asTeacher(`/kubeglass/v1/${path}`)).json() as Promise<Record<string, unknown>>;
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const barOf = (page: Page) => page.getByRole('region', { name: 'Class', exact: true });
+const slideOf = (page: Page) => page.getByRole('region', { name: "Teacher's slide" });
+
+/** Runs in the page. Four pages that draw at the full frame rate would keep every core busy. */
+function drawRarely(): void {
+  window.requestAnimationFrame = (callback) => window.setTimeout(() => callback(performance.now()), 200);
+  window.cancelAnimationFrame = (id) => clearTimeout(id);
+}
+
+async function visit(query: string, width: number, stored: Record<string, string> = {}): Promise<Page> {
+  const viewport = { width, height: 720 };
+  const context = await (await sharedBrowser()).newContext({ viewport, locale: 'en-US', reducedMotion: 'reduce' });
+  onTestFinished(() => context.close());
+  await context.addInitScript((items) => Object.entries(items).forEach(([k, v]) => (localStorage[k] ??= v)), stored);
+  await context.addInitScript(drawRarely);
+  const page = await context.newPage();
+  page.setDefaultTimeout(60_000);
+  page.on('pageerror', (error) => errors.push(error.message));
+  await page.goto(`${server.url}/${query}`);
+  return page;
+}
+
+async function join(page: Page, name: string): Promise<void> {
+  await page.getByRole('textbox', { name: 'Your name' }).fill(name);
+  await page.getByRole('dialog').getByRole('button', { name: 'Join', exact: true }).click();
+}
+
+async function run(page: Page, line: string, output: string): Promise<void> {
+  await barOf(page).getByRole('button', { name: 'Terminal' }).click();
+  await page.getByRole('textbox', { name: 'Terminal' }).focus();
+  await page.keyboard.type(line);
+  await page.keyboard.press('Enter');
+  await page.locator('.xterm-rows').getByText(output).first().waitFor();
+}
+
+/** Eve tries every control that would affect the others. */
+async function disturb(eve: Page): Promise<void> {
+  await run(eve, 'kubectl delete configmap mine -n student-ada', 'Forbidden');
+  expect(await eve.locator('.xterm-rows').innerText()).not.toContain('created');
+  expect(await eve.getByRole('button', { name: /^(Pause|Play|Step|Present)$/ }).count()).toBe(0);
+  expect(await button(eve, 'Undo').isDisabled()).toBe(true);
+  await eve.locator('#stage').focus();
+  await eve.keyboard.press('Space');
+  await eve.getByText('Your teacher controls the clock.').waitFor();
+  await eve.keyboard.press('Control+z');
+  await eve.getByText('Only your teacher can undo').waitFor();
+  const fault = "kubeglass.command({ type: 'fault', fault: 'power-off', target: 'node-1' })";
+  expect(await eve.evaluate(fault)).toMatchObject({ exitCode: 1 });
+  await eve.getByRole('tab', { name: 'Break' }).click();
+  await button(eve, 'Start a private cluster').click();
+  await button(eve, 'Pause').click();
+  await button(eve, 'Back to class').click();
+  await barOf(eve).getByText(MARKUP).waitFor();
+}
+
+async function poll(teacher: Page, ada: Page, eve: Page): Promise<void> {
+  await button(teacher, 'Present').click();
+  await teacher.getByRole('button', { name: 'QR code' }).waitFor();
+  await teacher.keyboard.press('PageDown');
+  await slideOf(ada).getByText('Welcome').waitFor();
+  await teacher.keyboard.press('PageDown');
+  await button(ada, 'The node controller').click();
+  for (const choice of ['The scheduler', 'The node controller', 'The scheduler']) await button(eve, choice).click();
+  const projected = teacher.getByRole('region', { name: 'Slide 2 of 2' });
+  await projected.getByText('2 answers').waitFor();
+  for (const slide of [projected, slideOf(ada)]) expect(await slide.getByTitle(/answer/).count()).toBe(0);
+  expect(await findings(ada)).toEqual([]);
+  await teacher.keyboard.press('PageDown');
+  for (const slide of [projected, slideOf(ada), slideOf(eve)])
+    await expect.poll(() => slide.getByTitle(/answer/).allInnerTexts()).toEqual(['1', '1']);
+  // The slide's moment is in the past. A command there must not start a branch without the students' work.
+  await teacher.evaluate("kubeglass.command({ type: 'kubectl', line: 'get nodes' })");
+  await teacher.getByRole('button', { name: /\(Esc\)/ }).click();
+}
+
+test("a class of three works, and one student can't disturb the others", async () => {
+  // These slides are where earlier releases kept them.
+  const teacher = await visit(`?token=${TOKEN}`, 1280, { 'kubeglass.served-slides': JSON.stringify(slides) });
+  await expect.poll(() => read('deck'), { timeout: 60_000 }).toMatchObject({ slides });
+  const code = (await barOf(teacher).getByText('Join code').innerText()).split(' ').at(-1)!;
+
+  const ada = await visit('', 390);
+  await ada.getByRole('textbox', { name: 'Join code' }).fill('wrong');
+  await join(ada, 'Ada');
+  await ada.getByRole('alert').getByText("That code doesn't match").waitFor();
+  await ada.getByRole('textbox', { name: 'Join code' }).fill(code.toLowerCase());
+  await join(ada, 'Ada');
+  await barOf(ada).getByText('Namespace student-ada').waitFor();
+  await ada.reload();
+  await run(ada, 'kubectl create configmap mine', 'configmap/mine created');
+  const download = ada.waitForEvent('download');
+  await ada.getByRole('link', { name: 'Download kubeconfig' }).click();
+  expect(readFileSync(await (await download).path(), 'utf8')).toMatch(/namespace: "?student-ada/);
+
+  const eve = await visit(`?join=${code}`, 1024);
+  await join(eve, 'ada');
+  await eve.getByRole('alert').getByText('already joined with this name').waitFor();
+  await join(eve, MARKUP);
+  await disturb(eve);
+  expect(await read('state')).toMatchObject({ paused: false, nodes: 3 });
+  expect((await asTeacher('/api/v1/namespaces/student-ada/configmaps/mine')).status).toBe(200);
+
+  const minjun = await visit(`?join=${code}`, 1024);
+  await join(minjun, '김민준');
+  await minjun.getByRole('tab', { name: 'Learn' }).click();
+  await minjun.locator('.course__stop button').first().click();
+  await barOf(minjun).getByText('Private cluster').waitFor();
+
+  await poll(teacher, ada, eve);
+  await barOf(minjun).getByText('Your teacher is presenting.').waitFor();
+  await button(teacher, 'Class view').click();
+  const rows = teacher.getByRole('list', { name: 'Students' }).getByRole('listitem');
+  await teacher.getByText('Students (3 of 3 connected)').waitFor();
+  await rows
+    .filter({ hasText: '김민준' })
+    .getByText(/Step 1 of/)
+    .waitFor();
+  const activity = teacher.getByRole('list', { name: 'Recent activity' }).getByRole('listitem');
+  await activity.filter({ hasText: MARKUP }).getByText('kubectl delete configmap mine -n student-ada').waitFor();
+  expect(await findings(teacher)).toEqual([]);
+  await rows.filter({ hasText: MARKUP }).getByRole('button', { name: 'Remove' }).click();
+  await teacher.getByRole('dialog', { name: 'Remove this student?' }).getByRole('button', { name: 'Remove' }).click();
+  await eve.getByText("You're no longer in this class.").waitFor();
+  await teacher.getByText('Students (2 of 2 connected)').waitFor();
+
+  await button(minjun, 'Back to class').click();
+  await slideOf(minjun).getByText('Who notices first?').waitFor();
+  expect((await asTeacher('/api/v1/namespaces/student-ada/configmaps/mine')).status).toBe(200);
+  expect(errors).toEqual([]);
+}, 480_000);

@@ -1,0 +1,65 @@
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { dist } from '../../../../../scripts/fresh-build.mjs';
+import { parseServeOptions } from '../../../../hosts/node/options.ts';
+import { startServer } from '../../../../hosts/node/server.ts';
+import { findings } from '../../../../../tests/browser/accessibility.ts';
+import { Kubeglass, phone } from '../../../../../tests/browser/page.ts';
+
+const token = 'only the teacher';
+
+let kubeglass: Kubeglass;
+beforeAll(async () => {
+  kubeglass = await Kubeglass.launch();
+});
+afterAll(() => kubeglass.close());
+
+test('telephones answer a slide, and the wall counts them while the question can be read', async () => {
+  const server = await startServer(parseServeOptions(['--port', '0', '--token', token]), {
+    appFolder: dist,
+    onCrash: (error) => {
+      throw error;
+    },
+  });
+  onTestFinished(() => server.close());
+  const page = await kubeglass.browser.newPage({ locale: 'en-US', viewport: { width: 1024, height: 768 } });
+  await page.goto(`${server.url}/?token=${encodeURIComponent(token)}`);
+  await page.getByRole('group', { name: 'node-1', exact: true }).waitFor({ timeout: 90_000 });
+  // The token has left the address bar, and a reload keeps the right to start a poll.
+  expect(page.url()).toBe(`${server.url}/`);
+  await page.reload();
+  await page.getByRole('button', { name: 'More' }).click();
+  await page.getByRole('menuitem', { name: 'Make slides' }).click();
+  await page.getByRole('button', { name: 'Add the current view' }).click();
+  await page.getByRole('textbox', { name: 'Slide title' }).fill('Who notices first?');
+  await page.getByRole('textbox', { name: 'Answer choices' }).fill('The scheduler\n* The node controller');
+  await page.getByRole('region', { name: 'Slides' }).getByRole('button', { name: 'Present', exact: true }).click();
+  await page.getByRole('region', { name: 'Slide 1 of 1' }).waitFor();
+  await page.getByRole('button', { name: 'QR code' }).click();
+  const code = page.getByRole('region', { name: 'QR code for the link' });
+  await code.getByText('0 answers').waitFor();
+  const address = (await code.getByRole('link').getAttribute('href'))!;
+
+  // Whoever has no token may only watch, and answer.
+  for (const answer of ['The node controller', 'The scheduler', 'The node controller']) {
+    const context = await kubeglass.browser.newContext({ viewport: phone, locale: 'en-US' });
+    const telephone = await context.newPage();
+    await telephone.goto(address);
+    // Who thinks again has one answer all the same.
+    await telephone.getByRole('button', { name: 'The scheduler' }).click();
+    await telephone.getByRole('button', { name: 'Choose another answer' }).click();
+    await telephone.getByRole('button', { name: answer }).click();
+    await telephone.getByText('Your answer was counted.').waitFor();
+    await context.close();
+  }
+  await code.getByText('3 answers').waitFor();
+  const choices = page.getByRole('region', { name: 'Slide 1 of 1' }).getByRole('listitem');
+  expect(await choices.getByTitle(/answer/).count()).toBe(0);
+  await page.keyboard.press('PageDown');
+  await choices.filter({ hasText: 'The scheduler' }).getByText('1', { exact: true }).waitFor();
+  await choices.filter({ hasText: 'The node controller' }).getByText('2', { exact: true }).waitFor();
+  const [question, card] = [await choices.last().boundingBox(), await code.boundingBox()];
+  // The code stands beside the question, not over it.
+  expect(question!.x + question!.width).toBeLessThanOrEqual(card!.x);
+  expect(await findings(page)).toEqual([]);
+  await page.close();
+}, 240_000);

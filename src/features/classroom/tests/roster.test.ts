@@ -1,0 +1,129 @@
+import { once } from 'node:events';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { ClassStore } from '../server/state.ts';
+import { eventually, type Person, ServedClass } from './served-class.ts';
+
+vi.setConfig({ testTimeout: 60_000, hookTimeout: 60_000 });
+
+const store = new ClassStore();
+const flags = ['--class', '--nodes', '2', '--speed', '10'];
+let served: ServedClass;
+let teacher: Person, ana: Person;
+
+beforeAll(async () => {
+  served = await ServedClass.start(flags, store);
+  teacher = await served.teacher.connect();
+  ana = await served.join('Ána');
+});
+afterAll(() => served.server.close());
+
+const tryJoin = async (name: unknown, code = store.state.code, person = served.guest()) =>
+  (await person.request('POST', 'class/join', { code, name })).body;
+
+test('joining checks the code and the name', async () => {
+  expect(await tryJoin('Ben', 'AAAAAA')).toMatchObject({ reason: 'wrong-code' });
+  expect(await tryJoin(' ÁNA\u200b')).toMatchObject({ reason: 'name-taken' });
+  for (const name of ['', '\u3164', 'x'.repeat(61)]) expect((await tryJoin(name)).reason).toBe('invalid-name');
+  expect(await tryJoin(7)).toEqual({ error: 'body.name: must be text' });
+  const typed = store.state.code.toLowerCase().replace(/^.../, '$& ');
+  expect((await tryJoin('김민준', typed)).student).toEqual({ id: 'student-1', name: '김민준' });
+  expect((await tryJoin('Ana')).student.id).toBe('student-ana-2');
+  expect((await tryJoin('Someone else', undefined, ana)).student).toEqual({ id: 'student-ana', name: 'Ána' });
+});
+
+test('the teacher sees who is connected, what they did and how far they are', async () => {
+  const progress = { lesson: 'pods', title: 'Pods', step: 2, steps: 5, done: false };
+  await ana.type('kubectl get pods');
+  await ana.request('PUT', 'class/progress', progress);
+  await eventually(() =>
+    expect(teacher.all('class').at(-1)!.view).toMatchObject({
+      students: [{ name: 'Ána', connected: true, actions: 1, progress }, { connected: false }, { connected: false }],
+      actions: [{ student: 'student-ana', via: 'page', text: 'kubectl get pods' }],
+    }),
+  );
+  expect(teacher.text).not.toContain(store.state.students[0]!.key);
+  expect(ana.text).not.toContain(store.state.code);
+});
+
+test('poll results are hidden until revealed, and a student has one vote', async () => {
+  await teacher.request('PUT', 'polls/q', { choices: 2 });
+  for (const voter of ['a', 'b']) await ana.request('PUT', `polls/q/answers/${voter}`, { choice: 1 });
+  expect((await served.guest().request('PUT', 'polls/q/answers/c', { choice: 0 })).status).toBe(403);
+  expect((await ana.request('GET', 'polls/q')).body).toEqual({ answers: 1, choice: 1 });
+  expect((await served.guest().request('GET', 'polls/q')).body).toEqual({ answers: 1 });
+  expect((await teacher.request('GET', 'polls/q')).body.counts).toEqual([0, 1]);
+  await teacher.request('PUT', 'polls/q', { choices: 2, revealed: true });
+  expect((await ana.request('PUT', 'polls/q/answers/a', { choice: 0 })).status).toBe(403);
+  expect((await ana.request('GET', 'polls/q')).body.counts).toEqual([0, 1]);
+});
+
+const slides = [
+  { atUs: 0, name: 'Question', notes: 'the-notes', choices: ['a', 'b'], right: 1, why: 'first-answer' },
+  { atUs: 0, name: 'Prediction', choices: ['a', 'b'], right: 1, why: 'second-answer', predict: 'p' },
+  { atUs: 0, name: 'last-slide', reveal: 'p' },
+];
+
+test('students get no notes, later slides or unrevealed answers', async () => {
+  const show = async (change: object, at: number, open: boolean) => {
+    await teacher.request('PUT', 'deck', change);
+    await eventually(() => expect(ana.all('deck').at(-1)!.view).toMatchObject({ at, open, count: 3 }));
+  };
+  await show({ slides, at: 0 }, 0, false);
+  expect(ana.text).not.toMatch(/first-answer|"right"|Prediction/);
+  await show({ open: true }, 0, true);
+  expect(ana.text).toContain('first-answer');
+  await show({ at: 1, open: true }, 1, true);
+  expect(ana.text + (await served.guest().request('GET', 'deck')).text).not.toMatch(/second-answer|last-slide/);
+  await show({ at: 2 }, 2, false);
+  expect(ana.text).toContain('second-answer');
+  expect(ana.text).not.toContain('the-notes');
+  expect((await teacher.request('PUT', 'deck', { at: 3 })).body.error).toBe('at: must be a number from -1 to 2');
+});
+
+test('without --class, the server keeps the slides and has no class', async () => {
+  const plain = await ServedClass.start(['--nodes', '1']);
+  try {
+    await plain.teacher.request('PUT', 'deck', { slides });
+    await plain.teacher.request('POST', 'start', { nodes: 2 });
+    const page = await plain.guest().connect();
+    await eventually(() => expect(page.all('deck')[0]?.view.slides).toEqual(slides));
+    expect((await page.request('GET', 'class')).status).toBe(404);
+  } finally {
+    await plain.server.close();
+  }
+});
+
+test('students are set up again after an undo and in a new cluster', async () => {
+  const hasQuota = () => eventually(async () => expect(await ana.type('kubectl get quota')).toContain('pods: 0/10'));
+  teacher.send({ type: 'branch', atUs: teacher.all('reset')[0]!.atUs - 1 });
+  await eventually(() => expect(ana.all('reset')).toHaveLength(2));
+  await hasQuota();
+  await teacher.request('POST', 'start', { nodes: 1 });
+  await hasQuota();
+});
+
+test('a class continues from its saved state', async () => {
+  const next = await ServedClass.start(flags, new ClassStore(JSON.parse(JSON.stringify(store.state))));
+  try {
+    expect(next.server.class).toEqual(served.server.class);
+    expect((await next.teacher.request('GET', 'polls/q')).body.counts).toEqual([0, 1]);
+    const pods = `/kubeglass/v1/key/${store.state.students[0]!.key}/api/v1/namespaces/student-ana/pods`;
+    await eventually(async () => expect((await next.guest().request('GET', pods)).status).toBe(200));
+  } finally {
+    await next.server.close();
+  }
+});
+
+test('a removed student loses their page, key and namespace', async () => {
+  const closed = once(ana.socket!, 'close');
+  await teacher.request('DELETE', 'class/students/student-ana');
+  await closed;
+  expect(ana.all('class').at(-1)!.view).toEqual({ role: 'guest' });
+  expect((await ana.request('GET', '/api/v1/nodes')).status).toBe(403);
+  await eventually(async () =>
+    expect((await teacher.request('GET', '/api/v1/namespaces/student-ana')).status).toBe(404),
+  );
+  await teacher.request('POST', 'class/code');
+  expect((await tryJoin('Ána', served.server.class!.code)).reason).toBe('wrong-code');
+  expect((await tryJoin('Ána')).student.id).toBe('student-ana-3');
+});

@@ -1,0 +1,99 @@
+import type { FailureOutcome, Finding, PendingPods } from '../../../protocol/drill.ts';
+import type { LoggedCommand, SessionFile } from '../../../protocol/index.ts';
+import { controllerOf, objectKey } from '../../../simulation/apimachinery/meta.ts';
+import { isPodActive, type PodObject } from '../../../simulation/components/kube-controller-manager/pod-state.ts';
+import { budgetsOf } from './budgets.ts';
+import { EndpointCounter, type EndpointHistory } from './endpoints.ts';
+import { findingsOf } from './findings.ts';
+import type { Eviction } from './orders.ts';
+import { Settler } from './settle.ts';
+import { newlyStuck, stuckPods, withoutPods } from './stuck-pods.ts';
+import { Trial } from './trial.ts';
+import { isNodeBound, workloadOf } from './workloads.ts';
+
+/** What is done to which nodes. For a drain, the last command is the one that has to finish. */
+export interface Disruption {
+  readonly kind: FailureOutcome['kind'];
+  readonly nodes: readonly string[];
+  readonly commands: readonly LoggedCommand[];
+}
+
+/** The result of one failure in one order. */
+export interface Attempt {
+  readonly commands: readonly LoggedCommand[];
+  readonly startUs: number;
+  readonly endUs: number;
+  readonly isSettled: boolean;
+  readonly services: ReadonlyMap<string, EndpointHistory>;
+  readonly pending: readonly PendingPods[];
+  readonly blocked: FailureOutcome['blocked'];
+  readonly findings: readonly Finding[];
+  /** In the order in which they happened. */
+  readonly evictions: readonly Eviction[];
+  readonly podsBefore: readonly PodObject[];
+}
+
+/** A trial that is ready for a failure. */
+export interface Start {
+  readonly trial: Trial;
+  readonly settler: Settler;
+}
+
+export function startTrial(session: SessionFile): Start {
+  const trial = new Trial(session);
+  const settler = new Settler(trial);
+  settler.warmUp();
+  return { trial, settler };
+}
+
+/** Records the evictions from the nodes. A StatefulSet replaces its pod only once that is gone. */
+function followEvictions(trial: Trial, nodes: readonly string[], pods: readonly PodObject[]): Eviction[] {
+  const evictions: Eviction[] = [];
+  const onNodes = pods.filter((pod) => nodes.includes(pod.spec!.nodeName!) && workloadOf(trial.cluster, pod).object);
+  const staying = new Map(onNodes.map((pod) => [`pods/${objectKey(pod)}`, pod]));
+  trial.watch<PodObject>('pods', (key, pod) => {
+    if (!staying.has(key) || (pod && (isPodActive(pod) || controllerOf(pod)?.kind === 'StatefulSet'))) return;
+    evictions.push({ pod: staying.get(key)!, atUs: trial.nowUs });
+    staying.delete(key);
+  });
+  return evictions;
+}
+
+/** Runs a disruption until the cluster has settled. */
+export function attempt({ trial, settler }: Start, { kind, nodes, commands }: Disruption): Attempt {
+  const { cluster, nowUs: startUs } = trial;
+  const podsBefore = trial.pods().filter(isPodActive);
+  const stuckBefore = stuckPods(trial);
+  const budgetsBefore = cluster.objects('poddisruptionbudgets');
+  const counter = new EndpointCounter(trial);
+  const evictions = followEvictions(trial, nodes, podsBefore);
+  const calls = commands.map(({ atUs, command }) => {
+    cluster.runUntil(atUs);
+    const call = trial.execute(command);
+    if (command.type === 'fault') counter.update();
+    return call;
+  });
+  const isSettled = settler.settle();
+  counter.update();
+
+  const { result } = calls.at(-1)!;
+  const isBlocked = kind === 'drain' && result?.exitCode !== 0;
+  const error = result?.stderr.trim().split('\n').at(-1);
+  const isLeft = (pod: PodObject): boolean => nodes.includes(pod.spec!.nodeName!) && !isNodeBound(pod);
+  const kept = isBlocked ? trial.pods().filter(isLeft) : [];
+  const budgets = new Set(kept.filter(isPodActive).flatMap((pod) => budgetsOf(budgetsBefore, pod).map(objectKey)));
+  const stuck = newlyStuck(stuckBefore, stuckPods(trial, stuckBefore));
+  const { services } = counter;
+  return {
+    commands,
+    startUs,
+    endUs: trial.nowUs,
+    isSettled,
+    services,
+    pending: stuck.map(withoutPods),
+    blocked: isBlocked ? { pods: kept.map(objectKey), budgets: [...budgets], ...(error && { error }) } : undefined,
+    evictions,
+    podsBefore,
+    findings: findingsOf(trial, { kind, nodes, podsBefore, budgetsBefore, services, stuck, kept }),
+  };
+}

@@ -1,0 +1,59 @@
+import type { Node, PodSpec } from 'kubernetes-types/core/v1.d.ts';
+import type { PodObject } from '../../../simulation/components/kube-controller-manager/pod-state.ts';
+import { DryRun, type DryRunCluster, staticListers } from '../../../simulation/components/kube-scheduler/dry-run.ts';
+import { podRequests, resourcesOf } from '../../../simulation/kinds/core/pod/requests.ts';
+import type { Trial } from './trial.ts';
+import { isNodeBound } from './workloads.ts';
+
+/** Whether a scheduler's message says that at least one node lacks resources. */
+export const lacksCapacity = (message: string): boolean => /Insufficient |Too many pods/.test(message);
+
+export const dryRunCluster = (trial: Trial): DryRunCluster => ({
+  nodes: trial.nodes(),
+  listers: staticListers((resource) => trial.cluster.objects(resource)),
+  config: trial.cluster.topology.kubeScheduler ?? {},
+  nowUs: trial.nowUs,
+});
+
+/** How many such pods the resources of an empty node allow. */
+export function podsPerNode(spec: PodSpec, node: Node): number {
+  const [wanted, room] = [podRequests(spec), resourcesOf(node.status?.allocatable)];
+  const fit = (amount: number, available: number): number => (amount > 0 ? Math.floor(available / amount) : Infinity);
+  return Math.min(
+    Number(node.status?.allocatable?.pods ?? 0),
+    fit(wanted.milliCpu, room.milliCpu),
+    fit(wanted.memoryBytes, room.memoryBytes),
+    ...[...wanted.scalars].map(([name, amount]) => fit(amount, room.scalars.get(name) ?? 0)),
+  );
+}
+
+function withoutRequests(pod: PodObject): PodObject {
+  const { overhead, initContainers, containers, ...spec } = pod.spec!;
+  return { ...pod, spec: { ...spec, containers: containers.map(({ resources, ...container }) => container) } };
+}
+
+/**
+ * For each pod, a node that it would get if the other workloads left it room. Pods share a node where they can. The
+ * scheduler's message can't tell: it names only the first reason for each node, so "Insufficient cpu" may hide an
+ * anti-affinity rule or a spread constraint.
+ */
+export function nodesIfRoom(trial: Trial, pods: readonly PodObject[]): (string | undefined)[] {
+  if (pods.length === 0) return [];
+  const cluster = dryRunCluster(trial);
+  const nodes = cluster.nodes.map((node) => ({
+    ...node,
+    status: { ...node.status, allocatable: { ...node.status?.allocatable, pods: '100000' } },
+  }));
+  const placed = trial
+    .pods()
+    .flatMap((pod) => (!pod.spec!.nodeName ? [] : isNodeBound(pod) ? pod : withoutRequests(pod)));
+  const dryRun = new DryRun({ ...cluster, nodes }, placed);
+  const chosen = new Set<string>();
+  return pods.map((pod) => {
+    // The scheduler tries a nominated node first.
+    const fits = (name: string): boolean => dryRun.find({ ...pod, status: { nominatedNodeName: name } }).node === name;
+    const node = [...chosen].find(fits) ?? dryRun.find(pod).node;
+    if (node) chosen.add(node);
+    return node;
+  });
+}

@@ -1,0 +1,101 @@
+import type { Endpoint } from 'kubernetes-types/discovery/v1.d.ts';
+import { type KubeObject, objectKey } from '../../../simulation/apimachinery/meta.ts';
+import type { Trial } from './trial.ts';
+
+/** A Service's ready endpoints since the start of a failure. */
+export interface EndpointHistory {
+  readonly before: number;
+  /** The pods behind `before`, as `namespace/name`. */
+  readonly pods: readonly string[];
+  now: number;
+  least: number;
+  /** The fewest that the EndpointSlices listed, and when they first did. */
+  leastListed: number;
+  leastListedUs: number;
+  /** The time without a ready endpoint, up to `countedUs`. */
+  withoutUs: number;
+  countedUs: number;
+}
+
+const serviceOf = ({ metadata }: KubeObject): string =>
+  `${metadata.namespace}/${metadata.labels?.['kubernetes.io/service-name']}`;
+
+/**
+ * Counts the ready endpoints of each Service that has a selector. A pod counts once, however many ports and IP families
+ * it has. Kubernetes lists a dead node's pods as ready until it marks the node NotReady, so the count is 0 whenever all
+ * listed pods are on nodes without power.
+ */
+export class EndpointCounter {
+  /** By `namespace/name`. */
+  readonly services = new Map<string, EndpointHistory>();
+  private readonly trial: Trial;
+  /** By Service, then by the slice's key. */
+  private readonly slices = new Map<string, Map<string, readonly Endpoint[]>>();
+  private readonly owners = new Map<string, string>();
+
+  constructor(trial: Trial) {
+    this.trial = trial;
+    for (const slice of trial.cluster.objects('endpointslices'))
+      this.store(`endpointslices/${objectKey(slice)}`, slice);
+    for (const service of trial.cluster.objects('services'))
+      if (service.spec.type !== 'ExternalName' && Object.keys(service.spec.selector ?? {}).length > 0)
+        this.start(objectKey(service));
+    trial.watch('endpointslices', (key, slice) => this.count(this.store(key, slice)));
+  }
+
+  /** Call this after a node loses power, and before reading the histories. */
+  update(): void {
+    for (const service of this.services.keys()) this.count(service);
+  }
+
+  private start(service: string): void {
+    const { nowUs } = this.trial;
+    const listed = this.listed(service);
+    const before = this.usable(listed);
+    this.services.set(service, {
+      before,
+      pods: [...listed.keys()],
+      now: before,
+      least: before,
+      leastListed: listed.size,
+      leastListedUs: nowUs,
+      withoutUs: 0,
+      countedUs: nowUs,
+    });
+  }
+
+  /** Returns the slice's Service. */
+  private store(key: string, slice: KubeObject | undefined): string {
+    const service = slice ? serviceOf(slice) : (this.owners.get(key) ?? '');
+    const slices = this.slices.get(service) ?? new Map<string, readonly Endpoint[]>();
+    this.owners.set(key, service);
+    this.slices.set(service, slices.set(key, slice?.endpoints ?? []));
+    return service;
+  }
+
+  /** The node of each ready pod. */
+  private listed(service: string): Map<string, string | undefined> {
+    const pods = new Map<string, string | undefined>();
+    for (const endpoints of this.slices.get(service)?.values() ?? [])
+      for (const { conditions, targetRef, addresses, nodeName } of endpoints)
+        if (conditions?.ready !== false)
+          pods.set(targetRef ? `${targetRef.namespace}/${targetRef.name}` : addresses[0]!, nodeName);
+    return pods;
+  }
+
+  private usable(listed: ReadonlyMap<string, string | undefined>): number {
+    return [...listed.values()].every((node) => this.trial.isDown(node)) ? 0 : listed.size;
+  }
+
+  private count(service: string): void {
+    const history = this.services.get(service);
+    if (!history) return;
+    const { nowUs } = this.trial;
+    const listed = this.listed(service);
+    if (history.now === 0 && history.before > 0) history.withoutUs += nowUs - history.countedUs;
+    history.countedUs = nowUs;
+    history.now = this.usable(listed);
+    history.least = Math.min(history.least, history.now);
+    if (listed.size < history.leastListed) [history.leastListed, history.leastListedUs] = [listed.size, nowUs];
+  }
+}

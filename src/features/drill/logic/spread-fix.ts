@@ -1,0 +1,131 @@
+import type { LabelSelector } from 'kubernetes-types/meta/v1.d.ts';
+import type { PodSpec, Taint, TopologySpreadConstraint } from 'kubernetes-types/core/v1.d.ts';
+import type { KubeObject } from '../../../simulation/apimachinery/meta.ts';
+import type { Cluster } from '../../../simulation/cluster/cluster.ts';
+import type { NodeObject } from '../../../simulation/components/kube-controller-manager/node-conditions.ts';
+import { matchesNodeAffinity } from '../../../simulation/kinds/core/node/affinity.ts';
+import { tolerationsTolerateTaint } from '../../../simulation/kinds/core/node/taints.ts';
+import { podsPerNode } from './capacity.ts';
+import { combine, type Fix, patchOf } from './change.ts';
+import { claimsOf, HOSTNAME_LABEL, ZONE_LABEL } from './workloads.ts';
+
+const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
+const PLACE_LABELS = [ZONE_LABEL, HOSTNAME_LABEL];
+
+export const zoneOf = ({ metadata }: KubeObject): string | undefined => metadata.labels?.[ZONE_LABEL];
+
+/** The nodes that a pod's selector, affinity, tolerations and size allow. Ignores the taints that a failure adds. */
+export function nodesFor(cluster: Cluster, spec: PodSpec): NodeObject[] {
+  const allows = (taint: Taint): boolean =>
+    taint.effect === 'PreferNoSchedule' ||
+    taint.key.startsWith('node.kubernetes.io/') ||
+    tolerationsTolerateTaint(spec.tolerations, taint);
+  return (cluster.objects('nodes') as NodeObject[]).filter(
+    (node) => matchesNodeAffinity(spec, node) && podsPerNode(spec, node) > 0 && (node.spec?.taints ?? []).every(allows),
+  );
+}
+
+const zoneCount = (nodes: readonly KubeObject[]): number => new Set(nodes.map(zoneOf)).size;
+
+/** The spec without its rules about zones and hostnames, and the patch that removes them. */
+function unpin(spec: PodSpec): { readonly spec: PodSpec; readonly before: object; readonly after: object } {
+  const selector = Object.entries(spec.nodeSelector ?? {});
+  const pins = selector.filter(([key]) => PLACE_LABELS.includes(key));
+  const terms = spec.affinity?.nodeAffinity?.[REQUIRED]?.nodeSelectorTerms ?? [];
+  const rest = terms.map((term) => ({
+    ...term,
+    matchExpressions: (term.matchExpressions ?? []).filter(({ key }) => !PLACE_LABELS.includes(key)),
+  }));
+  const isPinned = terms.some(({ matchExpressions }) =>
+    matchExpressions?.some(({ key }) => PLACE_LABELS.includes(key)),
+  );
+  // Terms are alternatives, so one that no longer requires anything allows every node.
+  const isFree = rest.some(
+    ({ matchExpressions, matchFields = [] }) => matchExpressions.length + matchFields.length === 0,
+  );
+  const affinity = (required: object | null) => isPinned && { affinity: { nodeAffinity: { [REQUIRED]: required } } };
+  const nodeSelector = (entries: (readonly [string, unknown])[]) =>
+    pins.length > 0 && { nodeSelector: Object.fromEntries(entries) };
+  return {
+    spec: {
+      ...spec,
+      nodeSelector: Object.fromEntries(selector.filter((entry) => !pins.includes(entry))),
+      affinity: isFree || terms.length === 0 ? {} : { nodeAffinity: { [REQUIRED]: { nodeSelectorTerms: rest } } },
+    },
+    before: { ...nodeSelector(pins), ...affinity({ nodeSelectorTerms: terms }) },
+    after: {
+      ...nodeSelector(pins.map(([key]) => [key, null])),
+      ...affinity(isFree ? null : { nodeSelectorTerms: rest }),
+    },
+  };
+}
+
+/**
+ * Spreads pods over the zones of the nodes, or over the nodes if they are in one zone. `nodeTaintsPolicy` lets a
+ * replacement start while a zone is down, and `matchLabelKeys` keeps a rollout's old pods out of the count.
+ */
+export const spreadConstraint = (
+  nodes: readonly KubeObject[],
+  kind: string,
+  labelSelector: LabelSelector,
+): TopologySpreadConstraint => ({
+  maxSkew: 1,
+  topologyKey: zoneCount(nodes) > 1 ? ZONE_LABEL : HOSTNAME_LABEL,
+  whenUnsatisfiable: 'DoNotSchedule',
+  nodeTaintsPolicy: 'Honor',
+  labelSelector,
+  ...(kind === 'Deployment' && { matchLabelKeys: ['pod-template-hash'] }),
+});
+
+/** Whether all replicas would share a volume that only one node can mount. */
+export function sharesSingleNodeVolume(cluster: Cluster, namespace: string | undefined, spec: PodSpec): boolean {
+  const claims = claimsOf(cluster, { apiVersion: 'v1', kind: 'Pod', metadata: { namespace: namespace! }, spec });
+  return claims.some((claim) => !claim.spec.accessModes.some((mode: string) => mode.endsWith('Many')));
+}
+
+/** An HPA would undo a change to `replicas`. */
+function autoscalerFixes(cluster: Cluster, { kind, metadata }: KubeObject): Fix[] {
+  return cluster
+    .objects('horizontalpodautoscalers')
+    .filter(({ metadata: { namespace }, spec: { scaleTargetRef: target, minReplicas = 1 } }) => {
+      return (
+        namespace === metadata.namespace && target.kind === kind && target.name === metadata.name && minReplicas < 2
+      );
+    })
+    .map((autoscaler) => {
+      const { minReplicas, maxReplicas } = autoscaler.spec;
+      const maximum = (value: number) => maxReplicas < 2 && { maxReplicas: value };
+      return patchOf(autoscaler, { minReplicas, ...maximum(maxReplicas) }, { minReplicas: 2, ...maximum(2) });
+    });
+}
+
+/**
+ * Gives a Deployment or StatefulSet at least two replicas in different zones, or on different nodes if there is only
+ * one zone. It removes a rule that pins the pods to one zone or node. Undefined if they can't run in two places.
+ */
+export function spreadFix(cluster: Cluster, workload: KubeObject, pod: KubeObject): Fix | undefined {
+  const { kind, metadata } = workload;
+  const { replicas, selector, template } = workload.spec;
+  // The pod's containers have the requests that the API server adds by default.
+  const spec: PodSpec = { ...template.spec, containers: pod.spec.containers };
+  if ((kind !== 'Deployment' && kind !== 'StatefulSet') || spec.nodeName) return undefined;
+  if (sharesSingleNodeVolume(cluster, metadata.namespace, spec)) return undefined;
+  const unpinned = unpin(spec);
+  const [allowed, possible] = [nodesFor(cluster, spec), nodesFor(cluster, unpinned.spec)];
+  const isPinned = zoneCount(allowed) < 2 && (allowed.length < 2 || zoneCount(possible) > 1);
+  const nodes = isPinned ? possible : allowed;
+  if (nodes.length < 2) return undefined;
+  const constraint = spreadConstraint(nodes, kind, selector);
+  const old = spec.topologySpreadConstraints?.find(({ topologyKey }) => topologyKey === constraint.topologyKey);
+  const part = (count: number, pins: object, one: TopologySpreadConstraint | undefined) => ({
+    ...(replicas < 2 && { replicas: count }),
+    template: { spec: { ...(isPinned && pins), topologySpreadConstraints: one && [one] } },
+  });
+  const [before, after] = [part(replicas, unpinned.before, old), part(2, unpinned.after, constraint)];
+  const change = patchOf(workload, before, after);
+  const autoscalers = autoscalerFixes(cluster, workload);
+  if (autoscalers.length === 0) return change;
+  // The manifest leaves `replicas` to the HPA. The command still sets it, because the HPA may have no metrics.
+  const shown = patchOf(workload, { template: before.template }, { template: after.template });
+  return combine([...autoscalers, { ...shown, commands: change.commands }]);
+}

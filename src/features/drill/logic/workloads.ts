@@ -1,0 +1,59 @@
+import { controllerOf, type KubeObject } from '../../../simulation/apimachinery/meta.ts';
+import type { Cluster } from '../../../simulation/cluster/cluster.ts';
+
+export const ZONE_LABEL = 'topology.kubernetes.io/zone';
+export const HOSTNAME_LABEL = 'kubernetes.io/hostname';
+
+/** The kinds that replace an evicted pod on another node, and their resources. */
+const REPLICATED: Readonly<Record<string, string>> = {
+  Deployment: 'deployments',
+  ReplicaSet: 'replicasets',
+  StatefulSet: 'statefulsets',
+  ReplicationController: 'replicationcontrollers',
+};
+
+/** The top-level controller of a pod, or the pod itself if it has none. */
+export interface Workload {
+  /** `namespace/Kind/name`. */
+  readonly id: string;
+  readonly kind: string;
+  /** Set for a built-in kind that has `spec.replicas`. */
+  readonly object?: KubeObject;
+  /** Whether the pod's controller is a custom resource. */
+  readonly isCustom: boolean;
+}
+
+export const idOf = ({ kind, metadata }: KubeObject): string => `${metadata.namespace}/${kind}/${metadata.name}`;
+
+export function workloadOf(cluster: Cluster, child: KubeObject): Workload {
+  const { namespace } = child.metadata;
+  const owner = controllerOf(child);
+  if (!owner) return { id: idOf(child), kind: child.kind, isCustom: false };
+  const { kind, name, apiVersion } = owner;
+  const isCustom = apiVersion.includes('.');
+  const object = !isCustom && REPLICATED[kind] ? cluster.object(`${REPLICATED[kind]}/${namespace}/${name}`) : undefined;
+  if (object && controllerOf(object)?.kind === 'Deployment') return workloadOf(cluster, object);
+  return { id: `${namespace}/${kind}/${name}`, kind, isCustom, ...(object && { object }) };
+}
+
+/** DaemonSet pods and static pods belong to their node, so nothing replaces them elsewhere. */
+export function isNodeBound(pod: KubeObject): boolean {
+  const kind = controllerOf(pod)?.kind;
+  return kind === 'DaemonSet' || kind === 'Node';
+}
+
+/** The PersistentVolumeClaims that a pod uses, except those that are deleted with it. */
+export const claimsOf = (cluster: Cluster, { metadata, spec }: KubeObject): KubeObject[] =>
+  ((spec.volumes ?? []) as { persistentVolumeClaim?: { claimName: string } }[]).flatMap(
+    ({ persistentVolumeClaim: claim }) =>
+      (claim && cluster.object(`persistentvolumeclaims/${metadata.namespace}/${claim.claimName}`)) ?? [],
+  );
+
+export function groupBy<T>(items: Iterable<T>, keyOf: (item: T) => string): Map<string, T[]> {
+  const groups = new Map<string, T[]>();
+  for (const item of items) {
+    const key = keyOf(item);
+    if (!groups.get(key)?.push(item)) groups.set(key, [item]);
+  }
+  return groups;
+}

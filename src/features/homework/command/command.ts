@@ -1,0 +1,109 @@
+import { accessSync, constants, existsSync, writeFileSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
+import { parseArgs } from 'node:util';
+import { problemMessage } from '../../lesson/logic/format/problems.ts';
+import { csvOf } from '../logic/report.ts';
+import type { Row } from '../logic/result.ts';
+import { cleanName } from '../logic/student.ts';
+import type { Lesson, LessonLanguage } from '../../lesson/logic/lesson.ts';
+import { readLesson } from '../../lesson/logic/read.ts';
+import { textOf } from '../../lesson/command/command.ts';
+import { readInputs, type Input } from './inputs.ts';
+import { tableOf } from './table.ts';
+import { gradeAll } from './workers.ts';
+
+const USAGE = 'usage: kubeglass grade [--csv FILE] [--language en|ko] [--timeout SECONDS] LESSON.md HAND-IN…';
+
+interface Job {
+  readonly lesson: Lesson;
+  readonly inputs: readonly Input[];
+  readonly csv: string | undefined;
+  readonly language: LessonLanguage;
+  readonly limitMs: number;
+}
+
+function lessonAt(path: string): Lesson {
+  const lesson = readLesson(textOf(path));
+  if (lesson.ok) return lesson.value;
+  const problem = lesson.problems[0]!;
+  if (problem.reason === 'isTranslation')
+    throw new Error(`${path} is a translation; give the lesson that it translates`);
+  throw new Error(`the first file must be the lesson, but ${path}:${problem.line}: ${problemMessage(problem)}`);
+}
+
+/** Fails before the grading starts. A misplaced `--csv` must not overwrite a hand-in. */
+function checkCsvPath(csv: string, paths: readonly string[]): void {
+  if (existsSync(csv) && (!/\.csv$/i.test(csv) || paths.some((path) => resolve(path) === resolve(csv))))
+    throw new Error(`--csv would overwrite ${csv}; choose another name`);
+  try {
+    accessSync(existsSync(csv) ? csv : dirname(csv), constants.W_OK);
+  } catch {
+    throw new Error(`can't write ${csv}; check that its folder exists and that you may write there`);
+  }
+}
+
+function parse(argv: readonly string[]): Job {
+  const options = { csv: { type: 'string' }, language: { type: 'string' }, timeout: { type: 'string' } } as const;
+  const { values, positionals } = parseArgs({ args: [...argv], options, allowPositionals: true });
+  const { csv, language = 'en', timeout = '30' } = values;
+  const [path, ...words] = positionals;
+  if (path === undefined) throw new Error('no lesson file given');
+  if (language !== 'en' && language !== 'ko') throw new Error('--language must be en or ko');
+  if (!/^[1-9]\d{0,4}$/.test(timeout)) throw new Error('--timeout must be a whole number of seconds, from 1 to 99999');
+  if (csv !== undefined) checkCsvPath(csv, positionals);
+  const lesson = lessonAt(path);
+  const inputs = readInputs(words, [path, csv ?? path]);
+  if (inputs.length === 0)
+    throw new Error(words.length === 0 ? 'no hand-ins given' : `no hand-ins in ${words.join(', ')}`);
+  return { lesson, inputs, csv, language, limitMs: Number(timeout) * 1_000 };
+}
+
+/** A terminal shows one line that changes, and a log gets a line for every ten hand-ins. */
+function showProgress(done: number, total: number): void {
+  const text = `Replayed ${done} of ${total}`;
+  if (process.stderr.isTTY) process.stderr.write(`\r${done < total ? text : `${' '.repeat(text.length)}\r`}`);
+  else if (done % 10 === 0 || done === total) console.error(text);
+}
+
+async function rowsOf({ lesson, inputs, limitMs, language }: Job): Promise<Row[]> {
+  const handIns = inputs.flatMap(({ read }) => (read.ok ? read.value : []));
+  showProgress(0, handIns.length);
+  const outcomes = await gradeAll(lesson, handIns, limitMs, (done) => showProgress(done, handIns.length));
+  return inputs
+    .map(({ source, read }): Row =>
+      read.ok
+        ? { name: read.value.name, source, ...outcomes.shift() }
+        : { name: read.name ?? '', source, problem: read.problem },
+    )
+    .sort((a, b) => Number(a.name === '') - Number(b.name === '') || a.name.localeCompare(b.name, language));
+}
+
+/**
+ * Runs `kubeglass grade …`. Returns the exit code: 0 if every hand-in was graded, whatever its score, 1 if any couldn't
+ * be, and 2 if the command line or the lesson is invalid or the CSV file can't be written.
+ */
+export async function runGradeCommand(argv: readonly string[]): Promise<number> {
+  let job: Job;
+  try {
+    job = parse(argv);
+  } catch (error) {
+    console.error(`kubeglass: ${cleanName((error as Error).message)}\n${USAGE}`);
+    return 2;
+  }
+  const { lesson, language, csv } = job;
+  const rows = await rowsOf(job);
+  const failed = rows.filter(({ problem }) => problem).length;
+  console.log(`${tableOf(lesson, rows, language).join('\n')}\n\n${rows.length - failed} graded, ${failed} not graded`);
+  if (rows.some(({ problem }) => problem?.reason === 'timeout'))
+    console.log('To allow more time, use --timeout SECONDS.');
+  try {
+    if (csv !== undefined) writeFileSync(csv, csvOf(lesson, rows, language));
+  } catch (error) {
+    console.error(
+      `kubeglass: can't write ${csv}; close it if it is open in a spreadsheet (${(error as Error).message})`,
+    );
+    return 2;
+  }
+  if (csv !== undefined) console.log(`Wrote ${csv}`);
+  return failed > 0 ? 1 : 0;
+}

@@ -1,0 +1,38 @@
+import { remarksOf } from '../logic/report.ts';
+import type { Row, Score } from '../logic/result.ts';
+import { cleanName } from '../logic/student.ts';
+import type { Lesson, LessonLanguage } from '../../lesson/logic/lesson.ts';
+
+const HEADINGS = ['NAME', 'STEPS', 'TASKS', 'ANSWERS', 'HINTS', 'SOLUTIONS', 'MINUTES', 'SOURCE'];
+/** Characters that take two cells of a terminal. */
+const WIDE = /[\p{Script=Hangul}\p{Script=Han}\u3000-\u30ff\uff01-\uff60\p{Emoji_Presentation}]/gu;
+
+const widthOf = (text: string): number => text.replace(WIDE, '--').replace(/\p{M}/gu, '').length;
+
+const scoreText = ({ passed, total }: Score): string => (total === 0 ? '-' : `${passed}/${total}`);
+
+function cellsOf({ name, source, grade }: Row): string[] {
+  const results = grade
+    ? [
+        ...[grade.steps, grade.tasks, grade.answers].map(scoreText),
+        grade.hints,
+        grade.solutions,
+        Math.round(grade.seconds / 60),
+      ]
+    : HEADINGS.slice(2).map(() => '-');
+  return [name || '(unknown)', ...results, source].map((cell) => cleanName(String(cell)));
+}
+
+/** The lines of the table, with each row's notes indented below it. They contain no control characters. */
+export function tableOf(lesson: Lesson, rows: readonly Row[], language: LessonLanguage): string[] {
+  const remarks = [[], ...remarksOf(lesson, rows, language)];
+  const table = [HEADINGS, ...rows.map(cellsOf)];
+  const widths = HEADINGS.map((_, column) => Math.max(...table.map((cells) => widthOf(cells[column]!))));
+  return table.flatMap((cells, index) => [
+    cells
+      .map((cell, column) => cell + ' '.repeat(widths[column]! - widthOf(cell)))
+      .join('  ')
+      .trimEnd(),
+    ...remarks[index]!.map((remark) => `  ! ${remark}`),
+  ]);
+}

@@ -1,0 +1,90 @@
+import { SETUP_TERMINAL } from '../../lesson/logic/actions.ts';
+import type { HandIn } from './hand-in.ts';
+import { firstViolation, ownCommands, passedSteps, type Violation } from './means.ts';
+import type { Grade, HandInProblem, Note, Row, Score } from './result.ts';
+import { lessonFor } from './student.ts';
+import { isTask, type Lesson, type Step } from '../../lesson/logic/lesson.ts';
+import { thisEngine } from '../../../protocol/engine.ts';
+import type { LoggedCommand } from '../../../protocol/index.ts';
+import { Replay } from './replay.ts';
+
+/**
+ * Grades a hand-in by replaying it in the original lesson's cluster. Every lazy module of the simulation must be
+ * loaded. Never throws, but a hand-in can make it run forever: call it in a worker that can be stopped.
+ */
+export function gradeHandIn(original: Lesson, handIn: HandIn): Pick<Row, 'grade' | 'problem'> {
+  const lesson = lessonFor(original, handIn.name);
+  const problem = mismatchOf(lesson, handIn);
+  if (problem) return { problem };
+  try {
+    return { grade: { ...replayed(lesson, handIn), ...reported(lesson, handIn) } };
+  } catch (error) {
+    return { problem: { reason: 'crashed', detail: String((error as Error).message).slice(0, 200) } };
+  }
+}
+
+function mismatchOf({ id, revision, session }: Lesson, handIn: HandIn): HandInProblem | undefined {
+  if (handIn.lesson !== id) return { reason: 'otherLesson', detail: handIn.lesson };
+  if (handIn.revision !== revision) return { reason: 'otherRevision' };
+  return handIn.seed === session.seed ? undefined : { reason: 'otherName' };
+}
+
+const isSetup = ({ command }: LoggedCommand): boolean => 'terminal' in command && command.terminal === SETUP_TERMINAL;
+
+const countOf = (counts: HandIn['hints'], { id }: Step): number | undefined =>
+  Object.hasOwn(counts, id) ? counts[id] : undefined;
+
+function replayed(lesson: Lesson, handIn: HandIn): Omit<Grade, 'hints' | 'solutions' | 'seconds'> {
+  const replay = new Replay(lesson, handIn.commands);
+  replay.play(handIn.steps);
+  const { visits } = replay.playthrough;
+  const log = [...lesson.session.commands, ...handIn.commands.slice(0, replay.executed)];
+  const violation = firstViolation(lesson, visits, log, replay.cluster);
+  const forgedUs = ownCommands(lesson, visits, log).find(isSetup)?.atUs;
+  const forgery: Violation | undefined =
+    forgedUs === undefined
+      ? undefined
+      : {
+          atUs: forgedUs,
+          step: Math.max(
+            0,
+            visits.findLastIndex(({ us }) => us < forgedUs),
+          ),
+          means: 'setup',
+        };
+  const passed = Math.min(passedSteps(lesson, visits, violation), passedSteps(lesson, visits, forgery));
+  const notes: (Note | false | undefined)[] = [
+    violation && { reason: 'notAllowed', step: violation.step, detail: violation.means },
+    forgery &&
+      !replay.notes.some(({ reason }) => reason === 'setupChanged') && { reason: 'setupChanged', step: forgery.step },
+    ...replay.notes,
+    visits.length > 0 && visits[0]!.fingerprint !== handIn.fingerprint && { reason: 'otherCluster' },
+    handIn.engine !== thisEngine.version && { reason: 'otherVersion', detail: handIn.engine },
+  ];
+  const score = (counts: (step: Step) => boolean, passes: (step: Step, at: number) => boolean): Score => ({
+    passed: lesson.steps.filter((step, at) => counts(step) && passes(step, at)).length,
+    total: lesson.steps.filter(counts).length,
+  });
+  return {
+    steps: { passed, total: lesson.steps.length - 1 },
+    tasks: score(isTask, (_, at) => at < passed),
+    answers: score(
+      ({ choices, predict }) => !predict && (choices ?? []).some(({ correct }) => correct),
+      (step, at) => at <= passed && step.choices![countOf(handIn.answers, step) ?? -1]?.correct === true,
+    ),
+    notes: notes.filter((note) => !!note),
+    commands: ownCommands(lesson, visits, [...lesson.session.commands, ...handIn.commands]).filter(
+      (one) => !isSetup(one),
+    ),
+  };
+}
+
+/** What a replay can't confirm. */
+function reported({ steps }: Lesson, { hints, seconds }: HandIn): Pick<Grade, 'hints' | 'solutions' | 'seconds'> {
+  const opened = steps.map((step) => ({ count: countOf(hints, step) ?? 0, most: step.hints?.length ?? 0 }));
+  return {
+    hints: opened.reduce((sum, { count, most }) => sum + Math.min(count, most), 0),
+    solutions: opened.filter(({ count, most }) => count > most).length,
+    seconds,
+  };
+}

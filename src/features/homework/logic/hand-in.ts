@@ -1,0 +1,143 @@
+import * as z from 'zod/mini';
+import { thisEngine } from '../../../protocol/engine.ts';
+import type { LoggedCommand, SessionFile } from '../../../protocol/index.ts';
+import { packText, unpackText } from '../../../protocol/packed-text.ts';
+import { instant, list, meets, take, text, whole, type Taken } from '../../../protocol/schema.ts';
+import { sessionFile } from '../../../protocol/session-file.ts';
+import type { Lesson } from '../../lesson/logic/lesson.ts';
+import type { Visit } from '../../lesson/logic/playthrough.ts';
+import type { HandInProblem } from './result.ts';
+import { cleanName, lessonFor, MAX_NAME_LENGTH } from './student.ts';
+
+// docs/FORMATS.md describes each field.
+
+export const HAND_IN_PREFIX = '#handin=';
+/** The limit on a file, and on the decompressed content of a link. */
+export const MAX_HAND_IN_BYTES = 8_000_000;
+/** The limits for all the links in one text. */
+const MAX_LINKS = 1_000;
+const MAX_LINKED_BYTES = 200_000_000;
+const VERSION = 1;
+
+const stepRecord = z.object({
+  reachedUs: instant,
+  passedUs: z.optional(instant),
+  leftUs: z.optional(instant),
+  timersUs: z.optional(list(instant, 100_000)),
+});
+/** The virtual times of a step that was reached. See `Visit`. */
+export type StepRecord = Taken<typeof stepRecord>;
+
+const countByStep = z.record(text(), whole(0, 1_000));
+
+const handIn = z.object({
+  kubeglass: z.literal('hand-in'),
+  version: z.literal(VERSION),
+  name: z.pipe(text(MAX_NAME_LENGTH), z.transform(cleanName)).check(meets((name) => name !== '', 'text')),
+  lesson: text(),
+  revision: text(),
+  seed: text(),
+  fingerprint: text(),
+  engine: text(40),
+  seconds: whole(0, 1_000_000_000),
+  answers: countByStep,
+  hints: countByStep,
+  steps: list(stepRecord, 1_000),
+  endUs: instant,
+  commands: sessionFile.shape.commands,
+});
+/** What a student hands in. None of it is trusted: only a replay from the original lesson decides what passes. */
+export type HandIn = Taken<typeof handIn>;
+
+/** What the page knows about a student's work. */
+export interface Work {
+  readonly name: string;
+  /** The whole log of the current branch, including the scenario's commands and the steps' setup. */
+  readonly commands: readonly LoggedCommand[];
+  /** The present, in virtual µs. */
+  readonly nowUs: number;
+  readonly visits: readonly Visit[];
+  /** The index of the submitted choice, by step ID. */
+  readonly answers: Readonly<Record<string, number>>;
+  /** How many hints were ever opened, by step ID. One more than the step has means that its solution was opened. */
+  readonly hints: Readonly<Record<string, number>>;
+  /** The real time spent. */
+  readonly seconds: number;
+}
+
+/** The hand-in for work on a lesson that `lessonFor` returned. */
+export function handInOf({ id, revision, session }: Lesson, work: Work): HandIn {
+  const { name, commands, nowUs, visits, answers, hints, seconds } = work;
+  return {
+    kubeglass: 'hand-in',
+    version: VERSION,
+    name: cleanName(name),
+    lesson: id,
+    revision,
+    seed: session.seed,
+    fingerprint: visits[0]?.fingerprint ?? '',
+    engine: thisEngine.version,
+    seconds: Math.round(seconds),
+    answers,
+    hints,
+    steps: visits.map(({ us, passedUs, leftUs, timersUs }) => ({ reachedUs: us, passedUs, leftUs, timersUs })),
+    endUs: nowUs,
+    commands: commands.slice(session.commands.length),
+  };
+}
+
+/** The session that replays a hand-in in the original lesson's cluster. */
+export function replayOf(original: Lesson, { name, commands, endUs }: HandIn): SessionFile {
+  const { session } = lessonFor(original, name);
+  return { ...session, commands: [...session.commands, ...commands], playheadUs: Math.max(endUs, session.playheadUs) };
+}
+
+/** The content of a hand-in's file. */
+export const handInText = (value: HandIn): string => `${JSON.stringify(value)}\n`;
+
+/** The URL fragment of a hand-in's link. */
+export const handInLink = (value: HandIn): string => HAND_IN_PREFIX + packText(JSON.stringify(value));
+
+/** A hand-in, or why there is none. `name` is the student's, if that much could be read. */
+export type ReadHandIn =
+  | { readonly ok: true; readonly value: HandIn }
+  | { readonly ok: false; readonly problem: HandInProblem; readonly name?: string | undefined };
+
+const failure = (reason: HandInProblem['reason']): ReadHandIn => ({ ok: false, problem: { reason } });
+
+/**
+ * Reads the hand-ins in a text: a hand-in's file, or any text that contains links. Returns at least one result, and
+ * never throws.
+ */
+export function readHandIns(source: string): ReadHandIn[] {
+  if (source.length > MAX_HAND_IN_BYTES) return [failure('tooLarge')];
+  const content = source.trim();
+  const codes = [...content.matchAll(/(?:#|%23)handin(?:=|%3D)([\w-]*)/gi)].map(([, code]) => code!);
+  const file = content.startsWith('{') ? readJson(content) : failure('notHandIn');
+  if (file.ok || codes.length === 0) return [file];
+  // Each link gets an equal share of the limit, so that many small decompression bombs can't exhaust the memory.
+  const distinct = [...new Set(codes)];
+  if (distinct.length > MAX_LINKS) return [failure('tooLarge')];
+  return distinct.map((code) => readCode(code, Math.min(MAX_HAND_IN_BYTES, MAX_LINKED_BYTES / distinct.length)));
+}
+
+function readCode(code: string, maxBytes: number): ReadHandIn {
+  const json = unpackText(code, maxBytes);
+  return json === undefined ? failure('damaged') : readJson(json);
+}
+
+function readJson(json: string): ReadHandIn {
+  let data: Readonly<Record<string, unknown>> | null;
+  try {
+    data = JSON.parse(json) as typeof data;
+  } catch {
+    return failure('damaged');
+  }
+  if (data?.['kubeglass'] !== 'hand-in') return failure('notHandIn');
+  const name = typeof data['name'] === 'string' ? cleanName(data['name'].slice(0, MAX_NAME_LENGTH)) : undefined;
+  if (typeof data['version'] === 'number' && data['version'] > VERSION)
+    return { ok: false, problem: { reason: 'newer' }, name };
+  const checked = take(handIn, data, '');
+  if (checked.ok) return { ok: true, value: checked.value };
+  return { ok: false, problem: { reason: 'invalid', detail: cleanName(checked.refusal.field.slice(0, 100)) }, name };
+}

@@ -1,0 +1,143 @@
+import type { StepRecord } from './hand-in.ts';
+import { isSameCommand, setupAfter } from './means.ts';
+import type { Note } from './result.ts';
+import { isTask, type Lesson, type Step } from '../../lesson/logic/lesson.ts';
+import { Playthrough } from '../../lesson/logic/playthrough.ts';
+import type { LoggedCommand, SimulationCommand } from '../../../protocol/index.ts';
+import { HeadlessCluster } from '../../../session/headless-cluster.ts';
+
+/** A frame of the page can end between the events of one µs, and each rewind moves a step's start back by 1 µs. */
+const GRACE_US = 100;
+/** How often the replay evaluates a task on its own, and how often it collects the cluster's records otherwise. */
+const AUDIT_US = 1_000_000;
+const SLICE_US = 10_000_000;
+
+/** Whether a task's result can depend on what happens between two evaluations. */
+const dependsOnFrames = (steps: readonly Step[], at: number): boolean =>
+  /"permanent":true|"for":/.test(JSON.stringify([steps[at]!.check, steps.slice(0, at + 1).map(({ keep }) => keep)]));
+
+/**
+ * Replays a student's commands in a lesson's cluster, and evaluates the lesson at the times at which their page did.
+ * Those times only say when to look: whether a step is reached or passed is decided here.
+ */
+export class Replay {
+  readonly cluster: HeadlessCluster;
+  readonly playthrough: Playthrough;
+  readonly notes: Note[] = [];
+  /** How many of the commands were carried out. */
+  executed = 0;
+  private readonly commands: readonly LoggedCommand[];
+  /** Evaluates the current task every second, to find failures that the recorded times leave out. */
+  private audit: Playthrough | undefined;
+
+  constructor(lesson: Lesson, commands: readonly LoggedCommand[]) {
+    this.cluster = new HeadlessCluster(lesson.session);
+    this.playthrough = new Playthrough(lesson);
+    this.commands = commands;
+  }
+
+  /** Follows the steps as far as they can be reproduced. If that is all of them, runs the remaining commands too. */
+  play(records: readonly StepRecord[]): void {
+    const { steps } = this.playthrough.lesson;
+    let passedAt = 0;
+    for (const [step, record] of records.slice(0, steps.length).entries()) {
+      const failure = this.reach(record, records[step - 1], passedAt);
+      if (failure) return void this.notes.push({ reason: failure, step });
+      if (step === steps.length - 1) return;
+      if (record.passedUs === undefined && step === records.length - 1) break;
+      if (!this.pass(record)) return void this.notes.push({ reason: 'notReproduced', step });
+      passedAt = this.executed;
+    }
+    if (this.executed < this.commands.length) this.runTo(this.commands.at(-1)!.atUs + AUDIT_US);
+  }
+
+  /** `passedAt` is the number of commands that had been carried out when the previous step was passed. */
+  private reach(
+    { reachedUs }: StepRecord,
+    previous: StepRecord | undefined,
+    passedAt: number,
+  ): Note['reason'] | undefined {
+    const { playthrough, cluster } = this;
+    const { index, lesson, visits } = playthrough;
+    const setup = setupAfter(lesson, visits, index);
+    const isSetUp = (): boolean => contains(this.commands.slice(passedAt, this.executed), setup);
+    const isReached = (): boolean =>
+      playthrough.index > index || (isSetUp() && playthrough.approach(cluster).state === 'reached');
+    this.runTo(previous?.leftUs ?? 0);
+    playthrough.leave(cluster.nowUs);
+    const leftUs = cluster.nowUs;
+    for (const us of previous?.timersUs ?? []) if (us >= leftUs && us < reachedUs) this.attempt(us, isReached, 0);
+    if (!this.attempt(reachedUs, isReached, GRACE_US)) return isSetUp() ? 'notReproduced' : 'setupChanged';
+    // Conditions on history count from the step's start. A start before the lesson's is reported as a violation.
+    if (index < 0 || cluster.nowUs - reachedUs <= 2 * GRACE_US) playthrough.rewindTo(index + 1, reachedUs);
+    return undefined;
+  }
+
+  private pass({ passedUs, timersUs = [] }: StepRecord): boolean {
+    const { playthrough, cluster } = this;
+    const { index, lesson, visits } = playthrough;
+    if (passedUs === undefined) return false;
+    if (!isTask(lesson.steps[index]!)) {
+      this.runTo(passedUs);
+      playthrough.leave(cluster.nowUs);
+      return true;
+    }
+    const audit = (this.audit = dependsOnFrames(lesson.steps, index) ? new Playthrough(lesson, visits) : undefined);
+    const isDone = (): boolean => (audit?.judge(cluster), playthrough.judge(cluster).isDone);
+    // The next step's setup must not be what completes the task.
+    const setup = setupAfter(lesson, visits, index);
+    for (const us of timersUs) if (us < passedUs) this.attempt(us, () => (isDone(), false), 0, setup);
+    const hasPassed = this.attempt(passedUs, isDone, GRACE_US, setup);
+    if (hasPassed && audit && audit.visits.at(-1)!.passedUs === undefined)
+      this.notes.push({ reason: 'unseenFailure', step: index });
+    this.audit = undefined;
+    return hasPassed;
+  }
+
+  /**
+   * Returns whether something holds at a time. The page may have looked before or after each command of that µs, so
+   * all of those states are tried, up to a command in `stopAt`.
+   */
+  private attempt(
+    us: number,
+    holds: () => boolean,
+    graceUs: number,
+    stopAt: readonly SimulationCommand[] = [],
+  ): boolean {
+    const { cluster } = this;
+    this.runTo(us);
+    while (!holds()) {
+      const next = this.commands[this.executed];
+      if (next && next.atUs <= cluster.nowUs && !stopAt.some((one) => isSameCommand(one, next.command))) this.execute();
+      else {
+        const restUs = Math.min(graceUs, (next?.atUs ?? Infinity) - cluster.nowUs);
+        return restUs > 0 && (cluster.advance(restUs), holds());
+      }
+    }
+    return true;
+  }
+
+  /** Runs to a time, with the commands before it. Does nothing if it has passed. */
+  private runTo(us: number): void {
+    const { cluster } = this;
+    while (cluster.nowUs < us) {
+      const nextUs = this.commands[this.executed]?.atUs ?? Infinity;
+      if (nextUs <= cluster.nowUs) this.execute();
+      else {
+        cluster.advance(Math.min(Math.min(us, nextUs) - cluster.nowUs, this.audit ? AUDIT_US : SLICE_US));
+        this.audit?.judge(cluster);
+      }
+    }
+  }
+
+  private execute(): void {
+    this.cluster.execute(this.commands[this.executed++]!.command);
+  }
+}
+
+/** Whether a log has all of the commands, in their order. */
+function contains(log: readonly LoggedCommand[], commands: readonly SimulationCommand[]): boolean {
+  let found = 0;
+  for (const { command } of log) if (found < commands.length && isSameCommand(commands[found]!, command)) found++;
+  return found === commands.length;
+}

@@ -1,0 +1,99 @@
+import type { LessonLanguage } from '../../lesson/logic/lesson.ts';
+import type { HandInProblem, Note } from './result.ts';
+
+// These aren't in src/app/i18n, because `kubeglass grade` writes them too.
+
+interface ReportTexts {
+  readonly columns: readonly string[];
+  readonly problems: Readonly<Record<HandInProblem['reason'], (detail: string) => string>>;
+  readonly notes: Readonly<Record<Note['reason'], (step: number, detail: string) => string>>;
+  readonly identical: (names: string) => string;
+  readonly sameName: string;
+}
+
+const en: ReportTexts = {
+  columns: [
+    'Name',
+    'Steps passed',
+    'Steps',
+    'Tasks passed',
+    'Tasks',
+    'Correct answers',
+    'Questions',
+    'Hints opened',
+    'Solutions opened',
+    'Minutes',
+    'Notes',
+    'Source',
+  ],
+  problems: {
+    notHandIn: () => "This isn't a hand-in. Ask for the file or link that Hand in gives.",
+    damaged: () => 'The hand-in is damaged or cut off. Ask for it again, as a file.',
+    tooLarge: () => 'The file is too large. The limit is 8 MB or 1,000 links.',
+    newer: () => 'The hand-in needs a newer version of Kubeglass.',
+    invalid: (field) => `The hand-in's field "${field}" is invalid. Ask for it again.`,
+    otherLesson: (id) => `The hand-in is for another lesson, "${id}".`,
+    otherRevision: () =>
+      "The student's lesson had a different cluster or different steps. Grade it with the file that you handed out.",
+    otherName: () => 'The work was done under a different name.',
+    timeout: () => "The replay didn't finish within the time limit.",
+    crashed: (error) => `The replay failed: ${error}`,
+  },
+  notes: {
+    notAllowed: (step, means) =>
+      means === 'past'
+        ? "The student changed the cluster before the lesson's start, so no task counts."
+        : `In step ${step}, the student used "${means}", which the lesson doesn't allow.`,
+    notReproduced: (step) => `The replay doesn't confirm step ${step}.`,
+    setupChanged: (step) => `The setup commands at step ${step} aren't those of the original lesson.`,
+    otherCluster: () => 'This work began in a different cluster. The name or the scenario may have been edited.',
+    otherVersion: (_, version) => `Made with Kubeglass ${version}, so the replay may differ.`,
+    unseenFailure: (step) => `A condition of step ${step} failed between two of the page's checks.`,
+  },
+  identical: (names) => `Same commands as ${names}.`,
+  sameName: 'Another hand-in has the same name.',
+};
+
+const ko: ReportTexts = {
+  columns: [
+    '이름',
+    '통과한 단계',
+    '전체 단계',
+    '통과한 실습',
+    '전체 실습',
+    '정답 수',
+    '전체 질문',
+    '열어 본 힌트',
+    '열어 본 풀이',
+    '시간(분)',
+    '비고',
+    '출처',
+  ],
+  problems: {
+    notHandIn: () => '제출물이 아닙니다. 제출할 때 받은 파일이나 링크를 요청하세요.',
+    damaged: () => '제출물이 손상되었거나 잘렸습니다. 파일로 다시 요청하세요.',
+    tooLarge: () => '파일이 너무 큽니다. 최대 8MB, 링크 1,000개까지 읽습니다.',
+    newer: () => '더 새로운 버전의 Kubeglass가 필요한 제출물입니다.',
+    invalid: (field) => `제출물의 "${field}" 필드가 올바르지 않습니다. 다시 요청하세요.`,
+    otherLesson: (id) => `다른 레슨("${id}")의 제출물입니다.`,
+    otherRevision: () => '학생이 푼 레슨은 클러스터나 단계가 다릅니다. 배포했던 파일로 채점하세요.',
+    otherName: () => '다른 이름으로 작업한 제출물입니다.',
+    timeout: () => '제한 시간 안에 재실행이 끝나지 않았습니다.',
+    crashed: (error) => `재실행에 실패했습니다: ${error}`,
+  },
+  notes: {
+    notAllowed: (step, means) =>
+      means === 'past'
+        ? '레슨이 시작되기 전 시점의 클러스터를 변경했으므로 실습이 인정되지 않습니다.'
+        : `${step}단계에서 레슨이 허용하지 않는 방법("${means}")을 사용했습니다.`,
+    notReproduced: (step) => `재실행에서 ${step}단계가 확인되지 않습니다.`,
+    setupChanged: (step) => `${step}단계의 준비 명령이 원본 레슨과 다릅니다.`,
+    otherCluster: () => '다른 클러스터에서 시작한 작업입니다. 이름이나 시나리오가 수정되었을 수 있습니다.',
+    otherVersion: (_, version) => `Kubeglass ${version} 버전에서 만든 제출물이므로 재실행 결과가 다를 수 있습니다.`,
+    unseenFailure: (step) => `페이지가 확인하지 않은 사이에 ${step}단계의 조건이 깨진 적이 있습니다.`,
+  },
+  identical: (names) => `명령 기록이 같은 학생: ${names}.`,
+  sameName: '이름이 같은 제출물이 더 있습니다.',
+};
+
+export const reportTexts: Readonly<Record<LessonLanguage, ReportTexts>> = { en, ko };

@@ -1,0 +1,47 @@
+import type { Lesson, LessonLanguage } from '../../lesson/logic/lesson.ts';
+import { findCopies } from './copies.ts';
+import { reportTexts } from './report-texts.ts';
+import type { Row } from './result.ts';
+import { cleanName } from './student.ts';
+
+/** For each row, the sentences that tell the teacher why it wasn't graded or what to look at. Steps count from 1. */
+export function remarksOf(original: Lesson, rows: readonly Row[], language: LessonLanguage): string[][] {
+  const texts = reportTexts[language];
+  const copies = findCopies(original, rows);
+  return rows.map(({ name, grade, problem }, index) => {
+    const others = [...new Set(copies[index]!.map((other) => rows[other]!.name))];
+    return [
+      ...(problem ? [texts.problems[problem.reason](problem.detail ?? '')] : []),
+      ...(grade?.notes ?? []).map(({ reason, step = 0, detail = '' }) => texts.notes[reason](step + 1, detail)),
+      ...(others.length > 0 ? [texts.identical(others.join(', '))] : []),
+      ...(name !== '' && rows.some((row, other) => other !== index && row.name === name) ? [texts.sameName] : []),
+    ].map(cleanName);
+  });
+}
+
+/**
+ * A spreadsheet runs a cell that starts with one of these as a formula, so it gets an apostrophe first. Where the list
+ * separator is a semicolon, that starts a cell too.
+ */
+const FORMULA = /(^|;)(?=[\s"]*[=+\-@＝＋－＠])/g;
+
+const cellOf = (value: string | number | undefined): string =>
+  typeof value === 'string' ? `"${cleanName(value).replace(FORMULA, "$1'").replaceAll('"', '""')}"` : `${value ?? ''}`;
+
+/**
+ * The table as CSV (RFC 4180). It starts with a byte-order mark, without which Excel doesn't read it as UTF-8. Scores
+ * have two columns each, because Excel reads `3/5` as a date. They are empty in a row that wasn't graded.
+ */
+export function csvOf(original: Lesson, rows: readonly Row[], language: LessonLanguage): string {
+  const remarks = remarksOf(original, rows, language);
+  const lines = rows.map(({ name, source, grade }, index) => [
+    name,
+    ...[grade?.steps, grade?.tasks, grade?.answers].flatMap((score) => [score?.passed, score?.total]),
+    grade?.hints,
+    grade?.solutions,
+    grade && Math.round(grade.seconds / 6) / 10,
+    remarks[index]!.join(' '),
+    source,
+  ]);
+  return `\uFEFF${[reportTexts[language].columns, ...lines].map((cells) => `${cells.map(cellOf).join(',')}\r\n`).join('')}`;
+}

@@ -1,0 +1,77 @@
+import type { LoggedCommand } from '../../../protocol/index.ts';
+
+/** Why a hand-in couldn't be graded at all. */
+export interface HandInProblem {
+  /**
+   * - `notHandIn`: some other file or text.
+   * - `damaged`: broken JSON, or a link that was cut off.
+   * - `invalid`: the field that `detail` names is wrong.
+   * - `otherLesson`: `detail` is the ID of the lesson that it is for.
+   * - `otherRevision`: it was made with a lesson whose cluster or steps differ from the original's.
+   * - `otherName`: it was made under another name.
+   * - `timeout`, `crashed`: the replay didn't end. `detail` is the error.
+   */
+  readonly reason:
+    | 'notHandIn'
+    | 'damaged'
+    | 'tooLarge'
+    | 'newer'
+    | 'invalid'
+    | 'otherLesson'
+    | 'otherRevision'
+    | 'otherName'
+    | 'timeout'
+    | 'crashed';
+  readonly detail?: string | undefined;
+}
+
+/** Something about a graded hand-in that the teacher should look at. */
+export interface Note {
+  /**
+   * These end the count of passed steps at `step`:
+   * - `notAllowed`: the student used means that the lesson doesn't allow. `detail` names them.
+   * - `notReproduced`: the hand-in says that the step was passed, but the replay doesn't pass it.
+   * - `setupChanged`: the log lacks the step's setup, or has setup commands that the original doesn't.
+   *
+   * These don't change the count:
+   * - `otherCluster`: the student's cluster didn't start as the original's does under their name.
+   * - `otherVersion`: `detail` is the student's version of Kubeglass.
+   * - `unseenFailure`: a condition of `step` failed between two of the evaluations that the hand-in records.
+   */
+  readonly reason: 'notAllowed' | 'notReproduced' | 'setupChanged' | 'otherCluster' | 'otherVersion' | 'unseenFailure';
+  /** The index of the step. */
+  readonly step?: number | undefined;
+  readonly detail?: string | undefined;
+}
+
+export interface Score {
+  readonly passed: number;
+  readonly total: number;
+}
+
+/** The result of a replay. It is plain data, so that it can be sent between threads. */
+export interface Grade {
+  /** Steps are passed in order. The ending doesn't count. */
+  readonly steps: Score;
+  /** The steps that have a `check`. */
+  readonly tasks: Score;
+  /** The questions that have a correct choice. Predictions don't count. */
+  readonly answers: Score;
+  /** As the hand-in reports them: hints opened, solutions opened and real time spent. */
+  readonly hints: number;
+  readonly solutions: number;
+  readonly seconds: number;
+  readonly notes: readonly Note[];
+  /** The student's own commands, without the lesson's setup. */
+  readonly commands: readonly LoggedCommand[];
+}
+
+/** One row of the teacher's table. It has either a grade or a problem. */
+export interface Row {
+  /** The student's name, or an empty string if it couldn't be read. */
+  readonly name: string;
+  /** Where the hand-in came from, such as a file's name. */
+  readonly source: string;
+  readonly grade?: Grade | undefined;
+  readonly problem?: HandInProblem | undefined;
+}

@@ -1,0 +1,86 @@
+import { useState, type FormEvent } from 'react';
+import { useStore } from 'zustand';
+import { csvOf } from '../logic/report.ts';
+import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
+import { Button, Icon, saveFile } from '../../../app/ui/index.ts';
+import { FileButton } from './FileButton.tsx';
+import { canRetry, isWaiting, type Entry } from './grader.ts';
+import { original } from './original.ts';
+import { grader } from './page-grader.ts';
+import { byName, Results } from './Results.tsx';
+import type { TeacherInput } from './useTeacherInput.ts';
+
+/** Takes hand-ins, and shows the progress of grading and its results. */
+export function Grading({ input }: { readonly input: TeacherInput }) {
+  const { t } = useTexts('homework');
+  const entries = useStore(grader.state, (state) => state.entries);
+  const lesson = useStore(original)?.lesson;
+  const [links, setLinks] = useState('');
+  const [undo, setUndo] = useState<() => void>();
+  const submit = (event: FormEvent): void => {
+    event.preventDefault();
+    input.addLinks(links);
+    setLinks('');
+  };
+  const clear = (): void => {
+    const restore = grader.clear();
+    setUndo(() => restore);
+  };
+  return (
+    <div className="homework__stack">
+      <form className="homework__stack homework__drop" onSubmit={submit}>
+        <p>{t(lesson ? 'grade.drop' : 'grade.dropWithLesson')}</p>
+        <div className="homework__row">
+          <FileButton label={t('grade.files')} onFiles={input.addFiles} />
+          <FileButton label={t('grade.folder')} folder onFiles={input.addFiles} />
+          <input
+            aria-label={t('grade.paste')}
+            placeholder={t('grade.paste')}
+            value={links}
+            onChange={({ target }) => setLinks(target.value)}
+          />
+          {links !== '' && <Button type="submit">{t('grade.add')}</Button>}
+        </div>
+      </form>
+      {entries.length > 0 && <Toolbar entries={entries} onClear={clear} />}
+      {entries.length > 0 && <Results entries={entries} lesson={lesson} />}
+      {entries.length === 0 && undo && (
+        <div className="homework__row">
+          <Button autoFocus onClick={() => (undo(), setUndo(undefined))}>
+            {t('grade.undoClear')}
+          </Button>
+        </div>
+      )}
+      <p className="homework__note">{t('grade.note')}</p>
+    </div>
+  );
+}
+
+function Toolbar({ entries, onClear }: { readonly entries: readonly Entry[]; readonly onClear: () => void }) {
+  const { t } = useTexts('homework');
+  const language = useLanguage();
+  const lesson = useStore(original)?.lesson;
+  const isCanceled = useStore(grader.state, (state) => state.isCanceled);
+  const total = entries.length;
+  const done = entries.filter((entry) => !isWaiting(entry)).length;
+  const graded = entries.filter(({ grade }) => grade).length;
+  const phase = !lesson ? 'noLesson' : done === total ? 'done' : isCanceled ? 'canceled' : 'running';
+  const download = (): void => saveFile(`${lesson!.id}-grades.csv`, csvOf(lesson!, byName(entries), language));
+  return (
+    <div className="homework__row">
+      <p role="status">
+        <b>{t(`grade.status.${phase}`, { done, total, graded })}</b>
+      </p>
+      {phase === 'running' && <progress max={total} value={done} aria-label={t('grade.progress')} />}
+      {phase === 'running' && <Button onClick={() => grader.cancel()}>{t('grade.cancel')}</Button>}
+      {(phase === 'canceled' || (phase === 'done' && entries.some(canRetry))) && (
+        <Button onClick={() => grader.retry()}>{t(phase === 'done' ? 'grade.retry' : 'grade.resume')}</Button>
+      )}
+      <Button onClick={onClear}>{t('grade.clear')}</Button>
+      <Button look="primary" disabled={phase !== 'done'} onClick={download}>
+        <Icon name="download" />
+        {t('grade.csv')}
+      </Button>
+    </div>
+  );
+}

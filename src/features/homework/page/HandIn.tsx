@@ -1,0 +1,47 @@
+import { useMemo, useState } from 'react';
+import { handInLink, handInOf, handInText, type Work } from '../logic/hand-in.ts';
+import { passedSteps, type Violation } from '../logic/means.ts';
+import type { Lesson } from '../../lesson/logic/lesson.ts';
+import { useTexts } from '../../../app/i18n/index.ts';
+import { Button, Icon, saveFile } from '../../../app/ui/index.ts';
+import { pageAddress } from '../../share/page/class-address.ts';
+import { CopyLink, LONG_LINK } from './CopyLink.tsx';
+import { Frame } from './Frame.tsx';
+import { violationText } from './violation.ts';
+
+interface HandInProps {
+  readonly lesson: Lesson;
+  readonly work: Work;
+  readonly violation: Violation | undefined;
+}
+
+/** Gives the student their work so far as a file or a link. */
+export function HandIn({ lesson, work, violation }: HandInProps) {
+  const { t } = useTexts('homework');
+  const handIn = useMemo(() => handInOf(lesson, work), [lesson, work]);
+  const link = useMemo(() => pageAddress() + handInLink(handIn), [handIn]);
+  const [isSaved, setSaved] = useState(false);
+  const file = `${lesson.id}-${work.name.replace(/[^\p{L}\p{M}\p{N}]+/gu, '-')}.json`;
+  const total = lesson.steps.length - 1;
+  const passed = passedSteps(lesson, work.visits, violation);
+  return (
+    <Frame title={t('handIn.title')}>
+      <p>
+        <b>{t('handIn.progress', { name: work.name, passed, total })}</b> {passed < total && t('handIn.unfinished')}
+      </p>
+      {violation && <p className="homework__error">{violationText(violation)}</p>}
+      <p>{t('handIn.send')}</p>
+      <div className="homework__row">
+        <Button look="primary" onClick={() => (saveFile(file, handInText(handIn)), setSaved(true))}>
+          <Icon name="download" />
+          {t('handIn.download')}
+        </Button>
+        <p className="homework__note" role="status">
+          {isSaved && t('handIn.downloaded', { file })}
+        </p>
+      </div>
+      {link.length > LONG_LINK ? <p>{t('handIn.tooLong')}</p> : <CopyLink link={link} label={t('handIn.link')} />}
+      <p className="homework__note">{t('handIn.contents')}</p>
+    </Frame>
+  );
+}

@@ -1,0 +1,38 @@
+import { useMemo } from 'react';
+import { useStore } from 'zustand';
+import { useTexts } from '../../../app/i18n/index.ts';
+import { Button, Icon, saveFile } from '../../../app/ui/index.ts';
+import { lessonLink } from '../../lesson/page/editor/link.ts';
+import { isOnlyHere, roomAddress } from '../../share/page/class-address.ts';
+import { CopyLink, LONG_LINK } from './CopyLink.tsx';
+import { original, type Original } from './original.ts';
+
+/** The link for the students, and the original for the teacher to keep. */
+export function HandOut() {
+  const { t } = useTexts('homework');
+  const chosen = useStore(original);
+  return <div className="homework__stack">{chosen ? <Steps {...chosen} /> : <p>{t('handOut.choose')}</p>}</div>;
+}
+
+function Steps({ files, lesson }: Original) {
+  const { t } = useTexts('homework');
+  const link = useMemo(() => roomAddress() + lessonLink(files, '#homework='), [files]);
+  const isLocal = isOnlyHere() || location.protocol === 'file:';
+  return (
+    <>
+      <p>{t('handOut.send')}</p>
+      <CopyLink link={link} label={t('handOut.link')} primary />
+      {isLocal && <p className="homework__note">{t('handOut.onlyHere')}</p>}
+      {link.length > LONG_LINK && <p className="homework__note">{t('handOut.long')}</p>}
+      <p>{t('handOut.keep')}</p>
+      <div className="homework__row">
+        <Button onClick={() => saveFile(`${lesson.id}.md`, files.source)}>
+          <Icon name="download" />
+          {t('handOut.download')}
+        </Button>
+      </div>
+      <p>{t('handOut.grade')}</p>
+      <p className="homework__note">{t('handOut.solutions')}</p>
+    </>
+  );
+}

@@ -1,0 +1,42 @@
+import type { ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { useTexts } from '../../../app/i18n/index.ts';
+import { Tabs } from '../../../app/ui/index.ts';
+import { Frame } from './Frame.tsx';
+import { Grading } from './Grading.tsx';
+import { HandIn } from './HandIn.tsx';
+import { HandOut } from './HandOut.tsx';
+import { LessonChooser } from './LessonChooser.tsx';
+import { homeworkView } from './open.ts';
+import { Start } from './Start.tsx';
+import { useTeacherInput } from './useTeacherInput.ts';
+
+/** The dialogs of homework, for both the teacher and the student. */
+export function HomeworkDialog(): ReactNode {
+  const shown = useStore(homeworkView);
+  if (shown.view === 'start') return <Start lesson={shown.lesson} files={shown.files} />;
+  if (shown.view === 'handIn') return <HandIn {...shown} />;
+  return <Teacher view={shown.view} />;
+}
+
+function Teacher({ view }: { readonly view: 'handOut' | 'grade' }) {
+  const { t } = useTexts('homework');
+  const input = useTeacherInput();
+  const tabs = (['handOut', 'grade'] as const).map((id) => ({ id, label: t(`tabs.${id}`) }));
+  return (
+    <Frame title={t('title')} className="homework--teacher">
+      <LessonChooser input={input} />
+      <p className="homework__error" role="alert">
+        {input.error}
+      </p>
+      <Tabs
+        tabs={tabs}
+        value={view}
+        onChange={(id) => homeworkView.setState({ view: id as typeof view }, true)}
+        label={t('title')}
+      >
+        {view === 'handOut' ? <HandOut /> : <Grading input={input} />}
+      </Tabs>
+    </Frame>
+  );
+}

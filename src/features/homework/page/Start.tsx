@@ -1,0 +1,65 @@
+import { useId, useState, type FormEvent } from 'react';
+import { cleanName, MAX_NAME_LENGTH } from '../logic/student.ts';
+import { startedWork } from './kept-homework.ts';
+import { textIn, type LoadedLesson } from '../../lesson/page/course/load.ts';
+import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
+import { setPage, store } from '../../../app/state/index.ts';
+import { Button } from '../../../app/ui/index.ts';
+import type { LessonFiles } from '../../lesson/page/editor/drafts.ts';
+import { Frame } from './Frame.tsx';
+import { openHomework } from './open.ts';
+import { startHomework } from './work.ts';
+
+/** What a homework link opens: it asks for the student's name, or offers the work that this browser has. */
+export function Start({ lesson, files }: { readonly lesson: LoadedLesson; readonly files: LessonFiles }) {
+  const { t } = useTexts('homework');
+  const { title, summary } = textIn(lesson, useLanguage());
+  const id = useId();
+  const [started] = useState(() => startedWork(lesson));
+  const [name, setName] = useState('');
+  const [isMissing, setMissing] = useState(false);
+  const start = (chosen: string): void => {
+    setPage({ dialog: null });
+    startHomework(lesson, files, chosen);
+  };
+  const submit = (event: FormEvent): void => {
+    event.preventDefault();
+    if (cleanName(name) === '') setMissing(true);
+    else start(cleanName(name));
+  };
+  // The link is no longer in the address bar.
+  const offerAgain = (): void => {
+    const action = { label: 'open', run: () => openHomework({ view: 'start', lesson, files }) } as const;
+    store().tell({ tone: 'info', key: 'refused', params: { message: t('start.titled', { title }) }, action });
+  };
+  return (
+    <Frame title={t('start.titled', { title })} onClose={offerAgain}>
+      <p>{summary}</p>
+      {started.map((work) => (
+        <Button key={work.name} look="primary" onClick={() => start(work.name)}>
+          {t('start.continue', { name: work.name })}
+        </Button>
+      ))}
+      <form className="homework__stack" onSubmit={submit}>
+        <label htmlFor={id}>{t(started.length > 0 ? 'start.otherName' : 'start.name')}</label>
+        <div className="homework__row">
+          <input
+            {...{ id, value: name, maxLength: MAX_NAME_LENGTH, autoComplete: 'name' }}
+            aria-invalid={isMissing}
+            aria-describedby={`${id}-note`}
+            onChange={({ target }) => (setName(target.value), setMissing(false))}
+          />
+          <Button type="submit" look={started.length > 0 ? 'plain' : 'primary'}>
+            {t('start.start')}
+          </Button>
+        </div>
+        <p className="homework__error" role="alert">
+          {isMissing && t('start.missing')}
+        </p>
+        <p id={`${id}-note`} className="homework__note">
+          {t('start.note')}
+        </p>
+      </form>
+    </Frame>
+  );
+}

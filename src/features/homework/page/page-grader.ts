@@ -1,0 +1,14 @@
+import { store } from '../../../app/state/index.ts';
+import { Grader } from './grader.ts';
+import { original } from './original.ts';
+
+/** The teacher's table. It outlives the dialog, so that grading goes on while a replay is shown. */
+export const grader = new Grader({
+  openWorker: () => store().options.openWorker!(),
+  // With at least two, the others go on while one hand-in hangs.
+  maxWorkers: Math.min(4, Math.max(2, navigator.hardwareConcurrency - 1)),
+  timeLimitMs: 60_000,
+});
+
+grader.setLesson(original.getState()?.lesson);
+original.subscribe((chosen) => grader.setLesson(chosen?.lesson));

@@ -1,0 +1,129 @@
+import type { Work } from '../logic/hand-in.ts';
+import { lessonFor } from '../logic/student.ts';
+import type { Lesson } from '../../lesson/logic/lesson.ts';
+import { parseSessionFile } from '../../../protocol/session-file.ts';
+import { findHomework, homeworkKey, saveHomework, type Homework } from './kept-homework.ts';
+import type { Player } from '../../lesson/page/player.ts';
+import { translate } from '../../../app/i18n/index.ts';
+import { pageState, setPage, store, type Notice } from '../../../app/state/index.ts';
+import { commonPastUs } from '../../../app/state/futures.ts';
+import { beforeReplacing } from '../../../app/state/session/index.ts';
+import type { LessonFiles } from '../../lesson/page/editor/drafts.ts';
+import { startLessonOnArrival } from '../../../app/shell/links/arrival.ts';
+
+/** Time spent is counted, and the clock's position saved, this often. */
+const TICK_MS = 2_000;
+
+const tell = (message: string, more: Partial<Notice>): void =>
+  store().tell({ tone: 'info', key: 'refused', params: { message }, ...more });
+
+/** The key of the homework whose cluster is being prepared. */
+let opening: string | undefined;
+
+/** Starts a student's homework, or continues it if this browser has work under that name. */
+export function startHomework(lesson: Lesson, { source, translation }: LessonFiles, name: string): void {
+  const key = homeworkKey(lesson, name);
+  if (pageState.getState().lesson === key) return;
+  const empty = { name, commands: [], nowUs: 0, visits: [], answers: {}, hints: {}, seconds: 0 };
+  const homework = { source, translation: translation.trim() === '' ? undefined : translation };
+  openWork(key, lessonFor(lesson, name), { ...homework, work: findHomework(key)?.work ?? empty });
+}
+
+function openWork(key: string, { session }: Lesson, homework: Homework): void {
+  const { commands, nowUs, visits } = homework.work;
+  const saved = visits.length > 0 ? parseSessionFile({ ...session, commands, playheadUs: nowUs }) : undefined;
+  const before = store().playback.getState().topology;
+  saveHomework(key, saved?.ok ? homework : { ...homework, work: { ...homework.work, visits: [], answers: {} } });
+  opening = key;
+  setPage({ lesson: null });
+  store().start(saved?.ok ? saved.value : session, 'lesson');
+  startLessonOnArrival(key, before);
+}
+
+/** Saves a student's work while they play its lesson, and counts their hints and time. */
+export class WorkRecorder {
+  private readonly player: Player;
+  private homework: Homework;
+  private hasWarned = false;
+
+  constructor(player: Player, homework: Homework) {
+    this.player = player;
+    this.homework = homework;
+  }
+
+  /** Returns a function that stops recording. */
+  start(): () => void {
+    const stopSteps = this.player.state.subscribe(({ at }, before) =>
+      at < 0 && before.at >= 0 ? this.offerUndo() : void this.save(),
+    );
+    const stopLog = store().playback.subscribe(({ done, branch, seed }, before) => {
+      // A replay can't confirm steps that were passed on another branch.
+      if (branch !== before.branch && seed === before.seed)
+        this.player.forgetAfter(commonPastUs(this.homework.work.commands, store().session.file.commands));
+      if (done !== before.done) this.save();
+    });
+    const timer = setInterval(() => document.hidden || this.tick(TICK_MS / 1_000), TICK_MS);
+    const onHide = (): void => this.tick(0);
+    addEventListener('pagehide', onHide);
+    opening = undefined;
+    this.save();
+    return () => {
+      stopSteps();
+      stopLog();
+      clearInterval(timer);
+      removeEventListener('pagehide', onHide);
+    };
+  }
+
+  /** Saves the work as it is now, and returns it. While another cluster is open or loading, it returns the last one. */
+  save(): Work {
+    const { session, playback } = store();
+    const { lesson, visits, step, state } = this.player;
+    const { at, answers, hints: opened, left } = state.getState();
+    const { seed, nowUs, progress } = playback.getState();
+    const { work } = this.homework;
+    if (at < 0 || left || progress || seed !== lesson.session.seed || nowUs < visits.at(-1)!.us) return work;
+    // A hint that was read stays read after a rewind.
+    const hints = opened > (work.hints[step!.id] ?? 0) ? { ...work.hints, [step!.id]: opened } : work.hints;
+    const { commands, playheadUs } = session.file;
+    const current = { ...work, commands, nowUs: Math.max(nowUs, playheadUs), visits, answers, hints };
+    this.homework = { ...this.homework, work: current };
+    if (!saveHomework(lesson.key, this.homework) && !this.hasWarned) {
+      this.hasWarned = true;
+      tell(translate('homework')('work.notSaved'), { tone: 'error' });
+    }
+    return current;
+  }
+
+  /** Call this when the student leaves the lesson. */
+  offerReturn(): void {
+    const { lesson } = this.player;
+    if (opening !== undefined) return;
+    const run = (): void => openWork(lesson.key, lesson, findHomework(lesson.key) ?? this.homework);
+    tell(translate('homework')('work.left'), { action: { label: 'goBack', run } });
+  }
+
+  private tick(seconds: number): void {
+    const { work } = this.homework;
+    // An idle tab must not overwrite what the student has since done in another one.
+    const stored = findHomework(this.player.lesson.key)?.work ?? work;
+    if (stored.commands.length !== work.commands.length || stored.visits.length !== work.visits.length) return;
+    if (!this.player.isAtEnding)
+      this.homework = { ...this.homework, work: { ...work, seconds: work.seconds + seconds } };
+    this.save();
+  }
+
+  private offerUndo(): void {
+    const { lesson } = this.player;
+    beforeReplacing(this.homework, {
+      isWork: ({ work }) => work.visits.length > 1 || work.commands.length > lesson.session.commands.length,
+      keep: (homework) => {
+        const run = (): void => {
+          const { hints, seconds } = this.homework.work;
+          openWork(lesson.key, lesson, { ...homework, work: { ...homework.work, hints, seconds } });
+        };
+        tell(translate('homework')('work.startedOver'), { action: { label: 'undo', run }, stays: true });
+      },
+    });
+  }
+}

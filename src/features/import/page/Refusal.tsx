@@ -1,0 +1,41 @@
+import { useTexts } from '../../../app/i18n/index.ts';
+import { MAX_ENTRIES } from '../../../app/panels/read-files.ts';
+import { Finding, problemRow, skippedRow } from './Finding.tsx';
+import type { Skipped } from './read-input.ts';
+import { Command, DUMP_COMMAND, HELM_COMMAND, LIMITS } from './Start.tsx';
+import type { Failure } from './useTrial.ts';
+
+/** Says why nothing can be imported, and what to do instead. */
+export function Refusal({ failure, skipped }: { readonly failure: Failure; readonly skipped: readonly Skipped[] }) {
+  const { t } = useTexts('importing');
+  const problems = failure.code === 'empty' ? failure.problems : [];
+  const files = failure.code === 'empty' ? skipped : [];
+  return (
+    <>
+      <p className="import__refusal" role="alert">
+        {failure.code === 'too-large'
+          ? t(`tooLarge.${failure.limit}`, { ...LIMITS, entries: MAX_ENTRIES.toLocaleString('en-US') })
+          : t(`refusals.${failure.code}`)}{' '}
+        {failure.code === 'crashed' && failure.message}
+      </p>
+      {failure.code === 'helm-chart' && <Command label={t('helm')} line={HELM_COMMAND} />}
+      {failure.code === 'kubeconfig' && <Command label={t('dump')} line={DUMP_COMMAND} />}
+      {problems.length + files.length > 0 && (
+        <div className="import__summary">
+          <Finding
+            isOpen
+            tone="bad"
+            title={t('problems', { count: problems.length })}
+            rows={problems.map((problem) => problemRow(problem, t))}
+          />
+          <Finding
+            isOpen={problems.length === 0}
+            tone="done"
+            title={t('skipped', { count: files.length })}
+            rows={files.map((file) => skippedRow(file, t))}
+          />
+        </div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,77 @@
+import type { ImportResult, ImportSummary, LimitationCode } from '../../../protocol/import.ts';
+import { useTexts } from '../../../app/i18n/index.ts';
+import { KUBERNETES_VERSION } from '../../../app/state/index.ts';
+import { Glyph } from '../../../app/ui/index.ts';
+import { Finding, labelOf, problemRow, skippedRow } from './Finding.tsx';
+import type { Skipped } from './read-input.ts';
+
+interface SummaryProps {
+  readonly summary: ImportSummary;
+  readonly notReady: ImportResult['notReady'];
+  readonly skipped: readonly Skipped[];
+}
+
+const distinct = <T,>(values: readonly T[]): T[] => [...new Set(values)];
+
+/** What an import would do, one line per subject. */
+export function Summary({ summary, notReady, skipped }: SummaryProps) {
+  const { t } = useTexts('importing');
+  const { found, added, limitations, problems, secretsReplaced } = summary;
+  const total = found.reduce((sum, { count }) => sum + count, 0);
+  const topic = (code: LimitationCode): string => t(`limitations.${code}.topic`);
+  return (
+    <section className="import__summary" aria-label={t('summary')}>
+      <Finding
+        tone="ok"
+        title={t('found', { count: total })}
+        preview={found.map(({ kind, count }) => `${kind} (${count})`).join(', ')}
+        rows={found.map(({ kind, count }) => ({ name: kind, text: String(count) }))}
+      />
+      <Finding
+        tone="ok"
+        title={t('added', { count: added.length })}
+        preview={distinct(added.map(({ kind }) => kind)).join(', ')}
+        rows={added.map((object) => ({ name: labelOf(object) }))}
+      />
+      {secretsReplaced > 0 && (
+        <p className="import__finding import__fact tone--ok">
+          <Glyph tone="ok" />
+          <strong>{t('secrets', { count: secretsReplaced })}</strong>
+        </p>
+      )}
+      <Finding
+        tone="wait"
+        title={t('limited', { count: distinct(limitations.map(({ object }) => labelOf(object))).length })}
+        preview={distinct(limitations.map(({ code }) => topic(code))).join(', ')}
+        rows={limitations.map(({ code, object, detail = '' }) => ({
+          name: labelOf(object),
+          text: t(
+            `limitations.${code}.${code === 'operator' && detail ? 'owned' : 'text'}` as 'limitations.volume.text',
+            {
+              detail,
+              version: KUBERNETES_VERSION,
+            },
+          ),
+        }))}
+      />
+      <Finding
+        tone="done"
+        title={t('skipped', { count: skipped.length })}
+        preview={skipped.map(({ path }) => path.split('/').at(-1)).join(', ')}
+        rows={skipped.map((file) => skippedRow(file, t))}
+      />
+      <Finding
+        tone="bad"
+        title={t('problems', { count: problems.length })}
+        preview={distinct(problems.map(({ object, path }) => (object ? labelOf(object) : path))).join(', ')}
+        rows={problems.map((problem) => problemRow(problem, t))}
+      />
+      <Finding
+        tone="bad"
+        title={t('notReady', { count: notReady.length })}
+        preview={notReady.map(({ pod }) => pod.name).join(', ')}
+        rows={notReady.map(({ pod, message }) => ({ name: labelOf(pod), text: message }))}
+      />
+    </section>
+  );
+}

@@ -1,0 +1,75 @@
+import {
+  type ClusterShape,
+  DEFAULT_STARTUP_SECONDS,
+  IMPORT_LIMITS,
+  type ImportOptions,
+} from '../../../protocol/import.ts';
+import { MAX_STARTUP_SECONDS } from '../../../protocol/stand-in.ts';
+import { quantityOf } from '../../../app/state/quantity.ts';
+
+export const SHAPES = {
+  single: { nodes: 1, zones: 1, cpu: '4', memory: '8Gi' },
+  small: { nodes: 3, zones: 3, cpu: '4', memory: '8Gi' },
+  medium: { nodes: 6, zones: 3, cpu: '8', memory: '32Gi' },
+  large: { nodes: 12, zones: 3, cpu: '16', memory: '64Gi' },
+} as const satisfies Record<string, ClusterShape>;
+
+export type ShapeName = keyof typeof SHAPES;
+
+/** The dialog's fields, as they were typed. */
+export interface Choices extends Readonly<Record<keyof ClusterShape | 'startup', string>> {
+  /** `default`: the nodes in the files, or `small` if there are none. */
+  readonly shape: 'default' | 'custom' | ShapeName;
+  readonly standIns: boolean;
+  readonly kustomization?: string;
+}
+
+export type TextField = keyof ClusterShape | 'startup';
+
+/** The custom fields start from the last preset. */
+export const fieldsOf = ({ nodes, zones, cpu, memory }: ClusterShape): Record<keyof ClusterShape, string> => ({
+  nodes: String(nodes),
+  zones: String(zones),
+  cpu,
+  memory,
+});
+
+export const DEFAULT_CHOICES: Choices = {
+  shape: 'default',
+  ...fieldsOf(SHAPES.small),
+  standIns: true,
+  startup: String(DEFAULT_STARTUP_SECONDS),
+};
+
+const isWhole = (text: string, min: number, max: number): boolean =>
+  /^\d+$/.test(text.trim()) && Number(text) >= min && Number(text) <= max;
+
+const isQuantity = (text: string, min: number, max: number): boolean =>
+  quantityOf(text.trim()) >= min && quantityOf(text.trim()) <= max;
+
+/** The fields that are in use and don't have a valid value. */
+export function invalidFields({ shape, nodes, zones, cpu, memory, standIns, startup }: Choices): TextField[] {
+  const checks: [TextField, boolean][] = [
+    ['nodes', isWhole(nodes, 1, IMPORT_LIMITS.nodes)],
+    ['zones', isWhole(zones, 1, Number(nodes) || IMPORT_LIMITS.nodes)],
+    ['cpu', isQuantity(cpu, 0.5, 1_024)],
+    ['memory', isQuantity(memory, quantityOf('512Mi'), quantityOf('16Ti'))],
+    ['startup', isWhole(startup, 0, MAX_STARTUP_SECONDS)],
+  ];
+  return checks
+    .filter(([field, isValid]) => !isValid && (field === 'startup' ? standIns : shape === 'custom'))
+    .map(([field]) => field);
+}
+
+/** Undefined while a field is invalid. */
+export function optionsOf(choices: Choices): ImportOptions | undefined {
+  if (invalidFields(choices).length > 0) return undefined;
+  const { shape, nodes, zones, cpu, memory, standIns, startup, kustomization } = choices;
+  const custom = { nodes: Number(nodes), zones: Number(zones), cpu: cpu.trim(), memory: memory.trim() };
+  return {
+    ...(shape === 'default' ? {} : { shape: shape === 'custom' ? custom : SHAPES[shape] }),
+    standIns,
+    ...(standIns ? { startupSeconds: Number(startup) } : {}),
+    ...(kustomization === undefined ? {} : { kustomization }),
+  };
+}

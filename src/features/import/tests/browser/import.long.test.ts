@@ -1,0 +1,43 @@
+import { fileURLToPath } from 'node:url';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { findings } from '../../../../../tests/browser/accessibility.ts';
+import { Kubeglass } from '../../../../../tests/browser/page.ts';
+import { command, isReady, nodesAre } from '../../../../../tests/browser/steps.ts';
+
+let kubeglass: Kubeglass;
+beforeAll(async () => void (kubeglass = await Kubeglass.launch()));
+afterAll(() => kubeglass.close());
+
+const dump = fileURLToPath(new URL('../../../../../tests/fixtures/six-nodes/full.yaml.gz', import.meta.url));
+const view = { first: true, reducedMotion: true, size: { width: 1280, height: 720 } };
+const readEnv = { type: 'kubectl', line: 'get pods -A -o jsonpath={..env[*].value}' } as const;
+
+test('a dump opens as a legible copy, and its link has no environment values', async () => {
+  const { page, complaints } = await kubeglass.open(view, '');
+  await isReady(page);
+  await page.getByRole('button', { name: 'Try your own YAML' }).click();
+  const dialog = page.getByRole('dialog', { name: 'Import your app' });
+  await dialog.locator('input[type=file]').first().setInputFiles(dump);
+  await dialog.getByText('All 26 pods become Ready').waitFor();
+  await dialog.getByText("can't be fully simulated").click();
+  expect(await findings(page)).toEqual([]);
+  await dialog.getByRole('button', { name: 'Import', exact: true }).click();
+  await page.getByText('2 more pods run in').waitFor();
+  await nodesAre(page, 6);
+  const stage = page.getByRole('region', { name: 'Stage' });
+  expect(await stage.locator('.pod [data-text=storefront]').count()).toBe(3);
+  const hiddenHeight = await stage.locator('.desired-state').evaluate((list) => list.scrollHeight - list.clientHeight);
+  expect(hiddenHeight).toBe(0);
+  expect((await command(page, readEnv))!.stdout).toMatch(/^(?!.*hidden-)./);
+
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  const field = page.getByRole('textbox', { name: 'Share' });
+  await expect.poll(() => field.inputValue(), { timeout: 20_000 }).not.toBe('');
+  const { hash } = new URL(await field.inputValue());
+  await page.close();
+  const linked = await kubeglass.open(view, hash);
+  await nodesAre(linked.page, 6);
+  expect((await command(linked.page, readEnv))!.stdout).toMatch(/^(hidden-\d+ ?)+$/);
+  expect(await linked.page.locator('.notice').allTextContents()).toEqual([]);
+  expect([...complaints, ...linked.complaints]).toEqual([]);
+});

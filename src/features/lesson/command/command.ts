@@ -1,0 +1,106 @@
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
+import { tooLarge } from '../logic/format/file.ts';
+import { MAX_LESSON_BYTES, problemMessage, type Problem } from '../logic/format/problems.ts';
+import { lessonFor } from '../../homework/logic/student.ts';
+import { readLesson } from '../logic/read.ts';
+import { readTranslation } from '../logic/translate.ts';
+import { encodingOf } from '../../../protocol/encoding.ts';
+import { playCarelessly } from './careless-learner.ts';
+import { checkLesson, type Finding } from './check.ts';
+import type { Log } from './learner.ts';
+
+const USAGE = 'usage: kubeglass lesson check [--verbose] [--seed N] [--student NAME] FILE…';
+
+interface Options {
+  readonly seed: number | undefined;
+  readonly student: string | undefined;
+  readonly log: Log;
+}
+
+const findingsOf = (problems: readonly Problem[]): Finding[] =>
+  problems.map((problem) => ({ line: problem.line, message: problemMessage(problem) }));
+
+/** Throws an Error if the file is missing, too large or not text. */
+export function textOf(path: string): string {
+  if (!existsSync(path)) throw new Error(`${path} doesn't exist`);
+  // UTF-16 takes up to twice the space. The reader checks the exact limit.
+  if (statSync(path).size > MAX_LESSON_BYTES * 2) throw new Error(problemMessage(tooLarge));
+  const bytes = readFileSync(path);
+  try {
+    return new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);
+  } catch {
+    throw new Error("the file isn't UTF-8; save it as UTF-8");
+  }
+}
+
+/** `NAME.ko.md` translates `NAME.md`. */
+function checkTranslation(path: string, text: string): readonly Finding[] {
+  const originalPath = path.replace(/\.\w+(\.\w+)$/, '$1');
+  if (originalPath === path) return [{ line: 1, message: 'name a translation NAME.LANGUAGE.md, next to NAME.md' }];
+  const original = readLesson(textOf(originalPath));
+  if (!original.ok) return [{ line: 1, message: `fix ${originalPath} first` }];
+  const translation = readTranslation(text, original.value);
+  return translation.ok ? [] : findingsOf(translation.problems);
+}
+
+function checkFile(path: string, { seed, student, log }: Options): readonly Finding[] {
+  try {
+    const text = textOf(path);
+    const lesson = readLesson(text);
+    if (!lesson.ok)
+      return lesson.problems[0]!.reason === 'isTranslation'
+        ? checkTranslation(path, text)
+        : findingsOf(lesson.problems);
+    const played = student === undefined ? lesson.value : lessonFor(lesson.value, student);
+    const findings = checkLesson(played, log);
+    const isPlayable = findings.every(({ isWarning }) => isWarning);
+    return seed === undefined || !isPlayable ? findings : [...findings, ...playCarelessly(played, seed, log)];
+  } catch (error) {
+    return [{ line: 1, message: (error as Error).message }];
+  }
+}
+
+/** A folder stands for the Markdown files in it, except its README. */
+const expand = (path: string): string[] =>
+  statSync(path, { throwIfNoEntry: false })?.isDirectory()
+    ? readdirSync(path, { recursive: true, encoding: 'utf8' })
+        .filter((name) => /(?<!README)\.md$/.test(name))
+        .sort()
+        .map((name) => join(path, name))
+    : [path];
+
+function parse(argv: readonly string[], print: Log): Options & { readonly files: readonly string[] } {
+  const options = { verbose: { type: 'boolean' }, seed: { type: 'string' }, student: { type: 'string' } } as const;
+  const { values, positionals } = parseArgs({ args: [...argv], options, allowPositionals: true });
+  const [command, ...paths] = positionals;
+  const files = paths.flatMap(expand);
+  if (command !== 'check') throw new Error(command === undefined ? 'no command given' : `unknown command "${command}"`);
+  if (files.length === 0) throw new Error('no lesson files given');
+  if (values.seed !== undefined && !/^\d{1,9}$/.test(values.seed)) throw new Error('--seed must be a whole number');
+  const seed = values.seed === undefined ? undefined : Number(values.seed);
+  return { files, seed, student: values.student, log: values.verbose ? print : () => undefined };
+}
+
+/** Runs `kubeglass lesson …`. Returns the exit code: 1 if a file fails, and 2 for an invalid command line. */
+export function runLessonCommand(argv: readonly string[], print: Log = console.log): number {
+  let options: ReturnType<typeof parse>;
+  try {
+    options = parse(argv, print);
+  } catch (error) {
+    print(`kubeglass: ${(error as Error).message}\n${USAGE}`);
+    return 2;
+  }
+  let failed = 0;
+  for (const path of options.files) {
+    const findings = checkFile(path, options);
+    const passes = findings.every(({ isWarning }) => isWarning);
+    print(`${passes ? 'ok    ' : 'FAILED'} ${path}`);
+    for (const { line, message, isWarning } of findings)
+      print(`${path}:${line}: ${isWarning ? 'warning: ' : ''}${message}`);
+    if (!passes) failed++;
+  }
+  print(`${options.files.length - failed} passed, ${failed} failed`);
+  return failed > 0 ? 1 : 0;
+}

@@ -1,0 +1,149 @@
+import { parseScenario } from '../../../../protocol/index.ts';
+import { isStageSubject } from '../../../../protocol/stage-subjects.ts';
+import { parseTemplate } from '../../../../simulation/apimachinery/jsonpath/parse.ts';
+import { isSelectorError, parseSelector } from '../../../../simulation/apimachinery/labels.ts';
+import { celMistake } from '../conditions/cel.ts';
+import { regExpOf } from '../conditions/history.ts';
+import { sourceNames, sourceOf } from '../conditions/query.ts';
+import { conditionFields, isTask, type Step, type StepText } from '../lesson.ts';
+import type { Test } from '../schema.ts';
+import { placeholdersIn } from '../values.ts';
+import type { Problem, ProblemCode } from './problems.ts';
+
+// The rules that a schema can't express.
+
+type Report = (field: string, reason: ProblemCode, detail?: string) => void;
+
+const COMBINATIONS = ['not', 'any', 'all'] as const;
+const COMPARISONS = ['equals', 'matches', 'atLeast', 'atMost', 'count', 'exists'];
+const ALWAYS_ALLOWED = ['for', 'otherwise', 'until', 'permanent'];
+
+const regExpMistake = (source: string): string | undefined => {
+  const result = regExpOf(source);
+  return typeof result === 'string' ? result : undefined;
+};
+
+/** For each field that has a syntax of its own, why a text is invalid. */
+const syntaxes: Readonly<Record<string, (text: string) => string | undefined>> = {
+  cel: celMistake,
+  where: celMistake,
+  matches: regExpMistake,
+  command: regExpMistake,
+  output: regExpMistake,
+  selector(text) {
+    const selector = parseSelector(text);
+    return isSelectorError(selector) ? selector.error : undefined;
+  },
+  jsonpath(text) {
+    try {
+      return parseTemplate(text).every(({ type }) => type === 'text') ? 'write it as {.status.phase}' : undefined;
+    } catch (error) {
+      return (error as Error).message;
+    }
+  },
+};
+
+function checkTest(test: Test, path: string, earlier: readonly string[], report: Report): void {
+  const combination = COMBINATIONS.find((name) => test[name]);
+  const source = sourceOf(test);
+  const name = combination ?? source?.name;
+  if (name === undefined) return report(path, 'noSource', [...sourceNames, ...COMBINATIONS].join(', '));
+  const allowed = [name, ...ALWAYS_ALLOWED, ...(combination ? [] : [...source!.fields, ...COMPARISONS])];
+  for (const [field, value] of Object.entries(test)) {
+    const mistake = syntaxes[field]?.(String(value).replace(/\{\{\w+\}\}/g, '1'));
+    if (!allowed.includes(field)) report(`${path}.${field}`, 'misplaced', name);
+    else if (mistake !== undefined) report(`${path}.${field}`, 'invalid', mistake);
+  }
+  if (test.since !== undefined && !earlier.includes(test.since)) report(`${path}.since`, 'unknownStep', test.since);
+  if (test.not) checkTest(test.not, `${path}.not`, earlier, report);
+  for (const [index, part] of (test.any ?? test.all ?? []).entries())
+    checkTest(part, `${path}.${name}[${index}]`, earlier, report);
+}
+
+function checkConditions(steps: readonly Step[], at: number, report: Report): void {
+  const step = steps[at]!;
+  const ids = steps.map(({ id }) => id);
+  const reached = ids.slice(0, at + 1);
+  for (const field of conditionFields)
+    for (const [index, condition] of step[field].entries()) {
+      const { until } = condition;
+      checkTest(
+        condition,
+        `${field}[${index}]`,
+        field === 'wait' || field === 'verify' ? ids.slice(0, at) : reached,
+        report,
+      );
+      if (until !== undefined && !ids.includes(until, at + 1)) report(`keep[${index}].until`, 'unknownStep', until);
+    }
+  for (const [name, query] of Object.entries(step.values ?? {}))
+    checkTest(query, `values.${name}`, ids.slice(0, at), report);
+  for (const [index, { when }] of step.remarks?.entries() ?? [])
+    checkTest(when, `remarks[${index}].when`, reached, report);
+}
+
+function checkStructure(steps: readonly Step[], at: number, report: Report): void {
+  const step = steps[at]!;
+  const { id, choices, predict, reveal, show = [] } = step;
+  if (steps.findIndex((other) => other.id === id) < at) report('id', 'duplicateId', id);
+  if (choices && isTask(step)) report('choices', 'misplaced', 'check');
+  if (choices && (choices.length < 2 || choices.filter(({ correct }) => correct).length !== 1))
+    report('choices', 'choices');
+  if (predict && !choices) report('predict', 'needs', 'choices');
+  if (predict && !steps.slice(at + 1).some((later) => later.reveal === id)) report('predict', 'unrevealed', id);
+  if (reveal !== undefined && !steps.slice(0, at).some((earlier) => earlier.id === reveal && earlier.predict))
+    report('reveal', 'unknownStep', reveal);
+  if (reveal !== undefined && !step.message && step.wait.length + step.verify.length === 0)
+    report('reveal', 'needs', 'verify');
+  for (const field of ['solution', 'rejects', 'hints', 'remarks'] as const)
+    if (!isTask(step) && step[field]?.length) report(field, 'needs', 'check');
+  if (step.setup.some((action) => typeof action === 'object' && 'sleep' in action))
+    report('setup', 'misplaced', 'sleep');
+  for (const [index, name] of show.entries())
+    if (!isStageSubject(name.replace(/\{\{\w+\}\}/g, 'x'))) report(`show[${index}]`, 'unknownSubject', name);
+}
+
+/** A slide shows a recorded moment, so nothing is performed or checked. Its question can be a poll without an answer. */
+function checkSlide(steps: readonly Step[], at: number, report: Report): void {
+  const step = steps[at]!;
+  if (!steps[0]!.slide) report('slide', 'needs', 'slide (## 1)');
+  if (steps.findIndex(({ id }) => id === step.id) < at) report('id', 'duplicateId', step.id);
+  for (const field of [...conditionFields, 'setup', 'values', 'message', 'slider'] as const)
+    if (Object.keys(step[field] ?? {}).length > 0) report(field, 'misplaced', 'slide');
+  if ((step.choices ?? []).filter(({ correct }) => correct).length > 1) report('choices', 'choices');
+  for (const [index, name] of (step.show ?? []).entries())
+    if (!isStageSubject(name)) report(`show[${index}]`, 'unknownSubject', name);
+  const scenario = step.slide!.scenario && parseScenario(step.slide!.scenario);
+  if (scenario?.ok === false) report('slide.scenario', 'invalid', scenario.refusal.field);
+}
+
+const valueNames = (steps: readonly Step[]): string[] => steps.flatMap(({ values = {} }) => Object.keys(values));
+
+const unknownValues = (data: unknown, known: readonly string[]): string[] =>
+  [...new Set(placeholdersIn(JSON.stringify(data) ?? ''))].filter((name) => !known.includes(name));
+
+/** The problems of the step at `at`. */
+export function stepProblems(steps: readonly Step[], at: number): Problem[] {
+  const step = steps[at]!;
+  const problems: Problem[] = [];
+  const report: Report = (field, reason, detail) => problems.push({ line: step.lineOf(field), field, reason, detail });
+  if (step.slide) return (checkSlide(steps, at, report), problems);
+  checkStructure(steps, at, report);
+  checkConditions(steps, at, report);
+  for (const [field, data] of Object.entries(step)) {
+    // These are used before the step's own values are read.
+    const known = valueNames(steps.slice(0, ['setup', 'wait', 'message'].includes(field) ? at : at + 1));
+    for (const name of unknownValues(data, known)) report(field, 'unknownValue', name);
+  }
+  return problems;
+}
+
+/** The `{{values}}` in a step's text that aren't defined. `line` is the line of its heading. */
+export const textProblems = (steps: readonly Step[], at: number, text: Partial<StepText>, line: number): Problem[] =>
+  unknownValues(steps[at]!.slide ? '' : { ...text, source: undefined }, valueNames(steps.slice(0, at + 1))).map(
+    (detail) => ({
+      line,
+      field: '',
+      reason: 'unknownValue',
+      detail,
+    }),
+  );

@@ -1,0 +1,90 @@
+import type { SessionFile } from '../../../protocol/index.ts';
+import type { Action, Condition, FrontMatter, StepBlock } from './schema.ts';
+
+export type LessonLanguage = 'en' | 'ko';
+
+/** A run of text with one style. */
+export interface Span {
+  readonly text: string;
+  readonly code?: boolean;
+  readonly bold?: boolean;
+  readonly italic?: boolean;
+  /** An absolute `https:`, `http:` or `mailto:` URL, or `#lesson=ID`. */
+  readonly href?: string;
+}
+export type Inline = readonly Span[];
+
+export interface CodeBlock {
+  readonly kind: 'code';
+  readonly text: string;
+  /** What its button does: type it in the terminal, apply it, or open it in the manifest editor. */
+  readonly button: 'run' | 'apply' | 'edit' | undefined;
+  /** The command is meant to exit with an error. */
+  readonly fails: boolean;
+  readonly line: number;
+}
+
+export type TextBlock =
+  | { readonly kind: 'paragraph' | 'note' | 'heading'; readonly text: Inline }
+  /** `start` is the first number of a numbered list. */
+  | { readonly kind: 'list'; readonly items: readonly Inline[]; readonly start: number | undefined }
+  /** The first row is the header. */
+  | { readonly kind: 'table'; readonly rows: readonly (readonly Inline[])[] }
+  | CodeBlock;
+
+export const conditionFields = ['wait', 'verify', 'check', 'keep'] as const;
+export type ConditionField = (typeof conditionFields)[number];
+
+/** Everything that a learner reads in a step. The `otherwise` texts are in the order of the step's conditions. */
+export interface StepText extends Readonly<Record<ConditionField, readonly (Inline | undefined)[]>> {
+  readonly title: Inline;
+  readonly blocks: readonly TextBlock[];
+  readonly hints: readonly Inline[];
+  readonly remarks: readonly Inline[];
+  readonly choices: readonly { readonly text: Inline; readonly why: Inline | undefined }[];
+  readonly slider: string | undefined;
+  /** Speaker notes, as Markdown source. They are shown only to the presenter of a deck. */
+  readonly notes: string | undefined;
+  /** The Markdown that `title` and `blocks` were read from. */
+  readonly source: { readonly title: string; readonly body: string };
+}
+
+/** A lesson's text in one language. Any of it can contain `{{values}}`, except the title and summary. */
+export interface LessonText {
+  readonly language: LessonLanguage;
+  readonly title: string;
+  readonly summary: string;
+  readonly steps: readonly StepText[];
+}
+
+type Normalized = ConditionField | 'id' | 'setup' | 'solution' | 'rejects';
+
+/** A step block with its defaults filled in. */
+export interface Step extends Omit<StepBlock, Normalized>, Readonly<Record<ConditionField, readonly Condition[]>> {
+  readonly id: string;
+  readonly setup: readonly Action[];
+  readonly solution: readonly Action[];
+  readonly rejects: readonly (readonly Action[])[];
+  /** The line of a field such as `check[0].get` in the file, counted from 1. */
+  readonly lineOf: (field: string) => number;
+}
+
+export interface Lesson extends Pick<FrontMatter, 'allow' | 'forbid'> {
+  readonly id: string;
+  readonly minutes: number;
+  readonly isChallenge: boolean;
+  /** The cluster at the moment when the lesson starts. */
+  readonly session: SessionFile;
+  /** The last step is the ending. It is never a task or a question. */
+  readonly steps: readonly Step[];
+  readonly text: LessonText;
+  /** Changes when the cluster or the steps do, but not when only the prose does. */
+  readonly revision: string;
+}
+
+/** Whether the file is a saved deck, which is presented instead of played. */
+export const isDeck = ({ steps }: Lesson): boolean => steps[0]!.slide !== undefined;
+
+export const isTask = ({ check }: Step): boolean => check.length > 0;
+
+export const plainText = (inline: Inline): string => inline.map(({ text }) => text).join('');

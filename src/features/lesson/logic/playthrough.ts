@@ -1,0 +1,237 @@
+import type { MessageRecord } from '../../../protocol/index.ts';
+import { evaluate, type Outcome, type Timers } from './conditions/evaluate.ts';
+import { messageMatches } from './conditions/history.ts';
+import { read } from './conditions/query.ts';
+import type { ClusterView, Context } from './conditions/view.ts';
+import { fingerprintOf } from '../../homework/logic/fingerprint.ts';
+import { isTask, type ConditionField, type Lesson, type Step } from './lesson.ts';
+import type { Action } from './schema.ts';
+import { durationUs, fillAll, type Values } from './values.ts';
+
+const DEFAULT_WAIT = '10m';
+
+/** A step that the learner has reached. It is plain data, so that it can be stored. */
+export interface Visit {
+  /** When it was reached, in virtual µs. */
+  readonly us: number;
+  /** The values of this step and all earlier ones. */
+  readonly values: Values;
+  /** The message that the step shows. */
+  readonly message?: MessageRecord | undefined;
+  /** The learner gave a command during this step. */
+  readonly acted?: boolean | undefined;
+  /** A permanent `keep` condition that was broken during this step. */
+  readonly broken?: Failure | undefined;
+  /** When the step was passed: its task was complete, or the learner first went on. */
+  readonly passedUs?: number | undefined;
+  /** When the latest wait for the next step started. */
+  readonly leftUs?: number | undefined;
+  /** When the timer of a condition with `for` started or stopped. With these, a replay repeats the evaluations. */
+  readonly timersUs?: readonly number[] | undefined;
+  /** In the first step, a hash of the cluster's objects. */
+  readonly fingerprint?: string | undefined;
+}
+
+/** A condition that doesn't hold, or a value or message that couldn't be found. */
+export interface Failure {
+  readonly step: number;
+  readonly field: ConditionField | 'values' | 'message';
+  /** The position of the condition in its list, or the name of the value. */
+  readonly index: number | string;
+  readonly found: string;
+}
+
+export type Approach =
+  | { readonly state: 'waiting' | 'reached' }
+  | { readonly state: 'stuck'; readonly failure: Failure; readonly timedOut: boolean };
+
+/** The state of a task. */
+export interface Judgment {
+  readonly isDone: boolean;
+  /** Everything holds, and only has to stay that way for a while. */
+  readonly isSettling: boolean;
+  /** The first `check` that doesn't hold. */
+  readonly unmet: Failure | undefined;
+  /** The first `keep` that doesn't hold. */
+  readonly broken: Failure | undefined;
+  /** The position of the first remark that applies, or -1. */
+  readonly remark: number;
+}
+
+/**
+ * The rules of a lesson, without a clock or an interface. The page and `kubeglass lesson check` both drive it: they
+ * call `leave`, then `approach` as time passes, and during a task `judge`.
+ */
+export class Playthrough {
+  readonly lesson: Lesson;
+  visits: readonly Visit[];
+  private readonly timers: Timers = new Map();
+  private leftUs = 0;
+
+  constructor(lesson: Lesson, visits: readonly Visit[] = []) {
+    this.lesson = lesson;
+    this.visits = visits;
+  }
+
+  /** The index of the latest step that was reached, or -1. */
+  get index(): number {
+    return this.visits.length - 1;
+  }
+
+  get values(): Values {
+    return this.visits.at(-1)?.values ?? {};
+  }
+
+  /** Starts the wait for the next step. Returns that step's setup actions, which the caller must perform. */
+  leave(nowUs: number): readonly Action[] {
+    this.leftUs = nowUs;
+    this.timers.clear();
+    this.forgetAfter(nowUs);
+    const passedUs = this.index >= 0 && isTask(this.lesson.steps[this.index]!) ? undefined : nowUs;
+    this.change({ leftUs: nowUs, passedUs: this.visits.at(-1)?.passedUs ?? passedUs });
+    return fillAll(this.lesson.steps[this.index + 1]!.setup, this.values);
+  }
+
+  /** Reaches the next step if its `wait` is over and all that its text claims is true. */
+  approach(view: ClusterView): Approach {
+    return this.recordingTimers(view.nowUs, () => this.tryNextStep(view));
+  }
+
+  private tryNextStep(view: ClusterView): Approach {
+    const at = this.index + 1;
+    const step = this.lesson.steps[at]!;
+    const context = this.context(view, this.leftUs);
+    const broken = this.brokenKeep(at - 1, at, context);
+    if (broken) return { state: 'stuck', failure: broken, timedOut: false };
+    const message = step.message && this.nextMessage(step, view);
+    const missing: Failure | undefined =
+      step.message && !message ? { step: at, field: 'message', index: '', found: 'no such message' } : undefined;
+    const awaited = this.failures(at, 'wait', context)[0] ?? missing;
+    if (awaited) {
+      const timedOut = view.nowUs - this.leftUs >= durationUs(step.timeout ?? DEFAULT_WAIT);
+      return timedOut ? { state: 'stuck', failure: awaited, timedOut } : { state: 'waiting' };
+    }
+    const { values, failure: unread } = this.readValues(at, context);
+    const failure = this.failures(at, 'verify', { ...context, values })[0] ?? unread;
+    if (failure) return { state: 'stuck', failure, timedOut: false };
+    const start = at === 0 ? { fingerprint: fingerprintOf(view.tables) } : {};
+    this.visits = [...this.visits, { us: view.nowUs, values, message, ...start }];
+    this.timers.clear();
+    return { state: 'reached' };
+  }
+
+  /** Evaluates the latest step's `check`, `keep` and `remarks`. */
+  judge(view: ClusterView): Judgment {
+    const judgment = this.recordingTimers(view.nowUs, () => this.judgeStep(view));
+    if (judgment.isDone && isTask(this.lesson.steps[this.index]!) && this.visits.at(-1)!.passedUs === undefined)
+      this.change({ passedUs: view.nowUs });
+    return judgment;
+  }
+
+  private judgeStep(view: ClusterView): Judgment {
+    const at = this.index;
+    const context = this.context(view, this.visits[at]!.us);
+    const unmet = this.failures(at, 'check', context);
+    const broken = this.brokenKeep(at, at, context);
+    const remarks = this.lesson.steps[at]!.remarks ?? [];
+    return {
+      isDone: unmet.length === 0 && !broken,
+      isSettling: !broken && unmet.length > 0 && unmet.every(({ isSettling }) => isSettling),
+      unmet: unmet.find(({ isSettling }) => !isSettling) ?? unmet[0],
+      broken,
+      remark: remarks.findIndex(({ when }) => evaluate(when, context, this.timers).holds),
+    };
+  }
+
+  /** Records that the learner gave a command. */
+  noteAction(): void {
+    this.change({ acted: true });
+  }
+
+  /** The step to rewind to when the lesson is stuck: the latest one in which the learner changed something. */
+  get rewindTarget(): number {
+    const acted = this.visits.findLastIndex((visit) => visit.acted);
+    return acted < 0 ? Math.max(0, this.index) : acted;
+  }
+
+  /** Returns to a step, after the cluster was rewound to `nowUs`. */
+  rewindTo(index: number, nowUs: number): void {
+    this.visits = this.visits.slice(0, index + 1).map((visit) => ({ ...visit, us: Math.min(visit.us, nowUs) }));
+    this.change({ acted: false, broken: undefined });
+    this.forgetAfter(nowUs);
+    this.timers.clear();
+  }
+
+  /** Drops the latest step's times that an undo or a rewind has put in the future. */
+  private forgetAfter(nowUs: number): void {
+    const { passedUs, leftUs, timersUs } = this.visits.at(-1) ?? {};
+    for (const [test, sinceUs] of this.timers) if (sinceUs > nowUs) this.timers.delete(test);
+    if (passedUs !== undefined && passedUs > nowUs) this.change({ passedUs: undefined });
+    if (leftUs !== undefined && leftUs > nowUs) this.change({ leftUs: undefined });
+    if (timersUs?.some((us) => us > nowUs)) this.change({ timersUs: timersUs.filter((us) => us <= nowUs) });
+  }
+
+  private recordingTimers<T>(nowUs: number, evaluation: () => T): T {
+    this.forgetAfter(nowUs);
+    const [index, before] = [this.index, [...this.timers.keys()]];
+    const result = evaluation();
+    const hasChanged = before.length !== this.timers.size || before.some((test) => !this.timers.has(test));
+    if (hasChanged && index === this.index) this.change({ timersUs: [...(this.visits.at(-1)?.timersUs ?? []), nowUs] });
+    return result;
+  }
+
+  private change(changes: Partial<Visit>): void {
+    this.visits = this.visits.map((visit, index) => (index === this.index ? { ...visit, ...changes } : visit));
+  }
+
+  private context(view: ClusterView, waitUs: number): Context {
+    const startUs = this.lesson.session.playheadUs;
+    const reachedUs = (id: string): number =>
+      this.visits[this.lesson.steps.findIndex((step) => step.id === id)]?.us ?? startUs;
+    return { view, values: this.values, startUs, fromUs: this.visits.at(-1)?.us ?? startUs, waitUs, reachedUs };
+  }
+
+  private failures(step: number, field: ConditionField, context: Context): (Failure & Outcome)[] {
+    return this.lesson.steps[step]![field].map((condition, index) => ({
+      step,
+      field,
+      index,
+      ...evaluate(condition, context, this.timers),
+    })).filter(({ holds }) => !holds);
+  }
+
+  /** The first broken `keep` of the steps up to `last` that is still in force at step `at`. */
+  private brokenKeep(last: number, at: number, context: Context): Failure | undefined {
+    const { steps } = this.lesson;
+    if (this.visits.at(-1)?.broken) return this.visits.at(-1)!.broken;
+    const broken = steps.slice(0, last + 1).flatMap(({ keep }, step) =>
+      this.failures(step, 'keep', { ...context, fromUs: this.visits[step]!.us })
+        .map((failure) => ({ failure, ...keep[failure.index as number]! }))
+        .filter(({ until }) => until === undefined || at < steps.findIndex(({ id }) => id === until)),
+    );
+    const permanent = broken.find((condition) => condition.permanent)?.failure;
+    if (permanent) this.change({ broken: permanent });
+    return permanent ?? broken[0]?.failure;
+  }
+
+  /** The first matching message after the one that the previous step showed, or else since the previous step. */
+  private nextMessage(step: Step, view: ClusterView): MessageRecord | undefined {
+    const previous = this.visits.at(-1);
+    const pattern = fillAll(step.message!, this.values);
+    const fromUs = previous?.message?.sentUs ?? previous?.us ?? this.lesson.session.playheadUs;
+    const afterId = previous?.message?.id ?? 0;
+    return view
+      .messages(fromUs - 1)
+      .find((message) => message.id > afterId && message.receivedUs <= view.nowUs && messageMatches(message, pattern));
+  }
+
+  private readValues(step: number, context: Context): { values: Values; failure?: Failure } {
+    const values = { ...context.values };
+    for (const [name, query] of Object.entries(this.lesson.steps[step]!.values ?? {})) {
+      const { value = '', error = 'nothing' } = read(fillAll(query, values), { ...context, values });
+      if (value === '') return { values, failure: { step, field: 'values', index: name, found: error } };
+      values[name] = typeof value === 'boolean' ? String(value) : value;
+    }
+    return { values };
+  }
+}

@@ -1,0 +1,102 @@
+import { fnv1a32 } from '../../../simulation/apimachinery/hash.ts';
+import { actionOf } from './actions.ts';
+import { isTranslation, splitFile } from './format/file.ts';
+import { inlineOf, sectionsOf, type Section } from './format/markdown.ts';
+import { parsed, type Parsed, type Problem } from './format/problems.ts';
+import { sessionOf } from './format/session.ts';
+import { stepProblems, textProblems } from './format/validate.ts';
+import { checkBlock, lineOf, loadBlock } from './format/yaml-block.ts';
+import { isTask, plainText, type Lesson, type Step, type StepText } from './lesson.ts';
+import { frontMatter, stepBlock, type Action, type Condition, type StepBlock } from './schema.ts';
+
+const DEFAULT_MINUTES = 5;
+
+/** Reads a lesson file. Never throws for bad input: it returns the problems that it found. */
+export function readLesson(source: string): Parsed<Lesson> {
+  const problems: Problem[] = [];
+  const file = splitFile(source, problems);
+  if (file && isTranslation(file)) problems.push({ line: 1, field: '', reason: 'isTranslation' });
+  if (!file || isTranslation(file)) return { ok: false, problems };
+  const front = checkBlock(frontMatter, file.front, file.data, problems);
+  const session = front && sessionOf(front, file.front, problems);
+  const sections = sectionsOf(file.body, file.bodyLine, problems);
+  const steps = sections.flatMap((section, index) => stepOf(section, index, problems) ?? []);
+  if (steps.length === sections.length)
+    for (const [at, { title, blocks, line }] of sections.entries())
+      problems.push(...stepProblems(steps, at), ...textProblems(steps, at, { title, blocks }, line));
+  return parsed(problems, () => {
+    const last = steps.at(-1)!;
+    // A lesson that ends with a task or a question gets an ending without text.
+    const empty = { title: [], line: last.lineOf(''), blocks: [], source: { title: '', body: '' } };
+    const ending: Section[] = isTask(last) || last.choices ? [empty] : [];
+    steps.push(...ending.map((section) => stepOf(section, steps.length, [])!));
+    const texts = [...sections, ...ending].map((section, at) => textOf(section, steps[at]!));
+    const { id, title, minutes = DEFAULT_MINUTES, challenge = false, language = 'en' } = front!;
+    const [opening = ''] = texts[0]!.blocks.flatMap((block) =>
+      block.kind === 'paragraph' ? plainText(block.text) : [],
+    );
+    const { summary = opening, allow, forbid } = front!;
+    const rules = allow || forbid ? [{ allow, forbid }] : [];
+    return {
+      id,
+      minutes,
+      isChallenge: challenge,
+      ...rules[0],
+      session: session!,
+      steps,
+      text: { language, title, summary, steps: texts },
+      revision: revisionOf(
+        JSON.stringify([session, steps, ...rules], (name, value: unknown) => (PROSE.has(name) ? 0 : value)),
+      ),
+    };
+  });
+}
+
+const PROSE: ReadonlySet<string> = new Set(['otherwise', 'hints', 'text', 'why', 'label', 'notes']);
+
+const revisionOf = (text: string): string => fnv1a32(text).toString(36);
+
+const listOf = (actions: StepBlock['solution'] = []): readonly Action[] => [actions].flat() as Action[];
+
+function stepOf({ step: block, line, blocks }: Section, index: number, problems: Problem[]): Step | undefined {
+  const fields: StepBlock | undefined = block ? checkBlock(stepBlock, block, loadBlock(block, problems), problems) : {};
+  if (!fields) return undefined;
+  const { id = `step-${index + 1}`, wait = [], verify = [], check = [], keep = [], rejects = [] } = fields;
+  const buttons = check.length === 0 ? [] : blocks.flatMap((one) => (one.kind === 'code' && actionOf(one)) || []);
+  return {
+    ...fields,
+    id,
+    wait,
+    verify,
+    check,
+    keep,
+    setup: listOf(fields.setup),
+    solution: listOf(fields.solution ?? buttons),
+    rejects: rejects.map(listOf),
+    lineOf: (field) => (block ? lineOf(block, field) : line),
+  };
+}
+
+function textOf({ title, blocks, source }: Section, step: Step): StepText {
+  const otherwise = (conditions: readonly Condition[]) =>
+    conditions.map((condition) => (condition.otherwise === undefined ? undefined : inlineOf(condition.otherwise)));
+  return {
+    title,
+    blocks,
+    wait: otherwise(step.wait),
+    verify: otherwise(step.verify),
+    check: otherwise(step.check),
+    keep: otherwise(step.keep),
+    hints: (step.hints ?? []).map(inlineOf),
+    remarks: (step.remarks ?? []).map(({ text }) => inlineOf(text)),
+    choices: (step.choices ?? []).map(choiceText),
+    slider: step.slider?.label,
+    notes: step.notes,
+    source,
+  };
+}
+
+export const choiceText = ({ text, why }: Pick<NonNullable<Step['choices']>[number], 'text' | 'why'>) => ({
+  text: inlineOf(String(text)),
+  why: why === undefined ? undefined : inlineOf(why),
+});

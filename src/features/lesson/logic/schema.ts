@@ -1,0 +1,206 @@
+import * as z from 'zod/mini';
+import { fault, faultTypes, traffic } from '../../../protocol/commands.ts';
+import { decimal, instant, only, text, whole, type Taken } from '../../../protocol/schema.ts';
+import { story, target } from '../../../protocol/slide-file.ts';
+import { MAX_NAME, MAX_NOTES } from '../../../protocol/slide.ts';
+
+// The fields of a lesson file. docs/LESSON-FORMAT.md describes each one.
+
+const MAX_TEXT = 2_000;
+const MAX_SCRIPT = 50_000;
+
+const pattern = (expression: RegExp, example: string) => text().check(z.regex(expression, example));
+const optional = z.optional;
+const many = <Item extends z.ZodMiniType>(item: Item, most = 50) => z.array(item).check(z.maxLength(most));
+
+const id = pattern(/^[a-z0-9][a-z0-9-]{0,62}$/, 'lowercase letters, digits and hyphens');
+const language = z.enum(['en', 'ko']);
+const duration = pattern(/^\d{1,5}(ms|s|m)$/, '500ms, 10s, 5m');
+const percentage = pattern(/^(100|\d{1,2})%$/, '0% to 100%');
+const scalar = z.union([text(MAX_TEXT), z.number(), z.boolean()]);
+const prose = text(MAX_TEXT);
+
+const messagePattern = only({
+  method: optional(text()),
+  from: optional(text()),
+  to: optional(text()),
+  about: optional(text()),
+});
+export type MessagePattern = Taken<typeof messagePattern>;
+
+const queryFields = {
+  get: optional(text()),
+  namespace: optional(text()),
+  selector: optional(text()),
+  node: optional(text()),
+  ready: optional(z.boolean()),
+  status: optional(text()),
+  where: optional(text(MAX_TEXT)),
+  pick: optional(z.enum(['first', 'last'])),
+  jsonpath: optional(text(MAX_TEXT)),
+  cel: optional(text(MAX_TEXT)),
+  users: optional(text()),
+  answered: optional(percentage),
+  failed: optional(percentage),
+  machine: optional(text()),
+  powered: optional(z.boolean()),
+  link: optional(text()),
+  cut: optional(z.boolean()),
+  process: optional(text()),
+  state: optional(z.enum(['running', 'frozen', 'stopped'])),
+  event: optional(text()),
+  decision: optional(text()),
+  fault: optional(fault.shape.fault),
+  about: optional(text()),
+  param: optional(text()),
+  time: optional(z.boolean()),
+  message: optional(messagePattern),
+  command: optional(text(MAX_TEXT)),
+  output: optional(text(MAX_TEXT)),
+  after: optional(duration),
+  since: optional(id),
+  for: optional(duration),
+};
+const query = only(queryFields);
+/** Reads something from the cluster. */
+export type Query = Taken<typeof query>;
+
+const comparisons = {
+  equals: optional(scalar),
+  matches: optional(text(MAX_TEXT)),
+  atLeast: optional(z.union([z.number(), text()])),
+  atMost: optional(z.union([z.number(), text()])),
+  count: optional(z.union([whole(0, 1_000_000), pattern(/^(>=|<=|>|<)\s?\d{1,6}$/, "3, '>= 2', '< 5'")])),
+  exists: optional(z.boolean()),
+};
+const simple = only({ ...queryFields, ...comparisons });
+
+/** A query with what it must find, or a combination of such queries. */
+export interface Test extends Taken<typeof simple> {
+  readonly any?: readonly Test[] | undefined;
+  readonly all?: readonly Test[] | undefined;
+  readonly not?: Test | undefined;
+}
+const nested: z.ZodMiniType<Test> = z.lazy(() => test);
+const testFields = { ...simple.shape, any: optional(many(nested)), all: optional(many(nested)), not: optional(nested) };
+const test: z.ZodMiniType<Test> = only(testFields);
+
+const condition = only({ ...testFields, otherwise: optional(prose) });
+const keepCondition = only({ ...condition.shape, until: optional(id), permanent: optional(z.boolean()) });
+export type Condition = Taken<typeof keepCondition>;
+
+const withoutType = <Shape extends z.core.$ZodShape>({ type: _, ...shape }: Shape) => shape;
+const action = z.union([
+  text(MAX_SCRIPT),
+  only(withoutType(fault.shape)),
+  only({ apply: text(MAX_SCRIPT) }),
+  only({
+    traffic: traffic.shape.service,
+    requestsPerSecond: traffic.shape.requestsPerSecond,
+    port: traffic.shape.port,
+    path: traffic.shape.path,
+    host: traffic.shape.host,
+  }),
+  only({ sleep: duration }),
+]);
+/** Something that a learner can do. A string is input for the terminal. */
+export type Action = Taken<typeof action>;
+const actions = z.union([action, many(action)]);
+
+const slider = only({
+  label: text(),
+  object: pattern(/^[a-z]+\/[a-z0-9.-]+$/, 'deployment/web'),
+  namespace: optional(id),
+  field: pattern(/^\.?\w+(\.\w+|\[\d+\])*$/, 'spec.replicas'),
+  min: z.number(),
+  max: z.number(),
+  step: optional(decimal(0.001, 1_000_000)),
+  unit: optional(z.enum(['m', 'Mi', 'Gi', '%'])),
+});
+export type Slider = Taken<typeof slider>;
+
+const meansNames = ['faults', 'traffic', 'api', 'ssh', 'etcdctl', ...faultTypes];
+const means = pattern(
+  new RegExp(`^(kubectl [a-z-]+|${meansNames.join('|')})$`),
+  `kubectl VERB, ${meansNames.join(', ')}`,
+);
+/** What homework may use besides the defaults, and what it may not. */
+const meansFields = { allow: optional(many(means)), forbid: optional(many(means)) };
+
+const choiceText = { text: scalar, why: optional(prose) };
+
+const slide = only({
+  atUs: instant,
+  scenario: optional(z.record(z.string(), z.unknown())),
+  selected: optional(target),
+  panel: optional(text(40)),
+  tempo: optional(z.union([z.literal('auto'), decimal(0.01, 10_000)])),
+  story: optional(story),
+  message: optional(whole(0, Number.MAX_SAFE_INTEGER)),
+  covered: optional(z.boolean()),
+  title: optional(text(MAX_NAME)),
+  text: optional(text(MAX_NOTES)),
+});
+
+export const stepBlock = only({
+  id: optional(id),
+  show: optional(many(text())),
+  panel: optional(z.enum(['terminal', 'manifest', 'events', 'requests', 'metrics'])),
+  setup: optional(actions),
+  wait: optional(many(condition)),
+  verify: optional(many(condition)),
+  timeout: optional(duration),
+  values: optional(z.record(pattern(/^[a-zA-Z]\w*$/, 'podName'), query)),
+  message: optional(messagePattern),
+  story: optional(only({ id: z.enum(['birth', 'choice', 'loss', 'rollout', 'request']), about: text() })),
+  compare: optional(z.boolean()),
+  slider: optional(slider),
+  check: optional(many(condition)),
+  keep: optional(many(keepCondition)),
+  remarks: optional(many(only({ when: test, text: prose }))),
+  hints: optional(many(prose)),
+  solution: optional(actions),
+  showSolution: optional(z.boolean()),
+  rejects: optional(many(actions)),
+  ...meansFields,
+  choices: optional(many(only({ ...choiceText, correct: optional(z.boolean()), object: optional(text()) }), 8)),
+  predict: optional(z.boolean()),
+  reveal: optional(id),
+  notes: optional(text(MAX_NOTES)),
+  slide: optional(slide),
+});
+export type StepBlock = Taken<typeof stepBlock>;
+
+const titles = { title: text(), summary: optional(prose), keywords: optional(many(text())) };
+
+export const frontMatter = only({
+  kubeglass: z.literal(1),
+  id,
+  ...titles,
+  language: optional(language),
+  minutes: optional(whole(1, 600)),
+  challenge: optional(z.boolean()),
+  ...meansFields,
+  startAtMs: optional(whole(1_000, 3_600_000)),
+  scenario: optional(z.record(z.string(), z.unknown())),
+  files: optional(z.record(pattern(/^\w[\w.-]*$/, 'web.yaml'), text(MAX_SCRIPT))),
+});
+
+export type FrontMatter = Taken<typeof frontMatter>;
+
+export const translatedFrontMatter = only({ kubeglass: z.literal(1), id, translation: language, ...titles });
+
+const texts = optional(many(prose));
+export const translatedStepBlock = only({
+  id: optional(id),
+  wait: texts,
+  verify: texts,
+  check: texts,
+  keep: texts,
+  remarks: texts,
+  hints: texts,
+  choices: optional(many(only(choiceText), 8)),
+  slider: optional(text()),
+  notes: optional(text(MAX_NOTES)),
+});
+export type TranslatedStepBlock = Taken<typeof translatedStepBlock>;

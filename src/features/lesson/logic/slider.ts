@@ -1,0 +1,26 @@
+import { milliValue, parseQuantity } from '../../../simulation/apimachinery/quantity.ts';
+import { stepsOf } from '../../../yaml/index.ts';
+import { findObjects } from './conditions/objects.ts';
+import type { ClusterView } from './conditions/view.ts';
+import type { Slider } from './schema.ts';
+
+/** The value of a slider's field in the slider's unit, or undefined if the object or field doesn't exist. */
+export function sliderValue({ object, namespace, field, unit }: Slider, view: ClusterView): number | undefined {
+  const found = stepsOf(field).reduce<unknown>(
+    (parent, name) => (parent as Readonly<Record<string, unknown>> | undefined)?.[name],
+    findObjects(view.tables, object, namespace)[0]?.object,
+  );
+  if (typeof found === 'number') return found;
+  if (typeof found !== 'string') return undefined;
+  if (unit === undefined || unit === '%' || !parseQuantity(found)) return parseFloat(found);
+  return milliValue(found) / milliValue(`1${unit}`);
+}
+
+/** The kubectl command that sets a slider's field. */
+export function sliderCommand({ object, namespace, field, unit }: Slider, value: number): string {
+  const where = namespace === undefined ? '' : ` -n ${namespace}`;
+  const steps = stepsOf(field);
+  if (steps.join('.') === 'spec.replicas') return `kubectl scale ${object}${where} --replicas=${value}`;
+  const patch = [{ op: 'add', path: `/${steps.join('/')}`, value: unit === undefined ? value : `${value}${unit}` }];
+  return `kubectl patch ${object}${where} --type=json -p '${JSON.stringify(patch)}'`;
+}

@@ -1,0 +1,58 @@
+import { useRef, useState } from 'react';
+import { useStore } from 'zustand';
+import { useTexts } from '../../../app/i18n/index.ts';
+import { openLessonEditor, pickLesson } from './editor/pick.ts';
+import { store } from '../../../app/state/index.ts';
+import { lazy } from '../../../app/ui/lazy.tsx';
+import { saveFile } from '../../../app/ui/save-file.ts';
+import { saveProgress, progress, progressText, readProgress } from './progress.ts';
+
+const GlossaryDialog = lazy(() => import('../../../app/guide/glossary/GlossaryDialog.tsx').then((module) => module.GlossaryDialog));
+
+const MAX_FILE_BYTES = 200_000;
+
+/** The links below the list of lessons: the glossary, the user's own lessons, and saving or loading progress. */
+export function CourseLinks() {
+  const { t } = useTexts('lesson');
+  const input = useRef<HTMLInputElement>(null);
+  const state = useStore(progress());
+  const [showsGlossary, setShowsGlossary] = useState(false);
+  const load = async (file: File | undefined): Promise<void> => {
+    if (!file) return;
+    const loaded = file.size < MAX_FILE_BYTES ? readProgress(await file.text()) : undefined;
+    if (loaded) saveProgress(loaded);
+    else store().tell({ tone: 'error', key: 'refused', params: { message: t('course.badFile', { file: file.name }) } });
+  };
+  return (
+    <p className="course__links">
+      <button type="button" className="link" onClick={() => setShowsGlossary(true)}>
+        {t('course.glossary')}
+      </button>
+      {showsGlossary && <GlossaryDialog onClose={() => setShowsGlossary(false)} />}
+      <button type="button" className="link" onClick={() => pickLesson()}>
+        {t('course.open')}
+      </button>
+      <button type="button" className="link" onClick={openLessonEditor}>
+        {t('course.write')}
+      </button>
+      {Object.keys(state.finished).length > 0 && (
+        <button type="button" className="link" onClick={() => saveFile('kubeglass-lessons.json', progressText(state))}>
+          {t('course.save')}
+        </button>
+      )}
+      <button type="button" className="link" onClick={() => input.current?.click()}>
+        {t('course.load')}
+      </button>
+      <input
+        ref={input}
+        type="file"
+        accept=".json"
+        hidden
+        onChange={({ currentTarget }) => {
+          void load(currentTarget.files?.[0]);
+          currentTarget.value = '';
+        }}
+      />
+    </p>
+  );
+}

@@ -1,0 +1,181 @@
+import { useEffect, useMemo, useState } from 'react';
+import { useStore } from 'zustand';
+import { TOUR } from '../logic/index.ts';
+import { isDeck, isTask } from '../logic/lesson.ts';
+import type { Failure } from '../logic/playthrough.ts';
+import type { MessageRecord } from '../../../protocol/index.ts';
+import { entryAfter, findEntry } from './course/catalog.ts';
+import { loadedLesson, loadLesson, prefetchLesson, textIn, type LoadedLesson } from './course/load.ts';
+import { progressKeyOf } from './course/own-lessons.ts';
+import { translate, useLanguage, useTexts, type Language } from '../../../app/i18n/index.ts';
+import { store } from '../../../app/state/index.ts';
+import { DocumentView } from '../../../app/guide/document/DocumentView.tsx';
+import { compact, paragraphs, type Action, type Block, type GuideDocument } from '../../../app/guide/document/model.ts';
+import { useScene } from '../../story/page/useScene.ts';
+import { activePlayer } from './active-player.ts';
+import { buttonBlock, rewindAction, stepControls } from './controls.tsx';
+import { diagnosisOf, scoreOf, stepText } from './document.ts';
+import { returnToOwnCluster, stayInCluster } from './leave.ts';
+import { Player } from './player.ts';
+import { saveProgress } from './progress.ts';
+import { sceneOf } from './scene.ts';
+import { usePublishedStep } from './usePublishedStep.ts';
+
+export interface LessonProps {
+  /** The ID of a built-in lesson, or the key of an own one. */
+  readonly id: string;
+  /** A story is shown instead. */
+  readonly hidden: boolean;
+  readonly onLesson: (id: string | null) => void;
+  readonly onLearn: () => void;
+}
+
+/** Loads a lesson and plays it in the guide. */
+export function Lesson(props: LessonProps) {
+  const { id, onLesson } = props;
+  const { t } = useTexts('lesson');
+  const language = useLanguage();
+  const [lesson, setLesson] = useState(() => loadedLesson(id));
+  const [hasFailed, setHasFailed] = useState(false);
+  useEffect(() => {
+    loadLesson(id).then(
+      (loaded) => (loaded ? setLesson(loaded) : setHasFailed(true)),
+      () => setHasFailed(true),
+    );
+    // Close the list of lessons that led here.
+    const { change } = store().settings.getState();
+    change({ railTab: '', ...(id === TOUR && { tourSeen: true }) });
+  }, [id]);
+  useEffect(() => {
+    if (!lesson || !isDeck(lesson)) return;
+    const present = import('../../slides/page/present-lesson.ts').then(({ presentLesson }) => presentLesson(lesson));
+    void present.catch(() => false).then((isOpen) => isOpen || setHasFailed(true));
+  }, [lesson]);
+  if (lesson && !isDeck(lesson)) return <PlayedLesson {...props} lesson={lesson} />;
+  const step = hasFailed
+    ? { id: 'failed', title: t('failed.title'), blocks: paragraphs(t('failed.text')) }
+    : { id: 'loading', title: t('loading'), blocks: [] };
+  const eyebrow = findEntry(id)?.title[language] ?? '';
+  const leave = { label: t('leave'), run: () => onLesson(null) };
+  return <DocumentView document={{ source: 'lesson', label: t('label'), eyebrow, loading: !hasFailed, step, leave }} />;
+}
+
+function PlayedLesson(props: LessonProps & { readonly lesson: LoadedLesson }) {
+  const { lesson, hidden, onLesson } = props;
+  const language = useLanguage();
+  const [player] = useState(() => new Player(store(), lesson));
+  const { at, waiting, stuck, left } = useStore(player.state);
+  useEffect(() => player.begin(), [player]);
+  useEffect(() => {
+    activePlayer.setState({ player });
+    return () => activePlayer.setState({ player: undefined });
+  }, [player]);
+  useEffect(() => void (left && onLesson(null)), [left, onLesson]);
+  usePublishedStep(player, at, language);
+  useEffect(() => {
+    if (!player.isAtEnding) return;
+    saveProgress({ finished: { [progressKeyOf(lesson.key)]: scoreOf(player) } });
+    const next = entryAfter(lesson.key);
+    if (next) prefetchLesson(next.id);
+  }, [lesson, player, at]);
+  if (hidden) return null;
+  // Showing a message holds the clock in the past, where neither a wait nor a task would end.
+  const message = waiting === 'no' && !stuck && player.step && !isTask(player.step) && player.visits[at]?.message;
+  return (
+    <>
+      {message && <ShownMessage message={message} />}
+      <DocumentView document={lessonDocument(player, props, language)} />
+    </>
+  );
+}
+
+function ShownMessage({ message }: { readonly message: MessageRecord }) {
+  const scene = useMemo(() => sceneOf(message, store().marks), [message]);
+  useScene(scene, true);
+  useEffect(() => () => store().storyPlayer.over(), [scene]);
+  return null;
+}
+
+function lessonDocument(player: Player, props: LessonProps, language: Language): GuideDocument {
+  const [t, tGuide] = [translate('lesson', language), translate('guide', language)];
+  const { lesson, step } = player;
+  const { at, stuck, restarted } = player.state.getState();
+  const { title, summary, steps } = textIn(lesson, language);
+  const total = steps.filter((text) => text.title.length > 0).length;
+  const current = Math.min(Math.max(0, at) + 1, total);
+  const frame = {
+    source: 'lesson',
+    label: t('label'),
+    eyebrow: title,
+    progress: { current, total, label: tGuide('progress', { current, total }) },
+    earlier: steps.slice(0, Math.max(0, at + (stuck ? 1 : 0))).map((_, index) => stepText(player, index, language)),
+    back: { label: tGuide('back'), run: at > 0 ? () => player.back() : undefined },
+    next: { label: tGuide('next') },
+    restart: { label: t('startOver'), run: () => player.startOver() },
+    leave: { label: t('leave'), run: () => (props.onLesson(null), void returnToOwnCluster(store(), lesson)) },
+  } as const;
+  if (stuck) return { ...frame, ...stuckOn(player, stuck, language) };
+  if (!step) {
+    const blocks: Block[] = [{ kind: 'paragraph', text: [{ text: summary }] }];
+    return { ...frame, loading: true, step: { id: 'loading', title: t('loading'), blocks } };
+  }
+  const text = stepText(player, at, language, (block) => buttonBlock(player, block, language));
+  const notice = compact<Block>(restarted && at === 0 && { kind: 'note', text: t('restarted') });
+  const shown = { ...text, blocks: [...notice, ...text.blocks, ...stepControls(player, step, language)] };
+  if (player.isAtEnding) return { ...frame, ...endingOf(player, shown, props, language) };
+  return { ...frame, step: shown, next: nextAction(player, language) };
+}
+
+function nextAction(player: Player, language: Language): Action {
+  const [t, tGuide] = [translate('lesson', language), translate('guide', language)];
+  const { waiting } = player.state.getState();
+  if (waiting !== 'no') return { label: t('skip'), run: waiting === 'watching' ? () => player.skip() : undefined };
+  if (isTask(player.step!) && !player.isBehind)
+    return { label: tGuide('check'), run: () => player.check(), primary: false };
+  return { label: tGuide('next'), run: () => player.next() };
+}
+
+function stuckOn(player: Player, failure: Failure, language: Language) {
+  const t = translate('lesson', language);
+  const wayBack =
+    player.visits.length > 0
+      ? rewindAction(player, language)
+      : { label: t('startOver'), run: () => player.startOver() };
+  const blocks: Block[] = [
+    { kind: 'paragraph', text: diagnosisOf(player, failure, language, t('stuck.unknown')) },
+    ...paragraphs(t('stuck.text')),
+    { kind: 'actions', actions: [{ ...wayBack, primary: true, focus: true }] },
+  ];
+  return {
+    step: { id: 'stuck', title: t('stuck.title'), blocks },
+    next: { label: t('stuck.retry'), run: () => player.next(), primary: false },
+  } satisfies Partial<GuideDocument>;
+}
+
+function endingOf(player: Player, text: GuideDocument['step'], { onLesson, onLearn }: LessonProps, language: Language) {
+  const t = translate('lesson', language);
+  const next = entryAfter(player.lesson.key);
+  const { right, of } = scoreOf(player);
+  const stay = (): void => (onLesson(null), stayInCluster(store()));
+  if (player.lesson.student !== undefined) return homeworkEnding(text, language);
+  return {
+    step: {
+      ...text,
+      blocks: [
+        ...text.blocks,
+        { kind: 'verdict', correct: true, text: of > 0 ? t('completeWithScore', { right, of }) : t('complete') },
+        ...paragraphs(next && t('upNext', { title: next.title[language] })),
+        { kind: 'actions', actions: [{ label: t('stay'), run: stay }] },
+      ],
+    },
+    next: next ? { label: t('nextLesson'), run: () => onLesson(next.id) } : { label: t('allLessons'), run: onLearn },
+  } satisfies Partial<GuideDocument>;
+}
+
+function homeworkEnding(text: GuideDocument['step'], language: Language) {
+  const t = translate('homework', language);
+  return {
+    step: { ...text, blocks: [...text.blocks, ...paragraphs(t('handIn.atEnd'))] },
+    next: { label: t('handIn.title'), run: () => activePlayer.getState().handIn?.() },
+  } satisfies Partial<GuideDocument>;
+}

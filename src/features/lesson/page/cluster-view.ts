@@ -1,0 +1,22 @@
+import type { ClusterView } from '../logic/conditions/view.ts';
+import { viewUs, type Store } from '../../../app/state/index.ts';
+
+/** The cluster at the moment that is shown. */
+export function viewOf({ world, marks, messages, tallies, transcript, playback }: Store): ClusterView {
+  const nowUs = viewUs(playback.getState());
+  return {
+    nowUs,
+    tables: world.tables,
+    marks: (fromUs) => marks.between(fromUs, nowUs),
+    messages: (fromUs) => messages.between(fromUs, nowUs),
+    tallies: (fromUs) => tallies.between(fromUs, nowUs),
+    output: (fromUs) => transcript.getState().records.filter(({ atUs }) => atUs > fromUs && atUs <= nowUs),
+  };
+}
+
+/** Whether a command is running in the selected terminal tab. */
+export function isTerminalBusy({ transcript }: Store): boolean {
+  const { records, active } = transcript.getState();
+  const last = records.findLast(({ terminal, kind }) => terminal === active && (kind === 'typed' || kind === 'prompt'));
+  return last?.kind === 'typed';
+}

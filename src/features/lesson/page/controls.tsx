@@ -1,0 +1,162 @@
+import { actionOf } from '../logic/actions.ts';
+import { keyOf } from '../logic/conditions/objects.ts';
+import { isTask, type Step, type TextBlock } from '../logic/lesson.ts';
+import type { Action as LessonAction } from '../logic/schema.ts';
+import { fill, fillAll } from '../logic/values.ts';
+import { translate, type Language } from '../../../app/i18n/index.ts';
+import { actionLabel } from '../../../app/registry/faults/index.ts';
+import { canComparePlatforms, setPage, store } from '../../../app/state/index.ts';
+import { compact, type Action, type Block, type Question } from '../../../app/guide/document/model.ts';
+import { lendFocus } from '../../../app/guide/document/useFocus.ts';
+import { diagnosisOf, textAt } from './document.ts';
+import { FieldSlider } from './FieldSlider.tsx';
+import { performVisibly } from './perform.ts';
+import type { Player } from './player.ts';
+
+// What the learner can do at the step that is shown.
+
+const valuesOf = ({ visits, state }: Player) => visits[state.getState().at]?.values ?? {};
+
+const isSame = (one: LessonAction, other: LessonAction): boolean =>
+  JSON.stringify(one).replaceAll('\\n"', '"') === JSON.stringify(other).replaceAll('\\n"', '"');
+
+export function editManifest(text: string): void {
+  void import('../../../app/panels/manifest/draft.ts').then(({ draft }) => {
+    draft.replace(`${text}\n`, 'example');
+    store().settings.getState().change({ drawerOpen: true, drawerPanel: 'manifest' });
+  });
+}
+
+/** A code block with its button. Returns undefined for any other block. */
+export function buttonBlock(player: Player, block: TextBlock, language: Language): Block | undefined {
+  if (block.kind !== 'code' || !block.button || player.isBehind) return undefined;
+  const text = fill(block.text, valuesOf(player));
+  const action = actionOf({ ...block, text });
+  const focus = isTask(player.step!);
+  if (action !== undefined) return actionBlock(action, language, focus);
+  return {
+    kind: 'yaml',
+    text,
+    action: { label: translate('lesson', language)('edit'), focus, run: () => editManifest(text) },
+  };
+}
+
+function actionBlock(action: LessonAction, language: Language, focus: boolean): Block {
+  const t = translate('lesson', language);
+  const run = (): void => {
+    lendFocus();
+    performVisibly(store(), action);
+  };
+  if (typeof action === 'string') return { kind: 'command', line: action.trimEnd(), run, focus };
+  if ('apply' in action) return { kind: 'yaml', text: action.apply, action: { label: t('apply'), run, focus } };
+  if ('sleep' in action) return { kind: 'note', text: t('sleep', { duration: action.sleep }) };
+  const label =
+    'traffic' in action
+      ? t('traffic', { name: action.traffic.replace(/^default\//, ''), rate: action.requestsPerSecond })
+      : actionLabel({ fault: action.fault, target: [action.target].flat().join(', ') });
+  return { kind: 'actions', actions: [{ label, primary: true, focus, run }] };
+}
+
+export function stepControls(player: Player, step: Step, language: Language): Block[] {
+  const t = translate('lesson', language);
+  const { at, waiting } = player.state.getState();
+  const isActive = !player.isBehind && waiting === 'no';
+  const label = textAt(player, at, language).step.slider ?? '';
+  const slider = step.slider && fillAll(step.slider, valuesOf(player));
+  const actions = compact<Action>(
+    storyAction(player, step, language),
+    step.compare && canComparePlatforms(store()) && { label: t('compare'), run: () => setPage({ mode: 'platforms' }) },
+    player.isBehind && { label: t('redo'), run: () => void player.rewindTo(at) },
+  );
+  return compact<Block>(
+    slider && isActive && { kind: 'figure', content: <FieldSlider key={at} slider={slider} label={label} /> },
+    step.choices && questionOf(player, step, language),
+    ...(isTask(step) && isActive ? taskControls(player, step, language) : []),
+    isTask(step) && !isActive && { kind: 'verdict', correct: true, text: t('done') },
+    waiting !== 'no' && { kind: 'feedback', tone: 'info', text: t('waiting') },
+    actions.length > 0 && { kind: 'actions', actions },
+  );
+}
+
+function storyAction(player: Player, { story }: Step, language: Language): Action | undefined {
+  const { storyPlayer, world } = store();
+  const about = story && keyOf(world.tables, fill(story.about, valuesOf(player)));
+  if (!story || about === undefined) return undefined;
+  const reference = { id: story.id, about };
+  const label = translate('lesson', language)('story');
+  return { label, run: () => storyPlayer.begin(reference), prefetch: () => storyPlayer.prefetch(reference) };
+}
+
+function questionOf(player: Player, step: Step, language: Language): Question {
+  const { at, answers } = player.state.getState();
+  const text = textAt(player, at, language);
+  const answer = answers[step.id];
+  const isGraded = !step.predict && answer !== undefined;
+  const why = isGraded ? text.step.choices[answer]?.why : undefined;
+  return {
+    kind: 'question',
+    label: translate('guide', language)(step.predict ? 'prediction' : 'question'),
+    choices: step.choices!.map(({ object }, index) => ({
+      id: String(index),
+      text: text.inline(text.step.choices[index]!.text),
+      objectKey: object && keyOf(store().world.tables, fill(object, valuesOf(player))),
+    })),
+    answer: answer?.toString(),
+    correct: isGraded ? String(step.choices!.findIndex(({ correct }) => correct)) : undefined,
+    explanation: why && text.inline(why),
+    onAnswer: (choice) => {
+      player.answer(Number(choice));
+      // The cluster answers a prediction in a later step.
+      if (step.predict) player.next();
+    },
+  };
+}
+
+/** Rewinds to the step in which the learner last changed something. */
+export function rewindAction(player: Player, language: Language): Action {
+  const t = translate('lesson', language);
+  const target = player.rewindTarget;
+  const label = target === player.state.getState().at ? t('rewind') : t('rewindTo', { step: target + 1 });
+  return { label, run: () => void player.rewindTo(target) };
+}
+
+/** Hints one at a time, the solution after the last one, and what is wrong. */
+function taskControls(player: Player, step: Step, language: Language): Block[] {
+  const t = translate('lesson', language);
+  const { at, hints, feedback } = player.state.getState();
+  const text = textAt(player, at, language);
+  const buttons = text.step.blocks.flatMap((block) => (block.kind === 'code' && actionOf(block)) || []);
+  const isInText = step.solution.every((action) => buttons.some((button) => isSame(button, action)));
+  const showsSolution = !isInText && (step.showSolution || hints > text.step.hints.length);
+  const hasHint = hints < text.step.hints.length;
+  const types = step.solution.some((action) => typeof action === 'string') && buttons.length === 0 && !showsSolution;
+  const canRewind = feedback && feedback.kind !== 'settling' && player.visits.some(({ acted }) => acted);
+  const actions = compact<Action>(
+    types && !step.slider && { label: t('openTerminal'), primary: true, focus: true, run: () => store().offerLine() },
+    (hasHint || (!isInText && !showsSolution)) && {
+      label: t(hasHint ? 'hint' : 'solution'),
+      focus: true,
+      run: () => player.hint(),
+    },
+    canRewind && rewindAction(player, language),
+  );
+  return compact<Block>(
+    ...text.step.hints.slice(0, hints).map((hint) => ({ kind: 'hint' as const, text: text.inline(hint) })),
+    ...(showsSolution ? player.solution.map((action, index) => actionBlock(action, language, index === 0)) : []),
+    feedbackBlock(player, language),
+    actions.length > 0 && { kind: 'actions', actions },
+  );
+}
+
+function feedbackBlock(player: Player, language: Language): Block | undefined {
+  const t = translate('lesson', language);
+  const { at, feedback } = player.state.getState();
+  if (!feedback) return undefined;
+  if (feedback.kind === 'settling') return { kind: 'feedback', tone: 'info', text: t('settling') };
+  if (feedback.kind !== 'remark') {
+    const text = diagnosisOf(player, feedback.failure, language, t(feedback.kind));
+    return { kind: 'feedback', tone: feedback.kind === 'broken' ? 'bad' : 'warn', text };
+  }
+  const text = textAt(player, at, language);
+  return { kind: 'feedback', tone: 'warn', text: text.inline(text.step.remarks[feedback.index]!) };
+}

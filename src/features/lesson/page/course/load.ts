@@ -1,0 +1,65 @@
+import { lessonFor } from '../../../homework/logic/student.ts';
+import type { Lesson, LessonText } from '../../logic/lesson.ts';
+import { store, type Language } from '../../../../app/state/index.ts';
+import { findEntry, koreanPathOf } from './catalog.ts';
+import { findHomework } from '../../../homework/page/kept-homework.ts';
+import { findOwnLesson, type OwnLesson } from './own-lessons.ts';
+
+export interface LoadedLesson extends Lesson {
+  /** The ID of a built-in lesson, or the key of an own one. */
+  readonly key: string;
+  readonly translation: LessonText | undefined;
+  /** The name of the student whose homework this is. */
+  readonly student?: string | undefined;
+}
+
+/** The key of the lecture on the architecture. It's built in, but isn't part of the course. */
+export const LECTURE = 'lecture';
+
+const files = import.meta.glob('../../../../../lessons/**/*.md', { query: '?raw', import: 'default' }) as Readonly<
+  Record<string, () => Promise<string>>
+>;
+const loaded = new Map<string, LoadedLesson>();
+
+/** The lesson's text in a language, or else in the language that it was written in. */
+export const textIn = ({ text, translation }: LoadedLesson, language: Language): LessonText =>
+  translation?.language === language ? translation : text;
+
+/** The files of a lesson. Rejects if a download fails. */
+export async function sourcesOf(key: string): Promise<OwnLesson | undefined> {
+  const path = key === LECTURE ? '../../../../../lessons/lecture.md' : findEntry(key)?.path;
+  if (path === undefined) return findOwnLesson(key) ?? findHomework(key);
+  const [source, translation] = await Promise.all([files[path]!(), files[koreanPathOf(path)]?.()]);
+  return { source, translation };
+}
+
+/** Resolves to undefined if there is no valid lesson with this key. Rejects if a download fails. */
+export async function loadLesson(key: string): Promise<LoadedLesson | undefined> {
+  if (loaded.has(key)) return loaded.get(key);
+  const [sources, { readLesson }, { readTranslation }] = await Promise.all([
+    sourcesOf(key),
+    import('../../logic/read.ts'),
+    import('../../logic/translate.ts'),
+  ]);
+  if (!sources || loaded.has(key)) return loaded.get(key);
+  const lesson = readLesson(sources.source);
+  if (!lesson.ok) return undefined;
+  const translation =
+    sources.translation === undefined ? undefined : readTranslation(sources.translation, lesson.value);
+  const student = findHomework(key)?.work.name;
+  const own = student === undefined ? lesson.value : lessonFor(lesson.value, student);
+  loaded.set(key, { ...own, key, student, translation: translation?.ok ? translation.value : undefined });
+  return loaded.get(key);
+}
+
+/** The lesson, if it has been loaded before. */
+export const loadedLesson = (key: string): LoadedLesson | undefined => loaded.get(key);
+
+/** Loads a lesson that the user is likely to open, and prepares its cluster. */
+export function prefetchLesson(key: string): void {
+  // Opening the lesson reports a failed download.
+  loadLesson(key).then(
+    (lesson) => lesson && store().prefetch(lesson.session),
+    () => undefined,
+  );
+}

@@ -1,0 +1,81 @@
+import { isTask, type TextBlock } from '../logic/lesson.ts';
+import type { Failure } from '../logic/playthrough.ts';
+import { translate, type Language } from '../../../app/i18n/index.ts';
+import { compact, type Block, type GuideStep, type RichText } from '../../../app/guide/document/model.ts';
+import type { Player } from './player.ts';
+import type { Finish } from './progress.ts';
+import { FilledText } from './text.ts';
+
+/** The text of the step at `index`, with the values as they were when it was reached. */
+export const textAt = ({ lesson, visits }: Player, index: number, language: Language): FilledText =>
+  new FilledText(lesson, index, language, (visits[index] ?? visits.at(-1))?.values);
+
+/** The step at `index` without its controls. `render` can replace a block of its body. */
+export function stepText(
+  player: Player,
+  index: number,
+  language: Language,
+  render: (block: TextBlock) => Block | undefined = () => undefined,
+): GuideStep {
+  const text = textAt(player, index, language);
+  const isEarlier = index !== player.state.getState().at;
+  const blocks = [
+    ...revelation(player, index, language),
+    ...text.step.blocks.map((block) => render(block) ?? text.block(block)),
+    ...(isEarlier ? givenAnswer(player, index, language) : []),
+    ...compact<Block>(
+      isEarlier &&
+        isTask(player.lesson.steps[index]!) && {
+          kind: 'verdict',
+          correct: true,
+          text: translate('lesson', language)('done'),
+        },
+    ),
+  ];
+  return { id: String(index), title: text.title, blocks };
+}
+
+function chosenAt(player: Player, index: number, language: Language) {
+  const step = player.lesson.steps[index]!;
+  const answer = player.state.getState().answers[step.id] ?? -1;
+  const text = textAt(player, index, language);
+  const chosen = text.step.choices[answer];
+  const why = chosen?.why && text.inline(chosen.why);
+  return chosen && { choice: text.plain(chosen.text), why, correct: step.choices![answer]!.correct === true };
+}
+
+/** Whether the prediction that this step reveals was right. The step's own text explains a correct one. */
+function revelation(player: Player, index: number, language: Language): Block[] {
+  const t = translate('lesson', language);
+  const { steps } = player.lesson;
+  const predicted = steps.findIndex(({ id }) => id === steps[index]!.reveal);
+  const chosen = predicted < 0 ? undefined : chosenAt(player, predicted, language);
+  if (!chosen) return [];
+  const { correct, choice, why } = chosen;
+  return compact<Block>(
+    { kind: 'verdict', correct, text: correct ? t('predictedRight') : t('predictedWrong', { choice }) },
+    !correct && why && { kind: 'note', text: why },
+  );
+}
+
+function givenAnswer(player: Player, index: number, language: Language): Block[] {
+  const chosen = chosenAt(player, index, language);
+  if (!chosen) return [];
+  const text = translate('lesson', language)('yourAnswer', { choice: chosen.choice });
+  if (player.lesson.steps[index]!.predict) return [{ kind: 'paragraph', text: [{ text }] }];
+  return compact<Block>(
+    { kind: 'verdict', correct: chosen.correct, text },
+    chosen.why && { kind: 'paragraph', text: chosen.why },
+  );
+}
+
+/** What the lesson says about a condition that doesn't hold, or else `fallback`. */
+export const diagnosisOf = (player: Player, failure: Failure, language: Language, fallback: string): RichText =>
+  new FilledText(player.lesson, failure.step, language, player.visits.at(-1)?.values).otherwise(failure) ?? fallback;
+
+/** How many predictions and questions the learner got right. */
+export function scoreOf({ lesson, state }: Player): Finish {
+  const { answers } = state.getState();
+  const results = lesson.steps.flatMap(({ id, choices }) => (choices ? [choices[answers[id] ?? -1]?.correct] : []));
+  return { right: results.filter(Boolean).length, of: results.length };
+}

@@ -1,0 +1,73 @@
+import { useState } from 'react';
+import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
+import { EarlierDrafts } from '../../../../app/panels/EarlierDrafts.tsx';
+import { store } from '../../../../app/state/index.ts';
+import { Interrupted } from '../../../../app/state/session/index.ts';
+import { Button, copyText, saveFile } from '../../../../app/ui/index.ts';
+import { pageAddress } from '../../../share/page/class-address.ts';
+import { currentCluster, withCluster } from './current-cluster.ts';
+import { draftFiles, drafts, replaceDrafts, type FileName } from './drafts.ts';
+import { lessonLink } from './link.ts';
+import { pickLesson } from './pick.ts';
+import { jumpTo } from './Source.tsx';
+import { templateOf } from './template.ts';
+
+/** The buttons that put something else in the editor. `onMessage` reports the result. */
+export function StartActions({
+  file,
+  onMessage,
+}: {
+  readonly file: FileName;
+  readonly onMessage: (text: string) => void;
+}) {
+  const { t } = useTexts('lessonEditor');
+  const language = useLanguage();
+  const startNew = (): void => {
+    replaceDrafts({ source: templateOf(t, language), translation: '' }, 'example');
+    jumpTo('source', 1);
+  };
+  const takeCluster = async (): Promise<void> => {
+    try {
+      const { yaml, content } = await currentCluster(store());
+      const text = withCluster(drafts.source.text, yaml) ?? withCluster(templateOf(t, language), yaml)!;
+      drafts.source.replace(text, 'file');
+      jumpTo('source', 1);
+      onMessage(t(`cluster.${content}`));
+    } catch (error) {
+      if (!(error instanceof Interrupted)) throw error;
+      onMessage(t('cluster.interrupted'));
+    }
+  };
+  return (
+    <div className="lesson-editor__start">
+      <Button onClick={startNew}>{t('new')}</Button>
+      <Button onClick={() => pickLesson()}>{t('open')}</Button>
+      <Button onClick={() => void takeCluster()}>{t('cluster.label')}</Button>
+      <EarlierDrafts draft={drafts[file]} />
+    </div>
+  );
+}
+
+/** Downloads the file that is shown. It is named after the lesson's ID, which is also found in an invalid lesson. */
+export function Download({ file }: { readonly file: FileName }) {
+  const { t } = useTexts('lessonEditor');
+  const download = (): void => {
+    const id = /^id: *['"]?([a-z0-9-]+)/m.exec(drafts.source.text)?.[1] ?? 'lesson';
+    saveFile(file === 'source' ? `${id}.md` : `${id}.ko.md`, drafts[file].text);
+  };
+  return <Button onClick={download}>{t('download')}</Button>;
+}
+
+/** Says that it has copied the link until `version` changes. */
+export function CopyLink({ version, disabled }: { readonly version: object; readonly disabled: boolean }) {
+  const { t } = useTexts('lessonEditor');
+  const [copied, setCopied] = useState<object>();
+  const copy = async (): Promise<void> => {
+    if (await copyText(pageAddress() + lessonLink(draftFiles()))) setCopied(version);
+  };
+  return (
+    <Button disabled={disabled} onClick={() => void copy()}>
+      {t(copied === version ? 'copied' : 'copyLink')}
+    </Button>
+  );
+}

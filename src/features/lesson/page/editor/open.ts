@@ -1,0 +1,86 @@
+import { isTranslation, splitFile } from '../../logic/format/file.ts';
+import { MAX_LESSON_BYTES } from '../../logic/format/problems.ts';
+import type { Lesson } from '../../logic/lesson.ts';
+import { excessOf } from '../../../../protocol/index.ts';
+import { addOwnLesson } from '../course/own-lessons.ts';
+import { loadBundle, translate, type Translate } from '../../../../app/i18n/index.ts';
+import { fileText } from '../../../../app/panels/manifest/file-text.ts';
+import { pageState, setPage, store } from '../../../../app/state/index.ts';
+import { replaceDrafts, type LessonFiles } from './drafts.ts';
+import { readFiles } from './reading.ts';
+
+type Refusal = 'tooLarge' | 'encoding' | 'unreadable' | 'several' | 'onlyTranslation' | 'link';
+
+async function texts(): Promise<Translate<'lessonEditor'>> {
+  await loadBundle('editor');
+  return translate('lessonEditor');
+}
+
+/** Tells the user why a lesson wasn't opened. */
+export async function refuse(reason: Refusal, { file = '', line = 1 } = {}): Promise<undefined> {
+  const message = (await texts())(`refused.${reason}`, { file, line, limit: MAX_LESSON_BYTES / 1_024 });
+  store().tell({ tone: 'error', key: 'refused', params: { message } });
+}
+
+/** Remembers a valid lesson, and returns the key that opens it. */
+export const register = ({ id }: Lesson, { source, translation }: LessonFiles): string =>
+  addOwnLesson(id, { source, translation: translation.trim() === '' ? undefined : translation });
+
+/** Returns a valid lesson and the key that opens it. One with mistakes is opened in the editor instead. */
+export async function admit(files: LessonFiles): Promise<{ lesson: Lesson; key: string } | undefined> {
+  const { lesson, problems } = readFiles(files);
+  if (problems.some(({ reason }) => reason === 'tooLarge')) return refuse('tooLarge');
+  if (problems[0]?.reason === 'isTranslation') return refuse('onlyTranslation');
+  const isEditing = pageState.getState().dialog === 'lessonEditor';
+  if (lesson && problems.length === 0 && !isEditing) return { lesson, key: register(lesson, files) };
+  // Deeply nested brackets would freeze the editor.
+  const excess = excessOf(files.source) ?? excessOf(files.translation);
+  if (excess) return void store().tell({ tone: 'error', key: `excess.${excess}`, params: {} });
+  replaceDrafts(files, 'file');
+  setPage({ dialog: 'lessonEditor' });
+  return undefined;
+}
+
+export const play = (key: string): void => setPage({ lesson: key, mode: 'stage', dialog: null });
+
+/** Plays a lesson, or puts it in the editor if it has mistakes or the editor is open. */
+export async function openLesson(source: string, translation = '', onAdmitted = play): Promise<void> {
+  const admitted = await admit({ source, translation });
+  if (admitted) onAdmitted(admitted.key);
+}
+
+/** Offers to open a text that was pasted where a manifest belongs. */
+export async function offerLesson(source: string): Promise<void> {
+  const params = { message: (await texts())('pasted') };
+  const action = { label: 'open', run: () => void openLesson(source) } as const;
+  store().tell({ tone: 'info', key: 'refused', params, action, stays: true });
+}
+
+/** Returns undefined after telling the user why the file can't be read. */
+export async function textOf(blob: Blob, file: string): Promise<string | undefined> {
+  const read = await fileText(blob).catch(() => undefined);
+  if (!read) return refuse('unreadable', { file });
+  return 'line' in read ? refuse('encoding', { file, line: read.line }) : read.text;
+}
+
+function translates(text: string): boolean {
+  const file = splitFile(text, []);
+  return file !== undefined && isTranslation(file);
+}
+
+/** Opens a lesson file, alone or with its translation, in either order. */
+export async function openLessonFiles(files: readonly File[], use = play): Promise<void> {
+  if (files.length > 2) return refuse('several');
+  if (files.some(({ size }) => size > MAX_LESSON_BYTES)) return refuse('tooLarge');
+  const [originals, translations]: [string[], string[]] = [[], []];
+  for (const file of files) {
+    const text = await textOf(file, file.name);
+    if (text === undefined) return;
+    // The name identifies a translation whose front matter has a mistake.
+    const isSecond = translates(text) || (files.length === 2 && /\.ko\.md$/i.test(file.name));
+    (isSecond ? translations : originals).push(text);
+  }
+  if (originals.length > 1) return refuse('several');
+  if (originals[0] !== undefined) return openLesson(originals[0], translations[0], use);
+  if (translations.length > 0) return refuse('onlyTranslation');
+}

@@ -1,0 +1,12 @@
+import { setPage } from '../../../../app/state/index.ts';
+
+export const openLessonEditor = (): void => setPage({ dialog: 'lessonEditor' });
+
+/** Asks for a lesson file and its translation, and opens them or passes on the lesson's key. Call it from a user gesture. */
+export function pickLesson(use?: (key: string) => void): void {
+  const input = Object.assign(document.createElement('input'), { type: 'file', accept: '.md', multiple: true });
+  input.addEventListener('change', () => {
+    void import('./open.ts').then(({ openLessonFiles }) => openLessonFiles([...(input.files ?? [])], use));
+  });
+  input.click();
+}

@@ -1,0 +1,41 @@
+import { commandOf, describeAction } from '../logic/actions.ts';
+import type { Action } from '../logic/schema.ts';
+import { durationUs } from '../logic/values.ts';
+import { Interrupted } from '../../../app/state/session/index.ts';
+import { TERMINAL, type Store } from '../../../app/state/index.ts';
+
+/** Does what a button in the guide says, visibly and in the present. */
+export function performVisibly(store: Store, action: Action): void {
+  // A step may be showing a past moment, where a command would start a new branch.
+  store.storyPlayer.over();
+  store.toPresent();
+  if (typeof action !== 'string') {
+    const command = commandOf(action, TERMINAL);
+    return void (command && store.actAndNotify(command, describeAction(action)));
+  }
+  const text = action.trimEnd();
+  const isOneLine = !text.includes('\n');
+  store.offerLine(isOneLine ? text : '', isOneLine);
+  if (!isOneLine) store.type(`${text}\n`);
+}
+
+/** Performs an action without opening anything, and resolves when it has ended or another branch has started. */
+export async function performQuietly(store: Store, action: Action, terminal: string = TERMINAL): Promise<void> {
+  if (typeof action === 'object' && 'sleep' in action) return sleep(store, durationUs(action.sleep));
+  try {
+    await store.act(commandOf(action, terminal)!);
+  } catch (error) {
+    if (!(error instanceof Interrupted)) throw error;
+  }
+}
+
+function sleep({ playback }: Store, us: number): Promise<void> {
+  const { nowUs, topology } = playback.getState();
+  return new Promise((resolve) => {
+    const stop = playback.subscribe((state) => {
+      if (state.nowUs < nowUs + us && state.topology === topology) return;
+      stop();
+      resolve();
+    });
+  });
+}

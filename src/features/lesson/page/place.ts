@@ -1,0 +1,72 @@
+import type { Visit } from '../logic/playthrough.ts';
+import { findEntry } from './course/catalog.ts';
+import { findHomework } from '../../homework/page/kept-homework.ts';
+import type { LoadedLesson } from './course/load.ts';
+import { keep, kept } from '../../../app/state/index.ts';
+
+/** The position in a lesson, which is restored after a reload. */
+export interface LessonPlace {
+  /** The lesson's key. */
+  readonly lesson: string;
+  /** The seed of its cluster. */
+  readonly seed: string;
+  /** The lesson's revision. The position means nothing in another one, or if it was stored without one. */
+  readonly revision: string;
+  readonly visits: readonly Visit[];
+  /** The index of the submitted choice, by step ID. */
+  readonly answers: Readonly<Record<string, number>>;
+}
+
+const KEY = 'kubeglass.lesson';
+
+const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
+
+const areVisits = (all: unknown): all is readonly Visit[] =>
+  Array.isArray(all) &&
+  (all as readonly (Partial<Visit> | null)[]).every(
+    (visit, index) =>
+      Number.isFinite(visit?.us) && isObject(visit?.values) && (index === 0 || visit.us! >= all[index - 1].us),
+  );
+
+/** Returns undefined if the text names no lesson. A damaged or older position has no visits. */
+function readPlace(text: string): LessonPlace | undefined {
+  try {
+    const { lesson, seed, revision, visits, answers } = JSON.parse(text) as Partial<LessonPlace>;
+    if (typeof lesson !== 'string') return undefined;
+    return {
+      lesson,
+      seed: seed ?? findEntry(lesson)?.seed ?? '',
+      revision: revision ?? '',
+      visits: areVisits(visits) ? visits : [],
+      answers: isObject(answers) ? answers : {},
+    };
+  } catch {
+    return undefined;
+  }
+}
+
+/** This tab's position, or in a new tab the one that any tab stored last. */
+export const keptPlace = (): LessonPlace | undefined => readPlace(kept(KEY, 'tab') ?? kept(KEY) ?? '');
+
+/** Where to continue a lesson: the stored position, if it may be used. Homework also has one after it was left. */
+export function placeIn({ key, session, revision }: LoadedLesson, usesStored: boolean): LessonPlace | undefined {
+  const place = usesStored ? keptPlace() : undefined;
+  const work = findHomework(key)?.work;
+  if (!work || (place?.lesson === key && kept(KEY, 'tab') !== undefined)) return place;
+  const visits = areVisits(work.visits) ? work.visits : [];
+  return { lesson: key, seed: session.seed, revision, visits, answers: work.answers };
+}
+
+/** Stores this tab's position. Undefined means that it left the lesson, which doesn't affect other tabs. */
+export function keepPlace(place: LessonPlace | undefined): void {
+  const text = place && JSON.stringify(place);
+  const own = kept(KEY, 'tab');
+  if (place || own === undefined || own === kept(KEY)) keep(KEY, text);
+  keep(KEY, text, 'tab');
+}
+
+/** The key of the lesson to continue in the cluster with this seed, if any. */
+export function lessonToResume(seed: string): string | undefined {
+  const place = keptPlace();
+  return place?.seed === seed ? place.lesson : undefined;
+}

@@ -1,0 +1,358 @@
+import { createStore } from 'zustand/vanilla';
+import { SETUP_TERMINAL } from '../logic/format/session.ts';
+import { isTask, type Step } from '../logic/lesson.ts';
+import { Playthrough, type Judgment, type Visit } from '../logic/playthrough.ts';
+import type { Action } from '../logic/schema.ts';
+import { fillAll } from '../logic/values.ts';
+import type { SessionFile } from '../../../protocol/index.ts';
+import type { LoadedLesson } from './course/load.ts';
+import { isChange, isPast, wordsOf, type PlaybackState, type Store } from '../../../app/state/index.ts';
+import { isTerminalBusy, viewOf } from './cluster-view.ts';
+import { performQuietly } from './perform.ts';
+import { keepPlace, placeIn } from './place.ts';
+import { initialState, stepStart, type Feedback, type PlayerState } from './player-state.ts';
+import { LessonSpeed } from './speed.ts';
+
+/** An action gets this long to take effect. Then a task says what is missing, and a reading step slows down again. */
+const EFFECT_US = 12_000_000;
+
+/** Each rewind to a step moves its start back by 1 µs. This leaves room for many. */
+const REWIND_US = 50;
+
+const startOf = ({ seed, topology, commands }: SessionFile): string => JSON.stringify([seed, topology, commands]);
+
+/** Plays a lesson in the page: it drives a Playthrough from the store, and sets the speed of the clock. */
+export class Player {
+  readonly state = createStore<PlayerState>()(() => initialState);
+  readonly lesson: LoadedLesson;
+  private readonly store: Store;
+  private readonly speed: LessonSpeed;
+  private playthrough: Playthrough;
+  /** How many commands the log had when it was last looked at. */
+  private done = 0;
+  /** The lesson's own commands that aren't in the log yet. */
+  private pendingSetup = 0;
+  /** The next step's setup has been performed. */
+  private hasLeft = false;
+  /** The learner's latest command in this step. */
+  private action: { readonly atUs: number; readonly changes: boolean } | undefined;
+  private asksForCheck = false;
+  private isRewinding = false;
+
+  constructor(store: Store, lesson: LoadedLesson) {
+    this.store = store;
+    this.lesson = lesson;
+    this.speed = new LessonSpeed(store);
+    this.playthrough = new Playthrough(lesson);
+  }
+
+  /**
+   * Starts the lesson's cluster, unless a link already has or a reload restored it. Returns a function that ends the
+   * lesson and leaves the cluster running at normal speed.
+   */
+  begin(): () => void {
+    const { session } = this.lesson;
+    this.store.lesson.setState({ prepared: { seed: session.seed, commands: session.commands.length } });
+    // A link has loaded the cluster before its setup commands were known as such.
+    this.store.countCommands();
+    const isFresh = this.isClusterReady() && startOf(this.store.session.file) === startOf(session);
+    const resumption = this.resume();
+    if (resumption !== 'resumed' && !isFresh) this.startOver();
+    if (resumption === 'outdated') this.state.setState({ restarted: true });
+    const stops = [this.store.playback.subscribe(() => this.update()), this.state.subscribe(() => this.keep())];
+    this.update();
+    return () => {
+      for (const stop of stops) stop();
+      if (this.keepsPlace) keepPlace(undefined);
+      this.speed.normal();
+    };
+  }
+
+  /** An embedded lesson must not overwrite where the reader is in a lesson of their own. */
+  private get keepsPlace(): boolean {
+    return !this.store.options.embedded;
+  }
+
+  private keep(): void {
+    const { key, revision, session } = this.lesson;
+    const { at, answers } = this.state.getState();
+    if (at >= 0 && this.keepsPlace)
+      keepPlace({ lesson: key, seed: session.seed, revision, visits: this.visits, answers });
+  }
+
+  private resume(): 'resumed' | 'outdated' | 'none' {
+    const place = placeIn(this.lesson, this.keepsPlace);
+    const { seed, nowUs, ready } = this.store.playback.getState();
+    if (!ready || place?.lesson !== this.lesson.key || seed !== place.seed) return 'none';
+    if (place.revision !== this.lesson.revision) return 'outdated';
+    const visits = place.visits.filter(({ us }) => us <= nowUs).slice(0, this.lesson.steps.length);
+    if (visits.length === 0) return 'none';
+    this.playthrough = new Playthrough(this.lesson, visits);
+    this.done = this.store.playback.getState().done;
+    this.enter(place.answers);
+    // The next step's setup may already have changed what the task checks.
+    if (isTask(this.step!) && (visits.at(-1)!.leftUs ?? Infinity) <= nowUs) this.next();
+    return 'resumed';
+  }
+
+  startOver(): void {
+    this.playthrough = new Playthrough(this.lesson);
+    [this.hasLeft, this.pendingSetup] = [false, 0];
+    this.state.setState(initialState);
+    this.store.start(this.lesson.session, 'lesson');
+  }
+
+  get visits(): readonly Visit[] {
+    return this.playthrough.visits;
+  }
+
+  /** The step that is shown. */
+  get step(): Step | undefined {
+    return this.lesson.steps[this.state.getState().at];
+  }
+
+  /** Whether the learner went back to an earlier step. */
+  get isBehind(): boolean {
+    return this.state.getState().at < this.playthrough.index;
+  }
+
+  get isAtEnding(): boolean {
+    return this.state.getState().at === this.lesson.steps.length - 1;
+  }
+
+  get rewindTarget(): number {
+    return this.playthrough.rewindTarget;
+  }
+
+  /** The current task's solution, with the values of this run. */
+  get solution(): readonly Action[] {
+    return fillAll(this.step?.solution ?? [], this.playthrough.values);
+  }
+
+  /** Goes to the next step, after waiting for its event if it has one. When stuck, tries again. */
+  next(): void {
+    if (this.isBehind) return this.show(this.state.getState().at + 1);
+    this.store.storyPlayer.over();
+    this.store.toPresent();
+    const setup = this.playthrough.leave(this.store.playback.getState().nowUs);
+    const actions = this.hasLeft ? [] : setup;
+    this.hasLeft = true;
+    this.pendingSetup += actions.length;
+    this.speed.startWatching();
+    for (const action of actions) void performQuietly(this.store, action, SETUP_TERMINAL);
+    if (this.approach()) return;
+    this.state.setState({ ...stepStart, waiting: 'watching' });
+    this.speed.normal();
+  }
+
+  /** Runs through the rest of a wait quickly. */
+  skip(): void {
+    if (this.state.getState().waiting !== 'watching') return;
+    this.state.setState({ waiting: 'skipping' });
+    this.speed.fastForward();
+  }
+
+  /** Shows the previous step, with the stage as it was then. */
+  back(): void {
+    const { at, stuck } = this.state.getState();
+    this.speed.slow();
+    this.show(stuck ? at : Math.max(0, at - 1));
+  }
+
+  answer(choice: number): void {
+    this.state.setState(({ answers }) => ({ answers: { ...answers, [this.step!.id]: choice } }));
+  }
+
+  hint(): void {
+    this.state.setState(({ hints }) => ({ hints: hints + 1 }));
+  }
+
+  /** Says what is missing from the task. */
+  check(): void {
+    this.asksForCheck = true;
+    this.store.toPresent();
+    this.speed.normal();
+    this.update();
+  }
+
+  /** Performs the whole solution without showing it. */
+  async solve(): Promise<void> {
+    for (const action of this.solution) await performQuietly(this.store, action);
+  }
+
+  /** Rewinds to the start of a step. What happened since stays on the timeline as another branch. */
+  async rewindTo(index: number): Promise<void> {
+    const setupUs = this.lesson.session.commands.at(-1)?.atUs ?? 0;
+    // Also undo what was done at that exact moment.
+    const us = Math.max(setupUs, this.visits[index]!.us - 1);
+    this.isRewinding = true;
+    try {
+      this.store.storyPlayer.over();
+      await this.store.futures.replayTo(us);
+    } finally {
+      this.isRewinding = false;
+    }
+    this.returnTo(index, us);
+  }
+
+  /** Forgets the steps after a time, because another branch has replaced the commands that led to them. */
+  forgetAfter(us: number): void {
+    if (this.isRewinding || us >= (this.visits.at(-1)?.us ?? 0)) return;
+    this.returnTo(this.stepAt(us), this.store.playback.getState().nowUs);
+  }
+
+  private returnTo(index: number, nowUs: number): void {
+    this.playthrough.rewindTo(index, nowUs);
+    [this.done, this.pendingSetup] = [this.store.playback.getState().done, 0];
+    const kept = new Set(this.lesson.steps.slice(0, index).map(({ id }) => id));
+    this.enter(Object.fromEntries(Object.entries(this.state.getState().answers).filter(([id]) => kept.has(id))));
+  }
+
+  private show(at: number): void {
+    if (at === this.playthrough.index) {
+      this.store.toPresent();
+      return this.enter(this.state.getState().answers, this.hasLeft);
+    }
+    this.state.setState({ ...stepStart, at });
+    this.store.seek(this.visits[at]!.us);
+  }
+
+  /** Shows the latest step. */
+  private enter(answers: PlayerState['answers'], hasLeft = false): void {
+    [this.hasLeft, this.action, this.asksForCheck] = [hasLeft, undefined, false];
+    this.speed.resetHurry();
+    this.state.setState({ ...stepStart, at: this.playthrough.index, answers });
+    this.setReadingSpeed();
+  }
+
+  private setReadingSpeed(): void {
+    const { step } = this;
+    if (this.state.getState().stuck) this.speed.slow();
+    else if (!step || this.isAtEnding) this.speed.normal();
+    else this.speed.setFor(step);
+  }
+
+  private update(): void {
+    const state = this.store.playback.getState();
+    const { at, waiting, stuck } = this.state.getState();
+    if (this.isRewinding) return;
+    if (at < 0 && waiting === 'no' && !stuck) {
+      if (this.isOvertaken()) return this.state.setState({ left: true });
+      this.done = state.done;
+      return this.isClusterReady() ? this.next() : undefined;
+    }
+    if (state.seed !== this.lesson.session.seed) return this.state.setState({ left: true });
+    if (state.progress) return;
+    // The learner undid something, or acted in the past.
+    if (state.nowUs < (this.visits.at(-1)?.us ?? 0)) return this.returnTo(this.stepAt(state.nowUs), state.nowUs);
+    if (this.hasLeft && state.done < this.done) return this.returnTo(this.playthrough.index, state.nowUs);
+    this.noticeCommands(state);
+    if (isPast(state)) return;
+    if (this.isBehind) return this.state.setState({ ...stepStart, at: this.playthrough.index });
+    if (waiting !== 'no') this.wait();
+    else if (!stuck && isTask(this.step!)) this.watchTask();
+    else if (this.hasActionEnded()) {
+      this.action = undefined;
+      // A speed that the learner chose stays.
+      if (state.clock.mode === 'auto') this.setReadingSpeed();
+    }
+  }
+
+  /** Undo stops 1 µs before a command, which may have been given in the µs in which its step started. */
+  private stepAt(nowUs: number): number {
+    const acted = this.visits.findIndex(({ us, acted }) => acted && us === nowUs + 1);
+    return Math.max(
+      0,
+      acted,
+      this.visits.findLastIndex(({ us }) => us <= nowUs),
+    );
+  }
+
+  private noticeCommands({ done, nowUs }: PlaybackState): void {
+    const added = done - this.done;
+    const own = Math.max(0, Math.min(added, this.pendingSetup));
+    this.done = done;
+    this.pendingSetup -= own;
+    if (added <= own) return;
+    const changes = isChange({ method: wordsOf(this.store.session.file.commands.at(-1)!.command) });
+    this.action = { atUs: nowUs, changes };
+    this.speed.resetHurry();
+    if (this.state.getState().waiting === 'no') this.speed.startWatching();
+    if (changes) {
+      this.asksForCheck = false;
+      this.playthrough.noteAction();
+      this.keep();
+    }
+    if (this.state.getState().waiting === 'no') this.speed.normal();
+  }
+
+  private hasActionEnded(): boolean {
+    const { nowUs } = this.store.playback.getState();
+    return this.action !== undefined && nowUs > this.action.atUs + EFFECT_US && !isTerminalBusy(this.store);
+  }
+
+  private wait(): void {
+    if (this.approach()) return;
+    if (this.state.getState().waiting === 'skipping') this.speed.accelerate();
+    else if (this.speed.hasWatchedEnough) this.skip();
+  }
+
+  /** Returns whether the wait is over, because the next step was reached or can't be. */
+  private approach(): boolean {
+    if (this.pendingSetup > 0 || this.isAtLastCommand()) return false;
+    const approach = this.playthrough.approach(viewOf(this.store));
+    if (approach.state === 'reached') this.enter(this.state.getState().answers);
+    if (approach.state !== 'stuck') return approach.state === 'reached';
+    this.state.setState({ ...stepStart, stuck: approach.failure });
+    this.speed.slow();
+    return true;
+  }
+
+  /** A step must start after its setup and after what completed the task before it, or a rewind would undo them. */
+  private isAtLastCommand(): boolean {
+    const { index } = this.playthrough;
+    const [from, to] = [this.lesson.steps[index], this.lesson.steps[index + 1]!];
+    const lastUs = this.store.session.file.commands.at(-1)?.atUs ?? -Infinity;
+    return (
+      (to.setup.length > 0 || (!!from && isTask(from))) && this.store.playback.getState().nowUs < lastUs + REWIND_US
+    );
+  }
+
+  private watchTask(): void {
+    const judgment = this.playthrough.judge(viewOf(this.store));
+    if (judgment.isDone) return this.next();
+    if (this.action?.changes && this.hasActionEnded()) this.asksForCheck = true;
+    if (!judgment.isSettling) this.speed.limitSlowMotion((this.action?.atUs ?? -Infinity) + EFFECT_US);
+    const [before, feedback] = [this.state.getState().feedback, this.feedbackOf(judgment)];
+    if (identityOf(feedback) === identityOf(before)) return;
+    this.state.setState({ feedback });
+    if (feedback?.kind === 'settling') this.speed.fastForward();
+    else if (before?.kind === 'settling') this.speed.normal();
+  }
+
+  private feedbackOf({ broken, remark, isSettling, unmet }: Judgment): Feedback | undefined {
+    if (broken) return { kind: 'broken', failure: broken };
+    if (isSettling) return { kind: 'settling' };
+    if (remark >= 0) return { kind: 'remark', index: remark };
+    return this.asksForCheck ? { kind: 'unmet', failure: unmet! } : undefined;
+  }
+
+  /** The user canceled the lesson's cluster, or opened another one, before it was ready. */
+  private isOvertaken(): boolean {
+    const { session } = this.store;
+    return !session.isServed && session.wanted.seed !== this.lesson.session.seed;
+  }
+
+  private isClusterReady(): boolean {
+    const { seed, nowUs, progress } = this.store.playback.getState();
+    const { session } = this.lesson;
+    const isAtStart = nowUs >= session.playheadUs && nowUs < session.playheadUs + 1_000_000;
+    const { wanted, file } = this.store.session;
+    const isLoaded = !progress && wanted.topology === file.topology;
+    return seed === session.seed && isAtStart && isLoaded && this.store.world.tables.machines.size > 0;
+  }
+}
+
+/** What was found changes from frame to frame, but the text doesn't. */
+const identityOf = (feedback: Feedback | undefined): string | undefined =>
+  JSON.stringify(feedback, ['kind', 'index', 'failure', 'step', 'field']);

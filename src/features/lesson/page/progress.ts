@@ -1,0 +1,90 @@
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import { keep } from '../../../app/state/index.ts';
+import { StoredWork } from '../../../app/state/stored-work.ts';
+
+/** How many of a lesson's predictions and questions were answered correctly. */
+export interface Finish {
+  readonly right: number;
+  readonly of: number;
+}
+
+export interface Progress {
+  /** By the id of the lesson. */
+  readonly finished: Readonly<Record<string, Finish>>;
+}
+
+const KEY = 'kubeglass.lessons';
+const MOST_LESSONS = 500;
+
+const isCount = (value: unknown): value is number => Number.isInteger(value) && (value as number) >= 0;
+const isFinish = (value: unknown): value is Finish => {
+  const { right, of } = (value ?? {}) as Partial<Finish>;
+  return isCount(right) && isCount(of) && right <= of && of < 1_000;
+};
+
+/** Returns undefined if the text isn't from `progressText`, or is damaged. */
+export function readProgress(text: string): Progress | undefined {
+  try {
+    const { version, finished } = JSON.parse(text) as { version?: unknown; finished?: unknown };
+    if (version !== 1 || typeof finished !== 'object' || finished === null) return undefined;
+    const entries = Object.entries(finished);
+    const isWhole = entries.length <= MOST_LESSONS && entries.every(([, finish]) => isFinish(finish));
+    return isWhole ? { finished: finished as Progress['finished'] } : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+export const progressText = ({ finished }: Progress): string =>
+  `${JSON.stringify({ version: 1, finished }, null, 2)}\n`;
+
+const best = (one: Finish | undefined, other: Finish): Finish =>
+  one && one.right * other.of >= other.right * one.of ? one : other;
+
+/** Keeps the better result for each lesson. */
+function joined(one: Progress, other: Progress): Progress {
+  const finished = { ...one.finished };
+  for (const [id, finish] of Object.entries(other.finished)) finished[id] = best(finished[id], finish);
+  return { finished };
+}
+
+/** The lessons that the user has finished. Progress from other tabs is merged, never overwritten. */
+export class SavedProgress {
+  readonly state: StoreApi<Progress> = createStore<Progress>()(() => ({ finished: {} }));
+  private readonly stored = new StoredWork(KEY, { isWork: (text) => text !== '', keep: (text) => this.merge(text) });
+
+  constructor() {
+    this.refresh();
+  }
+
+  /** Takes in what other tabs have stored. */
+  refresh(): void {
+    const text = this.stored.read();
+    if (text) this.merge(text);
+  }
+
+  add(more: Progress): void {
+    this.state.setState((before) => joined(before, more));
+    this.stored.write(() => progressText(this.state.getState()));
+  }
+
+  private merge(text: string): void {
+    const other = readProgress(text);
+    if (other) this.state.setState((before) => joined(before, other));
+    // A newer version may be able to read it.
+    else keep(`${KEY}.unreadable`, text);
+  }
+}
+
+let page: SavedProgress | undefined;
+
+function pageProgress(): SavedProgress {
+  if (!page) globalThis.addEventListener?.('storage', ({ key }) => void (key === KEY && page?.refresh()));
+  return (page ??= new SavedProgress());
+}
+
+/** The user's progress, stored in the browser. */
+export const progress = (): StoreApi<Progress> => pageProgress().state;
+
+/** Adds finished lessons to the stored progress. */
+export const saveProgress = (more: Progress): void => pageProgress().add(more);

@@ -1,0 +1,19 @@
+import { useEffect } from 'react';
+import { useStore } from 'zustand';
+import { store, kept, setPage } from '../../../app/state/index.ts';
+
+/** Whether a lesson was in progress. This runs on every visit, so it avoids loading the lessons. */
+const wasLearning = (): boolean =>
+  !store().options.embedded && (kept('kubeglass.lesson', 'tab') ?? kept('kubeglass.lesson')) !== undefined;
+
+/** Resumes the lesson after a reload if its cluster was restored. */
+export function useKeptLesson(): void {
+  const ready = useStore(store().playback, (playback) => playback.ready);
+  useEffect(() => {
+    if (!ready || !wasLearning()) return;
+    void import('./place.ts').then(({ lessonToResume }) => {
+      const lesson = lessonToResume(store().playback.getState().seed);
+      if (lesson !== undefined) setPage({ lesson });
+    });
+  }, [ready]);
+}

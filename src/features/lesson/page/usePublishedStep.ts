@@ -1,0 +1,68 @@
+import { useEffect, useRef } from 'react';
+import { isTask } from '../logic/lesson.ts';
+import { fillAll } from '../logic/values.ts';
+import { textIn } from './course/load.ts';
+import type { Language } from '../../../app/i18n/index.ts';
+import { store } from '../../../app/state/index.ts';
+import { textAt } from './document.ts';
+import type { Player } from './player.ts';
+
+/** The node that the step asks the learner to power off. */
+function nodeToPull(player: Player): string | undefined {
+  const [action] = player.isBehind || !player.step || !isTask(player.step) ? [] : player.solution;
+  const isShown = typeof action === 'object' && 'fault' in action && action.fault === 'power-off';
+  return isShown && typeof action.target === 'string' ? action.target : undefined;
+}
+
+/** Tells the stage, the panels, the presenter window and an embedding page which step is shown. */
+export function usePublishedStep(player: Player, at: number, language: Language): void {
+  const { lesson } = player;
+  const visit = player.visits[at];
+  useEffect(() => {
+    const titleAt = (index: number): string | undefined => {
+      const text = lesson.steps[index] && textAt(player, index, language);
+      return text?.plain(text.step.title).replace(/\{\{\w+\}\}/g, '…');
+    };
+    const step = Math.max(0, at);
+    const titles = { lesson: textIn(lesson, language).title, step: titleAt(step)!, next: titleAt(step + 1) };
+    const { id, isChallenge } = lesson;
+    store().lesson.setState({
+      id,
+      isChallenge,
+      step,
+      steps: lesson.steps.length - 1,
+      titles,
+      pulls: nodeToPull(player),
+    });
+  }, [player, lesson, at, language]);
+  useEffect(() => () => store().lesson.setState({ id: '', step: 0, isChallenge: false, pulls: undefined }), []);
+  const values = visit?.values;
+  useEffect(() => {
+    const { highlight } = store();
+    highlight.setState({ shown: fillAll(lesson.steps[at]?.show ?? [], values ?? {}) });
+    return () => highlight.setState({ shown: [] });
+  }, [lesson, at, values]);
+  usePanel(player, at);
+}
+
+/** Opens the step's panel. A panel that was closed before the lesson closes again for a step that doesn't need one. */
+function usePanel({ lesson }: Player, at: number): void {
+  const wasOpen = useRef<boolean>(undefined);
+  useEffect(() => {
+    const { change, drawerOpen } = store().settings.getState();
+    // The learner may open a panel while the cluster is being set up.
+    if (at >= 0) wasOpen.current ??= drawerOpen;
+    const types = (index: number): boolean =>
+      lesson.text.steps[index]?.blocks.some((block) => block.kind === 'code' && block.button === 'run') === true;
+    const [step, previous] = [lesson.steps[at], lesson.steps[at - 1]];
+    if (step?.panel) return change({ drawerOpen: true, drawerPanel: step.panel });
+    // The output of the previous task stays, because this step may refer to it.
+    const wasTyped = previous?.solution.some((action) => typeof action === 'string');
+    // A question needs the space, unless the task was to read that output.
+    const hasOutput =
+      wasTyped &&
+      !step?.message &&
+      (!step?.choices || previous!.check.some(({ command, output }) => command ?? output));
+    if (step && !wasOpen.current && !hasOutput && !types(at)) change({ drawerOpen: false });
+  }, [lesson, at]);
+}

@@ -1,0 +1,48 @@
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { lesson, says, skipTo } from './lesson-steps.ts';
+import { Kubeglass } from '../../../../../tests/browser/page.ts';
+import { isReady } from '../../../../../tests/browser/steps.ts';
+
+let kubeglass: Kubeglass;
+beforeAll(async () => {
+  kubeglass = await Kubeglass.launch();
+});
+afterAll(() => kubeglass.close());
+
+test('a lesson can be played from the list to its end with the keyboard alone', async () => {
+  const { page, complaints } = await kubeglass.open({ first: true, reducedMotion: true }, '');
+  await isReady(page);
+  await page.getByRole('tab', { name: 'Learn' }).focus();
+  await page.keyboard.press('Enter');
+  await page.getByRole('region', { name: 'Course' }).getByRole('button', { name: 'When a node fails' }).focus();
+  const keys = async (...names: string[]): Promise<void> => {
+    for (const name of names) await page.keyboard.press(name);
+  };
+  await keys('Enter');
+  await says(page, 'When will a replacement pod start?');
+  await keys('ArrowDown', 'ArrowDown', 'Enter');
+  await says(page, 'Power off node-2');
+  await keys('Enter');
+  await skipTo(page, 'The heartbeats stop');
+  await keys('Enter');
+  await skipTo(page, 'node-2 is marked NotReady');
+  await keys('Enter');
+  await skipTo(page, /^After 3\d\d seconds, the pod is replaced$/);
+  await lesson(page).getByText('Your prediction was correct.').waitFor();
+  await keys('Enter');
+  await says(page, /^Did the pod move to node-[13]\?$/);
+  await keys('ArrowDown', 'Enter');
+  await lesson(page).getByText('Correct', { exact: true }).waitFor();
+  await keys('Enter');
+  await skipTo(page, 'Set tolerationSeconds to 30');
+  await keys('Enter');
+  await skipTo(page, /^This time it took \d\d seconds$/);
+  await keys('Enter');
+  await lesson(page).getByText('Lesson complete').waitFor();
+  await page.getByRole('tab', { name: 'Learn' }).click();
+  await page
+    .getByRole('region', { name: 'Course' })
+    .getByRole('button', { name: /When a node fails.*Completed$/ })
+    .waitFor();
+  expect(complaints).toEqual([]);
+}, 300_000);

@@ -1,0 +1,95 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { runLessonCommand } from '../command/command.ts';
+import { examplePath, webLesson } from '../../../../tests/harness/lessons.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'kubeglass-lesson-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+const example = readFileSync(examplePath, 'utf8');
+
+function run(...argv: string[]): { code: number; output: string } {
+  const lines: string[] = [];
+  const code = runLessonCommand(argv, (line) => lines.push(line));
+  return { code, output: lines.join('\n').replaceAll(`${folder}/`, '') };
+}
+
+function check(content: string | Uint8Array, ...flags: string[]) {
+  writeFileSync(join(folder, 'a.md'), content);
+  return run('check', ...flags, join(folder, 'a.md'));
+}
+
+test('the example passes, also in UTF-16 and with a careless learner', () => {
+  const utf16 = Buffer.from(`\uFEFF${example}`, 'utf16le');
+  expect(check(utf16, '--seed', '1')).toEqual({ code: 0, output: 'ok     a.md\n1 passed, 0 failed' });
+});
+
+test("--student plays in that student's cluster", () => {
+  const source = webLesson(['Look', 'values: {pod: {get: pods}}']);
+  const podOf = (name: string) => /\{\{pod\}\} = (.*)/.exec(check(source, '--verbose', '--student', name).output)![1];
+  expect(podOf('Ada')).not.toBe(podOf('Bo'));
+});
+
+test('the exercise in the guide for authors passes', () => {
+  const guide = readFileSync(join(import.meta.dirname, '../../../../docs/LESSONS.md'), 'utf8');
+  const { code, output } = check(/````md\n([^]*?)````/.exec(guide)![1]!, '--verbose');
+  expect(output).toMatch(/\{\{pod\}\} = web-\w+-\w+\nok {5}a\.md\n1 passed, 0 failed$/);
+  expect(code).toBe(0);
+});
+
+const scale = 'kubectl scale deploy web --replicas=3';
+const task = `check: [{get: pods, ready: true, count: 3}]\ntimeout: 20s\nsolution: ${scale}`;
+
+test.each([
+  [task.replace('count: 3', 'count: 2'), 'a.md:10: check: is already true before the solution'],
+  [task.replace('=3', '=1'), 'a.md:10: check[0]: is false after the solution (found: count 1'],
+  [task.replace('deploy web', 'deploy api'), 'which printed "error: no objects passed to scale'],
+  [task.replace(/solution.*/, ''), 'a.md:10: check: has no `solution`'],
+  [`${task}\nrejects:\n- kubectl run x --image=nginx:1.27`, 'a.md:14: rejects[0]: completes the task'],
+  [`${task}\nkeep: [{get: pods, count: 2}]`, 'a.md:13: keep[0]: is false after the solution'],
+  [`${task}\nkeep: [{get: pods, count: 9}]`, "a.md:13: keep[0]: doesn't hold before the solution"],
+  ['wait: [{get: pod/never}]\ntimeout: 5s', "a.md:10: wait[0]: timed out (found: pod/never wasn't found)"],
+  ['verify: [{get: pods, count: 1}]', "a.md:10: verify[0]: isn't true when the step starts"],
+  ['values: {name: {get: services/web}}', "a.md:10: values.name: isn't true when the step starts"],
+])('a lesson with %j fails', (block, message) => {
+  const { code, output } = check(webLesson(['Step', block]));
+  expect(output).toContain(message);
+  expect(output).toMatch(/^FAILED a\.md\n[^]*\n0 passed, 1 failed$/);
+  expect(code).toBe(1);
+});
+
+test('the example needs its `keep` condition to refuse another image', () => {
+  expect(check(example.replace("matches: '^nginx:'", "matches: ':'")).output).toContain(
+    'rejects[0]: completes the task',
+  );
+});
+
+test('a permanent `keep` stays broken, and `until` ends one', () => {
+  const keep = 'keep: [{get: pods, ready: true, count: ">= 2", permanent: true, until: last}]';
+  const rejects = `rejects: [[kubectl scale deploy web --replicas=0, {sleep: 2s}, ${scale}]]`;
+  const last = 'id: last\ncheck: [{get: pods, count: 0}]\nsolution: kubectl delete deploy web';
+  const source = webLesson(['Scale', `${task}\n${keep}\n${rejects}`], ['Delete', last]);
+  expect(check(source).code).toBe(0);
+  expect(check(source.replace('permanent: true, ', '')).output).toContain('rejects[0]: completes the task');
+  expect(check(source.replace(', until: last', '')).output).toContain('keep[0]: is false after the solution');
+});
+
+test.each([
+  [new Uint8Array(1_000_000), 'the file is larger than 256 KB'],
+  [Uint8Array.of(0xb0, 0xa1, 0xff), "the file isn't UTF-8"],
+])('file %# is refused', (bytes, message) => {
+  expect(check(bytes)).toEqual({ code: 1, output: expect.stringContaining(`a.md:1: ${message}`) });
+});
+
+test('one missing file fails alone', () => {
+  writeFileSync(join(folder, 'b.md'), webLesson(['Read']));
+  const { code, output } = run('check', join(folder, 'none.md'), join(folder, 'b.md'));
+  expect(output).toBe("FAILED none.md\nnone.md:1: none.md doesn't exist\nok     b.md\n1 passed, 1 failed");
+  expect(code).toBe(1);
+});
+
+test.each([[[]], [['check']], [['grade', 'a.md']], [['check', '--seed', 'x', 'a.md']], [['check', '--fast', 'a.md']]])(
+  'the command line %j prints the usage',
+  (argv) => expect(run(...argv)).toEqual({ code: 2, output: expect.stringContaining('usage: kubeglass lesson check') }),
+);

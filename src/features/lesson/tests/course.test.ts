@@ -1,0 +1,64 @@
+import { describe, expect, test } from 'vitest';
+import { catalog } from '../page/course/catalog.ts';
+import { conditionFields, isTask } from '../logic/lesson.ts';
+import { lessonAt, lessonPaths } from '../../../../tests/harness/lessons.ts';
+
+// course.sweep.ts plays these lessons.
+const lessons = lessonPaths.map(lessonAt);
+const challenges = lessons.filter(({ isChallenge }) => isChallenge);
+const course = lessons.filter(({ isChallenge, id }) => !isChallenge && id !== 'first-visit');
+
+test('there are 36 lessons and 26 challenges, and the catalog lists them with their own seeds', () => {
+  expect([course.length, challenges.length]).toEqual([36, 26]);
+  expect(catalog.map(({ id, seed, chapter, title }) => [id, seed, chapter === 'challenges', title.ko])).toEqual(
+    lessons.map(({ id, session, isChallenge, translation }) => [id, session.seed, isChallenge, translation!.title]),
+  );
+  expect(new Set(catalog.map(({ seed }) => seed)).size).toBe(catalog.length);
+});
+
+test('the first task of the course shows its command', () => {
+  const { steps, text } = course[0]!;
+  const at = steps.findIndex(isTask);
+  const commands = text.steps[at]!.blocks.flatMap((block) => (block.kind === 'code' && block.button ? block.text : []));
+  expect(commands).toEqual(steps[at]!.solution);
+});
+
+describe.each(lessons)('$id', ({ id, steps, text, translation, isChallenge }) => {
+  test('every condition has a diagnosis', () => {
+    const unexplained = steps.flatMap((step) =>
+      conditionFields
+        .filter((field) => step[field].some(({ otherwise }) => !otherwise))
+        .map((field) => `${step.id} ${field}`),
+    );
+    expect(unexplained).toEqual([]);
+  });
+
+  if (id === 'first-visit') return;
+
+  test('has the parts that every lesson or challenge has', () => {
+    const links = (ending: unknown): boolean => JSON.stringify(ending).includes('"href":"https://kubernetes.io/');
+    const parts = {
+      task: steps.some(isTask),
+      question: steps.some(({ choices, predict }) => choices && !predict),
+      documentation: links(text.steps.at(-1)) && links(translation!.steps.at(-1)),
+      ...(isChallenge
+        ? { keep: steps.some(({ keep }) => keep.length > 0), rejects: steps.some(({ rejects }) => rejects.length > 0) }
+        : {
+            prediction: steps.some(({ predict }) => predict),
+            subject: steps.slice(0, -1).every(({ show }) => show?.length),
+          }),
+    };
+    expect(Object.entries(parts).filter(([, isThere]) => !isThere)).toEqual([]);
+  });
+});
+
+test.each([
+  ['swapping the image', /set image/],
+  ['deleting a required variable', /set env .*\w-(\s|"|$)|remove.*\/env/],
+  ['publishing addresses that are not ready', /publishNotReadyAddresses/],
+  ['an emptyDir instead of a claim', /emptyDir/],
+  ['deleting past a budget', /--force|--disable-eviction/],
+  ['a policy that allows everything', /egress.{0,12}\{\}/],
+])('a challenge rejects %s', (_, pattern) => {
+  expect(JSON.stringify(challenges.flatMap(({ steps }) => steps.map(({ rejects }) => rejects)))).toMatch(pattern);
+});

@@ -1,0 +1,227 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { performQuietly } from '../page/perform.ts';
+import { Player } from '../page/player.ts';
+import { keepPlace, keptPlace, lessonToResume } from '../page/place.ts';
+import type { Store } from '../../../app/state/index.ts';
+import { freshSession } from '../../../protocol/index.ts';
+import { fakeStorage } from '../../../../tests/harness/fake-browser.ts';
+import { builtInLesson, lessonFrom, webLesson } from '../../../../tests/harness/lessons.ts';
+import { openTab, type Tab } from '../../../../tests/harness/tab.ts';
+
+/** What a browser keeps of a page that is closed. */
+const kept = new Map<string, string>();
+beforeEach(() => {
+  kept.clear();
+  vi.stubGlobal('localStorage', {
+    getItem: (key: string) => kept.get(key) ?? null,
+    setItem: (key: string, value: string) => void kept.set(key, value),
+    removeItem: (key: string) => void kept.delete(key),
+  });
+});
+afterEach(() => vi.unstubAllGlobals());
+
+const at = (player: Player, step: number) => (): boolean => player.state.getState().at === step;
+const isThere =
+  ({ playback, world }: Store, seed: string) =>
+  (): boolean =>
+    playback.getState().seed === seed && world.tables.machines.size > 0;
+
+const podDies = builtInLesson('pod-dies');
+const source = webLesson(
+  ['Predict', 'id: guess\npredict: true\nchoices: [{text: A, correct: true}, {text: B}]'],
+  [
+    'Delete',
+    `values: {old: {get: pods}}
+check: [{get: 'pod/{{old}}', exists: false}]
+keep: [{get: deploy/web}]
+remarks: [{when: {get: cm/wrong}, text: No.}]
+solution: kubectl delete pod {{old}}`,
+  ],
+  [
+    'Replaced',
+    'reveal: guess\nwait: [{get: pods, ready: true, count: 2}]\ntimeout: 30s\nvalues: {new: {get: pods, pick: last}}',
+  ],
+  ['Set up', 'setup: kubectl create configmap once\nwait: [{get: cm/once}]'],
+  ['End'],
+);
+const web = lessonFrom(source);
+
+/** A player at the task. */
+async function atTask(tab: Tab): Promise<Player> {
+  const player = new Player(tab.store, web);
+  player.begin();
+  // Waits run at Auto speed, which is slow enough to watch.
+  player.state.subscribe(({ waiting }) => waiting === 'watching' && queueMicrotask(() => player.skip()));
+  await tab.until(at(player, 0));
+  await tab.until(() => tab.store.playback.getState().clock.paused);
+  player.answer(1);
+  player.next();
+  await tab.until(at(player, 1));
+  return player;
+}
+
+/** Opens a new tab with the session of another one, as a reload does. */
+async function reload(before: Tab): Promise<Tab> {
+  const session = structuredClone(await before.store.session.whole());
+  before.close();
+  const after = await openTab();
+  expect(lessonToResume(after.store.playback.getState().seed)).toBeUndefined();
+  after.store.start(session);
+  await after.until(isThere(after.store, session.seed));
+  return after;
+}
+
+test('after a reload, a lesson continues at the same step with the same values', async () => {
+  const before = await openTab();
+  const first = await atTask(before);
+  void first.solve();
+  await before.until(at(first, 2));
+  const after = await reload(before);
+  expect(lessonToResume(web.session.seed)).toBe('web');
+  const second = new Player(after.store, web);
+  const leave = second.begin();
+  expect(second.state.getState()).toMatchObject({ at: 2, answers: { guess: 1 }, restarted: false });
+  expect(second.visits.at(-1)!.values).toEqual({ ...first.visits.at(-1)!.values, new: expect.stringMatching(/^web-/) });
+  leave();
+  expect(lessonToResume(web.session.seed)).toBeUndefined();
+  after.close();
+});
+
+test('a lesson whose steps changed starts again', async () => {
+  const before = await openTab();
+  await atTask(before);
+  const after = await reload(before);
+  const player = new Player(after.store, lessonFrom(source.replace('30s', '40s')));
+  player.begin();
+  await after.until(at(player, 0));
+  expect(player.state.getState()).toMatchObject({ answers: {}, restarted: true });
+  after.close();
+});
+
+test.each([
+  ['pod-dies', 'a pod dies'],
+  ['lost-label', 'challenge: a lost label'],
+])('%s, left halfway in a released version, starts again', async (id, seed) => {
+  const tab = await openTab();
+  tab.store.start(freshSession(seed));
+  await tab.until(isThere(tab.store, seed));
+  kept.set('kubeglass.lesson', JSON.stringify({ lesson: id, reachedUs: [20_000_000], answers: { then: 'two' } }));
+  expect(lessonToResume(seed)).toBe(id);
+  const player = new Player(tab.store, builtInLesson(id));
+  player.begin();
+  await tab.until(at(player, 0));
+  expect(player.state.getState()).toMatchObject({ answers: {}, restarted: true });
+  expect(tab.store.session.file.topology).toEqual(player.lesson.session.topology);
+  tab.close();
+});
+
+test('a wrong action gets a remark, and rewinding undoes it', async () => {
+  const tab = await openTab();
+  const player = await atTask(tab);
+  const says = (kind: string) => () => player.state.getState().feedback?.kind === kind;
+  player.check();
+  expect(player.state.getState().feedback).toMatchObject({ kind: 'unmet', failure: { field: 'check' } });
+  void tab.store.act({ type: 'kubectl', line: 'create configmap wrong' });
+  await tab.until(says('remark'));
+  void performQuietly(tab.store, 'kubectl delete deployment web');
+  await tab.until(says('broken'));
+  void player.rewindTo(player.rewindTarget);
+  await tab.until(() => player.state.getState().feedback === undefined);
+  expect(tab.store.world.object('deployments/default/web')).toBeDefined();
+  void player.solve();
+  await tab.until(at(player, 2));
+  tab.close();
+});
+
+test('a wait that can never end times out, and the way back is the step with the mistake', async () => {
+  const tab = await openTab();
+  const player = await atTask(tab);
+  void tab.store.act({ type: 'fault', fault: 'stop', target: 'kube-scheduler' });
+  void player.solve();
+  await tab.until(() => player.state.getState().stuck !== undefined);
+  expect([player.state.getState().stuck, player.rewindTarget]).toMatchObject([{ step: 2, field: 'wait' }, 1]);
+  // Repairing the cluster works too.
+  void tab.store.act({ type: 'fault', fault: 'start', target: 'kube-scheduler' });
+  player.next();
+  await tab.until(at(player, 2));
+  tab.close();
+});
+
+test("a step's setup runs once and isn't counted as the learner's action, and Undo returns to the task", async () => {
+  const tab = await openTab();
+  const player = await atTask(tab);
+  void player.solve();
+  await tab.until(at(player, 2));
+  player.next();
+  player.back();
+  player.next();
+  player.next();
+  await tab.until(at(player, 3));
+  expect(JSON.stringify(tab.store.session.file.commands).match(/configmap once/g)).toHaveLength(1);
+  expect(player.rewindTarget).toBe(1);
+  let undone = false;
+  void tab.store.futures
+    .undo()
+    .then(() => tab.store.futures.undo())
+    .then(() => (undone = true));
+  await tab.until(() => undone);
+  expect(player.state.getState().at).toBe(1);
+  tab.close();
+});
+
+test('what was prepared for a lesson is not undone', async () => {
+  const { store, until, close } = await openTab();
+  const player = new Player(store, podDies);
+  player.begin();
+  await until(at(player, 0));
+  expect(store.playback.getState().done).toBe(0);
+  close();
+});
+
+test("the setup of a cluster that a link loaded isn't counted as the learner's commands", async () => {
+  const tab = await openTab();
+  tab.store.start(podDies.session, 'lesson');
+  await tab.until(isThere(tab.store, podDies.session.seed));
+  new Player(tab.store, podDies).begin();
+  expect(tab.store.playback.getState().done).toBe(0);
+  tab.close();
+});
+
+test.each([
+  ['another cluster is opened', (store: Store) => store.start(freshSession('other'))],
+  ['the user cancels', (store: Store) => store.session.cancel()],
+])('a lesson ends if %s before its own cluster is ready', async (_, overtake) => {
+  const { store, close } = await openTab();
+  const player = new Player(store, podDies);
+  player.begin();
+  expect(player.state.getState().left).toBe(false);
+  overtake(store);
+  expect(player.state.getState()).toMatchObject({ at: -1, left: true });
+  close();
+});
+
+test('two tabs each remember their own position in a lesson', () => {
+  const [one, two] = [fakeStorage(), fakeStorage()];
+  const placeIn = ({ id }: { id: string }) => ({ lesson: id, seed: id, revision: '1', visits: [], answers: {} });
+  vi.stubGlobal('sessionStorage', one);
+  keepPlace(placeIn(podDies));
+  vi.stubGlobal('sessionStorage', two);
+  keepPlace(placeIn(web));
+  vi.stubGlobal('sessionStorage', one);
+  expect(keptPlace()).toEqual(placeIn(podDies));
+  keepPlace(undefined);
+  vi.stubGlobal('sessionStorage', fakeStorage());
+  expect(keptPlace()).toEqual(placeIn(web));
+});
+
+test('an embedded lesson leaves the reader’s own position alone', async () => {
+  const own = { lesson: 'doors', seed: 'doors', revision: '1', visits: [], answers: {} };
+  keepPlace(own);
+  const { store, until, close } = await openTab({ embedded: true });
+  const player = new Player(store, podDies);
+  const leave = player.begin();
+  await until(at(player, 0));
+  leave();
+  expect(keptPlace()).toEqual(own);
+  close();
+});

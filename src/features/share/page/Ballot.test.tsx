@@ -1,0 +1,20 @@
+import { render, screen } from '@testing-library/react';
+import { userEvent } from '@testing-library/user-event';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { changeLanguage } from '../../../app/i18n/index.ts';
+import { Ballot } from './Ballot.tsx';
+import { questionAddress } from './question-link.ts';
+
+test('a rate-limited answer is sent again until it is counted', async () => {
+  await changeLanguage('en');
+  const fetch = vi.spyOn(globalThis, 'fetch');
+  onTestFinished(() => fetch.mockRestore());
+  fetch.mockResolvedValueOnce(new Response('{}', { status: 429 })).mockResolvedValueOnce(new Response('{}'));
+  const { hash } = new URL(questionAddress(location.href, { text: 'Who?', choices: ['etcd', 'kubelet'] }, 'p1'));
+  render(<Ballot hash={hash} />);
+
+  await userEvent.click(await screen.findByRole('button', { name: /kubelet/ }));
+  expect(screen.getByRole('status')).toHaveTextContent('Sending your answer');
+  await screen.findByText(/Your answer was counted/, {}, { timeout: 20_000 });
+  expect(fetch.mock.calls.map(([, request]) => request?.body)).toEqual(['{"choice":1}', '{"choice":1}']);
+});

@@ -1,0 +1,80 @@
+import { useEffect, useState } from 'react';
+import { useTexts } from '../../../app/i18n/index.ts';
+import { keep, kept } from '../../../app/state/local-storage.ts';
+import { Button } from '../../../app/ui/index.ts';
+import { LETTERS, pollIn, type Question, questionIn } from './question-link.ts';
+import { randomId, sendAnswer } from './poll.ts';
+import './ballot.css';
+
+const VOTER = 'kubeglass.voter';
+
+/**
+ * Shows a poll question on an audience member's phone. The chosen answer fills the screen with its letter and color, so
+ * that it can be held up and counted.
+ */
+export function Ballot({ hash }: { readonly hash: string }) {
+  const { t } = useTexts('share');
+  const question = questionIn(hash);
+  return (
+    <main className="ballot">
+      {question ? <Choosing question={question} poll={pollIn(hash)} /> : <h1>{t('poll.cut')}</h1>}
+    </main>
+  );
+}
+
+/** Returns a stable ID for this phone, so that reopening the question doesn't add a second vote. */
+function voter(): string {
+  const own = kept(VOTER) ?? randomId();
+  keep(VOTER, own);
+  return own;
+}
+
+interface ChoosingProps {
+  readonly question: Question;
+  readonly poll: string | undefined;
+}
+
+function Choosing({ question: { text, choices }, poll }: ChoosingProps) {
+  const { t } = useTexts('share');
+  const [own] = useState(voter);
+  const [chosen, setChosen] = useState<number>();
+  const [status, setStatus] = useState<'sending' | 'counted' | 'hold'>('hold');
+  useEffect(() => {
+    if (poll === undefined || chosen === undefined) return undefined;
+    // An answer that is still being retried must not overwrite a newer one.
+    const request = new AbortController();
+    void sendAnswer(poll, own, chosen, request.signal).then((counted) => {
+      if (!request.signal.aborted) setStatus(counted ? 'counted' : 'hold');
+    });
+    return () => request.abort();
+  }, [poll, own, chosen]);
+  const choose = (index: number): void => {
+    setChosen(index);
+    setStatus(poll === undefined ? 'hold' : 'sending');
+  };
+  if (chosen !== undefined)
+    return (
+      <section className={`ballot__card answer answer--${chosen + 1}`} aria-live="polite">
+        <b className="ballot__letter">{LETTERS[chosen]}</b>
+        <p>{choices[chosen]}</p>
+        <p role="status">{t(`poll.${status}`)}</p>
+        <Button onClick={() => setChosen(undefined)}>{t('poll.again')}</Button>
+      </section>
+    );
+  return (
+    <>
+      <h1>{text}</h1>
+      {choices.map((choice, index) => (
+        <button
+          key={index}
+          type="button"
+          className={`ballot__choice answer answer--${index + 1}`}
+          onClick={() => choose(index)}
+        >
+          <b>{LETTERS[index]}</b>
+          {choice}
+        </button>
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,81 @@
+import { useEffect, useState } from 'react';
+import { useTexts } from '../../../app/i18n/index.ts';
+import { store } from '../../../app/state/index.ts';
+import { Button, useKeyBindings } from '../../../app/ui/index.ts';
+import { type Question, questionAddress } from './question-link.ts';
+import { LinkProblem } from './LinkProblem.tsx';
+import { beginPoll, useCounts } from './poll.ts';
+import { QrCode } from './QrCode.tsx';
+import { isOnlyHere, roomAddress } from './class-address.ts';
+import { useShareLink } from './share-address.ts';
+import './export.css';
+
+/** Returns the current slide's question, or undefined if it has none or its answer is revealed. */
+function askedNow(): Question | undefined {
+  const { deck, playback } = store();
+  const { at, shown, open } = deck.state.getState();
+  const { name = '', choices = [] } = playback.getState().ownBookmarks[at] ?? {};
+  return shown && !open && choices.length > 1 ? { text: name, choices } : undefined;
+}
+
+/** The session's link. If the session contains Secrets, the presenter has to confirm before the code appears. */
+function SessionCode() {
+  const { t } = useTexts('share');
+  const [atUs] = useState(() => store().playback.getState().playheadUs);
+  const [secrets, setSecrets] = useState(false);
+  const link = useShareLink(atUs, { secrets, fromStart: true, isLive: true });
+  if (link.status !== 'ready') return <LinkProblem link={link} onShareSecrets={() => setSecrets(true)} />;
+  return <QrCode text={roomAddress() + new URL(link.address).hash} label={t('code')} tooLong={t('codeTooLong')} />;
+}
+
+/** A link to the question and its choices only. */
+function QuestionCode({ question }: { readonly question: Question }) {
+  const { t } = useTexts('share');
+  // Undefined while checking whether the server counts votes.
+  const [poll, setPoll] = useState<{ readonly id: string | undefined } | undefined>();
+  useEffect(() => {
+    void beginPoll(question, () => askedNow()?.text === question.text).then((id) => setPoll({ id }));
+  }, [question]);
+  if (!poll) return null;
+  const link = questionAddress(roomAddress(), question, poll.id);
+  return (
+    <a href={link} target="_blank" rel="noreferrer" title={t('poll.open')}>
+      <QrCode text={link} label={t('poll.code')} tooLong={t('poll.tooLong')} />
+    </a>
+  );
+}
+
+/**
+ * A QR code large enough for a whole class to scan. It links to the open question, which stays visible beside it.
+ * Without one, it shares the session and the displayed time as of when the code was opened.
+ */
+export function ClassCode({ onClose }: { readonly onClose: () => void }) {
+  const { t } = useTexts('share');
+  const [question] = useState(askedNow);
+  useKeyBindings('overlay', { Escape: onClose });
+  return (
+    <section className={question ? 'class-code class-code--question' : 'class-code'} aria-label={t('code')}>
+      {question ? <QuestionCode question={question} /> : <SessionCode />}
+      <div className="class-code__words">
+        {question ? <Answers question={question} /> : <p>{t('classHint')}</p>}
+        {isOnlyHere() && <p className="class-code__here">{t('onlyHere')}</p>}
+        <Button onClick={onClose}>{t('close')}</Button>
+      </div>
+    </section>
+  );
+}
+
+/** Shows how to answer and the number of answers so far. */
+function Answers({ question }: { readonly question: Question }) {
+  const { t } = useTexts('share');
+  const counts = useCounts(question);
+  if (!counts) return <p>{t('poll.hint')}</p>;
+  return (
+    <>
+      <p>{t('poll.scan')}</p>
+      <p className="class-code__count" role="status">
+        {t('poll.answers', { count: counts.reduce((sum, one) => sum + one, 0) })}
+      </p>
+    </>
+  );
+}

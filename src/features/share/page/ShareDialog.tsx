@@ -1,0 +1,217 @@
+import { useState } from 'react';
+import { formatVirtual, useTexts } from '../../../app/i18n/index.ts';
+import { store } from '../../../app/state/index.ts';
+import { Dialog } from '../../../app/ui/Dialog.tsx';
+import { Button, copyText, Icon, saveFile } from '../../../app/ui/index.ts';
+import { ClipFields } from './clip/ClipFields.tsx';
+import { EmbedFields } from './EmbedFields.tsx';
+import { ImportedValues } from './imported-values.ts';
+import { LinkProblem } from './LinkProblem.tsx';
+import { QrCode } from './QrCode.tsx';
+import { type Included, useShareLink } from './share-address.ts';
+import './export.css';
+
+/**
+ * Offers a link that replays the session, and file exports. Everything is generated locally and nothing is uploaded.
+ */
+export function ShareDialog({ onClose }: { readonly onClose: () => void }) {
+  const { t } = useTexts('share');
+  const [seenUs] = useState(() => store().playback.getState().playheadUs);
+  const [start, setStart] = useState(() => startsAt(seenUs)[0]!);
+  const [included, setIncluded] = useState<Included>({});
+  const [hasEnv] = useState(() => new ImportedValues(store().session.file).hasValues);
+  const include = (changes: Included): void => setIncluded((before) => ({ ...before, ...changes }));
+  const link = useShareLink(start === 'moment' ? seenUs : null, { ...included, fromStart: start === 'firstSlide' });
+  return (
+    <Dialog open onClose={onClose} title={t('title')} text={t('text')} className="share">
+      <Opens seenUs={seenUs} start={start} onChoose={setStart} />
+      <Extras hasEnv={hasEnv} included={included} onChange={include} />
+      <LinkProblem link={link} onShareSecrets={() => include({ secrets: true })} />
+      {link.status === 'ready' && <Link link={link.address} />}
+      {link.status === 'loading' && <Link link="" />}
+      <Take withheld={link.status === 'withheld'} hasEnv={hasEnv} />
+      <Clip />
+      <Embed seenUs={seenUs} included={included} />
+      <div className="dialog__buttons">
+        <Button onClick={onClose}>{t('close')}</Button>
+      </div>
+    </Dialog>
+  );
+}
+
+type Start = 'firstSlide' | 'moment' | 'present';
+
+interface OpensProps {
+  readonly seenUs: number | null;
+  readonly start: Start;
+  readonly onChoose: (start: Start) => void;
+}
+
+/** Where a link can open. The first is the default. */
+const startsAt = (seenUs: number | null): Start[] => [
+  ...(store().deck.slides.length > 0 ? (['firstSlide'] as const) : []),
+  ...(seenUs === null ? [] : (['moment'] as const)),
+  'present',
+];
+
+function Opens({ seenUs, start, onChoose }: OpensProps) {
+  const { t } = useTexts('share');
+  const starts = startsAt(seenUs);
+  if (starts.length < 2) return null;
+  return (
+    <fieldset className="share__opens">
+      <legend>{t('opens')}</legend>
+      {starts.map((one) => (
+        <label key={one}>
+          <input type="radio" name="opens" checked={start === one} onChange={() => onChoose(one)} />
+          {t(one, { time: formatVirtual(seenUs ?? 0) })}
+        </label>
+      ))}
+    </fieldset>
+  );
+}
+
+/** Which of the presenter's own material the slides have. */
+function slideExtras(): readonly ('notes' | 'answers')[] {
+  const { slides } = store().deck;
+  return [
+    ...(slides.some(({ notes }) => notes) ? (['notes'] as const) : []),
+    ...(slides.some(({ right }) => right !== undefined) ? (['answers'] as const) : []),
+  ];
+}
+
+interface ExtrasProps {
+  readonly hasEnv: boolean;
+  readonly included: Included;
+  readonly onChange: (changes: Included) => void;
+}
+
+/** Lets the sender add speaker notes, correct answers and imported values, for example in a link for another teacher. */
+function Extras({ hasEnv, included, onChange }: ExtrasProps) {
+  const { t } = useTexts('share');
+  const extras = [...slideExtras(), ...(hasEnv ? (['env'] as const) : [])];
+  if (extras.length === 0) return null;
+  return (
+    <fieldset className="share__opens">
+      <legend>{t('include.title')}</legend>
+      {extras.map((extra) => (
+        <label key={extra}>
+          <input
+            type="checkbox"
+            checked={included[extra] ?? false}
+            onChange={({ target }) => onChange({ [extra]: target.checked })}
+          />
+          {t(`include.${extra}`)}
+        </label>
+      ))}
+      {hasEnv && <p className="share__env-note">{t(included.env ? 'include.envIn' : 'include.envOut')}</p>}
+    </fieldset>
+  );
+}
+
+/** Shows the link with a copy button and as a QR code. `link` is '' while it's being generated. */
+function Link({ link }: { readonly link: string }) {
+  const { t } = useTexts('share');
+  const [copied, setCopied] = useState(false);
+  const copy = async (): Promise<void> => {
+    setCopied(await copyText(link));
+  };
+  return (
+    <div className="share__link">
+      <div className="share__address">
+        <input
+          className="share-link"
+          readOnly
+          value={link}
+          aria-label={t('link')}
+          onFocus={(event) => event.target.select()}
+        />
+        <Button look="primary" disabled={link === ''} onClick={() => void copy()}>
+          <Icon name="copy" />
+          {copied ? t('copied') : t('copy')}
+        </Button>
+      </div>
+      {location.protocol === 'file:' ? (
+        <p className="share__note">{t('fileLink')}</p>
+      ) : (
+        link !== '' && <QrCode text={link} label={t('code')} tooLong={t('codeTooLong')} />
+      )}
+    </div>
+  );
+}
+
+/** Collapsed by default, because embedding is rarely used. */
+function Embed({ seenUs, included }: { readonly seenUs: number | null; readonly included: Included }) {
+  const { t } = useTexts('share');
+  const [open, setOpen] = useState(false);
+  return (
+    <details className="share__embed" onToggle={(event) => setOpen(event.currentTarget.open)}>
+      <summary>{t('embed.title')}</summary>
+      {open && <EmbedFields seenUs={seenUs} included={included} />}
+    </details>
+  );
+}
+
+function Clip() {
+  const { t } = useTexts('clip');
+  const [open, setOpen] = useState(false);
+  return (
+    <details className="share__embed" onToggle={(event) => setOpen(event.currentTarget.open)}>
+      <summary>{t('title')}</summary>
+      {open && <ClipFields />}
+    </details>
+  );
+}
+
+type What = 'session' | 'yaml' | 'png' | 'svg';
+
+async function take(what: What): Promise<void> {
+  if (what === 'session') return saveFile('kubeglass-session.json', JSON.stringify(await store().session.signed()));
+  if (what === 'yaml')
+    return saveFile(
+      'kubeglass-objects.yaml',
+      (await import('./manifests.ts')).manifestsOf(store().world.tables.objects) ||
+        '# No objects have been created in this cluster yet\n',
+    );
+  const { pictureOfStage } = await import('./picture.ts');
+  saveFile(`kubeglass.${what}`, await pictureOfStage(what));
+}
+
+/** The files that can be made of a session. `withheld`: this viewer can't download the session itself. */
+function Take({ withheld, hasEnv }: { readonly withheld: boolean; readonly hasEnv: boolean }) {
+  const { t } = useTexts('share');
+  const [busy, setBusy] = useState<What>();
+  const [problem, setProblem] = useState<string>();
+  const run = (what: What) => async (): Promise<void> => {
+    setBusy(what);
+    setProblem(undefined);
+    await take(what).catch((error: unknown) => setProblem(t('failed', { message: String(error) })));
+    setBusy(undefined);
+  };
+  return (
+    <section aria-label={t('take')}>
+      <h3 className="share__title">{t('take')}</h3>
+      {slideExtras().length > 0 && <p className="share__file-note">{t('include.file')}</p>}
+      {hasEnv && <p className="share__file-note">{t('include.envFiles')}</p>}
+      <div className="share__files">
+        {(['session', 'yaml', 'png', 'svg'] as const).map((what) => (
+          <Button
+            key={what}
+            disabled={busy !== undefined || (withheld && what === 'session')}
+            aria-description={t(`hints.${what}`)}
+            title={t(`hints.${what}`)}
+            onClick={() => void run(what)()}
+          >
+            <Icon name="download" />
+            {t(`files.${what}`)}
+          </Button>
+        ))}
+      </div>
+      {problem !== undefined && (
+        <p className="share__problem" role="alert">
+          {problem}
+        </p>
+      )}
+    </section>
+  );
+}

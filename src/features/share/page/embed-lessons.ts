@@ -1,0 +1,33 @@
+import { useEffect, useState } from 'react';
+import { plainText } from '../../lesson/logic/lesson.ts';
+import { loadedLesson, loadLesson, textIn, type LoadedLesson } from '../../lesson/page/course/load.ts';
+import { findOwnLesson } from '../../lesson/page/course/own-lessons.ts';
+import type { Language } from '../../../app/i18n/index.ts';
+import { pageState } from '../../../app/state/index.ts';
+import { lessonLink } from '../../lesson/page/editor/link.ts';
+
+/** The lesson file that is being played, if any, and a link that contains it. */
+export function openLessonFile() {
+  const key = pageState.getState().lesson ?? '';
+  const [files, lesson] = [findOwnLesson(key), loadedLesson(key)];
+  if (!files || !lesson) return undefined;
+  const link = lessonLink({ source: files.source, translation: files.translation ?? '' }).slice(1);
+  return { key, link, title: { en: textIn(lesson, 'en').title, ko: textIn(lesson, 'ko').title } };
+}
+
+/** The titles of a lesson's steps. There are none until it has loaded, or if it can't be. */
+export function useStepTitles(key: string | undefined, language: Language): readonly string[] {
+  const [lesson, setLesson] = useState<LoadedLesson>();
+  useEffect(() => {
+    if (key === undefined) return undefined;
+    let isWanted = true;
+    loadLesson(key).then(
+      (loaded) => isWanted && setLesson(loaded),
+      () => undefined,
+    );
+    return () => void (isWanted = false);
+  }, [key]);
+  if (!lesson || lesson.key !== key) return [];
+  const titles = textIn(lesson, language).steps.map(({ title }) => plainText(title).replace(/\{\{\w+\}\}/g, '…'));
+  return titles.filter((title) => title !== '');
+}

@@ -1,0 +1,82 @@
+import { readFileSync } from 'node:fs';
+import type { Locator, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { findings } from '../../../../../tests/browser/accessibility.ts';
+import { Kubeglass } from '../../../../../tests/browser/page.ts';
+import { advanceTo, command, isReady, state } from '../../../../../tests/browser/steps.ts';
+
+declare const kubeglass: { command(command: object): Promise<unknown> };
+
+let app: Kubeglass;
+beforeAll(async () => {
+  app = await Kubeglass.launch();
+});
+afterAll(() => app.close());
+
+async function download(button: Locator): Promise<Buffer> {
+  const [file] = await Promise.all([button.page().waitForEvent('download', { timeout: 90_000 }), button.click()]);
+  return readFileSync(await file.path());
+}
+
+/** Decodes a GIF in the browser. `stages` has a checksum of each frame's upper half, which has no caption. */
+const decode = (page: Page, gif: Buffer) =>
+  page.evaluate(async (base64) => {
+    const data = Uint8Array.from(atob(base64), (char) => char.charCodeAt(0));
+    const decoder = new ImageDecoder({ data, type: 'image/gif' });
+    await Promise.all([decoder.tracks.ready, decoder.completed]);
+    const { frameCount, repetitionCount } = decoder.tracks.selectedTrack!;
+    const stages: number[] = [];
+    for (let frameIndex = 0; frameIndex < frameCount; frameIndex++) {
+      const { image } = await decoder.decode({ frameIndex });
+      const pixels = new Uint32Array(image.allocationSize() / 4);
+      await image.copyTo(pixels);
+      stages.push(pixels.subarray(0, pixels.length / 2).reduce((sum, pixel) => (sum * 31 + pixel) | 0, 0));
+      image.close();
+    }
+    return { loops: repetitionCount === Infinity, stages };
+  }, gif.toString('base64'));
+
+test('the stage is saved as a plain SVG and a looping GIF, and canceling a recording restores the clock', async () => {
+  const { page, complaints } = await app.open({ reducedMotion: true }, '#start=shop');
+  await isReady(page);
+  await command(page, { type: 'pause' });
+  await advanceTo(page, (await state(page)).nowMs + 2_000);
+  await page.evaluate(() => void kubeglass.command({ type: 'kubectl', line: 'scale deployment/shop --replicas=4' }));
+  await advanceTo(page, (await state(page)).nowMs + 5_000);
+  const pods = page.getByRole('region', { name: 'Stage' }).locator('button.pod[aria-label^="shop-"]');
+  await expect.poll(() => pods.count()).toBe(4);
+  const names = await pods.evaluateAll((all) => all.map((pod) => pod.ariaLabel!.slice(-5)));
+  await page.getByRole('button', { name: 'Share', exact: true }).first().click();
+  const dialog = page.getByRole('dialog');
+
+  const svg = (await download(dialog.getByRole('button', { name: /SVG/ }))).toString();
+  const parsed = await page.evaluate((text) => {
+    const root = new DOMParser().parseFromString(text, 'image/svg+xml');
+    const texts = [...root.querySelectorAll('text')].map((element) => element.textContent);
+    return { invalid: root.querySelectorAll('parsererror, foreignObject, style').length, text: texts.join(' ') };
+  }, svg);
+  expect(parsed.invalid).toBe(0);
+  for (const name of ['node-1', 'node-2', 'node-3', ...names]) expect(parsed.text).toContain(name);
+
+  await dialog.getByText('Record a clip').click();
+  const [to, record] = [dialog.getByLabel('To', { exact: true }), dialog.getByRole('button', { name: 'Record' })];
+  const end = await to.inputValue();
+  await to.fill('99:00:00');
+  await record.click();
+  await dialog.getByRole('alert').getByText('The simulation has only reached').waitFor();
+  expect(await findings(page)).toEqual([]);
+  await to.fill(end);
+  const { loops, stages } = await decode(page, await download(record));
+  expect(loops).toBe(true);
+  expect(new Set(stages).size).toBeGreaterThan(3);
+  expect(await state(page)).toMatchObject({ paused: true, playheadMs: null });
+
+  await command(page, { type: 'play' });
+  await expect.poll(() => state(page)).toMatchObject({ paused: false });
+  await record.click();
+  await expect.poll(() => state(page)).toMatchObject({ paused: true, playheadMs: expect.any(Number) as number });
+  await dialog.getByRole('button', { name: 'Cancel' }).click();
+  await dialog.getByText('Recording canceled.').waitFor();
+  await expect.poll(() => state(page)).toMatchObject({ paused: false, playheadMs: null });
+  expect(complaints).toEqual([]);
+});

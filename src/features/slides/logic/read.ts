@@ -1,0 +1,57 @@
+import { MAX_CHOICES, MAX_NAME, MAX_NOTES, parseScenario } from '../../../protocol/index.ts';
+import type { OwnBookmark, SessionFile, SlideCluster } from '../../../protocol/index.ts';
+import type { Lesson, Step, StepText } from '../../lesson/logic/lesson.ts';
+
+export const clusterOf = ({ seed, naming, topology, commands, playheadUs }: SessionFile): SlideCluster => ({
+  seed,
+  naming,
+  topology,
+  commands,
+  playheadUs,
+});
+
+/** Leaves out empty fields, and shortens texts to what a session file allows. */
+export function tidySlide(slide: OwnBookmark): OwnBookmark {
+  const { name, text, notes, why, choices, right, show } = slide;
+  const long = (value: string | undefined) => value?.slice(0, MAX_NOTES) || undefined;
+  const fields = Object.entries({
+    ...slide,
+    name: name.slice(0, MAX_NAME),
+    text: long(text),
+    notes: long(notes),
+    why: long(why),
+    show: show?.length ? show : undefined,
+    choices: choices?.slice(0, MAX_CHOICES).map((choice) => choice.slice(0, MAX_NAME)),
+    right: right !== undefined && right >= 0 && right < MAX_CHOICES ? right : undefined,
+  });
+  return Object.fromEntries(fields.filter(([, value]) => value !== undefined)) as unknown as OwnBookmark;
+}
+
+/** The fields that a step and a slide have in common, as they are written. */
+export function sharedFields({ id, show, panel, choices, predict, reveal }: Step) {
+  const right = choices?.findIndex(({ correct }) => correct);
+  return {
+    show,
+    panel,
+    choices: choices?.map(({ text }) => String(text)),
+    right,
+    why: choices?.[right!]?.why,
+    predict: predict ? id : undefined,
+    reveal,
+  };
+}
+
+function slideOf(step: Step, { source, notes }: StepText): OwnBookmark {
+  const { title = source.title, text = source.body, scenario: _, ...moment } = step.slide!;
+  return tidySlide({ ...sharedFields(step), ...moment, name: title, text, notes });
+}
+
+/** The slide of each step that has a `slide` field, with its cluster. Other steps have to be played to get a moment. */
+export function slidesInFile({ session, steps, text }: Lesson): (OwnBookmark | undefined)[] {
+  let cluster = clusterOf(session);
+  return steps.map((step, at) => {
+    const own = step.slide?.scenario && parseScenario(step.slide.scenario);
+    if (own?.ok) cluster = clusterOf(own.value);
+    return step.slide && { ...slideOf(step, text.steps[at]!), cluster };
+  });
+}

@@ -1,0 +1,61 @@
+import { CORE_SCHEMA, dump } from 'js-yaml';
+import type { OwnBookmark, SlideCluster } from '../../../protocol/index.ts';
+import { sectionsOf } from '../../lesson/logic/format/markdown.ts';
+import type { Problem } from '../../lesson/logic/format/problems.ts';
+import type { LessonLanguage } from '../../lesson/logic/lesson.ts';
+import { stepBlock } from '../../lesson/logic/schema.ts';
+import { fenceFor } from './markdown.ts';
+
+const yamlOf = (fields: object, flowLevel: number): string =>
+  dump(JSON.parse(JSON.stringify(fields)), { schema: CORE_SCHEMA, lineWidth: -1, seqNoIndent: true, flowLevel });
+
+const scenarioOf = (cluster: SlideCluster | undefined) => cluster && { version: 1, ...cluster };
+
+/** Whether the text reads back as the body of one step. An unclosed code block or a `##` heading doesn't. */
+function fitsInStep(text: string): boolean {
+  const problems: Problem[] = [];
+  const sections = sectionsOf(`## slide\n\n${text}\n\n\`\`\`yaml step\n\`\`\``, 1, problems);
+  return problems.length === 0 && sections.length === 1 && sections[0]!.step !== undefined;
+}
+
+const fitsInHeading = (name: string): boolean => /^\S(.*\S)?$/.test(name) && !/#$|\]\(|<\w+:/.test(name);
+
+function stepOf(slide: OwnBookmark, isFirst: boolean): string {
+  const { name, text = '', show, notes, choices, right, why, predict, reveal, panel, cluster, ...moment } = slide;
+  const body = text.trim();
+  const isStepPanel = stepBlock.shape.panel.safeParse(panel).success;
+  const fields = {
+    id: predict,
+    show,
+    panel: isStepPanel ? panel : undefined,
+    choices: choices?.map((choice, at) => (at === right ? { text: choice, correct: true, why } : { text: choice })),
+    predict: predict === undefined ? undefined : true,
+    reveal,
+    notes,
+    slide: {
+      ...moment,
+      panel: isStepPanel ? undefined : panel,
+      title: fitsInHeading(name) ? undefined : name,
+      text: fitsInStep(body) ? undefined : body,
+      scenario: isFirst ? undefined : scenarioOf(cluster),
+    },
+  };
+  const yaml = yamlOf(fields, 4);
+  const fence = fenceFor(yaml);
+  const heading = `## ${fields.slide.title === undefined ? name : '…'}`;
+  const parts = [heading, fields.slide.text === undefined ? body : '', `${fence}yaml step\n${yaml}${fence}`];
+  return parts.filter((part) => part !== '').join('\n\n');
+}
+
+/**
+ * Writes a deck as a lesson file, which `slidesInFile` reads back. `slides` are as a session stores them, and there is at
+ * least one. `open` is the cluster of the first slide, unless that has its own.
+ */
+export function deckFile(slides: readonly OwnBookmark[], open: SlideCluster, language: LessonLanguage): string {
+  const { name, cluster = open } = slides[0]!;
+  const title = name.replace(/[`*]/g, '').trim() || 'Slides';
+  const words = title.toLowerCase().match(/[a-z0-9]+/g) ?? ['slides'];
+  const id = words.slice(0, 5).join('-').slice(0, 63);
+  const front = yamlOf({ kubeglass: 1, id, title, language, scenario: scenarioOf(cluster) }, 3);
+  return `---\n${front}---\n\n${slides.map((slide, index) => stepOf(slide, index === 0)).join('\n\n')}\n`;
+}

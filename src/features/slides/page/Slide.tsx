@@ -1,0 +1,108 @@
+import { useEffect, useMemo } from 'react';
+import { useStore } from 'zustand';
+import type { OwnBookmark } from '../../../protocol/index.ts';
+import { audienceSlide, isPrediction, type SlideQuestion } from '../../../protocol/slide-audience.ts';
+import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
+import { useCounts } from '../../share/page/poll.ts';
+import { store, type Scene } from '../../../app/state/index.ts';
+import { DocumentView } from '../../../app/guide/document/DocumentView.tsx';
+import { compact, type Block, type GuideDocument } from '../../../app/guide/document/model.ts';
+import { sceneOf } from '../../lesson/page/scene.ts';
+import { useScene } from '../../story/page/useScene.ts';
+import { slideContent } from './blocks.ts';
+import { commandsOn, pressButton, pressNth } from './buttons.ts';
+import { figureDocument } from './figure.ts';
+import { useSlide } from './useSlide.ts';
+import './deck.css';
+
+const useVotes = (question: SlideQuestion | undefined) =>
+  useCounts({ text: question?.name ?? '', choices: question?.choices ?? [] });
+
+/** Shows the current slide in the guide. */
+export function Slide({ presenting }: { readonly presenting: boolean }) {
+  const { t } = useTexts('slides');
+  const { t: tGuide } = useTexts('guide');
+  const language = useLanguage();
+  const { deck, playback } = store();
+  const { at, open, live, ran = 0 } = useStore(deck.state);
+  const slides = useStore(playback, (state) => state.ownBookmarks);
+  const [slide, visible, total] = [slides[at], audienceSlide(slides, at, open), slides.length];
+  const [votes, revealedVotes] = [useVotes(visible?.question), useVotes(visible?.revealed)];
+  useSubjects(slide?.show);
+  useEffect(
+    () => void deck.load().then((player) => (player.press = (one, nth) => pressNth(store(), one, nth))),
+    [deck],
+  );
+  if (!slide || !visible) return null;
+  const isLast = at === total - 1 && open && ran >= commandsOn(slide).length;
+  const leave = (): void => deck.leave();
+  const showsVotes = open && !isPrediction(slides, at);
+  const { title, blocks } = slideContent(visible, language, {
+    run: (block) => void deck.load().then((player) => player.inTurn(() => pressButton(store(), block))),
+    // Votes would sway those who haven't answered yet.
+    votes: showsVotes ? votes : undefined,
+    revealedVotes,
+  });
+  const ending = compact<Block>(
+    votes &&
+      !showsVotes && { kind: 'note', text: tGuide('votes', { count: votes.reduce((sum, one) => sum + one, 0) }) },
+    isLast && !presenting && { kind: 'actions', actions: [{ label: t('explore'), run: leave }] },
+  );
+  const document: GuideDocument = {
+    source: 'slides',
+    label: t('place', { at: at + 1, count: total }),
+    eyebrow: t('title'),
+    progress: { current: at + 1, total, label: tGuide('progress', { current: at + 1, total }) },
+    step: { id: String(at), title, blocks: [...blocks, ...ending] },
+    back: { label: tGuide('back'), run: at > 0 ? () => void deck.walk(-1) : undefined },
+    next: { label: tGuide('next'), run: isLast ? undefined : () => void deck.walk(1) },
+    leave: presenting ? undefined : { label: t('leave'), run: leave },
+  };
+  return (
+    <>
+      {!live && <SlideMessage key={at} slide={slide} />}
+      <DocumentView document={figureDocument(slides, { title, blocks }, language) ?? document} />
+    </>
+  );
+}
+
+/** Tells the stage what to draw and highlight. */
+function useSubjects(show: OwnBookmark['show']): void {
+  useEffect(() => {
+    const { highlight } = store();
+    highlight.setState({ shown: show ?? [] });
+    return () => highlight.setState({ shown: [] });
+  }, [show]);
+}
+
+/** Follows the slide's message to its receiver. */
+function SlideMessage({ slide: { atUs, message: id } }: { readonly slide: OwnBookmark }) {
+  const scene = useMemo(() => {
+    const { messages, marks } = store();
+    const message = id === undefined ? undefined : messages.inFlight(atUs).find((one) => one.id === id);
+    return message && sceneOf(message, marks);
+  }, [atUs, id]);
+  return scene ? <SlideScene scene={scene} /> : null;
+}
+
+function SlideScene({ scene }: { readonly scene: Scene }) {
+  useScene(scene, true);
+  useEffect(() => {
+    const { storyPlayer } = store();
+    // The next slide may already have begun a story.
+    return () => void (storyPlayer.state.getState().scene === scene && storyPlayer.over());
+  }, [scene]);
+  return null;
+}
+
+/** Hides the stage until the next key press or click. */
+export function SlideCover() {
+  const { t } = useTexts('slides');
+  const shown = useSlide();
+  if (!shown?.slide.covered || shown.open) return null;
+  return (
+    <button type="button" className="slide__cover" onClick={() => store().deck.open()}>
+      {t('uncover')}
+    </button>
+  );
+}

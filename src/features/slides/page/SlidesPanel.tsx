@@ -1,0 +1,120 @@
+import { useState, type KeyboardEvent } from 'react';
+import { useStore } from 'zustand';
+import { inlineOf } from '../../lesson/logic/format/markdown.ts';
+import { plainText } from '../../lesson/logic/lesson.ts';
+import { isAnswerHidden } from '../../../protocol/slide-audience.ts';
+import { translate, useLanguage, useTexts, type Language } from '../../../app/i18n/index.ts';
+import { setPage, store } from '../../../app/state/index.ts';
+import { Button, Icon } from '../../../app/ui/index.ts';
+import { defaultSlideName, currentView } from './current-view.ts';
+import { insertSlides, MAX_SLIDES, moveSlide } from './edit.ts';
+import { LectureButton } from './LectureButton.tsx';
+import { ReadySlides } from './ReadySlides.tsx';
+import { SlideFields } from './SlideFields.tsx';
+import './deck.css';
+
+const deckFile = () => import('./deck-file.ts');
+
+/** Adds the current view after the slide that is shown, or else at the end. Resolves to its index, or to -1. */
+async function addSlide(language: Language): Promise<number> {
+  const { deck } = store();
+  const { at, shown } = deck.state.getState();
+  if (deck.slides.length >= MAX_SLIDES) {
+    const message = translate('slides')('tooMany', { limit: MAX_SLIDES });
+    return (store().tell({ tone: 'error', key: 'refused', params: { message } }), -1);
+  }
+  const index = shown ? at + 1 : deck.slides.length;
+  await insertSlides(store(), index, [{ ...currentView(), name: defaultSlideName(language) }]);
+  // The guide previews the slide, and the clock keeps running.
+  deck.state.setState({ at: index, shown: true, open: true, live: false, ran: 0 });
+  return index;
+}
+
+/** Lists a presentation's slides next to the stage. Selecting a slide shows it and opens it for editing. */
+export function SlidesPanel({ onPresent }: { readonly onPresent: () => void }) {
+  const { t } = useTexts('slides');
+  const language = useLanguage();
+  const { deck, playback } = store();
+  const slides = useStore(playback, (state) => state.ownBookmarks);
+  const { at, shown, open } = useStore(deck.state);
+  // `turn` changes whenever the fields have to start again from the slide.
+  const [{ chosen, isNew, turn }, setChoice] = useState({ chosen: -1, isNew: false, turn: 0 });
+  const edit = (index: number, isAdded = false): void =>
+    setChoice((before) => ({ chosen: index, isNew: isAdded, turn: before.turn + 1 }));
+  const add = (): void => void addSlide(language).then((index) => edit(index, true));
+  const choose = (index: number): void => void deck.show(index).then(() => edit(index));
+  const move = (by: 1 | -1): void => {
+    moveSlide(store(), chosen, by);
+    setChoice({ chosen: chosen + by, isNew: false, turn });
+  };
+  // Once the user steps through the slides, an audience may be watching.
+  if (chosen >= 0 && at !== chosen) edit(-1);
+  const edited = at === chosen ? chosen : -1;
+  const hidesAfter = shown && edited < 0 && isAnswerHidden(slides, at, open) ? at : Infinity;
+  const addOnEnter = (event: KeyboardEvent): void => {
+    if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
+    event.preventDefault();
+    add();
+  };
+  return (
+    <section className="slides" aria-label={t('title')} onKeyDown={addOnEnter}>
+      <Button look="primary" onClick={add} aria-keyshortcuts="Control+Enter Meta+Enter">
+        <Icon name="build" size={14} />
+        {t('add')}
+      </Button>
+      {slides.length === 0 && <p className="rail__hint">{t('hint')}</p>}
+      <ol className="slides__list">
+        {slides.map(({ name }, index) => (
+          <li key={index} className={index === edited ? 'slides__slide slides__slide--chosen' : 'slides__slide'}>
+            <button
+              type="button"
+              className="slides__name"
+              aria-current={shown && index === at ? 'step' : undefined}
+              aria-expanded={index === edited}
+              onClick={() => choose(index)}
+            >
+              <i aria-hidden="true">{index + 1}</i>
+              {index > hidesAfter ? <em>{t('hidden')}</em> : <span>{plainText(inlineOf(name))}</span>}
+            </button>
+            {index === edited && (
+              <SlideFields
+                key={turn}
+                index={index}
+                slides={slides}
+                isNew={isNew}
+                onMove={move}
+                onDelete={() => (deck.forget(index), edit(-1))}
+              />
+            )}
+          </li>
+        ))}
+      </ol>
+      {slides.length > 0 && (
+        <Button onClick={() => (edit(-1), void deck.show(0), onPresent())}>
+          <Icon name="present" />
+          {t('present')}
+        </Button>
+      )}
+      {slides.length === 0 && <LectureButton />}
+      <ReadySlides />
+      {slides.length > 0 && <FileButtons />}
+    </section>
+  );
+}
+
+function FileButtons() {
+  const { t } = useTexts('slides');
+  return (
+    <>
+      <Button look="quiet" className="slides__ready" onClick={() => void deckFile().then(({ saveDeck }) => saveDeck())}>
+        {t('save')}
+      </Button>
+      <Button look="quiet" className="slides__ready" onClick={() => void deckFile().then(({ editDeck }) => editDeck())}>
+        {t('edit')}
+      </Button>
+      <Button look="quiet" className="slides__ready" onClick={() => setPage({ dialog: 'handout' })}>
+        {t('handout')}
+      </Button>
+    </>
+  );
+}

@@ -1,0 +1,34 @@
+import { actionOf } from '../../lesson/logic/actions.ts';
+import { blocksOf } from '../logic/markdown.ts';
+import type { CodeBlock } from '../../lesson/logic/lesson.ts';
+import type { OwnBookmark } from '../../../protocol/index.ts';
+import type { Store } from '../../../app/state/index.ts';
+import { editManifest } from '../../lesson/page/controls.tsx';
+import { performVisibly } from '../../lesson/page/perform.ts';
+
+/** The slide's code blocks that have a Run or Apply button. */
+export const commandsOn = ({ text = '' }: OwnBookmark): CodeBlock[] =>
+  blocksOf(text).filter((block): block is CodeBlock => block.kind === 'code' && actionOf(block) !== undefined);
+
+/** Presses a button on the current slide. A command runs live, in a branch that starts at the moment on the stage. */
+export async function pressButton(store: Store, block: CodeBlock): Promise<void> {
+  const { deck, futures } = store;
+  const action = actionOf(block);
+  if (action === undefined) return editManifest(block.text);
+  const { at } = deck.state.getState();
+  deck.state.setState({
+    live: true,
+    ran: commandsOn(deck.slides[at]!).findIndex(({ line }) => line === block.line) + 1,
+  });
+  store.replay.pause();
+  await futures.forkHere();
+  store.runInNewFuture();
+  performVisibly(store, action);
+}
+
+/** Presses the slide's Run or Apply button at `index`. Resolves to false if there is none. */
+export async function pressNth(store: Store, slide: OwnBookmark, index: number): Promise<boolean> {
+  const block = commandsOn(slide)[index];
+  if (block) await pressButton(store, block);
+  return block !== undefined;
+}

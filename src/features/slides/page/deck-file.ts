@@ -1,0 +1,29 @@
+import { deckFile } from '../logic/write.ts';
+import { MAX_LESSON_BYTES } from '../../lesson/logic/format/problems.ts';
+import { translate } from '../../../app/i18n/index.ts';
+import { replaceDrafts } from '../../lesson/page/editor/drafts.ts';
+import { openCluster } from '../../../app/state/deck-clusters.ts';
+import { setPage, store } from '../../../app/state/index.ts';
+import { saveFile } from '../../../app/ui/index.ts';
+
+/** The deck as a lesson file. Resolves to undefined after telling the user that it is too large for one. */
+async function source(): Promise<string | undefined> {
+  const { deck, settings } = store();
+  const text = deckFile(deck.slides, await openCluster(store()), settings.getState().language);
+  if (new Blob([text]).size <= MAX_LESSON_BYTES) return text;
+  const message = translate('slides')('tooLarge', { limit: MAX_LESSON_BYTES / 1_024 });
+  return void store().tell({ tone: 'error', key: 'refused', params: { message } });
+}
+
+export async function saveDeck(): Promise<void> {
+  const text = await source();
+  if (text !== undefined) saveFile(`${/^id: '?([a-z0-9-]+)/m.exec(text)![1]}.md`, text);
+}
+
+/** Opens the deck in the lesson editor. What was there moves to its drafts. */
+export async function editDeck(): Promise<void> {
+  const text = await source();
+  if (text === undefined) return;
+  replaceDrafts({ source: text, translation: '' }, 'file');
+  setPage({ dialog: 'lessonEditor' });
+}

@@ -1,0 +1,35 @@
+import type { SessionFile } from '../../../protocol/index.ts';
+import { loadLesson } from '../../lesson/page/course/load.ts';
+import { figureOf } from './present-lesson.ts';
+import { loadTexts, translate } from '../../../app/i18n/index.ts';
+import { store } from '../../../app/state/index.ts';
+import { decoded, OWN_LESSON } from '../../../app/state/session/link-request.ts';
+import type { LessonFiles } from '../../lesson/page/editor/drafts.ts';
+
+/**
+ * The session for what follows `#step=`, such as `3&lesson=pod-dies` or `3&open=lesson.md`. If there is none, shows a
+ * notice and resolves to undefined.
+ */
+export async function figureIn(written: string): Promise<SessionFile | undefined> {
+  const [, step = '', opens = '', what, value = ''] = /^([^&]*)&((\w+)=(.*))$/.exec(written) ?? [];
+  const name = decoded(value);
+  async function open(key: string): Promise<SessionFile | undefined> {
+    const lesson = await loadLesson(key);
+    if (!lesson) return void store().tell({ tone: 'error', key: 'link-unknown.lesson', params: { name } });
+    return figureOf(lesson, decoded(step), `#${opens}`);
+  }
+  async function openFiles(files: LessonFiles): Promise<SessionFile | undefined> {
+    const admitted = await (await import('../../lesson/page/editor/open.ts')).admit(files);
+    return admitted && open(admitted.key);
+  }
+  await loadTexts();
+  if (what === 'lesson' || what === 'slides') return open(name);
+  if (!OWN_LESSON.test(`#${opens}`))
+    return void store().tell({
+      tone: 'error',
+      key: 'refused',
+      params: { message: translate('slides')('figure.noLesson') },
+    });
+  const { lessonAt, lessonInLink } = await import('../../lesson/page/own-lesson-link.ts');
+  return what === 'md' ? lessonInLink(name, openFiles) : lessonAt(name, openFiles);
+}

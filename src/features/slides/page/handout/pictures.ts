@@ -1,0 +1,88 @@
+import { translate } from '../../../../app/i18n/index.ts';
+import { pageState, setPage, store, viewUs } from '../../../../app/state/index.ts';
+import { stageElement } from '../../../share/page/picture.ts';
+import { settleStage } from '../../../share/page/settle.ts';
+import { svgOf } from '../../../share/page/svg/svg-of.ts';
+
+/** The stage's heights in CSS pixels, from the one that fits two slides on a page. The width is in the style sheet. */
+const HEIGHTS = [560, 720, 900];
+/** How often to wait for a slide's moment or story before giving up. Each wait takes at least 350 ms. */
+const MAX_WAITS = 100;
+
+/**
+ * Shows each slide and returns a picture of the stage for each, as a data URL. Then returns to what was shown before.
+ * Throws if it is aborted or if a slide doesn't open.
+ */
+export async function takePictures(signal: AbortSignal, onSlide: (index: number) => void): Promise<string[]> {
+  const restore = saveView();
+  const pictures: string[] = [];
+  const root = document.documentElement;
+  setPage({ mode: 'stage' });
+  root.classList.add('takes-pictures');
+  try {
+    for (const index of store().deck.slides.keys()) {
+      onSlide(index);
+      for (const height of HEIGHTS) {
+        root.style.setProperty('--picture-height', `${height}px`);
+        await (height === HEIGHTS[0] ? showStill(index, signal) : settleStage(signal));
+        if (!isCutOff()) break;
+      }
+      pictures.push(`data:image/svg+xml,${encodeURIComponent(svgOf(stageElement()))}`);
+    }
+    return pictures;
+  } finally {
+    root.classList.remove('takes-pictures');
+    root.style.removeProperty('--picture-height');
+    await restore();
+  }
+}
+
+/** The graph has a toolbar while it scrolls, and the panels under it can get the focus while they do. */
+const isCutOff = (): boolean => stageElement().querySelector('.stage__toolbar, .subject-panels[tabindex]') !== null;
+
+/** Shows a slide at its own moment, even if it plays from there. */
+async function showStill(index: number, signal: AbortSignal): Promise<void> {
+  const { deck, playback, replay, storyPlayer } = store();
+  const { atUs, story, message, tempo } = deck.slides[index]!;
+  await deck.show(index);
+  if (tempo !== undefined) {
+    replay.pause();
+    store().clock({ type: 'pause' });
+  }
+  const isThere = (): boolean => {
+    const [state, told] = [playback.getState(), storyPlayer.state.getState()];
+    if (deck.state.getState().at !== index || state.progress !== null || (told.story && !told.scene)) return false;
+    // A message first travels to its receiver.
+    return viewUs(state) >= (told.scene ? Math.min(told.scene.untilUs, state.nowUs - 1) : atUs);
+  };
+  // A slide's scene begins only once the slide has been rendered.
+  if (story !== undefined || message !== undefined) await settleStage(signal);
+  for (let waits = 0; !isThere(); waits++) {
+    if (waits === MAX_WAITS) throw new Error(translate('handout')('notShown', { at: index + 1 }));
+    await settleStage(signal);
+  }
+  await settleStage(signal);
+}
+
+/** Returns a function that goes back to the slide that is shown now, or else to the time, the selection and the panel. */
+function saveView(): () => Promise<void> {
+  const { deck, playback, selection, settings, storyPlayer } = store();
+  const { mode, paneOrder } = pageState.getState();
+  const { at, shown } = deck.state.getState();
+  const { playheadUs, clock } = playback.getState();
+  const { selected, view } = selection.getState();
+  const { drawerOpen, drawerPanel } = settings.getState();
+  return async () => {
+    if (shown) await deck.show(at);
+    else {
+      storyPlayer.over();
+      deck.leave();
+      deck.state.setState({ at });
+      store().seek(playheadUs ?? Infinity);
+      if (playheadUs === null && !clock.paused) store().clock({ type: 'play' });
+      selection.getState().select(selected, view);
+      settings.getState().change({ drawerOpen, drawerPanel });
+    }
+    setPage({ mode, paneOrder });
+  };
+}

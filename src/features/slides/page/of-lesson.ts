@@ -1,0 +1,182 @@
+import { actionOf, describeAction } from '../../lesson/logic/actions.ts';
+import { markdownOf } from '../logic/markdown.ts';
+import { clusterOf, sharedFields, slidesInFile, tidySlide } from '../logic/read.ts';
+import { SETUP_TERMINAL } from '../../lesson/logic/format/session.ts';
+import { isTask, type CodeBlock, type Inline, type Step, type TextBlock } from '../../lesson/logic/lesson.ts';
+import { Playthrough, type Visit } from '../../lesson/logic/playthrough.ts';
+import type { Action } from '../../lesson/logic/schema.ts';
+import { durationUs, fill, fillAll } from '../../lesson/logic/values.ts';
+import type { OwnBookmark, SlideCluster } from '../../../protocol/index.ts';
+import type { LoadedLesson } from '../../lesson/page/course/load.ts';
+import { translate, withParticles, type Language } from '../../../app/i18n/index.ts';
+import type { Store } from '../../../app/state/index.ts';
+import { viewOf } from '../../lesson/page/cluster-view.ts';
+import { FilledText } from '../../lesson/page/text.ts';
+import { Recorder } from './recorder.ts';
+
+/** A task must be complete this long after its solution, unless it has a `timeout`. */
+const TASK_TIMEOUT = '2m';
+/** What follows a slide starts this much later, so that the slide doesn't show its beginning. */
+const GAP_US = 1_000;
+
+export interface MakeOptions {
+  readonly language: Language;
+  readonly signal: AbortSignal;
+  /** Stop after this many slides. */
+  readonly count?: number;
+  /** Reports the fraction that is done. */
+  readonly onProgress?: (fraction: number) => void;
+}
+
+export interface MadeSlides {
+  /** Each has its cluster. */
+  readonly slides: readonly OwnBookmark[];
+  /** The index of the step that couldn't be reached. The slides end before it. */
+  readonly stuckAt?: number | undefined;
+}
+
+const keyOf = (action: Action): string => JSON.stringify(action).replaceAll('\\n"', '"');
+
+const buttonsOf = ({ text }: LoadedLesson, at: number): Action[] =>
+  text.steps[at]!.blocks.flatMap((block) => (block.kind === 'code' && actionOf(block)) || []);
+
+/** Presses the buttons of the step that was reached, and solves it if it is a task. Resolves to whether it is done. */
+async function finishStep(recorder: Recorder, playthrough: Playthrough, lesson: LoadedLesson): Promise<boolean> {
+  const step = lesson.steps[playthrough.index]!;
+  const solution = step.solution.map(keyOf);
+  const buttons = buttonsOf(lesson, playthrough.index).filter((action) => !solution.includes(keyOf(action)));
+  const isDone = (): boolean => !isTask(step) || playthrough.judge(viewOf(recorder.store)).isDone;
+  for (const action of fillAll([...buttons, ...step.solution], playthrough.values))
+    await recorder.perform(action, isDone);
+  return recorder.until(isDone, durationUs(step.timeout ?? TASK_TIMEOUT));
+}
+
+/** Goes to the next step, and resolves to whether it was reached. */
+async function reachNext(recorder: Recorder, playthrough: Playthrough): Promise<boolean> {
+  const setup = playthrough.leave(recorder.nowUs);
+  for (const action of setup) recorder.begin(action, SETUP_TERMINAL);
+  if (setup.length > 0) await recorder.advance(GAP_US);
+  let state = 'waiting';
+  await recorder.until(() => (state = playthrough.approach(viewOf(recorder.store)).state) !== 'waiting', Infinity);
+  return state === 'reached';
+}
+
+/** The output of the previous step's commands stays, because this step may refer to it. */
+function panelOf(lesson: LoadedLesson, at: number): string | undefined {
+  const [step, previous] = [lesson.steps[at]!, lesson.steps[at - 1]];
+  const isTyped = (action: Action): boolean => typeof action === 'string';
+  const hasOutput = previous && isTask(previous) && previous.solution.some(isTyped) && !step.message && !step.choices;
+  return step.panel ?? (hasOutput ? 'terminal' : undefined);
+}
+
+/** The parts of a task's solution that aren't in its text, as code blocks. */
+function solutionBlocks(lesson: LoadedLesson, at: number, { values }: Visit): CodeBlock[] {
+  const buttons = buttonsOf(lesson, at).map(keyOf);
+  const rest = lesson.steps[at]!.solution.filter((action) => !buttons.includes(keyOf(action)));
+  return fillAll(rest, values).map((action) => {
+    const isManifest = typeof action === 'object' && 'apply' in action;
+    const button = typeof action === 'string' ? 'run' : isManifest ? 'apply' : undefined;
+    const text = isManifest ? action.apply.trimEnd() : describeAction(action);
+    return { kind: 'code', text, button, fails: false, line: 0 };
+  });
+}
+
+function slideOf(lesson: LoadedLesson, at: number, visit: Visit, language: Language): OwnBookmark {
+  const { us, message, values } = visit;
+  const step = lesson.steps[at]!;
+  const text = new FilledText(lesson, at, language, values);
+  const line = (spans: Inline | undefined) => spans && markdownOf([{ kind: 'paragraph', text: text.inline(spans) }]);
+  const blocks = text.step.blocks.map((block) =>
+    block.kind === 'code' ? { ...block, text: fill(block.text, values) } : (text.block(block) as TextBlock),
+  );
+  const solution = solutionBlocks(lesson, at, visit);
+  const isShown = step.showSolution === true && solution.every(({ button }) => button);
+  const hidden =
+    isShown || solution.length === 0 ? [] : [`**${translate('slides', language)('solution')}**`, markdownOf(solution)];
+  const shared = sharedFields(step);
+  return tidySlide({
+    ...shared,
+    // The step's message is halfway to its receiver.
+    atUs: message ? Math.round((message.sentUs + message.receivedUs) / 2) : us,
+    message: message?.id,
+    name: step.choices ? text.plain(text.step.title) : line(text.step.title)!,
+    text: markdownOf([...blocks, ...(isShown ? solution : [])]),
+    notes: [withParticles(fill(text.step.notes ?? '', values)), ...hidden].join('\n\n').trim(),
+    show: fillAll(shared.show, values),
+    panel: panelOf(lesson, at),
+    choices: step.choices && text.step.choices.map((choice) => text.plain(choice.text)),
+    why: line(text.step.choices[shared.right ?? -1]?.why),
+  });
+}
+
+/** Whether a step's moment or text depends on running the cluster. */
+const isPlayed = ({ setup, wait, check, message, values }: Step): boolean =>
+  setup.length + wait.length + check.length > 0 || message !== undefined || values !== undefined;
+
+/** Makes slides of the steps from `from` up to `to`, which follow the slide `before` or start the lesson. */
+async function play(
+  page: Store,
+  lesson: LoadedLesson,
+  { from, to, before }: { from: number; to: number; before: OwnBookmark | undefined },
+  { language, signal, onProgress }: MakeOptions,
+): Promise<OwnBookmark[]> {
+  const visit = { us: before?.atUs ?? 0, values: {} };
+  if (before && !lesson.steps.slice(from, to).some(isPlayed))
+    return Array.from({ length: to - from }, (_, index) => ({
+      ...slideOf(lesson, from + index, visit, language),
+      cluster: before.cluster,
+    }));
+  const playthrough = new Playthrough(
+    lesson,
+    Array.from({ length: from }, () => visit),
+  );
+  const recorder = new Recorder(page, signal);
+  try {
+    await recorder.start(before ? cutAt(before.cluster!, before.atUs) : clusterOf(lesson.session));
+    while (playthrough.index + 1 < to && (await reachNext(recorder, playthrough))) {
+      onProgress?.(playthrough.visits.length / lesson.steps.length);
+      await recorder.advance(GAP_US);
+      if (!(await finishStep(recorder, playthrough, lesson))) break;
+    }
+    // A stage that follows a message needs the time after it.
+    await recorder.advance(100 * GAP_US);
+    const { cluster } = recorder;
+    return playthrough.visits
+      .slice(from)
+      .map((one, index) => ({ ...slideOf(lesson, from + index, one, language), cluster }));
+  } finally {
+    recorder.close();
+  }
+}
+
+/** The cluster without what happened after that time. */
+export const cutAt = (cluster: SlideCluster, us: number): SlideCluster => ({
+  ...cluster,
+  commands: cluster.commands.filter(({ atUs }) => atUs <= us),
+  playheadUs: us,
+});
+
+/**
+ * Makes a slide of each step. Steps of a saved deck name their moment. The others are played out of sight, with each
+ * task solved. Rejects if the signal is aborted or the simulation can't run.
+ */
+export async function slidesOfLesson(page: Store, lesson: LoadedLesson, options: MakeOptions): Promise<MadeSlides> {
+  // The ending that a lesson gets after a last task shows its result. After a question, it would show nothing new.
+  const hasEmptyEnding = lesson.text.steps.at(-1)!.title.length === 0 && lesson.steps.at(-2)?.choices !== undefined;
+  const given = slidesInFile(lesson)
+    .slice(0, hasEmptyEnding ? -1 : undefined)
+    .slice(0, options.count);
+  const slides: OwnBookmark[] = [];
+  while (slides.length < given.length) {
+    const from = slides.length;
+    const next = given.findIndex((slide, at) => slide && at >= from);
+    const to = next === from ? from + 1 : next < 0 ? given.length : next;
+    slides.push(
+      ...(next === from ? [given[from]!] : await play(page, lesson, { from, to, before: slides.at(-1) }, options)),
+    );
+    if (slides.length < to) return { slides, stuckAt: slides.length };
+  }
+  const ending = (slide: OwnBookmark, at: number): OwnBookmark =>
+    slide.name === '' && !given[at] ? { ...slide, name: translate('slides', options.language)('solution') } : slide;
+  return { slides: slides.map(ending) };
+}

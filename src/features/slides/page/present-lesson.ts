@@ -1,0 +1,172 @@
+import { createStore } from 'zustand/vanilla';
+import type { OwnBookmark, SessionFile } from '../../../protocol/index.ts';
+import { findEntry } from '../../lesson/page/course/catalog.ts';
+import { loadLesson, textIn, type LoadedLesson } from '../../lesson/page/course/load.ts';
+import { loadTexts, translate } from '../../../app/i18n/index.ts';
+import { startAndWait } from '../../../app/state/deck-clusters.ts';
+import { withClusters, withSharedClusters } from '../../../app/state/slide-clusters.ts';
+import { setPage, store, type Notice } from '../../../app/state/index.ts';
+import { insertSlides, MAX_SLIDES } from './edit.ts';
+import { shownFigure } from './figure.ts';
+import { cutAt, slidesOfLesson, type MadeSlides, type MakeOptions } from './of-lesson.ts';
+
+/** Something that slides can be made of. */
+export interface SlideSource {
+  readonly title: string;
+  readonly make: (options: MakeOptions) => Promise<MadeSlides>;
+}
+
+/** The slides that are being made, if any. */
+export const making = createStore<{ title: string; fraction: number; cancel: () => void } | undefined>()(
+  () => undefined,
+);
+
+const tell = (tone: Notice['tone'], message: string, action?: Notice['action']): void =>
+  store().tell({ tone, key: 'refused', params: { message }, action });
+
+/** `lesson` is a loaded lesson, the ID of a built-in one or the key of an own one. */
+export function lessonSource(lesson: LoadedLesson | string): SlideSource {
+  const { language } = store().settings.getState();
+  return {
+    title: typeof lesson === 'string' ? (findEntry(lesson)?.title[language] ?? lesson) : textIn(lesson, language).title,
+    make: async (options) => {
+      const loaded = typeof lesson === 'string' ? await loadLesson(lesson) : lesson;
+      if (!loaded) throw new RangeError('unknown lesson');
+      return slidesOfLesson(store(), loaded, options);
+    },
+  };
+}
+
+/** Resolves to no slides after a failure, which it reports, or if the user canceled or opened another session. */
+async function make({ title, make }: SlideSource): Promise<readonly OwnBookmark[]> {
+  const { settings, session } = store();
+  const { present } = session.saved;
+  const controller = new AbortController();
+  const { signal } = controller;
+  const cancel = (): void => controller.abort();
+  const onProgress = (fraction: number): void => making.setState({ title, fraction, cancel }, true);
+  making.getState()?.cancel();
+  onProgress(0);
+  try {
+    await loadTexts();
+    const { slides, stuckAt } = await make({ language: settings.getState().language, signal, onProgress });
+    if (signal.aborted || session.saved.present !== present) return [];
+    if (stuckAt !== undefined) tell('error', translate('slides')('stuck', { title, step: stuckAt + 1 }));
+    return slides;
+  } catch {
+    if (!signal.aborted) tell('error', translate('slides')('failed', { title }));
+    return [];
+  } finally {
+    if (making.getState()?.cancel === cancel) making.setState(undefined, true);
+  }
+}
+
+/** A session that has these slides. The only cluster of a deck is the session's own. */
+function sessionOf(slides: readonly OwnBookmark[]): SessionFile {
+  const { cluster, ...first } = slides[0]!;
+  const stored = withSharedClusters(slides);
+  const bookmarks = stored.slice(1).some((slide) => slide.cluster) ? stored : stored.with(0, first);
+  return { version: 1, ...cluster!, bookmarks };
+}
+
+/** Opens slides as a session of their own. The session that was open stays in the list of sessions. */
+async function openDeck(slides: readonly OwnBookmark[]): Promise<boolean> {
+  const { deck } = store();
+  await deck.load();
+  setPage({ lesson: null, mode: 'stage' });
+  if (!(await startAndWait(store(), sessionOf(slides)))) return false;
+  await deck.show(0);
+  return true;
+}
+
+/** Like `make`, with a notice that stays while it works. */
+async function makeWithNotice(source: SlideSource): Promise<readonly OwnBookmark[]> {
+  await loadTexts();
+  const { notices } = store();
+  const params = { message: translate('slides')('making', { title: source.title }) };
+  const notice = notices.getState().tell({ tone: 'info', key: 'refused', params, stays: true });
+  return make(source).finally(() => notices.getState().dismiss(notice));
+}
+
+/** Opens a lesson as a deck at its first slide, and resolves to whether it did. Tells the user about a failure. */
+export async function presentLesson(lesson: LoadedLesson | string): Promise<boolean> {
+  const source = lessonSource(typeof lesson === 'string' ? ((await findLesson(lesson)) ?? lesson) : lesson);
+  const slides = await makeWithNotice(source);
+  return slides.length > 0 && openDeck(slides);
+}
+
+/** `make` reports a failed download. */
+const findLesson = (key: string): Promise<LoadedLesson | undefined> => loadLesson(key).catch(() => undefined);
+
+/** The session for `#slides=ID`. If there is none, shows a notice and resolves to undefined. */
+export async function deckNamed(name: string): Promise<SessionFile | undefined> {
+  const lesson = await findLesson(name);
+  if (!lesson) return void store().tell({ tone: 'error', key: 'link-unknown.lesson', params: { name } });
+  const slides = await makeWithNotice(lessonSource(lesson));
+  return slides.length > 0 ? sessionOf(slides) : undefined;
+}
+
+/** A figure's cluster runs this long after its moment, so that a message on the stage can arrive. */
+const FIGURE_TAIL_US = 100_000;
+
+/**
+ * The session that shows one step by itself. `step` is its number, counted from 1, or its ID. `link` opens the whole
+ * lesson. If there is no such step, shows a notice and resolves to undefined.
+ */
+export async function figureOf(lesson: LoadedLesson, step: string, link: string): Promise<SessionFile | undefined> {
+  const { title, make } = lessonSource(lesson);
+  const total = lesson.text.steps.filter((text) => text.title.length > 0).length;
+  const count = /^\d+$/.test(step) ? Number(step) : lesson.steps.findIndex(({ id }) => id === step) + 1;
+  if (count < 1 || count > total)
+    return void tell('error', translate('slides')('figure.noStep', { title, step, total }));
+  const made = (await makeWithNotice({ title, make: (options) => make({ ...options, count }) }))[count - 1];
+  if (!made) return undefined;
+  // No other slide is there to reveal a prediction, so it becomes a question.
+  const { notes: _, predict: _predict, reveal: _reveal, cluster, ...slide } = made;
+  const playheadUs = slide.atUs + FIGURE_TAIL_US;
+  shownFigure.setState({ slide, title, link }, true);
+  return sessionOf([{ ...slide, cluster: { ...cutAt(cluster!, slide.atUs), playheadUs } }]);
+}
+
+/** Inserts slides after the current one, or else at the end, and shows the first. A notice offers to undo that. */
+export async function insertFrom(source: SlideSource): Promise<void> {
+  const { deck, session } = store();
+  const added = await make(source);
+  const t = translate('slides');
+  if (added.length === 0) return;
+  if (deck.slides.length + added.length > MAX_SLIDES) return tell('error', t('tooMany', { limit: MAX_SLIDES }));
+  const inserted = t('inserted', { count: added.length, title: source.title });
+  if (deck.slides.length === 0) {
+    const [{ isServed, file }, id] = [session, session.saved.present];
+    if (!(await openDeck(added))) return;
+    const reopen = async (): Promise<void> => {
+      // A session without any work in it isn't kept.
+      const isKept = (await session.saved.list()).some((saved) => saved.id === id);
+      if (!isKept || !(await session.startSaved(id))) store().start(file);
+    };
+    return tell('info', inserted, { label: 'undo', run: () => void (isServed ? store().open('') : reopen()) });
+  }
+  const { at } = deck.state.getState();
+  const index = at < 0 ? deck.slides.length : at + 1;
+  setPage({ lesson: null });
+  await insertSlides(store(), index, added);
+  await deck.show(index);
+  const { present } = session.saved;
+  const run = (): void => void (session.saved.present === present && removeSlides(added, index));
+  tell('info', inserted, { label: 'undo', run });
+}
+
+/** Takes inserted slides out again. They are found by their moments, so edits made since then don't matter. */
+function removeSlides(added: readonly OwnBookmark[], index: number): void {
+  const { deck } = store();
+  const slides = withClusters(deck.slides);
+  const left = [...added];
+  const isAdded = ({ atUs, cluster }: OwnBookmark, at: number): boolean => {
+    const seed = cluster?.seed ?? deck.cluster().seed;
+    const found = at < index ? -1 : left.findIndex((slide) => slide.atUs === atUs && slide.cluster!.seed === seed);
+    return found >= 0 && left.splice(found, 1).length > 0;
+  };
+  deck.put(slides.filter((slide, at) => !isAdded(slide, at)));
+  deck.state.setState({ at: -1, shown: false, open: true });
+  void deck.show(index - 1);
+}

@@ -1,0 +1,149 @@
+import { useCallback, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
+import { useStore } from 'zustand';
+import { LectureButton } from '../LectureButton.tsx';
+import { useSlide } from '../useSlide.ts';
+import { formatVirtual, useTexts } from '../../../../app/i18n/index.ts';
+import { presentedTextSize } from '../../../../app/stage/layout/viewport.ts';
+import { pageState, setPage, store, viewUs, type Pane } from '../../../../app/state/index.ts';
+import {
+  enterFullScreen,
+  Icon,
+  IconButton,
+  isFullScreen,
+  keepEscape,
+  leaveFullScreen,
+} from '../../../../app/ui/index.ts';
+import { Blank } from './Blank.tsx';
+import { Pointer, type PointerLook } from './Pointer.tsx';
+import { usePresenterKeys } from './usePresenterKeys.ts';
+import { useStillness } from './useStillness.ts';
+import { ColumnToggle } from '../../../../app/shell/column/ColumnToggle.tsx';
+import { closePane } from '../../../../app/shell/column/panes.ts';
+import './present.css';
+
+const leave = (): void => setPage({ presenting: false });
+const toggleCode = (): void => setPage({ dialog: pageState.getState().dialog === 'classCode' ? null : 'classCode' });
+
+/** Closes the QR code, the drawer or the inspector. If none of them is shown, stops presenting. */
+function closeTopmost(panes: readonly Pane[]): void {
+  const pane = panes.findLast((shown) => shown !== 'guide');
+  if (pageState.getState().dialog === 'classCode') toggleCode();
+  else if (pane) closePane(pane);
+  else leave();
+}
+
+/** The bar below the stage during a presentation: the clock, the pointers and the way out. */
+export function Present({ panes, onNotes }: { readonly panes: readonly Pane[]; readonly onNotes: () => void }) {
+  const { t } = useTexts('present');
+  const { t: tTimeline } = useTexts('timeline');
+  const [look, setLook] = useState<PointerLook | null>(null);
+  const toggle = useCallback((wanted: PointerLook) => setLook((now) => (now === wanted ? null : wanted)), []);
+  const escape = (): void => closeTopmost(panes);
+  const stayOnce = useFullScreen(escape);
+  usePresenterKeys(escape, toggle, toggleCode);
+  useStillness();
+  useMinText();
+  // Another window ends the full screen, not the presentation.
+  const openNotes = (): void => (stayOnce(), onNotes());
+  const us = useStore(store().playback, viewUs);
+  return (
+    <>
+      <section className="presenter" aria-label={t('region')}>
+        {/* The page's own heading is hidden along with the top bar. */}
+        <h1 className="visually-hidden">{t('region')}</h1>
+        <ColumnToggle />
+        <SlidePlace />
+        <LectureOffer />
+        <time className="time__clock" role="timer" aria-label={tTimeline('virtualTime')} aria-live="off">
+          {formatVirtual(us)}
+        </time>
+        <IconButton
+          label={`${t('spotlight')} (S)`}
+          aria-pressed={look === 'spotlight'}
+          onClick={() => toggle('spotlight')}
+        >
+          <Icon name="spotlight" size={20} />
+        </IconButton>
+        <IconButton label={`${t('laser')} (L)`} aria-pressed={look === 'laser'} onClick={() => toggle('laser')}>
+          <Icon name="laser" size={20} />
+        </IconButton>
+        <IconButton label={`${t('code')} (Q)`} onClick={toggleCode}>
+          <Icon name="code" size={20} />
+        </IconButton>
+        <IconButton label={t('notes')} onClick={openNotes}>
+          <Icon name="notes" size={20} />
+        </IconButton>
+        <IconButton label={`${t('stop')} (Esc)`} onClick={leave}>
+          <Icon name="close" size={20} />
+        </IconButton>
+      </section>
+      <Blank />
+      {look !== null && <Pointer look={look} />}
+    </>
+  );
+}
+
+/** Gives the style sheets the minimum text size that the stage uses. */
+function useMinText(): void {
+  useLayoutEffect(() => {
+    const { style } = document.documentElement;
+    const apply = (): void =>
+      style.setProperty('--min-text', `${Math.ceil(presentedTextSize({ width: innerWidth, height: innerHeight }))}px`);
+    apply();
+    addEventListener('resize', apply);
+    return () => {
+      removeEventListener('resize', apply);
+      style.removeProperty('--min-text');
+    };
+  }, []);
+}
+
+/** Offers the built-in lecture to a presenter who has no slides, lesson or story to show. */
+function LectureOffer() {
+  const hasSlides = useStore(store().playback, (state) => state.ownBookmarks.length > 0);
+  const hasLesson = useStore(pageState, ({ lesson }) => lesson !== null);
+  const hasStory = useStore(store().storyPlayer.state, ({ story }) => Boolean(story));
+  if (hasSlides || hasLesson || hasStory) return null;
+  return (
+    <span className="presenter__lecture">
+      <LectureButton />
+    </span>
+  );
+}
+
+/** Shows the current slide number. */
+function SlidePlace() {
+  const { t } = useTexts('slides');
+  const count = useStore(store().playback, (state) => state.ownBookmarks.length);
+  const shown = useSlide();
+  if (!shown) return null;
+  return (
+    <span className="presenter__place" title={t('place', { at: shown.at + 1, count })}>
+      {shown.at + 1}/{count}
+    </span>
+  );
+}
+
+/**
+ * Enters full screen if allowed. Leaving full screen is treated as pressing Escape, except once after the returned
+ * function is called. If the browser passes Escape to the page, full screen stays on.
+ */
+function useFullScreen(onEscape: () => void): () => void {
+  const stays = useRef(false);
+  const escape = useEffectEvent(onEscape);
+  useEffect(() => {
+    const change = (): void => {
+      if (isFullScreen()) return;
+      if (!stays.current) escape();
+      stays.current = false;
+    };
+    void enterFullScreen().then(keepEscape);
+    document.addEventListener('fullscreenchange', change);
+    return () => {
+      document.removeEventListener('fullscreenchange', change);
+      void leaveFullScreen();
+    };
+  }, []);
+  // Don't check isFullScreen() here: the request for full screen may still be pending.
+  return useCallback(() => void (stays.current = true), []);
+}

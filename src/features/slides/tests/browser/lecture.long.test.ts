@@ -1,0 +1,117 @@
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { Kubeglass } from '../../../../../tests/browser/page.ts';
+import { advanceTo, command, isReady, state } from '../../../../../tests/browser/steps.ts';
+import { textUnder } from '../../../../../tests/browser/text-sizes.ts';
+
+let kubeglass: Kubeglass;
+beforeAll(async () => {
+  kubeglass = await Kubeglass.launch();
+});
+afterAll(() => kubeglass.close());
+
+const slide = (page: Page, place: number) => page.getByRole('region', { name: new RegExp(`^Slide ${place} of`) });
+
+/** Presses a clicker's key, after as many presses as it takes to scroll through the slide's text. */
+async function click(page: Page, key: string): Promise<void> {
+  const body = page.locator('.guide__body');
+  while (await body.evaluate((text) => text.scrollHeight - text.scrollTop - text.clientHeight > 12))
+    await page.keyboard.press(key);
+  await page.keyboard.press(key);
+}
+
+const expectTextOf = (page: Page, px: number, message: string) =>
+  expect.poll(() => textUnder(page, px, '.shell'), { message }).toEqual([]);
+
+/** Runs the slide's command, which leaves the focus in the terminal. */
+async function runCommand(page: Page): Promise<void> {
+  await click(page, 'PageDown');
+  await expect.poll(() => page.locator('.xterm-rows').innerText()).toMatch(/NAME[^]*(shop|node)-[^]*\$\s*$/);
+  await page.locator('.xterm textarea:focus').waitFor({ state: 'attached' });
+}
+
+async function checkProjectors(page: Page): Promise<void> {
+  for (const [width, height, px] of [
+    [1920, 1080, 20],
+    [1366, 768, 16],
+    [1024, 768, 16],
+  ] as const) {
+    await page.setViewportSize({ width, height });
+    await expectTextOf(page, px, `${width}×${height}`);
+  }
+}
+
+async function blankAndShow(page: Page): Promise<void> {
+  const blank = page.getByRole('button', { name: 'Show the presentation again' });
+  await page.keyboard.press('.');
+  await blank.waitFor();
+  await page.keyboard.press('.');
+  await blank.waitFor({ state: 'detached' });
+}
+
+test('the lecture is given with a clicker alone, in text that the back row can read', async () => {
+  const view = { size: { width: 1024, height: 768 }, first: true, reducedMotion: true };
+  const { page, complaints } = await kubeglass.open(view, '#slides=lecture');
+  // Making the slides plays the whole lecture, and so does the first slide after a live command.
+  page.setDefaultTimeout(120_000);
+  // A window in full screen can't be resized.
+  await page.evaluate(() => void (document.documentElement.requestFullscreen = () => Promise.resolve()));
+  const count = Number((await slide(page, 1).getAttribute('aria-label'))!.split(' ').at(-1));
+  await page.keyboard.press('F5');
+  await page.getByRole('region', { name: 'Presenting' }).waitFor();
+
+  const seen = { questions: 0, answers: 0, commands: 0 };
+  for (let place = 1; place <= count; place++) {
+    const shown = slide(page, place);
+    await shown.waitFor();
+    await expectTextOf(page, 16, `slide ${place}`);
+    seen.answers += await shown.locator('.guide__verdict').count();
+    if (await shown.getByRole('group', { name: 'Question' }).isVisible()) {
+      seen.questions++;
+      expect(await shown.getByRole('img', { name: 'Correct', exact: true }).count()).toBe(0);
+    }
+    if (await shown.getByRole('button', { name: 'Run' }).isVisible()) {
+      await runCommand(page);
+      if (++seen.commands === 1) await checkProjectors(page).then(() => blankAndShow(page));
+    }
+    // Some clickers send arrow keys.
+    await click(page, seen.commands > 1 ? 'ArrowRight' : 'PageDown');
+  }
+  expect(seen.questions).toBeGreaterThan(0);
+  expect(seen.answers).toBe(seen.questions);
+  expect(seen.commands).toBeGreaterThan(1);
+  await page.keyboard.press('PageUp');
+  await slide(page, count - 1).waitFor();
+  expect(complaints).toEqual([]);
+}, 480_000);
+
+test('a deck prints as a handout with light pictures, also from the dark theme', async () => {
+  const { page, complaints } = await kubeglass.open({ first: true, reducedMotion: true, theme: 'dark' }, '#start=shop');
+  await isReady(page);
+  await command(page, { type: 'pause' });
+  await page.evaluate(() => void (window.print = () => void (document.title = 'printed')));
+  await page.getByRole('button', { name: 'More' }).click();
+  await page.getByRole('menuitem', { name: 'Make slides' }).click();
+  await page.getByRole('button', { name: 'Add the current view' }).click();
+  await page.getByRole('textbox', { name: 'Slide title' }).fill('Before');
+  await command(page, { type: 'fault', fault: 'power-off', target: 'node-2' });
+  await advanceTo(page, (await state(page)).nowMs + 70_000);
+  await page.getByRole('button', { name: 'Add the current view' }).click();
+  await slide(page, 2).waitFor({ state: 'attached' });
+  await page.getByRole('button', { name: 'Print a handout' }).click();
+  await page.getByRole('button', { name: 'Print', exact: true }).click();
+  await page.waitForFunction(() => document.title === 'printed');
+
+  await page.emulateMedia({ media: 'print' });
+  expect(await page.getByRole('dialog').isVisible()).toBe(false);
+  expect(await page.locator('.handout h2').first().isVisible()).toBe(true);
+  const pictures = await page
+    .locator('.handout img')
+    .evaluateAll((images: HTMLImageElement[]) => images.map(({ src }) => decodeURIComponent(src)));
+  expect(pictures.map((svg) => svg.includes('NotReady'))).toEqual([false, true]);
+  for (const svg of pictures) expect(svg).toMatch(/<\/defs><rect [^>]*fill="(#fff|rgb\(255, ?255, ?255)/);
+  await page.emulateMedia({ media: 'screen' });
+  await page.getByRole('button', { name: 'Close', exact: true }).click();
+  await page.locator('html[data-theme="dark"]').waitFor();
+  expect(complaints).toEqual([]);
+});

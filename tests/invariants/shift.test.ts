@@ -1,9 +1,0 @@
-import { expect, test } from 'vitest';
-import { shift } from './shift.ts';
-
-// The short sibling of shift.sweep.ts.
-test('budgets, ordinals and indexes hold while people work, and every spec comes true', () => {
-  let evictions = 0;
-  for (let seed = 1; seed <= 8; seed++) evictions += shift(`shift-${seed}`);
-  expect(evictions).toBeGreaterThan(10);
-}, 300_000);
