@@ -1,6 +1,6 @@
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
 
-/** Base64 for URLs, without padding, of a text's UTF-8 bytes. Source: Go's encoding/base64, RawURLEncoding. */
+/** Encodes a string's UTF-8 bytes as base64url without padding. Source: Go's encoding/base64, RawURLEncoding. */
 export function encodeBase64Url(text: string): string {
   const bytes = unescape8(encodeURIComponent(text));
   let result = '';
@@ -13,7 +13,7 @@ export function encodeBase64Url(text: string): string {
   return result;
 }
 
-/** The text; where it stopped making sense when it is none. */
+/** Returns the decoded text, or the offset of the first illegal character. */
 export function decodeBase64Url(text: string): string | { readonly illegalAt: number } {
   const bytes: number[] = [];
   let [bits, count] = [0, 0];
@@ -34,7 +34,7 @@ export function decodeBase64Url(text: string): string | { readonly illegalAt: nu
   }
 }
 
-/** '%C3%A9' as bytes. */
+/** Converts percent-encoded text such as '%C3%A9' to bytes. */
 function unescape8(escaped: string): number[] {
   const bytes: number[] = [];
   for (let i = 0; i < escaped.length; i++) {

@@ -1,9 +1,9 @@
-/** Whether an IPv4 address lies in a network such as `10.0.0.0/8`. False for whatever is not IPv4. */
+/** Whether an IPv4 address is in a network such as `10.0.0.0/8`. Returns false if either isn't IPv4. */
 export function isInCidr(address: string, cidr: string): boolean {
   const [network = '', bits = '32'] = cidr.split('/');
   const [ip, base] = [numberOf(address), numberOf(network)];
   if (ip === undefined || base === undefined) return false;
-  // A shift by 32 is none.
+  // JavaScript treats a shift by 32 as a shift by 0, so /0 is a special case.
   return bits === '0' || (ip ^ base) >>> (32 - Number(bits)) === 0;
 }
 

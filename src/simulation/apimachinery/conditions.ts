@@ -1,4 +1,4 @@
-/** What every condition of every kind has. */
+/** The fields that the conditions of all kinds share. */
 export interface AnyCondition {
   readonly type: string;
   readonly status: string;
@@ -15,9 +15,8 @@ export function findCondition<C extends AnyCondition>(
 }
 
 /**
- * The list with this condition in its place, or at the end. While the status stays the same, so does lastTransitionTime.
- * Answers the very same list when nothing changes.
- * Source: apimachinery api/meta, SetStatusCondition.
+ * Replaces the condition of the same type, or appends it. Keeps lastTransitionTime if the status is unchanged. Returns
+ * the same array if nothing changes. Source: apimachinery api/meta, SetStatusCondition.
  */
 export function setCondition<C extends AnyCondition>(conditions: readonly C[] | undefined, condition: C): readonly C[] {
   const list = conditions ?? [];
@@ -30,7 +29,7 @@ export function setCondition<C extends AnyCondition>(conditions: readonly C[] | 
   return sameFields(old, next) ? list : list.with(at, next);
 }
 
-/** The list without that condition; the very same list when it has none. */
+/** Removes the condition of that type. Returns the same array if there isn't one. */
 export function removeCondition<C extends AnyCondition>(conditions: readonly C[], type: string): readonly C[] {
   return conditions.some((condition) => condition.type === type)
     ? conditions.filter((condition) => condition.type !== type)

@@ -36,7 +36,7 @@ describe('hashes and names', () => {
   it('hashes the bytes of UTF-8', () =>
     expect(fnv1a32('é')).toBe([0xc3, 0xa9].reduce((h, byte) => Math.imul(h ^ byte, 0x01000193), 0x811c9dc5) >>> 0));
 
-  // '0' is byte 48, which is 21 past a whole turn of 27 letters.
+  // '0' is byte 48, and 48 modulo the alphabet's 27 letters is 21.
   it('encodes digits by the safe alphabet', () => expect(safeEncodeString('0123456789')).toBe('456789bcdf'));
 
   it('generates names of at most 63 characters', () => {

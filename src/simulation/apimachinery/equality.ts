@@ -1,4 +1,4 @@
-/** Byte order for the characters Kubernetes allows in names. For sort. */
+/** A sort comparator that gives byte order for the characters Kubernetes allows in names. */
 export function compareStrings(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
@@ -6,9 +6,9 @@ export function compareStrings(a: string, b: string): number {
 type Fields = Readonly<Record<string, unknown>>;
 
 /**
- * Whether two API values mean the same: an absent field equals an undefined one and an empty list, as in Go, where
- * nil and empty lists are alike. An absent map differs from an empty one (`emptyDir: {}` is not nothing).
- * Shared subtrees are equal without looking. Source: apimachinery api/equality, Semantic.DeepEqual.
+ * Whether two API values are semantically equal. A missing field equals undefined and an empty list, as nil and empty
+ * slices do in Go. A missing map doesn't equal an empty one (`emptyDir: {}` has a meaning). Identical subtrees are
+ * skipped. Source: apimachinery api/equality, Semantic.DeepEqual.
  */
 export function deepEqual(a: unknown, b: unknown): boolean {
   if (a === b) return true;
@@ -35,7 +35,7 @@ function equalFields(a: Fields, b: Fields): boolean {
   return true;
 }
 
-/** Freezes a value and all below it; what is frozen already is taken to be frozen throughout. Answers the same value. */
+/** Freezes a value recursively and returns it. An object that is already frozen is assumed to be deeply frozen. */
 export function deepFreeze<T>(value: T): T {
   if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return value;
   Object.freeze(value);

@@ -1,6 +1,9 @@
 import { goValue, GoText, quote } from './go-format.ts';
 
-/** Where in an object something is. Immutable; its text is only made when somebody asks. Source: apimachinery util/validation/field, Path. */
+/**
+ * An immutable path to a field in an object. Its string form is built on demand. Source: apimachinery
+ * util/validation/field, Path.
+ */
 export class Path {
   private readonly parent: Path | undefined;
   private readonly step: string | number;
@@ -37,7 +40,7 @@ export class Path {
   }
 }
 
-/** `path('spec', 'replicas')`. */
+/** Builds a field path: `path('spec', 'replicas')`. */
 export function path(name: string, ...more: readonly string[]): Path {
   return Path.of(name, ...more);
 }
@@ -67,7 +70,7 @@ const typeWords: Readonly<Record<FieldErrorType, string>> = {
   FieldValueTypeInvalid: 'Invalid value',
 };
 
-/** One thing wrong with one field. `body` is the text without the field's name. */
+/** A validation error for one field. `body` is the message without the field's name. */
 export interface FieldError {
   readonly type: FieldErrorType;
   readonly field: string;
@@ -87,7 +90,7 @@ export function required(at: FieldPath, detail: string): FieldError {
   return fieldError('FieldValueRequired', at, detail);
 }
 
-/** `value` is printed as Go would; hand in a GoText where only the caller knows how. */
+/** Prints `value` as Go would. Pass a GoText if only the caller knows the Go syntax. */
 export function invalid(at: FieldPath, value: unknown, detail: string): FieldError {
   return fieldError('FieldValueInvalid', at, detail, goValue(value));
 }
@@ -104,7 +107,7 @@ export function notFound(at: FieldPath, value: unknown): FieldError {
   return fieldError('FieldValueNotFound', at, '', goValue(value));
 }
 
-/** The supported values are listed in the order given: sorted, where Go lists a set. */
+/** Lists the supported values in the given order. Callers sort them where Go lists a set. */
 export function notSupported(at: FieldPath, value: unknown, supported: readonly string[]): FieldError {
   const detail = supported.length === 0 ? '' : `supported values: ${supported.map(quote).join(', ')}`;
   return fieldError('FieldValueNotSupported', at, detail, goValue(value));
@@ -136,13 +139,16 @@ export function errorText(error: FieldError): string {
   return `${error.field}: ${error.body}`;
 }
 
-/** One error as it is, several as '[a, b]', repeated ones once. Source: apimachinery, ErrorList.ToAggregate and Aggregate.Error. */
+/**
+ * Formats one error as is and several as '[a, b]', without duplicates. Source: apimachinery, ErrorList.ToAggregate and
+ * Aggregate.Error.
+ */
 export function aggregateText(errors: ErrorList): string {
   const texts = [...new Set(errors.map(errorText))];
   return texts.length === 1 ? (texts[0] ?? '') : `[${texts.join(', ')}]`;
 }
 
-/** A value to be printed as it stands. */
+/** Wraps text so that error messages print it verbatim. */
 export function goText(text: string): GoText {
   return new GoText(text);
 }

@@ -6,11 +6,11 @@ interface FieldRequirement {
   readonly value: string;
 }
 
-/** What a fieldSelector says. */
+/** A parsed fieldSelector. */
 export interface FieldSelector {
   readonly requirements: readonly FieldRequirement[];
   readonly empty: boolean;
-  /** `valueOf` answers '' for a field that the object has not. */
+  /** `valueOf` must return '' for a field that the object doesn't have. */
   matches(valueOf: (field: string) => string): boolean;
   /** The value that this field must have, when the selector demands one. */
   requiresExactMatch(field: string): string | undefined;
@@ -37,7 +37,7 @@ export function isFieldSelectorError(parsed: FieldSelector | FieldSelectorError)
   return 'error' in parsed;
 }
 
-/** A selector, or the words of what is wrong with it. Source: apimachinery fields/selector.go, parseSelector. */
+/** Returns the parsed selector or a syntax error. Source: apimachinery fields/selector.go, parseSelector. */
 export function parseFieldSelector(text: string): FieldSelector | FieldSelectorError {
   const requirements: FieldRequirement[] = [];
   for (const term of splitTerms(text)) {
@@ -52,12 +52,12 @@ export function parseFieldSelector(text: string): FieldSelector | FieldSelectorE
   return requirements.length === 0 ? everyField : fieldSelector(requirements);
 }
 
-/** What a kind answers to a field it cannot select by. */
+/** The error message for a field that a kind doesn't support in field selectors. */
 export function unknownField(field: string, known: readonly string[]): string {
   return `${quote(field)} is not a known field selector: only ${known.map(quote).join(', ')}`;
 }
 
-// A backslash keeps the next ',' or '=' from meaning anything.
+// A backslash escapes the next ',' or '='.
 function splitTerms(text: string): string[] {
   return text.match(/(?:\\.|[^,\\]|\\$)+/gs) ?? [];
 }

@@ -1,4 +1,4 @@
-/** Text that is printed as it stands, for values whose Go syntax only the caller knows: `intstr.IntOrString{Type:0, …}`. */
+/** Text that is printed verbatim, for values whose Go syntax only the caller knows: `intstr.IntOrString{Type:0, …}`. */
 export class GoText {
   readonly text: string;
   constructor(text: string) {
@@ -38,7 +38,7 @@ function escapeRune(rune: string): string {
  * a list of strings as []string; other objects print as JSON, so hand in a GoText where the Go type is known.
  */
 export function goValue(value: unknown): string {
-  // A nil pointer is told in words, which are quoted like any.
+  // Go prints a nil pointer as the string "null", with the quotes.
   if (value === null || value === undefined) return '"null"';
   if (typeof value === 'string') return quote(value);
   if (value instanceof GoText) return value.text;
@@ -53,7 +53,7 @@ function isString(value: unknown): value is string {
   return typeof value === 'string';
 }
 
-/** Go's %#v of a pointer: nil, or where in memory it points to, which nobody can know. `type` is the one pointed to. */
+/** Go's %#v of a pointer to `type`: nil, or a fixed placeholder for the memory address. */
 export const goPointer = (type: string, value: unknown): string =>
   `(*${type})(${value == null ? 'nil' : '0xc000000000'})`;
 
@@ -69,7 +69,7 @@ export function goIntOrString(value: number | string | undefined): GoText {
     : new GoText(`intstr.IntOrString{Type:0, IntVal:${value ?? 0}, StrVal:""}`);
 }
 
-/** Go's time.Duration text, of microseconds: '1m0s', '1.5s', '250ms', '0s'. */
+/** Formats microseconds like Go's time.Duration: '1m0s', '1.5s', '250ms', '0s'. */
 export function goDuration(us: number): string {
   if (us === 0) return '0s';
   if (us < 0) return `-${goDuration(-us)}`;
@@ -101,7 +101,7 @@ const durationUnitsUs = new Map([
   ['ns', 0.001],
 ]);
 
-/** Microseconds of a Go duration text, or undefined when it is malformed. Source: Go time.ParseDuration. */
+/** Parses a Go duration into microseconds. Returns undefined if it's malformed. Source: Go time.ParseDuration. */
 export function parseGoDuration(text: string): number | undefined {
   const match = /^([+-]?)(0|(?:(?:\d+\.?\d*|\.\d+)(?:h|ms|m|s|us|µs|ns))+)$/.exec(text);
   if (match === null) return undefined;

@@ -1,16 +1,16 @@
 import { goPointer, quote } from './go-format.ts';
 
 /**
- * Go types by name, each with its fields in order: `'core.EnvVar': 'Name string, Value string, ValueFrom *core.EnvVarSource'`.
- * A field of an embedded struct is written `VolumeSource <core.VolumeSource`: its parts stand beside the others in JSON.
- * Types that are not listed are named texts.
+ * Go types by name, each with its fields in order: `'core.EnvVar': 'Name string, Value string, ValueFrom
+ * *core.EnvVarSource'`. An embedded struct is written `VolumeSource <core.VolumeSource`, and its fields are inlined in
+ * JSON. Unlisted types are treated as named string types.
  */
 export type GoTypes = Readonly<Record<string, string>>;
 
-/** How a value of a type prints that is neither a struct nor plain. */
+/** Custom printers, by type name, for types that are neither structs nor primitives. */
 export type GoPrinters = Readonly<Record<string, (value: unknown) => string>>;
 
-/** Go's %#v of a value of a type, from its JSON. */
+/** Formats a JSON value as Go's %#v would print the given type. */
 export function goStruct(types: GoTypes, printers: GoPrinters, type: string, value: unknown): string {
   if (type in printers) return printers[type](value);
   if (type.startsWith('*')) return goPointer(type.slice(1), value);

@@ -1,4 +1,7 @@
-/** The alphabet of generated names: no vowels, so no words; no look-alikes. Source: apimachinery util/rand. */
+/**
+ * The alphabet of generated names. It has no vowels, to avoid forming words, and no look-alike characters. Source:
+ * apimachinery util/rand.
+ */
 export const ALPHABET = 'bcdfghjklmnpqrstvwxz2456789';
 
 /** FNV-1a of the UTF-8 bytes, as an unsigned 32-bit number. Source: Go hash/fnv, New32a. */
@@ -26,7 +29,7 @@ function hashRune(start: number, code: number): number {
   return bytes.reduce((hash, byte) => Math.imul(hash ^ byte, 0x01000193), start);
 }
 
-/** Replaces every character by one of the alphabet. Source: apimachinery util/rand, SafeEncodeString. */
+/** Maps each character to one from ALPHABET. Source: apimachinery util/rand, SafeEncodeString. */
 export function safeEncodeString(text: string): string {
   let encoded = '';
   for (let i = 0; i < text.length; i++) encoded += ALPHABET[text.charCodeAt(i) % ALPHABET.length];

@@ -5,7 +5,10 @@ const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', '
 const EPOCH_WEEKDAY = 20_089 % 7;
 const DAY_US = 86_400_000_000;
 
-/** 'Wed, 01 Jan 2025 00:00:05 +0000', as RFC 1123 has it with a zone in numbers: kubectl describe and some events. */
+/**
+ * Formats a time as RFC 1123 with a numeric zone ('Wed, 01 Jan 2025 00:00:05 +0000'), for kubectl describe and some
+ * events.
+ */
 export function httpTime(time: string | undefined | null): string {
   const match = /^(\d{4})-(\d\d)-(\d\d)T(\d\d:\d\d:\d\d)/.exec(time ?? '');
   if (!match) return 'Mon, 01 Jan 0001 00:00:00 +0000';

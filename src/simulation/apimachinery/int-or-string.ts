@@ -1,14 +1,17 @@
 /** A number, or a percentage of something such as '25%'. */
 export type IntOrString = number | string;
 
-/** The number of a percentage text, undefined when it is none. Source: apimachinery util/intstr, getIntOrPercentValueSafely. */
+/**
+ * Parses a percentage such as '25%'. Returns undefined for other text. Source: apimachinery util/intstr,
+ * getIntOrPercentValueSafely.
+ */
 function parsePercent(text: string): number | undefined {
   return /^[+-]?\d+%$/.test(text) ? Number(text.slice(0, -1)) : undefined;
 }
 
 /**
- * A number as it is; of a percentage its share of `total`, rounded up or down. Undefined when the text is no percentage.
- * Source: apimachinery util/intstr, GetScaledValueFromIntOrPercent.
+ * Returns a number unchanged, or a percentage's share of `total`, rounded up or down. Returns undefined for a string
+ * that isn't a percentage. Source: apimachinery util/intstr, GetScaledValueFromIntOrPercent.
  */
 export function getScaledValueFromIntOrPercent(
   value: IntOrString,

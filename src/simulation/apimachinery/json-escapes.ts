@@ -6,5 +6,5 @@ const escapes = new Map([
   ['\u2029', '\\u2029'],
 ]);
 
-/** JSON as Go's encoder writes it: what means something in HTML is escaped. */
+/** Escapes the HTML-sensitive characters in JSON, as Go's encoder does. */
 export const goEscaped = (json: string): string => json.replace(/[<>&\u2028\u2029]/g, (rune) => escapes.get(rune)!);

@@ -1,22 +1,19 @@
 import { quote } from './go-format.ts';
 
-/** What a JSON text says, or what Go says of a text that is none. */
+/** Parses JSON. Returns the value, or Go's error message if the text is invalid. */
 export function readJson(text: string): { readonly value: unknown } | { readonly error: string } {
   try {
     return { value: JSON.parse(text) };
   } catch (error) {
-    // Only what is refused is looked at letter by letter.
+    // The slower scanner runs only on invalid input.
     return { error: jsonSyntaxError(text) ?? (error as Error).message };
   }
 }
 
-/**
- * What Go says of a text that is no JSON, undefined for one that is.
- * Source: Go encoding/json, scanner.go.
- */
+/** Returns Go's error message for invalid JSON, or undefined if it's valid. Source: Go encoding/json, scanner.go. */
 export const jsonSyntaxError = (text: string): string | undefined => jsonProblem(text)?.message;
 
-/** As `jsonSyntaxError`, with the offset of the character that is wrong: the text's length when it ends too early. */
+/** Like `jsonSyntaxError`, plus the offset of the bad character (the text's length if it ends too early). */
 export function jsonProblem(text: string): { readonly message: string; readonly at: number } | undefined {
   const scanner = new Scanner(text);
   try {
@@ -25,7 +22,7 @@ export function jsonProblem(text: string): { readonly message: string; readonly 
     return undefined;
   } catch (error) {
     if (error instanceof SyntaxProblem) return { message: error.message, at: scanner.at };
-    // Go counts to 10,000 levels, which is about as far as the stack reaches.
+    // Go limits nesting to 10,000 levels, which is about where the JavaScript stack overflows.
     if (error instanceof RangeError) return { message: scanner.problem('exceeded max depth'), at: scanner.at };
     throw error;
   }
@@ -78,7 +75,7 @@ class Scanner {
     while (!this.over(']', 'after array element'));
   }
 
-  /** Behind a member: whether it was the last. */
+  /** Consumes the comma or closing bracket after a member. Returns true if it was the last member. */
   private over(end: string, where: string): boolean {
     const char = this.next();
     if (char !== end && char !== ',') this.refuse(where);
@@ -122,7 +119,7 @@ class Scanner {
     return char;
   }
 
-  /** The next character that is no blank. */
+  /** Skips whitespace and returns the next character. */
   private next(): string {
     this.blank();
     return this.here();

@@ -29,7 +29,7 @@ function fromBase64Url(text: string): string | undefined {
   return result;
 }
 
-/** Text beyond ASCII as JSON escapes, so that a character is a byte. */
+/** Escapes non-ASCII characters in JSON, so that each character is one byte. */
 const ascii = (json: string): string =>
   json.replace(/[\u0080-\uffff]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
 const encoded = (value: object): string =>
@@ -41,7 +41,7 @@ export function signToken(claims: object, key: string): string {
   return `${signed}.${base64Url(hmacSha256(key, signed))}`;
 }
 
-/** The claims of a token, believed or not; undefined when it is no token. */
+/** Returns a token's claims without verifying its signature, or undefined if it's malformed. */
 export function readToken(token: string): Readonly<Record<string, unknown>> | undefined {
   const parts = token.split('.');
   if (parts.length !== 3) return undefined;
@@ -55,14 +55,14 @@ export function readToken(token: string): Readonly<Record<string, unknown>> | un
   }
 }
 
-/** The claims of a token that was signed with that key; undefined for every other. */
+/** Returns a token's claims if it was signed with `key`, or undefined otherwise. */
 export function verifyToken(token: string, key: string): Readonly<Record<string, unknown>> | undefined {
   const end = token.lastIndexOf('.');
   if (end < 0 || base64Url(hmacSha256(key, token.slice(0, end))) !== token.slice(end + 1)) return undefined;
   return readToken(token);
 }
 
-/** The signature of a text that stands elsewhere (RFC 7515, appendix F). */
+/** Creates a JWS with detached content (RFC 7515, appendix F). */
 export function signDetached(text: string, keyId: string, key: string): string {
   const header = encoded({ alg: 'HS256', kid: keyId });
   const bytes = Array.from(text, (character) => character.charCodeAt(0) & 255);

@@ -8,7 +8,7 @@ export type LabelOperator = 'in' | 'notin' | '=' | '==' | '!=' | 'gt' | 'lt' | '
 export interface Requirement {
   readonly key: string;
   readonly operator: LabelOperator;
-  /** Sorted, without repetition. */
+  /** Sorted, without duplicates. */
   readonly values: readonly string[];
 }
 
@@ -68,7 +68,10 @@ export function requirementText({ key, operator, values }: Requirement): string 
 
 const selectorOperators: readonly LabelOperator[] = ['in', 'notin', '=', '==', '!=', 'gt', 'lt', 'exists', '!'];
 
-/** What is wrong with a requirement, as one text, or undefined. Source: apimachinery labels/selector.go, NewRequirement. */
+/**
+ * Returns a requirement's validation errors as one message, or undefined if it's valid. Source: apimachinery
+ * labels/selector.go, NewRequirement.
+ */
 export function requirementProblem({ key, operator, values }: Requirement): string | undefined {
   const valuePath = path('values');
   const errors: FieldError[] = [

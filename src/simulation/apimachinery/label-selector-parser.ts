@@ -14,7 +14,7 @@ interface Token {
 class SyntaxProblem extends Error {}
 
 const symbols: ReadonlySet<string> = new Set([')', ',', '!', '==', '=', '>', '<', '!=', '(']);
-/** What a selector's text requires, or the words of what is wrong with it. */
+/** Returns a selector's requirements, or a syntax error message. */
 export function parseRequirements(text: string): Requirement[] | string {
   try {
     return new SelectorParser(tokens(text)).parse();
@@ -34,7 +34,7 @@ function tokens(text: string): Token[] {
   return list;
 }
 
-// The longest symbol at each place: '!==' is '!=' and '='.
+// Takes the longest symbol at each position: '!==' is '!=' and '='.
 function splitSymbols(run: string): Token[] {
   const list: Token[] = [];
   for (let at = 0; at < run.length;) {
@@ -119,7 +119,7 @@ class SelectorParser {
     return values;
   }
 
-  // An empty place between commas or beside a parenthesis is the value ''.
+  // Nothing between two commas, or next to a parenthesis, means the value ''.
   private identifiers(): string[] {
     const values: string[] = [];
     for (;;) {

@@ -6,7 +6,7 @@ import type { LabelSelector } from './meta.ts';
 
 export type { LabelOperator, Labels, Requirement };
 
-/** Which objects are meant, by their labels. Absent labels are no labels. */
+/** Selects objects by label. Undefined labels are treated as empty. */
 export interface Selector {
   readonly requirements: readonly Requirement[];
   /** Whether it selects everything. */
@@ -46,7 +46,10 @@ export function selector(requirements: readonly Requirement[]): Selector {
   return requirements.length === 0 ? everything : new RequirementSelector(requirements);
 }
 
-/** Every one of these labels, exactly. An absent or empty set selects everything. Source: apimachinery labels, SelectorFromSet. */
+/**
+ * Returns a selector that requires all of these labels. An undefined or empty set selects everything. Source:
+ * apimachinery labels, SelectorFromSet.
+ */
 export function selectorFromSet(labels: Labels | undefined): Selector {
   if (labels === undefined) return everything;
   const known = setSelectors.get(labels);
@@ -56,7 +59,7 @@ export function selectorFromSet(labels: Labels | undefined): Selector {
   return made;
 }
 
-// Selectors of objects are frozen and shared, so the same object always means the same selector.
+// Selectors in API objects are frozen and shared, so conversions can be cached by identity.
 const setSelectors = new WeakMap<object, Selector>();
 const objectSelectors = new WeakMap<object, Selector>();
 
@@ -68,8 +71,8 @@ const objectOperators: ReadonlyMap<string, LabelOperator> = new Map([
 ]);
 
 /**
- * What a LabelSelector object means: nothing when absent, everything when empty. It must have passed validation: one with an
- * unknown operator selects nothing. Source: apimachinery meta/v1, LabelSelectorAsSelector.
+ * Converts a validated LabelSelector. An undefined selector matches nothing, an empty one matches everything, and one
+ * with an unknown operator matches nothing. Source: apimachinery meta/v1, LabelSelectorAsSelector.
  */
 export function selectorFromLabelSelector(object: LabelSelector | undefined | null): Selector {
   if (object === undefined || object === null) return nothing;
@@ -105,7 +108,10 @@ export function isSelectorError(parsed: Selector | SelectorError): parsed is Sel
 const MEMO_LIMIT = 1_024;
 const parsedSelectors = new Map<string, Selector>();
 
-/** A selector such as 'app=web,tier in (a,b),!old', or the words of what is wrong with it. Source: apimachinery labels/selector.go, Parse. */
+/**
+ * Parses a selector such as 'app=web,tier in (a,b),!old', or returns a syntax error. Source: apimachinery
+ * labels/selector.go, Parse.
+ */
 export function parseSelector(text: string): Selector | SelectorError {
   const known = parsedSelectors.get(text);
   if (known !== undefined) return known;

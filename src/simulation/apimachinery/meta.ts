@@ -8,7 +8,7 @@ import type {
 
 export type { Condition, LabelSelector, ManagedFieldsEntry, ObjectMeta, OwnerReference };
 
-/** Any object of the API, when its kind does not matter. Frozen and shared: never change one in place. */
+/** An API object of any kind. Objects are frozen and shared, so never modify one in place. */
 export interface KubeObject {
   readonly apiVersion: string;
   readonly kind: string;
@@ -16,10 +16,10 @@ export interface KubeObject {
   readonly [field: string]: any;
 }
 
-/** An object of a known kind as the API server answers it: with type and metadata always there. */
+/** An object of a known kind as the API server returns it, always with apiVersion, kind and metadata. */
 export type Typed<T> = T & { readonly apiVersion: string; readonly kind: string; readonly metadata: ObjectMeta };
 
-/** A list as the API server answers it. `metadata.resourceVersion` is the store's revision at which it was read. */
+/** A list as the API server returns it. `metadata.resourceVersion` is the store's revision at which it was read. */
 export interface KubeList<T = KubeObject> {
   readonly apiVersion: string;
   readonly kind: string;
@@ -35,7 +35,9 @@ interface HasMeta {
   readonly metadata?: ObjectMeta;
 }
 
-/** 'namespace/name', or 'name' of what lives in no namespace. Source: client-go tools/cache, MetaNamespaceKeyFunc. */
+/**
+ * Returns 'namespace/name', or 'name' for a cluster-scoped object. Source: client-go tools/cache, MetaNamespaceKeyFunc.
+ */
 export function objectKey(object: HasMeta): string {
   const meta = object.metadata;
   return meta?.namespace ? `${meta.namespace}/${meta.name}` : (meta?.name ?? '');
@@ -55,7 +57,10 @@ export function controllerOf(object: HasMeta): OwnerReference | undefined {
   return undefined;
 }
 
-/** Source: apimachinery meta/v1, IsControlledBy: by uid, so an owner of the same name born later does not count. */
+/**
+ * Compares UIDs, so a later owner with the same name doesn't match. Source: apimachinery meta/v1, IsControlledBy: by
+ * uid, so an owner of the same name born later does not count.
+ */
 export function isControlledBy(object: HasMeta, owner: HasMeta): boolean {
   const uid = controllerOf(object)?.uid;
   return uid !== undefined && uid === owner.metadata?.uid;

@@ -8,7 +8,7 @@ export interface Metric {
   readonly samples: readonly (readonly [labels: Readonly<Record<string, string>>, value: number])[];
 }
 
-/** Metrics as Prometheus reads them, by name. Source: prometheus.io, exposition formats, text format 0.0.4. */
+/** Formats metrics for Prometheus, sorted by name. Source: prometheus.io, exposition formats, text format 0.0.4. */
 export function metricsText(metrics: readonly Metric[]): string {
   return [...metrics]
     .filter(({ samples }) => samples.length > 0)

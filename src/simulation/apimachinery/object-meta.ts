@@ -14,7 +14,7 @@ const ANNOTATIONS_MAX_BYTES = 256 * 1024;
 
 type StringMap = Readonly<Record<string, string>>;
 
-// Maps never change and are shared by all pods of a template: what was good once need not be looked at again.
+// These maps are immutable and shared by all pods of a template, so each needs validating only once.
 const goodLabels = new WeakSet<object>();
 const goodAnnotations = new WeakSet<object>();
 const goodOwners = new WeakSet<object>();
@@ -77,7 +77,7 @@ function validateNames(meta: ObjectMeta, isNamespaced: boolean, isName: NameVali
   return errors;
 }
 
-/** True when maps and owners are shared with objects that passed before. */
+/** Whether the labels, annotations and owner references have all passed validation before. */
 function areKnownGood({ labels, annotations, ownerReferences }: ObjectMeta): boolean {
   return (
     (labels === undefined || goodLabels.has(labels)) &&

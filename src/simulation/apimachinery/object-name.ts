@@ -1,7 +1,7 @@
 import { isDNS1035Label, isDNS1123Label, isDNS1123Subdomain, isValidPathSegmentName } from './validation.ts';
 import type { Problems } from './validation.ts';
 
-/** Checks a name, or with `isPrefix` a generateName, whose last character may be a dash as more will follow. */
+/** Validates a name, or a generateName if `isPrefix` is set. A prefix may end with a dash. */
 export type NameValidator = (name: string, isPrefix: boolean) => Problems;
 
 function nameValidator(isValid: (name: string) => Problems): NameValidator {

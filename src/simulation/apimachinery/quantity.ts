@@ -11,7 +11,7 @@ interface ParsedQuantity {
   /** Rounded up to thousandths. Exact up to 2^53, which is nine terabytes. */
   readonly milli: number;
   readonly format: QuantityFormat;
-  /** The text Go prints, the only one the API server stores. */
+  /** The canonical form, which Go prints and the API server stores. */
   readonly canonical: string;
 }
 
@@ -33,7 +33,7 @@ export function parseQuantity(quantity: Quantity | number): ParsedQuantity | und
   return typeof parsed === 'string' ? undefined : parsed;
 }
 
-/** The words of what is wrong with the text, or undefined. */
+/** Returns the parse error for a quantity, or undefined if it's valid. */
 export function quantityError(quantity: Quantity | number): string | undefined {
   const parsed = lookUp(quantity);
   return typeof parsed === 'string' ? parsed : undefined;
@@ -49,7 +49,7 @@ function lookUp(quantity: Quantity | number): ParsedQuantity | string {
   return parsed;
 }
 
-// Absent means zero, and so does what validation would never have let in.
+// Missing and malformed quantities count as zero. Validation rejects malformed ones before they're stored.
 function amountOf(quantity: Quantity | number | undefined): ParsedQuantity {
   if (quantity === undefined) return ZERO;
   return parseQuantity(quantity) ?? ZERO;
@@ -85,12 +85,12 @@ export function subQuantities(a: Quantity | number | undefined, b: Quantity | nu
   return formatNano(left.nano - right.nano, left.nano === 0n ? right.format : left.format);
 }
 
-/** The canonical text: '0.5' → '500m', '1024Mi' → '1Gi'. What is malformed comes back as it is. */
+/** Returns the canonical form: '0.5' → '500m', '1024Mi' → '1Gi'. Malformed input is returned unchanged. */
 export function canonicalQuantity(quantity: Quantity | number): Quantity {
   return parseQuantity(quantity)?.canonical ?? String(quantity);
 }
 
-/** The text Go prints of an amount. */
+/** Formats an amount as Go does. */
 export function formatQuantity(quantity: { readonly nano: bigint; readonly format: QuantityFormat }): Quantity {
   return formatNano(quantity.nano, quantity.format);
 }
@@ -105,7 +105,9 @@ export function milliQuantity(milli: number): Quantity {
   return formatNano(BigInt(milli) * 1_000_000n, 'DecimalSI');
 }
 
-/** Rounded up to thousandths, as resource lists are by defaulting. Source: pkg/apis/core/v1, SetDefaults_ResourceList. */
+/**
+ * Rounds up to thousandths, as defaulting does for resource lists. Source: pkg/apis/core/v1, SetDefaults_ResourceList.
+ */
 export function roundUpToMilli(quantity: Quantity | number): Quantity {
   const parsed = parseQuantity(quantity);
   if (parsed === undefined) return String(quantity);
@@ -140,11 +142,11 @@ function interpretSuffix(suffix: string): Scale | undefined {
   if (binary >= 0) return { base: 2, exponent: binary * 10, format: 'BinarySI' };
   if (!/^[eE][-+]?\d+$/.test(suffix)) return undefined;
   const exponent = Number(suffix.slice(1));
-  // Far beyond what any amount needs; it keeps a hostile exponent from costing memory.
+  // The limit is far above any real amount. It keeps a huge exponent from exhausting memory.
   return exponent > 1000 || exponent < -1000 ? undefined : { base: 10, exponent, format: 'DecimalExponent' };
 }
 
-// Anything finer than a billionth rounds up, so that whoever asks for something gets something.
+// Anything finer than a billionth rounds up, so that a nonzero request never becomes zero.
 function toNano(unscaled: bigint, fractionDigits: number, scale: Scale): bigint {
   if (scale.base === 2) {
     const nano = divideUp((unscaled << BigInt(scale.exponent)) * NANO, powerOfTen(fractionDigits));
@@ -158,7 +160,7 @@ function powerOfTen(exponent: number): bigint {
   return BigInt(`1${'0'.repeat(exponent)}`);
 }
 
-// Go keeps the text as written where it takes it to be canonical already; the rule is a little wider than the truth.
+// Go keeps the original text if it considers it canonical. Its test also accepts some text that isn't.
 function keepsText(whole: string, fraction: string, scale: Scale): boolean {
   const digits = whole + fraction;
   if (scale.base === 2) {

@@ -1,6 +1,9 @@
 import type { ApiVerb } from './request.ts';
 
-/** What a path of the API names. Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/endpoints/request/requestinfo.go. */
+/**
+ * The parts of an API resource path. Source: kubernetes v1.32
+ * staging/src/k8s.io/apiserver/pkg/endpoints/request/requestinfo.go.
+ */
 export interface ResourcePath {
   readonly group: string;
   readonly version: string;
@@ -8,16 +11,16 @@ export interface ResourcePath {
   readonly namespace?: string;
   readonly name?: string;
   readonly subresource?: string;
-  /** Of the subresource `proxy`: what follows it, as it was written. */
+  /** For the `proxy` subresource, the rest of the path, not decoded. */
   readonly behind?: string;
-  /** An old way to ask for a watch: /api/v1/watch/… */
+  /** Set for the deprecated watch paths: /api/v1/watch/… */
   readonly watched?: true;
 }
 
-/** Below a namespace these belong to the Namespace itself. */
+/** After /namespaces/NAME, these are subresources of the Namespace itself. */
 const ofNamespace = new Set(['status', 'finalize']);
 
-/** Undefined for what names no resource: discovery, health, other paths. Throws URIError for a broken escape. */
+/** Returns undefined for non-resource paths such as discovery and health. Throws URIError for a malformed escape. */
 export function parsePath(path: string): ResourcePath | undefined {
   const parts = path
     .split('/')
@@ -34,7 +37,7 @@ export function parsePath(path: string): ResourcePath | undefined {
   return subresource === 'proxy' ? { ...place, subresource, behind: after(path, parts.length - behind.length) } : place;
 }
 
-/** A path without so many of its first parts. */
+/** Removes the first `parts` segments from a path. */
 const after = (path: string, parts: number): string => path.replace(new RegExp(`^(/+[^/]+){${parts}}`), '');
 
 function placeOf(parts: readonly string[]): Pick<ResourcePath, 'namespace' | 'resource' | 'name' | 'subresource'> {
@@ -50,15 +53,15 @@ function placeOf(parts: readonly string[]): Pick<ResourcePath, 'namespace' | 're
 
 const connecting = new Set(['exec', 'attach', 'portforward']);
 
-/** What a method does to a path; undefined when the API has no such method. */
+/** Returns the API verb for an HTTP method and path, or undefined if the method isn't allowed there. */
 export function verbOf(method: string, { name, subresource = '' }: ResourcePath, watch: boolean): ApiVerb | undefined {
   if (connecting.has(subresource)) return 'connect';
-  // A collection cannot be changed as a whole, and what is to be created has no place of its own yet.
+  // PUT and PATCH need an object's name. POST goes to the collection or to a subresource.
   if (name === undefined && (method === 'PUT' || method === 'PATCH')) return undefined;
   if (name !== undefined && subresource === '' && method === 'POST') return undefined;
   switch (method) {
     case 'GET':
-      // Who names an object gets it, whatever he says of watching. Source: RequestInfoFactory.NewRequestInfo.
+      // A request that names an object is a get, even if it asks to watch. Source: RequestInfoFactory.NewRequestInfo.
       return name !== undefined ? 'get' : watch ? 'watch' : 'list';
     case 'POST':
       return 'create';

@@ -23,20 +23,20 @@ export interface ApiQuery {
   readonly timeoutSeconds?: number;
   readonly allowWatchBookmarks?: boolean;
   readonly sendInitialEvents?: boolean;
-  /** As the client gave it, when that is not simply `All`. */
+  /** `true` means `All`. Any other values are kept as the client sent them. */
   readonly dryRun?: boolean | readonly string[];
   readonly fieldManager?: string;
   readonly force?: boolean;
   readonly fieldValidation?: 'Strict' | 'Warn' | 'Ignore';
   readonly propagationPolicy?: PropagationPolicy;
-  /** The old word for a policy. */
+  /** The deprecated predecessor of propagationPolicy. */
   readonly orphanDependents?: boolean;
   readonly gracePeriodSeconds?: number;
   readonly preconditions?: { readonly uid?: string; readonly resourceVersion?: string };
   readonly includeObject?: 'None' | 'Metadata' | 'Object';
 }
 
-/** Impersonate-User and its companions: whom the request is to be taken for. */
+/** The Impersonate-User header and related headers, which name the user that the request acts as. */
 export interface Impersonation {
   readonly user: string;
   readonly uid?: string;
@@ -44,16 +44,18 @@ export interface Impersonation {
   readonly extra?: Readonly<Record<string, readonly string[]>>;
 }
 
-/** What a request shows besides the name in its client certificate. */
+/** A request's credentials, other than the common name in its client certificate. */
 export interface Credential {
-  /** The organisations of that certificate; absent: those of the cluster's own certificates. */
+  /** The certificate's organizations. Defaults to those of the cluster's own certificates. */
   readonly groups?: readonly string[];
-  /** A bearer token, in the place of a certificate. */
+  /** A bearer token, used instead of a certificate. */
   readonly token?: string;
   readonly impersonate?: Impersonation;
 }
 
-/** One request to kube-apiserver, whatever carries it. An HTTP door maps it one to one to method, path, query and headers. */
+/**
+ * A request to kube-apiserver, independent of transport. It maps one to one to an HTTP method, path, query and headers.
+ */
 export interface ApiRequest {
   readonly verb: ApiVerb;
   readonly group: string;
@@ -64,11 +66,11 @@ export interface ApiRequest {
   readonly namespace?: string;
   readonly name?: string;
   readonly query?: ApiQuery;
-  /** Of a patch: which of the four kinds of patch `body` is. */
+  /** For a patch, which of the four patch types `body` is. */
   readonly contentType?: PatchType;
   readonly body?: unknown;
   readonly accept?: 'object' | 'table' | 'partial-metadata';
-  /** The client does not look at managedFields; they cost the server something. */
+  /** Set by clients that don't read managedFields, to save the server the work of producing them. */
   readonly withoutManagedFields?: boolean;
   /** The common name of the client certificate, such as 'system:kube-scheduler'; '' without one. */
   readonly user: string;
@@ -76,10 +78,13 @@ export interface ApiRequest {
   readonly userAgent: string;
 }
 
-/** A GET of what is no resource: discovery, health, versions, OpenAPI. `path` is without the query; `accept` as in HTTP. */
+/**
+ * A GET of a non-resource path: discovery, health, version or OpenAPI. `path` excludes the query, and `accept` is the
+ * HTTP Accept header.
+ */
 export interface NonResourceRequest {
   readonly path: string;
-  /** What follows the question mark. */
+  /** The query string, without the question mark. */
   readonly search?: string;
   readonly accept: string;
   readonly user: string;
@@ -87,25 +92,25 @@ export interface NonResourceRequest {
   readonly userAgent: string;
 }
 
-/** The answer to it. A `body` that is a text or bytes goes out as it is, anything else as JSON. */
+/** The response to a NonResourceRequest. A string or byte `body` is sent as is, and anything else as JSON. */
 export interface NonResourceResponse {
   readonly code: number;
   readonly contentType: string;
   readonly body: unknown;
 }
 
-/** The answer. `body` is a Status when `code` is 400 or more. */
+/** The response to an ApiRequest. `body` is a Status if `code` is 400 or higher. */
 export interface ApiResponse<T = KubeObject> {
   readonly code: number;
   readonly body: T | Status;
   readonly warnings?: readonly string[];
-  /** Of a write: the places inside the server and the instants at which the request was done with each. */
+  /** For a write, the processing stages inside the server and the time at which each one finished. */
   readonly stations?: readonly { readonly name: string; readonly atUs: number }[];
 }
 
 export type WatchEventType = 'ADDED' | 'MODIFIED' | 'DELETED' | 'BOOKMARK' | 'ERROR';
 
-/** Of an ERROR event the object is a Status. */
+/** In an ERROR event, the object is a Status. */
 export interface WatchEvent<T = KubeObject> {
   readonly type: WatchEventType;
   readonly object: T;

@@ -26,7 +26,7 @@ type StatusReason =
   | 'ServiceUnavailable'
   | 'Unknown'
   | ''
-  /** Never a server's: the request was not answered. */
+  /** Never sent by a server. It means that the request got no response. */
   | 'ConnectionFailure';
 
 interface StatusCause {
@@ -38,14 +38,14 @@ interface StatusCause {
 interface StatusDetails {
   readonly name?: string;
   readonly group?: string;
-  /** The resource of an object, or the kind where the answer is Invalid. */
+  /** The object's resource, or its kind if the reason is Invalid. */
   readonly kind?: string;
   readonly uid?: string;
   readonly causes?: readonly StatusCause[];
   readonly retryAfterSeconds?: number;
 }
 
-/** meta/v1 Status: how the API server says that something went wrong, and what a delete answers. */
+/** meta/v1 Status, which the API server returns for errors and for deletes. */
 export interface Status {
   readonly kind: 'Status';
   readonly apiVersion: 'v1';
@@ -59,7 +59,7 @@ export interface Status {
 
 const noMetadata: Readonly<Record<string, never>> = Object.freeze({});
 
-/** Any failure. Prefer the constructors below, which know the words. */
+/** Builds any failure Status. Prefer the specific constructors below, which use Kubernetes' messages. */
 export function failure(code: number, reason: StatusReason, message: string, details?: StatusDetails): Status {
   const base = { kind: 'Status', apiVersion: 'v1', metadata: noMetadata, status: 'Failure', message, reason } as const;
   return details === undefined ? { ...base, code } : { ...base, details, code };
@@ -69,7 +69,7 @@ function target(group: string, kind: string, name: string): StatusDetails {
   return { ...(name === '' ? {} : { name }), ...(group === '' ? {} : { group }), ...(kind === '' ? {} : { kind }) };
 }
 
-/** What a delete answers when the object is gone at once. */
+/** The response to a delete that removed the object immediately. */
 export function success(details?: StatusDetails): Status {
   const base = { kind: 'Status', apiVersion: 'v1', metadata: noMetadata, status: 'Success' } as const;
   return details === undefined ? { ...base, code: 200 } : { ...base, details, code: 200 };
@@ -100,7 +100,7 @@ export function generateNameConflict(group: string, resource: string, name: stri
   return failure(409, 'AlreadyExists', message, { ...target(group, resource, name), retryAfterSeconds });
 }
 
-/** Why an update with an outdated resourceVersion is refused. */
+/** The message for an update with an outdated resourceVersion. */
 const OBJECT_MODIFIED = 'the object has been modified; please apply your changes to the latest version and try again';
 
 export function conflict(group: string, resource: string, name: string, why: string = OBJECT_MODIFIED): Status {
@@ -150,7 +150,7 @@ export function gone(message: string): Status {
   return failure(410, 'Gone', message);
 }
 
-/** The history asked for has been compacted away: list again. */
+/** The requested resourceVersion has been compacted, so the client must list again. */
 export function expired(message: string): Status {
   return failure(410, 'Expired', message);
 }
@@ -175,7 +175,10 @@ export function tooManyRequests(message: string, retryAfterSeconds: number): Sta
   return failure(429, 'TooManyRequests', message, retryAfter(retryAfterSeconds));
 }
 
-/** What the eviction subresource answers while a PodDisruptionBudget allows no disruption; `cause` says which and why. */
+/**
+ * The eviction subresource's response while a PodDisruptionBudget allows no disruptions. `cause` names the budget and
+ * the reason.
+ */
 export function tooManyDisruptions(message: string, cause: string, retryAfterSeconds: number): Status {
   const causes = [{ reason: 'DisruptionBudget', message: cause }];
   return failure(429, 'TooManyRequests', message, { causes, ...retryAfter(retryAfterSeconds) });
@@ -205,12 +208,15 @@ export function requestEntityTooLarge(message: string): Status {
   return failure(413, 'RequestEntityTooLarge', `Request entity too large: ${message}`);
 }
 
-/** A JSON patch that cannot be applied, such as one whose test fails; why is not said. */
+/** The response to a JSON patch that can't be applied, such as one whose `test` fails. It gives no reason. */
 export function unprocessable(): Status {
   return failure(422, 'Invalid', 'the server rejected our request due to an error in our request', {});
 }
 
-/** What a client makes of a path that the server does not serve: `the server could not find the requested resource (get pods.metrics.k8s.io)`. */
+/**
+ * The error that a client reports for a path that the server doesn't serve: `the server could not find the requested
+ * resource (get pods.metrics.k8s.io)`.
+ */
 export function unknownPath(verb: string, group: string, resource: string, name = ''): Status {
   const what = [verb, qualified(group, resource), name].filter((part) => part !== '').join(' ');
   return failure(
@@ -225,7 +231,7 @@ function retryAfter(seconds: number): StatusDetails {
   return seconds > 0 ? { retryAfterSeconds: seconds } : {};
 }
 
-// Predicates take any reply, so that a caller can ask before it knows whether it has an object.
+// The predicates accept any reply, so callers don't have to check first whether it's an object or a Status.
 
 export function isStatus(reply: unknown): reply is Status {
   return typeof reply === 'object' && reply !== null && (reply as Status).kind === 'Status';
@@ -235,7 +241,7 @@ export function isStatusFailure(reply: unknown): reply is Status {
   return isStatus(reply) && reply.status === 'Failure';
 }
 
-/** A failure for this reason. Not being one does not mean that a reply is no Status. */
+/** A Status with this reason. A reply that fails such a type guard may still be a Status with another reason. */
 type Failed<R extends StatusReason> = Status & { readonly reason: R };
 
 function reasonOf(reply: unknown): StatusReason | undefined {
@@ -251,7 +257,10 @@ export const isGone = (reply: unknown): reply is Status & { readonly code: 410 }
   isStatusFailure(reply) && reply.code === 410;
 export const isExpired = (reply: unknown): reply is Failed<'Expired'> => reasonOf(reply) === 'Expired';
 
-/** Whether `create` failed only because the namespace is going away. Source: apimachinery, HasStatusCause(NamespaceTerminatingCause). */
+/**
+ * Whether a failure has a cause with this reason, such as a create in a terminating namespace. Source: apimachinery,
+ * HasStatusCause(NamespaceTerminatingCause).
+ */
 export function hasStatusCause(reply: unknown, reason: string): boolean {
   return isStatusFailure(reply) && (reply.details?.causes?.some((cause) => cause.reason === reason) ?? false);
 }

@@ -64,7 +64,7 @@ function unixDayOf(year: number, month: number, dayOfMonth: number): number {
   return era * 146_097 + dayOfEra - 719_468;
 }
 
-/** Microseconds since EPOCH of an RFC 3339 text; NaN when it is none. Digits below a microsecond are dropped. */
+/** Parses an RFC 3339 time into microseconds since EPOCH, dropping finer digits. Returns NaN if it's malformed. */
 export function parseTime(text: string): number {
   const known = instants.get(text);
   if (known !== undefined) return known;
@@ -74,7 +74,7 @@ export function parseTime(text: string): number {
   return us;
 }
 
-/** As parseTime, of a field that may be absent: undefined then, and when malformed. */
+/** Like parseTime, but returns undefined if the field is missing or malformed. */
 export function timeToUs(text: string | undefined | null): number | undefined {
   if (text === undefined || text === null) return undefined;
   const us = parseTime(text);

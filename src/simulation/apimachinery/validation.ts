@@ -1,4 +1,7 @@
-/** What is wrong with a name or a number, in the API server's words; empty when all is well. Source of them all: apimachinery util/validation. */
+/**
+ * Validation errors for a name or number, worded as in the API server. Empty if the value is valid. Source of all
+ * validators in this file: apimachinery util/validation.
+ */
 export type Problems = readonly string[];
 
 const NONE: Problems = Object.freeze([]);
@@ -16,7 +19,7 @@ export function inclusiveRangeError(low: number, high: number): string {
 export const nonNegativeError = 'must be greater than or equal to 0';
 export const immutableError = 'field is immutable';
 
-/** Source: apimachinery util/validation, RegexError. The two spaces after a comma are its own. */
+/** Source: apimachinery util/validation, RegexError. The double space after a comma is in the original. */
 export function regexError(message: string, format: string, ...examples: readonly string[]): string {
   const shown = examples.map((example) => `'${example}', `).join(' or ');
   return examples.length === 0
@@ -39,7 +42,7 @@ function rule(format: string, maxLength: number, message: string, ...examples: r
   return { pattern: new RegExp(`^(?:${format})$`), words: regexError(message, format, ...examples), maxLength };
 }
 
-/** What a client left away is '' in Go. */
+/** An omitted value is validated as '', which is its zero value in Go. */
 function check(value: string | undefined = '', { pattern, words, maxLength }: Rule): Problems {
   if (value.length <= maxLength && pattern.test(value)) return NONE;
   const problems: string[] = [];
@@ -128,7 +131,10 @@ const percent = rule(
   '93%',
 );
 
-/** Of a name that would be a subdomain only the dots are complained about. Source: apimachinery util/validation, IsDNS1123Label. */
+/**
+ * For a name that is a valid subdomain, the only format error is about the dots. Source: apimachinery util/validation,
+ * IsDNS1123Label.
+ */
 export function isDNS1123Label(value: string): Problems {
   const problems = check(value, dns1123Label);
   if (problems.length === 0 || dns1123Label.pattern.test(value) || !dns1123Subdomain.pattern.test(value))
@@ -167,7 +173,7 @@ function namePart(name: string): Problems {
   return problems.map((problem) => `name part ${problem}`);
 }
 
-// A key becomes a file's name: it must not climb out of its directory, nor clash with the kubelet's own '..data'.
+// A key becomes a file name, so it must not escape its directory or clash with the kubelet's '..data'.
 function dirPrefixProblems(value: string): Problems {
   if (value === '.' || value === '..') return [`must not be '${value}'`];
   return value.startsWith('..') ? ["must not start with '..'"] : NONE;
@@ -229,7 +235,10 @@ export function isValidCIDR(value: string): Problems {
   return isValid ? NONE : ['must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)'];
 }
 
-/** A name that can stand in a URL path; RBAC objects ask no more. Source: apimachinery api/validation/path. */
+/**
+ * Checks that a name can be a URL path segment, which is all that RBAC objects require. Source: apimachinery
+ * api/validation/path.
+ */
 export function isValidPathSegmentName(name: string): Problems {
   if (name === '.' || name === '..') return [`may not be '${name}'`];
   return ['/', '%'].filter((illegal) => name.includes(illegal)).map((illegal) => `may not contain '${illegal}'`);

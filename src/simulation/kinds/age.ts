@@ -1,8 +1,8 @@
 import { humanDuration, parseTime, writtenInstant } from '../apimachinery/time.ts';
 
 /**
- * How long ago an RFC 3339 time was, as kubectl prints it: '5m', '3d4h'. Without `nowUs` it is the instant, written so that who reads it later can
- * put the age in its place. Source: kubernetes v1.32 pkg/printers, translateTimestampSince.
+ * Returns the age of an RFC 3339 time as kubectl prints it: '5m', '3d4h'. Without `nowUs`, returns a placeholder that
+ * `readAt` later replaces with the age. Source: kubernetes v1.32 pkg/printers, translateTimestampSince.
  */
 export function ageOf(time: string | undefined | null, nowUs: number | undefined): string {
   if (!time) return '<unknown>';

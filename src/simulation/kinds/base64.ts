@@ -1,11 +1,10 @@
 const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 
-/** The base64 form of a text's UTF-8 bytes. */
+/** Encodes a string's UTF-8 bytes as base64. */
 export function encodeBase64(text: string): string {
   return encodeBase64Bytes(utf8(text));
 }
 
-/** The base64 form of bytes. */
 export function encodeBase64Bytes(bytes: readonly number[]): string {
   let result = '';
   for (let i = 0; i < bytes.length; i += 3) {
@@ -17,7 +16,7 @@ export function encodeBase64Bytes(bytes: readonly number[]): string {
   return result;
 }
 
-/** How many bytes a base64 text stands for. */
+/** Returns the decoded length of a base64 string, in bytes. */
 export function base64Bytes(text: string): number {
   const padding = text.endsWith('==') ? 2 : text.endsWith('=') ? 1 : 0;
   return Math.floor((text.length * 3) / 4) - padding;
@@ -35,7 +34,7 @@ function utf8(text: string): number[] {
   return bytes;
 }
 
-/** The bytes a base64 text stands for, as a text of one letter each. */
+/** Decodes base64 into a string with one character per byte. */
 export function decodeBase64(text: string): string {
   let result = '';
   let bits = 0;

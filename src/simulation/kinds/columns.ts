@@ -22,7 +22,7 @@ export const nameColumn: PrinterColumn = {
 
 export const ageColumn = column('Age', 'CreationTimestamp is the time at which the object was created, in UTC.');
 
-/** What kinds without columns of their own print. */
+/** The printer for kinds that have no columns of their own. */
 export const nameAndAge: Printer = {
   columns: [nameColumn, ageColumn],
   row: (object: KubeObject, nowUs) => [object.metadata.name ?? '', ageOf(object.metadata.creationTimestamp, nowUs)],

@@ -23,7 +23,7 @@ function two(large: number, largeUnit: string, small: number, smallUnit: string)
   return small === 0 ? `${large}${largeUnit}` : `${large}${largeUnit}${small}${smallUnit}`;
 }
 
-/** One unit only. Source: apimachinery util/duration, ShortHumanDuration. */
+/** Formats a duration using only its largest unit. Source: apimachinery util/duration, ShortHumanDuration. */
 export function shortHumanDuration(us: number): string {
   const seconds = Math.trunc(us / SECOND_US);
   if (seconds < -1) return '<invalid>';

@@ -1,4 +1,4 @@
-/** A path or template that cannot be read; the message is client-go's. */
+/** Thrown for a path or template that can't be parsed. The message matches client-go's. */
 export class JsonPathSyntaxError extends Error {
   override name = 'JsonPathSyntaxError';
 }
@@ -20,18 +20,20 @@ export type Step =
 
 export type Operand = { readonly literal: unknown } | { readonly path: readonly Step[] };
 
-/** A piece of a template: text, a path to print, a `range … end`, or what can be read and not be carried out. */
+/** A piece of a template: text, a path to print, a `range … end`, or something that parses but can't be executed. */
 export type Piece =
   | { readonly type: 'text'; readonly text: string }
   | { readonly type: 'path'; readonly steps: readonly Step[] }
-  /** `open`: no `end` came; what follows counts for each value and then once more outside. */
+  /**
+   * `open` means that `end` is missing: the rest of the template runs for each value, then once more after the range.
+   */
   | {
       readonly type: 'range';
       readonly steps: readonly Step[];
       readonly body: readonly Piece[];
       readonly open?: boolean;
     }
-  /** Fails when it is reached. */
+  /** Fails when execution reaches it. */
   | { readonly type: 'mistake'; readonly text: string };
 
 /** Parses `{.a.b[0]} text {range .items[*]}…{end}`. Throws JsonPathSyntaxError. Source: client-go util/jsonpath/parser.go. */
@@ -64,7 +66,7 @@ class Parser {
     return { pieces, ended: false };
   }
 
-  /** Reads up to the closing brace; true when it was `end`. */
+  /** Parses up to the closing brace. Returns true if the action was the `end` of a range. */
   private action(pieces: Piece[], inRange: boolean): boolean {
     this.spaces();
     if (this.word('end')) {
@@ -90,7 +92,7 @@ class Parser {
     return false;
   }
 
-  /** A word or a number that stands for itself. */
+  /** Parses a bare word or number literal. */
   private identifier(): Piece | undefined {
     const word = /^(?:[A-Za-z_]\w*|[+-]?\d+(?:\.\d+)?)/.exec(this.source.slice(this.at))?.[0];
     if (word === undefined) return undefined;

@@ -2,12 +2,15 @@ import { compareStrings, deepEqual } from '../equality.ts';
 import { compareQuantities, parseQuantity } from '../quantity.ts';
 import type { Operand, Step } from './parse.ts';
 
-/** A path that cannot be walked, such as an index beyond the end. */
+/** Thrown when a path can't be evaluated, for example for an index out of bounds. */
 export class JsonPathError extends Error {
   override name = 'JsonPathError';
 }
 
-/** All values that a path finds from each of `start`, in their order. `strict`: a field that no value has is an error. Source: client-go util/jsonpath, walk. */
+/**
+ * Returns the values that a path selects from each of `start`, in order. With `strict`, a field that no value has is an
+ * error. Source: client-go util/jsonpath, walk.
+ */
 export function walk(steps: readonly Step[], start: readonly unknown[], root: unknown, strict = false): unknown[] {
   let values: unknown[] = [...start];
   for (const step of steps) {
@@ -97,7 +100,7 @@ function compare(operator: string, left: unknown, right: unknown): boolean {
   return operator === '>' ? order > 0 : order >= 0;
 }
 
-/** Numbers by value, quantities by value, all else as text. Source: kubectl cmd/get/sorter.go, isLess. */
+/** Compares numbers and quantities by value, and everything else as text. Source: kubectl cmd/get/sorter.go, isLess. */
 export function orderOf(left: unknown, right: unknown): number {
   if (typeof left === 'number' && typeof right === 'number') return left - right;
   const [a, b] = [textOf(left), textOf(right)];

@@ -5,8 +5,8 @@ const UPDATE_MANAGERS_MAX = 10;
 const BUCKET = 'ancient-changes';
 
 /**
- * Keeps at most ten entries of updates: the oldest of each version are thrown into one bucket.
- * Source: kubernetes v1.32 apimachinery/pkg/util/managedfields/internal/capmanagers.go.
+ * Keeps at most ten Update entries by merging the oldest of each API version into one bucket. Source: kubernetes v1.32
+ * apimachinery/pkg/util/managedfields/internal/capmanagers.go.
  */
 export function capUpdateManagers(managed: Managed): Managed {
   const updaters = [...managed].filter(([, { operation }]) => operation === 'Update');
@@ -35,7 +35,7 @@ function oldestFirst(
   return compareStrings(aTime, bTime) || compareStrings(a, b);
 }
 
-/** Into the bucket of the version, which begins with the first entry that was found. */
+/** Merges an entry into its API version's bucket. A new bucket starts from the entry `first`. */
 function pour(capped: Map<string, ManagedEntry>, first: string, id: string, entry: ManagedEntry): void {
   const who = { manager: BUCKET, operation: 'Update', apiVersion: entry.apiVersion, subresource: '' } as const;
   const bucketId = identityOf(who);

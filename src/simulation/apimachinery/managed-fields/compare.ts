@@ -14,14 +14,14 @@ import {
 } from './merge-type.ts';
 import { fieldElement, isUnnamed, itemElement, type PathElement } from './path-element.ts';
 
-/** What became of the fields between two states of an object. No path is in two of the sets. */
+/** The fields that changed between two versions of an object. The three sets are disjoint. */
 export interface Comparison {
   readonly added: FieldSet;
   readonly modified: FieldSet;
   readonly removed: FieldSet;
 }
 
-/** Source: structured-merge-diff typed/compare.go. Parts that both states share are not looked at. */
+/** Skips subtrees that both versions share. Source: structured-merge-diff typed/compare.go. */
 export function compareValues(type: MergeType, before: unknown, after: unknown): Comparison {
   const walker = new Walker();
   walker.walk(type, before, after, undefined);
@@ -31,7 +31,7 @@ export function compareValues(type: MergeType, before: unknown, after: unknown):
 export const isSame = ({ added, modified, removed }: Comparison): boolean =>
   added.isEmpty && modified.isEmpty && removed.isEmpty;
 
-/** The comparison without what nobody may own here. */
+/** Removes the ignored fields, which no manager may own, from a comparison. */
 export function without({ added, modified, removed }: Comparison, ignored: FieldSet): Comparison {
   return {
     added: added.minusBelow(ignored),
@@ -48,7 +48,7 @@ class Walker {
   walk(type: MergeType, before: unknown, after: unknown, at: Trail | undefined): void {
     if (before === after) return;
     const known = typeOf(type, after ?? before);
-    // What nobody declared may have become something else altogether.
+    // A field without a schema may have changed its type.
     const changedKind =
       type.kind === 'any' && before != null && after != null && typeOf(type, before).kind !== known.kind;
     if (changedKind || known.kind === 'scalar' || known.atomic || (isHollow(before) && isHollow(after))) {
@@ -93,7 +93,7 @@ class Walker {
       if (!right.has(element)) this.items(type, items, undefined, { element, before: at });
   }
 
-  /** Items of one key: usually one of them on each side. */
+  /** Compares the list items that have the same key. There is usually one on each side. */
   private items(
     type: ListType,
     before: readonly unknown[] | undefined,
@@ -105,7 +105,7 @@ class Walker {
   }
 }
 
-/** Null is a map that is there and has nothing in it. */
+/** Null counts as a map that exists and is empty. */
 const asMap = (value: unknown): JsonMap | undefined => (isMap(value) ? value : undefined);
 
 function byElement(type: ListType, list: unknown): ReadonlyMap<PathElement, unknown[]> {

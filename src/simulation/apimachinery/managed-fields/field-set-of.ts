@@ -2,7 +2,7 @@ import { type FieldSet, FieldSetBuilder, type Trail } from './field-set.ts';
 import { isHollow, isMap, type ListType, type MapType, type MergeType, typeOf, typeOfKey } from './merge-type.ts';
 import { fieldElement, isUnnamed, itemElement } from './path-element.ts';
 
-/** The set of all that an object says. Source: structured-merge-diff typed/tofieldset.go. */
+/** Returns the set of all fields that an object specifies. Source: structured-merge-diff typed/tofieldset.go. */
 export function fieldSetOf(type: MergeType, value: unknown): FieldSet {
   const builder = new FieldSetBuilder();
   walk(builder, type, value, undefined);

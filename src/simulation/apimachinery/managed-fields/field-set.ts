@@ -6,8 +6,8 @@ type Children = ReadonlyMap<PathElement, FieldSet>;
 const NONE: Children = new Map();
 
 /**
- * A set of paths into an object, as a tree that never changes: what two sets have in common they share. `own` says that the
- * path to this place is in the set itself. Source: structured-merge-diff fieldpath/set.go.
+ * An immutable set of field paths, stored as a tree whose subtrees can be shared between sets. `own` is true if the
+ * path to this node is itself a member. Source: structured-merge-diff fieldpath/set.go.
  */
 export class FieldSet {
   static readonly empty = new FieldSet(false, NONE);
@@ -26,7 +26,7 @@ export class FieldSet {
     return new FieldSet(own, children);
   }
 
-  /** The set of some paths of field names: fields(['metadata', 'name'], ['status']). */
+  /** Builds a set from paths of field names: fields(['metadata', 'name'], ['status']). */
   static fields(...paths: readonly (readonly string[])[]): FieldSet {
     return paths.reduce((set, path) => set.union(onePath(path.map(fieldElement))), FieldSet.empty);
   }
@@ -35,7 +35,7 @@ export class FieldSet {
     return !this.own && this.children.size === 0;
   }
 
-  /** What is in the set at and below that element. */
+  /** Returns the subset rooted at that element. */
   at(element: PathElement): FieldSet {
     return this.children.get(element) ?? FieldSet.empty;
   }
@@ -62,12 +62,12 @@ export class FieldSet {
     return FieldSet.of(this.own && other.own, children);
   }
 
-  /** Without the paths of `other`; what lies below them stays. */
+  /** Removes the paths in `other` but keeps their descendants. */
   minus(other: FieldSet): FieldSet {
     return this.without(other, false);
   }
 
-  /** Without the paths of `other` and all that lies below them. */
+  /** Removes the paths in `other` and their descendants. */
   minusBelow(other: FieldSet): FieldSet {
     return this.without(other, true);
   }
@@ -89,8 +89,8 @@ export class FieldSet {
   }
 
   /**
-   * The set with the named fields on the way to its paths: who owns something in a struct counts as owner of the struct.
-   * Source: fieldpath/set.go, EnsureNamedFieldsAreMembers.
+   * Adds the named fields that lead to each path, so that owning part of a struct counts as owning the struct. Source:
+   * fieldpath/set.go, EnsureNamedFieldsAreMembers.
    */
   withNamedFields(type: MergeType): FieldSet {
     const children = new Map<PathElement, FieldSet>();
@@ -109,7 +109,7 @@ export class FieldSet {
     return true;
   }
 
-  /** All paths in order: at each place first its own members, then what lies deeper. */
+  /** Returns all paths in order: at each node, its direct members come before deeper paths. */
   paths(): PathElement[][] {
     const found: PathElement[][] = [];
     this.collect([], found);
@@ -122,7 +122,7 @@ export class FieldSet {
     for (const element of elements) this.at(element).collect([...prefix, element], found);
   }
 
-  /** The elements below, in order. */
+  /** Returns the child elements, sorted. */
   elements(): PathElement[] {
     return [...this.children.keys()].sort(compareElements);
   }
@@ -134,7 +134,7 @@ function onePath(path: readonly PathElement[]): FieldSet {
 
 const ANY: MergeType = { kind: 'any' };
 
-/** The type behind an element, and whether the schema names it. */
+/** Returns an element's type, and whether the schema names the element as a field. */
 function below(type: MergeType, element: PathElement): [MergeType, boolean] {
   if (type.kind === 'list') return [type.item, false];
   if (type.kind !== 'map' || element[0] !== 'f') return [ANY, false];
@@ -147,7 +147,7 @@ interface Growing {
   readonly children: Map<PathElement, Growing>;
 }
 
-/** Where a walk stands: the last step and those before it. */
+/** The current path of a traversal, as a linked list from the last element back to the root. */
 export interface Trail {
   readonly element: PathElement;
   readonly before: Trail | undefined;
@@ -157,7 +157,7 @@ export interface Trail {
 export class FieldSetBuilder {
   private root: Growing | undefined;
 
-  /** Adds the path; the root itself is nobody's. */
+  /** Adds the path. The root is never a member. */
   insert(trail: Trail | undefined): void {
     if (trail !== undefined) this.place(trail).own = true;
   }

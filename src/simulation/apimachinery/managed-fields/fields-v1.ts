@@ -1,7 +1,7 @@
 import { FieldSet } from './field-set.ts';
 import { isMap, type JsonMap } from './merge-type.ts';
 
-/** A set as managedFields shows it. Source: structured-merge-diff fieldpath/serialize.go. */
+/** Encodes a set in the fieldsV1 format of managedFields. Source: structured-merge-diff fieldpath/serialize.go. */
 export function encodeFieldsV1(set: FieldSet): JsonMap {
   const json: Record<string, unknown> = {};
   if (set.own && set.children.size > 0) json['.'] = {};
@@ -9,7 +9,7 @@ export function encodeFieldsV1(set: FieldSet): JsonMap {
   return json;
 }
 
-/** The set of such a text; undefined for what is none. */
+/** Decodes fieldsV1. Returns undefined if it's malformed. */
 export function decodeFieldsV1(json: unknown): FieldSet | undefined {
   if (!isMap(json)) return undefined;
   const inner = decodeInner(json);

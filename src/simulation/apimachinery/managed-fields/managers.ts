@@ -6,7 +6,7 @@ import { isHollow } from './merge-type.ts';
 
 export type Operation = 'Apply' | 'Update';
 
-/** Who manages fields, by what kind of request. */
+/** A field manager and the kind of request that it used. */
 export interface Manager {
   readonly manager: string;
   readonly operation: Operation;
@@ -14,18 +14,21 @@ export interface Manager {
   readonly subresource: string;
 }
 
-/** A manager with what it owns; `time`, to the second, when it last took something. */
+/** A manager and the fields it owns. `time` is when it last took ownership of a field, to the second. */
 export interface ManagedEntry extends Manager {
   readonly set: FieldSet;
   readonly time: string | undefined;
 }
 
-/** All managers of one object by their identity. Never changed in place. */
+/** An object's managers, keyed by `identityOf`. Immutable. */
 export type Managed = ReadonlyMap<string, ManagedEntry>;
 
 export const nobody: Managed = new Map();
 
-/** What makes two entries one: an applier is the same in whatever version it applies. Source: managedfields/internal/managedfields.go, BuildManagerIdentifier. */
+/**
+ * Returns the key that identifies a manager's entry. An Apply manager keeps its identity across API versions. Source:
+ * managedfields/internal/managedfields.go, BuildManagerIdentifier.
+ */
 export function identityOf({ manager, operation, apiVersion, subresource }: Manager): string {
   return JSON.stringify({
     manager: manager === '' ? undefined : manager,
@@ -35,7 +38,10 @@ export function identityOf({ manager, operation, apiVersion, subresource }: Mana
   });
 }
 
-/** The managers of metadata.managedFields; undefined when an entry cannot be read. Source: the same file, DecodeManagedFields. */
+/**
+ * Decodes metadata.managedFields. Returns undefined if an entry is malformed. Source: the same file,
+ * DecodeManagedFields.
+ */
 export function decodeManaged(entries: readonly ManagedFieldsEntry[]): Managed | undefined {
   const managed = new Map<string, ManagedEntry>();
   for (const entry of entries) {
@@ -50,7 +56,7 @@ export function decodeManaged(entries: readonly ManagedFieldsEntry[]): Managed |
   return managed;
 }
 
-/** metadata.managedFields of these managers, in their order. Source: the same file, encodeManagedFields. */
+/** Encodes the managers as metadata.managedFields, sorted. Source: the same file, encodeManagedFields. */
 export function encodeManaged(managed: Managed): ManagedFieldsEntry[] {
   return [...managed.values()].sort(inOrder).map(({ manager, operation, apiVersion, subresource, time, set }) => ({
     ...(manager === '' ? {} : { manager }),
@@ -63,7 +69,7 @@ export function encodeManaged(managed: Managed): ManagedFieldsEntry[] {
   }));
 }
 
-/** Appliers before updaters, then by whole seconds, names, versions, subresources. */
+/** Sorts Apply before Update, then by time in whole seconds, name, API version and subresource. */
 function inOrder(a: ManagedEntry, b: ManagedEntry): number {
   return (
     compareStrings(a.operation, b.operation) ||
@@ -74,12 +80,15 @@ function inOrder(a: ManagedEntry, b: ManagedEntry): number {
   );
 }
 
-/** An empty list, or one empty entry, asks to forget all managers. Source: managedfields/internal/fieldmanager.go, isResetManagedFields. */
+/**
+ * An empty list, or a single empty entry, is a request to clear all managers. Source:
+ * managedfields/internal/fieldmanager.go, isResetManagedFields.
+ */
 export function isReset(entries: readonly ManagedFieldsEntry[]): boolean {
   return entries.length === 0 || (entries.length === 1 && isHollow(entries[0]));
 }
 
-/** The same owners of the same fields, whenever they got them. */
+/** Whether the same managers own the same fields, ignoring timestamps. */
 export function sameOwners(a: Managed, b: Managed): boolean {
   if (a === b) return true;
   if (a.size !== b.size) return false;
@@ -90,6 +99,6 @@ export function sameOwners(a: Managed, b: Managed): boolean {
   return true;
 }
 
-/** Owners in the order in which messages name them. */
+/** Sorts managers in the order that conflict messages list them. */
 export const inNameOrder = (managed: Managed): [string, ManagedEntry][] =>
   [...managed].sort(([a], [b]) => compareStrings(a, b));

@@ -1,6 +1,6 @@
 /**
- * How values of the API merge and who can own which part of them: what kube-apiserver knows of a kind for server-side
- * apply. Source: sigs.k8s.io/structured-merge-diff/v4 schema.
+ * The schema that kube-apiserver uses for server-side apply: how values merge, and which parts can be owned separately.
+ * Source: sigs.k8s.io/structured-merge-diff/v4 schema.
  */
 export type MergeType = ScalarType | MapType | ListType | AnyType;
 
@@ -9,7 +9,9 @@ export interface ScalarType {
   readonly scalar: 'string' | 'numeric' | 'boolean' | 'untyped';
 }
 
-/** A struct, a map, or both: what `fields` does not name is an `item`; without `item` it is not declared. */
+/**
+ * A struct, a map, or both. Keys that aren't in `fields` have the type `item`, or are undeclared if there is no `item`.
+ */
 export interface MapType {
   readonly kind: 'map';
   /** Owned and replaced as a whole. */
@@ -18,23 +20,23 @@ export interface MapType {
   readonly item: MergeType | undefined;
 }
 
-/** Without `keys` and not atomic: a set of scalars. */
+/** A list that has no `keys` and isn't atomic is a set of scalars. */
 export interface ListType {
   readonly kind: 'list';
   readonly atomic: boolean;
   readonly item: MergeType;
-  /** What tells the items apart, sorted by name. */
+  /** The fields that identify an item, sorted by name. */
   readonly keys: readonly ListKey[] | undefined;
 }
 
-/** Nobody knows: maps merge, everything else is replaced as a whole. */
+/** A value without a schema. Maps merge, and everything else is replaced as a whole. */
 interface AnyType {
   readonly kind: 'any';
 }
 
 export interface MergeField {
   readonly type: MergeType;
-  /** What Go has in this field when nothing was said: fields that are no pointers are never absent. */
+  /** The Go zero value of an unset field. Fields that aren't pointers are never absent in Go. */
   readonly zero?: unknown;
 }
 
@@ -54,7 +56,7 @@ const anyScalar: ScalarType = Object.freeze({ kind: 'scalar', scalar: 'untyped' 
 export const isMap = (value: unknown): value is JsonMap =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** The type of a value, once it is there to be looked at. */
+/** Resolves `any` to a concrete type by inspecting the value. */
 export function typeOf(type: MergeType, value: unknown): ScalarType | MapType | ListType {
   if (type.kind !== 'any') return type;
   if (Array.isArray(value)) return anyList;
@@ -65,7 +67,7 @@ export function typeOfKey(type: MapType, key: string): MergeType | undefined {
   return type.fields.get(key)?.type ?? type.item;
 }
 
-/** The value of a key as Go has it: of what is no pointer its zero. */
+/** Returns a key's value as Go sees it: an unset non-pointer field has its zero value. */
 export function valueOf(type: MapType, map: JsonMap | undefined, key: string): unknown {
   if (map === undefined) return undefined;
   const value = map[key];
@@ -74,7 +76,7 @@ export function valueOf(type: MapType, map: JsonMap | undefined, key: string): u
   return zero === undefined ? value : zero;
 }
 
-/** Empty maps and lists have nothing inside that could be owned: they are owned themselves. */
+/** Whether a value is unset or an empty map or list. It then has no children to own, so it's owned as a leaf. */
 export function isHollow(value: unknown): boolean {
   if (value === undefined || value === null) return true;
   if (Array.isArray(value)) return value.length === 0;

@@ -11,8 +11,8 @@ import {
 import { isUnnamed, itemElement, type PathElement } from './path-element.ts';
 
 /**
- * The object with all that the configuration says; the same one when that changes nothing.
- * Source: structured-merge-diff typed/merge.go.
+ * Merges the applied configuration into the live object. Returns the same object if nothing changes. Source:
+ * structured-merge-diff typed/merge.go.
  */
 export function mergeValues(type: MergeType, live: unknown, config: unknown): unknown {
   if (config === undefined || live === config) return live;
@@ -34,7 +34,7 @@ function mergeMaps(type: MapType, live: unknown, config: JsonMap): unknown {
   return same ? live : merged;
 }
 
-/** Items that both have stand in the order of the configuration; what only the object has stays between its neighbours. */
+/** Items in both lists follow the configuration's order. Items only in the live list stay between their neighbors. */
 function mergeLists(type: ListType, live: unknown, config: unknown): unknown {
   if (!Array.isArray(live) || !Array.isArray(config)) return config;
   const merger = new ListMerger(type, live, config);
@@ -52,7 +52,7 @@ class ListMerger {
   private readonly live: readonly Item[];
   private readonly config: readonly Item[];
   private readonly liveByElement: ReadonlyMap<PathElement, unknown>;
-  /** Elements of both, in the order of the configuration, that are not merged yet. */
+  /** The elements in both lists that aren't merged yet, in the configuration's order. */
   private readonly shared: PathElement[];
   private readonly wanted: ReadonlySet<PathElement>;
 
@@ -76,7 +76,7 @@ class ListMerger {
     return out;
   }
 
-  /** Takes items of the configuration up to the one that stands here. Answers the place behind it. */
+  /** Appends the configuration's items up to and including `element`. Returns the index after it. */
   private takeUntil(element: PathElement, from: number, out: unknown[]): number {
     this.shared.shift();
     for (let i = from; ; i++) {

@@ -10,12 +10,12 @@ export type PathElement = string;
 
 export const fieldElement = (name: string): PathElement => `f:${name}`;
 
-/** Why an item cannot be told from others. */
+/** The reason why a list item has no valid key. */
 interface Unnamed {
   readonly problem: string;
 }
 
-/** The element of an item of an associative list. */
+/** Returns the path element that identifies an item of an associative list. */
 export function itemElement(type: ListType, item: unknown): PathElement | Unnamed {
   if (type.keys === undefined)
     return isMap(item) || Array.isArray(item)

@@ -13,8 +13,8 @@ import {
 import { fieldElement, isUnnamed, itemElement } from './path-element.ts';
 
 /**
- * The value without the places of a set; the same one when it has none of them. What is empty then is undefined.
- * Source: structured-merge-diff typed/remove.go.
+ * Removes the set's paths from a value. Returns the same value if it has none of them. Anything left empty becomes
+ * undefined. Source: structured-merge-diff typed/remove.go.
  */
 export function removeItems(type: MergeType, value: unknown, gone: FieldSet): unknown {
   if (gone.children.size === 0 || isHollow(value)) return value;

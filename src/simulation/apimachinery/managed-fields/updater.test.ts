@@ -290,7 +290,7 @@ describe('managed fields: what cannot be merged', () => {
 const words = fc.constantFrom('a', 'b', 'c');
 const some = { minLength: 1 };
 const map = fc.dictionary(words, words, { minKeys: 1 });
-// Nothing empty: an empty list is none as soon as it is stored.
+// Generates no empty lists, because they're dropped when an object is stored.
 const config = fc.record(
   {
     data: map,

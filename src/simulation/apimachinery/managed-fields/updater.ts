@@ -7,20 +7,23 @@ import type { MergeType } from './merge-type.ts';
 import type { PathElement } from './path-element.ts';
 import { removeItems } from './remove-items.ts';
 
-/** Which fields a kind has, and which of them the requests at hand cannot change. */
+/** A kind's schema, and the fields that the current request can't change. */
 export interface Rules {
   readonly type: MergeType;
-  /** Reset by the kind's strategy: nobody becomes their owner here. Source: rest/ResetFieldsStrategy. */
+  /**
+   * The fields that the kind's strategy resets. This request never takes ownership of them. Source:
+   * rest/ResetFieldsStrategy.
+   */
   readonly ignored: FieldSet;
 }
 
-/** A field that somebody else owns and the applied configuration says otherwise. */
+/** A field that another manager owns and that the applied configuration would change. */
 export interface Conflict {
   readonly owner: ManagedEntry;
   readonly path: readonly PathElement[];
 }
 
-/** Nobody owns what only the server writes. Source: managedfields/internal/stripmeta.go. */
+/** Fields that only the server writes have no owner. Source: managedfields/internal/stripmeta.go. */
 const STRIPPED = FieldSet.fields(
   ['apiVersion'],
   ['kind'],
@@ -37,8 +40,9 @@ const STRIPPED = FieldSet.fields(
 );
 
 /**
- * The managers after an object was written whole: what changed is the writer's, and nobody owns what is gone. `time` is
- * written where the writer took something. Source: structured-merge-diff merge/update.go, Update; managedfields/internal/managedfieldsupdater.go.
+ * Returns the managers after an Update: the writer owns the changed fields, and removed fields lose their owners. The
+ * writer's entry gets `time` if it took any field. Source: structured-merge-diff merge/update.go, Update;
+ * managedfields/internal/managedfieldsupdater.go.
  */
 export function update(
   rules: Rules,
@@ -58,16 +62,16 @@ export function update(
   return new Map(rest).set(id, { ...who, set: taken.union(rest.get(id)?.set ?? FieldSet.empty), time });
 }
 
-/** `object` is the very one that was there when the configuration changes nothing in it. */
+/** `object` is the live object itself if the configuration changes nothing. */
 export interface Applied {
   readonly object: unknown;
   readonly managed: Managed;
 }
 
 /**
- * Merges a configuration into an object: what it says becomes so and the applier's own, what the applier said before, does not
- * say now and nobody else owns goes. Conflicts when it would change what others own, unless forced.
- * Source: structured-merge-diff merge/update.go, Apply.
+ * Merges a configuration into an object and makes the applier the owner of its fields. Removes fields that the applier
+ * no longer specifies and no other manager owns. Returns conflicts if it would change another manager's fields, unless
+ * `force` is set. Source: structured-merge-diff merge/update.go, Apply.
  */
 export function apply(
   rules: Rules,
@@ -90,7 +94,7 @@ export function apply(
   if (conflicts.length > 0) return conflicts;
   const rest = new Map(dispossess(owners, comparison, id));
   const noop = isSame(whole);
-  // A time stands only where something was written; who merely agrees has none.
+  // An apply that changes nothing gets no timestamp.
   if (rest.has(id) && !noop) rest.set(id, { ...mine, time });
   if (set.isEmpty) rest.delete(id);
   return { object: noop ? live : object, managed: rest };
@@ -111,7 +115,7 @@ function conflictsOf(managed: Managed, { modified, added }: Comparison, applier:
   );
 }
 
-/** Takes from everybody but `keeper` what another one changed, and from all of them what is gone. */
+/** Takes the changed, added and removed fields away from every manager except `keeper`. */
 function dispossess(managed: Managed, { modified, added, removed }: Comparison, keeper: string | undefined): Managed {
   const lost = modified.union(added).union(removed);
   const left = new Map<string, ManagedEntry>();
@@ -123,8 +127,8 @@ function dispossess(managed: Managed, { modified, added, removed }: Comparison, 
 }
 
 /**
- * Takes away what the applier owned before and nobody owns now.
- * Source: structured-merge-diff merge/update.go, prune, addBackOwnedItems, addBackDanglingItems.
+ * Removes the fields that the applier used to own and that now have no owner. Source: structured-merge-diff
+ * merge/update.go, prune, addBackOwnedItems, addBackDanglingItems.
  */
 function prune(type: MergeType, merged: unknown, owners: Managed, last: FieldSet | undefined): unknown {
   if (last === undefined || last.isEmpty) return merged;

@@ -11,8 +11,8 @@ import {
 import { elementText, fieldElement, isUnnamed, itemElement } from './path-element.ts';
 
 /**
- * What is wrong with a configuration before it can be merged: `.spec.replicass: field not declared in schema`.
- * Source: structured-merge-diff typed/validate.go.
+ * Checks a configuration against the schema before merging: `.spec.replicass: field not declared in schema`. Source:
+ * structured-merge-diff typed/validate.go.
  */
 export function schemaErrors(type: MergeType, value: unknown, at = ''): string[] {
   const known = typeOf(type, value);
@@ -21,7 +21,7 @@ export function schemaErrors(type: MergeType, value: unknown, at = ''): string[]
   return known.kind === 'map' ? mapErrors(known, value, at) : listErrors(known, value, at);
 }
 
-/** All of them as one message. Source: the same file, ValidationErrors.Error. */
+/** Joins the errors into one message. Source: the same file, ValidationErrors.Error. */
 export function errorText(errors: readonly string[]): string {
   return errors.length === 1 ? errors[0] : ['errors:', ...errors.map((error) => `  ${error}`)].join('\n');
 }

@@ -5,12 +5,12 @@ import { isList, isObject, jsonTypeName, withKey, withoutKey } from './json-valu
 
 const MAX_OPERATIONS = 10_000;
 
-/** A path that leads nowhere, a test that fails: the server does not say more, and so neither does this. */
+/** Thrown for a missing path or a failed `test` operation. It has no details because the real server gives none. */
 class CannotApply extends Error {}
 
 /**
- * RFC 6902. What the patch does not touch keeps its identity. An operation that cannot be applied answers Status 422.
- * Source: apiserver endpoints/handlers/patch.go, jsonPatcher.applyJSPatch.
+ * Applies an RFC 6902 patch. Untouched subtrees keep their identity. Returns Status 422 if an operation can't be
+ * applied. Source: apiserver endpoints/handlers/patch.go, jsonPatcher.applyJSPatch.
  */
 export function applyJsonPatch<T extends object>(original: T, patch: unknown): T | Status {
   if (!isList(patch))
@@ -65,7 +65,7 @@ function tested(document: unknown, path: readonly string[], expected: unknown): 
   return document;
 }
 
-// An empty list is not nothing here, unlike in the API's own equality.
+// Unlike in the API's semantic equality, a missing value doesn't equal an empty list here.
 function strictEqual(a: unknown, b: unknown): boolean {
   return a !== undefined && deepEqual(a, b);
 }
@@ -107,7 +107,7 @@ function change(document: unknown, path: readonly string[], edit: Edit): unknown
   return isObject(document) ? withKey(document, step, changed) : fail();
 }
 
-// The document itself may be replaced, but not taken away.
+// A patch may replace the root document but not remove it.
 function whole(holder: unknown): unknown {
   return isObject(holder) && isObject(holder['']) ? holder[''] : fail();
 }

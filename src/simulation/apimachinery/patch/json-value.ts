@@ -8,14 +8,14 @@ export function isList(value: unknown): value is readonly unknown[] {
   return Array.isArray(value);
 }
 
-/** The object without that key; the same one when it has none. */
+/** Returns the object without that key, or the same object if it doesn't have the key. */
 export function withoutKey(object: JsonObject, key: string): JsonObject {
   if (!Object.hasOwn(object, key)) return object;
   const { [key]: _gone, ...rest } = object;
   return rest;
 }
 
-/** The object with this value there; the same one when it has it. */
+/** Returns the object with the key set, or the same object if it already has that value. */
 export function withKey(object: JsonObject, key: string, value: unknown): JsonObject {
   return Object.hasOwn(object, key) && object[key] === value ? object : { ...object, [key]: value };
 }
@@ -45,14 +45,14 @@ export class Draft {
 
   delete(key: string): void {
     if (!Object.hasOwn(this.result, key)) return;
-    // Not with `delete`: that would turn the object into a hash table, slow and large for the rest of its life.
+    // Avoids `delete`, which would permanently switch the object to the engine's slower, larger dictionary mode.
     const kept: Record<string, unknown> = {};
     for (const name of Object.keys(this.result)) if (name !== key) kept[name] = this.result[name];
     this.copy = kept;
   }
 }
 
-/** Without the nulls at any depth below; the same value when there are none. A null in a list stays. */
+/** Removes null fields recursively. Returns the same value if there are none. Nulls in lists are kept. */
 export function withoutNulls(value: unknown): unknown {
   if (!isObject(value)) return value;
   const kept: Record<string, unknown> = {};
@@ -66,7 +66,7 @@ export function withoutNulls(value: unknown): unknown {
   return same ? value : kept;
 }
 
-/** What JSON calls the type of a value, as Go's decoder names it in errors. */
+/** Returns a value's JSON type as Go's decoder names it in errors. */
 export function jsonTypeName(value: unknown): string {
   if (isList(value)) return 'array';
   return typeof value === 'boolean' ? 'bool' : typeof value;

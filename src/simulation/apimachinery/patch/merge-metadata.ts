@@ -1,12 +1,12 @@
-/** How strategic merge treats one field of a struct; a field that is not listed merges as a map, is replaced as a list. */
+/** How strategic merge patch treats one field of a struct. In unlisted fields, maps merge and lists are replaced. */
 export interface FieldMergeMetadata {
-  /** The struct of the field, or of the list's items. */
+  /** The struct type of the field, or of the list's items. */
   readonly type?: string;
-  /** A list whose items merge: by this field of theirs. */
+  /** For a list whose items merge, the field that identifies an item. */
   readonly mergeKey?: string;
   /** A list of plain values that merges as a set. */
   readonly mergeSet?: true;
-  /** A map of which a patch keeps only the keys that it names. */
+  /** For a map, a patch keeps only the keys that it names. */
   readonly retainKeys?: true;
   /** A map that a patch replaces whole. */
   readonly replace?: true;
@@ -59,7 +59,7 @@ const podStatus: StructMergeMetadata = {
 const serviceAccount: StructMergeMetadata = { metadata: meta, secrets: byKey('name'), imagePullSecrets: byKey('name') };
 
 /**
- * Struct name → field → how it merges; kinds are structs too. Kinds that only have metadata need no line.
+ * Maps struct name → field → merge strategy. Kinds are structs too, and need no entry if only their metadata merges.
  * Source: the patchStrategy and patchMergeKey tags of kubernetes v1.32 staging/src/k8s.io/api.
  */
 const structs: ReadonlyMap<string, StructMergeMetadata> = new Map<string, StructMergeMetadata>([
@@ -98,14 +98,14 @@ const structs: ReadonlyMap<string, StructMergeMetadata> = new Map<string, Struct
 
 const plain: StructMergeMetadata = { metadata: meta };
 
-/** Metadata of a kind at its root. */
+/** Returns the merge metadata for a kind's top-level struct. */
 export function kindMetadata(kind: string): StructMergeMetadata {
   return structs.get(kind) ?? plain;
 }
 
 const none: StructMergeMetadata = {};
 
-/** Metadata of what lies in a field. */
+/** Returns the merge metadata for the struct in a field. */
 export function structMetadata(field: FieldMergeMetadata | undefined): StructMergeMetadata {
   return field?.type === undefined ? none : (structs.get(field.type) ?? none);
 }

@@ -5,8 +5,8 @@ import { Draft, isList, isObject, jsonTypeName, withoutNulls } from './json-valu
 import type { JsonObject } from './json-value.ts';
 
 /**
- * RFC 7386: maps merge, null removes, everything else replaces. What the patch does not touch keeps its identity, and
- * the same object comes back when nothing changes. A Status when the patch is no object.
+ * Applies an RFC 7386 patch: maps merge, null removes, and everything else replaces. Untouched subtrees keep their
+ * identity, and the same object is returned if nothing changes. Returns a Status if the patch isn't an object.
  */
 export function applyMergePatch<T extends object>(original: T, patch: unknown): T | Status {
   const problem = notAnObject(patch);
@@ -14,7 +14,7 @@ export function applyMergePatch<T extends object>(original: T, patch: unknown): 
   return mergeInto(original as unknown as JsonObject, patch as JsonObject) as unknown as T;
 }
 
-/** What the server says of a patch that is no JSON object. */
+/** Returns the server's error for a patch that isn't a JSON object, or undefined if it is one. */
 export function notAnObject(patch: unknown): Status | undefined {
   if (isObject(patch)) return undefined;
   return badRequest(`json: cannot unmarshal ${jsonTypeName(patch)} into Go value of type map[string]interface {}`);

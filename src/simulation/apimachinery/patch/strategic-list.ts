@@ -1,6 +1,6 @@
 import { isObject } from './json-value.ts';
 
-/** What tells list items apart: the merge key's value, or of plain values the value itself. */
+/** Returns a list item's identity: its merge key's value, or the item itself for primitives. */
 export type Identity = (item: unknown) => unknown;
 
 export function identityOf(mergeKey: string | undefined): Identity {
@@ -16,9 +16,9 @@ function positions(items: readonly unknown[], identity: Identity): Map<unknown, 
 }
 
 /**
- * The order of a merged list. Items that `wanted` names come in its order, the server's own in the live order; an item of the
- * server stands before the first wanted one that it preceded, others after.
- * Source: apimachinery util/strategicpatch, normalizeElementOrder and mergeSortedSlice.
+ * Orders a merged list. Items in `wanted` follow its order, and server-only items follow the live order. A server-only
+ * item goes before the first wanted item that it preceded in the live list, or else after them. Source: apimachinery
+ * util/strategicpatch, normalizeElementOrder and mergeSortedSlice.
  */
 export function orderMerged(
   merged: readonly unknown[],
@@ -26,7 +26,7 @@ export function orderMerged(
   live: readonly unknown[],
   identity: Identity,
 ): readonly unknown[] {
-  // The usual case: everything is named, and stands in that order already.
+  // Fast path: `wanted` names every item, and they're already in that order.
   if (
     merged.length === wanted.length &&
     merged.every((item, i) => identity(item) === identity(wanted[i]) && identity(item) !== undefined)
@@ -60,12 +60,12 @@ function interleave(
   return [...result, ...own.slice(next)];
 }
 
-/** Items as they were, when the two lists hold the very same ones: so that nothing seems to change. */
+/** Returns `before` if both lists hold identical items, so that identity comparisons see no change. */
 export function sameOr(before: readonly unknown[], after: readonly unknown[]): readonly unknown[] {
   return before.length === after.length && before.every((item, i) => item === after[i]) ? before : after;
 }
 
-/** Where the item with that key is, looked for from `start` on; the length when there is none. */
+/** Returns the index of the item with that key, searching from `start`, or the list's length if there is none. */
 export function indexByKey(list: readonly unknown[], mergeKey: string, key: unknown, start = 0): number {
   let at = start;
   for (; at < list.length; at++) {
@@ -75,7 +75,7 @@ export function indexByKey(list: readonly unknown[], mergeKey: string, key: unkn
   return at;
 }
 
-/** Whether two lists hold items of the same identities at the same places. */
+/** Whether two lists have items with the same identities in the same order. */
 export function hasSameItems(a: readonly unknown[], b: readonly unknown[], mergeKey: string | undefined): boolean {
   const identity = identityOf(mergeKey);
   return a.length === b.length && a.every((item, i) => item === b[i] || identity(item) === identity(b[i]));

@@ -16,9 +16,10 @@ export const DELETE_FROM_PRIMITIVE_LIST = '$deleteFromPrimitiveList/';
 class BadPatch extends Error {}
 
 /**
- * Merges a patch as `kubectl apply` and `kubectl patch` send it: lists merge by their merge keys, directives steer. What the patch
- * does not touch keeps its identity, and the same object comes back when nothing changes. A Status when the patch makes no sense.
- * Source: apimachinery util/strategicpatch, StrategicMergeMapPatch.
+ * Applies a strategic merge patch, as sent by `kubectl apply` and `kubectl patch`: lists merge by their merge keys, and
+ * directives such as `$patch` control the merge. Untouched subtrees keep their identity, and the same object is
+ * returned if nothing changes. Returns a Status if the patch is invalid. Source: apimachinery util/strategicpatch,
+ * StrategicMergeMapPatch.
  */
 export function applyStrategicMergePatch<T extends object>(original: T, patch: unknown, kind: string): T | Status {
   const problem = notAnObject(patch);
@@ -43,7 +44,7 @@ function mergeMap(original: JsonObject, patch: JsonObject, metadata: StructMerge
     else if (key.startsWith(DELETE_FROM_PRIMITIVE_LIST))
       deleteValues(draft, key.slice(DELETE_FROM_PRIMITIVE_LIST.length), patch[key]);
   }
-  // The order is of the merged lists, so it comes after the merging.
+  // $setElementOrder applies to the merged lists, so it runs after the merge.
   for (const key of Object.keys(patch)) {
     if (key.startsWith(SET_ELEMENT_ORDER))
       reorder(draft, key.slice(SET_ELEMENT_ORDER.length), patch[key], original, metadata);
@@ -70,7 +71,7 @@ function mergeField(draft: Draft, key: string, change: unknown, field: FieldMerg
     draft.set(key, mergeMap(present, change, structMetadata(field)));
   else if (isList(change) && isList(present)) draft.set(key, mergeList(present, change, field));
   else {
-    // A directive that deletes what is not there leaves nothing behind.
+    // A directive that deletes a missing field adds nothing.
     const added = withoutDirectives(withoutNulls(change));
     if (added !== undefined) draft.set(key, added);
   }
@@ -98,8 +99,8 @@ function mergeList(
 }
 
 /**
- * The usual case, without any sorting: all items of the patch are there already, in the same order, and stay. Undefined when it is
- * another case.
+ * Fast path without sorting, for when all of the patch's items already exist in the same order and none is deleted.
+ * Returns undefined otherwise.
  */
 function mergeInPlace(
   original: readonly unknown[],
@@ -145,7 +146,7 @@ function deleteValues(draft: Draft, key: string, values: unknown): void {
     );
 }
 
-// The order is given by a list of merge keys; it comes with the patch of the list, or without one when only the order changed.
+// `order` is a list of merge keys. It accompanies the list's patch, or comes alone if only the order changed.
 function reorder(draft: Draft, key: string, order: unknown, original: JsonObject, metadata: StructMergeMetadata): void {
   if (!isList(order)) throw new BadPatch(`unable to convert ${SET_ELEMENT_ORDER}${key} to a list`);
   const list = draft.get(key);
@@ -156,7 +157,7 @@ function reorder(draft: Draft, key: string, order: unknown, original: JsonObject
   if (isMoved) draft.set(key, sameOr(list, orderMerged(list, order, isList(live) ? live : [], identityOf(mergeKey))));
 }
 
-// What is added whole may carry directives inside; those that would delete have nothing to delete.
+// A newly added value may contain directives. Delete directives have nothing to act on, so they're dropped.
 function withoutDirectives(value: unknown): unknown {
   if (isList(value))
     return sameOr(

@@ -9,10 +9,10 @@ import { indexByKey } from './strategic-list.ts';
 type Patch = Record<string, unknown>;
 
 /**
- * The strategic merge patch that brings `current` to `modified`: what differs is set, and what `original` had and `modified` has
- * no more is deleted; fields that neither names are left to others. `original` is what was applied last, undefined at first.
- * An empty patch means that there is nothing to do.
- * Source: apimachinery util/strategicpatch, CreateThreeWayMergePatch with overwrite.
+ * Creates the strategic merge patch from `current` to `modified`. It sets the fields that differ, deletes those that
+ * are in `original` but not in `modified`, and leaves other fields alone. `original` is the last applied configuration,
+ * or undefined on the first apply. An empty patch means that there is nothing to do. Source: apimachinery
+ * util/strategicpatch, CreateThreeWayMergePatch with overwrite.
  */
 export function createThreeWayMergePatch(
   original: object | undefined,
@@ -28,7 +28,10 @@ export function createTwoWayMergePatch(original: object, modified: object, kind:
   return createThreeWayMergePatch(original, modified, original, kind);
 }
 
-/** The same as a JSON merge patch, for kinds without merge keys such as custom ones. Source: apimachinery util/jsonmergepatch, CreateThreeWayJSONMergePatch. */
+/**
+ * Like createThreeWayMergePatch, but creates a JSON merge patch, for kinds without merge keys such as custom resources.
+ * Source: apimachinery util/jsonmergepatch, CreateThreeWayJSONMergePatch.
+ */
 export function createThreeWayJsonMergePatch(
   original: object | undefined,
   modified: object,
@@ -47,7 +50,7 @@ function diffMaps(
   for (const key of Object.keys(modified)) {
     const wanted = modified[key];
     if (wanted === undefined || wanted === null) continue;
-    // Shared subtrees are the same without looking.
+    // Identical subtrees need no comparison.
     if (wanted === current[key] && (wanted === original[key] || typeof wanted !== 'object')) continue;
     diffField(patch, key, original[key], wanted, current[key], metadata[key]);
   }
@@ -122,7 +125,7 @@ function diffItems(
     }));
 }
 
-// Nearly always it is where it is looked for first.
+// Checks `hint` first, because the item is almost always there.
 function findByKey(list: readonly unknown[], mergeKey: string, key: unknown, hint: number): number {
   const guess = list[hint];
   if (isObject(guess) && guess[mergeKey] === key) return hint;

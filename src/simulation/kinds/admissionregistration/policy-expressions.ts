@@ -18,8 +18,8 @@ interface PolicyPrograms {
 }
 
 /**
- * What every expression of a policy sees. Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/admission/plugin/cel/compile.go.
- * Differs: policy expressions can't use `authorizer`.
+ * The variables available to every policy expression. Source: kubernetes v1.32
+ * staging/src/k8s.io/apiserver/pkg/admission/plugin/cel/compile.go. Differs: policy expressions can't use `authorizer`.
  */
 const always = ['object', 'oldObject', 'request', 'namespaceObject'];
 

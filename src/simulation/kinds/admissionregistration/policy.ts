@@ -1,7 +1,7 @@
 import type { LabelSelector } from 'kubernetes-types/meta/v1.d.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
 
-/** What a policy or a binding is about. */
+/** A rule that selects the requests that a policy or binding applies to. */
 export interface MatchRule {
   readonly apiGroups?: readonly string[];
   readonly apiVersions?: readonly string[];

@@ -38,7 +38,10 @@ const common = {
   printer,
 };
 
-/** Source: kubernetes v1.32 pkg/registry/admissionregistration/mutatingwebhookconfiguration/strategy.go. Stored; no webhook is called. */
+/**
+ * The object is stored, but its webhooks are never called. Source: kubernetes v1.32
+ * pkg/registry/admissionregistration/mutatingwebhookconfiguration/strategy.go. Stored; no webhook is called.
+ */
 export const mutatingWebhookConfigurationKind = declareKind<Typed<MutatingWebhookConfiguration>>({
   ...common,
   kind: 'MutatingWebhookConfiguration',
@@ -51,7 +54,10 @@ export const mutatingWebhookConfigurationKind = declareKind<Typed<MutatingWebhoo
   strategy: { ...generationOnly((it) => [it.webhooks]), validate: webhookErrors, validateUpdate: webhookErrors },
 });
 
-/** Source: kubernetes v1.32 pkg/registry/admissionregistration/validatingwebhookconfiguration/strategy.go. Stored; no webhook is called. */
+/**
+ * The object is stored, but its webhooks are never called. Source: kubernetes v1.32
+ * pkg/registry/admissionregistration/validatingwebhookconfiguration/strategy.go. Stored; no webhook is called.
+ */
 export const validatingWebhookConfigurationKind = declareKind<Typed<ValidatingWebhookConfiguration>>({
   ...common,
   kind: 'ValidatingWebhookConfiguration',

@@ -8,7 +8,10 @@ import { keepAllButStatus, withGeneration } from '../strategies.ts';
 import { definitionValidationModule } from './lazy.ts';
 import type { Definition, DefinitionSpec, DefinitionVersion } from './version.ts';
 
-/** Source: kubernetes v1.32 apiextensions-apiserver pkg/registry/customresourcedefinition/strategy.go. Conditions and accepted names are its controllers' to write. */
+/**
+ * The CRD controllers write the conditions and accepted names. Source: kubernetes v1.32 apiextensions-apiserver
+ * pkg/registry/customresourcedefinition/strategy.go.
+ */
 export const customResourceDefinitionKind: Kind<Definition> = {
   group: 'apiextensions.k8s.io',
   version: 'v1',

@@ -19,8 +19,8 @@ import { validateValue } from './structural/validate.ts';
 import type { Definition, DefinitionScale, DefinitionVersion } from './version.ts';
 
 /**
- * The kind that a version of a definition serves. Its `default` answers objects in the version that is stored.
- * Source: kubernetes v1.32 apiextensions-apiserver pkg/apiserver/customresource_handler.go, getOrCreateServingInfoFor.
+ * Builds the Kind that serves one version of a CRD. Its `default` returns objects in the storage version. Source:
+ * kubernetes v1.32 apiextensions-apiserver pkg/apiserver/customresource_handler.go, getOrCreateServingInfoFor.
  */
 export function customKind(definition: Definition, version: DefinitionVersion): Kind {
   const { group, scope, versions } = definition.spec;

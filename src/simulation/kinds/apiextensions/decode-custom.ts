@@ -8,7 +8,7 @@ import { isMap, type JsonSchema } from './structural/schema.ts';
 import { prune } from './structural/prune.ts';
 
 /**
- * A custom resource as the server takes it: metadata read as of any kind, the rest pruned by the definition's schema.
+ * Decodes a custom resource. The metadata is decoded as for any kind, and the rest is pruned by the CRD's schema.
  * Source: kubernetes v1.32 apiextensions-apiserver pkg/apiserver/customresource_handler.go, schemaCoercingDecoder.
  */
 export function decodeCustom(
@@ -35,5 +35,5 @@ export function decodeCustom(
   return cannotBeHandled(kind, `strict decoding error: ${problems.join(', ')}`);
 }
 
-/** 'unknown field "x"' of metadata, as a place in the object. */
+/** Converts the metadata error 'unknown field "x"' to the path 'metadata.x'. */
 const placeOf = (problem: string): string => `metadata.${/"(.*)"$/.exec(problem)?.[1] ?? ''}`;

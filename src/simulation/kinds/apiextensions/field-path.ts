@@ -1,11 +1,11 @@
 import { stepsOf } from './printer.ts';
 
-/** The names of a path of fields such as `.spec.oars`. */
+/** Splits a path such as `.spec.replicas` into its field names. */
 export function fieldsOf(jsonPath: string): readonly string[] {
   return (stepsOf(jsonPath) ?? []).flatMap((step) => (step.type === 'field' ? [step.name] : []));
 }
 
-/** What is found at the end of a path of fields. */
+/** Returns the value at a path of field names. */
 export function valueAt(object: unknown, fields: readonly string[]): unknown {
   let value: unknown = object;
   for (const field of fields)
@@ -13,7 +13,7 @@ export function valueAt(object: unknown, fields: readonly string[]): unknown {
   return value;
 }
 
-/** The object with that value at the end of a path of fields; what is missing on the way is made. */
+/** Returns a copy of the object with the value set at a path of field names, creating missing parents. */
 export function withValueAt(object: object, [first, ...rest]: readonly string[], value: unknown): object {
   if (first === undefined) return object;
   const inner = (object as Record<string, unknown>)[first];

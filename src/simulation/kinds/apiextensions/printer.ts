@@ -11,7 +11,10 @@ import type { DefinitionColumn, DefinitionVersion } from './version.ts';
 
 type Cell = string | number | boolean | null;
 
-/** What a version without columns prints besides the name. Source: kubernetes v1.32 apiextensions-apiserver pkg/apiserver/customresource_handler.go, getOrCreateServingInfoFor. */
+/**
+ * The columns printed after the name if a version declares none. Source: kubernetes v1.32 apiextensions-apiserver
+ * pkg/apiserver/customresource_handler.go, getOrCreateServingInfoFor.
+ */
 const defaultColumns: readonly DefinitionColumn[] = [
   {
     name: 'Age',
@@ -23,8 +26,8 @@ const defaultColumns: readonly DefinitionColumn[] = [
 ];
 
 /**
- * The columns that a definition asks for. A cell is null where the object has no fitting value.
- * Source: kubernetes v1.32 apiextensions-apiserver pkg/registry/customresource/tableconvertor/tableconvertor.go.
+ * Prints a CRD version's additionalPrinterColumns. A cell is null if the object has no suitable value. Source:
+ * kubernetes v1.32 apiextensions-apiserver pkg/registry/customresource/tableconvertor/tableconvertor.go.
  */
 export function customPrinter({ additionalPrinterColumns, schema }: DefinitionVersion): Printer {
   const asked = additionalPrinterColumns?.length ? additionalPrinterColumns : defaultColumns;
@@ -32,7 +35,7 @@ export function customPrinter({ additionalPrinterColumns, schema }: DefinitionVe
   return {
     columns: [nameColumn, ...asked.map(columnOf)],
     row: (object: KubeObject, nowUs) => {
-      // What is stored may lack them, such as the status that it has until a controller looks at it.
+      // The stored object may lack defaults, such as the default status before a controller first updates it.
       const whole = addDefaults(object, schema?.openAPIV3Schema);
       return [object.metadata.name ?? '', ...columns.map(({ column, steps }) => cellOf(column, steps, whole, nowUs))];
     },
@@ -49,7 +52,7 @@ function columnOf({ name, type, format = '', description, jsonPath, priority = 0
   };
 }
 
-/** The steps of a column's path; undefined when it cannot be read. */
+/** Parses a column's JSONPath. Returns undefined if it's malformed. */
 export function stepsOf(jsonPath: string): readonly Step[] | undefined {
   try {
     const [piece] = parseTemplate(`{${jsonPath}}`);

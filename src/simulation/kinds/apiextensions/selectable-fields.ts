@@ -1,7 +1,10 @@
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import { fieldsOf, valueAt } from './field-path.ts';
 
-/** The fields by which a definition lets its objects be selected. Source: kubernetes v1.32 apiextensions-apiserver pkg/registry/customresource/strategy.go, selectableFieldSet. */
+/**
+ * Returns a function that extracts a CRD's selectableFields from an object. Source: kubernetes v1.32
+ * apiextensions-apiserver pkg/registry/customresource/strategy.go, selectableFieldSet.
+ */
 export function selectableFieldsOf(
   fields: readonly { readonly jsonPath: string }[],
 ): (object: KubeObject) => Readonly<Record<string, string>> {

@@ -105,7 +105,7 @@ function validateSpec(spec: Partial<DefinitionSpec>): FieldError[] {
   return errors;
 }
 
-/** Go prints the whole versions here, pointers and all: what follows them is what can be read. */
+/** Go prints the full version structs here, including pointers. The readable part of the error follows them. */
 const goVersions = (versions: readonly DefinitionVersion[]): GoText =>
   new GoText(`[]apiextensions.CustomResourceDefinitionVersion{${versions.map(goVersion).join(', ')}}`);
 
@@ -170,8 +170,9 @@ function shortName(at: Path, name: string): FieldError[] {
 }
 
 /**
- * What versions say alike Kubernetes speaks of at the top, where it was said in former times.
- * Source: apis/apiextensions/v1/conversion.go, Convert_v1_CustomResourceDefinitionSpec_To_apiextensions_CustomResourceDefinitionSpec.
+ * If all versions have the same value, Kubernetes reports errors at the older top-level field instead. Source:
+ * apis/apiextensions/v1/conversion.go,
+ * Convert_v1_CustomResourceDefinitionSpec_To_apiextensions_CustomResourceDefinitionSpec.
  */
 function hoistedErrors(versions: readonly DefinitionVersion[]): FieldError[] {
   const hoist = <T>(
@@ -297,7 +298,7 @@ function selectableErrors(
   return seen.size > MAX_SELECTABLE_FIELDS ? [...errors, tooMany(at, seen.size, MAX_SELECTABLE_FIELDS)] : errors;
 }
 
-/** Webhook conversion is accepted in name: nobody answers. */
+/** The Webhook conversion strategy is accepted, but no webhook is called. */
 function conversionErrors({ conversion, preserveUnknownFields }: Partial<DefinitionSpec>): FieldError[] {
   const at = SPEC.child('conversion', 'strategy');
   const errors: FieldError[] =
@@ -321,7 +322,10 @@ function conversionErrors({ conversion, preserveUnknownFields }: Partial<Definit
 
 const APPROVED = 'api-approved.kubernetes.io';
 
-/** Groups of Kubernetes' own need an approval. Source: pkg/apihelpers/helpers.go, IsProtectedCommunityGroup and GetAPIApprovalState. */
+/**
+ * Groups under k8s.io and kubernetes.io need an approval annotation. Source: pkg/apihelpers/helpers.go,
+ * IsProtectedCommunityGroup and GetAPIApprovalState.
+ */
 function approvalErrors({ spec, metadata }: Definition): FieldError[] {
   const group = spec?.group ?? '';
   if (

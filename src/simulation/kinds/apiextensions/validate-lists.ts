@@ -2,7 +2,10 @@ import { type FieldError, forbidden, invalid, notSupported, type Path, required 
 import { goStrings, GoText } from '../../apimachinery/go-format.ts';
 import type { JsonSchema } from './structural/schema.ts';
 
-/** What is wrong with list types and map types. Source: validation.go, ValidateCustomResourceDefinitionOpenAPISchema and validateMapListKeysMapSet. */
+/**
+ * Validates x-kubernetes-list-type and x-kubernetes-map-type. Source: validation.go,
+ * ValidateCustomResourceDefinitionOpenAPISchema and validateMapListKeysMapSet.
+ */
 export function listErrors(schema: JsonSchema, at: Path): FieldError[] {
   const {
     type = '',

@@ -11,8 +11,9 @@ import { validateValue } from './structural/validate.ts';
 import { listErrors } from './validate-lists.ts';
 
 /**
- * What is wrong with the schema of a version. Source: kubernetes v1.32
- * staging/src/k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go, validateCustomResourceDefinitionValidation.
+ * Validates the schema of a CRD version. Source: kubernetes v1.32
+ * staging/src/k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go,
+ * validateCustomResourceDefinitionValidation.
  */
 export function validateSchema(schema: JsonSchema, at: Path): FieldError[] {
   const structural = validateStructural(schema, at);
@@ -29,7 +30,10 @@ export function validateSchema(schema: JsonSchema, at: Path): FieldError[] {
   return [...errors, ...walker.schemaErrors, ...walker.ruleErrors];
 }
 
-/** Defaults fit their schema, and name nothing that it does not know. Source: schema/defaulting/validation.go, ValidateDefaults. */
+/**
+ * Checks that defaults match their schema and have no unknown fields. Source: schema/defaulting/validation.go,
+ * ValidateDefaults.
+ */
 function defaultErrors(schema: JsonSchema, at: Path, isRoot = false): FieldError[] {
   const errors: FieldError[] = [];
   if (schema.default !== undefined) {
@@ -52,15 +56,15 @@ function defaultErrors(schema: JsonSchema, at: Path, isRoot = false): FieldError
 const metaFields = new Set(['metadata', 'kind', 'apiVersion']);
 const types = ['array', 'boolean', 'integer', 'number', 'object', 'string'];
 
-/** Where the walk is, and what is forbidden there. */
+/** The traversal's position in the schema, and the restrictions that apply there. */
 interface Position {
   readonly at: Path;
   readonly isRoot: boolean;
-  /** Why there must be no defaults. */
+  /** The reason why defaults are forbidden here, if they are. */
   readonly noDefaults: string | undefined;
-  /** The place above whose old parts cannot be found again. */
+  /** The enclosing path whose items can't be correlated with old values, which makes `oldSelf` unusable. */
   readonly oldSelfForbidden: Path | undefined;
-  /** Inside of allOf and its like, where no rule is compiled. */
+  /** True inside allOf and the other logical junctors, where rules aren't compiled. */
   readonly logic: boolean;
 }
 
@@ -116,7 +120,7 @@ class SchemaWalker {
   }
 }
 
-/** What OpenAPI allows and a definition does not. */
+/** OpenAPI keywords that CRDs don't support. */
 const unsupported = ['id', 'additionalItems', 'patternProperties', 'definitions', 'dependencies', '$ref'] as const;
 
 function standardErrors(schema: JsonSchema, { at, noDefaults }: Position): FieldError[] {

@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import type { JsonSchema } from './structural/schema.ts';
 
-/** spec.names of a CustomResourceDefinition; with its defaults everything but the short names and categories is there. */
+/** spec.names of a CustomResourceDefinition. After defaulting, only shortNames and categories can be missing. */
 export interface DefinitionNames {
   readonly plural: string;
   readonly singular?: string;

@@ -92,7 +92,7 @@ export const daemonSetKind = declareKind<Typed<DaemonSet>>({
   },
 });
 
-// A field of the past that lives on as an annotation.
+// templateGeneration is a deprecated field that is now kept in an annotation.
 function withTemplateGeneration(set: Typed<DaemonSet>, generation: number): Typed<DaemonSet> {
   if (set.metadata.annotations?.[generationAnnotation] === String(generation)) return set;
   const annotations = { [generationAnnotation]: '', ...set.metadata.annotations };
@@ -118,7 +118,10 @@ function defaultSpec(spec: DaemonSetSpec): DaemonSetSpec {
 
 const at = path('spec');
 
-/** A missing selector picks nothing, which is what is complained about. Source: kubernetes v1.32 pkg/apis/apps/validation, ValidateDaemonSetSpec. */
+/**
+ * A missing selector matches nothing, so it's reported as a mismatch with the template. Source: kubernetes v1.32
+ * pkg/apis/apps/validation, ValidateDaemonSetSpec.
+ */
 function validate(set: Typed<DaemonSet>): FieldError[] {
   const spec = set.spec ?? ({} as DaemonSetSpec);
   const template = spec.template ?? {};

@@ -106,7 +106,9 @@ function warnings(set: Typed<StatefulSet>): string[] {
 
 const at = path('spec');
 
-/** Source: kubernetes v1.32 pkg/apis/apps/validation, ValidateStatefulSetSpec. The template's own spec is not looked at. */
+/**
+ * Source: kubernetes v1.32 pkg/apis/apps/validation, ValidateStatefulSetSpec. The template's pod spec isn't validated.
+ */
 function validate(set: Typed<StatefulSet>): FieldError[] {
   const { spec } = set;
   if (!spec) return [required(at.child('selector'), '')];

@@ -13,16 +13,16 @@ interface Workload {
 }
 
 /**
- * Selector and template of a workload whose pods are replaced when they end. A selector that cannot be read hides what is
- * wrong with the template, as it does in Kubernetes.
- * Source: kubernetes v1.32 pkg/apis/apps/validation, ValidateDeploymentSpec, ValidatePodTemplateSpecForReplicaSet.
+ * Validates the selector and template of a workload that replaces terminated pods. As in Kubernetes, an invalid
+ * selector suppresses the template's errors. Source: kubernetes v1.32 pkg/apis/apps/validation, ValidateDeploymentSpec,
+ * ValidatePodTemplateSpecForReplicaSet.
  */
 export function selectorAndTemplateErrors(spec: Workload, what: string, at: Path): FieldError[] {
   const errors = workloadSelectorErrors(spec.selector, what, at.child('selector'));
   return selectorIsUnreadable(spec.selector) ? errors : [...errors, ...templateErrors(spec, at.child('template'))];
 }
 
-/** The template alone: picked by the selector, sound, its pods to be restarted always. */
+/** Checks that the template matches the selector, is valid, and has restartPolicy Always. */
 export function templateErrors(spec: Workload, at: Path, what = 'ReplicaSet'): FieldError[] {
   const { template } = spec;
   if (!template) return [required(at, '')];
@@ -39,7 +39,10 @@ export function templateErrors(spec: Workload, at: Path, what = 'ReplicaSet'): F
   return errors;
 }
 
-/** The pods of a template must be ones the selector picks; no selector picks none, an empty one all. */
+/**
+ * Checks that the template's labels match the selector. A missing selector matches nothing, and an empty one
+ * everything.
+ */
 export function mismatchErrors(
   template: PodTemplateSpec,
   selector: LabelSelector | undefined | null,
@@ -52,7 +55,7 @@ export function mismatchErrors(
   return [invalid(at.child('metadata', 'labels'), goText(shown), '`selector` does not match template `labels`')];
 }
 
-/** Pods that controllers replace must not end by themselves. */
+/** Requires restartPolicy Always, because pods that a controller replaces aren't meant to complete. */
 export function restartsAlways(policy: string | undefined, template: Path): FieldError[] {
   return policy === 'Always' ? [] : [notSupported(template.child('spec', 'restartPolicy'), policy ?? '', ['Always'])];
 }

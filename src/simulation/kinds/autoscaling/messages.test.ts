@@ -2,8 +2,9 @@ import { expect, test } from 'vitest';
 import { changed, errorsOf } from '../../../../tests/harness/kinds.ts';
 import { labelValue } from '../../../../tests/harness/name-messages.ts';
 
-// What kube-apiserver says of autoscalers and budgets: a change to a sound manifest, then the messages in their order.
-// Source: kubernetes v1.32 pkg/apis/autoscaling/validation/validation.go, pkg/apis/policy/validation/validation.go.
+// kube-apiserver's validation messages for HPAs and PDBs. Each row is a change to a valid manifest, followed by the
+// expected messages in order. Source: kubernetes v1.32 pkg/apis/autoscaling/validation/validation.go,
+// pkg/apis/policy/validation/validation.go.
 type Row = readonly [change: string, ...messages: string[]];
 
 const base0 =

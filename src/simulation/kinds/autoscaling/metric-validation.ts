@@ -25,7 +25,10 @@ const fieldOfType = new Map([
 ]);
 const types = ['ContainerResource', 'External', 'Object', 'Pods', 'Resource'];
 
-/** Of several sources only the first is looked into. Source: kubernetes v1.32 pkg/apis/autoscaling/validation, validateMetricSpec. */
+/**
+ * If several sources are set, only the first one's fields are validated. Source: kubernetes v1.32
+ * pkg/apis/autoscaling/validation, validateMetricSpec.
+ */
 export function validateMetric(metric: MetricSpec, at: Path): FieldError[] {
   const expected = fieldOfType.get(metric.type ?? '');
   const given = fields.filter((field) => metric[field] != null);

@@ -17,7 +17,7 @@ import { validateJobSpec } from './job-spec-validation.ts';
 import { scheduleProblem } from './schedule.ts';
 import { isTimeZone } from './time-zones.ts';
 
-// Eleven characters are needed for the minute that ends the name of a job.
+// Leaves 11 characters for the scheduled-time suffix in the names of its Jobs.
 const maxNameLength = 52;
 
 /** Source: kubernetes v1.32 pkg/registry/batch/cronjob/strategy.go; pkg/printers/internalversion/printers.go, printCronJob. */
@@ -153,6 +153,6 @@ function validateTimeZone(zone: string): FieldError[] {
     zone.toLowerCase() === 'local'
       ? [invalid(place, zone, 'timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones')]
       : [];
-  // Go knows its own word for the machine's zone, written so.
+  // Go accepts exactly 'Local' as the name of the machine's time zone.
   return zone === 'Local' || isTimeZone(zone) ? local : [...local, unknown];
 }

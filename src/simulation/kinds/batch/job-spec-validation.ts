@@ -93,7 +93,7 @@ function validateReplacement(spec: JobSpec, at: Path): FieldError[] {
   return oneOf(spec.podReplacementPolicy, spec.podFailurePolicy ? ['Failed'] : ['Failed', 'TerminatingOrFailed'], at);
 }
 
-// Always is what a template gets that says nothing.
+// An unset restartPolicy defaults to Always, so Always is reported as missing.
 function validateRestart(spec: JobSpec, at: Path): FieldError[] {
   const policy = spec.template?.spec?.restartPolicy;
   if (!policy || policy === 'Always') return [required(at, 'valid values: "OnFailure", "Never"')];

@@ -44,7 +44,10 @@ function validateWithSelector(spec: JobSpec): FieldError[] {
     : [...errors, ...mismatchErrors(spec.template ?? {}, spec.selector, at.child('template'))];
 }
 
-/** The selector a job is given picks the labels its pods are given. Source: kubernetes v1.32 pkg/apis/batch/validation, validateGeneratedSelector. */
+/**
+ * Checks that a Job's generated selector matches its generated pod labels. Source: kubernetes v1.32
+ * pkg/apis/batch/validation, validateGeneratedSelector.
+ */
 function validateGeneratedSelector({ metadata }: Typed<Job>, spec: JobSpec): FieldError[] {
   if (spec.manualSelector === true || !spec.selector) return [];
   const { uid = '', name = '' } = metadata;
@@ -75,7 +78,10 @@ function validateHasLabel(
   return labels[key] === value ? [] : [invalid(place, goText(goValue(labels)), `must be '${value}'`)];
 }
 
-/** Of a job its parallelism, suspension and limits may change. Source: kubernetes v1.32 pkg/apis/batch/validation, ValidateJobSpecUpdate. */
+/**
+ * A Job's parallelism, suspend flag and limits are mutable. Source: kubernetes v1.32 pkg/apis/batch/validation,
+ * ValidateJobSpecUpdate.
+ */
 export function validateJobUpdate(job: Typed<Job>, old: Typed<Job>): FieldError[] {
   const [spec, before] = [job.spec, old.spec];
   if (spec === before || !spec || !before) return [];
@@ -98,7 +104,10 @@ export function validateJobUpdate(job: Typed<Job>, old: Typed<Job>): FieldError[
   return errors;
 }
 
-/** An indexed job may grow and shrink, if its parallelism does. Source: kubernetes v1.32 pkg/apis/batch/validation, validateCompletions. */
+/**
+ * An Indexed Job's completions can change, but only together with its parallelism. Source: kubernetes v1.32
+ * pkg/apis/batch/validation, validateCompletions.
+ */
 function validateCompletions(spec: JobSpec, before: JobSpec): FieldError[] {
   const place = at.child('completions');
   if ((spec.completions ?? undefined) === (before.completions ?? undefined)) return [];
@@ -109,7 +118,7 @@ function validateCompletions(spec: JobSpec, before: JobSpec): FieldError[] {
 
 type Template = JobSpec['template'];
 
-// While a job has not started its pods may still be directed elsewhere.
+// The pod template's scheduling directives are mutable until a suspended Job first starts.
 function redirected(before: Template | undefined, template: Template | undefined): Template | undefined {
   if (!before?.spec || !template?.spec) return before;
   let pods = withField(before.spec, 'affinity', redirectedAffinity(before.spec.affinity, template.spec.affinity));

@@ -80,7 +80,7 @@ export function defaultJobSpec(spec: JobSpec): JobSpec {
   return changeField(judged, 'template', defaultPodTemplate);
 }
 
-/** Who names a condition means that it holds. */
+/** An onPodConditions pattern's status defaults to True. */
 const defaultRule = (rule: PodFailurePolicyRule): PodFailurePolicyRule =>
   changeField(rule, 'onPodConditions', (patterns) =>
     mapSame(patterns, (pattern) => (pattern.status ? pattern : { ...pattern, status: 'True' })),
@@ -90,7 +90,10 @@ const controllerUid = 'batch.kubernetes.io/controller-uid';
 const jobName = 'batch.kubernetes.io/job-name';
 const LABEL_VALUE_MAX = 63;
 
-/** A job picks its pods by its own uid, unless it was told how. What was given stays: validation sees to it. Source: kubernetes v1.32 pkg/registry/batch/job/strategy.go, generateSelector. */
+/**
+ * Generates a selector from the Job's uid, unless manualSelector is set. Values that the user set are kept for
+ * validation to check. Source: kubernetes v1.32 pkg/registry/batch/job/strategy.go, generateSelector.
+ */
 function selectOwnPods(job: Typed<Job>): Typed<Job> {
   const { spec, metadata } = job;
   if (!spec || spec.manualSelector === true) return job;
@@ -98,7 +101,8 @@ function selectOwnPods(job: Typed<Job>): Typed<Job> {
   const own = { [controllerUid]: uid, [jobName]: name, 'controller-uid': uid, 'job-name': name };
   const { metadata: given } = spec.template ?? {};
   const template = { ...spec.template, metadata: { ...given, labels: { ...own, ...given?.labels } } };
-  // Whenever a Job is read, defaulting gives it its template's labels if it has none. One that is never stored is never read.
+  // On every read, defaulting copies the template's labels to a Job that has none. A Job whose name is too long is
+  // never stored, so this doesn't happen to it.
   const labelled =
     job.metadata.labels || name.length > LABEL_VALUE_MAX
       ? job

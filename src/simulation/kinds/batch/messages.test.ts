@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { changed, errorsOf, patchErrorsOf } from '../../../../tests/harness/kinds.ts';
 import { namePart } from '../../../../tests/harness/name-messages.ts';
 
-// What kube-apiserver says of jobs: a change to a sound manifest, then the messages in their order.
-// Source: kubernetes v1.32 pkg/apis/batch/validation/validation.go; robfig/cron v3 parser.go.
+// kube-apiserver's validation messages for Jobs. Each row is a change to a valid manifest, followed by the expected
+// messages in order. Source: kubernetes v1.32 pkg/apis/batch/validation/validation.go; robfig/cron v3 parser.go.
 type Row = readonly [change: string, ...messages: string[]];
 
 const base0 =

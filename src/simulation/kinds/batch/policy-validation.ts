@@ -22,7 +22,7 @@ const actions = ['Count', 'FailIndex', 'FailJob', 'Ignore'];
 const operators = ['In', 'NotIn'];
 const statuses = ['False', 'True', 'Unknown'];
 
-/** Like oneOf, but a missing value is told what there is. */
+/** Like oneOf, but the error for a missing value lists the valid ones. */
 function chosen(value: string | undefined, supported: readonly string[], at: Path): FieldError[] {
   return value ? oneOf(value, supported, at) : [required(at, `valid values: [${supported.map(quote).join(' ')}]`)];
 }
@@ -151,7 +151,10 @@ function validateSuccessRule(
   return errors;
 }
 
-/** How many indexes '1,3-5' means, or what is wrong with it. Source: kubernetes v1.32 pkg/apis/batch/validation, validateIndexesFormat. */
+/**
+ * Returns the number of indexes in a list such as '1,3-5', or an error message. Source: kubernetes v1.32
+ * pkg/apis/batch/validation, validateIndexesFormat.
+ */
 function parseIndexes(text: string, completions: number): number | string {
   if (text === '') return 0;
   let total = 0;

@@ -20,7 +20,10 @@ const fields: readonly Field[] = [
 
 const descriptors = new Set(['@yearly', '@annually', '@monthly', '@weekly', '@daily', '@midnight', '@hourly']);
 
-/** What a cron schedule's parser says of it, or undefined when it can be read. Source: github.com/robfig/cron v3, ParseStandard. */
+/**
+ * Returns the cron parser's error for a schedule, or undefined if it's valid. Source: github.com/robfig/cron v3,
+ * ParseStandard.
+ */
 export function scheduleProblem(schedule: string): string | undefined {
   const zoned = /^(?:CRON_)?TZ=(\S*)\s+(.*)$/s.exec(schedule);
   if (zoned === null) return unzonedProblem(schedule);
@@ -66,7 +69,7 @@ function rangeProblem(text: string, field: Field): string | undefined {
   if (moreSteps.length > 0) return `too many slashes: ${text}`;
   const stride = step === undefined ? 1 : integerOf(step);
   if (typeof stride === 'string') return stride;
-  // '5/15' means from 5 on.
+  // '5/15' runs from 5 to the end of the range.
   if (step !== undefined && last === undefined) high = field.high;
   if (low < field.low) return `beginning of range (${low}) below minimum (${field.low}): ${text}`;
   if (high > field.high) return `end of range (${high}) above maximum (${field.high}): ${text}`;
@@ -79,7 +82,7 @@ function numberOf(text: string, field: Field): number | string {
   return named >= 0 ? named + field.low : integerOf(text);
 }
 
-/** The number, or what is wrong with it. */
+/** Returns the number, or an error message. */
 function integerOf(text: string): number | string {
   if (!/^[+-]?\d+$/.test(text))
     return `failed to parse int from ${text}: strconv.Atoi: parsing ${quote(text)}: invalid syntax`;

@@ -58,7 +58,7 @@ const single = new Set([
   'Zulu',
 ]);
 
-/** Whether it looks like a name of the IANA database: an area that exists with a place, or one of the names without. */
+/** Whether a name looks like an IANA time zone: a known area followed by a location, or a known single-word name. */
 export function isTimeZone(name: string): boolean {
   const [area, ...place] = name.split('/');
   return place.length === 0

@@ -4,7 +4,7 @@ import { registerLimits } from './limits.ts';
 
 const made: { base?: Environment } = {};
 
-/** What all environments begin with. */
+/** Returns the base environment that all others are cloned from. */
 export function base(): Environment {
   if (made.base === undefined) {
     made.base = new Environment({ enableOptionalTypes: true, homogeneousAggregateLiterals: false });

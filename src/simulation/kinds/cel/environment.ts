@@ -6,11 +6,10 @@ import { compileError, runtimeError } from './words.ts';
 import { CelError, type CelProgram, type CelResult } from './program.ts';
 
 /**
- * The one door to the package that reads CEL: nobody else knows it. An environment declares types and variables, and
- * compiles expressions over them.
- * Differs: CEL is evaluated by @marcbachmann/cel-js instead of cel-go, extended with Kubernetes' quantities, URLs,
- * formats, regular expressions, lists, sets, strings and IP addresses. There is no `authorizer` and no cost estimation,
- * and the runtime cost limit counts only the iterations of macros.
+ * Wraps the CEL library, so that code outside this folder doesn't depend on it. An environment declares types and
+ * variables, and compiles expressions over them. Differs: CEL is evaluated by @marcbachmann/cel-js instead of cel-go,
+ * extended with Kubernetes' quantities, URLs, formats, regular expressions, lists, sets, strings and IP addresses.
+ * There is no `authorizer` and no cost estimation, and the runtime cost limit counts only the iterations of macros.
  */
 export class CelEnvironment {
   private readonly environment: Environment;
@@ -25,13 +24,13 @@ export class CelEnvironment {
     return new CelEnvironment(base().clone());
   }
 
-  /** A type of objects with such fields; its values are made with `make`. */
+  /** Declares an object type with these fields. `make` is the constructor of its values. */
   declareType(name: string, make: new () => object, fields: Readonly<Record<string, string>>): void {
     this.environment.registerType(name, { ctor: make, fields: { ...fields } });
     this.environment.registerOperator(`${name} == ${name}`, equalValues);
   }
 
-  /** The value of `timestamp(text)`, `duration(text)` or `bytes(text)`; undefined when the text is none. */
+  /** Evaluates `timestamp(text)`, `duration(text)` or `bytes(text)`. Returns undefined if the text is invalid. */
   static literal(type: 'timestamp' | 'duration' | 'bytes', text: string): unknown {
     try {
       return base().evaluate(`${type}(${JSON.stringify(text)})`) as unknown;
@@ -51,7 +50,7 @@ export class CelEnvironment {
     this.environment.registerVariable(name, type);
   }
 
-  /** Compiled once per text. */
+  /** Compiles an expression, caching the result. */
   compile(expression: string, result: CelResult): CelProgram | CelError {
     const key = `${result} ${expression}`;
     let program = this.programs.get(key);

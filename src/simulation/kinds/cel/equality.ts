@@ -1,4 +1,4 @@
-/** Equality of values of any type, as CEL has it. */
+/** CEL's equality for values of any type. */
 export function equalValues(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null)

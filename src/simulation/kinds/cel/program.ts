@@ -1,9 +1,9 @@
-/** What an expression may be worth. 'any' is not checked. */
+/** The result type that an expression must have. 'any' isn't checked. */
 export type CelResult = 'bool' | 'string' | 'any';
 
-/** An expression that can be evaluated. `variables` are values as `values.ts` makes them. */
+/** A compiled expression. `variables` must be converted by `values.ts`. */
 export interface CelProgram {
-  /** The value, or why there is none, in the words of cel-go. */
+  /** Returns the value, or an error worded as in cel-go. */
   evaluate(variables: Readonly<Record<string, unknown>>): unknown;
   /** Whether it uses a variable of that name. */
   uses(variable: string): boolean;

@@ -3,9 +3,9 @@ import type { CelEnvironment } from './environment.ts';
 import { celModule } from './lazy.ts';
 import { dynValue } from './values.ts';
 
-/** A type that a schema has in CEL, and its values. */
+/** A schema's CEL type, with a converter from JSON to CEL values. */
 export interface Shape {
-  /** As CEL names it: `list<Object3>`. */
+  /** The CEL type name: `list<Object3>`. */
   readonly type: string;
   valueOf(json: unknown): unknown;
 }
@@ -16,7 +16,7 @@ const dyn = plain('dyn', dynValue);
 const int = plain('int', (json) => (typeof json === 'number' && Number.isInteger(json) ? BigInt(json) : json));
 
 /**
- * The shape of a schema, its object types declared in `environment`; undefined where nobody knows what stands there.
+ * Returns a schema's shape and declares its object types in `environment`. Returns undefined if the type is unknown.
  * Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/cel/common/schemas.go, SchemaDeclType.
  */
 export function shapeOf(
@@ -141,7 +141,10 @@ const reserved = new Set([
   'return',
 ]);
 
-/** A property's name as an identifier of CEL; undefined when it has none. Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/cel/escaping.go, Escape. */
+/**
+ * Escapes a property name as a CEL identifier. Returns undefined if that isn't possible. Source: kubernetes v1.32
+ * staging/src/k8s.io/apiserver/pkg/cel/escaping.go, Escape.
+ */
 function escapeName(name: string): string | undefined {
   if (reserved.has(name)) return `__${name}__`;
   const escaped = name

@@ -1,4 +1,4 @@
-/** Plain JSON as CEL sees it where no schema is known: whole numbers are ints, maps stay maps. */
+/** Converts JSON without a schema to CEL values: integers become ints, and objects stay maps. */
 export function dynValue(value: unknown): unknown {
   if (typeof value === 'number') return Number.isInteger(value) ? BigInt(value) : value;
   if (Array.isArray(value)) return value.map(dynValue);

@@ -1,4 +1,4 @@
-/** What the package tells of an error. */
+/** An error thrown by cel-js. */
 interface PackageError {
   readonly summary?: string;
   readonly message: string;
@@ -6,9 +6,9 @@ interface PackageError {
 }
 
 /**
- * `compilation failed: ERROR: <input>:1:5: undefined field 'x'` with the line and a mark under the place, as cel-go prints it.
- * Differs: an error points to the column of the whole call, while cel-go points to its operator. Syntax errors are
- * shorter.
+ * Formats a compile error like cel-go: `compilation failed: ERROR: <input>:1:5: undefined field 'x'`, then the line and
+ * a caret under the position. Differs: an error points to the column of the whole call, while cel-go points to its
+ * operator. Syntax errors are shorter.
  */
 export function compileError(expression: string, error: PackageError): string {
   const { start = 0 } = error.range ?? {};
@@ -62,7 +62,7 @@ const runtimePatterns: readonly (readonly [RegExp, (match: RegExpExecArray) => s
   [/^(no such overload).*$/s, () => 'no such overload'],
 ];
 
-/** Why an evaluation ended without a value: `no such key: x`, `division by zero`. */
+/** Formats an evaluation error like cel-go: `no such key: x`, `division by zero`. */
 export function runtimeError(error: unknown): string {
   const { summary, message } = error as PackageError;
   const text = summary ?? message;

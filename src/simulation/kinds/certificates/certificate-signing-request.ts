@@ -17,7 +17,9 @@ import { readRequest } from './certification-request.ts';
 
 type Csr = Typed<CertificateSigningRequest>;
 
-/** Source: kubernetes v1.32 pkg/registry/certificates/certificates/strategy.go. Who asks is written in by admission. */
+/**
+ * Admission fills in the requesting user. Source: kubernetes v1.32 pkg/registry/certificates/certificates/strategy.go.
+ */
 export const certificateSigningRequestKind = declareKind<Csr>({
   group: 'certificates.k8s.io',
   version: 'v1',
@@ -31,7 +33,7 @@ export const certificateSigningRequestKind = declareKind<Csr>({
   nameRule: 'path-segment',
   strategy: {
     ...statusOnly(),
-    // What was asked for stays as it was.
+    // The spec is immutable.
     prepareForUpdate: (csr, old) => withField(withField(csr, 'spec', old.spec), 'status', old.status),
     validate,
     validateStatusUpdate: (csr) => conditionErrors(csr.status?.conditions ?? []),

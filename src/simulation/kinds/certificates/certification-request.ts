@@ -2,7 +2,7 @@ import { encodeBase64, encodeBase64Bytes } from '../base64.ts';
 
 const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 
-/** Whom a certificate is asked for. */
+/** The subject of a certificate request. */
 export interface Subject {
   readonly commonName: string;
   readonly organizations: readonly string[];
@@ -10,7 +10,10 @@ export interface Subject {
 
 const PEM = /-----BEGIN ([A-Z ]+)-----([A-Za-z0-9+/=\s]*)-----END \1-----/;
 
-/** The subject in a PKCS #10 request, PEM in base64 as in `spec.request`; a text says what is wrong with it. */
+/**
+ * Reads the subject of a PKCS #10 request, given as base64-encoded PEM as in `spec.request`. Returns an error message
+ * if it's malformed.
+ */
 export function readRequest(base64: string): Subject | string {
   const block = PEM.exec(textOf(bytesOf(base64)));
   if (block === null || block[1] !== 'CERTIFICATE REQUEST') return 'PEM block type must be CERTIFICATE REQUEST';
@@ -45,7 +48,7 @@ interface Value {
   readonly content: readonly number[];
 }
 
-/** The values that stand one behind the other. Throws RangeError where there are none. */
+/** Parses consecutive DER values. Throws RangeError if the bytes are malformed. */
 function valuesIn(bytes: readonly number[]): Value[] {
   const values: Value[] = [];
   for (let at = 0; at < bytes.length;) {
@@ -90,8 +93,8 @@ const der = (tag: number, ...content: readonly (readonly number[])[]): number[] 
 const ascii = (text: string): number[] => Array.from(text, (letter) => letter.charCodeAt(0));
 
 /**
- * A request for a certificate, as `spec.request` has it.
- * Differs: the key and signature in a certificate request are placeholders.
+ * Builds a certificate request in the format of `spec.request`. Differs: the key and signature in a certificate request
+ * are placeholders.
  */
 export function writeRequest({ commonName, organizations }: Subject): string {
   const name = (id: string, text: string): number[] =>

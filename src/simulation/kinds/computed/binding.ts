@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import { declareKind } from '../declare.ts';
 
-/** Listed as v1.32 lists it; who binds a Pod uses the subresource `pods/binding`. */
+/** Listed in discovery as in v1.32. Clients bind a Pod through the `pods/binding` subresource. */
 export const bindingKind = declareKind<KubeObject>({
   group: '',
   version: 'v1',

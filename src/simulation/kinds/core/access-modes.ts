@@ -12,7 +12,10 @@ const short: readonly (readonly [string, string])[] = [
   ['ReadWriteOncePod', 'RWOP'],
 ];
 
-/** 'RWO,ROX', in this order whatever the order given. Source: kubernetes v1.32 pkg/apis/core/v1/helper, GetAccessModesAsString. */
+/**
+ * Abbreviates access modes in a fixed order: 'RWO,ROX'. Source: kubernetes v1.32 pkg/apis/core/v1/helper,
+ * GetAccessModesAsString.
+ */
 export function accessModeText(modes: readonly string[] | undefined | null): string {
   return short
     .filter(([mode]) => modes?.includes(mode))
@@ -20,7 +23,10 @@ export function accessModeText(modes: readonly string[] | undefined | null): str
     .join(',');
 }
 
-/** Known modes, and ReadWriteOncePod alone. Source: kubernetes v1.32 pkg/apis/core/validation, ValidatePersistentVolumeSpec. */
+/**
+ * Checks that the modes are known and that ReadWriteOncePod isn't combined with others. Source: kubernetes v1.32
+ * pkg/apis/core/validation, ValidatePersistentVolumeSpec.
+ */
 export function accessModeErrors(modes: readonly string[] | undefined | null, at: Path): FieldError[] {
   const errors = (modes ?? []).flatMap((mode) => oneOf(mode, accessModes, at));
   const others = modes?.some((mode) => mode !== 'ReadWriteOncePod' && accessModes.includes(mode));

@@ -3,7 +3,7 @@ import type { Typed } from '../../apimachinery/meta.ts';
 import { timeToUs } from '../../apimachinery/time.ts';
 import { decodeBase64 } from '../base64.ts';
 
-/** Of the Secret that a token is, where it lies, and how it is called. */
+/** The type, namespace and name of a bootstrap token's Secret. */
 export const TOKEN_TYPE = 'bootstrap.kubernetes.io/token';
 export const TOKEN_NAMESPACE = 'kube-system';
 export const tokenSecretName = (id: string): string => `bootstrap-token-${id}`;
@@ -13,17 +13,22 @@ export interface BootstrapToken {
   readonly id: string;
   readonly secret: string;
   readonly description: string;
-  /** As it is written; empty: it lasts for ever. */
+  /** The expiration as written in the Secret. Empty if the token never expires. */
   readonly expiration: string;
-  /** Infinity: never; 0 for what is no time. */
+  /** Infinity if the token never expires, and 0 if the expiration is malformed. */
   readonly expiresUs: number;
-  /** `authentication`: who shows it is a user; `signing`: the cluster signs with it what everybody may read. */
+  /**
+   * `authentication` lets the token authenticate requests. `signing` lets it sign the public cluster-info ConfigMap.
+   */
   readonly usages: readonly ('authentication' | 'signing')[];
-  /** To which its user belongs besides `system:bootstrappers`. */
+  /** The groups that its user belongs to, in addition to `system:bootstrappers`. */
   readonly groups: readonly string[];
 }
 
-/** What a Secret says, when it is a token. Source: kubernetes v1.32 staging/src/k8s.io/cluster-bootstrap/token/util. */
+/**
+ * Reads a bootstrap token from a Secret. Returns undefined for other Secrets. Source: kubernetes v1.32
+ * staging/src/k8s.io/cluster-bootstrap/token/util.
+ */
 export function bootstrapTokenOf({ type, data = {}, metadata }: Typed<Secret>): BootstrapToken | undefined {
   if (type !== TOKEN_TYPE || metadata.namespace !== TOKEN_NAMESPACE) return undefined;
   const read = (key: string): string => decodeBase64(data[key] ?? '');

@@ -5,7 +5,10 @@ import { validateAnnotations, validateLabels } from '../../apimachinery/object-m
 import { sortedKeys } from '../values.ts';
 import { validateClaimSpec } from './claim-spec.ts';
 
-/** The claim of an ephemeral volume: of its metadata only labels and annotations are its author's. Source: kubernetes v1.32 pkg/apis/core/validation, ValidatePersistentVolumeClaimTemplate. */
+/**
+ * Validates an ephemeral volume's claim template. Its metadata may set only labels and annotations. Source: kubernetes
+ * v1.32 pkg/apis/core/validation, ValidatePersistentVolumeClaimTemplate.
+ */
 export function validateClaimTemplate(template: PersistentVolumeClaimTemplate, at: Path): FieldError[] {
   const { labels, annotations, ...others } = template.metadata ?? {};
   const place = at.child('metadata');

@@ -69,7 +69,7 @@ function utf8Length(text: string): number {
   let bytes = text.length;
   for (let i = 0; i < text.length; i++) {
     const code = text.charCodeAt(i);
-    // Half of a pair counts two of the pair's four bytes.
+    // Each half of a surrogate pair accounts for two of the pair's four bytes.
     if (code > 0x7ff) bytes += code >= 0xd800 && code < 0xe000 ? 1 : 2;
     else if (code > 0x7f) bytes += 1;
   }

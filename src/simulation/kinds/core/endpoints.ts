@@ -80,7 +80,7 @@ function validateAddress(address: EndpointAddress, at: Path): FieldError[] {
     errors.push(...invalidFor(at.child('hostname'), address.hostname, isDNS1123Label(address.hostname)));
   if (address.nodeName != null)
     errors.push(...invalidFor(at.child('nodeName'), address.nodeName, isDNS1123Subdomain(address.nodeName)));
-  // What is no address is complained about twice, as Kubernetes does.
+  // An invalid address is reported twice, as in Kubernetes.
   if (messages.length > 0) return [...errors, invalid(at.child('ip'), address.ip, 'must be a valid IP address')];
   return [...errors, ...specialAddressErrors(address.ip, at.child('ip'))];
 }

@@ -4,7 +4,10 @@ import type { FieldError } from '../../apimachinery/field.ts';
 import type { Typed } from '../../apimachinery/meta.ts';
 import { isDNS1123Subdomain, isQualifiedName } from '../../apimachinery/validation.ts';
 
-/** Source: kubernetes v1.32 pkg/apis/core/validation/events.go, legacyValidateEvent: what the core group asks of an event. */
+/**
+ * Validates a core/v1 Event. Source: kubernetes v1.32 pkg/apis/core/validation/events.go, legacyValidateEvent: what the
+ * core group asks of an event.
+ */
 export function validateEvent(event: Typed<Event>): FieldError[] {
   const errors = event.eventTime ? validateNewStyle(event) : validateNamespace(event);
   const namespace = event.metadata.namespace ?? '';

@@ -104,7 +104,7 @@ export const eventKind = declareKind<Typed<Event>>({
   ttlSeconds: () => eventTtlSeconds,
 });
 
-// These are served even when nobody set them.
+// These fields appear in responses even when they're unset.
 function defaultEvent(event: Typed<Event>): Typed<Event> {
   const absent = null as unknown as string;
   if (
@@ -113,7 +113,7 @@ function defaultEvent(event: Typed<Event>): Typed<Event> {
     event.lastTimestamp !== undefined &&
     event.eventTime !== undefined
   ) {
-    // As every recorder of the cluster sends it: nothing to copy.
+    // Fast path: the cluster's own event recorders set all of these, so no copy is needed.
     if (typeof event.reportingComponent === 'string' && typeof event.reportingInstance === 'string') return event;
     return fill(event, { reportingComponent: '', reportingInstance: '' });
   }

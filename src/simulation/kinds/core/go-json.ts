@@ -1,6 +1,9 @@
 import { readJson } from '../../apimachinery/json-syntax.ts';
 
-/** What Go says of a text that is to be a JSON object, or undefined when it is one. Source: Go encoding/json, UnmarshalTypeError. */
+/**
+ * Returns Go's error for text that isn't a JSON object, or undefined if it is one. Source: Go encoding/json,
+ * UnmarshalTypeError.
+ */
 export function jsonObjectProblem(text: string): string | undefined {
   const read = readJson(text);
   if ('error' in read) return read.error;

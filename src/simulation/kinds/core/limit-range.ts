@@ -127,7 +127,7 @@ function validateResourceOrder(item: LimitRangeItem, name: string, at: Path): Fi
   return [...errors, invalid(at.child('defaultRequest').key(name), goText(goQuantity(request)), detail)];
 }
 
-/** Limit and request may not be further apart than they can be. */
+/** maxLimitRequestRatio must be at least 1 and at most max / min. */
 function validateRatio(item: LimitRangeItem, name: string, at: Path): FieldError[] {
   const [ratio, min, max] = [item.maxLimitRequestRatio?.[name], item.min?.[name], item.max?.[name]];
   if (ratio === undefined) return [];

@@ -84,8 +84,9 @@ export function defaultClaimSpec(spec: PersistentVolumeClaimSpec): PersistentVol
 }
 
 /**
- * Both names of where a claim's content comes from say the same. The older one holds claims and snapshots only; other namespaces are not served.
- * Source: kubernetes v1.32 pkg/api/persistentvolumeclaim, DropDisabledFields, EnforceDataSourceBackwardsCompatibility, NormalizeDataSources.
+ * Keeps dataSource and dataSourceRef in sync. The older dataSource supports only claims and snapshots. Cross-namespace
+ * references are dropped. Source: kubernetes v1.32 pkg/api/persistentvolumeclaim, DropDisabledFields,
+ * EnforceDataSourceBackwardsCompatibility, NormalizeDataSources.
  */
 function withBothSources(spec: PersistentVolumeClaimSpec): PersistentVolumeClaimSpec {
   const result = spec.dataSourceRef?.namespace ? withField(spec, 'dataSourceRef', undefined) : spec;
@@ -110,7 +111,10 @@ const onlyResize =
   'spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims';
 const betaClass = 'volume.beta.kubernetes.io/storage-class';
 
-/** A claim may be bound, once, and grow. Source: kubernetes v1.32 pkg/apis/core/validation, ValidatePersistentVolumeClaimUpdate. */
+/**
+ * An update may bind a claim once, and may expand it. Source: kubernetes v1.32 pkg/apis/core/validation,
+ * ValidatePersistentVolumeClaimUpdate.
+ */
 function validateUpdate(claim: Typed<PersistentVolumeClaim>, old: Typed<PersistentVolumeClaim>): FieldError[] {
   const [spec, before] = [claim.spec ?? {}, old.spec ?? {}];
   if (spec === before) return [];
@@ -126,7 +130,7 @@ function validateUpdate(claim: Typed<PersistentVolumeClaim>, old: Typed<Persiste
   return errors;
 }
 
-/** The new spec with the old one's values where they may change. */
+/** Resets the mutable fields to their old values, so that the rest of the spec can be compared. */
 function withoutAllowed(
   spec: PersistentVolumeClaimSpec,
   before: PersistentVolumeClaimSpec,
@@ -141,7 +145,7 @@ function withoutAllowed(
   );
 }
 
-/** A claim that asked for too much may ask for less again, but for more than it has. */
+/** A claim may lower its storage request, but it must stay above status.capacity. */
 function validateSize(spec: PersistentVolumeClaimSpec, old: Typed<PersistentVolumeClaim>): FieldError[] {
   const asked = spec.resources?.requests?.storage ?? '0';
   if (

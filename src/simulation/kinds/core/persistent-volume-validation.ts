@@ -30,7 +30,7 @@ import {
 
 const at = path('spec');
 
-/** The sources in the order in which kube-apiserver looks at them. */
+/** The volume sources, in the order that kube-apiserver validates them. */
 export const persistentVolumeTypes = [
   'hostPath',
   'gcePersistentDisk',
@@ -108,7 +108,7 @@ function validateSource(spec: PersistentVolumeSpec, name: string): FieldError[] 
   const given = persistentVolumeTypes.filter((type) => spec[type] != null);
   if (given.length === 0) return [required(at, 'must specify a volume type')];
   return given.flatMap((type, index) => {
-    // A flexVolume is looked at even when it is one too many.
+    // A flexVolume is validated even if another source is already set.
     if (index > 0 && type !== 'flexVolume')
       return [forbidden(at.child(type === 'cephfs' ? 'cephFS' : type), 'may not specify more than 1 volume type')];
     return validateType(spec, type, name);

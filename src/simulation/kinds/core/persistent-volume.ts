@@ -102,7 +102,7 @@ export const persistentVolumeKind = declareKind<Typed<PersistentVolume>>({
   },
 });
 
-/** A new phase is dated, unless who wrote it gave a time; the time of an old phase stays. */
+/** Sets lastPhaseTransitionTime when the phase changes, unless the client set it. An unchanged phase keeps its time. */
 function datePhase(
   volume: Typed<PersistentVolume>,
   old: Typed<PersistentVolume>,
@@ -146,7 +146,7 @@ function validateUpdate(volume: Typed<PersistentVolume>, old: Typed<PersistentVo
 
 type Source = Pick<PersistentVolumeSpec, PersistentVolumeType>;
 
-/** Of a spec the volume's source; the secret for its growth may be added. */
+/** Extracts the volume source for comparison. Ignores a newly added controllerExpandSecretRef, which is allowed. */
 function sourceOf(spec: PersistentVolumeSpec, before: PersistentVolumeSpec): Source {
   const given = persistentVolumeTypes.filter((type) => spec[type] != null).map((type) => [type, spec[type]] as const);
   const source = Object.fromEntries(given) as Source;
@@ -156,7 +156,7 @@ function sourceOf(spec: PersistentVolumeSpec, before: PersistentVolumeSpec): Sou
     : source;
 }
 
-// As Go declares core.PersistentVolumeSource.
+// The field order of Go's core.PersistentVolumeSource.
 const goOrder: readonly (readonly [string, PersistentVolumeType])[] = [
   ['GCEPersistentDisk', 'gcePersistentDisk'],
   ['AWSElasticBlockStore', 'awsElasticBlockStore'],

@@ -2,7 +2,7 @@ import { additionalSchema, isMap, type Json, type JsonSchema, propertyOf, sorted
 
 const withDefaults = new WeakMap<JsonSchema, boolean>();
 
-/** Whether a default is anywhere in it. */
+/** Whether the schema has a default at any depth. */
 export function hasDefaults(schema: JsonSchema): boolean {
   let known = withDefaults.get(schema);
   if (known === undefined) withDefaults.set(schema, (known = findDefault(schema)));
@@ -15,8 +15,9 @@ function findDefault(schema: JsonSchema): boolean {
 }
 
 /**
- * Adds the defaults of a schema; answers the very same value when it needs none. A null counts as absent where it is not allowed.
- * Source: kubernetes v1.32 staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/defaulting/algorithm.go, Default.
+ * Applies a schema's defaults. Returns the same value if none apply. A null in a non-nullable field counts as missing.
+ * Source: kubernetes v1.32 staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/defaulting/algorithm.go,
+ * Default.
  */
 export function addDefaults<T>(value: T, schema: JsonSchema | undefined): T {
   if (schema === undefined || !hasDefaults(schema)) return value;
@@ -26,7 +27,7 @@ export function addDefaults<T>(value: T, schema: JsonSchema | undefined): T {
 
 const isForbiddenNull = (value: unknown, schema: JsonSchema): boolean => value === null && schema.nullable !== true;
 
-/** The value, or the default in its place. */
+/** Replaces a disallowed null with the schema's default, if it has one. */
 function ownDefault(value: unknown, schema: JsonSchema): unknown {
   return schema.default !== undefined && isForbiddenNull(value, schema) ? schema.default : value;
 }

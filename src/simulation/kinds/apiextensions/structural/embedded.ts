@@ -20,7 +20,7 @@ function hasEmbedded(schema: JsonSchema): boolean {
 }
 
 /**
- * What is missing in objects inside an object. Source: kubernetes v1.32
+ * Reports missing fields in embedded resources (x-kubernetes-embedded-resource). Source: kubernetes v1.32
  * staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/objectmeta/validation.go, Validate.
  */
 export function validateEmbedded(value: unknown, schema: JsonSchema, at = ''): readonly FieldError[] {

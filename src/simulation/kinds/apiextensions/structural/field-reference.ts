@@ -1,6 +1,6 @@
 import { additionalSchema, type JsonSchema, propertyOf } from './schema.ts';
 
-/** The schema that a path such as `.spec.replicas` leads to, or why it leads nowhere. */
+/** The schema at a path such as `.spec.replicas`, or the reason why the path is invalid. */
 type FieldReference = { readonly schema: JsonSchema; readonly root: string } | { readonly problem: string };
 
 const token = /'(?:[^'\\]|\\.)*'|[.[\]]|[^.[\]']+/g;

@@ -7,7 +7,7 @@ const pattern =
   (text: string): boolean =>
     source.test(text);
 
-/** Days of a month, leap years too. */
+/** Checks the day against the month's length, including leap years. */
 function isDate(text: string): boolean {
   const match = /^(\d{4})-(\d\d)-(\d\d)$/.exec(text);
   if (match === null) return false;
@@ -28,8 +28,8 @@ const uuid = (version: string): RegExp =>
   new RegExp(`^[0-9a-f]{8}-?[0-9a-f]{4}-?${version}[0-9a-f]{3}-?[0-9a-f]{4}-?[0-9a-f]{12}$`, 'i');
 
 /**
- * The formats of texts that are checked; others are only words.
- * Source: kubernetes v1.32 staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/validation/formats.go, supportedFormats.
+ * The string formats that are validated. Other formats are ignored. Source: kubernetes v1.32
+ * staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/validation/formats.go, supportedFormats.
  */
 const formats: ReadonlyMap<string, (text: string) => boolean> = new Map([
   ['bsonobjectid', pattern(/^[0-9a-f]{24}$/i)],
@@ -54,7 +54,7 @@ const formats: ReadonlyMap<string, (text: string) => boolean> = new Map([
   ['duration', isDuration],
 ]);
 
-/** Whether a text has the form that a format asks for. */
+/** Whether a string matches a format. Unknown formats always match. */
 export function hasFormat(text: string, format: string): boolean {
   return formats.get(format)?.(text) ?? true;
 }

@@ -1,7 +1,7 @@
 import { goPointer, GoText, quote } from '../../../apimachinery/go-format.ts';
 import type { ValidationRule } from './schema.ts';
 
-/** How Go prints a rule with %#v, pointers as nil or as what an address looks like. */
+/** Formats a rule like Go's %#v, with pointers as nil or a placeholder address. */
 export function goRule({
   rule,
   message = '',

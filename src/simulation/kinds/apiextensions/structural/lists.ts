@@ -5,7 +5,7 @@ import { isMap, type Json, type JsonSchema, sortedEntries, valueSchema } from '.
 
 const relevant = new WeakMap<JsonSchema, boolean>();
 
-/** Whether lists in it must not hold one item twice. */
+/** Whether the schema contains a list whose items must be unique. */
 function hasUniqueLists(schema: JsonSchema): boolean {
   let known = relevant.get(schema);
   if (known === undefined) {
@@ -22,7 +22,7 @@ function hasUniqueLists(schema: JsonSchema): boolean {
 }
 
 /**
- * Items that sets and maps written as lists hold twice. Source: kubernetes v1.32
+ * Reports duplicate items in lists of type `set` or `map`. Source: kubernetes v1.32
  * staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/listtype/validation.go, ValidateListSetsAndMaps.
  */
 export function validateLists(value: unknown, schema: JsonSchema, at: string): readonly FieldError[] {
@@ -62,7 +62,7 @@ function duplicatesOf(list: readonly unknown[], schema: JsonSchema, at: string):
   });
 }
 
-/** The fields by which an item is known. */
+/** Returns the key fields that identify a list item. */
 function keysOf(item: unknown, schema: JsonSchema): Json {
   const keys: Record<string, unknown> = {};
   if (!isMap(item)) return keys;

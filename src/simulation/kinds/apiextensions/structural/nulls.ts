@@ -1,8 +1,9 @@
 import { isMap, type JsonSchema, propertyOf, valueSchema } from './schema.ts';
 
 /**
- * Leaves out each field that is null and must not be: Go writes an instant that nobody set as `lastTransitionTime: null`. The very same value where
- * there is none. Source: kubernetes v1.32 apiextensions-apiserver pkg/apiserver/schema/defaulting/prune.go, PruneNonNullableNullsWithoutDefaults.
+ * Removes nulls from non-nullable fields. They occur because Go serializes an unset time as `lastTransitionTime: null`.
+ * Returns the same value if there are none. Source: kubernetes v1.32 apiextensions-apiserver
+ * pkg/apiserver/schema/defaulting/prune.go, PruneNonNullableNullsWithoutDefaults.
  */
 export function withoutNulls<T>(value: T, schema: JsonSchema | undefined): T {
   if (schema === undefined || typeof value !== 'object' || value === null) return value;

@@ -2,17 +2,17 @@ import { compareStrings } from '../../../apimachinery/equality.ts';
 import { additionalSchema, isMap, type Json, type JsonSchema, propertyOf } from './schema.ts';
 
 interface Pruned {
-  /** Without what the schema does not know; the very same object when it knows all. */
+  /** The object without unknown fields, or the same object if it had none. */
   readonly object: Json;
-  /** 'spec.list[0].colour', sorted. */
+  /** The paths of the removed fields, sorted: 'spec.list[0].color'. */
   readonly unknown: readonly string[];
 }
 
-/** Every object has these, and so has an embedded one. */
+/** The fields that every resource has, including embedded ones. */
 const OF_A_RESOURCE = new Set(['apiVersion', 'kind', 'metadata']);
 
 /**
- * Takes away what the schema does not specify. Source: kubernetes v1.32
+ * Removes the fields that the schema doesn't specify. Source: kubernetes v1.32
  * staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/pruning/algorithm.go, PruneWithOptions.
  */
 export function prune(object: Json, schema: JsonSchema): Pruned {
@@ -59,7 +59,7 @@ function pruneMap(map: Json, schema: JsonSchema, isResource: boolean, at: string
   return copy ?? map;
 }
 
-/** Kept as it is, dropped, or pruned by a schema. */
+/** Decides whether a field is kept as is, dropped, or pruned by the returned schema. */
 function fateOf(schema: JsonSchema, key: string, isResource: boolean): 'keep' | 'drop' | JsonSchema {
   if (isResource && OF_A_RESOURCE.has(key)) return 'keep';
   const known = propertyOf(schema, key) ?? additionalSchema(schema);

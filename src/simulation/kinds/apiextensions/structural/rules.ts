@@ -9,7 +9,7 @@ import { additionalSchema, isMap, type JsonSchema, propertyOf, sortedEntries, ty
 
 const relevant = new WeakMap<JsonSchema, boolean>();
 
-/** Whether a rule is anywhere in it. */
+/** Whether the schema has a validation rule at any depth. */
 function hasRules(schema: JsonSchema): boolean {
   let known = relevant.get(schema);
   if (known === undefined) {
@@ -24,17 +24,17 @@ function hasRules(schema: JsonSchema): boolean {
   return known;
 }
 
-/** The rules of one schema, compiled. */
+/** A compiled validation rule. */
 interface CompiledRule {
   readonly rule: ValidationRule;
   readonly program: CelProgram | CelError;
   readonly message: CelProgram | CelError | undefined;
   readonly usesOldSelf: boolean;
-  /** Absent where nobody knows what stands there. */
+  /** Undefined if the value's type is unknown. */
   readonly shape: Shape | undefined;
 }
 
-/** Compiles the rules at one place of a schema. */
+/** Compiles the rules of one schema node. */
 export function compileRules(schema: JsonSchema, isResource: boolean): readonly CompiledRule[] {
   const own = schema['x-kubernetes-validations'] ?? [];
   const [definite, optional] = [
@@ -64,12 +64,12 @@ function environmentOf(
   return { environment, shape };
 }
 
-/** Where in an object and in its schema a rule is looked at. */
+/** The position in the object and its schema at which a rule is evaluated. */
 interface RulePlace {
   readonly schema: JsonSchema;
   readonly at: string;
   readonly isResource: boolean;
-  /** Something around it is as it was. */
+  /** Whether the update left an enclosing value unchanged. */
   readonly unchanged: boolean;
 }
 
@@ -88,7 +88,7 @@ export class RuleValidator {
     this.empty = !hasRules(schema);
   }
 
-  /** `old`: the object before an update; rules that it breaks too are not held against anybody. */
+  /** `old` is the object before an update. Violations that it already had are ignored (validation ratcheting). */
   validate(object: unknown, old: unknown): readonly FieldError[] {
     if (this.empty) return [];
     const errors: FieldError[] = [];
@@ -170,7 +170,7 @@ const inside = (schema: JsonSchema, at: string, unchanged: boolean): RulePlace =
   unchanged,
 });
 
-/** What a rule has against its variables. */
+/** Evaluates a rule. Returns its error, or undefined if the rule holds. */
 function breach(
   { rule, program, message }: CompiledRule,
   variables: Readonly<Record<string, unknown>>,

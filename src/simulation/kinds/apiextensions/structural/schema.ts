@@ -1,6 +1,6 @@
 /**
- * A schema of a CustomResourceDefinition, as its JSON has it. Frozen and shared with the definition.
- * Source: kubernetes v1.32 staging/src/k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1/types_jsonschema.go, JSONSchemaProps.
+ * A CustomResourceDefinition's schema in its JSON form. Frozen and shared with the CRD. Source: kubernetes v1.32
+ * staging/src/k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1/types_jsonschema.go, JSONSchemaProps.
  */
 export interface JsonSchema {
   readonly type?: string;
@@ -58,7 +58,7 @@ export type Json = Readonly<Record<string, unknown>>;
 export const isMap = (value: unknown): value is Json =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** The schema that a map's value has which none of the properties names; undefined when there is none. */
+/** Returns the schema for keys that aren't in `properties`, or undefined if there is none. */
 export function additionalSchema({ additionalProperties }: JsonSchema): JsonSchema | undefined {
   return typeof additionalProperties === 'object' ? additionalProperties : undefined;
 }

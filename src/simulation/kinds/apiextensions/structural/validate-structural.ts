@@ -6,8 +6,9 @@ import { additionalSchema, type JsonSchema, sortedEntries } from './schema.ts';
 type Level = 'root' | 'item' | 'field';
 
 /**
- * Whether a schema is structural: whole without its logic, which may only narrow it down. Sorted by text.
- * Source: kubernetes v1.32 staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/validation.go, ValidateStructural.
+ * Checks that a schema is structural: it's complete without its logical junctors (allOf, anyOf, oneOf, not), which may
+ * only restrict it. Errors are sorted by message. Source: kubernetes v1.32
+ * staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/validation.go, ValidateStructural.
  */
 export function validateStructural(schema: JsonSchema, at: Path): FieldError[] {
   const errors = [...invariants(schema, 'root', at), ...completeness(schema, at)];
@@ -141,7 +142,7 @@ function ofLogic(
   return errors;
 }
 
-/** What logic must not say, and how it is refused. */
+/** The keywords that are forbidden inside logical junctors, with their error messages. */
 const forbiddenInLogic: readonly (readonly [keyof JsonSchema, string])[] = [
   ['type', 'must be empty to be structural'],
   ['additionalProperties', 'must be undefined to be structural'],
@@ -172,7 +173,10 @@ function nested(schema: JsonSchema, skipAnyOf: boolean, level: Level, at: Path):
   return errors;
 }
 
-/** Every field that logic speaks of is specified outside of it too. Source: complete.go, validateStructuralCompleteness. */
+/**
+ * Checks that every field named in a logical junctor is also specified outside of it. Source: complete.go,
+ * validateStructuralCompleteness.
+ */
 function completeness(schema: JsonSchema, at: Path): FieldError[] {
   const errors = logicOf(schema, at).flatMap(([logic, place]) => compare(schema, logic, at, place));
   if (schema.items !== undefined) errors.push(...completeness(schema.items, at.child('items')));

@@ -17,11 +17,10 @@ import { additionalSchema, isMap, type Json, type JsonSchema, propertyOf, sorted
 type Errors = FieldError[];
 
 /**
- * What a schema has against a value, `at` being where it is ('' for a whole object). Fields are visited in order of their names.
- * What has not changed since `old` is not held against anybody.
- * Source: kubernetes v1.32 k8s.io/kube-openapi/pkg/validation/validate; the words of its errors in
- * staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/validation/validation.go, kubeOpenAPIResultToFieldErrors.
- * Differs: if several `anyOf` branches fail, the first one is reported.
+ * Validates a value against a schema. `at` is the value's path ('' for the root). Fields are visited in name order, and
+ * values unchanged since `old` are skipped. Source: kubernetes v1.32 k8s.io/kube-openapi/pkg/validation/validate; the
+ * error messages are from staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/validation/validation.go,
+ * kubeOpenAPIResultToFieldErrors. Differs: if several `anyOf` branches fail, the first one is reported.
  */
 export function validateValue(value: unknown, schema: JsonSchema, at: string, old?: unknown): readonly FieldError[] {
   const errors: Errors = [];
@@ -49,7 +48,7 @@ function typeOf(value: unknown): string {
   return typeof value;
 }
 
-/** Whether it has the right type: if not, nothing more can be said of its content. */
+/** Returns whether the value has the right type. If it doesn't, its content isn't checked. */
 function checkType(value: unknown, schema: JsonSchema, at: string, errors: Errors): boolean {
   const wanted =
     schema['x-kubernetes-int-or-string'] === true ? ['integer', 'string'] : schema.type ? [schema.type] : [];
@@ -129,7 +128,7 @@ function checkMap(map: Json, schema: JsonSchema, at: string, errors: Errors, old
   }
 }
 
-/** Of a whole schema, not of a field: such an error names its place in its words only. */
+/** Builds an error that has no field path. Only its message says where it applies. */
 const ofSchema = (words: string): FieldError => invalid(undefined, '', words);
 
 function checkCombinations(value: unknown, { allOf, anyOf, oneOf, not }: JsonSchema, at: string, errors: Errors): void {

@@ -1,15 +1,15 @@
 import type { Deployment } from 'kubernetes-types/apps/v1.d.ts';
 import { getScaledValueFromIntOrPercent } from '../../../apimachinery/int-or-string.ts';
 
-/** How many pods a rolling update may have above and lack below spec.replicas. */
+/** How far a rolling update may go above and below spec.replicas, in pods. */
 interface Fenceposts {
   readonly maxSurge: number;
   readonly maxUnavailable: number;
 }
 
 /**
- * maxSurge rounded up and maxUnavailable rounded down, of `desired` pods; where both come to 0, one pod may be lacking.
- * Source: kubernetes v1.32 pkg/controller/deployment/util/deployment_util.go, ResolveFenceposts.
+ * Resolves maxSurge (rounded up) and maxUnavailable (rounded down) for `desired` pods. If both are 0, maxUnavailable
+ * becomes 1. Source: kubernetes v1.32 pkg/controller/deployment/util/deployment_util.go, ResolveFenceposts.
  */
 export function resolveFenceposts(
   maxSurge: number | string | undefined,
@@ -23,7 +23,10 @@ export function resolveFenceposts(
     : { maxSurge: surge, maxUnavailable: unavailable };
 }
 
-/** The fenceposts of a Deployment; none for Recreate. Source: kubernetes v1.32 pkg/controller/deployment/util, MaxSurge, MaxUnavailable. */
+/**
+ * Returns a Deployment's resolved maxSurge and maxUnavailable. Both are 0 for Recreate. Source: kubernetes v1.32
+ * pkg/controller/deployment/util, MaxSurge, MaxUnavailable.
+ */
 export function fencepostsOf(deployment: Deployment): Fenceposts {
   const rolling = deployment.spec?.strategy?.rollingUpdate;
   const desired = deployment.spec?.replicas ?? 1;

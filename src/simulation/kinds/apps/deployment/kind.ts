@@ -11,7 +11,7 @@ import { specAndStatus } from '../../strategies.ts';
 import { defaultDeployment } from './defaults.ts';
 import { validateDeployment, validateDeploymentStatus, validateDeploymentUpdate } from './validation.ts';
 
-// Annotations count as a change too: the revision and its cause are kept in them.
+// Annotation changes also increment the generation, because the revision and change cause are annotations.
 const prepare = specAndStatus<Typed<Deployment>>((deployment) => [deployment.spec, deployment.metadata.annotations]);
 
 /** Source: kubernetes v1.32 pkg/registry/apps/deployment/strategy.go; pkg/printers/internalversion/printers.go, printDeployment. */

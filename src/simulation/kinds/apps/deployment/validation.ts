@@ -89,7 +89,7 @@ export function above100Errors(value: number | string | undefined, place: Path):
   return [invalid(place, goIntOrString(value), 'must not be greater than 100%')];
 }
 
-/** '25%' counts as 25 here: only whether it is nothing or too much matters. What is malformed is nothing. */
+/** Returns 25 for '25%', since callers only check for zero or more than 100%. Malformed values count as 0. */
 export function plainNumber(value: number | string | undefined): number {
   if (typeof value !== 'string') return value ?? 0;
   return isValidPercent(value).length === 0 ? Number(value.slice(0, -1)) : 0;

@@ -7,7 +7,10 @@ import { registerSets } from './sets.ts';
 import { registerStrings } from './strings.ts';
 import { registerUrls } from './urls.ts';
 
-/** What Kubernetes adds to CEL. Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/cel/environment/base.go. */
+/**
+ * Registers the libraries that Kubernetes adds to CEL. Source: kubernetes v1.32
+ * staging/src/k8s.io/apiserver/pkg/cel/environment/base.go.
+ */
 export function registerExtensions(environment: Environment): void {
   for (const register of [
     registerStrings,

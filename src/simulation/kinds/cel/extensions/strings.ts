@@ -1,7 +1,10 @@
 import type { Environment } from '@marcbachmann/cel-js';
 import { compileGoRegExp, type SafeRegExp } from '../../../apimachinery/regexp/safe-regexp.ts';
 
-/** The strings extension where the package has less of it, and Kubernetes' find and findAll. Source: cel-go ext/strings.go; apiserver pkg/cel/library/regex.go. */
+/**
+ * Registers the string extension functions that cel-js lacks, and Kubernetes' find and findAll. Source: cel-go
+ * ext/strings.go; apiserver pkg/cel/library/regex.go.
+ */
 export function registerStrings(environment: Environment): void {
   environment
     .registerFunction('string.charAt(int): string', (text: string, index: bigint) => runeAt(text, index))

@@ -1,6 +1,6 @@
 import type { Environment } from '@marcbachmann/cel-js';
 
-/** A parsed URL, absolute or a path. Written out: the simulation knows no `URL`. */
+/** A parsed absolute URL or path. The simulation has no global `URL`, so it has its own parser. */
 class Url {
   readonly scheme: string;
   readonly host: string;

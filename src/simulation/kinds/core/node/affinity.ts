@@ -14,7 +14,7 @@ export function matchesNodeSelectorTerms(terms: readonly NodeSelectorTerm[] | un
   return (terms ?? []).some((term) => matchesNodeSelectorTerm(term, node));
 }
 
-/** Whether the node satisfies every requirement of the term, of which there must be one. */
+/** Whether the node satisfies every requirement of the term. An empty term matches nothing. */
 export function matchesNodeSelectorTerm(term: NodeSelectorTerm, node: Node): boolean {
   const expressions = term.matchExpressions ?? [];
   const fields = term.matchFields ?? [];
@@ -28,7 +28,7 @@ export function matchesNodeSelectorTerm(term: NodeSelectorTerm, node: Node): boo
   );
 }
 
-/** Whether the node is one the selector picks; without a selector every node is. */
+/** Whether the node matches the selector. A missing selector matches every node. */
 export function matchesNodeSelector(selector: NodeSelector | undefined, node: Node): boolean {
   return selector === undefined || selector === null || matchesNodeSelectorTerms(selector.nodeSelectorTerms, node);
 }

@@ -22,7 +22,7 @@ function goRequirement({ key, operator, values }: NodeSelectorRequirement): stri
   return `core.NodeSelectorRequirement{Key:${quote(key)}, Operator:${quote(operator)}, Values:${values ? goStrings(values) : '[]string(nil)'}}`;
 }
 
-/** Go's %#v of core.VolumeNodeAffinity; where its selector is in memory nobody can know. */
+/** Go's %#v of core.VolumeNodeAffinity, with a placeholder for the selector's address. */
 export function goVolumeNodeAffinity(affinity: VolumeNodeAffinity | undefined | null): string {
   if (affinity == null) return '"null"';
   return `core.VolumeNodeAffinity{Required:${goPointer('core.NodeSelector', affinity.required)}}`;

@@ -7,7 +7,7 @@ import { canonicalResources } from '../resources.ts';
 import { nodePrinter } from './printer.ts';
 import { validateNode, validateNodeUpdate } from './validation.ts';
 
-/** Source: kubernetes v1.32 pkg/registry/core/node/strategy.go. A new node may bring its status. */
+/** A Node can be created with a status. Source: kubernetes v1.32 pkg/registry/core/node/strategy.go. */
 export const nodeKind = declareKind<Typed<Node>>({
   group: '',
   version: 'v1',
@@ -32,7 +32,7 @@ export const nodeKind = declareKind<Typed<Node>>({
   printer: nodePrinter,
 });
 
-/** What can be allocated is, unless said, what is there. Source: kubernetes v1.32 pkg/apis/core/v1/defaults.go, SetDefaults_NodeStatus. */
+/** Defaults allocatable to capacity. Source: kubernetes v1.32 pkg/apis/core/v1/defaults.go, SetDefaults_NodeStatus. */
 function defaultNode(node: Typed<Node>): Typed<Node> {
   const whole = changeField(fill(node, { spec: {}, status: {} }), 'spec', withBothCidrs);
   return changeField(whole, 'status', (status) => {
@@ -43,8 +43,8 @@ function defaultNode(node: Typed<Node>): Typed<Node> {
 }
 
 /**
- * The older singular field and the first of the list are the same: whichever was given, and the singular one where the two disagree.
- * Source: kubernetes v1.32 pkg/apis/core/v1/conversion.go, Convert_v1_NodeSpec_To_core_NodeSpec and back.
+ * Keeps podCIDR and podCIDRs[0] equal. If they disagree, the older podCIDR wins. Source: kubernetes v1.32
+ * pkg/apis/core/v1/conversion.go, Convert_v1_NodeSpec_To_core_NodeSpec and back.
  */
 function withBothCidrs(spec: NodeSpec): NodeSpec {
   const { podCIDR, podCIDRs = [] } = spec;

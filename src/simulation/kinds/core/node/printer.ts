@@ -49,7 +49,10 @@ export function nodeStatusText(node: Node): string {
 
 const rolePrefix = 'node-role.kubernetes.io/';
 
-/** Roles by their labels, sorted. Source: kubernetes v1.32 pkg/printers/internalversion/printers.go, findNodeRoles. */
+/**
+ * Returns a node's roles from its labels, sorted. Source: kubernetes v1.32 pkg/printers/internalversion/printers.go,
+ * findNodeRoles.
+ */
 function nodeRoles(node: Node): string[] {
   const roles = new Set<string>();
   for (const [key, value] of Object.entries(node.metadata?.labels ?? {})) {

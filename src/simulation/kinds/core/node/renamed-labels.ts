@@ -1,7 +1,7 @@
 import type { NodeSelectorTerm } from 'kubernetes-types/core/v1.d.ts';
 import type { Path } from '../../../apimachinery/field.ts';
 
-/** Labels of nodes that have new names, and what is said of the old ones. Source: kubernetes v1.32 pkg/api/node/util.go. */
+/** Deprecated node labels and their warnings. Source: kubernetes v1.32 pkg/api/node/util.go. */
 export const renamedLabels: readonly (readonly [string, string])[] = [
   ['beta.kubernetes.io/arch', 'deprecated since v1.14; use "kubernetes.io/arch" instead'],
   ['beta.kubernetes.io/os', 'deprecated since v1.14; use "kubernetes.io/os" instead'],

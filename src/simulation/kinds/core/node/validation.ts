@@ -11,7 +11,7 @@ const at = path('spec');
 
 /** Source: kubernetes v1.32 pkg/apis/core/validation, ValidateNode. */
 export function validateNode(node: Typed<Node>): FieldError[] {
-  // Kubernetes reports taints as if they still were metadata, which they once were.
+  // Kubernetes reports taint errors under metadata, where taints used to be stored.
   return [
     ...validateTaints(node.spec?.taints, path('metadata', 'taints')),
     ...validateResources(node),
@@ -33,7 +33,10 @@ export function validateNodeUpdate(node: Typed<Node>, old: Typed<Node>): FieldEr
   return [...errors, ...validateTaints(node.spec?.taints, path('metadata', 'taints'))];
 }
 
-/** The older singular field counts where the two disagree. Source: kubernetes v1.32 pkg/apis/core/v1/conversion.go, Convert_v1_NodeSpec_To_core_NodeSpec. */
+/**
+ * If podCIDR and podCIDRs disagree, the older podCIDR wins. Source: kubernetes v1.32 pkg/apis/core/v1/conversion.go,
+ * Convert_v1_NodeSpec_To_core_NodeSpec.
+ */
 function cidrsOf({ spec }: Typed<Node>): readonly string[] {
   const several = spec?.podCIDRs ?? [];
   return spec?.podCIDR && spec.podCIDR !== several[0] ? [spec.podCIDR] : several;

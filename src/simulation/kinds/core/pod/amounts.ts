@@ -2,19 +2,22 @@ import type { Container, PodSpec } from 'kubernetes-types/core/v1.d.ts';
 import { addQuantities, compareQuantities } from '../../../apimachinery/quantity.ts';
 import { memoise } from '../../fill.ts';
 
-/** Amounts of resources as the API writes them, in the format in which they were asked for. */
+/** Resource quantities by name, in the format in which they were requested. */
 export type ResourceList = Readonly<Record<string, string>>;
 
 type Mutable = Record<string, string>;
 
 /**
- * What a pod asks of its node, as quantities: all containers and sidecars together, or more where an init container
- * with the sidecars before it needs more; and the overhead of its runtime class. Worked out once per spec object.
- * Source: kubernetes v1.32 component-helpers resource/helpers.go, PodRequests.
+ * Returns a pod's total requests: the sum of its containers and sidecars, or the largest init container plus the
+ * sidecars before it if that is more, plus the RuntimeClass overhead. Memoized per spec object. Source: kubernetes
+ * v1.32 component-helpers resource/helpers.go, PodRequests.
  */
 export const podRequestList = memoise((spec: PodSpec): ResourceList => total(spec, 'requests'));
 
-/** The same of limits; the overhead only counts where there is a limit. Source: the same file, PodLimits. */
+/**
+ * Like podRequestList, for limits. Overhead is added only to resources that have a limit. Source: the same file,
+ * PodLimits.
+ */
 export const podLimitList = memoise((spec: PodSpec): ResourceList => total(spec, 'limits'));
 
 function total(spec: PodSpec, field: 'requests' | 'limits'): ResourceList {

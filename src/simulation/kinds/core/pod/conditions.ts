@@ -14,7 +14,7 @@ export function isConditionTrue(pod: Pod, type: string): boolean {
   return getCondition(pod, type)?.status === 'True';
 }
 
-/** Whether the pod may serve. Source: kubernetes v1.32 pkg/api/v1/pod/util.go, IsPodReady. */
+/** Whether the pod's Ready condition is True. Source: kubernetes v1.32 pkg/api/v1/pod/util.go, IsPodReady. */
 export function isPodReady(pod: Pod): boolean {
   return isConditionTrue(pod, 'Ready');
 }

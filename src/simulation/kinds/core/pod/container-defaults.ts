@@ -29,12 +29,14 @@ function canonicalRequirements(resources: NonNullable<Container['resources']>): 
   return changeField(changeField(resources, 'limits', canonicalResources), 'requests', canonicalResources);
 }
 
-/** Always for the tag latest, said or meant; else IfNotPresent. */
+/** Returns Always if the tag is `latest`, explicitly or by default, and IfNotPresent otherwise. */
 function defaultPullPolicy(image: string): string {
   return imageTag(image) === 'latest' ? 'Always' : 'IfNotPresent';
 }
 
-/** The tag an image name means: 'latest' when it names neither tag nor digest, '' for a digest alone or what is no image name. */
+/**
+ * Returns an image's tag: 'latest' if it has neither tag nor digest, and '' if it has only a digest or is malformed.
+ */
 function imageTag(image: string): string {
   const at = image.indexOf('@');
   const name = at < 0 ? image : image.slice(0, at);

@@ -6,8 +6,8 @@ import { withoutDisabledFields } from './disabled-fields.ts';
 import { defaultVolume } from './volume-defaults.ts';
 
 /**
- * Defaults of a Pod. Worked out once per spec object: a thousand replicas share their template's.
- * Source: kubernetes v1.32 pkg/apis/core/v1/zz_generated.defaults.go, SetObjectDefaults_Pod.
+ * Applies a Pod's defaults. Memoized per spec object, because replicas share their template's spec. Source: kubernetes
+ * v1.32 pkg/apis/core/v1/zz_generated.defaults.go, SetObjectDefaults_Pod.
  */
 export function defaultPod<T extends Pod>(pod: T): T {
   return changeField(pod, 'spec', (spec) => defaultSpecOfPod(spec));
@@ -34,7 +34,7 @@ const defaultPodSpec = memoise((spec: PodSpec): PodSpec => {
     schedulerName: 'default-scheduler',
   });
   result = fill(result, { securityContext: {}, terminationGracePeriodSeconds: 30 });
-  // Both names of the same field are always served.
+  // serviceAccountName and its deprecated alias serviceAccount are both always set.
   const account = spec.serviceAccountName || spec.serviceAccount;
   if (account) result = fillZero(result, { serviceAccountName: account, serviceAccount: account });
   result = changeField(result, 'volumes', defaultVolumes);
@@ -44,7 +44,7 @@ const defaultPodSpec = memoise((spec: PodSpec): PodSpec => {
   return changeField(result, 'overhead', canonicalResources);
 });
 
-// A bound pod has a spec of its own, with the lists of its template.
+// Binding gives a pod a new spec object that still shares these lists with its template.
 const defaultVolumes = memoise((volumes: Volume[]) => mapSame(volumes, defaultVolume));
 const defaultContainers = memoise((containers: Container[]) => mapSame(containers, defaultContainer));
 
@@ -52,7 +52,7 @@ function defaultEphemeral<T extends Container>(container: T): T {
   return defaultContainer(container) as T;
 }
 
-/** Defaults of a template of pods: its spec, and the creationTimestamp every ObjectMeta is served with. */
+/** Defaults a pod template's spec, and adds the null creationTimestamp that every serialized ObjectMeta has. */
 export const defaultPodTemplate = memoise((template: PodTemplateSpec): PodTemplateSpec => {
   const result = changeField(template, 'spec', defaultPodSpec);
   if (result.metadata?.creationTimestamp !== undefined) return result;
@@ -61,7 +61,7 @@ export const defaultPodTemplate = memoise((template: PodTemplateSpec): PodTempla
 
 const requestAllLimits = memoise((containers: Container[]) => mapSame(containers, requestLimits));
 
-/** What is limited and not requested is requested as limited. */
+/** Defaults each missing request to the resource's limit. */
 function requestLimits(container: Container): Container {
   const { limits, requests } = container.resources ?? {};
   if (limits === undefined || limits === null) return container;

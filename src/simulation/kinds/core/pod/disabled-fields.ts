@@ -11,9 +11,9 @@ interface LaterSpec extends PodSpec {
 }
 
 /**
- * The spec without what a cluster with default feature gates takes no notice of: InPlacePodVerticalScaling, PodLevelResources, UserNamespacesSupport,
- * SupplementalGroupsPolicy, SELinuxChangePolicy, DynamicResourceAllocation, ImageVolume and ProcMountType are off.
- * Source: kubernetes v1.32 pkg/api/pod/util.go, dropDisabledFields.
+ * Drops the fields of feature gates that are off by default: InPlacePodVerticalScaling, PodLevelResources,
+ * UserNamespacesSupport, SupplementalGroupsPolicy, SELinuxChangePolicy, DynamicResourceAllocation, ImageVolume and
+ * ProcMountType. Source: kubernetes v1.32 pkg/api/pod/util.go, dropDisabledFields.
  */
 export function withoutDisabledFields(spec: PodSpec): PodSpec {
   let result: PodSpec = withField(spec as LaterSpec, 'resources', undefined);

@@ -10,8 +10,9 @@ const at = path('spec', 'ephemeralContainers');
 const MIRROR = 'kubernetes.io/config.mirror';
 
 /**
- * The subresource by which a running pod gets another container: the one list may grow, and nothing else changes.
- * Source: kubernetes v1.32 pkg/registry/core/pod/strategy.go, podEphemeralContainersStrategy; pkg/apis/core/validation, ValidatePodEphemeralContainersUpdate.
+ * The `ephemeralcontainers` subresource. It can add ephemeral containers to a running pod, and change nothing else.
+ * Source: kubernetes v1.32 pkg/registry/core/pod/strategy.go, podEphemeralContainersStrategy; pkg/apis/core/validation,
+ * ValidatePodEphemeralContainersUpdate.
  */
 export const ephemeralContainers: PartStrategy<Typed<Pod>> = {
   prepareForUpdate: (pod, old) =>
