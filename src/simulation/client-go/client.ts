@@ -20,7 +20,7 @@ import {
 } from '../engine/index.ts';
 import { TokenBucket } from './rate-limit.ts';
 
-/** A resource's place in the API. `namespaced` false: requests carry no namespace. */
+/** Identifies a resource in the API. If `namespaced` is false, requests carry no namespace. */
 export interface Resource<T extends KubeObject = KubeObject> {
   readonly group: string;
   readonly version: string;
@@ -31,12 +31,12 @@ export interface Resource<T extends KubeObject = KubeObject> {
 }
 
 interface ClientOptions {
-  /** The credential, such as `system:kube-scheduler`. */
+  /** The user that the client authenticates as, such as `system:kube-scheduler`. */
   readonly user: string;
-  /** A token or an impersonation instead of, or on top of, the certificate. */
+  /** A token or impersonation, used instead of or in addition to the client certificate. */
   readonly credential?: Credential;
   readonly userAgent: string;
-  /** Requests per second and burst; a negative qps switches the limit off. Defaults 5 and 10, as client-go. */
+  /** Requests per second and burst. A negative qps disables the limit. Defaults to 5 and 10, as in client-go. */
   readonly qps?: number;
   readonly burst?: number;
   readonly timeoutUs?: number;
@@ -44,19 +44,19 @@ interface ClientOptions {
 
 export interface RequestOptions {
   readonly query?: ApiQuery;
-  /** `heartbeat` for what only says "I am alive". */
+  /** Use `heartbeat` for requests that only report liveness. */
   readonly kind?: MessageKind;
   readonly timeoutUs?: number;
 }
 
-/** The answer to an opened watch. */
+/** The response to a successful watch request. */
 export interface WatchAnswer {
   readonly stream: Stream;
 }
 
 const CONNECTION_FAILURE = 'ConnectionFailure';
 
-/** A Status that no server sent: the request was not answered. */
+/** Builds a client-side Status for a request that got no response. */
 function connectionFailure(failure: NetworkFailure): Status {
   return {
     kind: 'Status',
@@ -69,27 +69,27 @@ function connectionFailure(failure: NetworkFailure): Status {
   } as unknown as Status;
 }
 
-/** True for what `connectionFailure` made: nobody knows whether the request took effect. */
+/** Returns true for a Status from `connectionFailure`. The request may or may not have taken effect. */
 export const isConnectionFailure = (reply: unknown): boolean =>
   (reply as { reason?: string } | undefined)?.reason === CONNECTION_FAILURE;
 
-/** True for any failure that a request may answer: a server's Status or a lost connection. */
+/** Returns true for any failed request: a failure Status from the server or a lost connection. */
 export const isFailure: (reply: unknown) => reply is Status = isStatusFailure;
 
 /**
- * A client of kube-apiserver on behalf of one actor. Waits its turn in a token bucket, asks, and answers the body:
- * the object, a list, or a Status of failure.
+ * A kube-apiserver client for one actor. Requests are rate limited by a token bucket and return the response body: an
+ * object, a list, or a failure Status.
  */
 export class Client {
   readonly actor: Actor;
   private readonly server: () => Actor;
-  /** Copied from the options, which have many shapes: they are read for each request. */
+  /** Copied out of the options because every request reads them, and options objects have many different shapes. */
   private readonly user: string;
   private readonly credential: Credential | undefined;
   private readonly userAgent: string;
   private readonly timeoutUs: number;
   private readonly bucket: TokenBucket;
-  /** What the last request was about: who asks often asks about the same object. */
+  /** Caches the previous request's subject, because consecutive requests are often for the same object. */
   private readonly last: { resource: string; namespace: string | undefined; name: string; about: string } = {
     resource: '',
     namespace: undefined,
@@ -107,19 +107,19 @@ export class Client {
     this.bucket = new TokenBucket(actor.engine, options.qps ?? 5, options.burst ?? 10);
   }
 
-  /** The typed door to one resource. */
+  /** Returns a typed client for one resource. */
   resource<T extends KubeObject>(resource: Resource<T>): ResourceClient<T> {
     return new ResourceClient<T>(this, resource);
   }
 
-  /** Sends a whole request and answers the whole response, or a connection failure with code 0. */
+  /** Sends a request and returns the full response, or a connection failure with code 0. */
   send<T>(request: Omit<ApiRequest, 'user' | 'userAgent'>, options?: RequestOptions): Process<ApiResponse<T>> {
     const { user, userAgent } = this;
     const { credential = this.credential } = request;
     return this.exchange<T>({ ...request, user, credential, userAgent }, options);
   }
 
-  /** Sends a request about one resource and answers the body: what was asked for, or a Status of failure. */
+  /** Sends a request for one resource and returns the response body or a failure Status. */
   *ask<R>(
     resource: Resource,
     verb: ApiVerb,
@@ -130,7 +130,7 @@ export class Client {
     body: unknown,
     options: RequestOptions | undefined,
   ): Process<R | Status> {
-    // One shape for all requests, written out: it is made for each of them and read in many places.
+    // All fields are listed so that every request has the same object shape. This is a hot path.
     const response = yield* this.exchange<R>(
       {
         verb,
@@ -155,7 +155,7 @@ export class Client {
   }
 
   private *exchange<T>(request: ApiRequest, options: RequestOptions | undefined): Process<ApiResponse<T>> {
-    // Watches are not counted. Source: client-go rest/request.go, Watch.
+    // Watches aren't rate limited. Source: client-go rest/request.go, Watch.
     const waitUs = request.verb === 'watch' ? 0 : this.bucket.reserveUs();
     if (waitUs > 0) yield waitUs;
     const timeoutUs = options?.timeoutUs ?? this.timeoutUs;
@@ -189,7 +189,7 @@ export class Client {
     return (last.about = namespace ? `${resource}/${namespace}/${name}` : `${resource}/${name}`);
   }
 
-  /** Gets what is no resource: discovery, health, versions, OpenAPI. Code 0 is a connection failure. */
+  /** Gets a non-resource URL: discovery, health, version or OpenAPI. Code 0 means a connection failure. */
   *fetch(
     uri: string,
     accept = 'application/json',
@@ -213,7 +213,10 @@ export class Client {
   }
 }
 
-/** What a server without that path answers says not what was asked for; the client adds it. Source: apimachinery pkg/api/errors, NewGenericServerResponse. */
+/**
+ * Adds the requested resource to a generic 404, which doesn't name it. Source: apimachinery pkg/api/errors,
+ * NewGenericServerResponse.
+ */
 function told(status: Status, { verb, group, resource, name }: ApiRequest): Status {
   const bare =
     status.reason === 'NotFound' &&
@@ -222,7 +225,7 @@ function told(status: Status, { verb, group, resource, name }: ApiRequest): Stat
   return bare ? unknownPath(verb === 'list' ? 'get' : verb, group, resource, name) : status;
 }
 
-/** `create pods/binding`, by verb, resource and subresource: it is asked for each message. */
+/** Caches method names such as `create pods/binding` by verb, resource and subresource. Every message needs one. */
 const methodNames = new Map<string, Map<string, Map<string, string>>>();
 
 function methodOf({ verb, resource, subresource = '' }: ApiRequest): string {
@@ -236,7 +239,7 @@ function methodOf({ verb, resource, subresource = '' }: ApiRequest): string {
   return name;
 }
 
-/** Requests for one resource. `namespace` is '' for what lives in no namespace, or to list all namespaces. */
+/** A client for one resource. `namespace` is '' for cluster-scoped resources, or to list all namespaces. */
 export class ResourceClient<T extends KubeObject> {
   readonly client: Client;
   readonly resource: Resource<T>;

@@ -10,25 +10,25 @@ const MAX_SIMILAR = 10;
 const SIMILAR_WINDOW_US = 600_000_000;
 const CACHE_SIZE = 4096;
 
-/** What to send: a new event, or a patch of the one that was sent before. */
+/** A new event to create, or a patch for an event that was already sent. */
 export interface CorrelatedEvent {
   readonly event: Typed<Event>;
   readonly patch?: object;
 }
 
-/** What is remembered about equal or similar events: all of one object, type and reason. */
+/** The state for a group of similar events: those with the same object, type and reason. */
 class Kin {
-  /** The different messages of late; many of them make one combined event. */
+  /** The distinct recent messages. When there are too many, they're combined into one event. */
   messages = new SmallMap<true>();
   lastUs: number;
-  /** What was sent, by message; the combined event under ''. */
+  /** The events already sent, by message. The combined event has the key ''. */
   readonly known = new SmallMap<Typed<Event>>();
 
   constructor(nowUs: number) {
     this.lastUs = nowUs;
   }
 
-  /** True when there are so many that they are to be combined. */
+  /** Records the message. Returns true if there are now enough distinct messages to combine them. */
   combines(message: string, nowUs: number): boolean {
     if (nowUs - this.lastUs > SIMILAR_WINDOW_US) this.messages = new SmallMap();
     this.lastUs = nowUs;
@@ -37,16 +37,16 @@ class Kin {
   }
 }
 
-/** What is remembered about the events of one object. */
+/** The correlation state for one object's events. */
 interface Subject {
   readonly bucket: TokenBucket;
   readonly kin: SmallMap<Kin>;
 }
 
 /**
- * Thins the stream of one recorder's events: equal ones become a count, many similar ones one combined event, and who
- * talks too much about one object is cut off. Source: client-go v0.32 tools/record/events_cache.go, in behaviour.
- * Differs: when the cache is full, all state for the least recently used object is dropped at once.
+ * Reduces one recorder's events. It counts duplicates, combines many similar events into one, and rate limits events
+ * per object. Source: client-go v0.32 tools/record/events_cache.go, in behaviour. Differs: when the cache is full, all
+ * state for the least recently used object is dropped at once.
  */
 export class EventCorrelator {
   private readonly subjects = new Map<string, Subject>();
@@ -56,7 +56,7 @@ export class EventCorrelator {
     this.engine = engine;
   }
 
-  /** Answers what to send, or undefined when the event is filtered. */
+  /** Returns what to send, or undefined if the event is filtered out. */
   correlate(event: Typed<Event>): CorrelatedEvent | undefined {
     const subject = this.subjectOf(event);
     if (!subject.bucket.tryTake()) return undefined;
@@ -71,7 +71,7 @@ export class EventCorrelator {
     return { event: merged, patch: { count: merged.count, lastTimestamp: event.lastTimestamp, message } };
   }
 
-  /** The most recently used object is the last one: a Map keeps the order of insertion. */
+  /** Keeps the most recently used object last, relying on the Map's insertion order. */
   private subjectOf(event: Typed<Event>): Subject {
     const { subjects } = this;
     const key = subjectKey(event);

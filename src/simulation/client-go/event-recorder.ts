@@ -12,7 +12,7 @@ export type EventType = 'Normal' | 'Warning';
 interface Pending {
   readonly event: Typed<Event>;
   readonly span: SpanId;
-  /** Of an event that was sent before: what is new. Absent: the correlator decides. */
+  /** The update for an event that was already sent. If absent, the correlator decides what to send. */
   readonly sent?: CorrelatedEvent;
 }
 
@@ -43,7 +43,7 @@ export class EventRecorder {
     client.actor.spawn(this.run(), 0);
   }
 
-  /** Records an event about an object. Never blocks; the cause is the present span. */
+  /** Records an event about an object, with the current span as its cause. Never blocks. */
   event(object: KubeObject, type: EventType, reason: string, message: string, fieldPath?: string): void {
     this.eventAbout(referenceTo(object, fieldPath), type, reason, message);
   }
@@ -53,8 +53,8 @@ export class EventRecorder {
   }
 
   /**
-   * Records what a controller did, in the words of events.k8s.io: an action, the instant to the microsecond, no source and no count.
-   * What can only happen once is sent as it is. Source: client-go v0.32 tools/events/event_recorder.go.
+   * Records a one-time event in the events.k8s.io format, which has an action and a microsecond timestamp but no source
+   * or count. The event is sent without aggregation. Source: client-go v0.32 tools/events/event_recorder.go.
    */
   action(
     object: KubeObject,
@@ -68,7 +68,7 @@ export class EventRecorder {
     this.push({ event, span: this.client.actor.engine.span, sent: { event } });
   }
 
-  /** The same for what may come again: then it becomes a series. */
+  /** Like `action`, but repeated occurrences become an event series. */
   repeatedAction(object: KubeObject, type: EventType, reason: string, action: string, message: string): void {
     this.series.add(this.makeAction(object, type, reason, action, message));
   }
@@ -142,13 +142,13 @@ export class EventRecorder {
         ? yield* door.patch(namespace!, name!, 'application/strategic-merge-patch+json', result.patch)
         : yield* door.create(result.event);
       if (!isConnectionFailure(reply)) return;
-      // The server is away: events wait, since they tell what happened meanwhile.
+      // The API server is unreachable. Keep the events and retry, because they record what happened during the outage.
       yield 10_000_000;
     }
   }
 }
 
-/** A reference as events carry it. Source: client-go v0.32 tools/reference/ref.go. */
+/** Builds the object reference for an event. Source: client-go v0.32 tools/reference/ref.go. */
 export function referenceTo(object: KubeObject, fieldPath?: string): ObjectReference {
   const { metadata } = object;
   const reference: Record<string, string | undefined> = {
@@ -164,12 +164,12 @@ export function referenceTo(object: KubeObject, fieldPath?: string): ObjectRefer
 }
 
 const counters = new WeakMap<Actor, { count: number }>();
-/** Real names end in the time in nanoseconds; two events of one actor in one µs must still differ. */
+/** Real event names end in a nanosecond timestamp. A counter keeps one actor's names unique within a microsecond. */
 function hexStamp(nowUs: number, actor: Actor): string {
   let counter = counters.get(actor);
   if (!counter) counters.set(actor, (counter = { count: 0 }));
   const nanoseconds = counter.count++ % 1000;
-  // 2025-01-01 in ns is 0x18167e5c56d0... ; only the form matters: 16 lower-case hex digits.
+  // 2025-01-01 in ns is 0x18167e5c56d0... Only the format matters: 16 lowercase hex digits.
   return `1816${Math.floor(nowUs / 1)
     .toString(16)
     .padStart(9, '0')}${nanoseconds.toString(16).padStart(3, '0')}`;

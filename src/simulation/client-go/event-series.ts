@@ -4,7 +4,7 @@ import { formatMicroTime } from '../apimachinery/time.ts';
 import type { Actor, Process } from '../engine/index.ts';
 import type { CorrelatedEvent } from './event-correlator.ts';
 
-/** After so long without another one a series is over; looked at as often. */
+/** A series ends after this long without a new event. This is also the interval between checks. */
 const FINISH_US = 360_000_000;
 const MANY = 4096;
 
@@ -15,9 +15,9 @@ interface Known {
 }
 
 /**
- * Makes a series of events that say the same of the same version of an object: the second one begins it, of the others only the last is written down,
- * when no more come. Source: client-go v0.32 tools/events/event_broadcaster.go, recordToSink and finishSeries.
- * Differs: an ongoing event series isn't refreshed every 30 minutes.
+ * Groups identical events about the same object version into a series. The second event starts the series. After that,
+ * only the final state is written, when the series ends. Source: client-go v0.32 tools/events/event_broadcaster.go,
+ * recordToSink and finishSeries. Differs: an ongoing event series isn't refreshed every 30 minutes.
  */
 export class EventSeries {
   private readonly known = new Map<string, Known>();

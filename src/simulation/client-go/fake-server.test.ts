@@ -24,7 +24,7 @@ export const gone = {
   message: 'too old resource version',
 } as unknown as Status;
 
-/** A server that answers what the test says, and an actor that is its client. */
+/** An API server with responses scripted by the test, and an actor that acts as its client. */
 export class FakeServer {
   readonly engine = new Engine({ seed: 'client-go', freeze: true });
   readonly requests: { atUs: number; request: ApiRequest }[] = [];
@@ -35,7 +35,7 @@ export class FakeServer {
   revision = '1';
   /** Refuses a request with a Status. */
   refuse: (request: ApiRequest) => Status | undefined = () => undefined;
-  /** Answers what is neither list nor watch. */
+  /** Handles requests other than list and watch. */
   answer: (request: ApiRequest) => unknown = ({ body }) => body;
 
   constructor() {
@@ -43,7 +43,7 @@ export class FakeServer {
     this.actor.start();
   }
 
-  /** Runs a program as an actor of a node, with a client that waits for nothing. */
+  /** Runs a program as an actor on a node, with a client that isn't rate limited by default. */
   client(program: (client: Client, self: Actor) => Process<void>, component = 'client', qps = -1): Actor {
     const actor = new Actor(this.engine, new Machine(`node-of-${component}`, 'a'), component, (self) =>
       program(new Client(self, () => this.actor, { user: 'system:test', userAgent: 'test', qps }), self),
@@ -56,7 +56,7 @@ export class FakeServer {
     this.stream!.send('watch', `${type} pods`, '', { type, object });
   }
 
-  /** Verb and, for watches, the version that they begin at. */
+  /** Returns each request's verb and, for watches, the starting resource version. */
   log(): string[] {
     return this.requests.map(({ request }) =>
       request.verb === 'watch' ? `watch ${request.query?.resourceVersion}` : request.verb,

@@ -1,13 +1,13 @@
 import { type KubeObject, objectKey } from '../apimachinery/meta.ts';
 
-/** Answers the values under which an object is found in an index. */
+/** Returns the values that an object is indexed under. */
 export type IndexFunc<T> = (object: T) => readonly string[];
 
 const NOTHING: ReadonlyMap<string, never> = new Map<string, never>();
 
 /**
- * A store by key with indexes. Reading through an index costs what it answers, not what the store holds.
- * Source: client-go v0.32 tools/cache/thread_safe_store.go, in behaviour.
+ * A keyed store with indexes. The cost of an index lookup depends on the result's size, not the store's. Source:
+ * client-go v0.32 tools/cache/thread_safe_store.go, in behaviour.
  */
 export class Indexer<T extends KubeObject = KubeObject> {
   private readonly items = new Map<string, T>();
@@ -38,12 +38,12 @@ export class Indexer<T extends KubeObject = KubeObject> {
     return this.items.keys();
   }
 
-  /** The objects of one index value by key. The map is the store's own: read it now, do not keep or change it. */
+  /** Returns the objects with this index value, by key. The store owns the map, so don't keep or modify it. */
   byIndex(name: string, value: string): ReadonlyMap<string, T> {
     return this.indexes.get(name)?.values.get(value) ?? NOTHING;
   }
 
-  /** Puts an object and answers the one it replaced. */
+  /** Stores an object and returns the one it replaced. */
   set(object: T): T | undefined {
     const key = objectKey(object);
     const old = this.items.get(key);

@@ -4,7 +4,7 @@ import { FakeServer, gone, pod, SECOND_US } from './fake-server.test.ts';
 import { SharedInformer, SharedInformerFactory } from './informer.ts';
 import { pods } from './resources.ts';
 
-/** An informer with a handler that writes down what it hears. */
+/** Creates an informer with a handler that records its notifications. */
 function informed(server = new FakeServer()) {
   const heard: string[] = [];
   let informer!: SharedInformer<KubeObject>;

@@ -5,7 +5,7 @@ import type { Client, Resource } from './client.ts';
 import { type IndexFunc, Indexer } from './indexer.ts';
 import { Reflector } from './reflector.ts';
 
-/** Told of every change, after the store has it. All are called inside the informer's actor with the cause of the change. */
+/** Receives every change after the store is updated. Handlers run in the informer's actor, under the change's span. */
 export interface EventHandler<T> {
   onAdd?(object: T, isInInitialList: boolean): void;
   onUpdate?(old: T, object: T): void;
@@ -21,8 +21,9 @@ export interface InformerOptions {
 const PIECE = 5_000;
 
 /**
- * A local copy of a resource that tells of changes. Objects are frozen and shared with the store of kube-apiserver.
- * Source: client-go v0.32 tools/cache/shared_informer.go, in behaviour; handlers run at once instead of through queues.
+ * A local cache of a resource that notifies handlers of changes. Objects are frozen and shared with kube-apiserver's
+ * store. Source: client-go v0.32 tools/cache/shared_informer.go, in behavior. Handlers run synchronously instead of
+ * through queues.
  */
 export class SharedInformer<T extends KubeObject> {
   readonly store = new Indexer<T>();
@@ -57,12 +58,12 @@ export class SharedInformer<T extends KubeObject> {
     return this.store.get(namespace === '' ? name : `${namespace}/${name}`);
   }
 
-  /** Lists and watches for ever. */
+  /** Lists and watches forever. */
   *run(): Process<void> {
     yield* this.reflector.run();
   }
 
-  /** Ends the watch. Whoever runs the informer cancels its task first. */
+  /** Closes the watch. The caller must cancel the informer's task first. */
   stop(): void {
     this.reflector.stop();
   }
@@ -71,7 +72,10 @@ export class SharedInformer<T extends KubeObject> {
     yield this.synced;
   }
 
-  /** A long list is taken in piece by piece, each an event of its own, so that whoever runs the simulation can stop between them. Synced is who has it all. */
+  /**
+   * Processes a long list in chunks, each a separate engine event, so that the host can pause between them. The
+   * informer is synced only after the last chunk.
+   */
   *replace(items: readonly T[]): Process<void> {
     const initial = !this.hasSynced;
     const gone = new Set(this.store.keys());
@@ -102,7 +106,7 @@ export class SharedInformer<T extends KubeObject> {
   }
 }
 
-/** The informers of one actor: one per resource and options, however many controllers ask. */
+/** Holds one actor's informers. Controllers share one informer for each combination of resource and options. */
 export class SharedInformerFactory {
   private readonly informers = new Map<string, SharedInformer<never>>();
   private readonly started = new Set<string>();
@@ -122,7 +126,7 @@ export class SharedInformerFactory {
     return informer;
   }
 
-  /** Starts those that do not run yet. */
+  /** Starts the informers that aren't running yet. */
   start(): void {
     for (const [key, informer] of this.informers) {
       if (this.started.has(key)) continue;

@@ -5,7 +5,10 @@ import { Client, isFailure, type Resource } from './client.ts';
 
 const RETRY_US = 1_000_000;
 
-/** Creates what `name` needs once, in that order, as whoever installs it does; what people delete later stays deleted. The machine's disk remembers that it is done. */
+/**
+ * Creates the manifests for `name` once, in order, as an installer would. A marker on the machine's disk records
+ * completion, so objects that are deleted later aren't recreated.
+ */
 export function* install(
   self: Actor,
   server: () => Actor,

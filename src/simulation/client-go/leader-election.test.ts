@@ -5,7 +5,7 @@ import { alreadyExists, conflict, notFound } from '../apimachinery/status.ts';
 import { FakeServer, gone } from './fake-server.test.ts';
 import { LeaderElector } from './leader-election.ts';
 
-/** A server with one Lease, checked for conflicts. */
+/** Creates a server that holds one Lease and rejects conflicting writes. */
 function world() {
   const server = new FakeServer();
   const state: { lease: Typed<Lease> | undefined } = { lease: undefined };

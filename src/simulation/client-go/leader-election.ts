@@ -5,7 +5,7 @@ import type { Process } from '../engine/index.ts';
 import { type Client, isFailure } from './client.ts';
 import { leases } from './resources.ts';
 
-/** Absent: 15 s, 10 s and 2 s. */
+/** The defaults are 15 s, 10 s and 2 s. */
 export interface ElectionTimings {
   readonly leaseDurationUs?: number;
   readonly renewDeadlineUs?: number;
@@ -19,14 +19,15 @@ export interface LeaderElectionOptions extends ElectionTimings {
 }
 
 /**
- * Competes for a Lease and keeps it. Source: client-go v0.32 tools/leaderelection/leaderelection.go, in behaviour:
- * duration 15 s, renew deadline 10 s, retry 2 s with up to 20 % jitter; a rival's clock counts from when we saw its record change.
+ * Acquires and renews a Lease. The lease duration is 15 s, the renew deadline 10 s, and the retry period 2 s with up to
+ * 20% jitter. Another holder's lease is timed from when this client saw its record change. Source: client-go v0.32
+ * tools/leaderelection/leaderelection.go, in behavior.
  */
 export class LeaderElector {
   private observed: Typed<Lease> | undefined;
   private observedUs = 0;
   isLeader = false;
-  /** Whose lease it was before it was ours; undefined when nobody held it. */
+  /** The previous holder of the Lease, or undefined if there was none. */
   predecessor: string | undefined;
   private readonly client: Client;
   private readonly options: LeaderElectionOptions;
@@ -42,7 +43,10 @@ export class LeaderElector {
     this.retryUs = options.retryPeriodUs ?? 2_000_000;
   }
 
-  /** Until when it leaves the Lease to the one that holds it, by its own count; undefined when it leads or has not asked yet. */
+  /**
+   * When the current holder's Lease expires by this client's clock. Undefined if this client is the leader or hasn't
+   * read the Lease yet.
+   */
   get waitsUntilUs(): number | undefined {
     return this.isLeader || !this.observed || !this.heldByOther() ? undefined : this.observedUs + this.durationUs;
   }
@@ -56,7 +60,10 @@ export class LeaderElector {
     this.client.actor.touch();
   }
 
-  /** Says why this one leads now, when another machine's did before: nothing is told of a process that was only started anew. */
+  /**
+   * Records an explanation if leadership moved here from another machine. A restart on the same machine records
+   * nothing.
+   */
   explain(key: string): void {
     const { machine } = this.client.actor;
     const before = this.predecessor?.split('_')[0];

@@ -1,8 +1,8 @@
 import type { Engine } from '../engine/index.ts';
 
 /**
- * A token bucket on the virtual clock.
- * Source: client-go v0.32 util/flowcontrol/throttle.go (golang.org/x/time/rate): `burst` tokens at first, `qps` more per second.
+ * A token bucket on the virtual clock. It starts with `burst` tokens and gains `qps` per second. Source: client-go
+ * v0.32 util/flowcontrol/throttle.go (golang.org/x/time/rate).
  */
 export class TokenBucket {
   private tokensMicro: number;
@@ -19,7 +19,7 @@ export class TokenBucket {
     this.lastUs = engine.nowUs;
   }
 
-  /** Takes one token and answers how many µs to wait for it. A negative `qps` never waits. */
+  /** Reserves one token and returns how many µs to wait for it. A negative `qps` never waits. */
   reserveUs(): number {
     if (this.qps < 0) return 0;
     this.refill();

@@ -4,9 +4,9 @@ import type { Status } from '../apimachinery/status.ts';
 import { Future, type MessageKind, type Process, type RandomStream, type Stream } from '../engine/index.ts';
 import { isConnectionFailure, isFailure, type ResourceClient } from './client.ts';
 
-/** Where a reflector puts what it sees. */
+/** The store that a reflector writes to. */
 export interface ReflectorTarget<T> {
-  /** The whole list, at the start and after a relist. Takes no time. */
+  /** Receives the full list, at startup and after a relist. Takes no virtual time. */
   replace(items: readonly T[]): Process<void>;
   apply(event: WatchEvent<T>): void;
 }
@@ -16,11 +16,10 @@ const BACKOFF_INITIAL_US = 800_000;
 const BACKOFF_MAX_US = 30_000_000;
 
 /**
- * Keeps a target equal to a resource: lists once, then watches from there; resumes a broken watch where it stopped and
- * lists again when that point is gone.
- * Source: client-go v0.32 tools/cache/reflector.go, ListAndWatch.
- * Differs: lists aren't paginated, because a list is one message. There is no watch-list streaming and no bookmark
- * timeout.
+ * Keeps a target in sync with a resource. It lists once and then watches. A broken watch resumes from the last resource
+ * version, and the reflector relists if that version has expired. Source: client-go v0.32 tools/cache/reflector.go,
+ * ListAndWatch. Differs: lists aren't paginated, because a list is one message. There is no watch-list streaming and no
+ * bookmark timeout.
  */
 export class Reflector<T extends KubeObject> {
   private resourceVersion = '';
@@ -59,7 +58,7 @@ export class Reflector<T extends KubeObject> {
     }
   }
 
-  /** Ends the watch. Whoever runs the reflector cancels its task first. */
+  /** Closes the watch. The caller must cancel the reflector's task first. */
   stop(): void {
     this.stream?.close();
     this.stream = undefined;
@@ -121,7 +120,7 @@ export class Reflector<T extends KubeObject> {
   }
 
   private *backOff(): Process<void> {
-    // Up to twice the base, so that a thousand kubelets do not come back in the same instant.
+    // Add up to 100% jitter so that a thousand kubelets don't reconnect at the same time.
     yield this.backoffUs + this.random.int(this.backoffUs);
     this.backoffUs = this.backoffUs * 2 > BACKOFF_MAX_US ? BACKOFF_MAX_US : this.backoffUs * 2;
   }

@@ -28,7 +28,7 @@ const inGroup = <T extends KubeObject>(
   version = 'v1',
 ): Resource<T> => ({ group, version, resource, namespaced });
 
-/** The resources that components speak of. */
+/** The resources that components use. */
 export const pods = core<Typed<Pod>>('pods');
 export const nodes = core<Typed<Node>>('nodes', false);
 export const namespaces = core<Typed<Namespace>>('namespaces', false);

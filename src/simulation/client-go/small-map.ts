@@ -1,4 +1,4 @@
-/** A Map for where nearly always one entry is enough: only a second one costs a real Map. */
+/** A map optimized for a single entry. It allocates a real Map only when a second entry is added. */
 export class SmallMap<V> {
   private key: string | undefined;
   private value: V | undefined;

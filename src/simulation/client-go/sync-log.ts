@@ -9,7 +9,7 @@ interface QueueView {
   readonly active: ReadonlySet<string>;
 }
 
-/** Keeps what one controller did lately. */
+/** Records one controller's recent syncs. */
 export class SyncLog {
   readonly name: string;
   readonly queues: QueueView[] = [];

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { Actor, Engine, Machine } from '../engine/index.ts';
 import { runWorkers, Workqueue, type RateLimiterOptions } from './workqueue.ts';
 
-/** A queue with one worker that takes 10 ms per key and answers what the test says. */
+/** Creates a queue with a worker that takes 10 ms per key and returns the errors scripted by the test. */
 function world(options: RateLimiterOptions = {}, errors: Record<string, (string | undefined)[]> = {}, workers = 1) {
   const engine = new Engine({ seed: 'workqueue' });
   const worked: string[] = [];

@@ -2,17 +2,19 @@ import { type Actor, type Process, Signal, type SpanId } from '../engine/index.t
 import { TokenBucket } from './rate-limit.ts';
 
 export interface RateLimiterOptions {
-  /** First and greatest delay of an item that keeps failing; doubled each time. Defaults 5 ms and 1000 s. */
+  /**
+   * The initial and maximum retry delay for a failing item. The delay doubles each time. Defaults to 5 ms and 1000 s.
+   */
   readonly baseDelayUs?: number;
   readonly maxDelayUs?: number;
-  /** The bucket over all items. Defaults 10 per second, burst 100. */
+  /** The rate limit across all items. Defaults to 10 per second with a burst of 100. */
   readonly qps?: number;
   readonly burst?: number;
 }
 
 /**
- * A queue of keys. A key is in it at most once; a key that is added while it is being worked on comes again afterwards.
- * Each key remembers the span that first asked for it. Source: client-go v0.32 util/workqueue, in behaviour.
+ * A deduplicating queue of keys. A key that's added while it's being processed is requeued afterward. Each key keeps
+ * the span that first added it. Source: client-go v0.32 util/workqueue, in behaviour.
  */
 export class Workqueue {
   private readonly queue: string[] = [];
@@ -36,17 +38,17 @@ export class Workqueue {
     this.bucket = new TokenBucket(actor.engine, options.qps ?? 10, options.burst ?? 100);
   }
 
-  /** Keys that wait for a worker now. */
+  /** The number of keys waiting for a worker. */
   get length(): number {
     return this.queue.length - this.head;
   }
 
-  /** Keys that wait for their time, with that time in µs. */
+  /** The delayed keys, with the time in µs when each is due. */
   get delayed(): ReadonlyMap<string, number> {
     return this.waiting;
   }
 
-  /** Keys that a worker has in hand. */
+  /** The keys that workers are processing. */
   get active(): ReadonlySet<string> {
     return this.processing;
   }
@@ -60,7 +62,7 @@ export class Workqueue {
     this.actor.touch();
   }
 
-  /** Adds after a delay, or sooner when an earlier time is already set. */
+  /** Adds the key after a delay, unless it's already scheduled for an earlier time. */
   addAfter(key: string, delayUs: number): void {
     if (delayUs <= 0) return this.add(key);
     const atUs = this.actor.engine.nowUs + delayUs;
@@ -70,7 +72,7 @@ export class Workqueue {
     this.actor.spawn(this.addLater(key, atUs, delayUs));
   }
 
-  /** Adds after the back-off that the key's failures have earned. */
+  /** Adds the key after a backoff that grows with its failure count. */
   addRateLimited(key: string): void {
     const failures = this.failures.get(key) ?? 0;
     this.failures.set(key, failures + 1);
@@ -89,7 +91,7 @@ export class Workqueue {
     return this.failures.get(key) ?? 0;
   }
 
-  /** Takes the next key, waiting for one, and lets the calling task follow its cause. Call `done` afterwards. */
+  /** Waits for the next key and makes the key's span the calling task's cause. Call `done` afterward. */
   *get(): Process<string> {
     while (this.head >= this.queue.length) yield this.bell;
     const key = this.queue[this.head++];
@@ -124,8 +126,8 @@ export class Workqueue {
 }
 
 /**
- * Runs `workers` tasks that take keys and hand them to `sync`. `sync` answers undefined when done, or an error text:
- * then the key comes again with back-off.
+ * Runs `workers` tasks that pass keys to `sync`. `sync` returns undefined on success, or an error message to requeue
+ * the key with backoff.
  */
 export function runWorkers(
   actor: Actor,

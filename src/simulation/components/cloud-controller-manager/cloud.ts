@@ -1,10 +1,10 @@
 import type { CloudCall, CloudError } from '../../contracts/cloud.ts';
 import { type Actor, isNetworkFailure, type NetworkFailure, type Process } from '../../engine/index.ts';
 
-/** How long the API may take: it answers when a load balancer is ready. */
+/** The timeout for provider calls. It's long because the provider responds only when a load balancer is ready. */
 const TIMEOUT_US = 120_000_000;
 
-/** The provider's API, as the controllers ask for it. */
+/** The controllers' client for the cloud provider's API. */
 export class Cloud {
   private readonly self: Actor;
   private readonly provider: () => Actor;
@@ -14,7 +14,9 @@ export class Cloud {
     this.provider = provider;
   }
 
-  /** Answers what the provider says, or an error in the words of Go's HTTP client. `about` is the object for which it is asked. */
+  /**
+   * Returns the provider's response, or an error worded like Go's HTTP client. `about` is the object the call is for.
+   */
   *ask<T>(call: CloudCall, about: string): Process<T | CloudError> {
     const reply = yield* this.self.engine.network.call<T | CloudError | NetworkFailure>(
       this.self,
@@ -22,7 +24,7 @@ export class Cloud {
       'cloud',
       call.method,
       call,
-      // A list that is asked for every ten seconds says that all is as it was.
+      // Routes are polled every ten seconds, so mark the call as routine heartbeat traffic.
       { about, timeoutUs: TIMEOUT_US, ...(call.method === 'ListRoutes' ? { kind: 'heartbeat' } : {}) },
     );
     if (!isNetworkFailure(reply)) return reply;

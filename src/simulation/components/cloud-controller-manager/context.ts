@@ -10,7 +10,7 @@ import {
 import type { Actor, Process } from '../../engine/index.ts';
 import type { Cloud } from './cloud.ts';
 
-/** What all controllers share. */
+/** The dependencies that all controllers share. */
 interface CloudSurroundings {
   readonly server: () => Actor;
   readonly informers: SharedInformerFactory;
@@ -18,14 +18,14 @@ interface CloudSurroundings {
   readonly clusterCidr: string;
 }
 
-/** What one controller is given, and what it did lately. */
+/** One controller's dependencies and its log of recent syncs. */
 export class CloudControllerContext {
   readonly self: Actor;
   readonly cloud: Cloud;
   readonly client: Client;
   readonly informers: SharedInformerFactory;
   readonly log: SyncLog;
-  /** Where pods have their addresses from. */
+  /** The CIDR that pod IP addresses come from. */
   readonly clusterCidr: string;
 
   constructor(name: string, self: Actor, { server, informers, cloud, clusterCidr }: CloudSurroundings) {
@@ -52,7 +52,7 @@ export class CloudControllerContext {
     return queue;
   }
 
-  /** Works on a queue. `sync` answers undefined when it is done, else why the key must come again. */
+  /** Starts workers on a queue. `sync` returns undefined on success, or an error message to requeue the key. */
   work(queue: Workqueue, workers: number, sync: (key: string) => Process<string | undefined>): void {
     const { self } = this;
     const logged = function* (this: CloudControllerContext, key: string): Process<string | undefined> {

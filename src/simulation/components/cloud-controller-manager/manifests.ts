@@ -3,7 +3,10 @@ import type { Resource } from '../../client-go/index.ts';
 
 const group = 'rbac.authorization.k8s.io';
 
-/** Its rights. Source: kubernetes.io/docs/tasks/administer-cluster/running-cloud-controller, the example of a manifest. */
+/**
+ * The RBAC objects for cloud-controller-manager. Source:
+ * kubernetes.io/docs/tasks/administer-cluster/running-cloud-controller, the example manifest.
+ */
 export const manifests: readonly (readonly [Resource, KubeObject])[] = [
   [
     { group, version: 'v1', resource: 'clusterrolebindings', namespaced: false },

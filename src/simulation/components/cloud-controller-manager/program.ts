@@ -16,13 +16,16 @@ interface CloudControllerManagerOptions {
   readonly election?: ElectionTimings;
   /** --cluster-cidr. */
   readonly clusterCidr: string;
-  /** --configure-cloud-routes: the provider's network carries packets between pods. */
+  /** --configure-cloud-routes: the provider's network routes traffic between pods. */
   readonly configureCloudRoutes: boolean;
 }
 
 const NAME = 'cloud-controller-manager';
 
-/** Its controllers, in the order in which the binary starts them. Source: kubernetes v1.32 cloud-provider app/controllermanager.go, DefaultInitFuncConstructors. */
+/**
+ * The controllers, in the order that the real binary starts them. Source: kubernetes v1.32 cloud-provider
+ * app/controllermanager.go, DefaultInitFuncConstructors.
+ */
 const controllers = [
   ['cloud-node-controller', CloudNodeController],
   ['cloud-node-lifecycle-controller', CloudNodeLifecycleController],
@@ -31,8 +34,8 @@ const controllers = [
 ] as const;
 
 /**
- * What Kubernetes has to do with a cloud provider, in a process of its own.
- * Source: kubernetes v1.32 cloud-provider app/controllermanager.go.
+ * The cloud-controller-manager process, which runs the controllers that call the cloud provider. Source: kubernetes
+ * v1.32 cloud-provider app/controllermanager.go.
  */
 export function cloudControllerManagerProgram(options: CloudControllerManagerOptions): Program {
   const { server, provider, election, clusterCidr, configureCloudRoutes } = options;

@@ -32,10 +32,10 @@ const timings = {
   scaleDownUnreadyTimeUs: 20 * MINUTE_US,
   maxNodeProvisionTimeUs: 15 * MINUTE_US,
 } as const;
-/** --max-scale-down-parallelism; of these only one may have pods to move (--max-drain-parallelism). */
+/** --max-scale-down-parallelism. Only one of these nodes may need draining (--max-drain-parallelism). */
 const MOST_REMOVALS = 10;
 
-/** What its own Events are about. */
+/** The object that the autoscaler's own Events refer to. */
 const STATUS: KubeObject = {
   apiVersion: 'v1',
   kind: 'ConfigMap',
@@ -50,10 +50,10 @@ const budgets: Resource<Budget> = {
 };
 
 /**
- * Orders machines for pods that fit nowhere, and gives back those that nobody needs.
- * Source: kubernetes autoscaler v1.32 cluster-autoscaler/core/static_autoscaler.go, RunOnce; FAQ.md.
- * Differs: there is one node group for all zones, and a new node is expected in the zone with the fewest nodes. The
- * cluster is scanned only after a change. There is no `cluster-autoscaler-status` ConfigMap.
+ * Adds nodes for unschedulable pods and removes unneeded nodes. Source: kubernetes autoscaler v1.32
+ * cluster-autoscaler/core/static_autoscaler.go, RunOnce; FAQ.md. Differs: there is one node group for all zones, and a
+ * new node is expected in the zone with the fewest nodes. The cluster is scanned only after a change. There is no
+ * `cluster-autoscaler-status` ConfigMap.
  */
 export class Autoscaler {
   private readonly self: Actor;
@@ -65,22 +65,22 @@ export class Autoscaler {
   private readonly pods: SharedInformer<Typed<Pod>>;
   private readonly nodes: SharedInformer<NodeObject>;
   private readonly budgets: SharedInformer<Budget>;
-  /** Nodes that were ready once: a silent one of these is broken, not new. */
+  /** Nodes that have been Ready before. If one of these isn't Ready now, it has failed and isn't still starting. */
   private readonly known = new Set<string>();
-  /** Since when a machine of the group is waited for. */
+  /** When the autoscaler started waiting for each new machine in the group. */
   private readonly awaited = new Map<string, number>();
   private readonly unneeded = new Map<string, number>();
-  /** Nodes that are being given back, and whether pods have to move. */
+  /** The nodes being removed, and whether each one needs draining. */
   private readonly leaving = new Map<string, boolean>();
   private verdicts: ReadonlyMap<string, ScaleDownVerdict> = new Map();
-  /** Of the group, without those that are leaving. */
+  /** The size of the node group, excluding nodes being removed. */
   private size = 0;
   private hasNews = true;
   private lastUpUs = -Infinity;
   private lastFailureUs = -Infinity;
   private problem = '';
   private readonly backoff = new Backoff();
-  /** What was ordered last has not come yet. */
+  /** True while the nodes from the last scale-up haven't all arrived. */
   private isGrowing = false;
 
   constructor(
@@ -95,7 +95,7 @@ export class Autoscaler {
     this.cloud = options.cloud(self);
     this.snapshot = options.snapshot(informers, () => self.engine.nowUs);
     this.events = new Events(self, recorder);
-    // As the scheduler's: ended pods take no room.
+    // Like the scheduler, ignore terminated pods, because they use no resources.
     const query = { fieldSelector: 'status.phase!=Succeeded,status.phase!=Failed' };
     this.pods = informers.informer(resources.pods, { query });
     this.nodes = informers.informer(resources.nodes);
@@ -112,11 +112,11 @@ export class Autoscaler {
   }
 
   *run(): Process<void> {
-    // Who died while it gave a node back left that closed.
+    // Remove the taints left by a previous instance that crashed during scale-down.
     for (const node of [...this.nodes.store.values()])
       if (isClosing(node)) yield* this.removal.mark(node.metadata.name!, false);
     for (;;) {
-      // The pods that were refused a machine wait still, and nobody tells it.
+      // No event marks the end of the backoff, so rescan for the pods that are still pending.
       this.hasNews ||= this.backoff.hasEnded(this.self.engine.nowUs);
       const isQuiet = !this.hasNews && this.awaited.size === 0;
       if (isQuiet || (yield* this.look())) this.removeUnneeded();
@@ -146,7 +146,7 @@ export class Autoscaler {
     return { size: this.size, min, max, coming, problem, retryAtUs: refused?.untilUs ?? 0, nodes };
   }
 
-  /** When an unneeded node may go. */
+  /** Returns when an unneeded node can be removed. */
   private goesAtUs(name: string): number {
     const node = this.nodes.get('', name);
     const waitUs = node && isNodeReady(node) ? timings.scaleDownUnneededTimeUs : timings.scaleDownUnreadyTimeUs;
@@ -157,7 +157,7 @@ export class Autoscaler {
     );
   }
 
-  /** A heartbeat is no news. */
+  /** Triggers a scan for relevant node changes, but not for heartbeats. */
   private onNode(node: NodeObject, old?: NodeObject): void {
     if (isNodeReady(node)) this.known.add(node.metadata.name!);
     this.hasNews ||=
@@ -174,13 +174,13 @@ export class Autoscaler {
     this.leaving.delete(name);
   }
 
-  /** Orders what is missing, or thinks about what is too much. False when the provider did not answer. */
+  /** Scales up if needed, or else looks for unneeded nodes. Returns false if the provider call failed. */
   private *look(): Process<boolean> {
     const answer = yield* this.cloud.ask<CloudNodeGroup>({ method: 'GetNodeGroup', name: this.group.name }, '');
     this.self.touch();
     this.problem = isCloudError(answer) ? answer.error : '';
     if (isCloudError(answer)) return false;
-    // Whether a pod ends in time is known later, and nobody tells it.
+    // Keep scanning while pods are terminating, because no event reports that a pod has overrun its grace period.
     this.hasNews = [...this.pods.store.values()].some((pod) => isEnding(pod, this.self.engine.nowUs));
     this.size = answer.nodes.filter((name) => !this.leaving.has(name)).length;
     this.awaitNodes(answer.nodes);
@@ -273,7 +273,7 @@ export class Autoscaler {
     }
   }
 
-  /** Empty nodes may go together, one with pods goes alone. */
+  /** Empty nodes can be removed in parallel, but only one node is drained at a time. */
   private removeUnneeded(): void {
     for (const name of this.unneeded.keys()) {
       const node = this.nodes.get('', name);

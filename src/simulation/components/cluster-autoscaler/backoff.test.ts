@@ -3,7 +3,7 @@ import { Backoff } from './backoff.ts';
 
 const MINUTE_US = 60_000_000;
 
-/** Minutes until the next try, after each of so many refusals in a row. */
+/** Returns the backoff in minutes after each of `count` consecutive failures. */
 function waits(count: number, backoff = new Backoff(), fromUs = 0): readonly number[] {
   let nowUs = fromUs;
   return Array.from({ length: count }, () => {

@@ -5,18 +5,18 @@ const LONGEST_US = 30 * MINUTE_US;
 const FORGOTTEN_US = 180 * MINUTE_US;
 
 /**
- * How long no machine is ordered after one was refused.
- * Source: kubernetes autoscaler v1.32 cluster-autoscaler/utils/backoff/exponential_backoff.go.
+ * Tracks how long scale-up is blocked after the provider rejects a request. Source: kubernetes autoscaler v1.32
+ * cluster-autoscaler/utils/backoff/exponential_backoff.go.
  */
 export class Backoff {
-  /** What the provider said. */
+  /** The provider's error message. */
   private error = '';
   private untilUs = 0;
   private failedUs = 0;
   private lastUs = 0;
   private isWaiting = false;
 
-  /** Answers for how long. */
+  /** Records a failure and returns the backoff duration. */
   fail(error: string, nowUs: number): number {
     const isFirst = this.lastUs === 0 || nowUs - this.failedUs > FORGOTTEN_US;
     this.lastUs = isFirst ? FIRST_US : Math.min(LONGEST_US, 2 * this.lastUs);
@@ -27,17 +27,17 @@ export class Backoff {
     return this.lastUs;
   }
 
-  /** All that was ordered has come. */
+  /** Resets the backoff once all requested nodes have arrived. */
   forget(): void {
     this.lastUs = 0;
   }
 
-  /** Why nothing is ordered now, and until when; undefined: nothing speaks against it. */
+  /** Returns why scale-up is blocked and when the block ends, or undefined if it isn't blocked. */
   at(nowUs: number): { readonly error: string; readonly untilUs: number } | undefined {
     return nowUs < this.untilUs ? { error: this.error, untilUs: this.untilUs } : undefined;
   }
 
-  /** Answers true once, when the time is over. */
+  /** Returns true once, on the first call after the backoff ends. */
   hasEnded(nowUs: number): boolean {
     if (!this.isWaiting || nowUs < this.untilUs) return false;
     this.isWaiting = false;

@@ -2,7 +2,10 @@ import type { KubeObject } from '../../apimachinery/meta.ts';
 import type { EventRecorder, EventType } from '../../client-go/index.ts';
 import type { Actor } from '../../engine/index.ts';
 
-/** Source: kubernetes autoscaler v1.32 cluster-autoscaler/utils/kubernetes/client.go, getCorrelationOptions: an event comes again after 5 minutes, however often the cluster is looked at. */
+/**
+ * An event is repeated only after 5 minutes, regardless of how often the cluster is scanned. Source: kubernetes
+ * autoscaler v1.32 cluster-autoscaler/utils/kubernetes/client.go, getCorrelationOptions.
+ */
 const SILENCE_US = 300_000_000;
 
 /** The autoscaler's Events. */
@@ -16,7 +19,7 @@ export class Events {
     this.recorder = recorder;
   }
 
-  /** Answers whether it was news. */
+  /** Records the event unless it's a recent duplicate. Returns whether it was recorded. */
   say(object: KubeObject, type: EventType, reason: string, message: string): boolean {
     const { nowUs } = this.self.engine;
     for (const [key, atUs] of this.said) if (nowUs - atUs >= SILENCE_US) this.said.delete(key);

@@ -10,7 +10,10 @@ const allow = (apiGroup: string, resources: readonly string[], verbs: readonly s
   verbs,
 });
 
-/** What it may do. Source: kubernetes autoscaler v1.32 cluster-autoscaler/cloudprovider/aws/examples, the example of a manifest. */
+/**
+ * The autoscaler's RBAC rules. Source: kubernetes autoscaler v1.32 cluster-autoscaler/cloudprovider/aws/examples, the
+ * example manifest.
+ */
 const rules = () => [
   allow('', ['events'], ['create', 'patch']),
   allow('', ['pods/eviction'], ['create']),
@@ -31,7 +34,7 @@ const manifest = (kind: string, resource: string, name: string, rest: object): r
   { apiVersion: `${group}/v1`, kind, metadata: { name }, ...rest },
 ];
 
-/** Its rights; `name` is its ServiceAccount in kube-system. */
+/** Returns the autoscaler's RBAC objects. `name` is its ServiceAccount in kube-system. */
 export const manifestsFor = (name: string): readonly (readonly [Resource, KubeObject])[] => [
   manifest('ClusterRole', 'clusterroles', name, { rules: rules() }),
   manifest('ClusterRoleBinding', 'clusterrolebindings', name, {

@@ -5,7 +5,7 @@ import { podRequests, resourcesOf } from '../../kinds/core/pod/requests.ts';
 
 export type NodeObject = Typed<Node>;
 
-/** Closes a node that will be given back; its value is the instant in Unix seconds. */
+/** The taint on a node that's being removed. Its value is the time it was added, in Unix seconds. */
 const TO_BE_DELETED = 'ToBeDeletedByClusterAutoscaler';
 const DISABLED = 'cluster-autoscaler.kubernetes.io/scale-down-disabled';
 const HOSTNAME = 'kubernetes.io/hostname';
@@ -14,22 +14,22 @@ export const isClosing = ({ spec }: NodeObject): boolean =>
   spec?.taints?.some(({ key }) => key === TO_BE_DELETED) === true;
 export const isKept = ({ metadata }: NodeObject): boolean => metadata.annotations?.[DISABLED] === 'true';
 
-/** Its taints when it is closed at that instant, in Unix seconds, or, without one, when it is open again. */
+/** Returns the node's taints with the deletion taint set to `closedAtSeconds` (Unix time), or removed if undefined. */
 export function taintsWhen({ spec }: NodeObject, closedAtSeconds: number | undefined): readonly Taint[] {
   const others = (spec?.taints ?? []).filter(({ key }) => key !== TO_BE_DELETED);
   if (closedAtSeconds === undefined) return others;
   return [...others, { key: TO_BE_DELETED, value: String(closedAtSeconds), effect: 'NoSchedule' }];
 }
 
-/** Taints that say how a node fares at the moment. */
+/** Matches taints that reflect a node's temporary state. */
 const isPassing = (key: string): boolean =>
   key === TO_BE_DELETED || /^node\.(cloudprovider\.)?kubernetes\.io\//.test(key);
 
-/** Whether it is there for pods: ready, and no controller keeps it closed. */
+/** Returns whether the node can accept pods: it's Ready and has no temporary taints. */
 export const isOpen = (node: NodeObject): boolean =>
   isNodeReady(node) && !(node.spec?.taints ?? []).some(({ key }) => isPassing(key));
 
-/** The new node that would stand beside one like it. */
+/** Builds a template for a new node, based on an existing one. */
 export function nodeLike({ apiVersion, kind, metadata, spec, status }: NodeObject, name: string): NodeObject {
   return {
     apiVersion,
@@ -41,8 +41,8 @@ export function nodeLike({ apiVersion, kind, metadata, spec, status }: NodeObjec
 }
 
 /**
- * The share of its cpu or of its memory that pods request, whichever is greater, in per cent.
- * Source: kubernetes autoscaler v1.32 cluster-autoscaler/simulator/utilization/info.go, Calculate.
+ * Returns the percentage of the node's CPU or memory that pods request, whichever is higher. Source: kubernetes
+ * autoscaler v1.32 cluster-autoscaler/simulator/utilization/info.go, Calculate.
  */
 export function utilisationOf({ status }: NodeObject, pods: readonly Typed<Pod>[]): number {
   const { milliCpu, memoryBytes } = resourcesOf(status?.allocatable);

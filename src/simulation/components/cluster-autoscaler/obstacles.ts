@@ -10,21 +10,24 @@ export type Budget = Typed<PodDisruptionBudget>;
 
 const SAFE = 'cluster-autoscaler.kubernetes.io/safe-to-evict';
 const SAFE_VOLUMES = 'cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes';
-/** How long after its time a pod that should have ended still counts. Source: kubernetes autoscaler v1.32 cluster-autoscaler/utils/drain/drain.go, PodLongTerminatingExtraThreshold. */
+/**
+ * How long a terminating pod still counts after its grace period ends. Source: kubernetes autoscaler v1.32
+ * cluster-autoscaler/utils/drain/drain.go, PodLongTerminatingExtraThreshold.
+ */
 const LATE_US = 30_000_000;
 
 const isMirror = ({ metadata }: PodObject): boolean =>
   metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined;
-/** Made for its node, and gone with it. */
+/** Mirror pods and DaemonSet pods are tied to their node and are deleted with it. */
 export const belongsToNode = (pod: PodObject): boolean => isMirror(pod) || controllerOf(pod)?.kind === 'DaemonSet';
 
-/** Whether it should have ended long ago: nobody waits for it. */
+/** Returns whether the pod is so far past its grace period that the autoscaler no longer waits for it. */
 export const isLate = ({ metadata, spec }: PodObject, nowUs: number): boolean => {
   const deletedUs = timeToUs(metadata.deletionTimestamp);
   return deletedUs !== undefined && nowUs > deletedUs + (spec?.terminationGracePeriodSeconds ?? 30) * 1e6 + LATE_US;
 };
 
-/** The pods for which a place must be found before their node can go. */
+/** Returns the pods that must fit elsewhere before their node can be removed. */
 export const toMove = (pods: readonly PodObject[], nowUs: number): readonly PodObject[] =>
   pods.filter((pod) => !belongsToNode(pod) && !isLate(pod, nowUs));
 
@@ -36,8 +39,8 @@ function keepsLocalData({ metadata, spec }: PodObject): boolean {
 }
 
 /**
- * Why a pod may not be moved, in the words of the project; undefined when it may.
- * Source: kubernetes autoscaler v1.32 cluster-autoscaler/FAQ.md, "What types of pods can prevent CA from removing a node?"; utils/drain, BlockingPodReason.
+ * Returns the upstream reason why a pod can't be moved, or undefined if it can. Source: kubernetes autoscaler v1.32
+ * cluster-autoscaler/FAQ.md, "What types of pods can prevent CA from removing a node?"; utils/drain, BlockingPodReason.
  */
 export function obstacle(pod: PodObject, budgets: readonly Budget[]): Obstacle | undefined {
   const own = budgets.filter(

@@ -13,16 +13,19 @@ export interface NodeGroupSpec {
 
 /** The provider's API. */
 export interface Cloud {
-  /** `about` is the object for which it is asked. */
+  /** `about` is the object that the call is for. */
   ask<T>(call: CloudCall, about: string): Process<T | CloudError>;
 }
 
-/** A copy of the cluster in which one can try where pods would go, by the scheduler's rules; `reset` forgets what was tried since a `mark`. */
+/**
+ * A copy of the cluster for simulating pod placement with the scheduler's rules. `reset` undoes the changes made since
+ * a `mark`.
+ */
 export interface Snapshot {
   readonly mark: number;
   podsOn(node: string): readonly Typed<Pod>[];
   addNode(node: Typed<Node>, pods: readonly Typed<Pod>[]): void;
-  /** Puts a pod on the first of these nodes that takes it; without `node` none did, for these reasons. */
+  /** Places a pod on the first of these nodes that fits. If none fits, `node` is absent and `reasons` says why. */
   place(pod: Typed<Pod>, nodes: readonly string[]): { readonly node?: string; readonly reasons: readonly string[] };
   reset(mark?: number): void;
 }

@@ -8,9 +8,9 @@ import type { ClusterAutoscalerOptions } from './options.ts';
 const NAME = 'cluster-autoscaler';
 
 /**
- * Keeps as many machines as the pods need.
- * Source: kubernetes autoscaler v1.32 cluster-autoscaler/main.go.
- * Differs: cluster-autoscaler is a supervised process on the control plane machine, not a Deployment.
+ * The cluster-autoscaler process, which sizes the node group to fit the pods. Source: kubernetes autoscaler v1.32
+ * cluster-autoscaler/main.go. Differs: cluster-autoscaler is a supervised process on the control plane machine, not a
+ * Deployment.
  */
 export function clusterAutoscalerProgram(options: ClusterAutoscalerOptions): Program {
   return function* (self: Actor): Process<void> {

@@ -19,13 +19,13 @@ const EVICTION_US = 120_000_000;
 const LOOK_US = 5_000_000;
 const LONGEST_GRACE_S = 600;
 const HEADROOM_US = 30_000_000;
-/** Who writes a node at the same time as others tries again. */
+/** How many times a node update is attempted when it conflicts with another write. */
 const TRIES = 5;
 
 /**
- * Gives a node's machine back: closes the node, evicts its pods, waits for them to end, and tells the provider.
- * Source: kubernetes autoscaler v1.32 cluster-autoscaler/core/scaledown/actuation.
- * Differs: DaemonSet pods aren't evicted during scale-down. They stop when their machine is deleted.
+ * Removes a node: taints it, evicts its pods, waits for them to terminate, and asks the provider to delete the machine.
+ * Source: kubernetes autoscaler v1.32 cluster-autoscaler/core/scaledown/actuation. Differs: DaemonSet pods aren't
+ * evicted during scale-down. They stop when their machine is deleted.
  */
 export class Removal {
   private readonly client: Client;
@@ -40,7 +40,7 @@ export class Removal {
     this.pods = pods;
   }
 
-  /** Answers why it failed; then the node is open again. */
+  /** Returns an error message on failure, in which case the node is untainted again. */
   *run(node: NodeObject, podsToMove: () => readonly PodObject[]): Process<string | undefined> {
     const name = node.metadata.name!;
     const refusal = yield* this.mark(name, true);
@@ -63,7 +63,7 @@ export class Removal {
     return problem;
   }
 
-  /** Closes a node to new pods, or opens it again. Answers why not. */
+  /** Adds or removes the taint that keeps new pods off the node. Returns an error message on failure. */
   *mark(name: string, closed: boolean): Process<string | undefined> {
     const door = this.client.resource(resources.nodes);
     const seconds = EPOCH_UNIX_SECONDS + Math.floor(this.client.actor.engine.nowUs / 1e6);
@@ -108,7 +108,7 @@ export class Removal {
     return undefined;
   }
 
-  /** Answers the pods that a budget holds, or that could not be asked about. */
+  /** Returns the pods that weren't evicted, because a PDB blocked the eviction or the request failed. */
   private *evict(pods: readonly PodObject[]): Process<readonly PodObject[]> {
     const held: PodObject[] = [];
     for (const pod of pods) {

@@ -3,28 +3,29 @@ import { type Budget, isLate, obstacle, toMove } from './obstacles.ts';
 import { isKept, type NodeObject, utilisationOf } from './nodes.ts';
 import type { Snapshot } from './options.ts';
 
-/** --scale-down-utilization-threshold, in per cent. */
+/** --scale-down-utilization-threshold, in percent. */
 const THRESHOLD = 50;
 
-/** What is thought of a node of the group. */
+/** The scale-down assessment of one node in the group. */
 export interface ScaleDownVerdict {
-  /** Greatest share of its cpu or memory that pods request, in whole per cent. */
+  /** The higher of the node's requested CPU and memory, as a whole percentage. */
   readonly utilisation: number;
   readonly state: AutoscalerVerdict;
-  /** `namespace/name` of the pod that keeps it; '' when none does. */
+  /** The `namespace/name` of the pod that blocks removal, or '' if there is none. */
   readonly pod: string;
 }
 
 /**
- * Which nodes nobody needs: less than half of them is asked for, and all their pods would fit elsewhere at the same time. The snapshot keeps these pods
- * where it put them.
- * Source: kubernetes autoscaler v1.32 cluster-autoscaler/core/scaledown/planner/planner.go, categorizeNodes; eligibility/eligibility.go; FAQ.md, "How does scale-down work?"
+ * Finds unneeded nodes: those under 50% utilization whose pods would all fit elsewhere at the same time. The simulated
+ * placements stay in the snapshot. Source: kubernetes autoscaler v1.32
+ * cluster-autoscaler/core/scaledown/planner/planner.go, categorizeNodes; eligibility/eligibility.go; FAQ.md, "How does
+ * scale-down work?"
  */
 export function judgeNodes(
   snapshot: Snapshot,
-  /** Those of the group, the likeliest to go first. */
+  /** The nodes in the group, with the best candidates for removal first. */
   group: readonly NodeObject[],
-  /** All that take pods now. */
+  /** All nodes that currently accept pods. */
   open: readonly string[],
   budgets: readonly Budget[],
   nowUs: number,
@@ -32,7 +33,7 @@ export function judgeNodes(
   const begin = group.map((node) => judge(snapshot, node, budgets, nowUs));
   const verdicts = new Map(group.map(({ metadata }, i) => [metadata.name!, begin[i]]));
   const goes = (name: string): boolean => verdicts.get(name)?.state === 'Unneeded';
-  // The pods go where something stays anyway, if there is room.
+  // Prefer moving pods to nodes that aren't candidates for removal.
   const places = [...open.filter((name) => !goes(name)), ...open.filter(goes)];
   const gone = new Set<string>();
   for (const [name, verdict] of verdicts) {
@@ -49,7 +50,7 @@ export function judgeNodes(
   return verdicts;
 }
 
-/** What speaks for a node whatever the others are like. */
+/** Checks the reasons to keep a node that don't depend on other nodes. */
 function judge(snapshot: Snapshot, node: NodeObject, budgets: readonly Budget[], nowUs: number): ScaleDownVerdict {
   const all = snapshot.podsOn(node.metadata.name!).filter((pod) => !isLate(pod, nowUs));
   const pods = toMove(all, nowUs);

@@ -7,10 +7,10 @@ import type { Snapshot } from './options.ts';
 
 type PodObject = Typed<Pod>;
 
-/** Pods below this wait for room that is left over. Source: --expendable-pods-priority-cutoff. */
+/** Pods below this priority don't trigger a scale-up. Source: --expendable-pods-priority-cutoff. */
 const LOWEST_PRIORITY = -10;
 
-/** Why no group of nodes grows, whatever the pods are like. */
+/** Reasons that block scale-up regardless of the pods. */
 export const BACKED_OFF = 'in backoff after failed scale-up';
 export const AT_MOST = 'max node group size reached';
 
@@ -18,22 +18,22 @@ export const AT_MOST = 'max node group size reached';
 export const isWaiting = ({ metadata, spec, status }: PodObject): boolean =>
   !spec?.nodeName &&
   !metadata.deletionTimestamp &&
-  // Its victims are on their way out.
+  // A pod with a nominated node is waiting for preempted pods to terminate.
   !status?.nominatedNodeName &&
   (spec?.priority ?? 0) >= LOWEST_PRIORITY &&
   status?.conditions?.some(({ type, reason }) => type === 'PodScheduled' && reason === 'Unschedulable') === true;
 
 interface ScaleUpQuestion {
   readonly pods: readonly PodObject[];
-  /** Nodes that take pods now. */
+  /** Nodes that currently accept pods. */
   readonly open: readonly string[];
-  /** Nodes that were ordered and are not ready yet. */
+  /** Nodes that were requested and aren't Ready yet. */
   readonly coming: readonly string[];
-  /** What a new node will be like; undefined when there is none to tell by. */
+  /** The template for a new node, or undefined if there is no node to base it on. */
   readonly example: NodeObject | undefined;
-  /** How many more the group may have. */
+  /** How many nodes can be added before the group reaches its maximum size. */
   readonly room: number;
-  /** The provider refused a machine lately. */
+  /** True if the provider recently rejected a scale-up. */
   readonly isBackedOff: boolean;
 }
 
@@ -41,13 +41,14 @@ export interface ScaleUpPlan {
   readonly add: number;
   /** The pods that the new nodes are for. */
   readonly helped: readonly PodObject[];
-  /** The others that fit nowhere, each with the reason. */
+  /** The pods that still don't fit anywhere, each with the reason. */
   readonly refused: readonly { readonly pod: PodObject; readonly reason: string }[];
 }
 
 /**
- * How many nodes the waiting pods need besides those that there are and those that are coming. The snapshot keeps the pods where it put them.
- * Source: kubernetes autoscaler v1.32 cluster-autoscaler/core/scaleup/orchestrator/orchestrator.go, ScaleUp; estimator/binpacking_estimator.go.
+ * Calculates how many nodes the pending pods need beyond the existing and upcoming ones. The simulated placements stay
+ * in the snapshot. Source: kubernetes autoscaler v1.32 cluster-autoscaler/core/scaleup/orchestrator/orchestrator.go,
+ * ScaleUp; estimator/binpacking_estimator.go.
  */
 export function planScaleUp(snapshot: Snapshot, question: ScaleUpQuestion): ScaleUpPlan {
   const { pods, coming, example, room, isBackedOff } = question;
@@ -70,7 +71,7 @@ export function planScaleUp(snapshot: Snapshot, question: ScaleUpQuestion): Scal
   return pack(snapshot, left, room, add);
 }
 
-/** The greatest pods first: each on the first new node that takes it. */
+/** Packs pods from largest to smallest, each onto the first new node that fits. */
 function pack(snapshot: Snapshot, pods: readonly PodObject[], room: number, add: (name: string) => void): ScaleUpPlan {
   const made: string[] = [];
   const helped: PodObject[] = [];
@@ -90,7 +91,7 @@ function pack(snapshot: Snapshot, pods: readonly PodObject[], room: number, add:
       continue;
     }
     snapshot.reset(before);
-    // One that only lacks a node because the group is full is told so when it is.
+    // A pod that's blocked only by the group's maximum size gets that reason later, once the group is full.
     if (node === undefined) refused.push({ pod, reason: reasons.join(', ') });
   }
   return { add: made.length, helped, refused };

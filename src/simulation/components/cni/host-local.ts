@@ -1,6 +1,6 @@
 import type { Machine } from '../../engine/index.ts';
 
-/** A subnet of IPv4 in numbers. */
+/** An IPv4 subnet in numeric form. */
 interface Subnet {
   readonly base: number;
   readonly size: number;
@@ -18,17 +18,16 @@ function parseSubnet(cidr: string): Subnet | undefined {
   return { base: address - (address % size), size };
 }
 
-/** A range's first and last address for hosts, as the plug-in prints it. */
+/** Formats a range's first and last host address as the plugin prints them. */
 export function rangeText(cidr: string): string {
   const subnet = parseSubnet(cidr);
   return subnet ? `${toText(subnet.base + 1)}-${toText(subnet.base + subnet.size - 2)}` : cidr;
 }
 
 /**
- * Hands out the addresses of a range. The reservations are files on the disk.
- * Source: containernetworking/plugins plugins/ipam/host-local/backend/allocator, Get.
- * Differs: the search for a free IP address starts at an offset derived from the sandbox ID, not after the last address
- * assigned.
+ * Allocates IP addresses from a range. Reservations are stored as files on disk. Source: containernetworking/plugins
+ * plugins/ipam/host-local/backend/allocator, Get. Differs: the search for a free IP address starts at an offset derived
+ * from the sandbox ID, not after the last address assigned.
  */
 export class HostLocal {
   private readonly reserved = new Map<number, string>();
@@ -37,14 +36,15 @@ export class HostLocal {
   private known: { readonly cidr: string; readonly subnet: Subnet | undefined } | undefined;
 
   /**
-   * The sandbox's address, or undefined when the range is used up. Looks for a free one from where the sandbox's id says, so that it does not depend on
-   * who else came to the node before; without `scatters` after the one given last.
+   * Returns the sandbox's address, or undefined if the range is exhausted. With `scatters`, the search starts at an
+   * offset derived from the sandbox ID, so the result doesn't depend on earlier pods. Otherwise it starts after the
+   * last allocated address.
    */
   allocate(sandboxId: string, cidr: string, scatters: boolean): string | undefined {
     if (this.known?.cidr !== cidr) this.known = { cidr, subnet: parseSubnet(cidr) };
     const { subnet } = this.known;
     if (!subnet) return undefined;
-    // .0 is the network, .1 the bridge, the last one the broadcast.
+    // .0 is the network address, .1 is the bridge, and the last one is the broadcast address.
     const first = subnet.base + 2;
     const count = subnet.size - 3;
     const start = scatters ? parseInt(sandboxId.slice(0, 8), 16) % count : this.afterLast(first, count);

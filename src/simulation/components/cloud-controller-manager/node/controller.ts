@@ -20,9 +20,9 @@ const isUninitialized = ({ spec }: Typed<Node>): boolean =>
   spec?.taints?.some(({ key }) => key === UNINITIALIZED) === true;
 
 /**
- * Tells the cluster what the provider knows of a new machine, and takes away the taint that kept pods off it until then.
- * Source: kubernetes v1.32 cloud-provider controllers/node/node_controller.go.
- * Differs: a node's addresses come from the kubelet's `--node-ip` and are never refreshed.
+ * Initializes a new Node with the provider's metadata, then removes the taint that kept pods off it. Source: kubernetes
+ * v1.32 cloud-provider controllers/node/node_controller.go. Differs: a node's addresses come from the kubelet's
+ * `--node-ip` and are never refreshed.
  */
 export class CloudNodeController {
   private readonly nodes: SharedInformer<Typed<Node>>;
@@ -54,7 +54,7 @@ export class CloudNodeController {
     const node = this.nodes.get('', name);
     if (!node) return undefined;
     const reply = yield* this.context.client.resource(resources.nodes).update(initialized(node, found));
-    // Others write to a new node, too; the next version of it comes with the watch.
+    // Other components also update a new node, so conflicts are expected. The watch delivers the newer version.
     if (isFailure(reply)) return isConflict(reply) ? 'conflict' : (reply.message ?? '');
     this.recorder.event(node, 'Normal', 'Synced', 'Node synced successfully');
     this.context.self.why('cloud-controller-manager.node-initialized', `nodes/${name}`, {

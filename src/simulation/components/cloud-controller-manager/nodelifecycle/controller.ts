@@ -15,8 +15,9 @@ const hasShutdownTaint = ({ spec }: Typed<Node>): boolean =>
   spec?.taints?.some(({ key }) => key === SHUTDOWN.key) === true;
 
 /**
- * Asks the provider about each node that is not ready: one whose machine is gone is deleted, one whose machine is switched off gets a taint.
- * Source: kubernetes v1.32 cloud-provider controllers/nodelifecycle/node_lifecycle_controller.go, MonitorNodes.
+ * Checks each NotReady node with the provider. It deletes the node if its machine no longer exists, and taints the node
+ * if its machine is shut down. Source: kubernetes v1.32 cloud-provider
+ * controllers/nodelifecycle/node_lifecycle_controller.go, MonitorNodes.
  */
 export class CloudNodeLifecycleController {
   private readonly nodes: SharedInformer<Typed<Node>>;

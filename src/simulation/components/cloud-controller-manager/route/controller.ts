@@ -15,9 +15,9 @@ type NodeObject = Typed<Node>;
 const PERIOD_US = 10_000_000;
 
 /**
- * Has the provider's network lead to the pods of each node, and says of the node whether it does.
- * Source: kubernetes v1.32 cloud-provider controllers/route/route_controller.go.
- * Differs: each node has a single IPv4 pod CIDR.
+ * Creates a provider route to each node's pod CIDR and reports the result in the node's NetworkUnavailable condition.
+ * Source: kubernetes v1.32 cloud-provider controllers/route/route_controller.go. Differs: each node has a single IPv4
+ * pod CIDR.
  */
 export class RouteController {
   private readonly nodes: SharedInformer<NodeObject>;
@@ -43,7 +43,7 @@ export class RouteController {
     }
   }
 
-  /** Without the provider's list nothing is known, so nothing is done, and nothing is said of any node. */
+  /** If the provider's routes can't be listed, no routes or node conditions are changed. */
   private *reconcile(): Process<void> {
     const { cloud, self } = this.context;
     const routes = yield* cloud.ask<readonly CloudRoute[]>({ method: 'ListRoutes' }, '');
@@ -58,7 +58,7 @@ export class RouteController {
     ]);
   }
 
-  /** Somebody's other routes are left alone. */
+  /** Routes outside the cluster CIDR are left alone. */
   private isOurs({ destinationCidr }: CloudRoute): boolean {
     return isInCidr(destinationCidr.split('/')[0]!, this.context.clusterCidr);
   }
@@ -75,7 +75,7 @@ export class RouteController {
     if (!says(node, condition)) yield* this.tell(node, condition);
   }
 
-  /** Writes into the node whether there is a way to its pods. */
+  /** Sets the node condition that reports whether its pods have a route. */
   private *tell({ metadata: { name } }: NodeObject, condition: NodeCondition): Process<void> {
     const now = formatTime(this.context.self.engine.nowUs);
     const conditions = [{ ...condition, lastHeartbeatTime: now, lastTransitionTime: now }];

@@ -8,28 +8,28 @@ const CLEANUP = 'service.kubernetes.io/load-balancer-cleanup';
 
 export const hasFinalizer = ({ metadata }: ServiceObject): boolean => metadata.finalizers?.includes(CLEANUP) === true;
 
-/** Its finalizers with the one that keeps it until its load balancer is gone, or without. */
+/** Returns the Service's finalizers, with the load balancer cleanup finalizer added or removed. */
 export const finalizersOf = ({ metadata }: ServiceObject, isKept: boolean): readonly string[] => [
   ...(metadata.finalizers ?? []).filter((name) => name !== CLEANUP),
   ...(isKept ? [CLEANUP] : []),
 ];
 
-/** Whoever names a class wants another controller's. */
+/** A Service with a `loadBalancerClass` belongs to another controller. */
 export const wantsLoadBalancer = ({ spec }: ServiceObject): boolean =>
   spec?.type === 'LoadBalancer' && !spec.loadBalancerClass;
 
 export const needsCleanup = (service: ServiceObject): boolean =>
   hasFinalizer(service) && (service.metadata.deletionTimestamp !== undefined || service.spec?.type !== 'LoadBalancer');
 
-/** An event about a field that changed, in Go's words. */
+/** The event for a changed field, with values formatted as Go prints them. */
 export type Change = readonly [reason: string, message: string];
 
 const same = (a: unknown, b: unknown): boolean => deepEqual(a ?? null, b ?? null);
 const list = (values: readonly string[] | undefined): string => `[${(values ?? []).join(' ')}]`;
 
 /**
- * Whether the load balancer has to follow a change of the Service, and the event that says so.
- * Source: kubernetes v1.32 cloud-provider controllers/service/controller.go, needsUpdate.
+ * Returns whether a Service change requires a load balancer update, or the event that describes the change. Source:
+ * kubernetes v1.32 cloud-provider controllers/service/controller.go, needsUpdate.
  */
 export function changeOf(before: ServiceObject, after: ServiceObject): Change | boolean {
   const [old, now] = [before.spec!, after.spec!];

@@ -23,14 +23,14 @@ import {
 import { isTarget, LoadBalancers } from './load-balancers.ts';
 
 const RETRY = { baseDelayUs: 5_000_000, maxDelayUs: 300_000_000 };
-/** --concurrent-service-syncs is 1 in Kubernetes; then one load balancer waits for the one before. */
+/** --concurrent-service-syncs defaults to 1 in Kubernetes, so load balancers are created one at a time. */
 const WORKERS = 1;
 const NODES = 'nodes';
 
 /**
- * Gives each Service of type LoadBalancer a load balancer at the provider, and takes it away again.
- * Source: kubernetes v1.32 cloud-provider controllers/service/controller.go.
- * Differs: there is no periodic resync. If you remove a Service's finalizer by hand, its load balancer is left behind.
+ * Creates and deletes a provider load balancer for each Service of type LoadBalancer. Source: kubernetes v1.32
+ * cloud-provider controllers/service/controller.go. Differs: there is no periodic resync. If you remove a Service's
+ * finalizer by hand, its load balancer is left behind.
  */
 export class ServiceController {
   private readonly services: SharedInformer<ServiceObject>;
@@ -39,7 +39,7 @@ export class ServiceController {
   private readonly nodeQueue: Workqueue;
   private readonly recorder: EventRecorder;
   private readonly balancers: LoadBalancers;
-  /** The machines that each load balancer leads to, by Service. */
+  /** The backend nodes of each load balancer, by Service. */
   private readonly targets = new Map<string, string>();
   private readonly context: CloudControllerContext;
 
@@ -102,7 +102,7 @@ export class ServiceController {
     const ingress = yield* this.balancers.ensure(service, nodes);
     if (isCloudError(ingress)) return `failed to ensure load balancer: ${ingress.error}`;
     this.targets.set(key, nodes.join());
-    // A load balancer takes its time: machines that came meanwhile have not been told to it.
+    // Creating a load balancer is slow, so it may be missing nodes that joined in the meantime.
     if (this.targetNodes().join() !== nodes.join()) this.nodeQueue.add(NODES);
     this.recorder.event(service, 'Normal', 'EnsuredLoadBalancer', 'Ensured load balancer');
     this.context.self.why('cloud-controller-manager.load-balancer-ensured', `services/${key}`, {
@@ -127,7 +127,7 @@ export class ServiceController {
     return yield* this.writeStatus(service, undefined);
   }
 
-  /** Tells every load balancer when there are other machines than before. */
+  /** Updates every load balancer whose set of backend nodes has changed. */
   private *syncNodes(): Process<string | undefined> {
     const nodes = this.targetNodes();
     for (const [key, known] of [...this.targets]) {
@@ -165,7 +165,10 @@ export class ServiceController {
     return error === undefined ? undefined : `failed to update load balancer status: ${error}`;
   }
 
-  /** Source: kubernetes v1.32 cloud-provider service/helpers/helper.go, PatchService. A Service that is gone needs nothing written. */
+  /**
+   * Patches the Service, ignoring NotFound. Source: kubernetes v1.32 cloud-provider service/helpers/helper.go,
+   * PatchService. A Service that is gone needs nothing written.
+   */
   private *write({ metadata }: ServiceObject, patch: object): Process<string | undefined> {
     const reply = yield* this.context.client
       .resource(resources.services)
@@ -174,5 +177,5 @@ export class ServiceController {
   }
 }
 
-/** As Go prints a set of strings. */
+/** Formats a set of strings as Go prints it. */
 const goSet = (names: readonly string[]): string => `map[${names.map((name) => `${name}:{}`).join(' ')}]`;

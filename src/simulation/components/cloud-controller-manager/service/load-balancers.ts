@@ -13,14 +13,17 @@ const TO_BE_DELETED = 'ToBeDeletedByClusterAutoscaler';
 /** Source: kubernetes v1.32 cloud-provider cloud.go, DefaultLoadBalancerName. */
 const nameOf = ({ metadata }: ServiceObject): string => `a${metadata.uid!.replaceAll('-', '')}`.slice(0, 32);
 
-/** Whether load balancers lead to a node, ready or not. Source: kubernetes v1.32 cloud-provider controllers/service/controller.go, stableNodeSetPredicates. */
+/**
+ * Returns whether a node is a load balancer backend. Readiness doesn't matter. Source: kubernetes v1.32 cloud-provider
+ * controllers/service/controller.go, stableNodeSetPredicates.
+ */
 export const isTarget = ({ metadata, spec }: Typed<Node>): boolean =>
   metadata.deletionTimestamp === undefined &&
   metadata.labels?.[EXCLUDED] === undefined &&
   Boolean(spec?.providerID) &&
   !spec?.taints?.some(({ key }) => key === TO_BE_DELETED);
 
-/** What a Service asks of the provider: the part of a cloud controller manager that each provider writes itself. */
+/** The provider-specific part of a cloud controller manager, which turns Services into load balancer calls. */
 export class LoadBalancers {
   private readonly cloud: Cloud;
 
@@ -32,14 +35,14 @@ export class LoadBalancers {
     return this.cloud.ask<boolean>({ method: 'GetLoadBalancer', name: nameOf(service) }, aboutOf(service));
   }
 
-  /** Answers what goes into `status.loadBalancer.ingress`, when the load balancer is ready. */
+  /** Waits until the load balancer is ready and returns the value for `status.loadBalancer.ingress`. */
   *ensure(service: ServiceObject, nodes: readonly string[]): Process<LoadBalancerIngress[] | CloudError> {
     const spec = specOf(service, nodes);
     const made = yield* this.cloud.ask<{ readonly address: string }>(
       { method: 'EnsureLoadBalancer', name: spec.name, spec },
       aboutOf(service),
     );
-    // The packets come to the nodes' ports: pods that ask this address go out and come back, too.
+    // The load balancer sends traffic to node ports, so traffic from pods to this address also goes through it.
     return isCloudError(made) ? made : [{ ip: made.address, ipMode: 'Proxy' } as LoadBalancerIngress];
   }
 

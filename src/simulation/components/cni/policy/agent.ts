@@ -11,15 +11,15 @@ import type { Direction, Door, End } from './rules.ts';
 import type { PodReach } from '../../../../protocol/insides/cni.ts';
 import type { PacketRefusal } from '../../../../protocol/insides/packets.ts';
 
-/** The address of a pod that has none yet: a block of all addresses will hold it. */
+/** The placeholder for a pod that has no IP yet. An ipBlock that covers all addresses still matches it. */
 const NOT_YET = '0.0.0.0';
 
 /**
- * The part of a network plug-in that enforces NetworkPolicies on its node, as Calico's Felix and Cilium's agent do: it follows them and puts a guard before the
- * pods' interfaces. What leaves a pod is judged on the pod's node, after its Service was resolved; what comes to a pod, on that of the pod. Answers need no rule.
- * Source: https://kubernetes.io/docs/concepts/services-networking/network-policies/
- * Differs: a new NetworkPolicy doesn't close existing connections. No policy blocks traffic between the API servers and
- * CoreDNS.
+ * Enforces NetworkPolicies on one node, like Calico's Felix or the Cilium agent. It watches policies and installs a
+ * filter on the pods' interfaces. Egress is checked on the source pod's node after Service resolution, and ingress on
+ * the destination pod's node. Replies are always allowed. Source:
+ * https://kubernetes.io/docs/concepts/services-networking/network-policies/ Differs: a new NetworkPolicy doesn't close
+ * existing connections. No policy blocks traffic between the API servers and CoreDNS.
  */
 export class PolicyAgent {
   private readonly enforcer = new Enforcer();
@@ -28,7 +28,7 @@ export class PolicyAgent {
   private namespaces: SharedInformer<Typed<Namespace>> | undefined;
   private readonly self: Actor;
   private readonly nodeName: string;
-  /** Who has which address, in the whole cluster. */
+  /** Maps IP addresses to pods across the cluster. */
   private readonly book: PodBook;
   private readonly server: () => Actor;
 
@@ -41,7 +41,7 @@ export class PolicyAgent {
     this.refusals = new Refusals(self);
   }
 
-  /** The pod `namespace/name` of this node gets an address. */
+  /** Records the IP address assigned to the local pod `namespace/name`. */
   bind(ip: string, pod: string): void {
     this.book.bind(ip, pod);
   }
@@ -50,7 +50,9 @@ export class PolicyAgent {
     return this.enforcer.size;
   }
 
-  /** Follows the policies; with the first of them also namespaces and the pods of this node: a cluster without one has no use for these. */
+  /**
+   * Watches policies. Namespaces and local pods are watched only once a policy exists, since they aren't needed before.
+   */
   *run(): Process<void> {
     const { self, enforcer } = this;
     const client = new Client(self, this.server, {
@@ -86,7 +88,7 @@ export class PolicyAgent {
     return namespaces;
   }
 
-  /** Whoever stood there before went on until now. */
+  /** Installs the filter once the informers have synced. Until then, the previous filter stays in effect. */
   private *stand(informers: SharedInformerFactory): Process<void> {
     yield* informers.waitForSync();
     this.kernel.netfilter.guard = (passage, isFirst, why) => this.judge(passage, isFirst, why);
@@ -95,7 +97,7 @@ export class PolicyAgent {
   private judge(passage: Passage, isFirst: boolean, why?: PacketRefusal[]): boolean {
     const { source, ip } = passage;
     const node = this.kernel.host.address;
-    // Nobody can keep a pod from itself, or from its node and that from it.
+    // Traffic from a pod to itself, and between a pod and its node, is always allowed.
     if (source === ip || source === '' || source === node || ip === node) return true;
     const [from, to] = [this.endOf(source), this.endOf(ip)];
     const door: Door = { port: passage.port, protocol: passage.protocol === 'udp' ? 'UDP' : 'TCP', target: to.pod };
@@ -128,7 +130,7 @@ export class PolicyAgent {
     return this.namespaces?.get('', namespace)?.metadata.labels ?? {};
   }
 
-  /** Who may reach the pod `pods/namespace/name` of this node, and whom it may reach. Undefined for another one. */
+  /** Returns the allowed ingress and egress of the pod `pods/namespace/name`, or undefined if it isn't on this node. */
   reachOf(topic: string): PodReach | undefined {
     const { namespace } = splitKey(topic.slice(topic.indexOf('/') + 1));
     const pod = this.book.get(topic.slice(topic.indexOf('/') + 1));

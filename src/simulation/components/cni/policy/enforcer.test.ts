@@ -34,7 +34,7 @@ test('a changed policy is compared with the pods of this node, not with the othe
   enforcer.set(policy('policy-3', 'app-3', 'client'));
   enforcer.remove(policy('policy-5', 'app-5', 'nobody'));
   expect(areOpen()).toEqual(pods.map((_, i) => i === 3 || i === 5));
-  // For both directions.
+  // Each pod is checked once for each direction.
   expect(compared).toHaveBeenCalledTimes(2 * pods.length);
   compared.mockRestore();
 });

@@ -4,7 +4,7 @@ import type { Labels } from '../../../apimachinery/labels.ts';
 import { objectKey, splitKey, type Typed } from '../../../apimachinery/meta.ts';
 import { type Direction, type Door, type End, PolicyRules } from './rules.ts';
 
-/** The policies that select a pod, by direction. Without one it is open that way. */
+/** The policies that select a pod, by direction. If a list is empty, all traffic in that direction is allowed. */
 export interface Isolation {
   readonly labels: Labels;
   readonly ingress: PolicyRules[];
@@ -15,8 +15,8 @@ const DIRECTIONS = ['ingress', 'egress'] as const;
 const NO_LABELS: Labels = Object.freeze({});
 
 /**
- * What the NetworkPolicies make of connections. Which ones select a pod is found out with its first connection, and kept up with each change of a policy,
- * so that a change costs the pods of one node and not all policies.
+ * Evaluates connections against NetworkPolicies. The policies that select a pod are computed on its first connection
+ * and updated on each policy change, so a change costs time proportional to one node's pods, not to all policies.
  */
 export class Enforcer {
   private readonly byNamespace = new Map<string, Map<string, PolicyRules>>();
@@ -47,18 +47,21 @@ export class Enforcer {
       }
   }
 
-  /** A pod of this node is gone. */
+  /** Drops the cached state of a deleted local pod. */
   forget(pod: string): void {
     this.isolations.delete(pod);
   }
 
-  /** The policies that select a pod of this node and keep its peer out, all of them; undefined when one lets it through, or none selects it. */
+  /**
+   * Returns all policies that select a local pod if they deny the peer. Returns undefined if any of them allows the
+   * peer, or if none selects the pod.
+   */
   refusal(direction: Direction, own: End, peer: End, door: Door): readonly PolicyRules[] | undefined {
     const policies = own.pod ? this.known(own.pod)[direction] : [];
     return policies.length === 0 || letsThrough(policies, direction, peer, door) ? undefined : policies;
   }
 
-  /** What is kept for the pods of this node. */
+  /** Returns the cached policies for a local pod. */
   private known(pod: Typed<Pod>): Isolation {
     const key = objectKey(pod);
     const known = this.isolations.get(key);
@@ -68,7 +71,7 @@ export class Enforcer {
     return isolation;
   }
 
-  /** The policies that select any pod. */
+  /** Computes the policies that select a pod on any node. */
   isolationOf({ metadata: { namespace = '', labels = NO_LABELS } }: Typed<Pod>): Isolation {
     const isolation: Isolation = { labels, ingress: [], egress: [] };
     for (const rules of this.byNamespace.get(namespace)?.values() ?? []) addTo(isolation, rules);
@@ -76,7 +79,7 @@ export class Enforcer {
   }
 }
 
-/** Whether one of the policies that select a pod lets a connection through; without any it is open. */
+/** Returns whether any of a pod's policies allows the connection. With no policies, everything is allowed. */
 export function letsThrough(
   policies: readonly PolicyRules[],
   direction: Direction,
