@@ -8,9 +8,9 @@ import { PolicyAgent } from './policy/agent.ts';
 
 interface CniOptions {
   readonly nodeName: string;
-  /** The range to use when the runtime's configuration names none. */
+  /** The pod CIDR to use if the runtime's configuration has none. */
   readonly podCidr?: string;
-  /** Where the NetworkPolicies are that it shall enforce besides. */
+  /** The API server to read NetworkPolicies from. If set, the plugin also enforces them. */
   readonly policyServer?: () => Actor;
 }
 
@@ -18,7 +18,10 @@ interface CniOptions {
 const ATTACH_US = 12_000;
 const DETACH_US = 6_000;
 
-/** The CNI plug-ins `bridge` and `host-local` behind one door, and with a `policyServer` the agent that enforces NetworkPolicies. Serves `cni`. */
+/**
+ * Combines the `bridge` and `host-local` CNI plugins, plus the NetworkPolicy agent if `policyServer` is set. Serves
+ * `cni`.
+ */
 export function cniProgram(options: CniOptions): Program {
   return function* (self: Actor): Process<void> {
     const plugin = new BridgePlugin(self, options);
@@ -37,7 +40,7 @@ function* enforce(self: Actor, plugin: BridgePlugin, nodeName: string, server: (
 }
 
 class BridgePlugin {
-  /** Told of each address that a pod `namespace/name` gets. */
+  /** Called when the pod `namespace/name` is assigned an address. */
   onAddress: ((ip: string, pod: string) => void) | undefined;
   private readonly addresses: HostLocal;
   private subnet: string;
@@ -49,7 +52,7 @@ class BridgePlugin {
     this.addresses = hostLocalOf(self.machine);
     this.subnet = options.podCidr ?? '';
     this.nodeName = options.nodeName;
-    // A boot left no sandbox: a real node removes stale reservations the same way.
+    // No sandbox survives a reboot, so clear stale reservations as a real node does.
     if (kernelOf(self.engine, self.machine).namespaces.size === 0) this.addresses.clear();
   }
 
@@ -86,7 +89,7 @@ class BridgePlugin {
   }
 }
 
-/** A range by the number at the end of the node's name, for clusters in which nobody assigns ranges to nodes. */
+/** Derives a pod CIDR from the number that ends the node's name, for clusters that don't allocate node CIDRs. */
 function fallbackSubnet(nodeName: string): string {
   const digits = /(\d+)$/.exec(nodeName);
   const index = digits ? (Number(digits[1]) + 1) % 2048 : 0;

@@ -1,7 +1,7 @@
 import type { ContainerOutput } from '../../contracts/kubelet.ts';
 import type { Stream } from '../../engine/index.ts';
 
-/** What a process prints, on its way to who looks: with a terminal every line ends as terminals want it. */
+/** Forwards a process's output to attached clients. With a TTY, line endings are converted for the terminal. */
 export class Console {
   private readonly streams = new Set<Stream>();
   private readonly tty: boolean;
@@ -24,12 +24,12 @@ export class Console {
     this.send({ stdout: this.tty ? text.replace(/\n/g, '\r\n') : text });
   }
 
-  /** As it is: what the terminal itself shows. */
+  /** Sends the terminal's own echo without converting it. */
   echo(text: string): void {
     this.send({ stdout: text });
   }
 
-  /** The process is over: everybody is told how and goes. */
+  /** Sends the exit result to all clients and closes their streams. */
   end(last: ContainerOutput): void {
     this.send(last);
     for (const stream of this.streams) stream.end();

@@ -10,7 +10,7 @@ import { networkOf } from './network.ts';
 import type { ContainerRecord, SandboxRecord } from './store.ts';
 import { hostnameOf } from './system-files.ts';
 
-/** The first process of a container as the kernel sees it. One small object, since there are as many as containers. */
+/** The kernel's view of a container's main process. It's kept small because every container has one. */
 export class ContainerProcess implements ProcessOptions {
   private readonly containers: Containers;
   private readonly record: ContainerRecord;
@@ -81,7 +81,7 @@ export class ContainerProcess implements ProcessOptions {
   }
 }
 
-/** What is started: an image that somebody built says itself what, where the pod does not. */
+/** Builds the spec of the program to run. A user-built image supplies whatever the pod doesn't specify. */
 export function specOf(
   { image, command, args, env, annotations, ports, isTask, workingDir }: ContainerConfig,
   sandbox: SandboxRecord,
@@ -110,6 +110,6 @@ export function specOf(
   };
 }
 
-/** Variables of the image come first, and the pod's own count. */
+/** Adds the image's environment variables first. The pod's variables override them. */
 export const withEnv = (spec: ProgramSpec, env: ProgramSpec['env'] | undefined): ProgramSpec =>
   env ? { ...spec, env: [...env.filter(({ name }) => !spec.env.some((own) => own.name === name)), ...spec.env] } : spec;

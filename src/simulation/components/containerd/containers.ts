@@ -24,7 +24,7 @@ import { seenFiles, seenProcesses, signalSeen } from './shared-processes.ts';
 import { systemFiles } from './system-files.ts';
 
 const NO_FILES: ReadonlyMap<string, string> = new Map<string, string>();
-/** How long a program takes to touch more memory than it may have. */
+/** How long a program runs before it exceeds its memory limit. */
 const OOM_AFTER_US = 400_000;
 
 /** Containers and the processes in them. Source: containerd v1.7 pkg/cri/sbserver, in behaviour. */
@@ -44,7 +44,7 @@ export class Containers {
     const image = this.images.find(config.image);
     if (!image) return { error: `failed to get image from containerd "${config.image}": not found`, code: 'NotFound' };
     yield* runtime.work(runtime.durations.create);
-    // Written out: a literal with a spread and so many more fields is slow.
+    // The fields are listed explicitly because a spread with this many extra fields is slow.
     const status: Container = {
       name: config.name,
       attempt: config.attempt,
@@ -118,7 +118,7 @@ export class Containers {
     return record.status;
   }
 
-  /** SIGTERM, then SIGKILL after the timeout. Answers when the process has ended. */
+  /** Sends SIGTERM, then SIGKILL after the timeout. Returns when the process has exited. */
   *stop(id: string, timeoutSeconds: number): Process<CriError | null> {
     const record = this.runtime.store.containers.get(id);
     if (!record?.process?.running) return null;
@@ -169,7 +169,7 @@ export class Containers {
     return missingCommand(this.runtime, exitCode, command) ?? { exitCode, output };
   }
 
-  /** What the running containers use. */
+  /** Returns the resource usage of the running containers. */
   stats(): ContainerStats[] {
     const stats: ContainerStats[] = [];
     for (const record of this.runtime.store.containers.values()) {
@@ -187,7 +187,7 @@ export class Containers {
     return stats;
   }
 
-  /** Lets the processes of a pod's container fail, or of all of them when none is named. */
+  /** Crashes or hangs the named container of a pod, or all of its containers if `name` is undefined. */
   break(podUid: string, name: string | undefined, how: number | 'hang'): void {
     for (const { process, status } of [...this.runtime.store.pod(podUid).containers]) {
       if (!process?.running || (name !== undefined && status.name !== name)) continue;
@@ -197,7 +197,10 @@ export class Containers {
     }
   }
 
-  /** After a restart of containerd: what ended meanwhile is written down now. What ran before the machine was first seen has no process yet. */
+  /**
+   * Runs after containerd restarts and records containers that exited in the meantime. Containers that predate the
+   * simulation's start have no process yet, so it launches one.
+   */
   recover(): void {
     for (const record of this.runtime.store.containers.values()) {
       if (record.status.state !== 'CONTAINER_RUNNING') continue;
@@ -230,13 +233,13 @@ export class Containers {
     return process;
   }
 
-  /** Memory beyond the limit of the control group: the kernel kills the process while it still grows. */
+  /** Has the kernel OOM-kill a process that grows past its cgroup limit during startup. */
   private *outgrow(process: LinuxProcess): Process<void> {
     yield OOM_AFTER_US;
     this.runtime.kernel.oomKill(process);
   }
 
-  /** Where the output of a container's first process goes besides its log. */
+  /** Returns the console that receives the main process's output in addition to the log. */
   consoleOf(record: ContainerRecord): Console {
     return (record.console ??= new Console(
       record.status.tty === true,
@@ -269,7 +272,9 @@ export class Containers {
     ));
   }
 
-  /** Kills a container that has more memory than it may. All of its processes go, also when another than the first took it. */
+  /**
+   * OOM-kills a container that exceeds its memory limit. All its processes are killed, whichever one used the memory.
+   */
   private weigh(record: ContainerRecord): void {
     const { status, process, program } = record;
     if (process) this.runtime.kernel.growMemory(process, memoryOf(record) - program.memoryBytes);
@@ -281,7 +286,7 @@ export class Containers {
     return (record.processes ??= new ContainerProcesses(this.runtime.kernel, record.process, record.program.words));
   }
 
-  /** What commands in a container may use of it. */
+  /** Builds the I/O interface for commands that run in a container. */
   ioOf(record: ContainerRecord, print: (line: string) => void, process?: LinuxProcess): ProgramIo {
     const { runtime } = this;
     const { engine } = runtime.self;
@@ -350,7 +355,7 @@ export class Containers {
     record.console?.write(`${line}\n`);
   }
 
-  /** The log has whole lines; who looks sees what there is of one. */
+  /** Writes output that may end mid-line. Attached clients see it at once, but the log only gets complete lines. */
   private writePart(record: ContainerRecord, text: string): void {
     const lines = (record.openLine + text).split('\n');
     record.console?.write(text);
@@ -360,13 +365,13 @@ export class Containers {
     for (const line of lines) record.log.append(this.runtime.nowUs, line);
   }
 
-  /** Told by the kernel. */
+  /** Called by the kernel when the container's process exits. */
   onExit(record: ContainerRecord): void {
     const { self } = this.runtime;
-    // The shim tells containerd, if it is there; else `recover` finds out.
+    // The shim notifies containerd if it's running. Otherwise `recover` detects the exit later.
     if (self.state === 'running') this.exited(record);
     else if (self.alive) self.spawn(this.reap(record));
-    // Who is attached hears that it ended, not how.
+    // Attached clients learn that the process exited, but not its exit code.
     record.console?.end({ exitCode: 0 });
     record.processes?.end();
     record.processes = undefined;
@@ -375,7 +380,7 @@ export class Containers {
     for (const callback of waiting ?? []) callback();
   }
 
-  /** What a frozen containerd hears of when it goes on. */
+  /** Handles the exit once a frozen containerd resumes. */
   private *reap(record: ContainerRecord): Process<void> {
     this.exited(record);
   }
@@ -392,6 +397,6 @@ export class Containers {
   }
 }
 
-/** What a container's processes and its volumes in memory take. */
+/** Returns the memory used by a container's processes and its memory-backed volumes. */
 const memoryOf = ({ program, grownBytes, files }: ContainerRecord): number =>
   program.memoryBytes + grownBytes + (files?.memoryBytes ?? 0);

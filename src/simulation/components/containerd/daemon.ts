@@ -6,10 +6,10 @@ import type { DaemonAnswer } from './options.ts';
 import type { Runtime } from './runtime.ts';
 import type { ContainerRecord } from './store.ts';
 
-/** What answers for containers whose program is a daemon, while it runs. */
+/** The packet handlers of running containers whose program is a daemon. */
 const answers = new WeakMap<ContainerRecord, DaemonAnswer>();
 
-/** Runs a program that has connections of its own as an actor beside the container's process; both end together. */
+/** Runs a program that opens its own connections as an actor alongside the container's process. Both exit together. */
 export function* runDaemon(
   { options, self: { engine, machine } }: Runtime,
   name: string,
@@ -41,13 +41,13 @@ export function* runDaemon(
   }
 }
 
-/** Longer than anybody waits. */
+/** A connection that hangs for longer than any client's timeout. */
 const SILENT = { outcome: 'open', afterUs: 120_000_000 } as const;
 
-/** A container that holds a process of the machine: both end together. */
+/** Runs a container that wraps one of the machine's processes. Both exit together. */
 function* runResident(actor: Actor, record: ContainerRecord, startUpUs: number, io: ProgramIo): Process<number> {
   yield startUpUs;
-  // Another container of this machine has it, and its ports.
+  // Another container on this machine already runs the process and holds its ports.
   if (actor.state !== 'stopped') return 1;
   const ended = new Future<number>();
   actor.onStop = () => ended.resolve(1);
@@ -67,6 +67,6 @@ function* runResident(actor: Actor, record: ContainerRecord, startUpUs: number, 
   }
 }
 
-/** Until it listens its ports are closed. */
+/** Passes a packet to the container's daemon. Connections are refused until the daemon listens. */
 export const askDaemon = (record: ContainerRecord, packet: PacketRequest): ReturnType<DaemonAnswer> =>
   answers.get(record)?.(packet) ?? { outcome: 'refused' };

@@ -3,15 +3,15 @@ import type { ProgramFiles, ProgramSpace } from '../../contracts/programs.ts';
 import { type Disk, type FileOwner, FileTree } from '../../linux/index.ts';
 
 const NOTHING: readonly Mount[] = [];
-/** As much text as the files of a container or a volume keep; of what comes behind only the size is known. */
+/** The most file content that a container or volume stores. Beyond this, only the size is tracked. */
 const MOST_TEXT_BYTES = 16 * 1_048_576;
 const FULL = 'No space left on device';
 const ROOT: FileOwner = { uid: 0, gid: 0 };
 
-/** What a container finds when it begins, by path. A function writes its file whenever somebody reads it. */
+/** A container's initial files, by path. A function generates its file's content on every read. */
 export type FoundFiles = ReadonlyMap<string, string | (() => string)>;
 
-/** A container's file system: the volumes mounted in it over a writable layer of its own. Only what was written is there. */
+/** A container's file system: its mounted volumes over a writable layer. Only files that were written exist. */
 export class ContainerFiles implements ProgramFiles {
   readonly layer: FileTree;
   private readonly directories = new Set<string>([
@@ -30,16 +30,16 @@ export class ContainerFiles implements ProgramFiles {
   ]);
   private readonly mounts: readonly Mount[];
   private readonly disk: Disk;
-  /** Told when there is more or less in the volumes that lie in memory. */
+  /** Called when the size of a memory-backed volume changes. */
   private readonly onMemory: () => void;
   private readonly nowUs: () => number;
   private readonly madeAtUs: number;
 
-  /** Who writes, of whom it is asked when a file is made. */
+  /** Returns the owner for a newly created file. */
   private readonly writer: () => FileOwner;
   private readonly fsGroup: number | undefined;
   private readonly isReadOnly: boolean;
-  /** Files that the image brings along; what was removed of them comes back with the next container only. */
+  /** The image's files. A removed file reappears only in the next container. */
   private readonly image: FoundFiles | undefined;
   private readonly removed = new Set<string>();
 
@@ -63,7 +63,7 @@ export class ContainerFiles implements ProgramFiles {
     this.image = image;
     for (const path of image?.keys() ?? [])
       for (let at = parent(path); at !== '/'; at = parent(at)) this.directories.add(at);
-    // The runtime makes it where the image has none.
+    // The runtime creates the working directory if the image lacks it.
     for (let at = workingDir; at.length > 1; at = parent(at)) this.directories.add(at);
     this.disk = disk;
     this.onMemory = onMemory;
@@ -72,7 +72,7 @@ export class ContainerFiles implements ProgramFiles {
     this.layer = new FileTree(disk);
   }
 
-  /** Of the volumes in memory, which count as the container's own. */
+  /** The size of the memory-backed volumes, which counts toward the container's memory. */
   get memoryBytes(): number {
     let bytes = 0;
     for (const { files } of this.mounts) if (files instanceof FileTree && files.isInMemory) bytes += files.bytes;
@@ -147,7 +147,7 @@ export class ContainerFiles implements ProgramFiles {
   makeDirectory(path: string): string | undefined {
     const { files, rest, readOnly } = this.place(path);
     if (readOnly) return 'Read-only file system';
-    // Everybody sees a volume's directories, also after this container.
+    // Store the directory in the volume so that other containers see it and it outlives this container.
     if (files !== this.layer && rest !== '' && !this.isDirectory(path)) {
       files.set(`${rest}/`, '');
       if (files instanceof FileTree) this.sign(files, `${rest}/`);
@@ -167,7 +167,7 @@ export class ContainerFiles implements ProgramFiles {
       if (known === path || known.startsWith(inside)) this.directories.delete(known);
   }
 
-  /** A new file is its writer's; in the pod's volumes it belongs to the group that they have. */
+  /** Sets a new file's owner to the writer. In the pod's volumes, its group is the `fsGroup` if one is set. */
   private sign(files: FileTree, rest: string): void {
     const { uid, gid } = this.writer();
     const group = files === this.layer ? gid : (this.fsGroup ?? gid);
@@ -177,7 +177,7 @@ export class ContainerFiles implements ProgramFiles {
   ownerOf(path: string): Required<FileOwner> {
     const { files, rest, readOnly } = this.place(path);
     const isFolder = this.isDirectory(path);
-    // Everybody may write into an empty directory; with a group of its own what is made there belongs to that.
+    // A writable volume's root is world-writable. With an `fsGroup` it's also setgid, so new files inherit the group.
     if (isFolder && rest === '' && files !== this.layer && !readOnly)
       return { uid: 0, gid: this.fsGroup ?? 0, mode: this.fsGroup === undefined ? 'rwxrwxrwx' : 'rwxrwsrwx' };
     const known = files instanceof FileTree ? (files.ownerOf(rest) ?? files.ownerOf(`${rest}/`)) : undefined;
@@ -210,7 +210,7 @@ export class ContainerFiles implements ProgramFiles {
       ...this.mounts.map(({ containerPath }) => containerPath),
     ]) {
       if (!known.startsWith(prefix) || known.length === prefix.length) continue;
-      // What a volume is mounted over cannot be seen.
+      // A mount hides the files underneath it.
       if (files === this.layer || this.mounts.some(({ containerPath }) => containerPath === known))
         names.add(known.slice(prefix.length).split('/')[0]);
     }
@@ -227,7 +227,7 @@ export class ContainerFiles implements ProgramFiles {
     return false;
   }
 
-  /** Where a path lies: in a volume, under its name there, or in the container's own layer. */
+  /** Resolves a path to a volume and the path within it, or to the container's writable layer. */
   private place(path: string): { files: Map<string, string>; rest: string; readOnly: boolean } {
     for (const { containerPath, files, readOnly } of this.mounts) {
       if (path === containerPath) return { files, rest: '', readOnly };

@@ -3,32 +3,35 @@ import type { CriError, SandboxConfig } from '../../contracts/cri.ts';
 
 export type RuntimeName = 'containerd' | 'cri-o' | 'docker';
 
-/** Where container runtimes differ for those who look at them. What they do with containers is the same. */
+/** The visible differences between container runtimes. They all manage containers the same way. */
 export interface Flavour {
-  /** As `Version` of the CRI answers it, and as it stands before container ids. */
+  /** The name that the CRI `Version` call returns, also used as the prefix of container IDs. */
   readonly runtimeName: RuntimeName;
   readonly version: string;
   readonly imageStore: string;
   readonly processes: ProcessTree;
-  /** What a container is called besides its id; '' where it has no name. */
+  /** Returns the container's name in the runtime, or '' if the runtime doesn't name containers. */
   readonly containerName: (pod: SandboxConfig, name: string, attempt: number) => string;
-  /** The name of an image by its content, as the status of a container has it. */
+  /** Returns the content-addressed image ID shown in a container's status. */
   readonly imageId: (repository: string, digest: string) => string;
-  /** A pull that came to nothing. `image` is the whole name; `notFound`: the registry answered. */
+  /** Builds the error for a failed pull. `image` is the full name, and `notFound` means that the registry responded. */
   readonly pullFailure: (image: string, detail: string, notFound: boolean) => CriError;
-  /** A program that could not be started, and how its container ended; without an end it was noticed when the container was to be made. */
+  /**
+   * Builds the error for a program that can't start, and the container's exit status. `end` is absent if the runtime
+   * detects the problem when it creates the container.
+   */
   readonly startFailure: (reason: string) => {
     readonly text: string;
     readonly end?: { readonly exitCode: number; readonly reason: string };
   };
-  /** The reason that a container shows which a reboot ended. Absent: the runtime wipes all pods then. */
+  /** The reason shown for containers terminated by a reboot. If absent, the runtime wipes all pods on reboot. */
   readonly rebootReason?: string;
 }
 
 const shortName = (image: string): string => image.replace(/^docker\.io\/(library\/)?/, '');
 const tagOf = (image: string): string => image.slice(image.lastIndexOf(':') + 1);
 const repositoryOf = (image: string): string => image.slice(0, image.lastIndexOf(':'));
-/** Registries do not say whether a name is unknown or closed to who asks. */
+/** Registries don't reveal whether an image is missing or the client is unauthorized. */
 const isDenied = (detail: string): boolean => detail.startsWith('pull access denied');
 const dockerName = ({ podName, podNamespace, podUid }: SandboxConfig, name: string, attempt: number): string =>
   `k8s_${name}_${podName}_${podNamespace}_${podUid}_${attempt}`;

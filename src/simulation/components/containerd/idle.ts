@@ -1,6 +1,6 @@
 import type { ProgramDescription } from '../../contracts/programs.ts';
 
-/** A container of which nobody said what it does: it runs until it is stopped. */
+/** The default program for a container with no known behavior. It runs until it's stopped. */
 export const idle: ProgramDescription = {
   ports: [],
   anyPort: true,

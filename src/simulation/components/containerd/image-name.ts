@@ -8,7 +8,7 @@ export function normalize(image: string): string {
   return path.lastIndexOf(':') > path.lastIndexOf('/') ? path : `${path}:latest`;
 }
 
-/** The name without its tag: what a digest is appended to. */
+/** Returns the image name without its tag or digest. */
 export function repositoryOf(image: string): string {
   const colon = image.lastIndexOf(':');
   return image.split('@')[0].slice(0, colon > image.lastIndexOf('/') ? colon : image.length);

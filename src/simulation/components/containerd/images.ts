@@ -13,9 +13,9 @@ interface Pull {
   readonly startedAtUs: number;
   readonly done: Future<Image | CriError>;
   totalBytes: number;
-  /** Bytes of the layers that are complete. */
+  /** The total size of the completed layers. */
   bytes: number;
-  /** When the layer under way began. */
+  /** When the current layer's download started. */
   layerSinceUs: number;
   layerBytes: number;
 }
@@ -34,7 +34,7 @@ export class Images {
     this.bandwidth = runtime.options.bandwidthBytesPerSecond ?? DEFAULT_BANDWIDTH;
   }
 
-  /** A hollow runtime takes names as they come. */
+  /** A hollow runtime doesn't normalize image names. */
   private nameOf(image: string): string {
     return this.runtime.options.instant ? image : normalize(image);
   }
@@ -58,7 +58,7 @@ export class Images {
     this.runtime.self.touch();
   }
 
-  /** Pulls an image, or joins the pull that is under way. */
+  /** Pulls an image, or waits for a pull that's already in progress. */
   *pull(image: string): Process<Image | CriError> {
     const name = this.nameOf(image);
     if (this.runtime.options.instant) return this.keep(name, hollowManifest(name));
@@ -82,7 +82,7 @@ export class Images {
     return result;
   }
 
-  /** Pulls under way with what has arrived by now. */
+  /** Returns the pulls in progress, with the bytes downloaded so far. */
   inspectPulls(): PullInspection[] {
     return [...this.pulls.values()].map((pull) => {
       const underWay = Math.floor(((this.runtime.nowUs - pull.layerSinceUs) * this.bandwidth) / 1_000_000);

@@ -6,8 +6,8 @@ const MOST_LOG_LINES = 80;
 const MOST_LOG_BYTES = 2048;
 
 /**
- * What a program that has ended left to be told, '' when nothing.
- * Source: kubernetes v1.32 pkg/kubelet/kuberuntime/kuberuntime_container.go, getTerminationMessage and readLastStringFromContainerLogs.
+ * Returns a container's termination message, or '' if there is none. Source: kubernetes v1.32
+ * pkg/kubelet/kuberuntime/kuberuntime_container.go, getTerminationMessage and readLastStringFromContainerLogs.
  */
 export function lastWordsOf({ files, log, status: { lastWords, exitCode } }: ContainerRecord): string {
   const written = files?.read(lastWords?.path ?? DEFAULT_PATH) ?? '';

@@ -15,7 +15,7 @@ import type { Runtime } from './runtime.ts';
 import { socketsOf } from './sockets.ts';
 import type { ContainerRecord } from './store.ts';
 
-/** Longer than anybody waits for an answer. */
+/** Longer than any client's timeout. */
 const NEVER_US = 120_000_000;
 const LOOPBACK = /^(127\.|::1$)/;
 
@@ -29,11 +29,11 @@ export function listensOn(runtime: Runtime, record: ContainerRecord, port: numbe
   );
 }
 
-/** Whether the container's pod has its own network, in which no program has bound the port. */
+/** Returns whether the container's pod has its own network namespace and the port is unbound in it. */
 const isFree = (runtime: Runtime, record: ContainerRecord, port: number): boolean =>
   networkOf(record) !== '' && !socketsOf(runtime, record).some((socket) => socket.port === port);
 
-/** Takes ports for a program of a container. False when somebody in its network has one of them. */
+/** Binds ports for a container's program. Returns false if one is already in use in its network namespace. */
 export function listen(runtime: Runtime, record: ContainerRecord, server: Listener): false | (() => void) {
   const { kernel } = runtime;
   const network = networkOf(record);
@@ -45,7 +45,7 @@ export function listen(runtime: Runtime, record: ContainerRecord, server: Listen
   };
 }
 
-/** What a program answers. Where its code is wrong the connection ends without an answer. */
+/** Returns a program's response to a packet. If the program throws, the connection ends without a response. */
 export function answer(
   runtime: Runtime,
   record: ContainerRecord,
@@ -69,7 +69,7 @@ function* outliving(asking: Process<PacketAnswer>, broken: (error: unknown) => P
   }
 }
 
-/** How long an answer takes: requests cost processor time, and wait for each other. */
+/** Computes the response and its latency. Requests use CPU time and queue behind each other. */
 function ask(
   { kernel, nowUs }: Runtime,
   record: ContainerRecord,
@@ -83,7 +83,7 @@ function ask(
     record.listeners?.find(({ ports }) => ports.includes(packet.port)) ??
     record.listeners?.find(({ anyPort }) => anyPort);
   if (server?.isLocal && !LOOPBACK.test(packet.ip)) return { outcome: 'refused' };
-  // Who speaks no gRPC never says the word that the client waits for.
+  // A hung process, or a non-gRPC server that gets a gRPC request, never sends the response that the client expects.
   if (process.hangs || (protocol === 'GRPC' && !program.anyPort && server?.grpc !== true))
     return { outcome: 'open', afterUs: NEVER_US };
   if (program.daemon !== undefined) return askDaemon(record, packet);
@@ -101,7 +101,7 @@ function ask(
   return { outcome: 'open', http, ...(afterUs === undefined ? {} : { afterUs }) };
 }
 
-/** A server that asks others before it answers. */
+/** Runs a handler that makes its own requests before it responds. */
 function* later(asking: Generator<ProgramWait, HttpAnswer, unknown>, afterUs: number): Process<PacketAnswer> {
   yield afterUs;
   return { outcome: 'open', http: yield* asking as Process<HttpAnswer> };
@@ -123,6 +123,8 @@ function requestOf({ sandbox }: ContainerRecord, packet: PacketRequest, hostAddr
   };
 }
 
-/** A machine comes to its own pods over their bridge, which has the first address of their network. */
+/**
+ * Returns the source IP that a pod sees. Its own node connects through the bridge, the first address in the pod CIDR.
+ */
 const seenFrom = (source: string | undefined, ip: string, hostAddress: string): string =>
   ip !== '' && (source === undefined || source === hostAddress) ? ip.replace(/\d+$/, '1') : (source ?? '127.0.0.1');

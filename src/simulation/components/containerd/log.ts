@@ -3,9 +3,9 @@ import type { Disk } from '../../linux/index.ts';
 
 const MAX_LINES = 500;
 const NOTHING: readonly LogLine[] = [];
-/** `2025-01-01T00:00:00.000000000Z stdout F ` before each line, and its end. */
+/** The overhead per line: the prefix `2025-01-01T00:00:00.000000000Z stdout F ` and the newline. */
 const PREFIX_BYTES = 41;
-/** Five files of 10 MiB, `containerLogMaxFiles` and `containerLogMaxSize`; the oldest goes. */
+/** Five files of 10 MiB (`containerLogMaxFiles` and `containerLogMaxSize`). The oldest file is deleted. */
 const MAX_BYTES = 5 * 10 * 1_048_576;
 
 /**
@@ -14,7 +14,7 @@ const MAX_BYTES = 5 * 10 * 1_048_576;
  */
 export class ContainerLog implements LogFile {
   private kept: LogLine[] | undefined;
-  /** Lines written in all. */
+  /** The total number of lines ever written. */
   written = 0;
   bytes = 0;
   private readonly disk: Disk;

@@ -3,7 +3,7 @@ import { machineFiles } from '../../linux/index.ts';
 import type { Runtime } from './runtime.ts';
 import type { ContainerRecord } from './store.ts';
 
-/** Who sees the machine's processes and is privileged finds the machine's files with the first of them. */
+/** Mounts the host's files at /proc/1/root for a privileged container in the host's PID namespace. */
 export function withMachine({ status, sandbox }: ContainerRecord, { self }: Runtime): Container {
   if (!sandbox.status.seesMachine || !status.security?.isPrivileged) return status;
   const root = { containerPath: '/proc/1/root', readOnly: false, files: machineFiles(self.machine) };

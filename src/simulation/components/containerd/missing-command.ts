@@ -1,7 +1,7 @@
 import type { CriError } from '../../contracts/cri.ts';
 import type { Runtime } from './runtime.ts';
 
-/** Why a command did not run, when a program answers -1: its container has none of that name. */
+/** Returns the "not found" error if the exit code is -1, which means that the container has no such executable. */
 export function missingCommand({ ids }: Runtime, exitCode: number, [name]: readonly string[]): CriError | undefined {
   if (exitCode !== -1) return undefined;
   return {

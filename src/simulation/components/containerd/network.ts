@@ -10,7 +10,7 @@ type Answer = PacketAnswer | { readonly outcome: 'timeout' };
 /** The network namespace of a container's processes, '' for the machine's own. */
 export const networkOf = ({ sandbox: { status } }: ContainerRecord): string => (status.hostNetwork ? '' : status.id);
 
-/** A connection that a program in a container opens. `isCommand`: somebody runs it there, beside the container's own program. */
+/** Opens a connection from a container. `isCommand` is true for an exec'd command rather than the main program. */
 export function* request(
   { kernel }: Runtime,
   record: ContainerRecord,

@@ -10,47 +10,53 @@ import type { FindStandIn } from '../../contracts/stand-ins.ts';
 import type { Actor, Process, Program } from '../../engine/index.ts';
 import type { RuntimeName } from './flavours.ts';
 
-/** A program in a container that speaks to the API server. `listen` takes what answers packets to its ports; `end` ends the container with an exit code. */
+/**
+ * A containerized program that calls the API server. `listen` registers the handler for packets to its ports, and `end`
+ * exits the container with an exit code.
+ */
 export type Daemon = (
   io: ProgramIo,
   listen: (answer: DaemonAnswer) => void,
   end: (exitCode: number) => void,
 ) => Program;
 
-/** Some answers need others first. */
+/** Handles a packet. It returns a process if it must make other requests first. */
 export type DaemonAnswer = (packet: PacketRequest) => PacketAnswer | Process<PacketAnswer>;
 
-/** A process that a container holds, and how long it takes to begin; or its exit code if it can't start. */
+/** A machine process wrapped by a container, with its startup time, or the exit code if it can't start. */
 export type Resident = { readonly actor: Actor; readonly startUpUs: number } | number;
 
 export interface ContainerdOptions {
   readonly registry: () => Actor;
   readonly cni: () => Actor;
   readonly nodeName: string;
-  /** Which runtime it is; containerd unless said otherwise. */
+  /** The runtime to simulate. Defaults to containerd. */
   readonly runtime?: RuntimeName;
-  /** What a pull gets of the node's line. Default 10 MB/s. */
+  /** The bandwidth available to an image pull. Defaults to 10 MB/s. */
   readonly bandwidthBytesPerSecond?: number;
-  /** A hollow runtime as kubemark's: images are there at once, containers start in milliseconds and stop at once. */
+  /**
+   * Simulates a hollow runtime like kubemark's: pulls are instant, and containers start in milliseconds and stop at
+   * once.
+   */
   readonly instant?: boolean;
-  /** Finds what a container does. Without it containers only run until they are stopped. */
+  /** Looks up a container's behavior. Without it, containers idle until they're stopped. */
   readonly programs?: RunProgram;
   /** Loads the code that `programs` and `daemon` need for a container. */
   readonly loadProgram?: (spec: ProgramSpec) => Process<void>;
   readonly standIn?: FindStandIn;
   /** The programs that `ProgramDescription.daemon` names. */
   readonly daemon?: (name: string) => Daemon | undefined;
-  /** The process of the machine that the program of that name is, with the words that started it. Absent, or undefined: none. */
+  /** Returns the machine process for the named program and its command line, or undefined if there is none. */
   readonly resident?: (name: string, command: readonly string[], io: ProgramIo) => Process<Resident | undefined>;
-  /** Whether a network plugin was installed. Absent: one came with the machine. */
+  /** Returns whether a network plugin is installed. If absent, the machine has one preinstalled. */
   readonly hasNetwork?: () => boolean;
-  /** Runs a command line of kubectl for a container's program, whose connections are those of `actor`. */
+  /** Runs a kubectl command for a container's program, using `actor` for its connections. */
   readonly kubectl?: (actor: Actor, io: ProgramIo, call: KubectlCall) => Process<number>;
-  /** Range of the pods' addresses until the kubelet tells another. */
+  /** The pod CIDR to use until the kubelet sets one. */
   readonly podCidr?: string;
 }
 
-/** How long the runtime's own work takes, in µs: least and greatest. */
+/** The minimum and maximum duration of each runtime operation, in µs. */
 export interface Durations {
   readonly runSandbox: readonly [number, number];
   readonly stopSandbox: readonly [number, number];
@@ -76,7 +82,6 @@ export const instantDurations: Durations = {
 };
 
 export const DEFAULT_BANDWIDTH = 10_000_000;
-/** How fast layers are unpacked. */
 export const UNPACK_BYTES_PER_SECOND = 150_000_000;
-/** What every image has in size on a hollow node. */
+/** The size of every image on a hollow node. */
 export const HOLLOW_IMAGE_BYTES = 50_000_000;

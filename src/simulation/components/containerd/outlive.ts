@@ -4,7 +4,10 @@ import type { ContainerRecord } from './store.ts';
 
 const SEGMENTATION_FAULT = 139;
 
-/** Takes what a program of a container threw and did not mean to, and tells who looks at the simulation that it was not theirs. Throws it on when the simulation cannot go on. */
+/**
+ * Handles an unexpected exception from a container's program and reports it as a simulator bug, not a user error.
+ * Rethrows it if the simulation can't continue.
+ */
 export function outlive(
   { kernel: { actor } }: Runtime,
   { sandbox: { status } }: ContainerRecord,
@@ -15,7 +18,7 @@ export function outlive(
   actor.why('container.own-mistake', `pods/${podNamespace}/${podName}`, { problem: String(error) });
 }
 
-/** Runs what a program does beside its main routine. */
+/** Runs a program's secondary routine. An exception is passed to `take` and becomes a segmentation fault. */
 export function* outlived(run: ProgramMain, take: (error: unknown) => void): ProgramMain {
   try {
     return yield* run;

@@ -4,14 +4,14 @@ import { capabilitiesOf, identityOf, type Kernel, KERNEL_VERSION, processStatus 
 import type { ContainerRecord } from './store.ts';
 
 type Read = (path: string) => string | undefined;
-/** Most are never read, so each is written when it is. */
+/** A file that's generated when it's read, because most of these are never read. */
 type LiveFile = readonly [path: string, text: () => string];
 
-/** Who runs a container's programs, by its own lists of users and groups. */
+/** Resolves the identity that a container runs as, using its own /etc/passwd and /etc/group. */
 export const identityIn = ({ status: { user = 'root', security } }: ContainerRecord, read: Read): ProgramIdentity =>
   identityOf({ user, ...security }, read('/etc/passwd') ?? '', read('/etc/group') ?? '');
 
-/** What a container sees in /proc of its first process and of the machine. */
+/** Returns the container's /proc files for its main process and for the machine. */
 export function procFiles(record: ContainerRecord, image: ReadonlyMap<string, string>): readonly LiveFile[] {
   const { status, program } = record;
   const { security } = status;
@@ -37,7 +37,10 @@ export function procFiles(record: ContainerRecord, image: ReadonlyMap<string, st
 const UNLIMITED = 'max';
 const PERIOD_US = 100_000;
 
-/** What a container sees of its machine, whose whole memory and processors it sees, and of its own limits. Source: Linux Documentation/admin-guide/cgroup-v2.rst. */
+/**
+ * Returns the files that show the machine's total memory and CPUs and the container's own limits. Source: Linux
+ * Documentation/admin-guide/cgroup-v2.rst.
+ */
 export function hardwareFiles(
   { memoryBytes, processors, bootedAtUs, actor }: Kernel,
   { memoryLimitBytes, cpuLimitMillicores }: Pick<Container, 'memoryLimitBytes' | 'cpuLimitMillicores'>,

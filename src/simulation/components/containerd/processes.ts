@@ -2,18 +2,18 @@ import type { ProgramMain, ProgramProcesses, StartedProcess } from '../../contra
 import type { Process, Task } from '../../engine/index.ts';
 import type { Kernel, LinuxProcess } from '../../linux/index.ts';
 
-/** A container's first process has 1; those that its programs start count on from here. */
+/** The main process has PID 1. Child processes are numbered from here. */
 const FIRST_PID = 7;
 const signals: Readonly<Record<string, number>> = { HUP: 1, INT: 2, QUIT: 3, KILL: 9, USR1: 10, USR2: 12, TERM: 15 };
 
-/** What runs in a container beside its first process. All of it ends with that one. */
+/** The processes in a container other than its main process. They all exit when the main process does. */
 export class ContainerProcesses implements ProgramProcesses {
   private nextPid = FIRST_PID;
   private readonly commands = new Map<number, string>();
   private readonly started = new Map<number, StartedProcess>();
   private readonly kernel: Kernel;
   private readonly first: LinuxProcess | undefined;
-  /** What the first process is called. */
+  /** The main process's command line. */
   private title: string;
 
   constructor(kernel: Kernel, first: LinuxProcess | undefined, words?: readonly string[]) {
@@ -61,7 +61,7 @@ export class ContainerProcesses implements ProgramProcesses {
 
   signal(pid: number, signal: string): boolean {
     if (pid === 1 && this.first) {
-      // Nobody in a container can end its first process against its will.
+      // PID 1 can't be force-killed from inside its container.
       if (signal === 'TERM') this.kernel.kill(this.first, 'SIGTERM');
       return true;
     }
@@ -70,7 +70,7 @@ export class ContainerProcesses implements ProgramProcesses {
     return process !== undefined || this.commands.has(pid);
   }
 
-  /** The first process has ended. */
+  /** Kills all processes after the main process exits. */
   end(): void {
     for (const process of [...this.started.values()]) process.stop(137);
   }

@@ -9,7 +9,10 @@ import { Runtime } from './runtime.ts';
 import { Sandboxes } from './sandboxes.ts';
 import { Sessions } from './sessions.ts';
 
-/** containerd with its CRI plug-in, or another runtime that does the same: sandboxes, containers, images. Serves `cri`, and `fault` to whoever breaks things. */
+/**
+ * Runs containerd with its CRI plugin, or an equivalent runtime, to manage sandboxes, containers and images. Serves
+ * `cri`, and `fault` for fault injection.
+ */
 export function containerdProgram(options: ContainerdOptions): Program {
   return function* (self: Actor): Process<void> {
     const containerd = new Containerd(self, options);
@@ -22,11 +25,11 @@ export function containerdProgram(options: ContainerdOptions): Program {
   };
 }
 
-/** A fault done to a container from outside the simulation. Without a name: to all of the pod. */
+/** A fault injected into a container. If `container` is absent, it applies to all of the pod's containers. */
 export interface ContainerFault {
   readonly podUid: string;
   readonly container?: string;
-  /** It ends with this exit code, or stops answering. */
+  /** The exit code to crash with, or 'hang' to stop responding. */
   readonly how: number | 'hang';
 }
 
@@ -122,7 +125,7 @@ class Containerd {
     }
   }
 
-  /** The network is ready once the CNI configuration can be written, which takes the node's range. */
+  /** The network is ready once the CNI configuration can be written, which requires the node's pod CIDR. */
   private status(): RuntimeStatus {
     const { instant, hasNetwork } = this.runtime.options;
     const networkReady = hasNetwork?.() ?? (instant === true || this.runtime.store.podCidr !== '');

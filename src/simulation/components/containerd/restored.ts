@@ -5,7 +5,7 @@ import { IdSource } from './ids.ts';
 import { ContainerLog } from './log.ts';
 import { type ContainerRecord, type PodRecord, type Store, storeOf } from './store.ts';
 
-/** Who a pod is, and what it gets of the network. */
+/** Identifies a pod. */
 export interface PodIdentity {
   readonly uid: string;
   readonly name: string;
@@ -13,8 +13,8 @@ export interface PodIdentity {
 }
 
 /**
- * The runtime of a machine that was up before the simulation looked at it: pods are put into its store as it would have them, and their
- * processes go on when containerd starts. Use it before that.
+ * Prepopulates the runtime of a machine that was running before the simulation began. It adds pods directly to the
+ * store, and their processes resume when containerd starts. Use it before containerd starts.
  */
 export class RestoredRuntime {
   private readonly kernel: Kernel;
@@ -23,7 +23,7 @@ export class RestoredRuntime {
 
   private readonly agoUs: number;
 
-  /** `podCidr` is the range that the node had; `agoUs` is how much earlier pods are than those they are made like. */
+  /** `podCidr` is the node's pod CIDR. `agoUs` is how much older the restored pods are than their templates. */
   constructor(engine: Engine, machine: Machine, ids: (about: string) => Draw, podCidr: string, agoUs: number) {
     this.agoUs = agoUs;
     this.kernel = kernelOf(engine, machine);
@@ -34,8 +34,8 @@ export class RestoredRuntime {
   }
 
   /**
-   * Adds a pod that is as `like` is on another machine, with images and all. `addressOf` gives a new sandbox its address. Answers that and the ids of the
-   * containers, in their order.
+   * Adds a copy of `like`, a pod on another machine, including its images. `addressOf` assigns the new sandbox's IP.
+   * Returns the IP and the container IDs in order.
    */
   add(
     pod: PodIdentity,
@@ -103,7 +103,7 @@ export class RestoredRuntime {
   }
 }
 
-/** A volume into which nobody has looked yet: its files are made when somebody does. */
+/** An empty volume whose file map is created on first access. */
 class EmptyMount implements Mount {
   readonly containerPath: string;
   readonly readOnly: boolean;

@@ -6,13 +6,13 @@ import { type Kernel, kernelOf } from '../../linux/index.ts';
 import { type ContainerdOptions, type Durations, instantDurations, realDurations } from './options.ts';
 import { type Store, storeOf } from './store.ts';
 
-/** What the services of containerd share: store, kernel, listeners, chance. */
+/** The state shared by containerd's services: the store, kernel, event listeners and random streams. */
 export class Runtime {
   readonly store: Store;
   readonly kernel: Kernel;
   readonly durations: Durations;
   readonly ids: IdSource;
-  /** Rung when a pull's progress changed. */
+  /** Notified when a pull's progress changes. */
   readonly progress = new Signal();
   private readonly latency: RandomStream;
   private readonly listeners = new Set<Stream>();
@@ -37,7 +37,7 @@ export class Runtime {
     return this.self.engine.nowUs;
   }
 
-  /** Takes the time that a piece of work takes. */
+  /** Waits for a random duration in the given range. */
   *work([least, greatest]: readonly [number, number]): Process<void> {
     yield this.latency.between(least, greatest);
   }
@@ -47,7 +47,7 @@ export class Runtime {
     stream.onClosed = () => this.listeners.delete(stream);
   }
 
-  /** Tells the kubelet what became of a container, with the state of the whole pod. */
+  /** Sends a container event to the kubelet, including the whole pod's state. */
   emit(type: ContainerEvent['type'], container: Container, pod: SandboxConfig): void {
     this.self.touch();
     if (this.listeners.size === 0) return;

@@ -45,7 +45,7 @@ export class Sandboxes {
     return status;
   }
 
-  /** Takes the address back. Containers of the sandbox are stopped before. */
+  /** Stops the sandbox and releases its IP address. Its containers must be stopped first. */
   *stop(id: string): Process<CriError | null> {
     const { runtime } = this;
     const record = runtime.store.sandboxes.get(id);

@@ -10,7 +10,7 @@ import type { ContainerRecord } from './store.ts';
 
 const KILLED = 137;
 
-/** Who sits in front of a command in a container: exec and attach. Source: containerd v1.7 pkg/cri/streaming, in behaviour. */
+/** Handles interactive exec and attach sessions. Source: containerd v1.7 pkg/cri/streaming, in behaviour. */
 export class Sessions {
   private readonly runtime: Runtime;
   private readonly containers: Containers;
@@ -20,7 +20,7 @@ export class Sessions {
     this.containers = containers;
   }
 
-  /** Runs another command in a container; it ends when its client goes. */
+  /** Runs an additional command in a container. The command ends when its client disconnects. */
   exec(
     { containerId, command, stdin, tty }: CriCall & { method: 'Exec' },
     context: CallContext,
@@ -33,7 +33,7 @@ export class Sessions {
     console.join(stream);
     const write = (text: string): void => console.write(text);
     const io = { ...this.containers.ioOf(record, (line) => write(`${line}\n`)), write, stdin: input };
-    // Behind the answer, so that the client has the stream before what comes over it.
+    // Start after the response is sent, so that the client has the stream before any output arrives.
     const begin = function* (this: Sessions): Process<void> {
       this.follow(
         record,
@@ -48,7 +48,7 @@ export class Sessions {
     return { stream };
   }
 
-  /** Joins what the container's first process prints and reads. */
+  /** Attaches to the input and output of the container's main process. */
   attach(
     { containerId, stdin }: CriCall & { method: 'Attach' },
     context: CallContext,

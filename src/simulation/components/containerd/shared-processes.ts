@@ -4,24 +4,25 @@ import type { ContainerRecord, Store } from './store.ts';
 
 type Listed = ReturnType<ProgramProcesses['list']>;
 
-/** What one container adds to the processes that several see: its own numbers begin behind `from`. */
+/** A container in a shared PID namespace. Its PIDs are offset by `from`. */
 interface Peer {
   readonly record: ContainerRecord;
   readonly from: number;
 }
 
-/** So many numbers each container has. */
+/** The number of PIDs reserved for each container. */
 const SPAN = 100;
 const PAUSE = { pid: 1, command: '/pause' };
 const PAUSE_PID = 7;
-/** Of the first container's first process, where the machine's are seen; its daemons come before. */
+/** The PID offset of the first container in the host's PID namespace. The host's daemons have lower PIDs. */
 const MACHINE_PID = 1_000;
-/** The number with which a kernel begins to count them. */
+/** The first PID that a kernel assigns. */
 const FIRST_PROCESS = 1_000;
 
 /**
- * Whose processes a container sees besides its own: those of its whole pod under `shareProcessNamespace`, or of the container that an ephemeral one was made for. Undefined: nobody's.
- * Differs: a process has a different PID when seen through a shared process namespace than when seen without one.
+ * Returns the containers that share a PID namespace with this one: the whole pod under `shareProcessNamespace`, or the
+ * target of an ephemeral container. Returns undefined if the namespace isn't shared. Differs: a process has a different
+ * PID when seen through a shared process namespace than when seen without one.
  */
 function peersOf(record: ContainerRecord, store: Store): readonly Peer[] | undefined {
   const { sandbox, status } = record;
@@ -51,7 +52,7 @@ export function seenProcesses(record: ContainerRecord, runtime: Runtime, own: Ow
   return record.sandbox.status.sharesProcesses ? [PAUSE, ...all] : all;
 }
 
-/** What a machine runs besides containers. */
+/** Lists the machine's processes outside containers. */
 const daemonsOf = ({ self: { machine } }: Runtime): Listed => [
   { pid: 1, command: '/sbin/init' },
   ...machine.actors
@@ -61,7 +62,7 @@ const daemonsOf = ({ self: { machine } }: Runtime): Listed => [
     .map(({ component }, i) => ({ pid: 400 + i * 20, command: `/usr/bin/${component}` })),
 ];
 
-/** Sends a signal to a process by the number that a container sees. */
+/** Sends a signal to a process, using the PID as seen from the container. */
 export function signalSeen(record: ContainerRecord, store: Store, own: Own, pid: number, signal: string): boolean {
   const peers = peersOf(record, store);
   if (!peers) return own(record).signal(pid, signal);
@@ -71,7 +72,10 @@ export function signalSeen(record: ContainerRecord, store: Store, own: Own, pid:
 
 const seen = new WeakMap<ContainerRecord, ProgramFiles>();
 
-/** The files of a container whose processes others see: `/proc/8/root/etc` is /etc of the one that 8 runs in. */
+/**
+ * Returns a container's files, including those reachable through a shared PID namespace. For example,
+ * `/proc/8/root/etc` is /etc in the container that runs PID 8.
+ */
 export function seenFiles(
   record: ContainerRecord,
   store: Store,

@@ -3,7 +3,7 @@ import { networkOf } from './network.ts';
 import type { Runtime } from './runtime.ts';
 import type { ContainerRecord } from './store.ts';
 
-/** Who listens in the network of a container: the programs of its pod, or all of the machine's. */
+/** Lists the listening sockets in a container's network namespace: its pod's, or the whole host's. */
 export function socketsOf({ kernel, store }: Runtime, record: ContainerRecord): readonly Socket[] {
   const network = networkOf(record);
   const sockets: Socket[] = [];

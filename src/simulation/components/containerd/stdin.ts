@@ -6,15 +6,15 @@ const END = '\x04';
 const MAX_WAITING = 1_000_000;
 
 /**
- * Standard input of a process. With a terminal it is what the kernel's line discipline makes of the keys: they are echoed, a line can be
- * corrected until Enter, Ctrl-C interrupts and Ctrl-D ends. Source: Linux drivers/tty/n_tty.c, in canonical mode.
+ * A process's standard input. With a TTY, it implements the kernel's line discipline: keys are echoed, a line can be
+ * edited until Enter, Ctrl-C interrupts, and Ctrl-D sends EOF. Source: Linux drivers/tty/n_tty.c, in canonical mode.
  */
 export class Stdin implements ProgramInput {
   readonly tty: boolean;
   private text = '';
   private ended = false;
   private count = 0;
-  /** What is typed and not yet given to the program. */
+  /** The line being typed, which the program hasn't received yet. */
   private typed = '';
   private readonly changed = new Signal();
   private readonly interruption = new Signal();
@@ -31,7 +31,7 @@ export class Stdin implements ProgramInput {
     yield this.interruption as ProgramWait;
   }.bind(this);
 
-  /** What came from the other end; null: nothing comes any more. */
+  /** Accepts input from the client. Null means EOF. */
   take(data: string | null): void {
     if (this.ended) return;
     if (data === null) this.end();
@@ -60,7 +60,7 @@ export class Stdin implements ProgramInput {
   }
 
   private give(text: string): void {
-    // Who does not read gets no more: a real pipe would block its writer.
+    // Drop input if the program isn't reading. A real pipe would block the writer instead.
     if (this.text.length + text.length > MAX_WAITING) return;
     this.text += text;
     this.changed.notify();
@@ -88,7 +88,7 @@ export class Stdin implements ProgramInput {
       case END:
         return this.typed === '' ? this.end() : (this.give(this.typed), void (this.typed = ''));
       default:
-        // Arrow keys and other sequences move nothing in canonical mode.
+        // Arrow keys and other escape sequences have no effect in canonical mode.
         if (key < ' ' && key !== '\t') return;
         this.echo(key);
         this.typed += key;

@@ -18,26 +18,26 @@ export interface SandboxRecord {
 /** A container with its newest state and the process behind its shim. */
 export interface ContainerRecord {
   status: Container;
-  /** What its processes took beyond what the program starts with. */
+  /** The memory that its processes allocated beyond the program's initial usage. */
   grownBytes: number;
-  /** Of the image that somebody built. */
+  /** Set only for a user-built image. */
   readonly config?: ImageConfig;
   readonly sandbox: SandboxRecord;
   readonly program: ProgramDescription;
   readonly log: ContainerLog;
-  /** Made when somebody first looks into it. */
+  /** Created on first access. */
   files: ContainerFiles | undefined;
-  /** Made when somebody first attaches. */
+  /** Created on first attach. */
   console: Console | undefined;
   stdin: Stdin | undefined;
-  /** What was written of a line that has no end yet. */
+  /** The last, incomplete line of output. */
   openLine: string;
-  /** What its programs listen with. */
+  /** The listeners that its programs opened. */
   listeners: readonly Listener[] | undefined;
-  /** What it answers on a hollow node, once somebody has asked. */
+  /** The listener used on a hollow node, created on the first request. */
   pretended?: Listener | undefined;
   process: LinuxProcess | undefined;
-  /** Made when its programs start others. */
+  /** Created when a program starts a child process. */
   processes: ContainerProcesses | undefined;
   /** Called once, when the process has ended. */
   onExit: (() => void)[] | undefined;
@@ -45,9 +45,9 @@ export interface ContainerRecord {
 
 export interface StoredImage extends Image {
   readonly startUpUs: number;
-  /** Digests. Images of one family share some. */
+  /** The layer digests. Related images share layers. */
   readonly layers: readonly string[];
-  /** Of an image that somebody built. */
+  /** Set only for a user-built image. */
   readonly config?: ImageConfig;
   /** Set only for a stand-in. */
   readonly program?: ProgramDescription;
@@ -59,10 +59,12 @@ export interface PodRecord {
   containers: ContainerRecord[];
 }
 
-/** How containers end of which nobody saw the end. Source: containerd v1.7 pkg/cri/sbserver, unknownExitCode. */
+/**
+ * The exit code of a container whose exit wasn't observed. Source: containerd v1.7 pkg/cri/sbserver, unknownExitCode.
+ */
 const UNKNOWN_EXIT_CODE = 255;
 
-/** The runtime's metadata and content on the disk. After a reboot it still lists what was there, as ended. */
+/** The runtime's metadata and content on disk. After a reboot, it lists the previous containers as exited. */
 export class Store {
   readonly images = new Map<string, StoredImage>();
   /** Sizes by digest. */
@@ -71,7 +73,7 @@ export class Store {
   readonly containers = new Map<string, ContainerRecord>();
   readonly pods = new Map<string, PodRecord>();
   podCidr = '';
-  /** Log files by container id; those of removed containers go with them. */
+  /** Log files by container ID. A log is deleted with its container. */
   readonly logs = new Map<string, ContainerLog>();
   private boot = 0;
   readonly disk: Disk;
@@ -80,7 +82,10 @@ export class Store {
     this.disk = disk;
   }
 
-  /** Notes what a reboot ended, with the reason that its containers get; without one everything but images is forgotten. */
+  /**
+   * After a reboot, marks containers as exited with `rebootReason`. Without a reason, it wipes everything except
+   * images.
+   */
   attach(kernel: Kernel, rebootReason?: string): void {
     if (this.boot === kernel.actor.starts) return;
     this.boot = kernel.actor.starts;
@@ -104,7 +109,7 @@ export class Store {
     this.disk.take(sizeBytes);
   }
 
-  /** Takes an image away, with the layers that no other one has. */
+  /** Removes an image and the layers that no other image uses. */
   removeImage(name: string): void {
     const image = this.images.get(name);
     if (!image) return;
@@ -117,7 +122,7 @@ export class Store {
     }
   }
 
-  /** What only this container had on the disk. */
+  /** Frees the disk space of the container's writable layer and log. */
   private free({ files, log }: ContainerRecord): void {
     files?.layer.clear();
     if (log.bytes > 0) this.disk.take(-log.bytes);
@@ -126,7 +131,7 @@ export class Store {
   addSandbox(record: SandboxRecord): void {
     this.sandboxes.set(record.status.id, record);
     const pod = this.pod(record.status.podUid);
-    // Written out where lists have one entry as a rule: `push` makes room for seventeen.
+    // These lists usually have one entry, so use a literal. `push` would allocate space for 17.
     if (pod.sandboxes.length === 0) pod.sandboxes = [record];
     else pod.sandboxes.push(record);
   }
@@ -188,7 +193,7 @@ function drop<T>(list: T[], item: T): void {
 
 const DISK = 'containerd';
 
-/** The store on a machine's disk; made at the first start. */
+/** Returns the store on a machine's disk, creating it on first use. */
 export function storeOf(machine: Machine): Store {
   let store = machine.disk.get(DISK) as Store | undefined;
   if (!store) {

@@ -5,10 +5,9 @@ const LOCAL =
   '127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\nfe00::0\tip6-localnet\nfe00::0\tip6-mcastprefix\nfe00::1\tip6-allnodes\nfe00::2\tip6-allrouters\n';
 
 /**
- * The files by which a container knows names.
- * Source: kubernetes v1.32 pkg/kubelet/kubelet_pods.go, managedHostsFileContent; containerd v1.7 pkg/cri/sbserver,
- * parseDNSOptions.
- * Differs: the container runtime writes `/etc/hosts`. In a real cluster, the kubelet writes and mounts it.
+ * Builds a container's hostname and name resolution files. Source: kubernetes v1.32 pkg/kubelet/kubelet_pods.go,
+ * managedHostsFileContent; containerd v1.7 pkg/cri/sbserver, parseDNSOptions. Differs: the container runtime writes
+ * `/etc/hosts`. In a real cluster, the kubelet writes and mounts it.
  */
 export function systemFiles(sandbox: Sandbox): ReadonlyMap<string, string> {
   const { names, podNamespace } = sandbox;
@@ -24,7 +23,7 @@ export function systemFiles(sandbox: Sandbox): ReadonlyMap<string, string> {
   ]);
 }
 
-/** What a container takes itself to be called. */
+/** Returns the hostname inside a container. */
 export const hostnameOf = ({ names, podName }: Sandbox): string => names?.hostname ?? podName;
 
 function hosts(sandbox: Sandbox): string {

@@ -14,10 +14,13 @@ interface CriDockerdOptions {
   readonly engine: () => Actor;
 }
 
-/** Longer than any pull: who asks decides how long he waits. */
+/** Longer than any pull, so the caller's own timeout applies. */
 const PATIENCE_US = 86_400_000_000;
 
-/** What Docker Engine's own API calls the same. Calls that are not here it answers with several of its requests; the name stays. */
+/**
+ * The Docker Engine API request for each CRI call. Calls that need several requests aren't listed and keep their CRI
+ * name.
+ */
 const requests: Readonly<Partial<Record<CriCall['method'], string>>> = {
   CreateContainer: 'POST /containers/create',
   StartContainer: 'POST /containers/{id}/start',
@@ -37,8 +40,8 @@ const requests: Readonly<Partial<Record<CriCall['method'], string>>> = {
 };
 
 /**
- * Speaks the CRI for Docker Engine, which does not know it. Serves `cri`. Source: cri-dockerd v0.3 core, in behaviour.
- * Differs: the simulated Docker Engine manages sandboxes and their networks, instead of cri-dockerd.
+ * Adapts Docker Engine, which doesn't implement the CRI, for the kubelet. Serves `cri`. Source: cri-dockerd v0.3 core,
+ * in behaviour. Differs: the simulated Docker Engine manages sandboxes and their networks, instead of cri-dockerd.
  */
 export function criDockerdProgram({ engine }: CriDockerdOptions): Program {
   return function* (self: Actor): Process<void> {

@@ -21,16 +21,19 @@ import { ELECTION_TICKS, TICK_US } from './raft/timing.ts';
 import { ReadRounds } from './read-rounds.ts';
 
 const ELECTION_US = ELECTION_TICKS * TICK_US;
-/** How long a client waits. Source: etcd 3.5 server/config/config.go, ReqTimeout. */
+/** The timeout for client requests. Source: etcd 3.5 server/config/config.go, ReqTimeout. */
 const REQUEST_TIMEOUT_US = 5_000_000 + 2 * ELECTION_US;
-/** After so many entries the log's beginning is forgotten; who is further behind than the rest gets a snapshot. Source: kubeadm's --snapshot-count, etcd's SnapshotCatchUpEntries. */
+/**
+ * The log is compacted after this many entries. A member that lags behind the retained entries gets a snapshot. Source:
+ * kubeadm's --snapshot-count, etcd's SnapshotCatchUpEntries.
+ */
 const SNAPSHOT_COUNT = 10_000;
 const CATCH_UP_ENTRIES = 5_000;
 
-/** How much of the log a learner must have before it votes. */
+/** The fraction of the log that a learner needs before it can be promoted. */
 const IN_STEP = 0.9;
 
-/** What stands in the log. */
+/** The payload of a log entry. */
 interface Proposal {
   readonly id: string;
   readonly entry: Entry;
@@ -47,40 +50,43 @@ interface Outgoing {
   readonly cause: SpanId;
 }
 
-/** The process of etcd on a machine; undefined where there is none. */
+/** Returns the etcd process on a machine, or undefined if there is none. */
 export type Peer = (machine: string) => Actor | undefined;
 
-/** What is said to one who was taken out and has not heard of it. Source: etcd 3.5 server/etcdserver/api/rafthttp, errMemberRemoved. */
+/**
+ * The reply to a member that was removed and doesn't know it yet. Source: etcd 3.5 server/etcdserver/api/rafthttp,
+ * errMemberRemoved.
+ */
 const REMOVED = 'removed';
 
 interface ClusterMemberOptions {
   readonly self: Actor;
-  /** Knows who belongs to the cluster. */
+  /** Holds the cluster membership. */
   readonly disk: EtcdDisk;
   readonly apply: Apply;
   readonly fsync: FsyncLatency;
   readonly peer: Peer;
-  /** The state as a snapshot, and the way back. */
+  /** `snapshot` captures the state machine, and `restore` replaces it. */
   readonly snapshot: () => unknown;
   readonly restore: (snapshot: unknown) => void;
-  /** Told when another member leads, or none. */
+  /** Called when the leader changes or is lost. */
   readonly onLeader: () => void;
-  /** Told when this one belongs to the cluster no more. */
+  /** Called when this member is removed from the cluster. */
   readonly onRemoved: () => void;
 }
 
 /**
- * One of several members: turns the crank of raft. It lets time pass for it, writes its log to the disk, carries its messages, and applies what
- * was agreed. Source: etcd 3.5 server/etcdserver/raft.go and v3_server.go.
+ * Drives raft for one member of a multi-member cluster. It ticks the clock, persists the log, delivers messages, and
+ * applies committed entries. Source: etcd 3.5 server/etcdserver/raft.go and v3_server.go.
  */
 export class ClusterMember implements Consensus {
   private readonly raft: Raft;
   private readonly storage: RaftStorage;
   private readonly waiting = new Map<string, Waiting>();
-  /** Proposals that nobody leads to take. */
+  /** Proposals that are waiting for a leader. */
   private unled: Proposal[] = [];
   private outbox: Outgoing[] = [];
-  /** Whether a task is at the disk or applying: what comes meanwhile is its next round. */
+  /** True while a task is persisting or applying entries. New work waits for its next round. */
   private busy = false;
   private hasNewcomer = false;
   private leaderKnown = NOBODY;
@@ -119,18 +125,21 @@ export class ClusterMember implements Consensus {
     return this.raft.role === 'leader';
   }
 
-  /** The member that leads, if this one knows any. */
+  /** The leader's process, if this member knows of a leader. */
   get leader(): Actor | undefined {
     const leader = this.members.find(({ id }) => id === this.raft.leader);
     return leader && this.options.peer(leader.host);
   }
 
-  /** Who belongs to the cluster, as far as this one has heard. */
+  /** The cluster's members, as known to this member. */
   get members(): readonly EtcdMember[] {
     return this.options.disk.membership!.members;
   }
 
-  /** Whether another member has nearly all that this one, which leads, has. Source: etcd 3.5 server/etcdserver/server.go, isLearnerReady. */
+  /**
+   * Returns whether a member has nearly caught up with this leader's log. Source: etcd 3.5 server/etcdserver/server.go,
+   * isLearnerReady.
+   */
   isInStep(id: number): boolean {
     const { leadership, log } = this.raft;
     return (leadership?.progress.get(id)?.match ?? 0) > log.lastIndex * IN_STEP;
@@ -150,7 +159,7 @@ export class ClusterMember implements Consensus {
     return outcome;
   }
 
-  /** Hands leadership to the member on that machine; false when this one cannot. */
+  /** Transfers leadership to the member on that machine. Returns false if the transfer isn't possible. */
   handOver(machine: string): boolean {
     const to = this.members.find(({ host }) => host === machine)?.id ?? NOBODY;
     let handed = false;
@@ -158,7 +167,7 @@ export class ClusterMember implements Consensus {
     return handed;
   }
 
-  /** Waits until this member is as new as the cluster was at the time of the call. */
+  /** Waits until this member has applied everything that was committed at the time of the call. */
   *catchUp(): Process<EtcdError | undefined> {
     const index = yield* this.reads.ask();
     if (index === undefined) return requestTimedOut();
@@ -211,7 +220,10 @@ export class ClusterMember implements Consensus {
     if (!this.raft.propose(proposal, isChange(proposal.entry.command) || undefined)) this.unled.push(proposal);
   }
 
-  /** Source: etcd 3.5 server/etcdserver/v3_server.go, parseProposeCtxErr. Nobody knows whether the write will still be agreed on. */
+  /**
+   * Times out a proposal. The write may still be committed later. Source: etcd 3.5 server/etcdserver/v3_server.go,
+   * parseProposeCtxErr.
+   */
   private giveUp(id: string): void {
     const { outcome, sinceUs } = this.waiting.get(id)!;
     this.waiting.delete(id);
@@ -227,7 +239,7 @@ export class ClusterMember implements Consensus {
     }
   }
 
-  /** Lets the core do one thing, and does what it wants done then. */
+  /** Runs one raft operation, then processes the messages and work that it produced. */
   private turn(act: () => void): void {
     act();
     if (this.raft.leader !== this.leaderKnown) this.noteLeader();
@@ -245,7 +257,7 @@ export class ClusterMember implements Consensus {
       return this.send(outgoing);
     }
     this.busy = true;
-    // A leader lets the others write while it writes itself.
+    // A leader replicates entries in parallel with its own disk write.
     if (this.leads) this.send(outgoing.splice(0));
     this.options.self.spawn(this.carryOut(ready, outgoing), 0);
   }
@@ -305,7 +317,7 @@ export class ClusterMember implements Consensus {
 
   private compact(): void {
     const { log } = this.raft;
-    // What was there before the log began stands in no log: a newcomer gets the state as it is.
+    // Data written before the log began isn't in the log, so compact fully to make a new member get a snapshot.
     const keep = this.hasNewcomer ? 0 : CATCH_UP_ENTRIES;
     if (!this.hasNewcomer && log.applied - log.firstIndex < SNAPSHOT_COUNT + CATCH_UP_ENTRIES) return;
     this.hasNewcomer = false;
@@ -327,7 +339,9 @@ export class ClusterMember implements Consensus {
     engine.span = outer;
   }
 
-  /** What only says "I am alive", and what carries such words of others, is a heartbeat for whoever watches. */
+  /**
+   * Classifies a message for the trace. Raft heartbeats, and entries that replicate other heartbeats, are `heartbeat`.
+   */
   private kindOf({ type, entries, context }: RaftMessage, cause: SpanId): MessageKind {
     if ((type === 'MsgHeartbeat' || type === 'MsgHeartbeatResp') && context === '') return 'heartbeat';
     if (entries.length > 0)
@@ -358,7 +372,7 @@ function newsOf(change: MemberChange): string {
 
 const isChange = (command: Command): command is MemberChange => command.op.startsWith('member');
 
-/** An entry in a few words: `put /registry/pods/default/web`. */
+/** Summarizes an entry, such as `put /registry/pods/default/web`. */
 function describe({ data }: LogEntry): string {
   if (data === undefined) return '';
   const { command } = (data as Proposal).entry;

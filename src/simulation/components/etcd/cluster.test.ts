@@ -13,7 +13,7 @@ import { EtcdDisk, etcdProgram, type WatchAnswer } from './index.ts';
 
 const SECOND = 1_000_000;
 
-/** Three members in three zones, and somebody who asks them. */
+/** Three members in three zones, and a client. */
 class World {
   readonly engine = new Engine({ seed: 'members' });
   readonly members: readonly Actor[];
@@ -49,7 +49,7 @@ class World {
     return this.members.filter((member) => member !== leader);
   }
 
-  /** Asks a member; the answer stands in the list once it is there, with the seconds that it took. */
+  /** Sends a call to a member. The returned object gets the response and its latency in seconds when it arrives. */
   ask<T>(member: Actor, call: EtcdCall): { answer?: T | EtcdError; seconds?: number } {
     const asked: { answer?: T | EtcdError; seconds?: number } = {};
     const { engine, user } = this;
@@ -113,7 +113,7 @@ describe('etcd with three members', () => {
     const [follower] = world.followers;
     const before = world.inspect(follower).raft!.term;
     powerOff(dead.machine);
-    // Until a follower misses its leader it passes writes on to nobody.
+    // Until a follower notices that its leader is gone, the writes that it forwards are lost.
     world.engine.runUntil(Infinity, Infinity, () => world.inspect(follower).raft!.leader === '');
     const asked = world.ask<TxnResponse>(follower, put('a', 1));
     world.run(3);

@@ -9,7 +9,7 @@ import {
 import type { EtcdError, EtcdMembers, TxnRequest, TxnResponse } from '../../contracts/etcd.ts';
 import type { MemberChange } from './membership.ts';
 
-/** What members agree on, in order. */
+/** A command that members replicate in order. */
 export type Command =
   | { readonly op: 'txn'; readonly request: TxnRequest }
   | { readonly op: 'compact'; readonly revision: number }
@@ -17,12 +17,14 @@ export type Command =
   | { readonly op: 'leaseRevoke'; readonly lease: number }
   | MemberChange;
 
-/** A command on its way into the log, with the cause that it will be traced to. */
+/** A proposed command, with the span that caused it. */
 export interface Entry {
   readonly command: Command;
   readonly span: SpanId;
   readonly kind: MessageKind;
-  /** The spans of its commits, noted by the first of several members that applies it: the trace tells of a commit once. */
+  /**
+   * The spans of its commits. The first member to apply the entry sets them, so that each commit is traced only once.
+   */
   commits?: SpanId[];
 }
 
@@ -33,15 +35,15 @@ export type Outcome =
   | { readonly lease: number; readonly ttlSeconds: number }
   | { readonly revision: number };
 
-/** The state machine: carries out agreed entries, in order, at once. */
+/** The state machine. It applies committed entries synchronously and in order. */
 export type Apply = (entry: Entry) => Outcome;
 
-/** The seam where raft goes: what is proposed is answered once it is agreed on, on disk and applied. */
+/** The interface to raft. A proposal resolves once it's committed, persisted and applied. */
 export interface Consensus {
   propose(entry: Entry): Future<Outcome>;
   /** Entries proposed and not yet applied. */
   readonly pending: number;
-  /** Whether this member says what the others write; it also watches over the leases. */
+  /** Whether this member is the leader. The leader also expires leases. */
   readonly leads: boolean;
 }
 
@@ -59,8 +61,8 @@ export interface FsyncLatency {
 }
 
 /**
- * A cluster of one: agreement is an fsync of the write-ahead log. While one is under way the next entries gather
- * and share the one after it (group commit), so a burst costs one fsync and not a thousand.
+ * Consensus for a single member, where committing is an fsync of the write-ahead log. Entries that arrive during an
+ * fsync share the next one (group commit), so a burst doesn't cost one fsync per entry.
  */
 export class SingleMember implements Consensus {
   private waiting: Proposal[] = [];
@@ -80,7 +82,7 @@ export class SingleMember implements Consensus {
 
   readonly leads = true;
 
-  /** Ends what is under way, and answers what came meanwhile: its successor is to agree on that. */
+  /** Finishes the fsync in progress and returns the queued proposals for the replacement to commit. */
   *retire(): Process<readonly Proposal[]> {
     this.isRetired = true;
     while (this.syncing > 0) yield QUIET_US;

@@ -9,7 +9,7 @@ import { RaftStorage } from './raft/storage.ts';
 export interface DiskSnapshot {
   readonly store: StoreSnapshot;
   readonly lessor: LessorSnapshot;
-  /** Absent where there is one member. */
+  /** Absent in a single-member cluster. */
   readonly membership?: Membership;
 }
 
@@ -17,22 +17,25 @@ export interface DiskSnapshot {
 export class EtcdDisk {
   readonly store = new MvccStore();
   readonly lessor = new Lessor();
-  /** The write-ahead log of a member that is not alone. */
+  /** The write-ahead log. Only members of a multi-member cluster have one. */
   raft: RaftStorage | undefined;
-  /** The newest entry of that log that is in `store` and `lessor`. */
+  /** The index of the last log entry applied to `store` and `lessor`. */
   appliedIndex = 0;
-  /** Who belongs to its cluster; undefined while it has always been alone. */
+  /** The cluster's membership, or undefined if this has always been the only member. */
   membership: Membership | undefined;
-  /** Its own number among them. */
+  /** This member's ID. */
   memberId = 0;
 
-  /** Writes as the restoring of a backup does, before the member starts: each value is a revision of its own. Tells listeners with instant 0 and no cause. */
+  /**
+   * Writes a value before the member starts, as restoring a backup does. Each value gets its own revision. Listeners
+   * are notified with time 0 and no cause.
+   */
   restore(key: string, value: unknown): void {
     const { events } = this.store.txn({ compare: [], success: [{ op: 'put', key, value }], failure: [] });
     for (const event of events) for (const listener of this.store.commitListeners) listener(event, 0, 0);
   }
 
-  /** What lives now, for a file somewhere else. */
+  /** Returns the current keys and values for a backup file. */
   backup(): Backup {
     const { store, lessor } = this;
     return new Map(
@@ -44,8 +47,8 @@ export class EtcdDisk {
   }
 
   /**
-   * Becomes, in revisions of its own, what a backup held, so that whoever watched is told of every difference. The member must have stopped.
-   * Source: etcd 3.5 etcdutl snapshot restore, with --bump-revision, which the caches of Kubernetes need.
+   * Restores a backup by writing new revisions, so that watchers see every difference. The member must be stopped.
+   * Source: etcd 3.5 etcdutl snapshot restore, with --bump-revision, which Kubernetes' caches need.
    */
   restoreBackup(backup: Backup, nowUs: number): void {
     const { store, lessor } = this;
@@ -63,7 +66,7 @@ export class EtcdDisk {
         for (const listener of store.commitListeners) listener(event, 0, nowUs);
   }
 
-  /** Forgets what it agreed on with others. It is a member of a new cluster: one of several on those machines, or alone. */
+  /** Discards the raft state and starts a new cluster, with members on `machines` or as a single member. */
   foundCluster(machines: readonly string[] = [], own = ''): void {
     this.raft = undefined;
     this.appliedIndex = 0;
@@ -71,12 +74,12 @@ export class EtcdDisk {
     this.memberId = machines.indexOf(own) + 1;
   }
 
-  /** Forgets everything; nobody is told. */
+  /** Erases all data without notifying listeners. */
   empty(): void {
     this.become({ store: new MvccStore().snapshot(), lessor: new Lessor().snapshot() });
   }
 
-  /** Begins with nothing, as one of those members: they will tell it all. */
+  /** Starts empty as a member of an existing cluster, which replicates the data to it. */
   join(memberId: number, membership: Membership): void {
     this.empty();
     this.membership = membership;
@@ -85,25 +88,25 @@ export class EtcdDisk {
     this.memberId = memberId;
   }
 
-  /** It was taken out of its cluster: nobody speaks with it any more. */
+  /** True if this member was removed from its cluster. The other members no longer talk to it. */
   get isRemoved(): boolean {
     return this.membership?.members.every(({ id }) => id !== this.memberId) ?? false;
   }
 
-  /** Everything as it stands, for another member. */
+  /** Captures the current state to send to another member. */
   snapshot(): DiskSnapshot {
     const { store, lessor, membership } = this;
     return { store: store.snapshot(), lessor: lessor.snapshot(), ...(membership ? { membership } : {}) };
   }
 
-  /** Becomes what another member was. */
+  /** Replaces the state with another member's snapshot. */
   become({ store, lessor, membership }: DiskSnapshot): void {
     this.store.become(store);
     this.lessor.become(lessor);
     this.membership = membership;
   }
 
-  /** The data directory of that machine, made when there is none. */
+  /** Returns the machine's data directory, creating it if needed. */
   static of(machine: Machine): EtcdDisk {
     const found = machine.disk.get('etcd');
     if (found instanceof EtcdDisk) return found;

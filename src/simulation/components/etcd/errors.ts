@@ -12,7 +12,7 @@ export function leaseNotFound(): EtcdError {
   return { error: 'lease-not-found', message: 'etcdserver: requested lease not found' };
 }
 
-/** The cluster did not agree in time. `leaderFailed`: the leader changed while the request waited. */
+/** The request wasn't committed in time. `leaderFailed` means that the leader changed while it waited. */
 export function requestTimedOut(leaderFailed = false): EtcdError {
   return {
     error: 'timeout',
@@ -20,7 +20,7 @@ export function requestTimedOut(leaderFailed = false): EtcdError {
   };
 }
 
-/** Members cannot change so. */
+/** Builds the error for a rejected membership change. */
 export const refused = (why: string): EtcdError => ({ error: 'members', message: `etcdserver: ${why}` });
 
 export function notLeader(): EtcdError {

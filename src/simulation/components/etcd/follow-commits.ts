@@ -1,6 +1,6 @@
 import type { CommitListener, MvccStore } from './mvcc/store.ts';
 
-/** Hears of every commit once, in order, whichever of several members' stores has it first. */
+/** Reports every commit once and in order, from whichever member's store applies it first. */
 export class CommitFollower {
   private told = 0;
   private teller: MvccStore | undefined;
@@ -14,13 +14,13 @@ export class CommitFollower {
     else for (const store of stores) this.add(store);
   }
 
-  /** One more member may come; only where there were several. */
+  /** Follows another member's store. Used only in multi-member clusters. */
   add(store: MvccStore): void {
     this.told = Math.max(this.told, store.revision);
     this.ends.push(
       store.onCommit((event, span, nowUs) => {
         const { modRevision } = event.kv;
-        // A transaction writes several keys at one revision: all are told by whoever told the first.
+        // A transaction writes several keys at one revision. The store that reported the first key reports them all.
         if (modRevision < this.told || (modRevision === this.told && store !== this.teller)) return;
         this.told = modRevision;
         this.teller = store;

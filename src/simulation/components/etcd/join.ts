@@ -7,8 +7,8 @@ import type { EtcdDisk } from './disk.ts';
 const ASK_US = 2_000_000;
 
 /**
- * Begins as a member of a cluster that exists: somebody added this machine there, and nobody was started on it since. False: no member of it knows of that.
- * Source: etcd 3.5 server/etcdserver/bootstrap.go, bootstrapExistingClusterNoWAL.
+ * Joins an existing cluster in which this machine was added as a member that hasn't started yet. Returns false if no
+ * member knows of such an entry. Source: etcd 3.5 server/etcdserver/bootstrap.go, bootstrapExistingClusterNoWAL.
  * Differs: a member that is removed and added again starts with an empty data directory. With real etcd, you have to
  * delete the directory yourself.
  */

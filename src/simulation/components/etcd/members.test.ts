@@ -6,7 +6,9 @@ import { EtcdDisk, etcdProgram } from './index.ts';
 
 const SECOND = 1_000_000;
 
-/** Machines `m-1` and so on, and somebody who asks them. `first` members begin the cluster; the others join it when they are started. */
+/**
+ * Machines `m-1`, `m-2` and so on, and a client. `first` members found the cluster, and the others join when started.
+ */
 class World {
   readonly engine = new Engine({ seed: 'members' });
   readonly members: readonly Actor[];
@@ -32,7 +34,7 @@ class World {
     this.engine.runUntil(this.engine.nowUs + seconds * SECOND);
   }
 
-  /** What a member answers within some seconds; undefined: nothing. */
+  /** Returns a member's response, or undefined if none arrives within `seconds`. */
   ask<T>(index: number, call: EtcdCall, seconds = 10): T | EtcdError | undefined {
     const { engine, user, members } = this;
     let answer: T | EtcdError | undefined;
@@ -99,7 +101,7 @@ it('one that was taken out ends, and the others agree without it', () => {
   expect(world.members[leader - 1].state).toBe('stopped');
   const others = [1, 2, 3].filter((index) => index !== leader);
   expect(world.put(others[0], 'two')).toMatchObject({ succeeded: true });
-  // Started again it finds itself a stranger, until somebody lets it in anew.
+  // A removed member exits on restart until it's added to the cluster again.
   world.members[leader - 1].start();
   world.run(5);
   expect(world.members[leader - 1].state).toBe('stopped');

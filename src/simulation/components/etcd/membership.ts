@@ -1,27 +1,27 @@
 import type { EtcdError, EtcdMember } from '../../contracts/etcd.ts';
 import { refused } from './errors.ts';
 
-/** What is agreed on of members. `memberPublish`: one was started for the first time, and says its name. */
+/** A replicated membership change. With `memberPublish`, a member announces its name on its first start. */
 export type MemberChange =
   | { readonly op: 'memberAdd'; readonly host: string; readonly isLearner: boolean }
   | { readonly op: 'memberRemove'; readonly id: number }
   | { readonly op: 'memberPromote'; readonly id: number }
   | { readonly op: 'memberPublish'; readonly id: number; readonly name: string };
 
-/** Who belongs to a cluster, as each member has it on its disk. */
+/** The cluster's membership, as stored on each member's disk. */
 export interface Membership {
   readonly members: readonly EtcdMember[];
-  /** Who was taken out: their numbers never come back. */
+  /** Removed members. Their IDs are never reused. */
   readonly gone: readonly EtcdMember[];
 }
 
-/** Of a new cluster, whose members are all started. */
+/** Returns the membership of a new cluster in which all members have started. */
 export const founded = (machines: readonly string[]): Membership => ({
   members: machines.map((name, index) => ({ id: index + 1, name, host: name, before: 0, isLearner: false })),
   gone: [],
 });
 
-/** Carries out what was agreed on. */
+/** Applies a committed membership change. */
 export function changed({ members, gone }: Membership, change: MemberChange): Membership {
   if (change.op === 'memberAdd') {
     const { host, isLearner } = change;
@@ -37,7 +37,7 @@ export function changed({ members, gone }: Membership, change: MemberChange): Me
   return { members: members.map((member) => (member.id === change.id ? { ...member, ...news } : member)), gone };
 }
 
-/** How many must agree. */
+/** Returns the number of votes needed for a quorum. */
 export const quorumOf = (members: readonly EtcdMember[]): number => (votersIn(members).length >> 1) + 1;
 
 export const votersIn = (members: readonly EtcdMember[]): readonly EtcdMember[] =>
@@ -48,8 +48,9 @@ const MAX_LEARNERS = 1;
 const tooFew = (): EtcdError => refused('re-configuration failed due to not enough started members');
 
 /**
- * Why members do not change so: what would leave too few who can agree is not even tried. `isThere`: whether this member hears of another one.
- * Source: etcd 3.5 server/etcdserver/server.go, mayAddMember and mayRemoveMember (--strict-reconfig-check).
+ * Returns an error for an invalid membership change, including one that would lose quorum. `isThere` reports whether
+ * this member is connected to another. Source: etcd 3.5 server/etcdserver/server.go, mayAddMember and mayRemoveMember
+ * (--strict-reconfig-check).
  */
 export function refusalOf(
   change: MemberChange,
@@ -64,7 +65,7 @@ export function refusalOf(
   if (member.isLearner) return undefined;
   const others = votersIn(members).filter((one) => one !== member);
   if (others.filter(isStarted).length < (others.length >> 1) + 1) return tooFew();
-  // Who is down already takes no part in what is agreed on.
+  // Removing a member that's already down can't reduce the number of available votes.
   if (!isThere(member)) return undefined;
   return others.filter(isThere).length < (others.length >> 1) + 1 ? refused('unhealthy cluster') : undefined;
 }
@@ -80,7 +81,7 @@ function refusalToAdd(
   const voters = votersIn(members);
   if (isLearner && members.length - voters.length >= MAX_LEARNERS)
     return refused('too many learner members in cluster');
-  // One who is alone may take in a second, though nothing is agreed on then until that is there.
+  // A single member may add a second one, although the cluster has no quorum until it starts.
   const started = voters.filter(isStarted).length;
   if (!isLearner && !(started === 1 && voters.length === 2) && started < quorumOf(members)) return tooFew();
   return voters.every(isThere) ? undefined : refused('unhealthy cluster');

@@ -11,15 +11,17 @@ import type { Seal } from './mvcc/store.ts';
 export interface EtcdOptions {
   /** Default 300–800 µs. */
   readonly fsync?: FsyncLatency;
-  /** With whom it begins a new cluster: all in the same order for each of them, this one too. Absent: it is alone. */
+  /**
+   * The initial members of a new cluster, including this one, in the same order on each. Absent for a single member.
+   */
   readonly members?: () => readonly Actor[];
-  /** Whom members find on other machines. Default: those with whom they began. */
+  /** Finds the members on other machines. Defaults to searching the initial members. */
   readonly peer?: Peer;
-  /** Of one that is to join a cluster (`--initial-cluster-state=existing`): the machines of its members. */
+  /** Returns the members' machines if this member joins an existing cluster (`--initial-cluster-state=existing`). */
   readonly joins?: (self: Actor) => readonly string[] | undefined;
-  /** Called once per put, at its commit: lets the owner of the values write the revision into them. */
+  /** Called once for each put, at commit, so that the values' owner can stamp the revision into the value. */
   readonly seal?: Seal;
-  /** Where a store that was never written to stands, of a cluster that begins. Default 1. */
+  /** The revision of an empty store in a new cluster. Defaults to 1. */
   readonly firstRevision?: number;
 }
 
@@ -27,8 +29,8 @@ export interface EtcdOptions {
 const SYNC_WATCHERS_US = 100_000;
 
 /**
- * A member of etcd: serves `etcd` calls (contracts/etcd.ts). Its data is on the machine's disk under `etcd`
- * (an EtcdDisk), so it survives a crash and a power cut; watches do not.
+ * Runs an etcd member, which serves `etcd` calls (contracts/etcd.ts). Its data is an EtcdDisk under `etcd` on the
+ * machine's disk, so it survives a crash or power loss. Watches don't.
  */
 export function etcdProgram(options: EtcdOptions = {}): Program {
   const fsync = options.fsync ?? { minUs: 300, maxUs: 800 };
@@ -53,7 +55,10 @@ export function etcdProgram(options: EtcdOptions = {}): Program {
   };
 }
 
-/** The cluster on the disk, a new one, or one that waits for this member. False: it was taken out of its cluster, or never let in. */
+/**
+ * Resumes the cluster on disk, founds a new one, or joins an existing one. Returns false if this member was removed or
+ * never added.
+ */
 function* findCluster(self: Actor, disk: EtcdDisk, peer: Peer, options: EtcdOptions): Process<boolean> {
   const known = disk.membership?.members.map(({ host }) => host);
   const others = disk.isRemoved ? known : known || disk.store.revision > 1 ? undefined : options.joins?.(self);

@@ -1,11 +1,14 @@
 import { type Actor, Future, type Process } from '../../engine/index.ts';
 
-/** After this long without a word the question got lost. Source: etcd 3.5 server/etcdserver/v3_server.go, readIndexRetryTime. */
+/**
+ * A ReadIndex request with no response after this long is considered lost. Source: etcd 3.5
+ * server/etcdserver/v3_server.go, readIndexRetryTime.
+ */
 const RETRY_US = 500_000;
 
 /**
- * Asks the leader up to where the log was agreed on. Reads that come while a question is under way share the next one.
- * Source: etcd 3.5 server/etcdserver/v3_server.go, linearizableReadLoop.
+ * Requests the commit index from the leader. Reads that arrive while a request is in flight share the next one. Source:
+ * etcd 3.5 server/etcdserver/v3_server.go, linearizableReadLoop.
  */
 export class ReadRounds {
   private next: Future<number | undefined> | undefined;
@@ -23,19 +26,19 @@ export class ReadRounds {
     this.timeoutUs = timeoutUs;
   }
 
-  /** Waits for the index that a read of now must see; undefined when no leader said it in time. */
+  /** Waits for the index that a linearizable read must see. Returns undefined if no leader responds in time. */
   *ask(): Process<number | undefined> {
     const round = (this.next ??= new Future());
     if (!this.running) this.self.spawn(this.run());
     return yield* round.wait();
   }
 
-  /** The leader's word for a question. */
+  /** Handles the leader's response to a request. */
   confirm(context: string, index: number): void {
     if (context === this.context) this.answer?.resolve(index);
   }
 
-  /** There is another leader, who knows nothing of what its predecessor was asked. */
+  /** Repeats the request after a leader change, because the new leader never received it. */
   askAgain(): void {
     this.answer?.resolve(undefined);
   }

@@ -74,7 +74,7 @@ describe('etcdProgram', () => {
       const { kvs } = yield* call<RangeResponse>({ method: 'range', request: { key: 'a' } });
       answers.push(kvs[0].value);
     });
-    // The first write is answered, the second one waits for the disk.
+    // The first write has completed, and the second is waiting for the disk.
     engine.runUntil(10_000, Infinity, () => store.revision === 2 && (etcd.inspect?.() as EtcdInspection).pending === 1);
     engine.runUntil(engine.nowUs + 200);
     etcd.crash();

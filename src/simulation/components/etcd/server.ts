@@ -33,7 +33,7 @@ import { founded, type MemberChange, refusalOf } from './membership.ts';
 import { type StoreWatcher, WatchableStore } from './mvcc/watchable-store.ts';
 import { RaftStorage } from './raft/storage.ts';
 
-/** The answer to `watch`: batches arrive on `stream`. */
+/** The response to `watch`. Batches of events arrive on `stream`. */
 export interface WatchAnswer {
   readonly stream: Stream;
   readonly revision: number;
@@ -42,9 +42,9 @@ export interface WatchAnswer {
 const MICROSECONDS = 1_000_000;
 /** Source: etcd 3.5 server/etcdserver/api/v3rpc/interceptor.go, maxNoLeaderCnt election timeouts. */
 const NO_LEADER_US = 3_000_000;
-/** How long one that was taken out goes on. */
+/** How long a removed member keeps running. */
 const LEAVE_US = 1_000_000;
-/** Who is alone has elected itself once. */
+/** The term of a single member, which has elected itself once. */
 const FIRST_TERM = 2;
 const isRead = (request: TxnRequest): boolean =>
   request.success.every(({ op }) => op === 'range') && request.failure.every(({ op }) => op === 'range');
@@ -58,13 +58,15 @@ function* passOn(from: Future<Outcome>, to: Future<Outcome>): Process<void> {
   to.resolve(yield* from.wait());
 }
 
-/** Turns calls into proposals and reads, and applies what was agreed. Source: etcd 3.5 server/etcdserver/v3_server.go. */
+/**
+ * Turns calls into proposals and reads, and applies committed entries. Source: etcd 3.5 server/etcdserver/v3_server.go.
+ */
 export class EtcdServer {
   readonly watches: WatchableStore;
-  /** Rings when a watcher must be brought forward from the past. */
+  /** Notified when a watcher needs to catch up from the history. */
   readonly unsyncedArrived = new Signal();
   private consensus: Consensus;
-  /** The same when there are others, or were. */
+  /** The same object as `consensus` if the cluster has or had several members. */
   private member: ClusterMember | undefined;
   private expiry: Task | undefined;
   private readonly self: Actor;
@@ -73,7 +75,7 @@ export class EtcdServer {
   private readonly peer: Peer;
   private leaving = false;
 
-  /** One of several when its disk knows of others. */
+  /** Runs as part of a multi-member cluster if the disk has a membership. */
   constructor(self: Actor, disk: EtcdDisk, fsync: FsyncLatency, peer: Peer) {
     this.self = self;
     this.disk = disk;
@@ -99,7 +101,10 @@ export class EtcdServer {
     });
   }
 
-  /** Source: etcd 3.5 server/etcdserver/server.go, stopWithDelay: the others must hear of it first. */
+  /**
+   * Stops after a delay, so that the other members learn of the removal first. Source: etcd 3.5
+   * server/etcdserver/server.go, stopWithDelay.
+   */
   private leave(): void {
     if (this.leaving) return;
     this.leaving = true;
@@ -126,7 +131,6 @@ export class EtcdServer {
     };
   }
 
-  /** Answers one call. */
   *handle(call: EtcdCall, context: CallContext): Process<unknown> {
     if (call.method === 'memberStatus') return this.status();
     if (call.method === 'snapshot') return this.disk.backup();
@@ -142,7 +146,7 @@ export class EtcdServer {
     switch (call.method) {
       case 'range':
         return this.disk.store.range(call.request);
-      // A transaction that writes nothing needs no agreement; the member of a cluster of one is up to date.
+      // A read-only transaction needs no consensus, and a single member is always up to date.
       case 'txn':
         return this.disk.store.txn(call.request).response;
       case 'watch':
@@ -154,7 +158,7 @@ export class EtcdServer {
     }
   }
 
-  /** Who belongs to the cluster, and who shall. One that is alone becomes one of several with the first newcomer. */
+  /** Lists or changes the members. A single member switches to raft when the first new member is added. */
   private *askMembers(call: MemberCall, context: CallContext): Process<unknown> {
     const { self, peer } = this;
     if (call.method === 'memberList') {
@@ -180,12 +184,12 @@ export class EtcdServer {
     return yield member.propose({ command: change, span: context.span, kind: context.kind });
   }
 
-  /** Whether the others know that it was started. */
+  /** Whether this member has announced to the cluster that it started. */
   get isPublished(): boolean {
     return this.members.every(({ id, name }) => id !== this.disk.memberId || name !== '');
   }
 
-  /** Says its name. Source: etcd 3.5 server/etcdserver/server.go, publishV3. */
+  /** Announces this member's name to the cluster. Source: etcd 3.5 server/etcdserver/server.go, publishV3. */
   *publish(): Process<void> {
     const command = { op: 'memberPublish', id: this.disk.memberId, name: this.self.machine.name } as const;
     while (!this.isPublished) yield* this.member!.propose({ command, span: 0, kind: 'request' }).wait();
@@ -195,11 +199,13 @@ export class EtcdServer {
     return (this.disk.membership ?? founded([this.self.machine.name])).members;
   }
 
-  /** From now on it keeps a log for others. What was written before stands in none: they get it as a whole. */
+  /**
+   * Switches from single-member mode to raft. Earlier writes aren't in the log, so new members get them as a snapshot.
+   */
   private *openUp(): Process<ClusterMember> {
     const { disk, self } = this;
     const rest = yield* (this.consensus as SingleMember).retire();
-    // Somebody else asked for the same meanwhile.
+    // A concurrent call has already made the switch.
     if (this.member) return this.member;
     disk.membership = founded([self.machine.name]);
     disk.memberId = 1;
@@ -228,8 +234,8 @@ export class EtcdServer {
   }
 
   /**
-   * With others around, a read must be as new as the newest of them, a watch on somebody whom nobody tells anything would be silent for ever, and
-   * leases are the leader's. Answers what to say instead of going on.
+   * Prepares a call in a multi-member cluster. Reads wait until they're linearizable, watches need a leader or they
+   * would never get events, and lease renewals go to the leader. Returns a response, or undefined to continue locally.
    */
   private *ask(member: ClusterMember, call: EtcdCall): Process<unknown> {
     if (call.method !== 'watch' && call.method !== 'leaseKeepAlive') return yield* member.catchUp();
@@ -238,14 +244,14 @@ export class EtcdServer {
     return yield* this.self.engine.network.call(this.self, member.leader, 'etcd', 'etcd LeaseKeepAlive', call);
   }
 
-  /** Plans the next expiry of a lease. Called at the start and whenever leases or the leader change. */
+  /** Schedules the next lease expiry. Called at startup and whenever the leases or the leader change. */
   scheduleExpiry(): void {
     const soonest = this.consensus.leads ? this.disk.lessor.soonest : undefined;
     this.expiry?.cancel();
     this.expiry = soonest && this.self.spawn(this.expireAt(soonest.expiresAtUs), 0);
   }
 
-  /** What has to be agreed on, or undefined for a call that this member answers alone. */
+  /** Returns the command to replicate, or undefined for a call that this member handles locally. */
   private toPropose(call: EtcdCall): Command | undefined {
     switch (call.method) {
       case 'txn':
@@ -273,7 +279,10 @@ export class EtcdServer {
     return { stream, revision: this.disk.store.revision };
   }
 
-  /** Another member leads, or none. A new leader cannot know how much time leases had left; who hears of no leader for long ends its watches. */
+  /**
+   * Handles a leader change. A new leader renews all leases because it can't know their remaining time. A member that
+   * has no leader for long closes its watches.
+   */
   private onLeader(): void {
     if (this.consensus.leads) this.disk.lessor.renewAll(this.self.engine.nowUs);
     this.scheduleExpiry();
@@ -346,7 +355,7 @@ export class EtcdServer {
           revision: event.kv.modRevision,
         }).id;
       if (!told) entry.commits?.push(commit);
-      // What follows from a commit is traced to it, not to the request alone.
+      // Trace the effects of a commit to the commit, not just to the request.
       engine.task!.follow(commit);
       for (const listener of this.disk.store.commitListeners) listener(event, commit, engine.nowUs);
     }

@@ -14,7 +14,7 @@ import { NodeAuthorizer } from './rbac/node-authorizer.ts';
 import { RbacAuthorizer } from './rbac/authorizer.ts';
 import { RbacBooks } from './rbac/books.ts';
 
-/** Of `--authorization-mode`: asked in this order. */
+/** The values of `--authorization-mode`, which are consulted in order. */
 export type AuthorizationMode = 'Node' | 'RBAC';
 
 interface AsksFor {
@@ -23,14 +23,14 @@ interface AsksFor {
 }
 
 /**
- * The first two stations: who asks, and whether he may. Without modes everybody may do everything.
- * Source: kubernetes v1.32 pkg/kubeapiserver/options, BuiltInAuthenticationOptions and BuiltInAuthorizationOptions.
+ * Authenticates and authorizes requests. With no authorization modes, everything is allowed. Source: kubernetes v1.32
+ * pkg/kubeapiserver/options, BuiltInAuthenticationOptions and BuiltInAuthorizationOptions.
  */
 export class Access implements Authorizer {
   readonly tokens: ServiceAccountTokens;
   readonly rbac: RbacAuthorizer;
   readonly key: string;
-  /** Undefined when everybody may do everything. */
+  /** Undefined if everything is allowed. */
   private readonly chain: Authorizer | undefined;
   private readonly lookup: (resource: string, namespace: string, name: string) => KubeObject | undefined;
   private readonly clock: { readonly nowUs: number };
@@ -52,12 +52,12 @@ export class Access implements Authorizer {
     this.opened = modes.includes('RBAC') ? new Future<void>() : undefined;
   }
 
-  /** True once the server knows the roles: before that only the server itself is let in. */
+  /** True once the server has loaded the RBAC roles. Before that, only the server's own requests are accepted. */
   get open(): boolean {
     return this.opened === undefined;
   }
 
-  /** Lets everybody in who waits. */
+  /** Releases the requests that are waiting for the roles to load. */
   openDoor(): void {
     const { opened } = this;
     this.opened = undefined;
@@ -68,7 +68,7 @@ export class Access implements Authorizer {
     if (this.opened !== undefined) yield* this.opened.wait();
   }
 
-  /** Who asks: 401 for a token that is not believed, 403 for who may not speak for whom he wants to. */
+  /** Authenticates a request. Returns 401 for an invalid token and 403 for impersonation that isn't permitted. */
   identify({ user, credential }: AsksFor): UserInfo | Status {
     if (credential === undefined) return this.certificates.user(user);
     const shown = this.shown(user, credential);

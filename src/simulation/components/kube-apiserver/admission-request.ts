@@ -5,7 +5,7 @@ import type { AdmissionRequest, Operation } from './admission/plugin.ts';
 import type { Scope } from './scope.ts';
 import type { ApiServer } from './server.ts';
 
-/** What admission is asked about a request. */
+/** Builds the admission attributes for a request. */
 export function admissionRequest(
   scope: Scope,
   operation: Operation,
@@ -29,7 +29,7 @@ export function admissionRequest(
   };
 }
 
-/** Waits for the plugins that take time, if there are any that this concerns. */
+/** Waits for any asynchronous admission plugins that apply to this request. */
 export function* settle(
   server: ApiServer,
   scope: Scope,

@@ -1,4 +1,4 @@
-/** What a plug-in that enforces NetworkPolicies may read. Whoever sets the cluster up applies it, as they do with Calico's and Cilium's. */
+/** The RBAC objects for the NetworkPolicy agent. They're applied during cluster setup, like Calico's and Cilium's. */
 export const networkPolicyManifest = `apiVersion: v1
 kind: ServiceAccount
 metadata:

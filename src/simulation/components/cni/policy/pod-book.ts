@@ -3,15 +3,15 @@ import type { Engine } from '../../../engine/index.ts';
 import { objectKey, type Typed } from '../../../apimachinery/meta.ts';
 
 /**
- * Who has which address, for the plug-ins of all nodes: each writes down the pods of its own node.
- * Differs: all nodes share one table of pod addresses and see changes immediately. Calico and Cilium distribute this
- * information through the API server.
+ * Maps IP addresses to pods for the plugins on all nodes. Each plugin records its own node's pods. Differs: all nodes
+ * share one table of pod addresses and see changes immediately. Calico and Cilium distribute this information through
+ * the API server.
  */
 export class PodBook {
   private readonly pods = new Map<string, Typed<Pod>>();
   private readonly keys = new Map<string, string>();
 
-  /** The pod `namespace/name` gets an address, before its containers start. */
+  /** Records the address of the pod `namespace/name` before its containers start. */
   bind(ip: string, key: string): void {
     this.keys.set(ip, key);
   }
@@ -22,7 +22,7 @@ export class PodBook {
     const { podIP, phase } = pod.status ?? {};
     if (!podIP || pod.spec?.hostNetwork) return;
     if (phase === 'Succeeded' || phase === 'Failed') this.release(podIP, key);
-    // One that ends may have lost its address to another already.
+    // A terminating pod's address may already belong to another pod.
     else if (!pod.metadata.deletionTimestamp || !this.keys.has(podIP)) this.keys.set(podIP, key);
   }
 
@@ -32,7 +32,7 @@ export class PodBook {
     if (pod.status?.podIP) this.release(pod.status.podIP, key);
   }
 
-  /** A newer pod may have the address by now. */
+  /** Releases the address unless a newer pod has taken it. */
   private release(ip: string, key: string): void {
     if (this.keys.get(ip) === key) this.keys.delete(ip);
   }
@@ -46,7 +46,7 @@ export class PodBook {
     return this.pods.get(key);
   }
 
-  /** Every pod that has a network of its own, with its address. */
+  /** Yields every pod that has its own network namespace, with its address. */
   *entries(): Generator<readonly [string, Typed<Pod>]> {
     for (const [ip, key] of this.keys) {
       const pod = this.pods.get(key);
@@ -57,7 +57,7 @@ export class PodBook {
 
 const books = new WeakMap<Engine, PodBook>();
 
-/** The book of a run. */
+/** Returns the shared table for this simulation. */
 export function podBookOf(engine: Engine): PodBook {
   let book = books.get(engine);
   if (!book) books.set(engine, (book = new PodBook()));

@@ -7,11 +7,11 @@ import { type Enforcer, type Isolation, letsThrough } from './enforcer.ts';
 import type { Direction, Door, End } from './rules.ts';
 
 const MOST_LISTED = 50;
-/** Somebody in the Internet, of whom nobody speaks by name. Source: RFC 5737. */
+/** An arbitrary internet host, with an address that no policy is likely to name. Source: RFC 5737. */
 const OUTSIDER: End = { ip: '198.51.100.0', pod: undefined, namespaceLabels: {} };
 const OPEN: Isolation = { labels: {}, ingress: [], egress: [] };
 
-/** Who may talk to a pod and whom it may talk to, by the policies at both ends. */
+/** Computes a pod's allowed ingress and egress peers, applying the policies at both ends. */
 export function reachOf(enforcer: Enforcer, own: End, others: Iterable<End>): PodReach {
   const isolation = enforcer.isolationOf(own.pod!);
   const found: Record<Direction, string[]> = { ingress: [], egress: [] };
@@ -32,7 +32,7 @@ export function reachOf(enforcer: Enforcer, own: End, others: Iterable<End>): Po
   return { ingress: side('ingress'), egress: side('egress') };
 }
 
-/** Whether one end reaches the other at one of the ports that it names; where it names none, at any. */
+/** Returns whether `from` can reach `to` on one of its declared ports, or on any port if it declares none. */
 function mayTalk(from: End, { egress }: Isolation, to: End, { ingress }: Isolation): boolean {
   const doors = to.pod ? doorsOf(to.pod) : [];
   return (doors.length === 0 ? [undefined] : doors).some(

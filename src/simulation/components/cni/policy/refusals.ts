@@ -4,14 +4,14 @@ import type { Actor } from '../../../engine/index.ts';
 import type { Direction, Door, End, PolicyRules } from './rules.ts';
 
 const DNS_PORT = 53;
-/** A thousand visitors who are kept out for one reason need it said once. */
+/** Repeated denials with the same reason are reported once in this interval. */
 const SAID_AGAIN_US = 5_000_000;
 const MOST_REMEMBERED = 1_000;
 
 export const namesOf = (policies: readonly PolicyRules[]): readonly string[] =>
   policies.map(({ name }) => name).toSorted(compareStrings);
 
-/** Says which connections were stopped, and why. The pods hear nothing of it. */
+/** Reports which connections were dropped and why. The pods themselves get no error. */
 export class Refusals {
   private readonly saidUs = new Map<string, number>();
   private readonly self: Actor;

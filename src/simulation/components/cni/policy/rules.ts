@@ -6,7 +6,7 @@ import type { Typed } from '../../../apimachinery/meta.ts';
 
 export type Direction = 'ingress' | 'egress';
 
-/** One end of a connection as policies see it: an address, and the pod that has it. */
+/** One end of a connection: an IP address and the pod that owns it, if any. */
 export interface End {
   readonly ip: string;
   readonly pod: Typed<Pod> | undefined;
@@ -14,11 +14,11 @@ export interface End {
   readonly namespaceLabels: Labels;
 }
 
-/** Where a connection goes: a port of its target, in the words of NetworkPolicies. */
+/** The destination port of a connection, in NetworkPolicy terms. */
 export interface Door {
   readonly port: number;
   readonly protocol: 'TCP' | 'UDP';
-  /** Whose named ports are meant. */
+  /** The pod used to resolve named ports. */
   readonly target: Typed<Pod> | undefined;
 }
 
@@ -31,8 +31,9 @@ interface Rule {
 }
 
 /**
- * A NetworkPolicy, read once. Source: the documentation of NetworkPolicySpec, kubernetes v1.32 staging/src/k8s.io/api/networking/v1/types.go.
- * Differs: `ipBlock` matches every address, including pod addresses, as in Calico. Cilium matches pods by label only.
+ * A parsed NetworkPolicy. Source: the documentation of NetworkPolicySpec, kubernetes v1.32
+ * staging/src/k8s.io/api/networking/v1/types.go. Differs: `ipBlock` matches every address, including pod addresses, as
+ * in Calico. Cilium matches pods by label only.
  */
 export class PolicyRules {
   readonly name: string;
@@ -57,12 +58,15 @@ export class PolicyRules {
     };
   }
 
-  /** Whether it isolates a pod of its namespace in that direction. */
+  /** Returns whether the policy selects a pod in its namespace for this direction. */
   isolates(labels: Labels, direction: Direction): boolean {
     return this.rules[direction] !== undefined && this.pods.matches(labels);
   }
 
-  /** Whether one of its rules lets a connection through; without a door: to some port. An empty list of peers or ports stands for all of them. */
+  /**
+   * Returns whether any rule allows the connection. If `door` is undefined, any port counts. An empty list of peers or
+   * ports matches all of them.
+   */
   allows(direction: Direction, peer: End, door: Door | undefined): boolean {
     return (this.rules[direction] ?? []).some(
       ({ peers, doors }) =>

@@ -1,6 +1,6 @@
 const NONE: ReadonlySet<string> = new Set();
 
-/** Which keys hang on which lease. Lease 0 means none. */
+/** Tracks which keys are attached to each lease. Lease 0 means no lease. */
 export class Attachments {
   private readonly byLease = new Map<number, Set<string>>();
 

@@ -1,4 +1,4 @@
-/** A lease. Its keys are the store's business: see Attachments. */
+/** A lease. The store tracks its keys (see Attachments). */
 export interface Lease {
   readonly id: number;
   readonly ttlUs: number;
@@ -11,8 +11,8 @@ export interface LessorSnapshot {
 }
 
 /**
- * Knows every lease and which one runs out first. Pure: the server asks with the present instant.
- * Source: etcd 3.5 server/lease/lessor.go.
+ * Tracks all leases in order of expiry. It has no clock, so the server passes in the current time. Source: etcd 3.5
+ * server/lease/lessor.go.
  */
 export class Lessor {
   private readonly leases = new Map<number, Lease>();
@@ -32,7 +32,7 @@ export class Lessor {
     return this.insert({ id: this.nextId++, ttlUs, expiresAtUs: nowUs + ttlUs });
   }
 
-  /** Starts the lease's time anew. Undefined when there is no such lease. */
+  /** Resets the lease's TTL. Returns undefined if the lease doesn't exist. */
   renew(id: number, nowUs: number): Lease | undefined {
     const lease = this.remove(id);
     return lease && this.insert({ ...lease, expiresAtUs: nowUs + lease.ttlUs });
@@ -46,12 +46,12 @@ export class Lessor {
     return lease;
   }
 
-  /** A member that starts cannot know how much time was left, so everybody gets it all again. */
+  /** Resets every TTL, because a member that just started can't know how much time was left. */
   renewAll(nowUs: number): void {
     for (const id of [...this.leases.keys()]) this.renew(id, nowUs);
   }
 
-  /** The lease that runs out first. */
+  /** The lease that expires first. */
   get soonest(): Lease | undefined {
     return this.byExpiry[0];
   }
@@ -60,7 +60,7 @@ export class Lessor {
     return { leases: [...this.byExpiry], nextId: this.nextId };
   }
 
-  /** Takes the place of all that it knew. */
+  /** Replaces all leases with those in the snapshot. */
   become({ leases, nextId }: LessorSnapshot): void {
     this.leases.clear();
     this.byExpiry.length = 0;

@@ -15,10 +15,10 @@ export function firstAtOrAfter(list: readonly KeyValue[], revision: number): num
   return low;
 }
 
-/** What a key's history says at `revision`: the newest entry not after it, unless that is a tombstone. */
+/** Returns a key's value at `revision`: the last entry at or before it, unless that is a tombstone. */
 export function aliveAt(history: readonly KeyValue[], revision: number): KeyValue | undefined {
   let kv = history[history.length - 1];
-  // Nearly every read is about the present, so look there before searching.
+  // Nearly all reads are for the current revision, so check the last entry before searching.
   if (kv.modRevision > revision) {
     // One revision may write a key twice (delete, then put): its last entry counts.
     const index = firstAtOrAfter(history, revision + 1) - 1;

@@ -1,8 +1,8 @@
 const CHUNK_MAX = 512;
 
 /**
- * A set of strings in bytewise order. Adding, deleting and finding cost O(log n) plus a shift inside one chunk;
- * reading a range costs O(log n + answer).
+ * A set of strings in bytewise order. Adding, deleting and finding cost O(log n) plus a shift inside one chunk. Reading
+ * a range costs O(log n + result size).
  */
 export class SortedKeys {
   private readonly chunks: string[][] = [];
@@ -12,7 +12,7 @@ export class SortedKeys {
     return this.count;
   }
 
-  /** Adds a key; adding what is there changes nothing. */
+  /** Adds a key. Does nothing if it's already present. */
   add(key: string): void {
     if (this.chunks.length === 0) this.chunks.push([]);
     const at = this.chunkOf(key);
@@ -25,7 +25,7 @@ export class SortedKeys {
     if (chunk.length > CHUNK_MAX) this.chunks.splice(at + 1, 0, chunk.splice(CHUNK_MAX >> 1));
   }
 
-  /** Takes a key out; taking out what is not there changes nothing. */
+  /** Removes a key. Does nothing if it's absent. */
   delete(key: string): void {
     if (this.count === 0) return;
     const at = this.chunkOf(key);
@@ -37,7 +37,9 @@ export class SortedKeys {
     if (chunk.length === 0) this.chunks.splice(at, 1);
   }
 
-  /** Visits the keys in [from, to) in order, without end when `to` is undefined, until `visit` answers false. */
+  /**
+   * Visits the keys in [from, to) in order until `visit` returns false. If `to` is undefined, the range is unbounded.
+   */
   visit(from: string, to: string | undefined, visit: (key: string) => boolean | void): void {
     if (this.count === 0) return;
     let at = this.chunkOf(from);

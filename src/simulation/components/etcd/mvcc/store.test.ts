@@ -12,7 +12,7 @@ const remove = (key: string, rangeEnd?: string): Operation => ({
 const write = (store: MvccStore, ...success: Operation[]) => store.txn({ compare: [], success, failure: [] });
 const values = (kvs: readonly KeyValue[]) => kvs.map(({ key, value }) => [key, value]);
 
-/** The plainest store that could be right: a copy of everything at every revision. */
+/** A reference model that keeps a full copy of the data at every revision. */
 class NaiveStore {
   readonly states: Map<string, unknown>[] = [new Map(), new Map()];
 

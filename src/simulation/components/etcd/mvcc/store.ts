@@ -14,21 +14,21 @@ import { Attachments } from '../lease/attachments.ts';
 import { aliveAt, firstAtOrAfter, isTombstone } from './revisions.ts';
 import { SortedKeys } from './sorted-keys.ts';
 
-/** Lets the owner of the values write the revision into a value when it is committed; answers the value to keep. */
+/** Lets the values' owner stamp the revision into a value at commit. Returns the value to store. */
 export type Seal = (value: unknown, revision: number) => unknown;
 
-/** Called at every commit, in order, with the span and instant of the commit. Must not touch the simulation. */
+/** Called on every commit, in order, with the commit's span and time. It must not modify the simulation. */
 export type CommitListener = (event: EtcdEvent, span: number, nowUs: number) => void;
 
 const NO_EVENTS: readonly EtcdEvent[] = Object.freeze([]);
 
-/** What a transaction did. `events` is empty when nothing was written; then the revision stands. */
+/** A transaction's result. If nothing was written, `events` is empty and the revision is unchanged. */
 export interface Applied {
   readonly response: TxnResponse;
   readonly events: readonly EtcdEvent[];
 }
 
-/** Every entry that is not forgotten, as a store had them. */
+/** All of a store's uncompacted entries. */
 export interface StoreSnapshot {
   readonly revision: number;
   readonly compactRevision: number;
@@ -37,23 +37,22 @@ export interface StoreSnapshot {
 }
 
 /**
- * The multi-version key-value store: every key at every revision. Values are kept by reference and must not change.
- * Compaction bars clients from the past and forgets what only they could have read. Whoever wants the whole timeline follows the commits.
- * Source: etcd 3.5 server/storage/mvcc, kvstore.go and index.go.
- * Differs: all data is kept in memory.
+ * The multi-version key-value store. Values are stored by reference and must not be mutated. Compaction discards old
+ * revisions, so code that needs the full history must follow the commits. Source: etcd 3.5 server/storage/mvcc,
+ * kvstore.go and index.go. Differs: all data is kept in memory.
  */
 export class MvccStore {
-  /** The newest revision. A fresh store stands at 1, as etcd's does. */
+  /** The latest revision. A new store starts at 1, as in etcd. */
   revision = 1;
-  /** Reads below this revision answer `compacted`. */
+  /** Reads below this revision fail with `compacted`. */
   compactRevision = 0;
   readonly attachments = new Attachments();
   readonly commitListeners = new Set<CommitListener>();
   private readonly histories = new Map<string, KeyValue[]>();
-  /** Every key that has a history, and those that live: a range of the present must not walk the dead. */
+  /** All keys with a history, and the live keys. They're separate so that a current range read skips deleted keys. */
   private readonly ever = new SortedKeys();
   private readonly live = new SortedKeys();
-  /** Keys that were born or died since somebody last read a range: sorting waits until it is needed. */
+  /** Keys created or deleted since the last range read. Sorting is deferred until it's needed. */
   private readonly unsorted: string[] = [];
   private liveCount = 0;
   /** Every entry from the compacted revision on, in order of (revision, place in its transaction). */
@@ -65,17 +64,17 @@ export class MvccStore {
     this.seal = seal;
   }
 
-  /** How many keys live now. */
+  /** The number of live keys. */
   get keyCount(): number {
     return this.liveCount;
   }
 
-  /** How many entries all histories hold together. */
+  /** The total number of entries in all key histories. */
   get entryCount(): number {
     return this.entries;
   }
 
-  /** Calls `listener` at every commit from now on; the answer takes it away again. */
+  /** Calls `listener` on every future commit. Returns a function that unsubscribes it. */
   onCommit(listener: CommitListener): () => void {
     this.commitListeners.add(listener);
     return () => this.commitListeners.delete(listener);
@@ -88,7 +87,7 @@ export class MvccStore {
     return isTombstone(kv) ? undefined : kv;
   }
 
-  /** Reads [key, rangeEnd) as a client may: not below the compaction, not above the newest revision. */
+  /** Reads [key, rangeEnd) for a client. Fails for a compacted or future revision. */
   range(request: RangeRequest): RangeResponse | EtcdError {
     const revision = request.revision || this.revision;
     if (revision > this.revision) return futureRevision();
@@ -114,7 +113,7 @@ export class MvccStore {
     return { revision: this.revision, kvs, more: count > limit, count };
   }
 
-  /** Characters of all entries, as JSON: a walk over everything, for who asks how large it is. */
+  /** Returns the size of all entries in JSON characters. It scans the whole store. */
   sizeOfValues(): number {
     let size = 0;
     for (const [key, history] of this.histories)
@@ -128,12 +127,12 @@ export class MvccStore {
     return history === undefined ? undefined : aliveAt(history, revision);
   }
 
-  /** Every entry of a key that is not forgotten, oldest first, tombstones (version 0) included. */
+  /** Returns a key's uncompacted entries, oldest first, including tombstones (version 0). */
   historyOf(key: string): readonly KeyValue[] {
     return this.histories.get(key) ?? [];
   }
 
-  /** Visits everything that lived at `revision`, in order of keys. */
+  /** Visits every key that existed at `revision`, in key order. */
   visitAt(revision: number, visit: (kv: KeyValue) => void): void {
     this.sortKeys();
     this.ever.visit('', undefined, (key) => {
@@ -142,7 +141,7 @@ export class MvccStore {
     });
   }
 
-  /** Everything that lived at `revision`, by key, in order of keys. */
+  /** Returns every key that existed at `revision`, in key order. */
   stateAt(revision: number): Map<string, KeyValue> {
     const state = new Map<string, KeyValue>();
     this.visitAt(revision, (kv) => state.set(kv.key, kv));
@@ -165,7 +164,7 @@ export class MvccStore {
     return events;
   }
 
-  /** Carries out a transaction. All its writes get one revision; listeners are not told. */
+  /** Applies a transaction. All its writes share one revision. Listeners aren't notified. */
   txn(request: TxnRequest): Applied {
     const succeeded = request.compare.every((compare) => this.holds(compare));
     const events: EtcdEvent[] = [];
@@ -179,7 +178,7 @@ export class MvccStore {
     };
   }
 
-  /** The whole store as it stands. Key values are shared, never copied. */
+  /** Captures the whole store. Key values are shared, not copied. */
   snapshot(): StoreSnapshot {
     const { revision, compactRevision, log, histories } = this;
     return {
@@ -190,7 +189,7 @@ export class MvccStore {
     };
   }
 
-  /** Becomes what another store was; listeners are not told. */
+  /** Replaces the contents with a snapshot. Listeners aren't notified. */
   become({ revision, compactRevision, log, histories }: StoreSnapshot): void {
     for (const key of this.histories.keys()) {
       this.unsorted.push(key);
@@ -213,7 +212,7 @@ export class MvccStore {
     this.attachments.move(key, 0, lease);
   }
 
-  /** Bars clients from revisions below `revision`, and forgets what nobody can read any more. */
+  /** Makes revisions below `revision` unreadable and discards the entries that only they used. */
   compact(revision: number): EtcdError | undefined {
     if (revision <= this.compactRevision) return compacted(this.compactRevision);
     if (revision > this.revision) return futureRevision();
@@ -224,7 +223,10 @@ export class MvccStore {
     return undefined;
   }
 
-  /** Leaves of a key's entries before `revision` the newest: it lived then, and is the `previous` of the next. A tombstone is neither. */
+  /**
+   * Drops a key's entries before `revision`, except the last one, which was still live and is the next entry's
+   * `previous`. A tombstone is dropped too.
+   */
   private forget(key: string, revision: number): void {
     const history = this.histories.get(key)!;
     const newest = firstAtOrAfter(history, revision) - 1;
@@ -339,5 +341,5 @@ export class MvccStore {
   }
 }
 
-/** In etcd's protocol the end `\0` stands for "no end". */
+/** In etcd's protocol, a range end of `\0` means unbounded. */
 const endOf = (rangeEnd: string): string | undefined => (rangeEnd === '\0' ? undefined : rangeEnd);

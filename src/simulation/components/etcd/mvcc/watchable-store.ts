@@ -2,14 +2,14 @@ import type { EtcdEvent, WatchRequest, WatchResponse } from '../../../contracts/
 import type { MvccStore } from './store.ts';
 import { WatcherGroup } from './watcher-group.ts';
 
-/** How much of the past an unsynced watcher gets per round. */
+/** The maximum number of past events that an unsynced watcher gets per round. */
 const CATCH_UP_EVENTS = 1_000;
 
-/** One watch of a client. `send` hands a batch over; `cancelled` is told after the last one. */
+/** One client watch. `send` delivers a batch of events, or the cancellation after the last batch. */
 export class StoreWatcher {
   readonly from: string;
   readonly to: string | undefined;
-  /** The first revision that it has not been sent. */
+  /** The first revision that hasn't been sent yet. */
   nextRevision: number;
   readonly send: (response: WatchResponse) => void;
 
@@ -27,8 +27,8 @@ export class StoreWatcher {
 }
 
 /**
- * The watchers of a store. Synced ones get every commit as it happens; unsynced ones are brought forward from the
- * history in rounds. Source: etcd 3.5 server/storage/mvcc/watchable_store.go.
+ * A store's watchers. Synced watchers get each commit as it happens, and unsynced watchers catch up from the history in
+ * rounds. Source: etcd 3.5 server/storage/mvcc/watchable_store.go.
  */
 export class WatchableStore {
   private readonly synced = new WatcherGroup<StoreWatcher>();
@@ -73,7 +73,10 @@ export class WatchableStore {
     for (const [watcher, batch] of batches) this.deliver(watcher, { revision: batch[0].kv.modRevision, events: batch });
   }
 
-  /** The store has jumped ahead from revision `seen`: everybody gets what happened in between. */
+  /**
+   * Marks all watchers as unsynced after the store jumped ahead from revision `seen`, so that they get the missed
+   * events.
+   */
   resync(seen: number): void {
     for (const watcher of [...this.synced.all()]) {
       watcher.nextRevision = Math.max(watcher.nextRevision, seen + 1);
@@ -82,7 +85,7 @@ export class WatchableStore {
     }
   }
 
-  /** Brings every unsynced watcher one round forward. Those whose start was compacted are told so and dropped. */
+  /** Advances every unsynced watcher by one round. Watchers at a compacted revision are notified and dropped. */
   syncWatchers(): void {
     for (const watcher of [...this.unsynced]) this.syncWatcher(watcher);
   }
@@ -97,14 +100,14 @@ export class WatchableStore {
     const events = store.eventsBetween(watcher.nextRevision, Infinity, (key) => watcher.wants(key), CATCH_UP_EVENTS);
     const complete = events.length < CATCH_UP_EVENTS;
     watcher.nextRevision = (complete ? store.revision : events[events.length - 1].kv.modRevision) + 1;
-    // Also without events: the client learns that it has seen everything up to here.
+    // Send even an empty batch, so that the client knows it has seen everything up to this revision.
     watcher.send({ revision: watcher.nextRevision - 1, events });
     if (!complete) return;
     this.unsynced.delete(watcher);
     this.synced.add(watcher);
   }
 
-  /** A watcher may have asked to begin in the future: it is synced, but not yet due. */
+  /** Skips a watcher whose start revision is still in the future. */
   private deliver(watcher: StoreWatcher, response: WatchResponse): void {
     if (response.revision < watcher.nextRevision) return;
     watcher.nextRevision = response.revision + 1;

@@ -5,8 +5,8 @@ export interface Watcher {
 }
 
 /**
- * Finds the watchers of a key without asking each of them: sorted by start, with the furthest end among all
- * that start no later. Source: etcd 3.5 server/storage/mvcc/watcher_group.go, which keeps an interval tree.
+ * Finds a key's watchers without scanning all of them. Watchers are sorted by start key, with a running maximum of
+ * their end keys. Source: etcd 3.5 server/storage/mvcc/watcher_group.go, which keeps an interval tree.
  */
 export class WatcherGroup<W extends Watcher> {
   private sorted: W[] = [];

@@ -3,13 +3,13 @@ import { Progress } from './progress.ts';
 import type { Raft } from './raft.ts';
 import { type PendingRead, ReadOnly } from './read-only.ts';
 
-/** What a member does and knows only while it leads: where each follower stands, and what waits for them. */
+/** The leader's state and logic: each follower's progress and the pending work. */
 export class Leadership {
   readonly progress = new Map<MemberId, Progress>();
   private readonly reads = new ReadOnly();
-  /** Reads that came before anything of this term was committed: until then a leader does not know how far its predecessors had come. */
+  /** Reads received before the first commit of this term. Until then, the leader doesn't know the true commit index. */
   private early: { readonly context: string; readonly from: MemberId }[] = [];
-  /** Where the newest change of members may stand. Until it is applied there is no other. */
+  /** The index of the latest possible membership change. No other change is accepted until it's applied. */
   private change: number;
   private readonly raft: Raft;
 
@@ -19,7 +19,10 @@ export class Leadership {
     this.reconfigure();
   }
 
-  /** Writes data into the log and sends it to the followers. A change of members that comes too early is left out: who proposed it waits in vain. */
+  /**
+   * Appends entries and sends them to the followers. A membership change proposed while another is pending is dropped
+   * without a reply.
+   */
   append(proposed: readonly Pick<LogEntry, 'data' | 'change'>[]): void {
     const { log, term, quorum } = this.raft;
     for (const one of proposed) {
@@ -34,7 +37,7 @@ export class Leadership {
     this.sendAll();
   }
 
-  /** Follows who belongs to the cluster, and to nobody else. Fewer may agree on more. */
+  /** Tracks progress for exactly the current members. A smaller quorum may allow more entries to commit. */
   reconfigure(): void {
     const { id, log, members, learners } = this.raft;
     const others = [...members, ...learners].filter((member) => member !== id);
@@ -46,7 +49,7 @@ export class Leadership {
 
   heartbeat(context = this.reads.last): void {
     const { log } = this.raft;
-    // Never more than the follower has: it could not know whether it is the same.
+    // Cap the commit index at `match`, because the follower's entries beyond it may differ from the leader's.
     for (const [to, { match }] of this.progress)
       this.raft.send('MsgHeartbeat', to, { commit: Math.min(match, log.committed), context });
   }
@@ -60,7 +63,7 @@ export class Leadership {
     this.heartbeat(context);
   }
 
-  /** Whether most members were heard of since the last time; begins to count anew. */
+  /** Returns whether a quorum was active since the last call, and resets the activity flags. */
   countActive(): boolean {
     let active = 1;
     for (const [member, progress] of this.progress) {
@@ -90,7 +93,7 @@ export class Leadership {
 
   private onHeartbeat(progress: Progress, { from, context }: RaftMessage): void {
     progress.paused = false;
-    // Also when all was sent: something may have got lost, and the refusal will tell.
+    // Send even if everything was sent already. If a message was lost, the follower's rejection reveals it.
     if (progress.match < this.raft.log.lastIndex) this.sendTo(from, progress, true);
     if (context === '' || !this.raft.members.includes(from)) return;
     for (const read of this.reads.acknowledge(context, from, this.raft.quorum)) this.confirm(read);
@@ -117,7 +120,7 @@ export class Leadership {
     else if (wasPaused || progress.next <= this.raft.log.lastIndex) this.sendTo(from, progress);
   }
 
-  /** Commits what a quorum has. Only an entry of the own term says so for sure. */
+  /** Commits the entries that a quorum has. Only an entry from the current term can be committed this way. */
   private commit(): boolean {
     const { id, log, members, term, quorum } = this.raft;
     const matches = members.map((member) => (member === id ? log.lastIndex : (this.progress.get(member)?.match ?? 0)));
@@ -132,7 +135,7 @@ export class Leadership {
     for (const [to, progress] of this.progress) this.sendTo(to, progress, evenIfEmpty);
   }
 
-  /** Sends what the follower does not have yet, also when that is nothing but how much is committed. */
+  /** Sends the entries that the follower lacks, or just the commit index if it lacks none. */
   private sendTo(to: MemberId, progress: Progress, evenIfEmpty = false): void {
     const { log } = this.raft;
     if (progress.paused || progress.state === 'snapshot') return;

@@ -2,8 +2,8 @@ import { invariant } from '../../../engine/index.ts';
 import type { LogEntry, Snapshot } from './messages.ts';
 
 /**
- * A member's log: what is agreed on (up to `committed`), and what may still be replaced. Its beginning is forgotten once it is in a snapshot.
- * Source: etcd-io/raft v3.5 log.go.
+ * A member's raft log. Entries up to `committed` are final, and later ones may be replaced. Entries covered by a
+ * snapshot are discarded. Source: etcd-io/raft v3.5 log.go.
  */
 export class RaftLog {
   committed: number;
@@ -13,7 +13,7 @@ export class RaftLog {
   private entries: LogEntry[];
   private before: { readonly index: number; readonly term: number };
 
-  /** `entries` follow `before` without a gap and belong to the log from now on. */
+  /** `entries` must directly follow `before`. The log takes ownership of the array. */
   constructor(
     before: { readonly index: number; readonly term: number },
     entries: LogEntry[],
@@ -43,7 +43,7 @@ export class RaftLog {
     return this.entries[index - this.firstIndex];
   }
 
-  /** The term of an entry; undefined when it is forgotten or not written yet. */
+  /** Returns an entry's term, or undefined if the entry was compacted or doesn't exist yet. */
   termOf(index: number): number | undefined {
     return index === this.before.index ? this.before.term : this.entry(index)?.term;
   }
@@ -53,12 +53,12 @@ export class RaftLog {
     return this.entries.slice(from - this.firstIndex, to - this.firstIndex);
   }
 
-  /** Whether a candidate with that newest entry knows as much as this member does. */
+  /** Returns whether a candidate with this last entry has a log at least as up to date as this one. */
   isUpToDate(index: number, term: number): boolean {
     return term > this.lastTerm || (term === this.lastTerm && index >= this.lastIndex);
   }
 
-  /** Adds entries, which may replace what was not agreed on. */
+  /** Appends entries, which may overwrite uncommitted ones. */
   append(entries: readonly LogEntry[]): void {
     if (entries.length === 0) return;
     const [{ index }] = entries;
@@ -68,7 +68,10 @@ export class RaftLog {
     this.stable = Math.min(this.stable, index - 1);
   }
 
-  /** Takes over what a leader sent after the entry (index, term). Answers the newest index that both have, or undefined when that entry is not here. */
+  /**
+   * Appends a leader's entries after the entry (index, term). Returns the last index that both logs share, or undefined
+   * if this log doesn't have that entry.
+   */
   takeOver(index: number, term: number, entries: readonly LogEntry[]): number | undefined {
     if (this.termOf(index) !== term) return undefined;
     const conflict = entries.findIndex((entry) => this.termOf(entry.index) !== entry.term);
@@ -76,7 +79,7 @@ export class RaftLog {
     return index + entries.length;
   }
 
-  /** The newest index not after `index` whose term is not after `term`: where two logs may still agree. */
+  /** Returns the last index at or before `index` whose term is at most `term`, where two logs may still match. */
   lastWithTerm(index: number, term: number): number {
     let at = Math.min(index, this.lastIndex);
     while ((this.termOf(at) ?? 0) > term) at--;
@@ -88,7 +91,7 @@ export class RaftLog {
     if (index > this.committed) this.committed = index;
   }
 
-  /** Forgets everything up to `index`, which must be applied. */
+  /** Discards entries up to `index`, which must already be applied. */
   compact(index: number): void {
     if (index < this.firstIndex) return;
     invariant(index <= this.applied, 'only what was applied can be forgotten');
@@ -97,7 +100,7 @@ export class RaftLog {
     this.before = { index, term };
   }
 
-  /** Begins anew after a snapshot. */
+  /** Resets the log to start after a snapshot. */
   restore({ index, term }: Snapshot): void {
     this.before = { index, term };
     this.entries = [];

@@ -1,17 +1,17 @@
-/** Number of a member, from 1. `NOBODY` stands for none. */
+/** A member ID, starting at 1. `NOBODY` means no member. */
 export type MemberId = number;
 export const NOBODY: MemberId = 0;
 
-/** What a member has written into its log. `data` is undefined for the empty entry with which a leader begins its term. */
+/** A raft log entry. `data` is undefined for the empty entry that starts a leader's term. */
 export interface LogEntry {
   readonly index: number;
   readonly term: number;
   readonly data: unknown;
-  /** It changes who belongs to the cluster: a leader lets only one of them be under way. */
+  /** Marks a membership change. A leader allows only one at a time. */
   readonly change?: true;
 }
 
-/** The state machine as it stood when everything up to `index` was applied. */
+/** The state machine after applying all entries up to `index`. */
 export interface Snapshot {
   readonly index: number;
   readonly term: number;
@@ -34,8 +34,8 @@ export type MessageType =
   | 'MsgTimeoutNow';
 
 /**
- * What members say to each other. Source: etcd-io/raft v3.5 raftpb/raft.proto, Message, in shape.
- * `index` and `logTerm` name an entry: the one before `entries`, the newest of a candidate, or the one that is acknowledged.
+ * A message between members. `index` and `logTerm` identify an entry: the one before `entries`, a candidate's last
+ * entry, or the one being acknowledged. Source: the shape of etcd-io/raft v3.5 raftpb/raft.proto, Message.
  */
 export interface RaftMessage {
   readonly type: MessageType;
@@ -47,14 +47,14 @@ export interface RaftMessage {
   readonly commit: number;
   readonly entries: readonly LogEntry[];
   readonly reject: boolean;
-  /** Of a refused MsgApp: where the logs may still agree. */
+  /** For a rejected MsgApp, the last index where the logs may match. */
   readonly rejectHint: number;
-  /** The read that a heartbeat confirms; `transfer` of a vote that the leader itself has asked for. */
+  /** The read that a heartbeat confirms, or `transfer` on a vote request for a leadership transfer. */
   readonly context: string;
   readonly snapshot: Snapshot | undefined;
 }
 
-/** A message with everything that is not said left empty. */
+/** Builds a message, leaving unspecified fields empty. */
 export function message(
   type: MessageType,
   from: MemberId,

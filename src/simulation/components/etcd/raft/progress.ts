@@ -1,6 +1,7 @@
 /**
- * What a leader knows of a follower. `probe`: where the logs agree is being found out, one message at a time; `replicate`: entries are sent as they come;
- * `snapshot`: the follower is so far behind that it gets the whole state. Source: etcd-io/raft v3.5 tracker/progress.go.
+ * The leader's view of a follower. In `probe`, the leader searches for where the logs match, one message at a time. In
+ * `replicate`, it streams new entries. In `snapshot`, the follower is so far behind that it gets the whole state.
+ * Source: etcd-io/raft v3.5 tracker/progress.go.
  */
 export class Progress {
   /** The newest entry that the follower is known to have. */
@@ -8,9 +9,9 @@ export class Progress {
   /** The next entry to send. */
   next: number;
   state: 'probe' | 'replicate' | 'snapshot' = 'probe';
-  /** Whether it was heard of since the leader last counted. */
+  /** Whether the follower responded since the last quorum check. */
   active = false;
-  /** A probe is under way: more of them would say nothing new. */
+  /** True while a probe is in flight, since more probes wouldn't add information. */
   paused = false;
   /** Index of the snapshot that it was sent. */
   snapshot = 0;
@@ -20,7 +21,7 @@ export class Progress {
     this.next = next;
   }
 
-  /** The follower has everything up to `index`. False when that is no news. */
+  /** Records that the follower has everything up to `index`. Returns false if that was already known. */
   acknowledge(index: number): boolean {
     const isNews = index > this.match;
     if (isNews) {
@@ -31,7 +32,10 @@ export class Progress {
     return isNews;
   }
 
-  /** The follower refused what came after `refused` and may agree at `hint`. False when the refusal is an old one. */
+  /**
+   * Handles the follower's rejection of the entries after `refused`. The logs may match at `hint`. Returns false if the
+   * rejection is stale.
+   */
   refuse(refused: number, hint: number): boolean {
     if (this.state === 'replicate' ? refused <= this.match : this.next - 1 !== refused) return false;
     this.next = this.state === 'replicate' ? this.match + 1 : Math.max(Math.min(refused, hint + 1), 1);
@@ -54,7 +58,7 @@ export class Progress {
     this.snapshot = index;
   }
 
-  /** Called once per election timeout: a snapshot that is not acknowledged after a whole one got lost. */
+  /** Called once per election timeout. A snapshot that isn't acknowledged within a full timeout is considered lost. */
   giveUpSnapshot(): void {
     if (this.state !== 'snapshot') return;
     if (this.waited) this.probe();

@@ -4,13 +4,13 @@ import type { LogEntry, RaftMessage, Snapshot } from './messages.ts';
 import { Raft } from './raft.ts';
 import { RaftStorage } from './storage.ts';
 
-/** Who votes from now on, as an entry says it; the others learn. */
+/** A log entry that sets the voters. All other members become learners. */
 interface Change {
   readonly voters: readonly number[];
 }
 const isChange = (data: unknown): data is Change => typeof data === 'object' && data !== null && 'voters' in data;
 
-/** A member with its disk: a list that every entry with data is applied to. */
+/** A member with its disk. Its state machine is a list of the data of all applied entries. */
 class Member {
   raft!: Raft;
   alive = false;
@@ -18,7 +18,7 @@ class Member {
   state: unknown[] = [];
   readonly storage = new RaftStorage();
   readonly id: number;
-  /** On its disk, too. */
+  /** Also persisted on disk. */
   private voters: readonly number[];
   private readonly ids: readonly number[];
   private readonly random: RandomStream;
@@ -54,19 +54,19 @@ class Member {
     this.raft.reconfigure(this.voters, this.learners);
   }
 
-  /** Gives a vote to who has none, or takes it away. */
+  /** Promotes a learner, or demotes a voter. */
   toggle(id: number): void {
     const { members } = this.raft;
     const voters = members.includes(id) ? members.filter((member) => member !== id) : [...members, id];
     if (voters.length > 0) this.raft.propose({ voters } satisfies Change, true);
   }
 
-  /** Forgets what is not on the disk. */
+  /** Loses everything that isn't on disk. */
   crash(): void {
     this.alive = false;
   }
 
-  /** Does what the core wants done, and answers what it wants said. */
+  /** Processes the Ready and returns the outgoing messages. */
   work(): RaftMessage[] {
     const messages = this.raft.messages.splice(0);
     const ready = this.raft.ready();
@@ -82,7 +82,7 @@ class Member {
     return messages;
   }
 
-  /** Forgets all but the newest applied entries. */
+  /** Discards all but the last `keep` applied entries. */
   compact(keep: number): void {
     this.raft.log.compact(this.applied - keep);
     this.storage.compact(this.applied - keep);
@@ -97,7 +97,7 @@ class Member {
 
 class Few {
   readonly members: readonly Member[];
-  /** Messages under way. */
+  /** Messages in flight. */
   wire: RaftMessage[] = [];
   readonly away = new Set<number>();
   readonly leaders = new Map<number, number>();
@@ -109,7 +109,7 @@ class Few {
 
   member = (id: number): Member => this.members[id - 1];
 
-  /** Everybody works; then each message arrives unless `lost` says no. */
+  /** Runs every member and delivers each message unless `lost` returns true for it. */
   settle(lost: (message: RaftMessage) => boolean = () => false): void {
     for (let round = 0; round < 50; round++) {
       for (const member of this.members) if (member.alive) this.wire.push(...member.work());
@@ -203,7 +203,7 @@ describe('Raft', () => {
     const lonely = few.members.find(({ id }) => id !== leader.id)!;
     few.away.add(lonely.id);
     few.tick(100);
-    // Pre-vote: it asks again and again, but its term does not run away.
+    // With pre-vote, the isolated member keeps campaigning without increasing its term.
     expect(lonely.raft.role).toBe('pre-candidate');
     expect(lonely.raft.term).toBe(term);
     few.away.clear();
@@ -248,7 +248,7 @@ describe('Raft', () => {
   });
 });
 
-/** Members crash, are cut off, lose, repeat and reorder messages; then all is well again. */
+/** Crashes and partitions members and drops, duplicates and reorders messages, then restores the cluster. */
 function storm(seed: string, count: number, changes = false): Few {
   const few = new Few(count, seed);
   const random = new RandomStream(`${seed}/storm`);
@@ -283,7 +283,7 @@ function storm(seed: string, count: number, changes = false): Few {
 
 const longest = new WeakMap<readonly Member[], unknown[]>();
 
-/** What anybody has applied, everybody applies, in the same order. */
+/** Checks that all members apply the same entries in the same order. */
 function checkLogs(members: readonly Member[]): void {
   let most = longest.get(members) ?? [];
   for (const { state } of members) {
@@ -332,7 +332,7 @@ describe('Raft under random faults', () => {
   });
 });
 
-/** Log matching: an index with the same term is the same entry, and so is all before it. */
+/** Checks log matching: entries with the same index and term are identical, and so are all entries before them. */
 function sameLogs(rafts: readonly Raft[]): boolean {
   const [one, ...others] = rafts;
   const at = (raft: Raft, index: number): LogEntry | undefined => raft.log.entry(index);

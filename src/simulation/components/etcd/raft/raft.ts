@@ -6,41 +6,41 @@ import { ELECTION_TICKS } from './timing.ts';
 
 interface RaftOptions {
   readonly id: MemberId;
-  /** All who vote, this one too unless it learns. */
+  /** The voting members, including this one unless it's a learner. */
   readonly members: readonly MemberId[];
-  /** Who gets all that is written and has no say yet. */
+  /** The members that replicate the log but don't vote. */
   readonly learners?: readonly MemberId[];
-  /** What was saved before the member stopped; read, never written. */
+  /** The state saved before the member stopped. Raft only reads it. */
   readonly storage: RaftStorage;
-  /** Up to where the state machine on the disk has come. */
+  /** The last index applied to the state machine on disk. */
   readonly applied: number;
   /** An integer in [0, bound). */
   readonly random: (bound: number) => number;
-  /** The state machine as it stands, for a member that is too far behind. */
+  /** Captures the state machine for a member that's too far behind. */
   readonly snapshot: () => unknown;
 }
 
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
-/** A read that may be answered by whoever has applied everything up to `index`. */
+/** A read that can be served once all entries up to `index` are applied. */
 interface ConfirmedRead {
   readonly context: string;
   readonly index: number;
 }
 
 /**
- * Raft as a state machine: `step` takes a message, `tick` lets time pass, `ready` says what is to be written and applied. What it wants said gathers in
- * `messages`; a follower's may only leave once the `ready` of the same moment is on disk. With pre-vote and check quorum, as etcd runs it.
- * Source: etcd-io/raft v3.5 raft.go.
- * Members come and go one by one, as in etcd: no joint consensus.
- * Differs: during a leadership transfer, the old leader keeps accepting proposals until it learns of the new leader.
+ * Raft as a state machine, with pre-vote and check quorum as in etcd. `step` handles a message, `tick` advances time,
+ * and `ready` returns what to persist and apply. Outgoing messages collect in `messages`. A follower may send them only
+ * after the matching `ready` is on disk. As in etcd, members are added and removed one at a time, without joint
+ * consensus. Source: etcd-io/raft v3.5 raft.go. Differs: during a leadership transfer, the old leader keeps accepting
+ * proposals until it learns of the new leader.
  */
 export class Raft {
   role: Role = 'follower';
   term: number;
   vote: MemberId;
   leader: MemberId = NOBODY;
-  /** What only a leader keeps. */
+  /** Set only on the leader. */
   leadership: Leadership | undefined;
   messages: RaftMessage[] = [];
   confirmedReads: ConfirmedRead[] = [];
@@ -53,7 +53,7 @@ export class Raft {
   private readonly granted = new Map<MemberId, boolean>();
   private saved: HardState;
   private received: Snapshot | undefined;
-  /** Ticks since the leader was heard of; a leader counts the members that it hears of in the same rhythm. */
+  /** Ticks since the last message from the leader. On the leader, ticks since the last quorum check. */
   private elapsed = 0;
   private timeoutTicks = 0;
 
@@ -69,7 +69,7 @@ export class Raft {
     this.log = new RaftLog(before, [...entries], Math.max(hardState.commit, before.index), applied);
     this.snapshot = () => ({ index: this.log.applied, term: this.log.termOf(this.log.applied)!, data: snapshot() });
     this.becomeFollower(this.term, NOBODY);
-    // Who is alone waits for nobody: its first tick elects it. Source: etcd 3.5 server/etcdserver/server.go, adjustTicks.
+    // A sole voter elects itself on its first tick. Source: etcd 3.5 server/etcdserver/server.go, adjustTicks.
     if (this.votes && this.quorum === 1) this.elapsed = this.timeoutTicks;
   }
 
@@ -77,19 +77,19 @@ export class Raft {
     return (this.members.length >> 1) + 1;
   }
 
-  /** Whether it may lead: who learns, or was taken out, may not. */
+  /** Whether this member can vote and lead. Learners and removed members can't. */
   get votes(): boolean {
     return this.members.includes(this.id);
   }
 
-  /** Others belong to the cluster now. Called when the entry that says so is applied, by every member. */
+  /** Updates the membership. Every member calls this when it applies the membership change. */
   reconfigure(members: readonly MemberId[], learners: readonly MemberId[]): void {
     this.members = members;
     this.learners = learners;
     this.leadership?.reconfigure();
   }
 
-  /** Lets a tenth of the shortest election timeout pass. */
+  /** Advances time by one tick, a tenth of the minimum election timeout. */
   tick(): void {
     this.elapsed++;
     if (this.leadership) return this.tickLeader(this.leadership);
@@ -98,7 +98,7 @@ export class Raft {
     this.campaign('pre-candidate');
   }
 
-  /** Proposes data for the log. False when there is nobody to propose it to; a proposal that was passed on may still get lost. */
+  /** Proposes data for the log. Returns false if there is no leader. A forwarded proposal can still be lost. */
   propose(data: unknown, change?: true): boolean {
     const proposed = change ? { data, change } : { data };
     if (this.leadership) this.leadership.append([proposed]);
@@ -107,20 +107,23 @@ export class Raft {
     return this.leader !== NOBODY;
   }
 
-  /** Asks from where on a read is as new as the cluster; the answer comes in `confirmedReads`, or never. */
+  /** Requests the index for a linearizable read. The result appears in `confirmedReads`, unless the request is lost. */
   readIndex(context: string): void {
     if (this.leadership) this.leadership.read(context, this.id);
     else if (this.leader !== NOBODY) this.send('MsgReadIndex', this.leader, { context });
   }
 
-  /** Lets a follower that has everything call an election now. False when this member does not lead, or the other one is not that far. */
+  /**
+   * Tells an up-to-date follower to start an election now. Returns false if this member isn't the leader or the
+   * follower is behind.
+   */
   handOver(to: MemberId): boolean {
     if (!this.members.includes(to) || this.leadership?.progress.get(to)?.match !== this.log.lastIndex) return false;
     this.send('MsgTimeoutNow', to);
     return true;
   }
 
-  /** Takes a message from another member. */
+  /** Handles a message from another member. */
   step(received: RaftMessage): void {
     if (received.term > this.term && !this.heedsNewTerm(received)) return;
     if (received.term < this.term) return this.answerOldTerm(received);
@@ -139,12 +142,12 @@ export class Raft {
         return this.votes ? this.campaign('candidate', 'transfer') : undefined;
       case 'MsgReadIndexResp':
         return void this.confirmedReads.push({ context: received.context, index: received.index });
-      // A proposal that comes to somebody who leads no more is lost: who made it waits in vain.
+      // A proposal sent to a former leader is dropped without a reply.
       default:
     }
   }
 
-  /** What changed since the last time. Save it, send `messages`, apply, then say so with `advance`. */
+  /** Returns the changes since the last call. Persist them, send `messages`, apply the entries, then call `advance`. */
   ready(): Ready {
     const { log } = this;
     const hardState = { term: this.term, vote: this.vote, commit: log.committed };
@@ -160,14 +163,14 @@ export class Raft {
     };
   }
 
-  /** What `ready` said is done. */
+  /** Acknowledges that a Ready has been processed. */
   advance({ hardState, entries, committed, snapshot }: Ready): void {
     const { log } = this;
     if (hardState) this.saved = hardState;
     if (snapshot) log.applied = Math.max(log.applied, snapshot.index);
     if (snapshot === this.received) this.received = undefined;
     const last = entries.at(-1);
-    // While they were written others may have taken their place.
+    // The entries may have been overwritten while they were being persisted.
     if (last && log.termOf(last.index) === last.term) log.stable = Math.max(log.stable, last.index);
     if (committed.length > 0) log.applied = committed.at(-1)!.index;
   }
@@ -195,13 +198,13 @@ export class Raft {
   private tickLeader(leadership: Leadership): void {
     if (this.elapsed >= ELECTION_TICKS) {
       this.elapsed = 0;
-      // Check quorum: who cannot reach most of the others may have been replaced long ago.
+      // Check quorum: a leader that can't reach a majority steps down, because it may already have been replaced.
       if (!leadership.countActive()) return this.becomeFollower(this.term, NOBODY);
     }
     leadership.heartbeat();
   }
 
-  /** Pre-vote asks whether an election would be won before it disturbs anybody with a new term. */
+  /** Starts an election. Pre-vote first checks that it can be won, so that a new term doesn't disrupt the cluster. */
   private campaign(role: 'pre-candidate' | 'candidate', context = ''): void {
     this.enter(role, role === 'candidate' ? this.term + 1 : this.term);
     if (role === 'candidate') this.vote = this.id;
@@ -214,10 +217,10 @@ export class Raft {
       if (member !== this.id) this.send(type, member, { term, index, logTerm, context });
   }
 
-  /** Follows a newer term, unless its message says nothing about this member's. False when the message is to be ignored. */
+  /** Moves to a message's newer term, except for pre-vote messages. Returns false if the message should be ignored. */
   private heedsNewTerm({ type, term, from, reject, context }: RaftMessage): boolean {
     const isVote = type === 'MsgVote' || type === 'MsgPreVote';
-    // Who hears of a leader lets nobody depose it, unless it wants that itself.
+    // Ignore vote requests while the leader is active, unless the leader asked for a transfer.
     if (isVote && context !== 'transfer' && this.leader !== NOBODY && this.elapsed < ELECTION_TICKS) return false;
     if (type === 'MsgPreVote' || (type === 'MsgPreVoteResp' && !reject)) return true;
     this.becomeFollower(term, type === 'MsgApp' || type === 'MsgHeartbeat' || type === 'MsgSnap' ? from : NOBODY);
@@ -225,7 +228,7 @@ export class Raft {
   }
 
   private answerOldTerm({ type, from }: RaftMessage): void {
-    // Lets a leader that was cut off hear of the new term, and a candidate of the one it missed.
+    // Reply so that a partitioned leader or a stale candidate learns the current term.
     if (type === 'MsgHeartbeat' || type === 'MsgApp') this.send('MsgAppResp', from);
     else if (type === 'MsgPreVote') this.send('MsgPreVoteResp', from, { reject: true });
   }
@@ -254,7 +257,7 @@ export class Raft {
     this.enter('leader', this.term);
     this.leader = this.id;
     this.leadership = new Leadership(this);
-    // An entry of its own term: only that can commit those of its predecessors.
+    // Append an entry in the new term, because entries from earlier terms can only be committed along with one.
     this.leadership.append([{ data: undefined }]);
   }
 

@@ -1,16 +1,19 @@
 import type { MemberId } from './messages.ts';
 
-/** A read that waits until the leader knows that it still leads. */
+/** A read that waits for the leader to confirm its leadership. */
 export interface PendingRead {
   readonly context: string;
-  /** Who asked: the leader itself or a follower. */
+  /** The requester: the leader itself or a follower. */
   readonly from: MemberId;
-  /** What was committed when it was asked: whoever has applied this may answer. */
+  /** The commit index at the time of the request. A member can serve the read once it has applied this index. */
   readonly index: number;
   readonly acks: Set<MemberId>;
 }
 
-/** Reads in the order in which they came. What confirms one confirms those before it. Source: etcd-io/raft v3.5 read_only.go. */
+/**
+ * Pending reads in arrival order. Confirming one also confirms all earlier ones. Source: etcd-io/raft v3.5
+ * read_only.go.
+ */
 export class ReadOnly {
   private reads: PendingRead[] = [];
 
@@ -23,7 +26,7 @@ export class ReadOnly {
     return this.reads.at(-1)?.context ?? '';
   }
 
-  /** A member has answered the heartbeat for `context`. Answers the reads that a quorum has confirmed now. */
+  /** Records a member's response to the heartbeat for `context`. Returns the reads that a quorum has now confirmed. */
   acknowledge(context: string, from: MemberId, quorum: number): readonly PendingRead[] {
     const at = this.reads.findIndex((read) => read.context === context);
     if (at < 0 || this.reads[at].acks.add(from).size < quorum) return [];

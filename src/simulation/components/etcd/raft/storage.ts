@@ -1,31 +1,34 @@
 import type { LogEntry, MemberId, Snapshot } from './messages.ts';
 
-/** What a member must not forget, whatever happens to it. */
+/** The state that a member must persist across crashes. */
 export interface HardState {
   readonly term: number;
-  /** Whom it voted for in that term. */
+  /** The member that it voted for in this term. */
   readonly vote: MemberId;
   readonly commit: number;
 }
 
-/** What a core wants done: first to disk, then to the others, then to the state machine. Source: etcd-io/raft v3.5 node.go, Ready. */
+/**
+ * The work that raft needs from its host, in order: persist, send messages, then apply. Source: etcd-io/raft v3.5
+ * node.go, Ready.
+ */
 export interface Ready {
-  /** Absent: as it was. */
+  /** Undefined if unchanged. */
   readonly hardState: HardState | undefined;
-  /** To be written; they may replace others of the same index. */
+  /** The entries to persist. They may overwrite entries with the same index. */
   readonly entries: readonly LogEntry[];
-  /** Takes the place of the state machine and of the log before it. */
+  /** Replaces the state machine and the log up to the snapshot's index. */
   readonly snapshot: Snapshot | undefined;
-  /** To be applied, in order. */
+  /** The entries to apply, in order. */
   readonly committed: readonly LogEntry[];
-  /** Whether term, vote or entries changed: then messages of a follower wait for the disk. */
+  /** True if the term, vote or entries changed. A follower must then persist them before it sends messages. */
   readonly mustSync: boolean;
 }
 
 /** A member's write-ahead log. */
 export class RaftStorage {
   hardState: HardState = { term: 0, vote: 0, commit: 0 };
-  /** What was forgotten ends here. */
+  /** The last compacted entry. */
   before: { readonly index: number; readonly term: number } = { index: 0, term: 0 };
   entries: LogEntry[] = [];
 
@@ -41,7 +44,7 @@ export class RaftStorage {
     if (hardState) this.hardState = hardState;
   }
 
-  /** Forgets everything up to `index`. */
+  /** Discards entries up to `index`. */
   compact(index: number): void {
     const count = index - this.before.index;
     if (count <= 0) return;

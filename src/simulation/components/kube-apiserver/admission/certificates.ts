@@ -15,9 +15,10 @@ const GROUP = 'certificates.k8s.io';
 const verdicts = new Set(['Approved', 'Denied']);
 
 /**
- * Who asks for a certificate is written in; who approves or signs must be allowed to for that signer.
- * Source: kubernetes v1.32 plugin/pkg/admission/certificates/{approval,signing,subjectrestriction}/admission.go and, for what
- * each subresource may change, pkg/registry/certificates/certificates/strategy.go.
+ * Records the requester on a CertificateSigningRequest, and checks that the user who approves or signs it is authorized
+ * for its signer. Source: kubernetes v1.32
+ * plugin/pkg/admission/certificates/{approval,signing,subjectrestriction}/admission.go and, for what each subresource
+ * may change, pkg/registry/certificates/certificates/strategy.go.
  */
 export function certificates(access: Access, clock: { readonly nowUs: number }): AdmissionPlugin {
   return {
@@ -57,7 +58,10 @@ function refuseMasters(request: AdmissionRequest, { spec, metadata }: KubeObject
   );
 }
 
-/** By the signer's own name, or by `domain/*`. Source: kubernetes v1.32 plugin/pkg/admission/certificates/util.go, IsAuthorizedForSignerName. */
+/**
+ * Checks authorization for the signer's exact name or for `domain/*`. Source: kubernetes v1.32
+ * plugin/pkg/admission/certificates/util.go, IsAuthorizedForSignerName.
+ */
 function refuseSigner(
   access: Access,
   { user, resource, name, old }: AdmissionRequest,
@@ -83,7 +87,7 @@ function approval(object: KubeObject, old: KubeObject, clock: { readonly nowUs: 
   };
 }
 
-/** Signing leaves verdicts as they were. */
+/** Signing can't change the Approved and Denied conditions. */
 function signing(object: KubeObject, old: KubeObject, clock: { readonly nowUs: number }): KubeObject {
   const before = (old.status?.conditions ?? []) as Conditions;
   const others = ((object.status?.conditions ?? []) as Conditions).filter(({ type }) => !verdicts.has(type));

@@ -3,7 +3,7 @@ import { isStatusFailure, type Status } from '../../../apimachinery/status.ts';
 import type { Process } from '../../../engine/index.ts';
 import { type AdmissionPlugin, type AdmissionRequest, isPostponed } from './plugin.ts';
 
-/** All plugins in their order. */
+/** Runs the admission plugins in order. */
 export class AdmissionChain {
   private readonly mutating: readonly AdmissionPlugin[];
   private readonly validating: readonly AdmissionPlugin[];
@@ -15,7 +15,7 @@ export class AdmissionChain {
     this.settling = plugins.filter(({ settle }) => settle !== undefined);
   }
 
-  /** Lets every mutating plugin have its say, waiting for those that ask to be asked again. */
+  /** Runs every mutating plugin, waiting for those that ask for a retry. */
   *admitPatiently(request: AdmissionRequest): Process<KubeObject | Status | undefined> {
     let asked = request;
     for (const plugin of this.mutating) {
@@ -30,7 +30,7 @@ export class AdmissionChain {
     return asked.object;
   }
 
-  /** The same at once: for updates, where no plugin waits. */
+  /** Runs the mutating plugins synchronously. Used for updates, where no plugin waits. */
   admit(request: AdmissionRequest): KubeObject | Status | undefined {
     let asked: AdmissionRequest = { ...request, attempt: Infinity };
     for (const plugin of this.mutating) {
@@ -41,7 +41,7 @@ export class AdmissionChain {
     return asked.object;
   }
 
-  /** The first refusal of a validating plugin. */
+  /** Returns the first rejection from a validating plugin. */
   validate(request: AdmissionRequest): Status | undefined {
     for (const plugin of this.validating) {
       const refusal = plugin.validate!(request);
@@ -50,7 +50,7 @@ export class AdmissionChain {
     return undefined;
   }
 
-  /** The last word on a request that everybody let through, for those who have to wait for it; undefined when nobody has. */
+  /** Returns the asynchronous final check for a request that all plugins admitted, or undefined if none applies. */
   settle(request: AdmissionRequest): Process<Status | undefined> | undefined {
     for (const plugin of this.settling) {
       const process = plugin.settle!(request);
@@ -60,6 +60,6 @@ export class AdmissionChain {
   }
 }
 
-/** The same request with what a plugin made of its object. Most plugins leave most objects alone. */
+/** Returns the request with a plugin's mutated object. The request is reused in the common case of no change. */
 const about = (request: AdmissionRequest, object: KubeObject | undefined): AdmissionRequest =>
   object === request.object ? request : { ...request, object };

@@ -1,7 +1,7 @@
 import { compareStrings } from '../../../apimachinery/equality.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 
-/** Of the classes that an annotation makes the default, the name of the newest, then of the first in the alphabet. */
+/** Returns the name of the newest class annotated as the default. Ties are broken alphabetically. */
 export function newestDefault(classes: readonly KubeObject[], annotations: readonly string[]): string | undefined {
   let chosen: KubeObject | undefined;
   for (const one of classes) {

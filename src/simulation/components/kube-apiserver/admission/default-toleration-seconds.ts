@@ -5,8 +5,8 @@ import { type AdmissionPlugin, writesPods } from './plugin.ts';
 const KEYS = ['node.kubernetes.io/not-ready', 'node.kubernetes.io/unreachable'] as const;
 
 /**
- * A pod stays on a node that is not ready or unreachable for this long, unless it says how long itself.
- * Source: kubernetes v1.32 plugin/pkg/admission/defaulttolerationseconds/admission.go.
+ * Adds default tolerations of `seconds` for not-ready and unreachable nodes, unless the pod has its own. Source:
+ * kubernetes v1.32 plugin/pkg/admission/defaulttolerationseconds/admission.go.
  */
 export function defaultTolerationSeconds(seconds: number): AdmissionPlugin {
   const tolerating = new WeakMap<PodSpec, PodSpec>();

@@ -4,7 +4,10 @@ import { canonicalQuantity, compareQuantities, milliValue } from '../../../apima
 
 type Amounts = Readonly<Record<string, string>> | undefined;
 
-/** What a LimitRange's item has against requests and limits, bound by bound. Source: kubernetes v1.32 plugin/pkg/admission/limitranger/admission.go, PodValidateLimitFunc. */
+/**
+ * Returns the violations of a LimitRange item by these requests and limits. Source: kubernetes v1.32
+ * plugin/pkg/admission/limitranger/admission.go, PodValidateLimitFunc.
+ */
 export function complaintsOf(item: LimitRangeItem, requests: Amounts, limits: Amounts): string[] {
   return [
     ...each(item.min, (name, bound) => tooLittle(item.type, name, bound, requests?.[name], limits?.[name])),
@@ -15,7 +18,10 @@ export function complaintsOf(item: LimitRangeItem, requests: Amounts, limits: Am
   ];
 }
 
-/** The same for a claim, which only requests. Source: the same file, PersistentVolumeClaimValidateLimitFunc. */
+/**
+ * Returns the violations for a PVC, which only has requests. Source: the same file,
+ * PersistentVolumeClaimValidateLimitFunc.
+ */
 export function claimComplaints(item: LimitRangeItem, requests: Amounts): string[] {
   return [
     ...each(item.min, (name, bound) => tooLittle(item.type, name, bound, requests?.[name], undefined)),

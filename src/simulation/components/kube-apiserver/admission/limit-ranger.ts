@@ -21,7 +21,7 @@ import {
 const ANNOTATION = 'kubernetes.io/limit-ranger';
 
 /**
- * Gives containers the requests and limits that the namespace's LimitRanges set by default, and refuses what is outside their bounds.
+ * Applies the default requests and limits from the namespace's LimitRanges, and rejects values outside their bounds.
  * Source: kubernetes v1.32 plugin/pkg/admission/limitranger/admission.go.
  */
 export function limitRanger(world: AdmissionWorld): AdmissionPlugin {
@@ -45,7 +45,7 @@ export function limitRanger(world: AdmissionWorld): AdmissionPlugin {
   };
 }
 
-/** Pods when they are made, claims whenever they are written. */
+/** Limits apply to pods on creation and to PVCs on every write. */
 function isLimited(request: AdmissionRequest): boolean {
   if (
     request.object === undefined ||
@@ -76,7 +76,7 @@ function complaintsAbout(request: AdmissionRequest, limit: LimitRangeItem): stri
   );
 }
 
-/** Admission comes before validation: what it sees may lack anything. */
+/** Admission runs before validation, so any field may be missing. */
 const specOf = (pod: KubeObject): PodSpec => ({
   ...(pod.spec as Partial<PodSpec> | undefined),
   containers: (pod.spec as Partial<PodSpec> | undefined)?.containers ?? [],

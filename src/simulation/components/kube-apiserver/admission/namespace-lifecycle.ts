@@ -4,9 +4,9 @@ import { type AdmissionPlugin, type AdmissionWorld, nameForRefusal } from './plu
 const IMMORTAL = new Set(['default', 'kube-system', 'kube-public']);
 
 /**
- * Nothing new in a namespace that does not exist or is being deleted; some namespaces may not be deleted at all.
- * Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/admission/plugin/namespace/lifecycle/admission.go.
- * Differs: there is no wait for a newly created namespace, because the cache never lags behind the server's own writes.
+ * Rejects new objects in a missing or terminating namespace, and protects system namespaces from deletion. Source:
+ * kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/admission/plugin/namespace/lifecycle/admission.go. Differs: there
+ * is no wait for a newly created namespace, because the cache never lags behind the server's own writes.
  */
 export function namespaceLifecycle(world: AdmissionWorld): AdmissionPlugin {
   return {
