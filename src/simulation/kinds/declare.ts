@@ -24,7 +24,7 @@ const nameRules: Readonly<Record<Exclude<NameRule, NameValidator>, NameValidator
 
 type Names<T extends KubeObject> = Omit<Kind<T>, 'singular' | 'default' | 'strategy' | 'printer'>;
 
-/** What a kind adds to the plain rules: everything is optional. Validations of its strategy see to all but metadata. */
+/** A kind's optional overrides of the generic behavior. Its strategy's validators cover everything except metadata. */
 interface KindRules<T extends KubeObject> {
   readonly nameRule?: NameRule;
   default?(object: T): T;
@@ -33,8 +33,8 @@ interface KindRules<T extends KubeObject> {
 }
 
 /**
- * A kind with Kubernetes' generic behaviour where it names none of its own: no defaults, nothing to clear, metadata
- * validated, printed with name and age.
+ * Declares a kind. Unless overridden, it has no defaults, clears no fields, validates only metadata, and prints name
+ * and age.
  */
 export function declareKind<T extends KubeObject>(declared: Names<T> & KindRules<T>): Kind<T> {
   const { nameRule = 'dns1123-subdomain', strategy = {}, ...names } = declared;
@@ -50,7 +50,7 @@ export function declareKind<T extends KubeObject>(declared: Names<T> & KindRules
 
 const metadata = path('metadata');
 
-/** The validations of a strategy, preceded by those of metadata. */
+/** Wraps a strategy's validators so that metadata is validated first. */
 function withMetadata<T extends KubeObject>(
   strategy: Partial<Strategy<T>>,
   namespaced: boolean,
@@ -75,7 +75,10 @@ function updateErrors(object: KubeObject, old: KubeObject): readonly FieldError[
 
 const standardFinalizers = new Set(['kubernetes', 'orphan', 'foregroundDeletion']);
 
-/** A finalizer without a domain is Kubernetes' own. Source: kubernetes v1.32 pkg/apis/core/validation, validateKubeFinalizerName. */
+/**
+ * A finalizer without a domain must be one of Kubernetes' standard finalizers. Source: kubernetes v1.32
+ * pkg/apis/core/validation, validateKubeFinalizerName.
+ */
 function finalizerErrors({ metadata: { finalizers } }: KubeObject): readonly FieldError[] | undefined {
   return finalizers?.flatMap((name, i) =>
     name.includes('/') || standardFinalizers.has(name)

@@ -6,7 +6,7 @@ import { invalidFor } from './values.ts';
 const pathFormat = String.raw`[A-Za-z0-9/\-._~%!$&'()*+,;=:]+`;
 const pathPattern = new RegExp(`^${pathFormat}$`);
 
-/** 'example.com/name'. Source: apimachinery util/validation, IsDomainPrefixedPath. */
+/** Validates a path such as 'example.com/name'. Source: apimachinery util/validation, IsDomainPrefixedPath. */
 export function domainPathErrors(text: string | undefined | null, at: Path): FieldError[] {
   if (!text) return [required(at, '')];
   const slash = text.indexOf('/');

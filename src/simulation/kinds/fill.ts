@@ -1,9 +1,12 @@
-/** A copy of `object` with those of `defaults` it does not have (absent or null); the same object when it has them all. */
+/**
+ * Returns a copy of `object` with its undefined and null fields set from `defaults`, or the same object if there are
+ * none.
+ */
 export function fill<T extends object>(object: T, defaults: Partial<T>): T {
   return fillWhere(object, defaults, isAbsent);
 }
 
-/** Like fill, but '' and 0 count as absent too: for fields that are no pointers in Go. */
+/** Like fill, but '' and 0 also count as unset. Use it for fields that aren't pointers in Go. */
 export function fillZero<T extends object>(object: T, defaults: Partial<T>): T {
   return fillWhere(object, defaults, isZero);
 }
@@ -26,11 +29,14 @@ function isZero(value: unknown): boolean {
   return value === undefined || value === null || value === '' || value === 0;
 }
 
-/** A copy of `object` with `value` as `key`; the same object when it is that already. An undefined value removes the key. */
+/**
+ * Returns a copy of `object` with `key` set to `value`, or the same object if it already is. An undefined value removes
+ * the key.
+ */
 export function withField<T extends object, K extends keyof T>(object: T, key: K, value: T[K]): T {
   if (object[key] === value) return object;
   if (value !== undefined) {
-    // A computed key in a literal is slow; an assignment to a copy is not.
+    // Assigning to a copy is faster than a computed key in an object literal.
     const copy = { ...object };
     copy[key] = value;
     return copy;
@@ -39,7 +45,7 @@ export function withField<T extends object, K extends keyof T>(object: T, key: K
   return rest as T;
 }
 
-/** `object` with its field `key`, if there is one, put through `change`; the same object when that changes nothing. */
+/** Applies `change` to the field `key` if it's set. Returns the same object if nothing changes. */
 export function changeField<T extends object, K extends keyof T>(
   object: T,
   key: K,
@@ -49,7 +55,7 @@ export function changeField<T extends object, K extends keyof T>(
   return value === undefined || value === null ? object : withField(object, key, change(value));
 }
 
-/** Array.map that answers the same array when no element changes. */
+/** Like Array.map, but returns the same array if no element changes. */
 export function mapSame<T>(list: T[], change: (element: T, index: number) => T): T[] {
   let result = list;
   list.forEach((element, index) => {
@@ -61,7 +67,7 @@ export function mapSame<T>(list: T[], change: (element: T, index: number) => T):
   return result;
 }
 
-/** A function of frozen, shared objects that is worked out once for each of them. */
+/** Memoizes a function of frozen, shared objects by their identity. */
 export function memoise<K extends object, V>(work: (key: K) => V): (key: K) => V {
   const known = new WeakMap<K, V>();
   return (key) => {

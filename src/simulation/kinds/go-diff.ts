@@ -1,7 +1,7 @@
 import { deepEqual } from '../apimachinery/equality.ts';
 import { quote } from '../apimachinery/go-format.ts';
 
-/** A field of a Go struct: its name there, the two values, and how a value is written. */
+/** A field of a Go struct: its Go name, its old and new values, and a formatter for them. */
 interface DiffField {
   readonly name: string;
   readonly before: unknown;
@@ -12,8 +12,8 @@ interface DiffField {
 const context = 2;
 
 /**
- * The difference of two Go structs as messages about immutable specs show it: changed fields with two unchanged ones
- * around them, the others counted. Fields are compared as wholes.
+ * Formats the diff of two Go structs as in errors about immutable specs. It shows changed fields with two fields of
+ * context, and counts the rest. Fields are compared as whole values.
  */
 export function goDiff(type: string, fields: readonly DiffField[]): string {
   const changed = fields.map((field) => !deepEqual(field.before, field.after));
@@ -40,7 +40,7 @@ export function goDiff(type: string, fields: readonly DiffField[]): string {
 
 const maxFields = 4;
 
-/** A value as it is written inside such a difference: structs with at most four of the fields that are set. */
+/** Formats a value inside a diff. Structs show at most four of their nonzero fields. */
 export function goLiteral(value: unknown): string {
   if (value === undefined || value === null) return 'nil';
   if (typeof value === 'string') return quote(value);
@@ -53,7 +53,7 @@ export function goLiteral(value: unknown): string {
   return `{${[...texts, ...(fields.length > maxFields ? ['...'] : [])].join(', ')}}`;
 }
 
-/** A pointer to a plain value. */
+/** Formats a pointer to a primitive value. */
 export function goPointer(value: unknown): string {
   return value === undefined || value === null ? 'nil' : `&${goLiteral(value)}`;
 }
@@ -67,7 +67,7 @@ function goFieldName(key: string): string {
   return key.charAt(0).toUpperCase() + key.slice(1);
 }
 
-// Where Go's order of a Container's and a VolumeMount's fields matters to what is shown.
+// Go's field order for Container and VolumeMount, as far as it affects which fields are shown.
 const order = [
   'name',
   'image',

@@ -3,17 +3,16 @@ import type { MapType } from '../apimachinery/managed-fields/merge-type.ts';
 import type { KubeObject } from '../apimachinery/meta.ts';
 import type { JsonSchema } from './apiextensions/structural/schema.ts';
 
-/** What a strategy may know besides the objects. */
+/** The clock and random source available to a strategy. */
 export interface StrategyContext {
   /** Virtual time in microseconds since the start. */
   readonly nowUs: number;
-  /** Whole number in [0, bound). */
+  /** Returns a random integer in [0, bound). */
   readonly randomInt: (bound: number) => number;
 }
 
-/** How a graceful deletion of an object goes on. */
 export interface GracefulDeletion {
-  /** Seconds until the object goes; 0 deletes at once. */
+  /** Seconds until the object is removed. 0 deletes it immediately. */
   readonly gracePeriodSeconds: number;
 }
 
@@ -29,14 +28,16 @@ export interface PrinterColumn {
 /** Table columns of a kind and the cells of one object, aligned with them. */
 export interface Printer<T extends KubeObject = KubeObject> {
   readonly columns: readonly PrinterColumn[];
-  /** null where the object has no value: that prints as nothing. Without `nowUs` the ages in the cells are left to who reads them: see `ageOf`. */
+  /**
+   * Returns null for a missing value, which prints as an empty cell. Without `nowUs`, ages are placeholders that the
+   * reader resolves later; see `ageOf`.
+   */
   row(object: T, nowUs?: number): (string | number | boolean | null)[];
 }
 
 /**
- * What the generic store of kube-apiserver asks about a kind. All functions are pure; given frozen objects, they
- * answer the same object when nothing has to change.
- * Source: kubernetes v1.32 pkg/registry/<group>/<kind>/strategy.go.
+ * The kind-specific hooks that kube-apiserver's generic store calls. All functions are pure: they take frozen objects
+ * and return the same object if nothing changes. Source: kubernetes v1.32 pkg/registry/<group>/<kind>/strategy.go.
  */
 export interface Strategy<T extends KubeObject = KubeObject> {
   /** Clears what clients may not set, such as status, and sets generation. */
@@ -51,29 +52,32 @@ export interface Strategy<T extends KubeObject = KubeObject> {
   /** For the status subresource: keeps everything but status (and metadata that may change with it). */
   prepareForStatusUpdate?(object: T, old: T, context: StrategyContext): T;
   validateStatusUpdate?(object: T, old: T): ErrorList;
-  /** Absent: the kind is deleted at once. `requested` is the client's gracePeriodSeconds. */
+  /** If undefined, objects are deleted immediately. `requested` is the client's gracePeriodSeconds. */
   checkGracefulDelete?(object: T, requested: number | undefined): GracefulDeletion;
-  /** Finalizers that a delete adds by default, such as foreground orphaning of a kind. */
+  /** The propagation policy for a delete that doesn't specify one. It decides which finalizers the delete adds. */
   defaultGarbageCollectionPolicy?: 'orphan' | 'background';
   /** Fields for field selectors besides metadata.name and metadata.namespace. */
   selectableFields?(object: T): Readonly<Record<string, string>>;
-  /** Update of an object that does not exist creates it (Lease, Event, …). */
+  /** Whether updating a missing object creates it (Lease, Event, …). */
   readonly allowCreateOnUpdate?: boolean;
   /** Update without resourceVersion is allowed. Default true. */
   readonly allowUnconditionalUpdate?: boolean;
-  /** By subresource. */
+  /** Strategies for other subresources, by name. */
   readonly parts?: Readonly<Record<string, PartStrategy<T>>>;
 }
 
-/** The rules of a subresource that changes a part of the object which an ordinary update may not. */
+/** The strategy of a subresource that changes fields which an ordinary update can't. */
 export type PartStrategy<T extends KubeObject = KubeObject> = Pick<Strategy<T>, 'prepareForUpdate' | 'validateUpdate'>;
 
-/** One kind of the API: names, versions, rules, columns. One folder or file, one line in `registry.ts`. */
+/**
+ * An API kind: its names, version, strategy and columns. Each kind has one file or folder, and one line in
+ * `registry.ts`.
+ */
 export interface Kind<T extends KubeObject = KubeObject> {
   readonly group: string;
   readonly version: string;
   readonly kind: string;
-  /** Of a list of them. Default: the kind with `List` behind it. */
+  /** The kind of its lists. Defaults to the kind followed by `List`. */
   readonly listKind?: string;
   /** Plural, as in the URL. */
   readonly resource: string;
@@ -85,7 +89,7 @@ export interface Kind<T extends KubeObject = KubeObject> {
   readonly subresources: readonly string[];
   /** Where etcd keeps it: `/registry/<etcdPrefix>/<namespace>/<name>`; `minions` for nodes, `services/specs` for services. */
   readonly etcdPrefix: string;
-  /** Adds the defaults of the version. Answers the same object when there is nothing to add. */
+  /** Applies the version's defaults. Returns the same object if there is nothing to add. */
   default(object: T): T;
   readonly strategy: Strategy<T>;
   readonly printer: Printer<T>;
@@ -95,17 +99,17 @@ export interface Kind<T extends KubeObject = KubeObject> {
   readonly mergeType?: MapType;
   /** For spec.replicas of the scale subresource. */
   readonly scale?: { selector(object: T): string; readonly paths?: ScalePaths };
-  /** Of a custom resource: the definition's schema. Its objects are pruned, defaulted and merged by it. */
+  /** For a custom resource, the CRD's schema, which is used to prune, default and merge its objects. */
   readonly schema?: JsonSchema;
-  /** Of a version that is deprecated: what clients are warned of at every request. */
+  /** For a deprecated version, the warning that is sent with every response. */
   readonly deprecationWarning?: string;
 }
 
-/** Where a custom resource keeps what a Scale shows, as names of fields one inside the other. */
+/** The field paths in a custom resource that back its scale subresource. */
 export interface ScalePaths {
   readonly spec: readonly string[];
   readonly status: readonly string[];
-  /** As in the definition: `.spec.oars`. */
+  /** The spec path as written in the CRD: `.spec.replicas`. */
   readonly specText: string;
 }
 

@@ -20,7 +20,10 @@ export function goLabelSelector(selector: LabelSelector | undefined | null): GoT
   return goText(`v1.LabelSelector{MatchLabels:${labels}, MatchExpressions:${list}}`);
 }
 
-/** What a workload's selector must be: given, not empty, sound. Source: kubernetes v1.32 pkg/apis/apps/validation, ValidateDeploymentSpec and its like. */
+/**
+ * Checks that a workload's selector is present, not empty, and valid. Source: kubernetes v1.32
+ * pkg/apis/apps/validation, ValidateDeploymentSpec and its like.
+ */
 export function workloadSelectorErrors(
   selector: LabelSelector | undefined | null,
   what: string,
@@ -35,7 +38,7 @@ export function workloadSelectorErrors(
   return errors;
 }
 
-/** Whether a part of the selector is so wrong that nothing can be selected by it. */
+/** Whether the selector is present but invalid, so that it can't be used for matching. */
 export function selectorIsUnreadable(selector: LabelSelector | undefined | null): boolean {
   return !!selector && validateLabelSelector(selector, path('selector')).length > 0;
 }
@@ -44,7 +47,7 @@ export function isEmptySelector(selector: LabelSelector): boolean {
   return Object.keys(selector.matchLabels ?? {}).length === 0 && !selector.matchExpressions?.length;
 }
 
-/** The selector as text, as `-o wide` prints it; '<none>' of one that selects everything or nothing. */
+/** Formats a selector as `-o wide` does. Returns '<none>' for an empty or missing selector. */
 export function selectorText(selector: LabelSelector | undefined | null): string {
   return selectorFromLabelSelector(selector ?? undefined).toString() || '<none>';
 }

@@ -33,7 +33,10 @@ function anObject(kind: Kind, seed: number): KubeObject {
     : kind.default({ apiVersion: versionOf(kind), kind: kind.kind, metadata });
 }
 
-/** Every word a kind has to say about one object, and about its becoming another. What is refused is neither warned of nor printed. */
+/**
+ * Runs all of a kind's hooks on an object and on an update to it. Invalid objects aren't checked for warnings or
+ * printed.
+ */
 function everything(kind: Kind, before: KubeObject, after: KubeObject): unknown[] {
   const { strategy } = kind;
   const [old, next] = [strategy.prepareForCreate(before, context), strategy.prepareForUpdate(after, before, context)];

@@ -7,8 +7,8 @@ import { validateAnnotations, validateLabels } from '../apimachinery/object-meta
 const knownGood = new WeakMap<PodSpec, string>();
 
 /**
- * Labels, annotations and spec of a pod template. A spec that was found in order is not looked at again.
- * Source: kubernetes v1.32 pkg/apis/core/validation, ValidatePodTemplateSpec.
+ * Validates a pod template's labels, annotations and spec. A spec that passed before is skipped. Source: kubernetes
+ * v1.32 pkg/apis/core/validation, ValidatePodTemplateSpec.
  */
 export function podTemplateErrors(template: PodTemplateSpec | undefined, at: Path): FieldError[] {
   const spec = template?.spec ?? { containers: [] };

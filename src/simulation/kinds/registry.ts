@@ -54,10 +54,7 @@ import { flowSchemaKind } from './flowcontrol/flow-schema.ts';
 import { priorityLevelConfigurationKind } from './flowcontrol/priority-level-configuration.ts';
 import { eventsEventKind } from './events/event.ts';
 
-/**
- * Every kind of the API, in the order in which discovery lists them: where a short name or a bare resource name
- * belongs to several kinds, the first one listed is meant.
- */
+/** All API kinds, in discovery order. If several kinds share a short name or resource name, the first one wins. */
 export const kinds: readonly Kind[] = [
   namespaceKind,
   nodeKind,
@@ -137,7 +134,7 @@ export function kindByKind(group: string, kind: string): Kind | undefined {
 }
 
 /**
- * What kubectl takes `name` for: plural, singular or short name, with or without version and group, whatever its case
+ * Resolves a name as kubectl does: plural, singular or short name, case-insensitive, with optional version and group
  * ('deploy', 'Deployment', 'deployments.v1.apps').
  */
 export function kindByName(name: string, group?: string): Kind | undefined {

@@ -1,7 +1,10 @@
 import { invalid } from '../apimachinery/field.ts';
 import type { FieldError, Path } from '../apimachinery/field.ts';
 
-/** Addresses at which no endpoint can be. Source: kubernetes v1.32 pkg/apis/core/validation, ValidateNonSpecialIP. */
+/**
+ * Rejects addresses that an endpoint can't have. Source: kubernetes v1.32 pkg/apis/core/validation,
+ * ValidateNonSpecialIP.
+ */
 export function specialAddressErrors(address: string, at: Path): FieldError[] {
   if (address === '0.0.0.0' || address === '::')
     return [invalid(at, address, 'may not be unspecified (0.0.0.0 or ::)')];

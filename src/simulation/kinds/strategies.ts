@@ -9,8 +9,8 @@ type Preparations<T extends KubeObject> = Pick<
 >;
 
 /**
- * For kinds with spec and status, each written by its own subresource: a create starts with an empty status, an update
- * keeps the status and raises the generation when one of `counted` changed, a status update keeps everything but the status.
+ * For kinds with a spec and a status subresource. A create starts with an empty status. An update keeps the status and
+ * increments the generation if a `counted` value changed. A status update changes only the status.
  */
 export function specAndStatus<T extends KubeObject>(
   counted: (object: T) => readonly unknown[] = (object) => [object.spec],
@@ -23,7 +23,7 @@ export function specAndStatus<T extends KubeObject>(
   };
 }
 
-/** For kinds without a status that still count the changes of their content. */
+/** For kinds that have a generation but no status. */
 export function generationOnly<T extends KubeObject>(
   counted: (object: T) => readonly unknown[] = (object) => [object.spec],
 ): Preparations<T> {
@@ -42,13 +42,14 @@ export function statusOnly<T extends KubeObject>(initial: object = {}): Preparat
   };
 }
 
-/** The old spec and owners with the new status. What else of metadata a status update may change is metadata's own rule. */
+/**
+ * Keeps the old spec and ownerReferences in a status update. The generic metadata rules cover the rest of the metadata.
+ */
 export function keepAllButStatus<T extends KubeObject>(object: T, old: T): T {
   const metadata = withField(object.metadata, 'ownerReferences', old.metadata.ownerReferences);
   return withField(withField(object as KubeObject, 'spec', old.spec), 'metadata', metadata) as T;
 }
 
-/** The object with that generation. */
 export function withGeneration<T extends KubeObject>(object: T, generation: number | undefined): T {
   return withField(object as KubeObject, 'metadata', withField(object.metadata, 'generation', generation)) as T;
 }

@@ -12,7 +12,7 @@ const labelValue =
   "a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character " +
   "(e.g. 'MyValue',  or 'my_value',  or '12345', regex used for validation is '(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?')";
 
-/** What a real v1.32 cluster answers to these manifests. */
+/** The errors that a real v1.32 cluster returns for these manifests. */
 const refused: readonly (readonly [string, readonly string[]])[] = [
   [
     `apiVersion: v1

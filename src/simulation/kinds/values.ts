@@ -7,12 +7,12 @@ export function nonNegative(value: number | undefined | null, at: Path): FieldEr
   return value != null && value < 0 ? [invalid(at, value, 'must be greater than or equal to 0')] : [];
 }
 
-/** One of the supported values, which the message lists in the order given. */
+/** Checks that the value is in `supported`, which the error lists in the given order. */
 export function oneOf(value: string | undefined | null, supported: readonly string[], at: Path): FieldError[] {
   return supported.includes(value ?? '') ? [] : [notSupported(at, value ?? '', supported)];
 }
 
-/** Like oneOf, but an empty value is a missing one. */
+/** Like oneOf, but reports an empty value as required. */
 export function requiredOneOf(value: string | undefined | null, supported: readonly string[], at: Path): FieldError[] {
   return value ? oneOf(value, supported, at) : [required(at, '')];
 }
@@ -28,7 +28,7 @@ export function portNumberOrName(port: number | string | undefined, at: Path): F
   return invalidFor(at, value, typeof value === 'number' ? isValidPortNum(value) : isValidPortName(value));
 }
 
-/** Of an apimachinery set: sorted, so that what is listed has one order. */
+/** Returns the keys in sorted order, like an apimachinery set's List. */
 export function sortedKeys(object: object | undefined | null): string[] {
   return Object.keys(object ?? {}).sort((a, b) => (a < b ? -1 : a > b ? 1 : 0));
 }
@@ -46,7 +46,7 @@ export function requiredFields<T extends object>(
   });
 }
 
-/** An error about a value that is not shown. */
+/** Builds an Invalid error that doesn't show the value. */
 export function invalidUnshown(at: Path, detail: string): FieldError {
   return { type: 'FieldValueInvalid', field: String(at), body: `Invalid value: ${detail}` };
 }

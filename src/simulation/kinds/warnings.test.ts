@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { changed, warningsOf } from '../../../tests/harness/kinds.ts';
 
-// What kube-apiserver says of warnings: a change to a sound manifest, then the messages in their order.
+// kube-apiserver's warnings. Each row is a change to a valid manifest, followed by the expected messages in order.
 // Source: kubernetes v1.32 pkg/api/*/warnings.go, pkg/registry/*/*/strategy.go.
 type Row = readonly [change: string, ...messages: string[]];
 

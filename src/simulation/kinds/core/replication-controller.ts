@@ -65,7 +65,10 @@ export const replicationControllerKind = declareKind<Typed<ReplicationController
   scale: { selector: (controller) => selectorFromSet(controller.spec?.selector).toString() },
 });
 
-/** Labels and selector come from the template where they are not given. Source: kubernetes v1.32 pkg/apis/core/v1/defaults.go, SetDefaults_ReplicationController. */
+/**
+ * Defaults the labels and selector to the template's labels. Source: kubernetes v1.32 pkg/apis/core/v1/defaults.go,
+ * SetDefaults_ReplicationController.
+ */
 function defaultController(controller: Typed<ReplicationController>): Typed<ReplicationController> {
   const labels = controller.spec?.template?.metadata?.labels;
   let result = fill(controller, { status: { replicas: 0 } });

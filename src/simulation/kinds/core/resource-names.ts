@@ -47,12 +47,18 @@ export function isStandardQuotaResource(name: string): boolean {
   return quota.has(name) || isHugePages(name) || name.startsWith('requests.hugepages-');
 }
 
-/** Kubernetes' own: without a domain, or of kubernetes.io. Source: kubernetes v1.32 pkg/apis/core/helper, IsNativeResource. */
+/**
+ * Whether the name has no domain or is under kubernetes.io. Source: kubernetes v1.32 pkg/apis/core/helper,
+ * IsNativeResource.
+ */
 export function isNativeResource(name: string): boolean {
   return !name.includes('/') || name.includes('kubernetes.io/');
 }
 
-/** Another's, such as example.com/gpu, and fit for a quota. Source: kubernetes v1.32 pkg/apis/core/helper, IsExtendedResourceName. */
+/**
+ * Whether the name is a third-party resource, such as example.com/gpu, that is also valid in a quota. Source:
+ * kubernetes v1.32 pkg/apis/core/helper, IsExtendedResourceName.
+ */
 export function isExtendedResource(name: string): boolean {
   return !isNativeResource(name) && !name.startsWith('requests.') && isQualifiedName(`requests.${name}`).length === 0;
 }

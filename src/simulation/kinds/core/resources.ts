@@ -9,8 +9,8 @@ export const canonical = canonicalQuantity;
 const milli = 1_000_000n;
 
 /**
- * A list of resources in canonical texts, rounded up to thousandths; the same list when it is that already.
- * Source: kubernetes v1.32 pkg/apis/core/v1/defaults.go, SetDefaults_ResourceList; apimachinery resource.Quantity, MarshalJSON.
+ * Canonicalizes a resource list and rounds it up to thousandths. Returns the same list if nothing changes. Source:
+ * kubernetes v1.32 pkg/apis/core/v1/defaults.go, SetDefaults_ResourceList; apimachinery resource.Quantity, MarshalJSON.
  */
 export function canonicalResources<T extends Record<string, string>>(list: T): T {
   let result = list;
@@ -23,7 +23,6 @@ export function isNegativeQuantity(text: string): boolean {
   return (parseQuantity(text)?.nano ?? 0n) < 0n;
 }
 
-/** Whether it is above zero. */
 export function isPositiveQuantity(text: string): boolean {
   return (parseQuantity(text)?.nano ?? 0n) > 0n;
 }
@@ -35,20 +34,20 @@ export function milliUnits(text: string): bigint {
   return nano > 0n && nano % milli !== 0n ? whole + 1n : whole;
 }
 
-/** Rounded up to whole units; 0 of what is no quantity. Source: apimachinery resource.Quantity, Value. */
+/** Rounds up to whole units. Returns 0 for a malformed quantity. Source: apimachinery resource.Quantity, Value. */
 export function wholeUnits(text: string): bigint {
   const nano = parseQuantity(text)?.nano ?? 0n;
   const whole = nano / 1_000_000_000n;
   return nano > 0n && nano % 1_000_000_000n !== 0n ? whole + 1n : whole;
 }
 
-/** Whether it is a whole number, as far as thousandths tell. */
+/** Whether the quantity is an integer, ignoring digits below a thousandth. */
 export function isWholeQuantity(text: string): boolean {
   const nano = parseQuantity(text)?.nano ?? 0n;
   return (nano / milli) % 1000n === 0n;
 }
 
-/** Go's %#v of a Quantity that has been printed before, as messages about quantities show it. */
+/** Go's %#v of a Quantity whose string form is already cached, as it appears in error messages. */
 export function goQuantity(text: string): string {
   const quantity = parseQuantity(text);
   const canonicalText = canonicalQuantity(text);

@@ -52,7 +52,10 @@ export const secretKind = declareKind<Typed<Secret>>({
   },
 });
 
-/** stringData can only be written: it becomes data. Source: kubernetes v1.32 pkg/apis/core/v1/conversion.go, Convert_v1_Secret_To_core_Secret. */
+/**
+ * Merges the write-only stringData into data. Source: kubernetes v1.32 pkg/apis/core/v1/conversion.go,
+ * Convert_v1_Secret_To_core_Secret.
+ */
 function mergeStringData(secret: Typed<Secret>): Typed<Secret> {
   if (secret.stringData == null) return secret;
   const data = { ...secret.data };

@@ -39,7 +39,10 @@ export const serviceAccountKind = declareKind<Typed<ServiceAccount>>({
   },
 });
 
-/** Of the secrets only their names are kept. Source: kubernetes v1.32 pkg/registry/core/serviceaccount/strategy.go, cleanSecretReferences. */
+/**
+ * Keeps only the name of each secret reference. Source: kubernetes v1.32 pkg/registry/core/serviceaccount/strategy.go,
+ * cleanSecretReferences.
+ */
 function withSecretNames(account: Typed<ServiceAccount>): Typed<ServiceAccount> {
   return changeField(account, 'secrets', (secrets) =>
     mapSame(secrets, (secret) =>

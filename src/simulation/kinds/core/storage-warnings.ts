@@ -8,7 +8,7 @@ import { canonical, isWholeQuantity } from './resources.ts';
 const classAnnotation = 'volume.beta.kubernetes.io/storage-class';
 const mountAnnotation = 'volume.beta.kubernetes.io/mount-options';
 
-/** Plugins that are gone or going. */
+/** Volume plugins that are deprecated or removed. */
 const oldPlugins: readonly (readonly ['cephfs' | 'photonPersistentDisk' | 'rbd' | 'scaleIO' | 'storageos', string])[] =
   [
     ['cephfs', 'cephfs: deprecated in v1.28, non-functional in v1.31+'],
@@ -66,7 +66,10 @@ export function claimWarnings({ metadata, spec }: PersistentVolumeClaim): string
   ];
 }
 
-/** Sizes that are no whole bytes. Source: kubernetes v1.32 pkg/api/persistentvolumeclaim/util.go, GetWarningsForPersistentVolumeClaimSpec. */
+/**
+ * Warns about sizes that aren't a whole number of bytes. Source: kubernetes v1.32
+ * pkg/api/persistentvolumeclaim/util.go, GetWarningsForPersistentVolumeClaimSpec.
+ */
 export function claimSpecWarnings(spec: PersistentVolumeClaimSpec | undefined | null, at: Path): string[] {
   return (['requests', 'limits'] as const).flatMap((list) => {
     const size = spec?.resources?.[list]?.storage;

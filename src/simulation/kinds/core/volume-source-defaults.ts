@@ -3,7 +3,10 @@ import { changeField, fill, fillZero } from '../fill.ts';
 
 type Sources = Pick<PersistentVolumeSpec & Volume, 'azureDisk' | 'hostPath' | 'iscsi' | 'rbd' | 'scaleIO'>;
 
-/** Defaults of what pods and persistent volumes name alike. Source: kubernetes v1.32 pkg/apis/core/v1/defaults.go. */
+/**
+ * Defaults the volume sources that pods and PersistentVolumes share. Source: kubernetes v1.32
+ * pkg/apis/core/v1/defaults.go.
+ */
 export function defaultVolumeSource<T extends Sources>(volume: T): T {
   let result: Sources = changeField(volume as Sources, 'hostPath', (source) => fill(source, { type: '' }));
   result = changeField(result, 'iscsi', (source) => fillZero(source, { iscsiInterface: 'default' }));

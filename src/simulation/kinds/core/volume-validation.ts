@@ -14,8 +14,8 @@ import { inclusiveRangeError, isDNS1123Label, isDNS1123Subdomain } from '../../a
 import { invalidFor, oneOf, requiredFields, sortedKeys } from '../values.ts';
 import { noBacksteps } from './pod/validate-paths.ts';
 
-// What sources of volumes have in common, be they a pod's or a PersistentVolume's.
-// Source of them all: kubernetes v1.32 pkg/apis/core/validation, validate…VolumeSource.
+// Validation of the volume sources that pods and PersistentVolumes share. Source of all validators in this file:
+// kubernetes v1.32 pkg/apis/core/validation, validate…VolumeSource.
 
 const hostPathTypes = [
   '',
@@ -36,7 +36,7 @@ export function validateHostPath(source: HostPathVolumeSource, at: Path): FieldE
   ];
 }
 
-/** The path is looked at even when there is none. */
+/** A missing path is also reported as not absolute. */
 export function validateNfs(source: NFSVolumeSource, at: Path): FieldError[] {
   const errors = requiredFields(source, ['server', 'path'], at);
   const text = source.path ?? '';
@@ -44,7 +44,7 @@ export function validateNfs(source: NFSVolumeSource, at: Path): FieldError[] {
 }
 
 export function validatePartition(partition: number | undefined | null, at: Path): FieldError[] {
-  // The range said is not quite the range allowed.
+  // The message says 1 to 255, although 0 is allowed too.
   return partition != null && (partition < 0 || partition > 255)
     ? [invalid(at.child('partition'), partition, inclusiveRangeError(1, 255))]
     : [];
@@ -56,7 +56,7 @@ const initiators: readonly (readonly [string, RegExp])[] = [
   ['naa', /^naa.[a-zA-Z0-9]{32}$/],
 ];
 
-/** `unknownPrefix` is what is said of a name that starts with none of the three prefixes. */
+/** `unknownPrefix` is the error for a name that starts with none of iqn, eui and naa. */
 export function validateIscsi(
   source: Omit<ISCSIVolumeSource, 'secretRef'> & { readonly secretRef?: object },
   at: Path,
@@ -125,7 +125,9 @@ export function validateQuobyte(source: QuobyteVolumeSource, at: Path): FieldErr
 type SecretField = 'name' | 'namespace';
 type SecretRef = { readonly [K in SecretField]?: string };
 
-/** `asked` are the fields that the secret's reference must have: a pod's is in the pod's own namespace. */
+/**
+ * `asked` lists the required fields of secretRef. A pod's reference has no namespace, because it uses the pod's own.
+ */
 export function validateCinder(
   source: { readonly volumeID: string; readonly secretRef?: SecretRef },
   at: Path,

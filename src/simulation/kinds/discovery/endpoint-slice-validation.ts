@@ -34,7 +34,7 @@ export function validateEndpointSliceUpdate(slice: Typed<EndpointSlice>, old: Ty
   ];
 }
 
-// A slice is rewritten for one endpoint at a time: the other ninety-nine are the same objects as before.
+// A slice usually changes by one endpoint at a time, so the others are objects that were already validated.
 const knownGood = new WeakMap<Endpoint, string>();
 
 function validateEndpoints(slice: Typed<EndpointSlice>): FieldError[] {
@@ -71,7 +71,7 @@ function validateHints(zones: readonly ForZone[], at: Path): FieldError[] {
   ]);
 }
 
-// What is no address is complained about twice, as Kubernetes does.
+// An invalid address is reported twice, as in Kubernetes.
 function validateAddress(address: string, type: string, at: Path): FieldError[] {
   if (type === 'FQDN') return fullNameErrors(address, at);
   if (type !== 'IPv4' && type !== 'IPv6') return [];

@@ -49,7 +49,10 @@ export const endpointSliceKind = declareKind<Typed<EndpointSlice>>({
   },
 });
 
-/** A slice's list of endpoints is never absent; ports have names, if empty ones, and protocols. Source: kubernetes v1.32 pkg/apis/discovery/v1/defaults.go. */
+/**
+ * Defaults `endpoints` to an empty list, and each port's name to '' and protocol to TCP. Source: kubernetes v1.32
+ * pkg/apis/discovery/v1/defaults.go.
+ */
 function defaultSlice(slice: Typed<EndpointSlice>): Typed<EndpointSlice> {
   const filled = fill(slice, { endpoints: [] });
   return changeField(filled, 'ports', (ports) => mapSame(ports, (port) => fill(port, { name: '', protocol: 'TCP' })));

@@ -4,7 +4,10 @@ import type { FieldError } from '../../apimachinery/field.ts';
 import type { Typed } from '../../apimachinery/meta.ts';
 import { deepEqual } from '../../apimachinery/equality.ts';
 
-/** What the newer API asks beyond the older one's rules. Source: kubernetes v1.32 pkg/apis/core/validation/events.go, ValidateEventCreate. */
+/**
+ * The checks that events.k8s.io adds to those of core/v1. Source: kubernetes v1.32 pkg/apis/core/validation/events.go,
+ * ValidateEventCreate.
+ */
 export function validateNewEvent(event: Typed<Event>): FieldError[] {
   const errors = validateSeries(event);
   if (!event.eventTime) errors.push(required(path('eventTime'), ''));
@@ -42,7 +45,10 @@ const immutable: readonly (readonly [keyof Event, string])[] = [
   ['reportingInstance', 'reportingInstance'],
 ];
 
-/** Of an event only its series goes on. Source: kubernetes v1.32 pkg/apis/core/validation/events.go, ValidateEventUpdate. */
+/**
+ * Only an Event's `series` is mutable. Source: kubernetes v1.32 pkg/apis/core/validation/events.go,
+ * ValidateEventUpdate.
+ */
 export function validateNewEventUpdate(event: Typed<Event>, old: Typed<Event>): FieldError[] {
   const errors = deepEqual(event.series, old.series) ? [] : validateSeries(event);
   for (const [field, name] of immutable)

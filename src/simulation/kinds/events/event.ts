@@ -6,7 +6,7 @@ import { validateEvent } from '../core/event-validation.ts';
 import { declareKind } from '../declare.ts';
 import { validateNewEvent, validateNewEventUpdate } from './event-validation.ts';
 
-/** Names of the same field here and in the core group. */
+/** Maps field names in events.k8s.io to those in core/v1. */
 const renamed: ReadonlyMap<string, string> = new Map([
   ['regarding', 'involvedObject'],
   ['note', 'message'],
@@ -17,7 +17,10 @@ const renamed: ReadonlyMap<string, string> = new Map([
   ['deprecatedCount', 'count'],
 ]);
 
-/** The event as it is stored, and served by the core group. Source: kubernetes v1.32 pkg/apis/events/v1/conversion.go. */
+/**
+ * Converts to the core/v1 form, which is the one that is stored. Source: kubernetes v1.32
+ * pkg/apis/events/v1/conversion.go.
+ */
 function toCoreEvent(event: Typed<Event>): Typed<CoreEvent> {
   return rename(event, renamed) as Typed<CoreEvent>;
 }
@@ -28,7 +31,7 @@ function rename(object: KubeObject, names: ReadonlyMap<string, string>): KubeObj
   return { ...result, apiVersion: 'v1', kind: 'Event' } as KubeObject;
 }
 
-/** The same objects as the core group's events, under newer names. */
+/** Serves the same objects as core/v1 Events, with newer field names. */
 export const eventsEventKind = declareKind<Typed<Event>>({
   group: 'events.k8s.io',
   version: 'v1',

@@ -142,7 +142,9 @@ function queuingErrors(
   return errors;
 }
 
-/** In how many ways a hand may be dealt, as far as it matters. */
+/**
+ * Counts the possible shuffle-sharding hands (queues ^ handSize), stopping once the count exceeds `maxHashBits` bits.
+ */
 function hands(queues: number, handSize: number): bigint {
   let ways = 1n;
   for (let card = 0; card < handSize && ways <= 1n << BigInt(maxHashBits) && queues > 1; card++) ways *= BigInt(queues);

@@ -84,7 +84,7 @@ function validatePaths(paths: readonly HTTPIngressPath[], place: Path): FieldErr
 const types = ['Exact', 'ImplementationSpecific', 'Prefix'];
 const forbiddenSequences = ['//', '/./', '/../', '%2f', '%2F'];
 
-// What has no type is not looked at further.
+// A path without a pathType isn't validated further.
 function validatePath(entry: HTTPIngressPath, place: Path): FieldError[] {
   if (entry.pathType == null) return [required(place.child('pathType'), 'pathType must be specified')];
   return [...validateText(entry, place), ...validateBackend(entry.backend ?? {}, place.child('backend'))];

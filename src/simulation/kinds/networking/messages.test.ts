@@ -2,8 +2,9 @@ import { expect, test } from 'vitest';
 import { changed, errorsOf, patchErrorsOf } from '../../../../tests/harness/kinds.ts';
 import { label, labelValue, namePart, subdomain } from '../../../../tests/harness/name-messages.ts';
 
-// What kube-apiserver says of what is about networks: a change to a sound manifest, then the messages in their order.
-// Source: kubernetes v1.32 pkg/apis/networking/validation/validation.go, pkg/apis/discovery/validation/validation.go.
+// kube-apiserver's validation messages for networking kinds. Each row is a change to a valid manifest, followed by the
+// expected messages in order. Source: kubernetes v1.32 pkg/apis/networking/validation/validation.go,
+// pkg/apis/discovery/validation/validation.go.
 type Row = readonly [change: string, ...messages: string[]];
 
 const base0 =

@@ -109,7 +109,7 @@ function validatePort({ protocol, port, endPort }: NetworkPolicyPort, place: Pat
   }
   errors.push(...invalidFor(first, port, isValidPortNum(port)));
   if (endPort == null) return errors;
-  // It is the port that is shown, not the end of its range.
+  // The error shows the value of `port`, not `endPort`.
   if (endPort < port) errors.push(invalid(last, port, 'must be greater than or equal to `port`'));
   return [...errors, ...invalidFor(last, endPort, isValidPortNum(endPort))];
 }
@@ -126,7 +126,10 @@ function validatePeer(peer: NetworkPolicyPeer, place: Path): FieldError[] {
   return errors;
 }
 
-/** The first exception that cannot be read ends the search. Source: kubernetes v1.32 pkg/apis/networking/validation, ValidateIPBlock. */
+/**
+ * Validation stops at the first malformed `except` entry. Source: kubernetes v1.32 pkg/apis/networking/validation,
+ * ValidateIPBlock.
+ */
 function validateBlock(block: NonNullable<NetworkPolicyPeer['ipBlock']>, place: Path): FieldError[] {
   if (!block.cidr) return [required(place.child('cidr'), '')];
   if (isValidCIDR(block.cidr).length > 0) return [invalid(place.child('cidr'), block.cidr, 'not a valid CIDR')];
@@ -139,7 +142,10 @@ function validateBlock(block: NonNullable<NetworkPolicyPeer['ipBlock']>, place: 
   return errors;
 }
 
-/** Whether the first block of IPv4 addresses is smaller than the second and lies in it. Blocks of IPv6 are compared as texts. */
+/**
+ * Whether the first IPv4 block is a strict subset of the second. For two IPv6 blocks, only the prefix lengths are
+ * compared.
+ */
 function isInside(inner: string, outer: string): boolean {
   const [innerAddress = '', innerBits = '0'] = inner.split('/');
   const [outerAddress = '', outerBits = '0'] = outer.split('/');

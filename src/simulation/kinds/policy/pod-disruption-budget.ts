@@ -72,7 +72,7 @@ function validate(budget: Typed<PodDisruptionBudget>): FieldError[] {
     : [...errors, ...oneOf(policy, ['AlwaysAllow', 'IfHealthyBudget'], at.child('unhealthyPodEvictionPolicy'))];
 }
 
-/** Go's %#v of a PodDisruptionBudgetSpec, which says where in memory its parts are. */
+/** Go's %#v of a PodDisruptionBudgetSpec, which prints its pointer fields as addresses. */
 function goSpec(spec: PodDisruptionBudgetSpec): string {
   return (
     `policy.PodDisruptionBudgetSpec{MinAvailable:${goPointer('intstr.IntOrString', spec.minAvailable)}, Selector:${goPointer('v1.LabelSelector', spec.selector)}, ` +

@@ -14,12 +14,12 @@ export function addLists(a: ResourceList, b: ResourceList): ResourceList {
   return sum;
 }
 
-/** Those of `names` only. */
+/** Keeps only the resources in `names`. */
 export function mask(list: ResourceList, names: readonly string[]): ResourceList {
   return Object.fromEntries(names.filter((name) => list[name] !== undefined).map((name) => [name, list[name]]));
 }
 
-/** What `now` is more than `before`; never less than nothing. */
+/** Returns `now` minus `before` for each resource, but at least 0. */
 export function growth(now: ResourceList, before: ResourceList): ResourceList {
   return Object.fromEntries(
     Object.entries(now).map(([name, amount]) => [
@@ -33,7 +33,7 @@ export function withoutZeros(list: ResourceList): ResourceList {
   return Object.fromEntries(Object.entries(list).filter(([, amount]) => compareQuantities(amount, '0') !== 0));
 }
 
-/** The names of which `used` is more than `hard`. What has no bound is never too much. */
+/** Returns the resources whose `used` exceeds `hard`. Resources without a hard limit are ignored. */
 export function exceeding(used: ResourceList, hard: ResourceList): string[] {
   return namesOf(used).filter((name) => hard[name] !== undefined && compareQuantities(used[name], hard[name]) > 0);
 }

@@ -31,7 +31,7 @@ function usageOf(claim: PersistentVolumeClaim): ResourceList {
   return used;
 }
 
-/** What is asked for, or more while a volume that grew has not been made smaller again; in whole bytes. */
+/** Returns the requested storage, or the allocated storage if that is larger after an expansion, in whole bytes. */
 function storageOf({ spec, status }: PersistentVolumeClaim): string | undefined {
   const asked = spec?.resources?.requests?.storage as string | undefined;
   const allocated = (status as { allocatedResources?: Record<string, string> } | undefined)?.allocatedResources

@@ -4,24 +4,27 @@ import { claimEvaluator } from './claims.ts';
 import { podEvaluator } from './pods.ts';
 import { serviceEvaluator } from './services.ts';
 
-/** One condition on what a quota is about. */
+/** One requirement of a quota's scope selector. */
 export interface ScopeSelector {
   readonly scopeName: string;
   readonly operator: string;
   readonly values?: readonly string[];
 }
 
-/** What quotas know about one resource of the API. Source: kubernetes v1.32 staging apiserver pkg/quota/v1/interfaces.go, Evaluator. */
+/**
+ * Computes quota usage for one API resource. Source: kubernetes v1.32 staging apiserver pkg/quota/v1/interfaces.go,
+ * Evaluator.
+ */
 export interface Evaluator {
-  /** Those of a quota's names that speak of this resource. */
+  /** Returns the quota resource names that apply to this API resource. */
   matchingResources(names: readonly string[]): string[];
   /** What one object uses. */
   usage(object: KubeObject, nowUs: number): ResourceList;
-  /** Absent: no object is in any scope. */
+  /** If undefined, no object is in any scope. */
   inScope?(scope: ScopeSelector, object: KubeObject): boolean;
-  /** What the object must say of itself to be counted, in words, or undefined when it says all that is `required`. */
+  /** Returns an error message if the object doesn't specify all `required` resources, or undefined if it does. */
   constraints?(required: readonly string[], object: KubeObject): string | undefined;
-  /** Whether an update can use more. What is made always can. */
+  /** Whether an update can increase usage. A create always can. */
   readonly growsOnUpdate?: boolean;
 }
 
@@ -39,7 +42,10 @@ const ignored = new Set([
   'selfsubjectrulesreviews.authorization.k8s.io',
 ]);
 
-/** Counted under their own name too, as they were before there was `count/`. Source: pkg/quota/v1/evaluator/core/registry.go. */
+/**
+ * These are also counted under their plain names, which predate the `count/` syntax. Source:
+ * pkg/quota/v1/evaluator/core/registry.go.
+ */
 const plainlyCounted = new Set(['configmaps', 'secrets', 'replicationcontrollers', 'resourcequotas']);
 
 const special = new Map<string, Evaluator>([
@@ -48,7 +54,7 @@ const special = new Map<string, Evaluator>([
   ['persistentvolumeclaims', claimEvaluator],
 ]);
 
-/** The evaluator of a resource, named `deployments.apps`; undefined for what is never counted. */
+/** Returns the evaluator for a resource such as `deployments.apps`, or undefined if it's never counted. */
 export function evaluatorFor(qualified: string): Evaluator | undefined {
   if (ignored.has(qualified)) return undefined;
   const known = special.get(qualified);

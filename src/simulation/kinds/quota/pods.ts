@@ -14,7 +14,7 @@ const NAMES = new Set([
   ...MEASURED.map((name) => `requests.${name}`),
   ...MEASURED.map((name) => `limits.${name}`),
 ]);
-/** Of these, every container must say what it needs. */
+/** If a quota covers one of these resources, every container must specify it. */
 const DEMANDED = new Set(['cpu', 'memory', 'requests.cpu', 'requests.memory', 'limits.cpu', 'limits.memory']);
 
 /** Source: kubernetes v1.32 pkg/quota/v1/evaluator/core/pods.go. */
@@ -33,7 +33,10 @@ function isOfPods(name: string): boolean {
   return !isNativeResource(name) && name.startsWith('requests.');
 }
 
-/** A pod that has ended needs nothing any more, nor one whose node never said that it has stopped. Source: the same file, QuotaV1Pod. */
+/**
+ * Whether a pod counts toward quota. Terminal pods don't, nor do pods that are stuck terminating past their grace
+ * period. Source: the same file, QuotaV1Pod.
+ */
 export function isCharged({ metadata = {}, status }: Pod, nowUs: number): boolean {
   if (status?.phase === 'Failed' || status?.phase === 'Succeeded') return false;
   const { deletionTimestamp, deletionGracePeriodSeconds } = metadata;

@@ -21,7 +21,7 @@ function usageOf({ spec = {} }: Service): ResourceList {
   };
 }
 
-/** Ports that have, or are about to get, a port on every node. */
+/** Counts the ports that have or will be allocated a node port. */
 function nodePortsOf({ type, ports = [], allocateLoadBalancerNodePorts }: NonNullable<Service['spec']>): number {
   if (type === 'NodePort') return ports.length;
   if (type !== 'LoadBalancer') return 0;

@@ -1,6 +1,6 @@
 // Source of all here: kubernetes v1.32 staging/src/k8s.io/component-helpers/auth/rbac/validation/policy_comparator.go.
 
-/** A rule of a role, whoever reads it. */
+/** An RBAC policy rule. */
 export interface Rule {
   readonly apiGroups?: readonly string[];
   readonly resources?: readonly string[];
@@ -14,7 +14,7 @@ const ALL = '*';
 const has = (list: readonly string[] | undefined, word: string): boolean =>
   list !== undefined && (list.includes(ALL) || list.includes(word));
 
-/** Whether one of these paths, each perhaps with stars at its end, stands for `path`. */
+/** Whether `path` matches one of the URLs, which may end in a wildcard. */
 export function urlMatches(urls: readonly string[], path: string): boolean {
   return urls.some(
     (url) =>
@@ -40,11 +40,11 @@ export function* breakdown({
   for (const url of nonResourceURLs) for (const verb of verbs) yield { nonResourceURLs: [url], verbs: [verb] };
 }
 
-/** The parts of `asked` that no rule of `given` gives. Source: Covers. */
+/** Returns the parts of `asked` that no rule in `given` grants. Source: Covers. */
 export const uncovered = (given: readonly Rule[], asked: readonly Rule[]): Rule[] =>
   asked.flatMap((rule) => [...breakdown(rule)]).filter((part) => !given.some((rule) => covers(rule, part)));
 
-/** Source: ruleCovers. `part` is what `breakdown` makes. */
+/** `part` must be a single rule from `breakdown`. Source: ruleCovers. */
 function covers(
   given: Rule,
   { apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [], verbs }: Rule,

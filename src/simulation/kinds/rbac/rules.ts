@@ -39,7 +39,7 @@ function ruleErrors(rule: PolicyRule, namespaced: boolean, at: Path): FieldError
   return errors;
 }
 
-/** Roles print when they were made, not how old they are. */
+/** Roles print their creation time instead of their age. */
 export const createdAtPrinter: Printer = {
   columns: [nameColumn, column('Created At', 'CreationTimestamp is the time at which the object was created, in UTC.')],
   row: (object: KubeObject) => [object.metadata.name ?? '', object.metadata.creationTimestamp ?? ''],

@@ -18,7 +18,10 @@ const question = (group: string, kind: string, namespaced = false): Kind =>
     etcdPrefix: '',
   });
 
-/** Questions that are put by creating them: nothing of them is kept. Source: kubernetes v1.32 pkg/registry/authentication/rest and authorization/rest. */
+/**
+ * The review kinds. Creating one returns a result and stores nothing. Source: kubernetes v1.32
+ * pkg/registry/authentication/rest and authorization/rest.
+ */
 export const reviewKinds: readonly Kind[] = [
   question(AUTHENTICATION, 'SelfSubjectReview'),
   question(AUTHENTICATION, 'TokenReview'),

@@ -5,7 +5,7 @@ import { apiVersionOf } from '../../apimachinery/group.ts';
 import { strictDecode } from './decode.ts';
 import { kindSchema } from './structure.ts';
 
-/** What a client wants to hear of fields that its object should not have. Source: apiserver, fieldValidation. */
+/** How the server treats unknown fields in a request. Source: apiserver, fieldValidation. */
 export type FieldValidation = 'Strict' | 'Warn' | 'Ignore';
 
 export interface DecodedBody<T> {
@@ -14,9 +14,9 @@ export interface DecodedBody<T> {
 }
 
 /**
- * The object of a request's body, as the API server takes it; a Status when it cannot be read, or when it has unknown fields and
- * the client is strict. Kinds without a schema, such as custom ones, pass as they are.
- * Source: apiserver endpoints/handlers/create.go, transformDecodeError.
+ * Decodes a request body as the API server does. Returns a Status if it can't be decoded, or if it has unknown fields
+ * and validation is Strict. Kinds without a schema, such as custom resources, pass through unchanged. Source: apiserver
+ * endpoints/handlers/create.go, transformDecodeError.
  */
 export function decodeBody<T extends object>(
   gvk: GroupVersionKind,

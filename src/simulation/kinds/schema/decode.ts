@@ -6,11 +6,14 @@ import { itemOf, structSchema } from './structure.ts';
 import type { FieldType, StructSchema } from './structure.ts';
 
 export interface Decoded<T> {
-  /** Without unknown fields, nulls, zeros that say nothing and empty optional lists and maps; the very same object when it has none. */
+  /**
+   * The object without unknown fields, nulls, omitted zero values, and empty optional lists and maps. It's the same
+   * object if it had none.
+   */
   readonly object: T;
-  /** 'unknown field "spec.foo"', in the order in which kubectl writes fields: sorted. */
+  /** Messages such as 'unknown field "spec.foo"', sorted by field, which is the order in which kubectl sends them. */
   readonly problems: readonly string[];
-  /** Why Go could not read it at all: then `object` means nothing. */
+  /** Set if Go couldn't decode the object at all. `object` is then meaningless. */
   readonly error?: string;
 }
 
@@ -19,11 +22,11 @@ type Json = Readonly<Record<string, unknown>>;
 const MAX_PROBLEMS = 100;
 
 /**
- * Reads a JSON object as the API server reads it into the Go struct of its kind; `version` is the kind's.
+ * Decodes a JSON object as the API server decodes it into its kind's Go struct. `version` is the kind's API version.
  * Source: sigs.k8s.io/json UnmarshalStrict; apimachinery runtime/serializer/json, Serializer.Decode.
  */
 export function strictDecode<T extends object>(schema: StructSchema, object: T, version = 'v1'): Decoded<T> {
-  // Nearly everything is in order, and then nothing need be copied or sorted.
+  // Fast path: most objects are already clean and need no copying or sorting.
   if (isStructClean(schema, object)) return { object, problems: [] };
   const decoder = new Decoder(version);
   try {
@@ -38,7 +41,7 @@ export function strictDecode<T extends object>(schema: StructSchema, object: T, 
   }
 }
 
-// A thousand pods share one spec.
+// Replicas share one pod spec, so it needs checking only once.
 const cleanPodSpecs = new WeakSet<object>();
 
 function isStructClean(schema: StructSchema, object: object): boolean {
@@ -90,12 +93,12 @@ function isMap(value: unknown): value is Json {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** A type's own reader failed: unlike a wrong JSON type, that ends the reading at once. */
+/** Thrown when a type's custom unmarshaler fails. Unlike a JSON type mismatch, this stops decoding immediately. */
 class Abort extends Error {}
 
 class Decoder {
   readonly problems: string[] = [];
-  /** Go reads on after a wrong JSON type, and reports the first. */
+  /** Go keeps decoding after a type mismatch and reports the first one. */
   savedError: string | undefined;
   private readonly version: string;
 
@@ -103,7 +106,7 @@ class Decoder {
     this.version = version;
   }
 
-  /** `at` is where it is, with indices and keys; `fields` the same in field names only, as Go's errors have it. */
+  /** `at` is the path with indexes and keys. `fields` is the same path with only field names, as in Go's errors. */
   struct(schema: StructSchema, json: Json, at: string, fields: string): Json {
     const result: Record<string, unknown> = {};
     for (const name of Object.keys(json).sort(compareStrings)) {
@@ -180,7 +183,7 @@ class Decoder {
 
   private typeError(type: FieldType, value: unknown, { struct, fields }: Context): string {
     const goType = goTypeName(type, this.version);
-    // A number in a place for numbers is one that does not fit, and is shown.
+    // A number that doesn't fit a numeric field is included in the message.
     const shown = typeof value === 'number' && /^(int|float)/.test(goType) ? `number ${value}` : jsonWords(value);
     return `json: cannot unmarshal ${shown} into Go struct field ${struct}.${fields} of type ${goType}`;
   }

@@ -11,8 +11,9 @@ interface Typed {
 }
 
 /**
- * An object with its fields as Go writes them into JSON: those of a structure in its own order, kind and version first; the keys of a map, and all of
- * a custom resource, by name. Source: apimachinery runtime/serializer/json; encoding/json.
+ * Orders an object's fields as Go's JSON encoder does. Struct fields follow their declaration order, with kind and
+ * apiVersion first. Map keys and all fields of a custom resource are sorted by name. Source: apimachinery
+ * runtime/serializer/json; encoding/json.
  */
 export function inGoOrder<T extends Typed>(object: T): T {
   const { kind, apiVersion, ...rest } = object as Typed & Json;
@@ -22,7 +23,7 @@ export function inGoOrder<T extends Typed>(object: T): T {
   return { kind, apiVersion, ...(schema === undefined ? withMetadata(rest) : struct(schema, rest)) } as unknown as T;
 }
 
-/** Whether the server knows a kind by its definition only, and no Go type. */
+/** Whether a kind is defined by a CRD instead of a Go type. */
 export const isCustomKind = (apiVersion: string, kind: string): boolean => {
   const { group } = parseApiVersion(apiVersion);
   return group.includes('.') && !group.endsWith('.k8s.io') && kindSchema(apiVersion, kind) === undefined;

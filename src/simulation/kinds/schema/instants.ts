@@ -6,15 +6,15 @@ type Change = (instant: string) => string;
 const metadata: FieldType = { kind: 'struct', struct: 'ObjectMeta' };
 const ofStructs = new Map<string, boolean>();
 
-/** The type of a kind's objects. Of a kind that is known by its definition only, or not at all, only metadata has a type. */
+/** Returns the type of a kind's objects, or undefined for custom and unknown kinds, where only metadata has a type. */
 export function objectType(apiVersion: string, kind: string): FieldType | undefined {
   const schema = kindSchema(apiVersion, kind);
   return schema && { kind: 'struct', struct: schema.name };
 }
 
 /**
- * An object with each of its instants changed: the fields that Go keeps as a time, and no text that only looks like one. Without a type, those
- * of its metadata. The very same object, and the same parts, where nothing changes.
+ * Applies `change` to every field whose Go type is a time, but not to strings that only look like times. Without a
+ * type, only metadata is mapped. Unchanged objects and subtrees keep their identity.
  */
 export function mapInstants<T>(type: FieldType | undefined, object: T, change: Change): T {
   if (type !== undefined) return mapped(type, object, change) as T;
@@ -42,14 +42,14 @@ function mapped(type: FieldType, value: unknown, change: Change): unknown {
   return result;
 }
 
-/** Most of what objects consist of, such as a pod's spec, can hold none and need not be walked. */
+/** Whether a type can contain a time. Most can't, such as a pod's spec, and don't need to be traversed. */
 function hasInstants({ kind, item, struct }: FieldType): boolean {
   if (kind === 'time' || kind === 'micro-time') return true;
   if (item !== undefined) return hasInstants(item);
   if (struct === undefined) return false;
   let known = ofStructs.get(struct);
   if (known === undefined) {
-    // Of those that hold themselves, which are schemas, none has an instant.
+    // Ends the recursion. The only recursive structs are schemas, which contain no times.
     ofStructs.set(struct, false);
     known = [...structSchema(struct).fields.values()].some(({ type }) => hasInstants(type));
     ofStructs.set(struct, known);
@@ -57,7 +57,7 @@ function hasInstants({ kind, item, struct }: FieldType): boolean {
   return known;
 }
 
-/** The type of what a JSON pointer names: `/status/conditions/0/lastTransitionTime`. */
+/** Returns the type at a JSON pointer such as `/status/conditions/0/lastTransitionTime`. */
 export function typeAtPointer(type: FieldType | undefined, pointer: string): FieldType | undefined {
   let at = type;
   for (const token of pointer.split('/').slice(1)) {

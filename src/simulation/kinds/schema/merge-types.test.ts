@@ -19,7 +19,7 @@ import {
 
 const fieldOf = (place: string): FieldSchema | undefined =>
   structSchema(place.slice(0, place.lastIndexOf('.'))).fields.get(place.slice(place.lastIndexOf('.') + 1));
-/** Kinds that another part of the house may not have brought yet. */
+/** Structs that may be missing from the generated schemas. */
 const later = /^(ValidatingAdmission|MatchResources|NamedRule|Param|Variable)/;
 const present = (names: Iterable<string>): string[] => [...names].filter((name) => !later.test(name));
 

@@ -20,13 +20,13 @@ import {
   keyDefaults,
 } from './topology.ts';
 
-/** How objects of a built-in kind merge; undefined for others: mergeTypeOfKind('apps/v1', 'Deployment'). */
+/** Returns a built-in kind's merge type, or undefined for other kinds: mergeTypeOfKind('apps/v1', 'Deployment'). */
 export function mergeTypeOfKind(apiVersion: string, kind: string): MapType | undefined {
   const schema = kindSchema(apiVersion, kind);
   return schema && mergeTypeOfStruct(schema.name);
 }
 
-/** Metadata as every kind has it, custom ones too. */
+/** The merge type of the metadata that all kinds have, including custom ones. */
 export const objectMetaType = (): MapType => mergeTypeOfStruct('ObjectMeta');
 
 const structs = new Map<string, StructType>();
@@ -40,7 +40,7 @@ function mergeTypeOfStruct(name: string, granular = false): MapType {
   return type;
 }
 
-/** Structs name each other in circles, so their fields are looked at when they are needed. */
+/** Structs can reference each other in cycles, so their fields are resolved lazily. */
 class StructType implements MapType {
   readonly kind = 'map';
   readonly item = undefined;
@@ -82,7 +82,7 @@ function zeroOf(struct: string, { name, type, required }: FieldSchema, place: st
   return required || embeddedTexts.has(place) ? zeros[type.kind] : undefined;
 }
 
-/** Of what Go writes even when it is empty. */
+/** The zero values of fields that Go serializes even when they're empty. */
 const zeros: Readonly<Record<string, unknown>> = {
   list: EMPTY_LIST,
   string: '',
@@ -136,10 +136,10 @@ const scalars: Readonly<Record<string, ScalarType>> = {
 
 const scalarOf = (kind: string): ScalarType => scalars[kind] ?? scalars.untyped;
 
-/** How objects of a kind merge of which nothing but its metadata is known. */
+/** The merge type of a kind that has no schema except for its metadata. */
 export const mergeTypeOfUnknown = (): MapType => mergeTypeOfCustom(anyType);
 
-/** A custom kind: type, metadata, and what its schema says. */
+/** The merge type of a custom kind: apiVersion, kind and metadata, plus the fields of its schema. */
 export function mergeTypeOfCustom(schema: MergeType): MapType {
   const own = schema.kind === 'map' ? schema.fields : NO_FIELDS;
   const fields = new Map<string, MergeField>([

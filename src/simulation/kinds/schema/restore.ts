@@ -4,9 +4,9 @@ import { itemOf, structSchema } from './structure.ts';
 type Json = Readonly<Record<string, unknown>>;
 
 /**
- * Why decoded JSON does not fit into the Go struct of its kind, as it is put after a strategic merge patch: not through text, so not in
- * the words of the JSON decoder. Undefined when the shapes agree.
- * Source: kubernetes v1.32 staging/src/k8s.io/apimachinery/pkg/runtime/converter.go, fromUnstructured.
+ * Returns the error from converting decoded JSON to its kind's Go struct, or undefined if it fits. This conversion
+ * follows a strategic merge patch and doesn't go through text, so its messages differ from the JSON decoder's. Source:
+ * kubernetes v1.32 staging/src/k8s.io/apimachinery/pkg/runtime/converter.go, fromUnstructured.
  */
 export function restoreError(schema: StructSchema, object: Json): string | undefined {
   return first(Object.entries(object), ([name, value]) => {
@@ -46,7 +46,7 @@ function valueError(type: FieldType, value: unknown): string | undefined {
         : found === 'float64'
           ? `cannot convert float64 to ${type.kind}`
           : `unrecognized type: ${type.kind}`;
-    // What reads itself speaks for itself.
+    // Types with a custom unmarshaler report their own errors.
     default:
       return undefined;
   }

@@ -5,7 +5,7 @@ import { itemOf, structSchema } from './structure.ts';
 
 const INT32_MAX = 2_147_483_647;
 
-/** Whether Go could read this JSON value into a field of this plain kind. */
+/** Whether Go can decode this JSON value into a field of this scalar kind. */
 export function isScalarOk(kind: FieldKind, value: unknown): boolean {
   switch (kind) {
     case 'string':
@@ -63,14 +63,14 @@ export function goTypeName(type: FieldType, version: string): string {
   }
 }
 
-/** What stands in the JSON, in the words of Go's decoder; of a number that does not fit also which. */
+/** Returns a JSON value's type as Go's decoder names it in errors. */
 export function jsonWords(value: unknown): string {
   if (Array.isArray(value)) return 'array';
   if (typeof value === 'boolean') return 'bool';
   return typeof value;
 }
 
-/** The words for a text that is no RFC 3339 time. Source: Go time.ParseError.Error. */
+/** Returns Go's error for a string that isn't an RFC 3339 time. Source: Go time.ParseError.Error. */
 export function timeError(text: string): string {
   const layout = '2006-01-02T15:04:05Z07:00';
   const parts: readonly [RegExp, string][] = [
@@ -98,7 +98,10 @@ export function timeError(text: string): string {
 
 const alphabet = /[A-Za-z0-9+/]/;
 
-/** What Go says of a text that is no base64. Line breaks do not count. Source: Go encoding/base64, Encoding.Decode. */
+/**
+ * Returns Go's error for invalid base64, or undefined if it's valid. Line breaks are ignored. Source: Go
+ * encoding/base64, Encoding.Decode.
+ */
 export function base64Error(text: string): string | undefined {
   const offset = badBase64At(text);
   return offset < 0 ? undefined : `illegal base64 data at input byte ${offset}`;

@@ -22,9 +22,9 @@ export type FieldKind =
 
 export interface FieldType {
   readonly kind: FieldKind;
-  /** Of a list its items', of a map its values' type. */
+  /** The type of a list's items or a map's values. */
   readonly item?: FieldType;
-  /** Of a struct its name, for structSchema. */
+  /** For a struct, the name to pass to structSchema. */
   readonly struct?: string;
 }
 
@@ -32,17 +32,20 @@ export interface FieldSchema {
   readonly name: string;
   readonly type: FieldType;
   readonly required: boolean;
-  /** Go keeps it as a plain value and leaves it out of JSON where it is zero: `paused: false` says nothing, `replicas: 0` something. */
+  /**
+   * True for a non-pointer field that Go omits from JSON when it's zero: `paused: false` is dropped, but `replicas: 0`
+   * is kept.
+   */
   readonly omitsZero: boolean;
 }
 
 /** A Go struct of the API as JSON shows it. */
 export interface StructSchema {
-  /** As in the generated files; Go's name, after a group and a dot where two groups have one of that name. */
+  /** The name in the generated files: the Go name, prefixed with the group and a dot if two groups use that name. */
   readonly name: string;
   /** Go's name. */
   readonly goName: string;
-  /** In order of their names. */
+  /** Sorted by name. */
   readonly fields: ReadonlyMap<string, FieldSchema>;
 }
 
@@ -85,7 +88,7 @@ export function kindSchema(apiVersion: string, kind: string): StructSchema | und
   return struct === undefined ? undefined : structSchema(struct);
 }
 
-/** What is found at the end of a path of fields, lists and maps passed through: ['spec', 'containers', 'image']. */
+/** Returns the field at a path of field names, looking through lists and maps: ['spec', 'containers', 'image']. */
 export function fieldAt(schema: StructSchema, path: readonly string[]): FieldSchema | undefined {
   const [name, ...rest] = path;
   const field = schema.fields.get(name ?? '');

@@ -1,10 +1,10 @@
 /**
- * What the types of the API do not say about merging. Source: the tags `listType`, `listMapKey`, `mapType` and `structType`
- * of kubernetes v1.32 staging/src/k8s.io/api and apimachinery. Lists that are not named here are atomic, maps and structs
- * granular.
+ * Merge topology that the API's types don't express. Lists that aren't named here are atomic, and maps and structs are
+ * granular. Source: the tags `listType`, `listMapKey`, `mapType` and `structType` of kubernetes v1.32
+ * staging/src/k8s.io/api and apimachinery.
  */
 
-/** Lists whose items are told apart: by these keys, or as a set. 'Struct.field'. */
+/** Associative lists by 'Struct.field', with the keys that identify their items, or 'set'. */
 export const associativeLists: ReadonlyMap<string, readonly string[] | 'set'> = new Map<
   string,
   readonly string[] | 'set'
@@ -66,7 +66,7 @@ function listsOf(...structs: readonly string[]): [string, readonly string[]][] {
   ]);
 }
 
-/** What a key of an item is when the item does not say it. 'Struct.field'. */
+/** Default values of list keys, by 'Struct.field'. */
 export const keyDefaults: ReadonlyMap<string, unknown> = new Map([
   ['ContainerPort.protocol', 'TCP'],
   ['ServicePort.protocol', 'TCP'],
@@ -110,10 +110,13 @@ export const atomicStructs: ReadonlySet<string> = new Set([
   'discovery.EndpointPort',
 ]);
 
-/** Fields where an atomic struct is granular after all. */
+/** Fields in which a normally atomic struct is granular. */
 export const granularFields: ReadonlySet<string> = new Set(['PersistentVolumeSpec.claimRef']);
 
-/** Optional structs that are no pointers in Go: an object always has them, be they empty. Besides metadata, spec and status of kinds. */
+/**
+ * Optional structs that aren't pointers in Go, so they're always present even if empty. The metadata, spec and status
+ * of kinds are too, but aren't listed.
+ */
 export const embeddedStructs: ReadonlySet<string> = new Set([
   'Container.resources',
   'EphemeralContainer.resources',
@@ -139,10 +142,10 @@ export const embeddedStructs: ReadonlySet<string> = new Set([
   'ReplicaSetSpec.template',
 ]);
 
-/** Optional texts that are there even when empty. */
+/** Optional strings that are serialized even when empty. */
 export const embeddedTexts: ReadonlySet<string> = new Set(['Event.reportingComponent', 'Event.reportingInstance']);
 
-/** Times that are no pointers in Go: null when they were never set. */
+/** Times that aren't pointers in Go, so they're serialized as null when unset. */
 export const embeddedTimes: ReadonlySet<string> = new Set([
   'ObjectMeta.creationTimestamp',
   'Event.eventTime',

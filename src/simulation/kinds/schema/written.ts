@@ -5,8 +5,8 @@ import { embeddedStructs, embeddedTexts, embeddedTimes } from './topology.ts';
 type Json = Readonly<Record<string, unknown>>;
 
 /**
- * Fields that are in JSON whatever they hold, besides the required ones and those that topology.ts names: instants and structures that are no
- * pointers, and what lacks `omitempty`. Source: kubernetes v1.32 staging api, types.go of each group.
+ * Fields that are always serialized, in addition to required fields and those in topology.ts: non-pointer times and
+ * structs, and fields without `omitempty`. Source: kubernetes v1.32 staging api, types.go of each group.
  */
 const moreWritten: Readonly<Record<string, string>> = {
   ContainerStateRunning: 'startedAt',
@@ -45,8 +45,8 @@ const fieldsOfRoots: ReadonlySet<string> = new Set(['metadata', 'spec', 'status'
 const known = new Map<string, ReadonlyMap<string, unknown>>();
 
 /**
- * An object of a built-in kind as kube-apiserver writes it into JSON: with the fields that Go never leaves out, `lastProbeTime: null` and
- * `conditions: {}` among them. The very same object, and the same parts, where nothing is missing; other kinds as they are.
+ * Adds the fields that kube-apiserver always serializes, such as `lastProbeTime: null` and `conditions: {}`, to an
+ * object of a built-in kind. Complete objects and subtrees keep their identity, and other kinds are returned unchanged.
  */
 export function asWritten<T extends { readonly apiVersion: string; readonly kind: string }>(object: T): T {
   const schema = kindSchema(object.apiVersion, object.kind);
@@ -56,7 +56,7 @@ export function asWritten<T extends { readonly apiVersion: string; readonly kind
 function struct(schema: StructSchema, json: Json): Json {
   let result = json as Record<string, unknown>;
   const set = (name: string, value: unknown): void => {
-    // A copy of metadata keeps what it carries besides its fields.
+    // Spreading also copies the symbol-keyed properties that metadata carries.
     if (result === json) result = { ...json };
     if (value === undefined) delete result[name];
     else result[name] = value;
@@ -72,7 +72,7 @@ function struct(schema: StructSchema, json: Json): Json {
   return result;
 }
 
-/** A list or map of nothing comes back from etcd as none: it is left out, or null where it cannot be. */
+/** An empty list or map comes back from etcd as nil. It's then omitted, or null if the field can't be omitted. */
 function isEmpty({ kind }: FieldType, value: unknown): boolean {
   if (kind === 'list') return Array.isArray(value) && value.length === 0;
   return kind === 'map' && typeof value === 'object' && value !== null && Object.keys(value).length === 0;
@@ -97,7 +97,7 @@ function written(type: FieldType, value: unknown): unknown {
 const same = (before: readonly unknown[], after: readonly unknown[]): readonly unknown[] =>
   after.every((one, i) => one === before[i]) ? before : after;
 
-/** What a structure is never written without, and what it says when nobody set it. */
+/** Returns the fields that a struct always serializes, with their values when unset. */
 function alwaysIn(schema: StructSchema): ReadonlyMap<string, unknown> {
   let fields = known.get(schema.name);
   if (fields === undefined) {

@@ -70,7 +70,10 @@ function validateKeys(keys: readonly string[], at: Path): FieldError[] {
   ]);
 }
 
-/** A driver's entry may come and go, and stays as it is. Source: kubernetes v1.32 pkg/apis/storage/validation, ValidateCSINodeUpdate. */
+/**
+ * Driver entries can be added and removed, but not modified. Source: kubernetes v1.32 pkg/apis/storage/validation,
+ * ValidateCSINodeUpdate.
+ */
 function validateUpdate(node: Typed<CSINode>, old: Typed<CSINode>): FieldError[] {
   const changed = (old.spec?.drivers ?? []).flatMap((before) =>
     (node.spec?.drivers ?? []).filter((driver) => driver.name === before.name && !deepEqual(driver, before)),

@@ -70,7 +70,7 @@ function initialStatus(pod: Pod): PodStatus {
   return pod.spec?.schedulingGates?.length ? { ...status, conditions: gated } : status;
 }
 
-/** The class of service was settled at creation: it stays even when the writer of the status left it out. */
+/** The QoS class is set at creation, and is kept even if a status update omits it. */
 function prepareForStatusUpdate(pod: Typed<Pod>, old: Typed<Pod>): Typed<Pod> {
   const classified =
     pod.status?.qosClass || !old.status?.qosClass
@@ -81,13 +81,13 @@ function prepareForStatusUpdate(pod: Typed<Pod>, old: Typed<Pod>): Typed<Pod> {
 }
 
 /**
- * The period the client asked for, else the pod's own; none for a pod that never got a node or has run to its end.
+ * Uses the client's grace period, or else the pod's own. A pod that is unscheduled or terminal is deleted immediately.
  * Source: kubernetes v1.32 pkg/registry/core/pod/strategy.go, CheckGracefulDelete.
  */
 function checkGracefulDelete(pod: Typed<Pod>, requested: number | undefined): GracefulDeletion {
   const asked = requested ?? pod.spec?.terminationGracePeriodSeconds ?? 0;
   if (!pod.spec?.nodeName || isTerminal(pod)) return { gracePeriodSeconds: 0 };
-  // A negative period means the shortest one.
+  // A negative grace period becomes one second.
   return { gracePeriodSeconds: asked < 0 ? 1 : asked };
 }
 
@@ -102,7 +102,7 @@ function podFields(pod: Typed<Pod>): Record<string, string> {
     'spec.hostNetwork': String(spec?.hostNetwork === true),
     'status.phase': status?.phase ?? '',
     'status.podIP': status?.podIPs?.[0]?.ip ?? status?.podIP ?? '',
-    // Accepted, and never set. Source: the same file: it is not among the fields that are filled in.
+    // Allowed in field selectors, but always empty. Source: the same file, which never fills it in.
     'status.podIPs': '',
     'status.nominatedNodeName': status?.nominatedNodeName ?? '',
   };

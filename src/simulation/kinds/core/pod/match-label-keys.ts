@@ -11,8 +11,8 @@ interface Known {
 const known = new WeakMap<PodSpec, Known>();
 
 /**
- * matchLabelKeys and mismatchLabelKeys of a new pod's (anti-)affinity become requirements on the values that the pod has.
- * Pods of one template with equal labels share the result. Answers the same spec when there are no such keys.
+ * Turns matchLabelKeys and mismatchLabelKeys in a new pod's (anti-)affinity into requirements on the pod's own label
+ * values. Pods with the same template and labels share the result. Returns the same spec if there are no such keys.
  * Source: kubernetes v1.32 pkg/registry/core/pod/strategy.go, applyMatchLabelKeysAndMismatchLabelKeys.
  */
 export function withMatchedLabels(spec: PodSpec, labels: Labels = {}): PodSpec {
@@ -52,7 +52,7 @@ function matched(affinity: Affinity, labels: Labels): Affinity {
   return next;
 }
 
-/** A term without a selector matches nothing: it needs no keys. */
+/** A term without a selector matches nothing, so its keys are ignored. */
 const hasKeys = (term: PodAffinityTerm | undefined): boolean =>
   term?.labelSelector != null && (term.matchLabelKeys?.length ?? 0) + (term.mismatchLabelKeys?.length ?? 0) > 0;
 

@@ -7,7 +7,10 @@ interface Placed {
   readonly port: ContainerPort;
 }
 
-/** Ports of a pod's containers that are said twice. Source: kubernetes v1.32 pkg/api/pod/warnings.go, warningsForPodSpecAndMeta. */
+/**
+ * Warns about duplicate ports in a pod's containers. Source: kubernetes v1.32 pkg/api/pod/warnings.go,
+ * warningsForPodSpecAndMeta.
+ */
 export function portWarnings(spec: PodSpec, at: Path): string[] {
   const seen = new Map<string, Placed[]>();
   return allContainers(spec, at).flatMap(([container, place]) =>

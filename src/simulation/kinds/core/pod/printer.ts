@@ -42,9 +42,9 @@ function podIp(pod: Pod): string | undefined {
   return pod.status?.podIPs?.[0]?.ip ?? pod.status?.podIP;
 }
 
-/** What the columns say, before it is text. */
+/** The values of a pod's `kubectl get` columns, before formatting. */
 export interface PodSummary {
-  /** The one word under STATUS. */
+  /** The value of the STATUS column. */
   reason: string;
   ready: number;
   total: number;
@@ -76,7 +76,7 @@ function reasonOfStatus(pod: Pod): string {
   return gated ? 'SchedulingGated' : pod.status?.reason || pod.status?.phase || '';
 }
 
-/** Counts the init containers in and answers whether one of them is not done yet. */
+/** Adds the init containers to the summary. Returns true if one of them isn't done yet. */
 function readInitContainers(pod: Pod, summary: PodSummary): boolean {
   const specs = new Map((pod.spec?.initContainers ?? []).map((container) => [container.name, container]));
   for (const container of specs.values()) if (isSidecar(container)) summary.total++;
@@ -95,12 +95,12 @@ function readInitContainers(pod: Pod, summary: PodSummary): boolean {
     initializing = true;
     break;
   }
-  // Once initialised, the restarts of init containers are history, those of sidecars are not.
+  // Once the pod is initialized, only sidecars' restarts count, not those of other init containers.
   if (!initializing || isConditionTrue(pod, 'Initialized')) Object.assign(summary, sidecars);
   return initializing;
 }
 
-/** Whether the init container goes on running beside the others. */
+/** Whether the init container keeps running alongside the main containers. */
 function isSidecar(container: Container | undefined): boolean {
   return container?.restartPolicy === 'Always';
 }
@@ -128,14 +128,14 @@ function readContainers(pod: Pod, summary: PodSummary): void {
       summary.ready++;
     }
   }
-  // One container has finished while another still runs: the pod as a whole has not.
+  // A pod isn't Completed while one of its containers is still running.
   if (summary.reason === 'Completed' && running) summary.reason = isPodReady(pod) ? 'Running' : 'NotReady';
 }
 
 function countRestarts(status: ContainerStatus, into: { restarts: number; lastRestart: string }): void {
   into.restarts += status.restartCount;
   const finishedAt = status.lastState?.terminated?.finishedAt;
-  // Times of this form sort as texts do.
+  // RFC 3339 times in UTC can be compared as strings.
   if (finishedAt && finishedAt > into.lastRestart) into.lastRestart = finishedAt;
 }
 

@@ -19,7 +19,7 @@ interface Amounts {
 
 type ResourceList = Readonly<Record<string, string>> | undefined;
 
-/** A list of resources as whole numbers, rounded up. 'pods' is no scalar. */
+/** Converts a resource list to integers, rounded up. 'pods' isn't included in `scalars`. */
 export function resourcesOf(list: ResourceList): Resources {
   return amountsOf(list);
 }
@@ -52,27 +52,28 @@ function raise(into: Amounts, to: Resources): void {
 }
 
 /**
- * What a pod asks of its node: all containers and sidecars together, or more where an init container, with the sidecars
- * started before it, needs more at its time; and the overhead of its runtime class. Worked out once per spec object.
- * Source: kubernetes v1.32 component-helpers resource/helpers.go, PodRequests.
+ * Returns a pod's total requests: the sum of its containers and sidecars, or the largest init container plus the
+ * sidecars started before it if that is more, plus the RuntimeClass overhead. Memoized per spec object. Source:
+ * kubernetes v1.32 component-helpers resource/helpers.go, PodRequests.
  */
 export const podRequests = memoise((spec: PodSpec): Resources => total(spec, requestsOf, 'always'));
 
 /**
- * The same of limits; the overhead only counts where there is a limit.
- * Source: kubernetes v1.32 component-helpers resource/helpers.go, PodLimits.
+ * Like podRequests, for limits. Overhead is added only to resources that have a limit. Source: kubernetes v1.32
+ * component-helpers resource/helpers.go, PodLimits.
  */
 export const podLimits = memoise((spec: PodSpec): Resources => total(spec, limitsOf, 'where-limited'));
 
-/** What a pod may use of its node at most; undefined: as much as there is. */
+/** The most that a pod may use. Undefined means unlimited. */
 interface Ceiling {
   readonly milliCpu: number | undefined;
   readonly memoryBytes: number | undefined;
 }
 
 /**
- * The limits of its control group: those of the pod, as long as no container goes without one. An init container is together with the sidecars before it.
- * Source: kubernetes v1.32 pkg/kubelet/cm/helpers_linux.go, ResourceConfigForPod.
+ * Returns the limits of the pod's cgroup. A resource is limited only if every container has a limit for it. An init
+ * container counts together with the sidecars before it. Source: kubernetes v1.32 pkg/kubelet/cm/helpers_linux.go,
+ * ResourceConfigForPod.
  */
 export const podCeiling = memoise((spec: PodSpec): Ceiling => {
   const { milliCpu, memoryBytes } = podLimits(spec);
@@ -95,8 +96,9 @@ export const podCeiling = memoise((spec: PodSpec): Ceiling => {
 });
 
 /**
- * Requests with which the scheduler scores: a container that asks for no cpu or memory counts as 100m and 200Mi.
- * Source: kubernetes v1.32 pkg/scheduler/framework/types.go, calculateResource; pkg/scheduler/util/pod_resources.go.
+ * The requests that the scheduler uses for scoring. A container without a CPU or memory request counts as 100m or
+ * 200Mi. Source: kubernetes v1.32 pkg/scheduler/framework/types.go, calculateResource;
+ * pkg/scheduler/util/pod_resources.go.
  */
 export const podNonZeroRequests = memoise((spec: PodSpec): Resources => total(spec, nonZeroRequestsOf, 'always'));
 

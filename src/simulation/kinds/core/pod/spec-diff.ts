@@ -69,7 +69,7 @@ const goNames = new Map([
   ['os', 'OS'],
 ]);
 
-/** The difference of two pod specs, as the message about an update that is not allowed ends with. */
+/** Formats the diff of two pod specs that ends the error message for a forbidden update. */
 export function podSpecDiff(before: PodSpec, after: PodSpec): string {
   return goDiff(
     'core.PodSpec',

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { changed, errorsOf } from '../../../../../tests/harness/kinds.ts';
 import { label, labelValue, namePart, subdomain } from '../../../../../tests/harness/name-messages.ts';
 
-// What kube-apiserver says of pods: a change to a sound manifest, then the messages in their order.
-// Source: kubernetes v1.32 pkg/apis/core/validation/validation.go.
+// kube-apiserver's validation messages for pods. Each row is a change to a valid manifest, followed by the expected
+// messages in order. Source: kubernetes v1.32 pkg/apis/core/validation/validation.go.
 type Row = readonly [change: string, ...messages: string[]];
 
 const base0 = '{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {containers: [{name: c, image: i}]}}';

@@ -14,7 +14,10 @@ const appArmor = 'container.apparmor.security.beta.kubernetes.io/';
 const seccompOfPod = 'seccomp.security.alpha.kubernetes.io/pod';
 const seccompOfContainer = 'container.seccomp.security.alpha.kubernetes.io/';
 
-/** Annotations that mean something to Kubernetes itself. Source: kubernetes v1.32 pkg/apis/core/validation, ValidatePodSpecificAnnotations. */
+/**
+ * Validates the pod annotations that Kubernetes itself interprets. Source: kubernetes v1.32 pkg/apis/core/validation,
+ * ValidatePodSpecificAnnotations.
+ */
 export function validatePodAnnotations(annotations: Annotations, spec: PodSpec, at: Path): FieldError[] {
   if (annotations == null) return [];
   const errors: FieldError[] = [];
@@ -31,7 +34,10 @@ export function validatePodAnnotations(annotations: Annotations, spec: PodSpec, 
   return errors;
 }
 
-/** The first digit says whether it is one: neither '+1' nor '01'. Source: kubernetes v1.32 pkg/apis/core/helper, GetDeletionCostFromPodAnnotations. */
+/**
+ * Rejects a leading plus sign or zero, as in '+1' and '01'. Source: kubernetes v1.32 pkg/apis/core/helper,
+ * GetDeletionCostFromPodAnnotations.
+ */
 function isInt32(text: string): boolean {
   return /^(0|-?[1-9]\d*)$/.test(text) && Number(text) >= -2_147_483_648 && Number(text) <= 2_147_483_647;
 }
@@ -53,7 +59,10 @@ function validateAppArmor(key: string, profile: string, spec: PodSpec, at: Path)
   return isKnown ? errors : [...errors, invalid(at, profile, `invalid AppArmor profile name: ${quote(profile)}`)];
 }
 
-/** Some of them stay as they are. Source: kubernetes v1.32 pkg/apis/core/validation, ValidatePodSpecificAnnotationUpdates. */
+/**
+ * Rejects changes to the AppArmor and mirror pod annotations. Source: kubernetes v1.32 pkg/apis/core/validation,
+ * ValidatePodSpecificAnnotationUpdates.
+ */
 export function validateAnnotationUpdates(now: Annotations, before: Annotations, at: Path): FieldError[] {
   if (now === before) return [];
   const errors: FieldError[] = [];

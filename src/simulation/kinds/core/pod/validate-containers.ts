@@ -61,7 +61,7 @@ function validateInitContainers(spec: PodSpec, volumes: SoundVolumes, at: Path):
   return errors;
 }
 
-// As Go declares core.EphemeralContainerCommon.
+// In the field order of Go's core.EphemeralContainerCommon.
 const notForEphemeral = [
   'ports',
   'resources',
@@ -142,7 +142,9 @@ function validatePorts(ports: readonly ContainerPort[] | undefined, at: Path): F
   return errors;
 }
 
-/** No host port twice in one pod. Source: kubernetes v1.32 pkg/apis/core/validation, checkHostPortConflicts. */
+/**
+ * Rejects duplicate host ports within a pod. Source: kubernetes v1.32 pkg/apis/core/validation, checkHostPortConflicts.
+ */
 function validateHostPorts(containers: readonly Container[], at: Path): FieldError[] {
   const errors: FieldError[] = [];
   const taken = new Set<string>();
@@ -157,7 +159,10 @@ function validateHostPorts(containers: readonly Container[], at: Path): FieldErr
   return errors;
 }
 
-/** A pod's image names have no space around them, as templates' may. Source: kubernetes v1.32 pkg/apis/core/validation, validateContainersOnlyForPod. */
+/**
+ * Rejects whitespace around image names. This applies to pods but not to templates. Source: kubernetes v1.32
+ * pkg/apis/core/validation, validateContainersOnlyForPod.
+ */
 export function validateImagesOfPod(containers: readonly Container[] | undefined | null, at: Path): FieldError[] {
   return (containers ?? []).flatMap((container, i) => validateImage(container, at.index(i)));
 }

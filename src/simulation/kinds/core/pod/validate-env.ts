@@ -50,7 +50,7 @@ function validateKeyRef(ref: { readonly name?: string; readonly key?: string }, 
   return [...errors, ...(ref.key ? configKeyErrors(at.child('key'), ref.key) : [required(at.child('key'), '')])];
 }
 
-// How many sources there are is complained about at the list, not at its element.
+// Errors about the number of sources are reported on the list, not on its element.
 function validateEnvFrom(from: EnvFromSource, index: number, list: Path): FieldError[] {
   const at = list.index(index);
   const errors = from.prefix ? invalidFor(at.child('prefix'), from.prefix, isRelaxedEnvVarName(from.prefix)) : [];

@@ -5,7 +5,7 @@ import { isQualifiedName } from '../../../apimachinery/validation.ts';
 import { invalidFor } from '../../values.ts';
 import { canonical } from '../resources.ts';
 
-/** Fields of the pod that an environment variable may have, sorted. */
+/** The pod fields that an environment variable can reference, sorted. */
 export const envFields = [
   'metadata.name',
   'metadata.namespace',
@@ -18,7 +18,7 @@ export const envFields = [
   'status.podIPs',
 ];
 
-/** Fields of the pod that a file may have, sorted. */
+/** The pod fields that a downward API file can reference, sorted. */
 export const volumeFields = [
   'metadata.annotations',
   'metadata.labels',
@@ -35,7 +35,10 @@ const convertible = new Set([
   'status.phase',
 ]);
 
-/** A field of the pod itself. Source: kubernetes v1.32 pkg/apis/core/validation, validateObjectFieldSelector; pkg/apis/core/pods, ConvertDownwardAPIFieldLabel. */
+/**
+ * Validates a downward API reference to a pod field. Source: kubernetes v1.32 pkg/apis/core/validation,
+ * validateObjectFieldSelector; pkg/apis/core/pods, ConvertDownwardAPIFieldLabel.
+ */
 export function validateFieldRef(ref: ObjectFieldSelector, supported: readonly string[], at: Path): FieldError[] {
   const { apiVersion, fieldPath } = ref;
   if (!apiVersion) return [required(at.child('apiVersion'), '')];
@@ -68,7 +71,10 @@ const containerResources = [
 ];
 const byteDivisors = ['1', '1k', '1M', '1G', '1T', '1P', '1E', '1Ki', '1Mi', '1Gi', '1Ti', '1Pi', '1Ei'];
 
-/** A resource of a container. A file must say of which. Source: kubernetes v1.32 pkg/apis/core/validation, validateContainerResourceFieldSelector. */
+/**
+ * Validates a reference to a container's resource. In a volume file, containerName is required. Source: kubernetes
+ * v1.32 pkg/apis/core/validation, validateContainerResourceFieldSelector.
+ */
 export function validateResourceRef(ref: ResourceFieldSelector, at: Path, isFile: boolean): FieldError[] {
   const divisor = validateDivisor(ref.resource, canonical(ref.divisor ?? '0'), at.child('divisor'));
   if (isFile && !ref.containerName) return [required(at.child('containerName'), ''), ...divisor];

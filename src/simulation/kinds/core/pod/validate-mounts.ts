@@ -5,7 +5,10 @@ import { oneOf } from '../../values.ts';
 import { descendingPath, noBacksteps } from './validate-paths.ts';
 import type { SoundVolumes } from './validate-volumes.ts';
 
-/** Source: kubernetes v1.32 pkg/apis/core/validation, ValidateVolumeMounts. What is wrong with a sub-path is complained about at the list. */
+/**
+ * subPath errors are reported on the list, not on its element. Source: kubernetes v1.32 pkg/apis/core/validation,
+ * ValidateVolumeMounts.
+ */
 export function validateMounts(container: Container, volumes: SoundVolumes, at: Path): FieldError[] {
   const devices = container.volumeDevices ?? [];
   const places = new Set<string>();

@@ -4,7 +4,10 @@ import type { FieldError, Path } from '../../../apimachinery/field.ts';
 import { isDNS1123Subdomain } from '../../../apimachinery/validation.ts';
 import { invalidFor } from '../../values.ts';
 
-/** Init containers, containers and ephemeral containers, each with its place. Source: kubernetes v1.32 pkg/apis/core/pods, VisitContainersWithPath. */
+/**
+ * Returns all init, regular and ephemeral containers, each with its field path. Source: kubernetes v1.32
+ * pkg/apis/core/pods, VisitContainersWithPath.
+ */
 export function allContainers(spec: PodSpec, at: Path): (readonly [Container, Path])[] {
   return (['initContainers', 'containers', 'ephemeralContainers'] as const).flatMap((list) =>
     (spec[list] ?? []).map((container, i) => [container, at.child(list).index(i)] as const),
@@ -28,7 +31,7 @@ function validateLinux(spec: PodSpec, at: Path): FieldError[] {
   return places.map((place) => forbidden(place, 'windows options cannot be set for a linux pod'));
 }
 
-// In the order in which they are looked at.
+// Listed in validation order.
 const notOnWindows = {
   pod: [
     'appArmorProfile',

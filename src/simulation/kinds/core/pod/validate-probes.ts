@@ -62,7 +62,9 @@ function noGrace(probe: Probe, at: Path): FieldError[] {
 
 const handlerTypes = ['exec', 'httpGet', 'tcpSocket', 'grpc', 'sleep'] as const;
 
-/** Exactly one handler, and a sensible one. Source: kubernetes v1.32 pkg/apis/core/validation, validateHandler. */
+/**
+ * Requires exactly one handler, and validates it. Source: kubernetes v1.32 pkg/apis/core/validation, validateHandler.
+ */
 function validateHandler(handler: LifecycleHandler & Probe, gracePeriod: number, at: Path): FieldError[] {
   const given = handlerTypes.filter((type) => handler[type] != null);
   if (given.length === 0) return [required(at, 'must specify a handler type')];

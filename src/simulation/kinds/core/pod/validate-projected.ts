@@ -19,7 +19,7 @@ export function validateProjected(projected: ProjectedVolumeSource, at: Path): F
   ];
 }
 
-/** `taken` holds the paths of the sources before; a path twice is complained about at the volume. */
+/** `taken` holds the paths of earlier sources. A duplicate path is reported on the volume. */
 function validateSource(source: VolumeProjection, at: Path, volume: Path, taken: Set<string>): FieldError[] {
   const { secret, configMap, downwardAPI, serviceAccountToken: token, clusterTrustBundle: bundle } = source;
   const errors: FieldError[] = [];

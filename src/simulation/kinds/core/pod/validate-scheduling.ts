@@ -144,7 +144,7 @@ export function validateSpread(
   const list = constraints ?? [];
   return list.flatMap((constraint, i) => {
     const { topologyKey, whenUnsatisfiable } = constraint;
-    // The first of two alike is the one complained about.
+    // Of two duplicates, the first one is reported.
     const repeated = list
       .slice(i + 1)
       .some((other) => other.topologyKey === topologyKey && other.whenUnsatisfiable === whenUnsatisfiable);
@@ -217,7 +217,10 @@ export function validateGates(spec: PodSpec, at: Path): FieldError[] {
   return errors;
 }
 
-/** A new pod's node and gates exclude each other. Source: kubernetes v1.32 pkg/apis/core/validation, ValidatePodCreate. */
+/**
+ * A new pod can't have both nodeName and schedulingGates. Source: kubernetes v1.32 pkg/apis/core/validation,
+ * ValidatePodCreate.
+ */
 export function validateGatedNode(spec: PodSpec, at: Path): FieldError[] {
   if (!spec.nodeName || !spec.schedulingGates?.length) return [];
   return [forbidden(at.child('nodeName'), 'cannot be set until all schedulingGates have been cleared')];

@@ -37,7 +37,10 @@ export function validatePodSecurity(spec: PodSpec, specPath: Path): FieldError[]
   return [...errors, ...validateProfiles(context, at)];
 }
 
-/** A template may leave host ports out: its pods get them. Source: kubernetes v1.32 pkg/apis/core/validation, validatePodHostNetworkDeps. */
+/**
+ * A template may omit hostPort, because defaulting sets it in its pods. Source: kubernetes v1.32
+ * pkg/apis/core/validation, validatePodHostNetworkDeps.
+ */
 export function validateHostNetwork(spec: PodSpec, at: Path, isPod: boolean): FieldError[] {
   if (spec.hostNetwork !== true) return [];
   return (spec.containers ?? []).flatMap((container, i) =>

@@ -6,7 +6,7 @@ import { validateImmutableField } from '../../../apimachinery/object-meta.ts';
 import { isDNS1123Subdomain } from '../../../apimachinery/validation.ts';
 import { invalidFor } from '../../values.ts';
 
-/** What a status may not say. Source: kubernetes v1.32 pkg/apis/core/validation, ValidatePodStatusUpdate. */
+/** Source: kubernetes v1.32 pkg/apis/core/validation, ValidatePodStatusUpdate. */
 export function validatePodStatus(pod: Typed<Pod>, old: Typed<Pod>): FieldError[] {
   const at = path('status');
   const [now, before] = [pod.status ?? {}, old.status ?? {}];
@@ -40,7 +40,10 @@ export function validatePodStatus(pod: Typed<Pod>, old: Typed<Pod>): FieldError[
   ];
 }
 
-/** Containers that ended for good and are said to run again. Source: kubernetes v1.32 pkg/apis/core/validation, ValidateContainerStateTransition. */
+/**
+ * Reports containers that terminated permanently but that the new status shows as running again. Source: kubernetes
+ * v1.32 pkg/apis/core/validation, ValidateContainerStateTransition.
+ */
 function revivals(
   now: readonly ContainerStatus[] | undefined,
   before: readonly ContainerStatus[] | undefined,

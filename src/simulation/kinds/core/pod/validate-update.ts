@@ -18,7 +18,7 @@ const changeable =
   '`spec.tolerations` (only additions to existing tolerations),' +
   '`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously negative)';
 
-/** Of a pod's spec hardly anything may change. Source: kubernetes v1.32 pkg/apis/core/validation, ValidatePodUpdate. */
+/** Almost all of a pod's spec is immutable. Source: kubernetes v1.32 pkg/apis/core/validation, ValidatePodUpdate. */
 export function validatePodUpdate(pod: Typed<Pod>, old: Typed<Pod>): FieldError[] {
   const [spec, before] = [specOf(pod), specOf(old)];
   const annotations = validateAnnotationUpdates(
@@ -107,7 +107,7 @@ function tolerationKey(t: Toleration): string {
   return JSON.stringify([t.key ?? '', t.operator ?? '', t.value ?? '', t.effect ?? '']);
 }
 
-/** The new spec with the old one's values in the fields that may change. */
+/** Resets the mutable fields to their old values, so that the rest of the spec can be compared. */
 function revertChangeable(spec: PodSpec, before: PodSpec): PodSpec {
   let result = spec;
   for (const list of ['containers', 'initContainers'] as const) {
@@ -122,7 +122,7 @@ function revertChangeable(spec: PodSpec, before: PodSpec): PodSpec {
   const graceWasNegative = (before.terminationGracePeriodSeconds ?? 30) < 0;
   if (graceWasNegative && spec.terminationGracePeriodSeconds === 1)
     result = withField(result, 'terminationGracePeriodSeconds', before.terminationGracePeriodSeconds);
-  // New gates have a message of their own.
+  // Added scheduling gates get their own error message.
   return withField(result, 'schedulingGates', before.schedulingGates);
 }
 
@@ -131,7 +131,7 @@ interface Reverted {
   readonly errors: readonly FieldError[];
 }
 
-/** A gated pod may be directed more narrowly. */
+/** While a pod has scheduling gates, its node selector and affinity may be made stricter. */
 function revertGated(spec: PodSpec, before: PodSpec): Reverted {
   const errors: FieldError[] = [];
   let result = spec;

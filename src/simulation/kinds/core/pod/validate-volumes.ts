@@ -8,12 +8,12 @@ import { invalidFor } from '../../values.ts';
 import { forbiddenNames, volumeRules, volumeTypes } from './volume-sources.ts';
 import type { VolumeType } from './volume-sources.ts';
 
-/** Volumes in order, by name: what containers may mount. */
+/** The valid volumes by name. Containers can mount only these. */
 export type SoundVolumes = ReadonlyMap<string, Volume>;
 
 /**
- * Volumes, and those of them that are sound: a mount of a wrong one is not found.
- * Source: kubernetes v1.32 pkg/apis/core/validation, ValidateVolumes.
+ * Returns the errors and the valid volumes. A mount of an invalid volume is then reported as not found. Source:
+ * kubernetes v1.32 pkg/apis/core/validation, ValidateVolumes.
  */
 export function validateVolumes(
   volumes: readonly Volume[] | undefined | null,
@@ -48,7 +48,10 @@ function validateType(volume: Volume, type: VolumeType, at: Path): FieldError[] 
   return rule(volume[type], at, volume);
 }
 
-/** What only a pod with a name can be asked: the claims that its ephemeral volumes will make. Source: kubernetes v1.32 pkg/apis/core/validation, ValidateVolumes. */
+/**
+ * Validates the claim names of ephemeral volumes, which depend on the pod's name. Source: kubernetes v1.32
+ * pkg/apis/core/validation, ValidateVolumes.
+ */
 export function validateEphemeralClaims(
   volumes: readonly Volume[] | undefined | null,
   metadata: ObjectMeta | undefined,

@@ -20,10 +20,10 @@ import {
 import { validateHostNetwork, validatePodSecurity } from './validate-security.ts';
 import { validateEphemeralClaims, validateVolumes } from './validate-volumes.ts';
 
-// A thousand replicas share one spec: what was found in order once need not be looked at again.
+// Replicas share one spec object, so it needs validating only once.
 const knownGood = new WeakSet<PodSpec>();
 
-/** A new pod. Source: kubernetes v1.32 pkg/apis/core/validation, ValidatePodCreate. */
+/** Validates a new pod. Source: kubernetes v1.32 pkg/apis/core/validation, ValidatePodCreate. */
 export function validatePod(pod: Typed<Pod>): readonly FieldError[] {
   const spec = pod.spec ?? { containers: [] };
   const errors = validateMetadataAndSpecOfPod(pod);
@@ -38,7 +38,10 @@ export function validatePod(pod: Typed<Pod>): readonly FieldError[] {
 const at = path('spec');
 const fine: readonly FieldError[] = [];
 
-/** What must hold for a pod, new or changed. Source: kubernetes v1.32 pkg/apis/core/validation, validatePodMetadataAndSpec. */
+/**
+ * The checks shared by pod creation and update. Source: kubernetes v1.32 pkg/apis/core/validation,
+ * validatePodMetadataAndSpec.
+ */
 export function validateMetadataAndSpecOfPod(pod: Pod): readonly FieldError[] {
   const spec = pod.spec ?? { containers: [] };
   const annotations = validatePodAnnotations(pod.metadata?.annotations, spec, path('metadata', 'annotations'));
@@ -61,7 +64,10 @@ function validateSpecOfPod(spec: PodSpec): readonly FieldError[] {
 
 const dnsPolicies = ['ClusterFirstWithHostNet', 'ClusterFirst', 'Default', 'None'];
 
-/** The spec of a pod or of a template, with its defaults in place. Source: kubernetes v1.32 pkg/apis/core/validation, ValidatePodSpec. */
+/**
+ * Validates the defaulted spec of a pod or template. Source: kubernetes v1.32 pkg/apis/core/validation,
+ * ValidatePodSpec.
+ */
 export function validatePodSpec(spec: PodSpec, at: Path, isPod = false): FieldError[] {
   const volumes = validateVolumes(spec.volumes, at.child('volumes'));
   return [

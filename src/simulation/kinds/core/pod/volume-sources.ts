@@ -24,7 +24,10 @@ import { validateProjected } from './validate-projected.ts';
 
 export type VolumeType = Exclude<keyof Volume, 'name' | 'image'>;
 
-/** The sources in the order in which kube-apiserver looks at them: the first one given is validated, the others are too many. */
+/**
+ * The volume sources, in the order that kube-apiserver validates them. The first one that is set is validated, and any
+ * others are errors.
+ */
 export const volumeTypes: readonly VolumeType[] = [
   'emptyDir',
   'hostPath',
@@ -57,7 +60,7 @@ export const volumeTypes: readonly VolumeType[] = [
   'ephemeral',
 ];
 
-// Two misspellings of Kubernetes' own.
+// These two misspellings are in Kubernetes' own messages.
 export const forbiddenNames: Partial<Record<VolumeType, string>> = { downwardAPI: 'downwarAPI', cephfs: 'cephFS' };
 
 type Rule<K extends VolumeType> = (source: NonNullable<Volume[K]>, volumeAt: Path, volume: Volume) => FieldError[];

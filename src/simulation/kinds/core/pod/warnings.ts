@@ -12,7 +12,10 @@ import { allContainers } from './validate-os.ts';
 
 const surprise = 'which can result in surprising behavior; a DNS label is recommended';
 
-/** A pod's name becomes its host's name. Source: kubernetes v1.32 pkg/registry/core/pod/strategy.go, WarningsOnCreate. */
+/**
+ * Warns if a pod's name isn't a DNS label, because it becomes the hostname. Source: kubernetes v1.32
+ * pkg/registry/core/pod/strategy.go, WarningsOnCreate.
+ */
 export function podNameWarnings(name: string): string[] {
   const problems = isDNS1123Label(name);
   return problems.length === 0
@@ -20,7 +23,10 @@ export function podNameWarnings(name: string): string[] {
     : [`metadata.name: this is used in the Pod's hostname, ${surprise}: [${problems.join(' ')}]`];
 }
 
-/** The name of what makes pods becomes part of theirs. Source: kubernetes v1.32 pkg/registry/apps/deployment/strategy.go, WarningsOnCreate and its like. */
+/**
+ * Warns if a workload's name isn't a DNS label, because it becomes part of its pods' names. Source: kubernetes v1.32
+ * pkg/registry/apps/deployment/strategy.go, WarningsOnCreate and its like.
+ */
 export function generatedNameWarnings(name: string): string[] {
   const problems = isDNS1123Label(name);
   return problems.length === 0
@@ -28,7 +34,10 @@ export function generatedNameWarnings(name: string): string[] {
     : [`metadata.name: this is used in Pod names and hostnames, ${surprise}: [${problems.join(' ')}]`];
 }
 
-/** Texts of Warning headers about a pod, or about the template of pods at `at`. Source: kubernetes v1.32 pkg/api/pod/warnings.go, warningsForPodSpecAndMeta. */
+/**
+ * Returns the Warning header messages for a pod, or for the pod template at `at`. Source: kubernetes v1.32
+ * pkg/api/pod/warnings.go, warningsForPodSpecAndMeta.
+ */
 export function podWarnings(pod: Pod | PodTemplateSpec | undefined, at = ''): string[] {
   if (!pod?.spec) return [];
   const prefix = at === '' ? '' : `${at}.`;
@@ -41,7 +50,7 @@ const deprecatedAnnotations: readonly (readonly [string, string])[] = [
   ['security.alpha.kubernetes.io/unsafe-sysctls', 'non-functional in v1.11+; use the "sysctls" field instead'],
 ];
 
-/** Annotations that fields took the place of. */
+/** Annotations that have been replaced by fields. */
 const profileAnnotations = [
   [
     'container.seccomp.security.alpha.kubernetes.io/',
@@ -75,7 +84,7 @@ function annotationWarnings({ metadata, spec }: Pod | PodTemplateSpec): string[]
   return found.map(([key, text]) => `metadata.annotations[${key}]: ${text}`);
 }
 
-// In the order in which kube-apiserver says them, but for those of annotations.
+// Lists warnings in kube-apiserver's order. Annotation warnings are handled separately.
 const warningsOf = memoise((spec: PodSpec): readonly string[] => {
   const at = path('spec');
   return [
@@ -170,7 +179,7 @@ function duplicateWarnings(spec: PodSpec, at: Path): string[] {
   ];
 }
 
-/** Where a text stands that stood before. */
+/** Returns the indexes of strings that already occurred earlier in the list. */
 function repeated(texts: readonly string[]): number[] {
   return texts.flatMap((text, i) => (texts.indexOf(text) < i ? [i] : []));
 }

@@ -12,7 +12,10 @@ const familiesAt = at.child('ipFamilies');
 
 export const onceSet = 'may not change once set';
 
-/** Addresses and families of a service, as far as they can be told before any are given. Source: kubernetes v1.32 pkg/apis/core/validation, ValidateServiceClusterIPsRelatedFields. */
+/**
+ * Validates a Service's clusterIPs and ipFamilies before any address is allocated. Source: kubernetes v1.32
+ * pkg/apis/core/validation, ValidateServiceClusterIPsRelatedFields.
+ */
 export function validateClusterIPs(spec: ServiceSpec): FieldError[] {
   if (spec.type === 'ExternalName') return [];
   const addresses = spec.clusterIPs ?? [];
@@ -71,7 +74,10 @@ function validateMatch(addresses: readonly string[], families: readonly string[]
   });
 }
 
-/** What a cluster that speaks IPv4 only cannot give. Source: kubernetes v1.32 pkg/registry/core/service/storage/alloc.go, initIPFamilyFields. */
+/**
+ * Rejects settings that an IPv4-only cluster can't support. Source: kubernetes v1.32
+ * pkg/registry/core/service/storage/alloc.go, initIPFamilyFields.
+ */
 export function validateOnIPv4Cluster(spec: ServiceSpec): FieldError[] {
   if (spec.type === 'ExternalName' || (isHeadless(spec) && Object.keys(spec.selector ?? {}).length === 0)) return [];
   const errors = (spec.ipFamilies ?? []).flatMap((family, i) =>
@@ -84,7 +90,10 @@ export function validateOnIPv4Cluster(spec: ServiceSpec): FieldError[] {
   ];
 }
 
-/** What was given stays, a second address may come and go. Source: kubernetes v1.32 pkg/apis/core/validation, validateUpgradeDowngradeClusterIPs. */
+/**
+ * Cluster IPs are immutable, except that a secondary address may be added or removed. Source: kubernetes v1.32
+ * pkg/apis/core/validation, validateUpgradeDowngradeClusterIPs.
+ */
 export function validateKeptIPs(spec: ServiceSpec, before: ServiceSpec): FieldError[] {
   if (spec.type === 'ExternalName' || before.type === 'ExternalName' || (isHeadless(spec) && isHeadless(before)))
     return [];

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { changed, errorsOf, patchErrorsOf } from '../../../../../tests/harness/kinds.ts';
 import { label, namePart, subdomain } from '../../../../../tests/harness/name-messages.ts';
 
-// What kube-apiserver says of services: a change to a sound manifest, then the messages in their order.
-// Source: kubernetes v1.32 pkg/apis/core/validation/validation.go, ValidateService.
+// kube-apiserver's validation messages for Services. Each row is a change to a valid manifest, followed by the expected
+// messages in order. Source: kubernetes v1.32 pkg/apis/core/validation/validation.go, ValidateService.
 type Row = readonly [change: string, ...messages: string[]];
 
 const base0 = '{apiVersion: v1, kind: Service, metadata: {name: s}, spec: {selector: {a: b}, ports: [{port: 80}]}}';

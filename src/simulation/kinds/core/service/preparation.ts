@@ -3,7 +3,10 @@ import type { Typed } from '../../../apimachinery/meta.ts';
 import { changeField, fill, mapSame, withField } from '../../fill.ts';
 import { isExternallyAccessible } from './defaults.ts';
 
-/** Whether the service has an address of its own, or says that it has none. Source: kubernetes v1.32 pkg/registry/core/service/storage, needsClusterIP. */
+/**
+ * Whether the Service's type uses clusterIP, which includes headless Services. Source: kubernetes v1.32
+ * pkg/registry/core/service/storage, needsClusterIP.
+ */
 export function needsClusterIP(spec: ServiceSpec | undefined): boolean {
   return spec?.type === 'ClusterIP' || spec?.type === 'NodePort' || spec?.type === 'LoadBalancer';
 }
@@ -17,7 +20,10 @@ export function isHeadless(spec: ServiceSpec | undefined): boolean {
   return spec?.clusterIP === 'None' || spec?.clusterIPs?.[0] === 'None';
 }
 
-/** A new service: no status, addresses in both fields, and the families of a cluster that speaks IPv4. Addresses and node ports are the API server's to give. */
+/**
+ * Prepares a new Service: clears the status, syncs clusterIP and clusterIPs, and sets the IP families for an IPv4
+ * cluster. The API server allocates addresses and node ports.
+ */
 export function prepareNewService(service: Typed<Service>): Typed<Service> {
   const reset = withField(service, 'status', { loadBalancer: {} });
   return changeField(reset, 'spec', (spec) => withFamilies(withBothAddresses(spec, undefined)));
@@ -26,13 +32,16 @@ export function prepareNewService(service: Typed<Service>): Typed<Service> {
 function withFamilies(spec: ServiceSpec): ServiceSpec {
   if (!needsClusterIP(spec)) return spec;
   const anyFamily = isHeadless(spec) && Object.keys(spec.selector ?? {}).length === 0;
-  // Endpoints made by hand may be of either family.
+  // Manually managed endpoints can be of either family.
   return anyFamily
     ? fill(spec, { ipFamilyPolicy: 'RequireDualStack', ipFamilies: ['IPv4', 'IPv6'] })
     : fill(spec, { ipFamilyPolicy: 'SingleStack', ipFamilies: ['IPv4'] });
 }
 
-/** clusterIP and clusterIPs say the same. Source: kubernetes v1.32 pkg/registry/core/service/storage, normalizeClusterIPs. */
+/**
+ * Keeps clusterIP and clusterIPs in sync. Source: kubernetes v1.32 pkg/registry/core/service/storage,
+ * normalizeClusterIPs.
+ */
 function withBothAddresses(spec: ServiceSpec, old: ServiceSpec | undefined): ServiceSpec {
   if (old === undefined) {
     if (spec.clusterIP && !spec.clusterIPs?.length) return { ...spec, clusterIPs: [spec.clusterIP] };
@@ -99,7 +108,7 @@ function dropUnused(spec: ServiceSpec, old: ServiceSpec): ServiceSpec {
   return old.type === 'ExternalName' && spec.type !== 'ExternalName' ? without(result, old, 'externalName') : result;
 }
 
-/** Drops a field the client left as it was. */
+/** Drops a field if the client didn't change it. */
 function without<K extends keyof ServiceSpec>(spec: ServiceSpec, old: ServiceSpec, field: K): ServiceSpec {
   return JSON.stringify(spec[field]) === JSON.stringify(old[field])
     ? withField(spec, field, undefined as ServiceSpec[K])

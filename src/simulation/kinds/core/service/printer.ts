@@ -41,7 +41,7 @@ function externalIpText(service: Service): string {
   }
 }
 
-/** What leads to a balancer, each address once, sorted. */
+/** Returns a load balancer's IPs or hostnames, sorted and without duplicates. */
 export function balancerAddresses(
   ingress: readonly { readonly hostname?: string; readonly ip?: string }[] | undefined | null,
 ): string[] {

@@ -227,7 +227,7 @@ function validatePolicies(spec: ServiceSpec): FieldError[] {
     : [...errors, ...oneOf(distribution, ['PreferClose'], at.child('trafficDistribution'))];
 }
 
-// Who has not been given the port yet, gets it from the API server.
+// An unset port is valid, because the API server allocates it.
 function validateHealthCheck(spec: ServiceSpec, place: Path): FieldError[] {
   const port = spec.healthCheckNodePort ?? 0;
   if (port === 0) return [];
