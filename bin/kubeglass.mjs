@@ -19,7 +19,7 @@ async function run() {
   const command = ['lesson', 'grade', 'drill'].find((name) => name === argv[0]);
   const page = !command && !argv.includes('--headless');
   const server = existsSync(checkout)
-    ? await (await import(checkout.href)).freshServer({ page, threads: command === 'grade' || command === 'drill' })
+    ? await (await import(checkout.href)).freshServer({ page })
     : await import(beside('../server/main.mjs').href);
   if (command) process.exitCode = await server[command](argv.slice(1));
   else await server.main(argv, fileURLToPath(beside('../dist')));

@@ -48,8 +48,17 @@ export function ensureBuilt() {
  * @param {Record<string, string | undefined>} env
  */
 export function fingerprint(folder = root, env = process.env) {
-  const hash = createHash('sha256').update(`${env.KUBEGLASS_SITE_URL ?? ''}\0`);
-  for (const file of inputs.flatMap((path) => filesUnder(folder, path)))
+  return hashFiles(
+    folder,
+    inputs.flatMap((path) => filesUnder(folder, path)),
+    env.KUBEGLASS_SITE_URL,
+  );
+}
+
+/** A hash of the files' names and contents. */
+export function hashFiles(folder, files, salt = '') {
+  const hash = createHash('sha256').update(`${salt}\0`);
+  for (const file of files)
     hash
       .update(file)
       .update('\0')
@@ -58,7 +67,7 @@ export function fingerprint(folder = root, env = process.env) {
   return hash.digest('hex');
 }
 
-function filesUnder(folder, path) {
+export function filesUnder(folder, path) {
   if (!existsSync(join(folder, path))) return [];
   if (!statSync(join(folder, path)).isDirectory()) return [path];
   return readdirSync(join(folder, path), { recursive: true, withFileTypes: true })
