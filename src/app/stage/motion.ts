@@ -1,9 +1,6 @@
-import { animate } from 'framer-motion/dom/mini';
 import { useLayoutEffect, useRef, type RefObject } from 'react';
 import { useAppStore } from '../registry/components/use-app-store.ts';
 import { isPast, isStill } from '../state/index.ts';
-
-type Keyframes = Parameters<typeof animate>[1];
 
 /** The stage's animations, as keyframes and a duration in seconds. Each ends where the style sheet has the element. */
 const motions = {
@@ -14,7 +11,7 @@ const motions = {
   fail: [{ transform: ['none', 'translateX(-4px)', 'translateX(4px)', 'translateX(-3px)', 'none'] }, 0.4],
   attach: [{ strokeDashoffset: [1, 0] }, 0.6],
   detach: [{ strokeDashoffset: [0, 1] }, 0.6],
-} satisfies Record<string, [Keyframes, number]>;
+} satisfies Record<string, [PropertyIndexedKeyframes, number]>;
 
 export type Motion = keyof typeof motions;
 
@@ -28,6 +25,7 @@ export function useMotion<E extends Element, State>(
 ): RefObject<E | null> {
   const { playback } = useAppStore();
   const element = useRef<E>(null);
+  const running = useRef<Animation>(undefined);
   const last = useRef<State>(undefined);
   useLayoutEffect(() => {
     const before = last.current;
@@ -36,7 +34,9 @@ export function useMotion<E extends Element, State>(
     const now = playback.getState();
     if (!motion || !element.current || now.scrubbing || (isPast(now) && before === undefined) || isStill()) return;
     const [keyframes, duration] = motions[motion];
-    animate(element.current, keyframes, { duration, ease: 'easeOut' });
+    // Not framer-motion: it interrupts an animation with `commitStyles`, which throws on an element that is hidden.
+    running.current?.cancel();
+    running.current = element.current.animate(keyframes, { duration: duration * 1_000, easing: 'ease-out' });
   }, [state, motionFor, playback]);
   return element;
 }
