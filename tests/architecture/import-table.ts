@@ -104,7 +104,7 @@ export const importTable: readonly Room[] = [
   },
   { room: 'hosts/*', mayImport: ['simulation/cluster', 'protocol'], packages: ['node:'] },
   { room: 'app/i18n', mayImport: ['features/*/text'], packages: ['i18next', 'react'] },
-  { room: 'app/ui', mayImport: ['app/i18n'], packages: ui },
+  { room: 'app/ui', mayImport: ['app/i18n'], packages: [...ui, 'react-error-boundary'] },
   { room: 'app/state/session', mayImport: ['protocol'], packages: ['idb', 'fflate'] },
   { room: 'app/state', mayImport: ['app/state/session', 'protocol'], packages: ['zustand'] },
   { room: 'app/registry/components', mayImport: view, packages: ui },

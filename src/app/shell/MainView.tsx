@@ -5,6 +5,7 @@ import { useTexts } from '../i18n/index.ts';
 import { PullHintContext } from '../stage/nodes/PullHint.tsx';
 import { Stage } from '../stage/Stage.tsx';
 import { isPast, pageState, setPage, store } from '../state/index.ts';
+import { Button, ErrorBoundary } from '../ui/index.ts';
 import { lazy } from '../ui/lazy.tsx';
 import { Progress } from './Progress.tsx';
 import { ToPresent } from './timeline/Timeline.tsx';
@@ -25,6 +26,7 @@ const showStage = (): void => setPage({ mode: 'stage' });
 export function MainView({ isNarrow }: { readonly isNarrow: boolean }) {
   const { t } = useTexts('shell');
   const files = useFileDrop();
+  const mode = useStore(pageState, (state) => state.mode);
   const hasStory = useStore(store().storyPlayer.state, ({ story }) => story !== null);
   const hasScene = useStore(store().storyPlayer.state, ({ scene }) => scene !== null);
   const slide = useSlide();
@@ -35,8 +37,18 @@ export function MainView({ isNarrow }: { readonly isNarrow: boolean }) {
     <main className="shell__stage" {...files.handlers}>
       {showsFailure && <FailureBar />}
       <div className={`shell__view ${isRewound ? 'shell__view--past' : ''}`}>
-        <View needsStage={hasStory} isNarrow={isNarrow} />
-        {slide && <SlideCover />}
+        <ErrorBoundary
+          part="stage"
+          resetKey={mode}
+          actions={
+            <Button onClick={() => setPage({ mode: mode === 'stage' ? 'text' : 'stage' })}>
+              {t(mode === 'stage' ? 'asText' : 'failedPart.toStage')}
+            </Button>
+          }
+        >
+          <View needsStage={hasStory} isNarrow={isNarrow} />
+          {slide && <SlideCover />}
+        </ErrorBoundary>
         <Progress />
         {files.over && <p className="shell__drop">{t('dropFiles')}</p>}
       </div>

@@ -1,6 +1,7 @@
 // Dialog.tsx isn't exported here, because the initial bundle imports this file and needs no dialogs.
 export { copyText } from './copy-text.ts';
 export { Button, IconButton, type ButtonProps, type IconButtonProps } from './Button.tsx';
+export { ErrorBoundary } from './ErrorBoundary.tsx';
 export { enterFullScreen, isFullScreen, keepEscape, leaveFullScreen } from './full-screen.ts';
 export { Glyph, glyphShapes, Sign, StatusDot, type Tone } from './Glyph.tsx';
 export { Icon, type IconName } from './Icon.tsx';

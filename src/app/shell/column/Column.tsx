@@ -4,7 +4,7 @@ import { Guide } from '../../guide/Guide.tsx';
 import { useTexts } from '../../i18n/index.ts';
 import { Inspector } from '../../panels/registry.ts';
 import { pageState, setPage, store, type Pane } from '../../state/index.ts';
-import { Button, Icon, IconButton, useKeyBindings } from '../../ui/index.ts';
+import { Button, ErrorBoundary, Icon, IconButton, useKeyBindings } from '../../ui/index.ts';
 import { Splitter } from '../../ui/Splitter.tsx';
 import { RailPanel } from '../rail/Rail.tsx';
 import type { Screen } from '../useScreen.ts';
@@ -42,6 +42,9 @@ export function Column({ panes, screen }: ColumnProps) {
     '--sheet-height': pixels(sheetHeight),
     '--lower-height': pixels(hasDrawer ? settings.drawerHeight : settings.inspectorHeight),
   } as CSSProperties;
+  const closeButton = (pane: 'rail' | 'inspector'): ReactNode => (
+    <Button onClick={() => closePane(pane)}>{t('close')}</Button>
+  );
   const splitterOf = (pane: Pane): ReactNode => pane === panes[1] && <PaneSplitter isDrawer={hasDrawer} />;
   return (
     <div className={`column ${isCollapsed ? 'column--collapsed' : ''}`} style={style} data-panes={panes.join(' ')}>
@@ -57,19 +60,25 @@ export function Column({ panes, screen }: ColumnProps) {
         )}
         {!panes.includes('guide') && (!isCollapsed || isStacked) && <GuideLink isCollapsed={isCollapsed} />}
         <div className="column__pane column__guide" hidden={!panes.includes('guide')} tabIndex={-1}>
-          <ConnectedGuide />
+          <ErrorBoundary part="guide" resetKey={hasLesson}>
+            <ConnectedGuide />
+          </ErrorBoundary>
         </div>
       </section>
       {panes.includes('rail') && (
         <section className={paneClass('rail', panes)} aria-label={t('railPanel')}>
           {splitterOf('rail')}
-          <RailPanel isSheet={isStacked} />
+          <ErrorBoundary part="panel" actions={closeButton('rail')}>
+            <RailPanel isSheet={isStacked} />
+          </ErrorBoundary>
         </section>
       )}
       {panes.includes('inspector') && (
         <aside className={paneClass('inspector', panes)} aria-label={t('inspector')}>
           {splitterOf('inspector')}
-          <Inspector onClose={() => closePane('inspector')} />
+          <ErrorBoundary part="panel" actions={closeButton('inspector')}>
+            <Inspector onClose={() => closePane('inspector')} />
+          </ErrorBoundary>
         </aside>
       )}
       <Drawer

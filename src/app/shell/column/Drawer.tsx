@@ -4,6 +4,7 @@ import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { panels } from '../../panels/registry.ts';
 import { store } from '../../state/index.ts';
+import { ErrorBoundary } from '../../ui/index.ts';
 import { openPanel } from './panes.ts';
 
 interface DrawerProps {
@@ -52,7 +53,9 @@ export function Drawer({ className, isShown, splitter, children }: DrawerProps) 
         </div>
         {drawerOpen && (
           <Tabs.Content key={current.id} value={current.id} className="drawer__panel" forceMount hidden={!isShown}>
-            <current.component />
+            <ErrorBoundary part="panel">
+              <current.component />
+            </ErrorBoundary>
           </Tabs.Content>
         )}
       </section>
