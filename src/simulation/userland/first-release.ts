@@ -3,7 +3,7 @@ import type { Engine } from '../engine/index.ts';
 import { runProgram } from './run.ts';
 
 const database = /(^|\/)(postgres|mysql|mariadb)(:|@|$)/;
-/** What a database is told that may do without a password. */
+/** Environment variables that let a database start without a password. */
 const open = [
   { name: 'POSTGRES_HOST_AUTH_METHOD', value: 'trust' },
   { name: 'MYSQL_ALLOW_EMPTY_PASSWORD', value: 'yes' },
@@ -15,6 +15,9 @@ function runProgramOfFirstRelease(spec: ProgramSpec): ProgramDescription {
   return database.test(spec.image) ? { ...description, env: [...(description.env ?? []), ...open] } : description;
 }
 
-/** `runProgram`; for sessions of the first release, whose names are drawn, one that lets databases run without a password: what was kept shows what it showed. */
+/**
+ * Returns `runProgram`. Sessions saved by the first release (naming `drawn`) get a variant that lets databases run
+ * without a password, so that they replay as they were recorded.
+ */
 export const programsOf = ({ naming }: Engine): RunProgram =>
   naming.way === 'drawn' ? runProgramOfFirstRelease : runProgram;

@@ -4,11 +4,11 @@ import { runInContainer } from './shell/container-shell.ts';
 const EXIT_AFTER = 'hollow.h1/exit-after';
 const EXIT_CODE = 'hollow.h1/exit-code';
 
-/** More steps than any server takes until it listens. */
+/** An upper bound on the steps that any server takes before it listens. */
 const MOST_STEPS = 200;
 const well: Listener = { ports: [], http: () => ({ status: 200, body: 'ok' }) };
 
-/** A server on a hollow node: it listens everywhere at once, is well, and ends when it is asked to. */
+/** A server on a hollow node. It immediately listens on all ports, is healthy, and exits on SIGTERM. */
 export const pretending: ProgramDescription = {
   ports: [],
   anyPort: true,
@@ -19,7 +19,10 @@ export const pretending: ProgramDescription = {
   cpuMillicores: 1,
 };
 
-/** What a server answers over HTTP that never starts: it is taken through its start without a word, until it would listen. One without HTTP is well. */
+/**
+ * Returns the HTTP handler of a server that isn't really started, by running its startup silently until it listens. A
+ * server without HTTP gets a handler that always returns 200.
+ */
 export function listenerOf(io: ProgramIo, words: readonly string[]): Listener {
   let found: Listener | undefined;
   const silent = { print: () => {}, firstPrint: () => {}, onTerminate: () => {}, startedAtUs: -Infinity };
@@ -30,13 +33,13 @@ export function listenerOf(io: ProgramIo, words: readonly string[]): Listener {
   const start = runInContainer({ ...io, ...silent, listen }, words);
   for (let step = 0; step < MOST_STEPS && !found; step++) {
     const { done, value } = start.next();
-    // What waits for others would wait for ever.
+    // Stop if the program waits for anything but time, because that wait would never end.
     if (done || typeof value !== 'number') break;
   }
   return found?.http ? { ports: [], http: found.http } : well;
 }
 
-/** What annotations make of a container on a hollow node, or undefined. */
+/** Returns the program that annotations define for a container on a hollow node, or undefined if there are none. */
 export function hollowProgram(spec: ProgramSpec): ProgramDescription | undefined {
   const after = spec.annotations[EXIT_AFTER];
   if (after === undefined) return undefined;

@@ -6,10 +6,10 @@ import { runStep, writesFile } from './run-step.ts';
 import type { Layer } from './store.ts';
 import { fetchLayers, type Line, manifestOf } from './transfer.ts';
 
-/** What is to be built, and of what. */
+/** The inputs of an image build. */
 export interface BuildRequest {
   readonly dockerfile: string;
-  /** The files of the context by path below it. */
+  /** The build context's files, by relative path. */
   readonly files: ReadonlyMap<string, string>;
   readonly noCache: boolean;
   readonly tell: (text: string) => void;
@@ -28,12 +28,12 @@ const COPY_US = 60_000;
 const EXPORT_US = 250_000;
 
 /**
- * Builds images as BuildKit does, layer by layer, and keeps the layers for the next time. Source: moby/buildkit solver, in behaviour.
- * Differs: images can be built only in the page's terminal. Layers, caching, transfers and pushes follow BuildKit, but
+ * Builds images layer by layer, as BuildKit does, and caches the layers for later builds. Source: moby/buildkit solver
+ * (behavior only). Differs: images can be built only in the page's terminal. Layers, caching, transfers and pushes
+ * follow BuildKit, but
  * `RUN` executes only if it redirects output to a file, and then sees only the files that the Dockerfile added. Its
- * time and size are estimated from the command name (`run-cost.ts`). There are no build
- * arguments, secrets or platforms. A built image behaves like its base image, with its own files, environment
- * variables, command and user.
+ * time and size are estimated from the command name (`run-cost.ts`). There are no build arguments, secrets or
+ * platforms. A built image behaves like its base image, with its own files, environment variables, command and user.
  */
 export class Builder {
   private step = 0;
@@ -46,7 +46,7 @@ export class Builder {
     this.request = request;
   }
 
-  /** Answers the image, or what went wrong. */
+  /** Returns the image's manifest, or an error message. */
   *run(): Process<ImageManifest | string> {
     const instructions = parseDockerfile(this.request.dockerfile);
     this.say('[internal] load build definition from Dockerfile', 'DONE 0.0s');
@@ -160,7 +160,8 @@ export class Builder {
         source?.config.files ?? this.request.files,
         source ? path : path.replace(/^\.?\/+/, '').replace(/^\.$/, ''),
       );
-      // What a stage built without leaving a file that is known here is still copied.
+      // COPY --from succeeds even if no file matches, because the simulation doesn't know every file that a stage
+      // built.
       if (found.size === 0 && from === undefined)
         return `failed to compute cache key: failed to calculate checksum of ref: "/${path.replace(/^\.?\/+/, '')}": not found`;
       const isFolder = target.endsWith('/') || target === '.' || found.size > 1 || paths.length > 2;
@@ -172,7 +173,7 @@ export class Builder {
     return yield* this.layer(stage, title, `${words.join(' ')}\n${[...copied].flat().join('\n')}`, bytes, COPY_US);
   }
 
-  /** A layer that the cache has costs nothing; after one that it has not, nothing above is in it either. */
+  /** Adds a layer. A cached layer takes no time, and a cache miss invalidates all later layers. */
   private *layer(stage: Stage, title: string, cause: string, sizeBytes: number, us: number): Process<undefined> {
     const { cache, layers } = this.line.store;
     const key = `${stage.layers.at(-1)?.digest ?? ''}\n${title.replace(/^\S+ /, '')}\n${cause}`;
@@ -200,7 +201,7 @@ export class Builder {
   }
 }
 
-/** A text that looks like a sha256: equal for equal content. */
+/** Returns a deterministic string that looks like a sha256 digest of the content. */
 function digestOf(content: string): string {
   const stream = new RandomStream(`build/${content}`);
   return `sha256:${Array.from({ length: 8 }, () => stream.uint32().toString(16).padStart(8, '0')).join('')}`;
@@ -214,7 +215,7 @@ function absolute(path: string, folder: string): string {
     .join('/')}`;
 }
 
-/** The files that a path names, by their names below it. */
+/** Returns the file at a path, or all files under it, keyed by relative name. */
 function select(files: ReadonlyMap<string, string>, path: string): Map<string, string> {
   const exact = files.get(path);
   if (exact !== undefined) return new Map([[path.split('/').at(-1)!, exact]]);

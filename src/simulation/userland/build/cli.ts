@@ -6,7 +6,7 @@ import { Builder } from './builder.ts';
 import { wholeName } from './store.ts';
 import { fetchLayers, type Line, manifestOf, push } from './transfer.ts';
 
-/** The programs that build images, by name: they share what they have here, and differ in their words. */
+/** The image build commands. They share one image store and differ only in naming and messages. */
 export const builders = ['docker', 'nerdctl', 'podman', 'buildah'] as const;
 
 const HELP = `Usage:  {} COMMAND
@@ -19,7 +19,7 @@ const HELP = `Usage:  {} COMMAND
   rmi NAME[:TAG]                                    Take a name away
 `;
 
-/** What people of Docker type out of habit, and what does that in a cluster. */
+/** Maps Docker commands that users type out of habit to their kubectl equivalents. */
 const inCluster: Readonly<Record<string, string>> = {
   attach: 'kubectl attach -it POD',
   compose: 'kubectl apply -f examples/deployment.yaml',
@@ -71,7 +71,8 @@ export function imageTool(line: Line): Tool {
 
 function* build(call: ToolCall, line: Line, args: readonly string[]): Process<number> {
   const { files: home, err, out } = call;
-  // Progress is for people: kept out of what a script reads, and on a screen it is no error.
+  // Progress goes to stderr when piped, so that scripts don't read it, and to stdout on a terminal, so that it doesn't
+  // look like an error.
   const tell = call.toTerminal ? out : err;
   const { options, rest } = optionsOf(['build', ...args], 'tf', [
     'tag',
@@ -125,7 +126,7 @@ function storedName(call: ToolCall, { store }: Line, name: string): string {
   return store.images.has(newName(call, name)) ? newName(call, name) : store.resolve(name);
 }
 
-/** Every file below a folder, by its path from there. */
+/** Lists the files under a folder recursively, with relative paths. */
 function filesUnder(home: Files, folder: string, path: string): [string, string][] {
   return (home.list(`${folder}/${path}`.replace(/(.)\/$/, '$1')) ?? []).flatMap((name) => {
     const text = home.read(`${folder}/${path}${name}`);

@@ -3,9 +3,9 @@ export interface Instruction {
   readonly line: number;
   /** In capitals: `COPY`. */
   readonly name: string;
-  /** What stands behind it, as it is written. */
+  /** The arguments, as written. */
   readonly text: string;
-  /** The same as words: of a JSON array its items, else split at spaces. */
+  /** The arguments as words: the items of a JSON array, or else the text split at spaces. */
   readonly words: readonly string[];
   readonly isJson: boolean;
 }
@@ -31,7 +31,10 @@ const known = new Set([
   'WORKDIR',
 ]);
 
-/** Reads a Dockerfile, or says what is wrong with it as BuildKit does. Source: moby/buildkit frontend/dockerfile/parser, in behaviour. */
+/**
+ * Parses a Dockerfile, or returns BuildKit's error message. Source: moby/buildkit frontend/dockerfile/parser (behavior
+ * only).
+ */
 export function parseDockerfile(text: string): readonly Instruction[] | string {
   const instructions: Instruction[] = [];
   let open = '';

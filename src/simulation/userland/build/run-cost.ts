@@ -1,12 +1,15 @@
 const MB = 1_000_000;
 
-/** What a command of a build takes: µs, and bytes in the layer that it leaves. */
+/** The cost of a `RUN` command: its duration in µs and the size of its layer in bytes. */
 export interface RunCost {
   readonly us: number;
   readonly bytes: number;
 }
 
-/** By what a command is called: nothing of it is really run. The first that fits counts, for each part of the command. */
+/**
+ * Costs are estimated from command names, without running anything. The first match applies to each part of the
+ * command.
+ */
 const costs: readonly (readonly [pattern: RegExp, seconds: number, bytes: number])[] = [
   [/\bapt(-get)? (-\S+ )*update\b/, 4, 18 * MB],
   [/\b(apt(-get)?|yum|dnf) (-\S+ )*install\b/, 9, 45 * MB],

@@ -1,21 +1,21 @@
 import type { ImageManifest } from '../../contracts/registry.ts';
 
-/** The images of the users' machine, and the layers of builds by what they were made of. */
+/** The images and the build cache on the user's machine. */
 export class ImageStore {
   readonly images = new Map<string, ImageManifest>();
-  /** Digests that are here. */
+  /** The digests of the layers that are stored locally. */
   readonly layers = new Set<string>();
-  /** Layers by their cause: the layer below and the instruction, with the files that it copied. */
+  /** The build cache, keyed by the parent layer, the instruction and the files that it copied. */
   readonly cache = new Map<string, Layer>();
 
   private readonly own: Set<string>;
 
-  /** `own` hears under which repositories somebody has made images here: `docker.io/acme/shop`. */
+  /** `own` collects the repositories that the user has built or tagged images for: `docker.io/acme/shop`. */
   constructor(own: Set<string>) {
     this.own = own;
   }
 
-  /** Keeps an image that was built or named here. */
+  /** Stores an image that was built or tagged locally. */
   make(name: string, manifest: ImageManifest): void {
     this.claim(name);
     this.keep(name, manifest);
@@ -44,7 +44,7 @@ export interface Layer {
   readonly sizeBytes: number;
 }
 
-/** A short image name as registries know it: `you/shop` → `docker.io/you/shop:latest`. */
+/** Expands a short image name: `you/shop` → `docker.io/you/shop:latest`. */
 export function wholeName(image: string): string {
   const slash = image.indexOf('/');
   const first = slash < 0 ? '' : image.slice(0, slash);

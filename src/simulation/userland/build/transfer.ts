@@ -2,10 +2,10 @@ import type { ImageManifest, RegistryCall, RegistryError } from '../../contracts
 import { type Actor, isNetworkFailure, type NetworkFailure, type Process } from '../../engine/index.ts';
 import type { ImageStore } from './store.ts';
 
-/** What a person's own line gives and takes. */
+/** The bandwidth of the user's internet connection, in both directions. */
 const BYTES_PER_SECOND = 12_000_000;
 
-/** The users' machine and the registry behind its line. */
+/** The user's machine and the registry that it connects to. */
 export interface Line {
   readonly actor: Actor;
   readonly registry: () => Actor;
@@ -26,7 +26,7 @@ function* ask<T>(
 
 const timeFor = (bytes: number): number => Math.floor((bytes * 1_000_000) / BYTES_PER_SECOND);
 
-/** An image's manifest, from here or from its registry; or why there is none. */
+/** Returns an image's manifest from the local store or its registry, or an error message. */
 export function* manifestOf(line: Line, image: string): Process<ImageManifest | string> {
   const local = line.store.images.get(image);
   if (local) return local;
@@ -40,7 +40,7 @@ export function* manifestOf(line: Line, image: string): Process<ImageManifest | 
   return 'error' in found ? found.error : found;
 }
 
-/** Fetches the layers that are not here. Answers how many bytes that were. */
+/** Downloads the missing layers. Returns the number of bytes downloaded, or an error message. */
 export function* fetchLayers(line: Line, image: string, { layers }: ImageManifest): Process<number | string> {
   let bytes = 0;
   for (const { digest, sizeBytes } of layers) {
@@ -54,7 +54,7 @@ export function* fetchLayers(line: Line, image: string, { layers }: ImageManifes
   return bytes;
 }
 
-/** Sends an image to its registry; layers that are there already are not sent again. */
+/** Pushes an image, skipping layers that the registry already has. */
 export function* push(
   line: Line,
   image: string,

@@ -7,16 +7,16 @@ const DOMAIN = 'cluster.local.';
 const NOBODY: DnsAnswer = { code: 'NXDOMAIN', records: [] };
 const NOTHING: DnsAnswer = { code: 'NOERROR', records: [] };
 
-/** What CoreDNS has heard from the API server. */
+/** CoreDNS's cached view of the API server's objects. */
 export interface Known {
   readonly service: (namespace: string, name: string) => Typed<Service> | undefined;
   readonly slices: (namespace: string, name: string) => readonly Typed<EndpointSlice>[];
   readonly hasNamespace: (name: string) => boolean;
-  /** Of all Services, for who asks by address. */
+  /** All Services, for reverse lookups. */
   readonly services: () => Iterable<Typed<Service>>;
 }
 
-/** A place behind a Service: its own name is its host name, or its address with dashes. */
+/** An endpoint of a Service. Its name is its hostname, or else its IP address with dashes. */
 interface ZonePlace {
   readonly name: string;
   readonly ip: string;
@@ -35,7 +35,10 @@ function placesOf(known: Known, { metadata: { namespace, name } }: Typed<Service
     );
 }
 
-/** Answers for `cluster.local`; undefined for names elsewhere. Source: CoreDNS 1.11 plugin/kubernetes, and the specification "Kubernetes DNS-Based Service Discovery" 1.1.0. */
+/**
+ * Answers a query in `cluster.local`. Returns undefined for other names. Source: CoreDNS 1.11 plugin/kubernetes, and
+ * the specification "Kubernetes DNS-Based Service Discovery" 1.1.0.
+ */
 export function answerFor(known: Known, type: string, name: string): DnsAnswer | undefined {
   if (name.endsWith('.in-addr.arpa.')) return reverse(known, name);
   if (name !== DOMAIN && !name.endsWith(`.${DOMAIN}`)) return undefined;
@@ -50,7 +53,7 @@ export function answerFor(known: Known, type: string, name: string): DnsAnswer |
   return found ? ofService(known, found, { type, name, rest: rest.reverse() }) : NOBODY;
 }
 
-/** `10-244-1-2.default.pod.cluster.local`: whoever asks knows the address already. */
+/** Resolves a name such as `10-244-1-2.default.pod.cluster.local`, which contains its own address. */
 function pod(type: string, name: string, label: string): DnsAnswer {
   if (!/^\d+-\d+-\d+-\d+$/.test(label)) return NOBODY;
   return type === 'A'
@@ -61,7 +64,7 @@ function pod(type: string, name: string, label: string): DnsAnswer {
 interface Question {
   readonly type: string;
   readonly name: string;
-  /** Labels before the Service's own. */
+  /** The DNS labels before the Service's name. */
   readonly rest: readonly string[];
 }
 
@@ -69,7 +72,7 @@ function ofService(known: Known, service: Typed<Service>, { type, name, rest }: 
   const { clusterIP, externalName, type: kind } = service.spec!;
   if (kind === 'ExternalName') {
     const target = `${externalName}.`;
-    // Within the cluster it answers for the other name at once.
+    // If the CNAME's target is in the cluster, the response also includes the target's records.
     return {
       code: 'NOERROR',
       records: [
@@ -88,7 +91,7 @@ function ofService(known: Known, service: Typed<Service>, { type, name, rest }: 
   return type === 'A' ? { code: 'NOERROR', records: addresses.map((value) => ({ name, type: 'A', value })) } : NOTHING;
 }
 
-/** `_http._tcp.web.default.svc.cluster.local`. */
+/** Answers for a named port, such as `_http._tcp.web.default.svc.cluster.local`. */
 function ports(known: Known, service: Typed<Service>, { type, name, rest: [port, protocol] }: Question): DnsAnswer {
   const own = name.slice(port!.length + protocol!.length + 2);
   const matches = (candidate: { readonly name?: string; readonly protocol?: string }): boolean =>
@@ -116,7 +119,7 @@ function ports(known: Known, service: Typed<Service>, { type, name, rest: [port,
   };
 }
 
-/** `80.0.96.10.in-addr.arpa`. */
+/** Answers a reverse lookup, such as `80.0.96.10.in-addr.arpa`. */
 function reverse(known: Known, name: string): DnsAnswer | undefined {
   const ip = name.split('.').slice(0, 4).reverse().join('.');
   for (const service of known.services()) {

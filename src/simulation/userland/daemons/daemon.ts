@@ -4,8 +4,8 @@ import type { Actor, Process, Program } from '../../engine/index.ts';
 export type Answer = PacketAnswer | Process<PacketAnswer>;
 
 /**
- * A program in a container that speaks to the API server, and therefore runs as an actor beside the container's process. `listen` takes what answers packets to
- * its ports; `end` ends the container with an exit code.
+ * A container program that calls the API server, and so runs as an actor beside the container's process. `listen`
+ * registers the handler for packets to its ports, and `end` exits the container with a code.
  */
 export type ContainerDaemon = (
   server: () => Actor,

@@ -13,5 +13,5 @@ const daemons: Readonly<Record<string, ContainerDaemon>> = {
   'webhook-certgen': webhookCertgen,
 };
 
-/** What a container runs that speaks to the API server, by the name that its image gives (`Image.daemon`). */
+/** Returns the daemon that an image names in `Image.daemon`. */
 export const daemonOf = (name: string): ContainerDaemon | undefined => daemons[name];

@@ -3,44 +3,43 @@ import { type Actor, isNetworkFailure, type NetworkFailure, type Process } from 
 import { fnv1a32 } from '../../apimachinery/hash.ts';
 import type { ToolCall } from '../tools/call.ts';
 
-/** What etcdctl and etcdutl have besides the shell. */
+/** What etcdctl and etcdutl need in addition to the shell. */
 export interface EtcdAdmin {
-  /** Who asks. */
+  /** The actor that sends the requests. */
   readonly actor: Actor;
   /** The processes of all members, in order. */
   readonly members: readonly Actor[];
-  /** The machine of that name or address; what is none, as it is. */
+  /** Resolves a name or address to a machine's name. Unknown hosts are returned unchanged. */
   readonly machineAt: (host: string) => string;
-  /** Puts a backup in the place of what the members have; they start anew with it. Only the user's own machine has this shortcut. */
+  /** Replaces all members' data with a backup and restarts them. Only the user's own machine has this shortcut. */
   readonly restore?: (backup: Backup) => void;
-  /** The machine that 127.0.0.1 is. Absent: it stands for all members. */
+  /** The machine that 127.0.0.1 refers to. If undefined, it refers to all members. */
   readonly localhost?: string;
   /** Whether `--cacert`, `--cert` and `--key` are required. */
   readonly needsCertificates?: boolean;
 }
 
-/** One command as it was typed, and whom it asks. */
+/** A parsed etcdctl command and its target members. */
 export interface EtcdCommand {
   readonly call: ToolCall;
   readonly admin: EtcdAdmin;
-  /** The members that it speaks to: all unless `--endpoints` says otherwise. */
+  /** The members to contact. Defaults to all of them unless `--endpoints` is given. */
   readonly endpoints: readonly Actor[];
   readonly args: readonly string[];
   readonly options: ReadonlyMap<string, string>;
 }
 
-/** As long as etcdctl waits. Source: etcd 3.5 etcdctl/ctlv3/ctl.go, --command-timeout. */
+/** etcdctl's default timeout. Source: etcd 3.5 etcdctl/ctlv3/ctl.go, --command-timeout. */
 const TIMEOUT_US = 5_000_000;
 const UNAVAILABLE = 'context deadline exceeded';
 
-/** Where a member answers, as kubeadm has it. */
+/** A member's client URL, as kubeadm configures it. */
 export const endpointOf = ({ machine }: Actor): string => `https://${machine.name}:2379`;
 
 const hex = (text: string): string => fnv1a32(text).toString(16).padStart(8, '0');
-/** A number of 64 bits that a member keeps for life. */
+/** A member's 64-bit ID, which never changes. */
 export const memberId = ({ host, before }: EtcdMember): string =>
   hex(host) + hex(`https://${host}:2379${before > 0 ? ` ${before}` : ''}`);
-/** That of the whole cluster. */
 export const CLUSTER_ID = hex('etcd-cluster') + hex('kubernetes');
 
 function* reach<T>(
@@ -61,12 +60,12 @@ function read<T>(reply: T | EtcdError | NetworkFailure): T | string {
   return isEtcdError(reply) ? reply.message : reply;
 }
 
-/** Asks one member; answers what it said, or why there is no answer. */
+/** Sends a request to one member. Returns its response or an error message. */
 export function* ask<T>(admin: EtcdAdmin, member: Actor, body: EtcdCall, about = ''): Process<T | string> {
   return read(yield* reach<T>(admin, member, body, about));
 }
 
-/** Asks one member after the other until one answers. What may have been done already is not asked for twice. */
+/** Tries each endpoint until one responds. A write that may already have been applied isn't retried. */
 export function* askAny<T>({ admin, endpoints }: EtcdCommand, body: EtcdCall, about = ''): Process<T | string> {
   const isRead = body.method === 'range' || body.method === 'memberList' || body.method === 'memberStatus';
   let reply: T | EtcdError | NetworkFailure | undefined;
@@ -77,7 +76,7 @@ export function* askAny<T>({ admin, endpoints }: EtcdCommand, body: EtcdCall, ab
   return reply === undefined ? UNAVAILABLE : read(reply);
 }
 
-/** Says why it cannot be done, as etcdctl does. */
+/** Prints an error as etcdctl does, and returns exit code 1. */
 export function fail({ call }: EtcdCommand, why: string): number {
   call.err(`Error: ${why}\n`);
   return 1;

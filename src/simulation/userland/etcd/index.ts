@@ -17,7 +17,7 @@ const instantly = (run: (command: EtcdCommand) => number): Run =>
     return run(command);
   };
 
-/** By the words before the arguments. */
+/** The subcommands by name. */
 const commands: Readonly<Record<string, Run>> = {
   get,
   put,
@@ -32,7 +32,7 @@ const commands: Readonly<Record<string, Run>> = {
   'move-leader': moveLeader,
   compaction,
   defrag,
-  // Nothing here ever fills its disk, so there is none to tell of.
+  // Simulated members never run out of disk space, so there are no alarms.
   'alarm list': instantly(() => 0),
   'alarm disarm': instantly(() => 0),
   'snapshot save': save,
@@ -56,7 +56,7 @@ const HELP = `A look into etcd, past the API server. Kubernetes has its objects 
   etcdctl compaction REVISION, defrag, alarm list, put, del, version
 `;
 
-/** Options with a value of their own word. */
+/** Options that take their value as a separate word. */
 const valued = [
   'endpoints',
   'write-out',
@@ -128,7 +128,7 @@ function certificateProblem({ call, options }: EtcdCommand): string | undefined 
   return undefined;
 }
 
-/** `etcdctl` and `etcdutl`, with the certificates of whoever set the cluster up. Source: etcd 3.5 etcdctl/README.md. */
+/** `etcdctl` and `etcdutl`, with the cluster administrator's certificates. Source: etcd 3.5 etcdctl/README.md. */
 export const etcdTool =
   (admin: EtcdAdmin): Tool =>
   (call) =>

@@ -9,11 +9,14 @@ import {
 import { type Process, Signal, type Stream } from '../../engine/index.ts';
 import { ask, askAny, type EtcdCommand, fail } from './call.ts';
 
-/** Where Kubernetes has its objects. */
+/** The key prefix under which Kubernetes stores its objects. */
 const REGISTRY = '/registry/';
 const wants = ({ options }: EtcdCommand, name: string): boolean => options.has(name) && options.get(name) !== 'false';
 
-/** The keys that a command means: one, all that begin so, all from there on, or up to another. Undefined: it names none. */
+/**
+ * Returns the key range that a command selects: one key, a prefix, all keys from one on, or an explicit range. Returns
+ * undefined if no key was given.
+ */
 function rangeOf(command: EtcdCommand): Pick<RangeRequest, 'key' | 'rangeEnd'> | undefined {
   const [key, rangeEnd] = command.args;
   if (key === undefined) return undefined;
@@ -22,7 +25,7 @@ function rangeOf(command: EtcdCommand): Pick<RangeRequest, 'key' | 'rangeEnd'> |
   return { key, rangeEnd: key === '' ? '\0' : prefixEnd(key) };
 }
 
-/** Values are objects here, where Kubernetes stores protobuf: shown as JSON they can be read. */
+/** Kubernetes stores protobuf, but the simulation stores objects and prints them as readable JSON. */
 const textOf = (value: unknown): string => (typeof value === 'string' ? value : JSON.stringify(value));
 
 function print(command: EtcdCommand, { kvs, count, revision }: RangeResponse): void {
@@ -52,7 +55,7 @@ export function* get(command: EtcdCommand): Process<number> {
   return 0;
 }
 
-/** `put KEY VALUE`. What stands under /registry/ belongs to the API server, which could not read a text there. */
+/** `put KEY VALUE`. Keys under /registry/ are refused, because the API server couldn't decode a plain string there. */
 export function* put(command: EtcdCommand): Process<number> {
   const [key, value] = command.args;
   if (key === undefined || value === undefined)
@@ -70,7 +73,7 @@ export function* put(command: EtcdCommand): Process<number> {
   return 0;
 }
 
-/** `del KEY [--prefix]`: past the API server, so that nobody is asked and nothing is tidied up. */
+/** `del KEY [--prefix]`. It bypasses the API server, so there is no admission and no cleanup. */
 export function* del(command: EtcdCommand): Process<number> {
   const range = rangeOf(command);
   if (!range) return fail(command, 'del command needs one argument as key and an optional argument as range_end');
@@ -81,7 +84,7 @@ export function* del(command: EtcdCommand): Process<number> {
   return 0;
 }
 
-/** `watch KEY [--prefix] [--rev N]`: until Ctrl-C. */
+/** `watch KEY [--prefix] [--rev N]`. It runs until Ctrl-C. */
 export function* watch(command: EtcdCommand): Process<number> {
   const range = rangeOf(command);
   const { call, admin, endpoints, options } = command;

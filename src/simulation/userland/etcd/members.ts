@@ -6,7 +6,7 @@ import { drawTable, sizeText } from './table.ts';
 /** The etcd that kubeadm v1.32 installs. */
 export const VERSION = '3.5.16';
 
-/** Prints rows as a table or, unless asked for, with commas between. */
+/** Prints rows as a table with `-w table`, and comma-separated otherwise. */
 export function show(
   { call, options }: EtcdCommand,
   headings: readonly string[],
@@ -17,7 +17,7 @@ export function show(
   return 0;
 }
 
-/** `endpoint status`: how each member stands, by its own word. */
+/** `endpoint status` prints the status that each member reports for itself. */
 export function* endpointStatus(command: EtcdCommand): Process<number> {
   const rows: string[][] = [];
   for (const member of command.endpoints) {
@@ -45,7 +45,7 @@ export function* endpointStatus(command: EtcdCommand): Process<number> {
   return Number(rows.length < command.endpoints.length);
 }
 
-/** `endpoint health`: whether a read can be agreed on. */
+/** `endpoint health` checks that each member can complete a quorum read. */
 export function* endpointHealth(command: EtcdCommand): Process<number> {
   const { engine } = command.admin.actor;
   let ill = 0;
@@ -63,7 +63,7 @@ export function* endpointHealth(command: EtcdCommand): Process<number> {
   return ill > 0 ? fail(command, 'unhealthy cluster') : 0;
 }
 
-/** `move-leader ID`: the leader lets another member take over. */
+/** `move-leader ID` transfers leadership to another member. */
 export function* moveLeader(command: EtcdCommand): Process<number> {
   const { admin, args, endpoints } = command;
   if (args.length !== 1) return fail(command, 'move-leader command needs 1 argument');
@@ -84,7 +84,7 @@ export function* moveLeader(command: EtcdCommand): Process<number> {
   return fail(command, `no leader endpoint given at [${endpoints.map(endpointOf).join(' ')}]`);
 }
 
-/** `compaction REVISION`: what was before can no longer be asked for. */
+/** `compaction REVISION` discards the history before that revision. */
 export function* compaction(command: EtcdCommand): Process<number> {
   const revision = Number(command.args[0]);
   if (!Number.isInteger(revision)) return fail(command, 'compaction command needs 1 argument: a revision');
@@ -94,7 +94,7 @@ export function* compaction(command: EtcdCommand): Process<number> {
   return 0;
 }
 
-/** `defrag`: gives room back that compaction has freed. Here it is free at once. */
+/** `defrag` reclaims the space that compaction freed. In the simulation, that space is already free. */
 export function* defrag(command: EtcdCommand): Process<number> {
   let failed = 0;
   for (const member of command.endpoints) {

@@ -5,7 +5,7 @@ import { show } from './members.ts';
 
 const peerUrl = (host: string): string => `https://${host}:2380`;
 
-/** `member list`: who belongs to it, whether it answers or not. */
+/** `member list` prints all members, including unreachable ones. */
 export function* memberList(command: EtcdCommand): Process<number> {
   const answer = yield* askAny<EtcdMembers>(command, { method: 'memberList', request: {} });
   if (typeof answer === 'string') return fail(command, answer);
@@ -20,7 +20,10 @@ export function* memberList(command: EtcdCommand): Process<number> {
   return show(command, ['ID', 'STATUS', 'NAME', 'PEER ADDRS', 'CLIENT ADDRS', 'IS LEARNER'], rows);
 }
 
-/** `member add NAME --peer-urls=https://HOST:2380 [--learner]`, with what its process is to be started with. Source: etcd 3.5 etcdctl/ctlv3/command/member_command.go. */
+/**
+ * `member add NAME --peer-urls=https://HOST:2380 [--learner]`. It also prints the settings to start the new member
+ * with. Source: etcd 3.5 etcdctl/ctlv3/command/member_command.go.
+ */
 export function* memberAdd(command: EtcdCommand): Process<number> {
   const { call, admin, args, options } = command;
   const [name] = args;
@@ -45,7 +48,7 @@ ETCD_INITIAL_CLUSTER_STATE="existing"
   return 0;
 }
 
-/** `member remove ID` and `member promote ID`; the name of its machine does as well. */
+/** `member remove ID` and `member promote ID`. The machine's name can be used instead of the ID. */
 const changeOne = (method: 'memberRemove' | 'memberPromote', done: string) =>
   function* (command: EtcdCommand): Process<number> {
     const { args, call } = command;

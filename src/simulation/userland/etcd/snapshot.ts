@@ -5,7 +5,7 @@ import { formatTime } from '../../apimachinery/time.ts';
 import { ask, type EtcdCommand, fail } from './call.ts';
 import { drawTable, sizeText } from './table.ts';
 
-/** A backup as a file: its hash in the first line, then everything as JSON. */
+/** A snapshot file has its hash in the first line, followed by the data as JSON. */
 const HEAD = /^etcd snapshot ([0-9a-f]{8})\n/;
 const hashOf = (text: string): string => fnv1a32(text).toString(16).padStart(8, '0');
 const fileOf = (text: string): string => `etcd snapshot ${hashOf(text)}\n${text}`;
@@ -29,7 +29,7 @@ function read({ call, args }: EtcdCommand): { readonly backup: Backup; readonly 
   return backup ? { backup, text: found.replace(HEAD, '') } : `${file} is no snapshot, or not whole`;
 }
 
-/** `snapshot save FILE`: everything that one member has. */
+/** `snapshot save FILE` saves all of one member's data. */
 export function* save(command: EtcdCommand): Process<number> {
   const { admin, endpoints, args, call } = command;
   const [file] = args;

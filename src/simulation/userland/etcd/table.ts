@@ -1,4 +1,4 @@
-/** A table between lines, as etcdctl's `-w table` draws it. */
+/** Draws a table with borders, as etcdctl's `-w table` does. */
 export function drawTable(headings: readonly string[], rows: readonly (readonly string[])[]): string {
   const widths = headings.map((heading, column) => Math.max(heading.length, ...rows.map((row) => row[column]!.length)));
   const rule = `+${widths.map((width) => '-'.repeat(width + 2)).join('+')}+\n`;
@@ -14,7 +14,7 @@ export function drawTable(headings: readonly string[], rows: readonly (readonly 
 
 const units = ['B', 'kB', 'MB', 'GB'];
 
-/** Bytes with two digits, as etcd writes them: 1500 is `1.5 kB`. */
+/** Formats a size as etcd does: 1500 is `1.5 kB`. */
 export function sizeText(bytes: number): string {
   let [value, power] = [bytes, 0];
   for (; value >= 1_000 && power < units.length - 1; power++) value /= 1_000;

@@ -10,8 +10,8 @@ const TRIES = 10;
 const CONFIGURATION = '/etc/kube-flannel/net-conf.json';
 
 /**
- * Learns which addresses the pods of its node have, and tells the plugin. Source: flannel v0.26 main.go and pkg/subnet/kube, in behaviour.
- * Differs: packets are routed between nodes directly, without VXLAN.
+ * Looks up its node's pod CIDR and writes it to subnet.env for the CNI plugin. Source: flannel v0.26 main.go and
+ * pkg/subnet/kube (behavior only). Differs: packets are routed between nodes directly, without VXLAN.
  */
 export const flanneld: ContainerDaemon = (server) => (io, _listen, end) =>
   function* (self) {

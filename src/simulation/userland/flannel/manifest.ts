@@ -1,6 +1,8 @@
 const VERSION = 'v0.26.4';
 
-/** flannel, the simplest network plugin: what its documented manifest installs, and nothing that it does not need here. */
+/**
+ * The documented manifest of flannel, the simplest network plugin, without the parts that the simulation doesn't need.
+ */
 export const flannelManifest = `apiVersion: v1
 kind: Namespace
 metadata:

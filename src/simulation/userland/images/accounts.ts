@@ -1,6 +1,6 @@
 import { releaseOf } from './os-release.ts';
 
-/** Users and groups of an image's system, as /etc/passwd and /etc/group have them. */
+/** The users and groups of a base system, in /etc/passwd and /etc/group format. */
 const debian = {
   '/etc/passwd': `root:x:0:0:root:/root:/bin/bash
 daemon:x:1:1:daemon:/usr/sbin:/usr/sbin/nologin
@@ -43,7 +43,7 @@ nobody:x:65534:
 `,
 };
 
-/** Users that a server's image adds, by the last part of its repository: their numbers in Debian's and in Alpine's. */
+/** The user that a server image adds, by the last part of its repository, with its UIDs on Debian and Alpine. */
 const servers: Readonly<Record<string, readonly [name: string, inDebian: number, inAlpine: number, group?: number]>> = {
   nginx: ['nginx', 101, 101],
   'nginx-unprivileged': ['nginx', 101, 101],
@@ -59,7 +59,7 @@ const servers: Readonly<Record<string, readonly [name: string, inDebian: number,
   grafana: ['grafana', 472, 472, 0],
 };
 
-/** The files in which an image names its users and its system, by its full name. */
+/** Returns the user, group and OS release files of an image, given its full name. */
 export function accountsOf(image: string): Readonly<Record<string, string>> {
   const [repository, tag = ''] = image
     .slice(image.lastIndexOf('/') + 1)

@@ -7,7 +7,10 @@ import { web } from './web.ts';
 const FINE_US = 10_000_000;
 const notFound: HttpAnswer = { status: 404, body: '404 page not found\n' };
 
-/** The test image of Kubernetes' documentation: one program with many tasks. Source: kubernetes v1.32 test/images/agnhost, in behaviour. */
+/**
+ * The multi-purpose test image used in Kubernetes' documentation. Source: kubernetes v1.32 test/images/agnhost
+ * (behavior only).
+ */
 export const agnhost = (): Image => ({
   entrypoint: ['/agnhost'],
   cmd: ['pause'],
@@ -15,7 +18,7 @@ export const agnhost = (): Image => ({
   needs: { memoryBytes: mebibytes(6), cpuMillicores: 1, requestCpuUs: 80 },
 });
 
-/** The log of Kubernetes' own programs: `I0101 00:00:05.123000       1 log.go:245] …`. */
+/** Formats a log line like klog: `I0101 00:00:05.123000 1 log.go:245] …`. */
 const log = (io: ProgramIo, text: string): string => {
   const { date, time, ms } = clock(io);
   return `I${date.slice(5).replace('-', '')} ${time}.${ms}000       1 log.go:245] ${text}`;
@@ -72,7 +75,7 @@ function* help({ out, err }: ProgramCall, task: string): ProgramMain {
   return 1;
 }
 
-/** Well for ten seconds, and ill from then on. */
+/** Healthy for the first ten seconds, then returns 500. */
 function liveness(io: ProgramIo): HttpAnswer {
   const sinceUs = io.nowUs() - io.startedAtUs;
   return sinceUs > FINE_US ? { status: 500, body: `error: ${sinceUs / 1_000_000}` } : { status: 200, body: 'ok' };
@@ -103,7 +106,7 @@ function netexec({ path, source }: HttpRequest, io: ProgramIo): HttpAnswer | str
   }
 }
 
-/** The files of its machine, as `test-webserver` shows them. */
+/** Serves the container's files, as `test-webserver` does. */
 const servedFile = (path: string, io: ProgramIo): HttpAnswer | string => {
   const names = io.files.list(path);
   if (names) return `<pre>\n${names.map((name) => `<a href="${name}">${name}</a>\n`).join('')}</pre>\n`;

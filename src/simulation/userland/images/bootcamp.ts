@@ -14,7 +14,7 @@ var www = http.createServer(function (request, response) {
 www.listen(8080);
 `;
 
-/** The app of the tutorial "Kubernetes Basics", which tells its version and which pod answered. */
+/** The app from the "Kubernetes Basics" tutorial. It responds with its version and pod name. */
 export const bootcamp = (tag: string): Image => ({
   cmd: ['/bin/sh', '-c', 'node server.js'],
   files: { '/server.js': source(versionIn(tag)) },

@@ -4,13 +4,13 @@ import { uriDecoded } from '../shell/escapes.ts';
 
 const SECOND_US = 1_000_000;
 
-/** What a client of a server hears: an answer, or why there is none. */
+/** The result of a client's request: the server's response, or the reason for the failure. */
 export type Heard =
   | { readonly ip: string; readonly answer: Extract<PacketAnswer, { outcome: 'open' }> }
   | { readonly ip: string; readonly failed: 'refused' | 'no-route' | 'timeout' }
   | 'unresolved';
 
-/** Says a line to a server in its own protocol. */
+/** Sends one line to a server in that server's own protocol. */
 export function* say(
   io: ProgramIo,
   host: string,
@@ -24,8 +24,8 @@ export function* say(
   return answer.outcome === 'open' ? { ip, answer } : { ip, failed: answer.outcome };
 }
 
-/** Words as clients of databases send them, on one line. */
+/** Encodes words as one line, for the simulated database protocols. */
 export const lineOf = (words: readonly string[]): string => words.map(encodeURIComponent).join(' ');
 
-/** The words on such a line. What no client of ours wrote stays as it is. */
+/** Decodes a line from `lineOf`. Words that aren't validly encoded are left unchanged. */
 export const wordsOn = (line: string): readonly string[] => line.split(' ').map(uriDecoded);

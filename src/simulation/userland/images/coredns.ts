@@ -1,7 +1,7 @@
 import { mebibytes } from './serve.ts';
 import type { Image } from './image.ts';
 
-/** CoreDNS speaks to the API server: it runs as a daemon beside its container, `../coredns/server.ts`. */
+/** CoreDNS calls the API server, so it runs as a daemon beside its container. See `../coredns/server.ts`. */
 export const coredns = (): Image => ({
   entrypoint: ['/coredns'],
   isBare: true,

@@ -1,10 +1,10 @@
 import type { ProgramFiles } from '../../contracts/programs.ts';
 
-/** What a server wants to be told before it starts. */
+/** The configuration that a server requires in order to start. */
 interface Demand {
-  /** All of these variables, or a way around it. */
+  /** Environment variables that must all be set. */
   readonly variables?: readonly string[];
-  /** And this file. */
+  /** A file that must exist. */
   readonly file?: string;
   readonly text: string;
 }
@@ -43,7 +43,7 @@ const demands: Readonly<Record<string, Demand>> = {
   },
 };
 
-/** What a server says when it ends because nobody told it what it has to know; undefined: it starts. */
+/** Returns the message that a server exits with if required configuration is missing, or undefined if it can start. */
 export function demandOf(
   name: string,
   variables: ReadonlyMap<string, string>,

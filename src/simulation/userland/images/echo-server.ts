@@ -2,7 +2,10 @@ import type { Family } from './image.ts';
 import { mebibytes } from './serve.ts';
 import { web } from './web.ts';
 
-/** Small servers that say who answered: `kubia` of a well-known book, `nginxdemos/hello`, and the echo servers of Docker Hub. */
+/**
+ * Small servers that identify the responding pod: `kubia` from Kubernetes in Action, `nginxdemos/hello`, and Docker
+ * Hub's echo servers.
+ */
 export const echo: Family = (_tag, repository) => {
   const isJson = repository.includes('ealen');
   const isDemo = repository.endsWith('/hello');

@@ -7,7 +7,10 @@ import { nginx } from './nginx.ts';
 import { pause } from './pause.ts';
 import { redis } from './redis.ts';
 
-/** The images of the opening cluster, by the last part of their repository's name. The rest are in `imagesModule`. */
+/**
+ * The images that the default cluster runs, by the last part of their repository's name. The rest are in
+ * `imagesModule`.
+ */
 const basicFamilies: ReadonlyMap<string, Family> = new Map<string, Family>([
   ['nginx', nginx],
   ['pause', pause],
@@ -19,7 +22,7 @@ export const isBasicImage = (name: string): boolean => basicFamilies.has(baseNam
 const made = new Map<string, Image>();
 const MOST = 500;
 
-/** What an image holds, by its whole name; an image that nobody listed too. Equal names share one. */
+/** Returns the image with this full name, including unlisted ones. Results are cached by name. */
 export function imageOf(name: string): Image {
   let image = made.get(name);
   if (!image) {
@@ -33,10 +36,10 @@ export function imageOf(name: string): Image {
   return image;
 }
 
-/** The script with which many images begin. */
+/** The entrypoint script that many images use. */
 export const ENTRYPOINT = 'docker-entrypoint.sh';
 
-/** A program that the image itself brings along; its entrypoint's script is one of them. */
+/** Finds one of the image's own programs, including its entrypoint script. */
 function ownProgram({ programs, prepare }: Image, name: string): ImageProgram | undefined {
   if (programs && Object.hasOwn(programs, name)) return programs[name];
   if (!prepare || !/^(docker-)?entrypoint(\.sh)?$/.test(name)) return undefined;
@@ -52,7 +55,7 @@ export function toolOf(path: string, image: string, isInstalled = false): Contai
   return own ? asTool(own) : toolsModule.get().findTool(path, image, isInstalled);
 }
 
-/** What an image runs under a name: its own program before a tool of its system, and anything where nobody knows it. */
+/** Resolves a command name in an image: its own program first, then a system tool, then its `otherwise` fallback. */
 export function programOf(image: string, name: string, tool: ContainerTool | undefined): ContainerTool | undefined {
   const found = imageOf(image);
   const own = ownProgram(found, name);
@@ -60,11 +63,11 @@ export function programOf(image: string, name: string, tool: ContainerTool | und
   return (found.isBare ? undefined : tool) ?? (found.otherwise && asTool(found.otherwise));
 }
 
-/** An image's program as a shell calls it. */
+/** Adapts an image's program so that a shell can call it. */
 const asTool = (program: ImageProgram): ContainerTool =>
   function* (call) {
     const { words, out, err, io, variables } = call;
-    // Nobody says when the input of a terminal, or of the container itself, ends.
+    // A terminal's or container's stdin has no known end, so it isn't read ahead.
     const input = call.input.isOpen === true ? '' : yield* readAll(call.input);
     return yield* program({
       words,

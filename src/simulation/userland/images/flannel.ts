@@ -3,7 +3,10 @@ import { mebibytes } from './serve.ts';
 
 const PROGRAM = '/opt/bin/flanneld';
 
-/** flannel speaks to the API server: it runs as a daemon beside its container, `../flannel/flanneld.ts`. The same image installs the plugin with `cp`. */
+/**
+ * flannel calls the API server, so it runs as a daemon beside its container. See `../flannel/flanneld.ts`. The same
+ * image installs the CNI plugin with `cp`.
+ */
 export const flannel = (): Image => ({
   entrypoint: [PROGRAM],
   daemon: {

@@ -1,4 +1,4 @@
 import type { Image } from './image.ts';
 
-/** `alpine/git`: the program is its entrypoint, so that a pod names its arguments only. */
+/** `alpine/git`. Its entrypoint is git, so a pod specifies only the arguments. */
 export const git = (): Image => ({ entrypoint: ['git'], cmd: ['--help'] });

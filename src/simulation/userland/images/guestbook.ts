@@ -18,7 +18,7 @@ const page = `<html ng-app="redis">
 </html>
 `;
 
-/** The front end of the guestbook tutorial: writes to the leader of its Redis, and reads from a follower. */
+/** The guestbook tutorial's frontend. It writes to the Redis leader and reads from a follower. */
 export const guestbook = (tag: string): Image => ({
   cmd: ['apache2-foreground'],
   programs: {
@@ -28,7 +28,7 @@ export const guestbook = (tag: string): Image => ({
   needs: { memoryBytes: mebibytes(25), cpuMillicores: 1, requestCpuUs: 3_000 },
 });
 
-/** A Redis that follows the leader, as the tutorial's image starts it. */
+/** The guestbook tutorial's Redis follower, which starts as a replica of the leader. */
 export const guestbookFollower = (tag: string): Image => {
   const { programs, ...image } = redis(tag === 'latest' ? tag : '6.0');
   return { ...image, programs, cmd: ['redis-server', '--replicaof', 'redis-leader', '6379'] };

@@ -28,8 +28,8 @@ interface Section {
 }
 
 /**
- * HAProxy: hands requests on to the servers of its configuration, one after the other. Without a configuration it ends.
- * Differs: HAProxy supports no routing rules other than `default_backend`.
+ * HAProxy, which forwards requests round-robin to its configured servers. It exits if it has no configuration. Differs:
+ * HAProxy supports no routing rules other than `default_backend`.
  */
 export function haproxy(tag: string): Image {
   const version = versionOf(tag, ['3.3.0', '3.2.9', '3.0.12', '2.9.15', '2.8.16', '2.6.23', '2.4.30']);
@@ -75,7 +75,10 @@ function* run(call: ProgramCall, version: string): ProgramMain {
   });
 }
 
-/** Reads the sections by their names, or says what is wrong. Servers are looked up once, at the beginning. */
+/**
+ * Parses the configuration into sections by name, or returns an error message. Server names are resolved once, at
+ * startup.
+ */
 function* read({ io }: ProgramCall, text: string, path: string): Waiting<ReadonlyMap<string, Section> | string> {
   const sections = new Map<string, Section>();
   let section: Section | undefined;
@@ -98,7 +101,7 @@ function* read({ io }: ProgramCall, text: string, path: string): Waiting<Readonl
   return sections;
 }
 
-/** Asks the next server; who does not answer is passed over. */
+/** Forwards a request to the next server, skipping servers that don't respond. */
 function* handedOn(
   { io }: ProgramCall,
   sections: ReadonlyMap<string, Section>,

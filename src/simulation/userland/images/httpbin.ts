@@ -3,7 +3,7 @@ import type { Family } from './image.ts';
 import { combined, mebibytes } from './serve.ts';
 import { web } from './web.ts';
 
-/** httpbin: says what it was asked, or answers what the path asks for. The one written in Go listens on 8080. */
+/** httpbin, which echoes the request or returns the response that the path asks for. The Go version listens on 8080. */
 export const httpbin: Family = (_tag, repository) => {
   const port = repository.endsWith('go-httpbin') ? 8080 : 80;
   return {

@@ -12,24 +12,24 @@ export function apacheLog(io: ProgramCall['io'], module: string, text: string, t
   return `[${weekday} ${month} ${day} ${time}.${ms}000 ${year}] [${module}:notice] [pid 1${thread}] ${text}`;
 }
 
-/** What Apache says where nobody told it its name. */
+/** Apache's warning when ServerName isn't set. */
 export const nameless = (name: string, ip: string): string =>
   `AH00558: ${name}: Could not reliably determine the server's fully qualified domain name, using ${ip}. Set the 'ServerName' directive globally to suppress this message`;
 
-/** What Apache says when another program has its port. */
+/** Apache's error when its port is in use. */
 export const portTaken = (port: number): string[] => [
   `(98)Address already in use: AH00072: make_sock: could not bind to address 0.0.0.0:${port}`,
   'no listening sockets available, shutting down',
   'AH00015: Unable to open logs',
 ];
 
-/** The page that Apache makes for a status itself. */
+/** Apache's built-in error page for a status. */
 export const apacheProblem = (status: number, title: string, text: string): HttpAnswer => ({
   status,
   body: `<!DOCTYPE HTML PUBLIC "-//IETF//DTD HTML 2.0//EN">\n<html><head>\n<title>${status} ${title}</title>\n</head><body>\n<h1>${title}</h1>\n<p>${text}</p>\n</body></html>\n`,
 });
 
-/** What was written or mounted below its root comes before what its image brought along. */
+/** Files that were written or mounted under the document root override the image's default page. */
 function page(path: string, files: ProgramFiles): HttpAnswer {
   const [plain] = path.split('?');
   const name = plain.endsWith('/') ? `${plain}index.html` : plain;
@@ -53,7 +53,7 @@ export function httpd(tag: string): Image {
           ports: [80],
           http: (request) => {
             const answer = page(request.path, io.files);
-            // The common format: without who referred and who asks.
+            // The common log format is the combined format without the referrer and user agent.
             printEach(out, request, combined(io, request, answer).replace(/( "[^"]*"){2}$/, ''));
             return answer;
           },

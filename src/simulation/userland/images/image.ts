@@ -1,69 +1,71 @@
 import type { ProgramIo, ProgramMain, ProgramWait } from '../../contracts/programs.ts';
 
-/** How a program of an image is called: by the pod, by a shell or by `kubectl exec`. A shell's command is one of these. */
+/** An invocation of an image's program by the pod, a shell or `kubectl exec`. */
 export interface ProgramCall {
-  /** Its name first, as it was written. */
+  /** The command line, starting with the program's name as it was written. */
   readonly words: readonly string[];
-  /** Standard input, as far as a shell has it. */
+  /** Standard input, if a shell provided any. */
   readonly input: string;
   readonly out: (text: string) => void;
   /** Standard error. */
   readonly err: (text: string) => void;
   readonly io: ProgramIo;
-  /** Where it was called. */
+  /** The working directory. */
   readonly folder: string;
   readonly variables: Map<string, string>;
-  /** Runs another program of the container in its place. */
+  /** Replaces this program with another one in the container, like `exec`. */
   readonly become: (words: readonly string[]) => ProgramMain;
 }
 
-/** A program; its value is the exit code. */
+/** A program in an image. It returns its exit code. */
 export type ImageProgram = (call: ProgramCall) => ProgramMain;
 
-/** What an image's server needs, in round figures. */
+/** The approximate resource usage of an image's server. */
 export interface Appetite {
   readonly memoryBytes: number;
-  /** Without being asked anything. */
+  /** CPU usage when idle. */
   readonly cpuMillicores: number;
-  /** Processor time of one request. Absent: none to speak of. */
+  /** CPU time per request. Undefined means negligible. */
   readonly requestCpuUs?: number;
 }
 
-/** What an image holds and does. One file a family; `find.ts` and `families.ts` list them. */
+/** The contents and behavior of an image. Each family has one file, listed in `find.ts` or `families.ts`. */
 export interface Image {
-  /** Its ENTRYPOINT where that is a program: comes before the arguments. */
+  /** The ENTRYPOINT, if it's a program. It's placed before the arguments. */
   readonly entrypoint?: readonly string[];
   /**
-   * Its ENTRYPOINT where that is a script that prepares and becomes what it is given. Answers the words of what it becomes, or the exit code with which it gives up.
+   * The ENTRYPOINT, if it's a script that does setup and then execs its arguments. Returns the command to exec, or an
+   * exit code if setup fails.
    */
   readonly prepare?: (call: ProgramCall) => Generator<ProgramWait, readonly string[] | number, unknown>;
-  /** Its CMD. Absent: the entrypoint says it all, or a shell. */
+  /** The CMD. If undefined, the entrypoint runs alone, or a shell runs. */
   readonly cmd?: readonly string[];
-  /** Its own programs, by name; a client that comes with a server is one of them. */
+  /** The image's own programs by name, including clients that ship with a server. */
   readonly programs?: Readonly<Record<string, ImageProgram>>;
-  /** Runs whatever name is asked for: nobody knows what the image holds. */
+  /** The fallback for any other command name, for images whose contents aren't known. */
   readonly otherwise?: ImageProgram;
   /** Kubeglass doesn't recognize it, so what its programs do is a guess. */
   readonly isUnknown?: boolean;
-  /** It holds its own programs and nothing else: no shell, no `ls`. */
+  /** The image contains only its own programs: no shell, no `ls`. */
   readonly isBare?: boolean;
-  /** Of its server. Absent: of a small tool. */
+  /** The server's resource usage. Defaults to that of a small tool. */
   readonly needs?: Appetite | ((words: readonly string[]) => Appetite);
-  /** It speaks to the API server: its name among the runtime's daemons, where it listens and how it ends. */
+  /**
+   * Set if the program calls the API server: its name among the runtime's daemons, its ports, and how it terminates.
+   */
   readonly daemon?: {
     readonly name: string;
     readonly ports: readonly number[];
     readonly terminate: { readonly exitCode: number; readonly afterUs: number };
-    /** Whether these words begin it. Absent: whatever a container of the image begins with. */
+    /** Whether this command starts the daemon. If undefined, any container command does. */
     readonly isCalled?: (words: readonly string[]) => boolean;
-    /** It reads its files when it starts, such as the token of its account. */
+    /** Whether it reads files at startup, such as its ServiceAccount token. */
     readonly readsFiles?: boolean;
   };
-  /** Files by path, and what is in them. */
+  /** File contents by path. */
   readonly files?: Readonly<Record<string, string>>;
-  /** Variables that it sets. */
   readonly env?: Readonly<Record<string, string>>;
 }
 
-/** Makes the image of a family: with a tag such as `1.27-alpine`, and a repository such as `docker.io/library/nginx`. */
+/** Creates an image from a tag such as `1.27-alpine` and a repository such as `docker.io/library/nginx`. */
 export type Family = (tag: string, repository: string) => Image;

@@ -4,14 +4,17 @@ import { unknown } from './unknown.ts';
 
 const SECOND_US = 1_000_000;
 
-/** The controller of ingress-nginx speaks to the API server: it runs as a daemon beside its container, `../ingress-nginx/controller.ts`. Other projects call an image so, too. */
+/**
+ * The ingress-nginx controller calls the API server, so it runs as a daemon beside its container. See
+ * `../ingress-nginx/controller.ts`. Other projects also have images named `controller`.
+ */
 export function controller(tag: string, repository: string): Image {
   if (!/(^|\/)ingress-nginx\/controller$/.test(repository)) return unknown(tag, repository);
   return {
     entrypoint: ['/usr/bin/dumb-init', '--'],
     cmd: ['/nginx-ingress-controller'],
     programs: {
-      // Before a pod ends, its nginx goes on for those who have not heard of it yet.
+      // The preStop hook keeps nginx serving clients that don't know yet that the pod is terminating.
       'wait-shutdown': function* () {
         yield 10 * SECOND_US;
         return 0;
@@ -28,7 +31,10 @@ export function controller(tag: string, repository: string): Image {
   };
 }
 
-/** What the documented manifests run once, before the controller: `../ingress-nginx/certgen.ts`. */
+/**
+ * The program that the documented manifests run once to set up the controller's webhook. See
+ * `../ingress-nginx/certgen.ts`.
+ */
 export const webhookCertgen = (): Image => ({
   entrypoint: ['/kube-webhook-certgen'],
   isBare: true,

@@ -5,8 +5,9 @@ import type { ProgramCall } from './image.ts';
 const FOLDER = '/docker-entrypoint-initdb.d';
 
 /**
- * What the entrypoint of a database does with the files in /docker-entrypoint-initdb.d when it has made a new one: SQL and scripts, by their names. They find the server on this machine.
- * Answers an exit code when one of them fails. Source: docker-library/mysql and docker-library/postgres docker-entrypoint.sh, docker_process_init_files, in behaviour.
+ * Runs the SQL files and scripts in /docker-entrypoint-initdb.d in name order, as a database's entrypoint does after
+ * initializing. They can reach the server on localhost. Returns an exit code if one fails. Source: docker-library/mysql
+ * and docker-library/postgres docker-entrypoint.sh, docker_process_init_files (behavior only).
  */
 export function* initialScripts(
   call: ProgramCall,
@@ -14,7 +15,7 @@ export function* initialScripts(
     readonly listener: Listener;
     readonly run: (sql: string) => Told;
     readonly say: (text: string) => void;
-    /** What the client prints of a file that went well. */
+    /** Formats the client's output for a file that succeeded. */
     readonly shown: (told: Told) => string;
   },
 ): Generator<ProgramWait, number | undefined, unknown> {

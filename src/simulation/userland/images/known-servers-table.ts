@@ -24,7 +24,7 @@ const stores = (): string => `
   zookeeper | 2181 2888 3888 8080 | 1.5 | 90 | - | %t [myid:] - INFO  [main:o.a.z.s.NIOServerCnxnFactory@652] - binding to port 0.0.0.0/0.0.0.0:2181
 `;
 
-/** What watches over others or stands before them. */
+/** Monitoring tools, proxies and other infrastructure servers. */
 const guards = (): string => `
   alertmanager | 9093 | 0.5 | 20 | <title>Alertmanager</title> | time=%t level=INFO source=tls_config.go:347 msg="Listening on" address=[::]:9093
   all-in-one | 16686 14268 14250 4317 4318 9411 | 0.3 | 25 | <title>Jaeger UI</title> | {"level":"info","msg":"Starting HTTP server","addr":":16686"}
@@ -46,7 +46,7 @@ const guards = (): string => `
   zipkin | 9411 | 3 | 250 | <title>Zipkin</title> | %t INFO [/] 1 --- [oss-http-*:9411] c.l.a.s.Server : Serving HTTP at /0.0.0.0:9411
 `;
 
-/** What people open in a browser. */
+/** Web applications. */
 const pages = (): string => `
   adminer | 8080 | 0.3 | 12 | <title>Login - Adminer</title> | [%t] PHP 8.4.15 Development Server (http://[::]:8080) started
   argocd | 8080 8083 | 2 | 80 | <title>Argo CD</title> | time="%t" level=info msg="argocd serving on port 8080"
@@ -91,6 +91,9 @@ const pages = (): string => `
   yelb-ui | 80 | 0.3 | 8 | <title>Yelb</title> | %t [notice] 1#1: start worker processes
 `;
 
-/** Name, ports, seconds until it listens, memory in Mi, the beginning of its first page or `-` for none, and its line. */
+/**
+ * Each row has the name, ports, startup time in seconds, memory in Mi, start of the home page (`-` for none), and
+ * startup log line.
+ */
 export const serverRows = (): readonly string[] =>
   [stores, guards, pages].flatMap((table) => table().trim().split('\n'));

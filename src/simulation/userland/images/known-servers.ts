@@ -7,14 +7,14 @@ import { clock, mebibytes } from './serve.ts';
 import { isTask, work } from './unknown.ts';
 import { web } from './web.ts';
 
-/** A server of which it is enough to know where it listens, how long it takes, and what it says when it is up. */
+/** A server that is simulated only by its ports, startup time and startup log line. */
 interface KnownServer {
   readonly ports: readonly number[];
   readonly startUpUs: number;
   /** `%t` stands for date and time. */
   readonly line: string;
   readonly memoryMi: number;
-  /** What its first page begins with. */
+  /** The start of its home page. */
   readonly page?: string;
 }
 
@@ -37,7 +37,7 @@ function servers(): ReadonlyMap<string, KnownServer> {
   );
 }
 
-/** Under which name the table has a repository: the last part of its own. */
+/** Returns a repository's name in the table, which is usually its last path segment. */
 const serverName = (repository: string): string =>
   repository.endsWith('/mssql/server')
     ? 'mssql'
@@ -45,13 +45,13 @@ const serverName = (repository: string): string =>
       ? 'aspnetapp'
       : repository.slice(repository.lastIndexOf('/') + 1);
 
-/** Whether a repository's image stands in the table. */
+/** Whether the repository is in the table of known servers. */
 export const isKnownServer = (repository: string): boolean => servers().has(serverName(repository));
 
-/** Where charts and tutorials ask whether such a server is well. */
+/** The health check paths that charts and tutorials use for these servers. */
 const HEALTH = /\/(health\w*|ready\w*|live\w*|ping|status|login|leader|up)([/?]|$)/;
 
-/** `nodetool status` of Cassandra and Scylla: one node, which is well. */
+/** `nodetool status` for Cassandra and Scylla. It reports one healthy node. */
 const nodetool: ImageProgram = function* ({ io, words, out, err }) {
   const answer = yield* io.request('127.0.0.1', 7000, 'TCP', '', 1_000_000);
   if (answer.outcome !== 'open')
@@ -68,7 +68,7 @@ const nodetool: ImageProgram = function* ({ io, words, out, err }) {
   return 0;
 };
 
-/** Servers that need no file of their own. */
+/** The family of servers that are defined by a table row instead of their own file. */
 export const knownServer: Family = (_tag, repository) => {
   const name = serverName(repository);
   const { ports, startUpUs, line, memoryMi, page } = servers().get(name)!;
@@ -98,7 +98,7 @@ export const knownServer: Family = (_tag, repository) => {
     },
     cmd: [name],
     programs: { [name]: run, ...(ports.includes(9042) ? { nodetool } : {}) },
-    // The scripts around it are found, whatever they are called.
+    // Any other command is assumed to be one of the image's scripts.
     otherwise: (call) => (isTask(call) ? work(call) : run(call)),
     needs: { memoryBytes: mebibytes(memoryMi), cpuMillicores: 3, requestCpuUs: 500 },
   };

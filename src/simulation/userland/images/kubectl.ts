@@ -14,7 +14,7 @@ const holding =
     needs: { memoryBytes: mebibytes(20), cpuMillicores: 1 },
   });
 
-/** Images that are kubectl: the pod's arguments are kubectl's. */
+/** Images whose entrypoint is kubectl, so the pod's arguments go to kubectl. */
 export const kubectlImage = holding({ entrypoint: ['kubectl'], cmd: ['--help'] });
-/** Images of a system with kubectl and other tools in it. */
+/** Images with a shell, kubectl and other tools. */
 export const kubernetesTools = holding({ cmd: ['bash'] });

@@ -3,7 +3,10 @@ import type { Image, ProgramCall } from './image.ts';
 import { mebibytes, versionOf } from './serve.ts';
 import { sourceServer } from './source-server.ts';
 
-/** Tools of languages: they know their version; of a program they know its source or its name only, and play it. */
+/**
+ * Language toolchains. They report their version, and imitate a program based on its source or its name instead of
+ * running it.
+ */
 export function golang(tag: string): Image {
   const version = versionOf(tag, ['1.25.5', '1.24.11', '1.23.12', '1.22.12', '1.21.13', '1.20.14', '1.19.13']);
   return {
@@ -49,7 +52,7 @@ export function openjdk(tag: string): Image {
   };
 }
 
-/** What `go run FILE` is to run. */
+/** Returns the source of the file passed to `go run FILE`. */
 const sourceOf = ({ words, io, folder }: ProgramCall): string =>
   words
     .map((word) => (word.endsWith('.go') ? io.files.read(normal(word, folder)) : undefined))

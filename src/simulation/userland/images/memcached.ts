@@ -2,7 +2,7 @@ import { optionsOf } from '../tools/options.ts';
 import type { Image } from './image.ts';
 import { mebibytes, serve } from './serve.ts';
 
-/** Its text protocol, a line at a time. Source: memcached doc/protocol.txt, in part. */
+/** Implements memcached's text protocol, one line at a time. Source: memcached doc/protocol.txt, in part. */
 function conversation(nowUs: () => number): (line: string) => string {
   const values = new Map<string, string>();
   let asked: string | undefined;
@@ -27,7 +27,7 @@ function conversation(nowUs: () => number): (line: string) => string {
   };
 }
 
-/** memcached: says nothing unless it is asked to with `-v`. */
+/** memcached. It logs nothing unless it's started with `-v`. */
 export function memcached(): Image {
   return {
     prepare: function* ({ words }) {

@@ -2,10 +2,10 @@ import { compareStrings } from '../../apimachinery/equality.ts';
 import type { ProgramIo } from '../../contracts/programs.ts';
 import { savedIn, sealed, unsealed } from './saved.ts';
 
-/** A document, as JSON has it; `_id` is `{$oid}` where the client gave none. */
+/** A document as JSON. `_id` is `{$oid}` if the client didn't set one. */
 export type Document = Readonly<Record<string, unknown>>;
 
-/** What a client asks of a collection. */
+/** A client's request for a collection. */
 export interface Asked {
   readonly user: string;
   readonly password: string;
@@ -34,14 +34,17 @@ export class MongoData {
     this.users = new Map(savedIn<[string, string][]>(io.files, USERS) ?? []);
   }
 
-  /** Who may come in from now on, when this is the first start. */
+  /** Creates the initial user, on the first start only. */
   static begin(io: ProgramIo, user: string, password: string): void {
     if (io.files.read(USERS) !== undefined) return;
     io.files.makeDirectory('/data/db');
     io.files.write(USERS, sealed([[user, password]]), false);
   }
 
-  /** Answers a sealed question with a sealed answer; `error` in the words of the server. Who speaks otherwise than its clients hears nothing. */
+  /**
+   * Handles a sealed request and returns a sealed response, with MongoDB's message in `error`. Returns '' for input in
+   * any other protocol.
+   */
   answer(line: string): string {
     const asked = unsealed<Asked>(line);
     return asked ? sealed(this.answerTo(asked)) : '';
@@ -108,7 +111,7 @@ export class MongoData {
   }
 }
 
-/** Thrown for a question that the server does not take. */
+/** Thrown for a request that the server rejects. */
 class Refused extends Error {}
 
 const valueAt = (document: Document, path: string): unknown =>
@@ -168,7 +171,7 @@ function passes(value: unknown, test: string, by: unknown): boolean {
   }
 }
 
-/** `$set`, `$inc`, `$push` and `$unset` of fields; anything else takes the document's place. */
+/** Applies `$set`, `$inc`, `$push` and `$unset`. An update without operators replaces the document. */
 function changed(document: Document, change: Document): Document {
   if (!Object.keys(change).some((key) => key.startsWith('$'))) return { _id: document._id, ...change };
   const fields = new Map(Object.entries(document));

@@ -9,14 +9,17 @@ import { web } from './web.ts';
 const TRIES = 10;
 const SECOND_US = 1_000_000;
 
-/** mongo-express: a page over a MongoDB. It waits for that for a while, and ends when it is not there or does not let it in. */
+/**
+ * mongo-express, a web UI for MongoDB. It waits a while for the database, and exits if it's unreachable or
+ * authentication fails.
+ */
 export const mongoExpress = (): Image => ({
   cmd: ['mongo-express'],
   programs: { 'mongo-express': (call) => run(call) },
   needs: { memoryBytes: mebibytes(60), cpuMillicores: 1, requestCpuUs: 1_000 },
 });
 
-/** Where the database is, and as whom to come in: in one address, or in parts. */
+/** Reads the database's address and credentials from either a URL or separate variables. */
 function placeOf(variables: ReadonlyMap<string, string>) {
   const url = variables.get('ME_CONFIG_MONGODB_URL') ?? '';
   const [, user, password, host, port] = /^mongodb:\/\/(?:([^:@/]*):([^@]*)@)?([^:/,]+)(?::(\d+))?/.exec(url) ?? [];

@@ -24,7 +24,7 @@ import { sealed, unsealed } from './saved.ts';
 
 const withValue = ['host', 'port', 'eval', 'username', 'password', 'authenticationDatabase'];
 
-/** Where a shell is connected, and as whom. */
+/** The shell's server, credentials and current database. */
 interface Connection {
   readonly host: string;
   readonly port: number;
@@ -35,7 +35,7 @@ interface Connection {
 
 type Ask = (asked: Partial<Asked>) => Run<unknown>;
 
-/** `mongosh mongodb://root:secret@db/shop --eval "db.users.find()"`, or a conversation. */
+/** Runs `mongosh mongodb://root:secret@db/shop --eval "db.users.find()"`, or an interactive session. */
 export function* mongoShell(call: ProgramCall): ProgramMain {
   const { words, io, out } = call;
   const { options, rest } = optionsOf(words, 'up', withValue);
@@ -214,7 +214,7 @@ function collectionOf(ask: Ask, database: string, collection: string, random: Ra
   }, `${database}.${collection}`);
 }
 
-/** What `find` found: a list that can still be sorted and cut. */
+/** The cursor that `find` returns: a list that can still be sorted and limited. */
 function cursorOf(documents: readonly Document[]): List {
   const list = new List(documents.map(fromJson));
   const again = (name: string, call: (value: Value) => readonly Document[]): void =>

@@ -10,7 +10,7 @@ import { unsealed } from './saved.ts';
 const SOCKET = '/var/run/mysqld/mysqld.sock';
 
 interface Connection {
-  /** What went wrong, as `ERROR 2003 (HY000): …` has it behind its first word. */
+  /** The connection error, without the leading word of `ERROR 2003 (HY000): …`. */
   readonly problem: string;
   readonly database: string;
   readonly options: ReadonlyMap<string, string>;
@@ -20,7 +20,7 @@ interface Connection {
 }
 
 function* connect({ words, io, variables, err }: ProgramCall): Generator<ProgramWait, Connection, unknown> {
-  // `-psecret` has its value with it, and `-p` alone asks for one.
+  // `-psecret` includes the password, and `-p` alone prompts for one.
   const password = words.map((word) => /^(?:-p|--password=)(.+)$/.exec(word)?.[1]).find((found) => found !== undefined);
   if (password !== undefined && /(^|\/)mysql(:|@|$)/.test(io.spec.image))
     err(`${words[0]}: [Warning] Using a password on the command line interface can be insecure.\n`);
@@ -60,11 +60,11 @@ function* connect({ words, io, variables, err }: ProgramCall): Generator<Program
   return { problem, database, options, rest, ask };
 }
 
-/** `mysqladmin ping`: 0 also when the server lets this user not in, since then it is there. */
+/** `mysqladmin ping` exits with 0 even if access is denied, because the server is up. */
 export function* mysqlAdmin(call: ProgramCall): ProgramMain {
   const { problem, rest } = yield* connect(call);
   const isHealthCheck = call.words[0].endsWith('healthcheck.sh');
-  // The script has an account of its own.
+  // healthcheck.sh uses its own account.
   if (problem !== '' && !(problem.startsWith('1045') && (isHealthCheck || rest.includes('ping')))) {
     call.err(
       `mysqladmin: connect to server at 'localhost' failed\nerror: '${problem.replace(/^\d+ \(\w+\): /, '')}'\n`,
@@ -76,7 +76,10 @@ export function* mysqlAdmin(call: ProgramCall): ProgramMain {
   return 0;
 }
 
-/** `mysql -h db -u root -psecret shop -e "SELECT * FROM users"`, or a script on its standard input, or a conversation. */
+/**
+ * Runs `mysql -h db -u root -psecret shop -e "SELECT * FROM users"`, a script on standard input, or an interactive
+ * session.
+ */
 export function* mysqlClient(call: ProgramCall): ProgramMain {
   const { words, out, err, io, input } = call;
   const { problem, database, options, ask } = yield* connect(call);
@@ -97,7 +100,7 @@ export function* mysqlClient(call: ProgramCall): ProgramMain {
   return 1;
 }
 
-/** Reads statements from a terminal. One may go over several lines; its semicolon ends it. */
+/** Reads statements from a terminal. A statement can span several lines and ends with a semicolon. */
 function* converse({ io, out }: ProgramCall, ask: Connection['ask'], first: string): ProgramMain {
   const isTerminal = io.stdin!.tty;
   const looks = { inBoxes: isTerminal, withTitles: true, talks: isTerminal };
@@ -122,7 +125,7 @@ function* converse({ io, out }: ProgramCall, ask: Connection['ask'], first: stri
   }
 }
 
-/** `mysqldump -h db -u root -psecret shop`: statements that make the same tables again. */
+/** `mysqldump -h db -u root -psecret shop` prints statements that recreate the tables. */
 export function* mysqlDump(call: ProgramCall): ProgramMain {
   const { problem, rest, options, ask } = yield* connect(call);
   if (problem !== '')

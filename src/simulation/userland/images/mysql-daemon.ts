@@ -9,13 +9,13 @@ import { clock, serve } from './serve.ts';
 
 export const FOLDER = '/var/lib/mysql';
 
-/** Where the two servers of this protocol differ for who runs them. */
+/** The user-visible differences between MySQL and MariaDB. */
 export interface Flavour {
   readonly title: string;
   readonly version: string;
-  /** With the build, as the entrypoint says it. */
+  /** The version with its build suffix, as the entrypoint prints it. */
   readonly build: string;
-  /** How variables begin; MariaDB takes MySQL's names too. */
+  /** The prefixes of its environment variables. MariaDB also accepts MySQL's. */
   readonly prefixes: readonly string[];
   readonly noPassword: readonly string[];
 }
@@ -26,7 +26,7 @@ export const settingOf = (
   name: string,
 ): string | undefined => prefixes.map((prefix) => variables.get(prefix + name)).find((value) => value);
 
-/** What a server of this image keeps, and how it speaks. */
+/** Creates the server's data store and selects its SQL dialect. */
 export const serverOf = (io: ProgramIo, { title, version }: Flavour): Server => ({
   io,
   isMysql: true,
@@ -40,7 +40,7 @@ export const serverOf = (io: ProgramIo, { title, version }: Flavour): Server => 
   words: (error, sql) => mysqlWords(error, sql, title),
 });
 
-/** `user password database from`, and what is to be done, of who connects. */
+/** Handles a client's line: `user password database from`, optionally followed by SQL. */
 export const listenerOf = (server: Server, ports: readonly number[]): Listener => ({
   ports,
   talk: (line) => {
@@ -60,7 +60,7 @@ function objection({ store }: Server, user: string, password: string, database: 
   return isKnown ? '' : `1049 (42000): Unknown database '${database}'`;
 }
 
-/** The server itself, from its start to its end. */
+/** Runs the server process from startup to shutdown. */
 export function daemon({ io, out, words }: ProgramCall, flavour: Flavour, name: string): ProgramMain {
   const { title, version } = flavour;
   const log = (level: string, code: string, text: string): string => {

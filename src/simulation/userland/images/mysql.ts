@@ -6,7 +6,7 @@ import { mysqlAdmin, mysqlClient, mysqlDump } from './mysql-clients.ts';
 import { daemon, type Flavour, FOLDER, listenerOf, serverOf, settingOf } from './mysql-daemon.ts';
 import { clock, mebibytes, print, versionOf } from './serve.ts';
 
-/** MySQL: demands a password for root where there is no database yet, and makes one. */
+/** MySQL. If there is no database yet, it requires a root password and initializes one. */
 export function mysql(tag: string): Image {
   const version = versionOf(tag, ['9.5.0', '9.4.0', '8.4.7', '8.0.44', '5.7.44', '5.6.51', '5.5.62']);
   return image({
@@ -75,7 +75,7 @@ function image(flavour: Flavour): Image {
   };
 }
 
-/** What the image's entrypoint does. Source: docker-library/mysql docker-entrypoint.sh, in behaviour. */
+/** The image's entrypoint script. Source: docker-library/mysql docker-entrypoint.sh (behavior only). */
 function* prepare(
   call: ProgramCall,
   words: readonly string[],
@@ -134,7 +134,10 @@ const refusesLostAndFound = ({ io }: ProgramCall, words: readonly string[], { ti
   io.files.list(`${FOLDER}/lost+found`) !== undefined &&
   !/--ignore[-_]db[-_]dir[= ]lost\+found/.test(words.join(' '));
 
-/** The database, the users and the files that the pod asks for. Answers an exit code when a file fails. */
+/**
+ * Creates the database and users that the pod's variables ask for, and runs the init scripts. Returns an exit code if a
+ * script fails.
+ */
 function* fill(
   call: ProgramCall,
   flavour: Flavour,

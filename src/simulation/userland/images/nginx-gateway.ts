@@ -2,7 +2,10 @@ import { HEALTH, PORTS } from '../nginx-gateway/ports.ts';
 import type { Image } from './image.ts';
 import { mebibytes } from './serve.ts';
 
-/** NGINX Gateway Fabric speaks to the API server: it runs as a daemon beside its container, `../nginx-gateway/controller.ts`. */
+/**
+ * NGINX Gateway Fabric calls the API server, so it runs as a daemon beside its container. See
+ * `../nginx-gateway/controller.ts`.
+ */
 export const nginxGateway = (): Image => ({
   entrypoint: ['/usr/bin/gateway'],
   isBare: true,

@@ -22,11 +22,11 @@ const log = (io: ProgramCall['io'], level: string, text: string): string => {
   return `${date.replaceAll('-', '/')} ${time} [${level}] 1#1: ${text}`;
 };
 
-/** nginx on port 80; Bitnami's, which nobody runs as root, on 8080. */
+/** nginx on port 80. Bitnami's image runs as non-root and uses 8080. */
 export const nginx = (tag: string, repository: string): Image =>
   image(tag, repository.includes('/bitnami') ? 8080 : 80);
 
-/** nginx for who is not root, on port 8080. */
+/** The non-root nginx image, on port 8080. */
 export const nginxUnprivileged = (tag: string): Image => image(tag, 8080);
 
 function image(tag: string, port: number): Image {
@@ -49,14 +49,14 @@ function image(tag: string, port: number): Image {
 interface Build {
   readonly version: string;
   readonly port: number;
-  /** Its configuration lets it tell of its start and end, since 1.21. */
+  /** Whether the default configuration logs startup and shutdown notices, as it does since 1.21. */
   readonly notices: boolean;
 }
 
-/** As many as its machine has processors. */
+/** nginx starts one worker per CPU. */
 const WORKERS = 2;
 
-/** Servers by the files of their container, for `nginx -s reload`. */
+/** The running servers, keyed by their container's file system, for `nginx -s reload`. */
 const masters = new WeakMap<object, (loaded: Loaded) => void>();
 
 function* run({ io, out, words }: ProgramCall, build: Build): ProgramMain {
@@ -89,7 +89,7 @@ function* run({ io, out, words }: ProgramCall, build: Build): ProgramMain {
   const notice = (...texts: string[]): string[] => (notices ? texts.map((text) => log(io, 'notice', text)) : []);
   const errors = openLogs(io, out);
   const listener = served({ io, out }, errors, version, loaded);
-  // Without `daemon off;` it goes on behind whoever started it, who ends.
+  // Without `daemon off;`, nginx keeps running in the background and the command exits.
   if (!loaded.isInFront && !/daemon\s+off/.test(options.get('g') ?? '')) {
     yield 60_000;
     return io.listen(listener)
@@ -129,7 +129,7 @@ function* run({ io, out, words }: ProgramCall, build: Build): ProgramMain {
   );
 }
 
-/** Listens and answers by the newest configuration that it was told, and writes both logs. */
+/** Creates a listener that serves with the most recently loaded configuration and writes the access and error logs. */
 function served(
   { io, out }: Pick<ProgramCall, 'io' | 'out'>,
   errors: ProgramCall['out'],
@@ -180,7 +180,7 @@ function tested(loaded: Loaded | string, path: string, out: (text: string) => vo
   return 0;
 }
 
-/** `nginx -T`: the same, and the files. */
+/** `nginx -T` tests the configuration like `-t` and also prints its files. */
 function shown({ files }: ProgramIo, loaded: Loaded | string, path: string, out: (text: string) => void): number {
   const code = tested(loaded, path, out);
   const others = (files.list('/etc/nginx/conf.d') ?? []).map((name) => `/etc/nginx/conf.d/${name}`);
@@ -188,7 +188,7 @@ function shown({ files }: ProgramIo, loaded: Loaded | string, path: string, out:
   return code;
 }
 
-/** `nginx -s reload`; of other signals only their end is told. */
+/** `nginx -s SIGNAL`. Only `reload` has an effect; other signals just return an exit code. */
 function signalled(io: ProgramIo, loaded: Loaded, signal: string, out: (text: string) => void): number {
   const master = masters.get(io.files);
   if (!master) {

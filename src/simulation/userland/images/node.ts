@@ -48,7 +48,7 @@ function* run(call: ProgramCall, version: string): ProgramMain {
   return 1;
 }
 
-/** Runs a script as it stands; one that wants more than there is is played by what stands in it. */
+/** Interprets a script. If it needs unsupported features, its behavior is imitated from its source instead. */
 function* script(
   call: ProgramCall,
   text: string,
@@ -89,7 +89,7 @@ function* npm(call: ProgramCall): ProgramMain {
 
 const INSTALL_US = 3_000_000;
 
-/** What is installed can be asked for; the registry of npm must be reached. */
+/** Installs packages so that scripts can require them. The npm registry must be reachable. */
 function* install({ io, out, err }: ProgramCall, folder: string, words: readonly string[]): ProgramMain {
   if ((yield* resolve(io, 'npmjs.com')) === undefined) {
     err(

@@ -1,4 +1,4 @@
-/** `/etc/os-release` of an image's system; none for a bare busybox. `name`: the last part of the repository. */
+/** Returns an image's `/etc/os-release`, or nothing for busybox. `name` is the last part of the repository. */
 export function releaseOf(name: string, tag: string, isAlpine: boolean): Readonly<Record<string, string>> {
   if (name === 'busybox') return {};
   const number = /^\d+(\.\d+)*/.exec(tag)?.[0];

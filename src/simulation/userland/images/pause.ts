@@ -1,7 +1,7 @@
 import type { Image } from './image.ts';
 import { serve } from './serve.ts';
 
-/** Does nothing until it is told to end. */
+/** Does nothing until it's terminated. */
 export function pause(): Image {
   return {
     entrypoint: ['/pause'],

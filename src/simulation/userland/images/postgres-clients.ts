@@ -9,7 +9,7 @@ import type { ProgramCall } from './image.ts';
 import { unsealed } from './saved.ts';
 
 const SOCKET = '/var/run/postgresql';
-/** Long options by their letters. */
+/** Maps long options to their short forms. */
 const letters: Readonly<Record<string, string>> = {
   host: 'h',
   port: 'p',
@@ -34,7 +34,7 @@ function shortened(words: readonly string[]): readonly string[] {
   return all;
 }
 
-/** `pg_isready -h db`: 0 when it accepts connections, 2 when nobody answers. */
+/** `pg_isready -h db` exits with 0 if the server accepts connections, and 2 if it doesn't respond. */
 export function* pgIsReady({ words, io, out }: ProgramCall): ProgramMain {
   const { options } = optionsOf(shortened(words), 'hpUdt');
   const host = options.get('h');
@@ -46,7 +46,7 @@ export function* pgIsReady({ words, io, out }: ProgramCall): ProgramMain {
 }
 
 interface Connection {
-  /** What went wrong; '' when it is there. */
+  /** The connection error, or '' if connected. */
   readonly problem: string;
   readonly database: string;
   readonly user: string;
@@ -58,7 +58,7 @@ const troubles = { refused: 'Connection refused', 'no-route': 'No route to host'
 
 function* connect({ words, io, variables }: ProgramCall): Generator<ProgramWait, Connection, unknown> {
   const { options, rest } = optionsOf(shortened(words), withValue);
-  // `postgresql://shop:secret@db:5432/shop` says it all.
+  // A URL such as `postgresql://shop:secret@db:5432/shop` can specify all connection settings.
   const [, named, secret, at, to, into] =
     /^postgres(?:ql)?:\/\/(?:([^:@/]*)(?::([^@]*))?@)?([^:/?]*)(?::(\d+))?(?:\/([^?]*))?/.exec(
       rest[0] ?? options.get('d') ?? '',
@@ -101,7 +101,10 @@ function* connect({ words, io, variables }: ProgramCall): Generator<ProgramWait,
   );
 }
 
-/** `psql -h db -U shop -c "SELECT * FROM users"`, a script on its standard input or in a file, or a conversation. */
+/**
+ * Runs `psql -h db -U shop -c "SELECT * FROM users"`, a script from standard input or a file, or an interactive
+ * session.
+ */
 export function* psql(call: ProgramCall): ProgramMain {
   const { input, io, err, words } = call;
   const connection = yield* connect(call);
@@ -113,7 +116,7 @@ export function* psql(call: ProgramCall): ProgramMain {
     isQuiet: options.has('q') || options.has('quiet'),
     ...(isPlain ? { between: options.get('F') ?? '|' } : {}),
   };
-  // Each `-c` is one request of its own.
+  // Each `-c` is a separate request.
   const commands = shortened(words).flatMap((word, i, all) => (/^-[A-Za-z]*c$/.test(word) ? [all[i + 1] ?? ''] : []));
   if (commands.length > 0) {
     let code = 0;
@@ -145,7 +148,7 @@ function* once(
   return Number(told.problem !== undefined);
 }
 
-/** Statement by statement: an error does not end it, unless it was told so. */
+/** Runs a script one statement at a time. It continues after an error unless `stops` is set. */
 function* script(
   { out, err }: ProgramCall,
   connection: Connection,
@@ -174,7 +177,7 @@ function* script(
   return 0;
 }
 
-/** Reads statements from a terminal. One may go over several lines; its semicolon ends it. */
+/** Reads statements from a terminal. A statement can span several lines and ends with a semicolon. */
 function* converse({ io, out }: ProgramCall, { ask, user, database: first }: Connection, looks: Looks): ProgramMain {
   const { tty, line: read } = io.stdin!;
   let database = first;
@@ -201,7 +204,7 @@ function* converse({ io, out }: ProgramCall, { ask, user, database: first }: Con
   }
 }
 
-/** `pg_dump -h db shop > /backup/shop.sql`: statements that make the same tables again. */
+/** `pg_dump -h db shop > /backup/shop.sql` prints statements that recreate the tables. */
 export function* pgDump(call: ProgramCall): ProgramMain {
   const { problem, options, ask, database } = yield* connect(call);
   if (problem !== '') return (call.err(`pg_dump: error: ${problem}\n`), 1);

@@ -5,7 +5,7 @@ import { SqlStore } from '../sql/tables.ts';
 import { wordsOn } from './client.ts';
 import { sealed } from './saved.ts';
 
-/** What a server keeps in its folder, and how it speaks. */
+/** Creates the server's data store in `folder` and selects its SQL dialect. */
 export const serverOf = (io: ProgramIo, folder: string, version: string): Server => ({
   io,
   isMysql: false,
@@ -19,7 +19,10 @@ export const serverOf = (io: ProgramIo, folder: string, version: string): Server
   words: postgresWords,
 });
 
-/** `user database password`, and what is to be done, of who connects. `isOpen`: nobody needs a password. */
+/**
+ * Handles a client's line: `user database password`, optionally followed by SQL. With `isOpen`, no password is
+ * required.
+ */
 export const listenerOf = (server: Server, isOpen: boolean): Listener => ({
   ports: [5432],
   talk: (line) => {

@@ -10,7 +10,7 @@ import { clock, mebibytes, print, serve, versionOf } from './serve.ts';
 const versions = ['18.1', '17.7', '16.11', '15.15', '14.20', '13.23', '12.22', '11.22', '10.23', '9.6.24'];
 const FOLDER = '/var/lib/postgresql/data';
 
-/** PostgreSQL: demands a password where there is no database yet, and makes one. */
+/** PostgreSQL. If there is no database yet, it requires a password and initializes one. */
 export function postgres(tag: string): Image {
   const version = versionOf(tag, versions);
   return {
@@ -43,7 +43,7 @@ const starting = (io: ProgramCall['io'], version: string, pid = 1): string =>
     pid,
   );
 
-/** What the image's entrypoint does. Source: docker-library/postgres docker-entrypoint.sh, in behaviour. */
+/** The image's entrypoint script. Source: docker-library/postgres docker-entrypoint.sh (behavior only). */
 function* prepare(
   call: ProgramCall,
   words: readonly string[],

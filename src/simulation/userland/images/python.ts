@@ -103,7 +103,7 @@ function* module(
   return yield* web(call, {
     ports: [port],
     isLocal: isLocalOnly(address),
-    // It stands in a buffer until there is more to say.
+    // Unless output is unbuffered, this line stays in Python's stdout buffer.
     ready: () => (isUnbuffered ? [`Serving HTTP on ${address} port ${port} (http://${address}:${port}/) ...`] : []),
     startUpUs: 250_000,
     page: ({ path }) => files(path, normal(folder, call.folder), io),

@@ -3,7 +3,7 @@ import { say } from './client.ts';
 import type { Image, ProgramCall } from './image.ts';
 import { clock, mebibytes, print, serve, versionOf } from './serve.ts';
 
-/** RabbitMQ, with its page for people where the tag says `management`. */
+/** RabbitMQ, with its web UI if the tag contains `management`. */
 export function rabbitmq(tag: string): Image {
   const version = versionOf(tag, [
     '4.2.1',

@@ -3,7 +3,10 @@ import { optionsOf } from '../tools/options.ts';
 import { say } from './client.ts';
 import type { ProgramCall } from './image.ts';
 
-/** `redis-cli -h cache get visits`, or without a command line by line. Source: redis 7 src/redis-cli.c, what it prints, in behaviour. */
+/**
+ * Runs `redis-cli -h cache get visits`, or reads commands line by line if none is given. Source: redis 7
+ * src/redis-cli.c (output only).
+ */
 export function* redisCli({ words, input, io, out, variables }: ProgramCall): ProgramMain {
   const { options, rest } = optionsOf(words, 'hpanuir', ['user', 'pass'], true);
   const host = options.get('h') ?? '127.0.0.1';
@@ -34,7 +37,7 @@ export function* redisCli({ words, input, io, out, variables }: ProgramCall): Pr
 
 const quoted = (word: string): string => (/^[^\s"]+$/.test(word) ? word : JSON.stringify(word));
 
-/** A reply for people, with its types, or for programs, as it is. */
+/** Formats a reply with type annotations for a terminal, or raw for programs. */
 function shown(reply: string, typed: boolean): string {
   const parts = reply.split('\r\n');
   let at = 0;
@@ -49,7 +52,7 @@ function shown(reply: string, typed: boolean): string {
       const items = Array.from({ length: Number(rest) }, (_, i) => (typed ? `${i + 1}) ${next()}` : next()));
       return typed && items.length === 0 ? '(empty array)' : items.join('\n');
     }
-    // A text may have line ends of its own.
+    // A bulk string can contain line breaks.
     let text = parts[at++] ?? '';
     while (text.length < Number(rest) && at < parts.length) text += `\r\n${parts[at++]}`;
     return typed ? JSON.stringify(text) : text;

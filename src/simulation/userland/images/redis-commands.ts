@@ -1,38 +1,40 @@
 import { matches } from '../shell/pattern.ts';
 import { compareStrings } from '../../apimachinery/equality.ts';
 
-/** A text, a list, a hash, a set, or a set in the order of its scores. */
+/** A Redis value: a string, list, hash, set or sorted set. */
 export type Value =
   | { readonly type: 'string'; readonly text: string }
   | { readonly type: 'list' | 'set'; readonly items: readonly string[] }
   | { readonly type: 'hash' | 'zset'; readonly fields: readonly (readonly [field: string, value: string])[] };
 
-/** A reply as Redis' protocol has it, before it is written down. */
+/** A reply in Redis' protocol, before encoding. */
 export type Reply =
   string | number | null | readonly (string | null)[] | { readonly status: string } | { readonly error: string };
 
-/** The keys of a server as a command works with them. */
+/** The keyspace that commands operate on. */
 export interface Keys {
   get(key: string): Value | undefined;
-  /** An empty list, hash or set is no key any more. `seconds`: gone after them; undefined: as long as it was to stay. */
+  /**
+   * Setting an empty list, hash or set deletes the key. `seconds` sets the TTL, and undefined keeps the existing one.
+   */
   set(key: string, value: Value, seconds?: number): void;
   delete(key: string): boolean;
   all(): readonly string[];
   clear(): void;
-  /** Seconds that it has left; undefined: for ever. */
+  /** Returns the key's TTL in seconds, or undefined if it never expires. */
   left(key: string): number | undefined;
-  /** Undefined: stays for ever. */
+  /** Sets the key's TTL. Undefined removes it. */
   keep(key: string, seconds: number | undefined): void;
   random(bound: number): number;
 }
 
-/** The least number of arguments, and what it does. */
+/** A command's minimum number of arguments and its implementation. */
 type Command = readonly [least: number, run: (keys: Keys, args: readonly string[]) => Reply];
 
 const OK = { status: 'OK' };
 const noNumber = { error: 'ERR value is not an integer or out of range' };
 const noSyntax = { error: 'ERR syntax error' };
-/** So long a text a key may have here. */
+/** The maximum length of a string value in the simulation. */
 const LONGEST = 1_048_576;
 
 /** Thrown when a key holds another kind of value. */
@@ -50,7 +52,7 @@ const itemsOf = (keys: Keys, key: string, type: 'list' | 'set'): readonly string
 const fieldsOf = (keys: Keys, key: string, type: 'hash' | 'zset'): Map<string, string> =>
   new Map(read(keys, key, type)?.fields ?? []);
 
-/** Adds to a number that is written as a text. */
+/** Increments an integer that is stored as a string. */
 function add(keys: Keys, key: string, more: number): Reply {
   const before = textOf(keys, key) ?? '0';
   const sum = Number(before) + more;
@@ -59,7 +61,7 @@ function add(keys: Keys, key: string, more: number): Reply {
   return sum;
 }
 
-/** `from` and `to` count from the end when they are below zero. */
+/** Negative `from` and `to` count from the end. */
 function part<T>(items: readonly T[], from: string, to: string): readonly T[] {
   const [first, last] = [Number(from), Number(to)].map((at) => (at < 0 ? at + items.length : at));
   return items.slice(first < 0 ? 0 : first, last + 1);
@@ -274,7 +276,7 @@ const plain = (): Readonly<Record<string, Command>> => ({
 
 const commands = new Map<string, Command>();
 
-/** A command by its name in small letters. */
+/** Looks up a command by its lowercase name. */
 export function redisCommand(name: string): Command | undefined {
   if (commands.size === 0)
     for (const [own, command] of Object.entries({ ...texts(), ...collections(), ...records(), ...plain() }))

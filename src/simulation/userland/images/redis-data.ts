@@ -20,10 +20,10 @@ const defaults: Readonly<Record<string, string>> = {
   timeout: '0',
 };
 
-/** What one Redis server keeps by its keys. */
+/** The data of one Redis server. */
 export class RedisData implements Keys {
   private readonly values = new Map<string, Value>();
-  /** When a key is to go, in virtual time. */
+  /** Each key's expiration, in virtual time. */
   private readonly ends = new Map<string, number>();
   private readonly io: ProgramIo;
   private readonly settings: Map<string, string>;
@@ -118,7 +118,7 @@ export class RedisData implements Keys {
     }
   }
 
-  /** What a command asks of the server, and not of its keys. */
+  /** Handles the commands that concern the server instead of its keys. */
   private own(command: string, args: readonly string[]): Reply | undefined {
     const { length } = this.all();
     switch (command) {
@@ -147,7 +147,7 @@ export class RedisData implements Keys {
   }
 }
 
-/** `"a key"` as clients write it in JSON, or with the escapes of a shell, as people do. */
+/** Unquotes `"a key"`, which has JSON escapes if a client sent it, or shell escapes if a user typed it. */
 function unquoted(word: string): string {
   const read = readJson(word);
   return 'value' in read ? String(read.value) : unescaped(word.slice(1, -1));

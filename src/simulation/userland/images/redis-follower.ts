@@ -5,8 +5,8 @@ const writes =
   /^(auth:\S+ )?"?(m?set(ex|nx)?|getdel|append|(in|de)cr(by)?|del|unlink|flush(all|db)|expire|persist|[lr](push|pop)|s(add|rem)|h(m?set|del|incrby)|z(add|incrby))\b/i;
 
 /**
- * What a Redis answers that follows another one, named as `host port`.
- * Differs: a Redis replica forwards each read to its primary and stores no data.
+ * Handles commands for a Redis replica. `leader` is the primary's `host port`. Differs: a Redis replica forwards each
+ * read to its primary and stores no data.
  */
 export const followed = (io: ProgramIo, leader: string) =>
   function* (line: string): Generator<ProgramWait, string, unknown> {

@@ -1,6 +1,6 @@
 import type { ProgramIo } from '../../contracts/programs.ts';
 
-/** What redis-server was told by its file and its arguments. */
+/** The settings from redis-server's configuration file and arguments. */
 export interface RedisSettings {
   readonly port: number;
   readonly values: Map<string, string>;
@@ -8,7 +8,7 @@ export interface RedisSettings {
 
 const units: Readonly<Record<string, number>> = { k: 1000, kb: 1024, m: 1e6, mb: 1_048_576, g: 1e9, gb: 1_073_741_824 };
 
-/** `/etc/redis/redis.conf --port 7000`. Answers what is wrong with it. */
+/** Parses arguments such as `/etc/redis/redis.conf --port 7000`. Returns an error message if they're invalid. */
 export function redisSettings(words: readonly string[], io: ProgramIo): RedisSettings | string {
   const lines: string[] = [];
   const [path = ''] = words;

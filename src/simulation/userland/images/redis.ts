@@ -22,11 +22,11 @@ const versions = [
 ];
 const usage = 'In order to specify a config file use redis-server /path/to/redis.conf';
 
-/** Of Bitnami's image. */
+/** The error that Bitnami's image prints. */
 const noPassword =
   'redis ERROR ==> The REDIS_PASSWORD environment variable is empty or not set. Set the environment variable ALLOW_EMPTY_PASSWORD=yes to allow the container to be started with blank passwords. This is recommended only for development.\n';
 
-/** Redis: keeps what it is told, saves it under /data when it is asked to end, and reads it there when it starts. */
+/** Redis. It saves its data under /data on shutdown and loads it at startup. */
 export function redis(tag: string, repository = 'redis'): Image {
   const version = versionOf(tag, versions);
   return {
@@ -44,7 +44,7 @@ export function redis(tag: string, repository = 'redis'): Image {
   };
 }
 
-/** `role`: C before it serves, M as a master. */
+/** `role` is C before the server starts serving, and M as a master. */
 const log = (io: ProgramCall['io'], role: 'C' | 'M', level: string, text: string): string => {
   const { date, time, ms } = clock(io);
   return `1:${role} ${longDate(date)} ${time}.${ms} ${level} ${text}`;

@@ -1,10 +1,13 @@
 const LOCAL = /^(127(\.\d+){3}|localhost|-?::1|\[::1\])$/;
 
-/** Whether a server that binds to these addresses is reached from its own container only. */
+/** Whether a server that binds to these addresses is reachable only through loopback. */
 export const isLocalOnly = (addresses: string | undefined): boolean =>
   addresses !== undefined && addresses !== '' && addresses.split(/[\s,]+/).every((one) => LOCAL.test(one));
 
-/** Where the arguments of a server say that it listens: `--port=8080`, `-p 8080`, `--bind 0.0.0.0:8000`, `--web.listen-address=:9100`. */
+/**
+ * Extracts the listening ports from a server's arguments: `--port=8080`, `-p 8080`, `--bind 0.0.0.0:8000`,
+ * `--web.listen-address=:9100`.
+ */
 export function saidPorts(words: readonly string[]): { readonly ports: readonly number[]; readonly isLocal: boolean } {
   const text = words.join(' ');
   const numbers = [...text.matchAll(/(?:^|\s)(?:--?[\w.-]*port|-p)[=\s](\d{2,5})(?=\s|$)/gi)].map(([, port]) =>

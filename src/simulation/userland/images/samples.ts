@@ -4,13 +4,13 @@ import { clock, combined, mebibytes } from './serve.ts';
 import { apacheLog, nameless } from './httpd.ts';
 import { web } from './web.ts';
 
-/** The log of a program in Go: `2025/01/01 00:00:05 …`. */
+/** Formats a line like Go's log package: `2025/01/01 00:00:05 …`. */
 export const goLog = (io: ProgramIo, text: string): string => {
   const { date, time } = clock(io);
   return `${date.replaceAll('-', '/')} ${time} ${text}`;
 };
 
-/** A program of its own name, which the image starts and which is all that it holds. */
+/** Builds an image that contains a single program, which is also its entrypoint. */
 const only = (name: string, run: (call: ProgramCall) => ProgramMain, memory: number, requestCpuUs: number): Image => ({
   entrypoint: [`/${name}`],
   isBare: true,
@@ -18,7 +18,7 @@ const only = (name: string, run: (call: ProgramCall) => ProgramMain, memory: num
   needs: { memoryBytes: mebibytes(memory), cpuMillicores: 1, requestCpuUs },
 });
 
-/** Google's `hello-app`, which says its version and which pod answered. */
+/** Google's `hello-app`, which responds with its version and pod name. */
 export const helloApp = (tag: string): Image =>
   only(
     'hello-app',
@@ -37,7 +37,7 @@ export const helloApp = (tag: string): Image =>
     60,
   );
 
-/** Answers with the name of its pod: which one of a Service was it? */
+/** Responds with its pod's name, which shows which of a Service's pods handled a request. */
 export const serveHostname = (): Image =>
   only(
     'serve_hostname',
@@ -60,7 +60,7 @@ export const nodeHello = (): Image => ({
   needs: { memoryBytes: mebibytes(25), cpuMillicores: 1, requestCpuUs: 200 },
 });
 
-/** Says how a request reached it: the page about source addresses uses it. */
+/** Echoes the details of each request. The Kubernetes tutorial on source IPs uses it. */
 export const echoserver = (): Image => ({
   cmd: ['run.sh'],
   programs: {
@@ -91,7 +91,7 @@ export const echoserver = (): Image => ({
   needs: { memoryBytes: mebibytes(5), cpuMillicores: 1, requestCpuUs: 200 },
 });
 
-/** The page that the walk through the HorizontalPodAutoscaler puts under load. */
+/** The app that the HorizontalPodAutoscaler walkthrough puts under load. */
 export const hpaExample = (): Image => ({
   cmd: ['apache2-foreground'],
   programs: {

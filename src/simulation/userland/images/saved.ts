@@ -1,18 +1,20 @@
 import { fnv1a32 } from '../../apimachinery/hash.ts';
 import type { ProgramFiles } from '../../contracts/programs.ts';
 
-/** What a program tells others of its kind, on a disk or over a connection: JSON with its hash before it. */
+/**
+ * Serializes a value as JSON prefixed with its hash. Simulated programs use this format for their files and protocols.
+ */
 export function sealed(value: unknown): string {
   const text = JSON.stringify(value);
   return `${fnv1a32(text)} ${text}`;
 }
 
-/** What was sealed. Undefined when somebody else wrote the text, or changed it since. */
+/** Parses the output of `sealed`. Returns undefined if the text has another format or was modified. */
 export function unsealed<T>(text: string | undefined): T | undefined {
   const [, hash, json] = /^(\d+) (.*)$/s.exec(text ?? '') ?? [];
   return json !== undefined && fnv1a32(json) === Number(hash) ? (JSON.parse(json) as T) : undefined;
 }
 
-/** What a server wrote into a file. Undefined when there is none, or when somebody else wrote into it. */
+/** Reads a sealed file. Returns undefined if it's missing or another program modified it. */
 export const savedIn = <T extends object>(files: Pick<ProgramFiles, 'read'>, path: string): T | undefined =>
   unsealed<T>(files.read(path));

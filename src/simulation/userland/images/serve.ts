@@ -5,23 +5,23 @@ import type { ProgramCall } from './image.ts';
 const Mi = 1_048_576;
 export const mebibytes = (count: number): number => count * Mi;
 const DAY_US = 86_400_000_000;
-/** No log keeps more lines than that of what comes at once. */
+/** The most log lines that are printed for one batch of requests. */
 const MOST_LINES = 500;
 
-/** What a server does between its start and its end. Texts are lines without their ends. */
+/** A server's behavior from startup to shutdown. Lines have no trailing newline. */
 export interface Service {
-  /** How long it needs until it listens. */
+  /** The time until it starts listening. */
   readonly startUpUs: number;
   readonly listener: Listener;
   /** Printed once it listens. */
   readonly ready?: () => readonly string[];
-  /** What it says when somebody else has its port, before it gives up with 1. */
+  /** Printed if its port is in use, before it exits with 1. */
   readonly inUse?: () => readonly string[];
-  /** SIGTERM: its exit code, how long an orderly end takes, and what it says of it. */
+  /** Its response to SIGTERM: the exit code, the duration of a graceful shutdown, and the lines that it prints. */
   readonly end: { readonly exitCode: number; readonly afterUs: number; readonly lines?: () => readonly string[] };
 }
 
-/** Goes on until a signal ends it. */
+/** Runs a server until a signal terminates it. */
 export function* serve({ io, out }: Pick<ProgramCall, 'io' | 'out'>, service: Service): ProgramMain {
   const { exitCode, afterUs, lines } = service.end;
   io.onTerminate({ exitCode, afterUs, ...(lines ? { heard: () => print(out, lines()) } : {}) });
@@ -44,12 +44,12 @@ export function print(out: (text: string) => void, lines: readonly string[]): vo
   for (const line of lines) out(`${line}\n`);
 }
 
-/** One line for each of the requests that came at once. */
+/** Prints the line once for each request in a batch. */
 export function printEach(out: (text: string) => void, { requests }: HttpRequest, line: string): void {
   for (let i = 0; i < requests && i < MOST_LINES; i++) out(`${line}\n`);
 }
 
-/** Now, in the parts of which servers make their own forms of it. */
+/** Returns the current time in parts, for servers to assemble in their own log formats. */
 export function clock(io: Pick<ProgramIo, 'nowUs'>): {
   /** `2025-01-01`. */
   readonly date: string;
@@ -66,7 +66,7 @@ export function clock(io: Pick<ProgramIo, 'nowUs'>): {
 
 const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 
-/** `01 Jan 2025`, with what stands between. */
+/** Formats a date as `01 Jan 2025`, with `between` as the separator. */
 export const longDate = (date: string, between = ' '): string =>
   [date.slice(8, 10), months[Number(date.slice(5, 7)) - 1], date.slice(0, 4)].join(between);
 
@@ -80,7 +80,7 @@ export function combined(
   return `${source} - - [${longDate(date, '/')}:${time} +0000] "${method} ${path} HTTP/1.1" ${status} ${body.length} "-" "${agent}"`;
 }
 
-/** The newest of the full versions that a tag may mean; a tag with three numbers says it itself. */
+/** Resolves a tag to the newest matching full version. A tag with three numbers is used as is. */
 export function versionOf(tag: string, published: readonly string[]): string {
   const [asked = ''] = /^v?\d+(\.\d+)*/.exec(tag) ?? [];
   const plain = asked.replace('v', '');

@@ -6,9 +6,10 @@ import { web } from './web.ts';
 const WORK_US = 2_000_000;
 
 /**
- * Plays a program of which only the source is known: it listens where the source says, or else the pod, and answers with the first text that the source sends.
- * A task does its work and ends.
- * `what` names the feature that kept an interpreter from running the source. It is reported on standard error, and anything but a server then exits with 1.
+ * Imitates a program from its source without running it. A server listens on the port named in the source, or else in
+ * the pod, and responds with the first string that the source sends. A task runs briefly and exits. `what` names the
+ * feature that kept an interpreter from running the source. It's reported on standard error, and anything but a server
+ * then exits with 1.
  */
 export function* sourceServer(call: ProgramCall, source: string, what = ''): ProgramMain {
   const { io, variables } = call;

@@ -4,7 +4,7 @@ import { mebibytes, serve } from './serve.ts';
 
 const units: Readonly<Record<string, number>> = { '': 1, K: 1024, M: 1_048_576, G: 1_073_741_824 };
 
-/** Uses as much processor and memory as it is told, until it is stopped. */
+/** Uses the CPU and memory that its arguments specify, until it's stopped. */
 export function stress(): Image {
   const run = (call: ProgramCall): ProgramMain => {
     const [, ...rest] = call.words;

@@ -4,12 +4,12 @@ import { optionsOf } from '../tools/options.ts';
 import type { Image, ProgramCall } from './image.ts';
 import { web } from './web.ts';
 
-/** Images that hold a system and a shell, which ends at once when nobody talks to it. */
+/** Base system images. Their shell exits immediately if it has no input. */
 export const busybox = (): Image => ({ cmd: ['sh'], programs: { httpd: busyboxHttpd } });
 export const alpine = (): Image => ({ cmd: ['/bin/sh'] });
 export const plainSystem = (): Image => ({ cmd: ['bash'] });
 
-/** `curlimages/curl` takes its arguments for curl's; a pod that names a command gets that instead. */
+/** `curlimages/curl` passes its arguments to curl, unless they start with another command. */
 export const curl = (): Image => ({
   prepare: function* ({ words }) {
     return words[0].startsWith('-') || words[0].includes('://') ? ['curl', ...words] : words;
@@ -19,7 +19,7 @@ export const curl = (): Image => ({
 
 export const netshoot = (): Image => ({ cmd: ['zsh'] });
 
-/** busybox' own little web server: `httpd -f -p 8080 -h /www`. Without `-f` it goes on behind who called it. */
+/** BusyBox's web server: `httpd -f -p 8080 -h /www`. Without `-f`, it runs in the background. */
 function* busyboxHttpd(call: ProgramCall): ProgramMain {
   const { io, out, words } = call;
   const { options } = optionsOf(words, 'phcur');

@@ -3,7 +3,10 @@ import type { Image, ProgramCall } from './image.ts';
 import { print } from './serve.ts';
 import { unsupported } from './unsupported.ts';
 
-/** π as `perl -Mbignum=bpi -wle "print bpi(2000)"` prints it: with so many digits in all, the last one rounded. By Machin's formula. */
+/**
+ * Computes π with Machin's formula, as `perl -Mbignum=bpi -wle "print bpi(2000)"` prints it: `digits` digits in total,
+ * the last one rounded.
+ */
 function pi(digits: number): string {
   const unit = BigInt(`1${'0'.repeat(digits + 10)}`);
   const arctangent = (of: bigint): bigint => {
@@ -20,9 +23,9 @@ function pi(digits: number): string {
   return digits === 1 ? text : `${text[0]}.${text.slice(1)}`;
 }
 
-/** Digits more than are shown, for what is lost on the way. */
+/** Ten guard digits that absorb rounding errors. */
 const SPARE = 10_000_000_000n;
-/** More nobody waits for. */
+/** More digits would take too long to compute. */
 const MOST_DIGITS = 10_000;
 
 export function perl(): Image {
@@ -46,7 +49,7 @@ export const ruby = (): Image => ({
   programs: { ruby: (call) => oneLine(call, /^-\w*e$/), irb: nothingToDo },
 });
 
-/** What a command line such as `ruby -e "puts 6 * 7"` prints: one expression is worked out as awk would. */
+/** Runs a one-liner such as `ruby -e "puts 6 * 7"` by evaluating its one expression with awk. */
 export function* oneLine(call: ProgramCall, option: RegExp): ProgramMain {
   const { words, become, io } = call;
   const at = words.findIndex((word) => option.test(word));
@@ -64,7 +67,7 @@ export function* oneLine(call: ProgramCall, option: RegExp): ProgramMain {
   return yield* become(['awk', `BEGIN { ORS = ${endsLine ? '"\\n"' : '""'}; OFS = ""; print ${parts} }`]);
 }
 
-/** A shell of a language without anybody who types. */
+/** A language's REPL that has no input and exits. */
 function* nothingToDo(): ProgramMain {
   yield 300_000;
   return 0;

@@ -2,7 +2,7 @@ import type { Image } from './image.ts';
 import { clock, mebibytes, versionOf } from './serve.ts';
 import { web } from './web.ts';
 
-/** Traefik: listens at its entry points, and knows no routes unless a controller tells it some. */
+/** Traefik. It listens on its entry points, and has no routes unless a controller provides them. */
 export function traefik(tag: string): Image {
   const version = versionOf(tag, ['3.6.2', '3.5.6', '3.4.5', '2.11.31', '1.7.34']);
   return {

@@ -4,7 +4,7 @@ import { web } from './web.ts';
 
 const WELL_FOR = 5;
 
-/** A server that is well for five requests and answers 500 from then on: a lesson about liveness probes. */
+/** A server that handles five requests and then returns 500, for teaching liveness probes. */
 export const unhealthy = (): Image => ({
   entrypoint: ['node', 'app.js'],
   programs: {
@@ -19,7 +19,7 @@ export const unhealthy = (): Image => ({
             ? { status: 500, body: "I'm not well. Please restart me!\n" }
             : `You've hit ${call.io.spec.podName}\n`,
         line: ({ source }) => `Received request from ::ffff:${source}`,
-        // Node.js as the first process has no answer to SIGTERM.
+        // Node.js ignores SIGTERM when it runs as PID 1.
         end: { exitCode: 137, afterUs: Infinity },
       });
     },

@@ -5,12 +5,13 @@ import { saidPorts } from './said-ports.ts';
 import { mebibytes } from './serve.ts';
 import { web } from './web.ts';
 
-/** How long a task of a program that nobody knows takes. */
+/** How long an unknown program takes when it runs as a task. */
 const WORK_US = 2_000_000;
 
 /**
- * An image that nobody listed. Its programs do their work and end where something waits for that: in a Job, an init container, a script that goes on, or a
- * `kubectl exec`. Elsewhere they are servers: they listen on the ports that the pod names, or on any port if it names none, and answer with their name, version and pod.
+ * The fallback for unlisted images. Its programs run briefly and exit if something waits for them: a Job, an init
+ * container, a script that continues, or `kubectl exec`. Otherwise they're servers that listen on the pod's declared
+ * ports, or on any port if it declares none, and respond with their name, version and pod.
  */
 export function unknown(tag: string, repository: string): Image {
   const title = `${repository.slice(repository.lastIndexOf('/') + 1)} ${tag}`;
@@ -23,7 +24,7 @@ export function unknown(tag: string, repository: string): Image {
   };
 }
 
-/** `grpc_health_probe -addr=:8080`, which many images of one's own bring along for their probes. */
+/** `grpc_health_probe -addr=:8080`, which many custom images include for their probes. */
 function* grpcHealthProbe({ io, words, out }: ProgramCall): ProgramMain {
   const address = words.map((word) => /^--?addr=(.*)$/.exec(word)?.[1]).find((found) => found !== undefined) ?? ':0';
   const [host, port] = address.split(':');
@@ -33,7 +34,7 @@ function* grpcHealthProbe({ io, words, out }: ProgramCall): ProgramMain {
   return isServing ? 0 : 2;
 }
 
-/** `cp -r /assets /out`: files that nobody knows are taken to be in the image, and say its name and version. */
+/** `cp -r /assets /out`. Unknown source files are assumed to exist in the image, and contain its name and version. */
 function* copy({ words, io: { files }, err }: ProgramCall, title: string): ProgramMain {
   const paths = words.slice(1).filter((word) => !word.startsWith('-'));
   const target = normal(paths.pop() ?? '/', '/');
@@ -52,13 +53,13 @@ function* copy({ words, io: { files }, err }: ProgramCall, title: string): Progr
   return 0;
 }
 
-/** A program that does its work and ends. */
+/** A program that runs briefly and exits with 0. */
 export function* work({ io }: ProgramCall): ProgramMain {
   yield io.isFirst ? WORK_US : 50_000;
   return 0;
 }
 
-/** Whether something waits for a program to end. */
+/** Whether something waits for the program to exit. */
 export function isTask({ io, words }: ProgramCall): boolean {
   if (!io.isFirst || io.spec.isTask) return true;
   const script = [...io.spec.command, ...io.spec.args].find((word) => /\s/.test(word));
@@ -82,7 +83,7 @@ function server(call: ProgramCall, title: string): ProgramMain {
   });
 }
 
-/** Where its arguments and the pod say: the `containerPort`s, or else a variable `PORT`. */
+/** Returns the ports from the program's arguments and the pod's `containerPort`s, or else from the `PORT` variable. */
 function placeOf({ io: { spec }, words }: ProgramCall): {
   readonly ports: readonly number[];
   readonly isLocal: boolean;

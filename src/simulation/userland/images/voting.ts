@@ -16,20 +16,26 @@ const broken = (status: number): HttpAnswer => ({
   body: '<!doctype html>\n<html lang=en>\n<title>500 Internal Server Error</title>\n<h1>Internal Server Error</h1>\n',
 });
 
-/** Asks the database as the user `postgres`, whose password is `postgres`. Undefined: it is not there, or does not let them in. */
+/**
+ * Runs SQL as the user `postgres` with the password `postgres`. Returns undefined if the database is unreachable or
+ * authentication fails.
+ */
 function* query({ io }: ProgramCall, sql: string): Waiting<Told | undefined> {
   const heard = yield* say(io, DATABASE, 5432, lineOf(['postgres', 'postgres', 'postgres', sql]), 5 * SECOND_US);
   return typeof heard === 'object' && 'answer' in heard ? unsealed<Told>(heard.answer.text) : undefined;
 }
 
-/** Says a command to Redis. Undefined: it is not there, or refuses. */
+/** Sends a command to Redis. Returns undefined if Redis is unreachable or returns an error. */
 function* command({ io }: ProgramCall, line: string): Waiting<string | undefined> {
   const heard = yield* say(io, REDIS, 6379, line, 5 * SECOND_US);
   const text = typeof heard === 'object' && 'answer' in heard ? heard.answer.text : undefined;
   return text?.startsWith('-') ? undefined : text;
 }
 
-/** The page of the voting app where people choose. A vote goes into a list in Redis. Source: dockersamples/example-voting-app vote/app.py, in behaviour. */
+/**
+ * The voting app's voting page, which pushes each vote onto a Redis list. Source: dockersamples/example-voting-app
+ * vote/app.py (behavior only).
+ */
 export const votePage = (): Image => ({
   cmd: ['gunicorn', 'app:app', '-b', '0.0.0.0:80'],
   programs: { gunicorn: (call) => vote(call) },
@@ -73,8 +79,8 @@ function* logged({ io, out }: ProgramCall, request: HttpRequest, asking: Waiting
 }
 
 /**
- * The worker of the voting app: takes votes out of Redis and counts them in Postgres. Source: dockersamples/example-voting-app worker/Program.cs, in behaviour.
- * Differs: the voting app's worker polls for votes once a second, not ten times.
+ * The voting app's worker, which moves votes from Redis to Postgres. Source: dockersamples/example-voting-app
+ * worker/Program.cs (behavior only). Differs: the voting app's worker polls for votes once a second, not ten times.
  */
 export const voteWorker = (): Image => ({
   cmd: ['dotnet', 'Worker.dll'],
@@ -108,8 +114,8 @@ function* work(call: ProgramCall): ProgramMain {
 }
 
 /**
- * The page of the voting app that shows how it stands. Source: dockersamples/example-voting-app result/server.js, in behaviour.
- * Differs: the voting app's results are part of the HTML. The real page loads them with a script.
+ * The voting app's results page. Source: dockersamples/example-voting-app result/server.js (behavior only). Differs:
+ * the voting app's results are part of the HTML. The real page loads them with a script.
  */
 export const voteResult = (): Image => ({
   cmd: ['node', 'server.js'],

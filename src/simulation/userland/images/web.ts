@@ -2,12 +2,12 @@ import type { HttpAnswer, HttpRequest, ProgramMain } from '../../contracts/progr
 import type { ProgramCall } from './image.ts';
 import { print, printEach, serve } from './serve.ts';
 
-/** A small web server, as samples and tests have them. */
+/** A small web server, for sample and test images. */
 export interface WebServer {
   readonly ports: readonly number[];
   /** It also answers on every port that's free in its pod. */
   readonly anyPort?: boolean;
-  /** Only its own container reaches it. */
+  /** It listens only on loopback. */
   readonly isLocal?: boolean;
   readonly startUpUs?: number;
   /** Printed before it listens. */
@@ -15,10 +15,10 @@ export interface WebServer {
   /** Printed once it listens. */
   readonly ready?: () => readonly string[];
   readonly page: (request: HttpRequest) => HttpAnswer | string;
-  /** The line for a request. Absent: it writes none. */
+  /** Formats the log line for a request. If undefined, requests aren't logged. */
   readonly line?: (request: HttpRequest, answer: HttpAnswer) => string;
   readonly grpc?: boolean;
-  /** Without a handler for SIGTERM Go's programs end at once with 2. */
+  /** The response to SIGTERM. By default it exits immediately with 2, like a Go program without a handler. */
   readonly end?: { readonly exitCode: number; readonly afterUs: number; readonly lines?: () => readonly string[] };
   readonly inUse?: () => readonly string[];
 }

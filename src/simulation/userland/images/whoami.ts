@@ -3,7 +3,7 @@ import { goLog } from './samples.ts';
 import { mebibytes } from './serve.ts';
 import { web } from './web.ts';
 
-/** Traefik's `whoami`: says which pod answered, and what it was asked. */
+/** Traefik's `whoami`, which responds with its pod's name and the request's details. */
 export const whoami = (): Image => ({
   entrypoint: ['/whoami'],
   isBare: true,

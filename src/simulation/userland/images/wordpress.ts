@@ -18,7 +18,7 @@ const setup = `<!DOCTYPE html>
 </html>
 `;
 
-/** WordPress on Apache: asks its database for every page, and says so when there is none. */
+/** WordPress on Apache. It queries its database for every page, and shows an error if that fails. */
 export function wordpress(tag: string): Image {
   return {
     prepare: function* ({ words, out, variables }) {

@@ -16,7 +16,7 @@ const webhooks: Resource<Typed<ValidatingWebhookConfiguration>> = {
   namespaced: false,
 };
 
-/** One of its two tasks; answers what went wrong. */
+/** The `create` or `patch` task. Returns an error message if it fails. */
 type Task = (
   client: Client,
   flag: (name: string) => string,
@@ -24,9 +24,9 @@ type Task = (
 ) => Process<string | undefined>;
 
 /**
- * Makes the certificate with which the API server and a webhook trust each other, and writes it into the webhook's configuration: `create`, `patch`.
- * Source: ingress-nginx images/kube-webhook-certgen, in behaviour.
- * Differs: the certificate is readable text that names its subject. It has no key.
+ * Creates the TLS certificate for an admission webhook (`create`) and writes it into the webhook's configuration
+ * (`patch`). Source: ingress-nginx images/kube-webhook-certgen (behavior only). Differs: the certificate is readable
+ * text that names its subject. It has no key.
  */
 export const webhookCertgen: ContainerDaemon = (server) => (io, _listen, end) =>
   function* (self) {

@@ -1,6 +1,9 @@
 import { CATCH_ALL, type Location, type Server, type Site } from './site.ts';
 
-/** The configuration that the controller writes for its nginx, as `kubectl exec` finds it in /etc/nginx/nginx.conf; without pods' addresses, which change without a reload. */
+/**
+ * Generates the /etc/nginx/nginx.conf that `kubectl exec` shows. It has no pod addresses, because those change without
+ * a reload.
+ */
 export function configurationOf(site: Site): string {
   const servers = [...site.values()].sort((a, b) => (a.host < b.host ? -1 : 1)).map(serverText);
   return `# Configuration checksum: ${servers.length}
