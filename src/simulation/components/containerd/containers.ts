@@ -197,10 +197,7 @@ export class Containers {
     }
   }
 
-  /**
-   * Runs after containerd restarts and records containers that exited in the meantime. Containers that predate the
-   * simulation's start have no process yet, so it launches one.
-   */
+  /** Records the exits that containerd missed while it was down, and launches restored containers' processes. */
   recover(): void {
     for (const record of this.runtime.store.containers.values()) {
       if (record.status.state !== 'CONTAINER_RUNNING') continue;
@@ -272,9 +269,7 @@ export class Containers {
     ));
   }
 
-  /**
-   * OOM-kills a container that exceeds its memory limit. All its processes are killed, whichever one used the memory.
-   */
+  /** OOM-kills all processes of a container that exceeds its memory limit, whichever one used the memory. */
   private weigh(record: ContainerRecord): void {
     const { status, process, program } = record;
     if (process) this.runtime.kernel.growMemory(process, memoryOf(record) - program.memoryBytes);

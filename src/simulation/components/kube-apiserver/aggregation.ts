@@ -7,12 +7,15 @@ import { attributesOf, authorizeRequest } from './request-attributes.ts';
 import { respond } from './scope.ts';
 import type { ApiServer } from './server.ts';
 
-/** API groups that other servers answer for, by their names. */
+/** The servers that handle aggregated API groups, by group name. */
 export type AggregatedGroups = ReadonlyMap<string, () => Actor>;
 
 const TIMEOUT_US = 30_000_000;
 
-/** Passes a request on to the server of its group. Source: kubernetes v1.32 staging/src/k8s.io/kube-aggregator/pkg/apiserver/handler_proxy.go, ServeHTTP. */
+/**
+ * Proxies a request to its group's server. Source: kubernetes v1.32
+ * staging/src/k8s.io/kube-aggregator/pkg/apiserver/handler_proxy.go, ServeHTTP.
+ */
 export function* passOn(
   server: ApiServer,
   other: Actor,

@@ -14,12 +14,18 @@ interface IndexedField {
   readonly of: (object: KubeObject) => string;
 }
 
-/** The field by which a resource's watchers are filed. Source: kubernetes v1.32 pkg/registry/core/pod/storage, NodeNameTriggerFunc. */
+/**
+ * The field that a resource's watchers are indexed by. Source: kubernetes v1.32 pkg/registry/core/pod/storage,
+ * NodeNameTriggerFunc.
+ */
 const indexedFields = new Map<string, IndexedField>([
   ['/pods', { name: 'spec.nodeName', of: (pod) => pod.spec?.nodeName ?? '' }],
 ]);
 
-/** Deleting one of these answers the object instead of a Status. Source: kubernetes v1.32 pkg/registry, ReturnDeletedObject. */
+/**
+ * Deleting one of these returns the object instead of a Status. Source: kubernetes v1.32 pkg/registry,
+ * ReturnDeletedObject.
+ */
 const returnsDeleted = new Set([
   '/pods',
   '/services',
@@ -30,7 +36,7 @@ const returnsDeleted = new Set([
   '/resourcequotas',
 ]);
 
-/** What an object is called in etcd and in the trace. */
+/** An object's etcd key and its name in the trace. */
 interface Names {
   readonly namespace: string;
   readonly key: string;
@@ -39,7 +45,7 @@ interface Names {
 
 const MOST_NAMES = 16_384;
 
-/** One resource as the server serves it: its kind, its place in etcd and its watch cache. */
+/** A served resource, with its kind, its etcd prefix and its watch cache. */
 export class ApiResource {
   /** `apps/deployments`, `/pods`. */
   readonly id: string;
@@ -53,15 +59,18 @@ export class ApiResource {
   readonly selectableFields: ReadonlySet<string>;
   readonly returnsDeleted: boolean;
   readonly kind: Kind;
-  /** Of a custom resource: between the objects of etcd and what this version shows. */
+  /** For a custom resource, converts between the stored objects and this version. */
   conversion: Conversion | undefined;
-  /** Of a custom resource: its definition is being deleted, and nothing new may come. */
+  /** True if the resource's CustomResourceDefinition is being deleted, so new objects are rejected. */
   terminating = false;
   private readonly prefix: string;
-  /** By name, of what was changed lately: the same few objects are written again and again, and equal texts that are one are found and compared faster. */
+  /**
+   * Caches the names of recently changed objects. The same few objects are written repeatedly, and reusing a string
+   * makes lookups and comparisons faster.
+   */
   private readonly names = new Map<string, Names>();
 
-  /** Several versions of one resource share a `cacher`; without one it gets its own. */
+  /** Versions of the same resource share a `cacher`. If none is passed, a new one is created. */
   constructor(self: Actor, etcd: EtcdClient, kind: Kind, cacher?: Cacher) {
     this.kind = kind;
     this.id = `${kind.group}/${kind.resource}`;
@@ -87,7 +96,7 @@ export class ApiResource {
     return namespace === '' ? `${this.kind.resource}/${name}` : `${this.kind.resource}/${namespace}/${name}`;
   }
 
-  /** Both names of an object that is there already. */
+  /** Returns the cached etcd key and trace name of an existing object. */
   namesOf(namespace: string, name: string): Names {
     let names = this.names.get(name);
     if (names === undefined || names.namespace !== namespace) {
@@ -97,7 +106,7 @@ export class ApiResource {
     return names;
   }
 
-  /** The object of the watch cache. */
+  /** Returns the object from the watch cache. */
   cached(namespace: string, name: string): KubeObject | undefined {
     return this.cacher.shelves.get(namespace, name);
   }
@@ -126,12 +135,12 @@ const versionKey = (group: string, version: string, resource: string): string =>
 /** Every resource that is served. */
 export class ResourceTable {
   private readonly byId = new Map<string, ApiResource>();
-  /** By group and resource: asked for each request, so without making a key of the two. */
+  /** Indexed by group and then resource, so that the lookup on every request doesn't build a key string. */
   private readonly byPlace = new Map<string, Map<string, ApiResource>>();
   private readonly aliases = new Map<string, Alias>();
   /** Versions of custom resources, by `group/version/resource`. */
   private readonly versions = new Map<string, ApiResource>();
-  /** Counts every change of what is served. */
+  /** Incremented whenever the set of served resources changes. */
   generation = 0;
   private questions: ReadonlyMap<string, ApiResource> | undefined;
   private readonly self: Actor;
@@ -145,9 +154,9 @@ export class ResourceTable {
     if (autoscaler !== undefined) this.install({ ...autoscaler.kind, version: 'v1' }, autoscalerConversion);
   }
 
-  /** Serves a kind from now on, as a CustomResourceDefinition would have it. */
+  /** Starts serving a kind. */
   install(kind: Kind, conversion: Conversion = eventConversion): void {
-    // Two kinds in one place of etcd are two versions of one; the first one listed is the one that is stored.
+    // Kinds with the same etcd prefix are versions of one resource. The first one installed is the storage version.
     const stored = [...this.byId.values()].find((known) => known.kind.etcdPrefix === kind.etcdPrefix);
     if (stored !== undefined) {
       this.aliases.set(`${kind.group}/${kind.resource}`, { kind, stored, conversion });
@@ -167,12 +176,12 @@ export class ResourceTable {
     this.generation++;
   }
 
-  /** A resource that is not served yet; several versions of one share a `cacher`. */
+  /** Creates a resource without serving it yet. Versions of the same resource share a `cacher`. */
   newResource(kind: Kind, cacher?: Cacher): ApiResource {
     return new ApiResource(this.self, this.etcd, kind, cacher);
   }
 
-  /** Serves the versions of a custom resource in the place of what was served before; `stored` is the one that stands for all of them. */
+  /** Replaces the served versions of a custom resource. `stored` represents all of them. */
   serve(stored: ApiResource, served: readonly ApiResource[]): void {
     this.withdraw(stored.kind.group, stored.kind.resource);
     this.put(stored);
@@ -180,7 +189,7 @@ export class ResourceTable {
       this.versions.set(versionKey(resource.kind.group, resource.kind.version, resource.kind.resource), resource);
   }
 
-  /** Ends the serving of a custom resource. */
+  /** Stops serving a custom resource. */
   withdraw(group: string, resource: string): void {
     for (const [key, { kind }] of this.versions)
       if (kind.group === group && kind.resource === resource) this.versions.delete(key);
@@ -193,7 +202,7 @@ export class ResourceTable {
     return this.versions.get(versionKey(group, version, resource));
   }
 
-  /** A resource that is only asked: a review, or what is worked out. Nothing of it is stored or watched. */
+  /** Returns a virtual resource, such as a review or a computed resource. These are never stored or watched. */
   question(group: string, resource: string): ApiResource | undefined {
     this.questions ??= new Map(
       [...reviewKinds, ...computedKinds].map((kind) => [
@@ -213,7 +222,7 @@ export class ResourceTable {
     return this.byPlace.get(group)?.get(resource);
   }
 
-  /** Every kind that is served, in whatever version. */
+  /** Every served kind, in all versions. */
   kinds(): readonly Kind[] {
     const builtIn = [...this.byId.values()].map(({ kind }) => kind).filter(({ schema }) => schema === undefined);
     return [

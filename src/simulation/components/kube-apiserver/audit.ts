@@ -4,17 +4,17 @@ import type { UserInfo } from './authentication.ts';
 import type { AccessVerdict } from './authorization.ts';
 import type { Passage, Station } from './stations.ts';
 
-/** One request, when it was answered. Keeps what it was given; texts are made when somebody reads them. */
+/** A completed request. It keeps references to its inputs and formats text only when it's read. */
 export class AuditRecord {
-  /** Given by the log: requests are counted from 0. */
+  /** The sequence number assigned by the log, starting at 0. */
   number = 0;
-  /** The instant of the answer. */
+  /** The time of the response. */
   readonly atUs: number;
   readonly startUs: number;
   readonly code: number;
   /** The span of the request message. */
   readonly span: SpanId;
-  /** It only said that somebody is alive, or looked at what changes nothing. */
+  /** True for a heartbeat, or a routine read that changes nothing. */
   readonly heartbeat: boolean;
   private readonly committedUs: number | undefined;
   private readonly passage: Passage;
@@ -56,7 +56,7 @@ export class AuditRecord {
     return subresource ? `${resource}/${subresource}` : resource;
   }
 
-  /** `pods/default/web`, `nodes/node-1`; of a list, its namespace. */
+  /** `pods/default/web` or `nodes/node-1`. For a list, only the resource and namespace. */
   get about(): string {
     const { resource, namespace, name, body } = this.request;
     const named = name ?? (body as { metadata?: { name?: string } } | undefined)?.metadata?.name ?? '';
@@ -71,12 +71,12 @@ export class AuditRecord {
     return this.who.groups;
   }
 
-  /** Who spoke for `user`, if somebody did. */
+  /** The user who impersonated `user`, if any. */
   get impersonatedBy(): string | undefined {
     return this.who.impersonatedBy;
   }
 
-  /** What let the request in, such as `RBAC: allowed by RoleBinding …`; undefined when nothing did. */
+  /** Why the request was authorized, such as `RBAC: allowed by RoleBinding …`. Undefined if it wasn't. */
   get reason(): string | undefined {
     return this.verdict?.reason;
   }
@@ -89,7 +89,7 @@ export class AuditRecord {
     return this.atUs - this.startUs;
   }
 
-  /** Of a write: where it was, and until when. */
+  /** For a write, the stages that it passed through and when each ended. */
   get stations(): readonly Station[] | undefined {
     return this.committedUs === undefined
       ? undefined
@@ -101,8 +101,8 @@ const CAPACITY = 2_000;
 const HEARTBEATS = 500;
 
 /**
- * The last 2,000 requests, as an audit log keeps them, and besides them the last 500 heartbeats, which would push all others out in minutes:
- * `machine.disk.get('kube-apiserver/audit')`.
+ * Keeps the last 2,000 requests, like an audit log. The last 500 heartbeats are kept separately, because they would
+ * push out everything else within minutes. Stored at `machine.disk.get('kube-apiserver/audit')`.
  */
 export class AuditLog {
   /** How many requests were ever recorded; the next one has this number. */
@@ -111,7 +111,7 @@ export class AuditLog {
   private readonly heartbeats: AuditRecord[] = [];
   private beats = 0;
 
-  /** The log of that machine, made when there is none. */
+  /** Returns the machine's audit log, creating it if needed. */
   static of(machine: Machine): AuditLog {
     const found = machine.disk.get('kube-apiserver/audit');
     if (found instanceof AuditLog) return found;

@@ -1,12 +1,12 @@
-/** Who asks, once the credential was believed. Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/authentication/user. */
+/** An authenticated user. Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/authentication/user. */
 export interface UserInfo {
   readonly name: string;
   readonly uid?: string;
   readonly groups: readonly string[];
   readonly extra?: Readonly<Record<string, readonly string[]>>;
-  /** True when the name came by a token, by impersonation or with a certificate of somebody's own: no part of the cluster. */
+  /** True if the user isn't a cluster component: it used a token, impersonation or its own certificate. */
   readonly outside?: boolean;
-  /** Set when somebody else asks in this user's name. */
+  /** The impersonating user, if any. */
   readonly impersonatedBy?: string;
 }
 
@@ -18,7 +18,7 @@ const SERVICE_ACCOUNT = 'system:serviceaccount:';
 
 export const anonymous: UserInfo = Object.freeze({ name: ANONYMOUS, groups: Object.freeze([UNAUTHENTICATED]) });
 
-/** Namespace and name of a ServiceAccount's user name; undefined when it is none. */
+/** Parses a ServiceAccount's user name into its namespace and name. Returns undefined for other users. */
 export function serviceAccountOf(user: string): { readonly namespace: string; readonly name: string } | undefined {
   if (!user.startsWith(SERVICE_ACCOUNT)) return undefined;
   const parts = user.slice(SERVICE_ACCOUNT.length).split(':');
@@ -31,7 +31,7 @@ export const serviceAccountGroups = (namespace: string): readonly string[] => [
   `system:serviceaccounts:${namespace}`,
 ];
 
-/** The organisations in the certificates of the parts of a cluster and of its admin. */
+/** Returns the organizations (groups) in the certificates of cluster components and the admin. */
 export function groupsOf(name: string): readonly string[] {
   if (name === 'kubernetes-admin' || name === 'system:apiserver') return [MASTERS];
   if (name.startsWith('system:node:')) return ['system:nodes'];
@@ -39,5 +39,8 @@ export function groupsOf(name: string): readonly string[] {
   return account === undefined ? [] : serviceAccountGroups(account.namespace);
 }
 
-/** A person, not a part of the cluster: what is refused to people is worth explaining, and what they send is read closely. */
+/**
+ * Returns whether the user is a person rather than a component. People's denials are explained, and their request
+ * bodies are checked field by field.
+ */
 export const isPerson = (user: UserInfo): boolean => user.outside === true || !user.name.startsWith('system:');

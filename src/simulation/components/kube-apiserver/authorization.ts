@@ -1,6 +1,9 @@
 import type { UserInfo } from './authentication.ts';
 
-/** What is asked for. Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/authorization/authorizer/interfaces.go. */
+/**
+ * The request attributes to authorize. Source: kubernetes v1.32
+ * staging/src/k8s.io/apiserver/pkg/authorization/authorizer/interfaces.go.
+ */
 export interface Attributes {
   readonly user: UserInfo;
   readonly verb: string;
@@ -9,16 +12,16 @@ export interface Attributes {
   readonly subresource: string;
   readonly namespace: string;
   readonly name: string;
-  /** Set for what is no resource, such as `/healthz`; the fields above are empty then. */
+  /** Set for a non-resource URL such as `/healthz`, in which case the resource fields are empty. */
   readonly path?: string;
-  /** Of a list or watch. */
+  /** Set for a list or watch. */
   readonly fieldSelector?: string;
 }
 
-/** `noOpinion` hands the question to the next authorizer; if nobody has an opinion, the answer is no. */
+/** `noOpinion` defers to the next authorizer. If no authorizer has an opinion, the request is denied. */
 export interface AccessVerdict {
   readonly decision: 'allow' | 'deny' | 'noOpinion';
-  /** Which binding allowed it, or what an authorizer has to say about not allowing it. */
+  /** The binding that allowed the request, or the authorizer's reason for not allowing it. */
   readonly reason: string;
 }
 
@@ -29,7 +32,10 @@ export interface Authorizer {
 export const allow: AccessVerdict = Object.freeze({ decision: 'allow', reason: '' });
 export const noOpinion: AccessVerdict = Object.freeze({ decision: 'noOpinion', reason: '' });
 
-/** Asks one after another; the first opinion counts. Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/authorization/union/union.go. */
+/**
+ * Consults the authorizers in order and returns the first decision. Source: kubernetes v1.32
+ * staging/src/k8s.io/apiserver/pkg/authorization/union/union.go.
+ */
 export function unionAuthorizer(authorizers: readonly Authorizer[]): Authorizer {
   return {
     authorize: (attributes) => {
@@ -50,7 +56,10 @@ const markup = new Map([
   ['>', '&gt;'],
 ]);
 
-/** Why of a 403. Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/endpoints/handlers/responsewriters/errors.go, forbiddenMessage. */
+/**
+ * Builds the message of a 403 response. Source: kubernetes v1.32
+ * staging/src/k8s.io/apiserver/pkg/endpoints/handlers/responsewriters/errors.go, forbiddenMessage.
+ */
 export function forbiddenReason(attributes: Attributes, reason = ''): string {
   const words = wordsOf(attributes).replace(/[&<>]/g, (letter) => markup.get(letter)!);
   return reason === '' ? words : `${words}: ${reason}`;

@@ -17,11 +17,10 @@ interface Bootstrapped {
 }
 
 /**
- * What a server makes sure of when it starts: the system's namespaces, its own Service, the built-in priority classes.
+ * Ensures at startup that the system namespaces, the `kubernetes` Service and the built-in PriorityClasses exist.
  * Source: kubernetes v1.32 pkg/controlplane/controller/systemnamespaces, controller/kubernetesservice and
- * pkg/registry/scheduling/rest, PostStartHook.
- * Differs: system namespaces, the `kubernetes` Service and built-in PriorityClasses are checked at startup and after
- * that Service is deleted, not every few minutes.
+ * pkg/registry/scheduling/rest, PostStartHook. Differs: system namespaces, the `kubernetes` Service and built-in
+ * PriorityClasses are checked at startup and after that Service is deleted, not every few minutes.
  */
 export function* bootstrap(server: ApiServer): Process<void> {
   for (const { group, version, resource, object } of bootstrapObjects(server)) {
@@ -36,7 +35,7 @@ export function* bootstrap(server: ApiServer): Process<void> {
       body: object,
       ...SELF,
     };
-    // What another server or an earlier start made is not asked for again: the address of the Service is taken, by the Service.
+    // Skip objects that already exist. Recreating the Service would fail because it already holds its own IP address.
     while (kind.cached(object.metadata.namespace ?? '', object.metadata.name!) === undefined) {
       const { code } = yield* server.handle(request, loopbackContext(server));
       if (code < 400 || code === 409) break;
@@ -45,7 +44,10 @@ export function* bootstrap(server: ApiServer): Process<void> {
   }
 }
 
-/** Every ten seconds a server looks whether its own Service is still there. Source: kubernetes v1.32 pkg/controlplane/controller/kubernetesservice, Controller.Run. */
+/**
+ * Recreates the `kubernetes` Service at the next ten-second check. Source: kubernetes v1.32
+ * pkg/controlplane/controller/kubernetesservice, Controller.Run.
+ */
 export function* restoreService(server: ApiServer): Process<void> {
   yield SERVICE_INTERVAL_US - (server.clock.nowUs % SERVICE_INTERVAL_US);
   yield* bootstrap(server);

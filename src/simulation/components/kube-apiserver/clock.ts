@@ -2,7 +2,7 @@ import { formatTime } from '../../apimachinery/time.ts';
 
 const SECOND_US = 1_000_000;
 
-/** The present second as text. Thousands of objects are created in the same second and share it. */
+/** Caches the current timestamp as text, because thousands of objects can be created in the same second. */
 export class Clock {
   private second = -1;
   private text = '';
@@ -25,7 +25,7 @@ export class Clock {
     return this.text;
   }
 
-  /** So many seconds from now. */
+  /** Returns the timestamp `seconds` from now. */
   in(seconds: number): string {
     return seconds === 0 ? this.now() : formatTime(this.engine.nowUs + seconds * SECOND_US);
   }

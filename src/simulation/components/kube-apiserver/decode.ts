@@ -9,9 +9,9 @@ const isData = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /**
- * Turns a body into an object of the request's resource, in the request's namespace, with its defaults. What people send
- * is read field by field; the cluster's own components send what they read here before.
- * Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/endpoints/handlers/create.go and rest.go.
+ * Decodes a body into a defaulted object of the request's resource and namespace. Bodies from people are checked field
+ * by field. Components' bodies aren't, since they send what they read from this server. Source: kubernetes v1.32
+ * staging/src/k8s.io/apiserver/pkg/endpoints/handlers/create.go and rest.go.
  */
 export function decode(scope: Scope, body: unknown): KubeObject | Status {
   return decodeStored(
@@ -20,7 +20,7 @@ export function decode(scope: Scope, body: unknown): KubeObject | Status {
   );
 }
 
-/** The same for what is in the stored version already. */
+/** Like `decode`, for a body that's already in the storage version. */
 export function decodeStored(scope: Scope, body: unknown): KubeObject | Status {
   const typed = ofRightKind(scope, body);
   if (isStatus(typed)) return typed;
@@ -60,7 +60,7 @@ function checkFields(scope: Scope, object: KubeObject): KubeObject | Status {
       : decodeCustom(scope.resource.kind, schema, object, fieldValidation ?? 'Warn');
   if (isStatus(decoded)) return decoded;
   if (decoded.warnings.length > 0) scope.warnings = [...scope.warnings, ...decoded.warnings];
-  // Metadata is no pointer in Go: without a field it is still there.
+  // In Go, metadata isn't a pointer, so it exists even when it's empty.
   return (decoded.object as Partial<KubeObject>).metadata === undefined
     ? { ...decoded.object, metadata: {} }
     : decoded.object;

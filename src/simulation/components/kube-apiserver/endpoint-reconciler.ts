@@ -12,10 +12,10 @@ const PREFIX = '/registry/masterleases/';
 const END = '/registry/masterleases0';
 
 /**
- * Several API servers stand behind the `kubernetes` Service: each keeps a key of 15 s in etcd alive, and whoever comes by writes those that are there
- * into its endpoints. Source: kubernetes v1.32 pkg/controlplane/reconcilers/lease.go.
- * Differs: an API server that stops lets its endpoint key expire instead of deleting it. There are no `apiserver-…`
- * identity Leases.
+ * Maintains the `kubernetes` Service's endpoints for several API servers. Each server renews an etcd key with a 15 s
+ * TTL, then writes all servers that have a live key to the endpoints. Source: kubernetes v1.32
+ * pkg/controlplane/reconcilers/lease.go. Differs: an API server that stops lets its endpoint key expire instead of
+ * deleting it. There are no `apiserver-…` identity Leases.
  */
 export function* reconcileEndpoints(server: ApiServer): Process<void> {
   for (;;) {
@@ -31,7 +31,9 @@ export function* reconcileEndpoints(server: ApiServer): Process<void> {
   }
 }
 
-/** Another generation each time: what is equal would not be written, and its lease not renewed. */
+/**
+ * The generation changes each time, because an unchanged object wouldn't be written and its lease wouldn't be renewed.
+ */
 const signOfLife = (current: KubeObject | undefined): KubeObject =>
   ({
     apiVersion: 'v1',

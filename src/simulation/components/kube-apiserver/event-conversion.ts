@@ -2,7 +2,7 @@ import type { Event as CoreEvent } from 'kubernetes-types/core/v1.d.ts';
 import type { Event } from 'kubernetes-types/events/v1.d.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
 
-/** Between a version that is served and the one that is stored. */
+/** Converts between a served version and the storage version. */
 export interface Conversion {
   toStored(object: KubeObject): KubeObject;
   fromStored(object: KubeObject): KubeObject;

@@ -4,19 +4,20 @@ import type { Process } from '../../engine/index.ts';
 import type { ApiResource } from './api-resource.ts';
 import type { ApiServer } from './server.ts';
 
-/** A resourceVersion as a number; undefined for what is none. */
+/** Parses a resourceVersion. Returns undefined if it isn't a number. */
 export function parseResourceVersion(text: string): number | undefined {
   return /^\d+$/.test(text) ? Number(text) : undefined;
 }
 
-/** Why a resourceVersion is none. The server has no kinder words for it: it fails. */
+/** The error for an invalid resourceVersion. The real server reports the raw parse failure too. */
 export const malformedResourceVersion = (text: string): string =>
   `resourceVersion: Invalid value: ${quote(text)}: strconv.ParseUint: parsing ${quote(text)}: invalid syntax`;
 
 /**
- * Makes sure that the watch cache of a resource is as new as the client asks: '' as new as etcd, '0' as it is, else not
- * older than that version. Asking etcd for its revision is enough: answers and watch events come down one ordered line.
- * Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/storage/cacher/cacher.go, GetList with ConsistentListFromCache.
+ * Waits until a resource's watch cache is as fresh as requested: '' means as fresh as etcd, '0' means any state, and
+ * any other value means at least that version. Reading etcd's revision is enough, because responses and watch events
+ * share one ordered connection. Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/storage/cacher/cacher.go,
+ * GetList with ConsistentListFromCache.
  */
 export function* freshEnough(
   server: ApiServer,

@@ -8,15 +8,15 @@ export interface InFlightLimits {
 
 export const defaultInFlightLimits: InFlightLimits = { readOnly: 400, mutating: 200 };
 
-/** A quarter of the request timeout, as API Priority and Fairness lets a request wait. */
+/** A quarter of the request timeout, which is how long API Priority and Fairness queues a request. */
 const QUEUE_WAIT_US = 15_000_000;
 const QUEUE_LENGTH_MAX = 6_400;
 
 /**
- * Seats for the requests that are worked on. Who finds none waits in line, and is sent away when the line is too long
- * or the wait takes too long. Watches sit nowhere.
- * Differs: there is one first-come, first-served queue for reads (400 at a time) and one for writes (200 at a time). A
- * request that waits 15 s gets a 429. API Priority and Fairness divides the same capacity among many priority levels.
+ * Limits the number of requests in flight. A request that gets no seat is queued, and is rejected if the queue is full
+ * or it waits too long. Watches don't use a seat. Differs: there is one first-come, first-served queue for reads (400
+ * at a time) and one for writes (200 at a time). A request that waits 15 s gets a 429. API Priority and Fairness
+ * divides the same capacity among many priority levels.
  */
 export class Seats {
   taken = 0;
@@ -29,19 +29,19 @@ export class Seats {
     this.limit = limit;
   }
 
-  /** How many wait for a seat. */
+  /** The number of queued requests. */
   get waiting(): number {
     return this.line.length;
   }
 
-  /** Takes a seat at once when one is free. */
+  /** Takes a seat if one is free, without waiting. */
   trySit(): boolean {
     if (this.taken >= this.limit) return false;
     this.taken++;
     return true;
   }
 
-  /** Waits for a seat; false when the request must be sent away. */
+  /** Waits for a seat. Returns false if the request must be rejected. */
   *sit(): Process<boolean> {
     if (this.trySit()) return true;
     if (this.line.length >= QUEUE_LENGTH_MAX) return false;
@@ -53,7 +53,7 @@ export class Seats {
     return seated;
   }
 
-  /** Gives a seat back, to the next in line if there is one. */
+  /** Releases a seat to the next queued request, if any. */
   stand(): void {
     const next = this.line.shift();
     if (next === undefined) this.taken--;

@@ -2,14 +2,14 @@ import type { KubeApiserverInspection } from '../../../protocol/insides/kube-api
 import type { ApiRequest } from '../../apimachinery/request.ts';
 import type { ApiServer } from './server.ts';
 
-/** Counts answered requests. */
+/** Counts completed requests. */
 export class RequestCounts {
   readonly byVerb = new Map<string, number>();
   readonly byCode = new Map<string, number>();
-  /** By what was asked of which resource, and the code of the answer. */
+  /** Counts by verb, resource and response code. */
   readonly byRequest = new Map<string, number>();
 
-  /** Without a request: of what is no resource. */
+  /** `request` is absent for non-resource URLs. */
   count(verb: string, code: number, request?: ApiRequest): void {
     add(this.byVerb, verb);
     add(this.byCode, classes[Math.floor(code / 100)] ?? 'other');

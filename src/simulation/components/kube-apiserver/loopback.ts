@@ -2,7 +2,7 @@ import type { CallContext } from '../../engine/index.ts';
 import type { Loopback } from './admission/plugin.ts';
 import type { ApiServer } from './server.ts';
 
-/** The server's name for itself. */
+/** The identity of the API server's own requests. */
 export const SELF = { user: 'system:apiserver', userAgent: 'kube-apiserver' } as const;
 
 /** The server's own requests do not cross the network. */
@@ -18,7 +18,7 @@ export function loopbackContext(server: ApiServer): CallContext {
   };
 }
 
-/** What admission plugins may do besides answering. */
+/** Builds the loopback client for admission plugins. */
 export function loopbackOf(server: ApiServer): Loopback {
   return {
     get nowUs(): number {

@@ -5,7 +5,7 @@ import { type Attributes, forbiddenReason } from './authorization.ts';
 
 const nothing = { group: '', resource: '', subresource: '', namespace: '', name: '' } as const;
 
-/** Authentication and authorization of what is no resource: discovery, health, versions, OpenAPI. */
+/** Authenticates and authorizes a non-resource request (discovery, health, version or OpenAPI). */
 export function refuse(access: Access, request: NonResourceRequest): Status | undefined {
   const user = access.identify(request);
   if (isStatusFailure(user)) return user;

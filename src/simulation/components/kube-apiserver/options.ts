@@ -5,13 +5,13 @@ import type { AuthorizationMode } from './access.ts';
 import type { InFlightLimits } from './in-flight.ts';
 
 export interface KubeApiserverOptions {
-  /** The etcd member to talk to, asked anew at every call. */
+  /** Returns the etcd member to use. It's called for every request. */
   readonly etcd: () => Actor;
-  /** --etcd-servers, when there are several: the server talks to one until that fails. */
+  /** --etcd-servers, if there are several. The server uses one until it fails. */
   readonly etcdMembers?: readonly Actor[] | undefined;
-  /** With which of them it begins, by index: several API servers share the work out. Default 0. */
+  /** The index of the etcd member to start with, which spreads several API servers across members. Defaults to 0. */
   readonly firstEtcdMember?: number;
-  /** Whom to ask, one after another, behind system:masters who may do everything. Default: everybody may do everything. */
+  /** The authorizers, in order. system:masters bypasses them. By default, everything is allowed. */
   readonly authorizationModes?: readonly AuthorizationMode[];
   /** How long pods stay on a node that is not ready or unreachable. Default 300. */
   readonly defaultTolerationSeconds?: number;
@@ -21,14 +21,14 @@ export interface KubeApiserverOptions {
   readonly nodePorts?: { readonly first: number; readonly last: number };
   /** Where the server is reached from inside the cluster: the endpoint of the `kubernetes` Service. Default 172.18.0.2. */
   readonly advertiseAddress?: string;
-  /** Whether there are others, whose addresses stand beside its own in those endpoints. */
+  /** Whether other API servers also appear in those endpoints. */
   readonly isOneOfSeveral?: boolean;
   readonly inFlight?: InFlightLimits;
-  /** Whether answers to writes carry the instants at which each station was passed. Default true. */
+  /** Whether responses to writes include the time at which each stage finished. Defaults to true. */
   readonly recordStations?: boolean;
   /** The kinds to serve. Default: all of `kinds/registry.ts`. */
   readonly kinds?: readonly Kind[];
-  /** Groups that other servers answer for. */
+  /** The API groups that other servers handle. */
   readonly aggregated?: AggregatedGroups;
   /** The kubelet of a node, for logs and exec. */
   readonly kubelet?: (nodeName: string) => Actor | undefined;

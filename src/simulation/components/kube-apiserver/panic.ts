@@ -5,9 +5,9 @@ import { isPerson } from './authentication.ts';
 import { respond, type Scope } from './scope.ts';
 
 /**
- * What a person sends must not end the server, whatever its handlers make of it. The cluster's own programs send nothing of that kind:
- * what breaks at their requests is a fault of the simulation, and is told as one.
- * Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/server/filters/wrap.go, WithPanicRecovery.
+ * Turns an exception during a person's request into a 500, so that user input can't crash the server. An exception
+ * during a component's request is a simulator bug and is rethrown. Source: kubernetes v1.32
+ * staging/src/k8s.io/apiserver/pkg/server/filters/wrap.go, WithPanicRecovery.
  */
 export function* recoverPanic(scope: Scope, answer: Process<ApiResponse<unknown>>): Process<ApiResponse<unknown>> {
   try {
@@ -23,7 +23,7 @@ export function* recoverPanic(scope: Scope, answer: Process<ApiResponse<unknown>
   }
 }
 
-/** The first line of the story: where it happened. */
+/** Returns the function name from the top frame of the stack trace. */
 const placeOf = (error: unknown): string =>
   error instanceof Error
     ? (/\n\s+at .*/.exec(error.stack ?? '')?.[0] ?? '').trim().replace(/^at (\S+).*$/, ' in $1')

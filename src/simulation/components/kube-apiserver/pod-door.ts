@@ -15,8 +15,8 @@ import type { ApiServer } from './server.ts';
 const PORT = 6443;
 
 /**
- * The port at which programs in Pods find kube-apiserver: with the token of their account, or as nobody.
- * Differs: a watch started with `curl` from a pod returns the current objects and then ends.
+ * Listens on the port that pods use to reach kube-apiserver, with a ServiceAccount token or anonymously. Differs: a
+ * watch started with `curl` from a pod returns the current objects and then ends.
  */
 export function listenForPods(server: ApiServer, discovery: Discovery): void {
   const { self } = server;
@@ -86,7 +86,7 @@ function placeIn(path: string): ResourcePath | undefined | 'malformed' {
 
 type Asked = Omit<ApiRequest, 'user' | 'userAgent'>;
 
-/** What a method asks of a resource; a Status when it asks for nothing that there is. */
+/** Converts an HTTP method and path to an API request. Returns a Status if it isn't supported. */
 function requestOf(method: string, place: ResourcePath, search: string, data: string | undefined): Asked | Status {
   const { behind: _behind, watched: _watched, ...path } = place;
   const verb = verbOf(method === 'HEAD' ? 'GET' : method, path, false);
@@ -104,7 +104,7 @@ function requestOf(method: string, place: ResourcePath, search: string, data: st
   };
 }
 
-/** Of a query what selects. */
+/** Parses the selectors and limit from a query string. */
 function queryOf(search: string): ApiQuery {
   const values = new Map(search.split('&').map((part) => part.split(/=(.*)/s) as [string, string]));
   const text = (name: 'labelSelector' | 'fieldSelector'): ApiQuery => {

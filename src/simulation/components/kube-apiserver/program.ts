@@ -17,9 +17,9 @@ export { shareSigningKey } from './authentication/signing-key.ts';
 export { sealObject, sealOnce } from './storage/stamp.ts';
 
 /**
- * kube-apiserver: serves `api` calls (an ApiRequest, answered by an ApiResponse) and `discovery` calls (a
- * NonResourceRequest). The body of an answered watch is
- * `{stream}`. Everything lasting is in etcd; the watch caches are filled anew at every start.
+ * Runs kube-apiserver. It serves `api` calls (an ApiRequest, returning an ApiResponse) and `discovery` calls (a
+ * NonResourceRequest). A watch's response body is `{stream}`. All persistent state is in etcd, and the watch caches are
+ * refilled on every start.
  */
 export function kubeApiserverProgram(options: KubeApiserverOptions): Program {
   return function* (self: Actor): Process<void> {

@@ -5,7 +5,10 @@ import { type Attributes, type Authorizer, forbiddenReason, type AccessVerdict }
 
 const ofCollections = new Set(['list', 'watch', 'deletecollection']);
 
-/** What a request asks for, in the terms of authorization. Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/endpoints/request/requestinfo.go, NewRequestInfo. */
+/**
+ * Builds a request's authorization attributes. Source: kubernetes v1.32
+ * staging/src/k8s.io/apiserver/pkg/endpoints/request/requestinfo.go, NewRequestInfo.
+ */
 export function attributesOf(
   { verb, group, resource, subresource = '', namespace = '', name = '', query }: ApiRequest,
   user: UserInfo,
@@ -17,19 +20,22 @@ export function attributesOf(
     group,
     resource,
     subresource,
-    // A request about one namespace counts as one in it.
+    // A request for a Namespace is authorized within that namespace.
     namespace: resource === 'namespaces' && group === '' ? name : namespace,
     name: name === '' && fieldSelector !== undefined && ofCollections.has(verb) ? nameIn(fieldSelector) : name,
     fieldSelector,
   };
 }
 
-/** Who asks for a collection by the name of one object asks for that object. */
+/** A collection request that selects by `metadata.name` is authorized as a request for that object. */
 function nameIn(fieldSelector: string): string {
   return /(?:^|,)metadata\.name==?([^,]+)/.exec(fieldSelector)?.[1] ?? '';
 }
 
-/** exec and the like come as a GET when they come by WebSocket, and as a POST else: either right is enough, the refusal is the POST's. */
+/**
+ * exec and similar requests are a GET over WebSocket and a POST otherwise, so either permission is enough. A denial
+ * reports the POST.
+ */
 export function authorizeRequest(authorizer: Authorizer, request: ApiRequest, attributes: Attributes): AccessVerdict {
   const verdict = authorizer.authorize(attributes);
   if (request.verb !== 'connect' || verdict.decision === 'allow') return verdict;
@@ -37,7 +43,10 @@ export function authorizeRequest(authorizer: Authorizer, request: ApiRequest, at
   return asGet.decision === 'allow' ? asGet : verdict;
 }
 
-/** Who changes what is not there creates it, and must be allowed to. Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/endpoints/handlers/update.go, withAuthorization. */
+/**
+ * An update of a missing object creates it, so it requires create permission. Source: kubernetes v1.32
+ * staging/src/k8s.io/apiserver/pkg/endpoints/handlers/update.go, withAuthorization.
+ */
 export function refuseCreation(
   authorizer: Authorizer,
   { request, user }: { readonly request: ApiRequest; readonly user: UserInfo },

@@ -12,7 +12,7 @@ import type { StoredPlace } from './storage/storage.ts';
 const NO_WARNINGS: readonly string[] = Object.freeze([]);
 const NO_QUERY: ApiQuery = Object.freeze({});
 
-/** One request on its way through the server, once it is known what it is about. */
+/** The state of one request after its resource has been resolved. */
 export class Scope {
   readonly request: ApiRequest;
   readonly resource: ApiResource;
@@ -21,13 +21,13 @@ export class Scope {
   readonly namespace: string;
   readonly name: string;
   readonly subresource: string;
-  /** Why the request was let in. */
+  /** Why the request was authorized. */
   verdict: AccessVerdict | undefined;
-  /** What a client hears besides the answer; filled on the way. */
+  /** The warnings collected for the response. */
   warnings: readonly string[] = NO_WARNINGS;
-  /** Set when the client speaks another version than the one that is stored. */
+  /** Set if the client's version differs from the storage version. */
   readonly conversion: Conversion | undefined;
-  /** Who will manage the fields of what the request writes, once that is decided. */
+  /** The field ownership of the written object, once it's known. */
   ledger: Ledger | undefined;
   /** When etcd had committed the write, if there was one. */
   committedUs: number | undefined;
@@ -55,7 +55,7 @@ export class Scope {
     return this.request.query ?? NO_QUERY;
   }
 
-  /** The version in which the client speaks. */
+  /** The API version that the client requested. */
   get apiVersion(): string {
     const { group, version } = this.request;
     if (version === this.resource.kind.version && group === this.resource.kind.group) return this.resource.apiVersion;
@@ -78,7 +78,7 @@ export class Scope {
     );
   }
 
-  /** Where an object of this resource is kept. Heartbeats stay heartbeats all the way to etcd and back. */
+  /** Returns an object's storage location. A heartbeat request's etcd calls are also marked as heartbeats. */
   place(name = this.name): StoredPlace {
     if (this.known !== undefined && this.knownName === name) return this.known;
     const kind: MessageKind = this.context.kind === 'heartbeat' ? 'heartbeat' : 'request';
@@ -100,12 +100,12 @@ export class Scope {
   }
 }
 
-/** An answer: a failure with its own code, anything else with `code`. */
+/** Builds a response. A failure Status uses its own code, and anything else uses `code`. */
 export function respond(body: unknown, code = 200): ApiResponse<unknown> {
   return isStatusFailure(body) ? { code: body.code, body } : { code, body };
 }
 
-/** The answer in the client's version. Status and Table look the same in all of them. */
+/** Converts a response to the client's version. Status and Table are the same in all versions. */
 export function inVersion(scope: Scope, response: ApiResponse<unknown>): ApiResponse<unknown> {
   const { conversion } = scope;
   const body = response.body as Partial<KubeObject> & { readonly items?: readonly KubeObject[] };

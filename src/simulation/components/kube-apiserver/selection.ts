@@ -5,20 +5,20 @@ import type { KubeObject } from '../../apimachinery/meta.ts';
 import { badRequest, type Status } from '../../apimachinery/status.ts';
 import type { ApiResource } from './api-resource.ts';
 
-/** What a list, a watch or a deletecollection is about. */
+/** The objects that a list, watch or deletecollection selects. */
 export class Selection {
   /** '' for all namespaces. */
   readonly namespace: string;
-  /** Set when only objects of that name are meant. */
+  /** Set if only objects with this name match. */
   readonly name: string | undefined;
   /** Set when the resource's indexed field must have that value. */
   readonly indexedValue: string | undefined;
   private readonly labels: Selector;
   private readonly fields: FieldSelector;
   private readonly resource: ApiResource;
-  /** True when namespace and name say it all. */
+  /** True if the selection depends only on namespace and name. */
   private readonly simple: boolean;
-  /** True when the indexed field is the only one that is asked for, as in every kubelet's watch. */
+  /** True if the only selector is the indexed field, as in every kubelet's watch. */
   private readonly byIndexOnly: boolean;
 
   constructor(
@@ -39,7 +39,7 @@ export class Selection {
     this.byIndexOnly = this.indexedValue !== undefined && fields.requirements.length === 1;
   }
 
-  /** True when labels or fields narrow it down: then what is left of a list cannot be counted. */
+  /** True if there are label or field selectors, in which case a list's remaining items can't be counted. */
   get narrowed(): boolean {
     return !this.simple;
   }
@@ -76,7 +76,7 @@ export class Selection {
   }
 }
 
-/** Parses a request's selectors; a Status in the server's words when they are malformed or unknown. */
+/** Parses a request's selectors. Returns a failure Status if they're malformed or use unknown fields. */
 export function select(
   resource: ApiResource,
   namespace: string,
@@ -94,8 +94,8 @@ export function select(
 }
 
 /**
- * Kinds with selectable fields of their own refuse in other words than the rest, and so do custom resources.
- * Source: kubernetes v1.32 pkg/apis/<group>/v1/conversion.go; apimachinery runtime/conversion.go, DefaultMetaV1FieldSelectorConversion.
+ * The error text differs for kinds with their own selectable fields and for custom resources. Source: kubernetes v1.32
+ * pkg/apis/<group>/v1/conversion.go; apimachinery runtime/conversion.go, DefaultMetaV1FieldSelectorConversion.
  */
 function unknownField(resource: ApiResource, field: string): string {
   if (resource.id === 'batch/jobs') return `field label ${quote(field)} not supported for batchv1.Job`;

@@ -33,7 +33,7 @@ import { EtcdClusterClient } from './storage/etcd-cluster-client.ts';
 import { LeaseManager } from './storage/event-leases.ts';
 import { Storage } from './storage/storage.ts';
 
-/** Everything that requests share. Made anew at every start: what lasts is in etcd. */
+/** The state shared by all requests. It's recreated on every start, because persistent state is in etcd. */
 export class ApiServer {
   readonly clock: Clock;
   readonly storage: Storage;
@@ -77,10 +77,10 @@ export class ApiServer {
     this.allocators = this.makeAllocators();
   }
 
-  /** Answers one request: a seat, the stations, the audit log. */
+  /** Handles one request: takes an in-flight seat, runs the request stages, and writes the audit log. */
   *handle(request: ApiRequest, context: CallContext): Process<ApiResponse<unknown>> {
     const startUs = this.clock.nowUs;
-    // What the server asks itself must not wait behind those who wait for the answer.
+    // Loopback requests skip the queue, because the requests that hold the seats may be waiting for them.
     const seats =
       isLongRunning(request) || request.user === SELF.user ? undefined : isRead(request) ? this.reading : this.writing;
     const passage = Passage.draw(this.stationsRandom);
@@ -94,7 +94,7 @@ export class ApiServer {
         undefined,
       );
     }
-    // One sleep for all stations: what they decide does not depend on when each of them was passed.
+    // Sleep once for all stages, because their decisions don't depend on when each one runs.
     yield isRead(request) ? passage.readUs : passage.writeUs;
     if (!this.access.open && request.user !== SELF.user) yield* this.access.waitUntilOpen();
     const user = this.access.identify(request);
@@ -126,13 +126,13 @@ export class ApiServer {
     return inspectionOf(this);
   }
 
-  /** What `details` answers: for `requests/120` the requests from number 120 on that are still known. */
+  /** For the topic `requests/120`, returns the retained requests from number 120 on. */
   details(topic: string): RequestLog | undefined {
     const match = /^requests\/(\d+)$/.exec(topic);
     return match === null ? undefined : requestLog(this.audit, Number(match[1]));
   }
 
-  /** Authorization and the resource's place in the API. */
+  /** Authorizes the request and resolves its resource. */
   private admitToApi(request: ApiRequest, user: UserInfo, context: CallContext): Scope | Status {
     const attributes = attributesOf(request, user);
     const verdict = authorizeRequest(this.access, request, attributes);
@@ -171,7 +171,7 @@ export class ApiServer {
     return scope;
   }
 
-  /** Writes the request into the books and completes the answer. */
+  /** Records the request in the counters and audit log, and completes the response. */
   private account(
     request: ApiRequest,
     context: CallContext,
@@ -200,14 +200,14 @@ export class ApiServer {
     this.self.touch();
     if (response.code >= 400) this.explain(request, response, record.about, user);
     const given = scope?.warnings ?? [];
-    // What is tried again warns again; the client hears it once.
+    // Retries repeat their warnings, so remove duplicates.
     const warnings = given.length > 1 ? [...new Set(given)] : given;
     if (committedUs === undefined && warnings.length === 0) return response;
     const stations = committedUs === undefined || this.options.recordStations === false ? undefined : record;
     return new Answer(response.code, response.body, warnings.length === 0 ? undefined : warnings, stations);
   }
 
-  /** A refusal of what a person wanted deserves a reason. */
+  /** Records an explanation when a person's request is rejected. */
   private explain(request: ApiRequest, { code, body }: ApiResponse<unknown>, about: string, user: UserInfo): void {
     // A request that fails authentication has no user.
     const isWanted = code === 401 ? request.userAgent?.startsWith('kubectl') : isPerson(user);
@@ -264,7 +264,7 @@ export class ApiServer {
   }
 }
 
-/** Below a namespace there are no Nodes, and outside of one no single Pod. */
+/** Returns true for a cluster-scoped resource in a namespace, or a named namespaced object outside one. */
 function misplaced({ namespace = '', name = '' }: ApiRequest, { namespaced, resource }: Kind): boolean {
   return namespaced ? namespace === '' && name !== '' : namespace !== '' && resource !== 'namespaces';
 }
@@ -281,7 +281,7 @@ function strategyContext(clock: Clock, randomInt: (bound: number) => number): St
   };
 }
 
-/** An answer whose stations are worked out only when somebody looks. */
+/** A response whose stage timings are computed on demand. */
 class Answer implements ApiResponse<unknown> {
   readonly code: number;
   readonly body: unknown;

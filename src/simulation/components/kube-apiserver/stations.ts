@@ -2,11 +2,11 @@ import type { RandomStream } from '../../engine/index.ts';
 import type { UserInfo } from './authentication.ts';
 import type { AccessVerdict } from './authorization.ts';
 
-/** A place on the request's way and the instant at which the request was done with it. */
+/** A stage of request processing and the time at which it finished. */
 export interface Station {
   readonly name: 'authentication' | 'authorization' | 'admission' | 'validation' | 'etcd';
   readonly atUs: number;
-  /** At authentication the user, at authorization the verdict and what it rests on. */
+  /** The authentication stage records the user. The authorization stage records the decision and its reason. */
   readonly user?: string;
   readonly groups?: readonly string[];
   readonly impersonatedBy?: string;
@@ -15,8 +15,8 @@ export interface Station {
 }
 
 /**
- * How long a request spends inside the server before it reaches the store. Drawn once per request and slept through at
- * once: what the stations decide does not depend on when each of them was passed.
+ * The time that a request spends in the server before it reaches storage. It's drawn once per request and slept in one
+ * step, because the stages' decisions don't depend on when each one runs.
  */
 export class Passage {
   private readonly bits: number;
@@ -53,7 +53,7 @@ export class Passage {
     return this.readUs + this.admissionUs + this.validationUs;
   }
 
-  /** The stations of a write that came in at `startUs` and was committed at `committedUs`. */
+  /** Returns the stages of a write that arrived at `startUs` and was committed at `committedUs`. */
   ofWrite(
     startUs: number,
     committedUs: number,

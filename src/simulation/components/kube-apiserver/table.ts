@@ -22,8 +22,8 @@ function columnsOf(printer: Printer): readonly TableColumnDefinition[] {
 }
 
 /**
- * Objects as the server prints them.
- * Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/endpoints/handlers/response.go, asTable.
+ * Converts objects to a server-side Table. Source: kubernetes v1.32
+ * staging/src/k8s.io/apiserver/pkg/endpoints/handlers/response.go, asTable.
  */
 export function tableOf(
   printer: Printer,
@@ -44,7 +44,7 @@ function rowObject(object: KubeObject, include: ApiQuery['includeObject']): { ob
   return { object: include === 'Object' ? withManagedFields(object) : partialMetadata(object) };
 }
 
-/** One object in the form that the client wants. */
+/** Returns one object in the form that the client accepts. */
 export function presentOne(
   { request, resource, query }: Scope,
   object: KubeObject,
@@ -56,7 +56,7 @@ export function presentOne(
   return tableOf(printer, [object], { resourceVersion: object.metadata.resourceVersion }, nowUs, query.includeObject);
 }
 
-/** Only what an object is called, labelled with and owned by. */
+/** Returns only an object's metadata. */
 export function partialMetadata(object: KubeObject): KubeObject {
   return { kind: 'PartialObjectMetadata', apiVersion: 'meta.k8s.io/v1', metadata: object.metadata };
 }

@@ -6,7 +6,7 @@ import { textOf } from './failures.ts';
 import { controllerRef } from './pod-control.ts';
 import { selectorMatches } from './selector.ts';
 
-/** What an owner claims: whose selector it is, how to ask whether it still lives, and where the claimed objects are. */
+/** An owner, its selector, and the clients for rechecking the owner and for updating the claimed objects. */
 export interface Claim<T extends KubeObject> {
   readonly owner: KubeObject;
   readonly selector: LabelSelector;
@@ -15,9 +15,9 @@ export interface Claim<T extends KubeObject> {
 }
 
 interface Claimed<T> {
-  /** Objects that were adopted: orphans that match. */
+  /** The matching orphans that were adopted. */
   readonly adopted: T[];
-  /** Objects that were let go: owned, but no longer matching. */
+  /** The owned objects that were released because they no longer match. */
   readonly released: T[];
   readonly error?: string;
 }

@@ -16,7 +16,7 @@ const of = <T extends KubeObject>(group: string, resource: string, version = 'v1
   namespaced,
 });
 
-/** Resources that only controllers speak of; the others are in client-go. */
+/** Resources that only controllers use. The others are in client-go. */
 export const controllerRevisions = of<Typed<ControllerRevision>>('apps', 'controllerrevisions');
 export const statefulSets = of<Typed<StatefulSet>>('apps', 'statefulsets');
 export const daemonSets = of<Typed<DaemonSet>>('apps', 'daemonsets');

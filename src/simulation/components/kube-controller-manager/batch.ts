@@ -1,6 +1,9 @@
 import { type Actor, type Process, runAll } from '../../engine/index.ts';
 
-/** Runs different processes in batches of 1, 2, 4 …; none after the first batch in which one answers an error. Source: kubernetes v1.32 pkg/controller/statefulset/stateful_set_control.go, slowStartBatch. */
+/**
+ * Runs processes in batches of 1, 2, 4 and so on, stopping after the first batch with an error. Source: kubernetes
+ * v1.32 pkg/controller/statefulset/stateful_set_control.go, slowStartBatch.
+ */
 export function* runInBatches<T>(self: Actor, processes: readonly Process<T>[]): Process<T[]> {
   const results: T[] = [];
   for (let size = 1; results.length < processes.length && results.every((result) => result === undefined); size *= 2) {
@@ -15,9 +18,9 @@ interface BatchResult {
 }
 
 /**
- * Does something `count` times in batches of 1, 2, 4 …, and stops after the first batch in which one fails: a bad template then
- * costs one request, not hundreds. `act` answers undefined or an error text.
- * Source: kubernetes v1.32 pkg/controller/replicaset/replica_set.go, slowStartBatch.
+ * Runs `act` `count` times in batches of 1, 2, 4 and so on, stopping after the first batch with a failure. A bad
+ * template then costs one request instead of hundreds. `act` returns undefined or an error message. Source: kubernetes
+ * v1.32 pkg/controller/replicaset/replica_set.go, slowStartBatch.
  */
 export function* slowStartBatch(
   self: Actor,

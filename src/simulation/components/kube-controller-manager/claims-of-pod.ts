@@ -1,6 +1,6 @@
 import type { PodObject } from './pod-state.ts';
 
-/** The index of pods by the keys of the claims that they mention. */
+/** The index of pods by the keys of the PVCs that they reference. */
 export const CLAIM_INDEX = 'claims';
 
 const NONE: readonly string[] = [];
@@ -8,7 +8,7 @@ const NONE: readonly string[] = [];
 /** The claim of a generic ephemeral volume. Source: kubernetes v1.32 component-helpers storage/ephemeral, VolumeClaimName. */
 export const ephemeralClaimName = ({ metadata }: PodObject, volume: string): string => `${metadata.name}-${volume}`;
 
-/** The keys of the claims that a pod's volumes mention. */
+/** Returns the keys of the PVCs that a pod's volumes reference. */
 export function claimsOf(pod: PodObject): readonly string[] {
   const volumes = pod.spec?.volumes;
   if (!volumes) return NONE;

@@ -16,7 +16,7 @@ import type { Actor, Process } from '../../engine/index.ts';
 import { ControlledPods } from './controlled-pods.ts';
 import type { ControllerManagerConfig } from './options.ts';
 
-/** What `sync` of a key answers: undefined when done, else why it must come again. */
+/** The result of syncing a key: undefined on success, or an error message to requeue it. */
 export type SyncResult = string | void;
 
 export interface ContextParts {
@@ -28,18 +28,18 @@ export interface ContextParts {
   controlledPods?: ControlledPods;
 }
 
-/** Who a controller is to the API server, and how much more than others it may ask. */
+/** A controller's identity at the API server, and the multipliers for its rate limit. */
 export interface ControllerIdentity {
   readonly name: string;
-  /** The service account that it acts as; '' is the binary itself. */
+  /** The ServiceAccount that it uses. '' means kube-controller-manager's own identity. */
   readonly account: string;
   readonly qpsFactor?: number;
   readonly burstFactor?: number;
 }
 
 /**
- * What one controller is given: a client of its own, the informers that all share, its queues, and a log of its syncs.
- * Source: kubernetes v1.32 cmd/kube-controller-manager/app, ControllerContext.
+ * One controller's dependencies: its own client, the shared informers, its queues, and its sync log. Source: kubernetes
+ * v1.32 cmd/kube-controller-manager/app, ControllerContext.
  */
 export class ControllerContext {
   readonly self: Actor;
@@ -68,24 +68,24 @@ export class ControllerContext {
     return this.self.engine.nowUs;
   }
 
-  /** The shared informer of a resource; workers wait for it before they begin. */
+  /** Returns a resource's shared informer. Workers start only after it has synced. */
   informer<T extends KubeObject>(resource: Resource<T>): SharedInformer<T> {
     const informer = this.parts.informers.informer(resource);
     this.used.push(informer as unknown as SharedInformer<never>);
     return informer;
   }
 
-  /** Starts informers that were asked for after the others had been started. */
+  /** Starts informers that were requested after the others started. */
   startInformers(): void {
     this.parts.informers.start();
   }
 
-  /** Node leases. Renewals are told as heartbeats. */
+  /** Returns the informer for node Leases. Renewals are traced as heartbeats. */
   leases(): SharedInformer<Typed<Lease>> {
     return this.informer(resources.leases);
   }
 
-  /** The count of pods by controller, shared by all who own pods. */
+  /** Returns the pod counts by controller, which all controllers that own pods share. */
   controlledPods(): ControlledPods {
     const pods = this.informer(resources.pods);
     return (this.parts.controlledPods ??= new ControlledPods(pods));
@@ -102,7 +102,7 @@ export class ControllerContext {
     return queue;
   }
 
-  /** Begins to work on a queue once the controller's informers have listed. */
+  /** Starts workers on a queue once the controller's informers have synced. */
   work(queue: Workqueue, workers: number, sync: (key: string) => Process<SyncResult>): void {
     this.whenSynced(() => runWorkers(this.self, queue, workers, (key) => this.logged(key, sync)));
   }
@@ -111,12 +111,12 @@ export class ControllerContext {
     this.self.spawn(this.waitThen(begin), 0);
   }
 
-  /** Runs `pass` now and then again `periodUs` after each end. Source: apimachinery util/wait, UntilWithContext. */
+  /** Runs `pass` now, and again `periodUs` after each run ends. Source: apimachinery util/wait, UntilWithContext. */
   every(periodUs: number, pass: () => Process<void>): void {
     this.whenSynced(() => this.self.spawn(repeat(periodUs, pass), 0));
   }
 
-  /** Says what the sync of `key` did, for the log. */
+  /** Records what the sync of `key` did, for the log. */
   note(key: string, what: string): void {
     this.notes.set(key, what);
   }

@@ -2,7 +2,7 @@ import type { SharedInformer } from '../../client-go/index.ts';
 import { byController, CONTROLLER_INDEX } from '../../client-go/index.ts';
 import { isPodActive, isPodReady, type PodObject } from './pod-state.ts';
 
-/** How many pods of one controller are active, and of those ready and carrying the template's labels. */
+/** A controller's number of active pods, and how many of those are ready and have the template's labels. */
 export interface PodCounts {
   readonly active: number;
   readonly ready: number;
@@ -31,7 +31,7 @@ const ORPHAN_INDEX = 'orphans';
 export class ControlledPods {
   readonly informer: SharedInformer<PodObject>;
   private readonly tallies = new Map<string, Tally>();
-  /** Each pod as it was counted, by uid: a deletion may tell a later state than the one that was counted. */
+  /** Each pod as it was counted, by UID. A deletion event may carry a later state than the counted one. */
   private readonly counted = new Map<string, PodObject>();
 
   constructor(informer: SharedInformer<PodObject>) {
@@ -58,7 +58,7 @@ export class ControlledPods {
     return this.informer.store.byIndex(CONTROLLER_INDEX, uid);
   }
 
-  /** The pods of a namespace that nobody controls, by key. */
+  /** Returns a namespace's pods that have no controller, by key. */
   orphans(namespace: string): ReadonlyMap<string, PodObject> {
     return this.informer.store.byIndex(ORPHAN_INDEX, namespace);
   }

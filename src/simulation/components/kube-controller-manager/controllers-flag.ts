@@ -3,7 +3,7 @@ import { controllers } from './controllers.ts';
 
 const KEY = 'kube-controller-manager/controllers';
 
-/** What `--controllers` says in the manifest on the machine's disk; undefined: nothing was written there. */
+/** Returns `--controllers` from the manifest on the machine's disk, or undefined if it isn't set. */
 export const controllersFlag = (machine: Machine): readonly string[] | undefined =>
   machine.disk.get(KEY) as readonly string[] | undefined;
 

@@ -34,7 +34,7 @@ import { TaintEvictionController } from './tainteviction/controller.ts';
 import { TtlController } from './ttl/controller.ts';
 import { TtlAfterFinishedController } from './ttlafterfinished/controller.ts';
 
-/** One controller: its names for `--controllers`, who it is to the API server, and how it begins. */
+/** Describes a controller: its names for `--controllers`, its API identity, and how to start it. */
 export interface ControllerDescriptor extends ControllerIdentity {
   readonly aliases: readonly string[];
   /** It runs only when `--controllers` names it. */
@@ -47,7 +47,7 @@ export interface ControllerDescriptor extends ControllerIdentity {
  * Source: kubernetes v1.32 cmd/kube-controller-manager/app/controllermanager.go, NewControllerDescriptors.
  */
 export const controllers: readonly ControllerDescriptor[] = [
-  // First, since the others' accounts get their tokens from it. It acts as the binary itself.
+  // Starts first because it issues the other controllers' tokens. It uses kube-controller-manager's own identity.
   {
     name: 'serviceaccount-token-controller',
     aliases: ['serviceaccount-token'],
@@ -90,7 +90,8 @@ export const controllers: readonly ControllerDescriptor[] = [
     account: 'resourcequota-controller',
     start: (context) => new ResourceQuotaController(context),
   },
-  // Chatty: it asks for every kind, and deletes much. Source: cmd/kube-controller-manager/app/core.go, startModifiedNamespaceController.
+  // It gets a higher rate limit because it lists every kind and deletes many objects. Source:
+  // cmd/kube-controller-manager/app/core.go, startModifiedNamespaceController.
   {
     name: 'namespace-controller',
     aliases: ['namespace'],

@@ -3,7 +3,7 @@ import type { Client, Resource } from '../../client-go/index.ts';
 import type { Process } from '../../engine/index.ts';
 import { kinds } from '../../kinds/registry.ts';
 
-/** A custom kind as discovery tells of it. */
+/** A custom kind, as listed in discovery. */
 export interface CustomKind extends Resource<KubeObject> {
   readonly kind: string;
 }
@@ -27,12 +27,12 @@ const AGGREGATED = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDisco
 const builtIn = new Set(kinds.map(({ group }) => group));
 
 /**
- * The kinds beside the built-in ones whose objects can be listed and deleted, each in its preferred version; undefined when
- * discovery does not answer. Source: kubernetes v1.32 pkg/controller/garbagecollector, GetDeletableResources.
+ * Returns the custom kinds that support list and delete, each in its preferred version. Returns undefined if discovery
+ * fails. Source: kubernetes v1.32 pkg/controller/garbagecollector, GetDeletableResources.
  */
 export function* discoverCustomKinds(client: Client): Process<readonly CustomKind[] | undefined> {
   const { code, body } = yield* client.fetch('/apis', AGGREGATED);
-  // A server of a test may know nothing of discovery.
+  // A test server may not implement discovery.
   if (code !== 200 || !Array.isArray((body as Partial<DiscoveryList>).items)) return undefined;
   const found = new Map<string, CustomKind>();
   for (const {

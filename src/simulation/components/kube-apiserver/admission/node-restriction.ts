@@ -8,9 +8,9 @@ import { type AdmissionPlugin, type AdmissionRequest, type AdmissionWorld, forbi
 const MIRROR = 'kubernetes.io/config.mirror';
 
 /**
- * A kubelet writes its own Node, its own lease and the pods that are bound to it.
- * Source: kubernetes v1.32 plugin/pkg/admission/noderestriction/admission.go.
- * Differs: a node registers with the labels from its topology. kubeadm would add them after registration.
+ * Limits a kubelet to writing its own Node, its own Lease and the pods bound to its node. Source: kubernetes v1.32
+ * plugin/pkg/admission/noderestriction/admission.go. Differs: a node registers with the labels from its topology.
+ * kubeadm would add them after registration.
  */
 export function nodeRestriction(world: AdmissionWorld): AdmissionPlugin {
   return {
@@ -92,7 +92,10 @@ const allowedLabels = new Set([
 const allowedDomains = ['kubelet.kubernetes.io', 'node.kubernetes.io'];
 const isIn = (domain: string, root: string): boolean => domain === root || domain.endsWith(`.${root}`);
 
-/** Kubernetes' own labels that a kubelet may not change. Source: the same file, getForbiddenLabels. */
+/**
+ * Returns the changed labels that Kubernetes reserves and a kubelet may not set. Source: the same file,
+ * getForbiddenLabels.
+ */
 function forbiddenChanges(object: KubeObject, old: KubeObject): string[] {
   const [now, before] = [object.metadata.labels ?? {}, old.metadata.labels ?? {}];
   const changed = [...new Set([...Object.keys(now), ...Object.keys(before)])].filter((key) => now[key] !== before[key]);

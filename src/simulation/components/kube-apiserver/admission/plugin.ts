@@ -6,7 +6,10 @@ import type { UserInfo } from '../authentication.ts';
 
 export type Operation = 'CREATE' | 'UPDATE' | 'DELETE' | 'CONNECT';
 
-/** What a plugin is asked about. Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/admission/interfaces.go, Attributes. */
+/**
+ * The request that an admission plugin evaluates. Source: kubernetes v1.32
+ * staging/src/k8s.io/apiserver/pkg/admission/interfaces.go, Attributes.
+ */
 export interface AdmissionRequest {
   readonly operation: Operation;
   readonly group: string;
@@ -18,7 +21,7 @@ export interface AdmissionRequest {
   readonly object: KubeObject | undefined;
   readonly old: KubeObject | undefined;
   readonly user: UserInfo;
-  /** How often the plugin has postponed its answer to this request. */
+  /** How many times the plugin has postponed its decision on this request. */
   readonly attempt: number;
   /** Nothing will be stored. */
   readonly dryRun?: boolean;
@@ -26,17 +29,17 @@ export interface AdmissionRequest {
   readonly warned?: Warned;
 }
 
-/** Somebody who hands warnings to the client. */
+/** Collects warnings for the client. */
 interface Warned {
   warnings: readonly string[];
 }
 
-/** Tells the client something besides the answer, once. */
+/** Adds a warning to the response, ignoring duplicates. */
 export function warn({ warned }: AdmissionRequest, text: string): void {
   if (warned !== undefined && !warned.warnings.includes(text)) warned.warnings = [...warned.warnings, text];
 }
 
-/** The plugin wants to be asked again after a while. */
+/** Asks for the plugin to be called again after a delay. */
 export interface Postponed {
   readonly postponeUs: number;
 }
@@ -44,44 +47,52 @@ export interface Postponed {
 export const isPostponed = (verdict: unknown): verdict is Postponed =>
   typeof verdict === 'object' && verdict !== null && 'postponeUs' in verdict;
 
-/** What plugins may look at besides the request: the watch cache and chance. */
+/** What plugins can use besides the request: the watch cache and random numbers. */
 export interface AdmissionWorld {
   lookup(group: string, resource: string, namespace: string, name: string): KubeObject | undefined;
   /** All objects of a resource in a namespace ('' for all), in order. */
   list(group: string, resource: string, namespace: string): readonly KubeObject[];
   /** An integer in [0, bound). */
   randomInt(bound: number): number;
-  /** The same for what is asked for the same thing, for names. */
+  /** Returns a random source keyed by `about`, for generating names. */
   chanceFor(about: string): (bound: number) => number;
 }
 
-/** A line from the server to itself, for plugins that keep books. */
+/** The API server's loopback client, for plugins that maintain state in the API. */
 export interface Loopback {
   readonly nowUs: number;
   spawn(process: Process<void>): void;
-  /** Calls back after a while, unless the callback is taken away. */
+  /** Runs the callback after a delay unless the deadline is canceled. */
   later(delayUs: number, callback: () => void): Deadline;
   request(request: Omit<ApiRequest, 'user' | 'userAgent'>): Process<ApiResponse<unknown>>;
 }
 
-/** `mutating` plugins may answer another object; `validating` ones only yes (undefined) or no. All are pure but for their memory of shared specs. */
+/**
+ * A mutating plugin may return a different object. A validating plugin returns undefined to admit, or a Status to
+ * reject. Plugins are pure except for their caches of shared specs.
+ */
 export interface AdmissionPlugin {
   readonly name: string;
-  /** Answers the object to go on with (the same one when nothing changes, undefined for a DELETE), a refusal, or a delay. */
+  /**
+   * Returns the object to continue with (the same one if unchanged, undefined for a DELETE), a rejection, or a delay.
+   */
   admit?(request: AdmissionRequest): KubeObject | Status | Postponed | undefined;
   validate?(request: AdmissionRequest): Status | undefined;
-  /** A last word that takes time, after everybody else's; undefined when there is nothing to wait for. */
+  /** An asynchronous check that runs after all other plugins. Returns undefined if there is nothing to wait for. */
   settle?(request: AdmissionRequest): Process<Status | undefined> | undefined;
 }
 
-/** The words in which a plugin refuses. Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/admission/errors.go, NewForbidden. */
+/**
+ * Builds a plugin's rejection. Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/admission/errors.go,
+ * NewForbidden.
+ */
 export { forbidden } from '../../../apimachinery/status.ts';
 
-/** The name by which a refusal calls an object that has none yet. */
+/** Returns the name to use in a rejection, even if the object has no name yet. */
 export function nameForRefusal(request: AdmissionRequest): string {
   return request.name || request.object?.metadata.name || request.object?.metadata.generateName || 'Unknown';
 }
 
-/** Writes on the object itself, not on one of its subresources. */
+/** Returns whether the request writes a pod itself rather than a subresource. */
 export const writesPods = (request: AdmissionRequest): boolean =>
   request.resource === 'pods' && request.group === '' && request.subresource === '';

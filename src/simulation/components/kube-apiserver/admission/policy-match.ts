@@ -8,13 +8,13 @@ export interface Matched {
   readonly request: AdmissionRequest;
   readonly version: string;
   readonly namespaced: boolean;
-  /** Of the object's namespace, or of the namespace that the request is about. */
+  /** The object's namespace, or the Namespace itself if the request is for one. */
   readonly namespace: KubeObject | undefined;
 }
 
 /**
- * Whether resources that a policy or a binding is about are what a request is about. Without rules, everything is.
- * Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/admission/plugin/policy/matching/matching.go, Matches.
+ * Returns whether a request matches a policy's or binding's resources. With no rules, everything matches. Source:
+ * kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/admission/plugin/policy/matching/matching.go, Matches.
  */
 export function matches(
   { namespaceSelector, objectSelector, resourceRules, excludeResourceRules }: MatchResources,

@@ -18,7 +18,7 @@ const system = new Map([
 
 /** Turns the name of a pod's priority class into a number. Source: kubernetes v1.32 plugin/pkg/admission/priority/admission.go. */
 export function priority(world: AdmissionWorld): AdmissionPlugin {
-  // Most pods name no class; then the answer depends on the spec and the default class alone.
+  // Most pods don't name a class, so the result depends only on the spec and the default class.
   const plain = new WeakMap<PodSpec, PodSpec>();
   return {
     name: 'Priority',
@@ -58,7 +58,7 @@ interface Chosen {
 
 const NO_CLASS: Chosen = { name: '', value: 0, preemptionPolicy: 'PreemptLowerPriority' };
 
-/** The class that a pod names, or the default one; undefined when there is none of that name. */
+/** Returns the pod's named class or the default class. Returns undefined if the named class doesn't exist. */
 function classOf(world: AdmissionWorld, spec: PodSpec): Chosen | undefined {
   const name = spec.priorityClassName;
   if (!name) {
@@ -71,7 +71,10 @@ function classOf(world: AdmissionWorld, spec: PodSpec): Chosen | undefined {
   return value === undefined ? undefined : { ...NO_CLASS, name, value };
 }
 
-/** The default class; should there be several, the one of the least value. Source: the same file, getDefaultPriorityClass. */
+/**
+ * Returns the default class. If there are several, the one with the lowest value wins. Source: the same file,
+ * getDefaultPriorityClass.
+ */
 function defaultClass(world: AdmissionWorld): KubeObject | undefined {
   let chosen: KubeObject | undefined;
   for (const object of world.list(GROUP, 'priorityclasses', '')) {
@@ -136,7 +139,7 @@ function withClass(pod: KubeObject, spec: PodSpec, chosen: Chosen, request: Admi
   return { ...pod, spec: { ...spec, ...named, priority: chosen.value, preemptionPolicy: chosen.preemptionPolicy } };
 }
 
-/** An update that leaves the priority out means the old one. */
+/** An update that omits the priority keeps the old value. */
 function keepPriority(pod: KubeObject, old: KubeObject | undefined): KubeObject {
   const { spec } = pod;
   const before = old?.spec;

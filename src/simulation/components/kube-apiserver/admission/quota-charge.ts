@@ -18,7 +18,7 @@ import { type AdmissionRequest, nameForRefusal } from './plugin.ts';
 
 export type QuotaObject = Typed<ResourceQuota>;
 
-/** A request that is to be charged. */
+/** A request to charge against quotas. */
 export interface Charge {
   readonly request: AdmissionRequest;
   readonly evaluator: Evaluator;
@@ -26,9 +26,9 @@ export interface Charge {
 }
 
 /**
- * The quotas once the request is charged to those that it concerns; the same list when none of them changes; a refusal
- * when one has no room, or does not know yet how much it has.
- * Source: kubernetes v1.32 staging apiserver pkg/admission/plugin/resourcequota/controller.go, CheckRequest.
+ * Returns the quotas with the request charged to those that match it, or the same list if nothing changes. Returns a
+ * rejection if a quota would be exceeded or its usage isn't known yet. Source: kubernetes v1.32 staging apiserver
+ * pkg/admission/plugin/resourcequota/controller.go, CheckRequest.
  */
 export function charge(
   quotas: readonly QuotaObject[],
@@ -61,7 +61,7 @@ function concerns(quota: QuotaObject, evaluator: Evaluator, object: KubeObject):
   return evaluator.matchingResources(namesOf(hardOf(quota))).length > 0 && inAllScopes(evaluator, quota.spec, object);
 }
 
-/** What the object has to say of itself first, or the controller of the quota. */
+/** Returns an error if the object lacks a value that the quota requires, or the quota's usage isn't calculated yet. */
 function unready(quota: QuotaObject, evaluator: Evaluator, object: KubeObject): string | undefined {
   const { name } = quota.metadata;
   const restricted = evaluator.matchingResources(namesOf(hardOf(quota)));
@@ -71,7 +71,7 @@ function unready(quota: QuotaObject, evaluator: Evaluator, object: KubeObject): 
   return unknown ? `status unknown for quota: ${name}, resources: ${restricted.join(',')}` : undefined;
 }
 
-/** An update pays for what it adds, unless the quota did not concern the object before. */
+/** An update is charged only for the increase, unless the quota didn't match the old object. */
 function deltaFor(
   quota: QuotaObject,
   { operation, old }: AdmissionRequest,
@@ -83,7 +83,7 @@ function deltaFor(
   return withoutZeros(growth(usage, evaluator.usage(old, nowUs)));
 }
 
-/** The quota with the charge in its status, or why there is no room for it. */
+/** Returns the quota with the charge added to its status, or an error message if it would be exceeded. */
 function withCharge(quota: QuotaObject, delta: ResourceList): QuotaObject | string {
   const hard = hardOf(quota);
   const requested = mask(delta, namesOf(hard));

@@ -25,7 +25,10 @@ interface AdmissionOptions {
   readonly access: Access;
 }
 
-/** The plugins in the order in which they are asked. Source: kubernetes v1.32 pkg/kubeapiserver/options/plugins.go, AllOrderedPlugins. */
+/**
+ * The admission plugins in the order that they run. Source: kubernetes v1.32 pkg/kubeapiserver/options/plugins.go,
+ * AllOrderedPlugins.
+ */
 export function admissionPlugins(
   world: PolicyWorld & CountingWorld,
   options: AdmissionOptions,

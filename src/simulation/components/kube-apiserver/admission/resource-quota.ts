@@ -9,21 +9,20 @@ import { type Charge, charge, type QuotaObject } from './quota-charge.ts';
 const TIMEOUT_US = 10_000_000;
 const RETRIES = 3;
 
-/** A request that waits for its charge to be written down. */
+/** A request that's waiting for its charge to be stored. */
 interface Waiter {
   readonly charge: Charge;
   readonly done: Future<Status | undefined>;
-  /** Set once it is decided without a write. */
+  /** Set if the request is decided without a write. */
   verdict: Status | undefined | 'open';
 }
 
 /**
- * Charges what is made to the quotas of its namespace, before it is made: the quota's status is written with the version
- * that was read, so no two requests can use the same room. One batch per namespace is under way at a time; who comes
- * meanwhile is in the next one.
- * Source: kubernetes v1.32 staging apiserver pkg/admission/plugin/resourcequota/controller.go, quotaEvaluator.
- * Differs: no resources are limited by default, and there is no live lookup of quotas that the watch cache hasn't seen
- * yet.
+ * Charges new objects to their namespace's quotas before they're created. The quota's status is updated with the
+ * resource version that was read, so two requests can't use the same capacity. Each namespace processes one batch at a
+ * time, and later requests join the next batch. Source: kubernetes v1.32 staging apiserver
+ * pkg/admission/plugin/resourcequota/controller.go, quotaEvaluator. Differs: no resources are limited by default, and
+ * there is no live lookup of quotas that the watch cache hasn't seen yet.
  */
 export function resourceQuota(world: AdmissionWorld, loopback: Loopback): AdmissionPlugin {
   const books = new Books(world, loopback);
@@ -42,9 +41,9 @@ const handles = (evaluator: Evaluator, { operation }: AdmissionRequest): boolean
   operation === 'CREATE' || (operation === 'UPDATE' && evaluator.growsOnUpdate === true);
 
 class Books {
-  /** Who waits for the next batch of a namespace; a namespace is in it while a batch is under way. */
+  /** The requests waiting for each namespace's next batch. A namespace has an entry while a batch is in progress. */
   private readonly waiting = new Map<string, Waiter[]>();
-  /** What we wrote and the watch cache may not have seen yet. */
+  /** The quotas that this plugin wrote, which the watch cache may not have seen yet. */
   private readonly written = new Map<string, QuotaObject>();
   private readonly world: AdmissionWorld;
   private readonly loopback: Loopback;
@@ -136,7 +135,7 @@ class Books {
     return { names, error };
   }
 
-  /** The quotas of a namespace, as we last wrote them where the watch cache is behind. */
+  /** Returns a namespace's quotas, preferring this plugin's own writes if the watch cache is behind. */
   private quotasOf(namespace: string): QuotaObject[] {
     return (this.world.list('', 'resourcequotas', namespace) as readonly (KubeObject & QuotaObject)[]).map((cached) => {
       const key = `${namespace}/${cached.metadata.name}`;
@@ -153,7 +152,7 @@ class Books {
   }
 }
 
-/** The quotas with one request more in them; the same ones when it is refused, or costs nothing. */
+/** Returns the quotas with one more request charged, or unchanged if it's rejected or free. */
 function decide(quotas: readonly QuotaObject[], waiter: Waiter): readonly QuotaObject[] {
   const next = charge(quotas, waiter.charge);
   if (isStatusFailure(next)) waiter.verdict = next;

@@ -15,7 +15,10 @@ import {
 const MISMATCH = "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead";
 const ALONE = 'pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead';
 
-/** What a pod's runtime class costs besides, and where it may run. Source: kubernetes v1.32 plugin/pkg/admission/runtimeclass/admission.go. */
+/**
+ * Applies the overhead and scheduling constraints of a pod's RuntimeClass. Source: kubernetes v1.32
+ * plugin/pkg/admission/runtimeclass/admission.go.
+ */
 export function runtimeClass(world: AdmissionWorld): AdmissionPlugin {
   const concerns = (request: AdmissionRequest): boolean =>
     request.operation === 'CREATE' && writesPods(request) && request.object?.spec !== undefined;
@@ -57,7 +60,7 @@ export function runtimeClass(world: AdmissionWorld): AdmissionPlugin {
 const specOf = ({ object }: AdmissionRequest): PodSpec => object!.spec as PodSpec;
 const refuse = (request: AdmissionRequest, why: string): Status => forbidden('', 'pods', nameForRefusal(request), why);
 
-/** The spec with the class's overhead, node labels and tolerations; a text when they contradict the pod's own. */
+/** Returns the spec with the class's overhead, node selector and tolerations, or an error if they conflict with it. */
 function withClass(spec: PodSpec, { overhead, scheduling }: RuntimeClass): PodSpec | string {
   let next = spec;
   if (overhead?.podFixed !== undefined) {

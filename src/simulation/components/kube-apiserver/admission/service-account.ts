@@ -10,15 +10,14 @@ const MIRROR = 'kubernetes.io/config.mirror';
 const RETRIES = 10;
 
 /**
- * Every pod gets a service account and, unless it refuses, a volume with a token for the API.
- * Source: kubernetes v1.32 plugin/pkg/admission/serviceaccount/admission.go.
- * Differs: pods from the same template share the name of their `kube-api-access-…` volume, so that replicas can share
- * one spec in memory. Real names are random for each pod.
+ * Assigns every pod a ServiceAccount and, unless it opts out, mounts an API token volume. Source: kubernetes v1.32
+ * plugin/pkg/admission/serviceaccount/admission.go. Differs: pods from the same template share the name of their
+ * `kube-api-access-…` volume, so that replicas can share one spec in memory. Real names are random for each pod.
  */
 export function serviceAccount(world: AdmissionWorld): AdmissionPlugin {
   const mounted = new WeakMap<PodSpec, Map<string, PodSpec>>();
 
-  /** The spec with its account; worked out once for each template and account. */
+  /** Applies the account to the spec. The result is cached for each template and account. */
   const withAccount = (spec: PodSpec, account: ServiceAccount, about: string): PodSpec => {
     const key = `${account.metadata!.uid}/${account.metadata!.resourceVersion}`;
     let known = mounted.get(spec);
@@ -50,7 +49,7 @@ export function serviceAccount(world: AdmissionWorld): AdmissionPlugin {
   };
 }
 
-/** The default account of a namespace that was only just created comes in a moment: the server waits for it, up to a second. */
+/** A new namespace's default ServiceAccount appears shortly after it, so the server waits up to a second for it. */
 function missing(name: string, attempt: number, world: AdmissionWorld, refuse: () => Status): Status | Postponed {
   if (name !== 'default' || attempt >= RETRIES) return refuse();
   return { postponeUs: 25_000 + world.randomInt(75_001) };

@@ -5,7 +5,10 @@ const finalizers = new Map([
   ['persistentvolumeclaims', 'kubernetes.io/pvc-protection'],
 ]);
 
-/** Claims and volumes are born with the finalizer that keeps them while they are used. Source: kubernetes v1.32 plugin/pkg/admission/storage/storageobjectinuseprotection/admission.go. */
+/**
+ * Adds the finalizer that protects new PVCs and PVs from deletion while they're in use. Source: kubernetes v1.32
+ * plugin/pkg/admission/storage/storageobjectinuseprotection/admission.go.
+ */
 export const storageObjectInUseProtection: AdmissionPlugin = {
   name: 'StorageObjectInUseProtection',
   admit: ({ operation, group, resource, subresource, object }) => {

@@ -4,7 +4,10 @@ import type { AdmissionPlugin } from './plugin.ts';
 
 const notReady: Taint = { key: 'node.kubernetes.io/not-ready', effect: 'NoSchedule' };
 
-/** A new node takes no pods before it has been seen to be ready. Source: kubernetes v1.32 plugin/pkg/admission/nodetaint/admission.go. */
+/**
+ * Taints a new node so that no pods are scheduled on it until it's Ready. Source: kubernetes v1.32
+ * plugin/pkg/admission/nodetaint/admission.go.
+ */
 export const taintNodesByCondition: AdmissionPlugin = {
   name: 'TaintNodesByCondition',
   admit: ({ operation, group, resource, subresource, object: node }) => {

@@ -10,7 +10,7 @@ import { type AdmissionPlugin, type AdmissionRequest, type AdmissionWorld, nameF
 import { type Matched, matches } from './policy-match.ts';
 
 const GROUP = 'admissionregistration.k8s.io';
-/** Nobody may lock himself out by a policy about policies. */
+/** Policies don't apply to these resources, so that a policy can't block its own removal. */
 const exempt = new Set([
   'validatingadmissionpolicies',
   'validatingadmissionpolicybindings',
@@ -26,7 +26,7 @@ interface Denial {
   readonly reason?: string;
 }
 
-/** What the plugin has to know of the kinds that are served. */
+/** What the plugin needs to know about the served kinds. */
 export interface PolicyWorld extends AdmissionWorld {
   kindOf(
     group: string,
@@ -51,7 +51,7 @@ export function validatingAdmissionPolicy(world: PolicyWorld): AdmissionPlugin {
   };
 }
 
-/** One request on its way through the policies. */
+/** Evaluates one request against the policies. */
 class Dispatch {
   private readonly matched: Matched;
   private readonly world: PolicyWorld;
@@ -107,7 +107,10 @@ class Dispatch {
     return undefined;
   }
 
-  /** The objects that parameterize a policy; a text says why there are none. Source: policy/generic/policy_dispatcher.go, CollectParams. */
+  /**
+   * Returns a policy's parameter objects, or an error message. Source: policy/generic/policy_dispatcher.go,
+   * CollectParams.
+   */
   private paramsOf(
     { spec: { paramKind } }: Policy,
     { spec: { paramRef } }: PolicyBinding,

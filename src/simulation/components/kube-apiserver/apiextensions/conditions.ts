@@ -2,8 +2,9 @@ import { deepEqual } from '../../../apimachinery/equality.ts';
 import type { Definition, DefinitionCondition } from '../../../kinds/apiextensions/version.ts';
 
 /**
- * A definition with that condition; the same one when it says so already. The time is that of the last change of status.
- * Source: kubernetes v1.32 apiextensions-apiserver pkg/apis/apiextensions/helpers.go, SetCRDCondition.
+ * Returns the definition with the condition set, or the same object if nothing changes. `lastTransitionTime` changes
+ * only with the status. Source: kubernetes v1.32 apiextensions-apiserver pkg/apis/apiextensions/helpers.go,
+ * SetCRDCondition.
  */
 export function withCondition(definition: Definition, condition: DefinitionCondition, now: string): Definition {
   const conditions = definition.status?.conditions ?? [];

@@ -15,12 +15,13 @@ const GROUP = 'apiextensions.k8s.io';
 const RESOURCE = 'customresourcedefinitions';
 
 /**
- * What kube-apiserver does with definitions: accepts their names, serves them, calls them established, empties them before
- * they go. Source: kubernetes v1.32 apiextensions-apiserver pkg/controller/status, establish and finalizer.
+ * The CustomResourceDefinition controllers. They accept names, serve the resources, set Established, and delete the
+ * custom objects before a definition is removed. Source: kubernetes v1.32 apiextensions-apiserver
+ * pkg/controller/status, establish and finalizer.
  */
 export class DefinitionControllers implements CacheListener {
   private readonly served: CustomResources;
-  /** Definitions that are looked at now: another look is due when that one is over. */
+  /** The definitions being synced. 'again' means that another sync is due when the current one ends. */
   private readonly busy = new Map<string, 'once' | 'again'>();
   private readonly server: ApiServer;
 
@@ -96,7 +97,7 @@ export class DefinitionControllers implements CacheListener {
     return all.filter((other) => other.spec.group === group && other.metadata.name !== name);
   }
 
-  /** A conflict needs no answer: who was faster makes us look again. */
+  /** A conflict is ignored because the competing write triggers another sync. */
   private *updateStatus(definition: Definition): Process<void> {
     const { name } = definition.metadata;
     const request = {

@@ -8,12 +8,12 @@ import type { Scope } from '../scope.ts';
 import type { ApiServer } from '../server.ts';
 import { withCondition } from './conditions.ts';
 
-/** Keeps a definition until its objects are gone. */
+/** Keeps a CustomResourceDefinition until its objects are deleted. */
 export const CLEANUP_FINALIZER = 'customresourcecleanup.apiextensions.k8s.io';
 
 /**
- * A definition is only marked; it goes when its last object has gone.
- * Source: kubernetes v1.32 apiextensions-apiserver pkg/registry/customresourcedefinition/etcd.go, Delete.
+ * Marks a CustomResourceDefinition for deletion. It's removed after its last object is deleted. Source: kubernetes
+ * v1.32 apiextensions-apiserver pkg/registry/customresourcedefinition/etcd.go, Delete.
  */
 export function* deleteDefinition(server: ApiServer, scope: Scope, options: ApiQuery): Process<Deletion | Status> {
   const { cached } = scope;

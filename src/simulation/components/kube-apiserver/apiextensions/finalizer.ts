@@ -13,8 +13,8 @@ const GIVE_UP_US = 60_000_000;
 type UpdateStatus = (definition: Definition) => Process<void>;
 
 /**
- * Deletes the objects of a definition that is to go, then lets it go.
- * Source: kubernetes v1.32 apiextensions-apiserver pkg/controller/finalizer/crd_finalizer.go, sync.
+ * Deletes the objects of a terminating definition, then removes its finalizer. Source: kubernetes v1.32
+ * apiextensions-apiserver pkg/controller/finalizer/crd_finalizer.go, sync.
  */
 export function* finalize(server: ApiServer, definition: Definition, updateStatus: UpdateStatus): Process<void> {
   if (!definition.metadata.finalizers?.includes(CLEANUP_FINALIZER)) return;
@@ -35,7 +35,7 @@ export function* finalize(server: ApiServer, definition: Definition, updateStatu
   });
 }
 
-/** Deletes all objects and waits until they are gone; says why when that fails. */
+/** Deletes all the custom objects and waits until they're gone. Returns an error message on failure. */
 function* deleteInstances(server: ApiServer, definition: Definition): Process<string | undefined> {
   const items = yield* listInstances(server, definition);
   if (isStatusFailure(items)) return `could not list instances: ${items.message ?? ''}`;

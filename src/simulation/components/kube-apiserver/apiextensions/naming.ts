@@ -1,7 +1,7 @@
 import type { Definition, DefinitionCondition, DefinitionNames } from '../../../kinds/apiextensions/version.ts';
 import { conditionOf, isConditionTrue } from '../../../kinds/apiextensions/version.ts';
 
-/** What of a definition's names nobody else in its group has, and what is to be said of that. */
+/** A definition's names that don't conflict with others in its group, and the resulting conditions. */
 export interface Naming {
   readonly acceptedNames: DefinitionNames;
   readonly conditions: readonly DefinitionCondition[];
@@ -46,7 +46,7 @@ export function calculateNames(definition: Definition, others: readonly Definiti
   };
 }
 
-/** What the other definitions of the group are called. */
+/** The names used by the other definitions in the group. */
 class Taken {
   readonly resources = new Set<string>();
   readonly kinds = new Set<string>();
@@ -79,7 +79,7 @@ function chosenShortNames(
   return { names: accepted.shortNames, message: clashes.length === 1 ? clashes[0] : `[${clashes.join(', ')}]` };
 }
 
-/** Not more than "installing": it is established by the one who serves it. */
+/** Sets at most the "installing" state. Established becomes true only once the resource is served. */
 function established(definition: Definition, names: NamingVerdict): DefinitionCondition {
   const { lastTransitionTime: _, ...old } = conditionOf(definition, 'Established') ?? {
     type: 'Established',
@@ -96,7 +96,7 @@ function established(definition: Definition, names: NamingVerdict): DefinitionCo
   };
 }
 
-/** Nothing of it is left to do but to be called established. */
+/** Returns whether the definition only needs its Established condition set. */
 export const awaitsEstablishing = (definition: Definition): boolean =>
   definition.metadata.deletionTimestamp === undefined &&
   isConditionTrue(definition, 'NamesAccepted') &&

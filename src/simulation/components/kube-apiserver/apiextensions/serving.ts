@@ -11,7 +11,7 @@ import type { Cacher } from '../cacher/cacher.ts';
 import type { Conversion } from '../event-conversion.ts';
 import type { ApiServer } from '../server.ts';
 
-/** What is served of one definition. */
+/** The serving state of one CustomResourceDefinition. */
 interface Served {
   readonly definition: Definition;
   readonly resources: readonly ApiResource[];
@@ -20,10 +20,10 @@ interface Served {
 }
 
 /**
- * The custom resources of a server: every version of each established definition, over one watch cache.
- * Source: kubernetes v1.32 apiextensions-apiserver pkg/apiserver/customresource_handler.go, crdHandler.
- * Differs: watches stay open when a CustomResourceDefinition changes, while a real server closes them. There are no
- * conversion webhooks: objects are converted as with the `None` strategy.
+ * Serves custom resources. All versions of an established definition share one watch cache. Source: kubernetes v1.32
+ * apiextensions-apiserver pkg/apiserver/customresource_handler.go, crdHandler. Differs: watches stay open when a
+ * CustomResourceDefinition changes, while a real server closes them. There are no conversion webhooks: objects are
+ * converted as with the `None` strategy.
  */
 export class CustomResources {
   private readonly byName = new Map<string, Served>();
@@ -33,7 +33,7 @@ export class CustomResources {
     this.server = server;
   }
 
-  /** Serves a definition as it now is, or no more. */
+  /** Updates what is served to match the definition. */
   install(definition: Definition): void {
     const name = definition.metadata.name ?? '';
     const known = this.byName.get(name);
@@ -47,7 +47,7 @@ export class CustomResources {
     this.serve(name, definition, known, terminating);
   }
 
-  /** Ends the serving of a definition that is gone. */
+  /** Stops serving a deleted definition. */
   remove({ metadata: { name = '' }, spec }: Definition): void {
     const known = this.byName.get(name);
     if (known === undefined) return;
@@ -85,8 +85,8 @@ const sameToClients = (a: Definition, b: Definition): boolean =>
   a.spec === b.spec && a.status?.acceptedNames === b.status?.acceptedNames && isConditionTrue(a, 'Established');
 
 /**
- * Strategy None: only apiVersion changes; what the version does not know is left out, and its defaults come in.
- * Undefined when the version shows what is stored as it is.
+ * Converts with the `None` strategy: sets apiVersion, prunes unknown fields and applies the version's defaults. Returns
+ * undefined if stored objects need no conversion.
  */
 function conversionFor(kind: Kind, storage: string): Conversion | undefined {
   const { schema = {}, group, version } = kind;

@@ -8,8 +8,8 @@ const TOKEN = /^([a-z0-9]{6})\.([a-z0-9]{16})$/;
 type Lookup = (resource: string, namespace: string, name: string) => KubeObject | undefined;
 
 /**
- * Who shows a token with which machines join; undefined when there is no such one, or its time is over.
- * Source: kubernetes v1.32 plugin/pkg/auth/authenticator/token/bootstrap/bootstrap.go.
+ * Returns the user for a bootstrap token, or undefined if the token is unknown or expired. Source: kubernetes v1.32
+ * plugin/pkg/auth/authenticator/token/bootstrap/bootstrap.go.
  */
 export function bootstrapUser(token: string, lookup: Lookup, nowUs: number): UserInfo | undefined {
   const [, id, shown] = TOKEN.exec(token) ?? [];

@@ -1,15 +1,15 @@
 import { anonymous, AUTHENTICATED, groupsOf, type UserInfo } from '../authentication.ts';
 
 /**
- * The users of client certificates: common name and organisations. Remembers them: a cluster has few certificates, very
- * many requests, and whoever asks a second time is to be the same object.
- * Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/authentication/request/x509/x509.go, CommonNameUserConversion.
+ * Maps client certificates to users by common name and organizations. Users are cached because there are few
+ * certificates and many requests, and the same certificate must give the same object. Source: kubernetes v1.32
+ * staging/src/k8s.io/apiserver/pkg/authentication/request/x509/x509.go, CommonNameUserConversion.
  */
 export class Certificates {
   private readonly known = new Map<string, UserInfo>();
   private readonly strangers = new Map<string, UserInfo>();
 
-  /** One of the cluster's own certificates, whose organisations are known by its name. */
+  /** Returns the user for one of the cluster's own certificates, whose groups follow from its name. */
   user(name: string): UserInfo {
     let user = this.known.get(name);
     if (user === undefined)
@@ -23,7 +23,7 @@ export class Certificates {
     return user;
   }
 
-  /** A certificate that somebody brought along. */
+  /** Returns the user for a certificate supplied by the client. */
   stranger(name: string, groups: readonly string[]): UserInfo {
     const key = JSON.stringify([name, groups]);
     let user = this.strangers.get(key);

@@ -9,7 +9,7 @@ interface Named {
   readonly uid: string;
 }
 
-/** What a token says about its account and about the object it is bound to. */
+/** A token's claims about its ServiceAccount and its bound object. */
 interface PrivateClaims {
   readonly namespace: string;
   readonly node?: Named;
@@ -31,7 +31,7 @@ export interface Claims {
   readonly sub: string;
 }
 
-/** The token of a Secret: it has no end and no audience. */
+/** The claims of a legacy Secret-based token, which has no expiry or audience. */
 export interface LegacyClaims {
   readonly iss: string;
   readonly 'kubernetes.io/serviceaccount/namespace': string;

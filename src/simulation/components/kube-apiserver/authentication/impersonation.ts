@@ -12,7 +12,10 @@ import { type Attributes, type Authorizer, forbiddenReason } from '../authorizat
 
 type Asked = Pick<Attributes, 'group' | 'resource' | 'subresource' | 'namespace' | 'name'>;
 
-/** What one must be allowed to impersonate, one after the other. Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/endpoints/filters/impersonation.go, buildImpersonationRequests. */
+/**
+ * Yields each identity attribute that needs `impersonate` permission. Source: kubernetes v1.32
+ * staging/src/k8s.io/apiserver/pkg/endpoints/filters/impersonation.go, buildImpersonationRequests.
+ */
 function* partsOf({ user, uid, groups = [], extra = {} }: Impersonation): Iterable<Asked> {
   const account = serviceAccountOf(user);
   const core = (resource: string, name: string, namespace = ''): Asked => ({
@@ -32,7 +35,7 @@ function* partsOf({ user, uid, groups = [], extra = {} }: Impersonation): Iterab
   if (uid) yield { group: 'authentication.k8s.io', resource: 'uids', subresource: '', namespace: '', name: uid };
 }
 
-/** Refuses who may not speak for that user. */
+/** Returns a Forbidden status if `by` isn't allowed to impersonate that user. */
 export function refuseImpersonation(by: UserInfo, whom: Impersonation, authorizer: Authorizer): Status | undefined {
   for (const part of partsOf(whom)) {
     const attributes: Attributes = { ...part, user: by, verb: 'impersonate' };
@@ -43,7 +46,7 @@ export function refuseImpersonation(by: UserInfo, whom: Impersonation, authorize
   return undefined;
 }
 
-/** The user that the request is taken for. Source: the same file, WithImpersonation. */
+/** Returns the effective user of an impersonated request. Source: the same file, WithImpersonation. */
 export function impersonated(by: UserInfo, { user, uid, groups = [], extra }: Impersonation): UserInfo {
   const account = serviceAccountOf(user);
   const given = groups.length === 0 && account !== undefined ? serviceAccountGroups(account.namespace) : groups;

@@ -4,7 +4,7 @@ import { EPOCH_UNIX_SECONDS, parseTime } from '../../../apimachinery/time.ts';
 import { AUTHENTICATED, serviceAccountGroups, serviceAccountUser, type UserInfo } from '../authentication.ts';
 import { type Claims, ISSUER, LEGACY_ISSUER, type LegacyClaims } from './claims.ts';
 
-/** A token that was believed. */
+/** The result of authenticating a token. */
 export interface Believed {
   readonly user: UserInfo;
   readonly audiences: readonly string[];
@@ -12,20 +12,20 @@ export interface Believed {
 
 type Lookup = (resource: string, namespace: string, name: string) => KubeObject | undefined;
 
-/** A bound object may be going for so long before its tokens count for nothing. */
+/** A token stays valid for this long after its bound object is marked for deletion. */
 const DELETION_LEEWAY_SECONDS = 60;
 
 /**
- * Believes tokens that this cluster signed, for as long as what they speak of is there.
- * Source: kubernetes v1.32 pkg/serviceaccount/claims.go, legacy.go and jwt.go.
- * Differs: tokens are signed with HS256 instead of RS256, because the simulation has no asymmetric cryptography. If a
- * client presents both a certificate and a token, the token is used.
+ * Authenticates tokens signed by this cluster while their ServiceAccount and bound object exist. Source: kubernetes
+ * v1.32 pkg/serviceaccount/claims.go, legacy.go and jwt.go. Differs: tokens are signed with HS256 instead of RS256,
+ * because the simulation has no asymmetric cryptography. If a client presents both a certificate and a token, the token
+ * is used.
  */
 export class ServiceAccountTokens {
   private readonly key: string;
   private readonly lookup: Lookup;
   private readonly clock: { readonly nowUs: number };
-  /** Signatures do not change: what was worked out once about a token holds, but for the time and the objects. */
+  /** Caches verified claims by token. Only the time and the bound objects need to be checked again. */
   private readonly read = new Map<string, Readonly<Record<string, unknown>>>();
   private readonly users = new Map<string, UserInfo>();
 
@@ -35,7 +35,7 @@ export class ServiceAccountTokens {
     this.clock = clock;
   }
 
-  /** Undefined or the reason why not. `audiences` empty: those of the API server. */
+  /** Returns the authenticated user or an error message. Empty `audiences` means the API server's own. */
   believe(token: string, audiences: readonly string[] = []): Believed | string {
     const claims = this.claimsOf(token);
     if (claims === undefined) return 'invalid bearer token';

@@ -1,9 +1,9 @@
 import type { Machine, RandomSource, RandomStream } from '../../../engine/index.ts';
 
-/** Where the key for service account tokens lies; kube-controller-manager on the same machine reads it there. */
+/** The path of the service account signing key. kube-controller-manager on the same machine reads it too. */
 const SIGNING_KEY_FILE = '/etc/kubernetes/pki/sa.key';
 
-/** The key on the machine's disk, made when there is none: tokens outlive restarts. */
+/** Returns the key from the machine's disk, creating it if needed, so that tokens survive restarts. */
 export function signingKey(machine: Machine, random: RandomStream): string {
   const found = machine.disk.get(SIGNING_KEY_FILE);
   if (typeof found === 'string') return found;
@@ -12,7 +12,10 @@ export function signingKey(machine: Machine, random: RandomStream): string {
   return key;
 }
 
-/** Gives all machines of a control plane the same key, as `kubeadm init --upload-certs` does: each API server believes the others' tokens. */
+/**
+ * Gives all control plane machines the same key, as `kubeadm init --upload-certs` does, so that each API server accepts
+ * the others' tokens.
+ */
 export function shareSigningKey([first, ...others]: readonly Machine[], random: RandomSource): void {
   const key = signingKey(first, random.stream('kube-apiserver/sa-key'));
   for (const { disk } of others) disk.set(SIGNING_KEY_FILE, key);

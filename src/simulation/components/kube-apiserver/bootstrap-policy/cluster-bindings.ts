@@ -1,4 +1,4 @@
-/** A ClusterRole and to whom it is given: `user:NAME`, `group:NAME`, `account:NAMESPACE/NAME`. */
+/** Binds a ClusterRole to subjects, written as `user:NAME`, `group:NAME` or `account:NAMESPACE/NAME`. */
 interface BootstrapBinding {
   readonly name: string;
   readonly subjects: readonly string[];

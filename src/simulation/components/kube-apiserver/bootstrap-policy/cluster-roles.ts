@@ -1,6 +1,6 @@
 import { nodeRules } from './node-rules.ts';
 
-/** `aggregates`: the label whose roles make it up; `joins`: the labels by which others take it up. */
+/** `aggregates` is the label of the roles aggregated into this one. `joins` is this role's own aggregation label. */
 export interface BootstrapRole {
   readonly name: string;
   readonly rules?: string;

@@ -4,7 +4,7 @@ import type { BootstrapObject } from './objects.ts';
 
 const FLOW_CONTROL_GROUP = 'flowcontrol.apiserver.k8s.io';
 
-/** A level's shares and how many percent of them it lends; queues and hand size, where requests wait. */
+/** Each priority level's shares and lendable percentage, plus queues and hand size if it queues requests. */
 const levels: readonly (readonly [name: string, shares: number, lends: number, queues?: number, handSize?: number])[] =
   [
     ['catch-all', 5, 0],
@@ -20,7 +20,7 @@ const QUEUE_LENGTH = 50;
 const everybody = 'group:system:unauthenticated group:system:authenticated';
 const managers = 'user:system:kube-controller-manager';
 
-/** What a schema is for: 'verbs groups resources', the groups as in a Role; '' for everything. */
+/** The flow schemas. Each rule is 'verbs groups resources', with groups as in a Role. '' matches everything. */
 const schemas: readonly (readonly [
   name: string,
   level: string,
@@ -166,7 +166,7 @@ function resourceRule(rule: string): {
   };
 }
 
-/** 'group:system:nodes'; an account is one of kube-system. */
+/** Parses a subject such as 'group:system:nodes'. ServiceAccounts are in kube-system. */
 function subjectOf(text: string): Subject {
   const name = text.slice(text.indexOf(':') + 1);
   if (text.startsWith('account:'))

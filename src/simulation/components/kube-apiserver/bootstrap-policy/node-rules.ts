@@ -1,4 +1,7 @@
-/** What every kubelet may do, as far as the node authorizer does not look closer. Source: kubernetes v1.32 plugin/pkg/auth/authorizer/rbac/bootstrappolicy/policy.go, NodeRules. */
+/**
+ * The permissions of every kubelet, where the node authorizer has no more specific check. Source: kubernetes v1.32
+ * plugin/pkg/auth/authorizer/rbac/bootstrappolicy/policy.go, NodeRules.
+ */
 export const nodeRules = `
   create authentication.k8s.io tokenreviews
   create authorization.k8s.io subjectaccessreviews,localsubjectaccessreviews

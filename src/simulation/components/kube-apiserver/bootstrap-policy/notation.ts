@@ -2,8 +2,9 @@ import type { PolicyRule } from 'kubernetes-types/rbac/v1.d.ts';
 import { compareStrings } from '../../../apimachinery/equality.ts';
 
 /**
- * Rules as they are written in this folder, one a line: `VERBS GROUPS RESOURCES [NAMES]`, or `VERBS PATHS` for paths. Each
- * part is a list with commas; the core group is `core`; `read`, `write` and `all` stand for their verbs.
+ * The rule notation used in this folder has one rule per line: `VERBS GROUPS RESOURCES [NAMES]`, or `VERBS PATHS` for
+ * non-resource URLs. Each part is a comma-separated list. The core group is `core`, and `read`, `write` and `all`
+ * expand to these verbs.
  */
 const verbs = new Map([
   ['read', ['get', 'list', 'watch']],

@@ -19,7 +19,7 @@ export interface BootstrapObject {
   readonly object: KubeObject;
 }
 
-/** Roles and bindings as a fresh server has them, roles that are made up of others with their rules already. */
+/** Returns the default roles and bindings. Aggregated roles already have their rules filled in. */
 export function bootstrapPolicy(): readonly BootstrapObject[] {
   return [
     ...[
@@ -65,7 +65,7 @@ function clusterRole({ name, rules = '', aggregates, joins }: BootstrapRole): Bo
   };
 }
 
-/** The roles with rules of their own below one that is made up of others, by name at each step as the controller goes. */
+/** Returns the leaf roles of an aggregated role, sorted by name at each level as the controller does. */
 function aggregated(label: string): readonly BootstrapRole[] {
   const members = clusterRoles.filter(({ joins }) => joins === label).sort((a, b) => (a.name < b.name ? -1 : 1));
   return members.flatMap((role) => (role.aggregates === undefined ? [role] : aggregated(role.aggregates)));

@@ -11,16 +11,16 @@ const POLL_US = 1_000;
 const RETRY_US = 1_000_000;
 
 /**
- * Writes the default roles, bindings, priority levels and flow schemas that are missing, then lets everybody in.
- * Source: kubernetes v1.32 pkg/registry/rbac/rest/storage_rbac.go and pkg/registry/flowcontrol/rest/storage_flowcontrol.go, PostStartHook.
- * Differs: the default roles are written in one transaction, and modified roles aren't reconciled. Other clients are
- * admitted only after that, while a real server returns 403 for about a second.
+ * Writes any missing default roles, bindings, priority levels and flow schemas, then starts accepting clients. Source:
+ * kubernetes v1.32 pkg/registry/rbac/rest/storage_rbac.go and pkg/registry/flowcontrol/rest/storage_flowcontrol.go,
+ * PostStartHook. Differs: the default roles are written in one transaction, and modified roles aren't reconciled. Other
+ * clients are admitted only after that, while a real server returns 403 for about a second.
  */
 export function* writeBootstrapPolicy(server: ApiServer): Process<void> {
   const { access, resources } = server;
   if (access.open) return;
   const { books } = access.rbac;
-  // Admission looks for namespaces in their cache: while that is empty, everything would be in a namespace that does not exist.
+  // Wait for the namespace cache. While it's empty, admission would treat every namespace as missing.
   const namespaces = resources.get('', 'namespaces')?.cacher;
   while (!books.ready || namespaces?.ready === false) yield POLL_US;
   const { naming } = server.self.engine;

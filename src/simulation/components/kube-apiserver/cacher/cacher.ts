@@ -19,19 +19,19 @@ import { WatcherIndex } from './watcher-index.ts';
 import { EventWindow } from './window.ts';
 
 const RETRY_US = 1_000_000;
-/** How long a reader waits for a revision that has not come yet. Source: watch_cache.go, blockTimeout. */
+/** How long a reader waits for the cache to reach a revision. Source: watch_cache.go, blockTimeout. */
 const BLOCK_TIMEOUT_US = 3_000_000;
 const POLL_US = 20_000;
 
-/** Somebody in the server who keeps books about a resource. */
+/** A part of the API server that tracks a resource's objects. */
 export interface CacheListener {
   filled(objects: readonly KubeObject[]): void;
   changed(event: CacheEvent): void;
 }
 
 /**
- * The watch cache of one resource: fed by one etcd watch, it answers lists and feeds every client's watch.
- * Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/storage/cacher/cacher.go.
+ * The watch cache of one resource. One etcd watch feeds it, and it serves lists and all client watches. Source:
+ * kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/storage/cacher/cacher.go.
  */
 export class Cacher {
   /** Everything up to this revision is in the cache. */
@@ -40,9 +40,9 @@ export class Cacher {
   shelves: ObjectShelves;
   window = new EventWindow(0);
   readonly watchers: WatcherIndex;
-  /** Told of every filling and of every change, after the cache took it in. */
+  /** Notified after the cache is filled and after every change. */
   listener: CacheListener | undefined;
-  /** The revision at which the running etcd watch began; the cache is up to date once it has passed it. */
+  /** The revision at which the current etcd watch began. The cache is up to date once it reaches this revision. */
   private watchBeganAt = Infinity;
   /** The running etcd watch. */
   private stream: Stream | undefined;
@@ -65,7 +65,7 @@ export class Cacher {
     this.watchers = new WatcherIndex(indexedField);
   }
 
-  /** Lists once, then follows etcd's watch; begins anew only when etcd has forgotten where we stood. */
+  /** Lists once, then follows the etcd watch. Relists only if etcd has compacted the cache's revision. */
   *run(): Process<void> {
     for (;;) {
       if (!this.ready && !(yield* this.fill())) {
@@ -76,7 +76,7 @@ export class Cacher {
     }
   }
 
-  /** The resource is served no more: every watch ends, ours too. */
+  /** Closes all client watches and the etcd watch when the resource is no longer served. */
   stop(): void {
     this.ready = false;
     this.stream?.close();
@@ -86,12 +86,15 @@ export class Cacher {
     }
   }
 
-  /** Progress that etcd told us of elsewhere. Its answers and watches share one ordered line, so nothing is still under way. */
+  /**
+   * Advances to a revision seen in another etcd response. Responses and watch events share one ordered connection, so
+   * no earlier event is still in flight.
+   */
   progress(revision: number): void {
     if (this.upToDate && revision > this.revision) this.revision = revision;
   }
 
-  /** Waits until the cache is filled; a Status when that takes too long. */
+  /** Waits until the cache is filled. Returns a Status on timeout. */
   *waitUntilReady(): Process<Status | undefined> {
     for (let waitedUs = 0; !this.ready; waitedUs += POLL_US) {
       if (waitedUs >= BLOCK_TIMEOUT_US) return tooManyRequests('storage is (re)initializing', 1);
@@ -100,7 +103,7 @@ export class Cacher {
     return undefined;
   }
 
-  /** Waits until the cache has reached `revision`; a Status when it does not come in 3 s. */
+  /** Waits until the cache reaches `revision`. Returns a Status after 3 s. */
   *waitFor(revision: number): Process<Status | undefined> {
     for (let waitedUs = 0; this.revision < revision; waitedUs += POLL_US) {
       if (waitedUs >= BLOCK_TIMEOUT_US) return tooLargeResourceVersion(revision, this.revision);
@@ -199,7 +202,7 @@ export class Cacher {
     return this.self.engine.freeze ? deepFreeze(object) : object;
   }
 
-  /** etcd has compacted what we have not seen: every client must list again, and so must we. */
+  /** Handles a compaction of unseen revisions: the cache and all its clients must relist. */
   private startOver(): void {
     this.ready = false;
     const body = { type: 'ERROR', object: expired('The resourceVersion for the provided watch is too old.') };

@@ -4,16 +4,16 @@ import { withResourceVersion } from '../storage/stamp.ts';
 
 type ChangeType = 'ADDED' | 'MODIFIED' | 'DELETED';
 
-/** One change of a resource as the watch cache hands it on. Objects are frozen and carry their resourceVersion. */
+/** A change that the watch cache dispatches. Objects are frozen and have their resourceVersion set. */
 export class CacheEvent {
   readonly type: ChangeType;
-  /** Of a DELETED event: the last state, with the revision of the deletion. */
+  /** For a DELETED event, this is the last state with the revision of the deletion. */
   readonly object: KubeObject;
   readonly previous: KubeObject | undefined;
   readonly revision: number;
   readonly atUs: number;
   readonly heartbeat: boolean;
-  /** How the trace names the object, once somebody was sent the event. */
+  /** The object's name in the trace, set when the event is first sent. */
   about: string | undefined;
   private asItIs: WatchEvent | undefined;
   private asArrival: WatchEvent | undefined;
@@ -35,19 +35,19 @@ export class CacheEvent {
     this.heartbeat = heartbeat;
   }
 
-  /** The event for those who could see the object before and can see it now. Shared by all of them. */
+  /** The event shared by all watchers that matched the object before and still do. */
   get plain(): WatchEvent {
     return (this.asItIs ??= { type: this.type, object: this.object });
   }
 
-  /** The event for those who see the object from now on. */
+  /** The event for watchers that start matching the object. */
   get arrival(): WatchEvent {
     return (this.asArrival ??= { type: 'ADDED', object: this.object });
   }
 
   /**
-   * The event for those who see the object no longer: its last state that they could see, at the present revision.
-   * Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/storage/cacher/cache_watcher.go, convertToWatchEvent.
+   * The event for watchers that stop matching the object: its last matching state, at the current revision. Source:
+   * kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/storage/cacher/cache_watcher.go, convertToWatchEvent.
    */
   get departure(): WatchEvent {
     return (this.asDeparture ??= {

@@ -2,7 +2,7 @@ import type { KubeObject } from '../../../apimachinery/meta.ts';
 
 const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
-/** The objects of one namespace (or of none), by name; listed in order of names. */
+/** One namespace's objects, or the cluster-scoped ones, keyed and listed by name. */
 class Shelf {
   readonly byName = new Map<string, KubeObject>();
   private sorted: readonly KubeObject[] | undefined;
@@ -28,8 +28,8 @@ const byPlace = ({ metadata: a }: KubeObject, { metadata: b }: KubeObject): numb
 const NOTHING: readonly KubeObject[] = Object.freeze([]);
 
 /**
- * The present state of a resource: by namespace and name, and by one indexed field if the resource has one. Lists cost
- * the length of their answer; sorting is put off until somebody lists.
+ * A resource's current objects, indexed by namespace and name and optionally by one field. A list costs time
+ * proportional to its result, and sorting is deferred until a list needs it.
  */
 export class ObjectShelves {
   size = 0;
@@ -71,7 +71,7 @@ export class ObjectShelves {
     if (namespace !== '') return this.shelves.get(namespace)?.list() ?? NOTHING;
     if (this.shelves.size === 1) for (const shelf of this.shelves.values()) return shelf.list();
     const all: KubeObject[] = [];
-    // etcd's order is that of whole keys: `a-b/x` comes before `a/x`.
+    // etcd sorts by the whole key, so `a-b/x` comes before `a/x`.
     for (const key of [...this.shelves.keys()].sort((a, b) => compare(`${a}/`, `${b}/`)))
       all.push(...this.shelves.get(key)!.list());
     return all;

@@ -29,9 +29,9 @@ class Buckets {
 }
 
 /**
- * The watchers of a resource, so filed that an event meets only those that may want it: a kubelet's watch of its own
- * pods costs nothing for the pods of other nodes.
- * Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/storage/cacher/cacher.go, indexedWatchers.
+ * Indexes a resource's watchers so that an event is checked only against those that may match. For example, a kubelet's
+ * pod watch costs nothing for pods on other nodes. Source: kubernetes v1.32
+ * staging/src/k8s.io/apiserver/pkg/storage/cacher/cacher.go, indexedWatchers.
  */
 export class WatcherIndex {
   private readonly everything = new Set<CacheWatcher>();
@@ -71,7 +71,7 @@ export class WatcherIndex {
     else this.everything.delete(watcher);
   }
 
-  /** Hands the event to everybody that may want it. */
+  /** Passes the event to every watcher that may match it. */
   handle(event: CacheEvent): void {
     const { namespace = '', name = '' } = event.object.metadata;
     if (!this.byField.empty) this.handleByField(event);

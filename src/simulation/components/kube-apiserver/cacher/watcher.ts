@@ -4,17 +4,17 @@ import type { Stream } from '../../../engine/index.ts';
 import type { Selection } from '../selection.ts';
 import type { CacheEvent } from './event.ts';
 
-/** Turns an object into what the client asked for: itself, a Table, or another version of it. */
+/** Converts an object to the form that the client requested: unchanged, a Table, or another version. */
 export type Present = (object: KubeObject) => KubeObject;
 
 /** One watch of one client. */
 export class CacheWatcher {
-  /** What happens before the first events are sent has to wait behind them. */
+  /** Buffers events that occur before the initial events are sent. */
   private held: CacheEvent[] | null = [];
   readonly stream: Stream;
   readonly selection: Selection;
   readonly bookmarks: boolean;
-  /** Nothing up to this revision is sent: the client has seen it, or asked to begin later than now. */
+  /** Events up to this revision aren't sent, because the client has seen them or asked to start later. */
   after = 0;
   private readonly resource: string;
   private readonly methods: Readonly<Record<WatchEvent['type'], string>>;
@@ -35,7 +35,7 @@ export class CacheWatcher {
     this.present = present;
   }
 
-  /** Sends the state that the watch begins with, or what it missed; from then on events go out as they come. */
+  /** Sends the initial state or the missed events. After that, events are sent as they occur. */
   begin(state: readonly KubeObject[], missed: readonly CacheEvent[]): void {
     const held = this.held!;
     this.held = null;
@@ -44,7 +44,7 @@ export class CacheWatcher {
     for (const event of held) this.handle(event);
   }
 
-  /** Sends the event, as it looks through the watcher's selection, if it is seen at all. */
+  /** Sends the event as seen through the watcher's selectors, if it matches them. */
   handle(event: CacheEvent): void {
     if (this.held !== null) {
       this.held.push(event);
@@ -59,7 +59,7 @@ export class CacheWatcher {
     this.send(sees ? (saw ? event.plain : event.arrival) : event.departure, about, event.heartbeat);
   }
 
-  /** Tells the client how far it has seen. */
+  /** Sends a bookmark with the client's current resource version. */
   bookmark(object: KubeObject): void {
     this.stream.send('heartbeat', this.methods.BOOKMARK, '', { type: 'BOOKMARK', object });
   }
@@ -77,7 +77,7 @@ function aboutOf(resource: string, { metadata: { namespace, name } }: KubeObject
 
 const methods = new Map<string, Readonly<Record<WatchEvent['type'], string>>>();
 
-/** `MODIFIED pods`: the methods of a resource's watches, made once. */
+/** Returns the cached method names for a resource's watch events, such as `MODIFIED pods`. */
 function methodsOf(resource: string): Readonly<Record<WatchEvent['type'], string>> {
   let found = methods.get(resource);
   if (found === undefined) {

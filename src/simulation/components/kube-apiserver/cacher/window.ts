@@ -6,8 +6,8 @@ const CAPACITY_MAX = 102_400;
 const FRESH_US = 75_000_000;
 
 /**
- * The newest events of a resource, so that a watch can begin a little in the past. Grows while its oldest event is
- * younger than 75 s, so that a burst does not push a watcher out that was only just disconnected.
+ * A resource's recent events, which let a watch start slightly in the past. The window grows while its oldest event is
+ * under 75 s old, so that a burst doesn't expire a watcher that just disconnected.
  */
 export class EventWindow {
   private events: CacheEvent[] = [];

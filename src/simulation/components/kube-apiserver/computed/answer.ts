@@ -11,7 +11,7 @@ import { presentOne } from '../table.ts';
 import { apiServices } from './api-services.ts';
 import { componentStatuses } from './component-statuses.ts';
 
-/** Objects by name. */
+/** Computes a resource's objects, sorted by name. */
 type Compute = (server: ApiServer) => readonly KubeObject[];
 
 const computed: Readonly<Record<string, Compute | undefined>> = {
@@ -20,10 +20,10 @@ const computed: Readonly<Record<string, Compute | undefined>> = {
   'apiregistration.k8s.io/apiservices': apiServices,
 };
 
-/** True for a resource that is worked out when somebody asks. */
+/** Returns true for a resource that's computed on request. */
 export const isComputed = (resource: string): boolean => resource in computed;
 
-/** GET of one or of all. */
+/** Handles get and list for a computed resource. */
 export function* answerComputed(server: ApiServer, scope: Scope): Process<ApiResponse<unknown>> {
   const { verb } = scope.request;
   const compute = computed[scope.resource.id];

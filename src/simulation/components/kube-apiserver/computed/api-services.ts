@@ -5,7 +5,10 @@ import { servedGroups } from '../discovery/resources.ts';
 import { aggregatedResources } from '../discovery/unmodelled.ts';
 import type { ApiServer } from '../server.ts';
 
-/** Priorities of the groups; a version's is 15 where none is named here. Source: kubernetes v1.32 pkg/controlplane/apiserver/aggregator.go. */
+/**
+ * The priority of each group. A version's priority is 15 unless it's listed. Source: kubernetes v1.32
+ * pkg/controlplane/apiserver/aggregator.go.
+ */
 const groupPriorities: Readonly<Record<string, number>> = {
   '': 18_000,
   apps: 17_800,
@@ -36,13 +39,12 @@ const versionPriorities: Readonly<Record<string, number>> = {
 const CUSTOM = { groupPriorityMinimum: 1_000, versionPriority: 100 };
 
 /**
- * One APIService for every version that this server answers for.
- * Source: kubernetes v1.32 staging/src/k8s.io/kube-aggregator/pkg/controllers/autoregister.
- * Differs: APIServices are computed on request, not stored. There is one for each served version, and it's available
- * while its server is. You can't register your own.
+ * Returns an APIService for every version that this server serves. Source: kubernetes v1.32
+ * staging/src/k8s.io/kube-aggregator/pkg/controllers/autoregister. Differs: APIServices are computed on request, not
+ * stored. There is one for each served version, and it's available while its server is. You can't register your own.
  */
 export function apiServices(server: ApiServer): readonly KubeObject[] {
-  // Its own group the aggregator serves without one.
+  // The aggregator's own group has no APIService.
   const groups = servedGroups(server.resources.kinds()).filter(({ name }) => name !== 'apiregistration.k8s.io');
   const born = server.resources.get('', 'namespaces')?.cached('', 'kube-system')?.metadata;
   const all = groups.flatMap(({ name, versions }) =>
@@ -52,7 +54,7 @@ export function apiServices(server: ApiServer): readonly KubeObject[] {
   return all.sort((a, b) => compareStrings(a.metadata.name!, b.metadata.name!));
 }
 
-/** Groups that other servers answer for. Source: the manifest of metrics-server, components.yaml. */
+/** Returns the APIServices of aggregated groups. Source: the manifest of metrics-server, components.yaml. */
 function aggregated({ options }: ApiServer, born: KubeObject['metadata'] | undefined): KubeObject[] {
   const served = new Map(aggregatedResources.map(({ group, version }) => [group, version]));
   return [...(options.aggregated ?? [])].flatMap(([group, other]) => {
@@ -87,7 +89,7 @@ function aggregated({ options }: ApiServer, born: KubeObject['metadata'] | undef
   });
 }
 
-/** Of a custom group: with its first definition. */
+/** Returns the metadata of a custom group's first definition, which dates its APIService. */
 function bornWith(server: ApiServer, group: string): KubeObject['metadata'] | undefined {
   if (group in groupPriorities) return undefined;
   const definitions =
@@ -135,7 +137,7 @@ function apiService(
   };
 }
 
-/** Always the same for the same name, in the form of a random one. */
+/** Derives a stable UID from the name, formatted like a random UUID. */
 function uidOf(name: string): string {
   const digits = [...sha256(name)]
     .slice(0, 16)

@@ -2,16 +2,16 @@ import type { KubeObject } from '../../../apimachinery/meta.ts';
 import type { Actor } from '../../../engine/index.ts';
 import type { ApiServer } from '../server.ts';
 
-/** Who listens where on the server's own machine. */
+/** The components on the API server's machine and their health ports. */
 const probed = [
   { name: 'controller-manager', component: 'kube-controller-manager', port: 10_257 },
   { name: 'scheduler', component: 'kube-scheduler', port: 10_259 },
 ];
 
 /**
- * How the server's neighbours answer their probes.
- * Source: kubernetes v1.32 pkg/registry/core/componentstatus/rest.go; pkg/registry/core/rest/storage_core.go, componentStatusStorage.
- * Differs: component health is read directly from the process on the same machine, not probed over its port.
+ * Reports the health of the other control plane components. Source: kubernetes v1.32
+ * pkg/registry/core/componentstatus/rest.go; pkg/registry/core/rest/storage_core.go, componentStatusStorage. Differs:
+ * component health is read directly from the process on the same machine, not probed over its port.
  */
 export function componentStatuses({ self, options }: ApiServer): readonly KubeObject[] {
   const neighbours = probed.map(({ name, component, port }) => {

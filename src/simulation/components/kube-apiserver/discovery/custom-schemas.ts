@@ -22,9 +22,9 @@ const LIST_METADATA =
   'Standard list metadata. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds';
 
 /**
- * What OpenAPI v3 says of a custom resource and of lists of it. `metadata` and `listMetadata` are references; `describe` knows what is
- * said of apiVersion and kind.
- * Source: kubernetes v1.32 apiextensions-apiserver pkg/controller/openapi/builder/builder.go, buildKubeNative.
+ * Builds the OpenAPI v3 schemas for a custom resource and its list. `metadata` and `listMetadata` are references, and
+ * `describe` returns the descriptions of apiVersion and kind. Source: kubernetes v1.32 apiextensions-apiserver
+ * pkg/controller/openapi/builder/builder.go, buildKubeNative.
  */
 export function customSchemas(
   { group, version, kind, listKind }: CustomNames,
@@ -73,7 +73,7 @@ export function customSchemas(
 
 const sorted = (map: Json): Json => Object.fromEntries(sortedEntries(map));
 
-/** A schema as OpenAPI has it: the names are the same but for what the definition's own type means. */
+/** Converts a definition's schema to OpenAPI. The keywords are the same except for those specific to definitions. */
 function openApiOf(schema: JsonSchema): Json {
   const { properties, items, additionalProperties, allOf, anyOf, oneOf, not, ...plain } = schema;
   const list = (all: readonly JsonSchema[] | undefined, name: string): Json =>

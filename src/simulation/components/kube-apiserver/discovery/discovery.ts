@@ -16,7 +16,7 @@ import { descriptionsModule } from '../../../kinds/schema/lazy.ts';
 
 const HANDLE_US = 60;
 
-/** Answers what is asked about the server itself: what it serves, whether it is well, which version it is. */
+/** Serves the API server's discovery, health and version endpoints. */
 export class Discovery {
   private known: readonly ServedGroup[] = [];
   private aggregatedCount = 0;
@@ -116,7 +116,7 @@ export class Discovery {
     return spec;
   }
 
-  /** Whole as JSON. As protobuf version and title alone: who wants that has v3 for everything that he reads here. */
+  /** The JSON document is complete. The protobuf one has only a version and title, because its clients can use v3. */
   private openApiV2(accept: string): NonResourceResponse {
     if (accept.includes(OPENAPI_V2_PROTOBUF))
       return { code: 200, contentType: OPENAPI_V2_CONTENT_TYPE, body: openApiV2Protobuf() };
@@ -163,7 +163,7 @@ const text = (code: number, body: string): NonResourceResponse => ({
   body,
 });
 
-/** Outside the API a 404 is plain text, inside it too when no group answers. */
+/** A 404 is plain text outside the API, and inside it for an unknown group. */
 function missing(): NonResourceResponse {
   return text(404, '404 page not found\n');
 }

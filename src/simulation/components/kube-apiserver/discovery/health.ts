@@ -37,7 +37,7 @@ const last = [
 ];
 
 /**
- * `/healthz`, `/livez` and `/readyz`, each whole or one check of it. A server that answers at all is well here.
+ * Serves `/healthz`, `/livez` and `/readyz`, and their individual checks. A server that responds is always healthy.
  * Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/server/healthz/healthz.go, handleRootHealth.
  */
 export function health([name, ...check]: readonly string[], search: string): NonResourceResponse {

@@ -5,9 +5,9 @@ import type { ApiServer } from '../server.ts';
 import { serverVersion } from './version.ts';
 
 /**
- * `/metrics`: what the server counts of itself, under the names that dashboards ask for.
- * Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/endpoints/metrics/metrics.go.
- * Differs: `/metrics` has no histograms. It has no timestamps either, because the scraper uses a different clock.
+ * Serves `/metrics`, using the metric names that dashboards expect. Source: kubernetes v1.32
+ * staging/src/k8s.io/apiserver/pkg/endpoints/metrics/metrics.go. Differs: `/metrics` has no histograms. It has no
+ * timestamps either, because the scraper uses a different clock.
  */
 export function serverMetrics(server: ApiServer): NonResourceResponse {
   const { readingInFlight, writingInFlight, resources } = inspectionOf(server);
@@ -44,7 +44,7 @@ export function serverMetrics(server: ApiServer): NonResourceResponse {
   return { code: 200, contentType: 'text/plain; version=0.0.4; charset=utf-8', body: metricsText(metrics) };
 }
 
-/** Verbs as HTTP has them. Source: the same file, canonicalVerb and cleanVerb. */
+/** Maps an API verb to its HTTP name. Source: the same file, canonicalVerb and cleanVerb. */
 const httpVerb = (verb: string): string => ({ create: 'POST', update: 'PUT' })[verb] ?? verb.toUpperCase();
 
 function requestLabels(key: string): Readonly<Record<string, string>> {

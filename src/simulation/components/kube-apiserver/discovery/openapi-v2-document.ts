@@ -3,10 +3,13 @@ import { serverVersion } from './version.ts';
 type Json = Readonly<Record<string, unknown>>;
 
 const V3 = '#/components/schemas/';
-/** What v2 has no words for. */
+/** The keywords that OpenAPI v2 doesn't support. */
 const dropped = new Set(['anyOf', 'oneOf', 'not', 'nullable']);
 
-/** The documents of OpenAPI v3 as one of v2. Source: kubernetes v1.32 k8s.io/kube-openapi/pkg/schemaconv and apiextensions-apiserver pkg/controller/openapi/v2/conversion.go. */
+/**
+ * Merges OpenAPI v3 documents into one v2 document. Source: kubernetes v1.32 k8s.io/kube-openapi/pkg/schemaconv and
+ * apiextensions-apiserver pkg/controller/openapi/v2/conversion.go.
+ */
 export function openApiV2Document(specs: readonly object[]): object {
   const paths: Record<string, unknown> = {};
   const definitions: Record<string, unknown> = {};
@@ -36,7 +39,7 @@ function operationsOf(item: Json): Json {
   );
 }
 
-/** v2 writes a parameter's type beside its name. */
+/** In v2, a parameter's type is inline instead of under `schema`. */
 function parameterOf({ schema, ...rest }: Json): Json {
   return { ...rest, ...(schema as Json | undefined) };
 }
@@ -53,6 +56,6 @@ function schemaOf(schema: unknown): unknown {
   return { ...Object.fromEntries(kept), ...(only === undefined ? {} : { $ref: only.replace(V3, '#/definitions/') }) };
 }
 
-/** Names of fields are no words of the schema, whatever they look like. */
+/** Property names are kept as they are, even if they look like schema keywords. */
 const mapOf = (properties: Json): Json =>
   Object.fromEntries(Object.entries(properties).map(([name, property]) => [name, schemaOf(property)]));

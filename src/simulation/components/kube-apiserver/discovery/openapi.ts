@@ -19,7 +19,7 @@ type DescribeField = (struct: string, field: string) => string | undefined;
 
 type Json = Record<string, unknown>;
 
-/** GET /openapi/v3: where the documents are. The hash changes when the document may have changed. */
+/** GET /openapi/v3: the index of documents. A document's hash changes whenever its content may have changed. */
 export function openApiIndex(groups: readonly ServedGroup[]): object {
   const paths: Json = {};
   for (const { name, versions } of groups) {
@@ -120,7 +120,7 @@ function addPaths(paths: Json, { group, version, kind, resource, namespaced, ver
 }
 
 const META = 'io.k8s.apimachinery.pkg.apis.meta.v1';
-/** What Go keeps in apimachinery, whichever group uses it. */
+/** The structs that Go defines in apimachinery, regardless of which group uses them. */
 const metaStructs = new Set([
   'ObjectMeta',
   'ListMeta',
@@ -133,7 +133,7 @@ const metaStructs = new Set([
   'Preconditions',
 ]);
 
-/** Types that are no structs and have schemas of their own. */
+/** The non-struct types that have their own schemas. */
 const scalars: Readonly<Record<string, { readonly name: string; readonly schema: Json }>> = {
   quantity: {
     name: 'io.k8s.apimachinery.pkg.api.resource.Quantity',
@@ -157,7 +157,7 @@ const plain: Readonly<Record<string, Json>> = {
   any: { type: 'object' },
 };
 
-/** The schemas of a document: kinds and everything that they are made of. */
+/** A document's schemas: its kinds and all the types that they reference. */
 class Schemas {
   readonly all: Json = {};
   private readonly seen = new Set<string>();
@@ -200,7 +200,7 @@ class Schemas {
     this.all[list] = listSchema;
   }
 
-  /** Adds a struct and what it needs; answers the name of its schema. */
+  /** Adds a struct and its dependencies. Returns its schema name. */
   private add(struct: StructSchema): string {
     const name = metaStructs.has(struct.goName)
       ? `${META}.${struct.goName}`
@@ -221,7 +221,7 @@ class Schemas {
   private property(struct: StructSchema, field: FieldSchema): Json {
     const type = this.typeOf(field.type);
     const told = this.told(struct.name, field.name);
-    // A $ref may have nothing beside it.
+    // A $ref can't have sibling keywords.
     return '$ref' in type
       ? { ...told, allOf: [type] }
       : { ...told, ...withEnum(type, enumOf(struct.name, field.name)) };
@@ -250,7 +250,7 @@ class Schemas {
 
 const ref = (name: string): Json => ({ $ref: `#/components/schemas/${name}` });
 
-/** Of a list the values of its items. */
+/** Adds enum values to a type. For an array, they apply to its items. */
 function withEnum(type: Json, values: readonly string[] | undefined): Json {
   if (values === undefined) return type;
   return type.type === 'array'

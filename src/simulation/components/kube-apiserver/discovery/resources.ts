@@ -11,7 +11,7 @@ export interface ServedSubresource {
   readonly verbs: readonly string[];
 }
 
-/** One resource of one version, as discovery tells of it. */
+/** One version of a resource, as listed in discovery. */
 export interface ServedResource extends GroupVersionKind {
   readonly resource: string;
   readonly singular: string;
@@ -20,10 +20,10 @@ export interface ServedResource extends GroupVersionKind {
   readonly shortNames: readonly string[];
   readonly categories: readonly string[];
   readonly subresources: readonly ServedSubresource[];
-  /** False for what only asks a question: nothing of it is stored. */
+  /** False for virtual resources such as reviews, which are never stored. */
   readonly stored: boolean;
   readonly listKind?: string;
-  /** Of a custom resource: its definition's. */
+  /** For a custom resource, the schema from its definition. */
   readonly schema?: JsonSchema;
 }
 
@@ -39,7 +39,10 @@ export interface ServedGroup {
   readonly versions: readonly ServedVersion[];
 }
 
-/** As the aggregator sorts the groups: by the priority of their APIServices. Source: kubernetes v1.32 pkg/controlplane/apiserver/aggregator.go. */
+/**
+ * The aggregator's group order, which follows the priority of their APIServices. Source: kubernetes v1.32
+ * pkg/controlplane/apiserver/aggregator.go.
+ */
 const groupOrder = [
   '',
   'apiregistration.k8s.io',
@@ -67,7 +70,7 @@ const ALL_VERBS = ['create', 'delete', 'deletecollection', 'get', 'list', 'patch
 const CHANGE = ['get', 'patch', 'update'];
 const PROXY = ['create', 'delete', 'get', 'patch', 'update'];
 
-/** What a subresource takes and answers where it is not the object itself. */
+/** Describes a subresource, including its request and response kind if that differs from the parent's. */
 function subresourceOf(parent: GroupVersionKind, name: string): ServedSubresource {
   const own = (verbs: readonly string[], kind = parent.kind): ServedSubresource => ({
     name,
@@ -142,7 +145,7 @@ function ofUnmodelled(one: Unmodelled): ServedResource {
   };
 }
 
-/** Everything that is served, as groups in the server's order with their resources by name. */
+/** Returns all served groups in the server's order, with their resources sorted by name. */
 export function servedGroups(kinds: readonly Kind[], aggregated: readonly Unmodelled[] = []): readonly ServedGroup[] {
   const known = kinds.map(ofKind);
   const modelled = new Set(known.map(placeOf));

@@ -1,4 +1,7 @@
-/** A resource that v1.32 lists and this server does not keep: asking for it answers 404. Columns as in `kubectl api-resources`. */
+/**
+ * A resource that v1.32 lists but this server doesn't implement, so requests return 404. The fields match the columns
+ * of `kubectl api-resources`.
+ */
 export interface Unmodelled {
   readonly group: string;
   readonly version: string;
@@ -23,7 +26,7 @@ function kept(
   return { group, version: 'v1', resource, kind, namespaced, shortNames, verbs: stored, subresources };
 }
 
-/** A question that is put by creating it. */
+/** Describes a create-only resource, such as a review. */
 function asked(group: string, kind: string, resource: string, namespaced = false): Unmodelled {
   return { group, version: 'v1', resource, kind, namespaced, shortNames: [], verbs: ['create'], subresources: [] };
 }
@@ -40,7 +43,7 @@ const measured = (kind: string, resource: string, namespaced: boolean): Unmodell
   subresources: [],
 });
 
-/** Listed where another server answers for their group. */
+/** These are listed only if another server handles their group. */
 export const aggregatedResources: readonly Unmodelled[] = [
   measured('NodeMetrics', 'nodes', false),
   measured('PodMetrics', 'pods', true),

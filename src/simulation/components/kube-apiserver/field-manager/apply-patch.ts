@@ -18,18 +18,18 @@ import { LAST_APPLIED, theirsByLastApplied, withLastApplied } from './last-appli
 import { Ledger, ledgerOf, notBorn } from './ledger.ts';
 import { rulesFor } from './rules.ts';
 
-/** What an Apply makes of an object: the object, not decoded yet, and its owners. */
+/** The result of an Apply: the merged object, not yet decoded, and its field managers. */
 interface ApplyResult {
   readonly object: KubeObject;
   readonly ledger: Ledger;
 }
 
-/** The client whose client-side annotation the server knows and keeps up to date. */
+/** The field manager whose last-applied annotation the server reads and keeps up to date. */
 const KUBECTL = 'kubectl';
 
 /**
- * Applies a configuration to the live object, or to none.
- * Source: kubernetes v1.32 apimachinery/pkg/util/managedfields/internal/structuredmerge.go, Apply, and the managers around it.
+ * Applies a configuration to the live object, if there is one. Source: kubernetes v1.32
+ * apimachinery/pkg/util/managedfields/internal/structuredmerge.go, Apply, and the managers around it.
  */
 export function applyPatch(
   scope: Scope,
@@ -49,7 +49,7 @@ export function applyPatch(
   return { object: object === live && current !== undefined ? current : object, ledger: Ledger.of(outcome.managed) };
 }
 
-/** Custom resources are the same in all their versions but for the name of the version. */
+/** A custom resource's versions differ only in apiVersion. */
 function inVersionOf({ apiVersion }: KubeObject, object: KubeObject | undefined): KubeObject | undefined {
   return object === undefined || object.apiVersion === apiVersion ? object : { ...object, apiVersion };
 }
@@ -69,13 +69,13 @@ function refuse(scope: Scope, { type }: Rules, config: KubeObject): Status | und
   );
 }
 
-/** Go's text of a GroupVersionKind. */
+/** Formats a GroupVersionKind as Go prints it. */
 function gvkText({ apiVersion = '', kind = '' }: KubeObject): string {
   const version = String(apiVersion);
   return `${version.includes('/') ? version : `/${version}`}, Kind=${kind}`;
 }
 
-/** An object that nobody manages is taken to be all of one update. Source: skipnonapplied.go, Apply. */
+/** Attributes all fields of an object that has no managers to a single update. Source: skipnonapplied.go, Apply. */
 function tracked(scope: Scope, rules: Rules, live: KubeObject, managed: Managed, now: string): Managed {
   if (managed.size > 0 || live === notBorn) return managed;
   const who: Manager = {
@@ -87,7 +87,7 @@ function tracked(scope: Scope, rules: Rules, live: KubeObject, managed: Managed,
   return update(rules, {}, live, managed, who, now);
 }
 
-/** kubectl may take over what its client-side apply owned. Source: lastappliedmanager.go, Apply. */
+/** Lets kubectl take over the fields that its client-side apply owned. Source: lastappliedmanager.go, Apply. */
 function upgrade(
   scope: Scope,
   rules: Rules,
@@ -117,7 +117,7 @@ function keepAnnotation(scope: Scope, object: KubeObject, config: KubeObject): K
   return scope.query.fieldManager !== KUBECTL || !old ? object : withLastApplied(object, sorted(config));
 }
 
-/** JSON as Go writes decoded data: keys in order. */
+/** Serializes JSON with sorted keys, as Go does for decoded data. */
 function sorted(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(sorted).join(',')}]`;
   if (typeof value !== 'object' || value === null) return JSON.stringify(value) ?? 'null';

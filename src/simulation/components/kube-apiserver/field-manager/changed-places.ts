@@ -15,8 +15,8 @@ const unowned: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Which fields a write changed, if that can be told at a glance: plain values near the top, such as the renewTime of a Lease.
- * Undefined for anything more. Heartbeats change the same fields again and again, and two texts that are equal mean that they did.
+ * Returns a signature of the fields that a write changed, if they're all scalars near the top level, such as a Lease's
+ * renewTime. Otherwise returns undefined. Equal signatures identify heartbeats that keep changing the same fields.
  */
 export function changedPlaces(live: KubeObject, next: KubeObject): string | undefined {
   if (!sameMetadata(live.metadata as Fields | undefined, next.metadata as Fields)) return undefined;

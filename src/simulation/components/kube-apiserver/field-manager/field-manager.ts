@@ -3,7 +3,7 @@ import type { Clock } from '../clock.ts';
 import type { Scope } from '../scope.ts';
 import { Ledger, ledgerOf, notBorn } from './ledger.ts';
 
-/** Clients from outside may call themselves anything. */
+/** Bounds the cache, because external clients can send any user agent. */
 const MAX_MANAGERS = 2_000;
 const managers = new Map<string, string>();
 
@@ -30,12 +30,12 @@ function fromUserAgent(userAgent: string): string {
   );
 }
 
-/** Notes who a new object's fields belong to: as it was sent, with its defaults, before admission. */
+/** Records the managers of a new object's fields, as sent and defaulted but before admission. */
 export function noteCreate(scope: Scope, clock: Clock, object: KubeObject): Ledger {
   return note(scope, clock, undefined, notBorn, object);
 }
 
-/** Notes whose the fields are that an update changes: as it was sent, before admission and the kind's rules. */
+/** Records the managers of the fields that an update changes, as sent and before admission and the kind's strategy. */
 export function noteUpdate(scope: Scope, clock: Clock, live: KubeObject, next: KubeObject): Ledger | undefined {
   const before = ledgerOf(live);
   if (next === live) return before;

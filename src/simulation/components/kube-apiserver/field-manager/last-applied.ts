@@ -10,8 +10,9 @@ export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 const ANNOTATIONS_MAX_BYTES = 256 * 1024;
 
 /**
- * What client-side apply set and still is as it set it; undefined when it left no readable trace in that version.
- * Source: kubernetes v1.32 managedfields/internal/lastappliedmanager.go, allowedConflictsFromLastApplied.
+ * Returns the fields that client-side apply set and that are unchanged since. Returns undefined if there is no valid
+ * annotation for this version. Source: kubernetes v1.32 managedfields/internal/lastappliedmanager.go,
+ * allowedConflictsFromLastApplied.
  */
 export function theirsByLastApplied(type: MergeType, live: KubeObject, apiVersion: string): FieldSet | undefined {
   const last = parsed(live.metadata?.annotations?.[LAST_APPLIED]);

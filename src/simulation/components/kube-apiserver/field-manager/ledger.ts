@@ -14,7 +14,7 @@ import { asWritten } from '../../../kinds/schema/written.ts';
 import { changedPlaces } from './changed-places.ts';
 import { rulesFor } from './rules.ts';
 
-/** Where an object's metadata carries its ledger: copied with the metadata, invisible to everything that reads data. */
+/** The metadata key for an object's ledger. As a symbol, it's copied with the metadata but is never serialized. */
 const LEDGER: unique symbol = Symbol('managed fields');
 
 interface WithLedger {
@@ -26,21 +26,21 @@ export function ledgerOf(object: KubeObject): Ledger | undefined {
   return (object.metadata as WithLedger)[LEDGER];
 }
 
-/** The object with that ledger and without written-out managedFields. */
+/** Returns the object with this ledger and without an explicit managedFields list. */
 export function withLedger(object: KubeObject, ledger: Ledger | undefined): KubeObject {
   const metadata: Record<PropertyKey, unknown> = { ...object.metadata };
   stampLedger(metadata, ledger);
   return { ...object, metadata };
 }
 
-/** The same for metadata that nobody else has. */
+/** Like `withLedger`, but mutates metadata that isn't shared. */
 export function stampLedger(metadata: object, ledger: Ledger | undefined): void {
   const own = metadata as { managedFields?: unknown; [LEDGER]?: Ledger };
   if (own.managedFields !== undefined) delete own.managedFields;
   own[LEDGER] = ledger;
 }
 
-/** One write that is not an Apply, as it came in. */
+/** A write other than an Apply, as it was received. */
 export interface Write {
   readonly before: Ledger | undefined;
   /** The managedFields that the writer sent along. */
@@ -54,27 +54,28 @@ export interface Write {
   readonly time: string;
 }
 
-/** Longer chains of writes are worked out at once, so that they do not hold on to old objects for ever. */
+/** Longer chains of writes are evaluated immediately, so that they don't retain old objects forever. */
 const CHAIN_MAX = 32;
-/** More than can be told at a glance. */
+/** Marks a write whose changes are too complex for `changedPlaces`. */
 const UNTOLD = '?';
 const NOT_BORN: KubeObject = Object.freeze({}) as KubeObject;
 
 /**
- * Who manages which fields of an object. Writes are only noted; what follows from them is worked out when somebody looks,
- * and then remembered: nearly nobody looks, and everybody writes.
- * Differs: managedFields are computed from recorded writes when they are read. Tables and the cluster's own components
- * don't receive them. A field that changes from atomic to granular in a new version of a custom schema keeps its
- * owners. For autoscaling/v1 HorizontalPodAutoscalers and events.k8s.io Events, ownership uses the field names of the
- * stored version.
+ * Tracks which manager owns each field of an object. Writes are only recorded, and ownership is computed and cached on
+ * first read, because writes are frequent and reads are rare. Differs: managedFields are computed from recorded writes
+ * when they are read. Tables and the cluster's own components don't receive them. A field that changes from atomic to
+ * granular in a new version of a custom schema keeps its owners. For autoscaling/v1 HorizontalPodAutoscalers and
+ * events.k8s.io Events, ownership uses the field names of the stored version.
  */
 export class Ledger {
-  /** Decided by an Apply or by managedFields that were sent along: then a change of owners alone is a change. */
+  /**
+   * True if an Apply or explicit managedFields set the ownership. A change of ownership alone then counts as a change.
+   */
   readonly decided: boolean;
   private known: Managed | undefined;
   private write: Write | undefined;
   private length: number;
-  /** What the write changed, once somebody asked. */
+  /** The signature of the fields that the write changed, computed on demand. */
   private places: string | undefined;
 
   private constructor(known: Managed | undefined, write: Write | undefined, decided: boolean) {
@@ -107,7 +108,7 @@ export class Ledger {
     return Object.freeze(encodeManaged(this.managed));
   }
 
-  /** This ledger and those before it that are not worked out, oldest first. */
+  /** Returns this ledger and its predecessors that haven't been evaluated, oldest first. */
   private unknown(): Ledger[] {
     const chain: Ledger[] = [];
     let ledger: Ledger | undefined = this;
@@ -119,8 +120,8 @@ export class Ledger {
   }
 
   /**
-   * A write that does to the same fields what its writer's last one did makes one with it: nobody but him has had a hand in it.
-   * Heartbeats would make long chains otherwise. Undefined for other writes.
+   * Merges a write into the previous one if the same manager changed the same fields, so that heartbeats don't build
+   * long chains. Returns undefined for other writes.
    */
   private repeatedBy(write: Write): Ledger | undefined {
     const last = this.write;
@@ -136,7 +137,7 @@ export class Ledger {
     this.places ??= changedPlaces(last.live, last.next) ?? UNTOLD;
     if (this.places === UNTOLD || changedPlaces(last.live, write.next) !== this.places) return undefined;
     const { before, given, live, kind, apiVersion, subresource, manager } = last;
-    // What was written carries the ledger of the write before it, and that one the next: a heartbeat would remember all others.
+    // Strip the written object's ledger. It links to the previous write, so a heartbeat would retain all earlier ones.
     const next = withLedger(write.next, undefined);
     const both = new Ledger(
       undefined,
@@ -157,10 +158,10 @@ export class Ledger {
 /** Source: kubernetes v1.32 apimachinery/pkg/util/managedfields/internal/fieldmanager.go, Update; skipnonapplied.go, Update. */
 function managedAfter({ before, given, live, next, kind, apiVersion, subresource, manager, time }: Write): Managed {
   const managed = givenOrKnown(given, before, subresource);
-  // Who was told to forget the managers begins again with the next Apply.
+  // After managedFields are cleared, tracking resumes only with the next Apply.
   const isCreate = live === NOT_BORN;
   if (managed.size === 0 && !isCreate) return managed;
-  // Conditions have instants that nobody set, and who writes a condition owns them.
+  // Conditions include timestamps that the writer didn't set, and the condition's writer owns those too.
   const [old, now] = subresource === 'status' ? [asWritten(live), asWritten(next)] : [live, next];
   return capUpdateManagers(
     update(
@@ -183,10 +184,10 @@ function givenOrKnown(given: Write['given'], before: Ledger | undefined, subreso
   return decoded === undefined || decoded.size === 0 ? known : decoded;
 }
 
-/** What an object was before it was created. */
+/** The placeholder for an object's state before it was created. */
 export const notBorn = NOT_BORN;
 
-/** True unless somebody decided who owns what, and it is not what it was. When is of no account: equal objects with other times are equal. */
+/** Returns false only if ownership was set explicitly and differs from before. Timestamps are ignored. */
 export function keepsOwners(next: KubeObject, current: KubeObject): boolean {
   const [ledger, before] = [ledgerOf(next), ledgerOf(current)];
   return (

@@ -4,10 +4,12 @@ import { asWritten } from '../../../kinds/schema/written.ts';
 import { ledgerOf } from './ledger.ts';
 
 const MEMORY = 2_048;
-/** The last ones that were asked for: several watchers are shown the same change, and etcd never forgets an object. */
+/**
+ * Caches recent results, because several watchers get the same change. It's bounded because etcd retains old objects.
+ */
 const shown = new Map<KubeObject, KubeObject>();
 
-/** The object as it is written for somebody who looks: with its managedFields, and what Go never leaves out. */
+/** Returns the object as clients see it, with managedFields and the fields that Go always serializes. */
 export function withManagedFields(object: KubeObject): KubeObject {
   let whole = shown.get(object);
   if (whole !== undefined) return whole;
@@ -25,7 +27,7 @@ function writtenOut(object: KubeObject): KubeObject {
     : { ...whole, metadata: { ...whole.metadata, managedFields: entries as KubeObject['metadata']['managedFields'] } };
 }
 
-/** The answer with managedFields, unless the client does without. The rows of a Table are complete already: table.ts. */
+/** Adds managedFields to a response unless the client opted out. Table rows already have them (see table.ts). */
 export function showManagers(request: ApiRequest, response: ApiResponse<unknown>): ApiResponse<unknown> {
   if (request.withoutManagedFields === true || response.code >= 400) return response;
   const body = response.body as {

@@ -20,7 +20,7 @@ const resetWithSpec: ReadonlyMap<string, FieldSet> = new Map([
 
 const known = new WeakMap<Kind, Map<string, Rules>>();
 
-/** How objects of a kind merge, and what a request for that subresource cannot change. */
+/** Returns a kind's merge type and the fields that a request for this subresource can't change. */
 export function rulesFor(kind: Kind, subresource: string): Rules {
   let ofKind = known.get(kind);
   if (ofKind === undefined) known.set(kind, (ofKind = new Map<string, Rules>()));

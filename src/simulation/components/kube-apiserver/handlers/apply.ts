@@ -9,7 +9,10 @@ import { respond, type Scope } from '../scope.ts';
 import type { ApiServer } from '../server.ts';
 import { checkName, rulesOf } from './update.ts';
 
-/** PATCH with a configuration to apply: creates what is not there. Source: kubernetes v1.32 .../endpoints/handlers/patch.go, applyPatcher. */
+/**
+ * Handles a server-side apply PATCH, creating the object if it doesn't exist. Source: kubernetes v1.32
+ * .../endpoints/handlers/patch.go, applyPatcher.
+ */
 export function* applyConfiguration(server: ApiServer, scope: Scope): Process<ApiResponse<unknown>> {
   const config = configOf(scope);
   if (isStatusFailure(config)) return respond(config);
@@ -21,7 +24,7 @@ export function* applyConfiguration(server: ApiServer, scope: Scope): Process<Ap
   return respond(yield* createOnUpdate(server, scope, made), 201);
 }
 
-/** The configuration as data of the stored version. */
+/** Returns the apply configuration in the storage version. */
 function configOf({ request: { body }, conversion }: Scope): KubeObject | Status {
   if (typeof body !== 'object' || body === null || Array.isArray(body))
     return badRequest(
@@ -30,7 +33,7 @@ function configOf({ request: { body }, conversion }: Scope): KubeObject | Status
   return conversion === undefined ? (body as KubeObject) : conversion.toStored(body as KubeObject);
 }
 
-/** The object after an Apply, decoded, with its defaults; its owners are noted in the scope. */
+/** Returns the decoded, defaulted object after an Apply, and records its managers in the scope. */
 function applied(
   server: ApiServer,
   scope: Scope,

@@ -8,8 +8,8 @@ import { respond, type Scope } from '../scope.ts';
 import type { ApiServer } from '../server.ts';
 
 /**
- * Logs, exec, attach and port-forward: the server passes the request on to the pod's kubelet and the answer back.
- * Source: kubernetes v1.32 pkg/registry/core/pod/rest/log.go and subresources.go.
+ * Proxies logs, exec, attach and port-forward to the pod's kubelet. Source: kubernetes v1.32
+ * pkg/registry/core/pod/rest/log.go and subresources.go.
  */
 export function* connectToKubelet(server: ApiServer, scope: Scope): Process<ApiResponse<unknown>> {
   const pod = scope.cached;
@@ -22,7 +22,7 @@ export function* connectToKubelet(server: ApiServer, scope: Scope): Process<ApiR
       call.method === 'containerLogs' ? { lines: [] } : badRequest(`pod ${scope.name} does not have a host assigned`),
     );
   const kubelet = server.options.kubelet?.(nodeName);
-  // Its Node is asked for the way to it.
+  // The kubelet's address comes from its Node object.
   if (kubelet === undefined) return respond(notFound('', 'nodes', nodeName));
   const { about } = scope.place();
   const reply = yield* server.self.engine.network.call<KubeletAnswer>(
@@ -45,7 +45,7 @@ export function* connectToKubelet(server: ApiServer, scope: Scope): Process<ApiR
   return respond('stream' in reply ? passOn(scope, reply.stream as Stream, about) : reply);
 }
 
-/** Stands between the kubelet and the client. */
+/** Relays a stream between the kubelet and the client. */
 function passOn(scope: Scope, source: Stream, about: string): { readonly stream: Stream } {
   const stream = scope.context.openStream();
   relay(source, stream, 'response', scope.subresource, about);

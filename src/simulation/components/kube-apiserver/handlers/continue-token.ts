@@ -2,7 +2,9 @@ import { decodeBase64Url, encodeBase64Url } from '../../../apimachinery/base64-u
 import { readJson } from '../../../apimachinery/json-syntax.ts';
 import { quote } from '../../../apimachinery/go-format.ts';
 
-/** Where a list goes on, and as of which revision; −1: as of now. `start` is a key below the list's prefix. */
+/**
+ * Where a list continues, and at which revision (-1 means the latest). `start` is relative to the list's key prefix.
+ */
 interface ContinueToken {
   readonly revision: number;
   readonly start: string;
@@ -10,11 +12,11 @@ interface ContinueToken {
 
 /** Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/storage/continue.go, EncodeContinue. */
 export function encodeContinue({ revision, start }: ContinueToken): string {
-  // As Go writes JSON: the end of a key is a NUL, which JSON cannot carry as it is.
+  // This matches Go's JSON. The key ends in a NUL, which JSON has to escape.
   return encodeBase64Url(JSON.stringify({ v: 'meta.k8s.io/v1', rv: revision, start }));
 }
 
-/** The token, or what is wrong with it in words. Source: the same file, DecodeContinue. */
+/** Returns the decoded token or an error message. Source: the same file, DecodeContinue. */
 export function decodeContinue(text: string): ContinueToken | string {
   const decoded = decodeBase64Url(text);
   if (typeof decoded !== 'string')
@@ -41,7 +43,7 @@ function parse(text: string): { v?: unknown; rv?: unknown; start?: unknown } | s
     : 'continue key is not valid: json: cannot unmarshal into Go value of type storage.continueToken';
 }
 
-/** A key that leads out of the list's prefix is an attack. */
+/** Rejects keys that escape the list's prefix, which would be a path traversal attack. */
 const isClean = (start: string): boolean =>
   start
     .split('/')

@@ -31,11 +31,14 @@ export function* deleteOne(server: ApiServer, scope: Scope): Process<ApiResponse
   return isStatusFailure(deletion) ? respond(deletion) : respond(answerOf(scope, deletion));
 }
 
-/** Source: kubernetes v1.32 pkg/registry/scheduling/priorityclass/storage/storage.go, Delete: a collection goes past it. */
+/**
+ * System PriorityClasses can't be deleted, although deleting a collection bypasses this check. Source: kubernetes v1.32
+ * pkg/registry/scheduling/priorityclass/storage/storage.go, Delete.
+ */
 const isSystemPriority = ({ resource, name }: Scope): boolean =>
   resource.id === 'scheduling.k8s.io/priorityclasses' && systemPriorities.has(name);
 
-/** DELETE of a collection: everything that the selectors choose, one after another. Answers the list of what was deleted. */
+/** Deletes every object that matches the selectors, one at a time, and returns the list of deleted objects. */
 export function* deleteCollection(server: ApiServer, scope: Scope): Process<ApiResponse<unknown>> {
   const wrong = checkDeleteOptions(optionsOf(scope));
   if (wrong !== undefined) return respond(wrong);
@@ -96,7 +99,7 @@ function scopeOf(scope: Scope, { metadata }: KubeObject): Scope {
   );
 }
 
-/** Most kinds answer a Status when the object is gone, and the object while it stays. */
+/** Most kinds return a Status if the object is gone, or the object if it's still terminating. */
 function answerOf(scope: Scope, { object, gone }: Deletion): KubeObject | Status {
   if (!gone || scope.resource.returnsDeleted) return object;
   const { group, resource } = scope.resource.kind;

@@ -6,7 +6,10 @@ import { respond, type Scope } from '../scope.ts';
 import type { ApiServer } from '../server.ts';
 import { presentOne } from '../table.ts';
 
-/** GET of one object: from etcd, unless the client is content with the cache. Source: kubernetes v1.32 .../endpoints/handlers/get.go. */
+/**
+ * Gets one object from etcd, or from the cache if the client's resourceVersion allows it. Source: kubernetes v1.32
+ * .../endpoints/handlers/get.go.
+ */
 export function* get(server: ApiServer, scope: Scope): Process<ApiResponse<unknown>> {
   const { resourceVersion = '' } = scope.query;
   const stale = resourceVersion === '' ? undefined : yield* freshEnough(server, scope.resource, resourceVersion);

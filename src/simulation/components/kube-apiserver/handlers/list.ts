@@ -20,11 +20,11 @@ import { partialMetadata, tableOf } from '../table.ts';
 import { decodeContinue, encodeContinue } from './continue-token.ts';
 import { checkListOptions } from './options.ts';
 
-/** Some of the objects of a list, and where the next part begins. */
+/** One page of a list, and where the next page starts. */
 interface Page {
   readonly items: readonly KubeObject[];
   readonly revision: number;
-  /** The last one's key below the list's prefix. */
+  /** The last item's key, relative to the list's prefix. */
   readonly continueFrom?: string;
   readonly remaining?: number;
 }
@@ -42,11 +42,11 @@ export function* list(server: ApiServer, scope: Scope): Process<ApiResponse<unkn
 
 function* pageOf(server: ApiServer, scope: Scope, selection: Selection): Process<Page | Status> {
   const { resourceVersion = '', resourceVersionMatch: match, limit: wanted = 0, continue: token } = scope.query;
-  // Less than nothing is as good as no limit.
+  // A negative limit means no limit.
   const limit = Math.max(0, wanted);
   if (token) return yield* continued(server, scope, selection, token, limit);
   const asked = parseResourceVersion(resourceVersion);
-  // A limit sends the request to etcd, which minds what the cache does not: a version without a match then means that very one.
+  // A limit sends the request to etcd instead of the cache. There, a version without a match option means Exact.
   const inParts = limit > 0 && resourceVersion !== '0' && resourceVersion !== '';
   if (resourceVersion !== '' && asked === undefined)
     return malformedList(resourceVersion, inParts || match === 'Exact');
@@ -63,13 +63,13 @@ function* pageOf(server: ApiServer, scope: Scope, selection: Selection): Process
   return cut(scope, items, limit, revision, selection);
 }
 
-/** Whose version is no number is told so by etcd's side as a bad request, by the cache's as it comes. */
+/** A non-numeric version is a 400 on the etcd path and a raw 500 on the cache path. */
 function malformedList(resourceVersion: string, byEtcd: boolean): Status {
   const why = malformedResourceVersion(resourceVersion);
   return byEtcd ? badRequest(`invalid resource version: ${why}`) : failure(500, '', why);
 }
 
-/** etcd does not wait for a version that has not come. */
+/** Unlike the cache, etcd doesn't wait for a future version. */
 function* notOlderThan(server: ApiServer, resource: ApiResource, asked: number): Process<Status | undefined> {
   const newest = yield* server.storage.revision();
   if (isStatusFailure(newest)) return newest;
@@ -88,7 +88,7 @@ function cut(scope: Scope, items: readonly KubeObject[], limit: number, revision
   };
 }
 
-/** The part behind a continue token, as of the revision of the first part. */
+/** Returns the page after a continue token, at the revision of the first page. */
 function* continued(
   server: ApiServer,
   scope: Scope,
@@ -101,7 +101,7 @@ function* continued(
   if (typeof decoded === 'string') return badRequest(`invalid continue token: ${decoded}`);
   if (resourceVersion !== '' && resourceVersion !== '0')
     return badRequest('specifying resource version is not allowed when using continue');
-  // Asked to go on as of now: what changed meanwhile may be missed or seen twice.
+  // A negative revision continues from the latest state, so changes in between may be missed or seen twice.
   const revision = decoded.revision < 0 ? yield* server.storage.revision() : decoded.revision;
   if (isStatusFailure(revision)) return revision;
   return yield* fromHistory(server, scope, selection, revision, decoded.start, limit);
@@ -110,7 +110,7 @@ function* continued(
 const INCONSISTENT_CONTINUE =
   'The provided continue parameter is too old to display a consistent list result. You can start a new list without the continue parameter, or use the continue token in this response to retrieve the remainder of the results. Continuing with the provided token results in an inconsistent list - objects that were created, modified, or deleted between the time the first chunk was returned and now may show up in the list.';
 
-/** Reads etcd's past at `revision`, from the key `start` (below the list's prefix) on. */
+/** Reads from etcd at `revision`, starting at the key `start` (relative to the list's prefix). */
 function* fromHistory(
   server: ApiServer,
   scope: Scope,
@@ -128,7 +128,10 @@ function* fromHistory(
   return limit === 0 || items.length <= limit ? { items, revision } : cut(scope, items, limit, revision, selection);
 }
 
-/** The refusal carries a token with which one may go on all the same. Source: kubernetes v1.32 .../storage/etcd3/errors.go, handleCompactedErrorForPaging. */
+/**
+ * The error includes a token that lets the client continue anyway. Source: kubernetes v1.32
+ * .../storage/etcd3/errors.go, handleCompactedErrorForPaging.
+ */
 function tooOldToContinue(start: string): Status {
   return {
     ...expired(INCONSISTENT_CONTINUE),

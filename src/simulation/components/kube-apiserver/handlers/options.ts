@@ -16,7 +16,7 @@ const at = (name: string): ReturnType<typeof path> => path(name);
 const refusal = (kind: string, errors: readonly FieldError[]): Status | undefined =>
   errors.length === 0 ? undefined : invalid('meta.k8s.io', kind, '', errors);
 
-/** What is wrong with the options of a list. */
+/** Validates list options. */
 export function checkListOptions(query: ApiQuery): Status | undefined {
   const { resourceVersion = '', resourceVersionMatch: match, sendInitialEvents } = query;
   const errors: FieldError[] = [];
@@ -39,7 +39,7 @@ export function checkListOptions(query: ApiQuery): Status | undefined {
   return refusal('ListOptions', errors);
 }
 
-/** What is wrong with the options of a watch. */
+/** Validates watch options. */
 export function checkWatchOptions(query: ApiQuery): Status | undefined {
   const { resourceVersionMatch: match, sendInitialEvents } = query;
   const errors: FieldError[] = [];
@@ -62,7 +62,7 @@ export function checkWatchOptions(query: ApiQuery): Status | undefined {
   return refusal('ListOptions', errors);
 }
 
-/** What is wrong with the options of a delete. */
+/** Validates delete options. */
 export function checkDeleteOptions(query: ApiQuery): Status | undefined {
   const { propagationPolicy: policy, orphanDependents } = query;
   const errors: FieldError[] = [];
@@ -75,7 +75,7 @@ export function checkDeleteOptions(query: ApiQuery): Status | undefined {
   return refusal('DeleteOptions', [...errors, ...dryRunErrors(query)]);
 }
 
-/** What is wrong with the options of a create, an update or a patch. */
+/** Validates create, update or patch options. */
 export function checkWriteOptions(
   kind: 'CreateOptions' | 'UpdateOptions' | 'PatchOptions',
   query: ApiQuery,

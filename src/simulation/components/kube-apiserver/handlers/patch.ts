@@ -46,7 +46,10 @@ export function* patch(server: ApiServer, scope: Scope): Process<ApiResponse<unk
   return respond(yield* updateObject(server, scope, renew, rulesOf(scope)));
 }
 
-/** What cannot be read after a patch is the patch's fault. Source: the same file, applyPatchToObject. */
+/**
+ * Reports an object that can't be decoded after patching as an invalid patch. Source: the same file,
+ * applyPatchToObject.
+ */
 function badPatch(
   problem: Status,
   { request: { contentType, body } }: Scope,
@@ -66,7 +69,10 @@ function badPatch(
   return invalid('', '', '', [refusal]);
 }
 
-/** The patched text of the object: maps that the patch went through are written anew, by name, and the rest is as it was. Source: evanphx/json-patch, partialDoc. */
+/**
+ * Serializes the patched object. Maps that the patch touched get sorted keys, and the rest keeps its order. Source:
+ * evanphx/json-patch, partialDoc.
+ */
 function patchedText(base: KubeObject, contentType: PatchType, body: unknown): string {
   const before = inGoOrder(withManagedFields(base));
   const write = (now: unknown, old: unknown): string => {
@@ -99,9 +105,11 @@ const ACCEPTED: readonly PatchType[] = [
 const STRATEGIC = 'application/strategic-merge-patch+json';
 const MANAGER_MAX = 128;
 
-/** Refuses a kind of patch that is not served, and wrong options. Source: apimachinery meta/v1/validation, ValidatePatchOptions. */
+/**
+ * Rejects unsupported patch types and invalid options. Source: apimachinery meta/v1/validation, ValidatePatchOptions.
+ */
 export function checkPatch({ request: { contentType }, query, resource: { kind } }: Scope): Status | undefined {
-  // Nobody knows the merge keys of custom resources.
+  // Custom resources have no merge keys, so they don't support strategic merge patches.
   const accepted = kind.schema === undefined ? ACCEPTED : ACCEPTED.filter((type) => type !== STRATEGIC);
   if (contentType === undefined || !accepted.includes(contentType)) return unsupportedMediaType(accepted);
   const { fieldManager = '', force } = query;
@@ -114,7 +122,7 @@ export function checkPatch({ request: { contentType }, query, resource: { kind }
   return errors.length === 0 ? undefined : invalid('meta.k8s.io', 'PatchOptions', '', errors);
 }
 
-/** Patches may be about the managers themselves; then they have to see them. */
+/** Returns whether a patch touches managedFields, in which case the object must include them. */
 function namesManagedFields(patch: unknown): boolean {
   if (Array.isArray(patch))
     return patch.some(
@@ -124,7 +132,7 @@ function namesManagedFields(patch: unknown): boolean {
   return (patch as { metadata?: { managedFields?: unknown } } | undefined)?.metadata?.managedFields !== undefined;
 }
 
-/** The patched data, or a Status in the server's words. Unchanged parts are shared with `current`. */
+/** Returns the patched object or a failure Status. Unchanged parts are shared with `current`. */
 export function applyPatch(current: KubeObject, contentType: PatchType, body: unknown): KubeObject | Status {
   if (contentType === 'application/json-patch+json') return applyJsonPatch(current, body);
   if (contentType === 'application/merge-patch+json') return applyMergePatch(current, body);

@@ -17,7 +17,7 @@ import type { ApiServer } from '../server.ts';
 const TIMEOUT_US = 30_000_000;
 const KUBELET_PORT = '10250';
 
-/** Where a request goes on to. */
+/** The destination of a proxied request. */
 interface Location {
   readonly ip: string;
   readonly port: number;
@@ -32,9 +32,10 @@ interface Named {
 }
 
 /**
- * Passes an HTTP request on to a pod, to a pod behind a service, or to a node; answers `{http}`. The request's body is `{path}`.
- * Source: kubernetes v1.32 pkg/registry/core/{pod,service,node}, ResourceLocation; apimachinery pkg/util/proxy/transport.go, RoundTrip.
- * Differs: a proxied request is answered by its path only. The method and body are ignored.
+ * Proxies an HTTP request to a pod, a Service's pod, or a node. The request body is `{path}` and the response is
+ * `{http}`. Source: kubernetes v1.32 pkg/registry/core/{pod,service,node}, ResourceLocation; apimachinery
+ * pkg/util/proxy/transport.go, RoundTrip. Differs: a proxied request is answered by its path only. The method and body
+ * are ignored.
  */
 export function* proxy(server: ApiServer, scope: Scope): Process<ApiResponse<unknown>> {
   const { path = '' } = (scope.request.body ?? {}) as { readonly path?: string };
@@ -74,7 +75,7 @@ function locationOf(server: ApiServer, scope: Scope, resource: string, named: Na
   return at(status.podIP, named.port === '' ? (declared?.containerPort ?? 80) : Number(named.port));
 }
 
-/** One of the ready addresses behind a service's port, which is named by its number or its name. */
+/** Picks a ready endpoint for a Service port, which is given by number or name. */
 function endpointOf(
   server: ApiServer,
   { metadata, spec }: Typed<Service>,

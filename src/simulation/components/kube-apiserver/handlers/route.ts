@@ -35,10 +35,10 @@ const objectHandlers: Handlers = {
   deletecollection: deleteCollection,
 };
 
-/** A review is put and answered at once. */
+/** Reviews only support create, which returns the result immediately. */
 const reviewHandlers: Handlers = { create: answerReview };
 
-/** What can be done to subresources, whatever the kind. */
+/** The handlers for each subresource, shared by all kinds. */
 const subresourceHandlers: Readonly<Record<string, Handlers>> = {
   status: { get, update, patch },
   approval: { get, update, patch },
@@ -55,7 +55,7 @@ const subresourceHandlers: Readonly<Record<string, Handlers>> = {
   proxy: { get: proxy, create: proxy, update: proxy, patch: proxy, delete: proxy },
 };
 
-/** Finds who answers a request and begins the answer. */
+/** Finds and starts the handler for a request. */
 export function route(server: ApiServer, scope: Scope): Process<ApiResponse<unknown>> {
   if (isComputed(scope.resource.id)) return answerComputed(server, scope);
   const known = scope.subresource === '' || scope.resource.kind.subresources.includes(scope.subresource);

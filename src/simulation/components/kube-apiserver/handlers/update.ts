@@ -41,7 +41,7 @@ export function checkName(scope: Scope, object: KubeObject): Status | undefined 
     : badRequest(`the name of the object (${name}) does not match the name on the URL (${scope.name})`);
 }
 
-/** Who names a uid means that very object. */
+/** If the request includes a UID, it must match the existing object. */
 function sameUid(scope: Scope, object: KubeObject, current: KubeObject | undefined): Status | undefined {
   const { uid } = object.metadata;
   const found = current?.metadata.uid ?? '';

@@ -17,18 +17,21 @@ import { checkWatchOptions } from './options.ts';
 /** Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/storage/cacher/cacher.go, defaultBookmarkFrequency. */
 const BOOKMARK_US = 60_000_000;
 const LAST_BOOKMARK_US = 2_000_000;
-/** Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/endpoints/handlers/get.go: 30 to 60 min when the client names no timeout. */
+/**
+ * Without a client timeout, a watch lasts 30 to 60 minutes. Source: kubernetes v1.32
+ * staging/src/k8s.io/apiserver/pkg/endpoints/handlers/get.go.
+ */
 const TIMEOUT_MIN_SECONDS = 1_800;
 
-/** What a watch begins with. */
+/** The initial events of a watch. */
 interface Beginning {
   readonly state: readonly KubeObject[];
   readonly missed: readonly CacheEvent[];
-  /** Nothing up to this revision is of interest. */
+  /** Events up to this revision are skipped. */
   readonly after: number;
 }
 
-/** GET …?watch=true: answers `{stream}`; each message of the stream is one WatchEvent. */
+/** Handles GET …?watch=true and returns `{stream}`. Each message on the stream is one WatchEvent. */
 export function* watch(server: ApiServer, scope: Scope): Process<ApiResponse<unknown>> {
   const wrong = checkWatchOptions(scope.query);
   if (wrong !== undefined) return respond(wrong);
@@ -57,7 +60,10 @@ function malformedWatch({ resource: { kind } }: Scope, text: string): Status {
   ]);
 }
 
-/** No version or "0": all that there is now, unless it is not wanted. A version: what happened since, or a refusal when that is forgotten. */
+/**
+ * With no version or "0", a watch starts with the current state unless the client opts out. With a version, it starts
+ * with the events since then, or fails if they have expired.
+ */
 function begin(scope: Scope, selection: Selection, resourceVersion: string): Beginning | Status {
   const { window, revision } = scope.resource.cacher;
   const unversioned = resourceVersion === '' || resourceVersion === '0';
@@ -68,7 +74,7 @@ function begin(scope: Scope, selection: Selection, resourceVersion: string): Beg
   return missed === undefined ? tooOldResourceVersion(since, window.oldestAfter) : { state: [], missed, after: since };
 }
 
-/** The watch is granted and fails at once, as a real server does it. */
+/** Accepts the watch and immediately sends an ERROR event, as a real server does. */
 function refuse(server: ApiServer, stream: Stream, status: Status): void {
   server.self.spawn(
     (function* (): Process<void> {
@@ -95,7 +101,7 @@ function open(server: ApiServer, scope: Scope, stream: Stream, selection: Select
     server.self.touch();
   };
   endInTime(server, scope, watcher);
-  // Behind the answer, so that the client has the stream before its first event.
+  // Start after the response is sent, so that the client has the stream before the first event.
   server.self.spawn(
     (function* (): Process<void> {
       watcher.begin(beginning.state, beginning.missed);
@@ -123,7 +129,7 @@ function presentFor(server: ApiServer, scope: Scope): Present | undefined {
     ) as unknown as KubeObject;
 }
 
-/** Whole, with managedFields, in the client's version. */
+/** Presents full objects, with managedFields, in the client's version. */
 function shownBy({ conversion }: Scope): Present {
   return (object) =>
     conversion === undefined ? withManagedFields(object) : conversion.fromStored(withManagedFields(object));
@@ -145,13 +151,16 @@ function endInTime(server: ApiServer, scope: Scope, watcher: CacheWatcher): void
 function remindLater(server: ApiServer, scope: Scope, watcher: CacheWatcher): void {
   server.self.engine.deadlines.add(BOOKMARK_US, () => {
     if (!watcher.stream.open) return;
-    // A frozen server sends nothing; its watchers hear again when it has thawed.
+    // A frozen server sends no bookmarks until it resumes.
     if (server.self.state === 'running') watcher.bookmark(bookmarkObject(scope, false));
     remindLater(server, scope, watcher);
   });
 }
 
-/** Who watches for a while is told at last how far he has seen. Source: kubernetes v1.32 .../storage/cacher/cache_watcher.go, nextBookmarkTime. */
+/**
+ * Sends a final bookmark shortly before a watch times out. Source: kubernetes v1.32
+ * .../storage/cacher/cache_watcher.go, nextBookmarkTime.
+ */
 function remindBeforeTheEnd(server: ApiServer, scope: Scope, watcher: CacheWatcher): void {
   const delayUs = (scope.query.timeoutSeconds ?? 0) * 1_000_000 - LAST_BOOKMARK_US;
   if (delayUs <= 0 || delayUs >= BOOKMARK_US) return;

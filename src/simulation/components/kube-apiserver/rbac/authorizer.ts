@@ -6,7 +6,7 @@ import { type Grant, RBAC_GROUP, type RbacBooks } from './books.ts';
 import { Decisions } from './decisions.ts';
 import { ruleMatches, rulesAllow } from './rules.ts';
 
-/** What was found out about one user. */
+/** One user's cached grants and decisions. */
 interface Known {
   readonly cluster: readonly Grant[];
   readonly byNamespace: Map<string, readonly Grant[]>;
@@ -14,7 +14,7 @@ interface Known {
 }
 
 /**
- * Allows what a role allows that is bound to the user or to one of the groups. Remembers its verdicts until a role or a
+ * Allows a request if a role bound to the user or one of their groups allows it. Decisions are cached until a role or
  * binding changes. Source: kubernetes v1.32 plugin/pkg/auth/authorizer/rbac/rbac.go.
  */
 export class RbacAuthorizer implements Authorizer {
@@ -31,7 +31,7 @@ export class RbacAuthorizer implements Authorizer {
     return known.decisions.find(attributes) ?? this.decide(attributes, known);
   }
 
-  /** Everything that the user is given in a namespace, cluster-wide grants first. */
+  /** Returns all of the user's grants in a namespace, cluster-wide grants first. */
   grants(user: UserInfo, namespace: string): readonly Grant[] {
     const known = this.knownOf(user);
     return namespace === '' ? known.cluster : [...known.cluster, ...this.inNamespace(user, namespace, known)];
@@ -64,7 +64,7 @@ export class RbacAuthorizer implements Authorizer {
         ? []
         : this.inNamespace(attributes.user, attributes.namespace, known);
     const verdict = everywhere ?? allowedBy(local, attributes) ?? refusal([...known.cluster, ...local]);
-    // Where a rule names objects, or a path is asked for, the next question may be answered differently.
+    // Don't cache decisions that depend on a resource name or a path, since the next request may differ.
     if (attributes.path === undefined && !namesObjects(attributes, known.cluster) && !namesObjects(attributes, local))
       known.decisions.keep(attributes, verdict, everywhere !== undefined);
     return verdict;

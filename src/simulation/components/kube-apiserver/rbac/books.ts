@@ -5,19 +5,19 @@ import { serviceAccountUser, type UserInfo } from '../authentication.ts';
 
 export const RBAC_GROUP = 'rbac.authorization.k8s.io';
 
-/** What one binding gives somebody. */
+/** The permissions that one binding grants to a subject. */
 export interface Grant {
   readonly binding: KubeObject;
   readonly subject: Subject;
-  /** Undefined: the role that it speaks of is not there. */
+  /** Undefined if the referenced role doesn't exist. */
   readonly rules: readonly PolicyRule[] | undefined;
 }
 
 const NOTHING: readonly Grant[] = Object.freeze([]);
 
 /**
- * Roles and bindings as the watch caches know them, found by subject. `generation` grows with every change.
- * Source: kubernetes v1.32 pkg/registry/rbac/validation/rule.go, DefaultRuleResolver.
+ * Indexes the cached roles and bindings by subject. `generation` increases on every change. Source: kubernetes v1.32
+ * pkg/registry/rbac/validation/rule.go, DefaultRuleResolver.
  */
 export class RbacBooks {
   generation = 0;
@@ -26,7 +26,7 @@ export class RbacBooks {
   private readonly clusterRoleBindings: ApiResource | undefined;
   private readonly roleBindings: ApiResource | undefined;
   private indexed = -1;
-  /** Bindings of a namespace ('' for all of them) by subject, in order of names. */
+  /** Bindings by namespace ('' for cluster-wide) and subject, sorted by name. */
   private readonly bySubject = new Map<
     string,
     Map<string, { readonly binding: KubeObject; readonly subject: Subject }[]>
@@ -52,7 +52,7 @@ export class RbacBooks {
     );
   }
 
-  /** What a user is given in a namespace; '' is everywhere. In order of the bindings' names. */
+  /** Returns a user's grants in a namespace ('' for cluster-wide), sorted by binding name. */
   grants({ name, groups }: UserInfo, namespace: string): readonly Grant[] {
     this.index();
     const bindings = this.bySubject.get(namespace);
@@ -69,13 +69,13 @@ export class RbacBooks {
     return grants.sort((a, b) => (a.binding.metadata.name! < b.binding.metadata.name! ? -1 : 1));
   }
 
-  /** The rules of the role that a binding in that namespace speaks of; undefined when there is no such role. */
+  /** Returns the rules of the role that a binding in this namespace references, or undefined if it doesn't exist. */
   rulesOf({ kind, name }: RoleRef, namespace: string): readonly PolicyRule[] | undefined {
     const role = kind === 'ClusterRole' ? this.clusterRoles?.cached('', name) : this.roles?.cached(namespace, name);
     return role && ((role.rules ?? []) as readonly PolicyRule[]);
   }
 
-  /** Bindings are read anew when something changed: that is rare. */
+  /** Rebuilds the whole index after any change, because changes are rare. */
   private index(): void {
     if (this.indexed === this.generation) return;
     this.indexed = this.generation;

@@ -1,7 +1,7 @@
 import { compareStrings } from '../../../apimachinery/equality.ts';
 import { type Rule, uncovered } from '../../../kinds/rbac/policy-comparator.ts';
 
-/** What of the rules `wanted` the rules `owned` do not give, rules for one resource put together. */
+/** Returns the `wanted` rules that the `owned` rules don't cover, merging rules for the same resource. */
 export function missingRights(owned: readonly Rule[], wanted: readonly Rule[]): Rule[] {
   const missing = new Map<string, Rule>();
   for (const part of uncovered(owned, wanted)) {

@@ -9,7 +9,7 @@ interface Known {
   byNamespace: Map<string, AccessVerdict> | undefined;
 }
 
-/** What was decided about one user. Asked for each request, so without making keys. */
+/** Caches one user's decisions. It uses nested maps to avoid building a key string for every request. */
 export class Decisions {
   private readonly byVerb = new Map<string, Map<string, Known[]>>();
 

@@ -16,10 +16,10 @@ const everything: readonly PolicyRule[] = [
 ];
 
 /**
- * Nobody gives what he has not, unless he may `escalate` roles or `bind` that role.
- * Source: kubernetes v1.32 pkg/registry/rbac/{role,clusterrole,rolebinding,clusterrolebinding}/policybased/storage.go and
- * pkg/registry/rbac/escalation_check.go.
- * Differs: the privilege escalation check runs as an admission plugin. The real check runs after admission.
+ * Prevents users from granting permissions that they don't have, unless they may `escalate` roles or `bind` that role.
+ * Source: kubernetes v1.32 pkg/registry/rbac/{role,clusterrole,rolebinding,clusterrolebinding}/policybased/storage.go
+ * and pkg/registry/rbac/escalation_check.go. Differs: the privilege escalation check runs as an admission plugin. The
+ * real check runs after admission.
  */
 export function rbacEscalation(access: Access): AdmissionPlugin {
   return {
@@ -33,7 +33,7 @@ export function rbacEscalation(access: Access): AdmissionPlugin {
   };
 }
 
-/** Only what the garbage collector writes has changed. */
+/** Returns true if the rules are unchanged, as in updates by the garbage collector. */
 function sameRights(object: KubeObject, old: KubeObject | undefined): boolean {
   return (
     old !== undefined &&

@@ -12,16 +12,16 @@ import { rulesAllow } from './rules.ts';
 
 const NODE = 'system:node:';
 
-/** The node that a kubelet's certificate speaks for; undefined for everybody else. */
+/** Returns the node name for a kubelet's user, or undefined for other users. */
 export const nodeOf = ({ name, groups }: UserInfo): string | undefined =>
   name.startsWith(NODE) && groups.includes('system:nodes') ? name.slice(NODE.length) : undefined;
 
 const no = (reason: string): AccessVerdict => ({ decision: 'noOpinion', reason });
 
 /**
- * Lets a kubelet read what its own pods use and write what is its own.
- * Source: kubernetes v1.32 plugin/pkg/auth/authorizer/node/node_authorizer.go.
- * Differs: the Node authorizer keeps no graph. It looks up a node's pods in an index.
+ * Lets a kubelet read the objects that its pods use and write its own objects. Source: kubernetes v1.32
+ * plugin/pkg/auth/authorizer/node/node_authorizer.go. Differs: the Node authorizer keeps no graph. It looks up a node's
+ * pods in an index.
  */
 export class NodeAuthorizer implements Authorizer {
   private readonly pods: ApiResource | undefined;
@@ -41,7 +41,7 @@ export class NodeAuthorizer implements Authorizer {
     return this.ownThings(node, attributes) ?? this.byRules(attributes);
   }
 
-  /** Undefined: not subdivided between nodes. */
+  /** Authorizes access to objects that belong to a node. Returns undefined for resources that aren't scoped by node. */
   private ownThings(node: string, attributes: Attributes): AccessVerdict | undefined {
     const { group, resource, verb, subresource } = attributes;
     if (group === '') {

@@ -1,16 +1,16 @@
 import type { Container, PodSpec } from 'kubernetes-types/core/v1.d.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 
-/** Names of what a pod uses in its namespace. */
+/** The names of the objects that a pod references in its namespace. */
 interface PodReferences {
   readonly secrets: ReadonlySet<string>;
   readonly configMaps: ReadonlySet<string>;
   readonly claims: ReadonlySet<string>;
-  /** Names of generic ephemeral volumes; their claims are named after the pod too. */
+  /** The names of generic ephemeral volumes. Their PVC names also include the pod's name. */
   readonly ephemeral: readonly string[];
 }
 
-/** Pods of one template share one spec. */
+/** Cached by spec, because pods from one template share one spec. */
 const known = new WeakMap<PodSpec, PodReferences>();
 
 /** Source: kubernetes v1.32 pkg/api/pod/util.go, VisitPodSecretNames and VisitPodConfigmapNames. */
@@ -57,7 +57,7 @@ function read(spec: PodSpec): PodReferences {
   };
 }
 
-/** The claims that a pod uses, those of its ephemeral volumes with them. */
+/** Returns the PVCs that a pod uses, including those of its ephemeral volumes. */
 export function claimsOf(pod: KubeObject): ReadonlySet<string> {
   const { claims, ephemeral } = referencesOf(pod);
   return ephemeral.length === 0

@@ -15,7 +15,7 @@ export function ruleAllows(attributes: Attributes, rule: PolicyRule): boolean {
   return ruleMatches(attributes, rule) && (!rule.resourceNames?.length || rule.resourceNames.includes(name));
 }
 
-/** As ruleAllows, whatever the object's name. */
+/** Like ruleAllows, but ignores the object's name. */
 export function ruleMatches(
   { verb, group, resource, subresource }: Attributes,
   { verbs, apiGroups = [], resources = [] }: PolicyRule,

@@ -2,13 +2,15 @@ import type { KubeObject } from '../../../apimachinery/meta.ts';
 import type { Status } from '../../../apimachinery/status.ts';
 import type { ApiResource } from '../api-resource.ts';
 
-/** What a write reserved. `revert` gives it back when the write fails. */
+/** The values reserved for a write. `revert` releases them if the write fails. */
 export interface Allocation {
   readonly object: KubeObject;
   revert(): void;
 }
 
-/** Hands out what may exist only once in the cluster, such as addresses and ports. Learns from the watch cache what is free again. */
+/**
+ * Allocates cluster-unique values such as IP addresses and ports. It learns of released values from the watch cache.
+ */
 export interface Allocator {
   forCreate(object: KubeObject): Allocation | Status;
   forUpdate(next: KubeObject, current: KubeObject): Allocation | Status;

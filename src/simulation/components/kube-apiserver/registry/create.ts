@@ -58,7 +58,7 @@ function* store(server: ApiServer, scope: Scope, admitted: KubeObject): Process<
   return stored ?? taken(scope, object.metadata.name!, admitted.metadata.name === object.metadata.name);
 }
 
-/** What validation and validating admission have against it. */
+/** Runs validation and validating admission, and returns the first rejection. */
 function refuse(server: ApiServer, scope: Scope, object: KubeObject): Status | undefined {
   const { group, kind, strategy } = scope.resource.kind;
   const errors = strategy.validate(object);
@@ -76,10 +76,10 @@ function newMetadata(server: ApiServer, scope: Scope, metadata: ObjectMeta): Obj
   const asked = place + (given.name || given.generateName);
   const name =
     given.name || (given.generateName && generateName(given.generateName, naming.next('kube-apiserver/names', asked)));
-  // Assigned one by one: metadata come in many shapes, and a literal with a spread is slow for all but a few of them.
+  // Assign fields individually. Metadata objects have many shapes, which makes a literal with a spread slow.
   const made: { -readonly [K in keyof ObjectMeta]: ObjectMeta[K] } = { ...given };
   made.name = name;
-  // Events come in masses, and each has its instant in its name: there is nothing to count.
+  // Events are numerous and have a timestamp in their name, so their UIDs need no per-name counter.
   made.uid = generateUid(
     kind.ttlSeconds === undefined
       ? naming.next('kube-apiserver/uid', asked)
@@ -89,7 +89,7 @@ function newMetadata(server: ApiServer, scope: Scope, metadata: ObjectMeta): Obj
   return made;
 }
 
-/** A new object is never born dying. */
+/** Clears the deletion fields, which a new object can't have. */
 function notDeleted({ deletionTimestamp: _, deletionGracePeriodSeconds: __, ...rest }: ObjectMeta): ObjectMeta {
   return rest;
 }

@@ -7,7 +7,7 @@ import type { Scope } from '../scope.ts';
 import type { ApiServer } from '../server.ts';
 import { finalizersForDeletion } from './garbage-collection.ts';
 
-/** `gone`: the object was deleted; else it stays for a while, marked. */
+/** `gone` is true if the object was removed, and false if it was only marked for deletion. */
 export interface Deletion {
   readonly object: KubeObject;
   readonly gone: boolean;
@@ -17,8 +17,9 @@ const DELETE_NOW: Status = failure(0, '', 'delete now');
 const ALREADY: Status = failure(0, '', 'already deleting');
 
 /**
- * Deletes an object or begins its deletion: gracefully if its kind asks for it, and never while it has finalizers.
- * Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go, Delete; registry/rest/delete.go, BeforeDelete.
+ * Deletes an object or marks it for deletion. Deletion is graceful if the kind supports that, and waits for finalizers.
+ * Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go, Delete;
+ * registry/rest/delete.go, BeforeDelete.
  */
 export function* deleteObject(server: ApiServer, scope: Scope, options: ApiQuery): Process<Deletion | Status> {
   const change = (current: KubeObject | undefined): KubeObject | Status => {
@@ -32,12 +33,12 @@ export function* deleteObject(server: ApiServer, scope: Scope, options: ApiQuery
   if (isStatusFailure(outcome) && outcome !== DELETE_NOW) return outcome;
   if (!isStatusFailure(outcome) && staysFor(outcome)) return { object: outcome, gone: false };
   const deleted = yield* deleteNow(server, scope, options.preconditions?.uid);
-  // Somebody, such as the kubelet, may have been faster once the object was marked.
+  // Another client, such as the kubelet, may have removed the object after it was marked.
   if (isNotFound(deleted) && !isStatusFailure(outcome)) return { object: outcome, gone: true };
   return isStatusFailure(deleted) ? deleted : { object: deleted, gone: true };
 }
 
-/** Takes the object out of etcd, whatever its state. Answers its last state. */
+/** Removes the object from etcd regardless of its state, and returns its last state. */
 export function* deleteNow(server: ApiServer, scope: Scope, uid?: string): Process<KubeObject | Status> {
   let current: KubeObject | undefined | Status = scope.cached ?? (yield* server.storage.get(scope.place()));
   for (;;) {
@@ -72,7 +73,9 @@ function preconditionFailure(scope: Scope, current: KubeObject, { preconditions 
   return undefined;
 }
 
-/** The object with its mark of deletion; DELETE_NOW when it needs none, ALREADY when it has one that still holds. */
+/**
+ * Returns the object marked for deletion, DELETE_NOW if it can be removed at once, or ALREADY if it's already marked.
+ */
 function marked(server: ApiServer, scope: Scope, current: KubeObject, options: ApiQuery): KubeObject | Status {
   const graceful = gracefully(server, scope, current, options.gracePeriodSeconds);
   if (graceful === 'pending') return ALREADY;
@@ -86,7 +89,10 @@ function marked(server: ApiServer, scope: Scope, current: KubeObject, options: A
   return { ...current, metadata: markAsDeleting(server, metadata) };
 }
 
-/** Metadata with a grace period; `none` when the kind knows none, `pending` when one is running that may not be lengthened. */
+/**
+ * Returns metadata with a grace period, `none` if the kind has no graceful deletion, or `pending` if a grace period is
+ * already running and can't be extended.
+ */
 function gracefully(
   server: ApiServer,
   scope: Scope,
@@ -113,7 +119,7 @@ function shortened(metadata: ObjectMeta, requested: number | undefined): ObjectM
   return { ...metadata, deletionTimestamp, deletionGracePeriodSeconds: requested };
 }
 
-/** For kinds without grace that something still holds on to. */
+/** Marks an object whose kind has no grace period but that is held by finalizers. */
 function markAsDeleting(server: ApiServer, metadata: ObjectMeta): ObjectMeta {
   if (metadata.deletionTimestamp !== undefined && metadata.deletionGracePeriodSeconds === 0) return metadata;
   const marked = {
@@ -124,7 +130,7 @@ function markAsDeleting(server: ApiServer, metadata: ObjectMeta): ObjectMeta {
   return metadata.deletionTimestamp === undefined ? withGeneration(marked) : marked;
 }
 
-/** A deletion is a change of what is wanted. */
+/** Deletion changes the desired state, so it increments the generation. */
 const withGeneration = (metadata: ObjectMeta): ObjectMeta =>
   metadata.generation ? { ...metadata, generation: metadata.generation + 1 } : metadata;
 

@@ -27,7 +27,7 @@ const budget = (status: object, spec: object = {}): KubeObject => ({
   },
 });
 
-/** What an eviction of `evicted` answers, and what was stored for the budget. */
+/** Evicts `evicted` and returns any rejection, along with the stored PDB. */
 function evict(
   budgets: readonly KubeObject[],
   evicted: KubeObject,

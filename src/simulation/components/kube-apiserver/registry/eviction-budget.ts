@@ -21,7 +21,7 @@ const REFUSAL = "Cannot evict pod as it would violate the pod's disruption budge
 const MAX_DISRUPTED = 2_000;
 
 /**
- * Asks the budget that covers the pod and takes one disruption from it. Answers a refusal, or undefined when the pod may go.
+ * Takes one disruption from the PDB that covers the pod. Returns a rejection, or undefined if the eviction is allowed.
  * Source: kubernetes v1.32 pkg/registry/core/pod/storage/eviction.go, Create.
  */
 export function* takeDisruption(server: ApiServer, scope: Scope, pod: KubeObject): Process<Status | undefined> {
@@ -54,7 +54,7 @@ function budgetsOf(server: ApiServer, pod: KubeObject): KubeObject[] {
   return all.filter((budget) => selectorFromLabelSelector(budget.spec?.selector).matches(pod.metadata.labels ?? {}));
 }
 
-/** A pod that is not ready may go when the rest is healthy, or when the budget lets such pods go always. */
+/** An unready pod can be evicted if enough other pods are healthy, or if the PDB's policy is AlwaysAllow. */
 function mayGoUnhealthy({ spec, status }: KubeObject, pod: KubeObject): boolean {
   if (findCondition<Condition>(pod.status?.conditions, 'Ready')?.status === 'True') return false;
   if (spec?.unhealthyPodEvictionPolicy === 'AlwaysAllow') return true;

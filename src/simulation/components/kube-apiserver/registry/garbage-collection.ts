@@ -6,8 +6,9 @@ const ORPHAN = 'orphan';
 const FOREGROUND = 'foregroundDeletion';
 
 /**
- * Metadata with the finalizers that the propagation policy asks for; the same metadata when they are right already.
- * Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go, deletionFinalizersForGarbageCollection.
+ * Returns metadata with the finalizers that the propagation policy requires, or the same object if it already has them.
+ * Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go,
+ * deletionFinalizersForGarbageCollection.
  */
 export function finalizersForDeletion(
   kind: Kind,
@@ -22,7 +23,7 @@ export function finalizersForDeletion(
   return { ...metadata, finalizers };
 }
 
-/** Said outright, by a finalizer that is there already, or by the kind. */
+/** Orphaning is decided by the explicit policy, then by an existing finalizer, then by the kind's default. */
 function orphans(kind: Kind, finalizers: readonly string[], policy: PropagationPolicy | undefined): boolean {
   if (policy !== undefined) return policy === 'Orphan';
   if (finalizers.includes(ORPHAN)) return true;

@@ -11,8 +11,8 @@ import { type Deletion, deleteObject } from './delete.ts';
 import { updateObject } from './update.ts';
 
 /**
- * A namespace is only marked; the namespace controller empties it and lets it go.
- * Source: kubernetes v1.32 pkg/registry/core/namespace/storage/storage.go, Delete.
+ * Marks a namespace for deletion. The namespace controller empties it and removes its finalizer. Source: kubernetes
+ * v1.32 pkg/registry/core/namespace/storage/storage.go, Delete.
  */
 export function* deleteNamespace(server: ApiServer, scope: Scope, options: ApiQuery): Process<Deletion | Status> {
   const { cached } = scope;
@@ -35,7 +35,9 @@ export function* deleteNamespace(server: ApiServer, scope: Scope, options: ApiQu
   return isStatusFailure(marked) ? marked : { object: marked, gone: false };
 }
 
-/** PUT …/finalize: takes finalizers off; the namespace goes with the last one. Source: the same file, FinalizeREST. */
+/**
+ * PUT …/finalize: removes finalizers. The namespace is deleted with the last one. Source: the same file, FinalizeREST.
+ */
 export function* finalizeNamespace(server: ApiServer, scope: Scope): Process<ApiResponse<unknown>> {
   const object = decode(scope, scope.request.body);
   if (isStatusFailure(object)) return respond(object);

@@ -1,7 +1,7 @@
 /**
- * Numbers in [first, last], each given out once. Chance picks among those from `dynamicFrom` on; the ones below are kept
- * for people who ask for a number of their own, and are given out only when nothing else is left.
- * Source: kubernetes v1.32 pkg/registry/core/service/allocator/bitmap.go, randomScanStrategyWithOffset.
+ * Allocates unique numbers in [first, last]. Random allocation starts at `dynamicFrom`. Lower numbers are kept for
+ * explicit requests and are allocated randomly only when nothing else is left. Source: kubernetes v1.32
+ * pkg/registry/core/service/allocator/bitmap.go, randomScanStrategyWithOffset.
  */
 export class NumberPool {
   private readonly used = new Set<number>();
@@ -23,14 +23,14 @@ export class NumberPool {
     return number >= this.first && number <= this.last;
   }
 
-  /** Takes that number; false when it is taken already. */
+  /** Allocates the number. Returns false if it's already in use. */
   take(number: number): boolean {
     if (this.used.has(number)) return false;
     this.used.add(number);
     return true;
   }
 
-  /** Takes a free number, looking from where chance says; undefined when there is none. */
+  /** Allocates a free number, searching from a random offset. Returns undefined if the pool is exhausted. */
   takeAny(randomInt: (bound: number) => number): number | undefined {
     return (
       this.takeBetween(this.dynamicFrom, this.last, randomInt) ??
@@ -58,7 +58,7 @@ export class NumberPool {
   }
 }
 
-/** `10.96.0.1` → 174063617, or undefined when the text is no IPv4 address. */
+/** Parses `10.96.0.1` to 174063617. Returns undefined if the text isn't an IPv4 address. */
 export function parseIPv4(text: string): number | undefined {
   const match = /^(\d{1,3})\.(\d{1,3})\.(\d{1,3})\.(\d{1,3})$/.exec(text);
   if (match === null) return undefined;

@@ -8,7 +8,10 @@ import { respond, type Scope } from '../scope.ts';
 import type { ApiServer } from '../server.ts';
 import { readSubresource } from './subresource-body.ts';
 
-/** POST pods/binding: gives a pod its node, once. Source: kubernetes v1.32 pkg/registry/core/pod/storage/storage.go, BindingREST. */
+/**
+ * POST pods/binding: assigns a pod to a node. A pod can be bound only once. Source: kubernetes v1.32
+ * pkg/registry/core/pod/storage/storage.go, BindingREST.
+ */
 export function* bindPod(server: ApiServer, scope: Scope): Process<ApiResponse<unknown>> {
   const binding = readSubresource<Binding>('Binding', scope.request.body, {
     metadata: { uid: 'string', resourceVersion: 'string' },

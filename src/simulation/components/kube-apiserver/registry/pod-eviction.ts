@@ -16,8 +16,8 @@ interface Eviction {
 }
 
 /**
- * POST pods/eviction: a deletion that asks the pod's PodDisruptionBudget first.
- * Source: kubernetes v1.32 pkg/registry/core/pod/storage/eviction.go.
+ * POST pods/eviction: deletes a pod if its PodDisruptionBudget allows it. Source: kubernetes v1.32
+ * pkg/registry/core/pod/storage/eviction.go.
  */
 export function* evictPod(server: ApiServer, asked: Scope): Process<ApiResponse<unknown>> {
   const eviction = readSubresource<Eviction>('Eviction', asked.request.body, {
@@ -44,7 +44,7 @@ function countsForNoBudget({ metadata, status }: KubeObject): boolean {
   return metadata.deletionTimestamp !== undefined || ['Succeeded', 'Failed', 'Pending'].includes(status?.phase);
 }
 
-/** Says why the pod goes before it goes. Source: eviction.go, addConditionAndDeletePod. */
+/** Adds the DisruptionTarget condition before the pod is deleted. Source: eviction.go, addConditionAndDeletePod. */
 function* addCondition(server: ApiServer, scope: Scope): Process<KubeObject | Status> {
   const add = (pod: KubeObject | undefined): KubeObject | Status => {
     if (pod === undefined) return scope.notFound();

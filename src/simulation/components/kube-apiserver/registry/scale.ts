@@ -45,7 +45,10 @@ const STATUS = ['status', 'replicas'];
 const replicasAt = (object: KubeObject, fields: readonly string[]): number | undefined =>
   valueAt(object, fields) as number | undefined;
 
-/** Custom resources need not have replicas. Source: kubernetes v1.32 apiextensions-apiserver pkg/registry/customresource/etcd.go, ScaleREST. */
+/**
+ * Returns an error if a custom resource has no replicas field. Source: kubernetes v1.32 apiextensions-apiserver
+ * pkg/registry/customresource/etcd.go, ScaleREST.
+ */
 function withoutReplicas(scope: Scope, object: KubeObject): Status | undefined {
   const paths = scope.resource.kind.scale?.paths;
   if (paths === undefined || replicasAt(object, paths.spec) !== undefined) return undefined;
@@ -65,7 +68,10 @@ export function* getScale(server: ApiServer, scope: Scope): Process<ApiResponse<
   );
 }
 
-/** Of the built-in workloads it is the Scale that is missing. Source: the same and its neighbours, ScaleREST.Get. */
+/**
+ * For built-in workloads, the NotFound error names the scale subresource. Source: ScaleREST.Get in the deployment
+ * storage above and in its sibling packages.
+ */
 function noScale(scope: Scope): Status {
   const { group, resource, schema } = scope.resource.kind;
   if (schema !== undefined) return scope.notFound();
@@ -100,7 +106,10 @@ export function* patchScale(server: ApiServer, scope: Scope): Process<ApiRespons
   return yield* rescale(server, scope, (scale) => patched(scale, contentType!, body));
 }
 
-/** An applied Scale is an applied configuration of its object with nothing but replicas. Source: managedfields/scalehandler.go. */
+/**
+ * Applies a Scale as a configuration of its parent object that sets only the replicas. Source:
+ * managedfields/scalehandler.go.
+ */
 function* applyScale(server: ApiServer, scope: Scope): Process<ApiResponse<unknown>> {
   const scale = scope.request.body as KubeObject;
   const wrong = scale?.apiVersion !== 'autoscaling/v1' || scale.kind !== 'Scale';
@@ -135,7 +144,7 @@ function refuseNegative(scope: Scope, { spec }: KubeObject): Status | undefined 
   ]);
 }
 
-/** A Scale as Go would read it. */
+/** Decodes a Scale with Go's type checks. */
 function decoded(scale: KubeObject | Status): KubeObject | Status {
   if (isStatusFailure(scale)) return scale;
   const { metadata = {}, spec = {} } = (scale ?? {}) as Partial<KubeObject>;
@@ -167,7 +176,7 @@ function* rescale(
     const refusal = refuseNegative(scope, scale);
     if (refusal !== undefined) return refusal;
     const { paths } = scope.resource.kind.scale ?? {};
-    // Who puts a Scale without replicas means none; a patch that says nothing of what is not there yet means nothing.
+    // A PUT without replicas means zero. A patch that omits them is an error if the object doesn't have the field yet.
     const unsaid = scope.request.verb === 'patch' && scale.spec?.replicas === undefined;
     if (paths !== undefined && unsaid && replicasAt(current, paths.spec) === undefined)
       return badRequest(`the spec replicas field ${quote(paths.specText)} cannot be empty`);

@@ -25,7 +25,10 @@ const HOUR_SECONDS = 3_600;
 const YEAR_SECONDS = 365 * 24 * HOUR_SECONDS;
 const LEAST_SECONDS = 600;
 const MOST_SECONDS = 0x1_0000_0000;
-/** What the projected volume of a pod asks for: such tokens live on for a year, for programs that read theirs only once. */
+/**
+ * The lifetime that a pod's projected volume requests. Such tokens are extended to a year, for programs that read the
+ * token only once.
+ */
 const VOLUME_SECONDS = HOUR_SECONDS + 7;
 
 type Spec = Partial<TokenRequest['spec']>;

@@ -22,10 +22,10 @@ const wantsHealthCheckPort = (spec: ServiceSpec): boolean =>
   spec.type === 'LoadBalancer' && spec.externalTrafficPolicy === 'Local';
 
 /**
- * Gives Services their cluster IP and node ports. What is in use is read from the watch cache; what is being written is
- * reserved here. Source: kubernetes v1.32 pkg/registry/core/service/storage/alloc.go.
- * Differs: Service addresses are IPv4 only. Each API server tracks allocations in memory instead of in etcd, so two
- * Services created on different servers within a millisecond could get the same address or node port.
+ * Allocates cluster IPs and node ports for Services. Values in use come from the watch cache, and values for in-flight
+ * writes are reserved here. Source: kubernetes v1.32 pkg/registry/core/service/storage/alloc.go. Differs: Service
+ * addresses are IPv4 only. Each API server tracks allocations in memory instead of in etcd, so two Services created on
+ * different servers within a millisecond could get the same address or node port.
  */
 export class ServiceAllocator implements Allocator, CacheListener {
   private readonly addresses: NumberPool;
@@ -33,14 +33,14 @@ export class ServiceAllocator implements Allocator, CacheListener {
   private readonly ranges: ServiceRanges;
   private readonly chanceFor: (about: string) => (bound: number) => number;
 
-  /** `chanceFor` says where to begin to look for what is meant for `default/web/address` or `default/web/port/80/TCP`. */
+  /** `chanceFor` picks where the search starts for a key such as `default/web/address` or `default/web/port/80/TCP`. */
   constructor(ranges: ServiceRanges, chanceFor: (about: string) => (bound: number) => number) {
     this.ranges = ranges;
     this.chanceFor = chanceFor;
     const [base, bits] = ranges.serviceCidr.split('/');
     const size = 0x1_0000_0000 / (1 << Number(bits));
     const network = parseIPv4(base)!;
-    // The network's and the broadcast address are not handed out; the lower band is left to those who choose.
+    // The network and broadcast addresses are never allocated. The lower band is kept for explicit requests.
     this.addresses = new NumberPool(network + 1, network + size - 2, network + 1 + band(size, 16, 256, 16));
     const { first, last } = ranges.nodePorts;
     this.ports = new NumberPool(first, last, first + band(last - first + 1, 16, 128, 32));
@@ -198,15 +198,15 @@ export class ServiceAllocator implements Allocator, CacheListener {
 
 type FieldErrorPath = Parameters<typeof invalidField>[0];
 
-/** One Service on its way through the allocator. */
+/** The allocation in progress for one Service. */
 class Draft {
   readonly errors: FieldError[] = [];
   readonly takenAddresses: number[] = [];
   readonly takenPorts: number[] = [];
-  /** Whose they are: `default/web`. */
+  /** The Service's key, such as `default/web`. */
   readonly about: string;
   spec: ServiceSpec;
-  /** What the Service has already. */
+  /** The addresses and ports that the Service already has. */
   readonly ownAddresses: ReadonlySet<number>;
   readonly ownPorts: ReadonlySet<number>;
 
@@ -244,7 +244,7 @@ function portsOf(service: KubeObject): number[] {
   return spec?.healthCheckNodePort ? [...ports, spec.healthCheckNodePort] : ports;
 }
 
-/** How many numbers at the bottom are left to those who choose: size/step, between `least` and `most`. */
+/** Returns the size of the lower band kept for explicit requests: size/step, clamped to [`least`, `most`]. */
 function band(size: number, least: number, most: number, step: number): number {
   return Math.min(Math.max(least, Math.floor(size / step)), most);
 }

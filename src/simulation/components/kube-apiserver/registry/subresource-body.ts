@@ -2,7 +2,7 @@ import { badRequest, type Status } from '../../../apimachinery/status.ts';
 
 type Shape = { readonly [field: string]: 'string' | Shape };
 
-/** The body of a request for a subresource, if Go could read it into a struct with those fields. */
+/** Returns a subresource request's body, or a Status if Go couldn't decode it into a struct with these fields. */
 export function readSubresource<T>(kind: string, body: unknown, shape: Shape): T | Status {
   if (body === undefined || body === null)
     return badRequest(`couldn't get version/kind; json parse error: unexpected end of JSON input`);

@@ -13,21 +13,22 @@ import { type Allocation, allocatorFor } from './allocation.ts';
 import { createObject } from './create.ts';
 import { deleteNow } from './delete.ts';
 
-/** The new object, made from the present one: by a patch, or given whole. Only the system's fields of metadata may be missing. */
+/** Builds the new object from the current one, by patching or replacing it. Only system metadata may be missing. */
 type Renew = (current: KubeObject) => KubeObject | Status;
 
-/** Which of the kind's rules an update follows. */
+/** Selects which of the kind's update strategies applies. */
 export type UpdateRules = 'object' | 'status' | 'none';
 
-/** Stands for "admission has to wait for something before this can be stored". */
+/** A sentinel meaning that asynchronous admission must finish before the object is stored. */
 const UNSETTLED: Status = failure(0, '', 'admission has not had its last word');
 
-/** Stands for "its last finalizer went: delete it now". */
+/** A sentinel meaning that the last finalizer was removed, so the object must be deleted now. */
 const EMPTIED: Status = failure(0, '', 'the last finalizer was removed');
 
 /**
- * Puts an object through `renew`, the kind's rules and admission, and stores it; tries again when somebody else was faster.
- * Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go, Update; registry/rest/update.go, BeforeUpdate.
+ * Runs an object through `renew`, the kind's strategy and admission, then stores it. Retries on conflict. Source:
+ * kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go, Update;
+ * registry/rest/update.go, BeforeUpdate.
  */
 export function* updateObject(
   server: ApiServer,
@@ -72,14 +73,17 @@ export function* updateObject(
   scope.committedUs = server.clock.nowUs;
   if (stored === EMPTIED) {
     const deleted = yield* deleteNow(server, scope);
-    // Whoever took the last finalizer away is answered what he wrote.
+    // The client that removed the last finalizer gets back the object that it wrote.
     return isStatusFailure(deleted) ? deleted : released!;
   }
   if (isStatusFailure(stored)) (allocation as Allocation | undefined)?.revert();
   return stored;
 }
 
-/** For what a PUT or an Apply may create: by somebody who may create. Source: .../endpoints/handlers/create.go, withAuthorization. */
+/**
+ * Creates an object through a PUT or an Apply, if the user is authorized to create it. Source:
+ * .../endpoints/handlers/create.go, withAuthorization.
+ */
 export function* createOnUpdate(server: ApiServer, scope: Scope, object: KubeObject): Process<KubeObject | Status> {
   const refused = refuseCreation(server.access, scope);
   if (refused !== undefined) return refused;
@@ -91,7 +95,7 @@ export function* createOnUpdate(server: ApiServer, scope: Scope, object: KubeObj
   return isStatusFailure(admitted) ? admitted : yield* createObject(server, scope, admitted!);
 }
 
-/** Whether admission has nothing to wait for, or has said yes to this change of this very version. */
+/** Returns whether admission has nothing to wait for, or has already approved this change at this resource version. */
 function isSettled(
   server: ApiServer,
   scope: Scope,
@@ -128,7 +132,7 @@ function renewed(
   );
 }
 
-/** Optimistic concurrency: who names a version means that version. */
+/** Enforces optimistic concurrency: a resourceVersion in the request must match the current one. */
 function refuseStale(scope: Scope, made: KubeObject, current: KubeObject): Status | undefined {
   const { kind } = scope.resource;
   const asked = made.metadata.resourceVersion ?? '';
@@ -168,7 +172,7 @@ function prepare(
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
-/** Clients may leave out what the server knows; they may not take it away. */
+/** Restores the system fields that the client omitted. Clients can't clear them. */
 function withSystemFields(made: KubeObject, current: KubeObject): KubeObject {
   const given = made.metadata;
   const old = current.metadata;
@@ -192,8 +196,9 @@ function withSystemFields(made: KubeObject, current: KubeObject): KubeObject {
 }
 
 /**
- * True when nothing holds a deleted object any more.
- * Source: kubernetes v1.32 .../generic/registry/store.go, ShouldDeleteDuringUpdate; pkg/registry/core/namespace/storage, ShouldDeleteNamespaceDuringUpdate.
+ * Returns true if nothing blocks the removal of an object that's marked for deletion. Source: kubernetes v1.32
+ * .../generic/registry/store.go, ShouldDeleteDuringUpdate; pkg/registry/core/namespace/storage,
+ * ShouldDeleteNamespaceDuringUpdate.
  */
 function mayGo(next: KubeObject, current: KubeObject): boolean {
   if (current.metadata.deletionTimestamp === undefined || next.metadata.finalizers?.length) return false;

@@ -18,7 +18,10 @@ interface Question {
 
 const spec = path('spec');
 
-/** May I? Source: kubernetes v1.32 pkg/registry/authorization/selfsubjectaccessreview/rest.go. */
+/**
+ * Checks whether the requesting user is allowed an action. Source: kubernetes v1.32
+ * pkg/registry/authorization/selfsubjectaccessreview/rest.go.
+ */
 export function selfSubjectAccessReview(server: ApiServer, scope: Scope, review: KubeObject): object | Status {
   const errors = questionErrors(review.spec ?? {});
   return errors.length > 0
@@ -26,7 +29,10 @@ export function selfSubjectAccessReview(server: ApiServer, scope: Scope, review:
     : verdictOn(server, scope.user, review.spec as Question);
 }
 
-/** May somebody? Source: kubernetes v1.32 pkg/registry/authorization/subjectaccessreview/rest.go. */
+/**
+ * Checks whether a given user is allowed an action. Source: kubernetes v1.32
+ * pkg/registry/authorization/subjectaccessreview/rest.go.
+ */
 export function subjectAccessReview(server: ApiServer, _scope: Scope, review: KubeObject): object | Status {
   const asked = (review.spec ?? {}) as SubjectAccessReviewSpec;
   const errors = questionErrors(asked);
@@ -37,7 +43,10 @@ export function subjectAccessReview(server: ApiServer, _scope: Scope, review: Ku
   return verdictOn(server, { name: user, groups, uid, extra: extra as UserInfo['extra'] }, asked);
 }
 
-/** The same in one namespace. Source: kubernetes v1.32 pkg/registry/authorization/localsubjectaccessreview/rest.go. */
+/**
+ * Like `subjectAccessReview`, within one namespace. Source: kubernetes v1.32
+ * pkg/registry/authorization/localsubjectaccessreview/rest.go.
+ */
 export function localSubjectAccessReview(server: ApiServer, scope: Scope, review: KubeObject): object | Status {
   const { resourceAttributes, nonResourceAttributes } = (review.spec ?? {}) as Question;
   if (nonResourceAttributes !== undefined)

@@ -9,7 +9,7 @@ import { localSubjectAccessReview, selfSubjectAccessReview, subjectAccessReview 
 import { selfSubjectRulesReview } from './rules-review.ts';
 import { selfSubjectReview, tokenReview } from './user-reviews.ts';
 
-/** The status of the review, or why it cannot be answered. */
+/** Returns the review's status, or a failure Status. */
 type Answerer = (server: ApiServer, scope: Scope, review: KubeObject) => object | Status;
 
 const answerers: Readonly<Record<string, Answerer>> = {
@@ -21,10 +21,10 @@ const answerers: Readonly<Record<string, Answerer>> = {
   'authorization.k8s.io/subjectaccessreviews': subjectAccessReview,
 };
 
-/** True for a resource of which nothing is kept. */
+/** Returns true for review resources, which are never stored. */
 export const isReview = (resource: string): boolean => resource in answerers;
 
-/** POST of a review: answers it with its status. */
+/** Handles the POST of a review and returns it with its status filled in. */
 export function* answerReview(server: ApiServer, scope: Scope): Process<ApiResponse<unknown>> {
   const review = decode(scope, scope.request.body);
   if (isStatusFailure(review)) return respond(review);

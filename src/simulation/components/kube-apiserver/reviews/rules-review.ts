@@ -3,7 +3,10 @@ import { badRequest, type Status } from '../../../apimachinery/status.ts';
 import type { Scope } from '../scope.ts';
 import type { ApiServer } from '../server.ts';
 
-/** What may I do here? Source: kubernetes v1.32 pkg/registry/authorization/selfsubjectrulesreview/rest.go. */
+/**
+ * Lists the actions that the requesting user is allowed in a namespace. Source: kubernetes v1.32
+ * pkg/registry/authorization/selfsubjectrulesreview/rest.go.
+ */
 export function selfSubjectRulesReview(server: ApiServer, scope: Scope, review: KubeObject): object | Status {
   const namespace = (review.spec as { readonly namespace?: string } | undefined)?.namespace ?? '';
   if (namespace === '') return badRequest('no namespace on request');

@@ -12,12 +12,18 @@ const infoOf = ({ name, uid, groups, extra }: UserInfo): object => ({
   ...(extra ? { extra } : {}),
 });
 
-/** Who am I? Source: kubernetes v1.32 pkg/registry/authentication/selfsubjectreview/rest.go. */
+/**
+ * Returns the requesting user's identity. Source: kubernetes v1.32
+ * pkg/registry/authentication/selfsubjectreview/rest.go.
+ */
 export function selfSubjectReview(_server: ApiServer, scope: Scope): object {
   return { userInfo: infoOf(scope.user) };
 }
 
-/** Whose token is this? Source: kubernetes v1.32 pkg/registry/authentication/tokenreview/storage.go. */
+/**
+ * Authenticates a token and returns its user. Source: kubernetes v1.32
+ * pkg/registry/authentication/tokenreview/storage.go.
+ */
 export function tokenReview(server: ApiServer, _scope: Scope, review: KubeObject): object | Status {
   const { token = '', audiences = [] } = (review.spec ?? {}) as TokenReviewSpec;
   if (token === '') return badRequest('token is required for TokenReview in authentication');

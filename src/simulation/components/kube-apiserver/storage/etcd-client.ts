@@ -9,12 +9,14 @@ import {
 } from '../../../engine/index.ts';
 
 const REQUEST_TIMEOUT_US = 10_000_000;
-/** A refused connection is tried again until the API request itself gives up. */
+/** A refused connection is retried until the API request times out. */
 export const DIAL_TIMEOUT_US = 60_000_000;
 export const BACKOFF_MIN_US = 100_000;
 export const BACKOFF_MAX_US = 1_600_000;
 
-/** etcd did not answer: nobody knows whether a write took effect. `deadline`: the API request is over. */
+/**
+ * etcd didn't respond, so a write may or may not have taken effect. `deadline` means that the API request timed out.
+ */
 export class EtcdUnavailable {
   readonly reason: NetworkFailure['reason'] | 'deadline';
   constructor(reason: EtcdUnavailable['reason']) {
@@ -32,7 +34,7 @@ export class EtcdClient {
     this.etcd = etcd;
   }
 
-  /** Asks etcd. What was refused was never carried out, so it is tried again; what was lost on the way is not. */
+  /** Calls etcd. A refused call never ran, so it's retried. A call that was lost in transit isn't. */
   *call<T>(body: EtcdCall, about: string, kind: MessageKind): Process<T | EtcdError | EtcdUnavailable> {
     const { engine } = this.self;
     const deadlineAtUs = engine.nowUs + DIAL_TIMEOUT_US;

@@ -10,11 +10,10 @@ import {
 import { BACKOFF_MAX_US, BACKOFF_MIN_US, DIAL_TIMEOUT_US, EtcdClient, EtcdUnavailable } from './etcd-client.ts';
 
 /**
- * The connection to one of several members of etcd, and to the next one when that fails. Reads are repeated until the API request itself is over;
- * writes are not, since nobody knows whether they took effect. Source: etcd 3.5 client/v3/retry.go.
- * Differs: the API server uses one etcd member until it fails, so responses and watch events arrive in order. The real
- * client balances calls across all members. A broken watch resumes where it stopped, while a real server refills its
- * cache.
+ * Connects to one of several etcd members and fails over to the next. Reads are retried until the API request times
+ * out. Writes aren't, because they may have taken effect. Source: etcd 3.5 client/v3/retry.go. Differs: the API server
+ * uses one etcd member until it fails, so responses and watch events arrive in order. The real client balances calls
+ * across all members. A broken watch resumes where it stopped, while a real server refills its cache.
  */
 export class EtcdClusterClient extends EtcdClient {
   private at: number;
@@ -45,7 +44,7 @@ export class EtcdClusterClient extends EtcdClient {
     }
   }
 
-  /** Turns to the next member. What was watched at the old one is watched anew. */
+  /** Fails over to the next member. Watches on the old member are closed so that they restart. */
   private leave(member: Actor): void {
     if (member !== this.members[this.at]) return;
     this.at = (this.at + 1) % this.members.length;
@@ -58,7 +57,7 @@ function hangUp(stream: Stream): void {
   stream.close();
 }
 
-/** What was refused was never carried out; what only reads may be asked twice. */
+/** A call can be retried if it was refused, and so never ran, or if it only reads. */
 function mayRepeat({ method }: EtcdCall, answer: unknown): boolean {
   const isRead = method === 'range' || method === 'status';
   if (answer instanceof EtcdUnavailable) return isRead || answer.reason === 'connection refused';

@@ -7,14 +7,14 @@ const OBJECTS_MAX = 1_000;
 
 interface Granted {
   readonly id: number;
-  /** Until then new keys may hang on it and still live their whole time. */
+  /** Until this time, new keys can attach to the lease and still get their full TTL. */
   readonly reusableUntilUs: number;
   objects: number;
 }
 
 /**
- * Leases for objects that expire. One lease serves all objects of a minute, so that a flood of Events is no flood of leases.
- * Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/storage/etcd3/lease_manager.go.
+ * Manages etcd leases for expiring objects. All objects created within a minute share a lease, so that many Events
+ * don't create many leases. Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/storage/etcd3/lease_manager.go.
  */
 export class LeaseManager {
   private readonly byTtl = new Map<number, Granted>();
@@ -26,7 +26,7 @@ export class LeaseManager {
     this.storage = storage;
   }
 
-  /** A lease that lasts `ttlSeconds` at least. */
+  /** Returns a lease that lasts at least `ttlSeconds`. */
   *leaseFor(ttlSeconds: number): Process<number | Status> {
     const found = this.byTtl.get(ttlSeconds);
     if (found !== undefined && found.reusableUntilUs >= this.self.engine.nowUs && found.objects < OBJECTS_MAX) {

@@ -2,8 +2,8 @@ import type { KubeObject } from '../../../apimachinery/meta.ts';
 import type { KeyValue } from '../../../contracts/etcd.ts';
 
 /**
- * Writes the revision of its commit into an object, once, before anybody else has seen it. Give it to etcd as `seal`:
- * then etcd's history, the watch cache and all informers share one object. A text that somebody else put there stays as it is.
+ * Stamps the commit revision into an object before it's shared. Pass it to etcd as `seal`, so that etcd's history, the
+ * watch cache and all informers can share one object. String values from other clients are left unchanged.
  */
 export function sealObject(value: unknown, revision: number): unknown {
   if (typeof value === 'string') return value;
@@ -12,7 +12,10 @@ export function sealObject(value: unknown, revision: number): unknown {
   return value;
 }
 
-/** The same for several members of etcd, which commit one object each at the same revision: when the second does, others may have seen it. */
+/**
+ * Like `sealObject` for several etcd members, which each commit the same object at the same revision. The object may
+ * already be shared when the second member commits it, so it's stamped only once.
+ */
 export function sealOnce(value: unknown, revision: number): unknown {
   return typeof value === 'string' || revisionOf(value as KubeObject) === revision
     ? value
@@ -30,5 +33,5 @@ export function withResourceVersion(object: KubeObject, revision: number): KubeO
   return { ...object, metadata: { ...object.metadata, resourceVersion: String(revision) } };
 }
 
-/** The revision that an object carries, NaN for none. */
+/** Returns an object's revision, or NaN if it has none. */
 export const revisionOf = (object: KubeObject): number => Number(object.metadata.resourceVersion);

@@ -16,7 +16,7 @@ import { keepsOwners } from '../field-manager/ledger.ts';
 import { type EtcdClient, EtcdUnavailable } from './etcd-client.ts';
 import { objectOf, revisionOf } from './stamp.ts';
 
-/** Where an object is kept, and how the trace speaks of it. */
+/** An object's etcd key and its name in the trace. */
 export interface StoredPlace {
   readonly key: string;
   readonly about: string;
@@ -24,14 +24,14 @@ export interface StoredPlace {
 }
 
 /**
- * Given the present object (undefined: there is none), the one to store; the same one stores nothing; a Status refuses.
- * What it makes belongs to nobody else, but for metadata that are the present ones.
+ * Takes the current object (undefined if none) and returns the object to store, the same object to store nothing, or a
+ * Status to reject. The result must not be shared, except that it may reuse the current metadata.
  */
 export type Change = (current: KubeObject | undefined) => KubeObject | Status;
 
 /**
- * Objects in etcd with optimistic concurrency. What it answers carries its resourceVersion.
- * Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/storage/etcd3/store.go.
+ * Stores objects in etcd with optimistic concurrency. Returned objects have their resourceVersion set. Source:
+ * kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/storage/etcd3/store.go.
  */
 export class Storage {
   private readonly etcd: EtcdClient;
@@ -57,7 +57,7 @@ export class Storage {
     return answer.kvs.length === 0 ? undefined : objectOf(answer.kvs[0]);
   }
 
-  /** Stores a new object; answers undefined when the key is taken. `object` and its metadata must belong to nobody else. */
+  /** Stores a new object. Returns undefined if the key exists. `object` and its metadata must not be shared. */
   *create(place: StoredPlace, object: KubeObject, lease: number): Process<KubeObject | undefined | Status> {
     const request: TxnRequest = { compare: [at(place.key, 0)], success: [put(place.key, object, lease)], failure: [] };
     const answer = yield* this.etcd.call<TxnResponse>({ method: 'txn', request }, place.about, place.kind);
@@ -65,7 +65,7 @@ export class Storage {
     return answer.succeeded ? objectOf(answer.responses[0][0]) : undefined;
   }
 
-  /** Stores several new objects in one transaction; answers its revision, also when one of them was there already and nothing happened. */
+  /** Stores several new objects in one transaction and returns the revision. If any exists, nothing is written. */
   *createTogether(
     entries: readonly { readonly place: { readonly key: string }; readonly object: KubeObject }[],
   ): Process<number | Status> {
@@ -79,8 +79,8 @@ export class Storage {
   }
 
   /**
-   * Puts an object through `change` until it could be stored on top of exactly the state that was changed. `cached` is
-   * where it begins; since a cache may be behind, no refusal and no "nothing to do" is believed before etcd was asked.
+   * Applies `change` and retries until the result is stored on top of the exact state that it was based on. It starts
+   * from `cached`. Because the cache may be stale, a rejection or a no-op is confirmed against etcd first.
    */
   *guaranteedUpdate(
     place: StoredPlace,
@@ -125,7 +125,7 @@ export class Storage {
     }
   }
 
-  /** Deletes the key if it still is at `current`'s revision; otherwise answers what is there now, or undefined. */
+  /** Deletes the key if it's still at `current`'s revision. Otherwise returns its current value, if any. */
   *delete(
     place: StoredPlace,
     current: KubeObject,
@@ -162,7 +162,7 @@ export class Storage {
     return answer.error === 'compacted' ? 'compacted' : unavailable(answer);
   }
 
-  /** Lets etcd forget what is older than `revision`. */
+  /** Compacts etcd's revisions before `revision`. */
   *compact(revision: number): Process<void> {
     yield* this.etcd.call<unknown>({ method: 'compact', request: { revision } }, '', 'heartbeat');
   }
@@ -178,9 +178,9 @@ export class Storage {
   }
 }
 
-/** Replaces `current` (undefined: nothing) by `next`, or reads what is there instead. */
+/** Builds a transaction that replaces `current` (undefined if none) with `next`, or else reads the current value. */
 function swap(key: string, current: KubeObject | undefined, next: KubeObject, lease: number): TxnRequest {
-  // etcd writes the revision into what it is given, so that must be ours alone.
+  // etcd stamps the revision into the metadata, so it must not be shared.
   const own = next.metadata === current?.metadata ? { ...next, metadata: { ...next.metadata } } : next;
   const revision = current === undefined ? 0 : revisionOf(current);
   return { compare: [at(key, revision)], success: [put(key, own, lease)], failure: [{ op: 'range', key }] };
@@ -190,7 +190,7 @@ const at = (key: string, revision: number): Compare => ({ key, target: 'mod', re
 const put = (key: string, value: KubeObject, lease: number): Operation =>
   lease === 0 ? { op: 'put', key, value } : { op: 'put', key, value, lease };
 
-/** What the client is told when etcd does not answer, in the words of its gRPC client. */
+/** Builds the error for a failed etcd call, worded like etcd's gRPC client. */
 function unavailable(answer: EtcdUnavailable | { readonly message: string }): Status {
   if (!(answer instanceof EtcdUnavailable)) return failure(500, '', answer.message);
   if (answer.reason === 'timeout') return failure(500, '', 'etcdserver: request timed out');

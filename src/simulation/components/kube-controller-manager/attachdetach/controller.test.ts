@@ -8,7 +8,7 @@ const DRIVER = 'disk.csi.example.com';
 const UNIQUE = `kubernetes.io/csi/${DRIVER}^vol-1`;
 const sixMinutes = 360;
 
-/** A bound claim, its volume, and two nodes that are well. */
+/** Creates a bound PVC, its volume, and two Ready nodes. */
 function world(modes: readonly string[] = ['ReadWriteOnce']): Bench {
   const bench = new Bench(['persistentvolume-attach-detach-controller']);
   for (const name of ['node-0', 'node-1']) {
@@ -52,7 +52,7 @@ const pod = (name: string, nodeName: string, phase = 'Running'): Anything => ({
 });
 const attachments = (bench: Bench): string[] =>
   bench.api.all('volumeattachments').map(({ spec, status }) => `${spec.nodeName} ${status?.attached ?? false}`);
-/** What the external attacher does. */
+/** Simulates the external attacher. */
 function attach(bench: Bench): void {
   for (const { metadata } of bench.api.all('volumeattachments'))
     bench.api.change('volumeattachments', metadata.name, (old) => ({ ...old, status: { attached: true } }));

@@ -23,22 +23,25 @@ import { multiAttachMessage } from './multi-attach.ts';
 import { attachmentName, mayAttachTwice, uniqueVolumeName } from './names.ts';
 
 type AttachmentObject = Typed<VolumeAttachment>;
-/** The pods that want a volume, by the node on which they are. */
+/** The pods that need a volume, by node. */
 type Wanted = ReadonlyMap<string, readonly PodObject[]>;
 
 const VOLUME_INDEX = 'volume';
 const NODE_INDEX = 'node';
-/** How long a node that is not well may keep a volume mounted. Source: pkg/controller/volume/attachdetach/attach_detach_controller.go, ReconcilerMaxWaitForUnmountDuration. */
+/**
+ * How long to wait for an unhealthy node to unmount a volume. Source:
+ * pkg/controller/volume/attachdetach/attach_detach_controller.go, ReconcilerMaxWaitForUnmountDuration.
+ */
 const MAX_WAIT_FOR_UNMOUNT_US = 360_000_000;
-/** How long the external attacher has. Source: pkg/volume/csi/csi_plugin.go, csiTimeout. */
+/** The timeout for the external attacher. Source: pkg/volume/csi/csi_plugin.go, csiTimeout. */
 const ATTACH_TIMEOUT_US = 120_000_000;
 const RESYNC_US = 60_000_000;
 const WORKERS = 4;
 
 /**
- * Has volumes attached to the nodes whose pods use them, and detached when no pod does and the node has let go.
- * Source: kubernetes v1.32 pkg/controller/volume/attachdetach, reconciler/reconciler.go.
- * Differs in cost only: only volumes that changed are checked, instead of all volumes ten times a second.
+ * Attaches volumes to the nodes whose pods use them, and detaches them once no pod needs them and the node has
+ * unmounted them. Source: kubernetes v1.32 pkg/controller/volume/attachdetach, reconciler/reconciler.go. Differs in
+ * cost only: only volumes that changed are checked, instead of all volumes ten times a second.
  */
 export class AttachDetachController {
   private readonly claims: SharedInformer<ClaimObject>;
@@ -51,13 +54,13 @@ export class AttachDetachController {
   private readonly recorder: EventRecorder;
   private readonly door: ResourceClient<AttachmentObject>;
   private readonly context: ControllerContext;
-  /** When nobody wanted an attachment any more, by its name. */
+  /** When each attachment stopped being needed, by name. */
   private readonly unwantedSinceUs = new Map<string, number>();
   /** Attachments that are about to be deleted: no longer safe to mount. */
   private readonly detaching = new Set<string>();
-  /** Attachments that were asked for and not yet told of, with the time when the attacher should be done. */
+  /** The requested attachments whose result hasn't been reported yet, with the attacher's deadline. */
   private readonly askedUntilUs = new Map<string, number>();
-  /** What was said of an attachment that fails, so that it is said once. */
+  /** The last message reported for each failing attachment, so that it's reported only once. */
   private readonly told = new Map<string, string>();
 
   constructor(context: ControllerContext) {
@@ -205,7 +208,7 @@ export class AttachDetachController {
     return undefined;
   }
 
-  /** An attachment that is wanted: waits for it, and says how it went. */
+  /** Waits for a needed attachment and reports the result. */
   private *watchOver(
     volume: VolumeObject,
     { metadata, spec, status }: AttachmentObject,
@@ -289,7 +292,7 @@ export class AttachDetachController {
     return undefined;
   }
 
-  /** Whether and why an attachment may go now. One that the node still has mounted waits. */
+  /** Returns how an attachment can be detached now, or undefined if it must wait for the node to unmount it. */
   private mannerOfDetach(
     { spec }: AttachmentObject,
     sinceUs: number,
@@ -306,7 +309,10 @@ export class AttachDetachController {
     return leftUs <= 0 && !isNodeReady(node) ? 'force-detach' : undefined;
   }
 
-  /** Tells a node which volumes it may mount. Source: pkg/controller/volume/attachdetach/statusupdater/node_status_updater.go. */
+  /**
+   * Updates a node's status with the volumes that it can mount. Source:
+   * pkg/controller/volume/attachdetach/statusupdater/node_status_updater.go.
+   */
   private *reportToNode(name: string): Process<SyncResult> {
     const node = this.nodes.get('', name);
     if (!node) return undefined;

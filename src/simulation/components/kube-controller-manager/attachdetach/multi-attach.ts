@@ -1,7 +1,10 @@
 import { compareStrings } from '../../../apimachinery/equality.ts';
 import type { PodObject } from '../pod-state.ts';
 
-/** What a pod is told that waits for a volume which another node has. Source: kubernetes v1.32 pkg/controller/volume/attachdetach/reconciler/reconciler.go, reportMultiAttachError. */
+/**
+ * Builds the event message for a pod whose volume is attached to another node. Source: kubernetes v1.32
+ * pkg/controller/volume/attachdetach/reconciler/reconciler.go, reportMultiAttachError.
+ */
 export function multiAttachMessage(volume: string, { metadata }: PodObject, others: readonly PodObject[]): string {
   return `Multi-Attach error for volume "${volume}" ${detail(metadata.namespace!, others)}`;
 }

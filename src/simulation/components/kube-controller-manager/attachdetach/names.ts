@@ -11,7 +11,10 @@ export function attachmentName(driver: string, handle: string, node: string): st
     .join('')}`;
 }
 
-/** Whether a volume may be on several nodes at once; one that says nothing may. Source: kubernetes v1.32 pkg/volume/util/util.go, IsMultiAttachAllowed. */
+/**
+ * Returns whether a volume can attach to several nodes at once. A volume with no access modes can. Source: kubernetes
+ * v1.32 pkg/volume/util/util.go, IsMultiAttachAllowed.
+ */
 export function mayAttachTwice({ spec }: PersistentVolume): boolean {
   const modes = spec?.accessModes ?? [];
   return modes.length === 0 || modes.includes('ReadWriteMany') || modes.includes('ReadOnlyMany');

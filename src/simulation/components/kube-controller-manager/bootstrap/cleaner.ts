@@ -7,7 +7,7 @@ import { bootstrapTokenOf, TOKEN_NAMESPACE } from '../../../kinds/core/bootstrap
 import type { ControllerContext, SyncResult } from '../context.ts';
 import { textOf } from '../failures.ts';
 
-/** Deletes tokens whose time is over. Source: kubernetes v1.32 pkg/controller/bootstrap/tokencleaner.go. */
+/** Deletes expired bootstrap tokens. Source: kubernetes v1.32 pkg/controller/bootstrap/tokencleaner.go. */
 export class TokenCleaner {
   private readonly secrets: SharedInformer<Typed<Secret>>;
   private readonly queue: Workqueue;

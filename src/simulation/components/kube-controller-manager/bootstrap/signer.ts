@@ -13,8 +13,8 @@ const NAME = 'cluster-info';
 const PREFIX = 'jws-kubeconfig-';
 
 /**
- * Signs what everybody may read about the cluster with every token: who knows one can tell that it is true.
- * Source: kubernetes v1.32 pkg/controller/bootstrap/bootstrapsigner.go.
+ * Signs the public cluster-info ConfigMap with every bootstrap token, so that a token's holder can verify it. Source:
+ * kubernetes v1.32 pkg/controller/bootstrap/bootstrapsigner.go.
  */
 export class BootstrapSigner {
   private readonly maps: SharedInformer<Typed<ConfigMap>>;

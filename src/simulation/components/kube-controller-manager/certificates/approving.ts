@@ -19,8 +19,8 @@ interface Recognizer {
 }
 
 /**
- * Approves what kubelets ask for themselves, if they may.
- * Source: kubernetes v1.32 pkg/controller/certificates/approver/sarapprove.go.
+ * Approves kubelets' requests for their own client certificates, if they're authorized. Source: kubernetes v1.32
+ * pkg/controller/certificates/approver/sarapprove.go.
  */
 export class CsrApprover {
   private readonly requests: SharedInformer<Csr>;

@@ -8,7 +8,7 @@ import { conditionOf, type Csr } from './requests.ts';
 const HOUR_US = 3_600_000_000;
 const PENDING_US = 24 * HOUR_US;
 
-/** Deletes requests that nobody needs any more. Source: kubernetes v1.32 pkg/controller/certificates/cleaner/cleaner.go. */
+/** Deletes old CertificateSigningRequests. Source: kubernetes v1.32 pkg/controller/certificates/cleaner/cleaner.go. */
 export class CsrCleaner {
   private readonly requests: SharedInformer<Csr>;
   private readonly context: ControllerContext;
@@ -27,7 +27,7 @@ export class CsrCleaner {
   }
 }
 
-/** A day without a verdict, or an hour after one. */
+/** A request expires after a day if it's pending, or an hour after it was approved, denied or failed. */
 export function isOver(csr: Csr, nowUs: number): boolean {
   const verdict = conditionOf(csr, 'Approved') ?? conditionOf(csr, 'Denied') ?? conditionOf(csr, 'Failed');
   const since = timeToUs(verdict?.lastUpdateTime ?? csr.metadata.creationTimestamp) ?? nowUs;

@@ -84,7 +84,10 @@ export class CsrSigner {
   }
 }
 
-/** What the signer will not sign. Source: kubernetes v1.32 pkg/apis/certificates/helpers.go, ValidateKubeletClientCSR and ValidateKubeletServingCSR. */
+/**
+ * Returns why the signer rejects a request, if it does. Source: kubernetes v1.32 pkg/apis/certificates/helpers.go,
+ * ValidateKubeletClientCSR and ValidateKubeletServingCSR.
+ */
 function problemOf(
   { spec: { signerName, usages = [] } }: Csr,
   { commonName, organizations }: Subject,

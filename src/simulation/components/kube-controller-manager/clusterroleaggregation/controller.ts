@@ -12,8 +12,8 @@ import { textOf } from '../failures.ts';
 const AGGREGATED = 'aggregated';
 
 /**
- * Writes into ClusterRoles with an aggregationRule the rules of all that their selectors choose.
- * Source: kubernetes v1.32 pkg/controller/clusterroleaggregation/clusterroleaggregation_controller.go.
+ * Fills each ClusterRole that has an aggregationRule with the rules of the roles that it selects. Source: kubernetes
+ * v1.32 pkg/controller/clusterroleaggregation/clusterroleaggregation_controller.go.
  */
 export class ClusterRoleAggregationController {
   private readonly roles: SharedInformer<Typed<ClusterRole>>;
@@ -45,7 +45,7 @@ export class ClusterRoleAggregationController {
     return undefined;
   }
 
-  /** In order of the selectors, then of names; each rule once. */
+  /** Returns the distinct rules, ordered by selector and then by role name. */
   private rulesFor(role: Typed<ClusterRole>): PolicyRule[] {
     const rules: PolicyRule[] = [];
     for (const one of role.aggregationRule?.clusterRoleSelectors ?? []) {

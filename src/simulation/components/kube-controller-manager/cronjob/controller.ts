@@ -27,12 +27,12 @@ import { type CronSchedule, parseSchedule, zonedTime } from './schedule.ts';
 type CronJobObject = Typed<CronJob>;
 
 const WORKERS = 5;
-/** The schedule counts whole minutes; a little later is surely after. */
+/** Schedules use whole minutes. This delay ensures that the sync runs after the scheduled time. */
 const DELTA_US = 100_000;
 const MANY_MISSED = 100;
 const SCHEDULED_AT = 'batch.kubernetes.io/cronjob-scheduled-timestamp';
 
-/** Makes jobs on schedule. Source: kubernetes v1.32 pkg/controller/cronjob/cronjob_controllerv2.go. */
+/** Creates Jobs on a schedule. Source: kubernetes v1.32 pkg/controller/cronjob/cronjob_controllerv2.go. */
 export class CronJobController {
   private readonly crons: SharedInformer<CronJobObject>;
   private readonly jobs: SharedInformer<JobObject>;
@@ -65,7 +65,10 @@ export class CronJobController {
     context.work(this.queue, WORKERS, (key) => this.sync(key));
   }
 
-  /** What the new schedule would have asked for in the past is not made up for: it is looked at when it falls due. Source: updateCronJob. */
+  /**
+   * After a schedule change, the CronJob is requeued for its next due time. Past runs aren't made up. Source:
+   * updateCronJob.
+   */
   private rescheduled(cron: CronJobObject): void {
     const { schedule: line, timeZone } = cron.spec!;
     const schedule = parseSchedule(line, timeZone);
@@ -77,7 +80,7 @@ export class CronJobController {
     const cron = this.crons.store.get(key);
     if (!cron) return undefined;
     const own = [...this.jobs.store.byIndex(CONTROLLER_INDEX, cron.metadata.uid!).values()];
-    // First, so that of a job which is not kept nobody says that it has ended.
+    // Clean up first, so that no completion is reported for a Job that isn't kept.
     const deleted = yield* this.cleanUp(cron, own);
     yield* this.warnOfStrangers(cron, own);
     const reviewed = yield* this.reviewActive(cron, own, deleted);
@@ -92,7 +95,10 @@ export class CronJobController {
     return result.error;
   }
 
-  /** Running jobs that are not in the list of active ones, even when it is read anew: somebody else made them. Source: syncCronJob. */
+  /**
+   * Warns about running Jobs that aren't in the active list even after a fresh read, so this controller didn't create
+   * them. Source: syncCronJob.
+   */
   private *warnOfStrangers(cron: CronJobObject, own: readonly JobObject[]): Process<void> {
     const isListed = (one: CronJobObject, job: JobObject): boolean =>
       one.status?.active?.some(({ uid }) => uid === job.metadata.uid) ?? false;
@@ -109,7 +115,7 @@ export class CronJobController {
     }
   }
 
-  /** Finished jobs leave the list of active ones, those that are gone too. Source: syncCronJob. */
+  /** Removes finished and deleted Jobs from the active list. Source: syncCronJob. */
   private *reviewActive(
     cron: CronJobObject,
     own: readonly JobObject[],
@@ -137,7 +143,7 @@ export class CronJobController {
     return lean({ ...cron.status, active, ...(lastSuccessfulTime === '' ? {} : { lastSuccessfulTime }) });
   }
 
-  /** A job that the informer does not know may be newer than what it has heard. */
+  /** Checks with the API server, because the Job may be too new for the informer's cache. */
   private *isThere({ namespace, name }: ObjectReference): Process<boolean> {
     return !isNotFound(yield* this.jobDoor.get(namespace!, name!));
   }
@@ -218,7 +224,7 @@ export class CronJobController {
     return { status: withStarted(status, reply, dueUs) };
   }
 
-  /** A job of that name is ours when a controller before this one made it and came no further. */
+  /** Takes over an existing Job with this name if a previous controller created it but didn't update the status. */
   private *takeOver(
     cron: CronJobObject,
     { metadata }: JobObject,
@@ -233,8 +239,8 @@ export class CronJobController {
   }
 
   /**
-   * The last time the schedule fell due since the last run, or since the cron job was made, and how often it did.
-   * Source: kubernetes v1.32 pkg/controller/cronjob/utils.go, mostRecentScheduleTime.
+   * Returns the latest scheduled time since the last run (or the CronJob's creation), and how many were missed. Source:
+   * kubernetes v1.32 pkg/controller/cronjob/utils.go, mostRecentScheduleTime.
    */
   private mostRecent(
     cron: CronJobObject,
@@ -279,7 +285,7 @@ export class CronJobController {
     else if (!isNotFound(reply)) this.recorder.event(cron, 'Warning', 'FailedDelete', `Deleted job: ${textOf(reply)}`);
   }
 
-  /** Keeps the newest finished jobs; answers the uids of the others. Source: cleanupFinishedJobs. */
+  /** Deletes finished Jobs beyond the history limits and returns their UIDs. Source: cleanupFinishedJobs. */
   private *cleanUp(cron: CronJobObject, own: readonly JobObject[]): Process<ReadonlySet<string>> {
     const deleted = new Set<string>();
     const limits = [
@@ -305,7 +311,10 @@ const sinceUs = ({ status, metadata }: CronJobObject): number =>
   timeToUs(status?.lastScheduleTime) ?? timeToUs(metadata.creationTimestamp)!;
 const startUs = (job: JobObject): number => timeToUs(job.status?.startTime) ?? 0;
 
-/** Named after its minute, so that the same run is not made twice. Source: utils.go, getJobFromTemplate2. */
+/**
+ * Builds a Job that's named after its scheduled minute, so that a run can't be created twice. Source: utils.go,
+ * getJobFromTemplate2.
+ */
 function jobOf(cron: CronJobObject, dueUs: number): JobObject {
   const template = cron.spec!.jobTemplate;
   const minutes = Math.floor(unixUs(dueUs) / 60_000_000);

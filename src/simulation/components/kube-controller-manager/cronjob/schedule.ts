@@ -3,13 +3,13 @@ import { formatTime, parseTime } from '../../../apimachinery/time.ts';
 import { scheduleProblem } from '../../../kinds/batch/schedule.ts';
 import { unixUs } from '../unix-time.ts';
 
-/** When a cron line falls due. */
+/** A parsed cron schedule. */
 export interface CronSchedule {
-  /** The first due time after `afterUs` of virtual time, as virtual µs; undefined when there is none. */
+  /** Returns the first scheduled time after `afterUs`, in virtual µs, or undefined if there is none. */
   nextUs(afterUs: number): number | undefined;
 }
 
-/** An instant by the clock of a time zone, as `2025-01-01T09:00:00+09:00`; UTC without one. */
+/** Formats a time in a time zone (UTC by default), such as `2025-01-01T09:00:00+09:00`. */
 export function zonedTime(us: number, timeZone: string | undefined): string {
   const utc = formatTime(us);
   if (!timeZone) return utc;
@@ -22,15 +22,14 @@ export function zonedTime(us: number, timeZone: string | undefined): string {
   return `${local}${minutes < 0 ? '-' : '+'}${two(Math.floor(ahead / 60))}:${two(ahead % 60)}`;
 }
 
-/** In spring some days lack an hour; a line that asks for one in it may have to skip so many days in a row. */
+/** The most consecutive times to skip because they fall in the hour that daylight saving time removes. */
 const MOST_SKIPPED = 400;
 
 /**
- * Reads a cron line; undefined for one that Kubernetes would refuse, and for a time zone that nobody knows.
- * `timeZone`: an IANA name; UTC without one. croner does the calendar; its dialect differs from robfig/cron's in what `dialect` and `isDue` say.
- * Source: github.com/robfig/cron v3, ParseStandard and SpecSchedule.Next.
- * Differs: schedules are evaluated by the croner package. As in robfig/cron, a time that daylight saving skips doesn't
- * run.
+ * Parses a cron schedule. Returns undefined if Kubernetes would reject it or the time zone is unknown. `timeZone` is an
+ * IANA name and defaults to UTC. See `dialect` and `nextDue` for how croner differs from robfig/cron. Source:
+ * github.com/robfig/cron v3, ParseStandard and SpecSchedule.Next. Differs: schedules are evaluated by the croner
+ * package. As in robfig/cron, a time that daylight saving skips doesn't run.
  */
 export function parseSchedule(text: string, timeZone?: string): CronSchedule | undefined {
   if (scheduleProblem(text) !== undefined) return undefined;
@@ -65,7 +64,10 @@ const NAMES: readonly (readonly string[])[] = [
   ['sun', 'mon', 'tue', 'wed', 'thu', 'fri', 'sat'],
 ];
 
-/** robfig takes any step, after a single number too; and any star in a day field, even a stepped one, leaves the choice to the other. */
+/**
+ * Translates robfig/cron syntax for croner. robfig accepts any step, even after a single number, and any star in one
+ * day field, even with a step, defers to the other day field.
+ */
 function dialect(text: string): { pattern: string; domAndDow: boolean } {
   if (text.startsWith('@')) return { pattern: text, domAndDow: false };
   const fields = text
@@ -93,7 +95,7 @@ function steps(part: string, place: number): string {
   );
 }
 
-/** An unknown time zone shows only when a time is asked for. */
+/** croner detects an unknown time zone only when it computes a time. */
 function isKnown(cron: Cron): boolean {
   try {
     cron.nextRun(formatTime(0));
@@ -103,7 +105,7 @@ function isKnown(cron: Cron): boolean {
   }
 }
 
-/** Of a time that a clock skips in spring croner makes the next one that there is; robfig leaves it out. */
+/** croner moves a time skipped by daylight saving to the next valid one, but robfig/cron omits it. */
 function nextDue(cron: Cron, afterUs: number): number | undefined {
   let after: Date | string = formatTime(afterUs);
   for (let skipped = 0; skipped < MOST_SKIPPED; skipped++) {

@@ -22,7 +22,7 @@ function start(nodes = 3): Bench {
   return bench;
 }
 
-/** Pods run where they are meant for. */
+/** Binds each pod to its target node and runs it. */
 function round(bench: Bench): void {
   bench.run(1);
   for (const [key, pod] of [...bench.api.store('pods')])

@@ -31,7 +31,7 @@ const BURST = 250;
 const FAILED_BACKOFF_US = 1_000_000;
 const FAILED_BACKOFF_MAX_US = 900_000_000;
 
-/** Runs one pod on each node that fits. Source: kubernetes v1.32 pkg/controller/daemon. */
+/** Runs one pod on each eligible node. Source: kubernetes v1.32 pkg/controller/daemon. */
 export class DaemonSetController {
   private readonly sets: SharedInformer<DaemonSetObject>;
   private readonly nodes: SharedInformer<NodeObject>;
@@ -42,7 +42,7 @@ export class DaemonSetController {
   private readonly recorder: EventRecorder;
   private readonly history: History;
   private readonly door: ResourceClient<DaemonSetObject>;
-  /** When a failed daemon pod of a node may be replaced again, and the next delay. */
+  /** For each node, when a failed daemon pod can be replaced, and the next backoff delay. */
   private readonly backoff = new Map<string, { untilUs: number; delayUs: number }>();
   private readonly context: ControllerContext;
 
@@ -59,7 +59,7 @@ export class DaemonSetController {
     this.door = context.client.resource(daemonSets);
     const enqueue = (set: DaemonSetObject): void => this.queue.add(objectKey(set));
     this.sets.addHandler({ onAdd: enqueue, onUpdate: (_old, set) => enqueue(set), onDelete: enqueue });
-    // Of a Node that is deleted it hears only when the garbage collector has taken its pods.
+    // There is no delete handler. The controller notices a deleted Node when the garbage collector deletes its pods.
     this.nodes.addHandler({
       onAdd: () => this.enqueueAll(),
       onUpdate: (old, node) => this.nodeUpdated(old, node),
@@ -75,7 +75,7 @@ export class DaemonSetController {
     for (const key of this.sets.store.keys()) this.queue.add(key);
   }
 
-  /** Heartbeats change nothing about where daemons run. */
+  /** Ignores updates such as heartbeats that don't affect daemon placement. */
   private nodeUpdated(old: NodeObject, node: NodeObject): void {
     if (deepEqual(old.metadata.labels, node.metadata.labels) && deepEqual(old.spec?.taints, node.spec?.taints)) return;
     this.enqueueAll();
@@ -133,7 +133,7 @@ export class DaemonSetController {
     return rollingUpdate(set, desiredNumberScheduled, pods, hash, this.context.nowUs);
   }
 
-  /** A daemon that fails at once must not be made anew without end. */
+  /** Applies a backoff so that a daemon pod that fails immediately isn't recreated in a tight loop. */
   private mayReplace(set: DaemonSetObject, pod: PodObject): boolean {
     const key = `${set.metadata.uid}/${targetNode(pod)}`;
     const { nowUs } = this.context;

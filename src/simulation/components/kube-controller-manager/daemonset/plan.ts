@@ -9,7 +9,7 @@ import { daemonFits, daemonTolerations } from './placement.ts';
 
 export type DaemonSetObject = Typed<DaemonSet>;
 
-/** What a pass does: nodes that get a pod, pods that go, and why. */
+/** The result of one pass: the nodes that need a pod, and the pods to delete with the reason. */
 export interface DaemonPlan {
   readonly create: string[];
   readonly remove: {
@@ -20,7 +20,10 @@ export interface DaemonPlan {
 
 type PodsByNode = ReadonlyMap<string, readonly PodObject[]>;
 
-/** The node a daemon pod is on or is meant for. Source: kubernetes v1.32 pkg/controller/daemon/util, GetTargetNodeName. */
+/**
+ * Returns the node that a daemon pod is on or is targeted at. Source: kubernetes v1.32 pkg/controller/daemon/util,
+ * GetTargetNodeName.
+ */
 export function targetNode(pod: PodObject): string {
   if (pod.spec?.nodeName) return pod.spec.nodeName;
   const terms =
@@ -33,8 +36,8 @@ export function targetNode(pod: PodObject): string {
 export const hashOf = (pod: PodObject): string => pod.metadata.labels?.[POD_REVISION_LABEL] ?? '';
 
 /**
- * Puts a pod where one is missing and takes away those that are too many. `hash` is that of the template as it is now.
- * Source: kubernetes v1.32 pkg/controller/daemon/daemon_controller.go, manage and podsShouldBeOnNode.
+ * Plans the missing pods to create and the excess pods to delete. `hash` is the current template's hash. Source:
+ * kubernetes v1.32 pkg/controller/daemon/daemon_controller.go, manage and podsShouldBeOnNode.
  */
 export function manage(
   set: DaemonSetObject,
@@ -58,7 +61,7 @@ export function manage(
     else if (present && keep) weed(plan, present, surplus);
     else if (present) for (const pod of present) if (!isPodTerminating(pod)) plan.remove.push({ pod, reason: 'node' });
   }
-  // Pods that were meant for a node which is gone and never got there.
+  // Delete unscheduled pods whose target node no longer exists.
   for (const [name, present] of pods)
     if (!known(name))
       for (const pod of present)
@@ -66,7 +69,7 @@ export function manage(
   return plan;
 }
 
-/** Ended pods make room for new ones; `surplus` says which of the living, the oldest first, are too many. */
+/** Plans the deletion of terminated pods. `surplus` gets the remaining pods, oldest first, and returns the excess. */
 function weed(
   plan: DaemonPlan,
   present: readonly PodObject[],
@@ -89,7 +92,7 @@ function weed(
   for (const pod of surplus(living)) plan.remove.push({ pod, reason: 'surplus' });
 }
 
-/** The oldest of the old and the oldest of the new may stay together, until the new one can take over. */
+/** During a surge, the oldest old pod and the oldest new pod can coexist until the new one is available. */
 function surplusOfSurge(set: DaemonSetObject, living: readonly PodObject[], hash: string, nowUs: number): PodObject[] {
   const fresh = living.find((pod) => hashOf(pod) === hash);
   const stale = living.find((pod) => hashOf(pod) !== hash);
@@ -108,7 +111,10 @@ function maySurge({ spec }: DaemonSetObject): boolean {
   return surge !== 0 && surge !== '0%';
 }
 
-/** The living pods of a node by revision; undefined when there are several of one. Source: daemon/update.go, findUpdatedPodsOnNode. */
+/**
+ * Returns a node's new and old non-terminating pod, or undefined if there are several of either. Source:
+ * daemon/update.go, findUpdatedPodsOnNode.
+ */
 function byRevision(
   present: readonly PodObject[],
   hash: string,
@@ -120,8 +126,8 @@ function byRevision(
 }
 
 /**
- * What an update may do now: old pods that may go and, where the strategy allows more than one pod on a node for a while,
- * nodes that get a new one beside the old. Source: kubernetes v1.32 pkg/controller/daemon/update.go, rollingUpdate.
+ * Plans the next step of a rolling update: the old pods to delete and, with maxSurge, the nodes that get a new pod
+ * alongside the old one. Source: kubernetes v1.32 pkg/controller/daemon/update.go, rollingUpdate.
  */
 export function rollingUpdate(
   set: DaemonSetObject,
@@ -135,7 +141,7 @@ export function rollingUpdate(
   const surge = getScaledValueFromIntOrPercent(strategy?.rollingUpdate?.maxSurge ?? 0, desired, true) ?? 0;
   const unavailable = getScaledValueFromIntOrPercent(strategy?.rollingUpdate?.maxUnavailable ?? 1, desired, true) ?? 1;
   if (surge > 0) return updateBySurge(set, surge, pods, hash, nowUs);
-  // An impossible strategy, with neither of the two, counts as one at a time.
+  // If both maxSurge and maxUnavailable are 0, update one pod at a time.
   return updateByReplacement(set, unavailable === 0 ? 1 : unavailable, pods, hash, nowUs);
 }
 

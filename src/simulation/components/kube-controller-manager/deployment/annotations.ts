@@ -24,7 +24,7 @@ export function whole(text: string | undefined): number | undefined {
   return text !== undefined && /^-?\d+$/.test(text) ? Number(text) : undefined;
 }
 
-/** The annotations that tell how large the Deployment was, for proportional scaling. */
+/** Returns the annotations that record the Deployment's size, for proportional scaling. */
 export function sizeAnnotations(deployment: DeploymentObject): Annotations {
   const replicas = replicasOf(deployment);
   return { [DESIRED_REPLICAS]: String(replicas), [MAX_REPLICAS]: String(replicas + fencepostsOf(deployment).maxSurge) };
@@ -35,9 +35,9 @@ export function hasAnnotations(set: ReplicaSetObject, wanted: Annotations): bool
 }
 
 /**
- * The annotations of the newest set: the Deployment's own, the revision, and the revisions it had before when it becomes the newest
- * again by a rollback. The same object when nothing changes.
- * Source: kubernetes v1.32 pkg/controller/deployment/util/deployment_util.go, SetNewReplicaSetAnnotations.
+ * Returns the new ReplicaSet's annotations: the Deployment's own, the revision, and its earlier revisions after a
+ * rollback. Returns the same object if nothing changes. Source: kubernetes v1.32
+ * pkg/controller/deployment/util/deployment_util.go, SetNewReplicaSetAnnotations.
  */
 export function newSetAnnotations(
   deployment: DeploymentObject,

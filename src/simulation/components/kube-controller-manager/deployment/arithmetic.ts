@@ -12,11 +12,11 @@ import {
 } from './objects.ts';
 import { MAX_REPLICAS, whole } from './annotations.ts';
 
-/** One set and the size it should get. */
+/** A ReplicaSet and its target size. */
 export interface Resize {
   readonly set: ReplicaSetObject;
   readonly to: number;
-  /** Why: shown to learners. */
+  /** The reason, which is shown to learners. */
   readonly reason:
     'surge' | 'complete' | 'unhealthy' | 'available' | 'recreate' | 'proportional' | 'scale' | 'saturated';
 }
@@ -24,8 +24,8 @@ export interface Resize {
 const isRolling = (deployment: DeploymentObject): boolean => deployment.spec?.strategy?.type === 'RollingUpdate';
 
 /**
- * The size of the newest set: as many more pods as maxSurge leaves room for.
- * Source: kubernetes v1.32 pkg/controller/deployment/util/deployment_util.go, NewRSNewReplicas.
+ * Returns the new ReplicaSet's size, scaled up as far as maxSurge allows. Source: kubernetes v1.32
+ * pkg/controller/deployment/util/deployment_util.go, NewRSNewReplicas.
  */
 export function newSetSize(deployment: DeploymentObject, all: readonly ReplicaSetObject[], newSize: number): number {
   const replicas = replicasOf(deployment);
@@ -36,8 +36,8 @@ export function newSetSize(deployment: DeploymentObject, all: readonly ReplicaSe
 }
 
 /**
- * How the old sets shrink: first the pods that are not available anyway, then as many as may be missed.
- * Source: kubernetes v1.32 pkg/controller/deployment/rolling.go, reconcileOldReplicaSets.
+ * Scales down the old ReplicaSets, removing unavailable pods first and then as many as maxUnavailable allows. Source:
+ * kubernetes v1.32 pkg/controller/deployment/rolling.go, reconcileOldReplicaSets.
  */
 export function shrinkOldSets(
   deployment: DeploymentObject,
@@ -62,7 +62,7 @@ export function shrinkOldSets(
   });
 }
 
-/** Changes `sizes`; answers how many each set lost. Source: rolling.go, cleanupUnhealthyReplicas. */
+/** Mutates `sizes` and returns how many replicas each ReplicaSet lost. Source: rolling.go, cleanupUnhealthyReplicas. */
 function cleanUnhealthy(sets: readonly ReplicaSetObject[], sizes: number[], most: number): number[] {
   let left = most;
   return sets.map((set, index) => {
@@ -85,8 +85,9 @@ function takeFrom(sizes: readonly number[], most: number): number[] {
 }
 
 /**
- * What a change of spec.replicas does to the sets: the only active one follows; a finished rollout empties the old ones; in the middle
- * of one, each set gets its share. Source: kubernetes v1.32 pkg/controller/deployment/sync.go, scale.
+ * Resizes the ReplicaSets after spec.replicas changes. A single active one takes the new size. After a finished
+ * rollout, the old ones scale to zero. During a rollout, they scale proportionally. Source: kubernetes v1.32
+ * pkg/controller/deployment/sync.go, scale.
  */
 export function scaleSets(
   deployment: DeploymentObject,
@@ -142,7 +143,10 @@ function proportion(deployment: DeploymentObject, set: ReplicaSetObject, toAdd: 
   return toAdd > 0 ? Math.min(fraction, left) : Math.max(fraction, left);
 }
 
-/** How much the set grows when the Deployment grows from what it was to what it is. Source: deployment_util.go, getReplicaSetFraction. */
+/**
+ * Returns the ReplicaSet's proportional share of the Deployment's change in size. Source: deployment_util.go,
+ * getReplicaSetFraction.
+ */
 function fractionOf(deployment: DeploymentObject, set: ReplicaSetObject): number {
   const size = replicasOf(set);
   if (replicasOf(deployment) === 0) return -size;

@@ -6,7 +6,7 @@ import { containersOf, containersText, failing, plural, quoted, settersText, sor
 
 // Source: kubernetes v1.32 staging/src/k8s.io/pod-security-admission/policy, check_*.go.
 
-/** What nobody may do who is not trusted with the node, in the order in which it is told. */
+/** The checks of the baseline level, in the order that violations are reported. */
 export const baselineChecks: readonly Check[] = [
   { id: 'appArmorProfile', since: 0, check: appArmorProfile },
   { id: 'capabilities_baseline', since: 0, overriddenSince: 22, check: capabilities },
@@ -188,7 +188,7 @@ function seccompAnnotations({ spec, annotations }: Subject): Violation | undefin
 const unfitSeccomp = (type: string | undefined): boolean =>
   type !== undefined && type !== 'RuntimeDefault' && type !== 'Localhost';
 
-/** Those who ask for a profile that confines nothing. */
+/** Reports pods and containers that ask for an unconfined seccomp profile. */
 export function seccompProfile({ spec }: Subject): Violation | undefined {
   const own = spec.securityContext?.seccompProfile?.type;
   const types = containersOf(spec).map(({ securityContext }) => securityContext?.seccompProfile?.type);
@@ -204,7 +204,7 @@ export function seccompProfile({ spec }: Subject): Violation | undefined {
   };
 }
 
-/** Harmless kernel parameters, by the version since which they count as such. */
+/** The safe sysctls, by the minor version that first allowed them. */
 const sysctlsSince: readonly (readonly [number, readonly string[]])[] = [
   [
     0,

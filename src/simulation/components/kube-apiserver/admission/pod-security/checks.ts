@@ -4,7 +4,7 @@ import type { LevelVersion } from './policy.ts';
 import { restrictedChecks } from './restricted.ts';
 import type { Violation } from './words.ts';
 
-/** What is checked: a pod, or the template of pods. */
+/** The pod or pod template to check. */
 export interface Subject {
   readonly spec: PodSpec;
   readonly annotations: Readonly<Record<string, string>>;
@@ -12,14 +12,17 @@ export interface Subject {
 
 export interface Check {
   readonly id: string;
-  /** The minor version since which it is part of its level. */
+  /** The minor version that added this check to its level. */
   readonly since: number;
-  /** The minor version since which the restricted level has a stricter one in its place. */
+  /** The minor version from which the restricted level replaces this check with a stricter one. */
   readonly overriddenSince?: number;
   check(subject: Subject, minor: number): Violation | undefined;
 }
 
-/** All that a level has against a pod, in the order in which it is told. Source: kubernetes v1.32 pod-security-admission/policy/registry.go. */
+/**
+ * Returns all of a pod's violations of a level, in reporting order. Source: kubernetes v1.32
+ * pod-security-admission/policy/registry.go.
+ */
 export function violationsOf({ level, minor }: LevelVersion, subject: Subject): Violation[] {
   if (level === 'privileged') return [];
   const strict = level === 'restricted';

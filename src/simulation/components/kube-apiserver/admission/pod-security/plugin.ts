@@ -9,7 +9,7 @@ import { compareLevels, type LevelVersion, levelText, type Policy, policyOf, sam
 
 const MAX_PODS = 3_000;
 
-/** Where objects keep the template of their pods. */
+/** Extracts the pod template from each kind of workload. */
 const templates = new Map<string, (object: KubeObject) => PodTemplateSpec | undefined>([
   ['/podtemplates', (object) => object.template as PodTemplateSpec | undefined],
   ['batch/cronjobs', (object) => object.spec?.jobTemplate?.spec?.template as PodTemplateSpec | undefined],
@@ -24,9 +24,9 @@ const templates = new Map<string, (object: KubeObject) => PodTemplateSpec | unde
 ]);
 
 /**
- * Holds pods to the security level of their namespace; who makes a controller is warned of what its pods will run into.
- * Source: kubernetes v1.32 staging/src/k8s.io/pod-security-admission/admission/admission.go.
- * Differs: audit annotations aren't recorded.
+ * Enforces the namespace's Pod Security level on pods. For workloads, it warns about violations in the pod template.
+ * Source: kubernetes v1.32 staging/src/k8s.io/pod-security-admission/admission/admission.go. Differs: audit annotations
+ * aren't recorded.
  */
 export function podSecurity(world: AdmissionWorld): AdmissionPlugin {
   const policyFor = (namespace: string): Policy =>
@@ -110,7 +110,10 @@ function validateNamespace(world: AdmissionWorld, request: AdmissionRequest): St
 
 const errorsText = ({ errors }: Policy): string => errors.map(({ field, body }) => `${field}: ${body}`).join();
 
-/** Which pods of a namespace would not be let in any more. Source: the same file, EvaluatePodsInNamespace. */
+/**
+ * Lists the existing pods in a namespace that would violate a new level. Source: the same file,
+ * EvaluatePodsInNamespace.
+ */
 function complaintsAboutPods(pods: readonly KubeObject[], namespace: string, enforce: LevelVersion): string[] {
   const byReason = new Map<string, string[]>();
   for (const pod of pods.slice(0, MAX_PODS)) {

@@ -3,7 +3,7 @@ import { memoise } from '../../../../kinds/fill.ts';
 
 export type Level = 'privileged' | 'baseline' | 'restricted';
 
-/** A minor version of Kubernetes, Infinity for the latest one. */
+/** A level at a Kubernetes minor version. Infinity means `latest`. */
 export interface LevelVersion {
   readonly level: Level;
   readonly minor: number;
@@ -33,12 +33,12 @@ export const levelText = ({ level, minor }: LevelVersion): string =>
   `${level}:${minor === Infinity ? 'latest' : `v1.${minor}`}`;
 
 /**
- * What a namespace's labels ask for. A malformed level means the strictest one where it is enforced, none where it is only said.
- * Source: kubernetes v1.32 staging/src/k8s.io/pod-security-admission/api/helpers.go, PolicyToEvaluate.
+ * Parses the policy from a namespace's labels. A malformed level means `restricted` for enforce, and `privileged` for
+ * warn and audit. Source: kubernetes v1.32 staging/src/k8s.io/pod-security-admission/api/helpers.go, PolicyToEvaluate.
  */
 export const policyOf = (labels: Labels | undefined): Policy => (labels === undefined ? PRIVILEGED : read(labels));
 
-/** Asked for each pod, and the same for all pods of a namespace. */
+/** Memoized because it's called for every pod and is the same for all pods in a namespace. */
 const read = memoise((labels: Labels): Policy => {
   if (!Object.keys(labels).some((label) => label.startsWith(PREFIX))) return PRIVILEGED;
   const errors: FieldError[] = [];
@@ -52,7 +52,7 @@ const read = memoise((labels: Labels): Policy => {
   return { enforce, audit, warn: follow(labels, warn, enforce), errors };
 });
 
-/** Who enforces a level without saying whether to warn is warned about it, too. */
+/** If a namespace has an enforce level but no warn level, warnings use the enforce level. */
 function follow(labels: Labels, warn: LevelVersion, enforce: LevelVersion): LevelVersion {
   const silent = labels[`${PREFIX}warn`] === undefined && labels[`${PREFIX}enforce`] !== undefined;
   if (!silent || compareLevels(enforce.level, warn.level) <= 0) return warn;

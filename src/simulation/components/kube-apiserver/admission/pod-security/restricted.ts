@@ -5,7 +5,7 @@ import { containersOf, containersText, failing, plural, quoted, settersText, sor
 
 // Source: kubernetes v1.32 staging/src/k8s.io/pod-security-admission/policy, check_*.go.
 
-/** What hardened pods do without, besides what the baseline forbids, in the order in which it is told. */
+/** The checks that the restricted level adds to the baseline, in the order that violations are reported. */
 export const restrictedChecks: readonly Check[] = [
   {
     id: 'allowPrivilegeEscalation',
@@ -23,7 +23,7 @@ export const restrictedChecks: readonly Check[] = [
   },
 ];
 
-/** Windows knows nothing of some of these; since v1.25 that is taken into account. */
+/** Since v1.25, Linux-only checks are skipped for Windows pods. */
 const onLinux = (
   spec: PodSpec,
   minor: number,

@@ -2,7 +2,7 @@ import type { Container, PodSpec } from 'kubernetes-types/core/v1.d.ts';
 import { compareStrings } from '../../../../apimachinery/equality.ts';
 import { quote } from '../../../../apimachinery/go-format.ts';
 
-/** What a check has against a pod: in short, and in detail. */
+/** A failed check, with a short reason and the details. */
 export interface Violation {
   readonly reason: string;
   readonly detail: string;
@@ -30,7 +30,7 @@ export const failing = (spec: PodSpec, fails: (container: Container) => boolean)
     .filter(fails)
     .map(({ name }) => name);
 
-/** `pod and containers "a", "b"`; '' when neither the pod nor a container is meant. */
+/** Formats `pod and containers "a", "b"`. Returns '' if neither the pod nor any container is included. */
 export function settersText(pod: boolean, names: readonly string[]): string {
   return [...(pod ? ['pod'] : []), ...(names.length > 0 ? [containersText(names)] : [])].join(' and ');
 }
