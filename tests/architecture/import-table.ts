@@ -91,7 +91,7 @@ export const importTable: readonly Room[] = [
   },
   { room: 'features/*/text', mayImport: ['app/i18n'], packages: [] },
   { room: 'features/*/command', mayImport: [...onNode, 'features/*/command'], packages: ['node:'] },
-  { room: 'features/*/server', mayImport: onNode, packages: ['node:', 'hono', '@hono/node-server'] },
+  { room: 'features/*/server', mayImport: onNode, packages: ['node:', 'hono', '@hono/node-server', 'zod'] },
   {
     room: 'hosts/worker',
     mayImport: ['session', 'features/*/logic', 'simulation/cluster', 'protocol'],

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { tryFailure } from '../../src/features/drill/logic/answer.ts';
-import type { Failure } from '../../src/protocol/drill.ts';
+import type { Failure } from '../../src/features/drill/logic/types.ts';
 import type { ImportFile, ImportOptions } from '../../src/protocol/import.ts';
 import type { SessionFile } from '../../src/protocol/index.ts';
 import { planImport, runImport } from '../../src/simulation/cluster/import/index.ts';

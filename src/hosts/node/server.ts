@@ -25,7 +25,7 @@ import { type Door, refusal } from './guard.ts';
 import { listen } from './listen.ts';
 import type { ServeOptions } from './options.ts';
 import { pageRoutes } from './page.ts';
-import { isAnswer } from './polls.ts';
+import { isAnswer } from '../../features/classroom/server/polls.ts';
 import { VIEWER_PATH, ViewerHandler } from './viewers/handler.ts';
 import { Viewers } from './viewers/viewers.ts';
 

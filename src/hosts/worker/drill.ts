@@ -1,4 +1,4 @@
-import type { DrillRequest } from '../../protocol/drill.ts';
+import type { DrillRequest } from '../../features/drill/logic/types.ts';
 import '../../simulation/cluster/preload.ts';
 import { answerDrill } from '../../features/drill/logic/answer.ts';
 

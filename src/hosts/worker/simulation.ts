@@ -1,6 +1,6 @@
 import type { GradeRequest } from '../../features/homework/logic/messages.ts';
 import type { ImportRequest } from '../../protocol/import.ts';
-import type { DrillRequest } from '../../protocol/drill.ts';
+import type { DrillRequest } from '../../features/drill/logic/types.ts';
 import {
   buffersOf,
   shop,

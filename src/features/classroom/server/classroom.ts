@@ -9,7 +9,7 @@ import {
 import { STUDENT_ROLE } from '../../../simulation/cluster/api.ts';
 import { equal } from '../../../hosts/node/auth/equal.ts';
 import type { ServerHost } from '../../../hosts/node/server-host.ts';
-import { clientOf } from '../../../hosts/node/vote-limit.ts';
+import { clientOf } from './vote-limit.ts';
 import { Allowance } from './allowance.ts';
 import { Budget } from '../../../hosts/node/budget.ts';
 import { CLASS_MANIFEST, studentManifest } from './manifests.ts';

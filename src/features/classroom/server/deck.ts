@@ -1,5 +1,5 @@
 import { Hono } from 'hono';
-import { parseDeckChange } from '../../../protocol/class-file.ts';
+import { parseDeckChange } from './requests.ts';
 import type { DeckView, OwnBookmark } from '../../../protocol/index.ts';
 import { audienceSlide } from '../../../protocol/slide-audience.ts';
 import { problemText } from '../../../hosts/node/scenario.ts';

@@ -1,6 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 import { failure, type Status } from '../../../simulation/cluster/api.ts';
-import { isAnswer } from '../../../hosts/node/polls.ts';
+import { isAnswer } from './polls.ts';
 import { TOO_FAST } from './allowance.ts';
 import type { Classroom } from './classroom.ts';
 import { memberOf } from './member.ts';

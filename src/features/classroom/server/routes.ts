@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { type Context, Hono } from 'hono';
-import { parseJoinRequest, parseProgress } from '../../../protocol/class-file.ts';
+import { parseJoinRequest, parseProgress } from './requests.ts';
 import { type JoinProblem, MAX_STUDENT_NAME } from '../../../protocol/index.ts';
 import { keyPath, studentCookie } from '../../../hosts/node/auth/authenticator.ts';
 import type { Pki } from '../../../hosts/node/auth/certificates.ts';

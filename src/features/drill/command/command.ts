@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { parseArgs } from 'node:util';
-import { DRILL_LIMITS, type DrillPlan, type FailureOutcome } from '../../../protocol/drill.ts';
+import { DRILL_LIMITS, type DrillPlan, type FailureOutcome } from '../logic/types.ts';
 import {
   type ClusterShape,
   DEFAULT_SHAPE,

@@ -1,4 +1,4 @@
-import type { Cause, FailureOutcome, Finding, PendingPods } from '../../../protocol/drill.ts';
+import type { Cause, FailureOutcome, Finding, PendingPods } from '../logic/types.ts';
 import { groupBy } from '../logic/workloads.ts';
 import { listOf, objectText, wrap } from './text.ts';
 

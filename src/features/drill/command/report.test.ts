@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { FailureOutcome, ServiceOutcome } from '../../../protocol/drill.ts';
+import type { FailureOutcome, ServiceOutcome } from '../logic/types.ts';
 import { reportLines } from './report.ts';
 
 const target = 'gke-production-europe-west4-general-purpose-pool-5f3a9c1e-x7k2.c.internal';

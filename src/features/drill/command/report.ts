@@ -5,7 +5,7 @@ import {
   type PendingPods,
   type Range,
   type ServiceOutcome,
-} from '../../../protocol/drill.ts';
+} from '../logic/types.ts';
 import type { NodeSpec } from '../../../protocol/index.ts';
 import { findingLines } from './findings-text.ts';
 import { listOf, objectText, plural, wrap } from './text.ts';

@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os';
 import { setImmediate } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
-import type { Failure, FailureOutcome } from '../../../protocol/drill.ts';
+import type { Failure, FailureOutcome } from '../logic/types.ts';
 import type { SessionFile } from '../../../protocol/index.ts';
 import '../../../simulation/cluster/preload.ts';
 import { tryFailure } from '../logic/answer.ts';

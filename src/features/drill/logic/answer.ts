@@ -1,4 +1,4 @@
-import type { DrillPlan, DrillReply, DrillRequest, Failure, FailureOutcome } from '../../../protocol/drill.ts';
+import type { DrillPlan, DrillReply, DrillRequest, Failure, FailureOutcome } from './types.ts';
 import type { SessionFile, SimulationCommand } from '../../../protocol/index.ts';
 import { startTrial } from './attempt.ts';
 import { EndpointCounter } from './endpoints.ts';

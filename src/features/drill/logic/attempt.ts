@@ -1,4 +1,4 @@
-import type { FailureOutcome, Finding, PendingPods } from '../../../protocol/drill.ts';
+import type { FailureOutcome, Finding, PendingPods } from './types.ts';
 import type { LoggedCommand, SessionFile } from '../../../protocol/index.ts';
 import { controllerOf, objectKey } from '../../../simulation/apimachinery/meta.ts';
 import { isPodActive, type PodObject } from '../../../simulation/components/kube-controller-manager/pod-state.ts';

@@ -1,4 +1,4 @@
-import type { Finding } from '../../../protocol/drill.ts';
+import type { Finding } from './types.ts';
 import type { KubeObject } from '../../../simulation/apimachinery/meta.ts';
 import { toYaml } from '../../../yaml/index.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Cause, Failure, FailureOutcome } from '../../../protocol/drill.ts';
+import type { Cause, Failure, FailureOutcome } from './types.ts';
 import { freshSession, type SessionFile, shop, type Topology, workers } from '../../../protocol/index.ts';
 import '../../../simulation/cluster/preload.ts';
 import { Run } from '../../../simulation/cluster/run.ts';

@@ -1,5 +1,5 @@
 import type { NodeSelectorTerm } from 'kubernetes-types/core/v1.d.ts';
-import type { Cause, Failure, Finding } from '../../../protocol/drill.ts';
+import type { Cause, Failure, Finding } from './types.ts';
 import { type KubeObject, objectKey } from '../../../simulation/apimachinery/meta.ts';
 import type { PodObject } from '../../../simulation/components/kube-controller-manager/pod-state.ts';
 import { matchesNodeSelectorTerms } from '../../../simulation/kinds/core/node/affinity.ts';

@@ -1,6 +1,6 @@
 // Kubernetes evicts the pods of a node concurrently, so their replacements reach the scheduler in any order. The
 // simulation always evicts them in the same order, whatever the seed. These commands bring about other orders.
-import { DRILL_LIMITS } from '../../../protocol/drill.ts';
+import { DRILL_LIMITS } from './types.ts';
 import type { LoggedCommand, SimulationCommand } from '../../../protocol/index.ts';
 import { formatMicroTime } from '../../../simulation/apimachinery/time.ts';
 import type { PodObject } from '../../../simulation/components/kube-controller-manager/pod-state.ts';

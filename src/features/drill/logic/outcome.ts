@@ -1,4 +1,4 @@
-import type { Failure, FailureOutcome, PendingPods, Range, ServiceOutcome } from '../../../protocol/drill.ts';
+import type { Failure, FailureOutcome, PendingPods, Range, ServiceOutcome } from './types.ts';
 import type { SessionFile } from '../../../protocol/index.ts';
 import { attempt, type Attempt, type Disruption, type Start, startTrial } from './attempt.ts';
 import { mergeFindings } from './findings.ts';

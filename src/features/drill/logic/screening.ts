@@ -1,6 +1,6 @@
 // A replay takes about a thousand times as long as scheduling its pods. So the scheduler alone tries each eviction order
 // first, and only the orders that it expects to end differently are replayed. The report has only results of replays.
-import { DRILL_LIMITS, type PendingPods } from '../../../protocol/drill.ts';
+import { DRILL_LIMITS, type PendingPods } from './types.ts';
 import { controllerOf } from '../../../simulation/apimachinery/meta.ts';
 import { isPodFinished, type PodObject } from '../../../simulation/components/kube-controller-manager/pod-state.ts';
 import { DryRun } from '../../../simulation/components/kube-scheduler/dry-run.ts';

@@ -1,4 +1,4 @@
-import { DRILL_LIMITS } from '../../../protocol/drill.ts';
+import { DRILL_LIMITS } from './types.ts';
 import { STAND_IN_DIGEST } from '../../../protocol/stand-in.ts';
 import { controllerOf, type KubeObject } from '../../../simulation/apimachinery/meta.ts';
 import { timeToUs } from '../../../simulation/apimachinery/time.ts';

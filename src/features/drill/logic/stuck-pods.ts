@@ -1,4 +1,4 @@
-import type { PendingPods } from '../../../protocol/drill.ts';
+import type { PendingPods } from './types.ts';
 import type { KubeObject } from '../../../simulation/apimachinery/meta.ts';
 import {
   type NodeObject,

@@ -1,4 +1,4 @@
-import { DRILL_LIMITS } from '../../../protocol/drill.ts';
+import { DRILL_LIMITS } from '../logic/types.ts';
 import { DEFAULT_STARTUP_SECONDS } from '../../../protocol/import.ts';
 import type { SessionFile } from '../../../protocol/index.ts';
 import { formatVirtual, useTexts } from '../../../app/i18n/index.ts';

@@ -3,7 +3,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { useStore } from 'zustand';
 import { openStore } from '../../../../tests/harness/component.ts';
 import { connectConcurrently, type TabOptions } from '../../../../tests/harness/tab.ts';
-import type { DrillPlan, DrillReply, DrillRequest, FailureOutcome, Finding } from '../../../protocol/drill.ts';
+import type { DrillPlan, DrillReply, DrillRequest, FailureOutcome, Finding } from '../logic/types.ts';
 import { shop, type SimulationCommand } from '../../../protocol/index.ts';
 import { findEntry } from '../../lesson/page/course/catalog.ts';
 import { loadBundle } from '../../../app/i18n/index.ts';

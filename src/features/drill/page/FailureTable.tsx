@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
-import type { FailureOutcome } from '../../../protocol/drill.ts';
+import type { FailureOutcome } from '../logic/types.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { Button, Icon } from '../../../app/ui/index.ts';
 import type { Report, Row } from './drill.ts';

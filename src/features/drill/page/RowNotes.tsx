@@ -1,5 +1,5 @@
 import { useState, type ReactNode } from 'react';
-import { DRILL_LIMITS, type FailureOutcome } from '../../../protocol/drill.ts';
+import { DRILL_LIMITS, type FailureOutcome } from '../logic/types.ts';
 import { useTexts, type Translate } from '../../../app/i18n/index.ts';
 import { Glyph, type Tone } from '../../../app/ui/index.ts';
 import type { Row } from './drill.ts';

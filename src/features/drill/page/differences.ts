@@ -1,4 +1,4 @@
-import type { Failure, FailureOutcome } from '../../../protocol/drill.ts';
+import type { Failure, FailureOutcome } from '../logic/types.ts';
 import type { Translate } from '../../../app/i18n/index.ts';
 import type { Report } from './drill.ts';
 import { failureId, impactOf, isOutage, outcomesOf, stuckCount } from './impact.ts';

@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla';
-import type { DrillPlan, Failure, FailureOutcome, Finding } from '../../../protocol/drill.ts';
+import type { DrillPlan, Failure, FailureOutcome, Finding } from '../logic/types.ts';
 import type { SessionFile } from '../../../protocol/index.ts';
 import { WorkerPool, type Crash, type PoolOptions } from './worker-pool.ts';
 

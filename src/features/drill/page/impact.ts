@@ -1,4 +1,4 @@
-import type { Failure, FailureOutcome, ServiceOutcome } from '../../../protocol/drill.ts';
+import type { Failure, FailureOutcome, ServiceOutcome } from '../logic/types.ts';
 import type { Report, Row } from './drill.ts';
 
 /**

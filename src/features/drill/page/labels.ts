@@ -1,4 +1,4 @@
-import type { Failure, FailureOutcome, Finding, PendingPods, Range } from '../../../protocol/drill.ts';
+import type { Failure, FailureOutcome, Finding, PendingPods, Range } from '../logic/types.ts';
 import { obstaclesIn } from '../../../app/guide/status/obstacles.ts';
 import { formatSpan, type Translate } from '../../../app/i18n/index.ts';
 import type { Tone } from '../../../app/ui/index.ts';

@@ -1,4 +1,4 @@
-import type { Cause, Failure } from '../../../protocol/drill.ts';
+import type { Cause, Failure } from '../logic/types.ts';
 import type { Fix, Report } from './drill.ts';
 import { notableRows } from './impact.ts';
 

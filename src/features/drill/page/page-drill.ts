@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla';
-import type { FailureOutcome } from '../../../protocol/drill.ts';
+import type { FailureOutcome } from '../logic/types.ts';
 import { IMPORT_LIMITS } from '../../../protocol/import.ts';
 import { setPage, store, wordsOf } from '../../../app/state/index.ts';
 import { Drill, emptyReason, type Fix, type Report, type Trial } from './drill.ts';

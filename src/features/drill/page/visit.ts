@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla';
-import type { FailureOutcome } from '../../../protocol/drill.ts';
+import type { FailureOutcome } from '../logic/types.ts';
 import type { SessionFile } from '../../../protocol/index.ts';
 import { pageState, setPage, store, type PlaybackState } from '../../../app/state/index.ts';
 import { breakpoints } from '../../../app/ui/breakpoints.ts';

@@ -1,4 +1,4 @@
-import type { DrillReply, DrillRequest } from '../../../protocol/drill.ts';
+import type { DrillReply, DrillRequest } from '../logic/types.ts';
 
 export interface PoolOptions {
   readonly openWorker: () => Worker;

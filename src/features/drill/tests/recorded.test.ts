@@ -6,7 +6,7 @@ import { startTrial } from '../logic/attempt.ts';
 import { EndpointCounter } from '../logic/endpoints.ts';
 import { outcomeOf } from '../logic/outcome.ts';
 import { SECOND_US, Trial } from '../logic/trial.ts';
-import type { FailureOutcome } from '../../../protocol/drill.ts';
+import type { FailureOutcome } from '../logic/types.ts';
 import type { LoggedCommand, SessionFile, SimulationCommand } from '../../../protocol/index.ts';
 import type { ImportResult } from '../../../protocol/import.ts';
 import { runImport } from '../../../simulation/cluster/import/index.ts';

@@ -11,7 +11,7 @@ import { adoptSlides, deckRoutes } from '../../../features/classroom/server/deck
 import { senderOf } from '../../../features/classroom/server/member.ts';
 import { classRoutes } from '../../../features/classroom/server/routes.ts';
 import type { ClassStore } from '../../../features/classroom/server/state.ts';
-import { pollRoutes, Polls } from '../polls.ts';
+import { pollRoutes, Polls } from '../../../features/classroom/server/polls.ts';
 import { redactSpan } from '../viewers/redact.ts';
 import { parseClockOrder } from './clock.ts';
 import { parseFault } from './fault.ts';

@@ -1,6 +1,6 @@
 import { Hono, type Context } from 'hono';
-import { type Env, senderOf } from '../../features/classroom/server/member.ts';
-import { ClassStore } from '../../features/classroom/server/state.ts';
+import { type Env, senderOf } from './member.ts';
+import { ClassStore } from './state.ts';
 import { MAX_VOTERS_PER_CLIENT, VoteLimit } from './vote-limit.ts';
 
 /** These limits exceed the size of a class and the number of questions in a lesson. */

@@ -1,4 +1,4 @@
-import { Budget } from './budget.ts';
+import { Budget } from '../../../hosts/node/budget.ts';
 
 // A class behind one NAT address looks like a single client, so the limits leave room for a full lecture hall.
 /** New voters that one client can add at once. */

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
-import type { DeckPosition, LessonProgress } from './class.ts';
-import { type Checked, list, take, text, whole } from './schema.ts';
-import { type OwnBookmark, ownBookmark } from './slide-file.ts';
+import type { DeckPosition, LessonProgress } from '../../../protocol/class.ts';
+import { type Checked, list, take, text, whole } from '../../../protocol/schema.ts';
+import { type OwnBookmark, ownBookmark } from '../../../protocol/slide-file.ts';
 
 const MAX_SLIDES = 500;
 
