@@ -1,5 +1,5 @@
 import type { ImportReply, ImportRequest } from '../../protocol/import.ts';
-import { planImport, tryImport } from '../../simulation/cluster/import/index.ts';
+import { planImport, tryImport } from '../../features/import/logic/index.ts';
 import '../../simulation/cluster/preload.ts';
 
 const reply = (message: ImportReply): void => self.postMessage(message);

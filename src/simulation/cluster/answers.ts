@@ -1,10 +1,10 @@
 import type { Answer, DetailsOf, Question } from '../../protocol/index.ts';
 import { completionsModule, manifestAnswersModule, schemaAnswersModule } from './lazy.ts';
 import type { Run } from './run.ts';
-import { traceBetween } from './story/remembered.ts';
-import { doneBetween } from './story/done.ts';
-import { saidOf } from './story/said.ts';
-import { storyOf } from './story/story.ts';
+import { traceBetween } from './trace/spans.ts';
+import { doneBetween } from './trace/completed-work.ts';
+import { saidOf } from './trace/object-messages.ts';
+import { storyOf } from './trace/explanation.ts';
 
 /** Answers a question about the inside. Reads only. Needs the modules that `modulesForQuestion` lists. `student` selects whose files and namespace. */
 export function answerQuestion(run: Run, question: Question, student?: string): Answer {

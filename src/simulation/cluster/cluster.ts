@@ -8,17 +8,17 @@ import type { KubeObject } from '../apimachinery/meta.ts';
 import { CommitFollower, type CommitListener, EtcdDisk, type MvccStore } from '../components/etcd/index.ts';
 import type { KeyValue } from '../contracts/etcd.ts';
 import { type Actor, Engine } from '../engine/index.ts';
-import { ApiCalls } from './api-calls.ts';
-import { assemble, type Assembly } from './assembly.ts';
+import { ApiCalls } from './commands/api-calls.ts';
+import { assemble, type Assembly } from './assembly/assembly.ts';
 import { restoreModule, terminalsModule } from './lazy.ts';
-import { orderMachines } from './order-machines.ts';
-import { Origins } from './origins.ts';
-import { perform } from './perform.ts';
+import { orderMachines } from './assembly/node-group.ts';
+import { Origins } from './trace/origins.ts';
+import { perform } from './commands/perform.ts';
 import { Keys } from './observe/keys.ts';
-import { networkSettings } from './settings.ts';
-import { Supervisor } from './supervisor.ts';
-import { unleash } from './storm.ts';
-import type { Terminals } from './terminals.ts';
+import { networkSettings } from './assembly/settings.ts';
+import { Supervisor } from './assembly/supervisor.ts';
+import { unleash } from './commands/scheduled-faults.ts';
+import type { Terminals } from './terminal/terminals.ts';
 
 export interface ClusterOptions {
   readonly seed: string;

@@ -29,11 +29,11 @@ import * as python from '../userland/python/python.ts';
 import * as shell from '../userland/shell/language.ts';
 import * as tools from '../userland/tools/containers.ts';
 import * as jq from '../userland/tools/jq/jq.ts';
-import * as cloud from './cloud-module.ts';
-import * as completions from './completions.ts';
+import * as cloud from './assembly/cloud-module.ts';
+import * as completions from './queries/completions.ts';
 import * as configuration from './configuration/index.ts';
-import * as importCommand from './import/create.ts';
-import * as kubectl from './kubectl-module.ts';
+import * as importCommand from './commands/import.ts';
+import * as kubectl from './kubectl/kubectl-module.ts';
 import {
   cloudModule,
   completionsModule,
@@ -47,11 +47,11 @@ import {
   standInsModule,
   terminalsModule,
 } from './lazy.ts';
-import * as manifestAnswers from './manifest-answers.ts';
-import * as restore from './running/restore.ts';
-import * as schemaAnswers from './schema-answers.ts';
-import * as standIns from './stand-ins.ts';
-import * as terminals from './terminals.ts';
+import * as manifestAnswers from './queries/manifest-answers.ts';
+import * as restore from './restore/restore.ts';
+import * as schemaAnswers from './queries/schema-answers.ts';
+import * as standIns from './commands/stand-ins.ts';
+import * as terminals from './terminal/terminals.ts';
 
 celModule.provide(cel);
 cloudModule.provide(cloud);

@@ -3,8 +3,8 @@ import type { Arrival, LoggedCommand, Naming, SessionFile } from '../../protocol
 import { SETTLED_US } from '../../protocol/fresh-session.ts';
 import { thisEngine } from '../../protocol/engine.ts';
 import { SimulationCrash } from '../engine/index.ts';
-import type { ApiSink } from './api-calls.ts';
-import { Arrivals } from './arrivals.ts';
+import type { ApiSink } from './commands/api-calls.ts';
+import { Arrivals } from './checkpoints.ts';
 import { Cluster, type ClusterOptions, type ResultListener } from './cluster.ts';
 import { Observer } from './observe/observer.ts';
 import { modulesForCommand, modulesForTopology } from './required-modules.ts';

@@ -11,7 +11,7 @@ import {
   type ImportResult,
 } from '../../../protocol/import.ts';
 import { MAX_STARTUP_SECONDS } from '../../../protocol/stand-in.ts';
-import { runImport } from '../../../simulation/cluster/import/index.ts';
+import { runImport } from '../../import/logic/index.ts';
 import { planDrill } from '../logic/answer.ts';
 import { importLines, refusalLines } from './import-text.ts';
 import { readInputs } from './inputs.ts';

@@ -9,7 +9,7 @@ import { SECOND_US, Trial } from '../logic/trial.ts';
 import type { FailureOutcome } from '../logic/types.ts';
 import type { LoggedCommand, SessionFile, SimulationCommand } from '../../../protocol/index.ts';
 import type { ImportResult } from '../../../protocol/import.ts';
-import { runImport } from '../../../simulation/cluster/import/index.ts';
+import { runImport } from '../../import/logic/index.ts';
 import { Run } from '../../../simulation/cluster/run.ts';
 import {
   isPodReady,

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { ImportFile, ImportOptions, ImportResult } from '../../../protocol/import.ts';
 import { parseSessionFile } from '../../../protocol/index.ts';
 import type { KubeObject } from '../../../simulation/apimachinery/meta.ts';
-import { planImport, runImport } from '../../../simulation/cluster/import/index.ts';
+import { planImport, runImport } from '../logic/index.ts';
 import { readYaml } from '../../../yaml/index.ts';
 import { eightNodes, sixNodes } from '../../../../tests/harness/dumps.ts';
 import { openRun } from '../../../../tests/harness/session-run.ts';

@@ -1,7 +1,7 @@
 import type { HttpBindings } from '@hono/node-server';
 import { type Context, Hono } from 'hono';
 import { bodyLimit } from 'hono/body-limit';
-import { spansBetween, traceBetween } from '../../../simulation/cluster/story/remembered.ts';
+import { spansBetween, traceBetween } from '../../../simulation/cluster/trace/spans.ts';
 import { unknownFields } from '../../../protocol/index.ts';
 import { hasSecrets, isRestricted, SESSION_HAS_SECRETS } from '../auth/secret-access.ts';
 import type { ServerHost } from '../server-host.ts';

@@ -10,7 +10,7 @@ import type {
 import { answerQuestion } from '../../../simulation/cluster/answers.ts';
 import type { Observation } from '../../../simulation/cluster/observe/observer.ts';
 import type { Run } from '../../../simulation/cluster/run.ts';
-import { traceBetween } from '../../../simulation/cluster/story/remembered.ts';
+import { traceBetween } from '../../../simulation/cluster/trace/spans.ts';
 
 /** The placeholder that `kubectl config view` uses. It is valid base64, so the object stays a valid Secret. */
 const REDACTED = 'REDACTED';

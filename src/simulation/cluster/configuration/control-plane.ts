@@ -2,7 +2,7 @@ import { formatMicroTime } from '../../apimachinery/time.ts';
 import type { ProgramIo } from '../../contracts/programs.ts';
 import type { Actor, Process } from '../../engine/index.ts';
 import { hostAddress } from '../../linux/index.ts';
-import type { Residents } from '../bare/residents.ts';
+import type { Residents } from './kubeadm-components.ts';
 import { checkFiles, checkValues } from './control-plane-files.ts';
 import { etcdError } from './etcd-connection.ts';
 import { type Flags, parseFlags } from './flags.ts';

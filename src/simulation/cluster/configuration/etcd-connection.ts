@@ -1,6 +1,6 @@
 import { decodeBase64 } from '../../kinds/base64.ts';
 import type { Machine } from '../../engine/index.ts';
-import type { Residents } from '../bare/residents.ts';
+import type { Residents } from './kubeadm-components.ts';
 import type { Flags } from './flags.ts';
 import { isAddressOf, type ReadFile, splitUrl } from './kubeconfig.ts';
 

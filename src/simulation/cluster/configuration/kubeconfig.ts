@@ -1,6 +1,6 @@
 import { tryYaml } from '../../../yaml/index.ts';
 import { hostAddress } from '../../linux/index.ts';
-import type { Residents } from '../bare/residents.ts';
+import type { Residents } from './kubeadm-components.ts';
 import { noSuchFile, StartError } from './messages.ts';
 
 export type ReadFile = (path: string) => string | undefined;

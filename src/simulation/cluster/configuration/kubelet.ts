@@ -4,7 +4,7 @@ import { CONTAINERD_SOCKET, type KubeletOptions } from '../../components/kubelet
 import { kubeletProgram } from '../../components/kubelet/program.ts';
 import type { Actor, Process } from '../../engine/index.ts';
 import { machineFiles, writeLog } from '../../linux/index.ts';
-import type { Residents } from '../bare/residents.ts';
+import type { Residents } from './kubeadm-components.ts';
 import { type Flags, parseFlags } from './flags.ts';
 import { dialError, fieldAt, type ReadFile, serverOf } from './kubeconfig.ts';
 import { fieldType, type KubeletFile, loadKubeletFile } from './kubelet-file.ts';

@@ -6,7 +6,7 @@ import { execInContainer } from '../../userland/load-program.ts';
 import { baseName } from '../../userland/shell/world.ts';
 import { etcdTool, instant, type Tool } from '../../userland/terminal/index.ts';
 import { packetTools } from '../../userland/tools/packet-tools.ts';
-import { runOn } from '../bare/machine-process.ts';
+import { runOn } from './machine-process.ts';
 import { type Reached, unsupported } from './units.ts';
 
 /** The etcd members that exist, or the first machine's if kubeadm hasn't created one yet. */

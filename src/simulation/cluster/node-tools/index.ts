@@ -1,6 +1,6 @@
 import type { Machine } from '../../engine/index.ts';
 import { instant, type Tool } from '../../userland/terminal/index.ts';
-import { runOn } from '../bare/machine-process.ts';
+import { runOn } from './machine-process.ts';
 import { crictl } from './crictl.ts';
 import { exposeDataDirectory } from './etcd-data.ts';
 import { etcdctl } from './etcdctl.ts';

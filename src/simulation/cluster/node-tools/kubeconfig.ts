@@ -1,7 +1,7 @@
 import type { KubectlContext } from '../../components/kubectl/index.ts';
 import type { ToolCall } from '../../userland/terminal/index.ts';
 import { optionsOf } from '../../userland/tools/options.ts';
-import type { Assembly } from '../assembly.ts';
+import type { Assembly } from '../assembly/assembly.ts';
 import { dialError, serverOf, splitUrl } from '../configuration/kubeconfig.ts';
 import { PRESET_SERVER } from '../configuration/kubelet-unit.ts';
 import { noSuchFile, StartError } from '../configuration/messages.ts';

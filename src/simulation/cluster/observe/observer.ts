@@ -24,12 +24,12 @@ import {
   type Span,
 } from '../../engine/index.ts';
 import { diskOf, runningKernel } from '../../linux/index.ts';
-import type { Host } from '../assembly.ts';
-import { runtimeOf } from '../node-programs.ts';
+import type { Host } from '../assembly/assembly.ts';
+import { runtimeOf } from '../assembly/node-programs.ts';
 import type { Cluster } from '../cluster.ts';
 import { Changes } from './backlog.ts';
 import { bookmarkFor } from './bookmarks.ts';
-import { FleetWatch } from './fleet-watch.ts';
+import { FleetWatch } from './large-cluster.ts';
 import { Highlights } from './highlights.ts';
 import { Keys } from './keys.ts';
 import { MessageBuffer } from './message-buffer.ts';

@@ -1,0 +1,97 @@
+import type { ImportFile, ImportProblem } from '../../../protocol/import.ts';
+import { tryYaml } from '../../../yaml/index.ts';
+import { kustomize, kustomizationNames } from '../../../simulation/components/kubectl/manifest/kustomize/build.ts';
+import type { Kustomization } from '../../../simulation/components/kubectl/manifest/kustomize/plan.ts';
+
+export interface Manifests {
+  /** The texts to read objects from. */
+  readonly files: readonly ImportFile[];
+  readonly kustomizations: readonly string[];
+  readonly hasChart: boolean;
+}
+
+const UNSUPPORTED_FIELDS = ['helmCharts', 'replacements', 'vars', 'transformers', 'generators'];
+
+/** Resolves `.` and `..`. The top folder is `.`. */
+function normalize(path: string): string {
+  const steps: string[] = [];
+  for (const step of path.split(/[\\/]/)) {
+    if (step === '..' && steps.length > 0 && steps.at(-1) !== '..') steps.pop();
+    else if (step !== '.' && step !== '') steps.push(step);
+  }
+  return steps.join('/') || '.';
+}
+
+const baseName = (path: string): string => normalize(path).split('/').at(-1)!;
+const folderOf = (path: string): string => normalize(`${path}/..`);
+const isBelow = (path: string, folder: string): boolean => folder === '.' || normalize(path).startsWith(`${folder}/`);
+
+/**
+ * Picks the manifests among files. A kustomization is built and replaces the files in its folder. A Helm chart's folder
+ * is skipped, because its templates aren't YAML until Helm renders them.
+ */
+export function manifestsIn(
+  given: readonly ImportFile[],
+  chosen: string | undefined,
+  problems: ImportProblem[],
+): Manifests {
+  const charts = given.filter(({ path }) => baseName(path) === 'Chart.yaml');
+  for (const { path } of charts)
+    problems.push({ path, message: 'This is a Helm chart. Run `helm template` on it and import the output.' });
+  const files = given.filter(({ path }) => !charts.some((chart) => isBelow(path, folderOf(chart.path))));
+  const definitions = files.filter(({ path }) => kustomizationNames.includes(baseName(path)));
+  const folders = definitions.map(({ path }) => folderOf(path));
+  const included = new Set(definitions.flatMap(includedPaths));
+  const kustomizations = definitions
+    .filter(({ path, text }) => !included.has(folderOf(path)) && !/^kind: *Component\b/m.test(text))
+    .map(({ path }) => folderOf(path));
+  const loose = files.filter(
+    ({ path }) =>
+      (given.length === 1 || /\.(ya?ml|json|txt)(\.gz)?$|^[^.]+$/i.test(baseName(path))) &&
+      !included.has(normalize(path)) &&
+      !folders.some((folder) => isBelow(path, folder)),
+  );
+  const folder = kustomizations.find((one) => one === chosen) ?? kustomizations[0];
+  const built = folder === undefined ? [] : build(files, folder, problems);
+  return { files: [...loose, ...built], kustomizations, hasChart: charts.length > 0 };
+}
+
+function fieldsOf(text: string): Kustomization {
+  const read = tryYaml(text);
+  return 'value' in read ? (read.value ?? {}) : {};
+}
+
+const unsupportedFields = ({ path, text }: ImportFile): ImportProblem[] =>
+  Object.entries(fieldsOf(text))
+    .filter(([field, value]) => UNSUPPORTED_FIELDS.includes(field) && value?.length > 0)
+    .map(([field]) => ({
+      path,
+      message: `Kubeglass ignored \`${field}\`. To include it, import the output of \`kubectl kustomize\`.`,
+    }));
+
+function includedPaths({ path, text }: ImportFile): string[] {
+  const { resources, bases, components } = fieldsOf(text);
+  return [resources, bases, components].flat().map((entry) => normalize(`${folderOf(path)}/${String(entry)}`));
+}
+
+function build(files: readonly ImportFile[], folder: string, problems: ImportProblem[]): ImportFile[] {
+  const texts = new Map(files.map(({ path, text }) => [normalize(path), text]));
+  const path = normalize(`${folder}/kustomization.yaml`);
+  try {
+    const readFile = (name: string): string | undefined => {
+      const text = texts.get(normalize(name));
+      if (text !== undefined && kustomizationNames.includes(baseName(name)))
+        problems.push(...unsupportedFields({ path: normalize(name), text }));
+      return text;
+    };
+    const context = { readFile, absolutePath: normalize };
+    return [{ path: `${path} (output)`, text: kustomize({ context, err: () => undefined }, folder) }];
+  } catch (error) {
+    const reason = error instanceof Error ? error.message.replace(/^error: /, '') : String(error);
+    problems.push({
+      path,
+      message: `${reason}. Include every file it refers to, or import the output of \`kubectl kustomize\`.`,
+    });
+    return [];
+  }
+}

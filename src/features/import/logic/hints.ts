@@ -1,0 +1,48 @@
+import { quantityError } from '../../../simulation/apimachinery/quantity.ts';
+
+/** Where kinds went when their beta APIs were removed. Source: kubernetes.io, "Deprecated API Migration Guide". */
+const CURRENT_VERSIONS: ReadonlyMap<string, string> = new Map([
+  ...['Deployment', 'DaemonSet', 'ReplicaSet', 'StatefulSet'].map((kind) => [kind, 'apps/v1'] as const),
+  ...['Ingress', 'NetworkPolicy'].map((kind) => [kind, 'networking.k8s.io/v1'] as const),
+  ['CronJob', 'batch/v1'],
+  ['PodDisruptionBudget', 'policy/v1'],
+  ['HorizontalPodAutoscaler', 'autoscaling/v2'],
+]);
+
+export function noMatchMessage({ apiVersion, kind }: { apiVersion: string; kind: string }): string {
+  const current = CURRENT_VERSIONS.get(kind);
+  return `no matches for kind "${kind}" in version "${apiVersion}"${current ? `. Use ${current}.` : ''}`;
+}
+
+const CUT_OFF = 'This list is cut off. Save the dump again.';
+
+/** Says what a document that isn't a Kubernetes object is instead, if that is clear. */
+export function hintFor(text: string): string | undefined {
+  if (/^(NAME|NAMESPACE) {2,}[A-Z]/m.test(text)) return "This is kubectl's table output. Add `-o yaml` to the command.";
+  if (/\{\{-? *(\.Values|\.Release|include|if )/.test(text))
+    return 'This is a Helm template. Run `helm template` on its chart and import the output.';
+  if (/^services:/m.test(text) && /^ +(image|build):/m.test(text))
+    return 'This is a Docker Compose file. Kubeglass imports only Kubernetes manifests.';
+  // kubectl prints a list's kind after its items.
+  return /^ {0,4}"?items"?:/m.test(text) && !/^ {0,4}"?kind"?: "?\w*List\b/m.test(text) ? CUT_OFF : undefined;
+}
+
+/** A parser's message without its own line number, which counts from the document, and without text from the file. */
+export const syntaxMessage = (error: string): string =>
+  error
+    .replace(/^error converting YAML to JSON: yaml: (line \d+: )?/, 'Invalid YAML: ')
+    .replace(/unknown anchor '.*' referenced/, 'unknown anchor. Quote a value that starts with `*`.');
+
+/** The API server doesn't name the field of an invalid quantity. Returns it with its value, such as `a.memory: 1GB`. */
+export function invalidQuantity(value: unknown, path: readonly string[] = []): string | undefined {
+  if (typeof value === 'string')
+    return /^(requests|limits)$/.test(path.at(-2) ?? '') && quantityError(value)
+      ? `${path.join('.')}: ${value}`
+      : undefined;
+  if (typeof value !== 'object' || value === null) return undefined;
+  for (const [key, child] of Object.entries(value)) {
+    const found = invalidQuantity(child, [...path, key]);
+    if (found) return found;
+  }
+  return undefined;
+}

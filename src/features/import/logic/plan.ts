@@ -1,0 +1,171 @@
+import type { SimulationCommand } from '../../../protocol/commands.ts';
+import { MAX_GIVEN } from '../../../protocol/excess.ts';
+import { freshSession, SETTLED_US } from '../../../protocol/fresh-session.ts';
+import {
+  type ClusterShape,
+  DEFAULT_SHAPE,
+  DEFAULT_STARTUP_SECONDS,
+  IMPORT_LIMITS,
+  type ImportFile,
+  type ImportOptions,
+  type ImportRefusal,
+  type ImportSummary,
+} from '../../../protocol/import.ts';
+import type { SessionFile } from '../../../protocol/session-file.ts';
+import type { NodeSpec } from '../../../protocol/topology.ts';
+import { compareStrings } from '../../../simulation/apimachinery/equality.ts';
+import { controllerOf, type KubeObject } from '../../../simulation/apimachinery/meta.ts';
+import { admit } from './admit.ts';
+import { forCreation, simulatePodSpecs } from './clean.ts';
+import { manifestsIn } from './files.ts';
+import { nodesOfShape } from './node-pools.ts';
+import { takeNodes, topologyOf, ZONE_LABEL } from './nodes.ts';
+import { containersOf, Inventory, isKind, keyOf, nameOf, podSpecOf } from './objects.ts';
+import { inferOwners } from './owners.ts';
+import { addPlaceholders } from './placeholders.ts';
+import { type Found, KUBECONFIG_MESSAGE, readObjects } from './read.ts';
+import { keepRunning, placePods } from './running.ts';
+import { PLACEHOLDER, replaceSecrets } from './secrets.ts';
+import { simulateStorage } from './storage.ts';
+
+/** What an import will do. It holds no value of a Secret. */
+export interface ImportPlan {
+  readonly summary: ImportSummary;
+  /** Its playhead is an estimate of when the pods will have started. */
+  readonly session: SessionFile;
+  readonly startupSeconds: number;
+  /** Where each object was found, by `keyOf`. */
+  readonly places: ReadonlyMap<string, Omit<Found, 'object'>>;
+}
+
+/** ConfigMap values beyond this length, in characters, are replaced if the objects don't fit into a session. */
+const MAX_VALUE_LENGTH = 1_000;
+
+/** For estimating how long the pods take to start, in virtual time. The controllers' rate limits decide the second. */
+const START_SECONDS = 45;
+const PODS_PER_SECOND = 10;
+
+const tooLarge = (limit: keyof typeof IMPORT_LIMITS): ImportRefusal => ({ code: 'too-large', limit });
+
+/** Reads files and decides what to create. It runs no simulation, and bad input is a value, never an exception. */
+export function planImport(given: readonly ImportFile[], options: ImportOptions = {}): ImportPlan | ImportRefusal {
+  const excess = excessBeforeParsing(given);
+  if (excess) return excess;
+  const inventory = new Inventory();
+  const { problems } = inventory;
+  const { files, kustomizations, hasChart } = manifestsIn(given, options.kustomization, problems);
+  const found = files.flatMap((file) => readObjects(file, problems));
+  if (found.length === 0) {
+    const isKubeconfig = problems.some(({ message }) => message === KUBECONFIG_MESSAGE);
+    return { code: hasChart ? 'helm-chart' : isKubeconfig ? 'kubeconfig' : 'empty', problems };
+  }
+  const secretsReplaced = replaceSecrets(found.map(({ object }) => object));
+  admit(found, inventory);
+  const ownNodes = takeNodes(inventory);
+  const areOwnNodes = ownNodes.length > 0 && !options.shape;
+  if ((options.shape?.nodes ?? ownNodes.length) > IMPORT_LIMITS.nodes) return tooLarge('nodes');
+  const nodes = complete(inventory, areOwnNodes ? ownNodes : [], options.shape ?? DEFAULT_SHAPE);
+  const pods = countPods(inventory, nodes.length);
+  if (pods > IMPORT_LIMITS.pods) return tooLarge('pods');
+  const { objects, added, limitations } = inventory;
+  const manifest = serialize(objects.map(forCreation));
+  if (manifest.length > MAX_GIVEN) return tooLarge('characters');
+  const cluster = {
+    nodes: ownNodes.length,
+    zones: new Set(ownNodes.flatMap(({ labels }) => labels?.[ZONE_LABEL] ?? [])).size,
+  };
+  const { standIns = true, startupSeconds = DEFAULT_STARTUP_SECONDS } = options;
+  const images = imagesOf(objects);
+  const commands: SimulationCommand[] = [{ type: 'import', manifest }];
+  if (standIns && images.length > 0) commands.unshift({ type: 'stand-in', images, startupSeconds });
+  // Stand-ins look up no names, and a dump has its own DNS.
+  const topology = topologyOf(nodes, !standIns && !inventory.get('Service', 'kube-system', 'kube-dns'));
+  return {
+    summary: {
+      found: countKinds(found),
+      ...(ownNodes.length > 0 ? { cluster } : {}),
+      kustomizations,
+      images,
+      added,
+      secretsReplaced,
+      limitations,
+      problems,
+    },
+    session: {
+      ...freshSession('1', topology),
+      commands: commands.map((command) => ({ atUs: SETTLED_US, command })),
+      playheadUs: SETTLED_US + (START_SECONDS + startupSeconds + Math.ceil(pods / PODS_PER_SECOND)) * 1_000_000,
+    },
+    startupSeconds,
+    places: new Map(found.map(({ object, ...place }) => [keyOf(nameOf(object)), place])),
+  };
+}
+
+/** Makes the objects able to run, and returns the cluster's nodes: the dump's own, or else those of the shape. */
+function complete(inventory: Inventory, ownNodes: readonly NodeSpec[], shape: ClusterShape): readonly NodeSpec[] {
+  const areOwnNodes = ownNodes.length > 0;
+  if (!areOwnNodes) for (const patch of inventory.ofKind('Node')) inventory.delete(patch);
+  keepRunning(inventory);
+  simulatePodSpecs(inventory);
+  inferOwners(inventory, ownNodes.length);
+  addPlaceholders(inventory);
+  placePods(inventory, ownNodes);
+  const nodes = areOwnNodes ? ownNodes : nodesOfShape(shape, inventory);
+  simulateStorage(inventory, nodes, areOwnNodes);
+  return nodes;
+}
+
+/** Parsing a large YAML dump takes seconds, so its nodes and running pods are first counted by their lines. */
+function excessBeforeParsing(files: readonly ImportFile[]): ImportRefusal | undefined {
+  const count = (pattern: RegExp): number =>
+    files.reduce((sum, { text }) => sum + (text.match(pattern)?.length ?? 0), 0);
+  if (files.reduce((sum, { text }) => sum + text.length, 0) > IMPORT_LIMITS.characters) return tooLarge('characters');
+  if (files.length > 1) return undefined;
+  if (count(/^(?: {2})?kind: Node\r?$/gm) > IMPORT_LIMITS.nodes) return tooLarge('nodes');
+  return count(/^ {2,4}phase: Running\r?$/gm) > IMPORT_LIMITS.pods ? tooLarge('pods') : undefined;
+}
+
+/** The pods that exist or that the workloads ask for, whichever is more. */
+function countPods(inventory: Inventory, nodes: number): number {
+  const wanted = (object: KubeObject): number => {
+    const { kind, spec } = object;
+    if (kind === 'DaemonSet') return object.status?.desiredNumberScheduled ?? nodes;
+    return controllerOf(object)?.kind === 'Deployment' ? 0 : Math.max(0, spec?.replicas ?? spec?.parallelism ?? 1);
+  };
+  const workloads = inventory.ofKind(
+    'Deployment',
+    'ReplicaSet',
+    'StatefulSet',
+    'DaemonSet',
+    'ReplicationController',
+    'Job',
+  );
+  return Math.max(
+    inventory.ofKind('Pod').length,
+    workloads.reduce((sum, object) => sum + wanted(object), 0),
+  );
+}
+
+function serialize(objects: readonly KubeObject[]): string {
+  const whole = JSON.stringify(objects);
+  if (whole.length <= MAX_GIVEN) return whole;
+  for (const { data = {}, binaryData = {} } of objects.filter((object) => isKind(object, 'ConfigMap'))) {
+    for (const key of Object.keys(data)) if (data[key].length > MAX_VALUE_LENGTH) data[key] = PLACEHOLDER;
+    for (const key of Object.keys(binaryData)) binaryData[key] = '';
+  }
+  return JSON.stringify(objects);
+}
+
+function countKinds(found: readonly Found[]): ImportSummary['found'] {
+  const counts = new Map<string, number>();
+  for (const { object } of found)
+    if (object.kind !== 'Event') counts.set(object.kind, (counts.get(object.kind) ?? 0) + 1);
+  return [...counts]
+    .map(([kind, count]) => ({ kind, count }))
+    .sort((a, b) => b.count - a.count || compareStrings(a.kind, b.kind));
+}
+
+function imagesOf(objects: readonly KubeObject[]): string[] {
+  const containers = objects.flatMap((object) => containersOf(podSpecOf(object) ?? { containers: [] }));
+  return [...new Set(containers.flatMap(({ image }) => (image ? [image] : [])))].sort(compareStrings);
+}

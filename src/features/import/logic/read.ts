@@ -1,0 +1,89 @@
+import type { ImportFile, ImportProblem } from '../../../protocol/import.ts';
+import { type DocumentText, splitDocuments } from '../../../yaml/index.ts';
+import type { KubeObject } from '../../../simulation/apimachinery/meta.ts';
+import { type Decoded, decodeManifest, decodeYaml } from '../../../simulation/components/kubectl/manifest/decode.ts';
+import { hintFor, syntaxMessage } from './hints.ts';
+
+/** An object with its place. Items of a list have no line. */
+export interface Found {
+  readonly object: KubeObject;
+  readonly path: string;
+  readonly line?: number;
+}
+
+export const KUBECONFIG_MESSAGE = 'This is a kubeconfig. Kubeglass never uses credentials, so it was not imported.';
+
+/** `kubectl cluster-info dump` prints containers' logs between its lists. */
+const LOGS = /^==== START logs for container [^]*?==== END logs for container .*$/gm;
+
+/** Reads the objects in YAML, JSON or the output of `kubectl cluster-info dump`. A broken document doesn't stop it. */
+export function readObjects({ path, text }: ImportFile, problems: ImportProblem[]): Found[] {
+  return decodeAll(text.replace(/^\ufeff/, '').replace(LOGS, (logs) => logs.replace(/.+/g, ''))).flatMap((decoded) => {
+    const line = decoded.document.firstLine;
+    if ('error' in decoded) {
+      problems.push({
+        path,
+        line: decoded.position?.line ?? line,
+        message: hintFor(decoded.document.text) ?? syntaxMessage(decoded.error),
+      });
+      return [];
+    }
+    const items = itemsOf(decoded.value);
+    return items.flatMap((item) => {
+      const place = item === decoded.value ? { path, line } : { path };
+      const message = problemWith(item);
+      if (message === undefined) return [{ object: item as KubeObject, ...place }];
+      problems.push({ ...place, message: (item === decoded.value && hintFor(decoded.document.text)) || message });
+      return [];
+    });
+  });
+}
+
+function decodeAll(text: string): Decoded[] {
+  const json = /^\s*\{\s*"/.test(text) && !/^---/m.test(text);
+  return json ? decodeManifest(text) : splitDocuments(text).flatMap(splitJoined).map(decodeYaml);
+}
+
+/** `cat *.yaml` and `>>` join objects without `---`. YAML would keep only the last, so a repeated key starts a new one. */
+function splitJoined(document: DocumentText): DocumentText[] {
+  const starts = [0];
+  const seen = new Set<string>();
+  for (const { 0: key, index } of document.text.matchAll(/^(?:apiVersion|kind):/gm)) {
+    if (seen.has(key)) {
+      starts.push(index);
+      seen.clear();
+    }
+    seen.add(key);
+  }
+  let { firstLine } = document;
+  return starts.map((start, i) => {
+    const part = { ...document, text: document.text.slice(start, starts[i + 1]), firstLine };
+    if (i + 1 < starts.length) firstLine += part.text.split('\n').length - 1;
+    return part;
+  });
+}
+
+const isMap = (value: unknown): value is Record<string, unknown> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/** The items of a typed list such as `PodList` have no kind of their own. */
+function itemsOf(value: unknown): unknown[] {
+  if (value === null) return [];
+  if (Array.isArray(value)) return value.length > 0 && value.every(hasKind) ? value.flatMap(itemsOf) : [value];
+  if (!isMap(value) || typeof value.kind !== 'string' || !value.kind.endsWith('List') || !('items' in value))
+    return [value];
+  const { apiVersion, kind, items } = value;
+  const type = kind === 'List' ? {} : { apiVersion, kind: kind.slice(0, -'List'.length) };
+  return Array.isArray(items) ? items.flatMap((item) => itemsOf(isMap(item) ? { ...type, ...item } : item)) : [];
+}
+
+const hasKind = (value: unknown): boolean => isMap(value) && typeof value.kind === 'string';
+
+function problemWith(value: unknown): string | undefined {
+  if (!isMap(value) || typeof value.apiVersion !== 'string' || typeof value.kind !== 'string')
+    return 'This is not a Kubernetes object: it needs apiVersion and kind.';
+  if (value.kind === 'Config' && value.apiVersion === 'v1') return KUBECONFIG_MESSAGE;
+  const { name, generateName, namespace } = isMap(value.metadata) ? value.metadata : ({} as Record<string, unknown>);
+  if (typeof (name ?? generateName) !== 'string') return `This ${value.kind} needs a string in metadata.name.`;
+  return typeof (namespace ?? '') === 'string' ? undefined : `This ${value.kind} needs a string in metadata.namespace.`;
+}

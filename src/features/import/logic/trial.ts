@@ -1,0 +1,105 @@
+import type { Pod } from 'kubernetes-types/core/v1.d.ts';
+import type { CommandResult } from '../../../protocol/commands.ts';
+import { SETTLED_US } from '../../../protocol/fresh-session.ts';
+import type { ImportProblem, ImportResult } from '../../../protocol/import.ts';
+import type { KubeObject } from '../../../simulation/apimachinery/meta.ts';
+import { isPodReady } from '../../../simulation/kinds/core/pod/conditions.ts';
+import { Cluster } from '../../../simulation/cluster/cluster.ts';
+import { containersOf, keyOf, nameOf } from './objects.ts';
+import type { ImportPlan } from './plan.ts';
+import { NOT_READY_GATE } from './running.ts';
+
+const SECOND_US = 1_000_000;
+/** The trial ends after this much virtual time, even if pods still change. */
+const MAX_SECONDS = 900;
+/** How long nothing may change before the cluster counts as settled, depending on what it could still wait for. */
+const QUIET_SECONDS = { ready: 2, pending: 10, autoscaler: 20, starting: 60 } as const;
+
+const WATCHED = [
+  'pods',
+  'replicasets',
+  'deployments',
+  'endpointslices',
+  'poddisruptionbudgets',
+  'persistentvolumeclaims',
+];
+
+/** Runs a planned import until its pods have started or stopped changing. Every lazy module must be loaded. */
+export function tryImport({ summary, session, startupSeconds, places }: ImportPlan): ImportResult {
+  const cluster = Cluster.create(session);
+  const commands = session.commands.map(({ command }) => command);
+  const results: CommandResult[] = [];
+  cluster.runUntil(SETTLED_US);
+  for (const command of commands) cluster.execute(command, (result) => results.push(result));
+  while (results.length < commands.length) cluster.runUntil(cluster.nowUs + SECOND_US);
+  settle(cluster, startupSeconds);
+  cluster.runUntil(Math.max(cluster.nowUs, session.playheadUs));
+  const refused = (JSON.parse(results.at(-1)!.stdout) as ImportProblem[]).map((problem) => ({
+    ...problem,
+    ...places.get(keyOf(problem.object!)),
+  }));
+  const pods = activePods(cluster);
+  const notReady = pods
+    .filter((pod) => !isPodReady(pod as Pod))
+    .map((pod) => ({ pod: nameOf(pod), message: reasonOf(pod as Pod) }));
+  return {
+    session: { ...session, playheadUs: cluster.nowUs },
+    summary: { ...summary, problems: [...summary.problems, ...refused, ...failedCreations(cluster)] },
+    readyPods: pods.length - notReady.length,
+    notReady,
+  };
+}
+
+const activePods = (cluster: Cluster): KubeObject[] =>
+  cluster.objects('pods').filter(({ status }) => status?.phase !== 'Succeeded');
+
+const wasNotReady = ({ spec }: Pod): boolean => spec?.readinessGates?.[0]?.conditionType === NOT_READY_GATE;
+
+function settle(cluster: Cluster, startupSeconds: number): void {
+  let [version, quietSeconds] = [0, 0];
+  for (let second = 0; second < MAX_SECONDS; second++) {
+    cluster.runUntil(cluster.nowUs + SECOND_US);
+    const latest = WATCHED.flatMap((resource) => cluster.objects(resource)).reduce(
+      (most, { metadata }) => Math.max(most, Number(metadata.resourceVersion)),
+      0,
+    );
+    quietSeconds = latest === version ? quietSeconds + 1 : 0;
+    version = latest;
+    if (quietSeconds >= QUIET_SECONDS.ready && quietSeconds >= patienceSeconds(cluster, startupSeconds)) return;
+  }
+}
+
+function patienceSeconds(cluster: Cluster, startupSeconds: number): number {
+  const waiting = activePods(cluster).filter((pod) => !isPodReady(pod as Pod) && !wasNotReady(pod as Pod));
+  const starting = waiting.filter(({ spec, status }) => spec.nodeName && status?.phase !== 'Failed');
+  const probes = starting
+    .flatMap(({ spec }) => containersOf(spec))
+    .flatMap((one) => [one.startupProbe, one.readinessProbe]);
+  const delay = probes.reduce(
+    (most, one) => Math.max(most, (one?.initialDelaySeconds ?? 0) + (one?.periodSeconds ?? 0)),
+    0,
+  );
+  if (starting.length > 0) return QUIET_SECONDS.starting + startupSeconds + delay;
+  const isBelowMinimum = ({ spec, status }: KubeObject): boolean => (status?.currentReplicas ?? 0) < spec.minReplicas;
+  if (cluster.objects('horizontalpodautoscalers').some(isBelowMinimum)) return QUIET_SECONDS.autoscaler;
+  return waiting.length > 0 ? QUIET_SECONDS.pending : QUIET_SECONDS.ready;
+}
+
+function reasonOf(pod: Pod): string {
+  if (wasNotReady(pod)) return "It wasn't Ready in the dump.";
+  const { status } = pod;
+  const containers = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
+  const waiting = containers.find(({ state }) => state?.waiting)?.state?.waiting;
+  const condition = status?.conditions?.find((one) => one.status === 'False' && one.message);
+  return status?.message ?? waiting?.message ?? waiting?.reason ?? condition?.message ?? status?.phase ?? '';
+}
+
+/** Pods that a quota or Pod Security admission refused don't exist, so only their controller's events tell of them. */
+function failedCreations(cluster: Cluster): ImportProblem[] {
+  const problems = new Map<string, ImportProblem>();
+  for (const { reason, message, involvedObject } of cluster.objects('events')) {
+    const { kind, namespace, name } = involvedObject;
+    if (reason === 'FailedCreate') problems.set(keyOf(involvedObject), { object: { kind, namespace, name }, message });
+  }
+  return [...problems.values()];
+}

@@ -1,0 +1,269 @@
+import { MOST_WHOLE_NODES } from '../../../protocol/fleet.ts';
+import { controlPlaneMachines, etcdMachines, type NodeSpec, type Topology } from '../../../protocol/topology.ts';
+import { milliValue } from '../../apimachinery/quantity.ts';
+import { etcdProgram } from '../../components/etcd/program.ts';
+import { sealOnce } from '../../components/kube-apiserver/program.ts';
+import { CidrSet } from '../../components/kube-controller-manager/node-ipam/cidr-set.ts';
+import type { StandIn } from '../../contracts/stand-ins.ts';
+import { Actor, type Engine, Machine, type Program } from '../../engine/index.ts';
+import { routePackets } from '../../linux/index.ts';
+import { cloudProgram } from '../../outside/cloud/program.ts';
+import { Provider } from '../../outside/cloud/provider.ts';
+import { connectInternet } from '../../outside/internet/internet.ts';
+import { LoadBalancer } from '../../outside/load-balancer/load-balancer.ts';
+import { loadBalancerProgram } from '../../outside/load-balancer/program.ts';
+import { programsOf } from '../../userland/first-release.ts';
+import { imageRegistryProgram } from '../../outside/registry/program.ts';
+import { storageProgram } from '../../outside/storage/program.ts';
+import { trafficProgram, type Visits } from '../../outside/traffic/program.ts';
+import { usersProgram } from '../kubectl/add-ons.ts';
+import { Doors } from './api-endpoints.ts';
+import { withKubernetes } from './component-images.ts';
+import { Residents } from '../configuration/kubeadm-components.ts';
+import { stackedEtcd } from './stacked-etcd.ts';
+import {
+  addControlPlane,
+  CONTROL_PLANE_SIZE,
+  controlPlanePrograms,
+  type ControlPlaneSurroundings,
+  etcdOptions,
+} from './control-plane.ts';
+import { regionLabel, zoneLabel, zonesOf } from './zone-labels.ts';
+import { clusterCidrOf, type Connect, nodePrograms, type Outsiders, usesRoutes } from './node-programs.ts';
+
+/** A machine with what is supposed to run on it, in the order in which it starts. */
+export interface Host {
+  readonly machine: Machine;
+  readonly role: 'control-plane' | 'etcd' | 'worker' | 'outside';
+  readonly actors: readonly Actor[];
+}
+
+/** Every machine and process of a run, by name. */
+export interface Assembly {
+  readonly hosts: ReadonlyMap<string, Host>;
+  readonly actors: ReadonlyMap<string, Actor>;
+  /** All members; the first stands for them where one is enough. On bare machines one for each that may have one. */
+  readonly etcdMembers: readonly Actor[];
+  readonly etcd: Actor;
+  /** One on each machine of the control plane; the first stands for them where one is enough. On bare machines one for each that may have one. */
+  readonly apiservers: readonly Actor[];
+  readonly apiserver: Actor;
+  /** A new connection from the users' machine to an API server: ask it for the server at every request. */
+  readonly connect: () => () => Actor;
+  readonly kubectl: Actor;
+  readonly registry: Actor;
+  /** Whose machines these are; undefined when they are one's own. */
+  readonly provider: Provider | undefined;
+  /** Repositories under whose names images were made on the users' machine. */
+  readonly ownImages: Set<string>;
+  /** By the image's full name. */
+  readonly standIns: Map<string, StandIn>;
+  /** On bare machines: the processes that containers hold. */
+  readonly residents: Residents | undefined;
+  /** There: how everybody finds an API server. */
+  readonly doors: Doors | undefined;
+  /** Tells how end users fare. */
+  readonly visits: Visits;
+  /** One more machine with a node's daemons. It has no power yet. */
+  join(node: NodeSpec): Host;
+  /** A machine without power is taken away. */
+  leave(host: Host): void;
+}
+
+/** --node-cidr-mask-size. */
+export const NODE_MASK_SIZE = 24;
+
+export type Add = (
+  name: string,
+  zone: string,
+  role: Host['role'],
+  programs: readonly (readonly [string, Program])[],
+  millicores?: number,
+) => readonly Actor[];
+
+/** Builds machines and actors; nothing runs yet. */
+export function assemble(engine: Engine, topology: Topology, clusterCidr = clusterCidrOf(topology)): Assembly {
+  const hosts = new Map<string, Host>();
+  const actors = new Map<string, Actor>();
+  const provider = providerOf(engine, topology, clusterCidr);
+  const visits = visitsTo(provider);
+  const containers = containersOf(engine, topology);
+  const add = addingTo(engine, hosts, actors, visits, containers.residents);
+  const balancer = topology.bare || (topology.controlPlane.replicas ?? 1) > 1 ? new LoadBalancer() : undefined;
+  const doors = containers.residents && new Doors(hosts, containers.residents, balancer!);
+  const connect: Connect = (client) => (doors ?? balancer)?.connect(client) ?? (() => apiservers[0]);
+  // Nobody gives hollow nodes networks: their runtimes have some.
+  const networks = topology.hollow ? new CidrSet(clusterCidr, NODE_MASK_SIZE) : undefined;
+  const images = { ownImages: new Set<string>(), standIns: containers.standIns };
+  const { registry, storage, cloud } = addOutside(add, topology, connect, balancer, images, provider);
+  const kubelet = (node: string) => hosts.get(node)?.actors.find(({ component }) => component === 'kubelet');
+  const podCidr = () => networks?.allocate();
+  const outsiders: Outsiders = { registry, storage, ...containers, podCidr, kubelet, aggregated: new Map() };
+  const kubectl = addUsers(add, topology, connect, trafficProgram(visits));
+  const members = addEtcd(add, topology);
+  const surroundings: ControlPlaneSurroundings = {
+    topology,
+    connect,
+    outsiders,
+    etcdMembers: members,
+    etcdOptions: containers.residents ? stackedEtcd(containers.residents, hosts) : etcdOptions,
+    cloud,
+    clusterCidr: networks ? '' : clusterCidr,
+  };
+  const machines = addControlPlane(add, surroundings);
+  const apiservers = machines.map((own) => own.find(({ component }) => component === 'kube-apiserver')!);
+  if (!topology.bare) balancer?.standBefore(apiservers);
+  const etcdMembers = [...(members ?? machines[0].slice(0, 1))];
+  for (const [{ machine }] of machines) provider?.addMachine(machine, CONTROL_PLANE_SIZE);
+  const addWorker = (node: NodeSpec): void => {
+    const own = addWorkerTo(add, node, surroundings, hosts);
+    if (mayControl(topology)) etcdMembers.push(own[0]);
+    if (mayControl(topology)) apiservers.push(own[1]);
+    provider?.addMachine(own[0].machine, node);
+  };
+  topology.nodes.forEach(addWorker);
+  const join = (node: NodeSpec): Host => {
+    addWorker(node);
+    const host = hosts.get(node.name)!;
+    host.machine.powered = false;
+    return host;
+  };
+  return {
+    hosts,
+    actors,
+    etcdMembers,
+    etcd: etcdMembers[0],
+    apiservers,
+    apiserver: apiservers[0],
+    connect: () => connect(() => kubectl),
+    kubectl,
+    registry,
+    provider,
+    ...images,
+    residents: outsiders.residents,
+    doors,
+    visits,
+    join,
+    leave: ({ machine }) => forget(machine, hosts, actors, visits),
+  };
+}
+
+/** On bare machines any of them can be made part of the control plane. */
+const mayControl = ({ bare, nodes }: Topology): boolean => bare === true && nodes.length <= MOST_WHOLE_NODES;
+
+/** A worker; where it may govern a cluster, with the processes for that before its own. */
+function addWorkerTo(
+  add: Add,
+  node: NodeSpec,
+  surroundings: ControlPlaneSurroundings,
+  hosts: ReadonlyMap<string, Host>,
+): readonly Actor[] {
+  const { topology, connect, outsiders } = surroundings;
+  const own = (): readonly Actor[] => hosts.get(node.name)!.actors;
+  const programs = nodePrograms(node, topology, connect, outsiders, own);
+  const all = mayControl(topology) ? [...controlPlanePrograms(surroundings, node.name, own), ...programs] : programs;
+  return add(node.name, node.zone, 'worker', all, milliValue(node.cpu));
+}
+
+/** Makes a machine with its processes, known by their names. */
+const addingTo =
+  (
+    engine: Engine,
+    hosts: Map<string, Host>,
+    actors: Map<string, Actor>,
+    visits: Visits,
+    residents: Residents | undefined,
+  ): Add =>
+  (name, zone, role, programs, millicores) => {
+    const machine = new Machine(name, zone, millicores);
+    if (role === 'worker') visits.gates.push(machine);
+    const own = programs.map(([component, program]) => new Actor(engine, machine, component, program));
+    hosts.set(name, {
+      machine,
+      get role() {
+        return residents?.controlPlanes.has(machine) ? 'control-plane' : role;
+      },
+      actors: own,
+    });
+    for (const actor of own) actors.set(actor.id, actor);
+    return own;
+  };
+
+function forget(machine: Machine, hosts: Map<string, Host>, actors: Map<string, Actor>, { gates }: Visits): void {
+  hosts.delete(machine.name);
+  for (const { id } of machine.actors) actors.delete(id);
+  gates.splice(gates.indexOf(machine), 1);
+}
+
+/** Nobody looks on yet, and no storm is known of. */
+const visitsTo = (provider: Provider | undefined): Visits => ({
+  gates: [],
+  balancers: provider && (() => provider.gate),
+  storm: undefined,
+  onSecond: undefined,
+});
+
+/** What containers do; on bare machines they hold the parts of Kubernetes as well. */
+function containersOf(engine: Engine, topology: Topology): Pick<Outsiders, 'programs' | 'residents' | 'standIns'> {
+  const programs = programsOf(engine);
+  const residents = topology.bare ? new Residents() : undefined;
+  return { programs: residents ? withKubernetes(programs, residents) : programs, residents, standIns: new Map() };
+}
+
+/** Whose machines these are. */
+function providerOf(engine: Engine, topology: Topology, clusterCidr: string): Provider | undefined {
+  if (!topology.cloud) return undefined;
+  const provider = new Provider(engine, {
+    region: regionLabel(topology),
+    labelOf: (zone) => zoneLabel(topology, zone),
+    clusterCidr,
+    machines: controlPlaneMachines(topology.controlPlane).length + topology.nodes.length,
+  });
+  if (usesRoutes(topology)) routePackets(engine, (address) => provider.routes.leadTo(address));
+  return provider;
+}
+
+/** What a cluster needs and does not run itself: images, disks, and the load balancer before several API servers. */
+function addOutside(
+  add: Add,
+  topology: Topology,
+  connect: Connect,
+  balancer: LoadBalancer | undefined,
+  { ownImages, standIns }: Pick<Assembly, 'ownImages' | 'standIns'>,
+  provider: Provider | undefined,
+) {
+  const [registry, ...others] = add('outside', 'outside', 'outside', [
+    ['registry', imageRegistryProgram({ isOwn: (repository) => ownImages.has(repository), standIns })],
+    ...(topology.storage ? [['storage', storageProgram({ server: connect(() => find('storage')!) })] as const] : []),
+    ...(balancer ? [['load-balancer', loadBalancerProgram(balancer)] as const] : []),
+    ...(provider ? [['cloud', cloudProgram(provider)] as const] : []),
+  ]);
+  connectInternet(registry.engine, registry.machine);
+  const find = (name: string): Actor | undefined => others.find(({ component }) => component === name);
+  return { registry, storage: find('storage'), cloud: find('cloud') };
+}
+
+/** Who asks the cluster for something: the person with kubectl, and the users of what runs in it. */
+function addUsers(add: Add, topology: Topology, connect: Connect, traffic: Program): Actor {
+  const [kubectl] = add('users', 'outside', 'outside', [
+    [
+      'kubectl',
+      usersProgram(
+        connect(() => kubectl),
+        topology,
+      ),
+    ],
+    ['traffic', traffic],
+  ]);
+  return kubectl;
+}
+
+/** The members of etcd on machines of their own, from the control plane's zone on in all zones; undefined when there is one, which stands beside the API server. */
+function addEtcd(add: Add, topology: Topology): readonly Actor[] | undefined {
+  const machines = etcdMachines(topology.controlPlane);
+  if (machines.length === 0) return undefined;
+  const zones = zonesOf(topology);
+  const program = etcdProgram({ ...etcdOptions, seal: sealOnce, members: () => members });
+  const members = machines.map((name, index) => add(name, zones[index % zones.length], 'etcd', [['etcd', program]])[0]);
+  return members;
+}

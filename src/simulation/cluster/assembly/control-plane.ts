@@ -1,0 +1,201 @@
+import { controlPlaneMachines, type NodeSpec, type Topology } from '../../../protocol/topology.ts';
+import type { ElectionTimings } from '../../client-go/index.ts';
+import { type EtcdOptions, etcdProgram } from '../../components/etcd/program.ts';
+import { kubeApiserverProgram, sealObject, shareSigningKey } from '../../components/kube-apiserver/program.ts';
+import { kubeControllerManagerProgram } from '../../components/kube-controller-manager/program.ts';
+import { kubeSchedulerProgram } from '../../components/kube-scheduler/program.ts';
+import { metricsServerProgram } from '../../components/metrics-server/program.ts';
+import type { Actor, Program } from '../../engine/index.ts';
+import { hostAddress } from '../../linux/index.ts';
+import type { Add } from './assembly.ts';
+import { type Connect, nodePrograms, type Outsiders, usesRoutes } from './node-programs.ts';
+import { zonesOf } from './zone-labels.ts';
+import { controllerManagerSettings, electionSettings, schedulerSettings } from './settings.ts';
+import { cloudModule } from '../lazy.ts';
+
+/**
+ * Bringing a real cluster up takes about as many writes that nobody sees here: flow schemas, add-ons, certificates, heartbeats.
+ * Differs: resourceVersions in a new cluster start at 1,000.
+ */
+export const FIRST_REVISION = 1_000;
+
+export const etcdOptions: EtcdOptions = { seal: sealObject, firstRevision: FIRST_REVISION };
+
+/** What the control plane has beside its own machines. */
+export interface ControlPlaneSurroundings {
+  readonly topology: Topology;
+  readonly connect: Connect;
+  readonly outsiders: Outsiders;
+  /** Absent: each machine of the control plane has its own. */
+  readonly etcdMembers: readonly Actor[] | undefined;
+  readonly etcdOptions: EtcdOptions;
+  /** The API of the provider whose machines these are, if there is one. */
+  readonly cloud: Actor | undefined;
+  readonly clusterCidr: string;
+}
+
+/** What a machine of the control plane has. */
+export const CONTROL_PLANE_SIZE = { cpu: '4', memory: '8Gi' } as const;
+
+/**
+ * The processes of each machine of the control plane, from its zone on in all zones.
+ * Differs: control plane components are supervised processes, not static pods. With three control plane nodes, etcd has
+ * three or five members on separate machines (kubeadm's external etcd topology, not the stacked one).
+ */
+export function addControlPlane(add: Add, surroundings: ControlPlaneSurroundings): readonly (readonly Actor[])[] {
+  const zones = zonesOf(surroundings.topology);
+  const machines: (readonly Actor[])[] = [];
+  for (const [index, name] of controlPlaneMachines(surroundings.topology.controlPlane).entries()) {
+    const metricsServer = (): Actor => machines[0].find(({ component }) => component === 'metrics-server')!;
+    machines.push(addMachine(add, surroundings, name, zones[index % zones.length], index, metricsServer));
+  }
+  if (machines.length > 1)
+    shareSigningKey(
+      machines.map(([{ machine }]) => machine),
+      machines[0][0].engine.random,
+    );
+  return machines;
+}
+
+function addMachine(
+  add: Add,
+  surroundings: ControlPlaneSurroundings,
+  name: string,
+  zone: string,
+  index: number,
+  metricsServer: () => Actor,
+): readonly Actor[] {
+  const { topology, connect, outsiders } = surroundings;
+  let actors: readonly Actor[] = [];
+  const own = (): readonly Actor[] => actors;
+  const programs = controlPlanePrograms(surroundings, name, own, index, metricsServer);
+  if (!topology.controlPlane.node) return (actors = add(name, zone, 'control-plane', programs));
+  const spec = nodeOf(topology, name, zone);
+  return (actors = add(name, zone, 'control-plane', [
+    ...programs,
+    ...nodePrograms(spec, topology, connect, outsiders, own),
+  ]));
+}
+
+/** What a machine runs as part of the control plane. `own`: the processes of that machine. */
+export function controlPlanePrograms(
+  surroundings: ControlPlaneSurroundings,
+  name: string,
+  own: () => readonly Actor[],
+  index = 0,
+  metricsServer?: () => Actor,
+): readonly (readonly [string, Program])[] {
+  const { topology, connect, outsiders, etcdMembers, cloud, clusterCidr } = surroundings;
+  const timings = topology.timings ?? {};
+  const { residents, kubelet } = outsiders;
+  const find = (component: string) => (): Actor => own().find((actor) => actor.component === component)!;
+  // kubeadm leads both to the API server of their own machine, also where there are others.
+  const server = find('kube-apiserver');
+  const serverFor = (component: string) => residents?.unlessMisdirected(find(component), server) ?? server;
+  const election = electionSettings(timings);
+  const aggregated =
+    topology.metrics && metricsServer ? new Map([['metrics.k8s.io', metricsServer]]) : outsiders.aggregated;
+  return [
+    ...(etcdMembers ? [] : [['etcd', etcdProgram(surroundings.etcdOptions)] as const]),
+    [
+      'kube-apiserver',
+      kubeApiserverProgram({
+        etcd: () => (etcdMembers ?? own())[0],
+        etcdMembers,
+        firstEtcdMember: index,
+        ...addressOf(topology, name),
+        kubelet,
+        aggregated,
+        authorizationModes: ['Node', 'RBAC'],
+        defaultTolerationSeconds: timings.podEvictionTolerationSeconds,
+      }),
+    ],
+    [
+      'kube-controller-manager',
+      kubeControllerManagerProgram({
+        server: serverFor('kube-controller-manager'),
+        leaderElect: true,
+        election,
+        get controllers() {
+          return residents?.flag(find('kube-controller-manager')(), 'controllers')?.split(',');
+        },
+        config: {
+          ...controllerManagerSettings(timings),
+          // On bare machines `kubeadm init --pod-network-cidr` decides it, or whoever edits the manifest.
+          get clusterCidr() {
+            return residents ? (residents.flag(find('kube-controller-manager')(), 'cluster-cidr') ?? '') : clusterCidr;
+          },
+        },
+      }),
+    ],
+    [
+      'kube-scheduler',
+      kubeSchedulerProgram({
+        server: serverFor('kube-scheduler'),
+        leaderElect: true,
+        election,
+        config: { ...schedulerSettings(timings), ...topology.kubeScheduler },
+      }),
+    ],
+    ...cloudPrograms(topology, cloud, { server, election }, clusterCidr),
+    ...(topology.metrics && metricsServer && index === 0
+      ? [['metrics-server', metricsServerProgram({ server: connect(metricsServer), kubelet })] as const]
+      : []),
+  ];
+}
+
+/** Who speaks with the provider. */
+function cloudPrograms(
+  topology: Topology,
+  cloud: Actor | undefined,
+  common: { readonly server: () => Actor; readonly election: ElectionTimings },
+  clusterCidr: string,
+): (readonly [string, Program])[] {
+  if (!cloud) return [];
+  const provider = (): Actor => cloud;
+  const { autoscaler } = topology;
+  const configureCloudRoutes = usesRoutes(topology);
+  const manager: Program = function* (self) {
+    const { cloudControllerManagerProgram } = yield* cloudModule.load();
+    yield* cloudControllerManagerProgram({ ...common, provider, clusterCidr, configureCloudRoutes })(self);
+  };
+  if (!autoscaler) return [['cloud-controller-manager', manager]];
+  const scaling: Program = function* (self) {
+    const { Cloud, clusterAutoscalerProgram, ClusterSnapshot } = yield* cloudModule.load();
+    yield* clusterAutoscalerProgram({
+      ...common,
+      cloud: (caller) => new Cloud(caller, provider),
+      snapshot: (informers, nowUs) => new ClusterSnapshot(informers, nowUs),
+      group: { name: 'workers', ...autoscaler },
+    })(self);
+  };
+  return [
+    ['cloud-controller-manager', manager],
+    ['cluster-autoscaler', scaling],
+  ];
+}
+
+/** What a machine of the control plane is as a node. */
+const nodeOf = ({ cloud, bare }: Topology, name: string, zone: string): NodeSpec => ({
+  name,
+  zone,
+  ...CONTROL_PLANE_SIZE,
+  // There kubeadm says it of the Node, once that is there.
+  ...(bare ? {} : markOf(cloud)),
+});
+
+/** What says of a Node that it belongs to the control plane. */
+const markOf = (cloud: boolean | undefined): Pick<NodeSpec, 'labels' | 'taints'> => ({
+  labels: {
+    'node-role.kubernetes.io/control-plane': '',
+    // kubeadm keeps users' traffic off the control plane.
+    ...(cloud ? { 'node.kubernetes.io/exclude-from-external-load-balancers': '' } : {}),
+  },
+  taints: [controlPlaneTaint],
+});
+
+/** The only API server is at the address that is usual; several are each at that of their machine. On bare machines others may join. */
+const addressOf = ({ controlPlane: { replicas = 1 }, bare }: Topology, machine: string) =>
+  replicas === 1 && !bare ? {} : { advertiseAddress: hostAddress(machine), isOneOfSeveral: true };
+
+const controlPlaneTaint = { key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' } as const;

@@ -1,0 +1,24 @@
+import { autoscaledNodes } from '../../../protocol/topology.ts';
+import { NodeGroup } from '../../outside/cloud/node-group.ts';
+import type { Cluster } from '../cluster.ts';
+import { giveBack } from './remove-worker.ts';
+import { joinMachine } from './add-worker.ts';
+
+/** Lets the provider make machines for this cluster and take them back. Those of another make than the first stay what they are. */
+export function orderMachines(cluster: Cluster): void {
+  const { assembly, engine, topology } = cluster;
+  const grouped = new Set(autoscaledNodes(topology.nodes));
+  const others = new Set(topology.nodes.filter((node) => !grouped.has(node)).map(({ name }) => name));
+  assembly.provider!.group = new NodeGroup(engine, {
+    machines: () =>
+      [...assembly.hosts.values()]
+        .filter(({ role, machine }) => role === 'worker' && !others.has(machine.name))
+        .map(({ machine }) => machine.name),
+    refuse: () => assembly.provider!.refuseMachine(),
+    make(name) {
+      joinMachine(cluster, name);
+      cluster.onFault?.();
+    },
+    takeBack: (name) => giveBack(cluster, name),
+  });
+}

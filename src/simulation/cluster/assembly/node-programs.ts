@@ -1,0 +1,174 @@
+import type { NodeSpec, RuntimeName, Topology } from '../../../protocol/topology.ts';
+import { cniProgram } from '../../components/cni/program.ts';
+import { normalize } from '../../components/containerd/image-name.ts';
+import { containerdProgram } from '../../components/containerd/program.ts';
+import { criDockerdProgram } from '../../components/cri-dockerd/program.ts';
+import { kubeProxyProgram } from '../../components/kube-proxy/program.ts';
+import type { NodeCapacity } from '../../components/kubelet/options.ts';
+import type { ContainerdOptions } from '../../components/containerd/options.ts';
+import type { Actor, Program } from '../../engine/index.ts';
+import { NETWORK_DIRECTORY, watchedDirectory } from '../../linux/index.ts';
+import { metricsServerInPod } from '../../components/metrics-server/program.ts';
+import type { RunProgram } from '../../contracts/programs.ts';
+import type { FindStandIn, StandIn } from '../../contracts/stand-ins.ts';
+import { kubeletService } from '../configuration/kubelet-service.ts';
+import type { Residents } from '../configuration/kubeadm-components.ts';
+import { kubectlInContainer } from '../kubectl/kubectl-in-containers.ts';
+import { configurationModule } from '../lazy.ts';
+import { regionLabel, zoneLabel } from './zone-labels.ts';
+import { kubeletSettings, proxySyncPeriodUs } from './settings.ts';
+import { daemonsModule } from '../../userland/lazy.ts';
+import { loadProgram } from '../../userland/load-program.ts';
+
+/** Where the networks of the nodes come from: the usual /16 is enough for 256 of them. */
+export const clusterCidrOf = ({ nodes }: Topology): string => (nodes.length > 200 ? '10.128.0.0/9' : '10.244.0.0/16');
+
+/** What a node's machine has. */
+export const capacityOf = ({
+  cpu,
+  memory,
+  pods = 110,
+  disk = '100Gi',
+  extended,
+  allocatable,
+}: NodeSpec): NodeCapacity => ({
+  cpu,
+  memory,
+  pods,
+  ephemeralStorage: disk,
+  extended,
+  allocatable,
+});
+
+/** The process of each runtime that holds the containers, and where its kubelet reaches it. */
+const runtimes: Readonly<Record<RuntimeName, { readonly component: string; readonly endpoint: string }>> = {
+  containerd: { component: 'containerd', endpoint: '/run/containerd/containerd.sock' },
+  'cri-o': { component: 'crio', endpoint: '/var/run/crio/crio.sock' },
+  docker: { component: 'dockerd', endpoint: '/run/cri-dockerd.sock' },
+};
+const runtimeComponents: ReadonlySet<string> = new Set(Object.values(runtimes).map(({ component }) => component));
+
+/** The process that holds the containers of a machine, if it is a node. */
+export const runtimeOf = ({ actors }: { readonly actors: readonly Actor[] }): Actor | undefined =>
+  actors.find(({ component }) => runtimeComponents.has(component));
+
+/** A connection to an API server on behalf of a process: ask it for the server at every request. */
+export type Connect = (client: () => Actor) => () => Actor;
+
+/** What a node's daemons have beside the cluster. */
+export interface Outsiders {
+  readonly registry: Actor;
+  readonly storage: Actor | undefined;
+  /** What a container of an image does. */
+  readonly programs: RunProgram;
+  /** By the image's full name. */
+  readonly standIns: Map<string, StandIn>;
+  /** On bare machines: who is held by containers. */
+  readonly residents: Residents | undefined;
+  readonly kubelet: (node: string) => Actor | undefined;
+  /** The API groups that pods serve. */
+  readonly aggregated: Map<string, () => Actor>;
+  /** The next node's range of addresses, where the cluster gives none. */
+  readonly podCidr: () => string | undefined;
+}
+
+/** Whether the network plugin reads NetworkPolicies. */
+const enforces = ({ networkPlugin }: Topology): boolean => networkPlugin === 'policy';
+
+/**
+ * Whether a cloud's routes carry packets from pod to pod of other machines. The plugin that enforces policies has tunnels for that, and hollow
+ * nodes have networks that nobody gave them.
+ */
+export const usesRoutes = (topology: Topology): boolean =>
+  topology.cloud === true && !topology.hollow && !enforces(topology);
+
+/** The daemons of a node, runtime first. */
+export function nodePrograms(
+  node: NodeSpec,
+  topology: Topology,
+  connect: Connect,
+  { registry, storage, programs, podCidr, residents, kubelet, aggregated, standIns }: Outsiders,
+  own: () => readonly Actor[],
+): (readonly [string, Program])[] {
+  const find = (component: string) => (): Actor => own().find((actor) => actor.component === component)!;
+  const server = connect(find('kubelet'));
+  const { runtime = topology.runtime ?? 'containerd' } = node;
+  const { component, endpoint } = runtimes[runtime];
+  const standIn: FindStandIn = (image) => (standIns.size > 0 ? standIns.get(normalize(image)) : undefined);
+  return [
+    ['cni', cniProgram({ nodeName: node.name, policyServer: enforces(topology) ? connect(find('cni')) : undefined })],
+    [
+      component,
+      containerdProgram({
+        runtime,
+        registry: () => registry,
+        cni: find('cni'),
+        nodeName: node.name,
+        instant: topology.hollow,
+        podCidr: podCidr(),
+        programs,
+        loadProgram,
+        standIn,
+        kubectl: (actor, io, call) => kubectlInContainer(connect, actor, io, call),
+        daemon: (name) =>
+          name === 'metrics-server'
+            ? () => metricsServerInPod({ server: connect(find(component)), kubelet }, aggregated)
+            : daemonsModule.get().daemonOf(name)?.(connect(find(component))),
+        ...(residents ? bareRuntime(residents, own) : {}),
+      }),
+    ],
+    ...(runtime === 'docker' ? [['cri-dockerd', criDockerdProgram({ engine: find(component) })] as const] : []),
+    [
+      'kubelet',
+      kubeletService(residents, {
+        server: residents?.unlessMisdirected(find('kubelet'), server) ?? server,
+        runtime: find(runtime === 'docker' ? 'cri-dockerd' : component),
+        containerRuntimeEndpoint: endpoint,
+        storage: storage && (() => storage),
+        nodeName: node.name,
+        capacity: capacityOf(node),
+        zone: zoneLabel(topology, node.zone),
+        region: regionLabel(topology),
+        externalCloud: topology.cloud,
+        labels: node.labels,
+        taints: node.taints,
+        config: kubeletSettings(topology.timings),
+        hollow: topology.hollow,
+        standIn,
+        findsNetwork: residents !== undefined,
+      }),
+    ],
+    [
+      'kube-proxy',
+      kubeProxyProgram({
+        server: connect(find('kube-proxy')),
+        nodeName: node.name,
+        zone: zoneLabel(topology, node.zone),
+        clusterCidr: clusterCidrOf(topology),
+        mode: topology.proxyMode,
+        scheduler: topology.ipvsScheduler,
+        minSyncPeriodUs: proxySyncPeriodUs(topology),
+      }),
+    ],
+  ];
+}
+
+/** What a container runtime on a bare machine knows besides. */
+const bareRuntime = (
+  residents: Residents,
+  own: () => readonly Actor[],
+): Pick<ContainerdOptions, 'loadProgram' | 'resident' | 'hasNetwork'> => ({
+  *loadProgram(spec) {
+    yield* loadProgram(spec);
+    // A Kubernetes component that this node can't run is looked up among the daemons.
+    yield* daemonsModule.load();
+  },
+  *resident(name, command, io) {
+    const actor = own().find(({ component }) => component === name);
+    if (!actor) return undefined;
+    const { readConfiguration } = yield* configurationModule.load();
+    const flags = yield* readConfiguration(actor, command.slice(command[0]?.startsWith('-') ? 0 : 1), io, residents);
+    return typeof flags === 'number' ? flags : residents.enter(actor, flags);
+  },
+  hasNetwork: () => watchedDirectory(own()[0].machine, NETWORK_DIRECTORY).files.size > 0,
+});

@@ -1,0 +1,67 @@
+import { type Timings, timingFields, type TimingName } from '../../../protocol/timings.ts';
+import type { Topology } from '../../../protocol/topology.ts';
+import type { ElectionTimings } from '../../client-go/index.ts';
+import type { ControllerManagerConfig } from '../../components/kube-controller-manager/options.ts';
+import type { KubeSchedulerConfiguration } from '../../components/kube-scheduler/options.ts';
+import type { KubeletConfig } from '../../components/kubelet/options.ts';
+import { defaultNetworkOptions, type Latency, type NetworkOptions } from '../../engine/index.ts';
+
+/** The settings that are there: a component keeps its own default for the others. */
+function given<T extends object>(settings: { readonly [Name in keyof T]?: T[Name] | undefined }): Partial<T> {
+  return Object.fromEntries(Object.entries(settings).filter(([, value]) => value !== undefined)) as Partial<T>;
+}
+
+const us = (ms: number | undefined): number | undefined => (ms === undefined ? undefined : ms * 1_000);
+const perThousand = (part: number | undefined): number | undefined =>
+  part === undefined ? undefined : Math.round(part * 1_000);
+
+export const kubeletSettings = (timings: Timings = {}): Partial<KubeletConfig> =>
+  given<KubeletConfig>({
+    nodeLeaseDurationSeconds: timings.nodeLeaseDurationSeconds,
+    nodeStatusUpdateFrequencyUs: us(timings.nodeStatusUpdateFrequencyMs),
+    nodeStatusReportFrequencyUs: us(timings.nodeStatusReportFrequencyMs),
+    maxContainerBackOffUs: us(timings.maxContainerBackOffMs),
+  });
+
+export const controllerManagerSettings = (timings: Timings = {}): Partial<ControllerManagerConfig> =>
+  given<ControllerManagerConfig>({
+    nodeMonitorPeriodUs: us(timings.nodeMonitorPeriodMs),
+    nodeMonitorGraceUs: us(timings.nodeMonitorGracePeriodMs),
+    nodeStartupGraceUs: us(timings.nodeStartupGracePeriodMs),
+    evictionRatePer1000s: perThousand(timings.nodeEvictionRate),
+    secondaryEvictionRatePer1000s: perThousand(timings.secondaryNodeEvictionRate),
+    largeClusterThreshold: timings.largeClusterSizeThreshold,
+    unhealthyZonePercent:
+      timings.unhealthyZoneThreshold === undefined ? undefined : Math.round(timings.unhealthyZoneThreshold * 100),
+  });
+
+export const schedulerSettings = ({
+  podInitialBackoffSeconds,
+  podMaxBackoffSeconds,
+}: Timings = {}): KubeSchedulerConfiguration =>
+  given<KubeSchedulerConfiguration>({ podInitialBackoffSeconds, podMaxBackoffSeconds });
+
+/** Of the mode in use. */
+export const proxySyncPeriodUs = ({ proxyMode = 'iptables', timings = {} }: Topology): number | undefined =>
+  us(timings[`${proxyMode === 'userspace' ? 'iptables' : proxyMode}MinSyncPeriodMs`]);
+
+export const electionSettings = (timings: Timings = {}): ElectionTimings =>
+  given<ElectionTimings>({
+    leaseDurationUs: us(timings.leaderElectLeaseDurationMs),
+    renewDeadlineUs: us(timings.leaderElectRenewDeadlineMs),
+    retryPeriodUs: us(timings.leaderElectRetryPeriodMs),
+  });
+
+/** The jitter of a link grows with its latency. */
+export function networkSettings(timings: Timings = {}): NetworkOptions {
+  const scaled = (latency: Latency, name: TimingName): Latency => {
+    const factor = (timings[name] ?? timingFields[name].usual) / timingFields[name].usual;
+    return { baseUs: Math.round(latency.baseUs * factor), jitterUs: Math.round(latency.jitterUs * factor) };
+  };
+  const { loopback, sameZone, crossZone } = defaultNetworkOptions;
+  return {
+    loopback,
+    sameZone: scaled(sameZone, 'sameZoneLatencyMs'),
+    crossZone: scaled(crossZone, 'crossZoneLatencyMs'),
+  };
+}

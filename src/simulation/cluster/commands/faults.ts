@@ -1,0 +1,208 @@
+import type { FaultCommand } from '../../../protocol/commands.ts';
+import { MOST_WHOLE_NODES } from '../../../protocol/fleet.ts';
+import { isDNS1123Subdomain } from '../../apimachinery/validation.ts';
+import { unknownController, writeControllersFlag } from '../../components/kube-controller-manager/controllers-flag.ts';
+import { mirrored } from '../../components/kubelet/config/static-pod.ts';
+import { cloudQuotas } from '../../contracts/cloud.ts';
+import { type Actor, isMessage } from '../../engine/index.ts';
+import type { Cluster } from '../cluster.ts';
+import { diskOf, kernelOf, machineFiles, MANIFEST_DIRECTORY } from '../../linux/index.ts';
+import type { Host } from '../assembly/assembly.ts';
+import { giveBack } from '../assembly/remove-worker.ts';
+import { joinMachine } from '../assembly/add-worker.ts';
+import { runtimeOf } from '../assembly/node-programs.ts';
+import { decodeManifest } from '../../components/kubectl/manifest/decode.ts';
+
+/** A fault that cannot be done, with the reason in words. Nothing has changed. */
+export class FaultRefused extends Error {
+  override name = 'FaultRefused';
+}
+
+/** What carries a fault out on every target, or on none: all targets are looked up first. */
+export function planFault(cluster: Cluster, command: FaultCommand): () => void {
+  const targets = typeof command.target === 'string' ? [command.target] : command.target;
+  const actions = targets.map((target) => plan(cluster, command, target));
+  return () => actions.forEach((action) => action());
+}
+
+function plan(cluster: Cluster, command: FaultCommand, target: string): () => void {
+  const { supervisor } = cluster;
+  switch (command.fault) {
+    case 'power-off':
+      return onHost(cluster, target, (host) => supervisor.powerOff(host));
+    case 'shutdown':
+      return onHost(cluster, target, (host) => supervisor.shutdown(host, () => cluster.onFault?.()));
+    case 'power-on':
+      return onHost(cluster, target, (host) => supervisor.powerOn(host));
+    case 'add-node':
+      return addNode(cluster, command);
+    case 'delete-machine':
+      return deleteMachine(cluster, target);
+    case 'freeze':
+      return onActor(cluster, target, (actor) => actor.freeze());
+    case 'thaw':
+      return onActor(cluster, target, (actor) => actor.thaw());
+    case 'crash':
+      return onActor(cluster, target, (actor) => supervisor.crash(actor));
+    case 'restart':
+      return onActor(cluster, target, (actor) => supervisor.restart(actor));
+    case 'stop':
+      return onActor(cluster, target, (actor) => supervisor.stop(actor));
+    case 'start':
+      return onActor(cluster, target, (actor) => supervisor.start(actor));
+    case 'hang-container':
+      return breakContainer(cluster, target, 'hang');
+    case 'crash-container':
+      return breakContainer(cluster, target, command.exitCode ?? 137);
+    case 'set-quota':
+      return setQuota(cluster, target, command.limit);
+    case 'drop':
+      return dropMessage(cluster, target);
+    case 'set-controllers':
+      return onActor(cluster, target, setControllers(cluster, target, command.controllers));
+    case 'fill-disk':
+    case 'fill-memory':
+      return fill(cluster, command, target);
+    case 'write-manifest':
+    case 'remove-manifest':
+      return manifestFile(cluster, command, target);
+    default:
+      return planLink(cluster, command, target);
+  }
+}
+
+function planLink(cluster: Cluster, command: FaultCommand, target: string): () => void {
+  const { network } = cluster.engine;
+  const peer = placeOf(cluster, command.peer ?? 'kube-apiserver');
+  const place = placeOf(cluster, target);
+  const extraUs = (command.extraMs ?? 100) * 1000;
+  if (!(extraUs >= 0 && extraUs <= 3_600_000_000)) throw new FaultRefused(`extraMs: must be between 0 and 3600000`);
+  if (command.fault === 'cut') return () => network.cut(place, peer);
+  if (command.fault === 'heal') return () => network.heal(place, peer);
+  if (command.fault === 'slow') return () => network.slow(place, peer, Math.round(extraUs));
+  throw new FaultRefused(`fault: unknown fault "${String(command.fault)}"`);
+}
+
+/** The message may have arrived since somebody reached for it. */
+function dropMessage(cluster: Cluster, target: string): () => void {
+  const span = cluster.engine.trace.get(Number(target));
+  if (!span || !isMessage(span) || (span.fate !== 'flying' && span.fate !== 'held'))
+    throw new FaultRefused(`target: there is no message ${target} under way`);
+  return () => {
+    if (!cluster.engine.network.drop(span.id)) throw new FaultRefused(`target: message ${target} has arrived already`);
+  };
+}
+
+function onHost(cluster: Cluster, target: string, action: (host: Host) => void): () => void {
+  const host = cluster.assembly.hosts.get(target);
+  if (!host || host.role === 'outside') throw new FaultRefused(`target: there is no machine named "${target}"`);
+  return () => action(host);
+}
+
+function addNode(cluster: Cluster, { target: name, peer }: FaultCommand): () => void {
+  const { hosts } = cluster.assembly;
+  const workers = [...hosts.values()].filter(({ role }) => role === 'worker');
+  if (typeof name !== 'string' || isDNS1123Subdomain(name).length > 0)
+    throw new FaultRefused(`target: "${String(name)}" cannot be the name of a node`);
+  if (hosts.has(name)) throw new FaultRefused(`target: there is a machine named "${name}" already`);
+  if (cluster.topology.nodes.length === 0 || workers.length >= MOST_WHOLE_NODES)
+    throw new FaultRefused(`target: a running cluster grows to at most ${MOST_WHOLE_NODES} nodes`);
+  const refusal = cluster.assembly.provider?.refuseMachine();
+  if (refusal) throw new FaultRefused(`target: ${refusal.error}`);
+  const like = cluster.topology.nodes.find((node) => node.name === peer);
+  if (peer !== undefined && !like) throw new FaultRefused(`peer: the cluster didn't start with a node named "${peer}"`);
+  return () => (like ? cluster.join({ ...like, name }) : joinMachine(cluster, name));
+}
+
+/** The provider lets the account have more, or less. */
+function setQuota({ assembly: { provider } }: Cluster, target: string, limit?: number): () => void {
+  const quota = cloudQuotas.find((name) => name === target);
+  if (!provider) throw new FaultRefused('target: there is no cloud that could have a quota');
+  if (!quota) throw new FaultRefused(`target: "${target}" is no quota; these are: ${cloudQuotas.join(', ')}`);
+  return () => provider.setQuota(quota, limit);
+}
+
+/** Its owner gives it back at the provider. */
+function deleteMachine(cluster: Cluster, target: string): () => void {
+  if (!cluster.assembly.provider)
+    throw new FaultRefused('target: there is no cloud to which a machine could be given back');
+  if (cluster.assembly.hosts.get(target)?.role !== 'worker')
+    throw new FaultRefused(`target: there is no node named "${target}" that could be given back`);
+  return () => giveBack(cluster, target);
+}
+
+/** Changes a flag in the manifest of kube-controller-manager: the kubelet starts it anew. */
+function setControllers(cluster: Cluster, target: string, flag = '*'): (actor: Actor) => void {
+  if (cluster.findActor(target)?.component !== 'kube-controller-manager')
+    throw new FaultRefused(`target: "${target}" has no controllers; kube-controller-manager has`);
+  const asked = flag.split(',').map((name) => name.trim());
+  const unknown = unknownController(asked);
+  if (unknown !== undefined)
+    throw new FaultRefused(`controllers: "${unknown}" is not in the list of known controllers`);
+  return (actor) => {
+    writeControllersFlag(actor.machine, asked);
+    cluster.supervisor.restart(actor);
+  };
+}
+
+const FULL_PERCENT = 95;
+
+/** Somebody else's file, or a process outside of all Pods, takes what the node's Pods need. */
+function fill(cluster: Cluster, { fault, percent = FULL_PERCENT }: FaultCommand, target: string): () => void {
+  if (!(percent >= 0 && percent <= 100)) throw new FaultRefused('percent: must be between 0 and 100');
+  return onHost(cluster, target, ({ machine }) => {
+    if (fault === 'fill-disk') diskOf(machine).fill(percent);
+    else if (machine.powered) kernelOf(cluster.engine, machine).fillMemory(percent);
+  });
+}
+
+/** A file in the directory of static Pods. */
+function manifestFile(
+  cluster: Cluster,
+  { fault, file = 'pod.yaml', manifest }: FaultCommand,
+  target: string,
+): () => void {
+  const host = cluster.assembly.hosts.get(target);
+  if (!host?.actors.some(({ component }) => component === 'kubelet'))
+    throw new FaultRefused(`target: there is no node named "${target}"`);
+  const files = machineFiles(host.machine);
+  const path = `${MANIFEST_DIRECTORY.slice(1)}/${file}`;
+  if (fault === 'remove-manifest') {
+    if (!files.has(path)) throw new FaultRefused(`file: there is no "${file}" in ${MANIFEST_DIRECTORY} on ${target}`);
+    return () => void files.delete(path);
+  }
+  const [decoded] = decodeManifest(manifest ?? '');
+  if (decoded === undefined || 'error' in decoded) throw new FaultRefused(`manifest: ${decoded?.error ?? 'is empty'}`);
+  return () => void files.set(path, manifest!);
+}
+
+function onActor(cluster: Cluster, target: string, action: (actor: Actor) => void): () => void {
+  const actor = cluster.findActor(target);
+  if (!actor) throw new FaultRefused(`target: there is no process named "${target}"`);
+  return () => action(actor);
+}
+
+function placeOf(cluster: Cluster, place: string): string {
+  if (place === '*' || cluster.assembly.hosts.has(place)) return place;
+  const actor = cluster.findActor(place);
+  // Of several API servers, all of them: a node reaches any by the load balancer.
+  if (!actor && cluster.assembly.apiservers.length > 1 && place === 'kube-apiserver') return place;
+  if (!actor) throw new FaultRefused(`target: there is no machine or process named "${place}"`);
+  return actor.id;
+}
+
+/** It ends with an exit code, or hangs. */
+function breakContainer(cluster: Cluster, target: string, how: number | 'hang'): () => void {
+  const [namespace, name, container] = target.split('/');
+  const pod = cluster.object(`pods/${namespace}/${name}`);
+  const node = pod?.spec?.nodeName as string | undefined;
+  if (!pod || !node) throw new FaultRefused(`target: there is no running pod named "${target}"`);
+  const host = cluster.assembly.hosts.get(node);
+  const runtime = host && runtimeOf(host);
+  const kill = runtime?.services.get('fault');
+  if (!runtime || !kill) throw new FaultRefused(`target: the container runtime of ${node} is not running`);
+  const context = { from: runtime, span: cluster.engine.span, kind: 'cri', cancelled: false } as never;
+  // Of a Pod that came from a file the API has only a copy: the runtime knows the original.
+  const podUid = mirrored(pod) ?? pod.metadata.uid;
+  return () => void runtime.spawn(kill({ podUid, container, how }, context));
+}

@@ -1,0 +1,134 @@
+import type {
+  ApplyCommand,
+  CommandResult,
+  FaultCommand,
+  SimulationCommand,
+  StandInCommand,
+  TrafficCommand,
+} from '../../../protocol/commands.ts';
+import { Client } from '../../client-go/index.ts';
+import { isMessage, type Process } from '../../engine/index.ts';
+import type { Cluster, ResultListener } from '../cluster.ts';
+import { FaultRefused, planFault } from './faults.ts';
+import { importModule, standInsModule } from '../lazy.ts';
+import { runKubectl } from '../kubectl/run-kubectl.ts';
+import { planTraffic, serviceOf } from './traffic.ts';
+import { splitLine } from '../../components/kubectl/split-line.ts';
+
+/** Carries one command out. Its span is the keystroke to which everything that follows is traced back; `actor` is whose. */
+export function perform(
+  cluster: Cluster,
+  command: SimulationCommand,
+  onResult: ResultListener,
+  actor = 'users/you',
+): void {
+  if (command.type === 'api') return cluster.calls.place(command);
+  if (command.type === 'input') return cluster.calls.say(command.call, command.data);
+  if (command.type === 'hang-up') return cluster.calls.hangUp(command.call);
+  if (command.type === 'terminal') return cluster.terminals.of(command.as).type(command, onResult);
+  if (command.type === 'editor') return onResult(cluster.terminals.of(command.as).edited(command));
+  if (command.type === 'write-files') return onResult(cluster.terminals.of(command.as).writeFiles(command));
+  if (command.type === 'fetched') return onResult(cluster.terminals.of(command.as).fetched(command));
+  const { engine } = cluster;
+  const outer = engine.span;
+  try {
+    // What is refused has not happened, so it leaves no mark.
+    const act = planOf(cluster, command, onResult);
+    const kind = command.type === 'fault' ? 'fault' : 'command';
+    engine.span = engine.trace.mark(0, kind, actor, nameOf(command), aboutOf(cluster, command), engine.nowUs).id;
+    act();
+  } catch (error) {
+    if (!(error instanceof FaultRefused)) throw error;
+    onResult({ ...DONE, exitCode: 1, stderr: error.message });
+  } finally {
+    engine.span = outer;
+  }
+}
+
+/** What is to be done, once all that could speak against it was looked at. Throws FaultRefused. */
+function planOf(cluster: Cluster, command: Visible, onResult: ResultListener): () => void {
+  if (command.type === 'import') return () => spawnImport(cluster, command.manifest, onResult);
+  if (command.type === 'stand-in')
+    return () => {
+      standInsModule.get().setStandIns(cluster, command);
+      onResult(DONE);
+    };
+  if (command.type !== 'fault' && command.type !== 'traffic') return () => spawnKubectl(cluster, command, onResult);
+  const act = command.type === 'fault' ? planFault(cluster, command) : planTraffic(cluster, command);
+  return () => {
+    act();
+    cluster.onFault?.();
+    onResult(DONE);
+  };
+}
+
+const DONE: CommandResult = { exitCode: 0, stdout: '', stderr: '', problems: [] };
+
+type KubectlLike = Extract<SimulationCommand, { type: 'apply' | 'delete-manifest' | 'kubectl' }>;
+type Visible =
+  KubectlLike | FaultCommand | TrafficCommand | StandInCommand | Extract<SimulationCommand, { type: 'import' }>;
+
+function spawnKubectl(cluster: Cluster, command: KubectlLike, onResult: ResultListener): void {
+  const { kubectl, connect } = cluster.assembly;
+  kubectl.start();
+  const { argv, stdin } = argumentsOf(command);
+  const client = new Client(kubectl, connect(), {
+    user: command.as ?? 'kubernetes-admin',
+    userAgent: 'kubectl',
+    qps: 50,
+    burst: 300,
+  });
+  kubectl.spawn(run({ client, student: command.as }, argv, stdin, onResult));
+}
+
+function spawnImport({ assembly }: Cluster, manifest: string, onResult: ResultListener): void {
+  const { kubectl, connect } = assembly;
+  kubectl.start();
+  const client = new Client(kubectl, connect(), { user: 'kubernetes-admin', userAgent: 'kubectl', qps: -1 });
+  function* create(): Process<void> {
+    const { createObjects } = yield* importModule.load();
+    onResult(yield* createObjects(client, assembly, manifest));
+  }
+  kubectl.spawn(create());
+}
+
+function* run(
+  context: Parameters<typeof runKubectl>[0],
+  argv: readonly string[],
+  stdin: string | undefined,
+  onResult: ResultListener,
+): Process<void> {
+  onResult(yield* runKubectl(context, argv, stdin));
+}
+
+function argumentsOf(command: KubectlLike): { argv: readonly string[]; stdin: string | undefined } {
+  if (command.type === 'kubectl') {
+    const words = splitLine(command.line);
+    return { argv: words[0] === 'kubectl' ? words.slice(1) : words, stdin: command.stdin };
+  }
+  const namespace = command.namespace ? ['-n', command.namespace] : [];
+  if (command.type === 'apply')
+    return { argv: ['apply', '-f', '-', ...namespace, ...dryRun(command)], stdin: command.manifest };
+  return { argv: ['delete', '-f', '-', '--wait=false', ...namespace], stdin: command.manifest };
+}
+
+const dryRun = (command: ApplyCommand): string[] => (command.dryRun ? [`--dry-run=${command.dryRun}`] : []);
+
+function nameOf(command: Visible): string {
+  if (command.type === 'fault') return command.fault;
+  if (command.type === 'traffic') return `traffic ${command.requestsPerSecond}/s`;
+  if (command.type === 'import') return 'import';
+  if (command.type === 'stand-in') return standInsModule.get().standInMark(command);
+  if (command.type === 'apply') return 'kubectl apply -f -';
+  if (command.type === 'delete-manifest') return 'kubectl delete -f -';
+  return command.line.startsWith('kubectl') ? command.line : `kubectl ${command.line}`;
+}
+
+function aboutOf({ engine }: Cluster, command: Visible): string {
+  if (command.type === 'traffic') return `services/${serviceOf(command)}`;
+  if (command.type === 'stand-in') return standInsModule.get().standInSubject(command);
+  if (command.type !== 'fault') return '';
+  const message = command.fault === 'drop' ? engine.trace.get(Number(command.target)) : undefined;
+  if (message && isMessage(message)) return message.about || message.to;
+  return typeof command.target === 'string' ? command.target : command.target.join(',');
+}

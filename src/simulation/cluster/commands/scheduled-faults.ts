@@ -1,0 +1,23 @@
+import type { PodSpec } from 'kubernetes-types/core/v1.d.ts';
+import { STORM_ACTOR } from '../../../protocol/storm.ts';
+import type { Storm } from '../../../protocol/topology-file.ts';
+import { podCeiling, resourcesOf } from '../../kinds/core/pod/requests.ts';
+import type { Cluster } from '../cluster.ts';
+import { perform } from './perform.ts';
+
+/** Lets happen what is to happen, each at its instant; what cannot be done then is left out. The users count how they fare. */
+export function unleash(cluster: Cluster, { fromUs, toUs, events }: Storm): void {
+  const { engine, assembly } = cluster;
+  for (const { atUs, command } of events)
+    engine.after(atUs - engine.nowUs, () => perform(cluster, command, () => {}, STORM_ACTOR));
+  const workers = () => [...assembly.hosts.values()].filter(({ role }) => role === 'worker').length;
+  const ready = () => {
+    const pods = cluster.objects('pods').filter(({ metadata }) => metadata.namespace === 'default');
+    const millicores = pods.reduce((sum, { spec }) => sum + mayUse(cluster, spec), 0);
+    return { pods: pods.length, millicores, machines: workers() };
+  };
+  assembly.visits.storm = { fromUs, toUs, ready };
+}
+
+const mayUse = (cluster: Cluster, spec: PodSpec): number =>
+  podCeiling(spec).milliCpu ?? resourcesOf(cluster.object(`nodes/${spec.nodeName}`)?.status?.allocatable).milliCpu;

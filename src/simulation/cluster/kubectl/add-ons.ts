@@ -1,0 +1,32 @@
+import type { Topology } from '../../../protocol/topology.ts';
+import { Client } from '../../client-go/index.ts';
+import type { Actor, Process, Program } from '../../engine/index.ts';
+import { kubectlModule } from '../lazy.ts';
+import { runKubectl } from './run-kubectl.ts';
+
+const RETRY_US = 1_000_000;
+
+/** What is applied once, when a cluster is new. */
+export type AddOn = 'dns' | 'network-policy' | 'ingress' | 'ingress-with-cloud' | 'gateway';
+
+/** In the order in which they are applied. */
+const addOnsOf = ({ dns, networkPlugin, ingress, gateway, cloud }: Topology): readonly AddOn[] => [
+  ...(dns ? (['dns'] as const) : []),
+  ...(networkPlugin === 'policy' ? (['network-policy'] as const) : []),
+  ...(ingress ? ([cloud ? 'ingress-with-cloud' : 'ingress'] as const) : []),
+  ...(gateway ? (['gateway'] as const) : []),
+];
+
+/** The users' machine: whoever sets the cluster up applies its add-ons from there, as soon as the API server answers. What people delete later stays deleted. */
+export function usersProgram(server: () => Actor, topology: Topology): Program {
+  return function* (self: Actor): Process<void> {
+    for (const addOn of addOnsOf(topology)) {
+      const installed = `add-ons/${addOn}`;
+      if (self.machine.disk.get(installed)) continue;
+      const { manifestOf } = yield* kubectlModule.load();
+      const client = new Client(self, server, { user: 'kubernetes-admin', userAgent: 'kubectl', qps: 50, burst: 300 });
+      while ((yield* runKubectl({ client }, ['apply', '-f', '-'], manifestOf(addOn))).exitCode !== 0) yield RETRY_US;
+      self.machine.disk.set(installed, true);
+    }
+  };
+}

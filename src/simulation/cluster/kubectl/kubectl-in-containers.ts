@@ -1,0 +1,43 @@
+import type { KubectlCall, ProgramIo } from '../../contracts/programs.ts';
+import { studentOf } from '../../contracts/students.ts';
+import type { Actor, Process } from '../../engine/index.ts';
+import { kubectlPlace } from './kubectl-io.ts';
+import type { Connect } from '../assembly/node-programs.ts';
+import { OwnClient } from './closable-client.ts';
+import { accountOf } from '../../userland/daemons/account.ts';
+import { runKubectl } from './run-kubectl.ts';
+
+const ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount';
+
+/**
+ * kubectl as a program of a container: as the ServiceAccount whose token lies there, and in its namespace; or as its kubeconfig says, where somebody mounted one.
+ * Differs: kubectl in a container connects to the API server directly, not through the `kubernetes` Service.
+ */
+export function* kubectlInContainer(connect: Connect, actor: Actor, io: ProgramIo, call: KubectlCall): Process<number> {
+  const { files } = io;
+  const kubeconfig = call.variables.get('KUBECONFIG') ?? `${call.variables.get('HOME') ?? '/root'}/.kube/config`;
+  const student = studentOf(io.spec.podNamespace);
+  // Any kubeconfig makes kubectl the administrator, so a student's pod can't use one.
+  const isConfigured = !student && files.read(kubeconfig) !== undefined;
+  const argv = call.words.slice(1);
+  if (!isConfigured && files.read(`${ACCOUNT}/token`) === undefined && !argv.includes('--client')) {
+    call.err('The connection to the server localhost:8080 was refused - did you specify the right host or port?\n');
+    return 1;
+  }
+  const client = new OwnClient(
+    actor,
+    connect(() => actor),
+    { user: isConfigured ? 'kubernetes-admin' : accountOf(io), userAgent: 'kubectl', qps: 50, burst: 300 },
+  );
+  const context = {
+    client,
+    student,
+    ...(isConfigured ? { kubeconfig } : { namespace: files.read(`${ACCOUNT}/namespace`) ?? 'default' }),
+    ...kubectlPlace(call, files),
+  };
+  try {
+    return (yield* runKubectl(context, argv, call.input)).exitCode;
+  } finally {
+    client.close();
+  }
+}

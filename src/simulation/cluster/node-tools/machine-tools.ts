@@ -1,0 +1,142 @@
+import { MOST_WHOLE_NODES } from '../../../protocol/fleet.ts';
+import { Client } from '../../client-go/index.ts';
+import { EtcdDisk } from '../../components/etcd/index.ts';
+import type { KubeadmContext, MachineDirectory } from '../../components/kubeadm/index.ts';
+import { type KubectlContext, runKubectl } from '../../components/kubectl/index.ts';
+import type { Actor, Machine, Process } from '../../engine/index.ts';
+import { hostAddress, machineFiles } from '../../linux/index.ts';
+import { coreDnsManifest } from '../../userland/coredns/manifest.ts';
+import { MachineDisk, readAll, type Tool, type ToolCall } from '../../userland/terminal/index.ts';
+import { writeKubeletFiles } from '../configuration/node-files.ts';
+import { kubectlPlace } from '../kubectl/kubectl-io.ts';
+import { kubeadmModule } from '../lazy.ts';
+import { runtimeOf } from '../assembly/node-programs.ts';
+import { logComponents } from './component-logs.ts';
+import { deleteDataDirectory } from './etcd-data.ts';
+import { execInComponent } from './etcdctl.ts';
+import { nodeTools } from './index.ts';
+import { findKubeconfig } from './kubeconfig.ts';
+import type { Reached } from './units.ts';
+import { runOn } from './machine-process.ts';
+
+/** What is installed on the cluster's machines besides the tools of every system. */
+export function machineTools(
+  cluster: Reached,
+  machine: Machine,
+  download: KubectlContext['download'],
+): readonly (readonly [string, Tool])[] {
+  if (!cluster.assembly.residents) writeKubeletFiles(machine);
+  const run =
+    (name: string, program: (self: Actor, call: ToolCall) => Process<number>): Tool =>
+    (call) =>
+      runOn(cluster.engine, machine, name, (self) => program(self, call));
+  return [
+    ['kubectl', run('kubectl', (self, call) => kubectl(cluster, self, call, download))],
+    ...nodeTools(cluster, machine),
+    ...(cluster.assembly.residents
+      ? [['kubeadm', run('kubeadm', (self, call) => kubeadm(cluster, self, call))] as const]
+      : []),
+  ];
+}
+
+function* kubeadm(cluster: Reached, self: Actor, call: ToolCall): Process<number> {
+  const { runKubeadm } = yield* kubeadmModule.load();
+  const residents = cluster.assembly.residents!;
+  logComponents(cluster, self.machine);
+  residents.exec = (component, command, io) => execInComponent(cluster, component, command, io);
+  residents.installing++;
+  try {
+    return yield* runKubeadm(contextOf(cluster, self, call), call.words.slice(1));
+  } finally {
+    residents.installing--;
+  }
+}
+
+/** With the kubeconfig that its user has: on bare machines there is none before `kubeadm init`, and then it is root's to say where. */
+function* kubectl(
+  { assembly }: Reached,
+  self: Actor,
+  call: ToolCall,
+  download: KubectlContext['download'],
+): Process<number> {
+  const { files } = call;
+  const found = findKubeconfig(call, assembly);
+  if ('error' in found) return (call.err(`${found.error}\n`), 1);
+  const client = new Client(self, assembly.connect(), {
+    user: 'kubernetes-admin',
+    userAgent: 'kubectl',
+    qps: 50,
+    burst: 300,
+  });
+  const notes = new Set<string>();
+  const context = {
+    client,
+    download,
+    onNote: (note: string) => void notes.add(note),
+    canListen: true,
+    ...found,
+    ...kubectlPlace(call, files),
+  };
+  const stdin = call.input.isTerminal ? undefined : yield* readAll(call.input);
+  const { exitCode } = yield* runKubectl(context, call.words.slice(1), stdin);
+  for (const note of notes) call.err(`${note}\n`);
+  return exitCode;
+}
+
+function contextOf(cluster: Reached, self: Actor, call: ToolCall): KubeadmContext {
+  const { assembly, supervisor, engine } = cluster;
+  const residents = assembly.residents!;
+  const doors = assembly.doors!;
+  const { machine } = self;
+  const { actors } = assembly.hosts.get(machine.name)!;
+  const kubelet = actors.find(({ component }) => component === 'kubelet')!;
+  return {
+    self,
+    address: hostAddress(machine.name),
+    files: directoryOf(machine, () => engine.nowUs),
+    out: (text) => call.out(text),
+    err: (text) => call.err(text),
+    line: () => call.input.line(),
+    connect: (endpoint) => doors.reach(endpoint, () => self),
+    knows: (host) => doors.knows(host),
+    etcd: () => assembly.etcdMembers.filter((member) => !residents.isAbsent(member)),
+    controlPlanes: () => [...residents.controlPlanes].map(({ name }) => name),
+    unfit: actors.some(({ component }) => component === 'kube-apiserver')
+      ? undefined
+      : `with more than ${MOST_WHOLE_NODES} machines, only ${assembly.apiserver.machine.name} can run the control plane`,
+    control(endpoint) {
+      doors.endpoint = endpoint ?? doors.endpoint;
+      residents.controlPlanes.add(machine);
+      doors.refresh();
+      cluster.onFault?.();
+    },
+    runtime: () => runtimeOf({ actors })!,
+    kubelet: { start: () => supervisor.start(kubelet), stop: () => supervisor.stop(kubelet) },
+    dnsManifest: coreDnsManifest,
+    forget() {
+      residents.leave(machine);
+      deleteDataDirectory(machine);
+      const disk = EtcdDisk.of(machine);
+      // While others remember the cluster, this machine alone forgets it.
+      if (residents.controlPlanes.size > 0) disk.empty();
+      else disk.restoreBackup(new Map(), engine.nowUs);
+      disk.foundCluster();
+      doors.refresh();
+      cluster.onFault?.();
+    },
+  };
+}
+
+function directoryOf(machine: Machine, nowUs: () => number): MachineDirectory {
+  const disk = new MachineDisk(machine, nowUs);
+  return {
+    read: (path) => disk.read(path),
+    write: (path, text) => void machineFiles(machine).set(path.slice(1), text),
+    remove: (path) => void disk.remove(path),
+    empty(path) {
+      disk.removeDirectory(path);
+      disk.makeDirectory(path);
+    },
+    list: (path) => disk.list(path) ?? [],
+  };
+}

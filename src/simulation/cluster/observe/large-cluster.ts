@@ -1,0 +1,91 @@
+import type { FleetBlock, Look } from '../../../protocol/fleet.ts';
+import type { KubeObject } from '../../apimachinery/meta.ts';
+import type { Actor } from '../../engine/index.ts';
+import type { Cluster } from '../cluster.ts';
+import { CloseLook } from './detail-filter.ts';
+import type { Keys } from './keys.ts';
+import { Packer } from './packer.ts';
+
+/** The part of an observer that is different above some sixty nodes: pods and nodes go in columns, and whole only where somebody looks. */
+export class FleetWatch {
+  private readonly cluster: Cluster;
+  private readonly packer: Packer;
+  private readonly close: CloseLook;
+
+  constructor(cluster: Cluster, keys: Keys, tell: (key: string, object: KubeObject | null) => void) {
+    this.cluster = cluster;
+    const find = (key: string): KubeObject | undefined => cluster.object(key);
+    const below = (prefix: string): string[] => {
+      const key = keys.toEtcd(prefix)!;
+      const last = key.length - 1;
+      // The range ends with the character behind the last one of the prefix.
+      const rangeEnd = key.slice(0, last) + String.fromCharCode(key.charCodeAt(last) + 1);
+      return cluster.store
+        .rangeAt({ key, rangeEnd }, cluster.store.revision)
+        .kvs.map((kv) => keys.fromEtcd(kv.key)!.key);
+    };
+    this.packer = new Packer(find);
+    this.close = new CloseLook(this.packer, { find, below, tell });
+    // What a cluster begins with was written before anybody watched.
+    cluster.store.visitAt(cluster.store.revision, (kv) => {
+      const found = keys.fromEtcd(kv.key);
+      if (found) this.onWrite(found.key, found.resource, kv.value as KubeObject);
+    });
+  }
+
+  onWrite(key: string, resource: string, object: KubeObject | null): void {
+    const { nowUs } = this.cluster;
+    const name = key.slice(resource.length + 1);
+    if (resource === 'pods') this.packer.onPod(name, object, nowUs);
+    else if (resource === 'nodes') this.packer.onNode(name, object, nowUs);
+    this.close.onWrite(key, resource, object);
+  }
+
+  /** More is known of an object than was written. */
+  retell(key: string): void {
+    this.close.retell(key);
+  }
+
+  onPower(name: string, zone: string, powered: boolean): void {
+    this.packer.onMachine({ name, zone }, powered, this.cluster.nowUs);
+  }
+
+  /** Whether a process is told of: those of thousands of nodes only where somebody looks. */
+  tells({ machine }: Actor): boolean {
+    return this.cluster.assembly.hosts.get(machine.name)?.role !== 'worker' || this.close.machines.has(machine.name);
+  }
+
+  /** For rates: a node's process counts for its whole zone, `zone-a/kubelet`. */
+  placeOf(actor: string): string {
+    const slash = actor.indexOf('/');
+    const host = this.cluster.assembly.hosts.get(actor.slice(0, slash));
+    return host?.role === 'worker' ? host.machine.zone + actor.slice(slash) : actor;
+  }
+
+  /** Answers the processes that are told of from now on, or no longer. */
+  look(keys: Look): readonly Actor[] {
+    const before = this.close.machines;
+    this.close.look(keys);
+    const after = this.close.machines;
+    const changed = [...before]
+      .filter((name) => !after.has(name))
+      .concat([...after].filter((name) => !before.has(name)));
+    return changed.flatMap((name) => {
+      const host = this.cluster.assembly.hosts.get(name);
+      return host?.role === 'worker' ? host.actors : [];
+    });
+  }
+
+  take(): FleetBlock | undefined {
+    this.close.tellNews();
+    return this.packer.take(this.cluster.nowUs);
+  }
+
+  whole(): FleetBlock {
+    return this.packer.whole(this.cluster.nowUs);
+  }
+
+  forget(): void {
+    this.packer.forget();
+  }
+}

@@ -1,0 +1,187 @@
+import type { Answer } from '../../../protocol/frames.ts';
+import type { ManifestProblem } from '../../../protocol/commands.ts';
+import { errorText, type FieldError } from '../../apimachinery/field.ts';
+import { apiVersionOf, parseApiVersion } from '../../apimachinery/group.ts';
+import type { KubeObject } from '../../apimachinery/meta.ts';
+import type { StrategyContext } from '../../kinds/kind.ts';
+import { kindByKind } from '../../kinds/registry.ts';
+import { strictDecode } from '../../kinds/schema/decode.ts';
+import { kindSchema } from '../../kinds/schema/structure.ts';
+import type { Cluster } from '../cluster.ts';
+import { decodeManifest } from '../../components/kubectl/manifest/decode.ts';
+import { toYaml } from '../../../yaml/index.ts';
+
+const MAX_PROBLEMS = 50;
+
+/** What stands against a manifest, told without a request: what kubectl would not read, and what the kind's validation says of a new object. */
+export function problemsOf(cluster: Cluster, manifest: string): Extract<Answer, { about: 'problems' }> {
+  const problems: ManifestProblem[] = [];
+  for (const decoded of decodeManifest(manifest)) {
+    const { index } = decoded.document;
+    if ('error' in decoded) problems.push({ message: decoded.error, document: index, ...decoded.position });
+    else
+      for (const object of itemsOf(decoded.value))
+        problems.push(...inObject(cluster, object).map((problem) => ({ ...problem, document: index })));
+  }
+  return { about: 'problems', problems: problems.slice(0, MAX_PROBLEMS) };
+}
+
+/** A List's objects, or the one object; what is no object at all is one problem. */
+function itemsOf(value: unknown): unknown[] {
+  if (value === null) return [];
+  const { kind, items } = (typeof value === 'object' ? value : {}) as { kind?: unknown; items?: unknown };
+  return kind === 'List' && Array.isArray(items) ? items : [value];
+}
+
+type Problem = Omit<ManifestProblem, 'document'>;
+
+function inObject(cluster: Cluster, value: unknown): Problem[] {
+  if (typeof value !== 'object' || value === null || Array.isArray(value))
+    return [{ message: 'error: a document must be a mapping with apiVersion and kind' }];
+  const object = value as KubeObject;
+  if (!object.apiVersion) return [{ message: 'apiVersion not set', field: 'apiVersion' }];
+  if (!object.kind) return [{ message: 'kind not set', field: 'kind' }];
+  const { group, version } = parseApiVersion(object.apiVersion);
+  const kind = kindByKind(group, object.kind);
+  const schema = kindSchema(object.apiVersion, object.kind);
+  if (!kind || !schema || kind.version !== version)
+    return isCustom(cluster, object)
+      ? []
+      : [{ message: `no matches for kind "${object.kind}" in version "${object.apiVersion}"`, field: 'kind' }];
+  const decoded = strictDecode(schema, object, version);
+  if (decoded.error !== undefined) return [{ message: decoded.error, ...placeIn(decoded.error) }];
+  const unknown = decoded.problems.map((message): Problem => ({ message, ...placeIn(message) }));
+  return unknown.length > 0 ? unknown : invalid(kind, decoded.object);
+}
+
+/** `unknown field "spec.foo"` and `Go struct field DeploymentSpec.spec.replicas of type` name their place. */
+function placeIn(message: string): { field?: string } {
+  const field = /field "([^"]+)"/.exec(message)?.[1] ?? /Go struct field [^. ]*\.(\S+) of type/.exec(message)?.[1];
+  return field === undefined ? {} : { field };
+}
+
+function isCustom(cluster: Cluster, { apiVersion, kind }: KubeObject): boolean {
+  const { group, version } = parseApiVersion(apiVersion!);
+  return cluster
+    .objects('customresourcedefinitions')
+    .some(
+      ({ spec }) =>
+        spec.group === group &&
+        spec.names.kind === kind &&
+        spec.versions.some((one: { name: string; served: boolean }) => one.name === version && one.served),
+    );
+}
+
+const context: StrategyContext = { nowUs: 0, randomInt: () => 0 };
+
+/** Validation of the object as a client would create it: with defaults, and with a name and namespace. */
+function invalid(kind: NonNullable<ReturnType<typeof kindByKind>>, object: KubeObject): Problem[] {
+  const metadata = {
+    ...object.metadata,
+    name: object.metadata?.name ?? (object.metadata?.generateName ? `${object.metadata.generateName}xxxxx` : undefined),
+    uid: '0',
+    ...(kind.namespaced ? { namespace: object.metadata?.namespace ?? 'default' } : {}),
+  };
+  try {
+    const made = kind.strategy.prepareForCreate(kind.default({ ...object, metadata } as KubeObject), context);
+    return kind.strategy
+      .validate(made)
+      .map((error: FieldError) => ({ message: `${error.field}: ${errorText(error)}`, field: error.field }));
+  } catch {
+    // The server would say it better: it decodes more strictly before it validates.
+    return [];
+  }
+}
+
+/** What applying a manifest would change: the objects as they are, of each only what the manifest or the one applied before says, and as it wants them. A student sees only their own namespace. */
+export function liveOf(cluster: Cluster, manifest: string, student?: string): Extract<Answer, { about: 'live' }> {
+  const live: string[] = [];
+  const wanted: string[] = [];
+  const find = finderIn(cluster);
+  for (const decoded of decodeManifest(manifest)) {
+    if ('error' in decoded) continue;
+    for (const value of itemsOf(decoded.value)) {
+      const object = liveObject(cluster, find, value as KubeObject, student);
+      if (object && (!student || object.metadata.namespace === student))
+        live.push(toYaml(spokenOf(object, [value, lastApplied(object)])));
+      wanted.push(toYaml(value));
+    }
+  }
+  return { about: 'live', live: live.join('---\n'), wanted: wanted.join('---\n'), found: live.length };
+}
+
+type Find = (resource: string, namespace: string, name: string) => KubeObject | undefined;
+
+/** Finds objects by their names; those of a resource are gone through once, however many are asked for. */
+function finderIn(cluster: Cluster): Find {
+  const byResource = new Map<string, ReadonlyMap<string, KubeObject>>();
+  return (resource, namespace, name) => {
+    let named = byResource.get(resource);
+    if (!named) {
+      const keyed = cluster
+        .objects(resource)
+        .map((object) => [`${object.metadata.namespace ?? ''}/${object.metadata.name}`, object] as const);
+      byResource.set(resource, (named = new Map(keyed)));
+    }
+    return named.get(`${namespace}/${name}`) ?? named.get(`/${name}`);
+  };
+}
+
+function liveObject(cluster: Cluster, find: Find, object: KubeObject, namespace = 'default'): KubeObject | undefined {
+  const name = object?.metadata?.name;
+  if (typeof object?.apiVersion !== 'string' || typeof object.kind !== 'string' || !name) return undefined;
+  const { group } = parseApiVersion(object.apiVersion);
+  const kind = kindByKind(group, object.kind);
+  const resource = kind?.resource ?? customResource(cluster, group, object.kind);
+  if (resource === undefined) return undefined;
+  const live = find(resource, object.metadata.namespace ?? namespace, name);
+  return live && { ...live, apiVersion: kind ? apiVersionOf(kind) : object.apiVersion, kind: object.kind };
+}
+
+const customResource = (cluster: Cluster, group: string, kind: string): string | undefined =>
+  cluster.objects('customresourcedefinitions').find(({ spec }) => spec.group === group && spec.names.kind === kind)
+    ?.spec.names.plural as string | undefined;
+
+const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
+
+function lastApplied({ metadata }: KubeObject): unknown {
+  try {
+    const applied = JSON.parse(metadata.annotations?.[LAST_APPLIED] ?? 'null') as KubeObject | null;
+    return applied && { ...applied, metadata: { ...applied.metadata, annotations: undefined, namespace: undefined } };
+  } catch {
+    return null;
+  }
+}
+
+type Json = Readonly<Record<string, unknown>>;
+const isMap = (value: unknown): value is Json => typeof value === 'object' && value !== null && !Array.isArray(value);
+
+/** Of a value only what one of the others speaks of. Items of a list are matched by name, else by their place. */
+function spokenOf(value: unknown, others: readonly unknown[]): unknown {
+  if (isMap(value)) {
+    const maps = others.filter(isMap);
+    if (maps.length === 0) return value;
+    const kept = Object.entries(value).filter(([key]) => maps.some((map) => map[key] !== undefined));
+    return Object.fromEntries(
+      kept.map(([key, one]) => [
+        key,
+        spokenOf(
+          one,
+          maps.map((map) => map[key]),
+        ),
+      ]),
+    );
+  }
+  if (!Array.isArray(value)) return value;
+  const lists = others.filter(Array.isArray);
+  return value.map((item: unknown, i) =>
+    spokenOf(
+      item,
+      lists.map((list: readonly unknown[]) =>
+        isMap(item) && typeof item.name === 'string'
+          ? list.find((one) => isMap(one) && one.name === item.name)
+          : list[i],
+      ),
+    ),
+  );
+}

@@ -1,0 +1,104 @@
+import type { Answer, SchemaField } from '../../../protocol/frames.ts';
+import { compareStrings } from '../../apimachinery/equality.ts';
+import { parseApiVersion } from '../../apimachinery/group.ts';
+import type { KubeObject } from '../../apimachinery/meta.ts';
+import { rootStructs } from '../../kinds/schema/generated/structures.ts';
+import { kinds } from '../../kinds/registry.ts';
+import { enumOf } from '../../kinds/schema/enums.ts';
+import { explainType, fieldAt, innermost, kindSchema, structSchema } from '../../kinds/schema/structure.ts';
+import type { Cluster } from '../cluster.ts';
+import { describeField } from '../../kinds/schema/descriptions.ts';
+
+type SchemaAnswer = Extract<Answer, { about: 'schema' }>;
+
+const NOTHING: SchemaAnswer = { about: 'schema', description: '', type: '', fields: [] };
+
+/** What may stand below a path of fields of a kind, lists and maps passed through, and what the field itself is for. */
+export function schemaOf(cluster: Cluster, apiVersion: string, kind: string, path: readonly string[]): SchemaAnswer {
+  const root = kindSchema(apiVersion, kind);
+  if (!root) return customSchemaOf(cluster, apiVersion, kind, path);
+  const field = path.length === 0 ? undefined : fieldAt(root, path);
+  if (path.length > 0 && !field) return NOTHING;
+  const struct = field ? innermost(field.type).struct : root.name;
+  const parent = path.length > 1 ? innermost(fieldAt(root, path.slice(0, -1))!.type).struct : root.name;
+  const own = field ? describeField(parent ?? '', field.name) : undefined;
+  const description = own ?? (struct === undefined ? '' : (describeField(struct, '') ?? ''));
+  const fields = struct === undefined ? [] : [...structSchema(struct).fields.values()];
+  return {
+    about: 'schema',
+    description,
+    type: field ? explainType(field.type) : root.goName,
+    fields: fields.map(({ name, type, required }): SchemaField => {
+      const text = describeField(struct!, name) ?? '';
+      return {
+        name,
+        type: explainType(type),
+        required,
+        description: text,
+        values: type.kind === 'boolean' ? ['true', 'false'] : [...(enumOf(struct!, name) ?? valuesIn(text))],
+      };
+    }),
+  };
+}
+
+/** The documentation says in prose what a field may be: `One of Always, Never, IfNotPresent.`, `Can be "Delete" or "Retain"`. */
+function valuesIn(description: string): string[] {
+  const [, list] =
+    /(?:[Oo]ne of|[Cc]an be|Must be|Valid options are|Valid values are:?|Supports) ((?:"?[A-Z]\w+"?(?: \([^)]*\))?(?:, or |, and |, | or | and )?){2,})/.exec(
+      description,
+    ) ?? [];
+  return list === undefined ? [] : [...new Set(list.replace(/\([^)]*\)/g, '').match(/[A-Z]\w+/g))].sort(compareStrings);
+}
+
+interface JsonSchema {
+  readonly type?: string;
+  readonly description?: string;
+  readonly properties?: Readonly<Record<string, JsonSchema>>;
+  readonly items?: JsonSchema;
+  readonly required?: readonly string[];
+  readonly enum?: readonly unknown[];
+}
+
+function customSchemaOf(cluster: Cluster, apiVersion: string, kind: string, path: readonly string[]): SchemaAnswer {
+  const { group, version } = parseApiVersion(apiVersion);
+  const definition = cluster
+    .objects('customresourcedefinitions')
+    .find(({ spec }) => spec.group === group && spec.names.kind === kind);
+  let schema = definition && versionOf(definition, version);
+  for (const step of path) schema = passed(schema)?.properties?.[step];
+  if (!schema) return NOTHING;
+  const inner = passed(schema)!;
+  const fields = Object.entries(inner.properties ?? {}).map(([name, one]): SchemaField => ({
+    name,
+    type: typeOf(one),
+    required: inner.required?.includes(name) ?? false,
+    description: one.description ?? '',
+    values: (one.enum ?? []).map(String),
+  }));
+  return { about: 'schema', description: schema.description ?? '', type: typeOf(schema), fields };
+}
+
+const versionOf = ({ spec }: KubeObject, version: string): JsonSchema | undefined =>
+  (spec.versions as { name: string; schema?: { openAPIV3Schema?: JsonSchema } }[]).find(({ name }) => name === version)
+    ?.schema?.openAPIV3Schema;
+
+function passed(schema: JsonSchema | undefined): JsonSchema | undefined {
+  return schema?.items ? passed(schema.items) : schema;
+}
+
+const typeOf = (schema: JsonSchema): string => (schema.items ? `[]${typeOf(schema.items)}` : (schema.type ?? 'Object'));
+
+/** Every type that may be written into a manifest. */
+export function kindsOf(cluster: Cluster): Extract<Answer, { about: 'kinds' }> {
+  const builtIn = kinds
+    .map(({ group, version, kind }) => ({ apiVersion: group === '' ? version : `${group}/${version}`, kind }))
+    .filter(({ apiVersion, kind }) => rootStructs[`${apiVersion}/${kind}`] !== undefined);
+  const custom = cluster
+    .objects('customresourcedefinitions')
+    .flatMap(({ spec }) =>
+      (spec.versions as { name: string; served: boolean }[])
+        .filter(({ served }) => served)
+        .map(({ name }) => ({ apiVersion: `${spec.group}/${name}`, kind: String(spec.names.kind) })),
+    );
+  return { about: 'kinds', kinds: [...builtIn, ...custom] };
+}

@@ -1,0 +1,66 @@
+import type { Topology } from '../../../protocol/topology.ts';
+import type { Engine } from '../../engine/index.ts';
+import type { Assembly } from '../assembly/assembly.ts';
+import { Backup } from './backup.ts';
+import { examplesOf, type RunningNode, RunningNodes } from './nodes.ts';
+import { Patterns } from './patterns.ts';
+import { Placement } from './placement.ts';
+import { rehearse } from './rehearsal.ts';
+import { putSets, RunningPods } from './workloads.ts';
+
+/** For how long everything has been there. */
+const AGE_US = 90 * 24 * 3_600 * 1_000_000;
+/** How many nodes or Pods are made in one piece. */
+const PIECE = 100;
+
+/** What a node is in Pods, as far as the work of making it goes. */
+const PODS_PER_NODE = 2;
+
+/**
+ * Fills etcd's disk and the machines with what ran for months, as if the whole control plane were restored from a backup: nothing runs yet, and what
+ * starts afterwards finds everything. Each step does a bounded piece of work and yields how much is done, below 1.
+ */
+export function* restore(engine: Engine, assembly: Assembly, topology: Topology): Generator<number, void, void> {
+  const rehearsal = yield* rehearse(engine, topology, examplesOf(topology.nodes));
+  const patterns = new Patterns(rehearsal.assembly, topology, rehearsal.endUs + AGE_US);
+  const backup = new Backup(engine, assembly);
+  const restoring = new RunningNodes(engine, assembly, topology, backup, patterns);
+  for (const [key, object] of patterns.common()) {
+    backup.put(key, object.kind === 'Node' ? restoring.occupy(object) : object);
+  }
+  const nodes: RunningNode[] = [];
+  const all =
+    topology.nodes.length * PODS_PER_NODE +
+    (topology.running ?? []).reduce((sum, { replicas }) => sum + replicas, 0) +
+    1;
+  for (const spec of topology.nodes) {
+    nodes.push(restoring.add(spec));
+    if (nodes.length % PIECE === 0) yield (nodes.length * PODS_PER_NODE) / all;
+  }
+  for (const pods of restoreWorkloads(topology, patterns, backup, nodes))
+    yield (nodes.length * PODS_PER_NODE + pods) / all;
+  backup.spread();
+}
+
+/** Yields the number of Pods so far. */
+function* restoreWorkloads(
+  { running = [] }: Topology,
+  patterns: Patterns,
+  backup: Backup,
+  nodes: readonly RunningNode[],
+): Generator<number, void, void> {
+  const placement = new Placement(nodes.map(({ object }) => object));
+  let count = 0;
+  for (const workload of running) {
+    const pattern = patterns.workload(workload);
+    const { pod, record, machine } = pattern;
+    const placed = pod && record && machine ? placement.place(workload) : [];
+    putSets(backup, pattern, placed.length);
+    if (!pod || !record || !machine) continue;
+    const pods = new RunningPods(backup, { ...pattern, pod, record, machine });
+    for (const node of placed) {
+      pods.add(nodes[node]);
+      if (++count % PIECE === 0) yield count;
+    }
+  }
+}

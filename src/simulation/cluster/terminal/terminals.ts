@@ -1,0 +1,393 @@
+import type {
+  CommandResult,
+  EditorCommand,
+  FetchedCommand,
+  TerminalCommand,
+  WriteFilesCommand,
+} from '../../../protocol/commands.ts';
+import { BROWSER, type OutputRecord } from '../../../protocol/records.ts';
+import type { Actor, Process } from '../../engine/index.ts';
+import {
+  builders,
+  type Home,
+  HOME,
+  ImageStore,
+  imageTool,
+  networkIo,
+  networkTools,
+  newHome,
+  NOT_EDITING,
+  onlyThere,
+  readAll,
+  scpTool,
+  sshTool,
+  Terminal,
+  type Tool,
+  type ToolCall,
+} from '../../userland/terminal/index.ts';
+import { instant } from '../../userland/tools/call.ts';
+import type { Assembly } from '../assembly/assembly.ts';
+import { Fetches } from './fetches.ts';
+import { Browser } from './browser.ts';
+import { kubectlPlace } from '../kubectl/kubectl-io.ts';
+import { findKubeconfig } from '../node-tools/kubeconfig.ts';
+import type { Origins } from '../trace/origins.ts';
+import { OwnClient } from '../kubectl/closable-client.ts';
+import type { FollowedRequest } from '../../../protocol/index.ts';
+import { packetLogOf } from '../../linux/index.ts';
+import { machineNetwork, usersNetwork } from './users-network.ts';
+import { machineTools } from '../node-tools/machine-tools.ts';
+import { etcdTools } from './etcd-tools.ts';
+import { nslookupOn } from '../node-tools/network.ts';
+import { processTable } from '../node-tools/processes.ts';
+import { minikubeTool } from './minikube.ts';
+import { runKubectl } from '../kubectl/run-kubectl.ts';
+import { writeFiles } from './write-files.ts';
+
+/** Of what a command printed, its answer holds so many characters. */
+const MAX_ANSWER = 1_000_000;
+/** To ssh a connection is the way to a machine, and nobody's question. */
+const SSH = ':22';
+
+const teacherOnly = instant(({ words, err }) => {
+  err(`${words[0]}: only the teacher can use this in a class, because it affects the whole cluster\n`);
+  return 1;
+});
+
+/** Who asks. What runs in terminals runs as `users/kubectl`. */
+interface Callers {
+  readonly kubectl: Actor;
+  /** A connection to an API server. */
+  readonly connect: () => () => Actor;
+  /** Where images come from, and where people push their own. */
+  readonly registry: Actor;
+  /** Repositories under whose names images were made on the users' machine. */
+  readonly ownImages: Set<string>;
+  /** The machines of the run, and those by which users can come in. */
+  readonly hosts: Assembly['hosts'];
+  readonly visits: Assembly['visits'];
+  readonly origins: Origins;
+  /** Receives what terminals show, in order. */
+  readonly onOutput: (record: OutputRecord) => void;
+  /** The cluster, for who sits at one of its machines. */
+  readonly cluster: () => Parameters<typeof machineTools>[0];
+}
+
+type Downloader = Fetches['download'];
+
+interface Answering {
+  stdout: string;
+  stderr: string;
+}
+
+/** The terminals on the users' machine, and the files that they share. Made when something is typed for the first time. */
+export class Terminals {
+  private readonly terminals = new Map<string, Terminal>();
+  private readonly answering = new Map<string, Answering[]>();
+  private readonly fetches = new Map<string, Fetches>();
+  private files: Home | undefined;
+  /** The images of the users' machine. */
+  private images: ImageStore | undefined;
+  /** The mark of the command line that asked last: `watch` asks again and again with one cause. */
+  private marked:
+    { readonly line: string; readonly typed: number; readonly span: number; readonly by: Terminal } | undefined;
+  private openBrowser: Browser | undefined;
+  private readonly callers: Callers;
+
+  /** The student whose terminals these are. Undefined for the administrator's. */
+  private readonly student: string | undefined;
+  private readonly students = new Map<string, Terminals>();
+
+  constructor(callers: Callers, student?: string) {
+    this.callers = callers;
+    this.student = student;
+    if (student !== undefined) return;
+    packetLogOf(callers.kubectl.engine).onAnswer = (request) =>
+      ([...this.students.values()].find((theirs) => theirs.hasSent(request)) ?? this).offer(request);
+  }
+
+  /** A student's terminals, with their own files and browser. Their output records are named `STUDENT/TERMINAL`. */
+  of(student: string | undefined): Terminals {
+    if (student === undefined) return this;
+    if (!this.students.has(student)) this.students.set(student, new Terminals(this.callers, student));
+    return this.students.get(student)!;
+  }
+
+  private hasSent({ by }: FollowedRequest): boolean {
+    if (by.startsWith('pods/')) return this.isBusy && this.isBehind();
+    const { task } = this.callers.kubectl.engine;
+    return this.openBrowser?.isRunning === true || [...this.terminals.values()].some((one) => one.runs(task));
+  }
+
+  /** Says in the terminal whose command is behind a request that this one can be followed. */
+  private offer({ id: request, by, packet }: FollowedRequest): void {
+    if (by === 'users' || packet?.asked.endsWith(SSH)) return;
+    if (this.openBrowser?.isRunning) return this.show(BROWSER, 'request', '', { request });
+    const isFromPod = by.startsWith('pods/');
+    if (isFromPod && !this.isBehind()) return;
+    const { task } = this.callers.kubectl.engine;
+    const sender = isFromPod ? this.marked?.by : [...this.terminals.values()].find((one) => one.runs(task));
+    for (const [id, terminal] of this.terminals)
+      if (terminal.busy && (sender ?? terminal) === terminal) this.show(id, 'request', '', { request });
+  }
+
+  /** Whether what happens now goes back to the command line that asked last. */
+  private isBehind(): boolean {
+    const { trace, span } = this.callers.kubectl.engine;
+    return this.marked !== undefined && trace.chain(span).at(-1)?.id === this.marked.span;
+  }
+
+  /** Whether a command is running in the foreground of any terminal. */
+  get isBusy(): boolean {
+    return [...this.terminals.values()].some(({ busy }) => busy);
+  }
+
+  get home(): Home {
+    return (this.files ??= newHome());
+  }
+
+  private get browser(): Browser {
+    return (this.openBrowser ??= new Browser(
+      this.callers.kubectl,
+      networkIo(usersNetwork(this.callers, this.student), this.home),
+      (url, result) => this.show(BROWSER, 'visit', url, result && { result }),
+    ));
+  }
+
+  /** Takes what was typed; answers when the shell reads the next line. */
+  type(
+    { terminal: id, input, columns, close, fetches }: TerminalCommand,
+    onResult: (result: CommandResult) => void,
+  ): void {
+    if (close) return (this.close(id), onResult({ exitCode: 0, stdout: '', stderr: '', problems: [] }));
+    const terminal = this.get(id);
+    this.fetches.get(id)!.hasPage = fetches === true;
+    if (columns !== undefined) terminal.columns = columns;
+    const shown = input.replaceAll('\u0003', '').replaceAll('\u0004', '').replaceAll('\u001c', '');
+    if (shown !== '') this.show(id, 'typed', shown.endsWith('\n') ? shown : `${shown}\n`);
+    const answer: Answering = { stdout: '', stderr: '' };
+    const answers = this.answering.get(id)!;
+    answers.push(answer);
+    terminal.type(input, this.callers.origins.current?.commands ?? [], (exitCode) => {
+      answers.splice(answers.indexOf(answer), 1);
+      onResult({ exitCode, ...answer, problems: [] });
+    });
+  }
+
+  private close(id: string): void {
+    const terminal = this.terminals.get(id);
+    this.terminals.delete(id);
+    terminal?.close();
+    this.show(id, 'closed', '');
+  }
+
+  edited({ terminal, edit, text, keepOpen }: EditorCommand): CommandResult {
+    const own = this.terminals.get(terminal);
+    const problem = own ? own.edited(edit, text ?? undefined, keepOpen) : NOT_EDITING;
+    return { exitCode: Number(problem !== undefined), stdout: '', stderr: problem ?? '', problems: [] };
+  }
+
+  writeFiles(command: WriteFilesCommand): CommandResult {
+    return writeFiles(this.home, command);
+  }
+
+  fetched(command: FetchedCommand): CommandResult {
+    const stderr = this.fetches.get(command.terminal)?.answer(command) ? '' : 'no command is waiting for this URL';
+    return { exitCode: Number(stderr !== ''), stdout: '', stderr, problems: [] };
+  }
+
+  get(id: string): Terminal {
+    let terminal = this.terminals.get(id);
+    if (!terminal) this.terminals.set(id, (terminal = this.create(id)));
+    return terminal;
+  }
+
+  private create(id: string): Terminal {
+    this.answering.set(id, []);
+    const fetches = new Fetches(this.callers.cluster().topology, (kind, url, fetch) =>
+      this.show(id, kind, url, { fetch }),
+    );
+    this.fetches.set(id, fetches);
+    const download: Downloader = (url) => fetches.download(url);
+    // A job that was left running on a node may still print after the terminal has been closed.
+    const print = (kind: 'stdout' | 'stderr') => (text: string) => {
+      if (this.terminals.get(id) === terminal) this.print(id, kind, text);
+    };
+    const terminal: Terminal = new Terminal({
+      actor: this.callers.kubectl,
+      home: this.home,
+      tools: (own) => [
+        ...this.adminTools(id, own, download).map(([name, tool]) => [name, this.student ? teacherOnly : tool] as const),
+        ...networkTools({ ...usersNetwork(this.callers, this.student), download }),
+        ['open', this.browser.tool],
+        ['xdg-open', this.browser.tool],
+        ...(this.callers.cluster().assembly.residents ? [['kubeadm', onlyThere] as const] : []),
+        ['kubectl', (call) => this.kubectl(call, own, download)],
+      ],
+      listener: {
+        stdout: print('stdout'),
+        stderr: print('stderr'),
+        prompt: (text) => this.show(id, 'prompt', text),
+        clear: () => this.show(id, 'clear', ''),
+        editor: (edit, text, file) => this.show(id, 'editor', text, file === undefined ? { edit } : { edit, file }),
+        editorClosed: (edit) => this.show(id, 'editor-closed', '', { edit }),
+      },
+    });
+    return terminal;
+  }
+
+  /** The programs that reach the nodes, etcd or the registry without the API server's authorization. */
+  private adminTools(id: string, own: Terminal, download: Downloader): (readonly [string, Tool])[] {
+    const reported =
+      (name: string, tool: Tool): Tool =>
+      (call) => (this.show(id, 'tool', name), tool(call));
+    return [
+      ...this.imageTools(),
+      ...etcdTools(this.callers.cluster()).map(([name, tool]) => [name, reported('etcdctl', tool)] as const),
+      ['minikube', this.minikubeTool()],
+      ['ssh', reported('ssh', this.sshTool(own, download))],
+      ['scp', scpTool((name) => own.shellOn(this.callers.hosts.get(name)!.machine, []).files)],
+    ];
+  }
+
+  private imageTools(): [string, Tool][] {
+    const { kubectl, registry, ownImages } = this.callers;
+    const tool = imageTool({
+      actor: kubectl,
+      registry: () => registry,
+      store: (this.images ??= new ImageStore(ownImages)),
+    });
+    return builders.map((name) => [name, tool]);
+  }
+
+  private minikubeTool(): Tool {
+    const { hosts, ownImages } = this.callers;
+    const images = (this.images ??= new ImageStore(ownImages));
+    return minikubeTool({ hosts, images, kubectl: (argv) => this.silentKubectl(argv), browser: this.browser });
+  }
+
+  private *silentKubectl(argv: readonly string[]): ReturnType<typeof runKubectl> {
+    const client = this.client();
+    try {
+      return yield* runKubectl({ client }, argv);
+    } finally {
+      client.close();
+    }
+  }
+
+  private sshTool(own: Terminal, download: Downloader): Tool {
+    const { kubectl, hosts, cluster } = this.callers;
+    const find = (name: string) => hosts.get(name);
+    return sshTool(
+      {
+        engine: kubectl.engine,
+        machine: (name) => (find(name)?.role === 'outside' ? undefined : find(name)?.machine),
+        request: usersNetwork(this.callers).request,
+        system: (machine) => processTable(cluster(), machine),
+        tools: (machine) => [
+          ...networkTools({ ...machineNetwork(machine, usersNetwork(this.callers)), download }),
+          ['nslookup', nslookupOn(machineNetwork(machine, usersNetwork(this.callers)))],
+          ...machineTools(cluster(), machine, download),
+        ],
+      },
+      own,
+    );
+  }
+
+  private print(id: string, kind: 'stdout' | 'stderr', text: string): void {
+    if (text === '') return;
+    this.show(id, kind, text);
+    for (const answer of this.answering.get(id)!) if (answer[kind].length < MAX_ANSWER) answer[kind] += text;
+  }
+
+  private show(
+    terminal: string,
+    kind: OutputRecord['kind'],
+    text: string,
+    numbers?: Pick<OutputRecord, 'edit' | 'fetch' | 'file' | 'request' | 'result'>,
+  ): void {
+    this.callers.onOutput({
+      terminal: this.student ? `${this.student}/${terminal}` : terminal,
+      atUs: this.callers.kubectl.engine.nowUs,
+      kind,
+      text,
+      ...numbers,
+    });
+  }
+
+  /** kubectl as a program of the shell. */
+  private *kubectl(call: ToolCall, own: Terminal, download: Downloader): Process<number> {
+    const found = findKubeconfig(call, this.callers.cluster().assembly, `${HOME}/.kube/config`);
+    if ('error' in found) return (call.err(`${found.error}\n`), 1);
+    const { engine } = this.callers.kubectl;
+    const task = engine.task;
+    const before = engine.span;
+    const argv = call.words.slice(1);
+    task?.follow(this.markFor(call, own));
+    const client = this.client();
+    const { home } = own;
+    const notes = new Set<string>();
+    const context = {
+      client,
+      student: this.student,
+      onNote: (note: string) => void notes.add(note),
+      download,
+      canListen: true,
+      ...found,
+      ...kubectlPlace(call, home),
+      edit: (text: string) => edited(own, text),
+      ...(call.input.isTerminal
+        ? {
+            keyboard: {
+              line: () => call.input.line(),
+              onInterrupt: (handler: (() => void) | undefined) => void (own.onInterrupt = handler),
+            },
+          }
+        : {}),
+    };
+    try {
+      const stdin = readsInput(argv, call.input.isTerminal) ? yield* readAll(call.input) : undefined;
+      const { exitCode } = yield* runKubectl(context, argv, stdin);
+      for (const note of notes) call.err(`${note}\n`);
+      return exitCode;
+    } finally {
+      client.close();
+      if (engine.task === task) task?.follow(before);
+    }
+  }
+
+  private client(): OwnClient {
+    const { kubectl, connect } = this.callers;
+    const user = this.student ?? 'kubernetes-admin';
+    return new OwnClient(kubectl, connect(), { user, userAgent: 'kubectl', qps: 50, burst: 300 });
+  }
+
+  /** The span of the keystroke to which everything that follows is traced back. */
+  private markFor({ words }: ToolCall, by: Terminal): number {
+    const line = words
+      .map((word) => (/^[\w@%+=:,./{}[\]*?-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`))
+      .join(' ');
+    const { engine } = this.callers.kubectl;
+    const typed = by.history.length;
+    if (this.marked?.line !== line || this.marked.typed !== typed || this.marked.by !== by)
+      this.marked = { line, typed, by, span: engine.trace.mark(0, 'command', 'users/you', line, '', engine.nowUs).id };
+    this.callers.origins.addRoot(this.marked.span);
+    return this.marked.span;
+  }
+}
+
+/** Whether a command line reads its input to the end: for `-f -`, and with `-i` what comes through a pipe. All others leave it to who comes after them. */
+function readsInput(argv: readonly string[], isTerminal: boolean): boolean {
+  const dashes = argv.indexOf('--');
+  const own = dashes < 0 ? argv : argv.slice(0, dashes);
+  return own.some(
+    (word, i) =>
+      /^(-f|--filename=)-$/.test(word) ||
+      (word === '-' && /^(-f|--filename|--patch-file)$/.test(own[i - 1] ?? '')) ||
+      (!isTerminal && (/^(-[a-z]*i[a-z]*|--stdin(=true)?)$/.test(word) || word.includes('/dev/stdin'))),
+  );
+}
+
+function* edited(terminal: Terminal, text: string): Process<string> {
+  return (yield* terminal.edit(text)) ?? text;
+}

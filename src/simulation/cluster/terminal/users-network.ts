@@ -1,0 +1,64 @@
+import type { PacketAnswer, ProgramIo } from '../../contracts/programs.ts';
+import { isNetworkFailure, type Machine, type Process } from '../../engine/index.ts';
+import {
+  followed,
+  GATEWAY,
+  hostAddress,
+  type Kernel,
+  kernelOf,
+  methodOf,
+  type Packet,
+  runningKernel,
+  throttle,
+} from '../../linux/index.ts';
+import type { Assembly } from '../assembly/assembly.ts';
+
+type Reply = PacketAnswer | { readonly outcome: 'timeout' };
+
+/** --service-cluster-ip-range. */
+const SERVICES = /^10\.(9[6-9]|10\d|11[01])\./;
+
+/** How programs in terminals reach servers: the cluster's machines at their addresses, Services' own addresses over a route that leads to the machines, as `minikube tunnel` makes it, and the Internet. */
+export function usersNetwork(
+  { kubectl, visits, hosts }: Pick<Assembly, 'kubectl' | 'visits' | 'hosts'>,
+  student?: string,
+) {
+  const names = (): string =>
+    [...hosts.values()]
+      .filter(({ role }) => role !== 'outside')
+      .map(({ machine }) => `${hostAddress(machine.name)} ${machine.name}`)
+      .join('\n');
+  const request: ProgramIo['request'] = function* (ip, port, protocol, path, timeoutUs, secure, headers) {
+    if (student) yield* throttle(kubectl.engine, student, 'request');
+    const kernel = kernelOf(kubectl.engine, kubectl.machine);
+    const packet = { ip, port, protocol, path, ...(secure ? { secure } : {}), ...headers, trail: { hops: [] } };
+    const gate = SERVICES.test(ip) ? visits.gates.find((machine) => runningKernel(machine)) : undefined;
+    const sending = gate ? tunnel(kernel, gate, packet, timeoutUs) : kernel.routing.send('', packet, '', timeoutUs);
+    return (yield* followed(kubectl.engine, { by: 'terminal' }, packet, sending)) as Reply;
+  };
+  return { actor: kubectl, request, hosts: names, nameServer: GATEWAY };
+}
+
+/** How they do so on one of the cluster's machines. */
+export function machineNetwork(machine: Machine, users: ReturnType<typeof usersNetwork>) {
+  const { engine } = users.actor;
+  const request: ProgramIo['request'] = function* (ip, port, protocol, path, timeoutUs, secure, headers) {
+    const { routing, actor } = kernelOf(engine, machine);
+    const packet = { ip, port, protocol, path, ...(secure ? { secure } : {}), ...headers, trail: { hops: [] } };
+    const sending = routing.send('', packet, '', timeoutUs);
+    return (yield* followed(actor.engine, { by: `nodes/${machine.name}` }, packet, sending)) as Reply;
+  };
+  return { ...users, request };
+}
+
+/** To a Service's own address by a machine that has rules for it. */
+function* tunnel({ actor, host }: Kernel, gate: Machine, packet: Packet, timeoutUs: number): Process<Reply> {
+  const sent = { ...packet, source: host.address, forwarded: true };
+  const to = runningKernel(gate)!.actor;
+  const reply = yield* actor.engine.network.call<Reply>(actor, to, 'packet', methodOf(sent), sent, {
+    kind: 'packet',
+    about: '',
+    timeoutUs,
+  });
+  return isNetworkFailure(reply) ? { outcome: 'timeout' } : reply;
+}

@@ -1,0 +1,28 @@
+import type { Answer, Question } from '../../../protocol/index.ts';
+import { isMessage, type Span } from '../../engine/index.ts';
+import type { Cluster } from '../cluster.ts';
+import { atOf, spansBetween } from './spans.ts';
+
+const MOST_SPANS = 10_000;
+const WRITES = /^(create|update|patch|delete|etcd Txn)\b/;
+
+/**
+ * What was written and decided in [fromUs, toUs], oldest first: no questions, no answers, no news, no packets, but for the objects of which the whole is
+ * wanted.
+ */
+export function doneBetween(
+  cluster: Cluster,
+  { fromUs, toUs, whole = [] }: Extract<Question, { about: 'done' }>,
+): Extract<Answer, { about: 'done' }> {
+  const { trace } = cluster.engine;
+  const keys = new Set(whole);
+  const spans = spansBetween(cluster, fromUs, toUs)
+    .filter((span) => isDone(span) || keys.has(span.about))
+    .slice(0, MOST_SPANS);
+  const oldest = trace.get(trace.dropped + 1);
+  const remembered = trace.dropped === 0 || (oldest !== undefined && atOf(oldest) <= fromUs);
+  return { about: 'done', spans: spans.map((span) => ({ ...span })), remembered };
+}
+
+const isDone = (span: Span): boolean =>
+  !isMessage(span) || ((span.kind === 'request' || span.kind === 'heartbeat') && WRITES.test(span.method));
