@@ -179,6 +179,31 @@ export const importTable: readonly Room[] = [
   { room: '', mayImport: ['app/**', 'features/*/page', 'hosts/worker', 'protocol'], packages: ui },
 ];
 
+/**
+ * The folders of simulation/cluster, lowest first, and the other folders there that each may import, types included.
+ * The files directly in simulation/cluster are on top: they may import every folder, and no folder may import them.
+ */
+export const clusterFolders: Readonly<Record<string, readonly string[]>> = {
+  kubectl: [],
+  configuration: [],
+  assembly: ['kubectl', 'configuration'],
+  restore: ['assembly'],
+  trace: ['assembly'],
+  observe: ['assembly'],
+  'node-tools': ['kubectl', 'configuration', 'assembly'],
+  terminal: ['kubectl', 'assembly', 'trace', 'node-tools'],
+  commands: ['kubectl', 'assembly', 'terminal'],
+  queries: ['assembly', 'terminal'],
+};
+
+function clusterObjection(from: string, to: string): string | undefined {
+  const [importer, imported] = [from, to].map((file) => /^simulation\/cluster\/([^/]+)\//.exec(file)?.[1]);
+  // A test may build a whole cluster.
+  if (importer === undefined || importer === imported || from.endsWith('.test.ts')) return undefined;
+  if (imported !== undefined && clusterFolders[importer]?.includes(imported)) return undefined;
+  return `simulation/cluster/${importer} may not import ${imported ? `simulation/cluster/${imported}` : to}`;
+}
+
 /** The row that the table has for a file (its path from src/), and the room's own name: `simulation/components/*` and `simulation/components/kubelet`. */
 export function roomOf(file: string): { readonly row: Room; readonly name: string } {
   const parts = file.replace(/(\.\w+)*$/, '').split('/');
@@ -200,7 +225,7 @@ export function roomOf(file: string): { readonly row: Room; readonly name: strin
 export function objection(from: string, to: string, typeOnly: boolean): string | undefined {
   const importer = roomOf(from);
   const imported = roomOf(to);
-  if (importer.name === imported.name) return undefined;
+  if (importer.name === imported.name) return clusterObjection(from, to);
   if (importer.row.mayImport.some((pattern) => covers(pattern, imported))) return undefined;
   if (importer.row.typesOnly?.includes(imported.row.room) === true)
     return typeOnly ? undefined : `${importer.name} may import types only from ${imported.name}`;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { objection, packageObjection, roomOf } from './import-table.ts';
+import { clusterFolders, objection, packageObjection, roomOf } from './import-table.ts';
 import { importsOf, isTest, sourceFiles } from './sources.ts';
 
 const testPackages = ['vitest', 'fast-check', 'node:', '@testing-library/', 'fake-indexeddb'];
@@ -37,6 +37,12 @@ test('no import leads round in a circle of rooms below the line', () => {
     edges.set(from, new Set([...(edges.get(from) ?? []), ...targets.filter((to) => to !== from)]));
   }
   expect([...edges.keys()].filter((room) => reaches(edges, room, room))).toEqual([]);
+});
+
+test('each folder of simulation/cluster may import only the folders listed before it', () => {
+  const folders = Object.keys(clusterFolders);
+  for (const [index, folder] of folders.entries())
+    expect(folders.slice(0, index)).toEqual(expect.arrayContaining([...clusterFolders[folder]]));
 });
 
 test('no file needs itself by way of others', () => {
@@ -129,6 +135,13 @@ describe('the table itself', () => {
   test('the protocol takes types from apimachinery, never code', () => {
     expect(objection('protocol/records.ts', 'simulation/apimachinery/meta.ts', true)).toBeUndefined();
     expect(objection('protocol/records.ts', 'simulation/apimachinery/meta.ts', false)).toMatch(/types only/);
+  });
+
+  test('a folder of simulation/cluster may not import even a type from above', () => {
+    const supervisor = 'simulation/cluster/assembly/supervisor.ts';
+    expect(objection(supervisor, 'simulation/cluster/cluster.ts', true)).toMatch(/may not import/);
+    expect(objection(supervisor, 'simulation/cluster/commands/faults.ts', true)).toMatch(/may not import/);
+    expect(objection('simulation/cluster/commands/faults.ts', supervisor, false)).toBeUndefined();
   });
 
   test('packages are listed room by room', () => {

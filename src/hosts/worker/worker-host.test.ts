@@ -6,7 +6,9 @@ import {
   type SessionFile,
   type ViewerMessage,
 } from '../../protocol/index.ts';
-import { kubectlModule, schemaAnswersModule, terminalsModule } from '../../simulation/cluster/lazy.ts';
+import { kubectlModule } from '../../simulation/cluster/kubectl/lazy.ts';
+import { schemaAnswersModule } from '../../simulation/cluster/queries/lazy.ts';
+import { terminalsModule } from '../../simulation/cluster/terminal/lazy.ts';
 import type { LazyModule } from '../../simulation/cluster/required-modules.ts';
 import { WorkerHost } from './worker-host.ts';
 

@@ -43,7 +43,7 @@ const isBusy = (run: Run): boolean => isCalm(run) || run.cluster.nowUs - run.obs
 
 /** Whether there are too many messages to follow: in a large cluster, or while kubeadm is installing one. */
 const isCrowd = ({ topology, assembly }: Run['cluster']): boolean =>
-  isFleet(topology) || (assembly.residents?.installing ?? 0) > 0;
+  isFleet(topology) || (assembly.kubeadmComponents?.installing ?? 0) > 0;
 
 /** Runs as far as the pace allows for `elapsedMs` of real time, or until `timeIsUp`. */
 export function play(run: Run, pace: Pace, elapsedMs: number, timeIsUp: () => boolean): void {

@@ -1,10 +1,10 @@
 import type { Answer, DetailsOf, Question } from '../../protocol/index.ts';
-import { completionsModule, manifestAnswersModule, schemaAnswersModule } from './lazy.ts';
+import { completionsModule, manifestAnswersModule, schemaAnswersModule } from './queries/lazy.ts';
 import type { Run } from './run.ts';
 import { traceBetween } from './trace/spans.ts';
-import { doneBetween } from './trace/completed-work.ts';
-import { saidOf } from './trace/object-messages.ts';
-import { storyOf } from './trace/explanation.ts';
+import { completedWork } from './trace/completed-work.ts';
+import { messagesAbout } from './trace/object-messages.ts';
+import { explain } from './trace/explanation.ts';
 
 /** Answers a question about the inside. Reads only. Needs the modules that `modulesForQuestion` lists. `student` selects whose files and namespace. */
 export function answerQuestion(run: Run, question: Question, student?: string): Answer {
@@ -13,11 +13,11 @@ export function answerQuestion(run: Run, question: Question, student?: string): 
     case 'chain':
       return { about: 'chain', spans: cluster.engine.trace.chain(question.span).map((span) => ({ ...span })) };
     case 'story':
-      return storyOf(cluster, question.span);
+      return explain(cluster, question.span);
     case 'said':
-      return saidOf(cluster, question.object);
+      return messagesAbout(cluster, question.object);
     case 'done':
-      return doneBetween(cluster, question);
+      return completedWork(cluster, question);
     case 'trace':
       return { about: 'trace', json: JSON.stringify(traceBetween(cluster, question.fromUs, question.toUs)) };
     case 'details': {

@@ -26,5 +26,5 @@ export type {
 export { parsePath, type ResourcePath, verbOf } from '../apimachinery/request-path.ts';
 export { inGoOrder, isCustomKind } from '../kinds/schema/in-go-order.ts';
 export type { ApiAnswer, ApiSink } from './commands/api-calls.ts';
-export { withInstants, withInstantsOf } from './commands/timestamps.ts';
+export { mapTimestamps, mapRequestTimestamps } from './commands/timestamps.ts';
 export { STUDENT_PREFIX, STUDENT_ROLE } from '../contracts/students.ts';

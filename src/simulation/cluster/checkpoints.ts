@@ -5,7 +5,7 @@ import type { Cluster } from './cluster.ts';
  * What a cluster came to at the last instant that is over for good: no command is given there any more, and nothing is due. So whoever runs the same
  * log comes to the same.
  */
-export class Arrivals {
+export class Checkpoints {
   private readonly cluster: Cluster;
   /** The instant of the newest commit, and the revision just before the first one of that instant. */
   private writtenUs = 0;

@@ -1,4 +1,4 @@
-import type { CommandResult, SimulationCommand } from '../../protocol/commands.ts';
+import type { SimulationCommand } from '../../protocol/commands.ts';
 import type { OutputRecord } from '../../protocol/records.ts';
 import type { Naming } from '../../protocol/session-file.ts';
 import type { NodeSpec, Topology } from '../../protocol/topology.ts';
@@ -10,14 +10,15 @@ import type { KeyValue } from '../contracts/etcd.ts';
 import { type Actor, Engine } from '../engine/index.ts';
 import { ApiCalls } from './commands/api-calls.ts';
 import { assemble, type Assembly } from './assembly/assembly.ts';
-import { restoreModule, terminalsModule } from './lazy.ts';
-import { orderMachines } from './assembly/node-group.ts';
+import { restoreModule } from './restore/lazy.ts';
+import { terminalsModule } from './terminal/lazy.ts';
+import { connectNodeGroup } from './assembly/node-group.ts';
 import { Origins } from './trace/origins.ts';
-import { perform } from './commands/perform.ts';
+import { perform, type ResultListener } from './commands/perform.ts';
 import { Keys } from './observe/keys.ts';
 import { networkSettings } from './assembly/settings.ts';
 import { Supervisor } from './assembly/supervisor.ts';
-import { unleash } from './commands/scheduled-faults.ts';
+import { scheduleFaults } from './commands/scheduled-faults.ts';
 import type { Terminals } from './terminal/terminals.ts';
 
 export interface ClusterOptions {
@@ -36,7 +37,7 @@ const storeOf = ({ machine }: Actor): MvccStore => EtcdDisk.of(machine).store;
 const readBelow = (store: MvccStore, prefix: string, revision = store.revision): readonly KeyValue[] =>
   store.rangeAt({ key: prefix, rangeEnd: `${prefix.slice(0, -1)}0` }, revision).kvs;
 
-export type ResultListener = (result: CommandResult) => void;
+export type { ResultListener };
 
 /**
  * A whole cluster on a virtual clock: the façade that hosts drive. Synchronous; time moves only by `runUntil` and `step`.
@@ -67,15 +68,15 @@ export class Cluster {
     this.assembly = assemble(this.engine, topology);
     this.calls = new ApiCalls(this.assembly);
     this.origins = new Origins(this.engine);
-    this.supervisor = new Supervisor(this.engine, topology.hollow ?? false, this.assembly.residents);
-    if (topology.autoscaler) orderMachines(this);
+    this.supervisor = new Supervisor(this.engine, topology.hollow ?? false, this.assembly.kubeadmComponents);
+    if (topology.autoscaler) connectNodeGroup(this);
   }
 
   /** Builds the cluster and puts its first starts into the queue: at time 0 everything has power and nothing runs. */
   static create(options: ClusterOptions): Cluster {
     const cluster = new Cluster(options);
     cluster.startAll();
-    if (cluster.topology.storm) unleash(cluster, cluster.topology.storm);
+    if (cluster.topology.storm) scheduleFaults(cluster, cluster.topology.storm);
     return cluster;
   }
 
@@ -142,8 +143,10 @@ export class Cluster {
   findActor(name: string): Actor | undefined {
     const byId = this.assembly.actors.get(name);
     if (byId) return byId;
-    const { actors, residents } = this.assembly;
-    const found = [...actors.values()].filter((actor) => actor.component === name && !residents?.isAbsent(actor));
+    const { actors, kubeadmComponents } = this.assembly;
+    const found = [...actors.values()].filter(
+      (actor) => actor.component === name && !kubeadmComponents?.isAbsent(actor),
+    );
     return found.length === 1 ? found[0] : undefined;
   }
 

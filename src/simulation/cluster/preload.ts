@@ -34,19 +34,14 @@ import * as completions from './queries/completions.ts';
 import * as configuration from './configuration/index.ts';
 import * as importCommand from './commands/import.ts';
 import * as kubectl from './kubectl/kubectl-module.ts';
-import {
-  cloudModule,
-  completionsModule,
-  configurationModule,
-  importModule,
-  kubeadmModule,
-  kubectlModule,
-  manifestAnswersModule,
-  restoreModule,
-  schemaAnswersModule,
-  standInsModule,
-  terminalsModule,
-} from './lazy.ts';
+import { cloudModule } from './assembly/lazy.ts';
+import { importModule, standInsModule } from './commands/lazy.ts';
+import { configurationModule } from './configuration/lazy.ts';
+import { kubectlModule } from './kubectl/lazy.ts';
+import { kubeadmModule } from './node-tools/lazy.ts';
+import { completionsModule, manifestAnswersModule, schemaAnswersModule } from './queries/lazy.ts';
+import { restoreModule } from './restore/lazy.ts';
+import { terminalsModule } from './terminal/lazy.ts';
 import * as manifestAnswers from './queries/manifest-answers.ts';
 import * as restore from './restore/restore.ts';
 import * as schemaAnswers from './queries/schema-answers.ts';

@@ -3,16 +3,12 @@ import type { Question, SimulationCommand, Topology } from '../../protocol/index
 import { validationModules } from '../kinds/validation-modules.ts';
 import type { LazyModule } from '../loading/lazy-module.ts';
 import { daemonsModule, programModules } from '../userland/lazy.ts';
-import {
-  cloudModule,
-  completionsModule,
-  kubectlModule,
-  manifestAnswersModule,
-  restoreModule,
-  schemaAnswersModule,
-  standInsModule,
-  terminalsModule,
-} from './lazy.ts';
+import { cloudModule } from './assembly/lazy.ts';
+import { standInsModule } from './commands/lazy.ts';
+import { kubectlModule } from './kubectl/lazy.ts';
+import { completionsModule, manifestAnswersModule, schemaAnswersModule } from './queries/lazy.ts';
+import { restoreModule } from './restore/lazy.ts';
+import { terminalsModule } from './terminal/lazy.ts';
 
 export type { LazyModule };
 

@@ -4,7 +4,7 @@ import { SETTLED_US } from '../../protocol/fresh-session.ts';
 import { thisEngine } from '../../protocol/engine.ts';
 import { SimulationCrash } from '../engine/index.ts';
 import type { ApiSink } from './commands/api-calls.ts';
-import { Arrivals } from './checkpoints.ts';
+import { Checkpoints } from './checkpoints.ts';
 import { Cluster, type ClusterOptions, type ResultListener } from './cluster.ts';
 import { Observer } from './observe/observer.ts';
 import { modulesForCommand, modulesForTopology } from './required-modules.ts';
@@ -37,7 +37,7 @@ export class Run {
   /** For a watchdog: called before and after each command is executed. */
   onCommand: ((command: SimulationCommand) => void) | undefined;
   onCommandDone: (() => void) | undefined;
-  private readonly arrivals: Arrivals;
+  private readonly checkpoints: Checkpoints;
   private readonly arrivesAt: Arrival | undefined;
   private calls = 0;
   private sampledUs = 0;
@@ -52,7 +52,7 @@ export class Run {
     this.seed = seed;
     this.naming = naming;
     this.cluster = Cluster.create({ seed, naming, topology, ...options });
-    this.arrivals = new Arrivals(this.cluster);
+    this.checkpoints = new Checkpoints(this.cluster);
     this.arrivesAt = arrivesAt;
     this.observer = new Observer(this.cluster);
   }
@@ -114,7 +114,7 @@ export class Run {
       );
       rest = rest.filter((entry) => entry.atUs > arrivesAt.atUs);
       while (!cluster.runUntil(arrivesAt.atUs)) yield this.done(toUs);
-      if (!this.arrivals.isMet(arrivesAt)) this.astrayUs = arrivesAt.atUs;
+      if (!this.checkpoints.isMet(arrivesAt)) this.astrayUs = arrivesAt.atUs;
     }
     yield* this.carryOut(rest, toUs, toUs);
   }
@@ -148,9 +148,9 @@ export class Run {
     return { ...this.session(), ...this.arrival() };
   }
 
-  /** What the run has come to, see `Arrivals.last`. */
+  /** What the run has come to, see `Checkpoints.last`. */
   arrival(): Pick<SessionFile, 'arrivesAt'> {
-    const arrivesAt = this.arrivals.last();
+    const arrivesAt = this.checkpoints.last();
     return arrivesAt === undefined ? {} : { arrivesAt };
   }
 

@@ -3,8 +3,9 @@ import { parseApiVersion } from '../../../simulation/apimachinery/group.ts';
 import { controllerOf, type KubeObject } from '../../../simulation/apimachinery/meta.ts';
 import { strictDecode } from '../../../simulation/kinds/schema/decode.ts';
 import { kindSchema } from '../../../simulation/kinds/schema/structure.ts';
-import { invalidQuantity, noMatchMessage } from './hints.ts';
-import { builtInKind, type Inventory, isKind, nameOf } from './objects.ts';
+import { builtInKind, isKind, nameOf, noMatchMessage } from '../../../simulation/cluster/commands/import-objects.ts';
+import { invalidQuantity } from './hints.ts';
+import type { Inventory } from './objects.ts';
 import type { Found } from './read.ts';
 
 /** What a cluster creates for itself. The simulated cluster has its own. */

@@ -1,7 +1,8 @@
 import type { PodSpec, Volume } from 'kubernetes-types/core/v1.d.ts';
 import { controllerOf, type KubeObject } from '../../../simulation/apimachinery/meta.ts';
 import { HASH_WITHOUT_ENV } from '../../../simulation/components/kube-controller-manager/hashed-template.ts';
-import { containersOf, type Inventory, isKind, podSpecOf } from './objects.ts';
+import { isKind } from '../../../simulation/cluster/commands/import-objects.ts';
+import { containersOf, type Inventory, podSpecOf } from './objects.ts';
 
 /** Volume types that mount in the simulation without anything else. */
 const SIMULATED_VOLUMES: readonly string[] =

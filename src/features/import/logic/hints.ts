@@ -1,19 +1,5 @@
 import { quantityError } from '../../../simulation/apimachinery/quantity.ts';
 
-/** Where kinds went when their beta APIs were removed. Source: kubernetes.io, "Deprecated API Migration Guide". */
-const CURRENT_VERSIONS: ReadonlyMap<string, string> = new Map([
-  ...['Deployment', 'DaemonSet', 'ReplicaSet', 'StatefulSet'].map((kind) => [kind, 'apps/v1'] as const),
-  ...['Ingress', 'NetworkPolicy'].map((kind) => [kind, 'networking.k8s.io/v1'] as const),
-  ['CronJob', 'batch/v1'],
-  ['PodDisruptionBudget', 'policy/v1'],
-  ['HorizontalPodAutoscaler', 'autoscaling/v2'],
-]);
-
-export function noMatchMessage({ apiVersion, kind }: { apiVersion: string; kind: string }): string {
-  const current = CURRENT_VERSIONS.get(kind);
-  return `no matches for kind "${kind}" in version "${apiVersion}"${current ? `. Use ${current}.` : ''}`;
-}
-
 const CUT_OFF = 'This list is cut off. Save the dump again.';
 
 /** Says what a document that isn't a Kubernetes object is instead, if that is clear. */

@@ -3,8 +3,9 @@ import { type ClusterShape, IMPORT_LIMITS } from '../../../protocol/import.ts';
 import { type NodeSpec, workers } from '../../../protocol/topology.ts';
 import { value } from '../../../simulation/apimachinery/quantity.ts';
 import { isQualifiedName, isValidLabelValue } from '../../../simulation/apimachinery/validation.ts';
+import { isKind } from '../../../simulation/cluster/commands/import-objects.ts';
 import { ZONE_LABEL } from './nodes.ts';
-import { containersOf, type Inventory, isKind, podSpecOf } from './objects.ts';
+import { containersOf, type Inventory, podSpecOf } from './objects.ts';
 
 /** The values that a workload accepts for each node label. */
 type Requirements = ReadonlyMap<string, readonly string[]>;

@@ -3,7 +3,8 @@ import { node as nodeSchema } from '../../../protocol/topology-file.ts';
 import type { NodeSpec, Topology } from '../../../protocol/topology.ts';
 import type { KubeObject } from '../../../simulation/apimachinery/meta.ts';
 import { value } from '../../../simulation/apimachinery/quantity.ts';
-import { type Inventory, nameOf } from './objects.ts';
+import { nameOf } from '../../../simulation/cluster/commands/import-objects.ts';
+import type { Inventory } from './objects.ts';
 
 export const ZONE_LABEL = 'topology.kubernetes.io/zone';
 const REGION_LABEL = 'topology.kubernetes.io/region';

@@ -1,29 +1,7 @@
 import type { PodSpec } from 'kubernetes-types/core/v1.d.ts';
 import type { ImportProblem, Limitation, LimitationCode, ObjectName } from '../../../protocol/import.ts';
-import { parseApiVersion } from '../../../simulation/apimachinery/group.ts';
 import type { KubeObject } from '../../../simulation/apimachinery/meta.ts';
-import { kindByKind } from '../../../simulation/kinds/registry.ts';
-
-export const nameOf = ({ kind, metadata: { namespace, name, generateName } }: KubeObject): ObjectName => ({
-  kind,
-  ...(namespace ? { namespace } : {}),
-  name: name ?? generateName ?? '',
-});
-
-export const keyOf = ({ kind, namespace = '', name }: ObjectName): string => `${kind}/${namespace}/${name}`;
-
-export const builtInKind = ({
-  apiVersion,
-  kind,
-}: Pick<KubeObject, 'apiVersion' | 'kind'>): ReturnType<typeof kindByKind> =>
-  kindByKind(parseApiVersion(apiVersion).group, kind);
-
-/** Whether the object is of a built-in kind with this name. A custom resource can also be called `Service`. */
-export const isKind = (object: Pick<KubeObject, 'apiVersion' | 'kind'>, ...kinds: readonly string[]): boolean =>
-  kinds.includes(object.kind) && builtInKind(object) !== undefined;
-
-/** The controllers that keep their pods running and adopt matching pods without an owner. */
-export const POD_OWNERS = ['ReplicaSet', 'StatefulSet', 'DaemonSet', 'ReplicationController'] as const;
+import { builtInKind, isKind, keyOf, nameOf, POD_OWNERS } from '../../../simulation/cluster/commands/import-objects.ts';
 
 /** The spec of a pod, or of a workload's pod template. */
 export function podSpecOf(object: KubeObject): PodSpec | undefined {

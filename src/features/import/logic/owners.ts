@@ -1,7 +1,8 @@
 import type { OwnerReference } from 'kubernetes-types/meta/v1.d.ts';
 import type { PodSpec } from 'kubernetes-types/core/v1.d.ts';
 import { controllerOf, type KubeObject } from '../../../simulation/apimachinery/meta.ts';
-import { type Inventory, isKind, keyOf, POD_OWNERS } from './objects.ts';
+import { isKind, keyOf, POD_OWNERS } from '../../../simulation/cluster/commands/import-objects.ts';
+import type { Inventory } from './objects.ts';
 
 type Labels = Readonly<Record<string, string>>;
 

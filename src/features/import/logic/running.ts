@@ -1,7 +1,8 @@
 import type { NodeSpec } from '../../../protocol/topology.ts';
 import { controllerOf, type KubeObject } from '../../../simulation/apimachinery/meta.ts';
 import { WAS_RUNNING } from '../../../simulation/contracts/stand-ins.ts';
-import { type Inventory, isKind, POD_OWNERS } from './objects.ts';
+import { isKind, POD_OWNERS } from '../../../simulation/cluster/commands/import-objects.ts';
+import type { Inventory } from './objects.ts';
 
 /** A readiness gate that nothing sets. It keeps a pod from becoming Ready, but not the pod that replaces it. */
 export const NOT_READY_GATE = 'kubeglass.dev/was-not-ready';

@@ -5,7 +5,8 @@ import type { ImportProblem, ImportResult } from '../../../protocol/import.ts';
 import type { KubeObject } from '../../../simulation/apimachinery/meta.ts';
 import { isPodReady } from '../../../simulation/kinds/core/pod/conditions.ts';
 import { Cluster } from '../../../simulation/cluster/cluster.ts';
-import { containersOf, keyOf, nameOf } from './objects.ts';
+import { keyOf, nameOf } from '../../../simulation/cluster/commands/import-objects.ts';
+import { containersOf } from './objects.ts';
 import type { ImportPlan } from './plan.ts';
 import { NOT_READY_GATE } from './running.ts';
 

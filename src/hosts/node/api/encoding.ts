@@ -1,4 +1,4 @@
-import { goEscaped, inGoOrder, isCustomKind, withInstants } from '../../../simulation/cluster/api.ts';
+import { goEscaped, inGoOrder, isCustomKind, mapTimestamps } from '../../../simulation/cluster/api.ts';
 import { markInstant } from './wall-clock.ts';
 
 interface Encodable {
@@ -37,7 +37,7 @@ export function encode(object: unknown): string {
 }
 
 const written = (value: unknown): string => goEscaped(JSON.stringify(value));
-const writtenObject = (object: object): string => written(inGoOrder(withInstants(object, markInstant)));
+const writtenObject = (object: object): string => written(inGoOrder(mapTimestamps(object, markInstant)));
 
 /**
  * Items in lists of built-in types omit `kind` and `apiVersion`. Custom resource lists keep them and sort keys by name.

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { type ApiRequest, withInstantsOf } from '../../../simulation/cluster/api.ts';
+import { type ApiRequest, mapRequestTimestamps } from '../../../simulation/cluster/api.ts';
 import type { ServerHost } from '../server-host.ts';
 
 /** What the simulation's clock shows at virtual time 0: 2025-01-01T00:00:00Z. */
@@ -56,7 +56,7 @@ export class WallClock {
   /** Converts the timestamps in a client's request to cluster time. */
   inward(request: ApiRequest): ApiRequest {
     this.set();
-    return withInstantsOf(request, (instant) => {
+    return mapRequestTimestamps(request, (instant) => {
       const [, seconds, fraction = ''] = wholeInstant.exec(instant) ?? [];
       return seconds === undefined ? instant : `${this.moved(seconds, this.offsetMs, -this.offsetMs)}${fraction}Z`;
     });

@@ -1,7 +1,7 @@
-import type { Cluster } from '../cluster.ts';
+import type { MachineControl } from './cluster-parts.ts';
 
 /** Switches one more machine on, like the first of the topology, in the zone that has the fewest. */
-export function joinMachine(cluster: Cluster, name: string): void {
+export function addWorker(cluster: MachineControl, name: string): void {
   const { assembly, topology } = cluster;
   const workers = [...assembly.hosts.values()].filter(({ role }) => role === 'worker');
   const countIn = (zone: string): number => workers.filter(({ machine }) => machine.zone === zone).length;

@@ -2,7 +2,7 @@ import type { Actor, Machine } from '../../engine/index.ts';
 import { hostAddress, machineFiles } from '../../linux/index.ts';
 import type { LoadBalancer } from '../../outside/load-balancer/load-balancer.ts';
 import type { Host } from './assembly.ts';
-import type { Residents } from '../configuration/kubeadm-components.ts';
+import type { KubeadmComponents } from '../configuration/kubeadm-components.ts';
 
 /** The name of the load balancer that stands ready before API servers that may come. */
 const BALANCER = 'load-balancer';
@@ -16,18 +16,18 @@ const hostOf = (endpoint: string): string => endpoint.replace(/^https?:\/\//, ''
  * Differs: the control plane load balancer needs no setup, and it discovers added and removed API servers
  * automatically.
  */
-export class Doors {
+export class ApiEndpoints {
   /** What the users' kubectl was told: the endpoint in the admin's kubeconfig. */
   endpoint = '';
   private readonly hosts: ReadonlyMap<string, Host>;
-  private readonly residents: Residents;
+  private readonly kubeadmComponents: KubeadmComponents;
   private readonly balancer: LoadBalancer;
 
-  constructor(hosts: ReadonlyMap<string, Host>, residents: Residents, balancer: LoadBalancer) {
+  constructor(hosts: ReadonlyMap<string, Host>, kubeadmComponents: KubeadmComponents, balancer: LoadBalancer) {
     this.hosts = hosts;
-    this.residents = residents;
+    this.kubeadmComponents = kubeadmComponents;
     this.balancer = balancer;
-    residents.nowhere = () => this.gate;
+    kubeadmComponents.nowhere = () => this.gate;
   }
 
   /** The connection of a process to the API server of its cluster; ask it for the server at every request. */
@@ -58,16 +58,16 @@ export class Doors {
 
   /** The load balancer is told of all API servers of the cluster. */
   refresh(): void {
-    const { residents, balancer, gate } = this;
+    const { kubeadmComponents, balancer, gate } = this;
     if (!this.isBalancer(hostOf(this.endpoint))) return;
-    const servers = [...residents.controlPlanes].flatMap(({ actors }) =>
+    const servers = [...kubeadmComponents.controlPlanes].flatMap(({ actors }) =>
       actors.filter(({ component }) => component === 'kube-apiserver'),
     );
     if (servers.length === balancer.servers.length && servers.every((server) => balancer.servers.includes(server)))
       return;
     for (const server of balancer.servers) server.lingering = undefined;
     balancer.standBefore(servers);
-    residents.enter(gate, new Map());
+    kubeadmComponents.enter(gate, new Map());
     gate.crash();
     if (servers.length > 0) gate.start();
   }

@@ -17,19 +17,19 @@ import { imageRegistryProgram } from '../../outside/registry/program.ts';
 import { storageProgram } from '../../outside/storage/program.ts';
 import { trafficProgram, type Visits } from '../../outside/traffic/program.ts';
 import { usersProgram } from '../kubectl/add-ons.ts';
-import { Doors } from './api-endpoints.ts';
+import { ApiEndpoints } from './api-endpoints.ts';
 import { withKubernetes } from './component-images.ts';
-import { Residents } from '../configuration/kubeadm-components.ts';
+import { KubeadmComponents } from '../configuration/kubeadm-components.ts';
 import { stackedEtcd } from './stacked-etcd.ts';
 import {
   addControlPlane,
   CONTROL_PLANE_SIZE,
   controlPlanePrograms,
-  type ControlPlaneSurroundings,
+  type ControlPlaneDependencies,
   etcdOptions,
 } from './control-plane.ts';
 import { regionLabel, zoneLabel, zonesOf } from './zone-labels.ts';
-import { clusterCidrOf, type Connect, nodePrograms, type Outsiders, usesRoutes } from './node-programs.ts';
+import { clusterCidrOf, type Connect, nodePrograms, type NodeDependencies, usesRoutes } from './node-programs.ts';
 
 /** A machine with what is supposed to run on it, in the order in which it starts. */
 export interface Host {
@@ -59,9 +59,9 @@ export interface Assembly {
   /** By the image's full name. */
   readonly standIns: Map<string, StandIn>;
   /** On bare machines: the processes that containers hold. */
-  readonly residents: Residents | undefined;
+  readonly kubeadmComponents: KubeadmComponents | undefined;
   /** There: how everybody finds an API server. */
-  readonly doors: Doors | undefined;
+  readonly apiEndpoints: ApiEndpoints | undefined;
   /** Tells how end users fare. */
   readonly visits: Visits;
   /** One more machine with a node's daemons. It has no power yet. */
@@ -88,25 +88,25 @@ export function assemble(engine: Engine, topology: Topology, clusterCidr = clust
   const provider = providerOf(engine, topology, clusterCidr);
   const visits = visitsTo(provider);
   const containers = containersOf(engine, topology);
-  const add = addingTo(engine, hosts, actors, visits, containers.residents);
+  const add = addingTo(engine, hosts, actors, visits, containers.kubeadmComponents);
   const balancer = topology.bare || (topology.controlPlane.replicas ?? 1) > 1 ? new LoadBalancer() : undefined;
-  const doors = containers.residents && new Doors(hosts, containers.residents, balancer!);
-  const connect: Connect = (client) => (doors ?? balancer)?.connect(client) ?? (() => apiservers[0]);
+  const apiEndpoints = containers.kubeadmComponents && new ApiEndpoints(hosts, containers.kubeadmComponents, balancer!);
+  const connect: Connect = (client) => (apiEndpoints ?? balancer)?.connect(client) ?? (() => apiservers[0]);
   // Nobody gives hollow nodes networks: their runtimes have some.
   const networks = topology.hollow ? new CidrSet(clusterCidr, NODE_MASK_SIZE) : undefined;
   const images = { ownImages: new Set<string>(), standIns: containers.standIns };
   const { registry, storage, cloud } = addOutside(add, topology, connect, balancer, images, provider);
   const kubelet = (node: string) => hosts.get(node)?.actors.find(({ component }) => component === 'kubelet');
   const podCidr = () => networks?.allocate();
-  const outsiders: Outsiders = { registry, storage, ...containers, podCidr, kubelet, aggregated: new Map() };
+  const dependencies: NodeDependencies = { registry, storage, ...containers, podCidr, kubelet, aggregated: new Map() };
   const kubectl = addUsers(add, topology, connect, trafficProgram(visits));
   const members = addEtcd(add, topology);
-  const surroundings: ControlPlaneSurroundings = {
+  const surroundings: ControlPlaneDependencies = {
     topology,
     connect,
-    outsiders,
+    dependencies,
     etcdMembers: members,
-    etcdOptions: containers.residents ? stackedEtcd(containers.residents, hosts) : etcdOptions,
+    etcdOptions: containers.kubeadmComponents ? stackedEtcd(containers.kubeadmComponents, hosts) : etcdOptions,
     cloud,
     clusterCidr: networks ? '' : clusterCidr,
   };
@@ -140,8 +140,8 @@ export function assemble(engine: Engine, topology: Topology, clusterCidr = clust
     registry,
     provider,
     ...images,
-    residents: outsiders.residents,
-    doors,
+    kubeadmComponents: dependencies.kubeadmComponents,
+    apiEndpoints,
     visits,
     join,
     leave: ({ machine }) => forget(machine, hosts, actors, visits),
@@ -155,12 +155,12 @@ const mayControl = ({ bare, nodes }: Topology): boolean => bare === true && node
 function addWorkerTo(
   add: Add,
   node: NodeSpec,
-  surroundings: ControlPlaneSurroundings,
+  surroundings: ControlPlaneDependencies,
   hosts: ReadonlyMap<string, Host>,
 ): readonly Actor[] {
-  const { topology, connect, outsiders } = surroundings;
+  const { topology, connect, dependencies } = surroundings;
   const own = (): readonly Actor[] => hosts.get(node.name)!.actors;
-  const programs = nodePrograms(node, topology, connect, outsiders, own);
+  const programs = nodePrograms(node, topology, connect, dependencies, own);
   const all = mayControl(topology) ? [...controlPlanePrograms(surroundings, node.name, own), ...programs] : programs;
   return add(node.name, node.zone, 'worker', all, milliValue(node.cpu));
 }
@@ -172,7 +172,7 @@ const addingTo =
     hosts: Map<string, Host>,
     actors: Map<string, Actor>,
     visits: Visits,
-    residents: Residents | undefined,
+    kubeadmComponents: KubeadmComponents | undefined,
   ): Add =>
   (name, zone, role, programs, millicores) => {
     const machine = new Machine(name, zone, millicores);
@@ -181,7 +181,7 @@ const addingTo =
     hosts.set(name, {
       machine,
       get role() {
-        return residents?.controlPlanes.has(machine) ? 'control-plane' : role;
+        return kubeadmComponents?.controlPlanes.has(machine) ? 'control-plane' : role;
       },
       actors: own,
     });
@@ -204,10 +204,17 @@ const visitsTo = (provider: Provider | undefined): Visits => ({
 });
 
 /** What containers do; on bare machines they hold the parts of Kubernetes as well. */
-function containersOf(engine: Engine, topology: Topology): Pick<Outsiders, 'programs' | 'residents' | 'standIns'> {
+function containersOf(
+  engine: Engine,
+  topology: Topology,
+): Pick<NodeDependencies, 'programs' | 'kubeadmComponents' | 'standIns'> {
   const programs = programsOf(engine);
-  const residents = topology.bare ? new Residents() : undefined;
-  return { programs: residents ? withKubernetes(programs, residents) : programs, residents, standIns: new Map() };
+  const kubeadmComponents = topology.bare ? new KubeadmComponents() : undefined;
+  return {
+    programs: kubeadmComponents ? withKubernetes(programs, kubeadmComponents) : programs,
+    kubeadmComponents,
+    standIns: new Map(),
+  };
 }
 
 /** Whose machines these are. */

@@ -1,6 +1,6 @@
 import type { RunProgram } from '../../contracts/programs.ts';
 import { notFound } from '../../userland/run.ts';
-import type { Residents } from '../configuration/kubeadm-components.ts';
+import type { KubeadmComponents } from '../configuration/kubeadm-components.ts';
 
 const IMAGE = /^registry\.k8s\.io\/(etcd|kube-apiserver|kube-controller-manager|kube-scheduler|kube-proxy):/;
 const MEBIBYTE = 1_048_576;
@@ -23,7 +23,7 @@ const ports: Readonly<Record<string, readonly number[]>> = {
 
 /** The programs of all images, and those of Kubernetes itself, which are processes of the simulation. */
 export const withKubernetes =
-  (run: RunProgram, residents: Residents): RunProgram =>
+  (run: RunProgram, kubeadmComponents: KubeadmComponents): RunProgram =>
   (spec) => {
     const name = IMAGE.exec(spec.image)?.[1];
     if (name === undefined) return run(spec);
@@ -33,7 +33,7 @@ export const withKubernetes =
     const [memory, cpu] = needs[name];
     const { exec } = run(spec);
     return {
-      exec: (command, io) => residents.exec?.(name, command, io) ?? exec(command, io),
+      exec: (command, io) => kubeadmComponents.exec?.(name, command, io) ?? exec(command, io),
       ports: ports[name] ?? [],
       anyPort: false,
       onTerminate: { exitCode: 0, afterUs: 300_000 },

@@ -8,10 +8,10 @@ import { metricsServerProgram } from '../../components/metrics-server/program.ts
 import type { Actor, Program } from '../../engine/index.ts';
 import { hostAddress } from '../../linux/index.ts';
 import type { Add } from './assembly.ts';
-import { type Connect, nodePrograms, type Outsiders, usesRoutes } from './node-programs.ts';
+import { type Connect, nodePrograms, type NodeDependencies, usesRoutes } from './node-programs.ts';
 import { zonesOf } from './zone-labels.ts';
 import { controllerManagerSettings, electionSettings, schedulerSettings } from './settings.ts';
-import { cloudModule } from '../lazy.ts';
+import { cloudModule } from './lazy.ts';
 
 /**
  * Bringing a real cluster up takes about as many writes that nobody sees here: flow schemas, add-ons, certificates, heartbeats.
@@ -22,10 +22,10 @@ export const FIRST_REVISION = 1_000;
 export const etcdOptions: EtcdOptions = { seal: sealObject, firstRevision: FIRST_REVISION };
 
 /** What the control plane has beside its own machines. */
-export interface ControlPlaneSurroundings {
+export interface ControlPlaneDependencies {
   readonly topology: Topology;
   readonly connect: Connect;
-  readonly outsiders: Outsiders;
+  readonly dependencies: NodeDependencies;
   /** Absent: each machine of the control plane has its own. */
   readonly etcdMembers: readonly Actor[] | undefined;
   readonly etcdOptions: EtcdOptions;
@@ -42,7 +42,7 @@ export const CONTROL_PLANE_SIZE = { cpu: '4', memory: '8Gi' } as const;
  * Differs: control plane components are supervised processes, not static pods. With three control plane nodes, etcd has
  * three or five members on separate machines (kubeadm's external etcd topology, not the stacked one).
  */
-export function addControlPlane(add: Add, surroundings: ControlPlaneSurroundings): readonly (readonly Actor[])[] {
+export function addControlPlane(add: Add, surroundings: ControlPlaneDependencies): readonly (readonly Actor[])[] {
   const zones = zonesOf(surroundings.topology);
   const machines: (readonly Actor[])[] = [];
   for (const [index, name] of controlPlaneMachines(surroundings.topology.controlPlane).entries()) {
@@ -59,13 +59,13 @@ export function addControlPlane(add: Add, surroundings: ControlPlaneSurroundings
 
 function addMachine(
   add: Add,
-  surroundings: ControlPlaneSurroundings,
+  surroundings: ControlPlaneDependencies,
   name: string,
   zone: string,
   index: number,
   metricsServer: () => Actor,
 ): readonly Actor[] {
-  const { topology, connect, outsiders } = surroundings;
+  const { topology, connect, dependencies } = surroundings;
   let actors: readonly Actor[] = [];
   const own = (): readonly Actor[] => actors;
   const programs = controlPlanePrograms(surroundings, name, own, index, metricsServer);
@@ -73,28 +73,28 @@ function addMachine(
   const spec = nodeOf(topology, name, zone);
   return (actors = add(name, zone, 'control-plane', [
     ...programs,
-    ...nodePrograms(spec, topology, connect, outsiders, own),
+    ...nodePrograms(spec, topology, connect, dependencies, own),
   ]));
 }
 
 /** What a machine runs as part of the control plane. `own`: the processes of that machine. */
 export function controlPlanePrograms(
-  surroundings: ControlPlaneSurroundings,
+  surroundings: ControlPlaneDependencies,
   name: string,
   own: () => readonly Actor[],
   index = 0,
   metricsServer?: () => Actor,
 ): readonly (readonly [string, Program])[] {
-  const { topology, connect, outsiders, etcdMembers, cloud, clusterCidr } = surroundings;
+  const { topology, connect, dependencies, etcdMembers, cloud, clusterCidr } = surroundings;
   const timings = topology.timings ?? {};
-  const { residents, kubelet } = outsiders;
+  const { kubeadmComponents, kubelet } = dependencies;
   const find = (component: string) => (): Actor => own().find((actor) => actor.component === component)!;
   // kubeadm leads both to the API server of their own machine, also where there are others.
   const server = find('kube-apiserver');
-  const serverFor = (component: string) => residents?.unlessMisdirected(find(component), server) ?? server;
+  const serverFor = (component: string) => kubeadmComponents?.unlessMisdirected(find(component), server) ?? server;
   const election = electionSettings(timings);
   const aggregated =
-    topology.metrics && metricsServer ? new Map([['metrics.k8s.io', metricsServer]]) : outsiders.aggregated;
+    topology.metrics && metricsServer ? new Map([['metrics.k8s.io', metricsServer]]) : dependencies.aggregated;
   return [
     ...(etcdMembers ? [] : [['etcd', etcdProgram(surroundings.etcdOptions)] as const]),
     [
@@ -117,13 +117,15 @@ export function controlPlanePrograms(
         leaderElect: true,
         election,
         get controllers() {
-          return residents?.flag(find('kube-controller-manager')(), 'controllers')?.split(',');
+          return kubeadmComponents?.flag(find('kube-controller-manager')(), 'controllers')?.split(',');
         },
         config: {
           ...controllerManagerSettings(timings),
           // On bare machines `kubeadm init --pod-network-cidr` decides it, or whoever edits the manifest.
           get clusterCidr() {
-            return residents ? (residents.flag(find('kube-controller-manager')(), 'cluster-cidr') ?? '') : clusterCidr;
+            return kubeadmComponents
+              ? (kubeadmComponents.flag(find('kube-controller-manager')(), 'cluster-cidr') ?? '')
+              : clusterCidr;
           },
         },
       }),

@@ -1,11 +1,11 @@
 import { autoscaledNodes } from '../../../protocol/topology.ts';
 import { NodeGroup } from '../../outside/cloud/node-group.ts';
-import type { Cluster } from '../cluster.ts';
-import { giveBack } from './remove-worker.ts';
-import { joinMachine } from './add-worker.ts';
+import type { MachineControl } from './cluster-parts.ts';
+import { removeWorker } from './remove-worker.ts';
+import { addWorker } from './add-worker.ts';
 
 /** Lets the provider make machines for this cluster and take them back. Those of another make than the first stay what they are. */
-export function orderMachines(cluster: Cluster): void {
+export function connectNodeGroup(cluster: MachineControl): void {
   const { assembly, engine, topology } = cluster;
   const grouped = new Set(autoscaledNodes(topology.nodes));
   const others = new Set(topology.nodes.filter((node) => !grouped.has(node)).map(({ name }) => name));
@@ -16,9 +16,9 @@ export function orderMachines(cluster: Cluster): void {
         .map(({ machine }) => machine.name),
     refuse: () => assembly.provider!.refuseMachine(),
     make(name) {
-      joinMachine(cluster, name);
+      addWorker(cluster, name);
       cluster.onFault?.();
     },
-    takeBack: (name) => giveBack(cluster, name),
+    takeBack: (name) => removeWorker(cluster, name),
   });
 }

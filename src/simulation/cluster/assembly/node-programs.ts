@@ -12,9 +12,9 @@ import { metricsServerInPod } from '../../components/metrics-server/program.ts';
 import type { RunProgram } from '../../contracts/programs.ts';
 import type { FindStandIn, StandIn } from '../../contracts/stand-ins.ts';
 import { kubeletService } from '../configuration/kubelet-service.ts';
-import type { Residents } from '../configuration/kubeadm-components.ts';
+import type { KubeadmComponents } from '../configuration/kubeadm-components.ts';
 import { kubectlInContainer } from '../kubectl/kubectl-in-containers.ts';
-import { configurationModule } from '../lazy.ts';
+import { configurationModule } from '../configuration/lazy.ts';
 import { regionLabel, zoneLabel } from './zone-labels.ts';
 import { kubeletSettings, proxySyncPeriodUs } from './settings.ts';
 import { daemonsModule } from '../../userland/lazy.ts';
@@ -56,7 +56,7 @@ export const runtimeOf = ({ actors }: { readonly actors: readonly Actor[] }): Ac
 export type Connect = (client: () => Actor) => () => Actor;
 
 /** What a node's daemons have beside the cluster. */
-export interface Outsiders {
+export interface NodeDependencies {
   readonly registry: Actor;
   readonly storage: Actor | undefined;
   /** What a container of an image does. */
@@ -64,7 +64,7 @@ export interface Outsiders {
   /** By the image's full name. */
   readonly standIns: Map<string, StandIn>;
   /** On bare machines: who is held by containers. */
-  readonly residents: Residents | undefined;
+  readonly kubeadmComponents: KubeadmComponents | undefined;
   readonly kubelet: (node: string) => Actor | undefined;
   /** The API groups that pods serve. */
   readonly aggregated: Map<string, () => Actor>;
@@ -87,7 +87,7 @@ export function nodePrograms(
   node: NodeSpec,
   topology: Topology,
   connect: Connect,
-  { registry, storage, programs, podCidr, residents, kubelet, aggregated, standIns }: Outsiders,
+  { registry, storage, programs, podCidr, kubeadmComponents, kubelet, aggregated, standIns }: NodeDependencies,
   own: () => readonly Actor[],
 ): (readonly [string, Program])[] {
   const find = (component: string) => (): Actor => own().find((actor) => actor.component === component)!;
@@ -109,19 +109,19 @@ export function nodePrograms(
         programs,
         loadProgram,
         standIn,
-        kubectl: (actor, io, call) => kubectlInContainer(connect, actor, io, call),
+        kubectl: (actor, io, call) => kubectlInContainer(() => connect(() => actor), actor, io, call),
         daemon: (name) =>
           name === 'metrics-server'
             ? () => metricsServerInPod({ server: connect(find(component)), kubelet }, aggregated)
             : daemonsModule.get().daemonOf(name)?.(connect(find(component))),
-        ...(residents ? bareRuntime(residents, own) : {}),
+        ...(kubeadmComponents ? bareRuntime(kubeadmComponents, own) : {}),
       }),
     ],
     ...(runtime === 'docker' ? [['cri-dockerd', criDockerdProgram({ engine: find(component) })] as const] : []),
     [
       'kubelet',
-      kubeletService(residents, {
-        server: residents?.unlessMisdirected(find('kubelet'), server) ?? server,
+      kubeletService(kubeadmComponents, {
+        server: kubeadmComponents?.unlessMisdirected(find('kubelet'), server) ?? server,
         runtime: find(runtime === 'docker' ? 'cri-dockerd' : component),
         containerRuntimeEndpoint: endpoint,
         storage: storage && (() => storage),
@@ -135,7 +135,7 @@ export function nodePrograms(
         config: kubeletSettings(topology.timings),
         hollow: topology.hollow,
         standIn,
-        findsNetwork: residents !== undefined,
+        findsNetwork: kubeadmComponents !== undefined,
       }),
     ],
     [
@@ -155,7 +155,7 @@ export function nodePrograms(
 
 /** What a container runtime on a bare machine knows besides. */
 const bareRuntime = (
-  residents: Residents,
+  kubeadmComponents: KubeadmComponents,
   own: () => readonly Actor[],
 ): Pick<ContainerdOptions, 'loadProgram' | 'resident' | 'hasNetwork'> => ({
   *loadProgram(spec) {
@@ -167,8 +167,13 @@ const bareRuntime = (
     const actor = own().find(({ component }) => component === name);
     if (!actor) return undefined;
     const { readConfiguration } = yield* configurationModule.load();
-    const flags = yield* readConfiguration(actor, command.slice(command[0]?.startsWith('-') ? 0 : 1), io, residents);
-    return typeof flags === 'number' ? flags : residents.enter(actor, flags);
+    const flags = yield* readConfiguration(
+      actor,
+      command.slice(command[0]?.startsWith('-') ? 0 : 1),
+      io,
+      kubeadmComponents,
+    );
+    return typeof flags === 'number' ? flags : kubeadmComponents.enter(actor, flags);
   },
   hasNetwork: () => watchedDirectory(own()[0].machine, NETWORK_DIRECTORY).files.size > 0,
 });

@@ -1,7 +1,7 @@
-import type { Cluster } from '../cluster.ts';
+import type { MachineControl } from './cluster-parts.ts';
 
 /** Gives a worker back to the cloud. It is shut down as by its power button, and gone for good once it is off. */
-export function giveBack(cluster: Cluster, name: string): void {
+export function removeWorker(cluster: MachineControl, name: string): void {
   const { assembly, supervisor } = cluster;
   const host = assembly.hosts.get(name)!;
   const leave = (): void => {

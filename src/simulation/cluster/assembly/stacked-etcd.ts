@@ -3,10 +3,10 @@ import { type EtcdOptions } from '../../components/etcd/index.ts';
 import { sealOnce } from '../../components/kube-apiserver/program.ts';
 import type { Host } from './assembly.ts';
 import { etcdOptions } from './control-plane.ts';
-import type { Residents } from '../configuration/kubeadm-components.ts';
+import type { KubeadmComponents } from '../configuration/kubeadm-components.ts';
 
 /** etcd as kubeadm has it: a member on each machine of the control plane, started with the words of its manifest. */
-export const stackedEtcd = (residents: Residents, hosts: ReadonlyMap<string, Host>): EtcdOptions => ({
+export const stackedEtcd = (kubeadmComponents: KubeadmComponents, hosts: ReadonlyMap<string, Host>): EtcdOptions => ({
   ...etcdOptions,
   seal: sealOnce,
   // A new cluster goes on counting where the one before it ended: who looks on sees one history.
@@ -17,8 +17,8 @@ export const stackedEtcd = (residents: Residents, hosts: ReadonlyMap<string, Hos
   },
   peer: (name) => hosts.get(name)?.actors.find(({ component }) => component === 'etcd'),
   joins: (self) =>
-    residents.flag(self, 'initial-cluster-state') === 'existing'
-      ? residents
+    kubeadmComponents.flag(self, 'initial-cluster-state') === 'existing'
+      ? kubeadmComponents
           .flag(self, 'initial-cluster')
           ?.split(',')
           .map((member) => member.replace(/=.*/, ''))

@@ -2,7 +2,7 @@ import { EtcdDisk } from '../../components/etcd/index.ts';
 import { type Actor, type Engine, powerOff, powerOn } from '../../engine/index.ts';
 import { machineFiles, MANIFEST_DIRECTORY } from '../../linux/index.ts';
 import type { Host } from './assembly.ts';
-import type { Residents } from '../configuration/kubeadm-components.ts';
+import type { KubeadmComponents } from '../configuration/kubeadm-components.ts';
 
 /** How long a machine takes from power to its first process. */
 const BOOT_US = 5_000_000;
@@ -26,11 +26,11 @@ export class Supervisor {
   private readonly boots = new Map<Host, number>();
   private readonly engine: Engine;
   private readonly bootUs: number;
-  private readonly residents: Residents | undefined;
+  private readonly kubeadmComponents: KubeadmComponents | undefined;
 
-  constructor(engine: Engine, hollow: boolean, residents?: Residents) {
+  constructor(engine: Engine, hollow: boolean, kubeadmComponents?: KubeadmComponents) {
     this.engine = engine;
-    this.residents = residents;
+    this.kubeadmComponents = kubeadmComponents;
     // A hollow node is a process, not a machine: it is back as soon as it is started.
     this.bootUs = hollow ? 0 : BOOT_US;
   }
@@ -70,7 +70,7 @@ export class Supervisor {
 
   /** False for what a container holds: the kubelet starts that. */
   private starts(actor: Actor): boolean {
-    return this.residents?.holds(actor) !== true;
+    return this.kubeadmComponents?.holds(actor) !== true;
   }
 
   powerOff(host: Host): void {

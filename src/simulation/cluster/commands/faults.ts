@@ -5,11 +5,11 @@ import { unknownController, writeControllersFlag } from '../../components/kube-c
 import { mirrored } from '../../components/kubelet/config/static-pod.ts';
 import { cloudQuotas } from '../../contracts/cloud.ts';
 import { type Actor, isMessage } from '../../engine/index.ts';
-import type { Cluster } from '../cluster.ts';
+import type { ClusterControl } from '../assembly/cluster-parts.ts';
 import { diskOf, kernelOf, machineFiles, MANIFEST_DIRECTORY } from '../../linux/index.ts';
 import type { Host } from '../assembly/assembly.ts';
-import { giveBack } from '../assembly/remove-worker.ts';
-import { joinMachine } from '../assembly/add-worker.ts';
+import { removeWorker } from '../assembly/remove-worker.ts';
+import { addWorker } from '../assembly/add-worker.ts';
 import { runtimeOf } from '../assembly/node-programs.ts';
 import { decodeManifest } from '../../components/kubectl/manifest/decode.ts';
 
@@ -19,13 +19,13 @@ export class FaultRefused extends Error {
 }
 
 /** What carries a fault out on every target, or on none: all targets are looked up first. */
-export function planFault(cluster: Cluster, command: FaultCommand): () => void {
+export function planFault(cluster: ClusterControl, command: FaultCommand): () => void {
   const targets = typeof command.target === 'string' ? [command.target] : command.target;
   const actions = targets.map((target) => plan(cluster, command, target));
   return () => actions.forEach((action) => action());
 }
 
-function plan(cluster: Cluster, command: FaultCommand, target: string): () => void {
+function plan(cluster: ClusterControl, command: FaultCommand, target: string): () => void {
   const { supervisor } = cluster;
   switch (command.fault) {
     case 'power-off':
@@ -71,7 +71,7 @@ function plan(cluster: Cluster, command: FaultCommand, target: string): () => vo
   }
 }
 
-function planLink(cluster: Cluster, command: FaultCommand, target: string): () => void {
+function planLink(cluster: ClusterControl, command: FaultCommand, target: string): () => void {
   const { network } = cluster.engine;
   const peer = placeOf(cluster, command.peer ?? 'kube-apiserver');
   const place = placeOf(cluster, target);
@@ -84,7 +84,7 @@ function planLink(cluster: Cluster, command: FaultCommand, target: string): () =
 }
 
 /** The message may have arrived since somebody reached for it. */
-function dropMessage(cluster: Cluster, target: string): () => void {
+function dropMessage(cluster: ClusterControl, target: string): () => void {
   const span = cluster.engine.trace.get(Number(target));
   if (!span || !isMessage(span) || (span.fate !== 'flying' && span.fate !== 'held'))
     throw new FaultRefused(`target: there is no message ${target} under way`);
@@ -93,13 +93,13 @@ function dropMessage(cluster: Cluster, target: string): () => void {
   };
 }
 
-function onHost(cluster: Cluster, target: string, action: (host: Host) => void): () => void {
+function onHost(cluster: ClusterControl, target: string, action: (host: Host) => void): () => void {
   const host = cluster.assembly.hosts.get(target);
   if (!host || host.role === 'outside') throw new FaultRefused(`target: there is no machine named "${target}"`);
   return () => action(host);
 }
 
-function addNode(cluster: Cluster, { target: name, peer }: FaultCommand): () => void {
+function addNode(cluster: ClusterControl, { target: name, peer }: FaultCommand): () => void {
   const { hosts } = cluster.assembly;
   const workers = [...hosts.values()].filter(({ role }) => role === 'worker');
   if (typeof name !== 'string' || isDNS1123Subdomain(name).length > 0)
@@ -111,11 +111,11 @@ function addNode(cluster: Cluster, { target: name, peer }: FaultCommand): () => 
   if (refusal) throw new FaultRefused(`target: ${refusal.error}`);
   const like = cluster.topology.nodes.find((node) => node.name === peer);
   if (peer !== undefined && !like) throw new FaultRefused(`peer: the cluster didn't start with a node named "${peer}"`);
-  return () => (like ? cluster.join({ ...like, name }) : joinMachine(cluster, name));
+  return () => (like ? cluster.join({ ...like, name }) : addWorker(cluster, name));
 }
 
 /** The provider lets the account have more, or less. */
-function setQuota({ assembly: { provider } }: Cluster, target: string, limit?: number): () => void {
+function setQuota({ assembly: { provider } }: ClusterControl, target: string, limit?: number): () => void {
   const quota = cloudQuotas.find((name) => name === target);
   if (!provider) throw new FaultRefused('target: there is no cloud that could have a quota');
   if (!quota) throw new FaultRefused(`target: "${target}" is no quota; these are: ${cloudQuotas.join(', ')}`);
@@ -123,16 +123,16 @@ function setQuota({ assembly: { provider } }: Cluster, target: string, limit?: n
 }
 
 /** Its owner gives it back at the provider. */
-function deleteMachine(cluster: Cluster, target: string): () => void {
+function deleteMachine(cluster: ClusterControl, target: string): () => void {
   if (!cluster.assembly.provider)
     throw new FaultRefused('target: there is no cloud to which a machine could be given back');
   if (cluster.assembly.hosts.get(target)?.role !== 'worker')
     throw new FaultRefused(`target: there is no node named "${target}" that could be given back`);
-  return () => giveBack(cluster, target);
+  return () => removeWorker(cluster, target);
 }
 
 /** Changes a flag in the manifest of kube-controller-manager: the kubelet starts it anew. */
-function setControllers(cluster: Cluster, target: string, flag = '*'): (actor: Actor) => void {
+function setControllers(cluster: ClusterControl, target: string, flag = '*'): (actor: Actor) => void {
   if (cluster.findActor(target)?.component !== 'kube-controller-manager')
     throw new FaultRefused(`target: "${target}" has no controllers; kube-controller-manager has`);
   const asked = flag.split(',').map((name) => name.trim());
@@ -148,7 +148,7 @@ function setControllers(cluster: Cluster, target: string, flag = '*'): (actor: A
 const FULL_PERCENT = 95;
 
 /** Somebody else's file, or a process outside of all Pods, takes what the node's Pods need. */
-function fill(cluster: Cluster, { fault, percent = FULL_PERCENT }: FaultCommand, target: string): () => void {
+function fill(cluster: ClusterControl, { fault, percent = FULL_PERCENT }: FaultCommand, target: string): () => void {
   if (!(percent >= 0 && percent <= 100)) throw new FaultRefused('percent: must be between 0 and 100');
   return onHost(cluster, target, ({ machine }) => {
     if (fault === 'fill-disk') diskOf(machine).fill(percent);
@@ -158,7 +158,7 @@ function fill(cluster: Cluster, { fault, percent = FULL_PERCENT }: FaultCommand,
 
 /** A file in the directory of static Pods. */
 function manifestFile(
-  cluster: Cluster,
+  cluster: ClusterControl,
   { fault, file = 'pod.yaml', manifest }: FaultCommand,
   target: string,
 ): () => void {
@@ -176,13 +176,13 @@ function manifestFile(
   return () => void files.set(path, manifest!);
 }
 
-function onActor(cluster: Cluster, target: string, action: (actor: Actor) => void): () => void {
+function onActor(cluster: ClusterControl, target: string, action: (actor: Actor) => void): () => void {
   const actor = cluster.findActor(target);
   if (!actor) throw new FaultRefused(`target: there is no process named "${target}"`);
   return () => action(actor);
 }
 
-function placeOf(cluster: Cluster, place: string): string {
+function placeOf(cluster: ClusterControl, place: string): string {
   if (place === '*' || cluster.assembly.hosts.has(place)) return place;
   const actor = cluster.findActor(place);
   // Of several API servers, all of them: a node reaches any by the load balancer.
@@ -192,7 +192,7 @@ function placeOf(cluster: Cluster, place: string): string {
 }
 
 /** It ends with an exit code, or hangs. */
-function breakContainer(cluster: Cluster, target: string, how: number | 'hang'): () => void {
+function breakContainer(cluster: ClusterControl, target: string, how: number | 'hang'): () => void {
   const [namespace, name, container] = target.split('/');
   const pod = cluster.object(`pods/${namespace}/${name}`);
   const node = pod?.spec?.nodeName as string | undefined;

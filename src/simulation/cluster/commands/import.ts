@@ -17,8 +17,7 @@ import { MANIFEST_DIRECTORY, machineFiles } from '../../linux/index.ts';
 import { Disks } from '../../outside/storage/disks.ts';
 import { driverOf } from '../../outside/storage/drivers.ts';
 import type { Assembly } from '../assembly/assembly.ts';
-import { noMatchMessage } from '../../../features/import/logic/hints.ts';
-import { builtInKind, isKind, keyOf, nameOf, POD_OWNERS } from '../../../features/import/logic/objects.ts';
+import { builtInKind, isKind, keyOf, nameOf, noMatchMessage, POD_OWNERS } from './import-objects.ts';
 
 const SECOND_US = 1_000_000;
 /** Pods start in the order of their original start times, over at most this many seconds. */

@@ -8,16 +8,25 @@ import type {
 } from '../../../protocol/commands.ts';
 import { Client } from '../../client-go/index.ts';
 import { isMessage, type Process } from '../../engine/index.ts';
-import type { Cluster, ResultListener } from '../cluster.ts';
+import type { ClusterControl } from '../assembly/cluster-parts.ts';
+import type { Terminals } from '../terminal/terminals.ts';
+import type { ApiCalls } from './api-calls.ts';
 import { FaultRefused, planFault } from './faults.ts';
-import { importModule, standInsModule } from '../lazy.ts';
+import { importModule, standInsModule } from './lazy.ts';
 import { runKubectl } from '../kubectl/run-kubectl.ts';
 import { planTraffic, serviceOf } from './traffic.ts';
 import { splitLine } from '../../components/kubectl/split-line.ts';
 
+export type ResultListener = (result: CommandResult) => void;
+
+export interface CommandTarget extends ClusterControl {
+  readonly calls: ApiCalls;
+  readonly terminals: Terminals;
+}
+
 /** Carries one command out. Its span is the keystroke to which everything that follows is traced back; `actor` is whose. */
 export function perform(
-  cluster: Cluster,
+  cluster: CommandTarget,
   command: SimulationCommand,
   onResult: ResultListener,
   actor = 'users/you',
@@ -46,7 +55,7 @@ export function perform(
 }
 
 /** What is to be done, once all that could speak against it was looked at. Throws FaultRefused. */
-function planOf(cluster: Cluster, command: Visible, onResult: ResultListener): () => void {
+function planOf(cluster: CommandTarget, command: Visible, onResult: ResultListener): () => void {
   if (command.type === 'import') return () => spawnImport(cluster, command.manifest, onResult);
   if (command.type === 'stand-in')
     return () => {
@@ -68,7 +77,7 @@ type KubectlLike = Extract<SimulationCommand, { type: 'apply' | 'delete-manifest
 type Visible =
   KubectlLike | FaultCommand | TrafficCommand | StandInCommand | Extract<SimulationCommand, { type: 'import' }>;
 
-function spawnKubectl(cluster: Cluster, command: KubectlLike, onResult: ResultListener): void {
+function spawnKubectl(cluster: CommandTarget, command: KubectlLike, onResult: ResultListener): void {
   const { kubectl, connect } = cluster.assembly;
   kubectl.start();
   const { argv, stdin } = argumentsOf(command);
@@ -81,7 +90,7 @@ function spawnKubectl(cluster: Cluster, command: KubectlLike, onResult: ResultLi
   kubectl.spawn(run({ client, student: command.as }, argv, stdin, onResult));
 }
 
-function spawnImport({ assembly }: Cluster, manifest: string, onResult: ResultListener): void {
+function spawnImport({ assembly }: CommandTarget, manifest: string, onResult: ResultListener): void {
   const { kubectl, connect } = assembly;
   kubectl.start();
   const client = new Client(kubectl, connect(), { user: 'kubernetes-admin', userAgent: 'kubectl', qps: -1 });
@@ -124,7 +133,7 @@ function nameOf(command: Visible): string {
   return command.line.startsWith('kubectl') ? command.line : `kubectl ${command.line}`;
 }
 
-function aboutOf({ engine }: Cluster, command: Visible): string {
+function aboutOf({ engine }: CommandTarget, command: Visible): string {
   if (command.type === 'traffic') return `services/${serviceOf(command)}`;
   if (command.type === 'stand-in') return standInsModule.get().standInSubject(command);
   if (command.type !== 'fault') return '';

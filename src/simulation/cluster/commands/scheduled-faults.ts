@@ -2,11 +2,10 @@ import type { PodSpec } from 'kubernetes-types/core/v1.d.ts';
 import { STORM_ACTOR } from '../../../protocol/storm.ts';
 import type { Storm } from '../../../protocol/topology-file.ts';
 import { podCeiling, resourcesOf } from '../../kinds/core/pod/requests.ts';
-import type { Cluster } from '../cluster.ts';
-import { perform } from './perform.ts';
+import { type CommandTarget, perform } from './perform.ts';
 
 /** Lets happen what is to happen, each at its instant; what cannot be done then is left out. The users count how they fare. */
-export function unleash(cluster: Cluster, { fromUs, toUs, events }: Storm): void {
+export function scheduleFaults(cluster: CommandTarget, { fromUs, toUs, events }: Storm): void {
   const { engine, assembly } = cluster;
   for (const { atUs, command } of events)
     engine.after(atUs - engine.nowUs, () => perform(cluster, command, () => {}, STORM_ACTOR));
@@ -19,5 +18,5 @@ export function unleash(cluster: Cluster, { fromUs, toUs, events }: Storm): void
   assembly.visits.storm = { fromUs, toUs, ready };
 }
 
-const mayUse = (cluster: Cluster, spec: PodSpec): number =>
+const mayUse = (cluster: CommandTarget, spec: PodSpec): number =>
   podCeiling(spec).milliCpu ?? resourcesOf(cluster.object(`nodes/${spec.nodeName}`)?.status?.allocatable).milliCpu;

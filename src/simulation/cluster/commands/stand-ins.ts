@@ -3,10 +3,10 @@ import { DEFAULT_STARTUP_SECONDS } from '../../../protocol/import.ts';
 import { STAND_IN_DIGEST } from '../../../protocol/stand-in.ts';
 import { normalize } from '../../components/containerd/image-name.ts';
 import { standInProgram } from '../../userland/stand-in.ts';
-import type { Cluster } from '../cluster.ts';
+import type { AssembledCluster } from '../assembly/cluster-parts.ts';
 
 /** Turns stand-ins on or off, and tells each running kubelet which images now run differently. */
-export function setStandIns({ assembly, engine }: Cluster, command: StandInCommand): void {
+export function setStandIns({ assembly, engine }: AssembledCluster, command: StandInCommand): void {
   const { standIns } = assembly;
   const { startupSeconds = DEFAULT_STARTUP_SECONDS, off = false } = command;
   const standIn = { digest: STAND_IN_DIGEST, program: standInProgram(startupSeconds * 1_000_000), startupSeconds };

@@ -11,7 +11,7 @@ interface Typed {
 type Change = (instant: string) => string;
 
 /** An object that the API answers, with each of its instants changed; texts that only look like instants stay. */
-export function withInstants<T>(object: T, change: Change): T {
+export function mapTimestamps<T>(object: T, change: Change): T {
   return mapInstants(typeOf(object), object, change);
 }
 
@@ -21,7 +21,7 @@ function typeOf(object: unknown): FieldType | undefined {
 }
 
 /** The same for what a request brings: an object, a part of one, a list of operations, or the options of a log. */
-export function withInstantsOf(request: ApiRequest, change: Change): ApiRequest {
+export function mapRequestTimestamps(request: ApiRequest, change: Change): ApiRequest {
   const { body, subresource, contentType } = request;
   if (typeof body !== 'object' || body === null) return request;
   if (subresource === 'log') return { ...request, body: changedField(body, 'sinceTime', change) };

@@ -3,7 +3,7 @@ import type { TrafficCommand } from '../../../protocol/commands.ts';
 import type { Typed } from '../../apimachinery/meta.ts';
 import type { TrafficOrder } from '../../outside/traffic/program.ts';
 import type { TrafficTarget } from '../../outside/traffic/stream.ts';
-import type { Cluster } from '../cluster.ts';
+import type { ClusterControl } from '../assembly/cluster-parts.ts';
 import { FaultRefused } from './faults.ts';
 
 /** The Service of a command as `namespace/name`. */
@@ -11,7 +11,7 @@ export const serviceOf = ({ service }: TrafficCommand): string =>
   service.includes('/') ? service : `default/${service}`;
 
 /** Prepares a change to the users' requests. They keep the Service's current addresses until it is created again. */
-export function planTraffic(cluster: Cluster, command: TrafficCommand): () => void {
+export function planTraffic(cluster: ClusterControl, command: TrafficCommand): () => void {
   const users = cluster.assembly.actors.get('users/traffic')!;
   const order = orderOf(cluster, command);
   const take = users.services.get('traffic');
@@ -22,7 +22,7 @@ export function planTraffic(cluster: Cluster, command: TrafficCommand): () => vo
     );
 }
 
-function orderOf(cluster: Cluster, command: TrafficCommand): TrafficOrder {
+function orderOf(cluster: ClusterControl, command: TrafficCommand): TrafficOrder {
   const service = serviceOf(command);
   const { requestsPerSecond, host } = command;
   // Also for what is gone.
@@ -30,11 +30,11 @@ function orderOf(cluster: Cluster, command: TrafficCommand): TrafficOrder {
   return { ...targetOf(cluster, command), requestsPerSecond };
 }
 
-const findService = (cluster: Cluster, command: TrafficCommand): Typed<Service> | undefined =>
+const findService = (cluster: ClusterControl, command: TrafficCommand): Typed<Service> | undefined =>
   cluster.object(`services/${serviceOf(command)}`) as Typed<Service> | undefined;
 
 /** Throws FaultRefused if the Service doesn't exist, is headless or lacks the port. */
-function targetOf(cluster: Cluster, command: TrafficCommand): TrafficTarget {
+function targetOf(cluster: ClusterControl, command: TrafficCommand): TrafficTarget {
   const service = serviceOf(command);
   const { path = '/', host } = command;
   const { metadata, spec, status } = findService(cluster, command) ?? {};
@@ -67,7 +67,7 @@ function targetOf(cluster: Cluster, command: TrafficCommand): TrafficTarget {
 }
 
 function recreatedTarget(
-  cluster: Cluster,
+  cluster: ClusterControl,
   command: TrafficCommand,
   uid: string | undefined,
 ): TrafficTarget | undefined {

@@ -2,7 +2,7 @@ import { formatMicroTime } from '../../apimachinery/time.ts';
 import type { ProgramIo } from '../../contracts/programs.ts';
 import type { Actor, Process } from '../../engine/index.ts';
 import { hostAddress } from '../../linux/index.ts';
-import type { Residents } from './kubeadm-components.ts';
+import type { KubeadmComponents } from './kubeadm-components.ts';
 import { checkFiles, checkValues } from './control-plane-files.ts';
 import { etcdError } from './etcd-connection.ts';
 import { type Flags, parseFlags } from './flags.ts';
@@ -36,7 +36,7 @@ export function* readConfiguration(
   actor: Actor,
   args: readonly string[],
   io: ProgramIo,
-  residents: Residents,
+  kubeadmComponents: KubeadmComponents,
 ): Process<Flags | number> {
   const { component, machine } = actor;
   const read: ReadFile = (path) => io.files.read(path);
@@ -45,7 +45,7 @@ export function* readConfiguration(
     flags = parseFlags(component, args);
     checkValues(component, flags);
     checkFiles(flags, read);
-    readKubeconfigs(actor, flags, io, residents);
+    readKubeconfigs(actor, flags, io, kubeadmComponents);
   } catch (error) {
     if (!(error instanceof StartError)) throw error;
     io.print(lastLine(component, error.message, flags !== undefined, io.nowUs()));
@@ -58,7 +58,7 @@ export function* readConfiguration(
   }
   if (component !== 'kube-apiserver') return flags;
   for (const pauseUs of ETCD_RETRIES_US) {
-    const error = etcdError(machine, flags, read, residents);
+    const error = etcdError(machine, flags, read, kubeadmComponents);
     if (error === undefined) return flags;
     io.print(klog(io.nowUs(), 'W', 'logging.go:55', error));
     yield pauseUs;
@@ -76,16 +76,16 @@ function lastLine(component: string, error: string, hasFlags: boolean, nowUs: nu
 }
 
 /** A component whose kubeconfig has a wrong address keeps running, but its requests are refused. */
-function readKubeconfigs(actor: Actor, flags: Flags, io: ProgramIo, residents: Residents): void {
-  residents.misdirected.delete(actor);
+function readKubeconfigs(actor: Actor, flags: Flags, io: ProgramIo, kubeadmComponents: KubeadmComponents): void {
+  kubeadmComponents.misdirected.delete(actor);
   if (actor.component === 'kube-proxy') return;
   for (const flag of ['kubeconfig', 'authentication-kubeconfig', 'authorization-kubeconfig']) {
     const path = flags.get(flag);
     if (!path) continue;
     const server = serverOf(path, (file) => io.files.read(file));
-    const error = flag === 'kubeconfig' && dialError(server, residents);
+    const error = flag === 'kubeconfig' && dialError(server, kubeadmComponents);
     if (!error) continue;
-    residents.misdirected.add(actor);
+    kubeadmComponents.misdirected.add(actor);
     const lease = `${server}/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/${actor.component}?timeout=5s`;
     const text = `error retrieving resource lock kube-system/${actor.component}: Get "${lease}": ${error}`;
     io.print(klog(io.nowUs(), 'E', 'leaderelection.go:436', text));

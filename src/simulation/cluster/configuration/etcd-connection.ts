@@ -1,6 +1,6 @@
 import { decodeBase64 } from '../../kinds/base64.ts';
 import type { Machine } from '../../engine/index.ts';
-import type { Residents } from './kubeadm-components.ts';
+import type { KubeadmComponents } from './kubeadm-components.ts';
 import type { Flags } from './flags.ts';
 import { isAddressOf, type ReadFile, splitUrl } from './kubeconfig.ts';
 
@@ -11,12 +11,12 @@ function isFromEtcdCa(path: string | undefined, read: ReadFile): boolean {
 }
 
 /** Whether the etcd member of a machine listens at an address, according to the flags that it last started with. */
-function listens(member: Machine, client: Machine, url: string, residents: Residents): boolean {
+function listens(member: Machine, client: Machine, url: string, kubeadmComponents: KubeadmComponents): boolean {
   const { host, port } = splitUrl(url);
   const isLocal = (name: string): boolean => name === '127.0.0.1' || name === 'localhost';
   if (isLocal(host) ? member !== client : !isAddressOf(member.name, host)) return false;
   const etcd = member.actors.find(({ component }) => component === 'etcd');
-  const urls = residents.flag(etcd, 'listen-client-urls') ?? 'https://0.0.0.0:2379';
+  const urls = kubeadmComponents.flag(etcd, 'listen-client-urls') ?? 'https://0.0.0.0:2379';
   return urls
     .split(',')
     .map(splitUrl)
@@ -28,7 +28,12 @@ function listens(member: Machine, client: Machine, url: string, residents: Resid
  * Differs: kube-apiserver checks `--etcd-servers` only when it starts. If any address is right, it uses the etcd
  * member on its own machine.
  */
-export function etcdError(machine: Machine, flags: Flags, read: ReadFile, residents: Residents): string | undefined {
+export function etcdError(
+  machine: Machine,
+  flags: Flags,
+  read: ReadFile,
+  kubeadmComponents: KubeadmComponents,
+): string | undefined {
   const errors = flags
     .get('etcd-servers')!
     .split(',')
@@ -36,7 +41,11 @@ export function etcdError(machine: Machine, flags: Flags, read: ReadFile, reside
       const { scheme, host, port } = splitUrl(url);
       const failure = (reason: string): string =>
         `[core] grpc: addrConn.createTransport failed to connect to {Addr: "${host}:${port}", ServerName: "${host}:${port}", }. Err: connection error: desc = "${reason}"`;
-      if (![machine, ...residents.controlPlanes].some((member) => listens(member, machine, url, residents)))
+      if (
+        ![machine, ...kubeadmComponents.controlPlanes].some((member) =>
+          listens(member, machine, url, kubeadmComponents),
+        )
+      )
         return failure(`transport: Error while dialing: dial tcp ${host}:${port}: connect: connection refused`);
       if (scheme !== 'https') return failure('error reading server preface: EOF');
       if (!isFromEtcdCa(flags.get('etcd-cafile'), read))

@@ -23,7 +23,7 @@ interface Installed {
  * The processes of a cluster that somebody makes on bare machines. Each runs as long as the container that holds it, and is told of from its first start
  * until its machine is reset.
  */
-export class Residents {
+export class KubeadmComponents {
   /** How many machines are being made part of a cluster now. */
   installing = 0;
   /** Runs a command in a component's container. Set by kubeadm, so that the tools load lazily. */

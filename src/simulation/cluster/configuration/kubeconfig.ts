@@ -1,6 +1,6 @@
 import { tryYaml } from '../../../yaml/index.ts';
 import { hostAddress } from '../../linux/index.ts';
-import type { Residents } from './kubeadm-components.ts';
+import type { KubeadmComponents } from './kubeadm-components.ts';
 import { noSuchFile, StartError } from './messages.ts';
 
 export type ReadFile = (path: string) => string | undefined;
@@ -60,7 +60,10 @@ export const isAddressOf = (machine: string, host: string): boolean =>
   host === machine || host === hostAddress(machine);
 
 /** Why connections to this URL fail, or undefined if an API server or their load balancer listens there. */
-export function dialError(url: string, { controlPlanes }: Pick<Residents, 'controlPlanes'>): string | undefined {
+export function dialError(
+  url: string,
+  { controlPlanes }: Pick<KubeadmComponents, 'controlPlanes'>,
+): string | undefined {
   const { host, port } = splitUrl(url);
   if (isAddressOf('load-balancer', host)) return undefined;
   if (port === '6443' && [...controlPlanes].some(({ name }) => isAddressOf(name, host))) return undefined;

@@ -1,16 +1,16 @@
 import type { KubeletOptions } from '../../components/kubelet/options.ts';
 import { kubeletProgram } from '../../components/kubelet/program.ts';
 import type { Program } from '../../engine/index.ts';
-import { configurationModule } from '../lazy.ts';
-import type { Residents } from './kubeadm-components.ts';
+import { configurationModule } from './lazy.ts';
+import type { KubeadmComponents } from './kubeadm-components.ts';
 
 /** Set on a machine's disk once the kubelet's unit and configuration exist there as files. */
 export const KUBELET_UNIT = 'kubelet unit';
 
 /** A kubelet that reads its flags and configuration files, on machines that have them. */
-export const kubeletService = (residents: Residents | undefined, options: KubeletOptions): Program =>
+export const kubeletService = (kubeadmComponents: KubeadmComponents | undefined, options: KubeletOptions): Program =>
   function* (self) {
-    if (!residents && !self.machine.disk.has(KUBELET_UNIT)) return yield* kubeletProgram(options)(self);
+    if (!kubeadmComponents && !self.machine.disk.has(KUBELET_UNIT)) return yield* kubeletProgram(options)(self);
     const { runKubelet } = yield* configurationModule.load();
-    yield* runKubelet(self, options, residents);
+    yield* runKubelet(self, options, kubeadmComponents);
   };

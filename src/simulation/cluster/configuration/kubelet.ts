@@ -4,7 +4,7 @@ import { CONTAINERD_SOCKET, type KubeletOptions } from '../../components/kubelet
 import { kubeletProgram } from '../../components/kubelet/program.ts';
 import type { Actor, Process } from '../../engine/index.ts';
 import { machineFiles, writeLog } from '../../linux/index.ts';
-import type { Residents } from './kubeadm-components.ts';
+import type { KubeadmComponents } from './kubeadm-components.ts';
 import { type Flags, parseFlags } from './flags.ts';
 import { dialError, fieldAt, type ReadFile, serverOf } from './kubeconfig.ts';
 import { fieldType, type KubeletFile, loadKubeletFile } from './kubelet-file.ts';
@@ -21,17 +21,21 @@ const RETRY_US = 7_000_000;
  * logs the reason and exits, and systemd starts it again. Source: kubernetes v1.32 cmd/kubelet/app/server.go.
  * Differs: the kubelet checks only the top-level fields of its configuration file, and logs those that have no effect.
  */
-export function* runKubelet(self: Actor, options: KubeletOptions, residents?: Residents): Process<void> {
+export function* runKubelet(
+  self: Actor,
+  options: KubeletOptions,
+  kubeadmComponents?: KubeadmComponents,
+): Process<void> {
   installUnit(self.machine);
   const [binary = KUBELET_BINARY, ...args] = kubeletCommand(self.machine);
   if (![KUBELET_BINARY, '/bin/kubelet', 'kubelet'].includes(binary))
     return yield* exit(self, `kubelet.service: Failed at step EXEC spawning ${binary}: No such file or directory`);
   const found = configure(self, args, options);
   if (found instanceof StartError) return yield* exit(self, commandFailed(self.engine.nowUs, found.message));
-  if (!residents && found.server !== PRESET_SERVER)
+  if (!kubeadmComponents && found.server !== PRESET_SERVER)
     writeLog(self, notSimulated(`server: ${found.server} in a cluster that kubeadm didn't create`));
-  const error = residents && dialError(found.server, residents);
-  residents?.misdirected[error ? 'add' : 'delete'](self);
+  const error = kubeadmComponents && dialError(found.server, kubeadmComponents);
+  kubeadmComponents?.misdirected[error ? 'add' : 'delete'](self);
   if (error) self.spawn(logRefusals(self, found.server, error));
   yield* getCertificate(self, options.server);
   yield* kubeletProgram(withSettings(options, found.settings))(self);

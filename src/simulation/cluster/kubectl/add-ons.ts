@@ -1,7 +1,7 @@
 import type { Topology } from '../../../protocol/topology.ts';
 import { Client } from '../../client-go/index.ts';
 import type { Actor, Process, Program } from '../../engine/index.ts';
-import { kubectlModule } from '../lazy.ts';
+import { kubectlModule } from './lazy.ts';
 import { runKubectl } from './run-kubectl.ts';
 
 const RETRY_US = 1_000_000;

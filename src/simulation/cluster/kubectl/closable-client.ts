@@ -3,7 +3,7 @@ import { Client, type RequestOptions, type WatchAnswer } from '../../client-go/i
 import type { Process, Stream } from '../../engine/index.ts';
 
 /** A client that knows what it has opened, so that nothing stays open when kubectl is killed. */
-export class OwnClient extends Client {
+export class ClosableClient extends Client {
   private readonly opened: Stream[] = [];
 
   override *send<T>(

@@ -1,9 +1,8 @@
 import type { KubectlCall, ProgramIo } from '../../contracts/programs.ts';
 import { studentOf } from '../../contracts/students.ts';
 import type { Actor, Process } from '../../engine/index.ts';
-import { kubectlPlace } from './kubectl-io.ts';
-import type { Connect } from '../assembly/node-programs.ts';
-import { OwnClient } from './closable-client.ts';
+import { kubectlIo } from './kubectl-io.ts';
+import { ClosableClient } from './closable-client.ts';
 import { accountOf } from '../../userland/daemons/account.ts';
 import { runKubectl } from './run-kubectl.ts';
 
@@ -13,7 +12,12 @@ const ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount';
  * kubectl as a program of a container: as the ServiceAccount whose token lies there, and in its namespace; or as its kubeconfig says, where somebody mounted one.
  * Differs: kubectl in a container connects to the API server directly, not through the `kubernetes` Service.
  */
-export function* kubectlInContainer(connect: Connect, actor: Actor, io: ProgramIo, call: KubectlCall): Process<number> {
+export function* kubectlInContainer(
+  connect: () => () => Actor,
+  actor: Actor,
+  io: ProgramIo,
+  call: KubectlCall,
+): Process<number> {
   const { files } = io;
   const kubeconfig = call.variables.get('KUBECONFIG') ?? `${call.variables.get('HOME') ?? '/root'}/.kube/config`;
   const student = studentOf(io.spec.podNamespace);
@@ -24,16 +28,17 @@ export function* kubectlInContainer(connect: Connect, actor: Actor, io: ProgramI
     call.err('The connection to the server localhost:8080 was refused - did you specify the right host or port?\n');
     return 1;
   }
-  const client = new OwnClient(
-    actor,
-    connect(() => actor),
-    { user: isConfigured ? 'kubernetes-admin' : accountOf(io), userAgent: 'kubectl', qps: 50, burst: 300 },
-  );
+  const client = new ClosableClient(actor, connect(), {
+    user: isConfigured ? 'kubernetes-admin' : accountOf(io),
+    userAgent: 'kubectl',
+    qps: 50,
+    burst: 300,
+  });
   const context = {
     client,
     student,
     ...(isConfigured ? { kubeconfig } : { namespace: files.read(`${ACCOUNT}/namespace`) ?? 'default' }),
-    ...kubectlPlace(call, files),
+    ...kubectlIo(call, files),
   };
   try {
     return (yield* runKubectl(context, argv, call.input)).exitCode;

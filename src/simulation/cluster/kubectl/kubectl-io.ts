@@ -2,7 +2,7 @@ import type { KubectlContext } from '../../components/kubectl/index.ts';
 import type { KubectlCall, ProgramFiles } from '../../contracts/programs.ts';
 
 /** What kubectl has of where it was called: the files, by the names that people write, and who reads what it prints. */
-export const kubectlPlace = (
+export const kubectlIo = (
   call: Pick<KubectlCall, 'path' | 'out' | 'err'>,
   files: Pick<ProgramFiles, 'read' | 'list' | 'write' | 'makeDirectory'>,
 ) =>

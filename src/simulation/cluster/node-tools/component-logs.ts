@@ -3,7 +3,7 @@ import { formatMicroTime } from '../../apimachinery/time.ts';
 import type { Actor, Machine } from '../../engine/index.ts';
 import { hostAddress, writeLog } from '../../linux/index.ts';
 import { openDataDirectory } from './etcd-data.ts';
-import type { Reached } from './units.ts';
+import type { ClusterControl } from '../assembly/cluster-parts.ts';
 
 const VERSION = 'v1.32.13';
 
@@ -17,7 +17,7 @@ export function logLine({ component }: Actor, atUs: number, caller: string, msg:
 
 type Message = readonly [caller: string, text: string];
 
-function startMessages({ topology }: Reached, { component, machine }: Actor): readonly Message[] {
+function startMessages({ topology }: ClusterControl, { component, machine }: Actor): readonly Message[] {
   const address = hostAddress(machine.name);
   const serving = (at: string): Message => ['secure_serving.go:213', `Serving securely on ${at}`];
   const election: Message = ['leaderelection.go:257', `attempting to acquire leader lease kube-system/${component}...`];
@@ -56,7 +56,7 @@ function startMessages({ topology }: Reached, { component, machine }: Actor): re
 }
 
 /** What a component logs when it starts successfully. */
-export const startLines = (cluster: Reached, actor: Actor, atUs: number): readonly string[] =>
+export const startLines = (cluster: ClusterControl, actor: Actor, atUs: number): readonly string[] =>
   startMessages(cluster, actor).map(([caller, text]) => logLine(actor, atUs, caller, text));
 
 export const leadingLine = (actor: Actor, atUs: number): string =>
@@ -92,9 +92,9 @@ function eventLine(actor: Actor, key: string, about: string, params: Readonly<Re
  * Differs: control plane pods log their start, their leader election and their errors. kube-scheduler and kube-proxy
  * also log their main decisions, which real ones do only at `--v=2`.
  */
-export function logComponents(cluster: Reached, machine: Machine): void {
-  const { hosts, residents } = cluster.assembly;
-  for (const actor of hosts.get(machine.name)!.actors.filter((one) => residents?.holds(one))) {
+export function logComponents(cluster: ClusterControl, machine: Machine): void {
+  const { hosts, kubeadmComponents } = cluster.assembly;
+  for (const actor of hosts.get(machine.name)!.actors.filter((one) => kubeadmComponents?.holds(one))) {
     actor.onStart = () => {
       if (actor.component === 'etcd') openDataDirectory(cluster, actor);
       for (const line of startLines(cluster, actor, actor.engine.nowUs)) writeLog(actor, line);

@@ -4,7 +4,7 @@ import type { Backup } from '../../contracts/etcd.ts';
 import type { Actor, Machine } from '../../engine/index.ts';
 import { machineFiles, writeLog } from '../../linux/index.ts';
 import { DATABASE, parseSnapshot } from '../../userland/etcd/snapshot.ts';
-import type { Reached } from './units.ts';
+import type { ClusterControl } from '../assembly/cluster-parts.ts';
 
 const DEFAULT_DIRECTORY = '/var/lib/etcd';
 const KEY = 'etcd data directories';
@@ -19,9 +19,12 @@ interface Databases {
 }
 
 /** The files that hold etcd's database, and its path in them. Without a volume, they're lost with the container. */
-function databaseFile({ assembly: { residents } }: Reached, actor: Actor): readonly [Map<string, string>, string] {
-  if (!residents) return [machineFiles(actor.machine), `${DEFAULT_DIRECTORY.slice(1)}/${DATABASE}`];
-  const path = `${(residents.flag(actor, 'data-dir') ?? '').replace(/\/+$/, '')}/${DATABASE}`;
+function databaseFile(
+  { assembly: { kubeadmComponents } }: ClusterControl,
+  actor: Actor,
+): readonly [Map<string, string>, string] {
+  if (!kubeadmComponents) return [machineFiles(actor.machine), `${DEFAULT_DIRECTORY.slice(1)}/${DATABASE}`];
+  const path = `${(kubeadmComponents.flag(actor, 'data-dir') ?? '').replace(/\/+$/, '')}/${DATABASE}`;
   const containers = [...storeOf(actor.machine).containers.values()];
   const { mounts = [] } =
     containers.findLast(({ program, process }) => program.daemon === 'etcd' && process?.running)?.status ?? {};
@@ -35,7 +38,7 @@ function databaseFile({ assembly: { residents } }: Reached, actor: Actor): reado
  * Differs: etcd's data directory has only `member/snap/db`, which is read at each start. Changing it has no effect on a
  * member of a cluster with several members. Revisions always increase, as with `--bump-revision`.
  */
-export function openDataDirectory(cluster: Reached, actor: Actor): void {
+export function openDataDirectory(cluster: ClusterControl, actor: Actor): void {
   const { machine, engine } = actor;
   const [files, path] = databaseFile(cluster, actor);
   const text = files.get(path) ?? '';
@@ -60,7 +63,7 @@ export function openDataDirectory(cluster: Reached, actor: Actor): void {
 }
 
 /** Gives an etcd that runs as a systemd unit its data directory, when a user first logs in to its machine. */
-export function exposeDataDirectory(cluster: Reached, actor: Actor): void {
+export function exposeDataDirectory(cluster: ClusterControl, actor: Actor): void {
   if (actor.onStart) return;
   actor.onStart = () => openDataDirectory(cluster, actor);
   actor.onStart();

@@ -7,17 +7,18 @@ import { baseName } from '../../userland/shell/world.ts';
 import { etcdTool, instant, type Tool } from '../../userland/terminal/index.ts';
 import { packetTools } from '../../userland/tools/packet-tools.ts';
 import { runOn } from './machine-process.ts';
-import { type Reached, unsupported } from './units.ts';
+import { unsupported } from './units.ts';
+import type { ClusterControl } from '../assembly/cluster-parts.ts';
 
 /** The etcd members that exist, or the first machine's if kubeadm hasn't created one yet. */
-export function etcdMembersOf({ assembly: { etcdMembers, residents } }: Reached): readonly Actor[] {
-  const there = etcdMembers.filter((member) => !residents?.isAbsent(member));
+export function etcdMembersOf({ assembly: { etcdMembers, kubeadmComponents } }: ClusterControl): readonly Actor[] {
+  const there = etcdMembers.filter((member) => !kubeadmComponents?.isAbsent(member));
   return there.length > 0 ? there : etcdMembers.slice(0, 1);
 }
 
 /** `etcdctl` and `etcdutl` on a machine, or in a pod in its network. */
 export const etcdctl =
-  (cluster: Reached, machine: Machine): Tool =>
+  (cluster: ClusterControl, machine: Machine): Tool =>
   (call) =>
     runOn(cluster.engine, machine, 'etcdctl', (actor) =>
       etcdTool({
@@ -25,13 +26,13 @@ export const etcdctl =
         members: etcdMembersOf(cluster),
         machineAt: (host) => [...cluster.assembly.hosts.keys()].find((name) => hostAddress(name) === host) ?? host,
         localhost: machine.name,
-        needsCertificates: cluster.assembly.residents !== undefined,
+        needsCertificates: cluster.assembly.kubeadmComponents !== undefined,
       })(call),
     );
 
 /** Runs a command in the container of a Kubernetes component. Only etcd's and kube-proxy's images have a shell. */
 export function execInComponent(
-  cluster: Reached,
+  cluster: ClusterControl,
   component: string,
   command: readonly string[],
   io: ProgramIo,

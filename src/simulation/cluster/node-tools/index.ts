@@ -10,7 +10,8 @@ import { packetToolsOn } from './network.ts';
 import { exportfs, nfsUnit } from './nfs-server.ts';
 import { addConfigurationFiles, aptGet, aptMark, containerd, gpg, kubelet } from './packages.ts';
 import { shutDown, systemctl } from './systemctl.ts';
-import { type Reached, unitsOf, unsupported } from './units.ts';
+import { unitsOf, unsupported } from './units.ts';
+import type { ClusterControl } from '../assembly/cluster-parts.ts';
 
 /** Everyone is root already. `sudo NAME=VALUE COMMAND` sets variables, and `sudo -i` and `sudo su` change nothing. */
 const sudo: Tool = function* (call) {
@@ -22,12 +23,12 @@ const sudo: Tool = function* (call) {
 };
 
 /** The administration tools of a cluster machine. */
-export function nodeTools(cluster: Reached, machine: Machine): readonly (readonly [string, Tool])[] {
-  const { residents, hosts } = cluster.assembly;
+export function nodeTools(cluster: ClusterControl, machine: Machine): readonly (readonly [string, Tool])[] {
+  const { kubeadmComponents, hosts } = cluster.assembly;
   const etcd = unitsOf(cluster, machine).find(({ component }) => component === 'etcd');
   if (etcd) exposeDataDirectory(cluster, etcd);
   addConfigurationFiles(machine);
-  const hasEtcdctl = residents !== undefined || hosts.get(machine.name)?.role !== 'worker';
+  const hasEtcdctl = kubeadmComponents !== undefined || hosts.get(machine.name)?.role !== 'worker';
   return [
     ['sudo', sudo],
     ['systemctl', instant((call) => nfsUnit(machine, call) ?? systemctl(cluster, machine, call))],

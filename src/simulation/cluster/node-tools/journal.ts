@@ -5,7 +5,8 @@ import { EtcdDisk } from '../../components/etcd/index.ts';
 import type { Actor, Machine } from '../../engine/index.ts';
 import { processLog } from '../../linux/index.ts';
 import { leadingLine, logLine, startLines, watchErrorLine } from './component-logs.ts';
-import { pidOf, type Reached, serviceOf } from './units.ts';
+import { pidOf, serviceOf } from './units.ts';
+import type { ClusterControl } from '../assembly/cluster-parts.ts';
 
 export interface Entry {
   readonly atUs: number;
@@ -30,7 +31,7 @@ export function formatEntry({ name }: Machine, { atUs, source, text }: Entry): s
  * its current Lease. For the kubelet it also has the Events that are still stored in etcd. Real components log
  * much more.
  */
-export function journalOf(cluster: Reached, actor: Actor): readonly Entry[] {
+export function journalOf(cluster: ClusterControl, actor: Actor): readonly Entry[] {
   const first = Math.max(1, actor.starts - MAX_STARTS + 1);
   const errors = (actor.watchErrors ?? []).map(({ atUs, resource, message }) => ({
     atUs,
@@ -44,7 +45,7 @@ export function journalOf(cluster: Reached, actor: Actor): readonly Entry[] {
 
 type Line = Pick<Entry, 'atUs' | 'text'>;
 
-function entriesOf(cluster: Reached, actor: Actor, start: number, recorded: readonly Line[]): readonly Entry[] {
+function entriesOf(cluster: ClusterControl, actor: Actor, start: number, recorded: readonly Line[]): readonly Entry[] {
   const [fromUs, toUs = Infinity, nextUs] = actor.changesAtUs.slice(2 * start - 2, 2 * start + 1);
   const service = serviceOf(actor);
   const systemd = (atUs: number, text: string): Entry => ({ atUs, source: 'systemd[1]', text });
@@ -64,7 +65,7 @@ function entriesOf(cluster: Reached, actor: Actor, start: number, recorded: read
 }
 
 /** Lines for what a component has recorded in the API. */
-function recordedLines(cluster: Reached, actor: Actor): readonly Line[] {
+function recordedLines(cluster: ClusterControl, actor: Actor): readonly Line[] {
   if (actor.component === 'kubelet') return eventLines(cluster, actor);
   const lease = cluster.object(`leases/kube-system/${actor.component}`)?.spec;
   const atUs = timeToUs(lease?.['acquireTime'] as string | undefined);
@@ -72,7 +73,7 @@ function recordedLines(cluster: Reached, actor: Actor): readonly Line[] {
   return isHolder && atUs !== undefined ? [{ atUs, text: leadingLine(actor, atUs) }] : [];
 }
 
-function eventLines({ assembly }: Reached, actor: Actor): readonly Line[] {
+function eventLines({ assembly }: ClusterControl, actor: Actor): readonly Line[] {
   const { store } = EtcdDisk.of((assembly.etcdMembers.find(({ alive }) => alive) ?? assembly.etcd).machine);
   const lines: Line[] = [];
   for (const [key, { value }] of store.stateAt(store.revision)) {

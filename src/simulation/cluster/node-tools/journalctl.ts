@@ -4,7 +4,8 @@ import { runningKernel } from '../../linux/index.ts';
 import type { ToolCall } from '../../userland/terminal/index.ts';
 import { optionsOf } from '../../userland/tools/options.ts';
 import { type Entry, formatEntry, journalOf } from './journal.ts';
-import { fail, type Reached, rejectOptions, serviceOf, unitsOf, unsupported, withSuffix } from './units.ts';
+import { fail, rejectOptions, serviceOf, unitsOf, unsupported, withSuffix } from './units.ts';
+import type { ClusterControl } from '../assembly/cluster-parts.ts';
 
 const FOLLOW_US = 1_000_000;
 const unitUs: Readonly<Record<string, number>> = { s: 1e6, m: 60e6, h: 3_600e6, d: 86_400e6 };
@@ -20,7 +21,7 @@ function parseSince(text: string, nowUs: number): number | undefined {
 }
 
 /** `journalctl [-u UNIT]… [-n COUNT] [-f] [-r] [-b] [--since TIME] [-o cat]`. */
-export function* journalctl(cluster: Reached, machine: Machine, call: ToolCall): Process<number> {
+export function* journalctl(cluster: ClusterControl, machine: Machine, call: ToolCall): Process<number> {
   const { options, rest } = optionsOf(call.words, 'unoS', ['unit', 'lines', 'output', 'since']);
   const known = 'u unit n lines f follow r reverse b boot S since o output e x l a q no-pager';
   const rejected = rejectOptions(call, options, known);

@@ -13,7 +13,7 @@ const IMPLIED = [ROOT_KUBECONFIG, '/etc/kubernetes/admin.conf'];
 /** Commands that don't contact the API server. */
 const OFFLINE = /^(config|completion|help|kustomize|options|plugin|)$/;
 
-type Servers = Pick<Assembly, 'residents' | 'apiservers'>;
+type Servers = Pick<Assembly, 'kubeadmComponents' | 'apiservers'>;
 type Found = Pick<KubectlContext, 'kubeconfig' | 'isKubeconfigNew'> | { readonly error: string };
 
 const refused = (address: string): string =>
@@ -31,7 +31,7 @@ export function findKubeconfig(call: ToolCall, servers: Servers, preconfigured?:
   const listed = (given ? [given] : (call.variables.get('KUBECONFIG') ?? '').split(':')).filter(Boolean);
   const paths = [...new Set(listed.map((path) => call.path(path)))];
   if (paths.length === 0) paths.push(preconfigured ?? ROOT_KUBECONFIG);
-  const implied = preconfigured ? [preconfigured] : servers.residents ? [] : IMPLIED;
+  const implied = preconfigured ? [preconfigured] : servers.kubeadmComponents ? [] : IMPLIED;
   const exists = (path: string): boolean => call.files.read(path) !== undefined;
   const usable = paths.filter((path) => exists(path) || implied.includes(path));
   if (usable.length > 1)
@@ -54,7 +54,8 @@ function connectionError(
   context: string | undefined,
   isTerminal: boolean,
 ): string | undefined {
-  const controlPlanes = servers.residents?.controlPlanes ?? new Set(servers.apiservers.map(({ machine }) => machine));
+  const controlPlanes =
+    servers.kubeadmComponents?.controlPlanes ?? new Set(servers.apiservers.map(({ machine }) => machine));
   try {
     const server = serverOf(path, (file) => call.files.read(file), context);
     // The terminal's own kubeconfig has this address, wherever the control plane runs.

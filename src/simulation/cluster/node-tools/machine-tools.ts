@@ -8,24 +8,24 @@ import { hostAddress, machineFiles } from '../../linux/index.ts';
 import { coreDnsManifest } from '../../userland/coredns/manifest.ts';
 import { MachineDisk, readAll, type Tool, type ToolCall } from '../../userland/terminal/index.ts';
 import { writeKubeletFiles } from '../configuration/node-files.ts';
-import { kubectlPlace } from '../kubectl/kubectl-io.ts';
-import { kubeadmModule } from '../lazy.ts';
+import { kubectlIo } from '../kubectl/kubectl-io.ts';
+import { kubeadmModule } from './lazy.ts';
 import { runtimeOf } from '../assembly/node-programs.ts';
 import { logComponents } from './component-logs.ts';
 import { deleteDataDirectory } from './etcd-data.ts';
 import { execInComponent } from './etcdctl.ts';
 import { nodeTools } from './index.ts';
 import { findKubeconfig } from './kubeconfig.ts';
-import type { Reached } from './units.ts';
 import { runOn } from './machine-process.ts';
+import type { ClusterControl } from '../assembly/cluster-parts.ts';
 
 /** What is installed on the cluster's machines besides the tools of every system. */
 export function machineTools(
-  cluster: Reached,
+  cluster: ClusterControl,
   machine: Machine,
   download: KubectlContext['download'],
 ): readonly (readonly [string, Tool])[] {
-  if (!cluster.assembly.residents) writeKubeletFiles(machine);
+  if (!cluster.assembly.kubeadmComponents) writeKubeletFiles(machine);
   const run =
     (name: string, program: (self: Actor, call: ToolCall) => Process<number>): Tool =>
     (call) =>
@@ -33,28 +33,28 @@ export function machineTools(
   return [
     ['kubectl', run('kubectl', (self, call) => kubectl(cluster, self, call, download))],
     ...nodeTools(cluster, machine),
-    ...(cluster.assembly.residents
+    ...(cluster.assembly.kubeadmComponents
       ? [['kubeadm', run('kubeadm', (self, call) => kubeadm(cluster, self, call))] as const]
       : []),
   ];
 }
 
-function* kubeadm(cluster: Reached, self: Actor, call: ToolCall): Process<number> {
+function* kubeadm(cluster: ClusterControl, self: Actor, call: ToolCall): Process<number> {
   const { runKubeadm } = yield* kubeadmModule.load();
-  const residents = cluster.assembly.residents!;
+  const kubeadmComponents = cluster.assembly.kubeadmComponents!;
   logComponents(cluster, self.machine);
-  residents.exec = (component, command, io) => execInComponent(cluster, component, command, io);
-  residents.installing++;
+  kubeadmComponents.exec = (component, command, io) => execInComponent(cluster, component, command, io);
+  kubeadmComponents.installing++;
   try {
     return yield* runKubeadm(contextOf(cluster, self, call), call.words.slice(1));
   } finally {
-    residents.installing--;
+    kubeadmComponents.installing--;
   }
 }
 
 /** With the kubeconfig that its user has: on bare machines there is none before `kubeadm init`, and then it is root's to say where. */
 function* kubectl(
-  { assembly }: Reached,
+  { assembly }: ClusterControl,
   self: Actor,
   call: ToolCall,
   download: KubectlContext['download'],
@@ -75,7 +75,7 @@ function* kubectl(
     onNote: (note: string) => void notes.add(note),
     canListen: true,
     ...found,
-    ...kubectlPlace(call, files),
+    ...kubectlIo(call, files),
   };
   const stdin = call.input.isTerminal ? undefined : yield* readAll(call.input);
   const { exitCode } = yield* runKubectl(context, call.words.slice(1), stdin);
@@ -83,10 +83,10 @@ function* kubectl(
   return exitCode;
 }
 
-function contextOf(cluster: Reached, self: Actor, call: ToolCall): KubeadmContext {
+function contextOf(cluster: ClusterControl, self: Actor, call: ToolCall): KubeadmContext {
   const { assembly, supervisor, engine } = cluster;
-  const residents = assembly.residents!;
-  const doors = assembly.doors!;
+  const kubeadmComponents = assembly.kubeadmComponents!;
+  const apiEndpoints = assembly.apiEndpoints!;
   const { machine } = self;
   const { actors } = assembly.hosts.get(machine.name)!;
   const kubelet = actors.find(({ component }) => component === 'kubelet')!;
@@ -97,31 +97,31 @@ function contextOf(cluster: Reached, self: Actor, call: ToolCall): KubeadmContex
     out: (text) => call.out(text),
     err: (text) => call.err(text),
     line: () => call.input.line(),
-    connect: (endpoint) => doors.reach(endpoint, () => self),
-    knows: (host) => doors.knows(host),
-    etcd: () => assembly.etcdMembers.filter((member) => !residents.isAbsent(member)),
-    controlPlanes: () => [...residents.controlPlanes].map(({ name }) => name),
+    connect: (endpoint) => apiEndpoints.reach(endpoint, () => self),
+    knows: (host) => apiEndpoints.knows(host),
+    etcd: () => assembly.etcdMembers.filter((member) => !kubeadmComponents.isAbsent(member)),
+    controlPlanes: () => [...kubeadmComponents.controlPlanes].map(({ name }) => name),
     unfit: actors.some(({ component }) => component === 'kube-apiserver')
       ? undefined
       : `with more than ${MOST_WHOLE_NODES} machines, only ${assembly.apiserver.machine.name} can run the control plane`,
     control(endpoint) {
-      doors.endpoint = endpoint ?? doors.endpoint;
-      residents.controlPlanes.add(machine);
-      doors.refresh();
+      apiEndpoints.endpoint = endpoint ?? apiEndpoints.endpoint;
+      kubeadmComponents.controlPlanes.add(machine);
+      apiEndpoints.refresh();
       cluster.onFault?.();
     },
     runtime: () => runtimeOf({ actors })!,
     kubelet: { start: () => supervisor.start(kubelet), stop: () => supervisor.stop(kubelet) },
     dnsManifest: coreDnsManifest,
     forget() {
-      residents.leave(machine);
+      kubeadmComponents.leave(machine);
       deleteDataDirectory(machine);
       const disk = EtcdDisk.of(machine);
       // While others remember the cluster, this machine alone forgets it.
-      if (residents.controlPlanes.size > 0) disk.empty();
+      if (kubeadmComponents.controlPlanes.size > 0) disk.empty();
       else disk.restoreBackup(new Map(), engine.nowUs);
       disk.foundCluster();
-      doors.refresh();
+      apiEndpoints.refresh();
       cluster.onFault?.();
     },
   };

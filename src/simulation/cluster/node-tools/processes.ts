@@ -4,7 +4,8 @@ import type { ProcessLine, World } from '../../userland/shell/world.ts';
 import { storeOf } from '../../components/containerd/store.ts';
 import { componentUsage } from '../../components/kubelet/resource-metrics.ts';
 import { kubeletCommand } from '../configuration/kubelet-unit.ts';
-import { pidOf, type Reached, unitsOf } from './units.ts';
+import { pidOf, unitsOf } from './units.ts';
+import type { ClusterControl } from '../assembly/cluster-parts.ts';
 
 /** The command line of a unit's main process. */
 export function commandOf({ component, machine }: Actor): string {
@@ -20,7 +21,7 @@ export function commandOf({ component, machine }: Actor): string {
  * containers or kernel threads. A container's whole usage counts toward its first process, and the usage of systemd,
  * the kubelet, the container runtime and a kube-proxy unit isn't shown.
  */
-export function processTable(cluster: Reached, machine: Machine): Pick<World, 'processes' | 'signal'> {
+export function processTable(cluster: ClusterControl, machine: Machine): Pick<World, 'processes' | 'signal'> {
   const units = (): readonly Actor[] => unitsOf(cluster, machine).filter(({ alive }) => alive);
   const containers = () =>
     runningKernel(machine) ? [...storeOf(machine).containers.values()].filter(({ process }) => process?.running) : [];

@@ -9,7 +9,6 @@ import {
   disabledUnits,
   fail,
   pidOf,
-  type Reached,
   rejectOptions,
   serviceOf,
   table,
@@ -17,6 +16,7 @@ import {
   unsupported,
   withSuffix,
 } from './units.ts';
+import type { ClusterControl } from '../assembly/cluster-parts.ts';
 
 const UNITS = '/usr/lib/systemd/system';
 const WANTS = '/etc/systemd/system/multi-user.target.wants';
@@ -28,7 +28,7 @@ const ACTIONS = ['start', 'stop', 'restart', 'enable', 'disable'];
  * Differs: the only systemd units are the Kubernetes components and the container runtime that don't run in pods. After
  * a power cut, a stopped unit stays stopped and a disabled one starts; only `reboot` follows `systemctl enable`.
  */
-export function systemctl(cluster: Reached, machine: Machine, call: ToolCall): number {
+export function systemctl(cluster: ClusterControl, machine: Machine, call: ToolCall): number {
   const { options, rest } = optionsOf(call.words, 'nt', ['lines', 'type']);
   const rejected = rejectOptions(call, options, 'now no-pager l full q quiet a all n lines t type');
   if (rejected) return rejected;
@@ -51,19 +51,25 @@ export function systemctl(cluster: Reached, machine: Machine, call: ToolCall): n
   return Math.max(...codes);
 }
 
-function stateOf({ supervisor }: Reached, actor: Actor): readonly [active: string, sub: string] {
+function stateOf({ supervisor }: ClusterControl, actor: Actor): readonly [active: string, sub: string] {
   if (actor.alive) return ['active', 'running'];
   return supervisor.restartOf(actor) ? ['activating', 'auto-restart'] : ['inactive', 'dead'];
 }
 
 const enablementOf = (actor: Actor): string => (disabledUnits(actor.machine).has(actor) ? 'disabled' : 'enabled');
 
-function listUnits(cluster: Reached, units: readonly Actor[], isAll: boolean): string {
+function listUnits(cluster: ClusterControl, units: readonly Actor[], isAll: boolean): string {
   const rows = units.map((actor) => [serviceOf(actor), 'loaded', ...stateOf(cluster, actor)]);
   return table([['UNIT', 'LOAD', 'ACTIVE', 'SUB'], ...rows.filter((row) => isAll || row[2] !== 'inactive')], 1);
 }
 
-function query(cluster: Reached, actor: Actor, verb: string, call: ToolCall, options: Map<string, string>): number {
+function query(
+  cluster: ClusterControl,
+  actor: Actor,
+  verb: string,
+  call: ToolCall,
+  options: Map<string, string>,
+): number {
   if (verb === 'cat') return (call.out(unitFiles(actor)), 0);
   const lines = Number(options.get('n') ?? options.get('lines') ?? 10);
   const word = verb === 'is-enabled' ? enablementOf(actor) : stateOf(cluster, actor)[0];
@@ -83,7 +89,7 @@ function unitFiles(actor: Actor): string {
   return [unit, ...dropInsOf(actor).map((path) => `# /${path}\n${machineFiles(actor.machine).get(path)}`)].join('\n');
 }
 
-function status(cluster: Reached, actor: Actor, count: number): string {
+function status(cluster: ClusterControl, actor: Actor, count: number): string {
   const service = serviceOf(actor);
   const [active, sub] = stateOf(cluster, actor);
   const since = formatTime(actor.changesAtUs.at(-1) ?? 0).replace(/T(.*)Z/, ' $1 UTC');
@@ -106,7 +112,7 @@ function status(cluster: Reached, actor: Actor, count: number): string {
   ].join('\n');
 }
 
-function change(cluster: Reached, actor: Actor, verb: string, call: ToolCall, isNow: boolean): void {
+function change(cluster: ClusterControl, actor: Actor, verb: string, call: ToolCall, isNow: boolean): void {
   const disabled = disabledUnits(actor.machine);
   const service = serviceOf(actor);
   if (verb === 'enable' && disabled.delete(actor))
@@ -125,7 +131,7 @@ function change(cluster: Reached, actor: Actor, verb: string, call: ToolCall, is
 const SHUTDOWN_DELAY_US = 100_000;
 
 /** Shuts a machine down gracefully. After a reboot, the enabled units start. */
-export function shutDown(cluster: Reached, machine: Machine, verb: 'reboot' | 'poweroff'): number {
+export function shutDown(cluster: ClusterControl, machine: Machine, verb: 'reboot' | 'poweroff'): number {
   const { supervisor, assembly, engine } = cluster;
   const host = assembly.hosts.get(machine.name)!;
   let isDone = false;

@@ -1,13 +1,15 @@
 import type { Actor, Machine } from '../../engine/index.ts';
 import type { ToolCall } from '../../userland/terminal/index.ts';
-import type { Cluster } from '../cluster.ts';
-
-/** What the tools on a machine use of the cluster. */
-export type Reached = Pick<Cluster, 'assembly' | 'supervisor' | 'engine' | 'onFault' | 'object' | 'topology'>;
+import type { ClusterControl } from '../assembly/cluster-parts.ts';
 
 /** The components that systemd runs on a machine. The others run in containers, or aren't daemons. */
-export function unitsOf({ assembly: { hosts, residents } }: Reached, { name }: Machine): readonly Actor[] {
-  return (hosts.get(name)?.actors ?? []).filter((actor) => actor.component !== 'cni' && !residents?.holds(actor));
+export function unitsOf(
+  { assembly: { hosts, kubeadmComponents } }: ClusterControl,
+  { name }: Machine,
+): readonly Actor[] {
+  return (hosts.get(name)?.actors ?? []).filter(
+    (actor) => actor.component !== 'cni' && !kubeadmComponents?.holds(actor),
+  );
 }
 
 const packagedNames: Readonly<Record<string, string>> = { dockerd: 'docker', 'cri-dockerd': 'cri-docker' };

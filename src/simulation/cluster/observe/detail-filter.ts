@@ -21,7 +21,7 @@ export interface Whole {
 }
 
 /** Decides which objects of a fleet are told whole: all that are few, and of the many those that somebody looks at. */
-export class CloseLook {
+export class DetailFilter {
   /** Names of the nodes that are looked at: their daemons are told too. */
   machines: ReadonlySet<string> = new Set();
   private keys: ReadonlySet<string> = new Set();

@@ -1,18 +1,18 @@
 import type { FleetBlock, Look } from '../../../protocol/fleet.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import type { Actor } from '../../engine/index.ts';
-import type { Cluster } from '../cluster.ts';
-import { CloseLook } from './detail-filter.ts';
+import type { ObservedCluster } from './observed-cluster.ts';
+import { DetailFilter } from './detail-filter.ts';
 import type { Keys } from './keys.ts';
 import { Packer } from './packer.ts';
 
 /** The part of an observer that is different above some sixty nodes: pods and nodes go in columns, and whole only where somebody looks. */
-export class FleetWatch {
-  private readonly cluster: Cluster;
+export class LargeClusterObserver {
+  private readonly cluster: ObservedCluster;
   private readonly packer: Packer;
-  private readonly close: CloseLook;
+  private readonly close: DetailFilter;
 
-  constructor(cluster: Cluster, keys: Keys, tell: (key: string, object: KubeObject | null) => void) {
+  constructor(cluster: ObservedCluster, keys: Keys, tell: (key: string, object: KubeObject | null) => void) {
     this.cluster = cluster;
     const find = (key: string): KubeObject | undefined => cluster.object(key);
     const below = (prefix: string): string[] => {
@@ -25,7 +25,7 @@ export class FleetWatch {
         .kvs.map((kv) => keys.fromEtcd(kv.key)!.key);
     };
     this.packer = new Packer(find);
-    this.close = new CloseLook(this.packer, { find, below, tell });
+    this.close = new DetailFilter(this.packer, { find, below, tell });
     // What a cluster begins with was written before anybody watched.
     cluster.store.visitAt(cluster.store.revision, (kv) => {
       const found = keys.fromEtcd(kv.key);

@@ -26,10 +26,10 @@ import {
 import { diskOf, runningKernel } from '../../linux/index.ts';
 import type { Host } from '../assembly/assembly.ts';
 import { runtimeOf } from '../assembly/node-programs.ts';
-import type { Cluster } from '../cluster.ts';
+import type { ObservedCluster } from './observed-cluster.ts';
 import { Changes } from './backlog.ts';
 import { bookmarkFor } from './bookmarks.ts';
-import { FleetWatch } from './large-cluster.ts';
+import { LargeClusterObserver } from './large-cluster.ts';
 import { Highlights } from './highlights.ts';
 import { Keys } from './keys.ts';
 import { MessageBuffer } from './message-buffer.ts';
@@ -69,7 +69,7 @@ export class Observer {
   readonly highlights = new Highlights();
   /** `namespace/name` of every Secret that was stored in this run, including those deleted since. */
   readonly secrets = new Set<string>();
-  private readonly cluster: Cluster;
+  private readonly cluster: ObservedCluster;
   private readonly relevance: Relevance;
   private readonly keys = new Keys();
   private readonly changes = new Changes();
@@ -83,18 +83,18 @@ export class Observer {
   private readonly links = new Map<string, string>();
   private readonly states = new Map<Actor, ActorState>();
   /** In a cluster too large to be told whole. */
-  private readonly fleet: FleetWatch | undefined;
+  private readonly fleet: LargeClusterObserver | undefined;
   /** Span of the write that is being told. */
   private writing = 0;
   private readonly unhook: () => void;
 
-  constructor(cluster: Cluster) {
+  constructor(cluster: ObservedCluster) {
     this.cluster = cluster;
     this.relevance = new Relevance(cluster.engine);
     this.messages = new MessageBuffer(this.relevance, (actor) => this.fleet?.placeOf(actor) ?? actor);
     this.waits = new Waits(cluster.topology.timings?.nodeMonitorGracePeriodMs);
     if (isFleet(cluster.topology))
-      this.fleet = new FleetWatch(cluster, this.keys, (key, object) =>
+      this.fleet = new LargeClusterObserver(cluster, this.keys, (key, object) =>
         this.change(cluster.nowUs, 'objects', key, object && this.recordOf(key, object), this.writing),
       );
     cluster.engine.trace.onSpan = (span) => this.onSpan(span);
@@ -281,7 +281,7 @@ export class Observer {
 
   private readActor(actor: Actor, atUs = this.cluster.nowUs): void {
     // What nobody has installed is not told of, nor what was taken away again.
-    if (this.cluster.assembly.residents?.isAbsent(actor))
+    if (this.cluster.assembly.kubeadmComponents?.isAbsent(actor))
       return void (actor.starts > 0 && this.change(atUs, 'actors', actor.id, null, 0));
     const { id, component, machine, state, starts } = actor;
     const restart = this.cluster.supervisor.restartOf(actor);

@@ -1,10 +1,16 @@
 import type { Answer } from '../../../protocol/index.ts';
 import { completeKubectl } from '../../components/kubectl/complete.ts';
 import { completeWord, wordsBefore } from '../../userland/terminal/index.ts';
-import type { Cluster } from '../cluster.ts';
+import type { ObjectReader } from '../assembly/cluster-parts.ts';
+import type { Terminals } from '../terminal/terminals.ts';
 
 /** How a line in a terminal could go on: kubectl's words, else programs and files. */
-export function completionsOf(cluster: Cluster, id: string, line: string, student?: string): Answer {
+export function completionsOf(
+  cluster: ObjectReader & { readonly terminals: Terminals },
+  id: string,
+  line: string,
+  student?: string,
+): Answer {
   const place = cluster.terminals.of(student).get(id);
   const end = wordsBefore(line, place);
   const [program, ...words] = end.words[0] === 'watch' || end.words[0] === 'xargs' ? end.words.slice(1) : end.words;

@@ -7,14 +7,14 @@ import type { StrategyContext } from '../../kinds/kind.ts';
 import { kindByKind } from '../../kinds/registry.ts';
 import { strictDecode } from '../../kinds/schema/decode.ts';
 import { kindSchema } from '../../kinds/schema/structure.ts';
-import type { Cluster } from '../cluster.ts';
+import type { ObjectReader } from '../assembly/cluster-parts.ts';
 import { decodeManifest } from '../../components/kubectl/manifest/decode.ts';
 import { toYaml } from '../../../yaml/index.ts';
 
 const MAX_PROBLEMS = 50;
 
 /** What stands against a manifest, told without a request: what kubectl would not read, and what the kind's validation says of a new object. */
-export function problemsOf(cluster: Cluster, manifest: string): Extract<Answer, { about: 'problems' }> {
+export function problemsOf(cluster: ObjectReader, manifest: string): Extract<Answer, { about: 'problems' }> {
   const problems: ManifestProblem[] = [];
   for (const decoded of decodeManifest(manifest)) {
     const { index } = decoded.document;
@@ -35,7 +35,7 @@ function itemsOf(value: unknown): unknown[] {
 
 type Problem = Omit<ManifestProblem, 'document'>;
 
-function inObject(cluster: Cluster, value: unknown): Problem[] {
+function inObject(cluster: ObjectReader, value: unknown): Problem[] {
   if (typeof value !== 'object' || value === null || Array.isArray(value))
     return [{ message: 'error: a document must be a mapping with apiVersion and kind' }];
   const object = value as KubeObject;
@@ -60,7 +60,7 @@ function placeIn(message: string): { field?: string } {
   return field === undefined ? {} : { field };
 }
 
-function isCustom(cluster: Cluster, { apiVersion, kind }: KubeObject): boolean {
+function isCustom(cluster: ObjectReader, { apiVersion, kind }: KubeObject): boolean {
   const { group, version } = parseApiVersion(apiVersion!);
   return cluster
     .objects('customresourcedefinitions')
@@ -94,7 +94,7 @@ function invalid(kind: NonNullable<ReturnType<typeof kindByKind>>, object: KubeO
 }
 
 /** What applying a manifest would change: the objects as they are, of each only what the manifest or the one applied before says, and as it wants them. A student sees only their own namespace. */
-export function liveOf(cluster: Cluster, manifest: string, student?: string): Extract<Answer, { about: 'live' }> {
+export function liveOf(cluster: ObjectReader, manifest: string, student?: string): Extract<Answer, { about: 'live' }> {
   const live: string[] = [];
   const wanted: string[] = [];
   const find = finderIn(cluster);
@@ -113,7 +113,7 @@ export function liveOf(cluster: Cluster, manifest: string, student?: string): Ex
 type Find = (resource: string, namespace: string, name: string) => KubeObject | undefined;
 
 /** Finds objects by their names; those of a resource are gone through once, however many are asked for. */
-function finderIn(cluster: Cluster): Find {
+function finderIn(cluster: ObjectReader): Find {
   const byResource = new Map<string, ReadonlyMap<string, KubeObject>>();
   return (resource, namespace, name) => {
     let named = byResource.get(resource);
@@ -127,7 +127,12 @@ function finderIn(cluster: Cluster): Find {
   };
 }
 
-function liveObject(cluster: Cluster, find: Find, object: KubeObject, namespace = 'default'): KubeObject | undefined {
+function liveObject(
+  cluster: ObjectReader,
+  find: Find,
+  object: KubeObject,
+  namespace = 'default',
+): KubeObject | undefined {
   const name = object?.metadata?.name;
   if (typeof object?.apiVersion !== 'string' || typeof object.kind !== 'string' || !name) return undefined;
   const { group } = parseApiVersion(object.apiVersion);
@@ -138,7 +143,7 @@ function liveObject(cluster: Cluster, find: Find, object: KubeObject, namespace 
   return live && { ...live, apiVersion: kind ? apiVersionOf(kind) : object.apiVersion, kind: object.kind };
 }
 
-const customResource = (cluster: Cluster, group: string, kind: string): string | undefined =>
+const customResource = (cluster: ObjectReader, group: string, kind: string): string | undefined =>
   cluster.objects('customresourcedefinitions').find(({ spec }) => spec.group === group && spec.names.kind === kind)
     ?.spec.names.plural as string | undefined;
 

@@ -6,7 +6,7 @@ import { rootStructs } from '../../kinds/schema/generated/structures.ts';
 import { kinds } from '../../kinds/registry.ts';
 import { enumOf } from '../../kinds/schema/enums.ts';
 import { explainType, fieldAt, innermost, kindSchema, structSchema } from '../../kinds/schema/structure.ts';
-import type { Cluster } from '../cluster.ts';
+import type { ObjectReader } from '../assembly/cluster-parts.ts';
 import { describeField } from '../../kinds/schema/descriptions.ts';
 
 type SchemaAnswer = Extract<Answer, { about: 'schema' }>;
@@ -14,7 +14,12 @@ type SchemaAnswer = Extract<Answer, { about: 'schema' }>;
 const NOTHING: SchemaAnswer = { about: 'schema', description: '', type: '', fields: [] };
 
 /** What may stand below a path of fields of a kind, lists and maps passed through, and what the field itself is for. */
-export function schemaOf(cluster: Cluster, apiVersion: string, kind: string, path: readonly string[]): SchemaAnswer {
+export function schemaOf(
+  cluster: ObjectReader,
+  apiVersion: string,
+  kind: string,
+  path: readonly string[],
+): SchemaAnswer {
   const root = kindSchema(apiVersion, kind);
   if (!root) return customSchemaOf(cluster, apiVersion, kind, path);
   const field = path.length === 0 ? undefined : fieldAt(root, path);
@@ -59,7 +64,12 @@ interface JsonSchema {
   readonly enum?: readonly unknown[];
 }
 
-function customSchemaOf(cluster: Cluster, apiVersion: string, kind: string, path: readonly string[]): SchemaAnswer {
+function customSchemaOf(
+  cluster: ObjectReader,
+  apiVersion: string,
+  kind: string,
+  path: readonly string[],
+): SchemaAnswer {
   const { group, version } = parseApiVersion(apiVersion);
   const definition = cluster
     .objects('customresourcedefinitions')
@@ -89,7 +99,7 @@ function passed(schema: JsonSchema | undefined): JsonSchema | undefined {
 const typeOf = (schema: JsonSchema): string => (schema.items ? `[]${typeOf(schema.items)}` : (schema.type ?? 'Object'));
 
 /** Every type that may be written into a manifest. */
-export function kindsOf(cluster: Cluster): Extract<Answer, { about: 'kinds' }> {
+export function kindsOf(cluster: ObjectReader): Extract<Answer, { about: 'kinds' }> {
   const builtIn = kinds
     .map(({ group, version, kind }) => ({ apiVersion: group === '' ? version : `${group}/${version}`, kind }))
     .filter(({ apiVersion, kind }) => rootStructs[`${apiVersion}/${kind}`] !== undefined);

@@ -29,10 +29,10 @@ import { instant } from '../../userland/tools/call.ts';
 import type { Assembly } from '../assembly/assembly.ts';
 import { Fetches } from './fetches.ts';
 import { Browser } from './browser.ts';
-import { kubectlPlace } from '../kubectl/kubectl-io.ts';
+import { kubectlIo } from '../kubectl/kubectl-io.ts';
 import { findKubeconfig } from '../node-tools/kubeconfig.ts';
 import type { Origins } from '../trace/origins.ts';
-import { OwnClient } from '../kubectl/closable-client.ts';
+import { ClosableClient } from '../kubectl/closable-client.ts';
 import type { FollowedRequest } from '../../../protocol/index.ts';
 import { packetLogOf } from '../../linux/index.ts';
 import { machineNetwork, usersNetwork } from './users-network.ts';
@@ -221,7 +221,7 @@ export class Terminals {
         ...networkTools({ ...usersNetwork(this.callers, this.student), download }),
         ['open', this.browser.tool],
         ['xdg-open', this.browser.tool],
-        ...(this.callers.cluster().assembly.residents ? [['kubeadm', onlyThere] as const] : []),
+        ...(this.callers.cluster().assembly.kubeadmComponents ? [['kubeadm', onlyThere] as const] : []),
         ['kubectl', (call) => this.kubectl(call, own, download)],
       ],
       listener: {
@@ -334,7 +334,7 @@ export class Terminals {
       download,
       canListen: true,
       ...found,
-      ...kubectlPlace(call, home),
+      ...kubectlIo(call, home),
       edit: (text: string) => edited(own, text),
       ...(call.input.isTerminal
         ? {
@@ -356,10 +356,10 @@ export class Terminals {
     }
   }
 
-  private client(): OwnClient {
+  private client(): ClosableClient {
     const { kubectl, connect } = this.callers;
     const user = this.student ?? 'kubernetes-admin';
-    return new OwnClient(kubectl, connect(), { user, userAgent: 'kubectl', qps: 50, burst: 300 });
+    return new ClosableClient(kubectl, connect(), { user, userAgent: 'kubectl', qps: 50, burst: 300 });
   }
 
   /** The span of the keystroke to which everything that follows is traced back. */

@@ -1,6 +1,6 @@
 import type { WorkRecord } from '../../../protocol/index.ts';
 import { isMessage, type MessageSpan, type Span } from '../../engine/index.ts';
-import { worksOf } from './work-records.ts';
+import { workRecordsOf } from './work-records.ts';
 
 /** One event of the Trace Event Format, which chrome://tracing and ui.perfetto.dev open. Times in µs. */
 export interface TraceEvent {
@@ -64,7 +64,7 @@ class Places {
  */
 export function chromeTrace(spans: readonly Span[], about: Readonly<Record<string, string>> = {}): ChromeTrace {
   const places = new Places();
-  const works = new Map(worksOf(spans).map((work) => [`${work.span}@${work.actor}`, work]));
+  const works = new Map(workRecordsOf(spans).map((work) => [`${work.span}@${work.actor}`, work]));
   const byId = new Map(spans.map((span) => [span.id, span]));
   const slices = [...works.values()].map((work) => sliceOf(work, byId.get(work.span), places));
   const rest = spans.flatMap((span) =>

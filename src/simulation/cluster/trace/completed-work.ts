@@ -1,6 +1,6 @@
 import type { Answer, Question } from '../../../protocol/index.ts';
 import { isMessage, type Span } from '../../engine/index.ts';
-import type { Cluster } from '../cluster.ts';
+import type { AssembledCluster } from '../assembly/cluster-parts.ts';
 import { atOf, spansBetween } from './spans.ts';
 
 const MOST_SPANS = 10_000;
@@ -10,8 +10,8 @@ const WRITES = /^(create|update|patch|delete|etcd Txn)\b/;
  * What was written and decided in [fromUs, toUs], oldest first: no questions, no answers, no news, no packets, but for the objects of which the whole is
  * wanted.
  */
-export function doneBetween(
-  cluster: Cluster,
+export function completedWork(
+  cluster: AssembledCluster,
   { fromUs, toUs, whole = [] }: Extract<Question, { about: 'done' }>,
 ): Extract<Answer, { about: 'done' }> {
   const { trace } = cluster.engine;

@@ -4,7 +4,7 @@ import { isMessage } from '../../engine/index.ts';
 import { Run } from '../run.ts';
 import type { TraceEvent } from './chrome-trace.ts';
 import { spansBetween, traceBetween } from './spans.ts';
-import { storyOf } from './explanation.ts';
+import { explain } from './explanation.ts';
 
 const SECOND_US = 1_000_000;
 const session: SessionFile = {
@@ -29,7 +29,7 @@ describe('the story of a span', () => {
   it('goes back to the keystroke and holds what else came of it', () => {
     const { trace } = run.cluster.engine;
     const bound = trace.range(keystroke, trace.next).find((span) => span.method === 'kube-scheduler.bound')!;
-    const story = storyOf(run.cluster, bound.id);
+    const story = explain(run.cluster, bound.id);
     expect(story.chain[0]!.id).toBe(bound.id);
     expect(story.chain.at(-1)).toMatchObject({ id: keystroke, cause: 0, kind: 'command', actor: 'users/you' });
     const ids = new Set(story.spans.map(({ id }) => id));
@@ -39,7 +39,7 @@ describe('the story of a span', () => {
   });
 
   it('tells of a write how long it spent at each station', () => {
-    const { stations, spans } = storyOf(run.cluster, keystroke);
+    const { stations, spans } = explain(run.cluster, keystroke);
     const request = spans.find((span) => isMessage(span as never) && span.method === 'create deployments')!;
     const way = stations.find(({ span }) => span === request.id)!;
     expect(way.stations.map(({ name }) => name)).toEqual([
@@ -55,7 +55,7 @@ describe('the story of a span', () => {
   });
 
   it('of a span nobody remembers is empty', () => {
-    expect(storyOf(run.cluster, 1e9)).toMatchObject({ chain: [], spans: [], more: 0 });
+    expect(explain(run.cluster, 1e9)).toMatchObject({ chain: [], spans: [], more: 0 });
   });
 });
 

@@ -1,19 +1,19 @@
 import type { Answer, StationRecord } from '../../../protocol/index.ts';
 import { AuditLog } from '../../components/kube-apiserver/program.ts';
 import { isMessage, type Span } from '../../engine/index.ts';
-import type { Cluster } from '../cluster.ts';
-import { worksOf } from './work-records.ts';
+import type { AssembledCluster } from '../assembly/cluster-parts.ts';
+import { workRecordsOf } from './work-records.ts';
 
 /** A picture of more than this is none. */
 const MOST_SPANS = 1_200;
 
-type Story = Extract<Answer, { about: 'story' }>;
+type Explanation = Extract<Answer, { about: 'story' }>;
 
 /**
  * Everything that the first cause of a span led to, with the way from there to the span itself always among it. `more` is how many
  * spans were left away: the latest.
  */
-export function storyOf(cluster: Cluster, id: number): Story {
+export function explain(cluster: AssembledCluster, id: number): Explanation {
   const { trace } = cluster.engine;
   const chain = trace.chain(id);
   const root = chain.at(-1);
@@ -32,14 +32,14 @@ export function storyOf(cluster: Cluster, id: number): Story {
     about: 'story',
     chain: chain.map((span) => ({ ...span })),
     spans: spans.map((span) => ({ ...span })),
-    works: worksOf(spans),
+    works: workRecordsOf(spans),
     stations: stationsOf(cluster, spans),
     more,
   };
 }
 
 /** Where the requests among these spans were inside kube-apiserver, and until when, as far as its audit log still has them. */
-function stationsOf(cluster: Cluster, spans: readonly Span[]): StationRecord[] {
+function stationsOf(cluster: AssembledCluster, spans: readonly Span[]): StationRecord[] {
   const { apiservers } = cluster.assembly;
   const servers = new Set(apiservers.map(({ id }) => id));
   const wanted = new Set(

@@ -1,6 +1,6 @@
 import type { Answer } from '../../../protocol/index.ts';
 import type { Span } from '../../engine/index.ts';
-import type { Cluster } from '../cluster.ts';
+import type { AssembledCluster } from '../assembly/cluster-parts.ts';
 
 /** The life of a Pod that crashes for hours is longer than anybody listens. */
 const MOST_SPANS = 2_000;
@@ -9,7 +9,10 @@ const MOST_SPANS = 2_000;
  * What was said about an object and what each was said for, from the request that created it; without one, from the first thing that is
  * remembered. `key` as in the viewer's tables: `pods/default/web-x`.
  */
-export function saidOf({ engine: { trace } }: Cluster, key: string): Extract<Answer, { about: 'said' }> {
+export function messagesAbout(
+  { engine: { trace } }: AssembledCluster,
+  key: string,
+): Extract<Answer, { about: 'said' }> {
   const spans = new Map<number, Span>();
   for (const span of trace.about(new Set([key, `/registry/${key}`]))) {
     // A request for a generated name is about none yet: only what it led to tells.

@@ -1,5 +1,5 @@
 import { isMessage, type Span, type Trace } from '../../engine/index.ts';
-import type { Cluster } from '../cluster.ts';
+import type { AssembledCluster } from '../assembly/cluster-parts.ts';
 import { type ChromeTrace, chromeTrace } from './chrome-trace.ts';
 
 /** The newest so many: what opens such files opens no larger ones with pleasure. */
@@ -8,7 +8,7 @@ const MOST_SPANS = 100_000;
 export const atOf = (span: Span): number => (isMessage(span) ? span.sentUs : span.atUs);
 
 /** What was said and decided in [fromUs, toUs], oldest first, as far as it is remembered. */
-export function spansBetween({ engine: { trace } }: Cluster, fromUs: number, toUs: number): Span[] {
+export function spansBetween({ engine: { trace } }: AssembledCluster, fromUs: number, toUs: number): Span[] {
   const last = firstFrom(trace, toUs + 1);
   return trace.range(Math.max(firstFrom(trace, fromUs), last - MOST_SPANS), last);
 }
@@ -26,7 +26,7 @@ function firstFrom(trace: Trace, us: number): number {
 
 /** The same spans in the Trace Event Format. `redact` is applied to each span first. */
 export function traceBetween(
-  cluster: Cluster,
+  cluster: AssembledCluster,
   fromUs: number,
   toUs: number,
   redact = (span: Span) => span,

@@ -14,7 +14,7 @@ const keyOf = (span: number, actor: string): string => `${span}@${actor}`;
  * What actors did, as stretches of time: from a message's arrival until the last thing that it made its receiver say, or hear as an
  * answer to that. Works of one actor that overlap stand in different rows, from 0. Ordered by time. `spans`: oldest first.
  */
-export function worksOf(spans: readonly Span[]): WorkRecord[] {
+export function workRecordsOf(spans: readonly Span[]): WorkRecord[] {
   const drafts = new Map<string, Draft>();
   const messages = new Map<number, MessageSpan>();
   const extend = (span: number, actor: string, atUs: number): void => {

@@ -1,0 +1,3 @@
+import { LazyModule } from '../../loading/lazy-module.ts';
+
+export const cloudModule = new LazyModule('cloud controllers', () => import('./cloud-module.ts'));

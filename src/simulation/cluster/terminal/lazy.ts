@@ -1,0 +1,3 @@
+import { LazyModule } from '../../loading/lazy-module.ts';
+
+export const terminalsModule = new LazyModule('terminal', () => import('./terminals.ts'));
