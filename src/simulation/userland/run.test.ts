@@ -14,7 +14,7 @@ test('equal containers share one description of what they do', () => {
   expect(runProgram(spec('nginx'))).toBe(runProgram({ ...spec('nginx'), podName: 'b' }));
 });
 
-/** Runs a program for so many µs, or to its end. */
+/** Runs a program for `forUs` µs, or until it exits. */
 function run(given: ProgramSpec, forUs = 20_000_000) {
   const lines: string[] = [];
   const listeners: Listener[] = [];

@@ -11,9 +11,9 @@ const described = new Map<string, ProgramDescription>();
 const MAX_DESCRIBED = 2_000;
 
 /**
- * Finds what a container of an image and a command does. Equal containers share one description.
- * Differs: containers run simulated programs from a catalog instead of real binaries, with a small shell for images
- * such as busybox. Each request uses a fixed amount of CPU time that depends on the image.
+ * Returns the description of the program for a container's image and command. Identical containers share one
+ * description. Differs: containers run simulated programs from a catalog instead of real binaries, with a small shell
+ * for images such as busybox. Each request uses a fixed amount of CPU time that depends on the image.
  */
 export function runProgram(spec: ProgramSpec): ProgramDescription {
   const pretended = spec.hollow ? hollowProgram(spec) : undefined;
@@ -33,7 +33,7 @@ export function runProgram(spec: ProgramSpec): ProgramDescription {
   return description;
 }
 
-/** Of a shell, or of a tool that a shell calls. */
+/** The resource usage of a shell or a shell tool. */
 const small: Appetite = { memoryBytes: 1_048_576, cpuMillicores: 1 };
 
 function find({ image: name, command, args, hollow }: ProgramSpec): ProgramDescription {
@@ -69,7 +69,7 @@ function find({ image: name, command, args, hollow }: ProgramSpec): ProgramDescr
   };
 }
 
-/** Whether it may look into its container's files on its own: a script or a tool does, a server and `sleep` do not. */
+/** Whether the program may read its container's files. Scripts and tools do, but servers and `sleep` don't. */
 function readsFiles(name: string, [word]: readonly string[], byImage: boolean): boolean {
   const { prepare, otherwise, daemon, programs } = imageOf(name);
   const begins = baseName(word ?? '');

@@ -29,14 +29,14 @@ const VERSION = 'v1.12.0';
 const CONFIGURATION = '/etc/nginx/nginx.conf';
 const START_US = 700_000;
 const RELOAD_US = 120_000;
-/** --sync-rate-limit: so many times a second the configuration is looked at anew. */
+/** --sync-rate-limit: the maximum number of configuration syncs per second. */
 const SYNCS_PER_SECOND = 0.3;
 
 /**
- * The controller of ingress-nginx v1.12: it reads Ingresses, Services, EndpointSlices and Secrets from the API server, and its nginx leads requests to pods.
- * Source: the project's documentation, and its code in behaviour.
- * Differs: only the ingress-nginx annotations for rewrites, redirects and TLS take effect, and its ConfigMap is
- * ignored. Certificates are assumed to match their hosts. On hollow nodes, it runs but does no work.
+ * The ingress-nginx v1.12 controller. It watches Ingresses, Services, EndpointSlices and Secrets, and its nginx proxies
+ * requests to pods. Source: the project's documentation and code (behavior only). Differs: only the ingress-nginx
+ * annotations for rewrites, redirects and TLS take effect, and its ConfigMap is ignored. Certificates are assumed to
+ * match their hosts. On hollow nodes, it runs but does no work.
  */
 export const ingressController: ContainerDaemon = (server) => (io, listen, end) =>
   function* (self: Actor): Process<void> {
@@ -73,12 +73,12 @@ class Controller {
   private readonly ingresses: SharedInformer<IngressObject>;
   private readonly bell = new Signal();
   private isStale = true;
-  /** What nginx has read last. */
+  /** The configuration that nginx last loaded. */
   private configuration = '';
   private site: Site = siteOf([], () => false);
-  /** Addresses by upstream, until something behind them changes. */
+  /** Cached endpoint addresses by upstream, valid until their Service or endpoints change. */
   private readonly addresses = new Map<string, readonly Endpoint[]>();
-  /** Those that the configuration names. */
+  /** The Services that the configuration references. */
   private services: ReadonlySet<string> = new Set();
 
   constructor(self: Actor, server: () => Actor, io: ProgramIo, own: Own) {
@@ -92,7 +92,7 @@ class Controller {
     this.gate = new Gate(io, () => ({ site: this.site, endpoints: (upstream) => this.endpoints(upstream) }));
   }
 
-  /** Reads everything once. */
+  /** Starts the informers and loads the initial state. */
   *begin(): Process<void> {
     const { io, informers } = this;
     for (const line of banner) io.print(line);
@@ -204,7 +204,7 @@ class Controller {
     this.touch();
   }
 
-  /** Makes the configuration anew, and lets nginx read it when more than addresses changed. */
+  /** Rebuilds the configuration, and reloads nginx if more than endpoint addresses changed. */
   private *sync(): Process<void> {
     const { io } = this;
     const secrets = this.informers.informer(resources.secrets);
@@ -235,7 +235,7 @@ class Controller {
       this.events.event(pod, 'Normal', 'RELOAD', 'NGINX reload triggered due to a change in configuration');
   }
 
-  /** Says what the configuration names and the cluster does not have. */
+  /** Logs warnings for objects that the configuration references but that don't exist. */
   private complain(site: Site, upstreams: readonly Upstream[]): void {
     const { io } = this;
     for (const { certificate } of site.values())

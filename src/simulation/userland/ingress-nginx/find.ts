@@ -1,13 +1,19 @@
 import { patternOf } from '../nginx/patterns.ts';
 import { CATCH_ALL, type Location, type Server, type Site } from './site.ts';
 
-/** The server for a `Host`: by its name, by a wildcard for its first label, or the one for all others. Source: ingress-nginx v1.12 internal/ingress/controller/template, buildServerName. */
+/**
+ * Finds the server for a `Host` header: an exact match, then a wildcard for its first label, then the default server.
+ * Source: ingress-nginx v1.12 internal/ingress/controller/template, buildServerName.
+ */
 export function serverFor(site: Site, host: string): Server {
   const name = host.replace(/:\d+$/, '').toLowerCase();
   return site.get(name) ?? site.get(name.replace(/^[\w-]+\./, '*.')) ?? site.get(CATCH_ALL)!;
 }
 
-/** The location for a path without its query: an exact one, then the one that begins it with most letters; among patterns the first that fits. */
+/**
+ * Finds the location for a path (without its query): an exact match, then the longest prefix. With regex paths, the
+ * first match wins.
+ */
 export function locationFor({ locations, hasPatterns }: Server, path: string): Location | undefined {
   if (hasPatterns) return locations.find((one) => patternOf(`^${one.path}`, true).test(path));
   return (
@@ -16,7 +22,7 @@ export function locationFor({ locations, hasPatterns }: Server, path: string): L
   );
 }
 
-/** What the pod is asked for: the path, or what a rewrite makes of it. */
+/** Returns the URI to send to the pod, after applying any rewrite-target. */
 export function rewritten({ path: pattern, wishes }: Location, uri: string): string {
   const target = wishes?.rewriteTarget ?? '';
   const [path, query] = uri.split(/\?(.*)/s);

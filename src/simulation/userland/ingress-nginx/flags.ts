@@ -1,18 +1,20 @@
 import type { ProgramSpec } from '../../contracts/programs.ts';
 
-/** How the controller was started. */
+/** The controller's command-line flags. */
 export interface Flags {
-  /** Of IngressClasses that are its own. */
+  /** The `spec.controller` value of the IngressClasses that it serves. */
   readonly controllerClass: string;
-  /** In the older annotation. */
+  /** The class name that it accepts in the legacy `kubernetes.io/ingress.class` annotation. */
   readonly ingressClass: string;
   readonly watchesWithoutClass: boolean;
-  /** `namespace/name` of the Service whose address it writes into Ingresses; '': those of its nodes. */
+  /**
+   * `namespace/name` of the Service whose address is published in Ingress status. If '', its nodes' addresses are used.
+   */
   readonly publishService: string;
   readonly electionId: string;
-  /** `namespace/name` of the Service that answers where no Ingress does; '': a page of its own. */
+  /** `namespace/name` of the Service for requests that match no Ingress. If '', the controller serves its own page. */
   readonly defaultBackend: string;
-  /** The port of the webhook that checks Ingresses; 0: none. The API server does not ask it. */
+  /** The port of the Ingress validation webhook, or 0 for none. The API server never calls it. */
   readonly webhookPort: number;
 }
 

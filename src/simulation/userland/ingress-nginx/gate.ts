@@ -10,16 +10,16 @@ import type { Location, Server, Site, Upstream } from './site.ts';
 
 const HTTPS = 443;
 const HEALTH = 10254;
-/** Processor time of one request. */
+/** CPU time per request. */
 const REQUEST_CPU_US = 60;
 
-/** What the controller knows at this moment. */
+/** The controller's current routing state. */
 export interface Known {
   readonly site: Site;
   readonly endpoints: (upstream: Upstream) => readonly Endpoint[];
 }
 
-/** nginx inside the controller: takes what comes to its ports and hands it on to pods, by itself, past every Service's own address. */
+/** The controller's nginx. It proxies requests directly to pods, bypassing their Services' cluster IPs. */
 export class Gate {
   private readonly io: ProgramIo;
   private readonly known: () => Known;
@@ -81,7 +81,10 @@ export class Gate {
   }
 }
 
-/** What is sent elsewhere before any pod hears of it. Source: ingress-nginx v1.12 rootfs/etc/nginx/lua/lua_ingress.lua, rewrite. */
+/**
+ * Returns the redirect for a request that shouldn't reach a pod, or undefined. Source: ingress-nginx v1.12
+ * rootfs/etc/nginx/lua/lua_ingress.lua, rewrite.
+ */
 function redirected(
   { certificate }: Server,
   location: Location | undefined,

@@ -9,7 +9,7 @@ const PREFIX = 'nginx.ingress.kubernetes.io/';
 
 export const keyOf = ({ metadata: { namespace, name } }: IngressObject): string => `${namespace}/${name}`;
 
-/** Why an Ingress is none of this controller's, or the name of its class, '' where it needs none. */
+/** An Ingress's class name ('' if it needs none), or the reason why this controller ignores it. */
 export type Belonging = { readonly className: string } | { readonly error: string };
 
 /** Source: ingress-nginx v1.12 internal/ingress/controller/store/store.go, GetIngressClass. */
@@ -31,16 +31,16 @@ export function belonging(
   return watchesWithoutClass ? { className: '' } : { error: 'ingress does not contain a valid IngressClass' };
 }
 
-/** What an Ingress's annotations ask of the controller. */
+/** The settings from an Ingress's annotations. */
 export interface Wishes {
   readonly rewriteTarget: string;
   readonly usesRegex: boolean;
   readonly sslRedirect: boolean;
   readonly forceSslRedirect: boolean;
   readonly appRoot: string;
-  /** Every request is sent elsewhere, with that code. */
+  /** If set, every request is redirected with this status and location. */
   readonly redirect: { readonly status: number; readonly location: string } | undefined;
-  /** The pods speak TLS themselves. */
+  /** Whether the backend pods use TLS. */
   readonly isSecureBehind: boolean;
 }
 
@@ -69,5 +69,8 @@ export function wishesOf({ metadata: { annotations = {} } }: IngressObject): Wis
 export const portOf = ({ service }: IngressBackend): string =>
   service?.port?.name ?? String(service?.port?.number ?? '');
 
-/** Only Exact is exact: ImplementationSpecific is Prefix here. Source: ingress-nginx v1.12 internal/k8s, SetDefaultNGINXPathType. */
+/**
+ * Only `Exact` paths match exactly. ImplementationSpecific is treated as Prefix. Source: ingress-nginx v1.12
+ * internal/k8s, SetDefaultNGINXPathType.
+ */
 export const isExact = ({ pathType }: HTTPIngressPath): boolean => pathType === 'Exact';

@@ -4,12 +4,12 @@ import type { Passing, Tried } from '../reverse-proxy/upstreams.ts';
 
 /** A request on its way through the controller. */
 export interface Noted extends Passing {
-  /** The one that it was led to; '': none. */
+  /** The upstream that the request was routed to, or '' for none. */
   upstream: string;
   readonly beganUs: number;
 }
 
-/** `0.003`. */
+/** Formats microseconds as seconds: `0.003`. */
 const seconds = (us: number): string =>
   `${Math.floor(us / 1e6)}.${String(Math.floor(us / 1000) % 1000).padStart(3, '0')}`;
 
@@ -24,7 +24,7 @@ export function accessLine(io: ProgramIo, { packet, upstream, beganUs, tried }: 
   return `${line} ${path.length + 80} ${seconds(io.nowUs() - beganUs)} [${upstream}] [] ${all((one) => one.address)} ${all((one) => one.length)} ${all((one) => seconds(one.tookUs))} ${all((one) => one.status)} ${id}`;
 }
 
-/** A line of the controller itself: `I0101 00:00:20.123000       7 main.go:248] "Running in Kubernetes cluster"`. */
+/** Logs a controller message: `I0101 00:00:20.123000 7 main.go:248] "Running in Kubernetes cluster"`. */
 export function note(io: ProgramIo, level: 'I' | 'W' | 'E', place: string, text: string): void {
   const { date, time, ms } = clock(io);
   io.print(`${level}${date.slice(5).replace('-', '')} ${time}.${ms}000       7 ${place}] ${text}`);

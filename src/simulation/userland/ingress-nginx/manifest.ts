@@ -190,8 +190,9 @@ const PROGRAM = '        - /nginx-ingress-controller\n';
 const PUBLISH = '        - --publish-service=$(POD_NAMESPACE)/ingress-nginx-controller\n';
 
 /**
- * ingress-nginx as the documentation installs it, and lighter: without the webhook and its Jobs, with fixed node ports, and for Ingresses that name no class.
- * `hasBalancer`: Ingresses say the address of its load balancer and not those of its machines. Source: the Helm chart of ingress-nginx v1.12, in what it makes.
+ * A lighter version of the documented ingress-nginx install. It has no webhook or Jobs, uses fixed node ports, and also
+ * serves Ingresses without a class. With `hasBalancer`, Ingresses report the load balancer's address instead of the
+ * nodes'. Source: the output of the ingress-nginx v1.12 Helm chart.
  */
 export const ingressManifest = (hasBalancer: boolean): string =>
   hasBalancer ? manifest.replace(PROGRAM, () => PROGRAM + PUBLISH) : manifest;

@@ -21,7 +21,7 @@ const shop = (...paths: readonly HTTPIngressPath[]): IngressSpec => ({
   rules: [{ host: 'shop.example', http: { paths: [...paths] } }],
 });
 
-/** The Service that a request goes to; undefined: to none. */
+/** Returns the Service that a request is routed to, or undefined for none. */
 function ask(ingresses: readonly IngressObject[], host: string, uri: string): string | undefined {
   const location = locationFor(
     serverFor(

@@ -2,12 +2,12 @@ import type { IngressBackend } from 'kubernetes-types/networking/v1.d.ts';
 import { byAge } from '../reverse-proxy/age.ts';
 import { type IngressObject, isExact, keyOf, portOf, type Wishes, wishesOf } from './ingresses.ts';
 
-/** The server for hosts that nobody named. */
+/** The default server, for hosts that no Ingress names. */
 export const CATCH_ALL = '_';
 
-/** Where a location leads. */
+/** The backend of a location. */
 export interface Upstream {
-  /** `default-web-80`, as it stands in the access log. */
+  /** The name in the access log: `default-web-80`. */
   readonly name: string;
   /** `namespace/name`. */
   readonly service: string;
@@ -15,29 +15,29 @@ export interface Upstream {
   readonly port: string;
 }
 
-/** A path of a host. Without an upstream the controller answers itself: 404. */
+/** A path of a host. Without an upstream, the controller responds with 404. */
 export interface Location {
   readonly path: string;
   readonly isExact: boolean;
   readonly upstream: Upstream | undefined;
-  /** `namespace/name` of the Ingress that it comes from; '' for what every server has. */
+  /** `namespace/name` of its Ingress, or '' for the default location that every server has. */
   readonly ingress: string;
   readonly wishes: Wishes | undefined;
 }
 
 export interface Certificate {
-  /** `namespace/name`; '': none was named. */
+  /** `namespace/name`, or '' if no Secret was specified. */
   readonly secret: string;
-  /** The Secret is not there: the controller's own certificate, which nobody trusts, stands in for it. */
+  /** True if the Secret is missing and the controller uses its own untrusted certificate instead. */
   readonly isFake: boolean;
 }
 
 /** A host and its paths, in the order in which they are tried. */
 export interface Server {
   readonly host: string;
-  /** Undefined: no TLS was asked for. */
+  /** Undefined if TLS isn't configured. */
   readonly certificate: Certificate | undefined;
-  /** One path with a rewrite or a pattern makes patterns of all paths of its host. */
+  /** If any path uses a rewrite or a regex, all paths of the host are treated as regexes. */
   readonly hasPatterns: boolean;
   readonly locations: readonly Location[];
 }
@@ -52,8 +52,8 @@ interface Draft {
 const bare: Location = { path: '/', isExact: false, upstream: undefined, ingress: '', wishes: undefined };
 
 /**
- * Merges Ingresses into servers. `hasSecret` tells whether a Secret with a certificate is there.
- * Source: ingress-nginx v1.12 internal/ingress/controller/controller.go, getBackendServers and createServers, in behaviour.
+ * Merges Ingresses into servers. `hasSecret` returns whether a Secret with a certificate exists. Source: ingress-nginx
+ * v1.12 internal/ingress/controller/controller.go, getBackendServers and createServers (behavior only).
  */
 export function siteOf(ingresses: Iterable<IngressObject>, hasSecret: (key: string) => boolean): Site {
   const sorted = [...ingresses].sort(byAge);
@@ -88,7 +88,7 @@ function addServers(drafts: Map<string, Draft>, ingress: IngressObject, hasSecre
   }
 }
 
-/** Undefined: the Ingress says nothing of TLS. */
+/** Returns undefined if the Ingress has no TLS section. */
 function certificateOf(
   host: string,
   { spec, metadata }: IngressObject,
@@ -101,7 +101,7 @@ function certificateOf(
   return { secret, isFake: !hasSecret(secret) };
 }
 
-/** Who came first keeps a path; what every server has gives way. */
+/** The first Ingress to claim a path keeps it. Only the default location can be replaced. */
 function addLocations(drafts: Map<string, Draft>, ingress: IngressObject): void {
   const wishes = wishesOf(ingress);
   for (const { host, http } of ingress.spec?.rules ?? []) {
@@ -129,7 +129,10 @@ function serverOf(host: string, certificate: Certificate | undefined, locations:
   return { host, certificate, hasPatterns, locations: longestFirst.flatMap((one) => spread(one, taken)) };
 }
 
-/** `/shop` is `/shop` and all below `/shop/`, and not `/shopping`. Source: ingress-nginx v1.12 internal/ingress/controller/location.go, updateServerLocations. */
+/**
+ * Expands a prefix so that `/shop` matches `/shop` and everything under `/shop/`, but not `/shopping`. Source:
+ * ingress-nginx v1.12 internal/ingress/controller/location.go, updateServerLocations.
+ */
 function spread(location: Location, taken: ReadonlySet<string>): readonly Location[] {
   const { path, wishes } = location;
   if (path === '/' || location.isExact || rewrites(location) || wishes?.usesRegex === true) return [location];

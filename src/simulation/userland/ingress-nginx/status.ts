@@ -9,7 +9,7 @@ import type { IngressObject } from './ingresses.ts';
 const EVERY_US = 60_000_000;
 const SECOND_US = 1_000_000;
 
-/** Who the controller is among its replicas. */
+/** The controller pod's namespace and name. */
 export interface Own {
   readonly namespace: string;
   readonly name: string;
@@ -18,9 +18,9 @@ export interface Own {
 type Address = IngressLoadBalancerIngress;
 
 /**
- * Writes into each Ingress where it can be reached: the replica that leads does so when it begins to lead, and every minute.
- * Source: ingress-nginx v1.12 internal/ingress/status/status.go, in behaviour.
- * Differs: the addresses in an Ingress's status remain after the last controller replica stops.
+ * Writes the controller's addresses into each Ingress's status. The leader does so when it's elected and then every
+ * minute. Source: ingress-nginx v1.12 internal/ingress/status/status.go (behavior only). Differs: the addresses in an
+ * Ingress's status remain after the last controller replica stops.
  */
 export class StatusSync {
   private readonly client: Client;
@@ -35,7 +35,7 @@ export class StatusSync {
     this.ingresses = ingresses;
   }
 
-  /** `told` hears when this one begins to lead. */
+  /** `told` is called when this replica becomes the leader. */
   *run(told: () => void): Process<void> {
     const { namespace, name: identity } = this.own;
     const elector = new LeaderElector(this.client, {
@@ -72,7 +72,7 @@ export class StatusSync {
     }
   }
 
-  /** Undefined: the API server did not say. */
+  /** Returns undefined if an API request fails. */
   private *addresses(): Process<Address[] | undefined> {
     const { publishService } = this.flags;
     if (publishService === '') return yield* this.nodeAddresses();
@@ -81,7 +81,7 @@ export class StatusSync {
     return isFailure(service) ? undefined : addressesOf(service);
   }
 
-  /** Of the machines on which its replicas run. */
+  /** Returns the addresses of the nodes that run the controller's replicas. */
   private *nodeAddresses(): Process<Address[] | undefined> {
     const { namespace, name } = this.own;
     const pods = yield* this.client.resource(resources.pods).list(namespace);

@@ -4,7 +4,7 @@ import { checkArrayLength, failure, List, textOf, Thing, type Value } from './va
 export const nameOf = (target: tree.Pattern): string | undefined =>
   target.type === 'Identifier' ? target.name : undefined;
 
-/** As it stands in the source, as far as errors say it. */
+/** Returns an expression's source text as error messages show it. */
 export function written(node: tree.Expression | tree.Super): string {
   if (node.type === 'Identifier') return node.name;
   if (node.type === 'MemberExpression' && node.property.type === 'Identifier')

@@ -4,10 +4,10 @@ import { memberOf } from './methods.ts';
 import type { Scope } from './scope.ts';
 import { Beyond, List, type Run, textOf, type Value } from './values.ts';
 
-/** Finds the value of an expression. */
+/** Evaluates an expression. */
 export type Evaluate = (node: tree.Expression | tree.Super, scope: Scope) => Run<Value>;
 
-/** Gives a value to a name, a member, or the names in a pattern. */
+/** Assigns a value to a name, a member, or a destructuring pattern. */
 export function* bind(
   target: tree.Pattern,
   value: Value,
@@ -62,7 +62,7 @@ export function* bind(
   }
 }
 
-/** The name of a member, as it stands or as it is reckoned. */
+/** Returns the property name of a member expression, evaluating it if it's computed. */
 export function* keyOf({ property, computed }: tree.MemberExpression, scope: Scope, evaluate: Evaluate): Run<string> {
   if (property.type === 'PrivateIdentifier') throw new Beyond('private members');
   return !computed && property.type === 'Identifier' ? property.name : textOf(yield* evaluate(property, scope));

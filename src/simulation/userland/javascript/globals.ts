@@ -28,7 +28,7 @@ import { itemsOf } from './access.ts';
 
 const EPOCH_MS = 1_735_689_600_000;
 
-/** The names that a script has without asking for them. */
+/** Creates a script's global scope. */
 export function globals(surroundings: ScriptSurroundings, require: Callable): Scope {
   const scope = new Scope();
   const all: Readonly<Record<string, Value>> = {
@@ -63,7 +63,7 @@ export function globals(surroundings: ScriptSurroundings, require: Callable): Sc
     isNaN: instant('isNaN', ([of]) => Number.isNaN(numberOf(of))),
     encodeURIComponent: instant('encodeURIComponent', ([of]) => {
       const text = textOf(of);
-      // Half of a letter that takes two.
+      // A lone surrogate can't be encoded.
       if (/\p{Surrogate}/u.test(text)) throw failure('URIError', 'URI malformed');
       return encodeURIComponent(text);
     }),
@@ -112,7 +112,7 @@ function consoleOf({ out, err }: ScriptSurroundings): Thing {
   const printing = (name: string, print: (text: string) => void): Callable =>
     instant(name, (args) => {
       const [first, ...rest] = args;
-      // `%s` and `%d` take the next of them.
+      // `%s` and `%d` consume the next argument.
       const text =
         typeof first === 'string'
           ? first.replace(/%[sdijo]/g, (part) => (rest.length > 0 ? textOf(rest.shift()) : part))

@@ -24,16 +24,19 @@ import {
   type Value,
 } from './values.ts';
 
-/** So many statements take a millisecond; a script that never rests costs us less and less. */
+/**
+ * Statements per virtual millisecond. After RESTLESS statements, pauses get longer, so a busy loop costs less real
+ * time.
+ */
 const STATEMENTS_PER_MS = 500;
 const RESTLESS = 500_000;
 const DEEPEST = 150;
 
 type Target = tree.Pattern | tree.VariableDeclaration;
 
-/** Runs what acorn has read. */
+/** Executes an AST parsed by acorn. */
 export class Interpreter {
-  /** Where the script is, for who tells of an error. */
+  /** The current source offset, for error messages. */
   at = 0;
   private statements = 0;
   private depth = 0;
@@ -52,7 +55,7 @@ export class Interpreter {
     return yield* this.block(program.body, scope);
   }
 
-  /** Its value is that of the last expression. */
+  /** Returns the value of the last expression. */
   private *block(body: readonly (tree.Statement | tree.ModuleDeclaration)[], scope: Scope): Run<Value> {
     for (const one of body)
       if (one.type === 'FunctionDeclaration') scope.declare(one.id.name, this.definition(one, scope));
@@ -62,7 +65,7 @@ export class Interpreter {
   }
 
   private *tick(scope: Scope): Run<void> {
-    // The longer it runs, the more rarely: it may hold much.
+    // Measures memory at power-of-two statement counts, because measuring a large heap is expensive.
     if (this.allocations.isDue || (this.statements >= 512 && (this.statements & (this.statements - 1)) === 0)) {
       const items = this.weigh(scope);
       yield this.allocations.isDue ? 10_000 : 0;
@@ -153,7 +156,7 @@ export class Interpreter {
     else yield* bind(left, value, scope, 'set', this.evaluate);
   }
 
-  /** One round of a loop; false after `break`. */
+  /** Runs one loop iteration. Returns false after `break`. */
   private *round(body: tree.Statement, scope: Scope): Run<boolean> {
     yield* this.tick(scope);
     try {
@@ -228,7 +231,7 @@ export class Interpreter {
     return new Callable(name, isAsync ? (args, self) => this.later(call(args, self)) : call);
   }
 
-  /** What an asynchronous function does goes on beside who called it. */
+  /** Runs an async function's body concurrently with its caller, and returns its promise. */
   private *later(run: Run<Value>): Run<Value> {
     const promise = new Promised(this.spawn);
     this.spawn(

@@ -26,15 +26,15 @@ import {
 } from './values.ts';
 import { weightOf } from './weight.ts';
 
-/** How a script is run that is no file of Node.js's. */
+/** Options for running a script that isn't a Node.js file. */
 export interface Manner {
   /** Prints the value of its last expression. */
   readonly printsLast?: boolean;
-  /** Names that it knows besides. Of errors it says no more than what they are then. */
+  /** Extra globals. If set, errors are printed as a message only. */
   readonly names?: (surroundings: ScriptSurroundings) => Readonly<Record<string, Value>>;
 }
 
-/** More of JavaScript than there is: what of it. */
+/** Names the unsupported JavaScript feature that a script needs. */
 export interface NotPlayed {
   readonly what: string;
 }
@@ -47,8 +47,8 @@ const options = {
 } as const;
 
 /**
- * Runs a script with its timers and servers until nothing is left of it. Its value is the exit code, or what it wants that is not played here.
- * Differs: the JavaScript interpreter parses the full language but runs only what short programs need. It has no
+ * Runs a script until its timers and servers have finished. Returns the exit code, or the unsupported feature that it
+ * needs. Differs: the JavaScript interpreter parses the full language but runs only what short programs need. It has no
  * classes, generators or regular expressions. The available modules are http, os, fs and path, plus the express
  * package.
  */
@@ -81,7 +81,7 @@ export function* runJavaScript(
     }
     yield* interpreter.run(fileIn(text, path), scopeOf(path, new Thing({ exports: new Thing() }), begun));
   };
-  /** What a file finds besides what all do. */
+  /** Creates a file's module scope. */
   const scopeOf = (path: string, module: Thing, begun: (exported: () => Value) => void): Scope => {
     const own = new Scope(top);
     const require = requireFrom(parentOf(path));
@@ -100,10 +100,10 @@ export function* runJavaScript(
   const top = globals(surroundings, requireFrom(folder));
   for (const [name, value] of Object.entries(names?.(surroundings) ?? {})) top.declare(name, value);
   life.process = top.get('process');
-  // A server without a handler does not hear SIGTERM as process 1.
+  // As PID 1, a process without a handler ignores SIGTERM.
   if (io.isFirst) io.onTerminate(undefined);
   life.holds(1);
-  // What is no file, such as a line typed into a shell, has no exports.
+  // Code that isn't from a file, such as a line typed into a shell, has no module scope.
   const first = file.startsWith('/') ? scopeOf(file, main, (exported) => made.set(file, exported)) : new Scope(top);
   try {
     const last = yield* interpreter.run(parse(script, options), first);
@@ -124,10 +124,10 @@ export function* runJavaScript(
   return yield* life.over.wait();
 }
 
-/** Without the place that acorn adds. */
+/** Removes the position that acorn appends to the message. */
 const plain = ({ message }: SyntaxError): string => message.replace(/ \(\d+:\d+\)$/, '');
 
-/** Another file of the script's: what is wrong in it, who asks for it can catch. */
+/** Parses a required file. A syntax error is thrown as one that the script can catch. */
 function fileIn(text: string, path: string): Program {
   try {
     return parse(text, options);
@@ -142,7 +142,7 @@ const MAX_TASKS = 10_000;
 const MOST_OPERATORS = 300;
 const MOST_BRACKETS = 60;
 
-/** Whether a part of it is so deep in itself that reading it would take all of our own stack. */
+/** Whether the script is nested so deeply that parsing it would overflow the host's stack. */
 function isTooLong(script: string): boolean {
   let depth = 0;
   let operators = 0;
@@ -157,7 +157,7 @@ function isTooLong(script: string): boolean {
   return false;
 }
 
-/** What keeps a script running, and what ends it. */
+/** Tracks a script's pending work and decides when it exits. */
 class Life {
   readonly over = new Future<number | NotPlayed>();
   readonly interpreter = new Interpreter(
@@ -229,7 +229,7 @@ class Life {
   }
 }
 
-/** The number of the line, the line, and a mark under the letter. */
+/** Returns the line number, the line, and a caret under the offset. */
 function lineAt(script: string, at: number): readonly string[] {
   const before = script.slice(0, at).split('\n');
   return [String(before.length), script.split('\n')[before.length - 1] ?? '', `${' '.repeat(before.at(-1)!.length)}^`];

@@ -23,7 +23,7 @@ import {
 
 type Method = (args: readonly Value[]) => Value;
 
-/** `value.name`; a missing member is undefined, as in JavaScript. Throws for members of nothing. */
+/** Evaluates `value.name`. As in JavaScript, a missing member is undefined, and members of null and undefined throw. */
 export function memberOf(value: Value, name: string): Value {
   if (value === undefined || value === null)
     throw failure('TypeError', `Cannot read properties of ${value} (reading '${name}')`);
@@ -148,7 +148,7 @@ function listCalls({ items }: List, name: string): Callable | undefined {
   });
 }
 
-/** By insertion, since the script's function takes its time. */
+/** Uses insertion sort, because the script's comparator is a generator that Array.sort can't call. */
 function* sorted(items: Value[], call: Value): Run<Value> {
   if (!(call instanceof Callable))
     return new List(items.sort((a, b) => Number(textOf(a) > textOf(b)) - Number(textOf(a) < textOf(b))));
@@ -175,7 +175,7 @@ function ofFunction(value: Callable, name: string): Value {
   return undefined;
 }
 
-/** Waits for a promise; anything else is there already. */
+/** Awaits a promise. Other values are returned unchanged. */
 export function* settled(value: Value): Run<Value> {
   if (!(value instanceof Promised)) return value;
   value.isHandled = true;

@@ -9,7 +9,9 @@ const own = new Set(
   tty url util v8 vm worker_threads zlib`.split(/\s+/),
 );
 
-/** `require`. `load` runs another file of the script's; `made`: what was required before, by any of its files. */
+/**
+ * Implements `require`. `load` runs another of the script's files, and `made` is the module cache that all files share.
+ */
 export function requiring(
   surroundings: ScriptSurroundings,
   load: (text: string, path: string, begun: (exported: () => Value) => void) => Run<void>,
@@ -25,7 +27,7 @@ export function requiring(
           .find((one) => io.files.read(one) !== undefined)
       : name;
     if (path === undefined) throw notFound(name, surroundings);
-    // Who asks for a file that is still being run gets what it has exported so far.
+    // A circular require gets the exports that the file has set so far.
     if (isFile && !made.has(path)) yield* load(io.files.read(path)!, path, (exported) => made.set(path, exported));
     else if (!made.has(path)) {
       const module = moduleOf(name, surroundings);
@@ -53,7 +55,7 @@ const notFound = (name: string, { words }: ScriptSurroundings): Error =>
     code: 'MODULE_NOT_FOUND',
   });
 
-/** By `npm install`, or by who built the image from a package.json. */
+/** Whether a package was installed by `npm install`, or is listed in the package.json that the image was built with. */
 function isInstalled(name: string, { io, folder }: ScriptSurroundings): boolean {
   for (let at = folder; ; at = parentOf(at)) {
     const place = at === '/' ? '' : at;

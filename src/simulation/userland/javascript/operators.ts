@@ -1,6 +1,6 @@
 import { Beyond, bounded, isTrue, numberOf, textOf, Thing, type Value } from './values.ts';
 
-/** `left operator right`, but for those that may leave out the right one. */
+/** Evaluates a binary operator, except for the short-circuiting ones. */
 export function binary(operator: string, left: Value, right: Value): Value {
   switch (operator) {
     case '+':

@@ -6,7 +6,7 @@ interface Variable {
   readonly isConstant: boolean;
 }
 
-/** The names that a block knows, and those around it. */
+/** A lexical scope, linked to its enclosing scope. */
 export class Scope {
   private readonly names = new Map<string, Variable>();
   private readonly outer: Scope | undefined;
@@ -29,7 +29,7 @@ export class Scope {
   }
 
   private find(name: string): Variable | undefined {
-    // A loop, since scopes may lie deep in each other.
+    // Uses a loop instead of recursion, because scopes can be deeply nested.
     for (let scope: Scope | undefined = this; scope; scope = scope.outer) {
       const found = scope.names.get(name);
       if (found) return found;

@@ -1,7 +1,7 @@
 import type { ProgramIo } from '../../contracts/programs.ts';
 import { Callable, failure, type Run, type Spawn, type Value } from './values.ts';
 
-/** What a script may use of its container, and what keeps it running. */
+/** The container APIs and event loop hooks available to a script. */
 export interface ScriptSurroundings {
   readonly io: ProgramIo;
   readonly out: (text: string) => void;
@@ -9,18 +9,18 @@ export interface ScriptSurroundings {
   readonly variables: ReadonlyMap<string, string>;
   /** `node` and the script, as `process.argv` has them. */
   readonly words: readonly string[];
-  /** The folder of the file that runs: what it requires is looked for from there. */
+  /** The running file's directory, from which `require` resolves paths. */
   readonly folder: string;
-  /** Where names of files begin. */
+  /** The working directory, for relative file paths. */
   readonly workingFolder: string;
   readonly spawn: Spawn;
-  /** What it waits for: timers and servers. It ends when there is none. Negative: so many fewer. */
+  /** Adjusts the count of active timers and servers, by a negative number to release them. The script exits at zero. */
   readonly holds: (more: number) => void;
-  /** Ends it for an error that nobody caught. */
+  /** Ends the script with an uncaught error. */
   readonly fail: (error: unknown) => void;
 }
 
-/** Calls a function of the script's in its own time. */
+/** Calls one of the script's functions asynchronously, after `afterUs`. */
 export const later = (surroundings: ScriptSurroundings, call: Value, args: readonly Value[], afterUs = 0): void => {
   if (!(call instanceof Callable)) return;
   surroundings.spawn(

@@ -3,14 +3,14 @@ import { limitMessage } from '../../apimachinery/limit-error.ts';
 import type { ProgramWait } from '../../contracts/programs.ts';
 import { Future } from '../../engine/index.ts';
 
-/** What a script works with. */
+/** A value in a script. */
 export type Value = undefined | null | boolean | number | string | Thing;
 export type Run<T> = Generator<ProgramWait, T, unknown>;
 
-/** An object of the script's: its members by name. Nothing of the simulation's own can be reached from it. */
+/** An object in a script. It gives no access to the simulation's own objects. */
 export class Thing {
   readonly members: Map<string, Value>;
-  /** `Error`, or the name that a class of a module gives it. */
+  /** The class name, such as `Error` or a module's class. */
   readonly title: string;
   constructor(members: Readonly<Record<string, Value>> = {}, title = 'Object') {
     this.members = new Map(Object.entries(members));
@@ -18,7 +18,7 @@ export class Thing {
   }
 }
 
-/** An object that makes its members when they are asked for. */
+/** An object whose members are created on demand. */
 export class Maker extends Thing {
   readonly member: (name: string) => Value;
   constructor(member: (name: string) => Value, title: string) {
@@ -40,7 +40,7 @@ export type Body = (args: readonly Value[], self: Value) => Run<Value>;
 export class Callable extends Thing {
   readonly name: string;
   readonly call: Body;
-  /** After `new`. Absent: the function itself makes an object. */
+  /** The implementation for `new`. If undefined, the function itself acts as the constructor. */
   readonly make: Body | undefined;
   constructor(name: string, call: Body, make?: Body) {
     super({}, 'Function');
@@ -56,10 +56,10 @@ export type Spawn = (run: Run<void>) => void;
 /** Longer than the pause that the interpreter may insert between two statements. */
 const UNHANDLED_AFTER_US = 2_000;
 
-/** What an asynchronous function will answer. */
+/** A promise in a script. */
 export class Promised extends Thing {
   readonly settled = new Future<Settled>();
-  /** Runs something beside what runs already. */
+  /** Starts a concurrent task. */
   readonly spawn: Spawn;
   /** Whether the script has awaited it or attached a handler. */
   isHandled = false;
@@ -91,7 +91,7 @@ export class Thrown extends Error {
   }
 }
 
-/** Real Node.js can do this, and what stands here cannot. */
+/** Thrown when a script uses a feature that Node.js has but this interpreter doesn't. */
 export class Beyond extends Error {}
 
 /** Thrown by `process.exit`. */
@@ -106,13 +106,13 @@ export class Exit extends Error {
 export const failure = (title: string, message: string, more: Readonly<Record<string, Value>> = {}): Thrown =>
   new Thrown(new Thing({ message, ...more }, title));
 
-/** A function that takes no time. */
+/** Wraps a built-in function that takes no virtual time. */
 export const instant = (name: string, call: (args: readonly Value[], self: Value) => Value): Callable =>
   new Callable(name, function* (args, self): Run<Value> {
     return call(args, self);
   });
 
-/** No text of a script's may be longer. */
+/** The maximum length of a string in a script. */
 const LONGEST = 4_194_304;
 const MAX_ARRAY_LENGTH = 1_000_000;
 
@@ -148,7 +148,7 @@ export function joined(list: List, separator: string, ancestors: readonly List[]
   return text;
 }
 
-/** As a template and `+` have it. */
+/** Converts a value to a string, as template literals and `+` do. */
 export function textOf(value: Value): string {
   if (value instanceof List) return joined(value, ',');
   if (value instanceof Callable) return `function ${value.name}() { [native code] }`;
@@ -167,7 +167,7 @@ export const isTrue = (value: Value): boolean => value instanceof Thing || Boole
 
 const word = /^[A-Za-z_$][\w$]*$/;
 
-/** As `console.log` shows it. */
+/** Formats a value as `console.log` does. */
 export function shown(value: Value, isInside = false, depth = 0): string {
   if (typeof value === 'string')
     return isInside ? `'${value.replaceAll('\\', '\\\\').replaceAll('\n', '\\n').replaceAll("'", "\\'")}'` : value;
@@ -191,7 +191,7 @@ export function shown(value: Value, isInside = false, depth = 0): string {
     : `${open}\n${parts.map((part) => `  ${part.replaceAll('\n', '\n  ')}`).join(',\n')}\n${close}`;
 }
 
-/** What `JSON.stringify` makes of it; undefined for what has no form there. */
+/** Converts a value for `JSON.stringify`. Returns undefined if it has no JSON form. */
 export function jsonOf(value: Value, depth = 0, visited = { count: 0 }): unknown {
   // Shared references can make the output exponentially larger than the value.
   checkStringLength((visited.count += 2));
@@ -201,11 +201,11 @@ export function jsonOf(value: Value, depth = 0, visited = { count: 0 }): unknown
   if (!(value instanceof Thing)) return value;
   if (value.title === 'Date') return textOf(value);
   if (value.title === 'ObjectId') return { $oid: textOf(value) };
-  // Not an object literal: a key of the script's may be called like one of JavaScript's own.
+  // Uses Object.fromEntries because a script's key may be a special name such as `__proto__`.
   return Object.fromEntries([...value.members].map(([key, one]) => [key, jsonOf(one, depth + 1, visited)]));
 }
 
-/** What `JSON.parse` makes of a text. Throws the script's own SyntaxError. */
+/** Implements `JSON.parse`. Throws a SyntaxError that the script can catch. */
 export function parsedJson(text: string): Value {
   const read = readJson(text);
   if ('error' in read) throw failure('SyntaxError', `Unexpected token in JSON: ${text.slice(0, 20)}`);

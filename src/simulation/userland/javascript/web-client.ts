@@ -5,7 +5,7 @@ import { failure, instant, parsedJson, Promised, type Run, textOf, Thing, Thrown
 
 const PATIENCE_US = 127_000_000;
 
-/** What a server answers, or an error in the words of Node.js. */
+/** Sends an HTTP request and returns the response. Throws Node.js's error if it fails. */
 export function* ask({ io }: ScriptSurroundings, url: string): Run<{ readonly status: number; readonly body: string }> {
   const target = targetOf(url);
   if (!target) throw failure('TypeError', `Failed to parse URL from ${url}`);

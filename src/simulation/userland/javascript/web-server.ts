@@ -46,7 +46,7 @@ function exchange({ method, path, source, host, agent }: HttpRequest): Exchange 
     body: new Thing(),
     socket,
     connection: socket,
-    // What comes with a request has come when its function is called.
+    // The request body has already arrived when the handler runs, so `end` fires immediately.
     on: new Callable('on', function* ([event, call], self): Run<Value> {
       if (event === 'end' && call instanceof Callable) yield* call.call([], self);
       return self;
@@ -103,7 +103,7 @@ function responseOf(answered: Future<HttpAnswer>): Thing {
 
 type Handle = (one: Exchange) => Run<void>;
 
-/** `listen(port, …, call)`: `call` hears when it listens. */
+/** Implements `listen(port, …, callback)`. The callback runs once the server is listening. */
 function listening(surroundings: ScriptSurroundings, handle: Handle, server: () => Value): Callable {
   const { io, spawn, holds, fail } = surroundings;
   return instant('listen', (args) => {
@@ -170,7 +170,7 @@ interface Route {
   readonly handlers: readonly Callable[];
 }
 
-/** The package `express`: routes with names in them, and functions that stand before them. */
+/** The `express` package, with route parameters and middleware. */
 export function express(surroundings: ScriptSurroundings): Callable {
   const nothing = instant('middleware', () => instant('handler', () => undefined));
   const made = instant('express', () => {
@@ -230,7 +230,7 @@ function* answer(routes: readonly Route[], { request, response, answered }: Exch
   answered.resolve({ status: 404, body });
 }
 
-/** `/users/:id` and `/users/7`: what its names stand for. */
+/** Matches a route such as `/users/:id` against a path, and returns its parameters. */
 function matched(pattern: string, path: string): Thing | undefined {
   if (pattern === '*') return new Thing();
   const [wanted, given] = [pattern, path].map((one) => one.replace(/\/$/, '').split('/'));

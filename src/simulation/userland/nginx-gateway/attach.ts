@@ -4,15 +4,16 @@ import type { CheckedListener } from './listeners.ts';
 import { GROUP, type HttpRoute, type Listener, type ParentRef } from './objects.ts';
 import { routeRefused, routeUnsupported, type GatewayVerdict } from './verdicts.ts';
 
-/** Where a route belongs to a listener: the hosts that both are for; '' for all. */
+/** A route's attachment to a listener, with the hostnames that they have in common. '' means all hosts. */
 export interface Attachment {
   readonly listener: CheckedListener;
   readonly hosts: readonly string[];
 }
 
 /**
- * Finds the listeners for which a route is, or says why there are none. An invalid listener has routes too, but serves none.
- * Source: nginx-gateway-fabric v1.6 internal/mode/static/state/graph/route_common.go, bindL7RouteToListeners.
+ * Finds the listeners that a route attaches to, or the reason why there are none. Routes can attach to an invalid
+ * listener, but aren't served. Source: nginx-gateway-fabric v1.6 internal/mode/static/state/graph/route_common.go,
+ * bindL7RouteToListeners.
  */
 export function attach(
   route: HttpRoute,
@@ -51,7 +52,10 @@ function allows(
   return selector !== undefined && selectorFromLabelSelector(selector).matches(labelsOfNamespace(namespace));
 }
 
-/** Source: Gateway API v1.2, the rules for hostnames of listeners and routes: of two that fit the narrower one. */
+/**
+ * Intersects a listener's hostname with a route's, keeping the more specific of two that match. Source: Gateway API
+ * v1.2, the rules for hostnames of listeners and routes.
+ */
 export function commonHosts(listener: string, route: readonly string[]): readonly string[] {
   if (route.length === 0) return [listener];
   return route.flatMap((host) => {
@@ -60,6 +64,6 @@ export function commonHosts(listener: string, route: readonly string[]): readonl
   });
 }
 
-/** Whether a host, or a narrower pattern, is one of those that `*.example.com` stands for. */
+/** Whether a host, or a narrower wildcard, matches a pattern such as `*.example.com`. */
 export const fitsHost = (pattern: string, host: string): boolean =>
   pattern === host || (pattern.startsWith('*.') && host.endsWith(pattern.slice(1)));

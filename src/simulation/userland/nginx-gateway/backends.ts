@@ -3,17 +3,20 @@ import { isGranted, type Known } from './known.ts';
 import type { BackendRef, HttpRoute } from './objects.ts';
 import { backendRefused, type GatewayVerdict } from './verdicts.ts';
 
-/** A Service that has its share of a rule's requests. */
+/** A Service that receives a weighted share of a rule's requests. */
 export interface Backend {
   /** `namespace/name`. */
   readonly service: string;
   readonly port: number;
   readonly weight: number;
-  /** Its share is answered with 500 then. */
+  /** If set, the backend's share of requests gets a 500. */
   readonly problem: GatewayVerdict | undefined;
 }
 
-/** Source: nginx-gateway-fabric v1.6 internal/mode/static/state/graph/backend_refs.go, createBackendRef. `at`: where it stands in the route. */
+/**
+ * `at` is the reference's field path in the route. Source: nginx-gateway-fabric v1.6
+ * internal/mode/static/state/graph/backend_refs.go, createBackendRef. `at`: where it stands in the route.
+ */
 export function backendOf(reference: BackendRef, route: HttpRoute, at: string, known: Known): Backend {
   const { namespace = route.metadata.namespace!, name, port = 0, weight = 1 } = reference;
   const service = `${namespace}/${name}`;

@@ -29,14 +29,15 @@ const SERVICE_NAME = 'kubernetes.io/service-name';
 const INDEX = 'service';
 const START_US = 400_000;
 const RELOAD_US = 150_000;
-/** It handles events in batches. */
+/** The controller handles events in batches. */
 const BATCHES_PER_SECOND = 2;
 
 /**
- * NGINX Gateway Fabric v1.6: it reads GatewayClasses, Gateways, HTTPRoutes, Services and EndpointSlices from the API server, writes into their status what it
- * makes of them, and its nginx leads requests to pods. Source: the project's documentation, and its code in behaviour.
- * Differs: nginx runs in the Gateway controller's own container. GRPCRoutes, request mirroring, response header changes
- * and NGINX-specific policies aren't supported. There is no leader election, so every replica writes status.
+ * NGINX Gateway Fabric v1.6. It watches GatewayClasses, Gateways, HTTPRoutes, Services and EndpointSlices and updates
+ * the Gateway API objects' status. Its nginx proxies requests to pods. Source: the project's documentation and code
+ * (behavior only). Differs: nginx runs in the Gateway controller's own container. GRPCRoutes, request mirroring,
+ * response header changes and NGINX-specific policies aren't supported. There is no leader election, so every replica
+ * writes status.
  */
 export const gatewayController: ContainerDaemon = (server) => (io, listen, end) =>
   function* (self: Actor): Process<void> {
@@ -66,7 +67,7 @@ class Controller {
   private servers: Plan['servers'] = new Map();
   /** How many requests each backend of a rule had, by `namespace/route`, rule and backend. */
   private readonly sent = new Map<string, number>();
-  /** Addresses by Service and port, until something behind them changes. */
+  /** Cached endpoint addresses by Service and port, valid until the Service or its endpoints change. */
   private readonly addresses = new Map<string, readonly Endpoint[]>();
 
   constructor(self: Actor, server: () => Actor, io: ProgramIo) {
@@ -94,7 +95,10 @@ class Controller {
     self.inspect = (): InspectionOf<'nginx-gateway'> => ({ sent: Object.fromEntries(this.sent) });
   }
 
-  /** Reads everything once. False: the cluster does not know the kinds yet, and the container is to be started anew. */
+  /**
+   * Loads the initial state. Returns false if the Gateway API CRDs aren't installed yet, so that the container
+   * restarts.
+   */
   *begin(): Process<boolean> {
     const { io, informers } = this;
     this.log('info', 'Starting NGINX Gateway Fabric in static mode', { version: '1.6.2', commit: 'a3a7e0b' });

@@ -3,7 +3,7 @@ import { page } from '../reverse-proxy/pages.ts';
 import type { PathModifier } from './objects.ts';
 import type { Entry } from './plan.ts';
 
-/** Another path in the place of a request's own one. The query stays. */
+/** Applies a path modifier to a request's URI. The query is kept. */
 function modified(uri: string, { match }: Entry, path: PathModifier | undefined): string {
   if (!path) return uri;
   const [own, query] = uri.split(/\?(.*)/s);
@@ -17,7 +17,10 @@ function modified(uri: string, { match }: Entry, path: PathModifier | undefined)
   return `${made || '/'}${query === undefined ? '' : `?${query}`}`;
 }
 
-/** The answer of a rule that sends clients elsewhere; undefined: it does not. Source: Gateway API v1.2, HTTPRequestRedirectFilter. */
+/**
+ * Returns the response of a rule's redirect filter, or undefined if it has none. Source: Gateway API v1.2,
+ * HTTPRequestRedirectFilter.
+ */
 export function redirected(entry: Entry, packet: PacketRequest, host: string): HttpAnswer | undefined {
   const redirect = entry.filters.find((one) => one.requestRedirect)?.requestRedirect;
   if (!redirect) return undefined;
@@ -27,13 +30,13 @@ export function redirected(entry: Entry, packet: PacketRequest, host: string): H
     statusCode = 302,
   } = redirect;
   const usual = scheme === 'https' ? 443 : 80;
-  // Who names a scheme means its usual port.
+  // A redirect that sets a scheme defaults to that scheme's standard port.
   const port = redirect.port ?? (redirect.scheme === undefined ? packet.port : usual);
   const place = port === usual ? hostname : `${hostname}:${port}`;
   return page(statusCode, `${scheme}://${place}${modified(packet.path, entry, redirect.path)}`);
 }
 
-/** What the pod is asked for: with the path, host and headers that the rule's filters make. */
+/** Returns the request to send to the pod, with the rule's path, host and header filters applied. */
 export function rewritten(
   entry: Entry,
   packet: PacketRequest,

@@ -4,7 +4,7 @@ import { fitsHost } from './attach.ts';
 import type { Match, ValueMatch } from './objects.ts';
 import type { Entry, Server } from './plan.ts';
 
-/** Of the hosts that fit the narrowest, '' for the rest; undefined: no listener is for it. */
+/** Returns the most specific matching host, '' for the catch-all, or undefined if no listener matches. */
 export function hostFor({ hosts }: Server, asked: string): string | undefined {
   const name = asked.replace(/:\d+$/, '').toLowerCase();
   if (hosts.has(name)) return name;
@@ -14,7 +14,7 @@ export function hostFor({ hosts }: Server, asked: string): string | undefined {
   return longest ?? (hosts.has('') ? '' : undefined);
 }
 
-/** The first rule that a request fits. */
+/** Returns the first rule that matches a request. */
 export function entryFor(entries: readonly Entry[], packet: PacketRequest): Entry | undefined {
   const [path, query = ''] = packet.path.split(/\?(.*)/s);
   const parameters = new Map(query.split('&').map((pair) => pair.split(/=(.*)/s) as [string, string | undefined]));
@@ -27,7 +27,7 @@ export function entryFor(entries: readonly Entry[], packet: PacketRequest): Entr
   );
 }
 
-/** A prefix is counted by elements: `/v2` is `/v2` and `/v2/items`, and not `/v20`. */
+/** A prefix matches whole path segments: `/v2` matches `/v2` and `/v2/items`, but not `/v20`. */
 function fitsPath({ type = 'PathPrefix', value = '/' }: NonNullable<Match['path']> = {}, path: string): boolean {
   if (type === 'Exact') return path === value;
   const prefix = value.replace(/\/$/, '');

@@ -11,17 +11,17 @@ import { entryFor, hostFor } from './find.ts';
 import type { Entry, Plan } from './plan.ts';
 import { HEALTH } from './ports.ts';
 
-/** Processor time of one request. */
+/** CPU time per request. */
 const REQUEST_CPU_US = 60;
 
 export interface Knowing {
   readonly servers: Plan['servers'];
   readonly endpoints: (backend: Backend) => readonly Endpoint[];
-  /** Hears of each request that a rule's weights led to one of its backends. */
+  /** Called for each request that a rule sends to one of its weighted backends. */
   readonly onSent: (entry: Entry, backend: number, requests: number) => void;
 }
 
-/** nginx beside the controller: takes what comes to the listeners' ports and hands it on to pods. */
+/** The controller's nginx. It proxies requests on the listeners' ports to pods. */
 export class Gate {
   private readonly io: ProgramIo;
   private readonly knowing: () => Knowing;
@@ -77,7 +77,10 @@ export class Gate {
     return yield* this.upstreams.ask(endpoints(backend), way, passing);
   }
 
-  /** By chance and weight, each request anew; -1: nobody has any. Source: nginx-gateway-fabric v1.6 internal/mode/static/nginx/config/split_clients.go. */
+  /**
+   * Picks a backend at random by weight, for each request. Returns -1 if all weights are 0. Source:
+   * nginx-gateway-fabric v1.6 internal/mode/static/nginx/config/split_clients.go.
+   */
   private choose(backends: readonly Backend[]): number {
     const total = backends.reduce((sum, { weight }) => sum + weight, 0);
     if (total === 0) return -1;

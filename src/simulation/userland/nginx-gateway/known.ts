@@ -9,12 +9,15 @@ export interface Known {
   readonly routes: readonly HttpRoute[];
   readonly grants: readonly ReferenceGrant[];
   readonly service: (key: string) => Typed<Service> | undefined;
-  /** Whether a Secret with a certificate is there. */
+  /** Whether a Secret with a certificate exists. */
   readonly hasCertificate: (key: string) => boolean;
   readonly labelsOfNamespace: (name: string) => Readonly<Record<string, string>>;
 }
 
-/** Whether an object of another namespace may be named. Within its own namespace everybody may. Source: Gateway API v1.2, ReferenceGrant. */
+/**
+ * Whether a ReferenceGrant allows a cross-namespace reference. References within a namespace are always allowed.
+ * Source: Gateway API v1.2, ReferenceGrant.
+ */
 export function isGranted(
   { grants }: Known,
   from: { readonly kind: string; readonly namespace: string },

@@ -12,9 +12,9 @@ import {
 
 export interface CheckedListener {
   readonly source: Listener;
-  /** None: it is valid. */
+  /** Empty if the listener is valid. */
   readonly problems: readonly GatewayVerdict[];
-  /** Routes can belong to it, even while it is not valid. */
+  /** Whether routes can attach to it, which is possible even if it's invalid. */
   readonly isAttachable: boolean;
 }
 

@@ -1,7 +1,10 @@
 const labels = `app.kubernetes.io/name: nginx-gateway
     app.kubernetes.io/instance: nginx-gateway`;
 
-/** The controller as the documentation installs it, with fixed node ports and all in one container. Source: nginx-gateway-fabric v1.6 deploy/default/deploy.yaml, in what it makes. */
+/**
+ * The documented install of the controller, but with fixed node ports and a single container. Source:
+ * nginx-gateway-fabric v1.6 deploy/default/deploy.yaml (the objects that it creates).
+ */
 export const gatewayControllerManifest = `apiVersion: v1
 kind: Namespace
 metadata:
@@ -112,7 +115,7 @@ spec:
           capabilities: {drop: [ALL], add: [NET_BIND_SERVICE]}
 `;
 
-/** The class of its Gateways. It can only be applied where the kinds are known already. */
+/** The controller's GatewayClass. It can be applied only after the CRDs are installed. */
 export const gatewayClassManifest = `apiVersion: gateway.networking.k8s.io/v1
 kind: GatewayClass
 metadata:

@@ -1,7 +1,7 @@
 import type { Condition, LabelSelector, Typed } from '../../apimachinery/meta.ts';
 import type { Resource } from '../../client-go/index.ts';
 
-/** How one object names another one. */
+/** A reference from one object to another. */
 interface Reference {
   readonly group?: string;
   readonly kind?: string;
@@ -16,7 +16,7 @@ export type GatewayClass = Typed<{
 
 export interface Listener {
   readonly name: string;
-  /** Absent or '': every host. */
+  /** Undefined or '' matches every host. */
   readonly hostname?: string;
   readonly port: number;
   readonly protocol: string;
@@ -49,14 +49,14 @@ export type Gateway = Typed<{
   readonly status?: GatewayStatus;
 }>;
 
-/** What a header or a parameter of a query has to be. */
+/** A match on a header or query parameter. */
 export interface ValueMatch {
   readonly type?: 'Exact' | 'RegularExpression';
   readonly name: string;
   readonly value: string;
 }
 
-/** All of it has to be true of a request. */
+/** A request must satisfy all of the fields that are set. */
 export interface Match {
   readonly path?: { readonly type?: 'Exact' | 'PathPrefix' | 'RegularExpression'; readonly value?: string };
   readonly method?: string;
@@ -94,7 +94,7 @@ export interface Filter {
 
 export interface BackendRef extends Reference {
   readonly port?: number;
-  /** Absent: 1. */
+  /** Defaults to 1. */
   readonly weight?: number;
 }
 
@@ -105,7 +105,7 @@ export interface Rule {
 }
 
 export interface ParentRef extends Reference {
-  /** Of a listener. Absent: all of them. */
+  /** A listener's name. If undefined, the reference covers all listeners. */
   readonly sectionName?: string;
   readonly port?: number;
 }

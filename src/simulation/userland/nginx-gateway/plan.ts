@@ -32,21 +32,21 @@ import {
   type GatewayVerdict,
 } from './verdicts.ts';
 
-/** One way to fit a rule. */
+/** One match of a route's rule. */
 export interface Entry {
   readonly match: Match;
   /** `namespace/name`. */
   readonly route: string;
-  /** Number of the rule in it. */
+  /** The rule's index in the route. */
   readonly rule: number;
   readonly filters: readonly Filter[];
   readonly backends: readonly Backend[];
 }
 
-/** What nginx does at one port. */
+/** nginx's configuration for one port. */
 export interface Server {
   readonly isSecure: boolean;
-  /** By host; '' for all others. Those that fit first stand first. */
+  /** Entries by host, with '' for all other hosts. Each list is in order of precedence. */
   readonly hosts: ReadonlyMap<string, readonly Entry[]>;
 }
 
@@ -56,14 +56,14 @@ interface ListenerVerdict {
   readonly verdicts: readonly GatewayVerdict[];
 }
 
-/** All that follows from what the controller knows: what nginx is to do, and what is written into each status. */
+/** Everything derived from the cluster's state: nginx's configuration and each object's status. */
 export interface Plan {
   readonly servers: ReadonlyMap<number, Server>;
   readonly classes: readonly (readonly [GatewayClass, readonly GatewayVerdict[]])[];
   readonly gateways: readonly {
     readonly gateway: Gateway;
     readonly verdicts: readonly GatewayVerdict[];
-    /** Undefined: they were not looked at. */
+    /** Undefined if the listeners weren't validated. */
     readonly listeners: readonly ListenerVerdict[] | undefined;
   }[];
   readonly routes: readonly {
@@ -77,7 +77,10 @@ export interface Own {
   readonly className: string;
 }
 
-/** Source: nginx-gateway-fabric v1.6 internal/mode/static/state/graph/graph.go, BuildGraph: of several Gateways it serves the oldest. */
+/**
+ * If there are several Gateways, only the oldest is served. Source: nginx-gateway-fabric v1.6
+ * internal/mode/static/state/graph/graph.go, BuildGraph.
+ */
 export function planOf(known: Known, { controllerName, className }: Own): Plan {
   const classes = known.classes.filter(({ spec }) => spec.controllerName === controllerName);
   const isServed = classes.some(({ metadata }) => metadata.name === className);
@@ -129,7 +132,7 @@ interface Bound {
   readonly entries: readonly Entry[];
 }
 
-/** Looks at each parent that is one of the controller's Gateways; of others it says nothing. */
+/** Binds a route to each parent that is one of this controller's Gateways. Other parents are ignored. */
 function bind(
   route: HttpRoute,
   winner: Gateway | undefined,
@@ -162,7 +165,7 @@ function bind(
 
 const EVERYTHING: readonly Match[] = [{ path: { type: 'PathPrefix', value: '/' } }];
 
-/** The rules of a route as they will be tried, without those that nginx cannot carry out; and what is to be said of them. */
+/** Returns a route's entries, without the rules that nginx can't implement, and the conditions to report for them. */
 function entriesOf(
   route: HttpRoute,
   known: Known,
@@ -201,7 +204,7 @@ const unsupported = (matches: readonly Match[], filters: readonly Filter[], at: 
   ),
 ];
 
-/** Each valid listener with the rules that are for its hosts; routes come the oldest first. */
+/** Builds the servers from each valid listener and the rules for its hosts. `routes` must be sorted oldest first. */
 function serversOf(
   listeners: readonly CheckedListener[],
   routes: readonly Pick<Bound, 'attachments' | 'entries'>[],
@@ -222,7 +225,7 @@ function serversOf(
   return ports;
 }
 
-/** The narrower match comes first; what is equal stays in its order. Source: Gateway API v1.2, HTTPRouteRule.matches. */
+/** Sorts more specific matches first. Ties keep their order. Source: Gateway API v1.2, HTTPRouteRule.matches. */
 function byPrecedence({ match: a }: Entry, { match: b }: Entry): number {
   const isExact = ({ path }: Match): number => Number(path?.type === 'Exact');
   const lengthOf = ({ path }: Match): number => (path?.value ?? '/').length;

@@ -1,4 +1,4 @@
-/** Where the container listens for users: a listener of a Gateway can have no other port. */
+/** The container's traffic ports. A Gateway listener can use only these. */
 export const PORTS = [80, 443, 8080, 8443] as const;
-/** Where its kubelet asks whether it is ready. */
+/** The port of the readiness probe. */
 export const HEALTH = 8081;

@@ -5,7 +5,10 @@ import { validateValue } from '../../kinds/apiextensions/structural/validate.ts'
 
 const known = new WeakMap<KubeObject, KubeObject | undefined>();
 
-/** An object with the defaults of the Gateway API; undefined where it is none of that, since somebody has defined a kind of the same name as he likes. */
+/**
+ * Applies the Gateway API's defaults to an object. Returns undefined if it doesn't fit the schema, which can happen if
+ * a user installed a different CRD with the same name.
+ */
 export function readAs<T extends KubeObject>(object: T, schema: JsonSchema): T | undefined {
   if (!known.has(object)) {
     const whole = addDefaults(object, schema);

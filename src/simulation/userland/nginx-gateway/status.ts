@@ -8,11 +8,14 @@ import { gatewayClasses, gateways, GROUP, type GatewayStatus, httpRoutes } from 
 import type { Plan } from './plan.ts';
 import type { GatewayVerdict } from './verdicts.ts';
 
-/** Writes what the controller makes of the objects into their statuses, where that has changed. Source: nginx-gateway-fabric v1.6 internal/mode/static/status. */
+/**
+ * Updates the status of the Gateway API objects whose status changed. Source: nginx-gateway-fabric v1.6
+ * internal/mode/static/status.
+ */
 export class StatusWriter {
   private readonly client: Client;
   private readonly controllerName: string;
-  /** The one whose address Gateways have. */
+  /** The Service whose address is published in Gateway status. */
   private readonly service: { readonly namespace: string; readonly name: string };
 
   constructor(client: Client, controllerName: string, service: StatusWriter['service']) {
@@ -29,7 +32,7 @@ export class StatusWriter {
     for (const one of plan.gateways) yield* this.writeGateway(one, addresses);
   }
 
-  /** Of parents that other controllers serve nothing is changed. */
+  /** Leaves the status of other controllers' parents unchanged. */
   private *writeRoute(
     route: Plan['routes'][number]['route'],
     parents: Plan['routes'][number]['parents'],
@@ -73,7 +76,7 @@ export class StatusWriter {
     });
   }
 
-  /** What stays as it was keeps its time. */
+  /** Unchanged conditions keep their lastTransitionTime. */
   private conditions(
     { metadata: { generation } }: KubeObject,
     verdicts: readonly GatewayVerdict[],
@@ -91,7 +94,7 @@ export class StatusWriter {
     if (!deepEqual(object['status'], status)) yield* this.client.resource(resource).updateStatus({ ...object, status });
   }
 
-  /** Where the controller's Service is reached from outside; none while that has no load balancer. */
+  /** Returns the external addresses of the controller's Service. Empty until it has a load balancer. */
   private *addresses(): Process<NonNullable<GatewayStatus['addresses']>> {
     const { namespace, name } = this.service;
     const service = yield* this.client.resource(resources.services).get(namespace, name);

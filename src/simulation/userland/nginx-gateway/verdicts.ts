@@ -1,4 +1,4 @@
-/** A condition before anybody has written it into a status: when, and for which generation, is added there. */
+/** A condition without lastTransitionTime and observedGeneration, which are added when the status is written. */
 export interface GatewayVerdict {
   readonly type: string;
   readonly status: 'True' | 'False';
@@ -19,12 +19,18 @@ const no = (type: string, reason: string, message: string): GatewayVerdict => ({
   message,
 });
 
-/** Of each type the last one counts, in the place of the first. Source: nginx-gateway-fabric v1.6 internal/framework/conditions, DeduplicateConditions. */
+/**
+ * Keeps the last condition of each type, at the position of the first. Source: nginx-gateway-fabric v1.6
+ * internal/framework/conditions, DeduplicateConditions.
+ */
 export const settled = (verdicts: readonly GatewayVerdict[]): readonly GatewayVerdict[] => [
   ...new Map(verdicts.map((one) => [one.type, one])).values(),
 ];
 
-/** Source of all words here: nginx-gateway-fabric v1.6 internal/framework/conditions and internal/mode/static/state/conditions. */
+/**
+ * Source of all messages in this file: nginx-gateway-fabric v1.6 internal/framework/conditions and
+ * internal/mode/static/state/conditions.
+ */
 export const ofClass = [
   yes('Accepted', 'GatewayClass is accepted'),
   yes('SupportedVersion', 'Gateway API CRD versions are supported'),
@@ -54,7 +60,7 @@ export const ofListener = [
   yes('ResolvedRefs', 'All references are resolved'),
   no('Conflicted', 'NoConflicts', 'No conflicts'),
 ];
-/** `also`: the condition that says more of it. */
+/** `also` holds additional conditions with more detail. */
 const refusedListener = (
   reason: string,
   message: string,

@@ -7,7 +7,7 @@ type Reading = Pick<ProgramFiles, 'read' | 'list'>;
 
 export const CONFIGURATION = '/etc/nginx/nginx.conf';
 
-/** The files that an `include` names: one, or all that fit a pattern in their folder. */
+/** Resolves an `include` to one file, or to all files in a directory that match a glob. */
 function included(files: Reading, pattern: string): readonly string[] | undefined {
   const path = pattern.startsWith('/') ? pattern : `/etc/nginx/${pattern}`;
   const folder = path.slice(0, path.lastIndexOf('/'));
@@ -16,7 +16,7 @@ function included(files: Reading, pattern: string): readonly string[] | undefine
   return (files.list(folder) ?? []).filter((one) => matches(one, name)).map((one) => `${folder}/${one}`);
 }
 
-/** Reads a configuration with all that it includes, or says why nginx would not start with it. */
+/** Reads a configuration and its includes, or returns the error that nginx would fail to start with. */
 export function readConfiguration(files: Reading, path = CONFIGURATION): readonly Directive[] | string {
   const text = files.read(path);
   if (text === undefined) return `open() "${path}" failed (2: No such file or directory)`;

@@ -1,6 +1,6 @@
 import type { Directive } from './syntax.ts';
 
-/** Families of directives by how their names begin. */
+/** Families of directives, by name prefix. */
 const FAMILIES =
   /^(proxy|fastcgi|uwsgi|scgi|grpc|ssl|gzip|gunzip|auth|limit|client|keepalive|sub_filter|log|open|open_file|perl|js|mail|memcached|mirror|mp4|flv|http2|http3|quic|real_ip|satisfy|secure_link|session|slice|smtp|pop3|imap|split|spdy|ssi|status|stub|userid|image_filter|geoip|xslt|dav|charset|add|expires|random|ip|least|hash|send|reset|large_client|error|resolver|worker|lingering|postpone|read|recursive|rewrite|server_tokens|server_name|thread|types|underscores|uninitialized|variables|worker|map_hash|output|ignore|if_modified|msie|max|merge|chunked|connection|disable|directio|aio|absolute|accept|access|ancient|api|etag|early|browser|modern|master|lock|pcre|debug|daemon)(_|$)/;
 const NAMES = new Set(
@@ -25,7 +25,7 @@ const BLOCKS = new Set([
   'mail',
   'match',
 ]);
-/** Where a block may stand. */
+/** The contexts in which a directive is allowed. */
 const PLACES: Readonly<Record<string, readonly string[]>> = {
   http: ['main'],
   events: ['main'],
@@ -38,10 +38,10 @@ const PLACES: Readonly<Record<string, readonly string[]>> = {
   server_name: ['server'],
   root: ['http', 'server', 'location', 'if'],
 };
-/** Whose contents are no directives. */
+/** Blocks that contain data instead of directives. */
 const DATA = new Set(['map', 'geo', 'types', 'split_clients', 'match']);
 
-/** What nginx says of the first directive that it does not know, or that stands where it may not; undefined when all is well. */
+/** Returns nginx's error for the first unknown or misplaced directive, or undefined if there is none. */
 export function problemIn(directives: readonly Directive[], where = 'main'): string | undefined {
   for (const { name, args, block, place } of directives) {
     if (!NAMES.has(name) && !FAMILIES.test(name)) return `unknown directive "${name}" in ${place}`;

@@ -5,7 +5,10 @@ const FOLDER = '/docker-entrypoint.d/';
 const PAGE = '/etc/nginx/conf.d/default.conf';
 const TEMPLATES = '/etc/nginx/templates';
 
-/** What the image's script does before nginx starts, and says of it. Source: github.com/nginx/docker-nginx entrypoint, in behaviour. */
+/**
+ * Runs the image's entrypoint scripts and returns their log lines. Source: github.com/nginx/docker-nginx entrypoint
+ * (behavior only).
+ */
 export function prepareNginx({ files, spec }: Pick<ProgramIo, 'files' | 'spec'>, port: number): readonly string[] {
   const say = (text: string): string => `/docker-entrypoint.sh: ${text}`;
   const lines = [
@@ -42,6 +45,6 @@ export function prepareNginx({ files, spec }: Pick<ProgramIo, 'files' | 'spec'>,
   return lines;
 }
 
-/** The image's own page is not copied to find out. */
+/** Tests write access without copying the image's unmodified default file. */
 const canModify = (files: ProgramIo['files'], isOwn: boolean): boolean =>
   (isOwn ? files.makeDirectory('/etc/nginx/conf.d') : files.write(PAGE, '', true)) === undefined;

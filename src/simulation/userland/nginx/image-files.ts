@@ -1,4 +1,4 @@
-/** The page that nginx's image brings along. */
+/** The default page in the nginx image. */
 const nginxPage = `<!DOCTYPE html>
 <html>
 <head>
@@ -45,7 +45,7 @@ the error log for details.</p>
 </html>
 `;
 
-/** The files of the official image that people look into and put others in the place of. */
+/** The files of the official image that users commonly inspect or replace. */
 export const nginxFiles = (port: number): Readonly<Record<string, string>> => ({
   '/etc/nginx/nginx.conf': `
 user  nginx;
@@ -112,7 +112,7 @@ types {
 }
 `,
   '/etc/nginx/fastcgi_params': '',
-  // Of the only server that the container has.
+  // The PID of the container's only server.
   '/run/nginx.pid': '1\n',
   '/usr/share/nginx/html/index.html': nginxPage,
   '/usr/share/nginx/html/50x.html': sorry,

@@ -9,17 +9,20 @@ const FOLDER = '/var/log/nginx';
 
 type Output = (text: string) => void;
 
-/** What leads to the container's own output, besides the two files of the image that do. */
+/** Whether a path is the container's stdout or stderr. `logAt` handles the image's two log symlinks separately. */
 const isOutput = (path: string): boolean => /^\/(dev\/std(out|err)|dev\/fd\/[12]|proc\/1\/fd\/[12])$/.test(path);
 
-/** Writes into a log by its path. The image leads both of its logs to the container's; a volume over their folder has files instead. */
+/**
+ * Returns a writer for a log path. The image links both default logs to the container's output, unless a volume is
+ * mounted over their directory.
+ */
 export function logAt({ files }: ProgramIo, path: string, out: Output): Output {
   const isLed = path.startsWith(`${FOLDER}/`) && !files.isVolume(path);
   if (isLed || isOutput(path)) return out;
   return (text) => void files.write(path, text, true);
 }
 
-/** Opens both usual logs, as nginx does before it serves: they are there from then on. */
+/** Creates both default log files, as nginx does at startup, and returns the error log. */
 export function openLogs(io: ProgramIo, out: Output): Output {
   for (const name of ['access.log', 'error.log']) logAt(io, `${FOLDER}/${name}`, () => {})('');
   return logAt(io, `${FOLDER}/error.log`, out);
@@ -31,7 +34,7 @@ export interface AccessLine {
   readonly line: string;
 }
 
-/** What is written of a request, as `access_log` and its `log_format` say; undefined for nothing. */
+/** Formats a request according to `access_log` and `log_format`. Returns undefined if it isn't logged. */
 export function accessLine(
   io: ProgramIo,
   loaded: Loaded,
@@ -74,7 +77,7 @@ function configuredLine(
   const around = { version: '', hostname: io.spec.podName, ip: io.ip, nowUs: io.nowUs };
   const told = { request, around, server: server.scope, uri, args, variables };
   const [escape, ...texts] = own.args[1]?.startsWith('escape=') ? own.args.slice(1) : ['', ...own.args.slice(1)];
-  // What has no value is a dash, but nothing in JSON.
+  // An empty variable prints as a dash, except with escape=json or escape=none.
   const empty = escape === 'escape=json' || escape === 'escape=none' ? '' : '-';
   const line = texts.join('').replace(/\$(?:\{\w+\}|\w+)/g, (variable) => filled(variable, told).replace(/^$/, empty));
   return { path, line };

@@ -27,7 +27,10 @@ const titles: Readonly<Record<number, string>> = {
   504: 'Gateway Time-out',
 };
 
-/** The page that nginx makes for a status itself; of others there is none. With `server_tokens off` it says no version: ''. */
+/**
+ * Returns nginx's built-in page for a status, or an empty body if it has none. `version` is '' with `server_tokens
+ * off`.
+ */
 export function ownPage(status: number, version: string, location?: string): HttpAnswer {
   const title = titles[status] === undefined ? undefined : `${status} ${titles[status]}`;
   const server = version === '' ? 'nginx' : `nginx/${version}`;

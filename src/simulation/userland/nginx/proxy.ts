@@ -2,10 +2,10 @@ import type { Scope } from './site.ts';
 import { type Outcome, prefixOf } from './static.ts';
 import { filled, type Visit, type Waiting } from './visit.ts';
 
-/** Whose turn it is among the addresses of an upstream. */
+/** The round-robin position of each upstream. */
 const turns = new WeakMap<readonly string[], number>();
 
-/** `http://backend:8080/path` in its parts. */
+/** Splits a URL such as `http://backend:8080/path`. */
 export function targetOf(url: string): {
   readonly host: string;
   readonly port: number;
@@ -16,8 +16,8 @@ export function targetOf(url: string): {
 }
 
 /**
- * Asks another server and hands its answer on. With a path of its own that replaces the location's.
- * Source: nginx 1.27 src/http/modules/ngx_http_proxy_module.c, in behaviour.
+ * Implements `proxy_pass`. If the URL has a path, it replaces the location's prefix. Source: nginx 1.27
+ * src/http/modules/ngx_http_proxy_module.c (behavior only).
  */
 export function* pass(visit: Visit, scope: Scope, url: string): Waiting<Outcome> {
   const { request, around, site, uri, args } = visit;
@@ -33,7 +33,7 @@ export function* pass(visit: Visit, scope: Scope, url: string): Waiting<Outcome>
   const servers = site.upstreams.get(target.host);
   const turn = servers ? (turns.get(servers) ?? 0) : 0;
   if (servers) turns.set(servers, turn + 1);
-  // Who does not answer is passed over for the next.
+  // If a server doesn't respond, try the next one.
   for (let i = 0; i < (servers?.length ?? 1); i++) {
     const [host, port] = servers ? addressOf(servers[(turn + i) % servers.length]) : [target.host, target.port];
     const reply = yield* around.fetch(host, port, asked);

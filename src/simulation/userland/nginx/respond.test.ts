@@ -25,7 +25,7 @@ function filesWith(server: string) {
   return { read: (path: string) => files.get(path), list };
 }
 
-/** `status body` of a path, where other servers answer with what they are asked. */
+/** Returns `status body` for a path. Upstream servers echo the request that they receive. */
 function ask(server: string, path: string, host = 'localhost'): string {
   const files = filesWith(server);
   const read = readConfiguration(files);
@@ -45,7 +45,7 @@ function ask(server: string, path: string, host = 'localhost'): string {
 const root = 'root /srv;';
 
 test.each([
-  // Which location: an exact one, a pattern before a beginning, the longest beginning, `^~` before patterns.
+  // Location precedence: exact match, regex before prefix, longest prefix, and `^~` before regex.
   [`server { location / { return 200 any; } location = /x { return 200 exact; } }`, '/x', '200 exact'],
   [`server { location /x { return 200 begins; } location ~ x$ { return 200 fits; } }`, '/x/x', '200 fits'],
   [`server { location ^~ /x { return 200 begins; } location ~ x$ { return 200 fits; } }`, '/x/x', '200 begins'],
@@ -61,7 +61,7 @@ test.each([
   [`server { ${root} location / { try_files $uri =410; } }`, '/deep/link', '410 page'],
   [`server { ${root} error_page 404 /50x.html; }`, '/b', '404 sorry'],
   [`server { ${root} error_page 404 =200 /up.txt; }`, '/b', '200 up'],
-  // Other servers: a path of its own replaces the location's, `Host` is theirs unless it is said.
+  // Proxying: a path in the URL replaces the location's, and `Host` is the upstream's unless it's set.
   [`server { location /api/ { proxy_pass http://back:81; } }`, '/api/x?y=1', '200 back:81/api/x?y=1 for back:81'],
   [`server { location /api/ { proxy_pass http://back/v1/; } }`, '/api/x', '200 back:80/v1/x for back'],
   [`server { location / { proxy_set_header Host $host; proxy_pass http://back; } }`, '/', '200 back:80/ for localhost'],
@@ -71,7 +71,7 @@ test.each([
     '200 back:2/ for pool',
   ],
   [`server { location / { proxy_pass http://gone; } }`, '/', '502 page'],
-  // Rules.
+  // Rewrite rules.
   [`server { rewrite ^/old/(.*)$ /new/$1 permanent; }`, '/old/x', '301 http://localhost/new/x'],
   [`server { ${root} rewrite ^/home$ /index.html last; }`, '/home', '200 home'],
   [
@@ -87,7 +87,7 @@ test.each([
   [`server { rewrite ^ /x last; location / { rewrite ^ /y last; } }`, '/', '500 page'],
   [`server { location / { allow 10.244.0.0/16; deny all; return 200; } }`, '/', '200 '],
   [`server { ${root} location / { allow 10.1.0.0/16; deny all; } }`, '/', '403 page'],
-  // Mistakes.
+  // Configuration errors.
   ['server { listen 80 }', '/', 'unexpected "}" in /etc/nginx/conf.d/default.conf:1'],
   ['server {\n  listen 80;\n', '/', 'unexpected end of file, expecting "}" in /etc/nginx/conf.d/default.conf:2'],
   ['location / { }', '/', '"location" directive is not allowed here in /etc/nginx/conf.d/default.conf:1'],

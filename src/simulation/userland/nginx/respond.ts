@@ -7,7 +7,7 @@ import { type Outcome, serveFile } from './static.ts';
 import type { Directive } from './syntax.ts';
 import { filled, type VisitSurroundings, valueOf, type Visit, type Waiting, type WebRequest } from './visit.ts';
 
-/** Beyond so many turns nginx gives up with 500. */
+/** nginx returns 500 after this many internal redirects. */
 const MOST_TURNS = 10;
 
 /** Answers a request as the configuration says. */
@@ -67,7 +67,7 @@ function* travel(visit: Visit): Waiting<HttpAnswer | number> {
       }
       continue;
     }
-    // An error's own page is looked for once.
+    // error_page is applied only once per request.
     const code = typeof outcome === 'number' ? outcome : undefined;
     const page = code === undefined || status !== undefined ? undefined : errorPage(visit, code);
     if (page === undefined)
@@ -99,7 +99,7 @@ function errorPage(visit: Visit, code: number): { readonly uri: string; readonly
   return undefined;
 }
 
-/** The server's own rules, then those of the location. */
+/** Runs the server's rewrite rules, then the location's. */
 function* once(visit: Visit): Waiting<Outcome> {
   const early = rewritten(visit, visit.server[0]);
   if (early !== undefined)
@@ -129,7 +129,7 @@ function* content(visit: Visit, scope: Scope): Waiting<Outcome> {
   return serveFile(visit, scope);
 }
 
-/** The first `allow` or `deny` that fits; ranges fit by their whole bytes. */
+/** Applies the first matching `allow` or `deny`. CIDR ranges are compared by whole bytes only. */
 function isDenied({ request }: Visit, scope: Scope): boolean {
   const block = scope.find((one) => one.some(({ name }) => name === 'deny' || name === 'allow')) ?? [];
   for (const { name, args } of block) {
@@ -147,7 +147,10 @@ function isDenied({ request }: Visit, scope: Scope): boolean {
   return false;
 }
 
-/** `set`, `return`, `rewrite` and `if`, in their order. Undefined: the request goes on, perhaps with another path. */
+/**
+ * Runs `set`, `return`, `rewrite` and `if` in order. Returns undefined if the request continues, possibly with a new
+ * path.
+ */
 function rewritten(visit: Visit, rules: readonly Directive[]): Outcome | undefined {
   for (const { name, args, block = [] } of rules) {
     if (name === 'set') visit.variables.set(args[0].slice(1), filled(args[1] ?? '', visit));
@@ -205,7 +208,7 @@ function holds(visit: Visit, args: readonly string[]): boolean {
   return fits(visit, b, sign.endsWith('*'), value) !== sign.startsWith('!');
 }
 
-/** Whether a pattern fits; what stands in its brackets are variables from then on: `$1`, `$name`. */
+/** Whether a regex matches. Its capture groups become variables: `$1`, `$name`. */
 function fits({ variables }: Visit, pattern: string, ignoresCase: boolean, value: string): boolean {
   const expression = patternOf(pattern, ignoresCase);
   const match = expression.exec(value);

@@ -12,21 +12,21 @@ import type { Directive } from './syntax.ts';
 import type { VisitSurroundings, Waiting } from './visit.ts';
 import { regexpModule } from '../../apimachinery/regexp/lazy.ts';
 
-/** How long another server is waited for, `proxy_connect_timeout`. */
+/** `proxy_connect_timeout`. */
 const PATIENCE_US = 60_000_000;
 
-/** A configuration that works. */
+/** A configuration that loaded successfully. */
 export interface Loaded {
   readonly site: Site;
-  /** It says `daemon off`. */
+  /** Whether it has `daemon off`. */
   readonly isInFront: boolean;
-  /** Addresses of the servers that it names, as they were when it was read. */
+  /** The addresses of its upstream hosts, resolved when it was loaded. */
   readonly known: ReadonlyMap<string, string>;
 }
 
 const packaged = new Map<number, Loaded>();
 
-/** The configuration of the image, which most never touch: it is read once for all. */
+/** Returns the image's default configuration. Most containers use it, so it's parsed once and shared. */
 function packagedFor(port: number): Loaded {
   let loaded = packaged.get(port);
   if (!loaded) {
@@ -49,7 +49,10 @@ function isPackaged({ files }: ProgramIo, port: number): boolean {
   );
 }
 
-/** Reads the configuration as it is now, or says why nginx would not start with it. Servers that it names have to be known. */
+/**
+ * Loads the current configuration, or returns the error that nginx would fail to start with. All upstream hosts must
+ * resolve.
+ */
 export function* load(io: ProgramIo, port: number, path = CONFIGURATION): Waiting<Loaded | string> {
   if (path === CONFIGURATION && isPackaged(io, port)) return packagedFor(port);
   yield* regexpModule.load();
@@ -65,7 +68,7 @@ export function* load(io: ProgramIo, port: number, path = CONFIGURATION): Waitin
   return { site, isInFront: read.some(({ name, args }) => name === 'daemon' && args[0] === 'off'), known };
 }
 
-/** Other servers by name, where they stand in the configuration and not in a variable. */
+/** Returns the upstream hostnames that are written literally, not through variables. */
 function hostsIn(directives: readonly Directive[], site: Site, within = ''): { host: string; place: string }[] {
   return directives.flatMap(({ name, args, block, place }) => {
     if (block) return hostsIn(block, site, name);
@@ -79,7 +82,7 @@ function hostsIn(directives: readonly Directive[], site: Site, within = ''): { h
   });
 }
 
-/** Answers requests by a configuration. `complain` writes into the error log. */
+/** Returns a request handler for a configuration. `complain` writes to the error log. */
 export function answering(
   io: ProgramIo,
   version: string,
@@ -97,7 +100,7 @@ export function answering(
   return (request) => atOnce(failOnLimit(respond(site, request, around), complain, () => ownPage(500, version)));
 }
 
-/** What asks nobody else answers without a wait. */
+/** Returns the result directly if the generator doesn't need to wait. */
 function atOnce<T>(asking: Waiting<T>): T | Waiting<T> {
   const first = asking.next();
   return first.done ? first.value : goOn(asking, first.value);

@@ -1,17 +1,17 @@
 import { patternOf } from './patterns.ts';
 import type { Directive } from './syntax.ts';
 
-/** A block with those around it, the innermost first: what it does not say itself, they say. */
+/** A block and its enclosing blocks, innermost first. Settings are inherited from the outer blocks. */
 export type Scope = readonly (readonly Directive[])[];
 
-/** A `server` block, and what reaches it. */
+/** A `server` block, with the ports and names that select it. */
 export interface Server {
   readonly ports: readonly { readonly port: number; readonly isDefault: boolean }[];
   readonly names: readonly string[];
   readonly scope: Scope;
 }
 
-/** What a whole configuration says. */
+/** A parsed configuration. */
 export interface Site {
   readonly servers: readonly Server[];
   /** Addresses by the name of their `upstream`. */
@@ -58,7 +58,7 @@ export const portsIn = ({ servers }: Site): readonly number[] => [
   ...new Set(servers.flatMap(({ ports }) => ports.map(({ port }) => port))),
 ];
 
-/** Whom a request on a port is for: by its Host, else the default, else the first. */
+/** Selects the server for a request on a port: by Host, or else the default server, or else the first. */
 export function serverFor({ servers }: Site, port: number, host: string): Server | undefined {
   const here = servers.filter(({ ports }) => ports.some((one) => one.port === port));
   const fits = (name: string): boolean =>
@@ -72,7 +72,10 @@ export function serverFor({ servers }: Site, port: number, host: string): Server
   );
 }
 
-/** The location for a path: an exact one, else the first pattern, else the longest beginning. Source: nginx's documentation of `location`. */
+/**
+ * Selects the location for a path: an exact match, or else the first matching regex, or else the longest prefix.
+ * Source: nginx's documentation of `location`.
+ */
 export function locationFor(scope: Scope, uri: string): Scope {
   const locations = scope[0].filter(({ name }) => name === 'location');
   const inside = ({ block = [] }: Directive): Scope => locationFor([block, ...scope], uri);

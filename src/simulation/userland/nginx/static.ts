@@ -2,17 +2,17 @@ import type { HttpAnswer } from '../../contracts/programs.ts';
 import { type Scope, setting } from './site.ts';
 import { filled, type Visit } from './visit.ts';
 
-/** A status without a page yet, or the path at which the request begins anew. */
+/** A response, a status that has no page yet, or an internal redirect to the path `again`. */
 export type Outcome = HttpAnswer | number | { readonly again: string };
 
-/** Where a path lies on the disk: `root` with all of it, or `alias` in the place of the location's own. */
+/** Maps a URI to a file. `root` is followed by the whole URI, while `alias` replaces the location's prefix. */
 function fileFor(visit: Visit, scope: Scope, uri: string): string {
   const alias = scope[0].find(({ name }) => name === 'alias');
   if (alias) return filled(alias.args[0], visit) + uri.slice(prefixOf(visit, scope).length);
   return `${filled(setting(scope, 'root')?.[0] ?? '/etc/nginx/html', visit).replace(/\/$/, '')}${uri}`;
 }
 
-/** The beginning that a location has in common with its paths. */
+/** Returns the location's path prefix, or '' for a regex location. */
 export function prefixOf({ server }: Visit, scope: Scope): string {
   const all = scope.slice(1).flatMap((block) => block);
   const own = [...all, ...server.flat()].find(({ name, block }) => name === 'location' && block === scope[0]);
@@ -21,7 +21,10 @@ export function prefixOf({ server }: Visit, scope: Scope): string {
 
 const normal = (path: string): string => path.replace(/\/+/g, '/');
 
-/** Serves what lies on the disk. Source: nginx 1.27 src/http/modules/ngx_http_{static,index,autoindex}_module.c and ngx_http_core_module.c, in behaviour. */
+/**
+ * Serves static files. Source: nginx 1.27 src/http/modules/ngx_http_{static,index,autoindex}_module.c and
+ * ngx_http_core_module.c (behavior only).
+ */
 export function serveFile(visit: Visit, scope: Scope): Outcome {
   const { around, request } = visit;
   if (request.method !== 'GET' && request.method !== 'HEAD') return 405;

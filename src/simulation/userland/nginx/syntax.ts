@@ -1,4 +1,4 @@
-/** One directive of a configuration, with what stands in its braces. */
+/** A configuration directive, with its block if it has one. */
 export interface Directive {
   readonly name: string;
   readonly args: readonly string[];
@@ -10,7 +10,7 @@ export interface Directive {
 interface Token {
   readonly text: string;
   readonly line: number;
-  /** It stood in quotes, or is a word: no sign. */
+  /** True for a word or quoted string, and false for punctuation. */
   readonly isWord: boolean;
 }
 
@@ -36,7 +36,10 @@ function tokensOf(text: string): Token[] {
   return tokens;
 }
 
-/** Reads a configuration, or says what is wrong with it in nginx's words. Source: nginx 1.27 src/core/ngx_conf_file.c, in behaviour. */
+/**
+ * Parses a configuration, or returns nginx's error message. Source: nginx 1.27 src/core/ngx_conf_file.c (behavior
+ * only).
+ */
 export function parseConfiguration(text: string, path: string): readonly Directive[] | string {
   const tokens = tokensOf(text);
   const lastLine = text.replace(/\n$/, '').split('\n').length;

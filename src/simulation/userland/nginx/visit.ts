@@ -7,10 +7,10 @@ export type Waiting<T> = Generator<ProgramWait, T, unknown>;
 
 /** A request as nginx sees it. */
 export interface WebRequest {
-  /** With its query. */
+  /** Includes the query string. */
   readonly path: string;
   readonly method: string;
-  /** `Host`, with a port where one was named. */
+  /** The `Host` header, including the port if one was given. */
   readonly host: string;
   readonly agent: string;
   readonly source: string;
@@ -25,7 +25,7 @@ export interface VisitSurroundings {
   readonly ip: string;
   readonly files: Pick<ProgramFiles, 'read' | 'list'>;
   readonly nowUs: () => number;
-  /** Asks another server: its answer, or why there is none. */
+  /** Sends a request to an upstream server. Returns its response or the reason for the failure. */
   readonly fetch: (
     host: string,
     port: number,
@@ -37,16 +37,16 @@ export interface VisitSurroundings {
   readonly complain: (text: string) => void;
 }
 
-/** What variables tell of. */
+/** The request state that nginx variables are read from. */
 export interface VisitVariables {
   readonly request: WebRequest;
   readonly around: Pick<VisitSurroundings, 'version' | 'hostname' | 'ip' | 'nowUs'>;
-  /** Of the server that it is for. */
+  /** The scope of the selected server block. */
   readonly server: Scope;
   /** The path without its query; a rewrite changes it. */
   uri: string;
   args: string;
-  /** What `set` and patterns gave a value. */
+  /** The variables defined by `set` and by regex captures. */
   readonly variables: Map<string, string>;
 }
 
@@ -54,11 +54,11 @@ export interface VisitVariables {
 export interface Visit extends VisitVariables {
   readonly site: Site;
   readonly around: VisitSurroundings;
-  /** How often it began anew. */
+  /** The number of internal redirects so far. */
   turns: number;
 }
 
-/** Puts values in the places of `$variables`. Source: nginx's documentation, "Embedded Variables". */
+/** Substitutes `$variables`. Source: nginx's documentation, "Embedded Variables". */
 export const filled = (text: string, visit: VisitVariables): string =>
   text.replace(/\$(?:\{(\w+)\}|(\w+))/g, (_, braced: string | undefined, bare: string | undefined) =>
     valueOf((braced ?? bare)!, visit),
@@ -103,7 +103,7 @@ export function valueOf(name: string, visit: VisitVariables): string {
   return values[name] ?? mapped(name, visit) ?? '';
 }
 
-/** The value that a `map` gives a variable by that of another. Source: nginx's documentation, ngx_http_map_module. */
+/** Returns the value of a variable defined by a `map` block. Source: nginx's documentation, ngx_http_map_module. */
 function mapped(name: string, visit: VisitVariables): string | undefined {
   const map = visit.server.flat().find((one) => one.name === 'map' && one.args[1] === `$${name}`);
   if (!map) return undefined;

@@ -14,7 +14,7 @@ interface Route {
   readonly call: Callable;
 }
 
-/** The package `flask`: routes, what they return, and the server for trying it out. `json` writes a value down. */
+/** The `flask` package: routes, responses and the development server. `json` serializes a value. */
 export function flask(
   { io, error }: PythonSurroundings,
   json: (value: Value) => string,
@@ -66,7 +66,7 @@ export function flask(
   };
 }
 
-/** `@app.route('/path')`: notes which function answers there. */
+/** `@app.route('/path')` registers the decorated function as the path's handler. */
 const decorator = (usual: readonly string[], routes: Route[]): Callable =>
   instant('route', ([path], named) => {
     const methods = named.get('methods');
@@ -80,7 +80,7 @@ const decorator = (usual: readonly string[], routes: Route[]): Callable =>
     });
   });
 
-/** `app.run(host='0.0.0.0', port=5000)`: without a host only its own container reaches it. */
+/** `app.run(host='0.0.0.0', port=5000)`. Without a host, it listens only on loopback. */
 function serving(
   io: PythonSurroundings['io'],
   error: PythonSurroundings['error'],
@@ -119,7 +119,7 @@ const started = (others: readonly string[], port: number, debugs: boolean): stri
     'Press CTRL+C to quit\n',
   ].join('\n');
 
-/** What stands behind the question mark. */
+/** Parses a query string into `args`. */
 function fill(args: Dict, query: string): void {
   args.entries.clear();
   for (const part of query.split('&').filter(Boolean)) {
@@ -139,7 +139,7 @@ function answerOf(value: Value, json: (value: Value) => string): HttpAnswer {
   return { status: 200, body: value instanceof Dict || value instanceof List ? `${json(value)}\n` : str(value) };
 }
 
-/** `/users/<int:id>` and `/users/7`: what its names stand for. */
+/** Matches a route such as `/users/<int:id>` against a path, and returns its parameters. */
 function matched(pattern: string, path: string): Map<string, Value> | undefined {
   const [wanted, given] = [pattern, path].map((one) => one.split('/'));
   if (wanted.length !== given.length) return undefined;

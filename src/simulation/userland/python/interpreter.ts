@@ -28,16 +28,19 @@ class Leave {
   }
 }
 
-/** So many statements take a millisecond; a script that never rests costs us less and less. */
+/**
+ * Statements per virtual millisecond. After RESTLESS statements, pauses get longer, so a busy loop costs less real
+ * time.
+ */
 const STATEMENTS_PER_MS = 500;
 const RESTLESS = 500_000;
 const DEEPEST = 200;
 
 type Scope = Map<string, Value>;
 
-/** Runs what `parseScript` has read. */
+/** Executes the AST from `parseScript`. */
 export class Interpreter {
-  /** Where the script is, for who tells of an error. */
+  /** The current line number, for error messages. */
   line = 1;
   private statements = 0;
   private depth = 0;
@@ -48,7 +51,7 @@ export class Interpreter {
 
   private readonly weigh: (bytes: number) => void;
 
-  /** `weigh` hears how much memory the script holds. */
+  /** `weigh` is called with the script's memory usage in bytes. */
   constructor(globals: Scope, importModule: (name: string) => Module, weigh: (bytes: number) => void) {
     this.weigh = weigh;
     this.globals = globals;
@@ -59,7 +62,7 @@ export class Interpreter {
     yield* this.block(block, this.globals);
   }
 
-  /** A function may change this name of the script's. */
+  /** Implements `global`: lets a function assign to a module-level name. */
   private lend(name: string, scope: Scope): void {
     this.lent.set(scope, new Set([...(this.lent.get(scope) ?? []), name]));
     const value = this.globals.get(name);
@@ -70,7 +73,7 @@ export class Interpreter {
     for (const statement of block) {
       this.line = statement.line;
       if (++this.statements % STATEMENTS_PER_MS === 0) yield this.statements > RESTLESS ? 1_000_000 : 1_000;
-      // The longer it runs, the more rarely: it may hold much.
+      // Measures memory around power-of-two statement counts, because measuring a large heap is expensive.
       const isDue = this.statements >= 512 && (this.statements & (this.statements - 1)) <= 1;
       if (isDue || this.allocations.isDue) yield* this.checkMemory(scope);
       yield* this.statement(statement, scope);
@@ -139,7 +142,7 @@ export class Interpreter {
     }
   }
 
-  /** One round of a loop; false after `break`. */
+  /** Runs one loop iteration. Returns false after `break`. */
   private *round(body: Block, scope: Scope): Run<boolean> {
     if (++this.statements % STATEMENTS_PER_MS === 0) yield this.statements > RESTLESS ? 1_000_000 : 1_000;
     try {

@@ -6,10 +6,10 @@ import { instant } from './methods.ts';
 import { binary, compare, fixed } from './operators.ts';
 import { Dict, Exit, isTrue, List, Module, PythonError, str, typeOf, type Value } from './values.ts';
 
-/** What a script may use of its container. */
+/** The container APIs available to a script. */
 export interface PythonSurroundings {
   readonly io: ProgramIo;
-  /** Where names of files begin. */
+  /** The working directory, for relative file paths. */
   readonly folder: string;
   readonly print: (text: string, flush: boolean) => void;
   readonly error: (text: string) => void;
@@ -21,10 +21,10 @@ const errors =
     /\s+/,
   );
 
-/** `range` of more is no list that anybody reads. */
+/** The maximum length of a `range`, which is built as a list. */
 const MOST = 5_000_000;
 
-/** The names that a script has without importing anything. */
+/** Creates Python's built-in names. */
 export function builtins(surroundings: PythonSurroundings): Map<string, Value> {
   const { print } = surroundings;
   const functions: Readonly<Record<string, (args: readonly Value[], named: ReadonlyMap<string, Value>) => Value>> = {
@@ -92,7 +92,7 @@ export function builtins(surroundings: PythonSurroundings): Map<string, Value> {
   ]);
 }
 
-/** `sys.exit()`: a number is the exit code, a text is said and means 1. */
+/** `sys.exit()`. A number is the exit code. A string is printed, and the exit code is 1. */
 export const leave =
   ({ error }: PythonSurroundings) =>
   ([code = null]: readonly Value[]): Value => {
@@ -134,7 +134,7 @@ function range([first, second, step = 1]: readonly number[]): List {
   return new List(items);
 }
 
-/** A file, as far as `read`, `write` and a loop over its lines go. */
+/** A file object that supports `read`, `write` and iteration over lines. */
 function opened(path: string, mode: string, { io: { files }, folder }: PythonSurroundings): Module {
   const place = normal(path, folder);
   if (mode.includes('r') && files.read(place) === undefined)

@@ -15,7 +15,7 @@ import {
   type Value,
 } from './values.ts';
 
-/** A function that takes no time. */
+/** Wraps a built-in function that takes no virtual time. */
 export const instant = (
   name: string,
   call: (args: readonly Value[], named: ReadonlyMap<string, Value>) => Value,
@@ -25,7 +25,7 @@ export const instant = (
     try {
       return call(args, named);
     } catch (error) {
-      // Each function expects values of its own kind, and a script may give it any.
+      // Built-ins assume the types of their arguments, but a script can pass anything.
       if (!(error instanceof TypeError || error instanceof SyntaxError)) throw error;
       throw new PythonError('TypeError', 'bad argument type for built-in operation');
     }

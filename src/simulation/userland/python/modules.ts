@@ -22,7 +22,7 @@ import {
 } from './values.ts';
 import { SITE } from './site.ts';
 
-/** Modules of Python's own library that this one does not play. Who imports another one has to install it. */
+/** The standard library's module names. Any other module must be installed before it's imported. */
 const standard = new Set(
   `abc argparse array ast asyncio base64 bisect calendar cgi cmath code codecs collections concurrent configparser contextlib copy csv ctypes dataclasses decimal
   difflib email enum errno fcntl fnmatch fractions ftplib functools gc getopt getpass glob gzip hashlib heapq hmac html http imaplib inspect io ipaddress itertools
@@ -32,7 +32,10 @@ const standard = new Set(
 );
 const EPOCH_SECONDS = 1_735_689_600;
 
-/** Finds a module by its name. Throws ModuleNotFoundError for what is not installed, and Beyond for what is and is not played. */
+/**
+ * Returns a function that imports a module by name. It throws ModuleNotFoundError if the module isn't installed, and
+ * Beyond if it exists but isn't simulated.
+ */
 export function importer(surroundings: PythonSurroundings, words: readonly string[]): (name: string) => Module {
   const made = new Map<string, Module>();
   return (name) => {

@@ -4,13 +4,13 @@ const isNumber = (value: Value): value is bigint | number | boolean =>
   ['bigint', 'number', 'boolean'].includes(typeof value);
 const whole = (value: Value): bigint | undefined =>
   typeof value === 'bigint' ? value : typeof value === 'boolean' ? BigInt(value) : undefined;
-/** More than this is no result that anybody waits for. */
+/** Larger integers would take too long to compute. */
 const MOST_DIGITS = 20_000n;
 const TOO_MANY_DIGITS = `integers with more than ${MOST_DIGITS} digits`;
 /** Just above the largest integer with that many digits. */
 const MAX_FACTOR = 1n << 66_439n;
 
-/** `left operator right`, but for `and` and `or`. Source: the Python Language Reference 3, 6. Expressions. */
+/** Evaluates a binary operator other than `and` and `or`. Source: the Python Language Reference 3, 6. Expressions. */
 export function binary(operator: string, left: Value, right: Value): Value {
   switch (operator) {
     case '==':
@@ -148,7 +148,7 @@ function reals(operator: string, a: number, b: number): number {
     case '%':
       return a - b * Math.floor(a / b);
     default:
-      // Powers of broken numbers are no exact arithmetic, and machines differ in them.
+      // Floating-point powers aren't exact and differ between platforms, which would break determinism.
       throw new Beyond(`${a} ${operator} ${b}`);
   }
 }
@@ -200,7 +200,7 @@ export function format(value: Value, spec: string): string {
   return toLeft ? text.padEnd(size, fill) : text.padStart(size, fill);
 }
 
-/** Rounded as Python does it: a tie goes to the even digit. */
+/** Rounds as Python does, with ties going to the even digit. */
 export function fixed(value: number, digits: number): string {
   const unit = Number(`1e${digits}`);
   const scaled = value * unit;

@@ -2,7 +2,7 @@ import { Beyond } from './values.ts';
 import type { Expression } from './syntax.ts';
 import { PythonSyntaxError, type Token, tokensOf } from './tokens.ts';
 
-/** Binary operators by how loosely they bind. */
+/** Binary operators by precedence, lowest first. */
 const levels: readonly (readonly string[])[] = [
   ['or'],
   ['and'],
@@ -159,7 +159,7 @@ export class ExpressionParser {
     return { kind: 'comprehension', item, target, over, condition };
   }
 
-  /** What a loop sets: `i` or `key, value`. */
+  /** Parses a loop's targets: `i` or `key, value`. */
   protected targets(): Expression {
     const items = [this.postfix()];
     while (this.accept(',')) items.push(this.postfix());
@@ -216,7 +216,7 @@ export class ExpressionParser {
     return { kind: 'dict', entries };
   }
 
-  /** Texts that stand beside each other are one. */
+  /** Adjacent string literals are concatenated. */
   private strings(): Expression {
     const parts: (string | { value: Expression; spec: string })[] = [];
     for (; this.next.kind === 'string' || this.next.kind === 'format'; this.at++)
@@ -227,7 +227,7 @@ export class ExpressionParser {
   }
 }
 
-/** `x = {x:.2f}` in its parts. */
+/** Splits an f-string such as `x = {x:.2f}` into its parts. */
 function formatted(text: string): (string | { value: Expression; spec: string })[] {
   return text.split(/(\{\{|\}\}|\{[^{}]*\})/).map((part) => {
     if (part === '{{' || part === '}}') return part[0];

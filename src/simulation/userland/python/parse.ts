@@ -3,10 +3,13 @@ import type { Block, Expression, Statement } from './syntax.ts';
 import { tokensOf } from './tokens.ts';
 import { Beyond } from './values.ts';
 
-/** What stands in longer programs, and not here. */
+/** Keywords and operators that this parser doesn't support. */
 const beyond = new Set('class async await lambda yield nonlocal del assert match @ := *'.split(' '));
 
-/** Reads a script. Throws PythonSyntaxError, and Beyond for more of Python than there is. Source: the Python Language Reference 3, 10. Full Grammar specification, in part. */
+/**
+ * Parses a script. Throws PythonSyntaxError for invalid syntax, and Beyond for unsupported syntax. Source: the Python
+ * Language Reference 3, 10. Full Grammar specification, in part.
+ */
 export function parseScript(script: string): Block {
   const tokens = tokensOf(script);
   try {
@@ -24,7 +27,7 @@ class Parser extends ExpressionParser {
     return statements;
   }
 
-  /** A statement with its block, or several small ones. */
+  /** Parses a compound statement with its block, or a line of simple statements. */
   private line(): readonly Statement[] {
     if (this.isAt('indent')) this.fail('unexpected indent');
     const { line, text: keyword } = this.next;

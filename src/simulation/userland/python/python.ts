@@ -7,14 +7,13 @@ import { parseScript } from './parse.ts';
 import { PythonSyntaxError } from './tokens.ts';
 import { Beyond, Exit, PythonError } from './values.ts';
 
-/** How much Python writes at once where no terminal is at the other end. */
+/** The size of Python's stdout buffer when it isn't writing to a terminal. */
 const BUFFER = 8_192;
 
 /**
- * Runs a script; its value is the exit code, or what it wants that is not played here.
- * Differs: the Python interpreter runs only what short scripts need. It has no classes or threads, about a dozen
- * modules, and the flask and redis packages. A program that needs more is simulated: it completes in a Job or an init
- * container, and acts as a server elsewhere.
+ * Runs a script. Returns the exit code, or the unsupported feature that it needs. Differs: the Python interpreter runs
+ * only what short scripts need. It has no classes or threads, about a dozen modules, and the flask and redis packages.
+ * A program that needs more is simulated: it completes in a Job or an init container, and acts as a server elsewhere.
  */
 export function* runPython(
   { io, out, err, variables, folder }: ProgramCall,

@@ -58,7 +58,7 @@ export type Statement = { readonly line: number } & (
       readonly name: string;
       readonly parameters: readonly (readonly [string, Expression?])[];
       readonly body: Block;
-      /** What is called with the function, and takes its place; the lowest first. */
+      /** The function's decorators, in the order that they're applied (bottom first). */
       readonly decorators?: readonly Expression[];
     }
   | {

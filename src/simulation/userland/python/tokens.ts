@@ -1,11 +1,11 @@
-/** A piece of a script. `new-line`, `indent` and `dedent` say how its lines hang together. */
+/** A token. `new-line`, `indent` and `dedent` describe the line structure. */
 export interface Token {
   readonly kind: 'name' | 'number' | 'string' | 'format' | 'operator' | 'new-line' | 'indent' | 'dedent' | 'end';
   readonly text: string;
   readonly line: number;
 }
 
-/** What Python says of a script that it cannot read. */
+/** A syntax error with Python's message. */
 export class PythonSyntaxError extends Error {
   readonly line: number;
   constructor(message: string, line: number) {

@@ -1,7 +1,7 @@
 import { limitMessage } from '../../apimachinery/limit-error.ts';
 import type { ProgramWait } from '../../contracts/programs.ts';
 
-/** What a script works with: whole numbers are bigint, others number. */
+/** A value in a script. Integers are bigint, and floats are number. */
 export type Value = bigint | number | string | boolean | null | List | Dict | Callable | Module;
 export type Run<T> = Generator<ProgramWait, T, unknown>;
 
@@ -15,7 +15,7 @@ export class List {
 }
 
 export class Dict {
-  /** By how the key is written. */
+  /** Keyed by the key's repr. */
   readonly entries = new Map<string, readonly [key: Value, value: Value]>();
   set(key: Value, value: Value): void {
     this.entries.set(repr(key), [key, value]);
@@ -44,7 +44,7 @@ export class Module {
   }
 }
 
-/** An exception of Python's. */
+/** A Python exception. */
 export class PythonError extends Error {
   readonly type: string;
   constructor(type: string, message: string) {
@@ -73,7 +73,7 @@ export function joined<T>(items: readonly T[], format: (item: T) => string, sepa
   return parts.join(separator);
 }
 
-/** Real Python can do this, and what stands here cannot. */
+/** Thrown when a script uses a feature that Python has but this interpreter doesn't. */
 export class Beyond extends Error {}
 
 /** Thrown by `sys.exit`. */
@@ -102,10 +102,10 @@ export function isTrue(value: Value): boolean {
   return Boolean(value);
 }
 
-/** As `print` shows it. */
+/** Python's `str`. */
 export const str = (value: Value): string => (typeof value === 'string' ? value : repr(value));
 
-/** As it stands in a list. */
+/** Python's `repr`. */
 export function repr(value: Value): string {
   if (value === null) return 'None';
   if (typeof value === 'boolean') return value ? 'True' : 'False';

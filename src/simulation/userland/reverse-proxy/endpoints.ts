@@ -7,7 +7,10 @@ export interface Endpoint {
   readonly port: number;
 }
 
-/** The port of a Service that a backend means: by number, by target port or by name. Source: ingress-nginx v1.12 internal/ingress/controller/controller.go, serviceEndpoints. */
+/**
+ * Finds the Service port that a backend refers to, by number, target port or name. Source: ingress-nginx v1.12
+ * internal/ingress/controller/controller.go, serviceEndpoints.
+ */
 const portFor = ({ spec }: Typed<Service>, wanted: string): ServicePort | undefined =>
   spec?.ports?.find(
     ({ port, targetPort, name }) => String(port) === wanted || String(targetPort) === wanted || name === wanted,

@@ -1,10 +1,10 @@
 import type { HttpAnswer } from '../../contracts/programs.ts';
 import { ownPage } from '../nginx/pages.ts';
 
-/** A page of nginx as controllers set it up: without its version. */
+/** nginx's built-in page without the version, as the controllers configure it. */
 export const page = (status: number, location?: string): HttpAnswer => ownPage(status, '', location);
 
-/** Plain HTTP at the port for TLS. Source: nginx 1.25 src/http/ngx_http_special_response.c. */
+/** The response to a plain HTTP request on a TLS port. Source: nginx 1.25 src/http/ngx_http_special_response.c. */
 export const plainAtTls: HttpAnswer = {
   status: 400,
   body: `<html>

@@ -9,7 +9,7 @@ const TRIES = 3;
 /** proxy_read_timeout. */
 const PATIENCE_US = 60_000_000;
 
-/** A pod that was asked. */
+/** One attempt to reach a pod. */
 export interface Tried {
   readonly address: string;
   readonly tookUs: number;
@@ -27,26 +27,26 @@ export interface Passing {
   readonly tried: Tried[];
 }
 
-/** How the pods behind it are asked. */
+/** How to send a request to the backend pods. */
 export interface Way {
-  /** Of the Service and its port: each has turns of its own. */
+  /** Identifies the Service and port. Each has its own round-robin position. */
   readonly name: string;
   readonly uri: string;
-  /** The pods speak TLS themselves. */
+  /** Whether the backend pods use TLS. */
   readonly isSecure: boolean;
 }
 
-/** How nginx hands requests on to the pods behind a Service, past its own address. */
+/** Proxies requests directly to a Service's pods, bypassing its cluster IP, as nginx does. */
 export class Upstreams {
   private readonly io: ProgramIo;
-  /** Whose turn it is, by name. */
+  /** The round-robin position of each upstream, by name. */
   private readonly turns = new Map<string, number>();
 
   constructor(io: ProgramIo) {
     this.io = io;
   }
 
-  /** Asks one pod after the other until one answers; without any it is 503. */
+  /** Tries pods in turn until one responds. Returns 503 if there are no endpoints. */
   *ask(endpoints: readonly Endpoint[], { name, uri, isSecure }: Way, passing: Passing): Process<HttpAnswer> {
     if (endpoints.length === 0) return ownPage(503, '');
     const asked = { ...headersOf(passing.packet), host: passing.host };
@@ -77,7 +77,7 @@ export class Upstreams {
     return turn % count;
   }
 
-  /** A line of the error log on a pod that did not answer. */
+  /** Writes an error log line for a pod that didn't respond. */
   private complain({ packet, host, server, connection }: Passing, why: keyof typeof reasons, url: string): void {
     const { date, time } = clock(this.io);
     const { method = 'GET', path, source = '127.0.0.1' } = packet;
@@ -87,7 +87,7 @@ export class Upstreams {
   }
 }
 
-/** What a client said is handed on; its host may be another by then. */
+/** Copies the client's request headers, except the host, which may have been rewritten. */
 const headersOf = ({ method, agent, requests, token, data, headers }: PacketRequest): RequestHeaders => ({
   ...(method === undefined ? {} : { method }),
   ...(agent === undefined ? {} : { agent }),

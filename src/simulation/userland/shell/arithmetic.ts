@@ -1,10 +1,10 @@
-/** The variables that an expression reads and changes. `index`: of an array. */
+/** The variables that an expression reads and writes. `index` is an array subscript. */
 export interface Numbers {
   get(name: string, index?: string): string;
   set(name: string, value: string, index?: string): void;
 }
 
-/** Why an expression has no value: `divide by zero` or `arithmetic syntax error`, as busybox says it. */
+/** An evaluation error, worded as in BusyBox: `divide by zero` or `arithmetic syntax error`. */
 export class ArithmeticProblem {
   readonly text: string;
   constructor(text = 'arithmetic syntax error') {
@@ -28,12 +28,15 @@ const binary: readonly (readonly string[])[] = [
 ];
 const MAX_DEPTH = 100;
 
-/** Works out `$((…))` in whole numbers of 64 bits. Throws an ArithmeticProblem. Source: POSIX 2017, 2.6.4, with `**`, `++` and `,` as ash and bash have them. */
+/**
+ * Evaluates `$((…))` with 64-bit integers. Throws an ArithmeticProblem. Source: POSIX 2017, 2.6.4, with `**`, `++` and
+ * `,` as ash and bash have them.
+ */
 export function arithmetic(text: string, numbers: Numbers): bigint {
   return new Expression(text, numbers, 0).whole();
 }
 
-/** A value that stands in a variable, if it does: then it can be changed. */
+/** A value, and the variable that it came from if it's assignable. */
 interface Value {
   readonly value: bigint;
   readonly place?: { readonly name: string; readonly index: string | undefined };
@@ -43,7 +46,7 @@ class Expression {
   private readonly tokens: string[] = [];
   private at = 0;
   private depth: number;
-  /** What is not chosen of `a ? b : c`, `a && b` and `a || b` changes nothing. */
+  /** Nonzero in the unevaluated operand of `?:`, `&&` or `||`, where side effects are suppressed. */
   private idle = 0;
   private readonly numbers: Numbers;
 

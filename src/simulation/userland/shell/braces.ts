@@ -5,7 +5,7 @@ import type { Part, Word } from './syntax.ts';
 
 const range = /^\{(?:(-?\d+)\.\.(-?\d+)|([A-Za-z])\.\.([A-Za-z]))(?:\.\.(-?\d+))?\}/;
 
-/** What a word with its parts takes. */
+/** The approximate memory that one expanded word takes. */
 const WORD_BYTES = 512;
 const MAX_WORDS = 1_000_000;
 /** Comma lists cost much more per word than ranges, and are expanded again for each word before them. */
@@ -15,7 +15,7 @@ function checkCount(count: number): void {
   if (count > MAX_WORDS) throw new LimitError('the brace expansion is too large', `${MAX_WORDS} words`);
 }
 
-/** `a{b,c}d` and `{1..3}`, as bash expands them before all else. Source: bash(1), Brace Expansion. */
+/** Expands `a{b,c}d` and `{1..3}`, which bash does before any other expansion. Source: bash(1), Brace Expansion. */
 export function* braces(word: Word, shell: Shell, expanded = { lists: 0 }): Process<readonly Word[]> {
   const at = word.findIndex((part) => part.kind === 'text' && !part.quoted && part.text.includes('{'));
   if (at < 0) return [word];
@@ -80,7 +80,7 @@ interface BracePlace {
   readonly at: number;
 }
 
-/** The parts of a word between two places. */
+/** Returns the parts of a word between two positions. */
 function cut(word: Word, from: BracePlace, to: BracePlace): Word {
   const result: Part[] = [];
   for (let i = from.part; i <= to.part && i < word.length; i++) {
@@ -96,7 +96,10 @@ function cut(word: Word, from: BracePlace, to: BracePlace): Word {
   return result;
 }
 
-/** The words between the commas of a brace that opens at a place, and where it closes; undefined when it is none. */
+/**
+ * Returns the comma-separated alternatives of the brace at a position, and where it closes. Returns undefined if it
+ * isn't a brace expansion.
+ */
 function alternatives(
   word: Word,
   part: number,

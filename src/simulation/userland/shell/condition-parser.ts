@@ -4,7 +4,7 @@ import type { Condition, Word } from './syntax.ts';
 const isSpace = (character: string | undefined): boolean =>
   character === undefined || character === ' ' || character === '\t' || character === '\n';
 
-/** What stands between `[[` and `]]`. Source: bash(1), Compound Commands. */
+/** Parses the expression between `[[` and `]]`. Source: bash(1), Compound Commands. */
 export class ConditionParser {
   private readonly reader: Reader;
 

@@ -8,7 +8,7 @@ import type { Shell } from './shell.ts';
 import type { Streams } from './streams.ts';
 import type { Condition, Word } from './syntax.ts';
 
-/** Works out `[[ … ]]`: 0 when it holds, 1 when it does not. */
+/** Evaluates `[[ … ]]`. Returns 0 if it's true and 1 if it's false. */
 export function* holds(condition: Condition, shell: Shell, streams: Streams): Process<number> {
   switch (condition.kind) {
     case 'not':
@@ -49,14 +49,14 @@ function* test({ operator, words }: Condition & { kind: 'test' }, shell: Shell, 
   return evaluate([first, operator, second], shell, streams.err, '[[');
 }
 
-/** As `set -x` shows what a value is compared with: what stood in quotes and could be a pattern has a backslash before each letter. */
+/** Formats the right operand as `set -x` shows it. A quoted pattern has a backslash before each character. */
 function* compared(word: Word, operator: string, expander: Expander): Process<string> {
   const text = yield* expander.text(word);
   const isLiteral = /^(==?|!=)$/.test(operator) && word.every((part) => part.kind !== 'text' || part.quoted);
   return isLiteral ? text.replace(/[^]/g, '\\$&') : text;
 }
 
-/** Leaves what its parentheses fit in BASH_REMATCH. */
+/** Matches a regex and stores its capture groups in BASH_REMATCH. */
 function expressionFits(text: string, source: string, shell: Shell): number {
   const expression = expressionOf(source, true);
   if (!expression) return 2;

@@ -9,12 +9,14 @@ import { type Input, type Output, type Streams, TextInput } from './streams.ts';
 import { normal } from './world.ts';
 
 const INTERRUPT = '\x03';
-/** As many letters as containerd takes at once. */
+/** containerd's maximum log line length. */
 const MOST_IN_LINE = 16_384;
-/** What a runtime answers when a command is not there. */
+/** The exit code that tells the runtime that a command doesn't exist. */
 const NOT_THERE = -1;
 
-/** Runs a command in a container, as its first process or beside it. -1: the container has no such program. */
+/**
+ * Runs a command in a container, as its first process or an additional one. Returns -1 if the program doesn't exist.
+ */
 export function* runInContainer(io: ProgramIo, words: readonly string[], find = toolOf): ProgramMain {
   const lines = lineOutput(io.print);
   const out: Output = io.write ?? lines;
@@ -52,14 +54,14 @@ function environmentOf({ spec }: ProgramIo): Map<string, string> {
   return variables;
 }
 
-/** Hands on whole lines; an empty text at the end lets the rest go. */
+/** Buffers output into whole lines. Writing an empty string flushes the rest. */
 function lineOutput(print: (line: string) => void): Output {
   let open = '';
   return (text) => {
     const lines = (open + text).split('\n');
     open = lines.pop()!;
     for (const line of lines) print(line);
-    // The runtime cuts what never ends a line.
+    // The runtime splits lines that are too long.
     for (; open.length > MOST_IN_LINE; open = open.slice(MOST_IN_LINE)) print(open.slice(0, MOST_IN_LINE));
     if (text !== '' || open === '') return;
     print(open);

@@ -6,7 +6,10 @@ import { permitted } from './permissions.ts';
 import type { Output } from './streams.ts';
 import { type Files, type Job, type Owner, type ProcessLine, type World } from './world.ts';
 
-/** As much text as a container's shells really hold; who wants more goes on taking memory until the kernel ends it. */
+/**
+ * The most text that a container's shells really store. Beyond it, reported memory grows until the container is
+ * OOM-killed.
+ */
 const MOST_BYTES = 8 * 1_048_576;
 const GROWTH_BYTES = 64 * 1_048_576;
 const GROWTH_US = 40_000;
@@ -14,12 +17,12 @@ const GROWTH_US = 40_000;
 const gnuImages =
   /(^|\/)(ubuntu|debian|centos|fedora|rockylinux|almalinux|amazonlinux|nginx|httpd|mysql|mariadb|postgres|redis|mongo|python|node|golang|openjdk|php|perl|ruby|wordpress|jessie-dnsutils)(:(?!.*alpine)|@|$)/;
 
-/** A program that no image is known to have. */
+/** A program name that no image has. */
 const ANY = 'any-program-at-all';
 
 type ToolOf = (name: string, image: string, isInstalled: boolean) => ContainerTool | undefined;
 
-/** A container as its shells see it. */
+/** The World implementation for shells in a container. */
 export class ContainerWorld implements World {
   readonly isGnu: boolean;
   readonly files: Files;
@@ -53,7 +56,7 @@ export class ContainerWorld implements World {
   }
 
   find(name: string): Tool | undefined {
-    // A script that somebody put there runs as such.
+    // A script that a user wrote at this path takes precedence over the built-in tool.
     const text = this.files.read(name.startsWith('/') ? name : `/usr/bin/${name}`);
     const isInstalled = text?.startsWith(BINARY) === true;
     if (name.startsWith('/') && text !== undefined && !isInstalled) return undefined;
@@ -67,9 +70,9 @@ export class ContainerWorld implements World {
   }
 
   private *run(tool: ContainerTool, call: ToolCall): Process<number> {
-    // Only what runs in the place of the first process hears the container's signals.
+    // Only a program that runs in place of the first process receives the container's signals.
     const io = call.shell.isTop && !call.shell.traps.has('TERM') ? this.io : { ...this.io, onTerminate: () => {} };
-    // What takes the place of the first process has its number.
+    // A program that replaces the first process keeps its PID.
     const isFirst = this.io.isFirst && call.shell.isReplaced;
     const leave = isFirst ? (): void => {} : this.io.processes.enter(call.words.join(' '));
     try {
@@ -96,7 +99,7 @@ export class ContainerWorld implements World {
 
   *hold(bytes: number): Process<void> {
     this.io.useMemory(bytes);
-    // Who was killed for it does not come back from here.
+    // If the process was OOM-killed, it never resumes from this yield.
     yield 0;
     for (let more = bytes; more > MOST_BYTES; more += GROWTH_BYTES) {
       this.io.useMemory(more);

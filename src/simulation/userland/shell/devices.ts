@@ -4,7 +4,7 @@ import type { Input } from './streams.ts';
 
 const PIECE_BYTES = 8_192;
 
-/** What `/dev/zero` and `/dev/urandom` give without end, in pieces that take processor time. */
+/** The endless input from `/dev/zero` or `/dev/urandom`, in chunks that take CPU time. */
 class Device implements Input {
   readonly isTerminal = false;
   private readonly shell: Shell;
@@ -21,7 +21,7 @@ class Device implements Input {
     let text = '';
     let state = this.shell.world.random(2_147_483_645) + 1;
     for (let i = 0; i < PIECE_BYTES; i++) {
-      // Park and Miller's generator: one number of the run is enough for a piece.
+      // Uses the Park–Miller generator, so that each chunk draws only one number from the simulation.
       state = (state * 48_271) % 2_147_483_647;
       text += String.fromCharCode((state >> 8) & 255);
     }
@@ -33,6 +33,6 @@ class Device implements Input {
   }
 }
 
-/** The input that a path names when it is a device. */
+/** Returns the input for a device path, or undefined for other paths. */
 export const deviceAt = (path: string, shell: Shell): Input | undefined =>
   /^\/dev\/(zero|u?random)$/.test(path) ? new Device(shell, path === '/dev/zero') : undefined;

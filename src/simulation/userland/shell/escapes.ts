@@ -1,4 +1,4 @@
-/** What a letter stands for behind a backslash. */
+/** Backslash escapes by letter. */
 export const escapedLetters: Readonly<Record<string, string>> = {
   n: '\n',
   t: '\t',
@@ -11,7 +11,10 @@ export const escapedLetters: Readonly<Record<string, string>> = {
   '\\': '\\',
 };
 
-/** What `echo -e`, `printf` and `$'…'` make of backslashes. `\c` stays: it ends the output. */
+/**
+ * Interprets backslash escapes for `echo -e`, `printf` and `$'…'`. `\c` is left for the caller, because it ends the
+ * output.
+ */
 export const unescaped = (text: string): string =>
   text.replace(
     /\\(?:x([0-9a-fA-F]{1,2})|0?([0-7]{1,3})|([ntrabfve\\]))/g,
@@ -23,7 +26,7 @@ export const unescaped = (text: string): string =>
           : escapedLetters[letter!],
   );
 
-/** `a%20b` as `a b`; a text that is not written so stays as it is. */
+/** Decodes `a%20b` to `a b`. Malformed input is returned unchanged. */
 export function uriDecoded(text: string): string {
   try {
     return decodeURIComponent(text);

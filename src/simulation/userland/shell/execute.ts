@@ -63,7 +63,7 @@ function* runPipeline(
   } finally {
     if (isTested) shell.lenient--;
   }
-  // Only who has a pipe, or had one, can be asked for more than the last code.
+  // PIPESTATUS is tracked only once the shell has run a pipeline.
   if (shell.isBash && (commands.length > 1 || shell.variables.has(CODES))) {
     const codes = commands.length > 1 ? shell.pipeCodes : [code];
     shell.variables.declare(CODES, {}, new Map(codes.map((one, i) => [String(i), String(one)])));
@@ -76,7 +76,7 @@ function* runPipeline(
   return code;
 }
 
-/** `set -e` heeds what a compound command runs, not the command around it. */
+/** `set -e` applies to the commands inside a compound command, not to the compound command itself. */
 const isOneToFail = (commands: Pipeline['commands']): boolean =>
   commands.length > 1 || ['simple', 'condition', 'arithmetic', 'group'].includes(commands[0].kind);
 
@@ -169,7 +169,7 @@ function* countingLoop(shell: Shell, { steps, body }: Command & { kind: 'count' 
   return code;
 }
 
-/** One round of a loop. `leaves` after `break`. */
+/** Runs one loop iteration. `leaves` is true after `break`. */
 function* runBody(
   shell: Shell,
   body: List,

@@ -10,11 +10,11 @@ import type { Streams } from './streams.ts';
 import type { Part, Word } from './syntax.ts';
 import { exists, normal } from './world.ts';
 
-/** So many words are looked at for the memory that each of them takes. */
+/** Memory is accounted for once an expansion has this many words. */
 const MANY_WORDS = 2_048;
 const WORD_BYTES = 32;
 
-/** Turns words as they were written into what a program is given. Source: POSIX 2017 Shell Command Language, 2.6. */
+/** Expands words into a program's arguments. Source: POSIX 2017 Shell Command Language, 2.6. */
 export class Expander {
   private readonly shell: Shell;
   private readonly streams: Streams;
@@ -40,7 +40,7 @@ export class Expander {
     return result;
   }
 
-  /** The word as one text: nothing is split, and patterns stay. */
+  /** Expands a word to one string, without field splitting or globbing. */
   *text(word: Word): Process<string> {
     const [only] = word;
     if (word.length === 1 && only.kind === 'text' && (only.quoted || !only.text.startsWith('~'))) return only.text;
@@ -48,7 +48,7 @@ export class Expander {
     return fields.joined(this.shell.separator);
   }
 
-  /** The word as a pattern: what was quoted in it stands for itself. */
+  /** Expands a word to a glob pattern in which quoted characters are literal. */
   *pattern(word: Word): Process<string> {
     let pattern = '';
     for (const part of word) {
@@ -95,7 +95,7 @@ export class Expander {
     return fields;
   }
 
-  /** Expands a word that stands inside of another one, behind `:-`. */
+  /** Expands a word nested in another one, such as the default after `:-`. */
   *into(word: Word, fields: Fields, quoted: boolean): Process<void> {
     for (const part of word) {
       const own = part.quoted || !quoted ? part : { ...part, quoted };
@@ -127,7 +127,7 @@ export class Expander {
     return (this.shell.variables.get('HOME') ?? '/root') + text.slice(1);
   }
 
-  /** A field's text, or the files that it is a pattern for. */
+  /** Returns the files that a field's glob matches, or else the field's text. */
   private names({ text, pattern }: Field): readonly string[] {
     if (pattern === undefined || this.shell.options.has('f')) return [text];
     const found = filesLike(pattern, this.shell);
@@ -135,7 +135,7 @@ export class Expander {
   }
 }
 
-/** The paths that a pattern fits, sorted, written as it is. */
+/** Returns the paths that match a glob, sorted. They're relative if the pattern is. */
 function filesLike(pattern: string, { world, folder }: Shell): string[] {
   let paths = [pattern.startsWith('/') ? '/' : ''];
   const steps = pattern.split('/').filter((step) => step !== '');

@@ -1,17 +1,17 @@
-/** A word after its expansion. `pattern`: the same as a pattern for files' names, when something in it makes it one. */
+/** An expanded word. `pattern` is its glob pattern, if it has unquoted glob characters. */
 export interface Field {
   readonly text: string;
   readonly pattern: string | undefined;
 }
 
-/** Gathers what a word expands to: none, one or several fields. What is not quoted is split at the characters of IFS. */
+/** Collects the fields that a word expands to. Unquoted text is split at the characters in IFS. */
 export class Fields {
   private readonly done: Field[] = [];
   private text = '';
   private pattern = '';
   private isPattern = false;
   private isOpen = false;
-  /** `"$@"` without arguments is no field, though it stands in quotes. */
+  /** `"$@"` with no arguments produces no field, even though it's quoted. */
   private isNothing = false;
   private readonly ifs: string;
 
@@ -19,7 +19,7 @@ export class Fields {
     this.ifs = ifs;
   }
 
-  /** Adds to the field that is open, and opens one. */
+  /** Appends to the current field, starting one if necessary. */
   add(text: string, quoted: boolean): void {
     this.isOpen = true;
     this.text += text;
@@ -30,12 +30,12 @@ export class Fields {
     }
   }
 
-  /** A list without values was expanded in quotes. */
+  /** Records that an empty list was expanded in quotes. */
   addNothing(): void {
     this.isNothing = true;
   }
 
-  /** The open field has ended. */
+  /** Ends the current field. */
   next(): void {
     if (!this.isOpen) return;
     if (!this.isNothing || this.text !== '')
@@ -44,7 +44,7 @@ export class Fields {
     this.isOpen = this.isPattern = this.isNothing = false;
   }
 
-  /** Adds what an expansion answered that was not quoted. Source: POSIX 2017, 2.6.5 Field Splitting. */
+  /** Adds the result of an unquoted expansion, splitting it into fields. Source: POSIX 2017, 2.6.5 Field Splitting. */
   split(text: string): void {
     if (this.ifs === '') return text === '' ? undefined : this.add(text, false);
     const isSpace = (at: number): boolean => ' \t\n'.includes(text[at]) && this.ifs.includes(text[at]);
@@ -54,7 +54,8 @@ export class Fields {
       while (i < text.length && !isSeparator(i)) i++;
       if (i > from) this.add(text.slice(from, i), false);
       if (i >= text.length) return;
-      // `a::b` has an empty field between, `a  b` has none; spaces around another separator belong to it.
+      // `a::b` has an empty field in the middle, but repeated whitespace doesn't. Whitespace around another separator
+      // is part of it.
       const ends = this.isOpen;
       while (i < text.length && isSpace(i)) i++;
       if (isSeparator(i)) {

@@ -3,16 +3,18 @@ import type { Shell } from './shell.ts';
 import type { Output } from './streams.ts';
 import type { Job } from './world.ts';
 
-/** So many processes a container's control group lets its shells have at once. */
+/** The cgroup's limit on the number of processes that a container's shells can have at once. */
 const MOST = 1_000;
 
 /** The processes that the shells of a container or of a terminal have started. */
 export class Forks {
   private readonly started = new Set<Job>();
-  /** Once there was no room, nobody starts another before all have ended: else who starts two for each would go on for ever. */
+  /**
+   * After the limit is hit, no fork succeeds until all processes have exited. Otherwise a fork bomb would run forever.
+   */
   private isFull = false;
 
-  /** Before so many begin. A shell that may not have them ends. */
+  /** Call before starting `count` processes. Exits the shell if that would exceed the limit. */
   check(count: number, shell: Shell, err: Output): void {
     if (!this.isFull && this.started.size + count <= MOST) return;
     for (const job of this.started) if (job.done.ready) this.started.delete(job);

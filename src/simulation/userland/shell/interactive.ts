@@ -9,11 +9,11 @@ import { SyntaxProblem } from './syntax.ts';
 const INTERRUPT = '\x03';
 const INTERRUPTED = 130;
 
-/** A shell that reads commands line by line from a terminal, until their end or `exit`. */
+/** Runs an interactive shell, reading commands from a terminal until end of input or `exit`. */
 export function* interact(shell: Shell, streams: Streams, stdin: ProgramInput, user: string): Process<number> {
   shell.isScript = false;
   let before = '';
-  /** Ctrl-C has ended a command; the line that it cut off is still to be read. */
+  /** True after Ctrl-C interrupted a command, while the interrupted input line is still unread. */
   let isCut = false;
   for (;;) {
     streams.out(before === '' ? promptOf(shell, user) : '> ');
@@ -35,7 +35,7 @@ export function* interact(shell: Shell, streams: Streams, stdin: ProgramInput, u
   }
 }
 
-/** Runs a line. Answers the exit code after `exit`. */
+/** Runs a line. Returns the exit code if it ran `exit`. */
 function* typed(
   shell: Shell,
   text: string,

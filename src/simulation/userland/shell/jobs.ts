@@ -2,7 +2,7 @@ import type { Process } from '../../engine/index.ts';
 import type { Shell } from './shell.ts';
 import type { Job } from './world.ts';
 
-/** What a shell has started with `&`. */
+/** A shell's background jobs, started with `&`. */
 export class Jobs {
   /** The process that was started last: `$!`. */
   last: number | undefined;
@@ -28,7 +28,7 @@ export class Jobs {
     return job;
   }
 
-  /** By the number of its process, or `%1`. */
+  /** Finds a job by PID or by a job spec such as `%1`. */
   find(text: string): Job | undefined {
     if (text.startsWith('%')) return (/^%\d+$/.test(text) ? this.all[Number(text.slice(1)) - 1] : this.all.at(-1))?.job;
     return this.all.find(({ job }) => job.pid === Number(text))?.job;
@@ -38,7 +38,7 @@ export class Jobs {
     return this.all.map((one, i) => ({ number: i + 1, ...one })).filter(({ job }) => !job.done.ready);
   }
 
-  /** Waits for a job, or for all. A signal with a trap ends the waiting with 143. */
+  /** Waits for one job or for all of them. A trapped signal interrupts the wait with 143. */
   *wait(job?: Job): Process<number> {
     const { shell } = this;
     while (job ? !job.done.ready : this.running().length > 0) {

@@ -1,6 +1,6 @@
 /**
- * Thrown to leave what runs around. `exit` ends the shell, `return` a function, `break` and `continue` so many loops; `abort` is an error after which a
- * script does not go on, but who types does.
+ * Thrown to unwind execution. `exit` leaves the shell, `return` a function, and `break` and `continue` that many
+ * `loops`. `abort` is an error that ends a script but not an interactive shell.
  */
 export class Leave {
   readonly kind: 'exit' | 'return' | 'break' | 'continue' | 'abort';

@@ -1,20 +1,20 @@
 import type { Process } from '../../engine/index.ts';
 
-/** Less than that more is not worth telling. */
+/** Smaller changes aren't reported. */
 const STEP_BYTES = 65_536;
 
-/** The text that a shell and its subshells hold: what stands in variables, and what is on its way. */
+/** Accounts for the memory of a shell and its subshells: variables and temporary text. */
 export class Memory {
   private heldBytes = 0;
   private toldBytes = 0;
   private readonly hold: (bytes: number) => Process<void>;
 
-  /** `hold` hears how much it is in all, and lets nobody go on who may not have it. */
+  /** `hold` is called with the total in bytes, and doesn't return if that exceeds the memory limit. */
   constructor(hold: (bytes: number) => Process<void>) {
     this.hold = hold;
   }
 
-  /** Before so much more is made. */
+  /** Call before allocating `bytes`. */
   *take(bytes: number): Process<void> {
     this.heldBytes += bytes;
     if (Math.abs(this.heldBytes - this.toldBytes) < STEP_BYTES) return;
@@ -22,12 +22,12 @@ export class Memory {
     yield* this.hold(this.heldBytes);
   }
 
-  /** So much less is held; told with the next change. */
+  /** Releases `bytes`. The new total is reported with the next change. */
   give(bytes: number): void {
     this.heldBytes -= bytes;
   }
 
-  /** Before a text of this length is made that is soon gone. */
+  /** Call before creating a temporary string of this length. */
   *need(bytes: number): Process<void> {
     if (Math.abs(this.heldBytes + bytes - this.toldBytes) < STEP_BYTES || bytes < STEP_BYTES) return;
     this.toldBytes = this.heldBytes + bytes;

@@ -8,11 +8,11 @@ import { patternSource } from './pattern.ts';
 import type { Shell } from './shell.ts';
 import type { Parameter, Word } from './syntax.ts';
 
-/** What a parameter stands for: its values, undefined when it is not set. `isList`: `$@`, `$*` and whole arrays. */
+/** A parameter's values, or undefined if it's unset. `isList` is true for `$@`, `$*` and whole arrays. */
 interface Found {
   readonly values: readonly string[] | undefined;
   readonly isList: boolean;
-  /** `"$*"` is one field, `"$@"` one for each. */
+  /** True for `"$*"`, which is one field. `"$@"` has one field per value. */
   readonly joins: boolean;
 }
 
@@ -30,7 +30,7 @@ export function* expandParameter(part: Parameter, fields: Fields, shell: Shell, 
   }
   if (/^:?[-+=?]/.test(operator)) {
     const word = yield* chosen(part, found, shell, expander);
-    // What stands behind `:-` is itself a word, with quotes of its own.
+    // The operand of `:-` is itself a word, with its own quoting.
     if (word) return yield* expander.into(word, fields, quoted);
     if (operator.endsWith('+')) return quoted ? fields.add('', true) : undefined;
   } else if (operator !== '') {
@@ -81,7 +81,10 @@ function* find(part: Parameter, shell: Shell, expander: Expander): Process<Found
   return { values: value === undefined ? undefined : [value], isList: false, joins: false };
 }
 
-/** An index as it is kept: a key as it stands, or a number, from the end when it is negative. */
+/**
+ * Evaluates an array subscript: a string key for an associative array, or else a number, counted from the end if
+ * negative.
+ */
 export function* keyOf(shell: Shell, name: string, index: Word, expander: Expander): Process<string> {
   if (shell.variables.find(name)?.isAssociative) return yield* expander.text(index);
   const number = yield* expander.number(index);
@@ -90,7 +93,7 @@ export function* keyOf(shell: Shell, name: string, index: Word, expander: Expand
   return String(BigInt(last) + 1n + number);
 }
 
-/** The word that takes the place of a parameter, if one does. */
+/** Returns the word that replaces the parameter for operators such as `:-` and `:+`, or undefined if none does. */
 function* chosen(
   part: Parameter,
   { values, isList }: Found,
@@ -114,7 +117,7 @@ function* chosen(
   throw new Leave('abort', shell.isBash ? 127 : 2);
 }
 
-/** `#pattern`, `%pattern`, `/pattern/text`, `:offset:length`, `^` and `,`: what becomes of a value. */
+/** Returns the transformation for `#pattern`, `%pattern`, `/pattern/text`, `:offset:length`, `^` or `,`. */
 function* changeOf(part: Parameter, shell: Shell, expander: Expander): Process<(value: string) => string> {
   const operator = part.operator!;
   const [first = [], second] = part.operands ?? [];
@@ -185,7 +188,7 @@ function withoutStart(value: string, pattern: string, longest: boolean): string 
 
 function withoutEnd(value: string, pattern: string, longest: boolean): string {
   if (isPlain(pattern)) return pattern !== '' && value.endsWith(pattern) ? value.slice(0, -pattern.length) : value;
-  // The earliest end that fits takes the most away; the latest, the least.
+  // A lazy prefix removes the longest matching suffix, and a greedy one the shortest.
   const kept = longest ? '[^]*?' : '[^]*';
   return compileRegExp(`^(${kept})${patternSource(pattern)}$`)?.exec(value)?.groups[1] ?? value;
 }

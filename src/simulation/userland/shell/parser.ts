@@ -21,11 +21,11 @@ const closing = new Set(['then', 'do', 'done', 'fi', 'else', 'elif', '}', 'esac'
 const keywords = new Set([...closing, 'if', 'while', 'until', 'for', 'case', '{', '!', 'function', '[[', 'in']);
 
 const MAX_SCRIPTS = 2_000;
-/** Deeper than that nobody writes by hand. */
+/** The nesting limit, far above that of any handwritten script. */
 const MAX_DEPTH = 200;
 const scripts = new Map<string, List | SyntaxProblem>();
 
-/** Parses a script, or answers what is wrong with it. The same text is parsed once. */
+/** Parses a script, or returns its syntax error. Results are cached by text. */
 export function parseScript(script: string, isBash = true): List | SyntaxProblem {
   const key = (isBash ? 'bash ' : 'ash ') + script;
   let parsed = scripts.get(key);
@@ -52,7 +52,7 @@ function parse(script: string, isBash: boolean): List | SyntaxProblem {
   }
 }
 
-/** How many `$(…)` are open around what is being read. */
+/** The current nesting depth of `$(…)`. */
 const open = { depth: 0 };
 
 function readCommands(
@@ -86,12 +86,12 @@ class Parser extends WordParser {
     return steps;
   }
 
-  /** `isLine`: only up to the end of the line. */
+  /** With `isLine`, parses only up to the end of the line. */
   list(isLine = false): List {
     if (++this.depth > MAX_DEPTH) throw this.problem();
     const steps: Step[] = [];
     let when: Step['when'] = 'always';
-    /** Where what is joined by `&&` and `||` began. */
+    /** The index at which the current `&&`/`||` chain starts. */
     let first = 0;
     this.lineEnds();
     while (!this.isClosed()) {
@@ -111,7 +111,7 @@ class Parser extends WordParser {
     return steps;
   }
 
-  /** A list between words, in which something must stand. */
+  /** Parses a non-empty list between keywords. */
   private body(expected?: string): List {
     const list = this.list();
     if (list.length === 0) throw this.problem(this.isAtEnd() ? expected : undefined);
@@ -332,7 +332,7 @@ class Parser extends WordParser {
   }
 }
 
-/** `a && b &`: all that is joined goes into the background. */
+/** In `a && b &`, the whole chain runs in the background. */
 function inBackground(steps: List): Step {
   const [{ pipeline }] = steps;
   const body = { kind: 'group', subshell: true, body: steps, redirects: [], line: pipeline.commands[0].line } as const;
@@ -352,6 +352,6 @@ const withErrors = (command: Command): Command => ({
   ],
 });
 
-/** `declare -a list=(…)`: words behind these may be assignments of arrays. */
+/** Whether a command can take array assignments as arguments, as in `declare -a list=(…)`. */
 const declares = ([part]: Word): boolean =>
   part?.kind === 'text' && /^(declare|local|readonly|export|typeset)$/.test(part.text);

@@ -13,7 +13,10 @@ const classes: Readonly<Record<string, string>> = {
   graph: '\\x21-\\x7e',
 };
 
-/** A bracket expression from its `[` on, as one of ours, and how long it was; undefined when it is none. `not`: what else than `^` begins one that excludes. */
+/**
+ * Converts the bracket expression at `at` to regex source, and returns it with its original length. Returns undefined
+ * if there isn't a valid one. `not` is a negation character to accept in addition to `^`.
+ */
 export function bracketOf(
   text: string,
   at: number,
@@ -36,7 +39,7 @@ export function bracketOf(
 
 export const literally = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
 
-/** A pattern of the shell as a regular expression's source. A backslash makes the next character a plain one. `some`: what a star stands for. */
+/** Converts a glob pattern to regex source. A backslash escapes the next character. `some` is the regex for `*`. */
 export function patternSource(pattern: string, some = '[^]*'): string {
   let source = '';
   for (let i = 0; i < pattern.length; i++) {
@@ -47,7 +50,7 @@ export function patternSource(pattern: string, some = '[^]*'): string {
       i += bracket.length - 1;
     } else if (character === '\\') source += literally(pattern[++i] ?? '\\');
     else if (character === '*') {
-      // Stars side by side are one star, and would only be slower.
+      // Consecutive stars mean the same as one, and would only slow matching down.
       if (pattern[i - 1] !== '*') source += some;
     } else if (character === '?') source += '[^]';
     else source += literally(character);
@@ -90,12 +93,12 @@ function piecesOf(pattern: string): readonly (RegExp | '*')[] {
   return found;
 }
 
-/** Whether a pattern fits a whole text. Takes no longer than both are long, however many stars there are. */
+/** Whether a glob matches the whole text. It backtracks only to the last star, so it never takes exponential time. */
 export function matches(text: string, pattern: string): boolean {
   if (!/[\\*?[]/.test(pattern)) return text === pattern;
   const all = piecesOf(pattern);
   let [at, piece] = [0, 0];
-  /** Behind the last star, and what it has taken so far. */
+  /** The pattern index after the last star, and the text offset that the star has consumed up to. */
   let [star, taken] = [-1, 0];
   while (at < text.length) {
     const one = all[piece];

@@ -2,11 +2,11 @@ import type { ProgramFiles, ProgramIo } from '../../contracts/programs.ts';
 import type { Files } from './world.ts';
 
 const DENIED = 'Permission denied';
-/** Where in an image only root writes. What its own users write to lies elsewhere. */
+/** The paths in an image that only root can write to. Directories of the image's own users are elsewhere. */
 const OF_ROOT = /^\/(?:[^/]+|(?:etc|usr|bin|sbin|lib|lib64|boot|root|opt|srv|mnt|media)\/.*|var\/[^/]+)$/;
 const OF_ALL = /^\/(tmp|dev)(\/|$)/;
 
-/** A container's files as who is not root may change them. */
+/** Wraps a container's files with the write permissions of a non-root user. */
 export function permitted({ files, identity }: Pick<ProgramIo, 'files' | 'identity'>): Files {
   const isDenied = (path: string): boolean => {
     if (!OF_ROOT.test(path) || OF_ALL.test(path) || files.isVolume(path)) return false;

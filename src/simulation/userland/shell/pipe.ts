@@ -7,7 +7,10 @@ import type { Job } from './world.ts';
 const BROKEN_PIPE = 141;
 const KILLED = 137;
 
-/** Runs commands side by side, each in a shell of its own and with the output of the one before it. The last one's exit code counts. */
+/**
+ * Runs a pipeline's commands concurrently, each in a subshell that reads the previous one's output. Returns the last
+ * one's exit code.
+ */
 export function* runPipe(
   shell: Shell,
   commands: readonly Command[],
@@ -36,7 +39,7 @@ export function* runPipe(
     return world.spawn('', process());
   });
   for (const job of running) forks.add(job);
-  // Who writes into a pipe that nobody reads any more is ended by a signal, once it has said what it is saying.
+  // A command that writes to a pipe with no reader gets SIGPIPE after its current write.
   pipes.forEach((pipe, i) => {
     pipe.onBroken = () =>
       void world.spawn(

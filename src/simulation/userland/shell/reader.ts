@@ -2,18 +2,18 @@ import { unescaped } from './escapes.ts';
 import { type List, type Parameter, type Part, SyntaxProblem, type Word } from './syntax.ts';
 
 export type Token =
-  /** `plain`: its text when nothing in it is quoted or expanded, so that it may be a keyword. */
+  /** `plain` is the word's text if nothing in it is quoted or expanded. Only then can it be a keyword. */
   | { readonly kind: 'word'; readonly word: Word; readonly plain: string | undefined; readonly start: number }
   | { readonly kind: 'operator'; readonly text: string; readonly start: number; readonly descriptor?: number }
   | { readonly kind: 'end'; readonly start: number };
 
-/** The longer ones first. */
+/** Longer operators come first. */
 const operators = [
   ...['<<<', '<<-', '&>>', ';;&'],
   ...['&&', '||', ';;', ';&', '&>', '|&', '>>', '<<', '<&', '>&', '<>', '>|'],
   ...['&', '|', ';', '<', '>', '(', ')', '\n'],
 ];
-/** What ends a word that is not quoted. */
+/** Whether a character ends an unquoted word. */
 const isEnd = (character: string | undefined): boolean =>
   character === undefined || ' \t\r\n;&|<>()'.includes(character);
 
@@ -24,7 +24,7 @@ interface HereDocument {
   readonly parts: Part[];
 }
 
-/** Parses commands inside of a word, from an offset up to a closing `)`; answers the offset behind it. */
+/** Parses the commands inside a word, from an offset up to the closing `)`. Returns them with the offset after it. */
 export type ReadCommands = (
   text: string,
   at: number,
@@ -32,16 +32,16 @@ export type ReadCommands = (
   isBash: boolean,
 ) => { readonly body: List; readonly at: number };
 
-/** Cuts a script into words and operators, one at a time, since what a character means depends on the command around it. */
+/** Tokenizes a script one token at a time, because a character's meaning depends on the surrounding command. */
 export class Reader {
   at: number;
   readonly text: string;
   private readonly commands: ReadCommands;
   private readonly firstLine: number;
-  /** It may use what only bash knows: arrays, `<<<`, `<(…)`, `((…))`. */
+  /** Allows bash-only syntax: arrays, `<<<`, `<(…)`, `((…))`. */
   readonly isBash: boolean;
   private readonly start: number;
-  /** Here-documents whose lines are still to come. */
+  /** Here-documents whose bodies haven't been read yet. */
   private documents: HereDocument[] = [];
 
   constructor(text: string, commands: ReadCommands, isBash: boolean, at = 0, firstLine = 1) {
@@ -52,7 +52,7 @@ export class Reader {
     this.isBash = isBash;
   }
 
-  /** Counted when it is asked for: problems and functions want to know it, nobody else. */
+  /** Computed on demand, because few callers need line numbers. */
   lineOf(at: number): number {
     let line = this.firstLine;
     for (let i = this.text.indexOf('\n', this.start); i >= 0 && i < at; i = this.text.indexOf('\n', i + 1)) line++;
@@ -83,7 +83,7 @@ export class Reader {
     return { kind: 'operator', text: operator, start, ...(number ? { descriptor: Number(number[0]) } : {}) };
   }
 
-  /** Spaces, comments, and line ends that a backslash takes away. */
+  /** Skips spaces, comments and line continuations. */
   private blanks(): void {
     for (;;) {
       const character = this.text[this.at];
@@ -163,7 +163,7 @@ export class Reader {
     this.at++;
   }
 
-  /** One character, or expansion, of what stands in double quotes. */
+  /** Reads one character or expansion inside double quotes. */
   private quotedCharacter(parts: Parts, escapable: RegExp): void {
     const character = this.text[this.at];
     const next = this.text[this.at + 1];
@@ -177,7 +177,7 @@ export class Reader {
     }
   }
 
-  /** A text in which everything is as if in double quotes, but quotes are letters: here-documents. */
+  /** Reads a here-document's body, which is treated like double-quoted text except that quotes are literal. */
   quotedText(): Word {
     const parts = new Parts();
     parts.add('', true);
@@ -185,7 +185,7 @@ export class Reader {
     return parts.done();
   }
 
-  /** An expression of arithmetic, up to the `))` or `]` that closes it: names in it need no `$`. */
+  /** Reads an arithmetic expression up to its closing `))` or `]`. Variable names in it need no `$`. */
   expression(close: string): Word {
     const parts = new Parts();
     const from = this.at;
@@ -224,7 +224,7 @@ export class Reader {
     }
   }
 
-  /** `$((1 + 2))` and not `$((subshell); other)`. */
+  /** Distinguishes `$((1 + 2))` from `$((subshell); other)`. */
   private isArithmetic(from: number): boolean {
     let depth = 0;
     for (let i = from; i < this.text.length; i++) {
@@ -246,7 +246,7 @@ export class Reader {
     parts.push({ kind: 'command', body, quoted });
   }
 
-  /** What stands between `${` and `}`. */
+  /** Reads the contents of `${…}`. */
   private braced(quoted: boolean): Parameter {
     const { text } = this;
     const rest = text.slice(this.at, this.at + 256);
@@ -274,7 +274,7 @@ export class Reader {
 
   private operands(operator: string, quoted: boolean): Word[] {
     const separator = operator === ':' ? ':' : operator.startsWith('/') ? '/' : '';
-    // Quotes around `"${name%pattern}"` do not make a plain text of the pattern.
+    // The quotes around `"${name%pattern}"` don't make the pattern literal.
     const isWord = quoted && /^:?[-=?+]/.test(operator);
     const first = this.operand(separator, isWord);
     if (separator === '' || this.text[this.at] !== separator) return [first];
@@ -294,7 +294,7 @@ export class Reader {
     return parts.done();
   }
 
-  /** Takes the word behind `<<`; its text is there when the line has ended. */
+  /** Reads the delimiter after `<<`. The returned word gets its body when the line ends. */
   hereDocument(stripsTabs: boolean): Word {
     this.blanks();
     const from = this.at;
@@ -337,7 +337,7 @@ export class Reader {
   }
 }
 
-/** Gathers the parts of a word; letters side by side are one text. */
+/** Collects the parts of a word, merging adjacent characters into one text part. */
 class Parts {
   private readonly parts: Part[] = [];
   private text = '';

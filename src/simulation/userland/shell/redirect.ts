@@ -8,7 +8,7 @@ import { isDirectory, parentOf } from './world.ts';
 
 const nowhere: Output = () => {};
 
-/** Runs something with its streams as redirections leave them; 1 when one of them cannot be done. */
+/** Applies redirections and calls `run` with the resulting streams. Returns 1 if a redirection fails. */
 export function* redirected(
   shell: Shell,
   redirects: readonly Redirect[],
@@ -19,7 +19,7 @@ export function* redirected(
   return own ? yield* run(own) : 1;
 }
 
-/** The streams as redirections leave them; undefined, and a complaint, when one of them cannot be done. */
+/** Returns the streams after applying redirections. If one fails, prints an error and returns undefined. */
 export function* redirect(
   shell: Shell,
   redirects: readonly Redirect[],
@@ -72,7 +72,7 @@ function duplicate(
   if (!out) return shell.isBash ? `${from}: Bad file descriptor` : `${from}: Bad file descriptor`;
   const { toTerminal } = streams;
   write(streams, to, out);
-  // `2>&1 >&2` and the like stay on the screen.
+  // Output redirected to stderr, as in `2>&1 >&2`, still goes to the terminal.
   if (to === 1 && from === '2') streams.toTerminal = toTerminal;
   return undefined;
 }
@@ -115,7 +115,7 @@ function inputOf(path: string, shell: Shell): Input | string {
   return shell.isBash ? 'No such file or directory' : 'no such file';
 }
 
-/** Where a file takes what is printed. A container's own output is a file, too: `/proc/1/fd/1`. */
+/** Opens a path for output, or returns an error message. `/proc/1/fd/1` is the container's own output. */
 function outputOf(path: string, appends: boolean, streams: Streams, shell: Shell): Output | string {
   if (path === '/dev/null') return nowhere;
   if (path === '/dev/stdout' || path === '/dev/fd/1') return streams.out;

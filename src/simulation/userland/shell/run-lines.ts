@@ -4,10 +4,13 @@ import type { Shell } from './shell.ts';
 import { type Input, readAll, type Streams } from './streams.ts';
 import { SyntaxProblem } from './syntax.ts';
 
-/** A command that is still open after so many lines is taken with all that follows: it is looked at anew with each line. */
+/**
+ * If a command is still incomplete after this many lines, the rest of the input is read at once, to avoid reparsing for
+ * every line.
+ */
 const MOST_OPEN_LINES = 200;
 
-/** Runs commands as they are read, each as soon as it is whole: who sends them waits for their answers. */
+/** Runs each command as soon as it has been read completely, because the sender may be waiting for its output. */
 export function* runLines(shell: Shell, input: Input, streams: Streams): Process<number> {
   let text = '';
   let lines = 0;

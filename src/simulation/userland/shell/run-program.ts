@@ -8,7 +8,7 @@ import { isDirectory } from './world.ts';
 const NOT_FOUND = 127;
 const NOT_EXECUTABLE = 126;
 
-/** A program or a script in a file. */
+/** Runs a program, or a script from a file. */
 export function* runProgram(shell: Shell, words: readonly string[], streams: Streams): Process<number> {
   const [name] = words;
   // `time` and `nohup` alone run nothing.
@@ -37,7 +37,7 @@ export function runTool(tool: Tool, words: readonly string[], streams: Streams, 
   return shell.outlived(withinLimits(run, words[0], streams.err), streams.err);
 }
 
-/** A file is run by the program that its first line names, else by a shell. */
+/** Runs a file with the interpreter in its shebang line, or else with `sh`. */
 function* runFile(shell: Shell, text: string, words: readonly string[], streams: Streams): Process<number> {
   const [, line = ''] = /^#!\s*(.+)/.exec(text) ?? [];
   const named = line.split(/\s+/).filter(Boolean);

@@ -104,7 +104,7 @@ describe('a damaged script', () => {
   ];
   const random = new RandomStream('damage');
 
-  /** Takes a piece out, puts one in, or cuts the end off. */
+  /** Mutates a script by deleting, inserting or truncating text. */
   function damage(script: string): string {
     const at = random.int(script.length);
     const kind = random.int(3);

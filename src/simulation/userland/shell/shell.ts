@@ -12,10 +12,10 @@ import { Variables } from './variables.ts';
 import type { Files, World } from './world.ts';
 import { normal } from './world.ts';
 
-/** More functions within each other are more than a shell's stack holds. */
+/** The maximum function nesting depth, which stands in for a real shell's stack limit. */
 const MAX_DEPTH = 100;
 const SEGMENTATION_FAULT = 139;
-/** What many commands in a row, in which no time passes, may do for nothing. */
+/** How many consecutive commands can run before they start to take virtual time. */
 const FREE_COMMANDS = 200;
 
 /** What the shells of a container or of a terminal share. */
@@ -23,54 +23,54 @@ interface Common {
   readonly world: World;
   readonly memory: Memory;
   readonly forks: Forks;
-  /** How much was worked without a pause. */
+  /** Tracks how much work has been done since the shell last waited. */
   sinceUs: number;
   commands: number;
   slices: number;
 }
 
 /**
- * A shell: what it remembers, and how it runs scripts. One for containers and for the terminal of the page; they differ in their world.
- * Source: POSIX 2017 Shell Command Language, busybox 1.36 shell/ash.c and bash(1), in behaviour.
- * Differs: in every image, `sh` supports what busybox ash and bash have in common. Files are executable without
+ * A shell's state and script execution. Containers and the page's terminal use the same class with different Worlds.
+ * Source: POSIX 2017 Shell Command Language, busybox 1.36 shell/ash.c and bash(1) (behavior only). Differs: in every
+ * image, `sh` supports what busybox ash and bash have in common. Files are executable without
  * `chmod`. Commands take no virtual time, except in long sequences.
  */
 export class Shell {
   variables = new Variables();
   functions = new Map<string, Command>();
-  /** `$1` and on. */
+  /** The positional parameters, starting with `$1`. */
   arguments: readonly string[] = [];
   /** `$0`. */
   name: string;
   status = 0;
   folder = '/';
-  /** Letters of `set`, and `pipefail`. */
+  /** The enabled `set` options by letter, and `pipefail`. */
   options = new Set<string>();
   aliases = new Map<string, string>();
   traps = new Map<string, string>();
   readonly jobs = new Jobs(this);
-  /** Rings when a job has ended or a signal has come. */
+  /** Notified when a job exits or a signal arrives. */
   readonly bell = new Signal();
-  /** Signals for which there is a trap that has not run. */
+  /** Signals whose traps haven't run yet. */
   readonly heard: string[] = [];
-  /** Where in the script it is. */
+  /** The current line number in the script. */
   line = 1;
-  /** Of the commands of the last pipe. */
+  /** The exit codes of the last pipeline's commands. */
   pipeCodes: readonly number[] = [];
-  /** Commands whose failure `set -e` overlooks are around. */
+  /** Nonzero inside a context where `set -e` ignores failures. */
   lenient = 0;
   depth = 0;
-  /** Shells that programs started around this one. */
+  /** The number of enclosing shells that were started by programs. */
   nesting = 0;
-  /** The function that runs. */
+  /** The name of the running function. */
   functionName: string | undefined;
   pid = 1;
   isBash: boolean;
-  /** Runs a script, and nobody types. */
+  /** False for an interactive shell. */
   isScript = true;
-  /** In no other shell: it hears the signals of its container. */
+  /** True for the outermost shell, which receives its container's signals. */
   isTop = true;
-  /** What it runs next takes its place. */
+  /** True if the next program replaces this shell, as with `exec`. */
   isReplaced = false;
   private handed = new Map<string, string>();
   private evalDepth = 0;
@@ -106,7 +106,7 @@ export class Shell {
     return this.variables.get('IFS') ?? ' \t\n';
   }
 
-  /** Between the arguments in `"$*"`. */
+  /** The separator between arguments in `"$*"`. */
   get separator(): string {
     return this.ifs.slice(0, 1);
   }
@@ -123,7 +123,7 @@ export class Shell {
     return normal(name, this.folder);
   }
 
-  /** Before its complaints: `sh: `, `bash: line 3: `, and for a builtin `sh: cd: line 0: `. */
+  /** Returns the prefix for error messages: `sh: `, `bash: line 3: `, or for a builtin `sh: cd: line 0: `. */
   prefix(builtin = ''): string {
     const isFile = this.name.includes('/') && !/^\/(usr\/)?bin\//.test(this.name);
     const place = this.isScript && (this.isBash || isFile) ? `line ${this.line}: ` : '';
@@ -132,7 +132,7 @@ export class Shell {
     return `${this.name}: ${builtin}: ${this.isScript ? place || 'line 0: ' : ''}`;
   }
 
-  /** A shell within this one: what changes there stays there. */
+  /** Creates a subshell. Its changes don't affect this shell. */
   fork(): Shell {
     const inner = new Shell(this.world, this.name, this.common);
     inner.variables = this.variables.copy();
@@ -153,14 +153,14 @@ export class Shell {
     return special[name]?.(this);
   }
 
-  /** Memory that its variables have taken since it was last counted. */
+  /** Accounts for the change in its variables' memory since the last call. */
   *settle(): Process<void> {
     const more = this.variables.bytes - this.countedBytes;
     this.countedBytes = this.variables.bytes;
     yield* this.memory.take(more);
   }
 
-  /** Lets time pass when much is done in no time, so that nothing that never ends stops the clock. */
+  /** Advances virtual time after many instantaneous commands, so that an infinite loop can't stop the clock. */
   *tick(): Process<void> {
     const { common } = this;
     const nowUs = common.world.nowUs();
@@ -175,7 +175,7 @@ export class Shell {
     yield* this.rest();
   }
 
-  /** Works for a moment. Who does nothing else works longer and longer at a time, and is looked at more seldom. */
+  /** Uses a slice of CPU time. Slices get longer while the shell stays busy, so a busy loop needs fewer events. */
   *rest(): Process<void> {
     const { common } = this;
     common.slices++;
@@ -183,7 +183,7 @@ export class Shell {
     common.sinceUs = common.world.nowUs();
   }
 
-  /** Runs a script in this shell; its end ends the shell. Answers the exit code. */
+  /** Runs a script and then exits the shell. Returns the exit code. */
   *script(script: string | Input, streams: Streams): Process<number> {
     const { runLines } = yield* shellModule.load();
     const commands = typeof script === 'string' ? this.run(script, streams) : runLines(this, script, streams);
@@ -207,7 +207,7 @@ export class Shell {
     return code;
   }
 
-  /** The exit code of what runs in a shell of its own, also when it leaves. */
+  /** Returns the exit code of a subshell's process, including when it ends with `exit`. */
   *guarded(run: Process<number>, err: Output): Process<number> {
     try {
       return yield* this.outlived(run, err);
@@ -217,7 +217,10 @@ export class Shell {
     }
   }
 
-  /** The exit code of what runs in this shell. Code that is wrong, or wants more than there is, ends as Linux ends who touches memory that is not its own. */
+  /**
+   * Returns a process's exit code. An unexpected exception, from a bug or an exhausted resource, is reported as a
+   * segmentation fault.
+   */
   *outlived(run: Process<number>, err: Output): Process<number> {
     try {
       return yield* run;
@@ -230,14 +233,14 @@ export class Shell {
     }
   }
 
-  /** Runs a text as if it stood here: `eval`, `.` and traps. */
+  /** Runs text in the current shell, for `eval`, `.` and traps. */
   *run(text: string, streams: Streams): Process<number> {
     const { parseScript, runList } = yield* shellModule.load();
     const parsed = parseScript(text, this.isBash);
     if (!(parsed instanceof SyntaxProblem)) return yield* runList(this, parsed, streams);
-    // A script may end before its here-document; who types may go on.
+    // The end of the script also ends an unterminated here-document.
     if (parsed.document !== undefined) return yield* this.run(`${text}\n${parsed.document}`, streams);
-    // A shell reads a script line by line: what stands before the mistake is done.
+    // A shell reads a script line by line, so the commands before the syntax error still run.
     yield* runList(this, parsed.before, streams);
     this.complain(parsed, text, streams.err);
     return (this.status = 2);
@@ -265,7 +268,7 @@ export class Shell {
       err(`${place}\`${text.split('\n')[problem.line - 1] ?? ''}'\n`);
   }
 
-  /** What commands print, without the line ends behind it. */
+  /** Runs commands and returns their output, without trailing newlines unless `isWhole` is set. */
   *capture(body: List, streams: Streams, isWhole = false): Process<string> {
     const { runList } = yield* shellModule.load();
     let text = '';
@@ -287,14 +290,14 @@ export class Shell {
     return isWhole ? text : text.replace(/\n+$/, '');
   }
 
-  /** Puts a text where programs can read it as a file, for `<(…)`. */
+  /** Makes text readable as a file, for `<(…)`. Returns its path. */
   hand(text: string): string {
     const path = `/dev/fd/${63 - this.handed.size}`;
     this.handed.set(path, text);
     return path;
   }
 
-  /** Runs a function: with arguments and variables of its own. */
+  /** Calls a function with its own arguments and local variables. */
   *callFunction(
     body: Command,
     words: readonly string[],
@@ -324,13 +327,13 @@ export class Shell {
     }
   }
 
-  /** A signal has come for which there is a trap. */
+  /** Queues a signal that has a trap. */
   hear(signal: string): void {
     this.heard.push(signal);
     this.bell.notify();
   }
 
-  /** Runs the traps of the signals that have come. */
+  /** Runs the traps of the pending signals. */
   *answerSignals(streams: Streams): Process<void> {
     while (this.heard.length > 0) {
       const { status } = this;

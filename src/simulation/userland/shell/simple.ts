@@ -14,7 +14,7 @@ const MAX_ALIASES = 8;
 
 type Run = (shell: Shell, command: Command, streams: Streams) => Process<number>;
 
-/** Assignments, a builtin, a function or a program. */
+/** Runs a simple command: assignments, a builtin, a function or a program. */
 export function* runSimple(
   shell: Shell,
   command: Command & { kind: 'simple' },
@@ -29,7 +29,7 @@ export function* runSimple(
   if (!own) return 1;
   if (shell.options.has('x') && words.length > 0) trace(words, streams, shell);
   if (words.length === 0) {
-    // `x=$(false)` answers what the command answered.
+    // `x=$(false)` has the exit code of the substituted command.
     const before = shell.status;
     shell.status = 0;
     for (const assignment of assignments) {
@@ -60,7 +60,7 @@ export function* runSimple(
   }
 }
 
-/** `local -A map=([a]=1)`: the array must be what it is going to be before it has elements. */
+/** For `local -A map=([a]=1)`, the array's scope and type must be set before its elements are assigned. */
 function beforeDeclared(words: readonly string[], name: string, { variables, depth }: Shell): void {
   if (depth > 0 && words[0] !== 'export' && words[0] !== 'readonly') variables.makeLocal(name);
   if (words.some((word) => /^-\w*A/.test(word))) variables.declare(name, { isAssociative: true }, new Map());
@@ -69,7 +69,7 @@ function beforeDeclared(words: readonly string[], name: string, { variables, dep
 const runsCommands = ({ value }: Assignment): boolean =>
   !('elements' in value) && value.some(({ kind }) => kind === 'command');
 
-/** After a command: its output must have found room, and time must pass at some point. */
+/** Runs a command, then waits until its output has drained and lets virtual time advance if it's due. */
 function* finish(shell: Shell, run: Process<number>, { out }: Streams): Process<number> {
   const code = yield* run;
   if (out.room) yield* out.room();
@@ -103,7 +103,7 @@ function* assign(shell: Shell, { name, index, adds, value }: Assignment, expande
     typeof variables.find(name)?.value === 'object' &&
     !value.elements.some(({ index }) => index)
   ) {
-    // Only what is new is looked at: scripts put one behind the other into long arrays.
+    // Processes only the new elements, because scripts often append to long arrays one element at a time.
     let next = variables.lastIndex(name) + 1;
     isDone = true;
     for (const element of value.elements)

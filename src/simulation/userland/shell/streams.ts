@@ -1,37 +1,40 @@
 import { type Process, Signal } from '../../engine/index.ts';
 import type { Memory } from './memory.ts';
 
-/** Where a program prints: any text, whole lines or not. */
+/** A program's output. It accepts any text, including partial lines. */
 export interface Output {
   (text: string): void;
-  /** Waits until more can be taken. Absent: at once. Who prints without end asks after each piece. */
+  /**
+   * Waits until the output can take more (backpressure). If undefined, it always can. Programs that print endlessly
+   * call it after each chunk.
+   */
   readonly room?: () => Process<void>;
 }
 
-/** What a program reads. */
+/** A program's input. */
 export interface Input {
-  /** A person types it, so nobody knows when it ends. */
+  /** Whether a person is typing the input. */
   readonly isTerminal: boolean;
-  /** Nobody knows when it ends: a terminal, or what somebody may still write to a container. */
+  /** True if the input has no known end, such as a terminal or a container's open stdin. */
   readonly isOpen?: boolean;
-  /** The next line with its end, or undefined when there is none any more. The last line may have no end. */
+  /** Returns the next line with its newline, or undefined at the end of input. The last line may have no newline. */
   line(): Process<string | undefined>;
-  /** Who keeps what it has read says so: it takes memory. */
+  /** Called by a reader that keeps what it read, to account for the memory. */
   keep?(bytes: number): Process<void>;
 }
 
-/** What a command reads and where it prints. `exec` changes them for all that follow in the same shell. */
+/** A command's input and outputs. `exec` redirections change them for the rest of the shell. */
 export interface Streams {
   input: Input;
   out: Output;
   err: Output;
-  /** What it prints goes to a screen. */
+  /** Whether `out` is a terminal. */
   toTerminal: boolean;
   /** Descriptors from 3 on that a script has opened. */
   others?: ReadonlyMap<number, { readonly input?: Input; readonly out?: Output }>;
 }
 
-/** Everything that is still to be read. */
+/** Reads the rest of the input. */
 export function* readAll(input: Input): Process<string> {
   let all = '';
   for (let line = yield* input.line(); line !== undefined; line = yield* input.line()) {
@@ -41,7 +44,7 @@ export function* readAll(input: Input): Process<string> {
   return all;
 }
 
-/** All lines, without their ends. */
+/** Reads all lines, without their newlines. */
 export function* readLines(input: Input): Process<string[]> {
   const lines: string[] = [];
   for (let line = yield* input.line(); line !== undefined; line = yield* input.line()) {
@@ -53,7 +56,7 @@ export function* readLines(input: Input): Process<string[]> {
 
 export const withoutEnd = (line: string): string => (line.endsWith('\n') ? line.slice(0, -1) : line);
 
-/** A text that is there from the beginning. */
+/** An input that reads from a fixed string. */
 export class TextInput implements Input {
   readonly isTerminal = false;
   private at = 0;
@@ -61,7 +64,7 @@ export class TextInput implements Input {
   private readonly text: string;
   private readonly rest: (() => Process<void>) | undefined;
 
-  /** `rest`: lets time pass when many lines were read. */
+  /** `rest` is called to advance virtual time after many lines. */
   constructor(text: string, rest?: () => Process<void>) {
     this.text = text;
     this.rest = rest;
@@ -78,15 +81,15 @@ export class TextInput implements Input {
 }
 
 const LINES_AT_ONCE = 5_000;
-/** A line takes more than its letters. */
+/** The memory overhead of each line. */
 const LINE_BYTES = 32;
-/** As much as a pipe of Linux holds. */
+/** The capacity of a Linux pipe. */
 const PIPE_BYTES = 65_536;
 
-/** Joins a program that prints to one that reads. Lines go through as soon as they are whole. */
+/** Connects one program's output to another's input. Each line is passed on as soon as it's complete. */
 export class Pipe implements Input {
   readonly isTerminal = false;
-  /** Told once when somebody writes though nobody reads any more. */
+  /** Called once if the writer writes after the reader has closed the pipe. */
   onBroken: (() => void) | undefined;
   private lines: string[] = [];
   private first = 0;
@@ -112,7 +115,7 @@ export class Pipe implements Input {
     if (this.deaf) return this.broken();
     const pieces = (this.open + text).split('\n');
     this.open = pieces.pop()!;
-    // What never ends a line comes in pieces.
+    // Output without newlines is passed on in chunks.
     const isLong = this.open.length > PIPE_BYTES;
     if (pieces.length === 0 && !isLong) return;
     for (const piece of pieces) this.lines.push(`${piece}\n`);
@@ -124,7 +127,7 @@ export class Pipe implements Input {
     this.signal.notify();
   }
 
-  /** The writer is done. */
+  /** Closes the write end. */
   end(): void {
     if (this.open !== '') this.lines.push(this.open);
     this.open = '';
@@ -132,7 +135,7 @@ export class Pipe implements Input {
     this.signal.notify();
   }
 
-  /** The reader is done. */
+  /** Closes the read end. */
   leave(): void {
     this.deaf = true;
     this.lines = [];

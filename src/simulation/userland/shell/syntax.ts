@@ -1,6 +1,9 @@
-/** The tree of a script. Source: POSIX 2017 Shell Command Language, 2.10, and what busybox's ash and bash add to it. */
+/**
+ * The syntax tree of a script. Source: POSIX 2017 Shell Command Language, 2.10, and what busybox's ash and bash add to
+ * it.
+ */
 
-/** A word before its expansion. What is `quoted` is neither split at spaces nor taken for a pattern. */
+/** A word before expansion. Parts that are `quoted` aren't subject to field splitting or globbing. */
 export type Word = readonly Part[];
 
 export type Part =
@@ -16,12 +19,12 @@ export interface Parameter {
   readonly kind: 'parameter';
   readonly name: string;
   readonly quoted: boolean;
-  /** Of an array: `@`, `*` or which one. */
+  /** An array subscript: `@`, `*` or an index. */
   readonly index?: Word;
-  /** `#`: how long it is; `!`: what it names, or the keys of an array. */
+  /** `#` gives the length. `!` gives an indirect reference, or an array's keys. */
   readonly prefix?: '#' | '!';
   readonly operator?: string;
-  /** What stands behind the operator; two words for `:offset:length` and `/pattern/replacement`. */
+  /** The operator's operands. There are two for `:offset:length` and `/pattern/replacement`. */
   readonly operands?: readonly Word[];
 }
 
@@ -35,17 +38,17 @@ export interface Assignment {
 }
 
 export interface Redirect {
-  /** The descriptor before the operator; by itself 0 for what reads and 1 for what writes. */
+  /** The descriptor before the operator. Defaults to 0 for input and 1 for output. */
   readonly descriptor?: number;
   readonly operator: '<' | '>' | '>>' | '<>' | '>|' | '<&' | '>&' | '&>' | '&>>' | '<<' | '<<<';
-  /** Of a here-document its text. */
+  /** For a here-document, its body. */
   readonly target: Word;
 }
 
 export type Command = (
   | { readonly kind: 'simple'; readonly assignments: readonly Assignment[]; readonly words: readonly Word[] }
   | { readonly kind: 'while'; readonly until: boolean; readonly condition: List; readonly body: List }
-  /** Without `words`: over the arguments. */
+  /** Without `words`, the loop iterates over the positional parameters. */
   | { readonly kind: 'for'; readonly name: string; readonly words: readonly Word[] | undefined; readonly body: List }
   /** `for ((i = 0; i < 3; i++))`. */
   | { readonly kind: 'count'; readonly steps: readonly [Word, Word, Word]; readonly body: List }
@@ -82,7 +85,9 @@ export interface Pipeline {
   readonly commands: readonly Command[];
 }
 
-/** Pipelines in order; each says after which outcome of the one before it runs, and whether in the background. */
+/**
+ * A pipeline in a list, with the outcome of the previous one that it requires, and whether it runs in the background.
+ */
 export interface Step {
   readonly pipeline: Pipeline;
   readonly when: 'always' | 'success' | 'failure';
@@ -91,17 +96,17 @@ export interface Step {
 
 export type List = readonly Step[];
 
-/** What is wrong with a script. `unfinished`: it may go on in the next line. */
+/** A syntax error. `unfinished` means that the command may continue on the next line. */
 export class SyntaxProblem {
   readonly token: string;
   readonly expected: string | undefined;
   readonly line: number;
   readonly unfinished: boolean;
-  /** The end that a here-document does not have. */
+  /** The missing delimiter of an unterminated here-document. */
   document: string | undefined;
   /** Set if the script is valid in bash but uses this feature, which Kubeglass doesn't have. */
   unsupported: string | undefined;
-  /** What stands in the lines before it. */
+  /** The commands on the lines before the error. */
   before: List = [];
 
   constructor(token: string, line: number, expected?: string, unfinished = token === '') {
@@ -119,10 +124,13 @@ const special: Readonly<Record<string, string>> = {
   '<': 'redirection',
   '>>': 'redirection',
 };
-/** What ash calls by its own name; all other words are `word`. */
+/** The tokens that ash names in errors. It calls all others `word`. */
 const named = /^(?:[&|;()]+|then|do|done|fi|else|elif|\}|esac|if|while|until|for|case|\{|!|in|function)$/;
 
-/** As busybox says it. `token`: '' at the end of the script, a quote that is never closed, else what stands there. */
+/**
+ * Formats a syntax error as BusyBox does. `token` is '' at the end of the script, an unclosed quote, or the unexpected
+ * token.
+ */
 export function ashText({ token, expected }: SyntaxProblem): string {
   if (token === '`') return 'syntax error: EOF in backquote substitution';
   if (token === '"' || token === "'") return 'syntax error: unterminated quoted string';
@@ -133,7 +141,7 @@ export function ashText({ token, expected }: SyntaxProblem): string {
   return `syntax error: unexpected ${special[token] ?? (named.test(token) ? `"${token}"` : 'word')}${expecting}`;
 }
 
-/** As bash says it. */
+/** Formats a syntax error as bash does. */
 export function bashText({ token, unsupported }: SyntaxProblem): string {
   if (unsupported !== undefined) return `Kubeglass does not support ${unsupported}`;
   if (token === '') return 'syntax error: unexpected end of file';

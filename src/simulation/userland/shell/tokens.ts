@@ -1,7 +1,7 @@
 import type { Reader, Token } from './reader.ts';
 import type { SyntaxProblem } from './syntax.ts';
 
-/** The tokens of a script, one after the other, with one to look ahead. */
+/** A script's token stream, with one token of lookahead. */
 export class Tokens {
   protected readonly reader: Reader;
   private ahead: Token | undefined;
@@ -10,7 +10,7 @@ export class Tokens {
     this.reader = reader;
   }
 
-  /** What comes next; it stays there. */
+  /** Peeks at the next token. */
   protected get token(): Token {
     return (this.ahead ??= this.reader.next());
   }
@@ -19,14 +19,14 @@ export class Tokens {
     this.ahead = undefined;
   }
 
-  /** Lets the reader read again, and in another way, from where the next token begins. */
+  /** Discards the lookahead, so that the reader can reread from that token in another mode. */
   protected rewind(): Reader {
     if (this.ahead) this.reader.at = this.ahead.start;
     this.ahead = undefined;
     return this.reader;
   }
 
-  /** What stands here, as a problem. */
+  /** Returns a syntax error for the current token. */
   protected problem(expected?: string): SyntaxProblem {
     const { token } = this;
     const text =

@@ -7,14 +7,14 @@ export interface Variable {
   readonly isAssociative?: boolean;
 }
 
-/** What a shell remembers by name. A subshell has a copy. */
+/** A shell's variables. A subshell gets a copy. */
 export class Variables {
-  /** Of all names and values. */
+  /** The total size of all names and values. */
   bytes = 0;
   /** `set -a`: every variable that is assigned is also exported. */
   exportsAll = false;
   private readonly all: Map<string, Variable>;
-  /** For each function that runs, what its local variables hide. */
+  /** For each running function, the variables that its locals shadow. */
   private readonly hidden: Map<string, Variable | undefined>[] = [];
 
   constructor(all: ReadonlyMap<string, Variable> = new Map()) {
@@ -38,7 +38,7 @@ export class Variables {
     return this.all.has(name);
   }
 
-  /** One value: of an array that of index 0, or of the index that is asked for. */
+  /** Returns one value. For an array, `index` defaults to 0. */
   get(name: string, index?: string): string | undefined {
     const value = this.all.get(name)?.value;
     if (value === undefined) return undefined;
@@ -62,7 +62,7 @@ export class Variables {
     return last;
   }
 
-  /** False when it may not be changed. */
+  /** Returns false if the variable is read-only. */
   set(name: string, value: string, index?: string): boolean {
     const before = this.all.get(name);
     if (before?.readonly) return false;
@@ -77,7 +77,7 @@ export class Variables {
     return true;
   }
 
-  /** Gives a variable new properties, and makes it when it is not there. */
+  /** Sets a variable's attributes, creating it if necessary. */
   declare(name: string, properties: Omit<Variable, 'value'>, value?: Variable['value']): boolean {
     const before = this.all.get(name);
     if (before?.readonly && value !== undefined) return false;
@@ -96,7 +96,7 @@ export class Variables {
     return true;
   }
 
-  /** What programs are given. */
+  /** Returns the exported variables, which are passed to programs. */
   environment(): Map<string, string> {
     const result = new Map<string, string>();
     for (const [name, { value, exported }] of this.all)
@@ -108,7 +108,7 @@ export class Variables {
     return this.all.entries();
   }
 
-  /** A function begins: what it declares as its own is gone at its end. */
+  /** Starts a function's scope. Its local variables are removed when it returns. */
   enter(): void {
     this.hidden.push(new Map());
   }

@@ -4,9 +4,9 @@ import { Tokens } from './tokens.ts';
 
 const redirections = new Set(['<', '>', '>>', '<>', '>|', '<&', '>&', '&>', '&>>', '<<', '<<-', '<<<']);
 
-/** Assignments and redirections: what stands around the words of a command. */
+/** Parses the assignments and redirections around a command's words. */
 export class WordParser extends Tokens {
-  /** `name=value`, `name+=value`, `name[index]=value`, `name=(…)`. It is taken when it is one. */
+  /** Consumes the token if it's an assignment: `name=value`, `name+=value`, `name[index]=value` or `name=(…)`. */
   protected assignment({ start }: Token): Assignment | undefined {
     const { text } = this.reader;
     const [begin, name] = /^([A-Za-z_]\w*)(?=\[[^\]\s]*\]\+?=|\+?=)/.exec(text.slice(start, start + 256)) ?? [];

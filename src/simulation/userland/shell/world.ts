@@ -3,30 +3,33 @@ import type { Tool } from '../tools/call.ts';
 import type { Shell } from './shell.ts';
 import type { Output, Streams } from './streams.ts';
 
-/** The files that a shell and its programs see. Paths are absolute and normal; problems are errno texts such as `No such file or directory`. */
+/**
+ * The file system that a shell and its programs see. Paths are absolute and normalized. Errors are errno messages such
+ * as `No such file or directory`.
+ */
 export interface Files {
   read(path: string): string | undefined;
-  /** Undefined when it worked, else the problem. */
+  /** Returns an error message, or undefined on success. */
   write(path: string, text: string, append: boolean): string | undefined;
   /** False when there is no such file. */
   remove(path: string): boolean;
   makeDirectory(path: string): string | undefined;
-  /** With all that is in it. */
+  /** Removes a directory and its contents. */
   removeDirectory(path: string): void;
   /** The names in a directory, sorted; undefined when there is none. */
   list(path: string): readonly string[] | undefined;
   sizeOf(path: string): number;
 }
 
-/** A process beside the one that began it. */
+/** A process that runs concurrently with its parent. */
 export interface Job {
   readonly pid: number;
   readonly done: Future<number>;
-  /** Ends it as a signal does; its exit code is then 128 and the signal's number. */
+  /** Kills the process. `exitCode` is 128 plus the signal's number. */
   stop(exitCode: number): void;
 }
 
-/** A process as `ps` tells of it. */
+/** A process as `ps` lists it. */
 export interface ProcessLine {
   readonly pid: number;
   readonly user: string;
@@ -38,7 +41,7 @@ export interface ProcessLine {
   readonly usage?: { readonly cpuUs: number; readonly memoryBytes: number; readonly memoryPercent: number };
 }
 
-/** Whose a file is, by name and by number. */
+/** A file's owner and group, by name and ID. */
 export interface Owner {
   readonly user: string;
   readonly group: string;
@@ -46,51 +49,51 @@ export interface Owner {
   readonly gid: string;
 }
 
-/** Where a shell runs: a container, or the users' machine. */
+/** The environment that a shell runs in: a container or the user's machine. */
 export interface World {
   readonly files: Files;
   readonly hostname: string;
   readonly user: string;
-  /** Its tools speak as GNU's do, not as busybox's. */
+  /** Whether its tools behave like GNU's instead of BusyBox's. */
   readonly isGnu: boolean;
   nowUs(): number;
   /** An integer in [0, bound). */
   random(bound: number): number;
-  /** A program by its name or path; undefined: there is none. */
+  /** Finds a program by name or path. Returns undefined if there is none. */
   find(name: string): Tool | undefined;
   /** What to print instead of "command not found" for a program that isn't simulated. */
   explainMissing?(name: string): string | undefined;
   spawn(command: string, process: Process<number>): Job;
   processes(): readonly ProcessLine[];
-  /** Sends a signal to a process that is not one of the shell's own jobs. False: there is none. */
+  /** Sends a signal to a process that isn't one of the shell's own jobs. Returns false if there is no such process. */
   signal(pid: number, signal: string): boolean;
-  /** Holds so many bytes in all from now on. Who may not have them does not go on. */
+  /** Sets the total memory in use. Doesn't return if that exceeds the limit. */
   hold(bytes: number): Process<void>;
-  /** So much processor time is used: how long that takes. */
+  /** Uses `us` of CPU time, and returns how long that takes in virtual time. */
   work(us: number): number;
   /** When a file was last written. */
   changedAtUs(path: string): number;
   /** `rw-r--r--`. */
   modeOf(path: string): string;
   ownerOf(path: string): Owner;
-  /** Absent: nobody may say so. */
+  /** Undefined if file modes can't be changed. */
   setMode?(path: string, mode: string): void;
   canWrite(path: string): boolean;
   /** The output of the first process, when a path names it: `/proc/1/fd/1`. */
   firstOutput?(path: string): Output | undefined;
-  /** Reads commands from a terminal. Absent: there is none. */
+  /** Reads commands from a terminal. Undefined if there is no terminal. */
   interact?: (shell: Shell, streams: Streams) => Process<number>;
-  /** Takes a directory to be there, where nobody knows what the image holds. Absent: everything is known. */
+  /** Treats a directory as existing, for images whose contents aren't known. Undefined if all contents are known. */
   assumes?(path: string): boolean;
-  /** Empties the screen. Absent: there is none. */
+  /** Clears the screen. Undefined if there is no screen. */
   clear?: () => void;
-  /** Takes what a program threw and did not mean to. Throws it on when the simulation cannot go on. */
+  /** Handles an unexpected exception from a program. Rethrows it if the simulation can't continue. */
   outlive(error: unknown): void;
-  /** SIGTERM is told to the shell instead of ending it, or not any more. */
+  /** Sets a handler that receives SIGTERM instead of the shell being terminated. Undefined removes it. */
   onTerminate(heard: (() => void) | undefined): void;
 }
 
-/** The absolute path of one that was written in `folder`. */
+/** Resolves a path relative to `folder` into a normalized absolute path. */
 export function normal(path: string, folder: string): string {
   const steps: string[] = [];
   for (const step of (path.startsWith('/') ? path : `${folder}/${path}`).split('/')) {

@@ -104,7 +104,7 @@ const needsPort = rules([
   "(size(self.group) == 0 && self.kind == 'Service') ? has(self.port) : true",
 ]);
 
-/** By type, in a field that is called like it. */
+/** Each filter's schema by type. Its configuration is in a field named after the type. */
 const filters: Readonly<Record<string, JsonSchema>> = {
   RequestHeaderModifier: headerModifier,
   ResponseHeaderModifier: headerModifier,

@@ -13,10 +13,10 @@ const column = (name: string, jsonPath: string, more: Partial<DefinitionColumn> 
 });
 const age = column('Age', '.metadata.creationTimestamp', { type: 'date' });
 
-/** As in the published definitions: the editor suggests what a schema names. */
+/** Included as in the published CRDs, because the editor suggests only fields that the schema names. */
 const EVERY_OBJECT = { apiVersion: { type: 'string' }, kind: { type: 'string' }, metadata: { type: 'object' } };
 
-/** `versions`: the first one is stored. */
+/** The first of `versions` is the storage version. */
 function definition(
   names: DefinitionNames,
   versions: readonly string[],
@@ -54,8 +54,8 @@ function definition(
 const both = ['v1', 'v1beta1'];
 
 /**
- * The kinds of the Gateway API, as its standard install has them.
- * Differs: there is no GRPCRoute definition, and only the common field validation rules are included.
+ * The CRDs of the Gateway API's standard install. Differs: there is no GRPCRoute definition, and only the common field
+ * validation rules are included.
  */
 export const gatewayDefinitions = (): string =>
   [

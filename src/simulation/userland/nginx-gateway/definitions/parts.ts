@@ -1,6 +1,9 @@
 import type { JsonSchema, ValidationRule } from '../../../kinds/apiextensions/structural/schema.ts';
 
-/** What the schemas of the Gateway API have in common. Source: Gateway API v1.2, apis/v1 in behaviour; the words of its refusals to the letter. */
+/**
+ * Schema fragments shared by the Gateway API's CRDs. Source: Gateway API v1.2, apis/v1 (behavior only, with the error
+ * messages verbatim).
+ */
 export const text = (maxLength: number, more: JsonSchema = {}): JsonSchema => ({
   type: 'string',
   minLength: 1,
@@ -68,7 +71,7 @@ export const conditions: JsonSchema = list(
   { 'x-kubernetes-list-type': 'map', 'x-kubernetes-list-map-keys': ['type'] },
 );
 
-/** What an object says of itself until a controller has looked at it. */
+/** The default status of an object that no controller has reconciled yet. */
 export const waiting = (...types: readonly string[]): JsonSchema => ({
   default: {
     conditions: types.map((type) => ({

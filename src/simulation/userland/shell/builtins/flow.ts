@@ -50,7 +50,7 @@ export function* source({ words, streams, shell }: BuiltinCall): Process<number>
   }
 }
 
-/** The command takes the shell's place. */
+/** `exec` replaces the shell with the command. */
 export function* exec({ words, shell, invoke }: BuiltinCall): Process<number> {
   const rest = words.slice(words[1] === '--' ? 2 : words[1] === '-a' ? 3 : 1);
   shell.traps.clear();
@@ -58,7 +58,7 @@ export function* exec({ words, shell, invoke }: BuiltinCall): Process<number> {
   throw new Leave('exit', yield* invoke(rest));
 }
 
-/** `command NAME …` runs no function; `command -v NAME` tells what would run. */
+/** `command NAME …` bypasses shell functions. `command -v NAME` prints what would run. */
 export function* command(call: BuiltinCall): Process<number> {
   const { words, streams, shell, invoke } = call;
   const [, option, ...names] = words;

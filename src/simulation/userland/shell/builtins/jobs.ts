@@ -13,14 +13,14 @@ const signals: Readonly<Record<string, number>> = {
   CHLD: 17,
 };
 
-/** `15`, `TERM` and `SIGTERM` are one; undefined: there is no such signal. `EXIT` is 0. */
+/** Normalizes `15`, `TERM` and `SIGTERM` to one name, and 0 to `EXIT`. Returns undefined for an unknown signal. */
 function signalOf(text: string): string | undefined {
   const name = text.toUpperCase().replace(/^SIG/, '');
   if (name === '0' || name === 'EXIT' || name === 'ERR' || name === 'DEBUG') return name === '0' ? 'EXIT' : name;
   return name in signals ? name : Object.keys(signals).find((one) => String(signals[one]) === name);
 }
 
-/** `trap 'exit 0' TERM`, `trap - TERM`, `trap`. SIGTERM comes from outside: the kubelet's before it ends a container. */
+/** `trap 'exit 0' TERM`, `trap - TERM`, `trap`. The kubelet sends SIGTERM before it stops a container. */
 export function trap({ words, streams, shell }: BuiltinCall): number {
   const [action, ...names] = words.slice(words[1] === '--' ? 2 : 1);
   if (action === undefined) {

@@ -3,7 +3,7 @@ import { Fields } from '../fields.ts';
 import { readLines, withoutEnd } from '../streams.ts';
 import type { BuiltinCall } from './registry.ts';
 
-/** `read [-r] [-p PROMPT] [-a ARRAY] NAME…`: a line, cut at IFS; the last name gets all the rest. */
+/** `read [-r] [-p PROMPT] [-a ARRAY] NAME…` reads a line and splits it at IFS. The last name gets the remainder. */
 export function* read({ words, streams, shell }: BuiltinCall): Process<number> {
   let isRaw = false;
   let array: string | undefined;
@@ -42,7 +42,7 @@ function cellsOf(text: string, ifs: string): string[] {
   return fields.all().map((field) => field.text);
 }
 
-/** Each name gets a field, and the last one what is left as it stands. */
+/** Assigns one field to each name, and the unsplit remainder to the last. */
 function assign(names: readonly string[], text: string, { ifs, variables }: BuiltinCall['shell']): void {
   const isSpace = (character: string): boolean => ' \t\n'.includes(character) && ifs.includes(character);
   let rest = text;
@@ -57,7 +57,7 @@ function assign(names: readonly string[], text: string, { ifs, variables }: Buil
       let end = rest.length;
       while (end > 0 && isSpace(rest[end - 1])) end--;
       const last = rest.slice(0, end);
-      // A separator at the very end belongs to the last field only when there are more.
+      // A trailing separator stays in the last variable only if the remainder has several fields.
       const only = cellsOf(last, ifs);
       variables.set(name, only.length === 1 && ifs.trim() !== '' ? only[0] : last);
       return;
@@ -72,7 +72,7 @@ function assign(names: readonly string[], text: string, { ifs, variables }: Buil
   });
 }
 
-/** `mapfile -t NAME`: every line into an array. */
+/** `mapfile -t NAME` reads all lines into an array. */
 export function* readLinesInto({ words, streams, shell }: BuiltinCall): Process<number> {
   const cuts = words.includes('-t');
   const name = words.slice(1).find((word) => !word.startsWith('-')) ?? 'MAPFILE';
@@ -82,7 +82,7 @@ export function* readLinesInto({ words, streams, shell }: BuiltinCall): Process<
   return 0;
 }
 
-/** `getopts ab: NAME`: the next option of the arguments. */
+/** `getopts ab: NAME` parses the next option from the arguments. */
 export function getopts({ words, streams, shell }: BuiltinCall): number {
   const [, letters = '', name = 'opt', ...given] = words;
   const args = given.length > 0 ? given : shell.arguments;

@@ -8,9 +8,9 @@ import { getopts, read, readLinesInto } from './read.ts';
 import { shopt, ulimit, umask } from './settings.ts';
 import { declare, exportNames, letNumbers, readonlyNames, set, shift, unset } from './variables.ts';
 
-/** A command that belongs to the shell itself, since it changes it. */
+/** An invocation of a builtin, which is a command that runs inside the shell so that it can change its state. */
 export interface BuiltinCall {
-  /** Its name first. */
+  /** The command line, starting with the builtin's name. */
   readonly words: readonly string[];
   readonly streams: Streams;
   readonly shell: Shell;
@@ -21,7 +21,7 @@ export interface BuiltinCall {
 
 export type Builtin = (call: BuiltinCall) => Process<number>;
 
-/** One that takes no time and runs nothing. */
+/** Wraps a builtin that takes no virtual time and runs no other commands. */
 const instant = (run: (call: BuiltinCall) => number): Builtin =>
   function* (call) {
     return run(call);

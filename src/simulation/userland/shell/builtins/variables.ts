@@ -6,7 +6,7 @@ import type { Variable } from '../variables.ts';
 import type { BuiltinCall } from './registry.ts';
 import { unsupported } from './settings.ts';
 
-/** The words behind a name's options: `name` and `name=value`. */
+/** Parses the `name` and `name=value` arguments after a builtin's options. */
 function assignments(words: readonly string[]): { readonly name: string; readonly value: string | undefined }[] {
   return words
     .slice(1)
