@@ -120,7 +120,9 @@ void openAddress(true);
 if (embed && parent !== window) (await import('./app/shell/links/parent-input.ts')).shareInputWithParent();
 // The translations load while the worker starts.
 await texts;
-createRoot(root).render(
+/** Exported so that component tests can unmount the page. */
+export const reactRoot = createRoot(root);
+reactRoot.render(
   <StrictMode>
     <App />
   </StrictMode>,

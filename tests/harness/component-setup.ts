@@ -1,8 +1,12 @@
 // Runs before every component test file: adds the DOM matchers, the English text and the browser APIs that jsdom lacks.
 import '@testing-library/jest-dom/vitest';
 import { cleanup } from '@testing-library/react';
-import { afterEach, beforeEach } from 'vitest';
+import { afterEach, beforeEach, vi } from 'vitest';
 import { changeLanguage, loadTexts } from '../../src/app/i18n/index.ts';
+
+vi.mock('zustand/vanilla', async (original) =>
+  (await import('./app/module-stores.ts')).trackModuleStores(await original()),
+);
 
 /** jsdom has no layout, so nothing ever changes size. Test layout in a browser. */
 class IdleResizeObserver implements ResizeObserver {
