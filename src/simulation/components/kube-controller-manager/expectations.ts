@@ -9,8 +9,9 @@ interface Expectation {
 }
 
 /**
- * What a controller did and has not yet seen in its informers. Until it has, counting pods would make it do the same again.
- * Source: kubernetes v1.32 pkg/controller/controller_utils.go, UIDTrackingControllerExpectations.
+ * Tracks the creations and deletions that a controller hasn't seen in its informers yet. Until it sees them, counting
+ * pods would make it repeat those actions. Source: kubernetes v1.32 pkg/controller/controller_utils.go,
+ * UIDTrackingControllerExpectations.
  */
 export class Expectations {
   private readonly known = new Map<string, Expectation>();
@@ -20,7 +21,7 @@ export class Expectations {
     this.engine = engine;
   }
 
-  /** True when all was seen, nothing was expected, or five minutes went by. */
+  /** Returns true if all expectations were observed, there are none, or they expired after five minutes. */
   satisfied(key: string): boolean {
     const expectation = this.known.get(key);
     if (!expectation) return true;
@@ -36,7 +37,7 @@ export class Expectations {
     this.known.set(key, { creations: 0, deletions: new Set(names), setAtUs: this.engine.nowUs });
   }
 
-  /** Both at once, for controllers that replace. */
+  /** Sets expected creations and deletions together, for controllers that replace pods. */
   expect(key: string, creations: number, deletions: readonly string[]): void {
     this.known.set(key, { creations, deletions: new Set(deletions), setAtUs: this.engine.nowUs });
   }

@@ -5,5 +5,5 @@ export function isNamespaceTerminating(status: Status): boolean {
   return status.details?.causes?.some((cause) => cause.reason === 'NamespaceTerminating') ?? false;
 }
 
-/** What a failure says. */
+/** Returns a failure's message. */
 export const textOf = (status: Status): string => status.message ?? status.reason ?? 'unknown error';

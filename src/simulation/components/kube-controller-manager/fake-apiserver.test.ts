@@ -14,12 +14,15 @@ import { kubeControllerManagerProgram } from './program.ts';
 
 export type Anything = any; // eslint-disable-line @typescript-eslint/no-explicit-any
 
-/** Just enough of an API server for controllers: a store, watches, resource versions, generations, finalizers, graceful deletion of pods. */
+/**
+ * A minimal API server for controller tests, with a store, watches, resource versions, generations, finalizers and
+ * graceful pod deletion.
+ */
 export class FakeApiserver {
   readonly actor: Actor;
   readonly engine: Engine;
   readonly requests: ApiRequest[] = [];
-  /** Answers a failure instead of serving, for tests of failures. */
+  /** Lets a test fail a request by returning a Status. */
   refuse: (request: ApiRequest) => Status | undefined = () => undefined;
   private readonly stores = new Map<string, Map<string, KubeObject>>();
   private readonly watches = new Map<string, Set<Stream>>();
@@ -49,7 +52,7 @@ export class FakeApiserver {
     return this.store(resource).get(key) as T;
   }
 
-  /** As some client would: a create, or an update of everything. */
+  /** Creates or replaces an object, as an external client would. */
   put(resource: string, object: Anything): KubeObject {
     const key = keyOf(object);
     const old = this.store(resource).get(key);
@@ -249,7 +252,7 @@ export class Bench {
     return this.api.all('events').map((event) => `${event.type} ${event.reason}: ${event.message}`);
   }
 
-  /** `key {params}` of each reason given. */
+  /** Returns `key {params}` for each recorded explanation. */
   whys(prefix = ''): string[] {
     return this.engine.trace
       .range(1, this.engine.trace.next)
@@ -301,7 +304,7 @@ export class Bench {
   }
   private ips = 0;
 
-  /** What kubelets do with pods that are being deleted. */
+  /** Finishes terminating pods, as kubelets would. */
   killPods(): void {
     for (const [key, pod] of [...this.api.store('pods')]) if (pod.metadata.deletionTimestamp) this.finish(key);
   }

@@ -1,11 +1,14 @@
 import type { ElectionTimings } from '../../client-go/index.ts';
 import type { Actor } from '../../engine/index.ts';
 
-/** Flags of kube-controller-manager that change what is seen. Source: kubernetes v1.32 cmd/kube-controller-manager/app/options. */
+/**
+ * The kube-controller-manager flags that affect observable behavior. Source: kubernetes v1.32
+ * cmd/kube-controller-manager/app/options.
+ */
 export interface ControllerManagerConfig {
   /** --node-monitor-period. */
   readonly nodeMonitorPeriodUs: number;
-  /** --node-monitor-grace-period: how long a node may be silent. */
+  /** --node-monitor-grace-period: how long a node can go without a heartbeat. */
   readonly nodeMonitorGraceUs: number;
   /** --node-startup-grace-period: the same for a node that never reported. */
   readonly nodeStartupGraceUs: number;
@@ -15,7 +18,7 @@ export interface ControllerManagerConfig {
   readonly secondaryEvictionRatePer1000s: number;
   /** --large-cluster-size-threshold, in nodes of a zone. */
   readonly largeClusterThreshold: number;
-  /** --unhealthy-zone-threshold, in per cent. */
+  /** --unhealthy-zone-threshold, in percent. */
   readonly unhealthyZonePercent: number;
   /** --terminated-pod-gc-threshold. */
   readonly terminatedPodThreshold: number;
@@ -27,7 +30,7 @@ export interface ControllerManagerConfig {
   readonly maxEndpointsPerSlice: number;
   /** --endpointslice-updates-batch-period. */
   readonly endpointSliceBatchUs: number;
-  /** What the root-ca-publisher hands out. */
+  /** The certificate that root-ca-publisher distributes. */
   readonly rootCa: string;
   /** --kube-api-qps and --kube-api-burst of each controller's client. */
   readonly kubeApiQps: number;
@@ -53,14 +56,14 @@ export const defaultControllerManagerConfig: ControllerManagerConfig = {
   kubeApiBurst: 30,
 };
 
-/** The defaults with what is set; a setting that is undefined counts as absent. */
+/** Merges settings over the defaults, ignoring undefined values. */
 export function configOf(settings: Partial<ControllerManagerConfig> = {}): ControllerManagerConfig {
   const set = Object.fromEntries(Object.entries(settings).filter(([, value]) => value !== undefined));
   return { ...defaultControllerManagerConfig, ...set };
 }
 
 export interface ControllerManagerOptions {
-  /** The kube-apiserver to talk to, asked for at each request. */
+  /** Returns the kube-apiserver to use. It's called for every request. */
   readonly server: () => Actor;
   /** --leader-elect. Default true. */
   readonly leaderElect?: boolean;
@@ -69,11 +72,14 @@ export interface ControllerManagerOptions {
   /** --controllers: `*`, `name`, `-name`; names or aliases. Default `*`. */
   readonly controllers?: readonly string[];
   readonly config?: Partial<ControllerManagerConfig>;
-  /** What happens when the lease is lost; default: the actor crashes and somebody else starts it again. */
+  /** Called when leadership is lost. By default, the actor crashes and its supervisor restarts it. */
   readonly exit?: (self: Actor) => void;
 }
 
-/** Source: kubernetes v1.32 cmd/controller-manager/app, IsControllerEnabled: the first entry that names it decides. */
+/**
+ * The first entry that names the controller decides. Source: kubernetes v1.32 cmd/controller-manager/app,
+ * IsControllerEnabled.
+ */
 export function isControllerEnabled(names: readonly string[], asked: readonly string[], onByDefault = true): boolean {
   let star = false;
   for (const entry of asked) {

@@ -4,7 +4,10 @@ import { byNamespace, NAMESPACE_INDEX, type SharedInformer } from '../../client-
 import type { PodObject } from './pod-state.ts';
 import { selectorMatches } from './selector.ts';
 
-/** Tells for each change of a pod which owner of one kind must look at it. Source: the addPod, updatePod and deletePod of every kubernetes v1.32 workload controller. */
+/**
+ * Maps each pod change to the owners of one kind that must be synced. Source: the addPod, updatePod and deletePod of
+ * every kubernetes v1.32 workload controller.
+ */
 export class OwnerKeys<T extends KubeObject> {
   private readonly kind: string;
   private readonly owners: SharedInformer<T>;
@@ -17,7 +20,9 @@ export class OwnerKeys<T extends KubeObject> {
     owners.addIndex(NAMESPACE_INDEX, byNamespace);
   }
 
-  /** `seen(key, pod, old)`: `old` is undefined for one that was added; `pod` is the last state of one that is gone, with `gone`. */
+  /**
+   * Calls `seen(key, pod, old, gone)`. For a new pod, `old` is undefined. For a deleted one, `pod` is its last state.
+   */
   follow(
     pods: SharedInformer<PodObject>,
     seen: (key: string, pod: PodObject, old: PodObject | undefined, gone: boolean) => void,
@@ -39,7 +44,7 @@ export class OwnerKeys<T extends KubeObject> {
     });
   }
 
-  /** The key of the owner that controls the pod, when it is of this kind and of the same life. */
+  /** Returns the key of the pod's controller, if it has this kind and a matching UID. */
   keyOf(pod: PodObject): string | undefined {
     const references = pod.metadata.ownerReferences;
     if (!references) return undefined;
@@ -51,7 +56,7 @@ export class OwnerKeys<T extends KubeObject> {
     return undefined;
   }
 
-  /** The owner, or for an orphan all whose selector it meets. */
+  /** Calls `act` for the pod's owner or, for an orphan, for every owner whose selector matches. */
   private each(pod: PodObject, act: (key: string) => void): void {
     const key = this.keyOf(pod);
     if (key !== undefined) return act(key);

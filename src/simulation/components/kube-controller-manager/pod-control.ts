@@ -36,7 +36,10 @@ export function podFromTemplate(template: PodTemplateSpec, owner: KubeObject): P
   return { apiVersion: 'v1', kind: 'Pod', metadata, spec: template.spec } as unknown as PodObject;
 }
 
-/** Creates and deletes pods on behalf of an owner and tells of it by events. Source: controller_utils.go, RealPodControl. */
+/**
+ * Creates and deletes pods on behalf of an owner, and records events for them. Source: controller_utils.go,
+ * RealPodControl.
+ */
 export class PodControl {
   private readonly pods: ResourceClient<PodObject>;
   private readonly recorder: EventRecorder;
@@ -46,7 +49,7 @@ export class PodControl {
     this.recorder = recorder;
   }
 
-  /** The created pod, or an error text with `terminating` when the namespace goes away, which is nobody's fault. */
+  /** Returns the created pod or an error. `terminating` marks the expected error in a terminating namespace. */
   *create(pod: PodObject, owner: KubeObject): Process<{ pod?: PodObject; error?: string; terminating?: boolean }> {
     const reply = yield* this.pods.create(pod);
     if (!isFailure(reply)) {
@@ -58,7 +61,7 @@ export class PodControl {
     return { error: textOf(reply) };
   }
 
-  /** Undefined when deleted or gone already, else an error text. `gone` tells which. */
+  /** Returns an error if the deletion failed. `gone` is true if the pod was already deleted. */
   *delete(pod: PodObject, owner: KubeObject): Process<{ error?: string; gone?: boolean }> {
     const { namespace, name } = pod.metadata;
     const reply = yield* this.pods.delete(namespace!, name!);

@@ -13,8 +13,8 @@ export interface Disruption {
 }
 
 /**
- * Patches into a pod's status why it is about to be deleted. Answers a failure, or undefined when written or already so.
- * Source: kubernetes v1.32 pkg/util/pod, PatchPodStatus.
+ * Patches a pod's status with the reason for its deletion. Returns a failure, or undefined on success or if nothing
+ * changed. Source: kubernetes v1.32 pkg/util/pod, PatchPodStatus.
  */
 export function* markDisrupted(
   pods: ResourceClient<PodObject>,

@@ -38,7 +38,7 @@ export function isPodAvailable(pod: PodObject, minReadySeconds: number, nowUs: n
 }
 
 /**
- * The conditions with one of them set, or undefined when that changes nothing. The transition time moves only with the status.
+ * Sets one condition, or returns undefined if nothing changes. The transition time changes only with the status.
  * Source: kubernetes v1.32 pkg/api/v1/pod/util.go, UpdatePodCondition.
  */
 export function withPodCondition(

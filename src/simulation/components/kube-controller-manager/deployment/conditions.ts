@@ -17,8 +17,9 @@ export function condition(
 }
 
 /**
- * The conditions with one set. Same status and reason: unchanged. Same status: the transition time stays.
- * Source: kubernetes v1.32 pkg/controller/deployment/util/deployment_util.go, SetDeploymentCondition.
+ * Sets one condition. Nothing changes if the status and reason are the same, and the transition time is kept if the
+ * status is the same. Source: kubernetes v1.32 pkg/controller/deployment/util/deployment_util.go,
+ * SetDeploymentCondition.
  */
 export function withCondition(conditions: Conditions, next: DeploymentCondition): Conditions {
   const current = conditions.find((one) => one.type === next.type);

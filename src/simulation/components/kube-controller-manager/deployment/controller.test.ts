@@ -8,7 +8,7 @@ function ready(replicas: number, spec: object = {}): Bench {
   return bench;
 }
 
-/** Lets pods run and die until nothing moves. */
+/** Starts and terminates pods for enough rounds that the rollout settles. */
 function settle(bench: Bench, rounds = 30): void {
   for (let round = 0; round < rounds; round++) {
     bench.run(1);

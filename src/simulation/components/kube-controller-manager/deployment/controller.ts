@@ -22,8 +22,8 @@ const WORKERS = 5;
 const MAX_RETRIES = 15;
 
 /**
- * Moves Deployments towards their template through ReplicaSets.
- * Source: kubernetes v1.32 pkg/controller/deployment/deployment_controller.go.
+ * Rolls Deployments out to their current template by managing ReplicaSets. Source: kubernetes v1.32
+ * pkg/controller/deployment/deployment_controller.go.
  */
 export class DeploymentController {
   private readonly deployments: SharedInformer<DeploymentObject>;
@@ -88,7 +88,7 @@ export class DeploymentController {
     return deployment?.metadata.uid === reference.uid ? deployment : undefined;
   }
 
-  /** A Recreate rollout goes on when the last old pod is gone. */
+  /** A Recreate rollout continues when the last old pod is deleted. */
   private podDeleted(pod: PodObject): void {
     const reference = pod.metadata.ownerReferences?.find((one) => one.controller === true);
     if (reference?.kind !== 'ReplicaSet') return;
@@ -104,7 +104,7 @@ export class DeploymentController {
     const deployment = this.deployments.store.get(key);
     if (!deployment) return undefined;
     const error = yield* this.syncDeployment(deployment);
-    // A key that keeps failing is dropped; the next change of its objects brings it back.
+    // Drop a key that keeps failing. The next change to its objects requeues it.
     if (error !== undefined && this.queue.numRequeues(key) >= MAX_RETRIES) return undefined;
     return error;
   }

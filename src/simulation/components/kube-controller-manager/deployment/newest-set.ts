@@ -13,7 +13,7 @@ import { newReplicaSet, sameTemplate } from './rollout.ts';
 import { hasProgressDeadline } from './status.ts';
 import type { SyncParts } from './sync.ts';
 
-/** `status` is what was written to the Deployment on the way. */
+/** `status` is any status that was written to the Deployment along the way. */
 interface Ensured {
   readonly set?: ReplicaSetObject;
   readonly status?: DeploymentStatus;
@@ -21,8 +21,8 @@ interface Ensured {
 }
 
 /**
- * Finds, brings up to date or creates the set of a Deployment's present template, and keeps the Deployment's revision.
- * Source: kubernetes v1.32 pkg/controller/deployment/sync.go, getNewReplicaSet.
+ * Finds, updates or creates the ReplicaSet for a Deployment's current template, and maintains the Deployment's
+ * revision. Source: kubernetes v1.32 pkg/controller/deployment/sync.go, getNewReplicaSet.
  */
 export class NewestSet {
   private readonly parts: SyncParts;
@@ -44,7 +44,7 @@ export class NewestSet {
 
   private *adjust(deployment: DeploymentObject, set: ReplicaSetObject, revision: number): Process<Ensured> {
     const annotations = newSetAnnotations(deployment, set.metadata.annotations, revision);
-    // Go leaves a zero out.
+    // Go omits a zero value.
     const minReadySeconds = deployment.spec!.minReadySeconds || undefined;
     if (annotations !== set.metadata.annotations || (set.spec!.minReadySeconds || undefined) !== minReadySeconds) {
       const { minReadySeconds: _, ...spec } = set.spec!;
@@ -111,7 +111,10 @@ export class NewestSet {
     return { error: textOf(failure) };
   }
 
-  /** Ours and of this template: the cache was behind. Somebody else's: the hash collided, and the next name differs. */
+  /**
+   * Handles a name that already exists. If it's this Deployment's ReplicaSet with the same template, the cache was
+   * stale. Otherwise the hash collided, and the next attempt uses a different name.
+   */
   private *nameTaken(deployment: DeploymentObject, name: string, failure: Status, revision: number): Process<Ensured> {
     const set = this.parts.cachedSet(deployment.metadata.namespace!, name);
     if (!set) return { error: textOf(failure) };
@@ -134,9 +137,9 @@ export class NewestSet {
   }
 
   /**
-   * Writes the revision annotation and a condition, when they are new. Both go through the status subresource, which takes annotations of
-   * a Deployment too. The resourceVersion in hand is old afterwards, so a further write in this pass conflicts and the key comes again: as in
-   * the real controller.
+   * Writes the revision annotation and a condition if they changed. Both use the status subresource, which also accepts
+   * a Deployment's annotations. This makes the cached resourceVersion stale, so another write in this sync conflicts
+   * and requeues the key, as in the real controller.
    */
   private *writeRevision(
     deployment: DeploymentObject,

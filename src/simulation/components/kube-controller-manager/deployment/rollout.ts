@@ -8,7 +8,10 @@ const TEMPLATE_HASH = 'pod-template-hash';
 
 type Template = NonNullable<ReplicaSetObject['spec']>['template'];
 
-/** Equal but for the hash label. Source: kubernetes v1.32 pkg/controller/deployment/util, EqualIgnoreHash. */
+/**
+ * Compares templates, ignoring the hash label. Source: kubernetes v1.32 pkg/controller/deployment/util,
+ * EqualIgnoreHash.
+ */
 export function sameTemplate(a: Template, b: Template): boolean {
   if (a === b) return true;
   if (!a || !b) return false;
@@ -23,7 +26,10 @@ function withoutHash(template: NonNullable<Template>): Record<string, string> {
   return labels;
 }
 
-/** The oldest set of the Deployment's present template. Source: deployment_util.go, FindNewReplicaSet. */
+/**
+ * Returns the oldest ReplicaSet that matches the Deployment's current template. Source: deployment_util.go,
+ * FindNewReplicaSet.
+ */
 export function findNewest(
   deployment: DeploymentObject,
   sets: readonly ReplicaSetObject[],
@@ -41,7 +47,10 @@ function templateHash(template: Template, collisionCount: number | undefined): s
   );
 }
 
-/** A new set for the present template, of the given size. Source: kubernetes v1.32 pkg/controller/deployment/sync.go, getNewReplicaSet. */
+/**
+ * Builds a ReplicaSet of the given size for the current template. Source: kubernetes v1.32
+ * pkg/controller/deployment/sync.go, getNewReplicaSet.
+ */
 export function newReplicaSet(
   deployment: DeploymentObject,
   size: number,

@@ -63,8 +63,8 @@ function lean(status: DeploymentStatus): DeploymentStatus {
 }
 
 /**
- * The status with what it says about progress: complete, going on, or out of time.
- * Source: kubernetes v1.32 pkg/controller/deployment/progress.go, syncRolloutStatus.
+ * Returns the status with its Progressing condition: complete, in progress, or past the deadline. Source: kubernetes
+ * v1.32 pkg/controller/deployment/progress.go, syncRolloutStatus.
  */
 export function rolloutStatus(
   deployment: DeploymentObject,
@@ -101,7 +101,7 @@ function withProgress(
     const current = conditionOf(deployment.status, 'Progressing');
     const next = condition('Progressing', 'True', 'ReplicaSetUpdated', `${subject} is progressing.`, now);
     const kept = current?.status === 'True' ? { ...next, lastTransitionTime: current.lastTransitionTime } : next;
-    // Removed first, so that the update time moves even when status and reason stay.
+    // Remove the condition first, so that its update time changes even if the status and reason don't.
     return withCondition(withoutCondition(conditions, 'Progressing'), kept);
   }
   if (hasTimedOut(deployment, status, nowUs))
@@ -137,8 +137,8 @@ const deadlineUs = (deployment: DeploymentObject, lastUpdate: string | undefined
   (timeToUs(lastUpdate) ?? 0) + (deployment.spec!.progressDeadlineSeconds ?? 0) * 1_000_000;
 
 /**
- * How long until a rollout that stands still must be looked at again; undefined: never, 0: it is due.
- * Source: progress.go, requeueStuckDeployment.
+ * Returns the delay before a stalled rollout is checked again: 0 if it's due now, or undefined for never. Source:
+ * progress.go, requeueStuckDeployment.
  */
 export function stuckAfterUs(
   deployment: DeploymentObject,
@@ -152,7 +152,10 @@ export function stuckAfterUs(
   return afterUs < 1_000_000 ? 0 : afterUs + 1_000_000;
 }
 
-/** The first failure that a set reports becomes the Deployment's. Source: progress.go, getReplicaFailures. */
+/**
+ * Copies the first ReplicaFailure condition from the ReplicaSets to the Deployment. Source: progress.go,
+ * getReplicaFailures.
+ */
 function withFailure(
   conditions: Conditions,
   all: readonly ReplicaSetObject[],

@@ -25,7 +25,7 @@ export interface SyncParts {
   podsOf(set: ReplicaSetObject): Iterable<PodObject>;
 }
 
-/** One pass over one Deployment. `deployment` is the cached object with what this pass already wrote to its status. */
+/** One sync of a Deployment. `deployment` is the cached object plus any status that this sync has written. */
 export class DeploymentSync {
   private readonly parts: SyncParts;
   private readonly newestSet: NewestSet;
@@ -68,7 +68,7 @@ export class DeploymentSync {
     );
   }
 
-  /** True when some set was sized for another number of replicas. Source: sync.go, isScalingEvent. */
+  /** Returns true if any ReplicaSet was sized for a different replica count. Source: sync.go, isScalingEvent. */
   private isScaling(sets: readonly ReplicaSetObject[]): boolean {
     return activeSets(sets).some((set) => {
       const desired = whole(set.metadata.annotations?.[DESIRED_REPLICAS]);
@@ -158,7 +158,7 @@ export class DeploymentSync {
     return result.error ?? { newest: result.set, old };
   }
 
-  /** Gives a set its size. Answers the written set or an error text. Source: sync.go, scaleReplicaSet. */
+  /** Scales a ReplicaSet. Returns the updated object or an error message. Source: sync.go, scaleReplicaSet. */
   private *resize({ set, to, reason }: Resize): Process<ReplicaSetObject | string> {
     const from = replicasOf(set);
     const annotations = sizeAnnotations(this.deployment);

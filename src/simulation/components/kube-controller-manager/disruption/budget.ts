@@ -7,16 +7,19 @@ import { isPodReady, isPodTerminating, type PodObject } from '../pod-state.ts';
 
 export type BudgetObject = Typed<PodDisruptionBudget>;
 
-/** How long an eviction may take to become a deletion before it is forgotten. Source: kubernetes v1.32 pkg/controller/disruption, DeletionTimeout. */
+/**
+ * An evicted pod stops counting as disrupted if it isn't deleted within this time. Source: kubernetes v1.32
+ * pkg/controller/disruption, DeletionTimeout.
+ */
 const DELETION_TIMEOUT_US = 120_000_000;
 
-/** True when the budget speaks of a share, so that the size of the workloads must be known. */
+/** Returns true if the PDB uses maxUnavailable or a percentage, which requires the workloads' scale. */
 export const needsScale = ({ spec }: BudgetObject): boolean =>
   spec?.maxUnavailable != null || typeof spec?.minAvailable === 'string';
 
 /**
- * How many pods there should be, and how many of them healthy.
- * Source: kubernetes v1.32 pkg/controller/disruption/disruption.go, getExpectedPodCount.
+ * Returns the expected number of pods and how many must be healthy. Source: kubernetes v1.32
+ * pkg/controller/disruption/disruption.go, getExpectedPodCount.
  */
 export function expectedCounts(
   { spec }: BudgetObject,
@@ -35,9 +38,9 @@ export function expectedCounts(
 
 interface BudgetVerdict {
   readonly status: PodDisruptionBudgetStatus;
-  /** When the oldest eviction under way will be forgotten. */
+  /** When the oldest pending eviction times out. */
   readonly recheckUs: number | undefined;
-  /** Pods whose eviction was forgotten. */
+  /** The evicted pods that weren't deleted in time. */
   readonly notDeleted: readonly PodObject[];
 }
 

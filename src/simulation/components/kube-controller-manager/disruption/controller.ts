@@ -115,7 +115,7 @@ export class DisruptionController {
     return this.budgets.store.get(key) ? reply.message : undefined;
   }
 
-  /** Who cannot tell how many pods there should be lets none go. Source: disruption.go, failSafe. */
+  /** Allows no disruptions if the expected pod count can't be calculated. Source: disruption.go, failSafe. */
   private *failSafe(budget: BudgetObject, message: string): Process<SyncResult> {
     this.recorder.event(
       budget,
@@ -144,7 +144,9 @@ export class DisruptionController {
     return isFailure(reply) && !isNotFound(reply) ? textOf(reply) : undefined;
   }
 
-  /** The replicas of all workloads that the pods belong to, or why nobody knows. Source: disruption.go, getExpectedScale. */
+  /**
+   * Returns the total replicas of the pods' workloads, or an error message. Source: disruption.go, getExpectedScale.
+   */
   private scaleOf(budget: BudgetObject, pods: readonly PodObject[]): number | string {
     const scales = new Map<string, number>();
     let unmanaged = false;
@@ -170,7 +172,10 @@ export class DisruptionController {
   }
 }
 
-/** Of a pod whose workload is not known: a DaemonSet and a Job have no scale. Source: disruption.go, getScaleController. */
+/**
+ * Returns the error for a pod whose workload wasn't found. DaemonSets and Jobs have no scale subresource. Source:
+ * disruption.go, getScaleController.
+ */
 function problemOf(pod: PodObject): string | undefined {
   const owner = controllerOf(pod);
   const kind = owner && kindByKind(parseApiVersion(owner.apiVersion).group, owner.kind);

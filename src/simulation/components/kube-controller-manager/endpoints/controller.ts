@@ -22,21 +22,21 @@ import { TRIGGER_TIME, TriggerTimes } from '../trigger-times.ts';
 import { type Entry, entryOf, subsetsOf } from './subsets.ts';
 
 const WORKERS = 5;
-/** Beyond so many addresses changes are gathered for a while: each write carries them all. */
+/** Above this many addresses, updates are batched, because every write includes all of them. */
 const LARGE = 100;
 const LARGE_BATCH_US = 1_000_000;
 const OVER_CAPACITY = 'endpoints.kubernetes.io/over-capacity';
 
-/** The pods behind one service as last worked out, and those that changed since. */
+/** A Service's last computed endpoints, and the pods that changed since then. */
 interface State {
   readonly entries: Map<string, Entry>;
   dirty: Map<string, PodObject | undefined>;
 }
 
 /**
- * Writes the old Endpoints objects, one per service, for those who still read them.
- * Source: kubernetes v1.32 pkg/controller/endpoint/endpoints_controller.go.
- * Differs: the Endpoints of a Service with more than 100 addresses are written at most once a second, as with
+ * Maintains one legacy Endpoints object per Service, for clients that still read them. Source: kubernetes v1.32
+ * pkg/controller/endpoint/endpoints_controller.go. Differs: the Endpoints of a Service with more than 100 addresses are
+ * written at most once a second, as with
  * `--endpoint-updates-batch-period=1s`.
  */
 export class EndpointsController {
@@ -70,12 +70,14 @@ export class EndpointsController {
     context.whenSynced(() => this.queueLeftovers());
   }
 
-  /** Services that went while no controller was there. Source: checkLeftoverEndpoints. */
+  /**
+   * Queues the Endpoints of Services that were deleted while no controller was running. Source: checkLeftoverEndpoints.
+   */
   private queueLeftovers(): void {
     for (const key of this.endpoints.store.keys()) if (!this.services.store.get(key)) this.queue.add(key);
   }
 
-  /** `by` tells by its labels which services are meant; `pod` is undefined when it is none of theirs any more. */
+  /** The labels of `by` select the affected Services. `pod` is undefined if it no longer belongs to them. */
   private podSeen(by: PodObject, pod: PodObject | undefined): void {
     for (const key of servicesOf(this.services, by)) {
       const state = this.states.get(key);

@@ -18,7 +18,10 @@ export interface Entry {
   readonly portKey: string;
 }
 
-/** What a pod adds to a service, or undefined when it is no endpoint. Source: kubernetes v1.32 pkg/controller/endpoint/endpoints_controller.go, syncService. */
+/**
+ * Returns a pod's entry for a Service, or undefined if the pod isn't an endpoint. Source: kubernetes v1.32
+ * pkg/controller/endpoint/endpoints_controller.go, syncService.
+ */
 export function entryOf(service: Typed<Service>, pod: PodObject): Entry | undefined {
   if (!pod.status?.podIP || isPodFinished(pod)) return undefined;
   const publishAll = service.spec?.publishNotReadyAddresses === true;
@@ -30,8 +33,8 @@ export function entryOf(service: Typed<Service>, pod: PodObject): Entry | undefi
 }
 
 /**
- * The addresses as the old Endpoints object has them: by ports, ready and not ready apart, sorted.
- * Source: kubernetes v1.32 pkg/api/v1/endpoints/util.go, RepackSubsets.
+ * Groups addresses into Endpoints subsets by port, sorted and split into ready and not ready. Source: kubernetes v1.32
+ * pkg/api/v1/endpoints/util.go, RepackSubsets.
  */
 export function subsetsOf(entries: Iterable<Entry>): {
   readonly subsets: EndpointSubset[];

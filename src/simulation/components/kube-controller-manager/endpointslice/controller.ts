@@ -101,7 +101,7 @@ export class EndpointSliceController {
     if (relabelled || endpointChanged(old, pod)) this.markDirty(pod, pod, true);
   }
 
-  /** `by` tells by its labels which services are meant. */
+  /** The labels of `by` select the affected Services. */
   private markDirty(by: PodObject, pod: PodObject | undefined, enqueue: boolean): void {
     for (const key of servicesOf(this.services, by)) {
       this.states.get(key)?.dirty.set(by.metadata.uid!, pod);
@@ -109,7 +109,7 @@ export class EndpointSliceController {
     }
   }
 
-  /** A node that comes, goes or moves changes its endpoints at the next sync, but asks for none. */
+  /** Marks a changed node's pods for the next sync, without triggering one. */
   private nodeChanged(node: NodeObject): void {
     for (const pod of podsOnNode(this.pods, node.metadata.name!).values()) this.markDirty(pod, pod, false);
   }

@@ -7,7 +7,10 @@ import { isPodFinished, isPodReady, type PodObject } from '../pod-state.ts';
 export type ServiceObject = Typed<Service>;
 export type SliceObject = Typed<EndpointSlice>;
 
-/** A pod that ended or has no address yet is no endpoint. Source: kubernetes v1.32 staging endpointslice/util, ShouldPodBeInEndpoints. */
+/**
+ * A pod that has terminated or has no IP yet isn't an endpoint. Source: kubernetes v1.32 staging endpointslice/util,
+ * ShouldPodBeInEndpoints.
+ */
 export const isEndpoint = (pod: PodObject): boolean => !isPodFinished(pod) && Boolean(pod.status?.podIP);
 
 /** Source: kubernetes v1.32 staging/src/k8s.io/endpointslice/utils.go, podToEndpoint. */
@@ -59,7 +62,7 @@ interface PortSet {
 
 const sharedPorts = new WeakMap<object, PortSet>();
 
-/** The ports at which a pod serves a service. Where no target port is a name, they are the same for all pods. */
+/** Returns the ports on which a pod serves a Service. Without named target ports, they're the same for all pods. */
 export function portsFor(service: ServiceObject, pod: PodObject): PortSet {
   const ports = service.spec?.ports ?? [];
   if (ports.some((port) => typeof port.targetPort === 'string')) return portSet(ports, pod);

@@ -1,14 +1,14 @@
 import type { Endpoint } from 'kubernetes-types/discovery/v1.d.ts';
 import { sameEndpoint } from './endpoint.ts';
 
-/** An existing slice as placement sees it. */
+/** The parts of an existing slice that placement needs. */
 export interface PlacedSlice {
   readonly name: string;
   readonly portKey: string;
   readonly endpoints: readonly Endpoint[];
 }
 
-/** What is wanted of one pod: an endpoint in a slice with these ports, or none. */
+/** A pod's desired state: an endpoint in a slice with these ports, or no endpoint. */
 export interface Wanted {
   readonly uid: string;
   readonly endpoint: Endpoint | undefined;
@@ -16,17 +16,17 @@ export interface Wanted {
 }
 
 export interface Placement {
-  /** New contents of existing slices; an empty list means: delete the slice. */
+  /** The new contents of existing slices. An empty list means that the slice is deleted. */
   readonly changed: Map<string, Endpoint[]>;
-  /** Slices to be made, by their ports. */
+  /** The slices to create, with their ports. */
   readonly created: { readonly portKey: string; readonly endpoints: Endpoint[] }[];
 }
 
 /**
- * Puts changed endpoints into slices so that few slices are written: what is there is changed in place; newcomers go first into slices that
- * change anyway, the fullest first; then, if all fit, into the one slice they leave fullest; else into new ones.
- * `placed` says in which slice a pod's endpoint is.
- * Source: kubernetes v1.32 staging/src/k8s.io/endpointslice/reconciler.go, reconcileByPortMapping.
+ * Assigns changed endpoints to slices, minimizing writes. Existing endpoints are updated in place. New ones go first
+ * into slices that already changed, fullest first; then into the fullest slice that fits all of them; and otherwise
+ * into new slices. `placed` maps each pod to its current slice. Source: kubernetes v1.32
+ * staging/src/k8s.io/endpointslice/reconciler.go, reconcileByPortMapping.
  */
 export function place(
   slices: ReadonlyMap<string, PlacedSlice>,

@@ -28,7 +28,7 @@ interface Plan {
 interface Desired {
   readonly wanted: Wanted[];
   readonly ports: Map<string, readonly EndpointPort[]>;
-  /** Pods whose node is not known: left out and tried again. */
+  /** Errors for pods whose node isn't known. These pods are skipped and retried. */
   readonly errors: string[];
   readonly triggerTime: string | undefined;
 }
@@ -63,7 +63,7 @@ export class Reconciler {
     return failed ?? (desired.errors.length > 0 ? bundle(desired.errors) : undefined);
   }
 
-  /** Every pod of the service, and every pod that has a place and should not. */
+  /** Returns all of the Service's pods, plus undefined for each pod that's in a slice but no longer should be. */
   private allPods(service: ServiceObject, state: ServiceState): Map<string, PodObject | undefined> {
     const all = new Map<string, PodObject | undefined>();
     for (const uid of state.placed.keys()) all.set(uid, undefined);
@@ -102,7 +102,10 @@ export class Reconciler {
     return { wanted, ports, errors, triggerTime };
   }
 
-  /** Turns a placement into writes. Slices to be deleted become those to be created. Source: reconciler.go, finalize. */
+  /**
+   * Turns a placement into writes, reusing slices that would be deleted instead of creating new ones. Source:
+   * reconciler.go, finalize.
+   */
   private plan(
     service: ServiceObject,
     state: ServiceState,
@@ -199,7 +202,7 @@ export class Reconciler {
   }
 }
 
-/** The contents of a new slice under the name of one that would be deleted. */
+/** Puts a new slice's contents into a slice that would otherwise be deleted. */
 function reused(old: SliceObject, next: SliceObject): SliceObject {
   return {
     ...old,

@@ -7,34 +7,34 @@ interface HeldSlice extends PlacedSlice {
 }
 
 /**
- * What the controller knows of one service: its slices as last written or seen, where each pod's endpoint is, and which pods changed since.
- * Our own writes are known from their answers, so a watch that lags is no hindrance.
+ * The controller's state for one Service: its latest known slices, each pod's slice, and the pods that changed. The
+ * controller's own writes are recorded from their responses, so a lagging watch isn't a problem.
  */
 export class ServiceState {
   readonly slices = new Map<string, HeldSlice>();
   /** Slice name by pod uid. */
   readonly placed = new Map<string, string>();
-  /** Pods to look at, by uid; undefined for one that is gone. */
+  /** The pods to recheck, by UID. A deleted pod is undefined. */
   dirty = new Map<string, PodObject | undefined>();
-  /** Look at all pods. */
+  /** True if all pods must be rechecked. */
   full = true;
-  /** What was seen while a write of ours was under way: the watch may be faster than the answer. */
+  /** Slices seen while a write was in flight, because the watch event can arrive before the response. */
   private readonly seenMeanwhile: SliceObject[] = [];
   private writing = 0;
 
-  /** A write begins: what the watch tells waits until its answer is known. */
+  /** Starts a write. Watch events are buffered until its response arrives. */
   beginWrite(): void {
     this.writing++;
   }
 
-  /** Answers the slices that somebody else wrote meanwhile. */
+  /** Ends a write and returns the slices that other clients wrote in the meantime. */
   endWrite(written: SliceObject | undefined): SliceObject[] {
     if (written) this.put(written);
     if (--this.writing > 0) return [];
     return this.seenMeanwhile.splice(0).filter((slice) => this.isNews(slice));
   }
 
-  /** True when the slice is news; while a write is under way it is kept for later. */
+  /** Returns true if the slice is newer than the known one. During a write, it's buffered instead. */
   sees(object: SliceObject): boolean {
     if (!this.isNews(object)) return false;
     if (this.writing > 0) this.seenMeanwhile.push(object);
@@ -54,7 +54,7 @@ export class ServiceState {
     this.slices.delete(name);
   }
 
-  /** False when it is what is known already, or older. */
+  /** Returns false if the slice is already known or is older. */
   private isNews(object: SliceObject): boolean {
     const held = this.slices.get(object.metadata.name!);
     return !held || Number(held.object.metadata.resourceVersion) < Number(object.metadata.resourceVersion);

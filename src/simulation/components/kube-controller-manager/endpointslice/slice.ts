@@ -20,7 +20,7 @@ function sliceLabels(service: ServiceObject): Record<string, string> {
   return labels;
 }
 
-/** The service that a slice of ours belongs to, as a key. */
+/** Returns the Service key of a slice that this controller manages. */
 export function serviceKeyOf(slice: SliceObject): string | undefined {
   const labels = slice.metadata.labels;
   if (labels?.[MANAGED_BY] !== CONTROLLER || labels[SERVICE_NAME] === undefined) return undefined;
@@ -48,7 +48,7 @@ export function newSlice(
   } as unknown as SliceObject;
 }
 
-/** The slice with other contents and the labels that its service asks for. */
+/** Returns the slice with new contents and its Service's labels. */
 export function changedSlice(
   slice: SliceObject,
   service: ServiceObject,
@@ -66,7 +66,7 @@ export function changedSlice(
 export const hasOldLabels = (slice: SliceObject, service: ServiceObject): boolean =>
   !deepEqual(slice.metadata.labels, sliceLabels(service));
 
-/** Carries when the oldest of the changes happened, so that latency to the proxies can be measured. */
+/** Annotates the slice with the time of the oldest change, so that latency to the proxies can be measured. */
 export function withTriggerTime(slice: SliceObject, time: string | undefined): SliceObject {
   const { [TRIGGER_TIME]: _, ...annotations } = slice.metadata.annotations ?? {};
   const next = time === undefined ? annotations : { ...annotations, [TRIGGER_TIME]: time };

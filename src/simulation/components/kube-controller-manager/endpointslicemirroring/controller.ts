@@ -32,8 +32,8 @@ const SKIP = 'endpointslice.kubernetes.io/skip-mirror';
 const LEADER = 'control-plane.alpha.kubernetes.io/leader';
 
 /**
- * Copies Endpoints that people made for Services without a selector into EndpointSlices, which is what proxies read.
- * Source: kubernetes v1.32 pkg/controller/endpointslicemirroring/endpointslicemirroring_controller.go and reconciler.go.
+ * Mirrors manually created Endpoints of Services without a selector into EndpointSlices, which proxies read. Source:
+ * kubernetes v1.32 pkg/controller/endpointslicemirroring/endpointslicemirroring_controller.go and reconciler.go.
  */
 export class EndpointSliceMirroringController {
   private readonly services: SharedInformer<Typed<Service>>;
@@ -76,7 +76,7 @@ export class EndpointSliceMirroringController {
     context.work(this.queue, WORKERS, (key) => this.sync(key));
   }
 
-  /** A Service with a selector has its slices from the other controller, whatever its Endpoints say. */
+  /** A Service with a selector gets its slices from the EndpointSlice controller, regardless of its Endpoints. */
   private hasNoSelector({ metadata }: EndpointsObject): boolean {
     const service = this.services.get(metadata.namespace!, metadata.name!);
     return (
@@ -112,7 +112,7 @@ export class EndpointSliceMirroringController {
       );
   }
 
-  /** One slice for each set of ports; a slice that is not needed any more serves as one that is. */
+  /** Maintains one slice for each set of ports, reusing slices that are no longer needed. */
   private *reconcile(
     object: EndpointsObject,
     { wanted }: Mirror,

@@ -16,7 +16,7 @@ export const MIRRORING_CONTROLLER = 'endpointslicemirroring-controller.k8s.io';
 export const MAX_PER_SUBSET = 1_000;
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
-/** The endpoints of one slice-to-be: of one address family, with the same ports. */
+/** The desired endpoints of one slice, which share an address family and ports. */
 export interface Wanted {
   readonly ports: readonly EndpointPort[];
   readonly addressType: 'IPv4' | 'IPv6';
@@ -29,7 +29,10 @@ export interface Mirror {
   readonly skipped: number;
 }
 
-/** What slices should say for hand-made Endpoints. Source: kubernetes v1.32 pkg/controller/endpointslicemirroring/reconciler.go, reconcile; reconciler_helpers.go, desiredCalc. */
+/**
+ * Computes the desired slices for manually created Endpoints. Source: kubernetes v1.32
+ * pkg/controller/endpointslicemirroring/reconciler.go, reconcile; reconciler_helpers.go, desiredCalc.
+ */
 export function mirrorOf(object: EndpointsObject): Mirror {
   const wanted = new Map<string, Wanted>();
   let [invalid, skipped] = [0, 0];
@@ -112,7 +115,7 @@ export function mirroredSlice(
   } as unknown as SliceObject;
 }
 
-/** Whether a slice says what is wanted already, in whatever order. */
+/** Returns whether a slice already has the desired endpoints, in any order. */
 export function says(slice: SliceObject, { endpoints }: Wanted): boolean {
   const found = slice.endpoints ?? [];
   return (

@@ -9,7 +9,10 @@ import { textOf } from '../failures.ts';
 import { isPodTerminating, type PodObject } from '../pod-state.ts';
 import type { ClaimObject } from '../persistentvolume/matching.ts';
 
-/** Makes the claims of generic ephemeral volumes; they belong to their pod and go with it. Source: kubernetes v1.32 pkg/controller/volume/ephemeral/controller.go. */
+/**
+ * Creates the PVCs of generic ephemeral volumes. The pod owns them, so they're deleted with it. Source: kubernetes
+ * v1.32 pkg/controller/volume/ephemeral/controller.go.
+ */
 export class EphemeralVolumeController {
   private readonly pods: SharedInformer<PodObject>;
   private readonly claims: SharedInformer<ClaimObject>;

@@ -8,14 +8,14 @@ import { kindByKind } from '../../../kinds/registry.ts';
 import type { CustomKind } from '../custom-kinds.ts';
 import { FOREGROUND, type GraphNode, hasFinalizer, type Identity, ORPHAN, type OwnerGraph } from './graph.ts';
 
-/** How an object's owners fare. */
+/** An object's owner references, classified by the owner's state. */
 interface Owners {
   readonly solid: OwnerReference[];
   readonly dangling: OwnerReference[];
   readonly waiting: OwnerReference[];
 }
 
-/** What one look at a node came to: an error, something to look at again, or what was done. */
+/** The result of processing one graph node: an error to retry, or the action taken. */
 export interface Collected {
   readonly error?: string;
   readonly done?: 'deleted' | 'gone' | 'unowned' | 'unblocked' | 'kept';
@@ -23,7 +23,7 @@ export interface Collected {
   readonly owner?: string;
 }
 
-/** What is changed of an object's owners; with `$patch` one is dropped. */
+/** A patch to an object's owner references. An entry with `$patch` removes that reference. */
 interface OwnershipPatch {
   readonly metadata: {
     readonly uid: string;
@@ -36,8 +36,8 @@ const GONE: Collected = { done: 'gone' };
 const KEPT: Collected = { done: 'kept' };
 
 /**
- * Decides by live reads what becomes of an object that may have lost its owners, and does it.
- * Source: kubernetes v1.32 pkg/controller/garbagecollector/garbagecollector.go, attemptToDeleteItem.
+ * Uses live reads to decide what to do with an object that may have lost its owners, and does it. Source: kubernetes
+ * v1.32 pkg/controller/garbagecollector/garbagecollector.go, attemptToDeleteItem.
  */
 export class Collector {
   private readonly client: Client;
@@ -78,7 +78,7 @@ export class Collector {
     return yield* this.delete(node, policy, references[0]);
   }
 
-  /** Lets the dependents go and takes the finalizer away. Source: garbagecollector.go, attemptToOrphan. */
+  /** Orphans the dependents and removes the finalizer. Source: garbagecollector.go, attemptToOrphan. */
   *orphanDependents(node: GraphNode): Process<Collected> {
     for (const dependent of [...node.dependents]) {
       const patch = {
@@ -129,7 +129,7 @@ export class Collector {
       namespace: node.identity.namespace,
       name: reference.name,
     };
-    // Of a kind that nobody serves nothing is known: the object stays.
+    // If the owner's kind isn't served, its state is unknown, so the object is kept.
     return (
       (yield* this.read(identity)) ??
       ({ kind: 'Status', status: 'Failure', code: 0, message: `no matches for kind "${reference.kind}"` } as Status)
@@ -147,7 +147,7 @@ export class Collector {
   }
 
   private *deleteInForeground(node: GraphNode, owners: Owners): Process<Collected> {
-    // Dependents that wait for their own dependents may form a circle: nobody blocks anybody then.
+    // Dependents that wait for their own dependents may form a cycle. Unblock the owners to break it.
     if ([...node.dependents].some((dependent) => dependent.deletingDependents)) {
       const unblocked = node.owners.map((owner) => ({ ...owner, blockOwnerDeletion: false }));
       const failed = yield* this.patch(node.identity, {
@@ -196,7 +196,10 @@ export class Collector {
     return isFailure(reply) ? reply : undefined;
   }
 
-  /** Lists of custom kinds are patched as a whole. Source: patch.go, deleteOwnerRefJSONMergePatch. */
+  /**
+   * Builds a patch with the full owner list, because custom kinds' lists can only be replaced as a whole. Source:
+   * patch.go, deleteOwnerRefJSONMergePatch.
+   */
   private *wholeList(
     identity: Identity,
     { metadata: { uid, ownerReferences } }: OwnershipPatch,

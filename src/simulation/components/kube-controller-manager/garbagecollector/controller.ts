@@ -10,14 +10,16 @@ import { type GraphNode, OwnerGraph, sameOwnership } from './graph.ts';
 const WORKERS = 20;
 /** Source: kubernetes v1.32 cmd/kube-controller-manager/app/core.go, startGarbageCollectorController. */
 const RESYNC_US = 30_000_000;
-/** Events are owned by nobody and are many. Source: kubernetes v1.32 pkg/controller/garbagecollector, DefaultIgnoredResources. */
+/**
+ * Events are numerous and have no owners. Source: kubernetes v1.32 pkg/controller/garbagecollector,
+ * DefaultIgnoredResources.
+ */
 const IGNORED = new Set(['events']);
 
 /**
- * Deletes what has lost all its owners, and carries out foreground and orphaning deletion.
- * Source: kubernetes v1.32 pkg/controller/garbagecollector.
- * Differs: the monitor for a custom kind keeps running after the kind is removed, and its requests are rejected. New
- * kinds are discovered every 30 s, as in Kubernetes.
+ * Deletes objects that have lost all their owners, and handles foreground and orphan deletion. Source: kubernetes v1.32
+ * pkg/controller/garbagecollector. Differs: the monitor for a custom kind keeps running after the kind is removed, and
+ * its requests are rejected. New kinds are discovered every 30 s, as in Kubernetes.
  */
 export class GarbageCollector {
   private readonly graph: OwnerGraph;
@@ -43,7 +45,7 @@ export class GarbageCollector {
     context.work(this.orphanQueue, WORKERS, (uid) => this.sync(uid, (node) => this.collector.orphanDependents(node)));
   }
 
-  /** Follows the custom kinds that have come up. Source: garbagecollector.go, Sync. */
+  /** Starts monitoring newly discovered custom kinds. Source: garbagecollector.go, Sync. */
   private *discover(): Process<void> {
     const found = (yield* discoverCustomKinds(this.context.client)) ?? [];
     const fresh = found.filter(({ group, kind }) => !this.custom.has(`${group}/${kind}`));
@@ -75,7 +77,7 @@ export class GarbageCollector {
   }
 
   private changed(old: KubeObject, object: KubeObject): void {
-    // A namesake that was born while nobody looked.
+    // The object was deleted and recreated with the same name between two observations.
     if (old.metadata.uid !== object.metadata.uid) this.graph.remove(old.metadata.uid!);
     this.graph.observe(object, old.metadata.uid === object.metadata.uid ? old : undefined);
   }
@@ -86,7 +88,7 @@ export class GarbageCollector {
     const collected = yield* act(node);
     if (collected.error !== undefined) return collected.error;
     if (collected.done === 'gone') this.graph.remove(uid);
-    // The owner exists although nobody told of it yet: look again when the watch has caught up.
+    // The owner exists but the informer hasn't reported it yet, so retry once the watch catches up.
     else if (node.virtual && this.graph.get(uid) === node) return 'item has not been observed via informer yet';
     this.tell(node, collected);
     return undefined;

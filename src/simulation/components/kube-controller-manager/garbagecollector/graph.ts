@@ -4,30 +4,30 @@ import type { KubeObject, OwnerReference } from '../../../apimachinery/meta.ts';
 export const FOREGROUND = 'foregroundDeletion';
 export const ORPHAN = 'orphan';
 
-/** Where an object lives. */
+/** Identifies an object. */
 export interface Identity {
   readonly uid: string;
   readonly group: string;
   readonly kind: string;
-  /** '' for what lives in no namespace. */
+  /** '' for cluster-scoped objects. */
   readonly namespace: string;
   readonly name: string;
 }
 
-/** One object and who depends on it. Source: kubernetes v1.32 pkg/controller/garbagecollector/graph.go, node. */
+/** An object and its dependents. Source: kubernetes v1.32 pkg/controller/garbagecollector/graph.go, node. */
 export interface GraphNode {
   readonly identity: Identity;
   owners: readonly OwnerReference[];
-  /** Most objects have none, and share it. */
+  /** Most objects have no dependents and share one empty set. */
   dependents: ReadonlySet<GraphNode>;
-  /** Known only from a reference; nobody has seen it. */
+  /** True if the object is known only from an owner reference and hasn't been observed. */
   virtual: boolean;
   beingDeleted: boolean;
-  /** Waits for its dependents to go first. */
+  /** True if the object is waiting for its dependents to be deleted first. */
   deletingDependents: boolean;
 }
 
-/** What the graph asks for: look at a node again, or let its dependents go. */
+/** The graph's callbacks, which queue a node for a deletion attempt or for orphaning its dependents. */
 interface GraphRequests {
   delete(node: GraphNode): void;
   orphan(node: GraphNode): void;
@@ -37,13 +37,13 @@ const NO_OWNERS: readonly OwnerReference[] = [];
 const NO_DEPENDENTS: ReadonlySet<GraphNode> = new Set<GraphNode>();
 
 /**
- * Who owns whom, from what the informers tell. Only the metadata counts.
- * Source: kubernetes v1.32 pkg/controller/garbagecollector/graph_builder.go, processGraphChanges.
+ * The ownership graph, built from informer events. It uses only metadata. Source: kubernetes v1.32
+ * pkg/controller/garbagecollector/graph_builder.go, processGraphChanges.
  */
 export class OwnerGraph {
   private readonly nodes = new Map<string, GraphNode>();
   private readonly requests: GraphRequests;
-  /** Uids of objects that are known to be gone, newest last. */
+  /** The UIDs of objects known to be deleted, newest last. */
   private readonly absent = new Set<string>();
 
   constructor(requests: GraphRequests) {
@@ -71,7 +71,7 @@ export class OwnerGraph {
     this.transit(object, old, this.nodes.get(uid!)!);
   }
 
-  /** The object is gone. Its dependents have lost an owner; owners that wait for it are looked at. */
+  /** Removes a deleted object, then queues its dependents and any owners that were waiting for it. */
   remove(uid: string): void {
     const node = this.nodes.get(uid);
     if (!node) return;
@@ -116,7 +116,7 @@ export class OwnerGraph {
     const owner = known ?? this.virtualOwner(node, reference);
     if (owner.dependents === NO_DEPENDENTS) owner.dependents = new Set([node]);
     else (owner.dependents as Set<GraphNode>).add(node);
-    // Nobody has seen the owner: ask the server whether it exists.
+    // The owner hasn't been observed, so check with the API server whether it exists.
     if (!known) this.requests.delete(owner);
   }
 
@@ -179,7 +179,7 @@ const waits = (object: KubeObject, finalizer: string): boolean =>
 const startsWaiting = (object: KubeObject, old: KubeObject | undefined, finalizer: string): boolean =>
   waits(object, finalizer) && (old === undefined || !waits(old, finalizer));
 
-/** Nothing that the graph looks at differs: the case of nearly every update. */
+/** Returns true if nothing that the graph uses has changed, which is the case for nearly every update. */
 export function sameOwnership(old: KubeObject, object: KubeObject): boolean {
   const [before, after] = [old.metadata, object.metadata];
   return (

@@ -13,7 +13,7 @@ import { controllerRevisions } from '../api-resources.ts';
 import type { ControllerContext } from '../context.ts';
 import { byRevision, newRevision, type RevisionObject, sameData } from './revision.ts';
 
-/** The newest revision of an owner, all of them, oldest first, and how often a name was taken. */
+/** An owner's current revision, all its revisions (oldest first), and its hash collision count. */
 export interface Revisions {
   readonly update: RevisionObject;
   readonly all: readonly RevisionObject[];
@@ -38,8 +38,8 @@ export class History {
   }
 
   /**
-   * Finds the revision of the owner's present template, renumbers it when it is an old one come back, or makes it.
-   * Source: kubernetes v1.32 pkg/controller/statefulset/stateful_set_control.go, getStatefulSetRevisions.
+   * Finds or creates the revision for the owner's current template. A reused older revision is renumbered. Source:
+   * kubernetes v1.32 pkg/controller/statefulset/stateful_set_control.go, getStatefulSetRevisions.
    */
   *ensure(owner: Owner, collisionCount: number | undefined): Process<Revisions | Status> {
     const all = this.list(owner);
@@ -59,7 +59,9 @@ export class History {
     };
   }
 
-  /** A taken name is ours when it has our data; otherwise the hash collided and the next one is tried. */
+  /**
+   * An existing revision with the same name and data is reused. Otherwise the hash collided, so the next one is tried.
+   */
   private *create(
     owner: Owner,
     revision: RevisionObject,
@@ -76,7 +78,7 @@ export class History {
     }
   }
 
-  /** Deletes the oldest of those nobody uses, beyond the limit. Source: truncateHistory. */
+  /** Deletes the oldest unused revisions beyond the limit. Source: truncateHistory. */
   *truncate(owner: KubeObject, used: ReadonlySet<string>, limit: number): Process<void> {
     const unused = this.list(owner).filter((one) => !used.has(one.metadata.name!));
     for (const one of unused.slice(0, Math.max(0, unused.length - limit)))

@@ -10,12 +10,15 @@ import { controllerRef } from '../pod-control.ts';
 export type RevisionObject = Typed<ControllerRevision>;
 
 export const HASH_LABEL = 'controller.kubernetes.io/hash';
-/** On pods: the revision they were made from. */
+/** The pod label that names the revision that the pod was created from. */
 export const POD_REVISION_LABEL = 'controller-revision-hash';
 
 type Owner = KubeObject & { readonly spec?: { readonly template?: PodTemplateSpec } };
 
-/** What a revision keeps: a patch that puts the template back. Source: kubernetes v1.32 pkg/controller/statefulset/stateful_set_utils.go, getPatch. */
+/**
+ * A revision's data is a patch that restores the template. Source: kubernetes v1.32
+ * pkg/controller/statefulset/stateful_set_utils.go, getPatch.
+ */
 const dataOf = (template: PodTemplateSpec): { spec: { template: object } } => ({
   spec: { template: { ...template, $patch: 'replace' } },
 });

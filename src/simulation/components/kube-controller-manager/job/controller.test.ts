@@ -31,7 +31,7 @@ function start(spec: object = {}): Bench {
   return bench;
 }
 
-/** Ends running pods, at most `count`. */
+/** Terminates up to `count` running pods. */
 function end(bench: Bench, phase: string, count = 1000, exitCode = 1): void {
   let left = count;
   for (const [key, pod] of [...bench.api.store('pods')])

@@ -41,7 +41,7 @@ import {
 } from './verdict.ts';
 
 const WORKERS = 5;
-/** Pods that change within a second are looked at together. */
+/** Pod changes within this interval are handled in one sync. */
 const BATCH_US = 1_000_000;
 const MAX_PER_SYNC = 500;
 
@@ -77,7 +77,7 @@ export class JobController {
     releaseOrphans(context, this.jobs, this.pods, (pods) => this.release(pods));
   }
 
-  /** A status is mostly our own, and follows from pods that are looked at soon anyway. */
+  /** Status-only updates are batched. They're usually this controller's own, and their pods are synced soon anyway. */
   private jobSeen(old: JobObject, job: JobObject): void {
     const isOnlyStatus = old.metadata.generation === job.metadata.generation && !isJobFinished(job);
     this.queue.addAfter(objectKey(job), isOnlyStatus ? BATCH_US : 0);
@@ -116,7 +116,7 @@ export class JobController {
     return claimed.error ?? [...owned.filter((pod) => !claimed.released.includes(pod)), ...claimed.adopted];
   }
 
-  /** One pass over a job that goes on. Source: job_controller.go, syncJob. */
+  /** Syncs a Job that hasn't finished. Source: job_controller.go, syncJob. */
   private *advance(key: string, job: JobObject, pods: readonly PodObject[]): Process<SyncResult> {
     const { nowUs } = this.context;
     const view = viewJob(job, pods);
@@ -134,7 +134,7 @@ export class JobController {
     return error ?? change.error;
   }
 
-  /** A job that goes on after a pause starts anew, and so does its deadline. */
+  /** A resumed Job gets a new start time, which also resets its deadline. */
   private startTimeOf(job: JobObject): string | undefined {
     if (job.spec!.suspend) return job.status?.startTime;
     const isResumed = jobCondition(job, 'Suspended') !== undefined;
@@ -172,7 +172,10 @@ export class JobController {
     return yield* this.createAll(key, job, view, indexes ?? Array<undefined>(missing).fill(undefined));
   }
 
-  /** Each index has its own wait; those that wait do not hold up the others. Source: getPodCreationInfoForIndependentIndexes. */
+  /**
+   * Each index has its own backoff, so a waiting index doesn't block the others. Source:
+   * getPodCreationInfoForIndependentIndexes.
+   */
   private *createForIndexes(key: string, job: JobObject, view: JobView, missing: number): Process<Change> {
     const { nowUs } = this.context;
     const taken = new Set([...view.active.map(indexOf), ...view.failedIndexes!]);
@@ -212,7 +215,10 @@ export class JobController {
     return created.terminating ? undefined : created.error;
   }
 
-  /** Pods that a job does not need are no failures, and are let go first; those that a failed job leaves behind are counted. Source: deleteJobPods, deleteActivePods. */
+  /**
+   * Deletes active pods. Excess pods aren't failures, so their finalizer is removed first (`letGo`). A failed Job's
+   * remaining pods are counted. Source: deleteJobPods, deleteActivePods.
+   */
   private *deleteActive(job: JobObject, pods: readonly PodObject[], letGo: boolean): Process<Change> {
     if (pods.length === 0) return { delta: 0 };
     const results = yield* runAll(
@@ -229,7 +235,7 @@ export class JobController {
     return (yield* this.podControl.delete(pod, job)).error;
   }
 
-  /** Takes the tracking finalizer from pods that are counted. */
+  /** Removes the tracking finalizer from pods that have been counted. */
   private *release(pods: readonly PodObject[]): Process<string | undefined> {
     if (pods.length === 0) return undefined;
     const errors = yield* runAll(
@@ -251,8 +257,8 @@ export class JobController {
   }
 
   /**
-   * Counts ended pods exactly once: first their uids go into the status, then their finalizers go, then the uids become numbers.
-   * Source: job_controller.go, trackJobStatusAndRemoveFinalizers.
+   * Counts terminated pods exactly once: it adds their UIDs to the status, removes their finalizers, and then turns the
+   * UIDs into counts. Source: job_controller.go, trackJobStatusAndRemoveFinalizers.
    */
   private *track(
     key: string,
@@ -265,7 +271,7 @@ export class JobController {
     const uids = (pods: readonly PodObject[]): string[] => pods.map((pod) => pod.metadata.uid!);
     const waiting = before.uncountedTerminatedPods ?? {};
     const succeeded = [...(waiting.succeeded ?? []), ...(isIndexed(job) ? [] : uids(view.newSucceeded))];
-    // The last failed pod of an index that waits for its next one is counted when that has come.
+    // An index's last failed pod is counted only after its replacement is created.
     const kept = new Set(verdict || job.metadata.deletionTimestamp ? [] : view.replaceable.values());
     const abandoned = verdict?.type === 'Failed' ? view.unfinished : [];
     const ended = [...view.newFailed.filter((pod) => !kept.has(pod)), ...abandoned];
@@ -314,7 +320,9 @@ export class JobController {
     return isFailure(reply) ? textOf(reply) : reply;
   }
 
-  /** First the decision, then, when no pod is left, the end. Suspension comes and goes. */
+  /**
+   * Sets the interim condition first, and the final one once no pods remain. It also updates the Suspended condition.
+   */
   private withConditions(job: JobObject, status: JobStatus, verdict: JobVerdict | undefined): JobStatus {
     if (verdict)
       return addCondition(
@@ -360,12 +368,12 @@ export class JobController {
 }
 
 interface Change {
-  /** Pods made minus pods deleted. */
+  /** The pods created minus the pods deleted. */
   readonly delta: number;
   readonly error?: string;
 }
 
-/** A decision that was written is kept. */
+/** Returns the outcome already recorded in the conditions, which is final. */
 function verdictFromConditions(job: JobObject): JobVerdict | undefined {
   const [failure, success] = [jobCondition(job, 'FailureTarget'), jobCondition(job, 'SuccessCriteriaMet')];
   if (failure) return { type: 'Failed', reason: failure.reason ?? '', message: failure.message ?? '' };

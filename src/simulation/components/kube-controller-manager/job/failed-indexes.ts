@@ -3,7 +3,7 @@ import { judgeFailure } from './failure-policy.ts';
 import { parseIndexes } from './indexes.ts';
 import { FAILURE_COUNT, IGNORED_FAILURE_COUNT, indexOf, isPodFailed, isTracked, type JobObject } from './objects.ts';
 
-/** The annotation's count; 0 where there is none. */
+/** Returns the count in an annotation, or 0 if it's missing. */
 const countOf = (pod: PodObject, annotation: string): number =>
   Number(pod.metadata.annotations?.[annotation] ?? 0) || 0;
 
@@ -12,8 +12,8 @@ export const earlierFailures = (pod: PodObject): number =>
   countOf(pod, FAILURE_COUNT) + countOf(pod, IGNORED_FAILURE_COUNT);
 
 /**
- * Indexes that failed for good: their pods failed more often than backoffLimitPerIndex, or a policy gave them up.
- * Source: kubernetes v1.32 pkg/controller/job/indexed_job_utils.go, calculateFailedIndexes and isIndexFailed.
+ * Returns the permanently failed indexes: those that exceeded backoffLimitPerIndex or matched a FailIndex rule. Source:
+ * kubernetes v1.32 pkg/controller/job/indexed_job_utils.go, calculateFailedIndexes and isIndexFailed.
  */
 export function failedIndexesOf(job: JobObject, pods: readonly PodObject[]): Set<number> {
   const completions = job.spec?.completions ?? 0;
@@ -32,8 +32,8 @@ export function failedIndexesOf(job: JobObject, pods: readonly PodObject[]): Set
 }
 
 /**
- * The failed pod of each index that waits for its next one. Such a pod keeps its finalizer, since its annotations hold the index's count.
- * Source: indexed_job_utils.go, getPodsWithDelayedDeletionPerIndex.
+ * Returns the failed pod of each index that's awaiting a replacement. Such a pod keeps its finalizer, because its
+ * annotations hold the index's failure count. Source: indexed_job_utils.go, getPodsWithDelayedDeletionPerIndex.
  */
 export function waitingForReplacement(
   job: JobObject,

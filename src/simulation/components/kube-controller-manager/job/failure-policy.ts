@@ -4,7 +4,7 @@ import { objectKey } from '../../../apimachinery/meta.ts';
 import type { PodObject } from '../pod-state.ts';
 import { hasLimitPerIndex, type JobObject } from './objects.ts';
 
-/** What the policy says of a failed pod. */
+/** The pod failure policy's action for a failed pod. */
 interface PolicyVerdict {
   readonly action: 'FailJob' | 'FailIndex' | 'Ignore' | 'Count';
   readonly message: string;

@@ -23,7 +23,9 @@ export function formatIndexes(indexes: ReadonlySet<number>): string {
   return parts.join(',');
 }
 
-/** The lowest indexes that are neither done nor at work. Source: indexed_job_utils.go, firstPendingIndexes. */
+/**
+ * Returns the lowest indexes that are neither complete nor active. Source: indexed_job_utils.go, firstPendingIndexes.
+ */
 export function firstPending(
   completions: number,
   done: ReadonlySet<number>,

@@ -28,8 +28,8 @@ export function indexOf(pod: PodObject): number {
 }
 
 /**
- * A pod that is being deleted counts as failed, unless the job waits for pods to end by themselves.
- * Source: kubernetes v1.32 pkg/controller/job/job_controller.go, isPodFailed.
+ * A terminating pod counts as failed, unless the Job's podReplacementPolicy is Failed. Source: kubernetes v1.32
+ * pkg/controller/job/job_controller.go, isPodFailed.
  */
 export function isPodFailed(pod: PodObject, job: JobObject): boolean {
   const phase = pod.status?.phase;
@@ -38,7 +38,7 @@ export function isPodFailed(pod: PodObject, job: JobObject): boolean {
 }
 
 /**
- * When the last container of a pod ended; while one has not, when it stopped being ready, was asked to end, or was made.
+ * Returns when a pod's last container exited. Falls back to when the pod became unready, was deleted, or was created.
  * Source: kubernetes v1.32 pkg/controller/job/backoff_utils.go, getFinishedTime.
  */
 export function finishedUs(pod: PodObject, nowUs: number): number {
@@ -62,7 +62,7 @@ function lastEndUs(pod: PodObject): number | undefined {
   return latest;
 }
 
-/** The object says until when the pod may take. */
+/** Returns when deletion was requested. deletionTimestamp is the end of the grace period, so subtract that. */
 function deletedUs({ metadata }: PodObject): number | undefined {
   const untilUs = timeToUs(metadata.deletionTimestamp);
   return untilUs === undefined ? undefined : untilUs - (metadata.deletionGracePeriodSeconds ?? 0) * 1_000_000;

@@ -7,9 +7,9 @@ import type { PodObject } from '../pod-state.ts';
 import { isJobFinished, isTracked, type JobObject } from './objects.ts';
 
 /**
- * Pods whose Job is gone, or has ended, lose its finalizer: nobody will count them any more, and nothing else would let them go.
- * `release` takes the finalizer away and answers what went wrong.
- * Source: kubernetes v1.32 pkg/controller/job/job_controller.go, syncOrphanPod.
+ * Removes the tracking finalizer from pods whose Job is deleted or finished, because nothing else would. `release`
+ * removes the finalizer and returns any error. Source: kubernetes v1.32 pkg/controller/job/job_controller.go,
+ * syncOrphanPod.
  */
 export function releaseOrphans(
   context: ControllerContext,
@@ -27,7 +27,7 @@ export function releaseOrphans(
     return job?.metadata.uid !== owner.uid || isJobFinished(job);
   }
 
-  // A pod that is not being deleted may be here before its Job is.
+  // A pod that isn't being deleted may reach the cache before its Job does.
   const seen = (pod: PodObject): void => {
     if (isTracked(pod) && (pod.metadata.deletionTimestamp || controllerOf(pod) === undefined) && isOrphan(pod))
       queue.add(objectKey(pod));

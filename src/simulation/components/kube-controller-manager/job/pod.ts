@@ -7,9 +7,9 @@ import { hasLimitPerIndex, INDEX, type JobObject, TRACKING } from './objects.ts'
 const FIELD_PATH = `metadata.annotations['${INDEX}']`;
 
 /**
- * A pod of a job; with an index it knows which part of the work is its own, and with a limit per index how often that failed before.
- * `replaced`: the failed pod of the index before it.
- * Source: kubernetes v1.32 pkg/controller/job/job_controller.go, manageJob; indexed_job_utils.go.
+ * Builds a Job's pod. An indexed pod gets its completion index and, with backoffLimitPerIndex, the index's failure
+ * count. `replaced` is the index's previous failed pod. Source: kubernetes v1.32 pkg/controller/job/job_controller.go,
+ * manageJob; indexed_job_utils.go.
  */
 export function jobPod(job: JobObject, index: number | undefined, replaced?: PodObject): PodObject {
   const pod = podFromTemplate(job.spec!.template, job);

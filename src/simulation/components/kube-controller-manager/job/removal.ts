@@ -3,8 +3,9 @@ import { isPodReady, podCondition, type PodObject } from '../pod-state.ts';
 import { indexOf, isIndexed, type JobObject, restartsOf } from './objects.ts';
 
 /**
- * The active pods that a job deletes: those without an index of their own, however few have to go, then as many as `atLeast` asks, the ones that are
- * least far first. Source: kubernetes v1.32 pkg/controller/job/job_controller.go, activePodsForRemoval; indexed_job_utils.go, appendDuplicatedIndexPodsForRemoval.
+ * Picks the active pods to delete: all those with an invalid or duplicate index, then the least advanced ones until
+ * there are `atLeast`. Source: kubernetes v1.32 pkg/controller/job/job_controller.go, activePodsForRemoval;
+ * indexed_job_utils.go, appendDuplicatedIndexPodsForRemoval.
  */
 export function podsForRemoval(job: JobObject, active: readonly PodObject[], atLeast: number): PodObject[] {
   const sorted = [...active].sort(byProgress);
@@ -13,7 +14,7 @@ export function podsForRemoval(job: JobObject, active: readonly PodObject[], atL
   return [...surplus, ...others.slice(0, Math.max(0, atLeast - surplus.size))];
 }
 
-/** Of several pods with one index the one that is farthest stays. */
+/** Among pods with the same index, the most advanced one is kept. */
 function withoutOwnIndex(sorted: readonly PodObject[], completions: number): Set<PodObject> {
   const last = new Map(sorted.map((pod) => [indexOf(pod), pod]));
   return new Set(
@@ -23,7 +24,7 @@ function withoutOwnIndex(sorted: readonly PodObject[], completions: number): Set
 
 const PHASES = ['Pending', 'Unknown', 'Running'];
 
-/** The first to go first. Source: kubernetes v1.32 pkg/controller/controller_utils.go, ActivePods. */
+/** Sorts pods in deletion order. Source: kubernetes v1.32 pkg/controller/controller_utils.go, ActivePods. */
 function byProgress(a: PodObject, b: PodObject): number {
   return (
     Number(Boolean(a.spec?.nodeName)) - Number(Boolean(b.spec?.nodeName)) ||

@@ -2,8 +2,8 @@ import { parseIndexes } from './indexes.ts';
 import type { JobObject } from './objects.ts';
 
 /**
- * What the first rule that is met says, or undefined. A rule without indexes asks for a number of any of them.
- * Source: kubernetes v1.32 pkg/controller/job/success_policy.go, matchSuccessPolicy.
+ * Returns the message for the first rule that's met, or undefined. A rule without indexes counts any index. Source:
+ * kubernetes v1.32 pkg/controller/job/success_policy.go, matchSuccessPolicy.
  */
 export function successByPolicy(job: JobObject, succeeded: ReadonlySet<number>): string | undefined {
   const met = (job.spec?.successPolicy?.rules ?? []).findIndex(({ succeededIndexes, succeededCount }) => {

@@ -15,30 +15,30 @@ import {
 } from './objects.ts';
 import { successByPolicy } from './success-policy.ts';
 
-/** What a look at a job's pods finds. */
+/** A summary of a Job's pods. */
 export interface JobView {
   readonly active: readonly PodObject[];
   readonly ready: number;
   readonly terminating: number;
-  /** Ended pods that the status does not count yet. */
+  /** Terminated pods that the status doesn't count yet. */
   readonly newSucceeded: readonly PodObject[];
   readonly newFailed: readonly PodObject[];
   /** Tracked pods that have neither succeeded nor failed. */
   readonly unfinished: readonly PodObject[];
-  /** Of the failed ones, those that a policy does not count. */
+  /** The failed pods that the pod failure policy ignores. */
   readonly ignored: ReadonlySet<PodObject>;
-  /** In all, the new ones included; those that a policy ignores are not. */
+  /** Totals that include the new pods but not those ignored by the policy. */
   readonly succeeded: number;
   readonly failed: number;
   readonly succeededIndexes: ReadonlySet<number>;
-  /** With backoffLimitPerIndex: those that failed for good; else undefined. */
+  /** The permanently failed indexes. Undefined without backoffLimitPerIndex. */
   readonly failedIndexes: ReadonlySet<number> | undefined;
-  /** With backoffLimitPerIndex: the failed pod of each index that waits for its next one. */
+  /** With backoffLimitPerIndex, the failed pod of each index that's awaiting a replacement. */
   readonly replaceable: ReadonlyMap<number, PodObject>;
   readonly failedByPolicy: string | undefined;
 }
 
-/** How a job ends. */
+/** A Job's outcome. */
 export interface JobVerdict {
   readonly type: 'Complete' | 'Failed';
   readonly reason: string;
@@ -89,7 +89,7 @@ export function viewJob(job: JobObject, pods: readonly PodObject[]): JobView {
 
 const NOTHING: ReadonlyMap<number, PodObject> = new Map();
 
-/** Why the job is over, or undefined. Failure comes first. */
+/** Returns the Job's outcome, or undefined if it isn't finished. Failure takes precedence. */
 export function verdictOn(job: JobObject, view: JobView, nowUs: number): JobVerdict | undefined {
   return (
     failureOf(job, view, nowUs) ??
@@ -141,7 +141,7 @@ function restartsBeyond(job: JobObject, view: JobView, limit: number): boolean {
   return limit === 0 ? restarts > 0 : restarts >= limit;
 }
 
-/** When the job runs out of time. A suspended job does not run. */
+/** Returns when the Job's active deadline expires. A suspended Job has no deadline. */
 export function deadlineOf(job: JobObject): number | undefined {
   const startedUs = timeToUs(job.status?.startTime);
   if (job.spec?.activeDeadlineSeconds == null || startedUs === undefined || job.spec.suspend) return undefined;
@@ -153,7 +153,7 @@ function isDone(job: JobObject, view: JobView): boolean {
   return view.succeeded >= job.spec.completions;
 }
 
-/** How many pods should be at work. Source: job_controller.go, manageJob. */
+/** Returns how many pods should be active. Source: job_controller.go, manageJob. */
 export function wantedActive(job: JobObject, view: JobView): number {
   const parallelism = job.spec?.parallelism ?? 1;
   if (job.spec?.suspend) return 0;
@@ -161,7 +161,10 @@ export function wantedActive(job: JobObject, view: JobView): number {
   return Math.max(0, Math.min(job.spec.completions - view.succeeded - (view.failedIndexes?.size ?? 0), parallelism));
 }
 
-/** Failures in a row and the time of the last: replacements wait 10 s, 20 s, 40 s … at most 10 min. Source: backoff_utils.go. */
+/**
+ * The number of consecutive failures and the time of the last one. Replacements wait 10 s, 20 s, 40 s and so on, up to
+ * 10 min. Source: backoff_utils.go.
+ */
 export interface Backoff {
   readonly failures: number;
   readonly lastUs: number;
@@ -183,7 +186,7 @@ export function nextBackoff(before: Backoff, view: JobView, nowUs: number): Back
   return { failures, lastUs };
 }
 
-/** With backoffLimitPerIndex each index waits for itself. Source: backoff_utils.go, getRemainingTimePerIndex. */
+/** With backoffLimitPerIndex, each index has its own backoff. Source: backoff_utils.go, getRemainingTimePerIndex. */
 export function indexBackoffRemainingUs(replaced: PodObject | undefined, nowUs: number): number {
   return replaced === undefined
     ? 0

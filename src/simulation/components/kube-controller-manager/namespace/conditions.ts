@@ -10,8 +10,8 @@ interface ConditionVerdict {
 }
 
 /**
- * What keeps a namespace from going, as its conditions tell it.
- * Source: kubernetes v1.32 pkg/controller/namespace/deletion/status_condition_utils.go.
+ * Returns the conditions that explain what blocks a namespace's deletion. Source: kubernetes v1.32
+ * pkg/controller/namespace/deletion/status_condition_utils.go.
  */
 export function deletionConditions(
   conditions: readonly NamespaceCondition[] | undefined,

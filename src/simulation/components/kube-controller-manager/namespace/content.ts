@@ -10,19 +10,19 @@ import { isPodFinished, type PodObject } from '../pod-state.ts';
 export interface Remains {
   /** Objects left, by `resource.group`. */
   readonly resources: Map<string, number>;
-  /** Objects held back, by finalizer. */
+  /** The number of objects blocked by each finalizer. */
   readonly finalizers: Map<string, number>;
-  /** How long pods may take to end. */
+  /** How long the pods may take to terminate. */
   readonly estimateSeconds: number;
   readonly errors: string[];
 }
 
-/** The kinds whose objects live in namespaces; an event of the new group is the same object as one of the old. */
+/** The namespaced kinds. events.k8s.io is skipped because its Events are the same objects as core Events. */
 const namespaced = kinds.filter((kind) => kind.namespaced && kind.group !== 'events.k8s.io');
 
 /**
- * Deletes everything in a namespace, kind by kind, and counts what does not go at once.
- * Source: kubernetes v1.32 pkg/controller/namespace/deletion/namespaced_resources_deleter.go, deleteAllContent.
+ * Deletes everything in a namespace, kind by kind, and counts the objects that remain. Source: kubernetes v1.32
+ * pkg/controller/namespace/deletion/namespaced_resources_deleter.go, deleteAllContent.
  */
 export function* deleteContent(client: Client, namespace: string): Process<Remains> {
   const remains = {

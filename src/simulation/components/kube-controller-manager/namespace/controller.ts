@@ -23,8 +23,8 @@ const WORKERS = 10;
 const GRACE_US = 5_000_000;
 
 /**
- * Empties namespaces that are being deleted and then lets them go.
- * Source: kubernetes v1.32 pkg/controller/namespace/namespace_controller.go and deletion/namespaced_resources_deleter.go.
+ * Empties terminating namespaces and then removes their finalizer. Source: kubernetes v1.32
+ * pkg/controller/namespace/namespace_controller.go and deletion/namespaced_resources_deleter.go.
  */
 export class NamespaceController {
   private readonly namespaces: SharedInformer<NamespaceObject>;
@@ -89,7 +89,9 @@ export class NamespaceController {
     return isFailure(fresh) ? fresh : yield* this.door.updateStatus({ ...fresh, status });
   }
 
-  /** Pods are given half their time before the next look. Source: namespace_controller.go, worker. */
+  /**
+   * Requeues the namespace after half of the pods' estimated termination time. Source: namespace_controller.go, worker.
+   */
   private comeBack(name: string, estimateSeconds: number, left: number): SyncResult {
     if (estimateSeconds === 0) return `unexpected items still remain in namespace: ${name}`;
     this.queue.addAfter(name, (Math.floor(estimateSeconds / 2) + 1) * 1_000_000);

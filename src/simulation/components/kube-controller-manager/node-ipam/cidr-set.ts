@@ -1,20 +1,23 @@
 import { isInCidr } from '../../../apimachinery/cidr.ts';
 import { invariant, type Naming } from '../../../engine/index.ts';
 
-/** --service-cluster-ip-range: no node gets a network within it. Source: kubernetes v1.32 pkg/controller/nodeipam/ipam/range_allocator.go, filterOutServiceRange. */
+/**
+ * --service-cluster-ip-range. No node gets a pod CIDR within it. Source: kubernetes v1.32
+ * pkg/controller/nodeipam/ipam/range_allocator.go, filterOutServiceRange.
+ */
 const SERVICE_RANGE = '10.96.0.0/12';
 
 /**
- * Which network a node gets first choice of: that with the number in which its own address ends, 10.244.4.0/24 for 172.18.0.4. So it has the same one
- * whenever it comes. Undefined where networks are given in turn.
+ * Returns the index of a node's preferred pod CIDR, taken from the end of its IP address (10.244.4.0/24 for
+ * 172.18.0.4), so that it's the same whenever the node joins. Returns undefined if CIDRs are assigned sequentially.
  */
 export function networkStart({ way }: Naming, hostAddress: string | undefined): number | undefined {
   return way === 'drawn' || hostAddress === undefined ? undefined : toNumber(hostAddress) % 0x1_0000;
 }
 
 /**
- * The pod networks of a cluster network, handed out one by one from the lowest, then round and round.
- * Source: kubernetes v1.32 pkg/controller/nodeipam/ipam/cidrset/cidr_set.go.
+ * Allocates pod CIDRs from the cluster CIDR, starting at the lowest and wrapping around. Source: kubernetes v1.32
+ * pkg/controller/nodeipam/ipam/cidrset/cidr_set.go.
  */
 export class CidrSet {
   private readonly base: number;
@@ -31,7 +34,9 @@ export class CidrSet {
     this.count = powerOfTwo(maskSize - Number(size));
   }
 
-  /** A free network, now taken, or undefined when there is none. Looks from number `start` on, or goes on after the last. */
+  /**
+   * Allocates a free CIDR, searching from index `start` (by default, after the last one). Returns undefined if full.
+   */
   allocate(start = this.next): string | undefined {
     for (let tries = 0; tries < this.count; tries++) {
       const index = (start + tries) % this.count;

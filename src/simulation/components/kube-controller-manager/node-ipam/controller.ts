@@ -15,17 +15,16 @@ import { CidrSet, networkStart } from './cidr-set.ts';
 const WORKERS = 30;
 
 /**
- * Gives each node a network for its pods out of --cluster-cidr.
- * Source: kubernetes v1.32 pkg/controller/nodeipam/ipam/range_allocator.go.
- * Differs: a node's pod CIDR is derived from the last number of its IP address, so it doesn't depend on the order of
- * other events. A real cluster assigns CIDRs in sequence.
+ * Assigns each node a pod CIDR from --cluster-cidr. Source: kubernetes v1.32
+ * pkg/controller/nodeipam/ipam/range_allocator.go. Differs: a node's pod CIDR is derived from the last number of its IP
+ * address, so it doesn't depend on the order of other events. A real cluster assigns CIDRs in sequence.
  */
 export class NodeIpamController {
   private readonly nodes: SharedInformer<Typed<Node>>;
   private readonly queue: Workqueue;
   private readonly recorder: EventRecorder;
   private readonly networks: CidrSet;
-  /** What each node has, also before the cache knows. */
+  /** Each node's CIDR, including allocations that the cache hasn't seen yet. */
   private readonly allocated = new Map<string, string>();
   private readonly context: ControllerContext;
 

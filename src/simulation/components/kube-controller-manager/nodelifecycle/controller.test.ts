@@ -35,7 +35,7 @@ function five(zones: readonly string[] = ['a', 'a', 'a', 'a', 'a']): { bench: Be
   return { bench, nodes };
 }
 
-/** When each thing first happened, in s after the last renewal of the dead node. */
+/** Returns when a span first occurred, in seconds after the failed node's last Lease renewal. */
 function when(bench: Bench, sinceUs: number, key: string, needle: string): number | undefined {
   const span = bench.engine.trace
     .range(1, bench.engine.trace.next)
@@ -197,6 +197,6 @@ test('a node whose last sign was seen at a pass is silent at the tenth after it,
     .range(1, bench.engine.trace.next)
     .flatMap((one) => ('params' in one && one.method === 'nodelifecycle.unknown' ? [one.atUs - passes] : []));
   expect(seconds).toHaveLength(1);
-  // Not on the grid of 5 s from the start: each pass took a moment.
+  // The time isn't a multiple of 5 s, because each pass takes a little time.
   expect(seconds[0] % 5_000_000).not.toBe(0);
 });

@@ -22,15 +22,18 @@ import { noScheduleChange, swapTaints } from './taints.ts';
 
 const NODE_WORKERS = 8;
 const POD_WORKERS = 4;
-/** What a pass takes beside its requests, and per node. The next one begins a period after its end, so the tenth is a little later than ten periods. */
+/**
+ * The duration of a pass, fixed and per node, excluding requests. The next pass starts one period after this one ends,
+ * so passes slowly drift.
+ */
 const PASS_US = 1_000;
 const PASS_NODE_US = 10;
 const STATUS_RETRIES = 5;
 const RETRY_US = 20_000;
-/** Nodes whose status could not be written wait for the next pass; at most so many are written at once. */
+/** The maximum number of concurrent status updates. A node whose update fails waits for the next pass. */
 const UPDATE_WORKERS = 8;
 
-/** A node as it was at the last pass, with the texts that each pass needs of it. */
+/** A node as of the last pass, with cached strings that every pass needs. */
 interface Known {
   readonly node: NodeObject;
   readonly zone: string;
@@ -44,7 +47,7 @@ interface Pass {
 }
 
 /**
- * Watches over nodes: declares silent ones Unknown, taints them, and marks their pods not ready.
+ * Monitors node health. It sets silent nodes' conditions to Unknown, taints them, and marks their pods not ready.
  * Source: kubernetes v1.32 pkg/controller/nodelifecycle/node_lifecycle_controller.go.
  */
 export class NodeLifecycleController {
@@ -89,12 +92,14 @@ export class NodeLifecycleController {
   }
 
   private nodeUpdated(old: NodeObject, node: NodeObject): void {
-    // A report that changes nothing but its time asks for no work.
+    // Ignore status updates that only change timestamps.
     if (old.spec === node.spec && old.metadata.labels === node.metadata.labels && sameStatuses(old, node)) return;
     this.nodeQueue.add(node.metadata.name!);
   }
 
-  /** Taints by condition, at once, and labels that must agree. Source: doNodeProcessingPassWorker. */
+  /**
+   * Applies condition-based taints without rate limiting, and reconciles labels. Source: doNodeProcessingPassWorker.
+   */
   private *syncNode(name: string): Process<SyncResult> {
     const node = this.nodes.get('', name);
     if (!node) return undefined;
@@ -113,7 +118,7 @@ export class NodeLifecycleController {
     this.context.note(node, `${taint}:${effect}`);
   }
 
-  /** Source: reconcileNodeLabels: the beta labels follow the stable ones. */
+  /** Copies the stable OS and architecture labels to their beta equivalents. Source: reconcileNodeLabels. */
   private *reconcileLabels(node: NodeObject): Process<SyncResult> {
     const labels = node.metadata.labels ?? {};
     const patch: Record<string, string> = {};
@@ -126,7 +131,7 @@ export class NodeLifecycleController {
     return isFailure(reply) && !isNotFound(reply) ? reply.message : undefined;
   }
 
-  /** A pod that comes to a node that is known to be unhealthy is not ready from the start. */
+  /** Marks a pod not ready as soon as it's assigned to a node that's known to be unhealthy. */
   private podAssigned(pod: PodObject): void {
     const name = pod.spec?.nodeName;
     if (!name) return;
@@ -158,7 +163,7 @@ export class NodeLifecycleController {
     yield PASS_US + passes.length * PASS_NODE_US;
   }
 
-  /** The way of nearly every node in nearly every pass: alive, ready, no taint to take away. */
+  /** The fast path for the common case: the node is Ready, has a recent heartbeat, and has no taint to remove. */
   private isFine(pass: Pass): boolean {
     const health = this.observe(pass.node);
     if (!health.ready || health.ready.status !== 'True' || this.isSilent(health)) return false;
@@ -173,7 +178,7 @@ export class NodeLifecycleController {
     return health;
   }
 
-  /** Whether the node has been silent for longer than it may. */
+  /** Returns whether the node has had no heartbeat for longer than its grace period. */
   private isSilent(health: NodeHealth): boolean {
     const { nodeMonitorGraceUs, nodeStartupGraceUs } = this.context.config;
     return this.context.nowUs - health.probeUs > (health.ready ? nodeMonitorGraceUs : nodeStartupGraceUs);
@@ -213,7 +218,10 @@ export class NodeLifecycleController {
     );
   }
 
-  /** Source: monitorNodeHealth's updateNodeFunc. Taints follow what was seen at the start of the pass, so they come one pass later. */
+  /**
+   * Taints are based on the state observed at the start of the pass, so they're applied one pass later. Source:
+   * monitorNodeHealth's updateNodeFunc.
+   */
   private *check(pass: Pass): Process<void> {
     const { node } = pass;
     const name = node.metadata.name!;
@@ -234,7 +242,7 @@ export class NodeLifecycleController {
     else this.podsToRetry.delete(name);
   }
 
-  /** Answers the Ready status after this pass, or undefined when it could not be written. Source: tryUpdateNodeHealth. */
+  /** Returns the Ready status after this pass, or undefined if it couldn't be written. Source: tryUpdateNodeHealth. */
   private *updateHealth(node: NodeObject): Process<string | undefined> {
     let current: NodeObject = node;
     for (let tries = 0; tries < STATUS_RETRIES; tries++) {
@@ -271,7 +279,9 @@ export class NodeLifecycleController {
     else this.podsToRetry.add(name);
   }
 
-  /** False when some could not be written. Source: kubernetes v1.32 pkg/controller/util/node, MarkPodsNotReady. */
+  /**
+   * Returns false if any pod couldn't be updated. Source: kubernetes v1.32 pkg/controller/util/node, MarkPodsNotReady.
+   */
   private *markPodsNotReady(pods: readonly PodObject[]): Process<boolean> {
     let all = true;
     for (const pod of pods) {

@@ -17,8 +17,8 @@ interface Seen {
 }
 
 /**
- * NoExecute taints, zone by zone, at a rate that depends on how the zone fares.
- * Source: kubernetes v1.32 pkg/controller/nodelifecycle/node_lifecycle_controller.go, doNoExecuteTaintingPass and handleDisruption.
+ * Applies NoExecute taints in each zone, at a rate that depends on the zone's health. Source: kubernetes v1.32
+ * pkg/controller/nodelifecycle/node_lifecycle_controller.go, doNoExecuteTaintingPass and handleDisruption.
  */
 export class Disruption {
   private readonly queues = new Map<string, ZoneQueue>();
@@ -32,7 +32,7 @@ export class Disruption {
     this.context = context;
     this.nodes = nodes;
     const { queues } = this;
-    // Nodes that wait for their NoExecute taint are work that waits, too.
+    // Report the nodes waiting for a NoExecute taint as queued work.
     context.log.queues.push({
       get length(): number {
         let waiting = 0;
@@ -53,7 +53,7 @@ export class Disruption {
       this.queues.set(zone, new ZoneQueue(this.context.self.engine, this.context.config.evictionRatePer1000s));
   }
 
-  /** True when a ready node still has a NoExecute taint of ours or waits for one. */
+  /** Returns true if a node still has a NoExecute taint or is queued for one. */
   concerns(node: NodeObject, zone: string): boolean {
     if (node.spec?.taints?.some((taint) => taint.effect === 'NoExecute')) return true;
     return this.queues.get(zone)?.waiting.includes(node.metadata.name!) ?? false;
@@ -66,14 +66,14 @@ export class Disruption {
   /** Source: processTaintBaseEviction. */
   *taint(node: NodeObject, zone: string, observed: string): Process<void> {
     if (observed === 'True') return yield* this.markReachable(node, zone);
-    // From not ready to unreachable or back: the pods' time runs already, so there is nothing to ration.
+    // Switching between not-ready and unreachable isn't rate limited, because the pods' toleration timers already run.
     const opposite = observed === 'False' ? UNREACHABLE_TAINT : NOT_READY_TAINT;
     const change = noExecuteChange(node);
     if (hasTaint(node, opposite, 'NoExecute') && change) yield* swapTaints(this.nodes, node.metadata.name!, change);
     else this.queueAnew(node, zone, observed === 'False' ? NOT_READY_TAINT : UNREACHABLE_TAINT);
   }
 
-  /** Until it has the taint, a node goes to the end of its zone's queue at every pass. Source: markNodeForTainting. */
+  /** Until it's tainted, a node moves to the end of its zone's queue on every pass. Source: markNodeForTainting. */
   private queueAnew(node: NodeObject, zone: string, taint: string): void {
     const queue = this.queues.get(zone)!;
     if (!hasTaint(node, taint, 'NoExecute')) queue.remove(node.metadata.name!);
@@ -91,7 +91,7 @@ export class Disruption {
     this.queues.get(zone)?.remove(name);
   }
 
-  /** The real controller looks every 100 ms for ever; this one only while nodes wait. */
+  /** The real controller always polls every 100 ms. This one polls only while nodes are queued. */
   private beginTainting(): void {
     if (this.tainting) return;
     this.tainting = true;
@@ -99,7 +99,7 @@ export class Disruption {
   }
 
   private *taintWaiting(): Process<void> {
-    // Passes lie on a grid, wherever the first node came between them.
+    // Align passes to multiples of the period, regardless of when the first node was queued.
     yield TAINTING_PERIOD_US - (this.context.nowUs % TAINTING_PERIOD_US);
     while ([...this.queues.values()].some((queue) => queue.waiting.length > 0)) {
       for (const queue of this.queues.values()) yield* this.taintSome(queue);
@@ -124,7 +124,7 @@ export class Disruption {
     }
   }
 
-  /** Weighs the zones after a pass. Source: handleDisruption. */
+  /** Updates the zones' states and eviction rates after a pass. Source: handleDisruption. */
   *handle(passes: readonly Seen[], probeNow: (name: string) => void): Process<void> {
     const counts = this.count(passes);
     const now = new Map(
@@ -168,7 +168,7 @@ export class Disruption {
     });
   }
 
-  /** Every zone is down: no evictions, and the taints that were given are taken back. */
+  /** When every zone is down, stops evictions and removes the NoExecute taints. */
   private *stopAll(passes: readonly Seen[]): Process<void> {
     for (const { node, zone } of passes) yield* this.markReachable(node, zone);
     for (const zone of this.states.keys()) {

@@ -5,7 +5,7 @@ import { formatTime, timeToUs } from '../../../apimachinery/time.ts';
 import { nodeCondition } from '../../../kinds/core/node/conditions.ts';
 import type { NodeObject } from '../node-conditions.ts';
 
-/** What the monitor remembers of a node: when it last saw a sign of life. */
+/** The monitor's record of a node's last heartbeat. */
 export interface NodeHealth {
   /** The Ready condition as last seen. */
   ready: NodeCondition | undefined;
@@ -14,8 +14,9 @@ export interface NodeHealth {
 }
 
 /**
- * Takes note of what is new since the last pass: a status that was posted, a lease that was renewed. Time counts from when this process
- * saw it, by its own clock. Source: kubernetes v1.32 pkg/controller/nodelifecycle/node_lifecycle_controller.go, tryUpdateNodeHealth.
+ * Records any status update or Lease renewal since the last pass. Time is measured from when this process observed it,
+ * by its own clock. Source: kubernetes v1.32 pkg/controller/nodelifecycle/node_lifecycle_controller.go,
+ * tryUpdateNodeHealth.
  */
 export function observe(
   before: NodeHealth | undefined,
@@ -41,7 +42,7 @@ export function observe(
 
 const SILENCED = ['Ready', 'MemoryPressure', 'DiskPressure', 'PIDPressure'];
 
-/** The conditions of a node that has been silent too long, or undefined when they say so already. */
+/** Returns the Unknown conditions for a node that stopped reporting, or undefined if they're already set. */
 export function silentConditions(node: NodeObject, nowUs: number): NodeCondition[] | undefined {
   const now = formatTime(nowUs);
   const conditions = [...(node.status?.conditions ?? [])];

@@ -24,7 +24,10 @@ interface TaintChange {
   readonly remove: readonly Taint[];
 }
 
-/** The NoSchedule taints that a node's conditions ask for against those it has. Source: doNoScheduleTaintingPass. */
+/**
+ * Returns the difference between the NoSchedule taints that a node's conditions require and those it has. Source:
+ * doNoScheduleTaintingPass.
+ */
 export function noScheduleChange(node: NodeObject): TaintChange | undefined {
   const wanted: string[] = [];
   for (const { type, status } of node.status?.conditions ?? []) {
@@ -40,7 +43,10 @@ export function noScheduleChange(node: NodeObject): TaintChange | undefined {
   return add.length + remove.length > 0 ? { add, remove } : undefined;
 }
 
-/** The NoExecute taint of a condition's status and the one it replaces; undefined for a node that is ready. */
+/**
+ * Returns the NoExecute taint for the node's Ready status and the taint that it replaces. Undefined if the node is
+ * Ready.
+ */
 export function noExecuteChange(node: NodeObject): TaintChange | undefined {
   const status = nodeCondition(node, 'Ready')?.status;
   const notReady = { key: NOT_READY_TAINT, effect: 'NoExecute' };
@@ -60,9 +66,8 @@ function changedTaints(taints: readonly Taint[], change: TaintChange): Taint[] |
 }
 
 /**
- * Reads the node and patches its taints; a conflict reads again. False when it could not.
- * Source: kubernetes v1.32 pkg/controller/util/node, SwapNodeControllerTaint.
- * Differs: taints are added and removed in a single patch.
+ * Reads the node and patches its taints, retrying on conflict. Returns false on failure. Source: kubernetes v1.32
+ * pkg/controller/util/node, SwapNodeControllerTaint. Differs: taints are added and removed in a single patch.
  */
 export function* swapTaints(nodes: ResourceClient<NodeObject>, name: string, change: TaintChange): Process<boolean> {
   const { engine } = nodes.client.actor;

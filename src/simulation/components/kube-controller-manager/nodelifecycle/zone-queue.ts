@@ -2,9 +2,9 @@ import { TokenBucket } from '../../../client-go/index.ts';
 import type { Engine } from '../../../engine/index.ts';
 
 /**
- * The nodes of one zone that wait for their NoExecute taint, at a limited rate. A node that was tainted stays known until it is
- * removed, so it is not queued twice.
- * Source: kubernetes v1.32 pkg/controller/nodelifecycle/scheduler/rate_limited_queue.go.
+ * A rate-limited queue of one zone's nodes that need a NoExecute taint. A tainted node is remembered until it's
+ * removed, so that it isn't queued twice. Source: kubernetes v1.32
+ * pkg/controller/nodelifecycle/scheduler/rate_limited_queue.go.
  */
 export class ZoneQueue {
   private readonly known = new Set<string>();
@@ -36,12 +36,12 @@ export class ZoneQueue {
     return true;
   }
 
-  /** The next node if the rate lets one go now. The token is spent in any case. */
+  /** Returns the next node if the rate limit allows it. The token is spent even if the node isn't tainted afterward. */
   next(): string | undefined {
     return this.queue.length > 0 && this.tryAccept() ? this.queue[0] : undefined;
   }
 
-  /** The node at the head was handled. */
+  /** Removes a node that has been handled. */
   shift(node: string): void {
     this.queue = this.queue.filter((one) => one !== node);
   }

@@ -1,4 +1,4 @@
-/** How a zone fares. Source: kubernetes v1.32 pkg/controller/nodelifecycle/node_lifecycle_controller.go, ZoneState. */
+/** A zone's health. Source: kubernetes v1.32 pkg/controller/nodelifecycle/node_lifecycle_controller.go, ZoneState. */
 export type ZoneState = 'Initial' | 'Normal' | 'PartialDisruption' | 'FullDisruption';
 
 export interface ZoneCount {
@@ -24,7 +24,7 @@ export function ratePer1000s(state: ZoneState, nodes: number, rates: EvictionRat
   return nodes > rates.largeClusterThreshold ? rates.secondaryEvictionRatePer1000s : 0;
 }
 
-/** What a pass over all zones decides. */
+/** The decision after evaluating all zones. */
 type DisruptionVerdict =
   | { readonly kind: 'stop-all' }
   | { readonly kind: 'resume-all' }
@@ -32,8 +32,8 @@ type DisruptionVerdict =
   | { readonly kind: 'unchanged' };
 
 /**
- * Evictions stop when every zone is down, because then it is the control plane that sees nothing; they resume, with fresh probe times, when
- * one zone is seen again. Source: node_lifecycle_controller.go, handleDisruption.
+ * Evictions stop when every zone is down, because the control plane itself is then probably cut off. They resume, with
+ * reset probe times, when a zone recovers. Source: node_lifecycle_controller.go, handleDisruption.
  */
 export function weighDisruption(
   before: ReadonlyMap<string, ZoneState>,

@@ -50,7 +50,7 @@ test('a claim that nothing fits waits, until a volume comes', () => {
   expect(phases(bench)).toEqual(['late Bound', 'data Bound']);
 });
 
-/** What an external provisioner does when it sees its name in the claim's annotations. */
+/** Simulates an external provisioner that sees its name in the claim's annotations. */
 function provision(bench: Bench, name: string): void {
   const asked = bench.api.get('persistentvolumeclaims', `default/${name}`);
   expect(asked.metadata.annotations['volume.kubernetes.io/storage-provisioner']).toBe('disk.csi.example.com');

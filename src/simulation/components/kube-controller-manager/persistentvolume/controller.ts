@@ -24,15 +24,14 @@ const BOUND_BY_CONTROLLER = 'pv.kubernetes.io/bound-by-controller';
 const BIND_COMPLETED = 'pv.kubernetes.io/bind-completed';
 const SELECTED_NODE = 'volume.kubernetes.io/selected-node';
 const PROVISIONERS = ['volume.beta.kubernetes.io/storage-provisioner', 'volume.kubernetes.io/storage-provisioner'];
-/** The plugins that once were built in. None is left. */
+/** The name prefix of the former in-tree volume plugins, none of which remain. */
 const IN_TREE = 'kubernetes.io/';
 /** --pvclaimbinder-sync-period. */
 const RESYNC_US = 15_000_000;
 
 /**
- * Binds claims to volumes and keeps both sides' phases.
- * Source: kubernetes v1.32 pkg/controller/volume/persistentvolume/pv_controller.go.
- * Volumes are made by external provisioners; none is built in any more. These also delete what they made.
+ * Binds claims to volumes and maintains both phases. There are no in-tree provisioners, so external provisioners create
+ * and delete volumes. Source: kubernetes v1.32 pkg/controller/volume/persistentvolume/pv_controller.go.
  */
 export class PersistentVolumeController {
   private readonly claims: SharedInformer<ClaimObject>;
@@ -73,7 +72,7 @@ export class PersistentVolumeController {
     context.every(RESYNC_US, () => this.resync());
   }
 
-  /** Claims that wait are looked at again: their class may have come. */
+  /** Requeues unbound claims, because their StorageClass may exist by now. */
   private *resync(): Process<void> {
     for (const claim of this.claims.store.values())
       if (claim.status?.phase !== 'Bound') this.claimQueue.add(objectKey(claim));
@@ -85,7 +84,7 @@ export class PersistentVolumeController {
 
   private volumeSeen(volume: VolumeObject): void {
     this.volumeQueue.add(volume.metadata.name!);
-    // A free volume may be what a waiting claim waits for.
+    // An available volume may match a pending claim.
     if (!volume.spec?.claimRef)
       for (const claim of this.claims.store.values())
         if (!claim.spec?.volumeName) this.claimQueue.add(objectKey(claim));
@@ -135,7 +134,7 @@ export class PersistentVolumeController {
     return waits && claim.metadata.annotations?.[SELECTED_NODE] === undefined;
   }
 
-  /** Nothing fits: says what the claim waits for, and has a volume made when its class can. */
+  /** Handles a claim with no matching volume: reports what it's waiting for, and requests provisioning if possible. */
   private *ask(key: string, claim: ClaimObject, delayed: boolean): Process<SyncResult> {
     if (delayed) return this.sayWhatItWaitsFor(key, claim) as undefined;
     const name = classOf(claim);
@@ -222,7 +221,10 @@ export class PersistentVolumeController {
     return yield* this.setClaimPhase(claim, 'Lost');
   }
 
-  /** Volume first, then claim: a crash in between is mended by the next pass. Source: pv_controller.go, bind. */
+  /**
+   * Updates the volume first and then the claim. If the controller crashes in between, the next sync finishes it.
+   * Source: pv_controller.go, bind.
+   */
   private *bind(volume: VolumeObject, claim: ClaimObject): Process<SyncResult> {
     const bound = yield* this.bindVolume(volume, claim);
     if (typeof bound === 'string') return bound;
@@ -304,7 +306,10 @@ export class PersistentVolumeController {
     return undefined;
   }
 
-  /** The claim is gone: what becomes of the volume is up to its policy. Source: pv_controller.go, syncVolume and reclaimVolume. */
+  /**
+   * Applies the reclaim policy of a volume whose claim was deleted. Source: pv_controller.go, syncVolume and
+   * reclaimVolume.
+   */
   private *reclaim(volume: VolumeObject): Process<SyncResult> {
     if (volume.status?.phase === 'Failed') return undefined;
     const released = yield* this.setVolumePhase(volume, 'Released');
@@ -327,11 +332,11 @@ export class PersistentVolumeController {
     return undefined;
   }
 
-  /** What was in it is gone, and anybody may claim it. Source: pv_controller.go, unbindVolume. */
+  /** Makes a recycled, now empty volume available again. Source: pv_controller.go, unbindVolume. */
   private *recycle(volume: VolumeObject): Process<SyncResult> {
     this.recorder.event(volume, 'Normal', 'VolumeRecycled', 'Volume recycled');
     const { [BOUND_BY_CONTROLLER]: chosen, ...annotations } = volume.metadata.annotations ?? {};
-    // Who named the claim by hand meant it for whoever has that name.
+    // If a user set the claimRef, keep its name so that a new claim with that name can bind.
     const { claimRef, ...spec } = volume.spec!;
     const kept = chosen === undefined ? { claimRef: { ...claimRef, uid: undefined, resourceVersion: undefined } } : {};
     const reply = yield* this.volumeDoor.update({

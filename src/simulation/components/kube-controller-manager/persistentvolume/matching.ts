@@ -6,7 +6,10 @@ import { selectorMatches } from '../selector.ts';
 export type VolumeObject = Typed<PersistentVolume>;
 export type ClaimObject = Typed<PersistentVolumeClaim>;
 
-/** True when the volume's claimRef means this very claim. A reference without uid was made by hand. Source: kubernetes v1.32 pkg/volume/persistentvolume, IsVolumeBoundToClaim. */
+/**
+ * Returns true if the volume's claimRef refers to this claim. A reference without a UID was set by a user. Source:
+ * kubernetes v1.32 pkg/volume/persistentvolume, IsVolumeBoundToClaim.
+ */
 export function isBoundTo(volume: VolumeObject, claim: ClaimObject): boolean {
   const reference = volume.spec?.claimRef;
   if (!reference || reference.namespace !== claim.metadata.namespace || reference.name !== claim.metadata.name)
@@ -20,7 +23,7 @@ const CLASS_ANNOTATION = 'volume.beta.kubernetes.io/storage-class';
 export const classOf = ({ metadata, spec }: ClaimObject | VolumeObject): string =>
   metadata.annotations?.[CLASS_ANNOTATION] ?? spec?.storageClassName ?? '';
 
-/** Whether a claim says anything about its class, be it that it wants none. */
+/** Returns whether a claim specifies a class, including the empty class. */
 export const hasClass = ({ metadata, spec }: ClaimObject): boolean =>
   metadata.annotations?.[CLASS_ANNOTATION] !== undefined || spec?.storageClassName != null;
 
@@ -37,9 +40,9 @@ export function mismatch(volume: VolumeObject, claim: ClaimObject): string | und
 }
 
 /**
- * The volume that fits best: one that was bound to the claim by hand, else of those that are large enough and free the
- * one with the fewest access modes, then the smallest. A claim that waits for its consumer only takes the former.
- * Source: kubernetes v1.32 pkg/controller/volume/persistentvolume/index.go, findByClaim; component-helpers
+ * Returns the best volume for a claim: one that's pre-bound to it, or else the available, large enough volume with the
+ * fewest access modes and then the smallest size. A claim with delayed binding only takes a pre-bound volume. Source:
+ * kubernetes v1.32 pkg/controller/volume/persistentvolume/index.go, findByClaim; component-helpers
  * storage/volume/pv_helpers.go, FindMatchingVolume.
  */
 export function bestVolume(

@@ -1,15 +1,15 @@
 import type { VolumeObject } from './matching.ts';
 
-/** What becomes of a volume whose claim is gone. */
+/** The outcome for a volume whose claim was deleted. */
 export type Fate =
   'kept' | { readonly end: 'deleted' | 'recycled' } | { readonly reason: string; readonly problem: string };
 
 const PROVISIONED_BY = 'pv.kubernetes.io/provisioned-by';
 
 /**
- * By the volume's policy, and by what the plugins that are built in can do: on a host's disk they delete only below /tmp, and they
- * empty host paths and NFS shares. Source: kubernetes v1.32 pkg/controller/volume/persistentvolume/pv_controller.go, findDeletablePlugin;
- * pkg/volume/hostpath/host_path.go.
+ * Decides the outcome from the reclaim policy and the in-tree plugins' limits: they delete only host paths under /tmp,
+ * and recycle only host paths and NFS shares. Source: kubernetes v1.32
+ * pkg/controller/volume/persistentvolume/pv_controller.go, findDeletablePlugin; pkg/volume/hostpath/host_path.go.
  */
 export function fateOf({ metadata, spec }: VolumeObject): Fate {
   const { persistentVolumeReclaimPolicy: policy, hostPath, nfs, csi } = spec!;
@@ -17,7 +17,7 @@ export function fateOf({ metadata, spec }: VolumeObject): Fate {
     return hostPath || nfs
       ? { end: 'recycled' }
       : { reason: 'VolumeFailedRecycle', problem: 'No recycler plugin found for the volume!' };
-  // Who provisioned it deletes it.
+  // An external provisioner deletes its own volumes.
   if (policy !== 'Delete' || csi || metadata.annotations?.[PROVISIONED_BY]) return 'kept';
   const reason = 'VolumeFailedDelete';
   if (!hostPath)

@@ -29,21 +29,21 @@ type AutoscalerObject = Typed<HorizontalPodAutoscaler>;
 const WORKERS = 5;
 /** --horizontal-pod-autoscaler-sync-period. */
 const PERIOD_US = 15_000_000;
-/** What was long ago is no longer looked at. */
+/** History older than this is discarded. */
 const MEMORY_US = 3_600_000_000;
-/** The periodic look, and the numbers that it writes down: who waits for something to happen need not see it. */
+/** Marks the periodic sync and its status updates as heartbeats, so that observers can filter them out. */
 const LOOK = { kind: 'heartbeat' } as const;
-/** In the status in place of a metric that could not be had. */
+/** The status entry for a metric that couldn't be fetched. */
 const UNMEASURED: MetricStatus = { type: '' };
 
-/** What the autoscaler remembers of one object between its looks. */
+/** The state kept for one HPA between syncs. */
 interface Memory {
   recommendations: Stamped[];
   ups: Stamped[];
   downs: Stamped[];
 }
 
-/** A workload and where its size stands. */
+/** A scale target and its current size. */
 interface Target {
   readonly resource: Resource<KubeObject>;
   readonly scale: KubeObject;
@@ -51,9 +51,9 @@ interface Target {
 }
 
 /**
- * Sizes workloads by what their pods use, every 15 s. Source: kubernetes v1.32 pkg/controller/podautoscaler/horizontal.go.
- * Differs: only Resource and ContainerResource metrics work. Pods, Object and External metrics fail as they do in a
- * cluster without a metrics adapter.
+ * Scales workloads based on their pods' resource usage, every 15 s. Source: kubernetes v1.32
+ * pkg/controller/podautoscaler/horizontal.go. Differs: only Resource and ContainerResource metrics work. Pods, Object
+ * and External metrics fail as they do in a cluster without a metrics adapter.
  */
 export class HorizontalController {
   private readonly autoscalers: SharedInformer<AutoscalerObject>;
@@ -61,7 +61,7 @@ export class HorizontalController {
   private readonly queue: Workqueue;
   private readonly recorder: EventRecorder;
   private readonly memories = new Map<string, Memory>();
-  /** Whose pods each autoscaler sizes. */
+  /** Each HPA's pod selector. */
   private readonly selectors = new Map<string, Selector>();
   private readonly context: ControllerContext;
 
@@ -100,12 +100,12 @@ export class HorizontalController {
     }
     if (problem === undefined) return undefined;
     this.recorder.event(autoscaler, 'Warning', 'FailedComputeMetricsReplicas', problem);
-    // The next look comes after its period, whatever went wrong.
+    // The next sync runs after the normal period, even on error.
     this.context.note(key, problem);
     return undefined;
   }
 
-  /** Source: horizontal.go, reconcileAutoscaler. Answers why the metrics say nothing, if they do not. */
+  /** Returns an error message if the metrics are unavailable. Source: horizontal.go, reconcileAutoscaler. */
   private *reconcile(key: string, autoscaler: AutoscalerObject, draft: StatusDraft): Process<string | undefined> {
     const target = yield* this.findTarget(autoscaler);
     if (typeof target === 'string') {
@@ -195,7 +195,10 @@ export class HorizontalController {
     return isFailure(scale) ? textOf(scale) : { resource, scale, replicas: scale.spec?.replicas ?? 0 };
   }
 
-  /** The largest of what the metrics want. One that is unknown does not keep a workload from growing, only from shrinking. Source: computeReplicasForMetrics. */
+  /**
+   * Returns the largest replica count that any metric proposes. An unavailable metric blocks scaling down but not
+   * scaling up. Source: computeReplicasForMetrics.
+   */
   private *measureAll(
     key: string,
     autoscaler: AutoscalerObject,
@@ -245,7 +248,7 @@ export class HorizontalController {
     return { best, statuses };
   }
 
-  /** The pods to look at, or why there is no telling. Source: validateAndParseSelector. */
+  /** Returns the pods to measure, or an error message. Source: validateAndParseSelector. */
   private select(key: string, autoscaler: AutoscalerObject, text: string, draft: StatusDraft): PodObject[] | string {
     const refuse = (reason: string, condition: string, message: string, told = message): string => {
       this.recorder.event(autoscaler, 'Warning', reason, message);

@@ -1,12 +1,12 @@
 import type { HPAScalingRules } from 'kubernetes-types/autoscaling/v2.d.ts';
 
-/** One earlier recommendation, or one earlier change of size. */
+/** A past recommendation or scale event. */
 export interface Stamped {
   readonly value: number;
   readonly atUs: number;
 }
 
-/** What limits a wish, in the words of the conditions. */
+/** A limited replica count, with the condition reasons that explain it. */
 export interface Limited {
   readonly replicas: number;
   readonly able?: { readonly reason: string; readonly message: string };
@@ -19,7 +19,7 @@ interface Situation {
   readonly min: number;
   readonly max: number;
   readonly recommendations: readonly Stamped[];
-  /** Replicas added, and taken away, at each change. */
+  /** The replicas added and removed by past scale events. */
   readonly ups: readonly Stamped[];
   readonly downs: readonly Stamped[];
   readonly scaleUp: HPAScalingRules;
@@ -50,7 +50,7 @@ const tooFast = {
   message: 'the desired replica count is increasing faster than the maximum scale rate',
 } as const;
 
-/** What a spec.behavior leaves out. Source: kubernetes v1.32 pkg/apis/autoscaling/v2/defaults.go. */
+/** The defaults for fields missing from spec.behavior. Source: kubernetes v1.32 pkg/apis/autoscaling/v2/defaults.go. */
 export const defaultScaleUp: HPAScalingRules = {
   stabilizationWindowSeconds: 0,
   selectPolicy: 'Max',
@@ -66,8 +66,8 @@ export const defaultScaleDown: HPAScalingRules = {
 };
 
 /**
- * A wish after stabilisation, rate limits and bounds.
- * Source: kubernetes v1.32 pkg/controller/podautoscaler/horizontal.go, normalizeDesiredReplicasWithBehaviors.
+ * Applies stabilization, rate limits and bounds to the desired replica count. Source: kubernetes v1.32
+ * pkg/controller/podautoscaler/horizontal.go, normalizeDesiredReplicasWithBehaviors.
  */
 export function limitReplicas(situation: Situation): Limited {
   const stable = stabilize(situation);
@@ -85,8 +85,9 @@ export function limitReplicas(situation: Situation): Limited {
 }
 
 /**
- * The same without spec.behavior: down at once but not below what was wanted within five minutes, up to twice as many, or to four.
- * Source: horizontal.go, normalizeDesiredReplicas and convertDesiredReplicasWithRules.
+ * Limits the count for an HPA without spec.behavior. It scales down no further than the highest recommendation of the
+ * last five minutes, and up to at most twice the size or four replicas. Source: horizontal.go, normalizeDesiredReplicas
+ * and convertDesiredReplicasWithRules.
  */
 export function limitPlainly({
   current,
@@ -126,7 +127,7 @@ function stabilize({ wanted, current, recommendations, scaleUp, scaleDown, nowUs
     if (atUs > upSince && value < lowest) lowest = value;
     if (atUs > downSince && value > highest) highest = value;
   }
-  // Up only as far as the lowest wish of its window, down only as far as the highest of its own.
+  // Scale up only to the lowest recommendation in the up window, and down only to the highest in the down window.
   let stable = current;
   if (stable < lowest) stable = lowest;
   if (stable > highest) stable = highest;

@@ -15,15 +15,15 @@ import type { PodObject } from '../pod-state.ts';
 import { podMetrics, requestsOf, targetOf, usagesOf } from './metrics.ts';
 import { type Proposal, proposeReplicas } from './replicas.ts';
 
-/** What one metric wants. */
+/** The replica count that one metric proposes. */
 export interface Wish {
   readonly replicas: number;
-  /** As events name the metric. */
+  /** The metric's name in events. */
   readonly name: string;
   readonly status: MetricStatus;
 }
 
-/** Why a metric wants nothing: the reason and the words of its own event, and what wraps them elsewhere. */
+/** A metric failure: the reason and message of its event, and the wrapped message used elsewhere. */
 export interface Unknown {
   readonly reason: string;
   readonly message: string;
@@ -32,12 +32,15 @@ export interface Unknown {
 
 export const isUnknown = (found: Wish | Unknown): found is Unknown => 'reason' in found;
 
-/** The periodic look: it changes nothing. */
+/** Periodic reads change nothing, so they're marked as heartbeats. */
 const LOOK = { kind: 'heartbeat' } as const;
 const NO_CUSTOM =
   'unable to fetch metrics from custom metrics API: no custom metrics API (custom.metrics.k8s.io) registered';
 
-/** Asks for what the pods use and what follows from it for one metric. Source: kubernetes v1.32 pkg/controller/podautoscaler/horizontal.go, computeReplicasForMetric. */
+/**
+ * Fetches the pods' usage and computes one metric's proposed replica count. Source: kubernetes v1.32
+ * pkg/controller/podautoscaler/horizontal.go, computeReplicasForMetric.
+ */
 export function* measure(
   client: Client,
   { metadata }: Typed<HorizontalPodAutoscaler>,
@@ -88,7 +91,7 @@ const unknown = (reason: string, message: string, wrap: string): Unknown => ({
   wrapped: `${wrap}: ${message}`,
 });
 
-/** Metrics that only an adapter could serve, and none is installed. */
+/** Returns the failure for metrics that need an adapter, since none is installed. */
 function elsewhere(spec: MetricSpec, namespace: string): Unknown {
   if (spec.type === 'Pods')
     return unknown(
@@ -98,7 +101,7 @@ function elsewhere(spec: MetricSpec, namespace: string): Unknown {
     );
   if (spec.type === 'Object') {
     const { metric, describedObject, target } = spec.object!;
-    // The words stand in the order of the real message.
+    // The word order matches the real message.
     const message = `unable to get metric ${metric.name}: ${describedObject.kind} on ${namespace} ${describedObject.name}/${NO_CUSTOM}`;
     return unknown(
       'FailedGetObjectMetric',

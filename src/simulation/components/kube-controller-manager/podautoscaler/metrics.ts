@@ -7,7 +7,7 @@ import type { Resource } from '../../../client-go/index.ts';
 import type { PodObject } from '../pod-state.ts';
 import type { PodUsage, UsageTarget } from './replicas.ts';
 
-/** metrics.k8s.io/v1beta1 PodMetrics, as metrics-server answers it. */
+/** metrics.k8s.io/v1beta1 PodMetrics, as returned by metrics-server. */
 export interface PodMetrics extends KubeObject {
   readonly timestamp: string;
   readonly window: string;
@@ -22,8 +22,8 @@ export const podMetrics: Resource<PodMetrics> = {
 };
 
 /**
- * Use by pod, of all containers or of one; or why that cannot be told. Source: kubernetes v1.32 pkg/controller/podautoscaler/metrics/client.go,
- * GetResourceMetric.
+ * Returns each pod's usage for one container or all of them, or an error message. Source: kubernetes v1.32
+ * pkg/controller/podautoscaler/metrics/client.go, GetResourceMetric.
  */
 export function usagesOf(
   metrics: readonly PodMetrics[],
@@ -35,7 +35,7 @@ export function usagesOf(
     const counted = container === '' ? containers : containers.filter(({ name }) => name === container);
     if (counted.length === 0)
       return `container ${container} not present in metrics for pod ${metadata.namespace}/${metadata.name}`;
-    // A pod of which one container says nothing about the resource is left out.
+    // Skip a pod if any of its containers has no value for the resource.
     if (counted.some(({ usage }) => usage[resource] === undefined)) continue;
     const usage = counted.reduce((sum, one) => sum + milliValue(one.usage[resource]), 0);
     usages.set(metadata.name!, {
@@ -47,7 +47,10 @@ export function usagesOf(
   return usages;
 }
 
-/** What each pod asks for, sidecars among it, in thousandths; or which container asks for nothing. Source: replica_calculator.go, calculatePodRequests. */
+/**
+ * Returns each pod's request in thousandths, including sidecars, or an error naming a container without one. Source:
+ * replica_calculator.go, calculatePodRequests.
+ */
 export function requestsOf(pods: readonly PodObject[], resource: string, only: string): Map<string, number> | string {
   const requests = new Map<string, number>();
   for (const pod of pods) {

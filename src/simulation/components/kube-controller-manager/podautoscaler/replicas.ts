@@ -8,13 +8,13 @@ export interface PodUsage {
   readonly windowUs: number;
 }
 
-/** What a metric wants: per cent of the request, or an amount per pod in thousandths. */
+/** A metric's target: a percentage of the request, or an amount per pod in thousandths. */
 export type UsageTarget =
   { readonly kind: 'utilization'; readonly percent: number } | { readonly kind: 'average'; readonly amount: number };
 
 export interface Proposal {
   readonly replicas: number;
-  /** Of the pods that were measured. */
+  /** These cover only the pods that were measured. */
   readonly percent: number | undefined;
   readonly average: number;
 }
@@ -28,10 +28,13 @@ interface Groups {
 
 const CPU_INITIALIZATION_US = 300_000_000;
 const INITIAL_READINESS_US = 30_000_000;
-/** Within a tenth of the target nothing is scaled. */
+/** Usage within 10% of the target doesn't trigger scaling. */
 const TOLERANCE = 0.1;
 
-/** Sorts pods by what their metrics are worth. Source: kubernetes v1.32 pkg/controller/podautoscaler/replica_calculator.go, groupPods. */
+/**
+ * Classifies pods by whether their metrics are usable. Source: kubernetes v1.32
+ * pkg/controller/podautoscaler/replica_calculator.go, groupPods.
+ */
 function groupPods(
   pods: readonly PodObject[],
   usages: ReadonlyMap<string, PodUsage>,
@@ -51,7 +54,7 @@ function groupPods(
   return groups;
 }
 
-/** The cpu that a program burns to start says nothing about its load. */
+/** CPU usage during startup doesn't reflect a pod's load, so it's ignored. */
 function isStarting(pod: PodObject, usage: PodUsage, nowUs: number): boolean {
   const ready = podCondition(pod, 'Ready');
   const startUs = timeToUs(pod.status?.startTime);
@@ -63,8 +66,8 @@ function isStarting(pod: PodObject, usage: PodUsage, nowUs: number): boolean {
 }
 
 /**
- * How many replicas would bring the measured usage to the target, or why nobody knows.
- * Source: replica_calculator.go, GetResourceReplicas and calcPlainMetricReplicas.
+ * Returns the replica count that would bring usage to the target, or why it can't be computed. Source:
+ * replica_calculator.go, GetResourceReplicas and calcPlainMetricReplicas.
  */
 export function proposeReplicas(
   current: number,
@@ -88,7 +91,7 @@ export function proposeReplicas(
   if (!countsUnready && groups.missing.size === 0)
     return { ...proposal, replicas: isNear(ratio) ? current : Math.ceil(ratio * groups.ready) };
   for (const name of groups.missing) {
-    // Unknown pods are taken for what would scale least.
+    // For pods without metrics, assume the usage that causes the least scaling.
     if (ratio < 1)
       measured.set(
         name,
@@ -108,7 +111,7 @@ export function proposeReplicas(
 
 const isNear = (ratio: number): boolean => Math.abs(1 - ratio) <= TOLERANCE;
 
-/** Source: pkg/controller/podautoscaler/metrics/utilization.go. Metrics of pods that nobody knows do not count. */
+/** Metrics for unknown pods are ignored. Source: pkg/controller/podautoscaler/metrics/utilization.go. */
 function ratioOf(
   measured: ReadonlyMap<string, number>,
   requests: ReadonlyMap<string, number>,
