@@ -6,15 +6,15 @@ import { SqlError } from './syntax.ts';
 import type { SqlStore } from './tables.ts';
 import { statementsOf } from './tokens.ts';
 
-/** What a server tells of the statements that came at once: it ends at the first that it has something against. */
+/** A server's response to a batch of statements. Execution stops at the first error. */
 export interface Told {
   readonly results: readonly Outcome[];
-  /** The one that the client is in from now on. */
+  /** The client's current database after the batch. */
   readonly database: string;
-  readonly problem?: { readonly text: string; /** Of the script. */ readonly line: number };
+  readonly problem?: { readonly text: string; /** The line number in the script. */ readonly line: number };
 }
 
-/** The rows that the first of the statements brought. Undefined when it brought none, or failed. */
+/** Returns the first statement's rows, or undefined if it returned none or failed. */
 export function firstRows({ results: [first] }: Told): Rows['rows'] | undefined {
   return first && 'rows' in first ? first.rows : undefined;
 }
@@ -30,14 +30,14 @@ export interface Server {
   readonly store: SqlStore;
   readonly isMysql: boolean;
   readonly version: string;
-  /** Its words for an error. */
+  /** Formats an error in this server's wording. */
   readonly words: (error: SqlError, sql: string) => string;
 }
 
 /**
- * Carries out what a client sent.
- * Differs: MySQL, MariaDB and PostgreSQL support tables, rows, joins, grouping, users and transactions that are sent in
- * one piece. Views, subqueries, procedures and similar features return a "not supported" error.
+ * Executes a client's SQL. Differs: MySQL, MariaDB and PostgreSQL support tables, rows, joins, grouping, users and
+ * transactions that are sent in one piece. Views, subqueries, procedures and similar features return a "not supported"
+ * error.
  */
 export function answerSql({ io, store, isMysql, version, words }: Server, { sql, user, database }: Asked): Told {
   const { statements, rest } = statementsOf(sql, isMysql);
@@ -63,7 +63,7 @@ export function answerSql({ io, store, isMysql, version, words }: Server, { sql,
       if (!(error instanceof SqlError)) throw error;
       const shifted = isMysql || error.at === undefined ? error : new SqlError(error.kind, error.names, error.at + at);
       const line = sql.slice(0, at).split('\n').length;
-      // PostgreSQL takes back all that came with it.
+      // PostgreSQL rolls back the whole batch.
       return { ...told(), problem: { text: words(shifted, isMysql ? text : sql), line } };
     }
   }

@@ -2,14 +2,14 @@ import { aggregates, callFunction, type SqlSurroundings, variableOf } from './fu
 import { type Expression, SqlError, type Value } from './syntax.ts';
 import type { Row } from './tables.ts';
 
-/** A column as an expression may name it. */
+/** A column that an expression can reference. */
 export interface Named {
   readonly table: string;
   readonly name: string;
   readonly type: string;
 }
 
-/** What an expression sees: a row, and under GROUP BY all rows that became one. */
+/** The context of an expression: the current row and, under GROUP BY, all rows of its group. */
 export interface Sight {
   readonly columns: readonly Named[];
   readonly row: Row;
@@ -17,7 +17,7 @@ export interface Sight {
   readonly surroundings: SqlSurroundings;
 }
 
-/** Where a column stands in a row. Throws SqlError. */
+/** Returns a column's index in a row. Throws SqlError. */
 function placeOf({ table, name, at }: Expression & { kind: 'column' }, columns: readonly Named[]): number {
   const wanted = name.toLowerCase();
   const found = columns.findIndex(
@@ -97,13 +97,13 @@ function calculate(operator: string, one: number, other: number, isMysql: boolea
   if (operator === '-') return tidy(one - other);
   if (operator === '*') return tidy(one * other);
   if (operator === '%') return one % other;
-  // Whole numbers stay whole in PostgreSQL.
+  // PostgreSQL divides integers with integer division.
   const result = one / other;
   if (isMysql) return Number(result.toFixed(4));
   return Number.isInteger(one) && Number.isInteger(other) ? Math.trunc(result) : tidy(result);
 }
 
-/** 0.1 + 0.2 is 0.3 to a database. */
+/** Hides floating-point error, so that 0.1 + 0.2 is 0.3 as in a database. */
 const tidy = (value: number): number => (Number.isInteger(value) ? value : Number(value.toPrecision(15)));
 
 function holds(operator: string, order: number): boolean {
@@ -121,7 +121,7 @@ function holds(operator: string, order: number): boolean {
   }
 }
 
-/** Numbers by their size, also when one of them is a text; texts by their letters. Nothing comes first. */
+/** Compares two strings as text, and anything else numerically. NULL sorts first. */
 export function compareValues(one: Value, other: Value): number {
   if (one === null || other === null) return Number(one !== null) - Number(other !== null);
   if (typeof one === 'string' && typeof other === 'string') return one < other ? -1 : Number(one > other);
@@ -132,7 +132,10 @@ export function compareValues(one: Value, other: Value): number {
 const numeric = (value: string | number | boolean): number =>
   value === 'true' || value === 't' ? 1 : value === 'false' || value === 'f' ? 0 : Number(value);
 
-/** `%` stands for any letters and `_` for one. Goes back to the last `%` only, so that no pattern takes long. */
+/**
+ * Implements LIKE: `%` matches any text and `_` one character. It backtracks only to the last `%`, so it never takes
+ * exponential time.
+ */
 function like(text: string, pattern: string, isLenient: boolean): boolean {
   const [letters, wanted] = isLenient ? [text.toLowerCase(), pattern.toLowerCase()] : [text, pattern];
   let [at, i, star, from] = [0, 0, -1, 0];
@@ -168,7 +171,7 @@ function aggregate({ name, args: [of], isDistinct, at }: Expression & { kind: 'c
   return name === 'sum' ? sum : tidy(sum / values.length);
 }
 
-/** Whether an expression asks for all rows of a group. */
+/** Whether an expression contains an aggregate function. */
 export function isAggregate(expression: Expression): boolean {
   switch (expression.kind) {
     case 'call':

@@ -1,6 +1,6 @@
 import { type Expression, SqlError, type Value } from './syntax.ts';
 
-/** What functions know besides their arguments. */
+/** The session and server state available to SQL functions. */
 export interface SqlSurroundings {
   readonly isMysql: boolean;
   readonly version: string;
@@ -47,7 +47,7 @@ const sameAs: Readonly<Record<string, string>> = {
   substr: 'substring',
 };
 
-/** Their value is nothing when one of their arguments is. */
+/** Functions that return NULL if any argument is NULL. */
 const ofValues: Readonly<Record<string, Call>> = {
   upper: ([text]) => textOf(text).toUpperCase(),
   lower: ([text]) => textOf(text).toLowerCase(),
@@ -66,7 +66,7 @@ const ofValues: Readonly<Record<string, Call>> = {
 
 export const aggregates = new Set(['count', 'sum', 'avg', 'min', 'max']);
 
-/** Calls a function of one row. Throws SqlError for one that is not known. */
+/** Calls a scalar function. Throws SqlError if it's unknown. */
 export function callFunction(
   { name: called, at }: Expression & { kind: 'call' },
   args: readonly Value[],
@@ -91,7 +91,7 @@ function cast(value: Value, type: string): Value {
   return /int|signed/.test(type) ? Math.round(number) : number;
 }
 
-/** MySQL's `@@hostname`. Undefined: it has none of this name. */
+/** Returns a MySQL system variable such as `@@hostname`, or undefined if it's unknown. */
 export function variableOf(name: string, { host, version }: SqlSurroundings): Value | undefined {
   const known: Readonly<Record<string, Value>> = {
     hostname: host,

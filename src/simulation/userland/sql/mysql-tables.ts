@@ -2,16 +2,16 @@ import type { Told } from './answer.ts';
 import type { Rows } from './printed.ts';
 import type { Outcome } from './session.ts';
 
-/** How `mysql` prints. */
+/** The output options of `mysql`. */
 export interface Looks {
-  /** In boxes, as on a terminal, and not with tabs. */
+  /** Whether to draw tables with borders, as on a terminal, instead of separating cells with tabs. */
   readonly inBoxes: boolean;
   readonly withTitles: boolean;
-  /** Says after each statement how many rows there were. */
+  /** Whether to print the row count after each statement. */
   readonly talks: boolean;
 }
 
-/** What the client `mysql` prints of what its server told. */
+/** Formats a server's response as the `mysql` client does. */
 export const mysqlText = ({ results }: Told, looks: Looks): string => results.map((one) => ofOne(one, looks)).join('');
 
 function ofOne(result: Outcome, looks: Looks): string {

@@ -3,7 +3,10 @@ import type { Objection, SqlError } from './syntax.ts';
 /** How much of a statement MySQL quotes. */
 const QUOTED = 80;
 
-/** What MySQL says of a statement: `1146 (42S02): Table 'shop.users' doesn't exist`. Source: MySQL 8.4 Server Error Message Reference. */
+/**
+ * Formats an error as MySQL does: `1146 (42S02): Table 'shop.users' doesn't exist`. Source: MySQL 8.4 Server Error
+ * Message Reference.
+ */
 export function mysqlWords(
   { kind, names: [name = '', more = '', third = '', fourth = ''], at }: SqlError,
   sql: string,
@@ -49,7 +52,7 @@ export function mysqlWords(
   return texts[kind]();
 }
 
-/** The part of a statement that the text before a name ends in. */
+/** Returns the clause that a name is in, given the statement's text before it. */
 function partOf(before: string): string {
   const [last] = [...before.matchAll(/\b(where|on|order|group|having)\b/gi)].slice(-1);
   const word = last?.[1].toLowerCase();

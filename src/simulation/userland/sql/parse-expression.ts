@@ -3,26 +3,26 @@ import type { Token } from './tokens.ts';
 import { type Feature, unsupportedOperators, unsupportedSyntax } from './unsupported.ts';
 
 const comparisons = ['=', '<>', '!=', '<', '>', '<=', '>=', 'like', 'ilike'];
-/** Words that end an expression, so that none of them is taken for the name of a column. */
+/** Reserved words, which end an expression and can't be column names. */
 const reserved = new Set(
   `select from where and or not in is like between order group by having limit offset join left right inner outer cross on as union values set into case when
   then else end desc asc using returning with create table insert update delete drop`.split(/\s+/),
 );
-/** Functions that are called without brackets. */
+/** Functions that are called without parentheses. */
 const bare = /^(current_(timestamp|date|time|user|database)|localtime(stamp)?|session_user)$/;
 
 const DEEPEST = 50;
 const LONGEST = 1_500;
 
-/** Reads expressions, from what binds least to what binds most. */
+/** Parses expressions by recursive descent, from the lowest precedence to the highest. */
 export abstract class ExpressionParser {
   protected at = 0;
-  /** How deep in brackets it reads, and how many parts the expression has so far. */
+  /** The current parenthesis depth. `parts` counts the expression's parts so far. */
   private open = 0;
   private parts = 0;
   protected readonly tokens: readonly Token[];
 
-  /** Names without marks stand for themselves in small letters. */
+  /** Whether unquoted identifiers are folded to lowercase. */
   private readonly folds: boolean;
 
   constructor(tokens: readonly Token[], folds: boolean) {
@@ -51,7 +51,7 @@ export abstract class ExpressionParser {
     throw new SqlError('syntax', [this.next.text], this.next.at);
   }
 
-  /** Whether these words and signs come next, without marks. */
+  /** Whether these unquoted words and symbols come next. */
   protected is(...words: readonly string[]): boolean {
     return words.every((word, i) => {
       const token = this.tokens[Math.min(this.at + i, this.tokens.length - 1)];

@@ -3,10 +3,10 @@ import type { Column, Expression, Select, Shown, Source, Statement } from './syn
 import { tokensOf } from './tokens.ts';
 import { isHarmlessSetting } from './unsupported.ts';
 
-/** Statements that real servers know, and these not. */
+/** Statements that real servers support but this parser doesn't. */
 const beyond =
   /^(with|call|do|copy|load|merge|replace|rename|prepare|execute|declare|listen|notify|show|explain|savepoint|revoke|comment)$/;
-/** These have nothing to do here: every user has all privileges, and there are no caches or concurrent statements. */
+/** These are no-ops: every user has all privileges, and there are no caches or concurrent statements. */
 const quiet = /^(grant|flush|analyze|vacuum|optimize|lock|unlock|checkpoint|reindex)$/;
 
 /** Reads one statement. Throws SqlError. Source: MySQL 8.4 Reference Manual ch. 15 and PostgreSQL 16 SQL Commands, in part. */
@@ -41,7 +41,7 @@ class Parser extends ExpressionParser {
     if (this.accept('truncate')) return (this.accept('table'), { kind: 'truncate', ...this.place() });
     if (this.accept('alter')) return this.alter();
     if (this.accept('use')) return { kind: 'use', name: this.name() };
-    // `psql` describes tables by other means, which stand here as `\\users`.
+    // `psql` describes tables in its own way, which the simulation encodes as `\users`.
     if (this.isMysql ? this.accept('show') || this.accept('describe') || this.accept('desc') : this.accept('\\'))
       return this.show(word);
     if (this.accept('begin') || this.accept('start', 'transaction')) return { kind: 'begin' };
@@ -83,7 +83,7 @@ class Parser extends ExpressionParser {
     if (this.accept('database') || this.accept('schema')) {
       const isLenient = this.accept('if', 'not', 'exists');
       const name = this.name();
-      // A character set, an owner: nobody can see them here.
+      // Skips options such as the character set and owner, which have no visible effect here.
       while (this.next.kind !== 'end' && !this.is(';')) this.at++;
       return { kind: 'create-database', name, isLenient };
     }
@@ -121,7 +121,7 @@ class Parser extends ExpressionParser {
         if (!this.is('(')) this.name();
         this.expect('(');
         const names = this.list(() => this.name().toLowerCase());
-        // What is one of a kind only together with others is not looked after.
+        // Multi-column UNIQUE constraints aren't enforced.
         if (names.length === 1 || isKey)
           for (const one of names) (names.length === 1 && isKey ? keys : singles).add(one);
         if (names.length > 1) for (const one of names) singles.delete(one);
@@ -142,7 +142,7 @@ class Parser extends ExpressionParser {
     });
   }
 
-  /** To the comma or bracket that ends it. */
+  /** Skips to the comma or parenthesis that ends the current part. */
   private skipPart(): void {
     for (let depth = 0; depth > 0 || !(this.is(',') || this.is(')')); this.at++) {
       if (this.next.kind === 'end') this.fail();
@@ -244,7 +244,7 @@ class Parser extends ExpressionParser {
     const name = this.next.kind === 'text' ? this.tokens[this.at++].text : this.name();
     if (this.next.text.startsWith('@')) {
       this.at++;
-      // The host behind a plain `@` stands in marks.
+      // The host after a bare `@` is quoted.
       if (this.next.kind === 'text' || this.next.kind === 'name') this.at++;
     }
     return name;

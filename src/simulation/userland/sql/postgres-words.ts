@@ -1,6 +1,6 @@
 import type { Objection, SqlError } from './syntax.ts';
 
-/** What PostgreSQL says of a statement, with the line and the place that it points at. Source: PostgreSQL 16, its messages. */
+/** Formats an error as PostgreSQL does, with the line and position. Source: PostgreSQL 16, its messages. */
 export function postgresWords(error: SqlError, sql: string): string {
   const { kind, names, at } = error;
   const [name = '', more = '', third = '', fourth = ''] = names;
@@ -35,7 +35,7 @@ export function postgresWords(error: SqlError, sql: string): string {
   return [`ERROR:  ${first}`, ...(at === undefined ? [] : pointed(sql, at)), ...rest].join('\n');
 }
 
-/** The line, and a mark under the letter. */
+/** Returns the line and a caret under the offset. */
 function pointed(sql: string, at: number): readonly string[] {
   const before = sql.slice(0, at).split('\n');
   const head = `LINE ${before.length}: `;

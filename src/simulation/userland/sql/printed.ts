@@ -1,15 +1,15 @@
 import type { Named } from './evaluate.ts';
 import type { Expression, Value } from './syntax.ts';
 
-/** What a statement brought, as a client prints it. Nothing (NULL) is null. */
+/** A statement's result rows, formatted for a client. NULL is null. */
 export interface Rows {
   readonly columns: readonly { readonly title: string; readonly isNumber: boolean }[];
   readonly rows: readonly (readonly (string | null)[])[];
-  /** Of a statement that changes something and shows it too. */
+  /** The command tag, for a statement that both modifies and returns rows. */
   readonly did?: string;
 }
 
-/** Rows of which all cells are texts. */
+/** Builds a result whose columns are all text. */
 export const textRows = (titles: readonly string[], rows: readonly (readonly (string | null)[])[]): Rows => ({
   columns: titles.map((title) => ({ title, isNumber: false })),
   rows,
@@ -17,7 +17,7 @@ export const textRows = (titles: readonly string[], rows: readonly (readonly (st
 
 export const isNumeric = (type: string): boolean => /int|serial|decimal|numeric|float|double|real|avg/.test(type);
 
-/** The type of what an expression brings, as far as it changes how that is printed. */
+/** Infers an expression's type, as far as that affects how it's printed. */
 export function typeOf(expression: Expression, columns: readonly Named[]): string {
   switch (expression.kind) {
     case 'value':

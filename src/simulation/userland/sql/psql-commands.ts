@@ -11,7 +11,10 @@ interface PsqlSession {
   readonly ask: Ask;
 }
 
-/** `\dt`, `\l` and others of psql's own. Answers what it prints and the database that it is in then. Source: PostgreSQL 16 src/bin/psql/describe.c, what it prints, in behaviour. */
+/**
+ * Runs a psql meta-command such as `\dt` or `\l`. Returns its output and the current database. Source: PostgreSQL 16
+ * src/bin/psql/describe.c (output only).
+ */
 export function* psqlCommand(
   line: string,
   { database, user, ask }: PsqlSession,
@@ -105,7 +108,7 @@ const types: readonly (readonly [RegExp, string])[] = [
   [/^(float|double|float8)$/, 'double precision'],
 ];
 
-/** As PostgreSQL calls a type itself. */
+/** Returns PostgreSQL's canonical name for a type. */
 function typeName(type: string): string {
   const found = types.find(([pattern]) => pattern.test(type));
   return found ? type.replace(found[0], found[1]) : type;

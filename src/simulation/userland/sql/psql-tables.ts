@@ -2,17 +2,17 @@ import type { Told } from './answer.ts';
 import type { Rows } from './printed.ts';
 import type { Outcome } from './session.ts';
 
-/** How `psql` prints. */
+/** The output options of `psql`. */
 export interface Looks {
-  /** `-t`: without titles and numbers of rows. */
+  /** `-t`: no column headers or row counts. */
   readonly isBare: boolean;
-  /** `-A`: in lines, with this between the cells. Absent: in columns. */
+  /** `-A`: unaligned output with this separator. If undefined, columns are aligned. */
   readonly between?: string;
-  /** `-q`: no tags of what it did. */
+  /** `-q`: no command tags. */
   readonly isQuiet: boolean;
 }
 
-/** What `psql` prints of what its server told. */
+/** Formats a server's response as `psql` does. */
 export const psqlText = ({ results }: Told, looks: Looks): string => results.map((one) => ofOne(one, looks)).join('');
 
 function ofOne(result: Outcome, looks: Looks): string {
@@ -32,7 +32,7 @@ function ofOne(result: Outcome, looks: Looks): string {
   return looks.isBare ? lines : `${columns.map(({ title }) => title).join(looks.between)}\n${lines}${count}`;
 }
 
-/** A table with its head, and a title over it where there is one. */
+/** Formats a table with its header and an optional title. */
 export function table(rows: Rows, title?: string): string {
   const widths = widthsOf(rows);
   const head = rows.columns.map((column, i) => ` ${centred(column.title, widths[i])} `).join('|');
@@ -55,7 +55,7 @@ const widthsOf = ({ columns, rows }: Rows): readonly number[] =>
     ),
   );
 
-/** A cell of several lines goes on below itself; a plus says so. */
+/** A multi-line cell continues on the next lines, marked with a plus sign. */
 function bodyOf({ columns, rows }: Rows, widths: readonly number[]): string {
   let text = '';
   for (const row of rows) {

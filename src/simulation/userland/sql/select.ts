@@ -5,7 +5,7 @@ import { isNumeric, printed, type Rows, typeOf } from './printed.ts';
 import { type Expression, type Select, type Shown, type Source, SqlError } from './syntax.ts';
 import type { Row, Table } from './tables.ts';
 
-/** So many pairs of rows are looked at, at most. */
+/** The maximum number of row pairs that a join examines. */
 const MOST_PAIRS = 300_000;
 
 /** Finds a table by its name. Throws SqlError. */
@@ -16,7 +16,7 @@ interface Joined {
   readonly rows: readonly Row[];
 }
 
-/** What a SELECT finds, as values. Throws SqlError. */
+/** Runs a SELECT and returns its raw values. Throws SqlError. */
 export function select(
   asked: Select,
   find: Find,
@@ -55,7 +55,7 @@ export function select(
   return { columns, shown, rows: found.slice(offset, limit === undefined ? undefined : offset + limit) };
 }
 
-/** What a SELECT finds, as a client prints it. */
+/** Runs a SELECT and formats its rows for a client. */
 export function selected(asked: Select, find: Find, surroundings: SqlSurroundings): Rows {
   const { columns, shown, rows } = select(asked, find, surroundings);
   return rowsOf(shown, columns, rows, surroundings.isMysql);
@@ -74,7 +74,7 @@ export function rowsOf(
   };
 }
 
-/** MySQL heads a column with the expression as it was written, PostgreSQL with its name, if it has one. */
+/** MySQL titles a column with the expression as written. PostgreSQL uses its name, if it has one. */
 function titleOf({ value, as, title }: Shown, isMysql: boolean): string {
   if (as !== undefined) return as;
   if (value.kind === 'column') return value.name;
@@ -105,7 +105,7 @@ function join(before: Joined | undefined, source: Source, find: Find, surroundin
   return { columns, rows };
 }
 
-/** `*` and `users.*` stand for columns. */
+/** Expands `*` and `users.*` to columns. */
 function spread(shown: Shown, columns: readonly Named[]): readonly Shown[] {
   const { value } = shown;
   const table = value.kind === 'column' && value.name === '*' ? value.table : undefined;
@@ -116,7 +116,7 @@ function spread(shown: Shown, columns: readonly Named[]): readonly Shown[] {
     .map(({ table: of, name }) => ({ value: { kind: 'column', table: of, name, at: 0 }, title: name }));
 }
 
-/** `ORDER BY 2` and `ORDER BY total` mean what is shown. */
+/** `ORDER BY 2` and `ORDER BY total` refer to the select list, by position or alias. */
 function byPosition(by: Expression, shown: readonly Shown[]): Expression {
   if (by.kind === 'value' && typeof by.value === 'number') return shown[by.value - 1]?.value ?? by;
   if (by.kind !== 'column' || by.table !== undefined) return by;

@@ -10,7 +10,7 @@ import { catalogue } from './system-tables.ts';
 import { type Databases, fits, MOST_LETTERS, type SqlStore, type Table, type Tables } from './tables.ts';
 import { deleted, inserted, updated, type Written } from './write.ts';
 
-/** What a statement did, as its server says it. `count`: rows that it changed. */
+/** A statement's command tag and the number of rows that it changed. */
 export interface Done {
   readonly tag: string;
   readonly count: number;
@@ -19,13 +19,13 @@ export interface Done {
 
 export type Outcome = Rows | Done;
 
-/** Databases that each server brings along. */
+/** Each server's built-in databases. */
 const system = {
   mysql: ['information_schema', 'mysql', 'performance_schema', 'sys'],
   postgres: ['template0', 'template1'],
 };
 
-/** One client's conversation with a server. What it changes, others see when it is committed. */
+/** One client's session. Other sessions see its changes once they're committed. */
 export class SqlSession {
   database: string;
   private databases: Databases;
@@ -33,7 +33,7 @@ export class SqlSession {
   private isOpen = false;
   private readonly store: SqlStore;
   private readonly surroundings: SqlSurroundings;
-  /** All statements that came together are one transaction, as in PostgreSQL. */
+  /** Whether a batch of statements is a single transaction, as in PostgreSQL. */
   private readonly isOne: boolean;
 
   constructor(store: SqlStore, surroundings: SqlSurroundings, isOne: boolean) {
@@ -134,7 +134,7 @@ export class SqlSession {
     return { tag: `${tag} ${rows.length}`, count: rows.length };
   }
 
-  /** Where a table is: MySQL's names may begin with a database, PostgreSQL's with a schema. */
+  /** Resolves a table name, which may be qualified with a database in MySQL or a schema in PostgreSQL. */
   private where(name: string): readonly [database: string, table: string] {
     const dot = name.indexOf('.');
     if (this.surroundings.isMysql && dot > 0) return [name.slice(0, dot), name.slice(dot + 1)];

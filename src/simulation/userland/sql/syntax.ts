@@ -1,10 +1,10 @@
-/** What stands in a table. Numbers with a fixed number of places are texts, as they are printed. */
+/** A value in a table. Fixed-point numbers are stored as their printed strings. */
 export type Value = string | number | boolean | null;
 
 export type Expression =
   | { readonly kind: 'value'; readonly value: Value }
   | { readonly kind: 'column'; readonly table?: string; readonly name: string; readonly at: number }
-  /** `name` in small letters. */
+  /** `name` is lowercase. */
   | {
       readonly kind: 'call';
       readonly name: string;
@@ -30,17 +30,17 @@ export type Expression =
 
 export interface Column {
   readonly name: string;
-  /** In small letters, with its size: `varchar(50)`. */
+  /** Lowercase, including the size: `varchar(50)`. */
   readonly type: string;
   readonly isRequired: boolean;
   readonly isKey: boolean;
   readonly isUnique: boolean;
-  /** Numbers itself. */
+  /** Whether the column auto-increments. */
   readonly counts: boolean;
   readonly usual?: Expression;
 }
 
-/** What a SELECT shows; `title` as it was written. */
+/** An item in a select list. `title` is its source text. */
 export interface Shown {
   readonly value: Expression;
   readonly as?: string;
@@ -51,7 +51,7 @@ export interface Source {
   readonly name: string;
   readonly as: string;
   readonly at: number;
-  /** How it is joined to those before it. */
+  /** The condition that joins it to the preceding tables. */
   readonly on?: Expression;
   readonly isLeft?: boolean;
 }
@@ -90,7 +90,7 @@ export type Statement =
       readonly at: number;
       readonly columns?: readonly string[];
       readonly rows: readonly (readonly Expression[])[] | Select;
-      /** Leaves out what is there already. */
+      /** Whether rows that already exist are skipped. */
       readonly isLenient: boolean;
       readonly returning: readonly Shown[];
     }
@@ -115,7 +115,7 @@ export type Statement =
   /** Succeeds without a change, provided that `table` exists. `tag` is in capital letters. */
   | { readonly kind: 'nothing'; readonly tag: string; readonly table?: string };
 
-/** What a server has against a statement: `kind` says what, `name` of what. Each server has its own words for it. */
+/** The kinds of SQL errors. Each server formats them in its own wording. */
 export type Objection =
   | 'syntax'
   | 'unsupported'
@@ -143,7 +143,7 @@ export type Objection =
 export class SqlError extends Error {
   readonly kind: Objection;
   readonly names: readonly string[];
-  /** Where in the text. Absent: nowhere in particular. */
+  /** The error's offset in the statement, if it has one. */
   readonly at: number | undefined;
   constructor(kind: Objection, names: readonly string[] = [], at?: number) {
     super(kind);

@@ -16,7 +16,7 @@ const of = (names: readonly string[], rows: readonly (readonly Value[])[]): Pick
   rows,
 });
 
-/** What a server tells of itself in tables. Undefined for names that are none of its own. */
+/** Returns a system catalog table, or undefined if there is none with that name. */
 export function catalogue(
   name: string,
   databases: readonly string[],

@@ -8,27 +8,27 @@ export type Row = readonly Value[];
 export interface Table {
   readonly columns: readonly Column[];
   readonly rows: readonly Row[];
-  /** The next number that the table gives by itself. */
+  /** The next auto-increment value. */
   readonly next: number;
 }
 
 export type Tables = ReadonlyMap<string, Table>;
 export type Databases = ReadonlyMap<string, Tables>;
 
-/** Where a server keeps what it is told: a folder for each database, and a file for each table. */
+/** A server's layout on disk: a directory for each database and a file for each table. */
 export interface TablePlace {
   readonly folder: string;
   readonly ending: string;
   /** The file that makes a folder a database. */
   readonly marker: string;
-  /** Who may come in, with their passwords. */
+  /** The file with the users and their passwords. */
   readonly users: string;
 }
 
-/** So much text a table keeps at most. */
+/** The maximum size of a table, in characters. */
 export const MOST_LETTERS = 4_000_000;
 
-/** The databases of one server, on the disk of its container: they last as long as that does. */
+/** A server's databases. They're stored on its container's disk and last as long as that does. */
 export class SqlStore {
   databases: Databases;
   users: ReadonlyMap<string, string>;
@@ -55,7 +55,7 @@ export class SqlStore {
     return tables;
   }
 
-  /** Writes down what has changed. Answers the table that the disk has no room for. */
+  /** Writes the changes to disk. If the disk is full, returns the name of the table that didn't fit. */
   save(databases: Databases): string | undefined {
     const { folder, ending, marker } = this.place;
     for (const name of this.databases.keys()) if (!databases.has(name)) this.files.removeDirectory(`${folder}/${name}`);
@@ -84,7 +84,7 @@ export class SqlStore {
   }
 }
 
-/** Whether rows are few enough to be kept or sent. */
+/** Whether the rows are within the size limit for storing or sending. */
 export function fits(rows: readonly Row[]): boolean {
   let letters = 0;
   for (const row of rows)

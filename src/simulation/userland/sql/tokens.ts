@@ -1,4 +1,4 @@
-/** A piece of SQL. `word` stands plain, `name` in the marks of a name; `at` and `end` say where in the text. */
+/** A SQL token. A `word` is unquoted, and a `name` is a quoted identifier. `at` and `end` are offsets. */
 export interface Token {
   readonly kind: 'word' | 'name' | 'text' | 'number' | 'sign' | 'end';
   readonly text: string;
@@ -16,10 +16,10 @@ const patterns: readonly (readonly [Token['kind'], RegExp])[] = [
   ['sign', /^(?:<=>|<>|<=|>=|!=|\|\||::|:=|[^])/],
 ];
 
-/** So many letters a script has at most; the rest is not read. */
+/** The maximum length of a script. The rest is ignored. */
 const LONGEST = 1_000_000;
 
-/** `isMysql`: a double quote begins a text, as MySQL reads it, and not a name. */
+/** With `isMysql`, double quotes delimit strings instead of identifiers. */
 export function tokensOf(script: string, isMysql: boolean): readonly Token[] {
   const sql = script.slice(0, LONGEST);
   const tokens: Token[] = [];
@@ -59,7 +59,9 @@ function token(kind: Token['kind'], found: string, at: number): Token {
   return { kind, text, at, end };
 }
 
-/** Cuts a script at its semicolons. `at`: where each statement begins. What is left behind the last semicolon is `rest`. */
+/**
+ * Splits a script at its semicolons. `at` is each statement's offset, and `rest` is the text after the last semicolon.
+ */
 export function statementsOf(
   script: string,
   isMysql: boolean,

@@ -5,7 +5,7 @@ import { type Change, type Column, type Expression, SqlError, type Value } from 
 import type { Row, Table } from './tables.ts';
 
 const MOST_ROWS = 50_000;
-/** As long as a text of MySQL's may be. */
+/** The maximum length of a MySQL TEXT value. */
 const LONGEST = 65_535;
 
 export interface Written {
@@ -17,7 +17,7 @@ export interface Written {
 const namesOf = (table: string, { columns }: Table): readonly Named[] =>
   columns.map(({ name, type }) => ({ table, name, type }));
 
-/** Adds rows, of which `columns` names the values. Undefined values are left to the table. Throws SqlError. */
+/** Inserts rows with values for `columns`. Undefined values get the column's default. Throws SqlError. */
 export function inserted(
   name: string,
   table: Table,
@@ -42,7 +42,7 @@ export function inserted(
         return stored(usualOf(column, surroundings, name), column, name, at, surroundings.isMysql);
       }
       const kept = stored(value, column, name, at, surroundings.isMysql);
-      // A number that somebody chose moves MySQL's own count, and not PostgreSQL's.
+      // An explicit value advances MySQL's auto-increment counter, but not PostgreSQL's sequence.
       if (column.counts && surroundings.isMysql && Number(kept) >= next) next = Number(kept) + 1;
       return kept;
     });
@@ -58,7 +58,7 @@ export function inserted(
   return { table: { ...table, rows: [...table.rows, ...rows], next }, rows };
 }
 
-/** Whether no two rows may have the same value there. */
+/** Whether a column's values must be unique. */
 const isSingle = (column: Column, { columns }: Table): boolean =>
   column.isUnique || (column.isKey && columns.filter(({ isKey }) => isKey).length === 1);
 const valuesOf = ({ rows }: Table, i: number): Set<string> => new Set(rows.map((row) => String(row[i])));
@@ -88,7 +88,7 @@ function indexOf(column: string, table: Table): number {
   return found;
 }
 
-/** A value as a column keeps it. */
+/** Converts a value to the column's type. */
 function stored(value: Value, column: Column, table: string, at: number, isMysql: boolean): Value {
   const { name, type, isRequired } = column;
   if (value === null) {
@@ -120,7 +120,7 @@ function stored(value: Value, column: Column, table: string, at: number, isMysql
   return text;
 }
 
-/** Changes the rows that `where` holds for. Throws SqlError. */
+/** Updates the rows that match `where`. Throws SqlError. */
 export function updated(
   name: string,
   table: Table,
@@ -151,7 +151,7 @@ export function updated(
   return { table: { ...table, rows: all }, rows };
 }
 
-/** Takes out the rows that `where` holds for. Throws SqlError. */
+/** Deletes the rows that match `where`. Throws SqlError. */
 export function deleted(
   name: string,
   table: Table,
@@ -159,7 +159,7 @@ export function deleted(
   surroundings: SqlSurroundings,
 ): Written {
   const columns = namesOf(name, table);
-  // Each row is asked once: a condition may hold by chance.
+  // Evaluates the condition once per row, because it may be random.
   const gone = new Set(table.rows.filter((row) => !where || isTrue(evaluate(where, { columns, row, surroundings }))));
   return { table: { ...table, rows: table.rows.filter((row) => !gone.has(row)) }, rows: [...gone] };
 }

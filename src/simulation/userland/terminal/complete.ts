@@ -2,16 +2,16 @@ import { compareStrings } from '../../apimachinery/equality.ts';
 import { HOME } from './home.ts';
 import type { Terminal } from './terminal.ts';
 
-/** Where the last command of a line begins and what it consists of so far. */
+/** The last command of a partly typed line. */
 export interface LineEnd {
-  /** The words before the one that is being typed, with aliases spelt out. */
+  /** The words before the one being typed, with aliases expanded. */
   readonly words: readonly string[];
   /** The word that is being typed, without its quotes, and where it begins. */
   readonly word: string;
   readonly start: number;
 }
 
-/** Takes the end of a line apart: what stands behind the last `|`, `;`, `&&` or `$(`. */
+/** Parses the last command of a line, which follows the last `|`, `;`, `&&` or `$(`. */
 export function wordsBefore(line: string, { aliases }: Terminal): LineEnd {
   let words: string[] = [];
   let word = '';
@@ -42,7 +42,7 @@ export function wordsBefore(line: string, { aliases }: Terminal): LineEnd {
   };
 }
 
-/** Ways to go on with a word that is no argument of kubectl: a program's name, else a file's. */
+/** Completes a word that isn't a kubectl argument, as a program name or else a file name. */
 export function completeWord({ words, word }: LineEnd, terminal: Terminal): string[] {
   if (words.length > 0 || word.includes('/')) return filesStarting(terminal, word);
   const names = [...terminal.tools.keys(), ...terminal.aliases.keys()].filter(
@@ -53,7 +53,7 @@ export function completeWord({ words, word }: LineEnd, terminal: Terminal): stri
 
 const withHome = (text: string): string => (text === '~' || text.startsWith('~/') ? HOME + text.slice(1) : text);
 
-/** The files of a folder that begin so, sorted; folders end with a slash. */
+/** Returns the paths that start with `start`, sorted. Directories end with a slash. */
 function filesStarting(terminal: Terminal, start: string): string[] {
   const slash = start.lastIndexOf('/') + 1;
   const folder = start.slice(0, slash);

@@ -4,7 +4,7 @@ import { visitors } from './examples/visitors.ts';
 import { workloads } from './examples/workloads.ts';
 
 /**
- * Files to begin with, by name, in the order in which they are offered. Each is complete by itself, and its first line says what it does on the cluster of
- * a first visit, whose names it leaves alone. Those with `broken` in their name are wrong on purpose.
+ * The example files by name, in the order that they're offered. Each is self-contained, and its first line says what it
+ * does. They avoid the names that the default cluster uses. Those with `broken` in their name are wrong on purpose.
  */
 export const examples: ReadonlyMap<string, string> = new Map([...workloads, ...data, ...visitors, ...broken]);

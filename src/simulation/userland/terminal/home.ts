@@ -2,13 +2,16 @@ import { compareStrings } from '../../apimachinery/equality.ts';
 import { type Files, normal, parentOf } from '../shell/world.ts';
 
 export const HOME = '/home/you';
-/** More does not fit on the machine. */
+/** The disk capacity of the user's machine. */
 const MOST_BYTES = 64 * 1_048_576;
 
-/** The files of the users' machine. Paths are absolute and normal; a folder is there when it was made or a file is in it. */
+/**
+ * The file system of the user's machine. Paths are absolute and normalized. A directory exists if it was created or
+ * contains a file.
+ */
 export class Home implements Files {
   private readonly files = new Map<string, string>();
-  /** Of all files together. */
+  /** The total size of all files. */
   private bytes = 0;
   private readonly folders = new Set<string>([HOME, '/tmp', '/']);
 
@@ -20,7 +23,7 @@ export class Home implements Files {
     return this.files.get(path);
   }
 
-  /** Undefined when it worked, else what is wrong with it. */
+  /** Returns an error message, or undefined on success. */
   write(path: string, text: string, append = false): string | undefined {
     if (this.isFolder(path)) return 'Is a directory';
     if (!this.isFolder(parentOf(path))) {

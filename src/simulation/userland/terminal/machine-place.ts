@@ -4,7 +4,7 @@ import { machineFiles } from '../../linux/index.ts';
 import { parentOf } from '../shell/world.ts';
 import type { TerminalFiles } from './terminal-world.ts';
 
-/** The files of a machine of the cluster, as its root sees them. */
+/** The file system of a cluster machine, as root sees it. */
 export class MachineDisk implements TerminalFiles {
   private readonly files: ReturnType<typeof machineFiles>;
   private readonly machine: Machine;
@@ -67,12 +67,12 @@ export class MachineDisk implements TerminalFiles {
     return this.files.changedAtUs(path.slice(1)) ?? 0;
   }
 
-  /** It stays when the last that is in it goes. */
+  /** Keeps a directory from disappearing when its last entry is removed. */
   private keepFolder(path: string): void {
     if (path !== '/' && !this.files.has(`${path.slice(1)}/`)) this.files.set(`${path.slice(1)}/`, '');
   }
 
-  /** Without power nobody reads or writes them. */
+  /** The files are inaccessible while the machine is powered off. */
   get isLost(): boolean {
     return !this.machine.powered;
   }

@@ -12,14 +12,14 @@ const RESOLVER = '/etc/resolv.conf';
 export interface NetworkOptions {
   readonly actor: Actor;
   readonly request: ProgramIo['request'];
-  /** Machines that it knows by name, as lines of /etc/hosts. */
+  /** Returns the known machines as lines of /etc/hosts. */
   readonly hosts: () => string;
-  /** The one that knows the names of the Internet. */
+  /** The DNS server for Internet names. */
   readonly nameServer: string;
   readonly download?: (url: string) => Process<Download>;
 }
 
-/** The network and the name lookup of a machine that has these files. */
+/** Creates the network access and name resolution for a machine with these files. */
 export function networkIo(
   { actor, request, hosts, nameServer, download }: NetworkOptions,
   files: Parameters<Tool>[0]['files'],
@@ -40,7 +40,7 @@ export function networkIo(
   };
 }
 
-/** What asks servers from the users' machine, outside of the cluster. */
+/** The HTTP clients on the user's machine, which is outside the cluster. */
 export function networkTools(options: NetworkOptions): readonly (readonly [string, Tool])[] {
   const io = ({ files }: Parameters<Tool>[0]): NetworkIo => networkIo(options, files);
   return [

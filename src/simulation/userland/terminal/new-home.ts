@@ -1,5 +1,5 @@
 import { examples } from './examples.ts';
 import { Home } from './home.ts';
 
-/** Somebody's files on the first day: the examples. */
+/** Creates a new user's home directory, with the example files. */
 export const newHome = (): Home => new Home(new Map([...examples].map(([name, text]) => [`examples/${name}`, text])));

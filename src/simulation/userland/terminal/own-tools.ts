@@ -51,7 +51,7 @@ function history({ out }: ToolCall, terminal: Terminal): number {
   return 0;
 }
 
-/** On these machines everybody has one group, of their own name and number. */
+/** On these machines, each user has one group with the same name and ID. */
 function id({ words, out, world }: ToolCall): number {
   const { user, uid } = world.ownerOf('.');
   const options = words
@@ -63,7 +63,7 @@ function id({ words, out, world }: ToolCall): number {
   return 0;
 }
 
-/** What there is on the users' machine besides kubectl and what builds images. */
+/** The tools on the user's machine, other than kubectl and the image builders. */
 export function toolsOf(terminal: Terminal): ReadonlyMap<string, Tool> {
   const editor: Tool = (call) => edit(call, terminal);
   return new Map<string, Tool>([

@@ -7,15 +7,15 @@ import type { Terminal } from './terminal.ts';
 
 const PORT = 22;
 const PATIENCE_US = 30_000_000;
-/** What ssh answers when it is its own fault. */
+/** ssh's exit code for its own errors. */
 const FAILED = 255;
 
-/** The machines that one can go to from a terminal. */
+/** The machines that a terminal can ssh into. */
 export interface SshOptions {
   readonly engine: Engine;
   readonly machine: (name: string) => Machine | undefined;
   readonly request: ProgramIo['request'];
-  /** Programs that machines have besides those of every system. */
+  /** The programs that cluster machines have in addition to the standard tools. */
   readonly tools: (machine: Machine, terminal: Terminal) => readonly (readonly [string, Tool])[];
   readonly system: (machine: Machine) => TerminalWorld['system'];
 }
@@ -27,8 +27,8 @@ const problems: Readonly<Record<string, string>> = {
 };
 
 /**
- * `ssh [USER@]MACHINE [COMMAND]`: lines that are typed run there, as root, until `exit`.
- * Differs: every machine already trusts the terminal user's SSH key.
+ * `ssh [USER@]MACHINE [COMMAND]`. Input then runs on that machine as root, until `exit`. Differs: every machine already
+ * trusts the terminal user's SSH key.
  */
 export const sshTool =
   (options: SshOptions, terminal: Terminal): Tool =>
@@ -54,20 +54,20 @@ function* ssh(options: SshOptions, terminal: Terminal, call: ToolCall): Process<
   return 0;
 }
 
-/** A program that sets up the machine that it runs on, called where nobody wants that. */
+/** Runs in place of a machine setup program on the user's own machine, and tells them to ssh to a cluster machine. */
 export function* onlyThere({ words, err }: ToolCall): Process<number> {
   err(`${words[0]}: run this on a cluster machine, not on your own. Log in to one first: ssh control-plane\n`);
   return 1;
 }
 
-/** What stands behind ssh's own flags; those of the command are the command's. */
+/** Returns the words after ssh's own flags, leaving the remote command's flags intact. */
 function afterFlags(words: readonly string[]): readonly string[] {
   let at = 0;
   while (words[at]?.startsWith('-')) at += /^-[ilop]$/.test(words[at]) ? 2 : 1;
   return words.slice(at);
 }
 
-/** sshd came with the machine. */
+/** Every machine has sshd preinstalled. */
 function listen(engine: Engine, machine: Machine): void {
   kernelOf(engine, machine).host.daemons.set(PORT, {
     isRunning: () => true,

@@ -5,26 +5,26 @@ import { Leave } from '../shell/leave.ts';
 import { baseName, type Files, type Job, type Owner, type ProcessLine, type World } from '../shell/world.ts';
 import { notSimulated } from './not-simulated.ts';
 
-/** What a shell on the users' machine may hold. */
+/** The memory limit of a shell on the user's machine. */
 const MOST_BYTES = 32 * 1_048_576;
 
 /** The files of a machine, as a terminal needs them. */
 export interface TerminalFiles extends Files {
   isFolder(path: string): boolean;
-  /** When a file was last written. Absent: nobody noted it. */
+  /** Returns when a file was last written. Undefined if times aren't tracked. */
   changedAtUs?(path: string): number;
-  /** Whether the machine has gone away meanwhile. Absent: it does not. */
+  /** Whether the machine has become unavailable. Undefined for machines that can't. */
   readonly isLost?: boolean;
 }
 
-/** Where the lines of a terminal run, and as whom. */
+/** The host and user that a terminal's commands run as. */
 export interface TerminalPlace {
   readonly hostname: string;
   readonly user: string;
   readonly home: string;
 }
 
-/** The users' machine, or one that was reached from there, as a shell in a terminal sees it. */
+/** The World of a terminal's shell: the user's machine, or one reached through ssh. */
 export class TerminalWorld implements World {
   readonly hostname: string;
   readonly user: string;
@@ -32,7 +32,7 @@ export class TerminalWorld implements World {
   readonly isGnu = true;
   readonly files: TerminalFiles;
   readonly clear: () => void;
-  /** There was no memory left: the shell is gone. */
+  /** True if the shell ran out of memory and was killed. */
   isExhausted = false;
   /** The processes of a cluster machine besides this shell's. */
   system: Pick<World, 'processes' | 'signal'> | undefined;

@@ -10,11 +10,11 @@ import { MachineDisk } from './machine-place.ts';
 import { toolsOf } from './own-tools.ts';
 import { type TerminalPlace, type TerminalFiles, TerminalWorld } from './terminal-world.ts';
 
-/** Who shows what the terminal prints. Called in virtual order. */
+/** Receives the terminal's output, in virtual time order. */
 export interface TerminalListener {
   stdout(text: string): void;
   stderr(text: string): void;
-  /** The shell reads the next line. */
+  /** Called when the shell is ready for the next line. */
   prompt(text: string): void;
   clear(): void;
   /** Called again with the same `edit` after each save that leaves the editor open. */
@@ -23,10 +23,10 @@ export interface TerminalListener {
 }
 
 export interface TerminalOptions {
-  /** Where its programs run. */
+  /** The actor that runs the terminal's programs. */
   readonly actor: Actor;
   readonly home: Home;
-  /** Programs besides those that every such machine has. */
+  /** Programs in addition to the standard tools. */
   readonly tools: (terminal: Terminal) => readonly (readonly [string, Tool])[];
   readonly listener: TerminalListener;
 }
@@ -49,15 +49,15 @@ export const NOT_EDITING = 'nothing is being edited';
 
 const INTERRUPT = '\u0003';
 const END = '\u0004';
-/** Ctrl-\\: ends what runs, whatever it thinks of Ctrl-C. */
+/** Ctrl-\ ends the foreground command even if it handles Ctrl-C. */
 const QUIT = '\u001c';
 const INTERRUPTED = 130;
 const CONTINUED = '> ';
-/** Lines that were typed and not read yet. */
+/** The maximum number of typed lines that can wait to be read. */
 const MAX_TYPED = 1_000;
 const MAX_HISTORY = 1_000;
 
-/** How one hears that one is no longer on a machine. */
+/** The messages for the end of an ssh session. `%` is replaced by the hostname. */
 const LOGGED_OUT = 'logout\nConnection to % closed.\n';
 const LOST = 'Connection to % closed by remote host.\n';
 
@@ -72,31 +72,31 @@ const environmentOf = ({ user, home }: TerminalPlace) => ({
 });
 
 /**
- * A terminal with a shell: what is typed goes to what runs in the foreground, and to the shell when nothing does.
- * Differs: reading and writing files takes no time, and files have no links or permissions (docs/TERMINAL.md).
+ * A terminal with a shell. Input goes to the foreground command, or to the shell if there is none. Differs: reading and
+ * writing files takes no time, and files have no links or permissions (docs/TERMINAL.md).
  */
 export class Terminal {
   readonly home: Home;
   readonly history: string[] = [];
-  /** Hears of Ctrl-C instead of what runs being ended by it. */
+  /** If set, it's called on Ctrl-C instead of ending the foreground command. */
   onInterrupt: (() => void) | undefined;
   private shell: Shell;
-  /** Those from which ssh led to this one. */
+  /** The shells from which ssh led to the current one. */
   private readonly before: Shell[] = [];
   private readonly own: ReadonlyMap<string, Tool>;
   private readonly listener: TerminalListener;
   private readonly actor: Actor;
-  /** Typed, and not read by anybody yet. `undefined`: the end of the input. */
+  /** Lines that were typed but not read yet. An undefined line means end of input. */
   private typed: { readonly line: string | undefined; readonly commands: readonly number[] }[] = [];
   private readonly signal = new Signal();
   private job: Task | undefined;
-  /** A command that is not whole yet. */
+  /** The text of an incomplete command. */
   private begun = '';
   /** The logged commands that its lines came from. */
   private begunBy: readonly number[] = [];
   private edits = 0;
   private editing: Editing | undefined;
-  /** Told the exit code when the shell reads the next line. */
+  /** Callbacks that get the exit code when the shell is ready for the next line. */
   private waiting: ((code: number) => void)[] = [];
 
   constructor({ actor, home, tools, listener }: TerminalOptions) {
@@ -111,17 +111,17 @@ export class Terminal {
     return this.shell.world as TerminalWorld;
   }
 
-  /** The programs of the machine on which lines run now. */
+  /** The programs of the current machine. */
   get tools(): ReadonlyMap<string, Tool> {
     return this.world.tools;
   }
 
-  /** Its files. */
+  /** The files of the current machine. */
   get files(): TerminalFiles {
     return this.world.files;
   }
 
-  /** A shell of root on another machine. */
+  /** Creates a root shell on another machine. */
   shellOn(machine: Machine, tools: readonly (readonly [string, Tool])[]): Shell {
     const { engine } = this.actor;
     const place = { hostname: machine.name, user: 'root', home: '/root' };
@@ -129,7 +129,7 @@ export class Terminal {
     return this.freshShell(place, disk, new Map([...toolsOf(this), ...tools]));
   }
 
-  /** Lines run there from now on, until `exit`. */
+  /** Switches to this shell until `exit`. */
   enter(shell: Shell): void {
     this.before.push(this.shell);
     this.shell = shell;
@@ -164,7 +164,7 @@ export class Terminal {
     return this.shell.aliases;
   }
 
-  /** The absolute path of a name as it is written here. */
+  /** Resolves a path against the current working directory. */
   path(name: string): string {
     return this.shell.path(name);
   }
@@ -190,12 +190,15 @@ export class Terminal {
     return this.before.length === 0 ? `${shown} $ ` : `${user}@${hostname}:${shown}# `;
   }
 
-  /** Something runs in the foreground. */
+  /** Whether a foreground command is running. */
   get busy(): boolean {
     return this.job !== undefined;
   }
 
-  /** Takes what a person types. `commands` says where that is in the log, see `Origin`. `whenIdle` hears the exit code of the last command when the shell reads the next line. */
+  /**
+   * Handles typed input. `commands` identifies it in the command log; see `Origin`. `whenIdle` gets the last exit code
+   * when the shell is ready for the next line.
+   */
   type(input: string, commands: readonly number[], whenIdle: (code: number) => void): void {
     this.waiting.push(whenIdle);
     for (const piece of input.match(/[\u0003\u0004\u001c]|[^\n\u0003\u0004\u001c]*\n|[^\n\u0003\u0004\u001c]+/g) ??
@@ -242,7 +245,7 @@ export class Terminal {
     this.signal.notify();
   }
 
-  /** Ctrl-C: ends what runs, or forgets what was begun. */
+  /** Handles Ctrl-C by ending the foreground command or discarding the incomplete one. */
   private interrupt(): void {
     this.typed = [];
     this.begun = '';
@@ -255,7 +258,7 @@ export class Terminal {
     this.ready();
   }
 
-  /** Reads lines until something runs that takes time. */
+  /** Processes typed lines until a command takes virtual time. */
   private next(): void {
     while (!this.job && this.typed.length > 0) {
       const { line, commands } = this.typed.shift()!;
@@ -263,7 +266,7 @@ export class Terminal {
       else if (this.begunBy.at(-1) !== commands[0]) this.begunBy = [...this.begunBy, ...commands];
       if (line !== undefined) this.read(line);
       else if (this.begun !== '') this.begin(this.begun);
-      // Ctrl-D at an empty prompt would close the window: the next shell is there at once.
+      // Ctrl-D at an empty prompt would close a real terminal. Here, a new prompt appears immediately.
       else {
         if (this.before.length > 0) this.comeBack(LOGGED_OUT);
         this.ready();
@@ -322,7 +325,7 @@ export class Terminal {
     this.listener.prompt(this.prompt);
   }
 
-  /** What the foreground reads. */
+  /** The foreground command's standard input. */
   private readonly keyboard: Input = {
     isTerminal: true,
     line: () => this.nextTyped(),
@@ -331,12 +334,12 @@ export class Terminal {
   private *nextTyped(): Process<string | undefined> {
     while (this.typed.length === 0) yield* this.signal.wait();
     const { line, commands } = this.typed.shift()!;
-    // In an interactive program the last input is responsible, not the command that started the program.
+    // In an interactive program, effects are attributed to the latest input, not to the command that started it.
     if (line !== undefined && this.job?.origin) this.job.origin.commands = commands;
     return line;
   }
 
-  /** Opens a text in the person's editor. Answers it as it was saved, or undefined when it was left as it was. */
+  /** Opens text in the user's editor. Returns the saved text, or undefined if it wasn't saved. */
   *edit(text: string, file?: EditedFile): Process<string | undefined> {
     const saved = new Future<string | undefined>();
     this.editing = { id: ++this.edits, saved, file };

@@ -16,7 +16,10 @@ function recordText({ name, type, value }: DnsRecord): string {
   }
 }
 
-/** `nslookup kubernetes.default`, `nslookup -type=srv NAME SERVER`, as BIND has it: in the domains of the search list. Source: bind 9.18 bin/dig/nslookup.c, in behaviour. */
+/**
+ * BIND's nslookup, which uses the search list: `nslookup kubernetes.default`, `nslookup -type=srv NAME SERVER`. Source:
+ * bind 9.18 bin/dig/nslookup.c (behavior only).
+ */
 export function* bindNslookup({ words, out, io }: ContainerCall): ProgramMain {
   const [name, server] = words.slice(1).filter((word) => !word.startsWith('-'));
   if (name === undefined) return 0;

@@ -1,4 +1,4 @@
-/** Sizes as programs about files read and print them. */
+/** Size units as file tools parse and print them. */
 export const KIB = 1_024;
 const MIB = KIB * KIB;
 export const GIB = KIB * MIB;

@@ -4,16 +4,16 @@ import type { Shell } from '../shell/shell.ts';
 import type { Input, Output, Streams } from '../shell/streams.ts';
 import type { Files, World } from '../shell/world.ts';
 
-/** One program as a shell calls it, in a container or on the users' machine. */
+/** An invocation of a program by a shell, in a container or on the user's machine. */
 export class ToolCall {
-  /** Its name first. */
+  /** The command line, starting with the program's name. */
   readonly words: readonly string[];
   readonly input: Input;
   readonly out: Output;
   readonly err: Output;
-  /** What it prints goes to a screen. */
+  /** Whether `out` is a terminal. */
   readonly toTerminal: boolean;
-  /** Who called it: programs only read of it. */
+  /** The calling shell. Programs only read from it. */
   readonly shell: Shell;
   private readonly streams: Streams;
   private readonly runs: (shell: Shell, words: readonly string[], streams: Streams) => Process<number>;
@@ -38,12 +38,12 @@ export class ToolCall {
     return this.shell.files;
   }
 
-  /** Its environment. */
+  /** The program's environment variables. */
   get variables(): Map<string, string> {
     return (this.given ??= this.shell.variables.environment());
   }
 
-  /** The absolute path of a name as it was written. */
+  /** Resolves a path against the working directory. */
   path(name: string): string {
     return this.shell.path(name);
   }
@@ -59,19 +59,19 @@ export class ToolCall {
   }
 }
 
-/** A program: its value is the exit code. When it is killed, its `finally` blocks run. */
+/** A program. It returns its exit code. If it's killed, its `finally` blocks run. */
 export type Tool = (call: ToolCall) => Process<number>;
 
-/** One program as a shell in a container calls it. */
+/** An invocation of a program by a shell in a container. */
 export interface ContainerCall extends ToolCall {
-  /** What it may use of the container. */
+  /** The container's APIs. */
   readonly io: ProgramIo;
 }
 
-/** A program that containers have, and not the users' machine. */
+/** A program that exists only in containers, not on the user's machine. */
 export type ContainerTool = (call: ContainerCall) => Process<number>;
 
-/** A program that takes no time: answers its exit code. */
+/** Wraps a function that returns an exit code as a program that takes no virtual time. */
 export const instant = <Call extends ToolCall>(run: (call: Call) => number): ((call: Call) => Process<number>) =>
   function* (call) {
     return run(call);

@@ -6,7 +6,7 @@ const LETTERS = ['r', 'w', 'x'];
 const PARTS = ['u', 'g', 'o'];
 const SYMBOLIC = /^([ugoa]*)([-+=])([rwxXst]*)$/;
 
-/** `chmod 600 FILE`, `chmod u+x FILE`; of `chown` and `chgrp` only that the file must be. */
+/** `chmod 600 FILE` and `chmod u+x FILE`. `chown` and `chgrp` only check that the file exists. */
 export function chmod(call: ToolCall): number {
   const { words, err, files, world } = call;
   const isMode = (word: string): boolean => SYMBOLIC.test(word) && word !== '-R' && word !== '-';
@@ -24,7 +24,7 @@ export function chmod(call: ToolCall): number {
   return code;
 }
 
-/** `rw-r--r--` and `600`, or `u+x`. */
+/** Applies `600` or `u+x` to a mode such as `rw-r--r--`. */
 function changed(mode: string, how: string): string {
   if (/^[0-7]{3,4}$/.test(how))
     return [...how.slice(-3)]

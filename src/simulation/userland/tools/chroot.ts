@@ -3,7 +3,7 @@ import { Shell } from '../shell/shell.ts';
 import { type Files, isDirectory, normal, type World } from '../shell/world.ts';
 import type { ContainerCall } from './call.ts';
 
-/** `chroot /host COMMAND`: programs of the same kind, which take another directory for /. */
+/** `chroot /host COMMAND` runs the container's own programs with another directory as /. */
 export function* chroot(call: ContainerCall): Process<number> {
   const { words, err, files, world } = call;
   const [, root, ...command] = words;

@@ -27,7 +27,7 @@ import { telnet } from './telnet.ts';
 import { wget } from './wget.ts';
 import { whoami } from './whoami.ts';
 
-/** What runs in containers and not on the users' machine: a program, a file, a line. */
+/** The tools that exist only in containers. Each has one file and one line here. */
 const containerTools: ReadonlyMap<string, ContainerTool> = new Map<string, ContainerTool>([
   ['chroot', chroot],
   ['curl', curl],
@@ -60,7 +60,7 @@ const containerTools: ReadonlyMap<string, ContainerTool> = new Map<string, Conta
   ['whoami', instant(whoami)],
 ]);
 
-/** Of other images, for who installs them here. */
+/** The images that provide these programs when a package installs them. */
 const clients: Readonly<Record<string, string>> = {
   'redis-cli': 'redis:7',
   psql: 'postgres:16',
@@ -77,13 +77,13 @@ const clients: Readonly<Record<string, string>> = {
 
 const hasPacketTools = /(^|\/)netshoot(:|$|@)/;
 
-/** Of images that are made for looking names up. */
+/** The tools of DNS debugging images. */
 const bindTools: ReadonlyMap<string, ContainerTool> = new Map<string, ContainerTool>([
   ['dig', dig],
   ['host', host],
 ]);
 
-/** What a program is that a package brought. */
+/** Returns the implementation of a program that a package installed. */
 const installed = (name: string): ContainerTool | undefined =>
   containerTools.get(name) ??
   sharedTools.get(name) ??
@@ -91,7 +91,10 @@ const installed = (name: string): ContainerTool | undefined =>
   packetTools.get(name) ??
   (Object.hasOwn(clients, name) ? programOf(clients[name], name, undefined) : instant(notPlayed));
 
-/** What an image runs under a name or a path. Tools of its system lie in the usual folders only. `isInstalled`: a package brought it to this container. */
+/**
+ * Resolves a name or path to a program in an image. System tools are found only in the standard bin directories.
+ * `isInstalled` means that a package installed it in this container.
+ */
 export function findTool(path: string, image: string, isInstalled: boolean): ContainerTool | undefined {
   const name = baseName(path);
   if (isInstalled) return installed(name);

@@ -2,7 +2,7 @@ import { baseName, isDirectory, parentOf } from '../shell/world.ts';
 import type { ToolCall } from './call.ts';
 import { optionsOf } from './options.ts';
 
-/** `cp` and `mv`; -r -R -a for folders. */
+/** `cp` and `mv`, with -r, -R and -a for directories. */
 export function cp(call: ToolCall): number {
   const { words, err, files, world } = call;
   const { options, rest } = optionsOf(words, 't');
@@ -59,7 +59,7 @@ function copy(call: ToolCall, from: string, to: string): string | undefined {
     if (!isDirectory(files, parentOf(to))) return 'No such file or directory';
     return files.write(to, files.read(from)!, false);
   }
-  // A folder that is copied into itself is not copied for ever.
+  // Copying a directory into itself would never end.
   if (`${to}/`.startsWith(`${from}/`)) return 'cannot copy a directory into itself';
   if (!isDirectory(files, to)) {
     const problem = files.makeDirectory(to);

@@ -16,13 +16,13 @@ import {
   tokenIn,
 } from './reach.ts';
 
-/** How long the resolver of curl's own library waits. */
+/** The timeout of curl's own resolver. */
 const RESOLVE_US = 5 * SECOND_US;
 
-/** Source: curl 8.12, the messages of its tool, in behaviour. */
+/** Source: curl 8.12, the messages of its command-line tool (behavior only). */
 export const curl = (call: NetworkCall): ProgramMain => transfer(call, undefined, MOST_TURNS);
 
-/** Of what curl can say of a request: who asks, for whom it is, and how. */
+/** Builds the request's user agent, host, method and other headers from curl's options. */
 function headersOf(words: readonly string[], options: ReadonlyMap<string, string>): RequestHeaders {
   const host = hostIn(words);
   const data = options.get('d') ?? options.get('data') ?? options.get('data-raw');
@@ -39,7 +39,7 @@ function headersOf(words: readonly string[], options: ReadonlyMap<string, string
   };
 }
 
-/** `next` is where an answer sent it. */
+/** `next` is the redirect target, if a redirect is being followed. */
 function* transfer(call: NetworkCall, next: string | undefined, turnsLeft: number): ProgramMain {
   const { words, out, err, io } = call;
   const { options, rest } = optionsOf(words, 'mowHXduAb', [
@@ -118,7 +118,7 @@ function notFetched(
   return after(err, `curl: (${code}) ${text}\n${error}\n`, code);
 }
 
-/** `--resolve shop.example:80:172.18.0.4`: for that port the name has this address, as if /etc/hosts said so. */
+/** `--resolve shop.example:80:172.18.0.4` overrides the name's address for that port, like an /etc/hosts entry. */
 function told(
   io: NetworkIo,
   { host, port }: { readonly host: string; readonly port: number },

@@ -8,7 +8,7 @@ const DAY_US = 86_400_000_000;
 /** Virtual time begins on 2025-01-01, a Wednesday. */
 export const EPOCH_S = 1_735_689_600;
 
-/** Of `2025-01-01T…`: `Jan`. */
+/** Returns `Jan` for `2025-01-01T…`. */
 export const monthName = (time: string): string => months[Number(time.slice(5, 7)) - 1];
 
 const weekdayOf = (nowUs: number): number => ((Math.floor(nowUs / DAY_US) % 7) + 7) % 7;

@@ -2,7 +2,7 @@ import type { ProgramMain } from '../../contracts/programs.ts';
 import type { ContainerCall } from './call.ts';
 import { bytesOf, GIB, KIB } from './bytes.ts';
 
-/** How fast a disk takes what is written to it, and how fast a program touches memory. */
+/** The rate at which dd writes to disk or fills memory. */
 const BYTES_PER_SECOND = 250_000_000;
 
 const timeFor = (bytes: number): number => Math.floor((bytes * 1_000_000) / BYTES_PER_SECOND);

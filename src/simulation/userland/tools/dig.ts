@@ -30,7 +30,10 @@ function questionOf(words: readonly string[], io: ProgramIo): Question {
   };
 }
 
-/** `dig +short web.default.svc.cluster.local`, `dig @10.96.0.10 SRV NAME`, `dig -x 10.96.0.1`: names as they stand, unless `+search` says otherwise. Source: bind 9.18 bin/dig/dig.c, in behaviour. */
+/**
+ * `dig +short web.default.svc.cluster.local`, `dig @10.96.0.10 SRV NAME`, `dig -x 10.96.0.1`. It uses the search list
+ * only with `+search`. Source: bind 9.18 bin/dig/dig.c (behavior only).
+ */
 export function* dig({ words, out, io }: ContainerCall): ProgramMain {
   const { name, type, server, options } = questionOf(words, io);
   const beganUs = io.nowUs();

@@ -1,7 +1,7 @@
 import type { ContainerCall } from './call.ts';
 import { human, KIB } from './bytes.ts';
 
-/** Of the files that are named; directories are not added up. */
+/** Prints the size of each named path. A directory counts only its direct entries. */
 export function du(call: ContainerCall): number {
   const { words, io, out } = call;
   for (const path of words.slice(1).filter((word) => !word.startsWith('-'))) {

@@ -10,7 +10,7 @@ const levels: readonly (readonly string[])[] = [
   [':'],
 ];
 
-/** `expr 1 + 2`, `expr "$a" : 'x\(.*\)'`. 1 when the answer is 0 or nothing. Source: POSIX 2017, expr. */
+/** `expr 1 + 2`, `expr "$a" : 'x\(.*\)'`. Exits with 1 if the result is 0 or empty. Source: POSIX 2017, expr. */
 export function expr({ words, out, err }: ToolCall): number {
   try {
     const reader = new Reader(words.slice(1));

@@ -2,8 +2,9 @@ import { compileRegExp, type SafeRegExp } from '../../apimachinery/regexp/safe-r
 import { bracketOf } from '../shell/pattern.ts';
 
 /**
- * A POSIX expression as ours; undefined when it is none. A basic one has `\(`, `\{` and `\|` where an extended one has `(`, `{` and `|`.
- * Source: POSIX 2017, 9.3 and 9.4, with `\w`, `\s`, `\b`, `\<` and `\>` as GNU and busybox have them.
+ * Compiles a POSIX regular expression, or returns undefined if it's invalid. A basic one has `\(`, `\{` and `\|` where
+ * an extended one has `(`, `{` and `|`. Source: POSIX 2017, 9.3 and 9.4, with `\w`, `\s`, `\b`, `\<` and `\>` as GNU
+ * and busybox have them.
  */
 export function expressionOf(pattern: string, isExtended: boolean, ignoresCase = false): SafeRegExp | undefined {
   try {
@@ -17,7 +18,7 @@ const special = '(){}|+?';
 
 function sourceOf(pattern: string, isExtended: boolean): string {
   let source = '';
-  /** A star at the beginning stands for itself. */
+  /** A leading star is literal. */
   let isStart = true;
   for (let i = 0; i < pattern.length; i++) {
     const character = pattern[i];

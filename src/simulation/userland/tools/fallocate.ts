@@ -9,7 +9,7 @@ export function* fallocate(call: ContainerCall): ProgramMain {
   const bytes = bytesOf(words[at + 1] ?? '');
   const path = words.slice(1).find((word, i) => !word.startsWith('-') && i !== at);
   if (at < 0 || Number.isNaN(bytes) || path === undefined) return (err('Usage: fallocate [-o OFS] -l LEN FILE\n'), 1);
-  // Either all of it or nothing.
+  // Allocates all of the space or none of it.
   const { totalBytes, usedBytes } = io.files.space(call.path(path));
   const { problem } = io.files.fill(call.path(path), totalBytes - usedBytes < bytes ? 0 : bytes);
   yield 1_000;

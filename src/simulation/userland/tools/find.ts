@@ -3,7 +3,7 @@ import { matches } from '../shell/pattern.ts';
 import { baseName, exists, isDirectory } from '../shell/world.ts';
 import type { ToolCall } from './call.ts';
 
-/** Says whether a file is meant; may do something with it. */
+/** A test or action of `find`. Returns whether the file matches. */
 type Test = (name: string, path: string) => Process<boolean>;
 
 /** `find PATH -name P -type f -size +N -mmin -N -maxdepth N -not -o -print -delete -exec COMMAND {} \;`. */
@@ -45,7 +45,7 @@ export function* find(call: ToolCall): Process<number> {
 
 class Tests {
   private at = 0;
-  /** Something is done with what is found; else its name is printed. */
+  /** Whether the expression has an action. If not, matches are printed. */
   private acts = false;
   private readonly call: ToolCall;
   private readonly words: readonly string[];

@@ -3,7 +3,7 @@ import type { ContainerCall } from './call.ts';
 import { isAddress, nameBehind, search } from './lookup.ts';
 import { resolve, settingsOf } from './resolver.ts';
 
-/** `getent hosts web`, `getent passwd`: what the C library knows. 2: nothing of that name. */
+/** `getent hosts web` and `getent passwd` query the C library's databases. Exits with 2 if the key isn't found. */
 export function* getent({ words: [, database, key], out, err, io }: ContainerCall): ProgramMain {
   if (database === 'passwd' || database === 'group') {
     const lines = (io.files.read(`/etc/${database}`) ?? '').split('\n').filter(Boolean);

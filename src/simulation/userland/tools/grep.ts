@@ -41,7 +41,7 @@ export function* grep(call: ToolCall): Process<number> {
 
 const quiet = (call: ToolCall): ToolCall => Object.assign(Object.create(call) as ToolCall, { err: () => {} });
 
-/** All `-e`, a line for each. */
+/** Joins the patterns of all `-e` options, one per line. */
 function patternsOf(words: readonly string[]): string | undefined {
   const found = words.flatMap((word, i) =>
     i > 0 && /^-[a-zA-Z]*e$/.test(word) ? [words[i + 1] ?? ''] : /^-e./.test(word) ? [word.slice(2)] : [],
@@ -86,7 +86,7 @@ class Search {
     this.file = file;
   }
 
-  /** Nothing more can change what it answers. */
+  /** Whether further input can no longer change the result. */
   get over(): boolean {
     return (
       this.count > 0 &&

@@ -32,7 +32,7 @@ export function* head(call: ToolCall): Process<number> {
   return Number(failed);
 }
 
-/** So many bytes, and no more is read than that takes. */
+/** Prints the first `bytes` bytes without reading more than necessary. */
 function* firstBytes(input: Input, bytes: number, out: ToolCall['out']): Process<void> {
   for (let left = bytes, line; left > 0 && (line = yield* input.line()) !== undefined; left -= line.length) {
     out(line.slice(0, left));

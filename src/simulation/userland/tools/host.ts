@@ -10,7 +10,7 @@ const words: Readonly<Record<DnsRecord['type'], string>> = {
   PTR: 'domain name pointer',
 };
 
-/** `host web`, `host -t srv NAME`, `host 10.96.0.1`. Source: bind 9.18 bin/dig/host.c, in behaviour. */
+/** `host web`, `host -t srv NAME`, `host 10.96.0.1`. Source: bind 9.18 bin/dig/host.c (behavior only). */
 export function* host({ words: given, out, io }: ContainerCall): ProgramMain {
   const at = given.indexOf('-t');
   const [name = '', server = settingsOf(io).servers[0] ?? '127.0.0.1'] = given.filter(

@@ -1,6 +1,6 @@
 import type { ContainerCall } from './call.ts';
 
-/** `id`, `id -u`, `id -gn`, `id -G`: numbers with the names that the container's files have for them. */
+/** `id`, `id -u`, `id -gn`, `id -G`. Names come from the container's /etc/passwd and /etc/group. */
 export function id({ words, out, io }: ContainerCall): number {
   const { uid, gid, groups } = io.identity();
   const nameIn = (file: string, number: number): string | undefined =>

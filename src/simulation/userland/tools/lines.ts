@@ -4,7 +4,7 @@ import type { ToolCall } from './call.ts';
 import { optionsOf } from './options.ts';
 import { linesOf, sources } from './sources.ts';
 
-/** `tac`, `rev`, `nl`: every line once more, in another way. */
+/** `tac`, `rev` and `nl`, which reorder, reverse or number lines. */
 export function* turned(call: ToolCall): Process<number> {
   const { inputs, failed } = sources(call, optionsOf(call.words, 'b').rest);
   const lines = yield* linesOf(inputs);
@@ -34,7 +34,7 @@ export function* paste(call: ToolCall): Process<number> {
   return Number(failed);
 }
 
-/** `diff`, `cmp`: whether two files are the same, and where they first are not. */
+/** `diff` and `cmp`, which report whether two files differ and where. */
 export function* cmp(call: ToolCall): Process<number> {
   const { options, rest } = optionsOf(call.words);
   const [a, b] = rest;
@@ -51,7 +51,7 @@ export function* cmp(call: ToolCall): Process<number> {
   return 1;
 }
 
-/** One change from the first line that differs to the last. */
+/** Prints a single hunk from the first differing line to the last. */
 function printDifference({ words, out }: ToolCall, left: readonly string[], right: readonly string[]): void {
   let from = 0;
   while (from < left.length && from < right.length && left[from] === right[from]) from++;

@@ -10,13 +10,15 @@ export const isAddress = (text: string): boolean => ADDRESS.test(text);
 /** `10.96.0.1` → `1.0.96.10.in-addr.arpa.` */
 export const reverseName = (ip: string): string => `${ip.split('.').reverse().join('.')}.in-addr.arpa.`;
 
-/** What a name server said, and of which name; or why it said nothing. */
+/** A DNS response and the name that was queried. */
 export interface Found {
   readonly name: string;
   readonly answer: DnsAnswer;
 }
 
-/** Asks one server for a name in the domains of the search list, until one has it. Answers the last reply when none has. */
+/**
+ * Queries one server with each domain of the search list until a name resolves. Returns the last response if none does.
+ */
 export function* search(
   io: ProgramIo,
   server: string,
@@ -33,7 +35,7 @@ export function* search(
   return last ?? 'silent';
 }
 
-/** The name behind an address, without the dot at its end; undefined when it has none. */
+/** Looks up an address's name, without the trailing dot. Returns undefined if it has none. */
 export function* nameBehind(io: ProgramIo, server: string, ip: string): Waiting<string | undefined> {
   const answer = yield* ask(io, server, `PTR ${reverseName(ip)}`);
   const found = typeof answer === 'string' ? undefined : answer.records.find(({ type }) => type === 'PTR');

@@ -8,7 +8,10 @@ import { optionsOf } from './options.ts';
 
 const DIRECTORY_BYTES = 4_096;
 
-/** Files first, then each folder, under its name when there are several. Source: busybox 1.36 coreutils/ls.c, in behaviour. */
+/**
+ * Lists files first, then each directory, with a heading if there are several. Source: busybox 1.36 coreutils/ls.c
+ * (behavior only).
+ */
 export function ls(call: ToolCall): number {
   const { words, out, err, files, world } = call;
   const { options, rest } = optionsOf(words);

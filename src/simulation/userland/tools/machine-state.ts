@@ -2,11 +2,14 @@ import type { ContainerCall } from './call.ts';
 import { human, KIB } from './bytes.ts';
 import { optionsOf } from './options.ts';
 
-/** A number of /proc/meminfo, in bytes. */
+/** Reads a value from /proc/meminfo, in bytes. */
 const memory = ({ files }: ContainerCall, name: string): number =>
   Number(new RegExp(`^${name}:\\s*(\\d+)`, 'm').exec(files.read('/proc/meminfo') ?? '')?.[1] ?? '0') * KIB;
 
-/** `free -m`: of the whole machine, also where the container may have less. Source: busybox 1.36 procps/free.c, in behaviour. */
+/**
+ * `free -m` shows the whole machine's memory, even if the container has a lower limit. Source: busybox 1.36
+ * procps/free.c (behavior only).
+ */
 export function free(call: ContainerCall): number {
   const { options } = optionsOf(call.words);
   const unit = options.has('m') ? KIB * KIB : options.has('g') ? KIB * KIB * KIB : options.has('b') ? 1 : KIB;
@@ -34,13 +37,13 @@ export function uptime({ out, world, files }: ContainerCall): number {
   return 0;
 }
 
-/** Of the machine: a limit in millicores hides none of them. */
+/** Prints the machine's CPU count, which a CPU limit doesn't reduce. */
 export function nproc({ out, files }: ContainerCall): number {
   out(`${(files.read('/proc/cpuinfo') ?? 'processor').split('processor').length - 1}\n`);
   return 0;
 }
 
-/** One picture of it, as `top -b -n 1` prints. */
+/** Prints a single snapshot, like `top -b -n 1`. */
 export function top(call: ContainerCall): number {
   const { out, world } = call;
   const [total, unused] = ['MemTotal', 'MemFree'].map((name) => Math.floor(memory(call, name) / KIB));
@@ -53,7 +56,7 @@ export function top(call: ContainerCall): number {
   return 0;
 }
 
-/** `/` and the volumes, as far as `df` would tell of them. */
+/** Prints the root file system, /proc and the ServiceAccount token mount. */
 export function mount({ out, io }: ContainerCall): number {
   out('overlay on / type overlay (rw,relatime)\nproc on /proc type proc (rw,nosuid,nodev,noexec,relatime)\n');
   const secrets = '/var/run/secrets/kubernetes.io/serviceaccount';
@@ -61,7 +64,7 @@ export function mount({ out, io }: ContainerCall): number {
   return 0;
 }
 
-/** `ifconfig`: what its network looks like from inside. */
+/** `ifconfig` prints the container's network interfaces. */
 export function ifconfig({ out, io }: ContainerCall): number {
   out(
     `eth0      Link encap:Ethernet\n          inet addr:${io.ip}  Mask:255.255.255.0\n          UP BROADCAST RUNNING MULTICAST  MTU:1500  Metric:1\n\n`,
@@ -72,7 +75,7 @@ export function ifconfig({ out, io }: ContainerCall): number {
   return 0;
 }
 
-/** Programs that need a screen, or a world that is not here. They are installed, and say so. */
+/** Runs in place of installed programs that need a screen or something else that isn't simulated, and says so. */
 export function notPlayed({ words, err }: ContainerCall): number {
   const [name] = words;
   const instead = /^(vi|vim|nano)$/.test(name) ? ' Write files with cat > FILE, and change them with sed -i.' : '';

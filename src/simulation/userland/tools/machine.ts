@@ -2,7 +2,7 @@ import { exists } from '../shell/world.ts';
 import type { ToolCall } from './call.ts';
 import { optionsOf } from './options.ts';
 
-/** `uname -a` and its letters. */
+/** `uname` with `-a` or individual options. */
 export function uname({ words, out, world }: ToolCall): number {
   const { options } = optionsOf(words);
   const parts: readonly (readonly [string, string])[] = [

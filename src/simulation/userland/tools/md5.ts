@@ -1,4 +1,4 @@
-/** The whole part of |sin i| · 2³², i from 1 to 64, eight digits each. Source: RFC 1321, 3.4. */
+/** The integer part of |sin i| · 2³² for i from 1 to 64, as eight hex digits each. Source: RFC 1321, 3.4. */
 const sines =
   'd76aa478e8c7b756242070dbc1bdceeef57c0faf4787c62aa8304613fd469501698098d88b44f7afffff5bb1895cd7be6b901122fd987193a679438e49b40821' +
   'f61e2562c040b340265e5a51e9b6c7aad62f105d02441453d8a1e681e7d3fbc821e1cde6c33707d6f4d50d87455a14eda9e3e905fcefa3f8676f02d98d2a4c8a' +
@@ -6,7 +6,7 @@ const sines =
   'f4292244432aff97ab9423a7fc93a039655b59c38f0ccc92ffeff47d85845dd16fa87e4ffe2ce6e0a30143144e0811a1f7537e82bd3af2352ad7d2bbeb86d391';
 const turns = [7, 12, 17, 22, 5, 9, 14, 20, 4, 11, 16, 23, 6, 10, 15, 21];
 
-/** The MD5 digest of a text whose letters are bytes, in 32 hexadecimal digits. Source: RFC 1321. */
+/** Returns the MD5 digest of a string with one byte per character, as 32 hex digits. Source: RFC 1321. */
 export function md5(bytes: string): string {
   const padded = `${bytes}\x80${'\0'.repeat((119 - (bytes.length % 64)) % 64)}`;
   const words = Array.from({ length: padded.length / 4 }, (_, i) =>

@@ -39,7 +39,7 @@ export function* nc(call: ContainerCall): ProgramMain {
   );
 }
 
-/** Sends what stands on the standard input: a request of HTTP, or lines of the server's own protocol. */
+/** Sends standard input as an HTTP request, or as lines of the server's own protocol. */
 function* talk(
   io: ContainerCall['io'],
   ip: string,
@@ -64,7 +64,7 @@ function* talk(
   return said;
 }
 
-/** `nc -l -p 8080`: says what it reads to the first who comes, prints what they ask, and ends. */
+/** `nc -l -p 8080` sends its standard input to the first client, prints that client's request, and exits. */
 function* listenOnce({ input: read, out, err, io }: ContainerCall, port: number): ProgramMain {
   const input = read.isOpen === true ? '' : yield* readAll(read);
   const met = new Future<HttpRequest | undefined>();

@@ -2,7 +2,7 @@ import type { Download } from '../../contracts/downloads.ts';
 import type { ProgramFiles, ProgramIo, ProgramWait } from '../../contracts/programs.ts';
 import type { ToolCall } from './call.ts';
 
-/** What a client of servers needs of the machine or the container in which it runs. */
+/** What a network client needs from the machine or container that it runs in. */
 export interface NetworkIo extends Pick<ProgramIo, 'request' | 'nowUs' | 'why'> {
   readonly files: Pick<ProgramFiles, 'read' | 'write'>;
   /** Gets a file from the real Internet. Containers don't have this. */

@@ -2,13 +2,12 @@ import type { Process } from '../../engine/index.ts';
 import { isDirectory } from '../shell/world.ts';
 import type { ContainerCall } from './call.ts';
 
-/** As `nsenter -h` has them: letters and names of namespaces. */
+/** The namespace options that `nsenter -h` lists. */
 const namespaces = /^(-[munipCUTra]+|--(mount|uts|ipc|net|pid|cgroup|user|time|root|wd|all))(=.*)?$/;
 
 /**
- * `nsenter -t 1 -m -u -n -- hostname`: a command in the namespaces of another process. With the machine's first process it stands on the machine, which a privileged
- * pod with `hostPID` may do.
- * Differs: only the mount namespace has an effect.
+ * `nsenter -t 1 -m -u -n -- hostname` runs a command in another process's namespaces. Targeting the machine's PID 1
+ * enters the host, which a privileged pod with `hostPID` may do. Differs: only the mount namespace has an effect.
  */
 export function* nsenter(call: ContainerCall): Process<number> {
   const { words, err, files } = call;

@@ -25,13 +25,13 @@ const replyText = (name: string, { code, records }: DnsAnswer): string =>
 /** Images with the tools of BIND. */
 export const hasBindTools = (image: string): boolean =>
   /(^|\/)([\w-]*dnsutils|dnstools|netshoot|agnhost|network-multitool)(:|$|@)/.test(image);
-/** busybox asked the C library until 1.28. */
+/** Up to 1.28, BusyBox's nslookup used the C library. */
 const isOldBusybox = (image: string): boolean => /(^|\/)(busybox:1\.(\d|1\d|2[0-8])|alpine:3\.[0-8])(\D|$)/.test(image);
-/** From 1.29 to 1.31 it told of every kind of address that a name has not. */
+/** From 1.29 to 1.31, it also reported each address type that a name doesn't have. */
 const tellsOfNothing = (image: string): boolean =>
   /(^|\/)(busybox:1\.(29|30|31)|alpine:3\.(9|10|11))(\D|$)/.test(image);
 
-/** The one that the image has: of BIND, or of its busybox. */
+/** Runs the image's version of nslookup, from BIND or BusyBox. */
 export const nslookup = (call: ContainerCall): ProgramMain =>
   hasBindTools(call.io.spec.image)
     ? bindNslookup(call)
@@ -39,7 +39,10 @@ export const nslookup = (call: ContainerCall): ProgramMain =>
       ? oldNslookup(call)
       : newNslookup(call);
 
-/** `nslookup web`, `nslookup -type=srv NAME SERVER`. A name without a dot is asked for in every search domain, another as it stands. Source: busybox 1.36 networking/nslookup.c, in behaviour. */
+/**
+ * `nslookup web`, `nslookup -type=srv NAME SERVER`. A name without a dot is tried in every search domain, and other
+ * names are queried as is. Source: busybox 1.36 networking/nslookup.c (behavior only).
+ */
 function* newNslookup({ words, out, err, io }: ContainerCall): ProgramMain {
   const [name, server] = words.slice(1).filter((word) => !word.startsWith('-'));
   const wanted = words

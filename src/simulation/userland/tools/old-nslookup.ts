@@ -3,7 +3,10 @@ import type { ContainerCall } from './call.ts';
 import { addressesIn, isAddress, nameBehind, search } from './lookup.ts';
 import { settingsOf } from './resolver.ts';
 
-/** `nslookup kubernetes.default` of busybox up to 1.28: asks the C library, which knows the search list. Source: busybox 1.28 networking/nslookup.c, in behaviour. */
+/**
+ * The nslookup of BusyBox up to 1.28. It uses the C library, and therefore the search list. Source: busybox 1.28
+ * networking/nslookup.c (behavior only).
+ */
 export function* oldNslookup({ words: [, name, server], out, err, io }: ContainerCall): ProgramMain {
   if (name === undefined) return (err('BusyBox v1.28.4 multi-call binary.\n\nUsage: nslookup [HOST] [SERVER]\n'), 1);
   const target = server ?? settingsOf(io).servers[0] ?? '127.0.0.1';

@@ -1,6 +1,7 @@
 /**
- * The words behind the name that are options, spelt out letter by letter, and those that are not. `takesValue`: letters with a value, in the same word or the next;
- * `long`: words whose value may be the next word, and not only behind `=`. `endsAtWord`: what follows the first word that is no option belongs to that.
+ * Splits a command line into options and operands, expanding combined letters. `takesValue` lists the letters that take
+ * a value, in the same word or the next. `long` lists the long options whose value may be the next word instead of
+ * following `=`. With `endsAtWord`, option parsing stops at the first operand.
  */
 export function optionsOf(
   words: readonly string[],

@@ -7,7 +7,7 @@ import { resolve } from './resolver.ts';
 const SECOND_US = 1_000_000;
 const LISTS = '/var/lib/apt/lists';
 
-/** Puts the programs of packages where they are found. Answers why it cannot. */
+/** Installs the packages' programs in /usr/bin. Returns an error message if that fails. */
 function install({ files }: ContainerCall, system: System, names: readonly string[]): string | undefined {
   for (const program of names.flatMap((name) => programsIn(system, name) ?? [])) {
     const path = `/usr/bin/${program}`;
@@ -20,7 +20,7 @@ function install({ files }: ContainerCall, system: System, names: readonly strin
 
 const isRoot = ({ io }: ContainerCall): boolean => io.identity().uid === 0;
 
-/** Whether the server with the packages can be reached. */
+/** Whether the package server is reachable. */
 function* reaches({ io }: ContainerCall, host: string): Process<'yes' | 'unresolved' | 'unreachable'> {
   const ip = yield* resolve(io, host);
   if (ip === undefined) return 'unresolved';
@@ -32,8 +32,8 @@ const mirrorOf = (image: string): readonly [host: string, path: string, suite: s
   /(^|\/)ubuntu(:|@|$)/.test(image) ? ['ubuntu.com', 'ubuntu', 'noble'] : ['debian.org', 'debian', 'bookworm'];
 
 /**
- * `apt-get update && apt-get install -y curl`. Source: apt 2.6 apt-private, what it prints, in behaviour.
- * Differs: packages come from their projects' sites instead of mirrors, and use no disk space.
+ * `apt-get update && apt-get install -y curl`. Source: apt 2.6 apt-private (output only). Differs: packages come from
+ * their projects' sites instead of mirrors, and use no disk space.
  */
 const aptGet: ContainerTool = function* (call) {
   const { words, err } = call;
@@ -109,7 +109,7 @@ function* add(call: ContainerCall, names: readonly string[]): Process<number> {
   return 0;
 }
 
-/** `apk add --no-cache curl`. Source: apk-tools 2.14, what it prints, in behaviour. */
+/** `apk add --no-cache curl`. Source: apk-tools 2.14 (output only). */
 const apk: ContainerTool = function* (call) {
   const { words, out, err, io } = call;
   const [verb, ...names] = words.slice(1).filter((word) => !word.startsWith('-'));
@@ -173,7 +173,7 @@ const yum: ContainerTool = function* (call) {
   return 0;
 };
 
-/** Which of them an image has. */
+/** Returns the package manager with this name, if the image has it. */
 export function managerOf(name: string, image: string): ContainerTool | undefined {
   const system = systemOf(image);
   if (system === 'debian' && /^apt(-get)?$/.test(name)) return aptGet;

@@ -1,9 +1,9 @@
 import { baseName } from '../shell/world.ts';
 
-/** Of whose packages a system is made. */
+/** The distribution family, which determines the available packages. */
 export type System = 'busybox' | 'alpine' | 'debian' | 'redhat';
 
-/** Programs that come in packages, and the packages' names with Debian, Alpine and Red Hat. A dash: its busybox has them from the beginning. */
+/** Programs and their package names on Debian, Alpine and Red Hat. A dash means that BusyBox already provides them. */
 const table = (): string => `
   curl | curl | curl | curl
   wget | wget | - | wget
@@ -51,7 +51,7 @@ function packages(): readonly Package[] {
   return listed;
 }
 
-/** What a package of this name brings. Undefined: there is none. */
+/** Returns the programs in a package, or undefined if there is no such package. */
 export const programsIn = (system: System, name: string): readonly string[] | undefined => {
   const found = packages().filter(({ names }) => names[system].includes(name));
   return found.length === 0 ? undefined : found.flatMap(({ programs }) => programs);
@@ -67,14 +67,14 @@ const systems: readonly (readonly [RegExp, System])[] = [
   ],
 ];
 
-/** Undefined: nobody knows what the image was made of. */
+/** Returns an image's distribution family, or undefined if it's unknown. */
 export function systemOf(image: string): System | undefined {
   const [name, tag = ''] = baseName(image).split('@')[0].split(':');
   const system = systems.find(([pattern]) => pattern.test(name))?.[1];
   return system === 'debian' && tag.includes('alpine') ? 'alpine' : system;
 }
 
-/** What images have besides what all of their system have. */
+/** The programs that images have in addition to those of their distribution. */
 const extras: Readonly<Record<string, string>> = {
   ubuntu: 'ps top free uptime pgrep pkill watch kill',
   nginx: 'curl nginx',
@@ -91,7 +91,7 @@ const extras: Readonly<Record<string, string>> = {
 const whole = /^(python|node|golang|openjdk|perl)$/;
 const ofWhole = 'curl wget ps top free uptime pgrep pkill watch kill git';
 
-/** Whether a program that other images have is missing in this one, until a package brings it. */
+/** Whether an image lacks a program until a package installs it. */
 export function isMissing(program: string, image: string): boolean {
   const system = systemOf(image);
   if (system === undefined) return false;
@@ -104,5 +104,5 @@ export function isMissing(program: string, image: string): boolean {
   return !(program === 'bash' && (system !== 'alpine' || name === 'bash'));
 }
 
-/** How a program begins that a package brought. */
+/** The file header that marks a program installed by a package. */
 export const BINARY = '\x7fELF';

@@ -35,7 +35,7 @@ function nft({ words, out, err, io }: ContainerCall): number {
   );
 }
 
-/** One chain, set or map, inside the table's own braces. */
+/** Extracts one chain, set or map, wrapped in its table's braces. */
 function objectIn(text: string, head: string): string | undefined {
   const from = text.indexOf(`\t${head} {\n`);
   return from < 0
@@ -66,7 +66,7 @@ function ipset({ words: [, verb, name], out, err, io }: ContainerCall): number {
   return says(out, wanted.map((set) => `${set}\n`).join('\n'), 0);
 }
 
-/** Of a pod: its node's bridge leads everywhere. */
+/** Returns a pod's routing table. Its default route is the node's bridge. */
 function routes(ip: string): string {
   const net = ip.split('.').slice(0, 3).join('.');
   return `default via ${net}.1 dev eth0\n${net}.0/24 dev eth0 scope link  src ${ip}\n`;
@@ -89,7 +89,7 @@ function ip({ words, out, err, io }: ContainerCall): number {
   return shown.length > 0 ? says(out, shown.join(''), 0) : says(err, `Device "${device}" does not exist.\n`, 1);
 }
 
-/** Programs that show a machine's network to who is in it; only images made for that have them. */
+/** Tools that inspect a machine's networking. Only network debugging images have them. */
 export const packetTools: ReadonlyMap<string, ContainerTool> = new Map<string, ContainerTool>([
   ['iptables-save', instant(iptablesSave)],
   ['nft', instant(nft)],

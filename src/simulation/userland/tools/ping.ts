@@ -5,7 +5,8 @@ import { SECOND_US } from './reach.ts';
 import { resolve } from './resolver.ts';
 
 /**
- * `ping -c 3 10.244.1.2`: whether a machine or pod is there. The address of a Service is nobody's: it does not answer. Source: busybox 1.36 networking/ping.c, in behaviour.
+ * `ping -c 3 10.244.1.2` checks whether a machine or pod is reachable. A Service's cluster IP is virtual and doesn't
+ * respond. Source: busybox 1.36 networking/ping.c (behavior only).
  */
 export function* ping({ words, out, err, io }: ContainerCall): ProgramMain {
   const { options, rest } = optionsOf(words, 'cwWisItp');
@@ -21,7 +22,7 @@ export function* ping({ words, out, err, io }: ContainerCall): ProgramMain {
   for (const beganUs = io.nowUs(); sent < count;) {
     if (options.has('w') && io.nowUs() - beganUs >= Number(options.get('w')) * SECOND_US) break;
     const atUs = io.nowUs();
-    // Whether a port is open or closed: somebody is there who says so.
+    // An open port and a refused connection both show that the host is up.
     const answer = yield* io.request(ip, 0, 'TCP', '', waitUs);
     const tookUs = io.nowUs() - atUs + 40 + io.random(60);
     sent++;

@@ -4,10 +4,10 @@ import { unescaped } from '../shell/escapes.ts';
 import type { ToolCall } from './call.ts';
 
 const directive = /%([-+ 0#]*)(\*|\d+)?(?:\.(\*|\d+))?([a-zA-Z%])/g;
-/** No field is wider, and no number has more digits. */
+/** The maximum field width and precision. */
 const MOST_WIDE = 1_000_000;
 
-/** Uses its format again for as long as there are arguments. */
+/** Reuses the format until all arguments are consumed. */
 export function* printf({ words, out, err, shell }: ToolCall): Process<number> {
   const variable = words[1] === '-v' ? words[2] : undefined;
   const [, first, ...given] = variable === undefined ? (words[1] === '--' ? words.slice(1) : words) : words.slice(2);
@@ -31,7 +31,7 @@ export function* printf({ words, out, err, shell }: ToolCall): Process<number> {
   return Number(failed && shell.isBash);
 }
 
-/** The text of a format, as printf and awk make it. `next` answers the arguments in order. */
+/** Expands a format string for printf and awk. `next` returns the arguments in order. */
 export function formatted(
   format: string,
   next: () => string | undefined,

@@ -12,7 +12,7 @@ export function pidof({ words, out, err, world }: ToolCall): number {
     const text = options.has('f') ? command : baseName(command.split(' ')[0]);
     return isExact ? text === wanted : text.includes(wanted);
   });
-  // Who looks does not find itself.
+  // Excludes this process itself.
   const others = found.filter(({ command }) => command !== words.join(' '));
   if (tool === 'pidof' && others.length > 0) out(`${others.map(({ pid }) => pid).join(' ')}\n`);
   if (tool === 'pgrep') for (const { pid } of others) out(`${pid}\n`);

@@ -6,21 +6,21 @@ import { resolve, usesMusl } from './resolver.ts';
 type Waiting<T> = Generator<ProgramWait, T, unknown>;
 
 export const SECOND_US = 1_000_000;
-/** So often a client follows to another address. */
+/** The maximum number of redirects that a client follows. */
 export const MOST_TURNS = 20;
-/** How long TCP asks for a connection: six resent SYNs. */
+/** TCP's connect timeout, after six SYN retransmissions. */
 export const CONNECT_US = 127 * SECOND_US;
 
 export interface Target {
   readonly host: string;
   readonly port: number;
-  /** As it stood in the URL. */
+  /** The host and port as written in the URL. */
   readonly place: string;
   readonly path: string;
   readonly secure: boolean;
 }
 
-/** Reads an address. A name and password before its host are left aside: no server here asks for them. */
+/** Parses a URL. Credentials before the host are ignored, because no simulated server asks for them. */
 export function targetOf(url: string): Target | undefined {
   const match = /^(?:(https?):\/\/)?(?:[^/@\s]+@)?(([^/:?\s]+)(?::(\d+))?)([/?].*)?$/.exec(url);
   if (!match) return undefined;
@@ -52,7 +52,7 @@ type Reached =
   | { readonly ip: string; readonly failed: 'refused' | 'no-route' | 'timeout' }
   | 'unresolved';
 
-/** `Authorization: Bearer …` among the words of a command: the token. */
+/** Extracts the token from an `Authorization: Bearer …` argument. */
 export const tokenIn = (words: readonly string[]): string | undefined =>
   words.map((word) => /Authorization:\s*Bearer\s+(\S+)/i.exec(word)?.[1]).find((token) => token !== undefined);
 
@@ -63,7 +63,10 @@ export const hostIn = (words: readonly string[]): string | undefined =>
     .map((word) => /^(?:-[a-z]*H|--header=)Host:\s*(\S+)/i.exec(word)?.[1])
     .find(Boolean);
 
-/** What else stands behind `-H` and `--header`, as in `-H 'X-Version: canary'`; undefined: nothing. */
+/**
+ * Returns the other headers given with `-H` or `--header`, such as `-H 'X-Version: canary'`, or undefined if there are
+ * none.
+ */
 export function headersIn(words: readonly string[]): RequestHeaders['headers'] {
   const said = words.flatMap((word, i) =>
     /^(-H|--header)$/.test(words[i - 1] ?? '') ? word : (/^(?:-H|--header=)(.+)$/.exec(word)?.[1] ?? []),
@@ -75,7 +78,7 @@ export function headersIn(words: readonly string[]): RequestHeaders['headers'] {
   return pairs.length === 0 ? undefined : Object.fromEntries(pairs);
 }
 
-/** Asks a server by its name or address, as `wget` and `curl` do. */
+/** Sends a request to a server by name or address, as `wget` and `curl` do. */
 export function* reach(
   io: NetworkIo,
   target: Target,

@@ -4,10 +4,10 @@ import type { NetworkIo } from './network-io.ts';
 type Waiting<T> = Generator<ProgramWait, T, unknown>;
 
 const ADDRESS = /^\d{1,3}(\.\d{1,3}){3}$/;
-/** How long a name server is waited for, and how often it is asked. */
+/** The timeout for each DNS query. ATTEMPTS is how often each server is tried. */
 const PATIENCE_US = 5_000_000;
 const ATTEMPTS = 2;
-/** The C library's patience in all: glibc asks once more for the name as it stands, musl gives up at once. */
+/** The C library's total timeout. glibc retries once with the unmodified name, while musl fails immediately. */
 const GLIBC_US = 20_000_000;
 const MUSL_US = 5_000_000;
 
@@ -30,7 +30,7 @@ export function settingsOf({ files }: Pick<NetworkIo, 'files'>): ResolverSetting
   };
 }
 
-/** One question to one server: its answer, or why there is none. */
+/** Sends one query to one server. Returns its response or the reason for the failure. */
 export function* ask(
   io: NetworkIo,
   server: string,
@@ -41,14 +41,19 @@ export function* ask(
   return answer.outcome === 'open' ? (answer.dns ?? 'silent') : answer.outcome === 'refused' ? 'refused' : 'silent';
 }
 
-/** The names to ask for, in their order. Source: glibc 2.36 resolv/res_query.c, __res_context_search, in behaviour. */
+/**
+ * Returns the names to query, in order. Source: glibc 2.36 resolv/res_query.c, __res_context_search (behavior only).
+ */
 export function candidates(name: string, { searches, ndots }: ResolverSettings): string[] {
   if (name.endsWith('.')) return [name];
   const searched = searches.map((domain) => `${name}.${domain}.`);
   return name.split('.').length > ndots ? [`${name}.`, ...searched] : [...searched, `${name}.`];
 }
 
-/** The address of a name, as getaddrinfo finds it: in /etc/hosts, then by the name servers. Undefined when nobody knows it, or nobody answers within the time. */
+/**
+ * Resolves a name as getaddrinfo does: from /etc/hosts, then through DNS. Returns undefined if the name is unknown or
+ * the lookup times out.
+ */
 export function* resolve(
   io: NetworkIo,
   name: string,
@@ -71,7 +76,7 @@ export function* resolve(
       if (found) return found.value;
       names = rest;
     } else {
-      // Who does not answer is asked for one name more, the one that was written.
+      // After a timeout, only the last candidate is still tried, which is the name as written.
       names = rest.slice(-1);
       if (names.length === 0 || io.nowUs() >= untilUs) {
         io.why('dns.unanswered', { host: name, server: settings.servers.join(', ') });
@@ -82,7 +87,7 @@ export function* resolve(
   return undefined;
 }
 
-/** Every server in turn, twice. */
+/** Tries each server in turn, twice. */
 function* askAll(
   io: NetworkIo,
   servers: readonly string[],
@@ -97,7 +102,7 @@ function* askAll(
       const beganUs = io.nowUs();
       const answer = yield* ask(io, server, question, patienceUs);
       if (typeof answer === 'object') return answer;
-      // Sockets of musl are not connected, and do not hear that a port is closed.
+      // musl's sockets aren't connected, so it isn't notified that a port is closed and waits for the timeout.
       const restUs = beganUs + patienceUs - io.nowUs();
       if ((answer === 'silent' || usesMusl(io)) && restUs > 0) yield restUs;
     }

@@ -6,7 +6,7 @@ import { durationOf } from './sleep.ts';
 
 const SECOND_US = 1_000_000;
 
-/** `timeout [-s SIGNAL] [-k SECONDS] SECONDS COMMAND`: 124 when it took too long; busybox's says 143. */
+/** `timeout [-s SIGNAL] [-k SECONDS] SECONDS COMMAND`. On a timeout, it exits with 124, or 143 in BusyBox. */
 export function* timeout(call: ToolCall): Process<number> {
   const { words, err, world } = call;
   let at = 1;
@@ -31,7 +31,7 @@ export function* timeout(call: ToolCall): Process<number> {
   }
 }
 
-/** `nohup COMMAND`, `nice COMMAND`, `setsid COMMAND`: nothing is different here. */
+/** `nohup`, `nice` and `setsid` just run the command. */
 export function* asItIs(call: ToolCall): Process<number> {
   return yield* call.call(call.words.slice(1));
 }
@@ -50,7 +50,7 @@ export function* time(call: ToolCall): Process<number> {
   return code;
 }
 
-/** `watch [-n SECONDS] [-t] COMMAND`: again and again on an empty screen, until Ctrl-C. */
+/** `watch [-n SECONDS] [-t] COMMAND` clears the screen and reruns the command until Ctrl-C. */
 export function* watch(call: ToolCall): Process<number> {
   const { words, out, err, world, variables } = call;
   let at = 1;
@@ -67,7 +67,7 @@ export function* watch(call: ToolCall): Process<number> {
     let text = '';
     const collect = (more: string): void => void (text += more);
     const streams = { input: new TextInput(''), out: collect, err: collect, toTerminal: false };
-    // The words were expanded once already: one word is a script for a shell of its own, as with the real one.
+    // The words are already expanded. A single word is run as a shell script, as the real `watch` does.
     yield* call.call(words.length - at === 1 ? ['sh', '-c', line] : words.slice(at), streams);
     world.clear?.();
     const title = `Every ${everyUs / SECOND_US}.0s: ${line}`.replace(/\.(\d+)\.0s/, '.$1s');

@@ -8,7 +8,7 @@ export type Address =
   | { readonly kind: 'pattern'; readonly expression: SafeRegExp | undefined }
   /** `first~step`. */
   | { readonly kind: 'step'; readonly first: number; readonly step: number }
-  /** `+N` behind another. */
+  /** `+N` as the second address of a range. */
   | { readonly kind: 'more'; readonly count: number };
 
 export interface SedCommand {
@@ -16,26 +16,29 @@ export interface SedCommand {
   readonly from?: Address;
   readonly to?: Address;
   readonly isNot: boolean;
-  /** Of a, i and c; a label; a file. */
+  /** The text of `a`, `i` and `c`, a label, or a file name. */
   readonly text: string;
-  /** Of `{`: where its `}` is. */
+  /** For `{`, the index of the matching `}`. */
   end?: number;
   readonly change?: Substitution;
   readonly letters?: ReadonlyMap<string, string>;
 }
 
 export interface Substitution {
-  /** Undefined: the last one that was used. */
+  /** Undefined means the last regex that was used. */
   readonly expression: SafeRegExp | undefined;
-  /** Texts, and numbers of groups; 0 is all that was found. */
+  /** The replacement as literal strings and group numbers. 0 is the whole match. */
   readonly parts: readonly (string | number)[];
-  /** The first that is changed. */
+  /** The number of the first match to replace. */
   readonly first: number;
   readonly all: boolean;
   readonly prints: boolean;
 }
 
-/** Reads a script of sed. Throws a text when something is wrong with it. Source: POSIX 2017, sed; busybox 1.36 editors/sed.c, in behaviour. */
+/**
+ * Parses a sed script. Throws an error message (a string) if it's invalid. Source: POSIX 2017, sed; busybox 1.36
+ * editors/sed.c (behavior only).
+ */
 export class SedScript {
   readonly commands: SedCommand[] = [];
   private at = 0;
@@ -163,7 +166,7 @@ export class SedScript {
     return expression;
   }
 
-  /** Up to a delimiter that no backslash and no bracket hides. */
+  /** Reads up to a delimiter that isn't escaped or inside a bracket expression. */
   private delimited(delimiter: string): string {
     let text = '';
     let inBracket = false;

@@ -7,7 +7,7 @@ import { optionsOf } from './options.ts';
 import { type Address, type SedCommand, SedScript, type Substitution } from './sed-script.ts';
 import { type Source, sources } from './sources.ts';
 
-/** A loop of `b` and `t` that goes on for so long lets time pass. */
+/** Virtual time advances after this many steps, so that a `b` or `t` loop can't stop the clock. */
 const STEPS_AT_ONCE = 1_000;
 /** How often a script may branch without reading another line. */
 const MAX_BRANCHES = 10_000;
@@ -56,9 +56,9 @@ class Editor {
   private ahead: string | undefined;
   private inputs: readonly Source[] = [];
   private place = 0;
-  /** What `a` and `r` put behind the line. */
+  /** The text that `a` and `r` append after the line. */
   private behind = '';
-  /** Ranges that have begun, and at which line each ends at the latest. */
+  /** The active ranges, each with the line at which it ends at the latest. */
   private readonly ranges = new Map<SedCommand, number>();
   private lastExpression: SafeRegExp | undefined;
   private steps = 0;
@@ -98,7 +98,7 @@ class Editor {
     return undefined;
   }
 
-  /** The next line into the pattern space; false at the end. */
+  /** Reads the next line into the pattern space. Returns false at the end of input. */
   private *next(before = ''): Process<boolean> {
     if (this.ahead === undefined) return false;
     this.space = before + this.ahead;
@@ -118,7 +118,7 @@ class Editor {
     const { commands } = this.script;
     let changed = false;
     for (let i = 0; i < commands.length; i++) {
-      // A long text takes as long as many short ones.
+      // Longer text counts as more steps.
       this.steps += 1 + (this.space.length >> 7);
       if (this.steps > STEPS_AT_ONCE) {
         this.steps = 0;
@@ -171,7 +171,7 @@ class Editor {
       throw new LimitError('the pattern space is too large', `${limit} characters for this input`);
   }
 
-  /** Commands after which the next one comes. */
+  /** Runs a command that doesn't affect control flow. */
   private simple({ name, text, letters }: SedCommand): void {
     const { space } = this;
     if (name === 'p') this.out(`${space}\n`);

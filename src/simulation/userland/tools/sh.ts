@@ -5,7 +5,7 @@ import type { Streams } from '../shell/streams.ts';
 import { baseName, isDirectory } from '../shell/world.ts';
 import type { ToolCall } from './call.ts';
 
-/** More shells within each other than a container may have processes. */
+/** The maximum nesting of shells, which stands in for the container's process limit. */
 const MAX_NESTING = 40;
 
 /** `sh -c SCRIPT [NAME ARGUMENT…]`, `sh FILE [ARGUMENT…]`, and `sh` alone, which reads its script. */
@@ -41,7 +41,7 @@ export function* sh(call: ToolCall): Process<number> {
   return yield* inner.script(text, streams);
 }
 
-/** A shell of its own, which has what was exported. */
+/** Creates a new shell that inherits only the exported variables. */
 function shellFor([name]: readonly string[], outer: Shell): Shell {
   const inner = outer.fork();
   const { variables } = new Shell(outer.world, baseName(name));

@@ -44,7 +44,7 @@ const jq: Tool = function* (call) {
   return yield* (yield* jqModule.load()).jq(call);
 };
 
-/** What runs in containers and on the users' machine: a program, a file, a line. */
+/** The tools that exist both in containers and on the user's machine. Each has one file and one line here. */
 export const sharedTools: ReadonlyMap<string, Tool> = new Map<string, Tool>([
   ['[', instant(test)],
   ['ash', sh],

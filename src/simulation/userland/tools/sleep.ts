@@ -4,7 +4,7 @@ import type { ToolCall } from './call.ts';
 const units: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600, d: 86_400 };
 const DAY_US = 86_400_000_000;
 
-/** Microseconds of `1.5`, `10s`, `2m`; undefined when it is no time. */
+/** Parses `1.5`, `10s` or `2m` into microseconds. Returns undefined if it's malformed. */
 export function durationOf(text: string): number | undefined {
   const match = /^(\d*)(?:\.(\d+))?([smhd]?)$/.exec(text);
   if (!match || match[1] + (match[2] ?? '') === '') return undefined;

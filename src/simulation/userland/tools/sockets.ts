@@ -3,8 +3,8 @@ import type { ContainerCall } from './call.ts';
 import { optionsOf } from './options.ts';
 
 /**
- * `netstat -tlnp`. Source: busybox 1.36 networking/netstat.c, in behaviour.
- * Differs: `netstat` shows only listening sockets, because connections close too quickly to be seen.
+ * `netstat -tlnp`. Source: busybox 1.36 networking/netstat.c (behavior only). Differs: `netstat` shows only listening
+ * sockets, because connections close too quickly to be seen.
  */
 export function netstat({ words, out, io }: ContainerCall): number {
   const { options } = optionsOf(words);
@@ -40,7 +40,7 @@ export function ss({ words, out, io }: ContainerCall): number {
   return 0;
 }
 
-/** `route -n`: its node's bridge leads everywhere. */
+/** `route -n`. A pod's default route is its node's bridge. */
 export const route = ({ out, io }: ContainerCall): number => routeTable(out, io.ip);
 
 function routeTable(out: (text: string) => void, ip: string): number {

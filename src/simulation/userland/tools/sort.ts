@@ -11,7 +11,7 @@ interface Key {
   readonly reversed: boolean;
 }
 
-/** -r -n -g -u -h -V -f -b -k N[,M] -t C -o FILE: numbers and, for -h and -V, numbers with what stands around them. */
+/** Supports -r -n -g -u -h -V -f -b -k N[,M] -t C -o FILE. */
 export function* sort(call: ToolCall): Process<number> {
   const { options, rest } = optionsOf(call.words, 'kto');
   const { inputs, failed } = sources(call, rest);
@@ -76,7 +76,7 @@ const byNumber =
   (a, b) =>
     valueOf(a, human) - valueOf(b, human);
 
-/** `1.10.0` comes behind `1.9.2`. */
+/** Sorts `1.10.0` after `1.9.2`. */
 const byVersion: Order = (a, b) => {
   const [left, right] = [a, b].map((text) => text.match(/\d+|\D+/g) ?? []);
   for (let i = 0; i < left.length && i < right.length; i++) {

@@ -9,7 +9,7 @@ export interface Source {
   readonly input: Input;
 }
 
-/** What a filter reads: the files that are named, else its standard input. What is missing is complained about. */
+/** Opens a filter's inputs: the named files, or else standard input. Prints an error for each missing file. */
 export function sources(
   call: ToolCall,
   names: readonly string[],
@@ -24,7 +24,7 @@ export function sources(
   return { inputs, failed: inputs.length < names.length };
 }
 
-/** The text of a file, or why there is none. */
+/** Opens a file as an input, or returns an error message. */
 export function open(call: ToolCall, name: string): Input | string {
   if (name === '/dev/null') return new TextInput('');
   const path = call.path(name);
@@ -35,7 +35,7 @@ export function open(call: ToolCall, name: string): Input | string {
   return isDirectory(call.files, path) ? 'Is a directory' : 'No such file or directory';
 }
 
-/** Each program has its own words for the same. */
+/** Formats the error in each tool's own wording. */
 function missing({ words: [tool], world }: ToolCall, name: string, problem: string): string {
   if (problem === 'Is a directory')
     return tool === 'cat' && !world.isGnu ? `read error: ${problem}` : `${name}: ${problem}`;
@@ -47,7 +47,7 @@ function missing({ words: [tool], world }: ToolCall, name: string, problem: stri
   return tool === 'cat' || tool === 'tail' ? `can't open '${name}': ${problem}` : `${name}: ${problem}`;
 }
 
-/** All lines of all of them, without their ends. */
+/** Reads all lines of all inputs, without their newlines. */
 export function* linesOf(inputs: readonly Source[]): Process<string[]> {
   const lines: string[] = [];
   for (const { input } of inputs) for (const line of yield* readLines(input)) lines.push(line);

@@ -5,14 +5,17 @@ import type { ToolCall } from './call.ts';
 import { countIn } from './head.ts';
 import { linesOf, type Source, sources } from './sources.ts';
 
-/** How often `tail -f` looks: busybox's -s. */
+/** The polling interval of `tail -f`, which is BusyBox's default for -s. */
 const LOOK_US = 1_000_000;
 
-/** -n -c -f -F -q. `tail -f` prints what is written behind, until somebody ends it; with `-F` also to a file that comes later. */
+/**
+ * Supports -n -c -f -F -q. `tail -f` prints appended data until it's stopped. With `-F`, it also waits for a missing
+ * file.
+ */
 export function* tail(call: ToolCall): Process<number> {
   const { words, out } = call;
   const { options, count, rest } = countIn(words);
-  // It keeps all that it reads while it waits for the end of a line that never comes.
+  // /dev/zero has no newlines, so tail buffers it until memory runs out.
   if (rest.includes('/dev/zero')) for (;;) yield* call.shell.memory.take(16_777_216);
   const follows = options.has('f') || options.has('F') || options.has('follow');
   const { inputs, failed } = sources(call, rest);
@@ -38,7 +41,7 @@ export function* tail(call: ToolCall): Process<number> {
       const text = call.files.read(call.path(name));
       if (text === undefined || text.length === length) continue;
       title(name);
-      // What has become shorter was written anew.
+      // A file that got shorter was rewritten, so print it from the start.
       out(text.length < length ? text : text.slice(length));
       seen.set(name, text.length);
     }

@@ -3,7 +3,10 @@ import type { ContainerCall } from './call.ts';
 import { CONNECT_US, errorText } from './reach.ts';
 import { resolve } from './resolver.ts';
 
-/** `telnet db 5432`: whether somebody listens there. What is typed is sent when it ends. Source: busybox 1.36 networking/telnet.c, in behaviour. */
+/**
+ * `telnet db 5432` checks whether a port is open. Input is sent once it ends. Source: busybox 1.36 networking/telnet.c
+ * (behavior only).
+ */
 export function* telnet({ words, out, err, io, input }: ContainerCall): ProgramMain {
   const [host, port = '23'] = words.slice(1).filter((word) => !word.startsWith('-'));
   if (host === undefined) return (err('Usage: telnet [-a] [-l USER] HOST [PORT]\n'), 1);

@@ -3,7 +3,7 @@ import type { Output } from '../shell/streams.ts';
 import { exists, isDirectory } from '../shell/world.ts';
 import type { ToolCall } from './call.ts';
 
-/** Thrown on what is no condition. */
+/** Thrown for a malformed condition. */
 class Wrong {
   readonly text: string;
   constructor(text: string) {
@@ -11,7 +11,7 @@ class Wrong {
   }
 }
 
-/** `test` and `[`: 0 when it holds, 1 when not, 2 when it is no condition. */
+/** `test` and `[` exit with 0 if the condition is true, 1 if it's false, and 2 if it's malformed. */
 export function test({ words, err, shell }: ToolCall): number {
   const isBracket = words[0].endsWith('[');
   if (!isBracket) return evaluate(words.slice(1), shell, err, 'test');
@@ -20,7 +20,10 @@ export function test({ words, err, shell }: ToolCall): number {
   return 2;
 }
 
-/** The same for words without their command, which `name` says. Source: POSIX 2017, test, with -a, -o and parentheses. */
+/**
+ * Evaluates a condition's arguments. `name` is the command's name in errors. Source: POSIX 2017, test, with -a, -o and
+ * parentheses.
+ */
 export function evaluate(args: readonly string[], shell: Shell, err: Output, name: string): number {
   try {
     return Number(!new Test(args, shell).whole());

@@ -3,7 +3,7 @@ import type { ToolCall } from './call.ts';
 import { optionsOf } from './options.ts';
 import { sources } from './sources.ts';
 
-/** -l -w -c -m -L; lines, words and bytes without. */
+/** Supports -l -w -c -m -L. The default is lines, words and bytes. */
 export function* wc(call: ToolCall): Process<number> {
   const { options, rest } = optionsOf(call.words);
   const { inputs, failed } = sources(call, rest);

@@ -15,7 +15,7 @@ import {
   tokenIn,
 } from './reach.ts';
 
-/** busybox's. Source: busybox 1.36 networking/wget.c, in behaviour. */
+/** Source: busybox 1.36 networking/wget.c (behavior only). */
 export const wget = (call: NetworkCall): ProgramMain => fetch(call, undefined, MOST_TURNS);
 
 const headersOf = (words: readonly string[]): RequestHeaders => {
@@ -31,7 +31,7 @@ const headersOf = (words: readonly string[]): RequestHeaders => {
   };
 };
 
-/** `next` is where an answer sent it. */
+/** `next` is the redirect target, if a redirect is being followed. */
 function* fetch(call: NetworkCall, next: string | undefined, turnsLeft: number): ProgramMain {
   const { words, err, io } = call;
   const { options, rest } = optionsOf(words, 'OTUPotY', [

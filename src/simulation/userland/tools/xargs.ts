@@ -38,7 +38,7 @@ export function* xargs(call: ToolCall): Process<number> {
   return code;
 }
 
-/** Quotes hold words together. */
+/** Splits text into words, honoring quotes. */
 const wordsOf = (text: string): string[] =>
   (text.match(/(?:"[^"]*"|'[^']*'|\\[^]|[^\s"'\\])+/g) ?? []).map((word) =>
     word.replace(/"([^"]*)"|'([^']*)'|\\([^])/g, '$1$2$3'),

@@ -12,7 +12,7 @@ const probe = `    readinessProbe:
         port: 8080
 `;
 
-/** Wrong on purpose, each in one way. */
+/** Examples that each contain one deliberate mistake. */
 export const broken: readonly Example[] = [
   example(
     'broken-image.yaml',

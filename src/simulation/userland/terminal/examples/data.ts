@@ -136,7 +136,7 @@ spec:
 `,
 );
 
-/** What Pods read and keep. */
+/** Examples of configuration and storage. */
 export const data: readonly Example[] = [
   example(
     'configmap.yaml',

@@ -1,13 +1,16 @@
 /** A file's name and its text. */
 export type Example = readonly [name: string, text: string];
 
-/** Begins with what it does and, in a second line, how to see that: in English, then in Korean. The Manifest panel shows those of its own language. */
+/**
+ * Builds an example that starts with comments on what it does and how to check that, in English and then in Korean. The
+ * Manifest panel shows only those in the current language.
+ */
 export const example = (name: string, english: string, korean: string, manifest: string): Example => [
   name,
   `${`${english}\n${korean}`.replaceAll(/^/gm, '# ')}\n${manifest}`,
 ];
 
-/** What one container of a Deployment needs beside its image: lines of YAML, indented as deep as `image`. */
+/** The `resources` of a Deployment's container, as YAML indented to the level of `image`. */
 export const requests = `        resources:
           requests:
             cpu: 100m
@@ -38,7 +41,7 @@ spec:
         image: ${image}
 ${more}`;
 
-/** The lines of a container that listens there. */
+/** The `ports` of a container that listens on this port. */
 export const listens = (port: number): string => `        ports:
         - containerPort: ${port}
 `;

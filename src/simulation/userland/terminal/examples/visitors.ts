@@ -5,7 +5,10 @@ import { gatewayClassManifest, gatewayControllerManifest } from '../../nginx-gat
 import { ingressManifest } from '../../ingress-nginx/manifest.ts';
 import { deployment, documents, type Example, example, listens, service } from './parts.ts';
 
-/** Where no names resolve, a Pod knows a Service by the variables that it began with: the Service comes first. */
+/**
+ * Without DNS, a Pod finds a Service through the environment variables set at startup, so the Service must be created
+ * first.
+ */
 const client = (name: string, replicas: number, line: string): string =>
   deployment(name, 'busybox:1.36', replicas, `        command: ["sh", "-c", "while true; do ${line}; done"]\n`);
 
@@ -126,7 +129,7 @@ spec:
   version('canary', 'gcr.io/google-samples/hello-app:2.0'),
 );
 
-/** How Pods are found, and what many visitors do to them. */
+/** Examples of routing traffic to Pods and of putting them under load. */
 export const visitors: readonly Example[] = [
   example(
     'users.yaml',

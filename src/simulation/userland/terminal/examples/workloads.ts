@@ -63,7 +63,7 @@ const rollingUpdate = deployment('site', 'nginx:1.27', 6, listens(80)).replace(
 `,
 );
 
-/** What runs Pods. */
+/** Examples of workloads. */
 export const workloads: readonly Example[] = [
   example(
     'deployment.yaml',

@@ -7,7 +7,7 @@ import type { AwkProgram, Expression, Value } from './syntax.ts';
 /** The variables of an awk program, and the values of expressions that take no time. */
 export class Evaluator implements FunctionHost {
   readonly row = new Row(() => ({ between: textOf(this.get('FS')), out: textOf(this.get('OFS')) }));
-  /** What variables have taken since it was last set to 0. */
+  /** How much the variables have grown since this was last reset to 0. */
   grownBytes = 0;
   private values = new Map<string, Value>([
     ['FS', ' '],
@@ -19,7 +19,7 @@ export class Evaluator implements FunctionHost {
     ['FNR', 0],
   ]);
   private readonly arrays = new Map<string, AwkArray>();
-  /** Parameters of the function that runs: their values, or the arrays that they stand for. */
+  /** The running function's parameters: their values, or the arrays that they refer to. */
   private frame = new Map<string, { value: Value | undefined; array: AwkArray | undefined }>();
   private readonly instants = new WeakMap<Expression, boolean>();
   private readonly program: AwkProgram;
@@ -40,7 +40,7 @@ export class Evaluator implements FunctionHost {
     return this.row.get(0);
   }
 
-  /** One more record. */
+  /** Increments NR and FNR. */
   count(): void {
     this.values.set('NR', numberOf(this.get('NR')) + 1);
     this.values.set('FNR', numberOf(this.get('FNR')) + 1);
@@ -73,7 +73,7 @@ export class Evaluator implements FunctionHost {
     return found;
   }
 
-  /** Begins a function; the answer ends it. A plain name that is no value yet may become an array there. */
+  /** Enters a function and returns a callback that leaves it. An unset variable passed by name may become an array. */
   enter(parameters: readonly string[], given: readonly Expression[], values: readonly Value[]): () => void {
     const before = this.frame;
     const frame: typeof before = new Map();

@@ -2,15 +2,15 @@ import type { Token } from './lexer.ts';
 import type { Expression } from './syntax.ts';
 
 export const MAX_DEPTH = 200;
-/** From the loosest to the tightest; concatenation stands between comparison and addition. */
+/** In order of increasing precedence. Concatenation is between comparison and addition. */
 const comparisons = ['<', '<=', '==', '!=', '>', '>='];
 const withoutParentheses = new Set(['length']);
 
-/** The expressions of awk, from the loosest to the tightest. */
+/** Parses awk expressions, from the lowest precedence to the highest. */
 export class ExpressionParser {
   protected at = 0;
   protected depth = 0;
-  /** In `print a > "file"` the sign does not compare. */
+  /** Set inside `print`, where `>` is a redirection and not a comparison. */
   protected noGreater = false;
   protected readonly tokens: readonly Token[];
 

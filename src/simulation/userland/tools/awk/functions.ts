@@ -5,7 +5,7 @@ import { angle, exponential, logarithm, PI, sine, squareRoot } from './mathemati
 import { type AwkArray, fieldsOf, numberOf, textOf } from './state.ts';
 import type { Value } from './syntax.ts';
 
-/** What functions need of the program that calls them. */
+/** The interpreter state that built-in functions need. */
 export interface FunctionHost {
   readonly separator: string;
   line(): string;
@@ -20,7 +20,7 @@ const EPOCH_S = 1_735_689_600;
 const text = (given: readonly Value[], i: number): string => textOf(given[i] ?? '');
 const number = (given: readonly Value[], i: number): number => numberOf(given[i] ?? '');
 
-/** The functions that only make a value of values. Source: POSIX 2017, awk, Functions. */
+/** The built-in functions that compute a value from their arguments. Source: POSIX 2017, awk, Functions. */
 export const functions: ReadonlyMap<string, AwkFunction> = new Map<string, AwkFunction>([
   ['length', (given, host) => (given.length === 0 ? host.line() : text(given, 0)).length],
   ['index', (given) => text(given, 0).indexOf(text(given, 1)) + 1],
@@ -60,7 +60,7 @@ export function format(given: readonly Value[]): string {
   });
 }
 
-/** All digits: the format decides how many are shown. */
+/** Keeps full precision, because the format decides how many digits are shown. */
 const preciseOf = (value: number): string => (Number.isInteger(value) ? textOf(value) : String(value));
 
 /** `match(text, pattern)`: sets RSTART and RLENGTH, and returns RSTART. */
@@ -86,7 +86,7 @@ function time(pattern: string, nowUs: number): string {
   return (pattern === '' ? '%F %T' : pattern).replace(/%([A-Za-z])/g, (code, letter: string) => parts[letter] ?? code);
 }
 
-/** `split(text, array, separator)`: fills the array, answers how many there are. */
+/** `split(text, array, separator)` fills the array and returns the number of fields. */
 export function split(given: string, array: AwkArray, separator: string | SafeRegExp): number {
   const cells = fieldsOf(given, separator);
   array.clear();
@@ -94,7 +94,7 @@ export function split(given: string, array: AwkArray, separator: string | SafeRe
   return cells.length;
 }
 
-/** What `sub` and `gsub` make of a text, and how often they changed it. */
+/** Implements `sub` and `gsub`. Returns the new text and the number of replacements. */
 export function substitute(
   target: string,
   pattern: SafeRegExp,

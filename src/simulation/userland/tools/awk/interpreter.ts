@@ -19,7 +19,7 @@ class Leave {
 }
 
 const MAX_DEPTH = 100;
-/** So many statements take a little time, so that a loop without an end stops nothing. */
+/** Virtual time advances after this many statements, so that an infinite loop can't stop the clock. */
 const STATEMENTS_AT_ONCE = 2_000;
 
 /** Runs an awk program over its input. */
@@ -32,7 +32,7 @@ export class AwkInterpreter {
   private statements = 0;
   private rests = 0;
   private depth = 0;
-  /** What was printed to commands, and what is read from files and commands. */
+  /** Buffered output to commands, followed by the open output files and input streams. */
   private readonly pipes = new Map<string, string>();
   private readonly written = new Set<string>();
   private readonly readers = new Map<string, Input>();
@@ -83,7 +83,7 @@ export class AwkInterpreter {
     return undefined;
   }
 
-  /** A record: a line, or what stands between two RS. */
+  /** Reads a record: a line, or the text up to the next RS. */
   private *record(): Process<string | undefined> {
     const separator = textOf(this.values.get('RS'));
     let text = yield* this.line();
@@ -134,7 +134,7 @@ export class AwkInterpreter {
     return true;
   }
 
-  /** The value of an expression; what takes time in it is done first. */
+  /** Evaluates an expression, running its time-consuming parts first. */
   private *value(expression: Expression): Process<Value> {
     const value = this.values.value(this.values.isInstant(expression) ? expression : yield* this.settled(expression));
     const { grownBytes } = this.values;
@@ -145,7 +145,7 @@ export class AwkInterpreter {
     return value;
   }
 
-  /** An expression in which calls of functions, of commands and of `getline` are replaced by their values. */
+  /** Replaces an expression's function calls, commands and `getline`s with their values. */
   private *settled(expression: Expression): Process<Expression> {
     if (this.values.isInstant(expression)) return expression;
     const done = (value: Value): Expression => ({ kind: 'value', value });
@@ -169,7 +169,7 @@ export class AwkInterpreter {
           if (isLeft === (expression.operator === '||')) return done(Number(isLeft));
           return done(Number(isTrue(yield* this.value(expression.right))));
         }
-        // The left side's value counts as it is now.
+        // Evaluates the left side first, before the right side can change it.
         const first = done(this.values.value(left));
         return { ...expression, left: first, right: yield* this.settled(expression.right) };
       }
@@ -281,7 +281,7 @@ export class AwkInterpreter {
     }
   }
 
-  /** False after `break`. */
+  /** Runs one loop iteration. Returns false after `break`. */
   private *round(body: Statement): Process<boolean> {
     try {
       yield* this.statement(body);

@@ -14,7 +14,7 @@ const sign = /^(?:\*\*=?|&&|\|\||[-+*/%^<>=!]=|\+\+|--|>>|!~|[-+*/%^<>=!~?:,;(){
 const space = /^(?:[ \t\r]|\\\r?\n|#[^\n]*)+/;
 const escapes: Readonly<Record<string, string>> = { ...escapedLetters, '"': '"', '/': '/' };
 
-/** Cuts an awk program into tokens. Throws a text on what is none. */
+/** Tokenizes an awk program. Throws an error message (a string) for invalid input. */
 export function tokensOf(text: string): Token[] {
   const tokens: Token[] = [];
   let at = 0;
@@ -54,7 +54,7 @@ export function tokensOf(text: string): Token[] {
   }
 }
 
-/** Behind a value a slash divides. */
+/** After a value, a slash is division and not the start of a regex. */
 const beginsValue = (before: Token | undefined): boolean =>
   before === undefined ||
   (before.kind === 'sign' && ![')', ']', '$', '++', '--'].includes(before.value)) ||

@@ -1,4 +1,7 @@
-/** Functions that every engine works out alike: of sums, products and quotients alone, whose results IEEE 754 fixes. */
+/**
+ * These functions use only addition, multiplication and division, whose results IEEE 754 fixes, so that all JavaScript
+ * engines agree.
+ */
 export const PI = 3.141592653589793;
 const LOG_2 = 0.6931471805599453;
 
@@ -6,7 +9,7 @@ export function squareRoot(value: number): number {
   if (!(value > 0)) return value === 0 ? 0 : NaN;
   if (value === Infinity) return value;
   let root = value > 1 ? value : 1;
-  // Newton's steps come down to the root and stay there.
+  // Newton's method decreases to the root and then stops changing.
   for (let next = (root + value / root) / 2; next < root; next = (root + value / root) / 2) root = next;
   return root;
 }
@@ -51,7 +54,7 @@ export function sine(value: number): number {
   return sum;
 }
 
-/** The angle of a point, as atan2 answers it. */
+/** Implements atan2. */
 export function angle(y: number, x: number): number {
   if (x === 0 && y === 0) return 0;
   if (Math.abs(y) > Math.abs(x)) return (y > 0 ? PI : -PI) / 2 - arcTangent(x / y);
@@ -60,7 +63,7 @@ export function angle(y: number, x: number): number {
 
 /** For values from -1 to 1. */
 function arcTangent(value: number): number {
-  // Half the angle, twice: the series then ends soon.
+  // Halves the angle twice so that the series converges quickly.
   const half = (one: number): number => one / (1 + squareRoot(1 + one * one));
   const quarter = half(half(value));
   let [sum, term] = [0, quarter];

@@ -2,7 +2,7 @@ import { ExpressionParser, MAX_DEPTH } from './expression-parser.ts';
 import { tokensOf } from './lexer.ts';
 import type { AwkProgram, Expression, FunctionBody, Rule, Statement } from './syntax.ts';
 
-/** Reads an awk program. Throws a text on what is none. */
+/** Parses an awk program. Throws an error message (a string) for invalid input. */
 export function parseAwk(text: string): AwkProgram {
   return new AwkParser(tokensOf(text)).program();
 }

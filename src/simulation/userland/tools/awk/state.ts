@@ -33,7 +33,7 @@ export const isTrue = (value: Value): boolean =>
         ? Number(value.text) !== 0
         : value.text !== '';
 
-/** Numbers are compared as numbers, and so are fields that look like some; all else as texts. */
+/** Compares numerically if both values are numbers or numeric-looking fields, and as strings otherwise. */
 export function compare(a: Value, b: Value): number {
   const isNumber = (value: Value): boolean =>
     typeof value === 'number' || (typeof value !== 'string' && (looksLikeNumber.test(value.text) || value.text === ''));
@@ -49,7 +49,7 @@ export function patternOf(text: string): SafeRegExp {
   return expression;
 }
 
-/** The line that is looked at, and its fields. */
+/** The current record and its fields. */
 export class Row {
   private text = '';
   private cells: string[] | undefined = [];

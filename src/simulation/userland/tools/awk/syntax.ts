@@ -1,6 +1,6 @@
 import type { SafeRegExp } from '../../../apimachinery/regexp/safe-regexp.ts';
 
-/** The tree of an awk program. Source: POSIX 2017, awk, Grammar. */
+/** The syntax tree of an awk program. Source: POSIX 2017, awk, Grammar. */
 export type Expression =
   | { readonly kind: 'value'; readonly value: Value }
   | { readonly kind: 'pattern'; readonly expression: SafeRegExp }
@@ -17,7 +17,7 @@ export type Expression =
   /** `getline`, `getline line < "file"`, `"command" | getline`. */
   | { readonly kind: 'getline'; readonly target?: Expression; readonly from?: Expression; readonly isCommand: boolean };
 
-/** What a field holds is a number when it looks like one, and a text as well. */
+/** `{ text }` is a field's value, which is a string and also a number if it looks like one. */
 export type Value = number | string | { readonly text: string };
 
 export type Statement =
@@ -48,10 +48,10 @@ export type Statement =
   | { readonly kind: 'delete'; readonly name: string; readonly index?: readonly Expression[] };
 
 export interface Rule {
-  /** Absent: every line. Two are the ends of a range. */
+  /** The rule's pattern. None matches every line, and two define a range. */
   readonly when: readonly Expression[];
   readonly event?: 'BEGIN' | 'END';
-  /** Absent: prints the line. */
+  /** If undefined, the rule prints the line. */
   readonly body?: Statement;
 }
 
