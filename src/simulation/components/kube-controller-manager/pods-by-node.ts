@@ -8,7 +8,7 @@ export function indexPodsByNode(pods: SharedInformer<PodObject>): void {
   pods.addIndex(NODE_INDEX, byNode);
 }
 
-/** The pods that are assigned to a node, by key; the map is the store's own. */
+/** Returns the pods assigned to a node, by key. The store owns the map. */
 export const podsOnNode = (pods: SharedInformer<PodObject>, node: string): ReadonlyMap<string, PodObject> =>
   pods.store.byIndex(NODE_INDEX, node);
 

@@ -9,7 +9,7 @@ import { type ControllerDescriptor, controllers } from './controllers.ts';
 import { configOf, type ControllerManagerOptions, isControllerEnabled } from './options.ts';
 
 /**
- * The binary: becomes leader, starts each enabled controller, and exits when it loses the lease.
+ * Runs kube-controller-manager: acquires leadership, starts the enabled controllers, and exits if it loses the Lease.
  * Source: kubernetes v1.32 cmd/kube-controller-manager/app/controllermanager.go, Run and StartControllers.
  */
 export function kubeControllerManagerProgram(options: ControllerManagerOptions): Program {
@@ -51,7 +51,7 @@ export function kubeControllerManagerProgram(options: ControllerManagerOptions):
     startControllers(self, options, client, running);
     if (!elects) return;
     yield* elector.keep();
-    // A leader that lost its lease must not act once more: the process ends and is started anew.
+    // A leader that lost its Lease must stop acting immediately, so the process exits and is restarted.
     self.why('kube-controller-manager.lost-lease', 'leases/kube-system/kube-controller-manager');
     (options.exit ?? crash)(self);
   };

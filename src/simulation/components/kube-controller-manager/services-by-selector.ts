@@ -6,7 +6,7 @@ import type { PodObject } from './pod-state.ts';
 
 const PAIR_INDEX = 'selectorPair';
 
-/** Index by one pair of the selector: a pod then asks only the services that could mean it. */
+/** Indexes Services by one label of their selector, so that a pod is checked only against Services that may match. */
 export function indexServicesBySelector(services: SharedInformer<Typed<Service>>): void {
   services.addIndex(PAIR_INDEX, (service) => {
     const selector = service.spec?.selector;

@@ -5,13 +5,15 @@ import { podCondition, type PodObject } from './pod-state.ts';
 export const TRIGGER_TIME = 'endpoints.kubernetes.io/last-change-trigger-time';
 
 /**
- * Remembers when the pods of services became ready or unready, so that a new list of endpoints can carry the oldest change it answers.
- * Source: kubernetes v1.32 staging/src/k8s.io/endpointslice/trigger_time_tracker.go.
+ * Tracks when each Service's pods last changed readiness, so that an endpoints update can record the oldest change that
+ * it covers. Source: kubernetes v1.32 staging/src/k8s.io/endpointslice/trigger_time_tracker.go.
  */
 export class TriggerTimes {
   private readonly services = new Map<string, Map<string, string>>();
 
-  /** Undefined when none of these pods has changed. For a new service it is the time of its creation. */
+  /**
+   * Returns the time of the oldest change, or undefined if no pod changed. For a new Service, it's the creation time.
+   */
   of(service: Typed<Service>, pods: Iterable<readonly [uid: string, pod: PodObject | undefined]>): string | undefined {
     const key = objectKey(service);
     const known = this.services.get(key);

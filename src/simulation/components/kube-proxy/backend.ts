@@ -1,18 +1,21 @@
 import type { Flow, Tables, TableTool, Translate } from '../../linux/index.ts';
 import { type ProxyNode, portsOf, type ServicePort, type SyncedService } from './service-ports.ts';
 
-/** What a mode makes of the Services: rules to be read, and to be met by packets. Source: kubernetes v1.32 pkg/proxy/types.go, Provider. */
+/**
+ * One proxy mode's implementation of Services: the rules as text, and their effect on packets. Source: kubernetes v1.32
+ * pkg/proxy/types.go, Provider.
+ */
 export interface Backend {
   readonly tables: Tables;
   readonly translate: Translate;
-  /** What `tool` would show of some ports alone. */
+  /** `print` returns what `tool` would show for only the given ports. */
   readonly tool: TableTool;
   readonly print: (ports: readonly ServicePort[]) => string;
-  /** About how many rules so many ports with so many endpoints in all take. */
+  /** Estimates the number of rules for the given total ports and endpoints. */
   readonly count: (ports: number, endpoints: number) => number;
 }
 
-/** Where a Service is reached: its address, and its ports on the nodes. */
+/** An entry point of a Service: its cluster IP or one of its node ports. */
 type Entrance = string | number;
 
 const entrancesOf = ({ service: { spec } }: SyncedService): Entrance[] => [
@@ -20,12 +23,12 @@ const entrancesOf = ({ service: { spec } }: SyncedService): Entrance[] => [
   ...(spec!.ports ?? []).flatMap(({ nodePort }) => nodePort ?? []),
 ];
 
-/** The Services as of the last sync, with their ports as this node sees them. A packet costs the same among a thousand of them as among ten. */
+/** The Services as of the last sync, with their ports as seen from this node. Packet lookup takes constant time. */
 export class Services {
   readonly place: ProxyNode;
   readonly nowUs: () => number;
   private readonly byKey = new Map<string, SyncedService>();
-  /** Both are made for the first packet: most nodes of a large cluster never see one. */
+  /** Both are created on the first packet, because most nodes in a large cluster never see one. */
   private byEntrance: Map<Entrance, SyncedService> | undefined;
   private knownPorts: WeakMap<SyncedService, readonly ServicePort[]> | undefined;
 
@@ -43,20 +46,23 @@ export class Services {
     return [...this.byKey.values()].flatMap((synced) => portsOf(synced, this.place));
   }
 
-  /** What `namespace/name` is from now on; undefined: it is gone. */
+  /** Sets the state of `namespace/name`. Undefined deletes it. */
   set(key: string, synced: SyncedService | undefined): void {
     const { byKey, byEntrance } = this;
     const before = byKey.get(key);
     if (synced) byKey.set(key, synced);
     else byKey.delete(key);
     if (!byEntrance) return;
-    // Within one sync another Service may have taken an entrance over already.
+    // Another Service may already have taken over an address or port in the same sync.
     if (before)
       for (const entrance of entrancesOf(before)) if (byEntrance.get(entrance) === before) byEntrance.delete(entrance);
     if (synced) for (const entrance of entrancesOf(synced)) byEntrance.set(entrance, synced);
   }
 
-  /** The port that a connection is for: by the cluster's address or on the node; `other` when that address has no such port; undefined when it belongs to no Service. */
+  /**
+   * Finds the Service port for a connection, by cluster IP or node port. Returns `other` if the cluster IP has no such
+   * port, or undefined if the destination isn't a Service.
+   */
   find(flow: Flow): { readonly port: ServicePort; readonly atNode: boolean } | 'other' | undefined {
     const atNode = flow.local && (flow.loopback !== true || this.place.localhostNodePorts === true);
     const ports = this.portsAt(atNode ? flow.port : flow.ip);

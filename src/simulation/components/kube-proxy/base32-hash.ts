@@ -2,7 +2,7 @@ import { sha256 } from '../../apimachinery/sha256.ts';
 
 const base32 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567';
 
-/** The first characters of the base32 text of a text's SHA-256. */
+/** Returns the first `length` characters of the base32-encoded SHA-256 of `text`. */
 export function base32Hash(text: string, length: number): string {
   const bytes = sha256(text);
   let encoded = '';

@@ -10,14 +10,14 @@ export class BoundedFrequencyRunner {
   private readonly actor: Actor;
   private readonly work: () => void;
 
-  /** An interval of 0 never holds it up. */
+  /** An interval of 0 disables the rate limit. */
   constructor(actor: Actor, minIntervalUs: number, work: () => void) {
     this.actor = actor;
     this.work = work;
     this.bucket = minIntervalUs > 0 ? new TokenBucket(actor.engine, 1_000_000 / minIntervalUs, 2) : undefined;
   }
 
-  /** Asks for a run; the cause is the first request since the last run. */
+  /** Requests a run. Its cause is the first request since the last run. */
   run(): void {
     if (this.wanted) return;
     this.wanted = true;

@@ -7,13 +7,13 @@ import type { SyncedService } from './service-ports.ts';
 const HEALTHZ_PORT = 10_256;
 
 /**
- * What load balancers ask a node over HTTP: on port 10256 whether kube-proxy is well, and on the `healthCheckNodePort` of a Service with
- * `externalTrafficPolicy: Local` whether the node has ready pods of it.
- * Source: kubernetes v1.32 pkg/proxy/healthcheck/proxy_health.go and service_health.go.
- * Differs: the health check still reports a node as eligible while the node is being deleted.
+ * Serves the HTTP health checks for load balancers. Port 10256 reports kube-proxy's health, and the
+ * `healthCheckNodePort` of a Service with `externalTrafficPolicy: Local` reports whether the node has ready pods for
+ * it. Source: kubernetes v1.32 pkg/proxy/healthcheck/proxy_health.go and service_health.go. Differs: the health check
+ * still reports a node as eligible while the node is being deleted.
  */
 export class HealthServers {
-  /** The port of each Service that has one. */
+  /** The health check port of each Service that has one. */
   private ports: Map<string, number> | undefined;
   private readonly self: Actor;
   private readonly host: NetworkNamespace;
@@ -33,7 +33,7 @@ export class HealthServers {
     });
   }
 
-  /** Takes note of a Service as it is now; undefined: it is gone. */
+  /** Updates the server for a Service. Undefined means that the Service was deleted. */
   update(key: string, synced: SyncedService | undefined): void {
     const port = synced?.service.spec?.healthCheckNodePort;
     const before = this.ports?.get(key);

@@ -8,7 +8,7 @@ interface Recent {
 }
 
 /**
- * The rules of iptables and nftables as a packet meets them: the Service's port, the choice of an endpoint, affinity.
+ * Applies the effect of the iptables and nftables rules to a packet: port matching, endpoint selection and affinity.
  * Source: kubernetes v1.32 pkg/proxy/iptables/proxier.go and pkg/proxy/nftables/proxier.go, syncProxyRules, in effect.
  */
 export class ServiceNat {
@@ -16,7 +16,7 @@ export class ServiceNat {
   private readonly services: Services;
   private readonly otherPorts: PacketVerdict;
 
-  /** `otherPorts`: what becomes of connections to a port that the Service at that address does not have. */
+  /** `otherPorts` is the verdict for connections to a port that the Service doesn't have. */
   constructor(services: Services, otherPorts: PacketVerdict) {
     this.services = services;
     this.otherPorts = otherPorts;
@@ -27,11 +27,12 @@ export class ServiceNat {
     if (found === undefined) return undefined;
     if (found === 'other') return this.otherPorts;
     const { port, atNode } = found;
-    // Only what came from outside of this machine is bound to the pods of it.
+    // The external traffic policy applies only to traffic from outside this machine.
     const usable = !atNode ? internalEndpoints(port) : flow.forwarded ? externalEndpoints(port) : port.endpoints;
     if (usable.length > 0) {
       const { ip, port: at } = this.choose(port, usable, flow, draw);
-      // The answer has to come back this way, so the pod sees this machine, unless only its own pods are asked.
+      // With the Cluster policy, masquerade so that the reply returns through this node. The pod then sees the node's
+      // IP.
       return atNode && port.externalPolicy === 'Cluster' ? { ip, port: at, masquerade: true } : { ip, port: at };
     }
     return port.endpoints.length > 0 ? 'drop' : 'reject';

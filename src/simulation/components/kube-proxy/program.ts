@@ -9,7 +9,7 @@ interface KubeProxyOptions extends ProxierOptions {
 
 const NOT_FOR_US = '!service.kubernetes.io/headless,!service.kubernetes.io/service-proxy-name';
 
-/** kube-proxy, in the mode that its options say. */
+/** Runs kube-proxy in the configured mode. */
 export function kubeProxyProgram(options: KubeProxyOptions): Program {
   return function* (self: Actor): Process<void> {
     const client = new Client(self, options.server, { user: 'system:kube-proxy', userAgent: 'kube-proxy/v1.32.13' });

@@ -28,7 +28,9 @@ export interface ProxierOptions {
   readonly clusterCidr?: string;
   /** Default iptables. */
   readonly mode?: KubeProxyInspection['mode'];
-  /** Of the mode in use. Default 1 s, with ipvs 0: every change is written at once. */
+  /**
+   * The minimum sync period of the selected mode. Defaults to 1 s, or 0 for ipvs, which writes every change at once.
+   */
   readonly minSyncPeriodUs?: number;
   /** ipvs.scheduler. Default rr. */
   readonly scheduler?: SchedulerName;
@@ -39,12 +41,11 @@ export const serviceOfSlice = (slice: Typed<EndpointSlice>): string =>
   `${slice.metadata.namespace}/${slice.metadata.labels?.[SERVICE_NAME] ?? ''}`;
 
 /**
- * Keeps the machine's rules equal to Services and EndpointSlices. A sync takes note of what the changed Services are now;
- * rules are worked out from that when a packet or a person needs them, so a thousand nodes cost nearly nothing.
- * Source: kubernetes v1.32 pkg/proxy/{iptables,ipvs,nftables}/proxier.go.
- * Differs: there are no external IPs and no IPv6. Load balancer addresses have no rules, as with `ipMode: Proxy`. Rules
- * take effect immediately, however many there are. Session affinity is lost when kube-proxy restarts. Reading the rules
- * requires no capability.
+ * Keeps the node's rules in sync with Services and EndpointSlices. A sync only records the changed Services. Rules are
+ * derived on demand, for a packet or for display, so a thousand nodes cost almost nothing. Source: kubernetes v1.32
+ * pkg/proxy/{iptables,ipvs,nftables}/proxier.go. Differs: there are no external IPs and no IPv6. Load balancer
+ * addresses have no rules, as with `ipMode: Proxy`. Rules take effect immediately, however many there are. Session
+ * affinity is lost when kube-proxy restarts. Reading the rules requires no capability.
  */
 export class Proxier {
   private readonly dirty = new Set<string>();
@@ -95,7 +96,7 @@ export class Proxier {
     this.runner = new BoundedFrequencyRunner(self, minSyncPeriodUs, () => this.sync());
   }
 
-  /** Follows both informers; the first sync comes when both have their lists. */
+  /** Subscribes to both informers. The first sync runs once both have synced. */
   start(): void {
     const service = (object: Typed<Service>): void => this.changed(objectKey(object));
     const slice = (object: Typed<EndpointSlice>): void => this.changed(serviceOfSlice(object));
@@ -117,7 +118,7 @@ export class Proxier {
     this.dirty.clear();
     this.lastSyncUs = this.self.engine.nowUs;
     this.syncs++;
-    // What an earlier process left in the tables goes with the first sync of this one.
+    // This process's first sync replaces any rules that a previous process left.
     this.kernel.netfilter.restore(OWNER, this.backend.tables, this.backend.translate);
     this.self.why('kube-proxy.synced', `nodes/${this.rules.place.nodeName}`, {
       services: this.rules.synced.size,
@@ -134,7 +135,10 @@ export class Proxier {
     this.health.update(key, this.rules.synced.get(key));
   }
 
-  /** The rules of one Service, `namespace/name`, as of the last sync, in the words of the mode's own program; of all for ''. Undefined when it has none. */
+  /**
+   * Returns the rules for one Service (`namespace/name`, or '' for all) as of the last sync, in the format of the
+   * mode's tool. Returns undefined if it has none.
+   */
   rulesOf(key: string): string | undefined {
     if (key === '') return this.kernel.netfilter.print(this.backend.tool);
     const synced = this.rules.synced.get(key);

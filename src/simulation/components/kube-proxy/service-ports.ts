@@ -22,15 +22,15 @@ export interface ServicePort {
   readonly protocol: string;
   readonly clusterIP: string;
   readonly port: number;
-  /** 0: none. */
+  /** 0 if there is no node port. */
   readonly nodePort: number;
   /** 0: no affinity. */
   readonly sessionAffinitySeconds: number;
   readonly internalPolicy: TrafficPolicy;
   readonly externalPolicy: TrafficPolicy;
-  /** On all nodes, sorted. */
+  /** The endpoints on all nodes, sorted. */
   readonly endpoints: readonly Address[];
-  /** On this node, sorted. */
+  /** The endpoints on this node, sorted. */
   readonly local: readonly Address[];
 }
 
@@ -39,21 +39,21 @@ export interface ProxyNode {
   readonly nodeName: string;
   /** The node's address. */
   readonly nodeIP: string;
-  /** Its zone, for Services that prefer near endpoints. */
+  /** The node's zone, for Services that prefer nearby endpoints. */
   readonly zone?: string;
   /** iptables.localhostNodePorts: whether node ports answer at 127.0.0.1 too. Only iptables mode can. */
   readonly localhostNodePorts?: boolean;
-  /** Addresses of pods. */
+  /** The CIDR of pod addresses. */
   readonly clusterCidr: string;
 }
 
-/** The endpoints for traffic to the cluster IP, and for that to node ports from elsewhere. */
+/** These return the endpoints for cluster IP traffic and for external node port traffic. */
 export const internalEndpoints = ({ internalPolicy, local, endpoints }: ServicePort): readonly Address[] =>
   internalPolicy === 'Local' ? local : endpoints;
 export const externalEndpoints = ({ externalPolicy, local, endpoints }: ServicePort): readonly Address[] =>
   externalPolicy === 'Local' ? local : endpoints;
 
-/** The ports of one Service as this node sees them; none for a headless one. Worked out when somebody asks. */
+/** Computes a Service's ports as seen from this node, on demand. A headless Service has none. */
 export function portsOf({ service, slices }: SyncedService, place: ProxyNode): ServicePort[] {
   const { namespace, name } = service.metadata;
   const spec = service.spec!;
@@ -92,7 +92,10 @@ function categorize(
   return { endpoints: usable(all, zone), local: usable(all.filter(({ endpoint }) => endpoint.nodeName === nodeName)) };
 }
 
-/** The ready endpoints, those for this zone if each of them is for some; or those that still serve while they end when none is ready. */
+/**
+ * Returns the ready endpoints, narrowed to this zone if all have zone hints. If none is ready, returns the terminating
+ * endpoints that are still serving.
+ */
 function usable(all: readonly Candidate[], zone?: string): Address[] {
   const ready = all.filter(({ endpoint: { conditions } }) => conditions?.ready !== false);
   const isFor = ({ endpoint }: Candidate): boolean =>

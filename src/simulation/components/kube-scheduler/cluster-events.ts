@@ -19,7 +19,10 @@ export const objectAdd = (resource: EventResource): ClusterEvent => event(resour
 export const objectUpdate = (resource: EventResource): ClusterEvent => event(resource, Action.Update, 'Update');
 export const objectDelete = (resource: EventResource): ClusterEvent => event(resource, Action.Delete, 'Delete');
 
-/** The scheduler cares for what of a node changed. Source: kubernetes v1.32 pkg/scheduler/framework/events.go, NodeSchedulingPropertiesChange. */
+/**
+ * Returns the node changes that matter for scheduling. Source: kubernetes v1.32 pkg/scheduler/framework/events.go,
+ * NodeSchedulingPropertiesChange.
+ */
 export function nodeChanges(old: Typed<Node>, node: Typed<Node>): ClusterEvent[] {
   const changes: ClusterEvent[] = [];
   if (old.spec?.unschedulable !== node.spec?.unschedulable || differ(old.spec?.taints, node.spec?.taints))

@@ -9,16 +9,16 @@ import type { Status } from './framework/status.ts';
 import { informersOf, listersOf } from './informers.ts';
 import { defaultProfile } from './plugins/registry.ts';
 
-/** Where a pod would go; without `node` nowhere, for the reasons of the last node that was asked. */
+/** Where a pod would be placed. If it doesn't fit, `node` is absent and `reasons` come from the last node tried. */
 export interface Placement {
   readonly node?: string;
   readonly reasons: readonly string[];
 }
 
 /**
- * The cluster as the informers of a factory know it, in which one can try where pods would go by the rules of the scheduler's default profile. Nothing
- * of it takes virtual time: who tries something calls `reset` before it waits for anything.
- * Source: kubernetes autoscaler v1.32 cluster-autoscaler/simulator/clustersnapshot.
+ * A view of the cluster from a factory's informers, for simulating placement with the scheduler's default profile.
+ * Simulation takes no virtual time, and the caller must call `reset` before it yields. Source: kubernetes autoscaler
+ * v1.32 cluster-autoscaler/simulator/clustersnapshot.
  */
 export class ClusterSnapshot {
   private readonly cache = new Cache();
@@ -51,7 +51,7 @@ export class ClusterSnapshot {
     });
   }
 
-  /** How much was tried: `reset` goes back to it. */
+  /** A checkpoint that `reset` can return to. */
   get mark(): number {
     return this.undo.length;
   }
@@ -60,7 +60,7 @@ export class ClusterSnapshot {
     return this.cache.get(node)?.pods.map(({ pod }) => pod) ?? [];
   }
 
-  /** A node that is not there yet, with the pods that it will have anyway. */
+  /** Adds a future node, with the pods that it will always have. */
   addNode(node: Typed<Node>, pods: readonly Typed<Pod>[]): void {
     const name = node.metadata.name!;
     this.cache.setNode(node);
@@ -68,7 +68,7 @@ export class ClusterSnapshot {
     for (const pod of pods) this.put(new PodInfo(pod), name);
   }
 
-  /** Puts a pod on the first of these nodes that takes it, away from where it is; it stays there when none does. */
+  /** Moves a pod to the first of these nodes that fits. If none does, the pod stays where it is. */
   place(pod: Typed<Pod>, nodes: readonly string[]): Placement {
     const before = this.mark;
     this.take(pod);
@@ -88,7 +88,7 @@ export class ClusterSnapshot {
     return { reasons: status?.reasons ?? ["node(s) didn't match Pod's node affinity/selector"] };
   }
 
-  /** Forgets what was tried since `mark`. */
+  /** Undoes the changes made since `mark`. */
   reset(mark = 0): void {
     while (this.undo.length > mark) this.undo.pop()!();
   }

@@ -5,7 +5,9 @@ import type { PodInfo } from './framework/pod-info.ts';
 import type { WeightedScore } from './framework/runtime.ts';
 import type { Status } from './framework/status.ts';
 
-/** The scores of one cycle, aligned with `feasible`. The lists are the algorithm's own: copy what is to stay. */
+/**
+ * The scores of one cycle, aligned with `feasible`. The algorithm reuses these arrays, so copy anything that's kept.
+ */
 interface Scoring {
   readonly node: NodeInfo;
   readonly feasible: readonly NodeInfo[];
@@ -25,7 +27,7 @@ const NO_LISTS: readonly (readonly number[])[] = [];
 const NO_NUMBERS: readonly number[] = [];
 const NO_NAMES: readonly string[] = [];
 
-/** An attempt as it is kept: references and number lists only; a `SchedulingDecision` is made when somebody looks. */
+/** A stored attempt, holding only references and number arrays. The `SchedulingDecision` is built on demand. */
 class Kept {
   outcome: DecisionOutcome;
   fitting = NO_NODES;
@@ -56,7 +58,7 @@ class Kept {
   }
 }
 
-/** What became of an attempt after its scheduling cycle. */
+/** The outcome of an attempt after its scheduling cycle. */
 export interface Aftermath {
   readonly outcome?: DecisionOutcome;
   readonly message?: string;
@@ -97,7 +99,7 @@ export class DecisionLog {
     const shown = shorten(feasible.length, kept.refused.length);
     // The chosen node is always shown, in the last place if need be.
     const chosenAt = feasible.indexOf(node);
-    // The lists of the attempt that was just forgotten take the new numbers: a busy scheduler makes a thousand a second.
+    // Reuse the arrays of the attempt that was just dropped, because a busy scheduler makes a thousand per second.
     const old = this.forgotten?.plugins === plugins ? this.forgotten : undefined;
     const copy = <T>(values: readonly T[], into: readonly T[] = []): readonly T[] => {
       const copied = into as T[];
@@ -121,7 +123,7 @@ export class DecisionLog {
     this.push(new Kept(this.count, pod, this.nowUs(), nodeCount, 'error')).message = message;
   }
 
-  /** Adds to the pod's latest attempt what came of it. */
+  /** Adds the outcome to the pod's latest attempt. */
   amend(pod: PodInfo, aftermath: Aftermath): void {
     const kept = this.byUid.get(pod.uid);
     if (kept !== undefined) Object.assign(kept, aftermath);
@@ -174,7 +176,7 @@ export class DecisionLog {
   }
 }
 
-/** How many of the fitting nodes are shown: all, or at least half of the places. */
+/** Returns how many feasible nodes to show: all of them if they fit, and otherwise at least half of the slots. */
 function shorten(fitting: number, refused: number): number {
   if (fitting + refused <= MOST_NODES) return fitting;
   return Math.min(fitting, Math.max(MOST_NODES - refused, MOST_NODES / 2));

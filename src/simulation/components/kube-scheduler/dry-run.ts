@@ -85,7 +85,7 @@ export class DryRun {
       : { message: diagnosis.message() };
   }
 
-  /** Finds a node for a pod, and puts it there in place of its victims. */
+  /** Finds a node for a pod and assigns it there, removing any preempted pods. */
   place(pod: Typed<Pod>): Placement {
     const placement = this.find(pod);
     if (placement.node === undefined) return placement;

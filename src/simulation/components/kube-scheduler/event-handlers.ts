@@ -29,7 +29,10 @@ interface Parts {
   changed(): void;
 }
 
-/** Keeps cache and queue equal to what the informers see. Source: kubernetes v1.32 pkg/scheduler/eventhandlers.go, addAllEventHandlers. */
+/**
+ * Keeps the cache and queue in sync with the informers. Source: kubernetes v1.32 pkg/scheduler/eventhandlers.go,
+ * addAllEventHandlers.
+ */
 export function addEventHandlers(informers: Informers, parts: Parts): void {
   const pods = new PodEvents(parts);
   informers.pods.addHandler({
@@ -100,11 +103,11 @@ class PodEvents {
     if (!isAssigned(old)) {
       this.parts.queue.delete(pod.metadata.uid!);
       this.assigned(pod);
-      // Who leads knew it already; who waits for the Lease learns it here.
+      // The leader already assumed this pod, but a standby scheduler learns of it here.
       return this.parts.changed();
     }
     this.parts.cache.setPod(pod);
-    // Most updates are of status: no event for anybody.
+    // Most updates change only the status, which can't make another pod schedulable.
     if (old.metadata.labels === pod.metadata.labels && old.spec === pod.spec) return;
     for (const change of podChanges('AssignedPod', old, pod)) this.parts.queue.moveAll(change, old, pod);
   }

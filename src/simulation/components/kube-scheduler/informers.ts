@@ -29,7 +29,7 @@ const csiNodes = resource<Typed<CSINode>>('storage.k8s.io', 'csinodes', false);
 const volumeAttachments = resource<Typed<VolumeAttachment>>('storage.k8s.io', 'volumeattachments', false);
 const podDisruptionBudgets = resource<Typed<PodDisruptionBudget>>('policy', 'poddisruptionbudgets', true);
 
-/** The scheduler's local copies of what it looks at. Ended pods are nobody's business here. */
+/** The scheduler's informers. They exclude terminated pods. */
 export type Informers = ReturnType<typeof informersOf>;
 
 export function informersOf(factory: SharedInformerFactory) {

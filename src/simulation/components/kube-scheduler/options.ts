@@ -1,7 +1,7 @@
 import type { ElectionTimings } from '../../client-go/index.ts';
 import type { Actor } from '../../engine/index.ts';
 
-/** One line of a profile's plugin list, as KubeSchedulerConfiguration has it. */
+/** An entry in a profile's plugin list, as in KubeSchedulerConfiguration. */
 interface PluginSetEntry {
   readonly name: string;
   readonly weight?: number;
@@ -20,7 +20,7 @@ export interface SchedulerProfile {
   readonly pluginConfig?: readonly { readonly name: string; readonly args?: unknown }[];
 }
 
-/** The part of kubescheduler.config.k8s.io/v1 KubeSchedulerConfiguration that is heeded. */
+/** The supported subset of kubescheduler.config.k8s.io/v1 KubeSchedulerConfiguration. */
 export interface KubeSchedulerConfiguration {
   readonly percentageOfNodesToScore?: number;
   readonly podInitialBackoffSeconds?: number;
@@ -32,12 +32,12 @@ export interface KubeSchedulerConfiguration {
 
 export interface KubeSchedulerOptions {
   readonly server: () => Actor;
-  /** Default: as the configuration says, else true. */
+  /** Defaults to the configuration's value, or else true. */
   readonly leaderElect?: boolean;
   /** --leader-elect-lease-duration, --leader-elect-renew-deadline and --leader-elect-retry-period. */
   readonly election?: ElectionTimings;
   readonly config?: KubeSchedulerConfiguration;
-  /** What a scheduling cycle costs in virtual time, drawn evenly. Default 500 to 2,000 µs. */
+  /** The virtual duration of a scheduling cycle, drawn uniformly. Defaults to 500 to 2,000 µs. */
   readonly cycleUs?: { readonly min: number; readonly max: number };
   /** How the process ends when the lease is lost. Default: it crashes. */
   readonly exit?: (self: Actor) => void;

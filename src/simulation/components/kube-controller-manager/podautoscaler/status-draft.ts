@@ -4,7 +4,10 @@ import { deepEqual } from '../../../apimachinery/equality.ts';
 
 type Conditions = NonNullable<HorizontalPodAutoscalerStatus['conditions']>;
 
-/** The status of an autoscaler while it is worked out. Source: kubernetes v1.32 pkg/controller/podautoscaler/horizontal.go, setStatus and setCondition. */
+/**
+ * An HPA's status while it's being computed. Source: kubernetes v1.32 pkg/controller/podautoscaler/horizontal.go,
+ * setStatus and setCondition.
+ */
 export class StatusDraft {
   status: HorizontalPodAutoscalerStatus;
   private readonly before: HorizontalPodAutoscalerStatus | undefined;
@@ -34,14 +37,14 @@ export class StatusDraft {
     this.status = { ...this.status, conditions: setCondition(this.status.conditions ?? [], condition) as Conditions };
   }
 
-  /** Answers nothing, so that it can end what has no problem. */
+  /** Returns undefined, so that a caller can return this call's result as "no error". */
   sized(
     currentReplicas: number,
     desiredReplicas: number,
     currentMetrics: readonly MetricStatus[] | undefined,
   ): undefined {
     const { lastScaleTime, conditions } = this.status;
-    // Go writes a list that is not there as null, and a zero here not at all.
+    // Go serializes a missing list as null and omits a zero currentReplicas.
     this.status = {
       ...(currentReplicas === 0 ? {} : { currentReplicas }),
       desiredReplicas,

@@ -18,23 +18,24 @@ import { isPodFinished, isPodTerminating, type PodObject } from '../pod-state.ts
 import { indexPodsByNode, podsOnNode } from '../pods-by-node.ts';
 
 const PERIOD_US = 20_000_000;
-/** What a pass takes beside its requests: what was put into quarantine in one is out of it when as many periods are over. */
+/**
+ * The duration of a pass, excluding requests. It ensures that a quarantine has expired after a whole number of periods.
+ */
 const PASS_US = 1_000;
 const QUARANTINE_US = 40_000_000;
 
 /**
- * Clears away pods that nobody else will: of nodes that are gone or out of service, terminating ones that never had a node, and finished ones beyond
- * a threshold. Source: kubernetes v1.32 pkg/controller/podgc/gc_controller.go.
- * Candidate pods are tracked in small sets, instead of listing all pods on each pass.
- * Differs: the pods of deleted nodes are deleted node by node, always in the same order. The real order is random, which
- * matters when their replacements compete for capacity.
+ * Garbage collects pods on deleted or out-of-service nodes, terminating pods that were never scheduled, and finished
+ * pods beyond a threshold. Candidates are tracked in small sets instead of listing all pods on each pass. Source:
+ * kubernetes v1.32 pkg/controller/podgc/gc_controller.go. Differs: the pods of deleted nodes are deleted node by node,
+ * always in the same order. The real order is random, which matters when their replacements compete for capacity.
  */
 export class PodGcController {
   private readonly pods: SharedInformer<PodObject>;
   private readonly nodes: SharedInformer<NodeObject>;
   private readonly door: ResourceClient<PodObject>;
   private readonly nodeQueue: Workqueue;
-  /** How many pods name a node; a node without any is not in it. */
+  /** The number of pods on each node. Nodes without pods have no entry. */
   private readonly podsPerNode = new Map<string, number>();
   private readonly terminating = new Map<string, PodObject>();
   private readonly finished = new Map<string, PodObject>();
@@ -93,7 +94,7 @@ export class PodGcController {
     yield PASS_US;
   }
 
-  /** Source: gcTerminated: the oldest go first; those that were evicted even before. */
+  /** Deletes evicted pods first, then the oldest. Source: gcTerminated. */
   private *collectFinished(): Process<void> {
     const surplus = this.finished.size - this.context.config.terminatedPodThreshold;
     if (surplus <= 0) return;
@@ -118,7 +119,10 @@ export class PodGcController {
     }
   }
 
-  /** A node that is missing is asked for after 40 s; only then are its pods given up. Source: gcOrphaned. */
+  /**
+   * Deletes the pods of a missing node, after a 40 s quarantine and a live check that the node is gone. Source:
+   * gcOrphaned.
+   */
   private *collectOrphaned(): Process<void> {
     for (const name of this.podsPerNode.keys()) if (!this.nodes.get('', name)) this.quarantine(name);
     const gone: string[] = [];

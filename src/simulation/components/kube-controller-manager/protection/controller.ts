@@ -9,7 +9,7 @@ import type { ControllerContext, SyncResult } from '../context.ts';
 import { textOf } from '../failures.ts';
 import { isPodFinished, type PodObject } from '../pod-state.ts';
 
-/** Keeps an object in use from going: its finalizer stays until nobody uses it. */
+/** Prevents the deletion of an object in use by keeping its finalizer until it's unused. */
 abstract class Protection {
   protected readonly queue: Workqueue;
   protected readonly informer: SharedInformer<KubeObject>;
@@ -57,7 +57,10 @@ abstract class Protection {
   }
 }
 
-/** A claim stays while a pod that has not ended mentions it. Source: kubernetes v1.32 pkg/controller/volume/pvcprotection. */
+/**
+ * Protects a PVC while a non-terminated pod references it. Source: kubernetes v1.32
+ * pkg/controller/volume/pvcprotection.
+ */
 export class ClaimProtection extends Protection {
   private readonly pods: SharedInformer<PodObject>;
 
@@ -80,7 +83,7 @@ export class ClaimProtection extends Protection {
   }
 }
 
-/** A volume stays while it is bound. Source: kubernetes v1.32 pkg/controller/volume/pvprotection. */
+/** Protects a PV while it's bound. Source: kubernetes v1.32 pkg/controller/volume/pvprotection. */
 export class VolumeProtection extends Protection {
   constructor(context: ControllerContext) {
     super(context, persistentVolumes as unknown as Resource<KubeObject>, 'kubernetes.io/pv-protection');

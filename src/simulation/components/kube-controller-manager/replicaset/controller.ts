@@ -34,8 +34,8 @@ const BURST_REPLICAS = 500;
 const WORKERS = 5;
 
 /**
- * Keeps as many active pods as spec.replicas says. Serves ReplicaSets and, through another flavour, ReplicationControllers.
- * Source: kubernetes v1.32 pkg/controller/replicaset/replica_set.go.
+ * Keeps the number of active pods equal to spec.replicas. With a different `Flavour`, it also handles
+ * ReplicationControllers. Source: kubernetes v1.32 pkg/controller/replicaset/replica_set.go.
  */
 export class ReplicaSetController {
   private readonly sets: SharedInformer<ReplicaSetObject>;
@@ -78,7 +78,7 @@ export class ReplicaSetController {
     this.queue.add(objectKey(set));
   }
 
-  /** The key of the set that controls the pod, if it is one of ours and of the same life. */
+  /** Returns the key of the pod's controller, if it has this controller's kind and a matching UID. */
   private ownerKey(pod: PodObject): string | undefined {
     const references = pod.metadata.ownerReferences;
     if (!references) return undefined;
@@ -100,7 +100,7 @@ export class ReplicaSetController {
   }
 
   private podUpdated(old: PodObject, pod: PodObject): void {
-    // The deletion is counted when it is asked for, not when the kubelet is done with the pod.
+    // A deletion is counted when it's requested, not when the kubelet finishes terminating the pod.
     if (pod.metadata.deletionTimestamp) return this.podGone(pod);
     const key = this.ownerKey(pod);
     if (pod.metadata.ownerReferences !== old.metadata.ownerReferences) {
@@ -162,7 +162,9 @@ export class ReplicaSetController {
     return available;
   }
 
-  /** Answers by how much adoption and release change the number of pods. `allFit`: no owned pod can fail the selector. */
+  /**
+   * Returns the change in pod count from adoption and release. `allFit` means that all owned pods match the selector.
+   */
   private *claimPods(set: ReplicaSetObject, allFit: boolean): Process<{ delta: number; error?: string }> {
     const orphans = this.pods.orphans(set.metadata.namespace ?? '');
     if (allFit && orphans.size === 0) return { delta: 0 };
@@ -173,7 +175,7 @@ export class ReplicaSetController {
     return { delta: claimed.adopted.length - claimed.released.length, error: claimed.error };
   }
 
-  /** Source: replica_set.go, manageReplicas. Answers an error text when a pod could not be created or deleted. */
+  /** Returns an error message if a pod couldn't be created or deleted. Source: replica_set.go, manageReplicas. */
   private *manageReplicas(key: string, set: ReplicaSetObject, missing: number): Process<string | undefined> {
     const desired = set.spec?.replicas ?? 1;
     const compared = { desired, actual: desired - missing };
@@ -203,7 +205,7 @@ export class ReplicaSetController {
       return created.terminating ? undefined : created.error;
     };
     const result = yield* slowStartBatch(this.context.self, count, () => act.call(this));
-    // Those that were never tried will send no event.
+    // Creations that were skipped or failed produce no watch event, so lower the expectations here.
     if (result.successes < count) this.expectations.creationObserved(key, count - result.successes);
     if (terminating) this.expectations.forget(key);
     this.context.note(key, `+${result.successes}`);
@@ -246,7 +248,10 @@ export class ReplicaSetController {
     return result.error;
   }
 
-  /** The active pods of all sets of the same owner, which a Deployment wants spread over nodes together. */
+  /**
+   * Yields the active pods of all ReplicaSets with the same owner, so that a Deployment's pods stay spread across
+   * nodes.
+   */
   private *relatedPods(set: ReplicaSetObject, own: readonly PodObject[]): Iterable<PodObject> {
     const [owner] = byController(set);
     if (owner === undefined) return yield* own;

@@ -35,7 +35,7 @@ test.each([
   ['more restarts first', { restarts: 3 }, { restarts: 1 }, 'restarts'],
   ['younger first', { created: '2025-01-01T00:58:00Z' }, {}, 'younger'],
 ])('%s', (_name, first, second, reason) => {
-  // The names are against the expected order, so that it is not them who decide.
+  // The names sort opposite to the expected order, so the name tiebreak can't cause a pass.
   const pods = [pod('a', second), pod('b', first)];
   const [chosen] = podsToDelete(pods, pods, 1, NOW_US);
   expect([chosen.pod.metadata.name, chosen.reason]).toEqual(['b', reason]);

@@ -37,14 +37,14 @@ const phaseOrder = new Map([
 
 export interface Chosen {
   readonly pod: PodObject;
-  /** Where it first differs from the pod that would be deleted last. */
+  /** The first criterion on which it differs from the pod that would be deleted last. */
   readonly reason: DeletionReason;
 }
 
 /**
- * The `count` pods to delete first, in order.
- * `related` are the pods that should be spread with these, themselves included.
- * Source: kubernetes v1.32 pkg/controller/controller_utils.go, ActivePodsWithRanks, and replica_set.go, getPodsToDelete.
+ * Returns the `count` pods to delete first, in order. `related` includes these pods and any others that should be
+ * spread with them. Source: kubernetes v1.32 pkg/controller/controller_utils.go, ActivePodsWithRanks, and
+ * replica_set.go, getPodsToDelete.
  */
 export function podsToDelete(
   pods: readonly PodObject[],
@@ -79,7 +79,7 @@ function rank(pod: PodObject, neighbours: number, nowUs: number): Ranked {
   };
 }
 
-/** Where the two first differ. */
+/** Returns the first criterion on which two pods differ. */
 function difference(a: Ranked, b: Ranked): DeletionReason {
   if (a.assigned !== b.assigned) return 'unassigned';
   if (a.phase !== b.phase) return 'pending';
@@ -90,7 +90,10 @@ function difference(a: Ranked, b: Ranked): DeletionReason {
   return a.restarts !== b.restarts ? 'restarts' : 'younger';
 }
 
-/** Negative: `a` goes first. Allocates nothing: with ten thousand pods it is asked a hundred thousand times. */
+/**
+ * Returns a negative number if `a` is deleted first. It doesn't allocate, because sorting 10,000 pods calls it about
+ * 100,000 times.
+ */
 function compare(a: Ranked, b: Ranked): number {
   switch (difference(a, b)) {
     case 'unassigned':
@@ -109,7 +112,7 @@ function compare(a: Ranked, b: Ranked): number {
       return b.restarts - a.restarts;
     default:
       if (a.createdUs !== b.createdUs) return a.ageRank - b.ageRank || byUid(a, b);
-      // Kubernetes leaves full ties to the order of the list; by name, the same run gives the same choice.
+      // Kubernetes leaves full ties to list order. Breaking them by name keeps runs deterministic.
       return a.pod.metadata.name! < b.pod.metadata.name! ? -1 : 1;
   }
 }

@@ -27,7 +27,7 @@ export const replicaSetFlavour: Flavour = {
   selector: (set) => set.spec!.selector,
 };
 
-/** The resource speaks of a map where a ReplicaSet has a selector; all other fields that matter are the same. */
+/** A ReplicationController's selector is a plain map. The other relevant fields match a ReplicaSet's. */
 export const replicationControllerFlavour: Flavour = {
   resource: { group: '', version: 'v1', resource: 'replicationcontrollers', namespaced: true },
   apiVersion: 'v1',
@@ -39,7 +39,7 @@ export const replicationControllerFlavour: Flavour = {
 
 const selectors = new WeakMap<object, LabelSelector>();
 
-/** The same map answers the same selector, so that what is compiled from it is found again. */
+/** Returns the same selector for the same map, so that its compiled form stays cached. */
 function selectorOfMap(labels: Readonly<Record<string, string>> | undefined): LabelSelector {
   const map = labels ?? {};
   let selector = selectors.get(map);

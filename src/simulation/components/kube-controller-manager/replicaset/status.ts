@@ -2,11 +2,11 @@ import type { ReplicaSetCondition, ReplicaSetStatus } from 'kubernetes-types/app
 import type { PodCounts } from '../controlled-pods.ts';
 import type { ReplicaSetObject } from './flavour.ts';
 
-/** What a sync has to tell besides counts. */
+/** The results of a sync other than the pod counts. */
 export interface SyncOutcome {
   /** Set when creating or deleting pods failed. */
   readonly error: string | undefined;
-  /** Replicas wanted minus pods at the sync's start. */
+  /** The desired replicas minus the actual pods at the start of the sync. */
   readonly missing: number;
   readonly now: string;
 }
@@ -45,7 +45,7 @@ function withFailure(
   ];
 }
 
-/** True when a write would tell nothing new. Source: replica_set_utils.go, updateReplicaSetStatus. */
+/** Returns true if a status update would change nothing. Source: replica_set_utils.go, updateReplicaSetStatus. */
 export function sameStatus(a: ReplicaSetStatus | undefined, b: ReplicaSetStatus): boolean {
   return (
     a !== undefined &&

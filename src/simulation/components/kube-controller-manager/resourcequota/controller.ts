@@ -23,8 +23,8 @@ const WORKERS = 5;
 const RESYNC_US = 300_000_000;
 
 /**
- * Counts what each quota limits, anew every five minutes and when something it counts goes away; what comes is counted by admission.
- * Source: kubernetes v1.32 pkg/controller/resourcequota/resource_quota_controller.go.
+ * Recalculates each quota's usage every five minutes and when a counted object is removed. Admission charges new
+ * objects. Source: kubernetes v1.32 pkg/controller/resourcequota/resource_quota_controller.go.
  */
 export class ResourceQuotaController {
   private readonly quotas: SharedInformer<QuotaObject>;
@@ -75,7 +75,7 @@ export class ResourceQuotaController {
     return this.context.self.engine.nowUs;
   }
 
-  /** Something is free again: the quotas that count it are counted anew. Source: the same file, replenishQuota. */
+  /** Requeues the quotas that count a resource after some of it is freed. Source: the same file, replenishQuota. */
   private replenish(resource: string, namespace: string): void {
     if (this.quotas.store.size === 0) return;
     for (const [key, quota] of this.quotas.store.byIndex(NAMESPACE_INDEX, namespace))
@@ -108,7 +108,10 @@ export class ResourceQuotaController {
   }
 }
 
-/** Which changes of an object give something back. Source: kubernetes v1.32 pkg/quota/v1/install/update_filter.go, DefaultUpdateFilter. */
+/**
+ * Detects the updates that can free quota. Source: kubernetes v1.32 pkg/quota/v1/install/update_filter.go,
+ * DefaultUpdateFilter.
+ */
 const frees = new Map<string, (old: KubeObject, object: KubeObject, nowUs: number) => boolean>([
   ['pods', (old, pod, nowUs) => isCharged(old as Pod, nowUs) && !isCharged(pod as Pod, nowUs)],
   ['services', (old, service) => countedType(old) !== countedType(service)],

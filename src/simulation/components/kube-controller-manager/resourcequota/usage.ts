@@ -10,8 +10,8 @@ export type QuotaObject = Typed<ResourceQuota>;
 export type Contents = Iterable<readonly [resource: string, objects: () => Iterable<KubeObject>]>;
 
 /**
- * How much of each resource that a quota limits is in use. What nobody knows how to count is left out.
- * Source: kubernetes v1.32 staging apiserver pkg/quota/v1/resources.go, CalculateUsage.
+ * Returns the usage of each resource that a quota limits, omitting resources that have no evaluator. Source: kubernetes
+ * v1.32 staging apiserver pkg/quota/v1/resources.go, CalculateUsage.
  */
 export function usageOf(quota: QuotaObject, contents: Contents, nowUs: number): ResourceList {
   const hard = namesOf((quota.spec?.hard ?? {}) as ResourceList);

@@ -12,8 +12,8 @@ const TEXT =
   'Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters.';
 
 /**
- * Puts the cluster's certificate authority into each namespace, for pods to trust the API server.
- * Source: kubernetes v1.32 pkg/controller/certificates/rootcacertpublisher/publisher.go.
+ * Publishes the cluster's CA certificate in every namespace, so that pods can verify the API server. Source: kubernetes
+ * v1.32 pkg/controller/certificates/rootcacertpublisher/publisher.go.
  */
 export class RootCaPublisher {
   private readonly namespaces: SharedInformer<Typed<Namespace>>;

@@ -16,7 +16,7 @@ const BY_ACCOUNT = 'account';
 const KEY_FILE = '/etc/kubernetes/pki/sa.key';
 
 /**
- * Fills Secrets of type service-account-token with a token that has no end, and deletes them when their account goes.
+ * Fills Secrets of type service-account-token with a non-expiring token, and deletes them with their ServiceAccount.
  * Source: kubernetes v1.32 pkg/controller/serviceaccount/tokens_controller.go.
  */
 export class TokensController {
@@ -41,7 +41,7 @@ export class TokensController {
     context.work(this.queue, 1, (key) => this.sync(key));
   }
 
-  /** The Secrets of an account that came or went. */
+  /** Queues the Secrets of a ServiceAccount that was created or deleted. */
   private look(account: Typed<ServiceAccount>): void {
     for (const key of this.secrets.store.byIndex(BY_ACCOUNT, objectKey(account)).keys()) this.queue.add(key);
   }
@@ -55,7 +55,7 @@ export class TokensController {
     return account === undefined ? yield* this.drop(secret) : yield* this.fill(secret, account);
   }
 
-  /** Undefined when there is none, also according to the API server; a text when it could not be asked. */
+  /** Returns the Secret's ServiceAccount, undefined if a live read confirms that it's missing, or an error message. */
   private *accountOf({
     metadata: { namespace = '', annotations = {} },
   }: Typed<Secret>): Process<Typed<ServiceAccount> | undefined | string> {

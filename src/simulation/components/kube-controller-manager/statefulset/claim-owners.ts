@@ -8,9 +8,10 @@ const isOf = (owner: OwnerReference, kind: string, name: string | undefined): bo
   owner.kind === kind && owner.name === name;
 
 /**
- * A claim that is to go with its set or its pod belongs to it, and the garbage collector does the rest: to the pod once scaling
- * down has condemned it, to the set before. Answers undefined where the claim is as it should be, or has a controller of its own.
- * Source: kubernetes v1.32 pkg/controller/statefulset/stateful_set_utils.go, updateClaimOwnerRefForSetAndPod.
+ * Returns a PVC's owner references under the retention policy: the pod once scale-down has condemned it, and otherwise
+ * the StatefulSet. The garbage collector does the deletion. Returns undefined if the PVC is already correct or has
+ * another controller. Source: kubernetes v1.32 pkg/controller/statefulset/stateful_set_utils.go,
+ * updateClaimOwnerRefForSetAndPod.
  */
 export function ownersToSet(set: StatefulSetObject, pod: PodObject, claim: ClaimObject): OwnerReference[] | undefined {
   const owners = claim.metadata.ownerReferences ?? [];
@@ -33,6 +34,8 @@ function isCondemned(set: StatefulSetObject, pod: PodObject): boolean {
   return ordinal < startOrdinal(set) || ordinal >= startOrdinal(set) + (set.spec!.replicas ?? 1);
 }
 
-/** Whether the claim still goes with a pod of that name which is no more. Source: stateful_set_utils.go, isClaimStale. */
+/**
+ * Returns whether the PVC is still owned by a deleted pod with this name. Source: stateful_set_utils.go, isClaimStale.
+ */
 export const isStale = (claim: ClaimObject, podName: string): boolean =>
   claim.metadata.ownerReferences?.some((owner) => isOf(owner, 'Pod', podName)) ?? false;

@@ -83,7 +83,7 @@ test('scaling down takes the highest, waiting until each is gone', () => {
 test('a pod that is ready a little after a look at it counts as available only at the look after the next', () => {
   const bench = start(2, { minReadySeconds: 5 });
   bench.runPods();
-  // Looks are minReadySeconds apart, and the one of the fifth second comes too early.
+  // Syncs are minReadySeconds apart, and the one at the fifth second is too early.
   bench.run(8.5);
   expect(names(bench)).toEqual(['db-0']);
   bench.run(1);

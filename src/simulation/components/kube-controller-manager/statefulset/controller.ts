@@ -36,7 +36,7 @@ import { statusOf } from './status.ts';
 const WORKERS = 5;
 const NO_CLAIM = { metadata: {} } as ClaimObject;
 
-/** Keeps pods with names, order and claims of their own. Source: kubernetes v1.32 pkg/controller/statefulset. */
+/** Manages pods with stable names, ordering and their own PVCs. Source: kubernetes v1.32 pkg/controller/statefulset. */
 export class StatefulSetController {
   private readonly sets: SharedInformer<StatefulSetObject>;
   private readonly claims: SharedInformer<ClaimObject>;
@@ -60,7 +60,7 @@ export class StatefulSetController {
     this.podDoor = context.client.resource(resources.pods);
     const enqueue = (set: StatefulSetObject): void => this.queue.add(objectKey(set));
     this.sets.addHandler({ onAdd: enqueue, onUpdate: (_old, set) => enqueue(set), onDelete: enqueue });
-    // A pod waits for a claim of its predecessor to be gone.
+    // A new pod may be waiting for its predecessor's PVC to be deleted.
     this.claims.addHandler({ onDelete: (claim) => this.claimGone(claim) });
     const owners = new OwnerKeys('StatefulSet', this.sets, (set) => set.spec!.selector);
     owners.follow(this.pods.informer, (key, pod, old) => this.podSeen(key, pod, old));
@@ -109,7 +109,7 @@ export class StatefulSetController {
     return claimed.error ?? [...owned.filter((pod) => !claimed.released.includes(pod)), ...claimed.adopted];
   }
 
-  /** The status tells what was there at the start; what the steps change comes back as events. */
+  /** The status reflects the state at the start of the sync. The steps' effects arrive later as watch events. */
   private *update(
     key: string,
     set: StatefulSetObject,
@@ -146,8 +146,9 @@ export class StatefulSetController {
     }
     const error = errors.find((one) => one !== undefined);
     const { minReadySeconds = 0, replicas } = set.spec!;
-    // This look, mostly a little early, takes the place of the one that a pod's readiness asked for: the next pod comes after up to
-    // twice minReadySeconds, as in v1.32. Source: stateful_set.go, syncStatefulSet; kubernetes/kubernetes issue 119352.
+    // This requeue, usually slightly early, replaces the one scheduled for the pod's readiness. The next pod can
+    // therefore take up to twice minReadySeconds, as in v1.32. Source: stateful_set.go, syncStatefulSet;
+    // kubernetes/kubernetes issue 119352.
     if (error === undefined && minReadySeconds > 0 && (status.availableReplicas ?? 0) !== replicas)
       this.queue.addAfter(key, minReadySeconds * 1_000_000);
     return error;
@@ -186,7 +187,7 @@ export class StatefulSetController {
     const refused = yield* this.createClaims(set, step.ordinal);
     const reply = refused === undefined ? yield* this.podDoor.create(pod) : undefined;
     const error = refused ?? (isFailure(reply) ? textOf(reply) : undefined);
-    // The watch lags behind our own create: not worth an event.
+    // The watch hasn't seen this controller's own create yet, so don't record an event.
     if (isFailure(reply) && isAlreadyExists(reply)) return error;
     const unowned = reply === undefined || isFailure(reply) ? undefined : yield* this.fixClaimOwners(set, reply);
     if (unowned !== undefined) return unowned;

@@ -9,8 +9,9 @@ export type Step =
   | { readonly kind: 'claims'; readonly ordinal: number };
 
 /**
- * What to do now. OrderedReady does one thing and waits for its effect; Parallel does all at once, but updates one by one.
- * Source: kubernetes v1.32 pkg/controller/statefulset/stateful_set_control.go, updateStatefulSet, processReplica, processCondemned.
+ * Plans the next steps. OrderedReady takes one step and waits for its effect. Parallel takes all steps at once, except
+ * that it updates one pod at a time. Source: kubernetes v1.32 pkg/controller/statefulset/stateful_set_control.go,
+ * updateStatefulSet, processReplica, processCondemned.
  */
 export function planSteps(
   set: StatefulSetObject,
@@ -64,7 +65,10 @@ function partition(set: StatefulSetObject): number {
     : 0;
 }
 
-/** In order, an unhealthy pod is only taken when it is the first unhealthy one: otherwise its predecessors come first. */
+/**
+ * With OrderedReady, an unhealthy pod is deleted only if it's the first unhealthy one. Otherwise it waits for its
+ * predecessors.
+ */
 function condemnedStep(
   pod: PodObject,
   replicas: readonly (PodObject | undefined)[],
@@ -78,7 +82,10 @@ function condemnedStep(
   return { kind: 'delete', pod, reason: 'scale-down' };
 }
 
-/** From the last replica down to the partition, which counts replicas, not ordinals: the first of an old revision goes, once all above it are healthy. */
+/**
+ * Walks from the last replica down to the partition, which counts replicas rather than ordinals. It deletes the first
+ * outdated pod once all pods above it are healthy.
+ */
 function updateSteps(
   set: StatefulSetObject,
   replicas: readonly (PodObject | undefined)[],

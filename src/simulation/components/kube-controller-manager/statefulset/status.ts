@@ -9,13 +9,14 @@ export const isHealthy = (pod: PodObject): boolean => isRunningAndReady(pod) && 
 interface Moment {
   /** The revision before the update. */
   readonly current: string;
-  /** Pods that were deleted just now since they are of an old revision. */
+  /** The number of pods just deleted for having an old revision. */
   readonly outdated: number;
 }
 
 /**
- * Counts the pods there are; when all are of the new revision and ready, it becomes the current one.
- * Source: kubernetes v1.32 pkg/controller/statefulset/stateful_set_control.go, updateStatus, and stateful_set_utils.go, completeRollingUpdate.
+ * Computes the status from the pods. Once all are updated and ready, the new revision becomes the current one. Source:
+ * kubernetes v1.32 pkg/controller/statefulset/stateful_set_control.go, updateStatus, and stateful_set_utils.go,
+ * completeRollingUpdate.
  */
 export function statusOf(
   set: StatefulSetObject,

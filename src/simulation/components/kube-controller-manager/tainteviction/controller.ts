@@ -33,7 +33,7 @@ export class TaintEvictionController {
   private readonly pods: SharedInformer<PodObject>;
   private readonly door: ResourceClient<PodObject>;
   private readonly recorder: EventRecorder;
-  /** NoExecute taints by node; nodes without one are not in it. */
+  /** NoExecute taints by node. Nodes without any have no entry. */
   private readonly tainted = new Map<string, readonly Taint[]>();
   private readonly evictions: TimedQueue;
   private readonly context: ControllerContext;
@@ -95,7 +95,7 @@ export class TaintEvictionController {
     if (!same) this.podSeen(pod);
   }
 
-  /** Decides whether and when a pod must go. Source: taint_eviction.go, processPodOnNode. */
+  /** Decides whether and when to evict a pod. Source: taint_eviction.go, processPodOnNode. */
   private weigh(pod: PodObject, node: string, taints: readonly Taint[]): void {
     const key = objectKey(pod);
     const { nowUs } = this.context;
@@ -106,7 +106,7 @@ export class TaintEvictionController {
       this.cancel(key, true);
       return this.evictions.add(key, node, nowUs);
     }
-    // What is scheduled stays so: a further taint does not give the pod its seconds anew.
+    // Keep an eviction that's already scheduled. Another taint doesn't restart the pod's timer.
     if (this.evictions.has(key)) return;
     this.evictions.add(key, node, nowUs + stay.seconds * 1_000_000);
     this.context.why('tainteviction.scheduled', `pods/${key}`, {

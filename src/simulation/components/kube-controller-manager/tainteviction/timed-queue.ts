@@ -6,19 +6,18 @@ interface TimedWork {
 }
 
 /**
- * Work that is done at a given time unless it is cancelled before. A key that is being or was worked on is refused until `cancel`,
- * so that no pod is deleted twice.
- * Source: kubernetes v1.32 pkg/controller/tainteviction/timed_workers.go.
+ * Runs work at a given time unless it's canceled first. A key that's running or done is rejected until `cancel` is
+ * called, so that no pod is deleted twice. Source: kubernetes v1.32 pkg/controller/tainteviction/timed_workers.go.
  */
 export class TimedQueue {
-  /** Keys that wait, with the time at which they fall due. */
+  /** The waiting keys, with the time at which each is due. */
   readonly delayed = new Map<string, number>();
   readonly active = new Set<string>();
   private readonly waiting = new Map<string, TimedWork>();
   private readonly done = new Set<string>();
   private readonly self: Actor;
   private readonly act: (key: string, node: string) => Process<void>;
-  /** As of a workqueue, for the inspection: nothing waits for a worker. */
+  /** Matches the workqueue interface for inspection. Keys here never wait for a worker. */
   readonly length = 0;
 
   constructor(self: Actor, act: (key: string, node: string) => Process<void>) {
@@ -26,7 +25,7 @@ export class TimedQueue {
     this.act = act;
   }
 
-  /** True of a key that waits, is in hand or was done. */
+  /** Returns true if the key is waiting, running or done. */
   has(key: string): boolean {
     return this.waiting.has(key) || this.active.has(key) || this.done.has(key);
   }

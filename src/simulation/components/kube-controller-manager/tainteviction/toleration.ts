@@ -1,7 +1,7 @@
 import type { Taint, Toleration } from 'kubernetes-types/core/v1.d.ts';
 import { toleratesTaint } from '../../../kinds/core/node/taints.ts';
 
-/** How long a pod may stay on a tainted node: for ever, not at all, or for some seconds. */
+/** How long a pod may stay on a tainted node: forever, not at all, or for some seconds. */
 type Stay =
   { readonly kind: 'forever' } | { readonly kind: 'never' } | { readonly kind: 'seconds'; readonly seconds: number };
 
@@ -9,7 +9,7 @@ const FOREVER: Stay = { kind: 'forever' };
 const NEVER: Stay = { kind: 'never' };
 
 /**
- * Each taint needs a toleration, the first that matches; the shortest tolerationSeconds of those decides.
+ * Each taint needs a toleration, and the first match is used. The shortest tolerationSeconds among them applies.
  * Source: kubernetes v1.32 pkg/controller/tainteviction/taint_eviction.go, processPodOnNode and getMinTolerationTime.
  */
 export function stayOf(taints: readonly Taint[], tolerations: readonly Toleration[]): Stay {

@@ -7,7 +7,10 @@ import type { NodeObject } from '../node-conditions.ts';
 
 export const TTL_ANNOTATION = 'node.alpha.kubernetes.io/ttl';
 
-/** Cluster size → how long kubelets may cache secrets and config maps. The steps overlap, so that a size near a border does not swing. */
+/**
+ * Maps cluster size to how long kubelets may cache Secrets and ConfigMaps. The ranges overlap so that the value doesn't
+ * flap near a boundary.
+ */
 const BOUNDARIES = [
   { min: 0, max: 100, seconds: 0 },
   { min: 90, max: 500, seconds: 15 },
@@ -16,10 +19,10 @@ const BOUNDARIES = [
   { min: 1800, max: Infinity, seconds: 300 },
 ];
 
-/** What a cluster that grew to so many nodes says. */
+/** Returns the TTL for a cluster that has grown to this many nodes. */
 export const ttlSecondsOf = (nodes: number): number => BOUNDARIES.find(({ max }) => nodes <= max)!.seconds;
 
-/** Tells each node by an annotation how long it may cache. Source: kubernetes v1.32 pkg/controller/ttl/ttl_controller.go. */
+/** Annotates each node with its kubelet's cache TTL. Source: kubernetes v1.32 pkg/controller/ttl/ttl_controller.go. */
 export class TtlController {
   private readonly nodes: SharedInformer<NodeObject>;
   private readonly queue: Workqueue;

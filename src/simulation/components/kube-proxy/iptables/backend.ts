@@ -3,7 +3,10 @@ import { ServiceNat } from '../nat.ts';
 import { filterTable, natTable } from './tables.ts';
 import { linesOf, saveText } from './text.ts';
 
-/** kube-proxy in iptables mode. A port that a Service does not have meets no rule: the packet goes on to an address that nobody has. */
+/**
+ * kube-proxy in iptables mode. A port that the Service doesn't have matches no rule, so the packet continues to the
+ * unreachable cluster IP.
+ */
 export function iptablesBackend(services: Services): Backend {
   const nat = new ServiceNat(services, undefined);
   const { clusterCidr } = services.place;

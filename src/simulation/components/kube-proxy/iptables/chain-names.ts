@@ -1,11 +1,16 @@
 import { base32Hash } from '../base32-hash.ts';
 
-/** The first 16 characters of the base32 text of the SHA-256. Source: kubernetes v1.32 pkg/proxy/iptables/proxier.go, portProtoHash. */
+/**
+ * Appends the first 16 characters of the base32-encoded SHA-256. Source: kubernetes v1.32
+ * pkg/proxy/iptables/proxier.go, portProtoHash.
+ */
 const name = (prefix: string, text: string): string => `${prefix}${base32Hash(text, 16)}`;
 
-/** Of a port's endpoints on all nodes. `portName` is `namespace/name:port`, or `namespace/name` for a port without a name. */
+/**
+ * The chain for a port's endpoints on all nodes. `portName` is `namespace/name:port`, or `namespace/name` if unnamed.
+ */
 export const serviceChain = (portName: string, protocol: string): string => name('KUBE-SVC-', portName + protocol);
-/** Of those on this node. */
+/** The chain for a port's endpoints on this node. */
 export const localChain = (portName: string, protocol: string): string => name('KUBE-SVL-', portName + protocol);
 export const externalChain = (portName: string, protocol: string): string => name('KUBE-EXT-', portName + protocol);
 /** `endpoint` is `ip:port`. */

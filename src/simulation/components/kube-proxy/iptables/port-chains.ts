@@ -2,12 +2,12 @@ import { type Address, externalEndpoints, internalEndpoints, type ServicePort } 
 import { endpointChain, externalChain, localChain, serviceChain } from './chain-names.ts';
 import { type Chain, comment, probabilityText, type Rule } from './text.ts';
 
-/** What a port has in the tables: rules in the common chains, by their name, and chains of its own. */
+/** A Service port's rules in the shared chains, and its own chains. */
 interface PortRules {
   readonly services: readonly Rule[];
   readonly nodePorts: readonly Rule[];
   readonly chains: readonly Chain[];
-  /** Of the table `filter`: who cannot be served is refused or dropped there. */
+  /** The `filter` table rules that reject or drop traffic with no usable endpoints. */
   readonly refusedServices: readonly Rule[];
   readonly refusedExternals: readonly Rule[];
 }
@@ -82,7 +82,10 @@ function chainsOf(port: ServicePort, clusterCidr: string): Chain[] {
   ];
 }
 
-/** From elsewhere, by a node port: to all endpoints behind another address, or to those of this node as it came. */
+/**
+ * Builds the chain for external traffic to a node port. It's masqueraded to any endpoint, or sent to a local endpoint
+ * with its source IP preserved.
+ */
 function external({ portName, protocol, externalPolicy, local }: ServicePort, clusterCidr: string): Chain {
   const all = serviceChain(portName, protocol);
   const name = externalChain(portName, protocol);
@@ -111,7 +114,7 @@ function external({ portName, protocol, externalPolicy, local }: ServicePort, cl
   };
 }
 
-/** Whom a client met lately, then each with the same chance: 1/n, 1/(n-1) … 1. */
+/** Builds the load-balancing rules: session affinity first, then equal odds for each endpoint (1/n, 1/(n-1) … 1). */
 function balance({ portName, protocol, sessionAffinitySeconds }: ServicePort, endpoints: readonly Address[]): Rule[] {
   const to = ({ ip, port }: Address): { readonly says: string; readonly target: string } => ({
     says: comment(`${portName} -> ${ip}:${port}`),

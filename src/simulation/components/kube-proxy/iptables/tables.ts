@@ -11,7 +11,7 @@ const firewall = jump('kubernetes load balancer firewall', 'KUBE-PROXY-FIREWALL'
 const portals = jump('kubernetes service portals', 'KUBE-SERVICES', true);
 const externals = jump('kubernetes externally-visible service portals', 'KUBE-EXTERNAL-SERVICES', true);
 
-/** The table `filter`: who is refused or dropped. With `common: false` without what no Service has written. */
+/** Builds the `filter` table, which rejects or drops traffic. With `common: false`, it has only the Services' rules. */
 export function filterTable(ports: readonly ServicePort[], clusterCidr: string, common = true): Chain[] {
   const rules = ports.map((port) => rulesOf(port, clusterCidr));
   const refused: Chain[] = [
@@ -46,7 +46,7 @@ const last: Rule = {
   target: 'KUBE-NODEPORTS',
 };
 
-/** The table `nat`: the way from a Service's address to an endpoint's. */
+/** Builds the `nat` table, which translates Service addresses to endpoint addresses. */
 export function natTable(ports: readonly ServicePort[], clusterCidr: string, common = true): Chain[] {
   const rules = ports.map((port) => rulesOf(port, clusterCidr));
   const own: Chain[] = [

@@ -11,7 +11,7 @@ export interface Chain {
 
 export const comment = (text: string): string => `-m comment --comment "${text}"`;
 
-/** What iptables-save prints of a probability: it keeps 31 bits. */
+/** Formats a probability as iptables-save does, with 31 bits of precision. */
 export function probabilityText(probability: number): string {
   return (Math.round(probability * 2_147_483_648) / 2_147_483_648).toFixed(11);
 }

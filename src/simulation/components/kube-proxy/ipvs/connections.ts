@@ -1,11 +1,11 @@
-/** How long IPVS remembers a connection after its end: TIME_WAIT, and the patience with UDP. */
+/** How long IPVS keeps a closed connection: TIME_WAIT for TCP, and the idle timeout for UDP. */
 const RETENTION_US = { tcp: 120_000_000, udp: 300_000_000 } as const;
-/** Ends within so long are counted together. */
+/** Connections that close within this interval are counted together. */
 const GRAIN_US = 1_000_000;
 
 /**
- * The ended connections to one real server that IPVS still remembers.
- * Differs: requests finish within milliseconds, so all IPVS connections count as inactive.
+ * The closed connections to one real server that IPVS still tracks. Differs: requests finish within milliseconds, so
+ * all IPVS connections count as inactive.
  */
 export class Connections {
   private ends: { untilUs: number; count: number }[] = [];

@@ -2,7 +2,10 @@ import { type Chain, comment, saveText } from '../iptables/text.ts';
 
 const matching = (set: string, by: string): string => `-m set --match-set ${set} ${by}`;
 
-/** The few rules of iptables that are left beside IPVS: their number does not grow with the Services. Source: kubernetes v1.32 pkg/proxy/ipvs/proxier.go, writeIptablesRules. */
+/**
+ * Returns the few iptables rules used alongside IPVS. Their number doesn't grow with the Services. Source: kubernetes
+ * v1.32 pkg/proxy/ipvs/proxier.go, writeIptablesRules.
+ */
 export function remainingRules(clusterCidr: string): string {
   const nat: Chain[] = [
     { name: 'PREROUTING', rules: [{ match: comment('kubernetes service portals'), target: 'KUBE-SERVICES' }] },

@@ -25,7 +25,10 @@ interface IpSet {
   readonly members: readonly string[];
 }
 
-/** The sets by which the few rules of iptables that are left match. Source: kubernetes v1.32 pkg/proxy/ipvs/proxier.go, ipsetInfo; empty ones are there too. */
+/**
+ * Returns the ipsets that the remaining iptables rules match on, including empty ones. Source: kubernetes v1.32
+ * pkg/proxy/ipvs/proxier.go, ipsetInfo.
+ */
 function setsOf(ports: readonly ServicePort[]): IpSet[] {
   const ipPort = ({ clusterIP, protocol, port }: ServicePort): string => `${clusterIP},${protocol}:${port}`;
   const nodePorts = (protocol: string, local: boolean): string[] =>
@@ -50,7 +53,7 @@ function setsOf(ports: readonly ServicePort[]): IpSet[] {
   ];
 }
 
-/** `ipset list`, without what the kernel adds of memory and hashes. */
+/** Formats `ipset list`, without the kernel's memory and hash details. */
 export const ipsetText = (ports: readonly ServicePort[]): string =>
   setsOf(ports)
     .map(({ name, type, members }) =>
@@ -58,7 +61,7 @@ export const ipsetText = (ports: readonly ServicePort[]): string =>
     )
     .join('\n\n');
 
-/** The dummy interface that holds the cluster's addresses, so that the kernel takes packets for them as its own. */
+/** Formats the dummy interface that holds the cluster IPs, which makes the kernel treat their packets as local. */
 export const dummyText = (ports: readonly ServicePort[]): string =>
   [
     'kube-ipvs0: <BROADCAST,NOARP> mtu 1500 qdisc noop state DOWN group default',

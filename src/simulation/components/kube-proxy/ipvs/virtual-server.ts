@@ -6,12 +6,12 @@ import { type SchedulerName, schedulerOf } from './schedulers.ts';
 export interface RealServer extends Address {
   /** `ip:port`. */
   readonly name: string;
-  /** 0: it gets no new connections and goes when its last one is forgotten. */
+  /** A server with weight 0 gets no new connections and is removed when its last one expires. */
   readonly weight: 0 | 1;
   readonly inactive: number;
 }
 
-/** What the kernel keeps of one virtual server: whom it chose last, connections, and which client belongs to whom. */
+/** The kernel's state for one virtual server: its last pick, its connections, and its client affinity. */
 export class VirtualServer {
   private readonly connections = new Map<string, Connections>();
   private readonly clients = new Map<string, { readonly name: string; readonly seenUs: number }>();
@@ -24,7 +24,10 @@ export class VirtualServer {
     this.scheduler = scheduler;
   }
 
-  /** The endpoints, and those that were some and still have connections; sorted by address. UDP has no graceful end. */
+  /**
+   * Returns the current endpoints plus former ones that still have connections, sorted by address. UDP has no graceful
+   * termination.
+   */
   servers(endpoints: readonly Address[], nowUs: number): RealServer[] {
     const inactive = (name: string): number => this.connections.get(name)?.inactive(nowUs) ?? 0;
     const current = endpoints.map(({ ip, port }): RealServer => ({
@@ -45,7 +48,7 @@ export class VirtualServer {
     return [...current, ...gone].sort((a, b) => numberOf(a.ip) - numberOf(b.ip) || a.port - b.port);
   }
 
-  /** Without a server that takes connections the kernel answers that the port is unreachable. */
+  /** Picks a real server. If none accepts connections, the kernel replies that the port is unreachable. */
   choose(
     endpoints: readonly Address[],
     { source, connections = 1 }: Flow,
@@ -68,5 +71,5 @@ export class VirtualServer {
   }
 }
 
-/** An address as a number, to be sorted by. */
+/** Converts an IP address to a number for sorting. */
 export const numberOf = (ip: string): number => ip.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);

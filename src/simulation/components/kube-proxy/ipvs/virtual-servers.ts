@@ -11,7 +11,7 @@ export interface ListedServer extends Address {
   readonly servers: readonly RealServer[];
 }
 
-/** A port of a Service at one of its addresses: that of the cluster, and that of the node for a node port. */
+/** A Service port at one of its addresses: the cluster IP, or the node's IP for a node port. */
 interface ServiceAddress extends Address {
   readonly isLocal: boolean;
 }
@@ -30,12 +30,12 @@ export class VirtualServers {
   translate(flow: Flow): PacketVerdict {
     const found = this.services.find(flow);
     if (found === undefined) return undefined;
-    // The address is one of the machine's own, on kube-ipvs0, and the chain KUBE-IPVS-FILTER refuses what no Service has there.
+    // The cluster IP is local, on kube-ipvs0, and KUBE-IPVS-FILTER rejects ports that the Service doesn't have.
     if (found === 'other') return 'reject';
     const { port, atNode } = found;
     const [atCluster, onNode] = placesOf(port, this.services.place.nodeIP);
     const place = atNode ? onNode! : atCluster!;
-    // The packet arrives, but the answer comes from an address that its sender never wrote to.
+    // The packet would arrive, but the reply would come from an address that the client never contacted.
     if (place.isLocal && port.local.length === 0 && port.endpoints.length > 0 && flow.forwarded) return 'drop';
     const chosen = this.stateOf(port, place).choose(
       endpointsFor(port, place),
@@ -81,6 +81,8 @@ function placesOf(port: ServicePort, nodeIP: string): ServiceAddress[] {
     : [cluster, { ip: nodeIP, port: port.nodePort, isLocal: port.externalPolicy === 'Local' }];
 }
 
-/** Under Local those of this node; where it has none, all, so that at least its own pods get through. */
+/**
+ * With the Local policy, returns this node's endpoints. If it has none, returns all so that its own pods can connect.
+ */
 const endpointsFor = ({ local, endpoints }: ServicePort, { isLocal }: ServiceAddress): readonly Address[] =>
   isLocal && local.length > 0 ? local : endpoints;

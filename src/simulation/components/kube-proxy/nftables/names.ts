@@ -9,15 +9,17 @@ function hashed(name: string): string {
   return whole.length > MOST ? `${whole.slice(0, MOST - 3)}...` : whole;
 }
 
-/** `default/web/tcp/http`: the name of the port's chains behind their hash. */
+/** Returns the part of a chain name after the hash, such as `default/web/tcp/http`. */
 function portText({ portName, protocol }: ServicePort): string {
   const [service, port = ''] = portName.split(':');
   return `${service}/${protocol}/${port}`;
 }
 
-/** Chains of a port: `service-` for all endpoints, `local-` for those of this node, `external-` for who comes by a node port. */
+/**
+ * Names a port's chain: `service-` for all endpoints, `local-` for this node's, and `external-` for node port traffic.
+ */
 export const portChain = (kind: 'service' | 'local' | 'external', port: ServicePort): string =>
   `${kind}-${hashed(portText(port))}`;
-/** `endpoint-`: a chain; `affinity-`: the set of the clients that came last. */
+/** Names an endpoint's chain (`endpoint-`) or its set of recent clients (`affinity-`). */
 export const endpointName = (kind: 'endpoint' | 'affinity', port: ServicePort, { ip, port: target }: Address): string =>
   `${kind}-${hashed(`${portText(port)}__${ip}/${target}`)}`;

@@ -6,7 +6,7 @@ export interface NftObject {
   readonly elements?: readonly string[];
 }
 
-/** Elements stand below each other, behind the brace. */
+/** Formats elements one per line, aligned after the brace. */
 const elementsText = (elements: readonly string[]): string => `\t\telements = { ${elements.join(`,\n\t\t\t     `)} }`;
 
 export function objectText({ kind, name, lines, elements = [] }: NftObject): string {

@@ -2,7 +2,7 @@ import { type Address, externalEndpoints, internalEndpoints, type ServicePort } 
 import { endpointName, portChain } from './names.ts';
 import type { NftObject } from './objects.ts';
 
-/** What a port has in the table: elements of the common sets and maps, and chains of its own. */
+/** A Service port's elements in the shared sets and maps, and its own chains. */
 interface PortObjects {
   readonly clusterIP: string;
   readonly serviceIPs: readonly string[];
@@ -107,7 +107,7 @@ function deliver(port: ServicePort, endpoint: Address): string[] {
   ];
 }
 
-/** `3h`, `1m30s`, as nft prints spans. */
+/** Formats a duration as nft prints it, such as `3h` or `1m30s`. */
 function timeText(seconds: number): string {
   const parts = [
     [Math.floor(seconds / 86_400), 'd'],

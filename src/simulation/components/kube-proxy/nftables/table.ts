@@ -60,7 +60,10 @@ const base = (name: string, type: string, hook: string, priority: string, ...rul
 });
 const plain = (name: string, ...lines: readonly string[]): NftObject => ({ kind: 'chain', name, lines });
 
-/** Where packets come in, and the chains that all of them go through. Source: kubernetes v1.32 pkg/proxy/nftables/proxier.go, setupNFTables. */
+/**
+ * The base chains and the chains that all packets traverse. Source: kubernetes v1.32 pkg/proxy/nftables/proxier.go,
+ * setupNFTables.
+ */
 const common = (): NftObject[] => [
   base('filter-prerouting', 'filter', 'prerouting', 'dstnat - 10', ...isNew('firewall-check')),
   base('filter-input', 'filter', 'input', '-110', ...isNew('nodeport-endpoints-check', 'service-endpoints-check')),
@@ -103,7 +106,7 @@ export function tableOf(ports: readonly ServicePort[], place: ProxyNode): NftObj
   ];
 }
 
-/** What some ports alone have in it. */
+/** Returns only the objects that belong to the given ports. */
 export const partOf = (ports: readonly ServicePort[], place: ProxyNode): NftObject[] => [
   ...shared(ports, place).filter(({ name, elements }) => name !== 'nodeport-ips' && elements!.length > 0),
   ...own(ports, place),

@@ -6,8 +6,8 @@ import type { ServicePort } from '../service-ports.ts';
 import { ownPort, Sockets } from './sockets.ts';
 
 /**
- * kube-proxy as it began, and as it could still be until v1.25: rules lead each connection up into the process, which opens another one to a pod.
- * Source: kubernetes v1.25 pkg/proxy/userspace/proxier.go.
+ * kube-proxy's original userspace mode, available through v1.25. Rules redirect each connection to the process, which
+ * opens a second connection to a pod. Source: kubernetes v1.25 pkg/proxy/userspace/proxier.go.
  */
 export function userspaceBackend(services: Services, self: Actor, kernel: Kernel): Backend {
   const sockets = new Sockets(self, kernel);
@@ -16,7 +16,7 @@ export function userspaceBackend(services: Services, self: Actor, kernel: Kernel
     tables: { 'iptables-save': () => saveText('nat', chainsOf(services.ports, nodeIP)) },
     translate: (flow) => {
       const found = services.find(flow);
-      // A port that the Service does not have meets no rule.
+      // A port that the Service doesn't have matches no rule.
       if (found === undefined || found === 'other') return undefined;
       return { ip: nodeIP, port: sockets.open(found.port) };
     },
@@ -42,7 +42,7 @@ const chainsOf = (ports: readonly ServicePort[], nodeIP: string): Chain[] => [
   ...portalsOf(ports, nodeIP),
 ];
 
-/** What comes from pods and from elsewhere is redirected; what the machine itself sends gets another destination. */
+/** Traffic from pods and other machines uses REDIRECT. Traffic from the machine itself uses DNAT. */
 function portalsOf(ports: readonly ServicePort[], nodeIP: string): Chain[] {
   const cluster = ({ clusterIP, protocol, portName, port }: ServicePort): string =>
     `-d ${clusterIP}/32 -p ${protocol} ${comment(portName)} -m ${protocol} --dport ${port}`;

@@ -4,11 +4,13 @@ import { type Actor, isNetworkFailure, type Process } from '../../../engine/inde
 import { type Kernel, methodOf, type Packet } from '../../../linux/index.ts';
 import type { Address, ServicePort } from '../service-ports.ts';
 
-/** How long each try to reach a pod may take, one after the other. Source: kubernetes v1.25 pkg/proxy/userspace/proxysocket.go. */
+/**
+ * The timeouts of successive attempts to connect to a pod. Source: kubernetes v1.25 pkg/proxy/userspace/proxysocket.go.
+ */
 const DIAL_US = [250_000, 500_000, 1_000_000, 2_000_000];
-/** Longer than anybody waits. */
+/** Longer than any client's timeout. */
 const SILENCE_US = 60_000_000;
-/** From where Linux takes a port when a program does not care. */
+/** The start of Linux's ephemeral port range. */
 const FIRST_PORT = 32_768;
 const PORTS = 28_232;
 const REFUSED = Object.freeze({ outcome: 'refused' });
@@ -23,11 +25,14 @@ export const ownPort = ({ portName, protocol }: ServicePort): number =>
 
 interface Turn {
   next: number;
-  /** Whom a client met last, where its Service wants it to meet the same again. */
+  /** The endpoint that each client last used, for Services with session affinity. */
   readonly known: Map<string, string>;
 }
 
-/** The connections that go through the process: one from whoever asks, one to a pod, tried anew with the next pod when that one does not answer. */
+/**
+ * Proxies connections through the process, with one from the client and one to a pod. If a pod doesn't respond, it
+ * tries the next.
+ */
 export class Sockets {
   private readonly ports = new Map<number, ServicePort>();
   private readonly turns = new Map<string, Turn>();
@@ -40,19 +45,19 @@ export class Sockets {
     self.serve('packet', (body) => this.accept(body as Packet));
   }
 
-  /** Listens for a port of a Service as it is now. Answers where. */
+  /** Listens for a Service port with its current endpoints. Returns the proxy port. */
   open(port: ServicePort): number {
     const own = ownPort(port);
     this.ports.set(own, port);
     this.kernel.host.daemons.set(own, {
-      // One that stands still has its socket yet: who connects waits.
+      // A frozen process keeps its socket open, so clients hang instead of being refused.
       isRunning: () => this.self.state !== 'stopped',
       answer: (packet) => this.climb(packet as Packet, port),
     });
     return own;
   }
 
-  /** Up from the kernel into the process. */
+  /** Passes a packet from the kernel to the process. */
   private *climb(packet: Packet, port: ServicePort): Process<unknown> {
     const { actor } = this.kernel;
     const reply = yield* actor.engine.network.call<unknown>(actor, this.self, 'packet', methodOf(packet), packet, {
@@ -82,7 +87,10 @@ export class Sockets {
     return REFUSED;
   }
 
-  /** In turn, unless this client has one already. Source: kubernetes v1.25 pkg/proxy/userspace/roundrobin.go. */
+  /**
+   * Picks endpoints round robin, unless the client has session affinity. Source: kubernetes v1.25
+   * pkg/proxy/userspace/roundrobin.go.
+   */
   private choose(port: ServicePort, { source = '' }: Packet): Address | undefined {
     const { endpoints } = port;
     let turn = this.turns.get(port.portName);
@@ -94,7 +102,7 @@ export class Sockets {
     return pod;
   }
 
-  /** As this machine itself: pods see no other client. */
+  /** Connects from the node's own address, so pods never see the client's IP. */
   private *send(packet: Packet, port: ServicePort, timeoutUs: number): Process<PacketAnswer> {
     const { actor, host } = this.kernel;
     const sent: Packet = { ...packet, source: host.address, forwarded: true };

@@ -55,7 +55,7 @@ const query = (app: string): PodQuery => ({
   aliveOnly: true,
 });
 
-/** What the cache must say, counted anew from the objects. */
+/** Recomputes the expected cache contents from the objects. */
 function expected(nodes: ReadonlyMap<string, Typed<Node>>, pods: ReadonlyMap<string, Typed<Pod>>) {
   const perZone = new Map<string, number>();
   const terms = new Map<string, number>();

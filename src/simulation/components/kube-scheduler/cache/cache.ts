@@ -9,11 +9,10 @@ import type { Snapshot } from './snapshot.ts';
 import { TermIndex } from './term-index.ts';
 
 /**
- * The nodes with their pods, including pods that were just given a node and of which the API server has not told yet.
- * It is its own snapshot: a scheduling cycle takes no virtual time while it looks. Only `nodes` is brought up to date lazily.
- * Source: kubernetes v1.32 pkg/scheduler/backend/cache/cache.go.
- * Differs: the cache isn't copied for each scheduling cycle. Assumed pods don't expire, which is also the default in
- * v1.32.
+ * The nodes and their pods, including assumed pods that the API server hasn't confirmed yet. The cache is its own
+ * snapshot, because no virtual time passes while a scheduling cycle reads it. Only `nodes` is updated lazily. Source:
+ * kubernetes v1.32 pkg/scheduler/backend/cache/cache.go. Differs: the cache isn't copied for each scheduling cycle.
+ * Assumed pods don't expire, which is also the default in v1.32.
  */
 export class Cache implements Snapshot {
   readonly counts = new PodCounts(() => this.byName.values());
@@ -21,7 +20,7 @@ export class Cache implements Snapshot {
   private readonly byName = new Map<string, NodeInfo>();
   private readonly pods = new Map<string, PodInfo>();
   private readonly assumed = new Set<string>();
-  /** Pods of nodes that are not there (any more), by node name. */
+  /** Pods whose node isn't in the cache, by node name. */
   private readonly orphans = new Map<string, Map<string, PodInfo>>();
   private readonly claims = new Map<string, number>();
   private readonly tree = new NodeTree();
@@ -69,7 +68,7 @@ export class Cache implements Snapshot {
     return table.sums;
   }
 
-  /** Adds the node or takes over its new version. */
+  /** Adds or updates a node. */
   setNode(node: Typed<Node>): NodeInfo {
     const known = this.byName.get(node.metadata.name!);
     if (known !== undefined) return this.updateNode(known, node);
@@ -122,7 +121,7 @@ export class Cache implements Snapshot {
     this.listIsStale = true;
   }
 
-  /** Adds a pod that has a node, takes over its new version, or confirms that it was assumed rightly. */
+  /** Adds or updates an assigned pod, or confirms an assumed one. */
   setPod(pod: Typed<Pod>): PodInfo {
     const uid = pod.metadata.uid ?? '';
     const known = this.pods.get(uid);
@@ -146,14 +145,14 @@ export class Cache implements Snapshot {
     return known;
   }
 
-  /** Counts the pod on the node before the API server knows. */
+  /** Counts the pod on the node before the binding is confirmed. */
   assume(info: PodInfo, node: string): void {
     info.nodeName = node;
     this.assumed.add(info.uid);
     this.insert(info);
   }
 
-  /** Takes back an assumption. Does nothing when the API server has confirmed it meanwhile. */
+  /** Undoes `assume`. Does nothing if the API server has since confirmed the pod. */
   forget(info: PodInfo): void {
     if (!this.assumed.delete(info.uid)) return;
     this.drop(info);

@@ -3,12 +3,15 @@ import type { ImageState, NodeInfo } from '../framework/node-info.ts';
 
 const NO_IMAGES: readonly ContainerImage[] = [];
 
-/** Which images are on how many nodes. Source: kubernetes v1.32 pkg/scheduler/backend/cache/cache.go, addNodeImageStates. */
+/**
+ * Tracks how many nodes have each image. Source: kubernetes v1.32 pkg/scheduler/backend/cache/cache.go,
+ * addNodeImageStates.
+ */
 export class Images {
   private readonly states = new Map<string, ImageState>();
   private readonly listed = new Map<NodeInfo, readonly ContainerImage[]>();
 
-  /** Takes note of the node's list; costs nothing when it is the one known. */
+  /** Records the node's image list. Does nothing if the list is unchanged. */
   update(node: NodeInfo): void {
     const images = node.node.status?.images ?? NO_IMAGES;
     if (this.listed.get(node) === images) return;

@@ -13,8 +13,8 @@ export function zoneKey(labels: Readonly<Record<string, string>>): string {
 }
 
 /**
- * Nodes by zone, listed so that zones take turns: whoever looks at the first few nodes sees all zones.
- * Source: kubernetes v1.32 pkg/scheduler/backend/cache/node_tree.go.
+ * Groups nodes by zone and lists them round robin, so that the first few nodes cover all zones. Source: kubernetes
+ * v1.32 pkg/scheduler/backend/cache/node_tree.go.
  */
 export class NodeTree {
   private readonly zones = new Map<string, NodeInfo[]>();

@@ -4,7 +4,7 @@ import type { PodInfo } from '../framework/pod-info.ts';
 
 /** Which pods to count: those in one of the namespaces that satisfy all selectors. */
 export interface PodQuery {
-  /** Tells queries apart. */
+  /** A unique key for the query. */
   readonly key: string;
   /** null: all namespaces. */
   readonly namespaces: ReadonlySet<string> | null;
@@ -32,7 +32,7 @@ export class TopologyTable {
   }
 }
 
-/** How many pods of a query there are, per node and per topology value. Follows every pod that comes or goes. */
+/** Counts the pods that match a query, per node and per topology value. It's updated as pods are added and removed. */
 export class PodCount {
   readonly byNode = new Map<NodeInfo, number>();
   private readonly tables = new Map<string, TopologyTable>();
@@ -56,7 +56,7 @@ export class PodCount {
     for (const table of this.tables.values()) table.add(node.labels, by);
   }
 
-  /** The sums for topology keys; made at the first question and kept from then on. */
+  /** Returns the sums for these topology keys. They're computed on first use and then kept up to date. */
   table(keys: readonly string[]): TopologyTable {
     const name = keys.length === 1 ? keys[0] : keys.join('\n');
     let table = this.tables.get(name);
@@ -80,8 +80,8 @@ export class PodCount {
 const MOST_QUERIES = 4096;
 
 /**
- * Answers "how many pods like these are where" without looking at all pods: each question that was asked once is kept up to date.
- * Found by one label that its pods must have, so that a pod that comes or goes meets only the queries that may want it.
+ * Counts matching pods by location without scanning all pods, by keeping each query's result up to date. Queries are
+ * indexed by one required label, so a pod change is checked only against queries that may match.
  */
 export class PodCounts {
   private readonly counts = new Map<string, PodCount>();
@@ -93,7 +93,7 @@ export class PodCounts {
     this.nodes = nodes;
   }
 
-  /** The count of that key, if its query was asked before: saves making the query. */
+  /** Returns the count for a key that was queried before, which avoids building the query. */
   known(key: string): PodCount | undefined {
     return this.counts.get(key);
   }
@@ -101,7 +101,7 @@ export class PodCounts {
   count(query: PodQuery): PodCount {
     const known = this.counts.get(query.key);
     if (known !== undefined) return known;
-    // Forgetting all of them is rare and cheap enough: those still asked for come back one by one.
+    // Clearing everything is rare and cheap enough, and queries still in use are rebuilt on demand.
     if (this.counts.size >= MOST_QUERIES) this.clear();
     const made = new PodCount(query);
     this.counts.set(query.key, made);
@@ -110,7 +110,7 @@ export class PodCounts {
     return made;
   }
 
-  /** Takes note of a pod on a node: 1 for one that came, -1 for one that left. */
+  /** Records a pod being added to (1) or removed from (-1) a node. */
   follow(pod: PodInfo, node: NodeInfo, by: 1 | -1): void {
     for (const count of this.loose) if (count.matches(pod)) count.add(node, by);
     if (this.byLabel.size === 0 || !pod.labels) return;

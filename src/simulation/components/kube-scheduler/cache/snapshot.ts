@@ -2,7 +2,7 @@ import type { NodeInfo } from '../framework/node-info.ts';
 import type { PodCounts } from './pod-counts.ts';
 import type { TermIndex } from './term-index.ts';
 
-/** What a scheduling cycle sees of the cluster. It stays as it is for the length of a cycle, since a cycle is one instant. */
+/** A scheduling cycle's view of the cluster. It can't change during a cycle, because no virtual time passes. */
 export interface Snapshot {
   /** In the order in which they are tried; `nodes[i].index === i`. */
   readonly nodes: readonly NodeInfo[];

@@ -2,7 +2,7 @@ import type { AffinityTerm } from '../framework/affinity-term.ts';
 import { bump } from '../framework/node-info.ts';
 import type { PodInfo } from '../framework/pod-info.ts';
 
-/** Equal terms of pods that are on nodes: how many such pods there are per value of the term's topology key. */
+/** A group of identical terms from assigned pods, with the pod count for each value of the term's topology key. */
 export interface TermGroup {
   readonly term: AffinityTerm;
   pods: number;
@@ -12,7 +12,7 @@ export interface TermGroup {
 type Groups = Map<string, TermGroup>;
 type Labels = Readonly<Record<string, string>>;
 
-/** The (anti-)affinity terms of all pods on nodes, equal ones together: a thousand replicas have one. */
+/** The affinity and anti-affinity terms of all assigned pods. Identical terms are grouped, so replicas share one. */
 export class TermIndex {
   readonly required: Groups = new Map();
   readonly requiredAnti: Groups = new Map();

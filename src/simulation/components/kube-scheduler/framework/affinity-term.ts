@@ -11,7 +11,7 @@ export interface AffinityTerm {
   readonly namespaceSelector: Selector;
   readonly selector: Selector;
   readonly topologyKey: string;
-  /** Of a preferred term; 0 for a required one. */
+  /** The weight of a preferred term, or 0 for a required one. */
   readonly weight: number;
   readonly signature: string;
 }
@@ -40,7 +40,7 @@ function affinityTerm(podNamespace: string, term: PodAffinityTerm, weight = 0): 
   };
 }
 
-/** A text that tells selectors apart, also the one that matches nothing from the one that matches everything. */
+/** Returns a unique string for a selector, distinguishing "matches nothing" from "matches everything". */
 export function selectorText(selector: Selector): string {
   if (selector === nothing) return '!';
   let text = selectorTexts.get(selector);
@@ -48,7 +48,7 @@ export function selectorText(selector: Selector): string {
   return text;
 }
 
-// Selectors are made once per object of the API and live as long, so their texts may do so, too.
+// Selectors are created once per API object and live as long as it does, so their text is cached weakly.
 const selectorTexts = new WeakMap<Selector, string>();
 
 /** Source: kubernetes v1.32 pkg/scheduler/framework/types.go, AffinityTerm.Matches. */

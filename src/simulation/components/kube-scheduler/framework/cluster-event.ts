@@ -17,7 +17,7 @@ export const Action = {
   Update: 2048,
 } as const;
 
-/** Any update, whatever of the object it changed. */
+/** Matches an update to any part of the object. */
 export const ANY_UPDATE = 4 | 8 | 16 | 32 | 64 | 128 | 256 | 512 | 1024 | 2048;
 
 export type EventResource =
@@ -34,11 +34,11 @@ export type EventResource =
   | 'Service'
   | '*';
 
-/** Something that happened and may let a waiting pod in. */
+/** A change that may make a waiting pod schedulable. */
 export interface ClusterEvent {
   readonly resource: EventResource;
   readonly action: number;
-  /** As traces name it: `AssignedPodDelete`, `NodeAdd`. */
+  /** The event's name in traces, such as `AssignedPodDelete` or `NodeAdd`. */
   readonly label: string;
 }
 

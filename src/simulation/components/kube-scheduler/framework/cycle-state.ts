@@ -1,4 +1,4 @@
-/** Names a place in CycleState. Made once per plugin by `stateKey` of the framework that runs it. */
+/** Identifies a slot in CycleState. Each plugin creates its keys once, with its framework's `stateKey`. */
 export interface StateKey<T> {
   readonly name: string;
   readonly index: number;
@@ -12,12 +12,12 @@ interface Clonable {
 }
 
 /**
- * What plugins remember between the extension points of one scheduling cycle, by place instead of by name: it is read per node and plugin.
- * Source: kubernetes v1.32 pkg/scheduler/framework/cycle_state.go.
+ * The state that plugins keep between the extension points of one scheduling cycle. It's indexed by number instead of
+ * name, because it's read for every node and plugin. Source: kubernetes v1.32 pkg/scheduler/framework/cycle_state.go.
  */
 export class CycleState {
   private readonly values: unknown[];
-  /** Plugins whose PreFilter said Skip, as bits by their index in the profile. */
+  /** A bit set of the plugins whose PreFilter returned Skip, by index in the profile. */
   skippedFilters = 0;
   skippedScores = 0;
 

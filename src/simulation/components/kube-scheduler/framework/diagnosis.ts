@@ -5,7 +5,7 @@ import type { NodeInfo } from './node-info.ts';
 import { Status } from './status.ts';
 
 /**
- * Why a pod fits nowhere: a status per node, by the node's place in the snapshot, and one for the nodes that have none.
+ * Explains why a pod is unschedulable, with a status for each node (by snapshot index) and a default for the rest.
  * Source: kubernetes v1.32 pkg/scheduler/framework/types.go, Diagnosis, NodeToStatus and FitError.
  */
 export class Diagnosis implements NodeStatuses {
@@ -13,12 +13,12 @@ export class Diagnosis implements NodeStatuses {
   absent: Status = NO_STATUS;
   preFilterMessage = '';
   postFilterMessage = '';
-  /** The plugins that rejected the pod somewhere: their events bring it back. */
+  /** The plugins that rejected the pod on some node. Their events requeue it. */
   readonly unschedulablePlugins = new Set<string>();
-  /** The nodes that were refused, in their order, and why. */
+  /** The rejected nodes in order, and their reasons. */
   private readonly refused: NodeInfo[] = [];
   private readonly reasons: Status[] = [];
-  /** The same by the node's place in the snapshot. Made for a pod that fits nowhere: nobody else's reasons are looked up. */
+  /** The same reasons by snapshot index. Built lazily, because only unschedulable pods need lookups. */
   private known: (Status | undefined)[] | undefined;
   private latest: Status | undefined;
   private readonly snapshot: Snapshot;
@@ -40,13 +40,16 @@ export class Diagnosis implements NodeStatuses {
     if (this.known !== undefined) this.known[node.index] = status;
     this.refused.push(node);
     this.reasons.push(status);
-    // Nodes are mostly refused for one reason, one after the other.
+    // Consecutive nodes are usually rejected for the same reason.
     if (status === this.latest) return;
     this.latest = status;
     if (status.plugin !== '') this.unschedulablePlugins.add(status.plugin);
   }
 
-  /** The first hundred nodes that were refused one by one, then those that no plugin looked at, less the ones that fit. */
+  /**
+   * Returns up to 100 rejected nodes: those rejected individually, then those that no plugin evaluated and that don't
+   * fit.
+   */
   refusedNodes(fitting: readonly NodeInfo[]): readonly NodeInfo[] {
     if (this.absent === NO_STATUS) return this.refused.slice(0, MOST_REFUSED);
     const others = this.snapshot.nodes.filter(
@@ -75,7 +78,7 @@ export class Diagnosis implements NodeStatuses {
     });
   }
 
-  /** The words of the PodScheduled condition and of the FailedScheduling event. */
+  /** Returns the message for the PodScheduled condition and the FailedScheduling event. */
   message(): string {
     let text = `0/${this.nodeCount} nodes are available:`;
     if (this.preFilterMessage !== '') text += ` ${this.preFilterMessage}.`;
@@ -87,7 +90,7 @@ export class Diagnosis implements NodeStatuses {
 const MOST_REFUSED = 100;
 const NO_STATUS = new Status('UnschedulableAndUnresolvable', []);
 
-/** ' 1 Insufficient memory, 7 Insufficient cpu.': sorted as texts, so that 10 stands before 7. */
+/** Formats ' 1 Insufficient memory, 7 Insufficient cpu.'. Entries sort as strings, so 10 comes before 7. */
 function histogram(statuses: readonly (Status | undefined)[], absent: Status): string {
   const counts = new Map<string, number>();
   for (const status of statuses)

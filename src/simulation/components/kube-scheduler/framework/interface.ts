@@ -13,7 +13,7 @@ export const MAX_NODE_SCORE = 100;
 
 export interface Plugin {
   readonly name: string;
-  /** The events that may make a pod schedulable which this plugin rejected. Absent: the plugin rejects no pod. */
+  /** Returns the events that may make a pod that this plugin rejected schedulable. Absent if it never rejects pods. */
   events?(): readonly ClusterEventWithHint[];
 }
 
@@ -37,17 +37,17 @@ type PreFilterOutcome = Status | ReadonlySet<string> | null;
 
 export interface PreFilterPlugin extends Plugin {
   preFilter(state: CycleState, pod: PodInfo): PreFilterOutcome;
-  /** Brings what PreFilter wrote up to date with a pod that came to or left the node in a dry run. */
+  /** Updates the PreFilter state for a pod that's added to or removed from the node in a dry run. */
   addPod?(state: CycleState, pod: PodInfo, added: PodInfo, node: NodeInfo): void;
   removePod?(state: CycleState, pod: PodInfo, removed: PodInfo, node: NodeInfo): void;
 }
 
-/** null means that the pod fits. Called per pod and node: it should allocate nothing on the good path. */
+/** Returns null if the pod fits. It's called for every pod and node, so it shouldn't allocate in that case. */
 export interface FilterPlugin extends Plugin {
   filter(state: CycleState, pod: PodInfo, node: NodeInfo): Status | null;
 }
 
-/** What a PostFilter plugin did for a pod that fits nowhere. */
+/** The result of a PostFilter plugin for an unschedulable pod. */
 export interface PostFilterResult {
   /** null: leave the nominated node as it is; '': clear it. */
   readonly nominatedNode: string | null;
@@ -57,7 +57,7 @@ export interface PostFilterResult {
   readonly candidates: readonly PreemptionCandidate[];
 }
 
-/** A node and the pods that would have to go from it, the most important first. */
+/** A node and the pods that would be preempted from it, most important first. */
 export interface PreemptionCandidate {
   readonly node: NodeInfo;
   readonly victims: readonly PodInfo[];
@@ -124,7 +124,7 @@ export type AnyPlugin = Plugin &
       PostBindPlugin
   >;
 
-/** Pods that were nominated to a node by preemption and wait for their victims to go. */
+/** Tracks the pods that preemption nominated to a node and that are waiting for their victims to terminate. */
 export interface Nominator {
   readonly empty: boolean;
   nominatedTo(node: string): readonly PodInfo[];
@@ -135,13 +135,13 @@ export interface Handle {
   readonly snapshot: Snapshot;
   readonly listers: Listers;
   readonly nominator: Nominator;
-  /** Chance for one pod. */
+  /** Returns a random source for one pod. */
   readonly chance: (purpose: string, pod: PodInfo) => Draw;
   nowUs(): number;
   stateKey<T>(name: string): StateKey<T>;
   /** All Filter plugins on a node, taking into account the pods that are nominated to it. */
   filterWithNominated(state: CycleState, pod: PodInfo, node: NodeInfo): Status | null;
-  /** Tells the plugins' PreFilter state of a pod that comes to or leaves a node in a dry run. */
+  /** These update the plugins' PreFilter state for a pod that's added to or removed from a node in a dry run. */
   addPod(state: CycleState, pod: PodInfo, added: PodInfo, node: NodeInfo): void;
   removePod(state: CycleState, pod: PodInfo, removed: PodInfo, node: NodeInfo): void;
 }

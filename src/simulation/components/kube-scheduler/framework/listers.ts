@@ -10,7 +10,7 @@ import type { PodDisruptionBudget } from 'kubernetes-types/policy/v1.d.ts';
 import type { CSINode, StorageClass, VolumeAttachment } from 'kubernetes-types/storage/v1.d.ts';
 import type { Typed } from '../../../apimachinery/meta.ts';
 
-/** Reads objects of one kind from a local copy. What lives in no namespace has the namespace ''. */
+/** Reads objects of one kind from a local cache. Cluster-scoped objects use the namespace ''. */
 export interface Lister<T> {
   get(namespace: string, name: string): T | undefined;
   inNamespace(namespace: string): Iterable<T>;

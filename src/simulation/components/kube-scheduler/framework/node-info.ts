@@ -11,7 +11,7 @@ const NO_SCALARS: ReadonlyMap<string, number> = new Map();
 const NO_TAINTS: readonly Taint[] = [];
 const NO_RESOURCES: Resources = { milliCpu: 0, memoryBytes: 0, ephemeralBytes: 0, scalars: NO_SCALARS };
 
-/** How big an image is and on how many nodes: one object for all the nodes that have it. */
+/** An image's size and node count. All nodes that have the image share this object. */
 export interface ImageState {
   sizeBytes: number;
   numNodes: number;
@@ -25,7 +25,10 @@ export class NodeInfo {
   readonly name: string;
   node: Typed<Node>;
   labels: Readonly<Record<string, string>> = {};
-  /** The two labels that are asked for at each node of each pod: labels have as many shapes as there are nodes, and reading them is slow. */
+  /**
+   * These two labels are copied because they're read for every node and pod. Label objects have a different shape on
+   * each node, which makes property access slow.
+   */
   hostname: string | undefined;
   zone: string | undefined;
   taints: readonly Taint[] = NO_TAINTS;
@@ -40,10 +43,10 @@ export class NodeInfo {
   scalars: ReadonlyMap<string, number> = NO_SCALARS;
   nonZeroMilliCpu = 0;
   nonZeroMemoryBytes = 0;
-  /** Ports in use, with how often, by `protocol/port` and then address. */
+  /** Use counts of host ports, by `protocol/port` and then by address. */
   ports: Map<string, Map<string, number>> | undefined;
   images: ReadonlyMap<string, ImageState> | undefined;
-  /** Its place in the snapshot's list; -1 when it is not in there. */
+  /** The node's index in the snapshot's list, or -1 if it isn't listed. */
   index = -1;
 
   constructor(node: Typed<Node>) {
@@ -64,7 +67,7 @@ export class NodeInfo {
     this.allocatablePods = allocatable?.pods === undefined ? 0 : value(allocatable.pods);
   }
 
-  /** The node's place in a topology. */
+  /** Returns the node's value for a topology key. */
   domainOf(topologyKey: string): string | undefined {
     return topologyKey === HOSTNAME ? this.hostname : topologyKey === ZONE ? this.zone : this.labels[topologyKey];
   }
@@ -74,7 +77,7 @@ export class NodeInfo {
     this.count(info, 1);
   }
 
-  /** Removes the pod of that uid and answers it; the last pod takes its place. */
+  /** Removes and returns the pod with this UID. The last pod takes its place in the list. */
   removePod(uid: string): PodInfo | undefined {
     const { pods } = this;
     for (let i = 0; i < pods.length; i++) {
@@ -131,7 +134,7 @@ export class NodeInfo {
   }
 }
 
-/** Adds to a count and forgets it at 0. */
+/** Adds to a count, deleting the entry when it reaches 0. */
 export function bump(counts: Map<string, number>, key: string, by: number): void {
   const count = (counts.get(key) ?? 0) + by;
   if (count === 0) counts.delete(key);

@@ -28,8 +28,8 @@ const NO_AFFINITY: PodAffinityTerms = {
 };
 
 /**
- * A pod with what the scheduler asks of it again and again. Belongs to one version of the pod; `pod` is replaced by a newer
- * version while nothing else of it changes. Source: kubernetes v1.32 pkg/scheduler/framework/types.go, PodInfo.
+ * A pod with precomputed values that the scheduler reads often. `pod` is replaced by a newer version only if those
+ * values are unchanged. Source: kubernetes v1.32 pkg/scheduler/framework/types.go, PodInfo.
  */
 export class PodInfo {
   pod: Typed<Pod>;
@@ -79,7 +79,7 @@ export class PodInfo {
     return (this.imageNames ??= [...this.pod.spec!.containers, ...(this.pod.spec!.initContainers ?? [])].map(withTag));
   }
 
-  /** Whether a newer version of the pod differs in nothing that counts for where pods go. */
+  /** Returns whether a newer version of the pod is equivalent for scheduling. */
   countsAs(newer: Typed<Pod>): boolean {
     const { metadata } = this.pod;
     const spec = this.pod.spec!;

@@ -28,15 +28,15 @@ import type { NodeInfo } from './node-info.ts';
 import type { PodInfo } from './pod-info.ts';
 import { Status } from './status.ts';
 
-/** One line of a profile. */
+/** One plugin in a profile. */
 export interface ProfileEntry {
   readonly name: string;
   readonly plugin: PluginFactory;
-  /** Of the plugin's score; 0 where it has none. */
+  /** The weight of the plugin's score, or 0 if it doesn't score. */
   readonly weight: number;
 }
 
-/** Extension points as KubeSchedulerConfiguration names them, with what a plugin has that takes part in one. */
+/** Maps each extension point, as named in KubeSchedulerConfiguration, to the plugin method that implements it. */
 const methods = {
   preEnqueue: 'preEnqueue',
   queueSort: 'compare',
@@ -63,24 +63,24 @@ export interface PointEntry {
 
 export interface FrameworkOptions {
   readonly profile: readonly ProfileEntry[];
-  /** Which plugins take part where, in order. Absent: all wherever they can, in the order of the profile. */
+  /** The plugins at each extension point, in order. If absent, each plugin runs at all its points, in profile order. */
   readonly points?: ReadonlyMap<ExtensionPoint, readonly PointEntry[]>;
-  /** How many nodes are looked at, in per cent; 0 or absent: as the size of the cluster wants it. */
+  /** The percentage of nodes to evaluate. If 0 or absent, it adapts to the cluster's size. */
   readonly percentageOfNodesToScore?: number;
   readonly args?: PluginArgs;
   readonly snapshot: Snapshot;
   readonly listers: Listers;
   readonly nominator: Nominator;
-  /** Chance for one pod. */
+  /** Returns a random source for one pod. */
   readonly chance: (purpose: string, pod: PodInfo) => Draw;
   nowUs(): number;
 }
 
-/** What PreFilter came to: a rejection of the pod, or the nodes to look at (null: all). */
+/** The result of PreFilter: a rejection, or the nodes to evaluate (null for all). */
 interface PreFilterRun {
   readonly rejection: Status | null;
   readonly nodeNames: ReadonlySet<string> | null;
-  /** Which plugins left out nodes, sorted. */
+  /** The plugins that excluded nodes, sorted. */
   readonly narrowedBy: readonly string[];
 }
 
@@ -183,7 +183,7 @@ export class Framework implements Handle {
       if (outcome instanceof Status) {
         if (outcome.code === 'Skip') state.skippedFilters |= this.filterBit(plugin.name);
         else if (outcome.code !== 'Unschedulable') return { rejection: outcome, nodeNames, narrowedBy };
-        // Preemption may help, so what the other plugins prepare is needed for its dry run.
+        // Preemption may help, so keep going. Its dry run needs the other plugins' state.
         else rejection = outcome;
         continue;
       }
@@ -199,7 +199,7 @@ export class Framework implements Handle {
     return index < 0 ? 0 : 1 << index;
   }
 
-  /** The Filter plugins that have something to say in this cycle. */
+  /** Returns the Filter plugins that aren't skipped in this cycle. */
   filtersFor(state: CycleState): readonly FilterPlugin[] {
     const known = this.activeFilters.get(state.skippedFilters);
     if (known !== undefined) return known;
@@ -233,7 +233,7 @@ export class Framework implements Handle {
       const status = this.runFilters(trialState, pod, trialNode);
       if (status !== null) return status;
     }
-    // Once more without them: nobody knows whether they will really come.
+    // Filter again without the nominated pods, because they may never run on this node.
     return this.runFilters(state, pod, node);
   }
 
@@ -258,7 +258,7 @@ export class Framework implements Handle {
     return last;
   }
 
-  /** The Score plugins that have something to say; or an error. */
+  /** Returns the Score plugins that aren't skipped, or an error. */
   runPreScore(state: CycleState, pod: PodInfo, nodes: readonly NodeInfo[]): readonly WeightedScore[] | Status {
     for (const plugin of this.preScores) {
       const status = plugin.preScore(state, pod, nodes);
@@ -282,7 +282,7 @@ export class Framework implements Handle {
     return active;
   }
 
-  /** Reserves, or gives back what was reserved and answers why not. */
+  /** Runs the Reserve plugins. On failure, it unreserves and returns the status. */
   runReserve(state: CycleState, pod: PodInfo, node: string): Status | null {
     for (const plugin of this.reserves) {
       const status = plugin.reserve(state, pod, node);

@@ -1,4 +1,4 @@
-/** What a plugin says about a pod, or about a pod on a node. Absent (null) means Success. */
+/** A plugin's result for a pod, or for a pod on a node. A null status means Success. */
 export type Code = 'Success' | 'Error' | 'Unschedulable' | 'UnschedulableAndUnresolvable' | 'Wait' | 'Skip' | 'Pending';
 
 /**
@@ -8,7 +8,7 @@ export type Code = 'Success' | 'Error' | 'Unschedulable' | 'UnschedulableAndUnre
 export class Status {
   readonly code: Code;
   readonly reasons: readonly string[];
-  /** The plugin that said so; empty for the framework itself. */
+  /** The plugin that returned the status, or empty for the framework itself. */
   readonly plugin: string;
 
   constructor(code: Code, reasons: readonly string[], plugin = '') {
@@ -34,5 +34,5 @@ export const unschedulable = (plugin: string, ...reasons: readonly string[]): St
 export const unresolvable = (plugin: string, ...reasons: readonly string[]): Status =>
   new Status('UnschedulableAndUnresolvable', reasons, plugin);
 export const errorStatus = (plugin: string, reason: string): Status => new Status('Error', [reason], plugin);
-/** From PreFilter or PreScore: the plugin has nothing to say about this pod, leave out its Filter or Score. */
+/** Returned by PreFilter or PreScore to skip the plugin's Filter or Score for this pod. */
 export const SKIP = new Status('Skip', []);

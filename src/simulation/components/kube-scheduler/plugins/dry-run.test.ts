@@ -44,7 +44,7 @@ const term = (random: RandomStream) => ({
   labelSelector: { matchLabels: { app: app(random) } },
 });
 
-/** A pod with some constraints on where others are. */
+/** Builds a pod with random constraints on other pods' placement. */
 function pod(uid: string, random: RandomStream, nodeName?: string): Typed<Pod> {
   const spec: PodSpec = {
     containers: [{ name: 'c', image: 'nginx', resources: { requests: { cpu: '1' } } }],

@@ -6,8 +6,9 @@ const MIN_BYTES = 23 * MEGABYTE;
 const MAX_BYTES_PER_CONTAINER = 1000 * MEGABYTE;
 
 /**
- * Prefers nodes that have the pod's images already, the more so the bigger these are and the more nodes have them: an image that
- * only one node has must not draw all pods there. Source: kubernetes v1.32 plugins/imagelocality/image_locality.go.
+ * Prefers nodes that already have the pod's images. The score grows with an image's size and with how many nodes have
+ * it, so that an image on only one node doesn't attract every pod. Source: kubernetes v1.32
+ * plugins/imagelocality/image_locality.go.
  */
 export const imageLocality = (handle: Handle): AnyPlugin => ({
   name: 'ImageLocality',

@@ -10,7 +10,8 @@ interface BalancedAllocationArgs {
 }
 
 /**
- * Prefers nodes whose resources would be used to similar parts. Source: kubernetes v1.32 plugins/noderesources/balanced_allocation.go.
+ * Prefers nodes whose resources would have similar utilization. Source: kubernetes v1.32
+ * plugins/noderesources/balanced_allocation.go.
  */
 export function nodeResourcesBalancedAllocation(_handle: Handle, args: PluginArgs): AnyPlugin {
   const given = (args[NAME] as BalancedAllocationArgs | undefined)?.resources;
@@ -32,7 +33,7 @@ export function nodeResourcesBalancedAllocation(_handle: Handle, args: PluginArg
   };
 }
 
-/** Over cpu and memory, written out: it is asked for each node of each pod. */
+/** A specialized version for CPU and memory, because it runs for every node and pod. */
 function balanceByDefault({ requests }: PodInfo, node: NodeInfo): number {
   const { milliCpu, memoryBytes } = node.allocatable;
   if (milliCpu === 0 || memoryBytes === 0) return MAX_NODE_SCORE;
@@ -49,7 +50,7 @@ function deviation(values: readonly number[]): number {
   return squareRoot(values.reduce((sum, value) => sum + (value - mean) * (value - mean), 0) / values.length);
 }
 
-/** By Newton's method from above: the same digits in every engine. */
+/** Uses Newton's method from above, so that the result is identical in every JavaScript engine. */
 function squareRoot(square: number): number {
   if (square === 0) return 0;
   let root = square > 1 ? square : 1;

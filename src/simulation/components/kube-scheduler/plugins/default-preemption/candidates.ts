@@ -1,7 +1,7 @@
 import type { PreemptionCandidate } from '../../framework/interface.ts';
 import type { PodInfo } from '../../framework/pod-info.ts';
 
-/** How long a pod counts as running: from its start time, or from now. */
+/** Returns a pod's start time, or the current time if it hasn't started. */
 type StartedUs = (pod: PodInfo) => number;
 
 /** Negative when `a` is the more important one. Source: kubernetes v1.32 pkg/scheduler/util/utils.go, MoreImportantPod. */
@@ -13,9 +13,9 @@ export const byImportance =
 const PRIORITY_OFFSET = 2_147_483_648;
 
 /**
- * The candidate that does the least harm: fewest violated budgets, then the least important greatest victim, then the smallest sum
- * of priorities, then the fewest victims, then the latest start of the most important ones; of equal ones the first.
- * Source: kubernetes v1.32 pkg/scheduler/framework/preemption/preemption.go, pickOneNodeForPreemption.
+ * Picks the least disruptive candidate: the fewest PDB violations, then the lowest top victim priority, the lowest sum
+ * of priorities, the fewest victims, and the latest start time of the top victims. Ties go to the first. Source:
+ * kubernetes v1.32 pkg/scheduler/framework/preemption/preemption.go, pickOneNodeForPreemption.
  */
 export function selectCandidate(candidates: readonly PreemptionCandidate[], startedUs: StartedUs): PreemptionCandidate {
   const harms: readonly ((candidate: PreemptionCandidate) => number)[] = [

@@ -4,8 +4,8 @@ import type { Typed } from '../../../../apimachinery/meta.ts';
 import type { PodInfo } from '../../framework/pod-info.ts';
 
 /**
- * Parts pods into those whose removal would break a budget and the others, in their order: each removal uses up what budgets allow.
- * Source: kubernetes v1.32 plugins/defaultpreemption/default_preemption.go, filterPodsWithPDBViolation.
+ * Splits pods, in order, into those whose removal would violate a PDB and the rest. Each removal uses up the PDB's
+ * allowance. Source: kubernetes v1.32 plugins/defaultpreemption/default_preemption.go, filterPodsWithPDBViolation.
  */
 export function partByBudgets(
   pods: readonly PodInfo[],

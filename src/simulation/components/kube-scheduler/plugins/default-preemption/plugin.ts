@@ -27,15 +27,16 @@ interface DefaultPreemptionArgs {
 }
 
 /**
- * Finds room for a pod that fits nowhere by removing less important ones, as few and as unimportant as possible.
- * Source: kubernetes v1.32 plugins/defaultpreemption/default_preemption.go; pkg/scheduler/framework/preemption/preemption.go.
+ * Makes room for an unschedulable pod by preempting as few lower-priority pods as possible, lowest priority first.
+ * Source: kubernetes v1.32 plugins/defaultpreemption/default_preemption.go;
+ * pkg/scheduler/framework/preemption/preemption.go.
  */
 export function defaultPreemption(handle: Handle, args: PluginArgs): AnyPlugin {
   const startedUs = ({ pod }: PodInfo): number =>
     pod.status?.startTime ? parseTime(pod.status.startTime) : handle.nowUs();
   const order = byImportance(startedUs);
 
-  /** The pods that would have to go, or why that would not help. `node` and `state` are copies. */
+  /** Returns the pods to preempt, or why preemption wouldn't help. `node` and `state` are copies. */
   function selectVictims(
     state: CycleState,
     pod: PodInfo,
@@ -106,7 +107,7 @@ export function defaultPreemption(handle: Handle, args: PluginArgs): AnyPlugin {
   };
 }
 
-/** How many candidates are looked for among so many nodes. */
+/** Returns how many candidates to find among this many nodes. */
 function enough(nodes: number, args: PluginArgs): number {
   const { minCandidateNodesPercentage = 10, minCandidateNodesAbsolute = 100 } = (args[NAME] ??
     {}) as DefaultPreemptionArgs;

@@ -16,14 +16,14 @@ interface Tally {
   readonly counts: ReadonlyMap<string, number>;
 }
 
-/** A tally of the pods that one of the pod's own terms is about. */
+/** A tally of the pods that match one of the pod's own terms. */
 interface TermTally extends Tally {
   readonly query: PodQuery;
 }
 
 type AffinityVerdict = 'fits' | 'affinity' | 'anti-affinity' | 'existing-anti-affinity';
 
-/** What PreFilter finds out about required terms: the pod's own, and those of pods that do not want it near. */
+/** The PreFilter state for required terms: the pod's own, and existing pods' anti-affinity against it. */
 export class AffinityFilterState {
   private readonly affinity: readonly TermTally[];
   private readonly antiAffinity: readonly TermTally[];
@@ -31,7 +31,7 @@ export class AffinityFilterState {
   /** The pod satisfies its own affinity, so it may be the first of its kind. */
   private readonly matchesItself: boolean;
   private readonly namespaceLabels: Labels;
-  /** Nobody is there whom the pod wants to be near. Undefined: not asked yet, or changed by a dry run. */
+  /** True if no existing pod matches the pod's affinity. Undefined if not computed yet or invalidated by a dry run. */
   private alone: boolean | undefined;
   private changes: { affinity: Changes; antiAffinity: Changes; existing: Changes } | null = null;
 
@@ -76,7 +76,10 @@ export class AffinityFilterState {
     return this.violates(this.existing, this.changes?.existing, labels) ? 'existing-anti-affinity' : 'fits';
   }
 
-  /** A pod comes to (1) or leaves (-1) a node in a dry run. Source: plugins/interpodaffinity/filtering.go, updateWithPod. */
+  /**
+   * Records a pod being added to (1) or removed from (-1) a node in a dry run. Source:
+   * plugins/interpodaffinity/filtering.go, updateWithPod.
+   */
   change(pod: PodInfo, other: PodInfo, { labels }: NodeInfo, by: 1 | -1): void {
     this.alone = undefined;
     const changes = (this.changes ??= { affinity: new Map(), antiAffinity: new Map(), existing: new Map() });
@@ -89,7 +92,7 @@ export class AffinityFilterState {
       if (queryMatches(query, other.namespace, other.labels)) note(changes.antiAffinity, key, labels, by);
   }
 
-  /** Whether a term of another pod is about this one. */
+  /** Returns whether another pod's term matches this pod. */
   private wants(term: AffinityTerm, pod: PodInfo): boolean {
     return termMatches(term, pod.namespace, pod.labels, this.namespaceLabels);
   }

@@ -16,14 +16,14 @@ const VERDICTS = {
   'existing-anti-affinity': unschedulable(NAME, "node(s) didn't satisfy existing pods anti-affinity rules"),
 } as const;
 
-/** Near some pods, away from others. Source: kubernetes v1.32 plugins/interpodaffinity/plugin.go. */
+/** Implements pod affinity and anti-affinity. Source: kubernetes v1.32 plugins/interpodaffinity/plugin.go. */
 export function interPodAffinity(handle: Handle, pluginArgs: PluginArgs): AnyPlugin {
   const args = (pluginArgs[NAME] ?? {}) as InterPodAffinityArgs;
   const filterKey = handle.stateKey<AffinityFilterState>(`PreFilter${NAME}`);
   const scoreKey = handle.stateKey<AffinityScoreState>(`PreScore${NAME}`);
   const namespaceLabels = (namespace: string) => handle.listers.namespaces.get('', namespace)?.metadata.labels;
 
-  /** One event is asked about for each waiting pod. */
+  /** Cached because each event is evaluated once for every waiting pod. */
   const seen = new WeakMap<Pod, PodInfo>();
 
   function infoOf(other: Pod): PodInfo {
@@ -39,7 +39,10 @@ export function interPodAffinity(handle: Handle, pluginArgs: PluginArgs): AnyPlu
   const repels = ({ affinity: { requiredAnti } }: PodInfo, other: PodInfo): boolean =>
     requiredAnti.some((term) => isAbout(term, other));
 
-  /** A pod that comes helps those who want to be near it, one that leaves those who do not, or whom it did not want. Source: isSchedulableAfterPodChange. */
+  /**
+   * A new pod helps pods that have affinity for it. A removed pod helps pods that have anti-affinity with it, in either
+   * direction. Source: isSchedulableAfterPodChange.
+   */
   function helps(pod: PodInfo, before: PodInfo | undefined, after: PodInfo | undefined): boolean {
     if (after && attracts(pod, after) && !(before && attracts(pod, before))) return true;
     if (before === undefined || (after && repels(pod, after))) return false;

@@ -18,7 +18,7 @@ export interface InterPodAffinityArgs {
 }
 
 /**
- * What draws the pod to places and what pushes it away: its own preferences, and those of the pods that are there.
+ * The weights that attract the pod to or repel it from topology domains, from its own terms and existing pods' terms.
  * Source: kubernetes v1.32 plugins/interpodaffinity/scoring.go.
  */
 export class AffinityScoreState {

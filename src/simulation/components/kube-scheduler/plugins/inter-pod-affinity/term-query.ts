@@ -36,7 +36,7 @@ export function queryOf(terms: readonly AffinityTerm[], listers: Listers): PodQu
   };
 }
 
-/** Whether a pod of these labels is one that the query asks for. */
+/** Returns whether a pod with this namespace and labels matches the query. */
 export function queryMatches(
   { namespaces, selectors }: PodQuery,
   namespace: string,
