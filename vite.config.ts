@@ -196,7 +196,7 @@ export default defineConfig({
               name: 'page',
               tags: ['$initial'],
               priority: 1,
-              test: /src\/(app\/(?!i18n\/)[a-z]+|features\/(?!share\/)[a-z]+\/page(?!\/presenter\/))\//,
+              test: /src\/(app\/(?!i18n\/)[a-z]+|features\/[a-z]+\/page(?!\/(presenter|poll)\/))\//,
             },
           ],
         },

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { questionIn } from '../../src/features/share/page/question-link.ts';
+import { questionIn } from '../../src/features/classroom/page/poll/question-link.ts';
 import { readProgress } from '../../src/features/lesson/page/progress.ts';
 import { arrive } from '../../src/app/shell/links/arrival.ts';
 import { linked } from '../../src/features/lesson/page/linked.ts';

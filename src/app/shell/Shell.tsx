@@ -34,14 +34,19 @@ const TopologyDialog = lazy(() =>
   import('./cluster-editor/TopologyDialog.tsx').then((module) => module.TopologyDialog),
 );
 const SessionsDialog = lazy(() => import('./sessions/SessionsDialog.tsx').then((module) => module.SessionsDialog));
-const ShareDialog = lazy(() => import('../../features/share/page/ShareDialog.tsx').then((module) => module.ShareDialog));
+const ShareDialog = lazy(() =>
+  import('../../features/share/page/ShareDialog.tsx').then((module) => module.ShareDialog),
+);
 const LessonEditor = lazy(() =>
   Promise.all([import('../../features/lesson/page/editor/LessonEditor.tsx'), loadBundle('editor')]).then(
     ([module]) => module.LessonEditor,
   ),
 );
 const HandoutDialog = lazy(async () => {
-  const [{ HandoutDialog }] = await Promise.all([import('../../features/slides/page/handout/HandoutDialog.tsx'), loadBundle('handout')]);
+  const [{ HandoutDialog }] = await Promise.all([
+    import('../../features/slides/page/handout/HandoutDialog.tsx'),
+    loadBundle('handout'),
+  ]);
   return HandoutDialog;
 });
 const FilesDialog = lazy(() =>
@@ -50,7 +55,9 @@ const FilesDialog = lazy(() =>
   ),
 );
 const ImportDialog = lazy(() =>
-  Promise.all([import('../../features/import/page/ImportDialog.tsx'), loadBundle('importing')]).then(([module]) => module.ImportDialog),
+  Promise.all([import('../../features/import/page/ImportDialog.tsx'), loadBundle('importing')]).then(
+    ([module]) => module.ImportDialog,
+  ),
 );
 const HomeworkDialog = lazy(() =>
   Promise.all([import('../../features/homework/page/HomeworkDialog.tsx'), loadBundle('homework')]).then(
@@ -58,10 +65,14 @@ const HomeworkDialog = lazy(() =>
   ),
 );
 const DrillDialog = lazy(() =>
-  Promise.all([import('../../features/drill/page/DrillDialog.tsx'), loadBundle('drill')]).then(([module]) => module.DrillDialog),
+  Promise.all([import('../../features/drill/page/DrillDialog.tsx'), loadBundle('drill')]).then(
+    ([module]) => module.DrillDialog,
+  ),
 );
 const Classroom = lazy(() => import('../../features/classroom/page/Classroom.tsx').then((module) => module.Classroom));
-const ClassCode = lazy(() => import('../../features/share/page/ClassCode.tsx').then((module) => module.ClassCode));
+const ClassCode = lazy(() =>
+  import('../../features/classroom/page/poll/ClassCode.tsx').then((module) => module.ClassCode),
+);
 
 /** The code for notices is large, so it loads after the first frame, unless a notice is already waiting. */
 function useNoticesNeeded(): boolean {

@@ -8,7 +8,7 @@ import { Inside, MachineInside } from './Inside.tsx';
 import { Lineage } from './Lineage.tsx';
 import { Overview } from './Overview.tsx';
 import { StageKey } from './StageKey.tsx';
-import { TellStory } from './TellStory.tsx';
+import { TellStory } from '../../../features/story/page/TellStory.tsx';
 import { Why } from './Why.tsx';
 import './inspector.css';
 import { lazy } from '../../ui/lazy.tsx';

@@ -1,6 +1,6 @@
 import type { ClassView } from '../../../protocol/index.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
-import { isOnlyHere, roomAddress } from '../../share/page/class-address.ts';
+import { isOnlyHere, roomAddress } from '../../../app/ui/page-address.ts';
 import { QrCode } from '../../share/page/QrCode.tsx';
 import { Button, useKeyBindings } from '../../../app/ui/index.ts';
 

@@ -1,6 +1,6 @@
 import type { DeckPosition } from '../../../protocol/index.ts';
 import type { SlideQuestion } from '../../../protocol/slide-audience.ts';
-import { showCounts } from '../../share/page/poll.ts';
+import { showCounts } from './poll/poll.ts';
 import { pageState, type Store } from '../../../app/state/index.ts';
 import { markLent, textOf } from '../../../app/state/served-deck.ts';
 import type { ServerFeed } from '../../../app/state/server-feed.ts';

@@ -4,7 +4,7 @@ import { parseArgs } from 'node:util';
 import { problemMessage } from '../../lesson/logic/format/problems.ts';
 import { csvOf } from '../logic/report.ts';
 import type { Row } from '../logic/result.ts';
-import { cleanName } from '../logic/student.ts';
+import { cleanName } from '../../lesson/logic/student.ts';
 import type { Lesson, LessonLanguage } from '../../lesson/logic/lesson.ts';
 import { readLesson } from '../../lesson/logic/read.ts';
 import { textOf } from '../../lesson/command/command.ts';

@@ -1,6 +1,6 @@
 import { remarksOf } from '../logic/report.ts';
 import type { Row, Score } from '../logic/result.ts';
-import { cleanName } from '../logic/student.ts';
+import { cleanName } from '../../lesson/logic/student.ts';
 import type { Lesson, LessonLanguage } from '../../lesson/logic/lesson.ts';
 
 const HEADINGS = ['NAME', 'STEPS', 'TASKS', 'ANSWERS', 'HINTS', 'SOLUTIONS', 'MINUTES', 'SOURCE'];

@@ -2,7 +2,7 @@ import { SETUP_TERMINAL } from '../../lesson/logic/actions.ts';
 import type { HandIn } from './hand-in.ts';
 import { firstViolation, ownCommands, passedSteps, type Violation } from './means.ts';
 import type { Grade, HandInProblem, Note, Row, Score } from './result.ts';
-import { lessonFor } from './student.ts';
+import { lessonFor } from '../../lesson/logic/student.ts';
 import { isTask, type Lesson, type Step } from '../../lesson/logic/lesson.ts';
 import { thisEngine } from '../../../protocol/engine.ts';
 import type { LoggedCommand } from '../../../protocol/index.ts';

@@ -7,7 +7,7 @@ import { sessionFile } from '../../../protocol/session-file.ts';
 import type { Lesson } from '../../lesson/logic/lesson.ts';
 import type { Visit } from '../../lesson/logic/playthrough.ts';
 import type { HandInProblem } from './result.ts';
-import { cleanName, lessonFor, MAX_NAME_LENGTH } from './student.ts';
+import { cleanName, lessonFor, MAX_NAME_LENGTH } from '../../lesson/logic/student.ts';
 
 // docs/FORMATS.md describes each field.
 

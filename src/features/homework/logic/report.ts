@@ -2,7 +2,7 @@ import type { Lesson, LessonLanguage } from '../../lesson/logic/lesson.ts';
 import { findCopies } from './copies.ts';
 import { reportTexts } from './report-texts.ts';
 import type { Row } from './result.ts';
-import { cleanName } from './student.ts';
+import { cleanName } from '../../lesson/logic/student.ts';
 
 /** For each row, the sentences that tell the teacher why it wasn't graded or what to look at. Steps count from 1. */
 export function remarksOf(original: Lesson, rows: readonly Row[], language: LessonLanguage): string[][] {

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { csvOf } from '../logic/report.ts';
 import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
 import { Button, Icon, saveFile } from '../../../app/ui/index.ts';
-import { FileButton } from './FileButton.tsx';
+import { FileButton } from '../../../app/ui/FileButton.tsx';
 import { canRetry, isWaiting, type Entry } from './grader.ts';
 import { original } from './original.ts';
 import { grader } from './page-grader.ts';

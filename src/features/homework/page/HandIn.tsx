@@ -4,7 +4,7 @@ import { passedSteps, type Violation } from '../logic/means.ts';
 import type { Lesson } from '../../lesson/logic/lesson.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { Button, Icon, saveFile } from '../../../app/ui/index.ts';
-import { pageAddress } from '../../share/page/class-address.ts';
+import { pageAddress } from '../../../app/ui/page-address.ts';
 import { CopyLink, LONG_LINK } from './CopyLink.tsx';
 import { Frame } from './Frame.tsx';
 import { violationText } from './violation.ts';

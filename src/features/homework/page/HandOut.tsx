@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { Button, Icon, saveFile } from '../../../app/ui/index.ts';
 import { lessonLink } from '../../lesson/page/editor/link.ts';
-import { isOnlyHere, roomAddress } from '../../share/page/class-address.ts';
+import { isOnlyHere, roomAddress } from '../../../app/ui/page-address.ts';
 import { CopyLink, LONG_LINK } from './CopyLink.tsx';
 import { original, type Original } from './original.ts';
 

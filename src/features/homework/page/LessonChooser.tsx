@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { catalog } from '../../lesson/page/course/catalog.ts';
 import { textIn } from '../../lesson/page/course/load.ts';
 import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
-import { FileButton } from './FileButton.tsx';
+import { FileButton } from '../../../app/ui/FileButton.tsx';
 import { original } from './original.ts';
 import type { TeacherInput } from './useTeacherInput.ts';
 

@@ -1,5 +1,5 @@
 import { useId, useState, type FormEvent } from 'react';
-import { cleanName, MAX_NAME_LENGTH } from '../logic/student.ts';
+import { cleanName, MAX_NAME_LENGTH } from '../../lesson/logic/student.ts';
 import { startedWork } from './kept-homework.ts';
 import { textIn, type LoadedLesson } from '../../lesson/page/course/load.ts';
 import { useLanguage, useTexts } from '../../../app/i18n/index.ts';

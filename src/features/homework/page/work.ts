@@ -1,5 +1,5 @@
 import type { Work } from '../logic/hand-in.ts';
-import { lessonFor } from '../logic/student.ts';
+import { lessonFor } from '../../lesson/logic/student.ts';
 import type { Lesson } from '../../lesson/logic/lesson.ts';
 import { parseSessionFile } from '../../../protocol/session-file.ts';
 import { findHomework, homeworkKey, saveHomework, type Homework } from './kept-homework.ts';

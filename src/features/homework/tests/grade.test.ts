@@ -4,7 +4,7 @@ import { handInLink, handInText, readHandIns, replayOf, type HandIn } from '../l
 import { isAllowed } from '../logic/means.ts';
 import { csvOf } from '../logic/report.ts';
 import type { Row } from '../logic/result.ts';
-import { lessonFor } from '../logic/student.ts';
+import { lessonFor } from '../../lesson/logic/student.ts';
 import type { Action } from '../../lesson/logic/schema.ts';
 import { packText } from '../../../protocol/packed-text.ts';
 import { lessonFrom, webLesson } from '../../../../tests/harness/lessons.ts';

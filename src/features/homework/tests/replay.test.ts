@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { Player } from '../../lesson/page/player.ts';
 import { handInOf } from '../logic/hand-in.ts';
-import { lessonFor } from '../logic/student.ts';
+import { lessonFor } from '../../lesson/logic/student.ts';
 import { fakeStorage } from '../../../../tests/harness/fake-browser.ts';
 import { lessonFrom, webLesson } from '../../../../tests/harness/lessons.ts';
 import { openTab, type Tab } from '../../../../tests/harness/tab.ts';

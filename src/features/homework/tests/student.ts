@@ -2,7 +2,7 @@ import { gradeHandIn } from '../logic/grade.ts';
 import { Learner } from '../../lesson/command/learner.ts';
 import { handInOf, handInText, readHandIns, type HandIn, type Work } from '../logic/hand-in.ts';
 import type { Row } from '../logic/result.ts';
-import { lessonFor } from '../logic/student.ts';
+import { lessonFor } from '../../lesson/logic/student.ts';
 import { isTask, type Lesson } from '../../lesson/logic/lesson.ts';
 
 /** A learner who does a lesson as homework, and has reached its first step. */

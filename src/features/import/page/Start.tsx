@@ -2,7 +2,7 @@ import { useId, useState } from 'react';
 import { IMPORT_LIMITS } from '../../../protocol/import.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { Button, copyText, Icon, IconButton } from '../../../app/ui/index.ts';
-import { FileButton } from '../../homework/page/FileButton.tsx';
+import { FileButton } from '../../../app/ui/FileButton.tsx';
 import { openImport } from './open.ts';
 
 export const HELM_COMMAND = 'helm template my-app ./chart > my-app.yaml';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { tooLarge } from '../logic/format/file.ts';
 import { MAX_LESSON_BYTES, problemMessage, type Problem } from '../logic/format/problems.ts';
-import { lessonFor } from '../../homework/logic/student.ts';
+import { lessonFor } from '../logic/student.ts';
 import { readLesson } from '../logic/read.ts';
 import { readTranslation } from '../logic/translate.ts';
 import { encodingOf } from '../../../protocol/encoding.ts';

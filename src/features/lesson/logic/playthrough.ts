@@ -3,7 +3,7 @@ import { evaluate, type Outcome, type Timers } from './conditions/evaluate.ts';
 import { messageMatches } from './conditions/history.ts';
 import { read } from './conditions/query.ts';
 import type { ClusterView, Context } from './conditions/view.ts';
-import { fingerprintOf } from '../../homework/logic/fingerprint.ts';
+import { fingerprintOf } from './fingerprint.ts';
 import { isTask, type ConditionField, type Lesson, type Step } from './lesson.ts';
 import type { Action } from './schema.ts';
 import { durationUs, fillAll, type Values } from './values.ts';

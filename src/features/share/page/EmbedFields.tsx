@@ -14,8 +14,8 @@ import {
   type FrameOptions,
 } from './embed-snippet.ts';
 import { openLessonFile, useStepTitles } from './embed-lessons.ts';
-import { pageAddress } from './class-address.ts';
-import { type Included, useShareLink } from './share-address.ts';
+import { pageAddress } from '../../../app/ui/page-address.ts';
+import { type Included, useShareLink } from '../../../app/export/share-address.ts';
 
 const beginning: FrameOptions = { form: 'iframe', size: 'medium', language: '', theme: '', parts: ['time'] };
 const PRESENT = 'present';

@@ -1,7 +1,7 @@
 import { useTexts } from '../../../app/i18n/index.ts';
 import { useLocked } from '../../../app/state/index.ts';
 import { Button } from '../../../app/ui/index.ts';
-import type { ShareLink } from './share-address.ts';
+import type { ShareLink } from '../../../app/export/share-address.ts';
 
 const MAX_NAMES = 3;
 

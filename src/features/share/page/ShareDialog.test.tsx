@@ -5,7 +5,7 @@ import { openStore } from '../../../../tests/harness/component.ts';
 import type { Tab } from '../../../../tests/harness/tab.ts';
 import type { SimulationCommand } from '../../../protocol/index.ts';
 import { decodeShareLink } from '../../../app/state/session/share-link.ts';
-import { ClassCode } from './ClassCode.tsx';
+import { ClassCode } from '../../classroom/page/poll/ClassCode.tsx';
 import { ShareDialog } from './ShareDialog.tsx';
 
 // Shows what the code would encode.

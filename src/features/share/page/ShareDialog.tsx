@@ -5,10 +5,10 @@ import { Dialog } from '../../../app/ui/Dialog.tsx';
 import { Button, copyText, Icon, saveFile } from '../../../app/ui/index.ts';
 import { ClipFields } from './clip/ClipFields.tsx';
 import { EmbedFields } from './EmbedFields.tsx';
-import { ImportedValues } from './imported-values.ts';
+import { ImportedValues } from '../../../app/export/imported-values.ts';
 import { LinkProblem } from './LinkProblem.tsx';
 import { QrCode } from './QrCode.tsx';
-import { type Included, useShareLink } from './share-address.ts';
+import { type Included, useShareLink } from '../../../app/export/share-address.ts';
 import './export.css';
 
 /**
@@ -170,10 +170,10 @@ async function take(what: What): Promise<void> {
   if (what === 'yaml')
     return saveFile(
       'kubeglass-objects.yaml',
-      (await import('./manifests.ts')).manifestsOf(store().world.tables.objects) ||
+      (await import('../../../app/export/manifests.ts')).manifestsOf(store().world.tables.objects) ||
         '# No objects have been created in this cluster yet\n',
     );
-  const { pictureOfStage } = await import('./picture.ts');
+  const { pictureOfStage } = await import('../../../app/export/picture.ts');
   saveFile(`kubeglass.${what}`, await pictureOfStage(what));
 }
 

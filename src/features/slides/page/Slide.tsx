@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import type { OwnBookmark } from '../../../protocol/index.ts';
 import { audienceSlide, isPrediction, type SlideQuestion } from '../../../protocol/slide-audience.ts';
 import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
-import { useCounts } from '../../share/page/poll.ts';
+import { useCounts } from '../../classroom/page/poll/poll.ts';
 import { store, type Scene } from '../../../app/state/index.ts';
 import { DocumentView } from '../../../app/guide/document/DocumentView.tsx';
 import { compact, type Block, type GuideDocument } from '../../../app/guide/document/model.ts';

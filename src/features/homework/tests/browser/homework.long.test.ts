@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { HandIn } from '../../logic/hand-in.ts';
-import { lessonFor } from '../../logic/student.ts';
+import { lessonFor } from '../../../lesson/logic/student.ts';
 import { examplePath, lessonFrom } from '../../../../../tests/harness/lessons.ts';
 import { lesson, press, says } from '../../../lesson/tests/browser/lesson-steps.ts';
 import { Kubeglass } from '../../../../../tests/browser/page.ts';

@@ -1,4 +1,4 @@
-import { lessonFor } from '../../../homework/logic/student.ts';
+import { lessonFor } from '../../logic/student.ts';
 import type { Lesson, LessonText } from '../../logic/lesson.ts';
 import { store, type Language } from '../../../../app/state/index.ts';
 import { findEntry, koreanPathOf } from './catalog.ts';

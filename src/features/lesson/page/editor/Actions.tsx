@@ -4,7 +4,7 @@ import { EarlierDrafts } from '../../../../app/panels/EarlierDrafts.tsx';
 import { store } from '../../../../app/state/index.ts';
 import { Interrupted } from '../../../../app/state/session/index.ts';
 import { Button, copyText, saveFile } from '../../../../app/ui/index.ts';
-import { pageAddress } from '../../../share/page/class-address.ts';
+import { pageAddress } from '../../../../app/ui/page-address.ts';
 import { currentCluster, withCluster } from './current-cluster.ts';
 import { draftFiles, drafts, replaceDrafts, type FileName } from './drafts.ts';
 import { lessonLink } from './link.ts';

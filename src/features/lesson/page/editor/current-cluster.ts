@@ -3,9 +3,9 @@ import { MAX_LESSON_BYTES } from '../../logic/format/problems.ts';
 import { parseCommand } from '../../../../protocol/commands.ts';
 import { scenarioOf, type SessionFile } from '../../../../protocol/index.ts';
 import { isPageTerminal, TERMINAL, viewUs, type Store } from '../../../../app/state/index.ts';
-import { manifestsOf } from '../../../share/page/manifests.ts';
-import { ImportedValues } from '../../../share/page/imported-values.ts';
-import { secretsIn } from '../../../share/page/share-address.ts';
+import { manifestsOf } from '../../../../app/export/manifests.ts';
+import { ImportedValues } from '../../../../app/export/imported-values.ts';
+import { secretsIn } from '../../../../app/export/share-address.ts';
 
 /** The range of the front matter's `startAtMs`. */
 const [MIN_START_MS, MAX_START_MS] = [1_000, 3_600_000];

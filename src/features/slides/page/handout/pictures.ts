@@ -1,8 +1,8 @@
 import { translate } from '../../../../app/i18n/index.ts';
 import { pageState, setPage, store, viewUs } from '../../../../app/state/index.ts';
-import { stageElement } from '../../../share/page/picture.ts';
-import { settleStage } from '../../../share/page/settle.ts';
-import { svgOf } from '../../../share/page/svg/svg-of.ts';
+import { stageElement } from '../../../../app/export/picture.ts';
+import { settleStage } from '../../../../app/export/settle.ts';
+import { svgOf } from '../../../../app/export/svg/svg-of.ts';
 
 /** The stage's heights in CSS pixels, from the one that fits two slides on a page. The width is in the style sheet. */
 const HEIGHTS = [560, 720, 900];

@@ -1,12 +1,12 @@
 import { useEffect, useState } from 'react';
-import type { SessionFile, SlideCluster } from '../../../protocol/index.ts';
-import { mayContainSecret } from '../../../protocol/secret-commands.ts';
-import { isAnswerHidden } from '../../../protocol/slide-audience.ts';
-import { withClusters, withSharedClusters } from '../../../app/state/slide-clusters.ts';
-import { writtenInstant } from '../../../app/state/session/link-request.ts';
-import { Interrupted } from '../../../app/state/session/index.ts';
-import { store, isPast } from '../../../app/state/index.ts';
-import { pageAddress } from './class-address.ts';
+import type { SessionFile, SlideCluster } from '../../protocol/index.ts';
+import { mayContainSecret } from '../../protocol/secret-commands.ts';
+import { isAnswerHidden } from '../../protocol/slide-audience.ts';
+import { withClusters, withSharedClusters } from '../state/slide-clusters.ts';
+import { writtenInstant } from '../state/session/link-request.ts';
+import { Interrupted } from '../state/session/index.ts';
+import { store, isPast } from '../state/index.ts';
+import { pageAddress } from '../ui/page-address.ts';
 import { ImportedValues, logsOf } from './imported-values.ts';
 
 /** What the sender has agreed to put in a link. Everything is off by default. */
@@ -68,7 +68,7 @@ export function secretsIn(session: SessionFile, stored: readonly string[], impor
 /** A link that replays the session and then shows the current slide, or the time `atUs` (null for the present). */
 async function shareLinkAt(atUs: number | null, included: Included): Promise<ShareLink> {
   const [{ shareLink }, session] = await Promise.all([
-    import('../../../app/state/session/share-link.ts'),
+    import('../state/session/share-link.ts'),
     store().session.signed(),
   ]);
   // Asked after the session, so that the answer covers all of it.

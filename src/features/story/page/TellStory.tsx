@@ -1,8 +1,8 @@
 import { useStore } from 'zustand';
 import type { MarkRecord } from '../../../protocol/index.ts';
-import { useTexts } from '../../i18n/index.ts';
-import { store, type Target } from '../../state/index.ts';
-import { Button, whenNear } from '../../ui/index.ts';
+import { useTexts } from '../../../app/i18n/index.ts';
+import { store, type Target } from '../../../app/state/index.ts';
+import { Button, whenNear } from '../../../app/ui/index.ts';
 
 /**
  * Picks the story for an object: pod creation, a request to a Service, node failure, a node joining from a cloud, or a

@@ -1,5 +1,5 @@
-import type { LoggedCommand, SessionFile, SimulationCommand } from '../../../protocol/index.ts';
-import { splitDocuments, toYaml, tryYaml } from '../../../yaml/index.ts';
+import type { LoggedCommand, SessionFile, SimulationCommand } from '../../protocol/index.ts';
+import { splitDocuments, toYaml, tryYaml } from '../../yaml/index.ts';
 
 type Fields = Record<string, unknown>;
 type Log = { readonly commands: readonly LoggedCommand[] };

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { freshSession, type SessionFile, type SimulationCommand } from '../../../protocol/index.ts';
-import { readYaml, toYaml } from '../../../yaml/index.ts';
+import { freshSession, type SessionFile, type SimulationCommand } from '../../protocol/index.ts';
+import { readYaml, toYaml } from '../../yaml/index.ts';
 import { ImportedValues } from './imported-values.ts';
 
 const configMap = (name: string, namespace: string, text: string) => ({

@@ -1,4 +1,4 @@
-import { nextFrame } from '../../../app/ui/frames.ts';
+import { nextFrame } from '../ui/frames.ts';
 import { stageElement } from './picture.ts';
 
 /** Parts of the stage refresh up to 300 ms after a seek, and pods take several frames to move. */

@@ -1,7 +1,7 @@
 import { render, screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { changeLanguage } from '../../../app/i18n/index.ts';
+import { changeLanguage } from '../../../../app/i18n/index.ts';
 import { Ballot } from './Ballot.tsx';
 import { questionAddress } from './question-link.ts';
 

@@ -1,5 +1,5 @@
 import { useRef } from 'react';
-import { Button } from '../../../app/ui/index.ts';
+import { Button } from './index.ts';
 
 interface FileButtonProps {
   readonly label: string;

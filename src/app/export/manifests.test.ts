@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { ObjectRecord } from '../../../protocol/index.ts';
+import type { ObjectRecord } from '../../protocol/index.ts';
 import { manifestsOf } from './manifests.ts';
 
 const record = (resource: string, object: object): ObjectRecord => ({ resource, object }) as unknown as ObjectRecord;

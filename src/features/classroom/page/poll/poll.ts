@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import type { Question } from './question-link.ts';
-import { isCounted } from './class-address.ts';
+import { isCounted } from '../../../../app/ui/page-address.ts';
 
 const COUNT_MS = 1_000;
 const RETRY_MS = 1_000;

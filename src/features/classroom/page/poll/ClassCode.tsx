@@ -1,14 +1,14 @@
 import { useEffect, useState } from 'react';
-import { useTexts } from '../../../app/i18n/index.ts';
-import { store } from '../../../app/state/index.ts';
-import { Button, useKeyBindings } from '../../../app/ui/index.ts';
+import { useTexts } from '../../../../app/i18n/index.ts';
+import { store } from '../../../../app/state/index.ts';
+import { Button, useKeyBindings } from '../../../../app/ui/index.ts';
 import { type Question, questionAddress } from './question-link.ts';
-import { LinkProblem } from './LinkProblem.tsx';
+import { LinkProblem } from '../../../share/page/LinkProblem.tsx';
 import { beginPoll, useCounts } from './poll.ts';
-import { QrCode } from './QrCode.tsx';
-import { isOnlyHere, roomAddress } from './class-address.ts';
-import { useShareLink } from './share-address.ts';
-import './export.css';
+import { QrCode } from '../../../share/page/QrCode.tsx';
+import { isOnlyHere, roomAddress } from '../../../../app/ui/page-address.ts';
+import { useShareLink } from '../../../../app/export/share-address.ts';
+import '../../../share/page/export.css';
 
 /** Returns the current slide's question, or undefined if it has none or its answer is revealed. */
 function askedNow(): Question | undefined {

@@ -1,5 +1,5 @@
 import { fnv1a32 } from '../../../simulation/apimachinery/hash.ts';
-import type { Lesson } from '../../lesson/logic/lesson.ts';
+import type { Lesson } from './lesson.ts';
 
 /** In UTF-16 code units, like the `maxLength` of an input. */
 export const MAX_NAME_LENGTH = 80;

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
-import { useTexts } from '../../../app/i18n/index.ts';
-import { keep, kept } from '../../../app/state/local-storage.ts';
-import { Button } from '../../../app/ui/index.ts';
+import { useTexts } from '../../../../app/i18n/index.ts';
+import { keep, kept } from '../../../../app/state/local-storage.ts';
+import { Button } from '../../../../app/ui/index.ts';
 import { LETTERS, pollIn, type Question, questionIn } from './question-link.ts';
 import { randomId, sendAnswer } from './poll.ts';
 import './ballot.css';
