@@ -5,16 +5,16 @@ import type { Status as ApiStatus } from '../../apimachinery/status.ts';
 import { type Client, resources } from '../../client-go/index.ts';
 import type { Process } from '../../engine/index.ts';
 
-/** What is to change in a pod's status. */
+/** A change to a pod's status. */
 interface PodStatusChange {
   readonly condition?: PodCondition;
-  /** Absent: leave it; '': clear it. */
+  /** Undefined leaves the field unchanged, and '' clears it. */
   readonly nominatedNode?: string;
 }
 
 /**
- * Patches condition and nominated node where they differ; sends nothing when they do not.
- * Source: kubernetes v1.32 pkg/scheduler/schedule_one.go, updatePod; pkg/scheduler/util/utils.go, PatchPodStatus.
+ * Patches the condition and nominated node if they changed. Otherwise it sends no request. Source: kubernetes v1.32
+ * pkg/scheduler/schedule_one.go, updatePod; pkg/scheduler/util/utils.go, PatchPodStatus.
  */
 export function* patchPodStatus(
   client: Client,

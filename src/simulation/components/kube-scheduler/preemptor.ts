@@ -17,8 +17,9 @@ interface Parts {
 }
 
 /**
- * Makes room: tells the victims why, deletes them, and takes back the promise to less important pods that wait for the same node.
- * Answers what went wrong, or null. Source: kubernetes v1.32 pkg/scheduler/framework/preemption/preemption.go, prepareCandidate.
+ * Preempts the victims: marks them with the reason, deletes them, and clears the nominations of lower-priority pods on
+ * the same node. Returns an error message or null. Source: kubernetes v1.32
+ * pkg/scheduler/framework/preemption/preemption.go, prepareCandidate.
  */
 export function* prepareCandidate(
   parts: Parts,

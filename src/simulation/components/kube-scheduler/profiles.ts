@@ -32,7 +32,7 @@ function frameworkOf(profile: SchedulerProfile, base: Base): Framework {
   const args: Record<string, unknown> = {};
   for (const { name, args: given } of profile.pluginConfig ?? []) args[name] = given;
   const percentageOfNodesToScore = profile.percentageOfNodesToScore ?? base.percentageOfNodesToScore;
-  // Without a word about plugins the order of the registry is all that is needed.
+  // Without a plugin configuration, the registry's order applies as it is.
   if (profile.plugins === undefined)
     return new Framework({ ...base, percentageOfNodesToScore, profile: defaultProfile, args: args as PluginArgs });
   const points = pointsOf(profile.plugins);
@@ -47,8 +47,9 @@ function frameworkOf(profile: SchedulerProfile, base: Base): Framework {
 }
 
 /**
- * Which plugins are asked at each extension point, in their order. Source: kubernetes v1.32 pkg/scheduler/apis/config/v1/default_plugins.go,
- * mergePlugins; pkg/scheduler/framework/runtime/framework.go, expandMultiPointPlugins.
+ * Returns the plugins for each extension point, in order. Source: kubernetes v1.32
+ * pkg/scheduler/apis/config/v1/default_plugins.go, mergePlugins; pkg/scheduler/framework/runtime/framework.go,
+ * expandMultiPointPlugins.
  */
 function pointsOf(
   plugins: NonNullable<SchedulerProfile['plugins']>,
@@ -62,7 +63,8 @@ function pointsOf(
       const names = new Set(named.map(({ name }) => name));
       const everywhere = new Set(multiPoint.map(({ name }) => name));
       const rest = multiPoint.filter(({ name }) => !names.has(name) && !off.has(name) && !off.has('*'));
-      // First what the point names of those that are everywhere, then the others of these, then what is only here.
+      // The order is multiPoint plugins named at this point, then other multiPoint plugins, then plugins only at this
+      // point.
       return [
         point,
         [
@@ -75,7 +77,7 @@ function pointsOf(
   );
 }
 
-/** The defaults without what is disabled; what is enabled anew takes its old place or stands at the end. */
+/** Removes the disabled plugins from the defaults. An enabled plugin keeps its default position or is appended. */
 function merged(defaults: readonly ProfileEntry[], { enabled = [], disabled = [] }: PluginSet = {}): PointEntry[] {
   const off = new Set(disabled.map(({ name }) => name));
   const kept = off.has('*')
@@ -90,6 +92,6 @@ function merged(defaults: readonly ProfileEntry[], { enabled = [], disabled = []
   return entries;
 }
 
-/** A plugin that is enabled without a weight counts once. */
+/** A scoring plugin that's enabled without a weight gets weight 1. */
 const weightOf = (name: string): number =>
   (defaultProfile.find((entry) => entry.name === name)?.weight ?? 0) > 0 ? 1 : 0;

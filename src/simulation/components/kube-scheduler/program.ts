@@ -12,9 +12,8 @@ const LEASE = { namespace: 'kube-system', name: 'kube-scheduler' };
 const running = new WeakMap<Actor, Scheduler>();
 
 /**
- * The binary: follows the cluster, becomes leader, schedules, and exits when it loses the lease.
- * Its `details` are `KubeSchedulerDetails`.
- * Source: kubernetes v1.32 cmd/kube-scheduler/app/server.go, Run.
+ * Runs kube-scheduler: starts the informers, acquires leadership, schedules pods, and exits if it loses the Lease. Its
+ * `details` are `KubeSchedulerDetails`. Source: kubernetes v1.32 cmd/kube-scheduler/app/server.go, Run.
  */
 export function kubeSchedulerProgram(options: KubeSchedulerOptions): Program {
   return function* (self: Actor): Process<void> {
@@ -50,7 +49,7 @@ export function kubeSchedulerProgram(options: KubeSchedulerOptions): Program {
     elector.explain('kube-scheduler.took-over');
     self.spawn(scheduler.run(), 0);
     yield* elector.keep();
-    // A leader that lost its lease must not bind once more: the process ends and is started anew.
+    // A leader that lost its Lease must stop binding immediately, so the process exits and is restarted.
     self.why('kube-scheduler.lost-lease', `leases/${LEASE.namespace}/${LEASE.name}`);
     (options.exit ?? crash)(self);
   };
@@ -58,7 +57,7 @@ export function kubeSchedulerProgram(options: KubeSchedulerOptions): Program {
 
 const crash = (self: Actor): void => self.crash();
 
-/** The inside of the scheduler that runs as this actor, or undefined when none does. */
+/** Returns the internal state of the scheduler that runs as this actor, or undefined if it isn't running. */
 export function schedulerDetails(actor: Actor): SchedulerOverview | undefined {
   const scheduler = running.get(actor);
   if (scheduler === undefined || actor.state === 'stopped') return undefined;

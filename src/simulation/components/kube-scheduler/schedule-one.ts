@@ -8,7 +8,7 @@ import type { PodInfo } from './framework/pod-info.ts';
 import type { Framework, WeightedScore } from './framework/runtime.ts';
 import { Status, unresolvable } from './framework/status.ts';
 
-/** What one attempt to schedule a pod came to. Exactly one of `node`, `diagnosis` and `error` says so. */
+/** The result of one scheduling attempt. Exactly one of `node`, `diagnosis` and `error` is set. */
 export interface ScheduleResult {
   readonly state: CycleState;
   readonly node: NodeInfo | null;
@@ -41,9 +41,9 @@ export function numFeasibleNodesToFind(percentage: number, nodes: number): numbe
 }
 
 /**
- * Finds the best node for one pod: filter until enough nodes fit, score those, pick among the best at random.
- * Pure but for the round-robin start and the tie-break; takes no virtual time.
- * Source: kubernetes v1.32 pkg/scheduler/schedule_one.go, schedulePod.
+ * Finds the best node for one pod: filters until enough nodes fit, scores them, and picks randomly among the best. It's
+ * pure except for the round-robin start and the tiebreak, and takes no virtual time. Source: kubernetes v1.32
+ * pkg/scheduler/schedule_one.go, schedulePod.
  */
 export class Algorithm {
   private nextStart = 0;
@@ -80,7 +80,7 @@ export class Algorithm {
     return this.best(framework, state, pod, diagnosis, evaluated);
   }
 
-  /** Fills `feasible`; answers how many nodes were looked at, or an error. */
+  /** Fills `feasible`. Returns the number of nodes evaluated, or an error. */
   private findFeasible(framework: Framework, state: CycleState, pod: PodInfo, diagnosis: Diagnosis): number | Status {
     const { rejection, nodeNames, narrowedBy } = framework.runPreFilter(state, pod);
     if (rejection !== null) return this.rejectAll(rejection, diagnosis);
@@ -145,7 +145,7 @@ export class Algorithm {
       if (status === null) feasible[found++] = node;
       else diagnosis.set(node, status);
     }
-    // Cut only now: an array that is emptied first is made anew for each pod.
+    // Truncate last, because emptying the array first would reallocate it for every pod.
     if (feasible.length !== found) feasible.length = found;
     const all = this.cache.nodes.length;
     this.nextStart = (this.nextStart + seen) % all;
@@ -199,7 +199,7 @@ export class Algorithm {
       const { plugin, weight } = plugins[p];
       const raw = (this.raw[p] ??= []);
       const weighted = (this.weighted[p] ??= []);
-      // Setting a length costs even where it changes nothing.
+      // Setting the length has a cost even if it doesn't change.
       if (raw.length !== count) raw.length = weighted.length = count;
       for (let i = 0; i < count; i++) weighted[i] = raw[i] = plugin.score(state, pod, feasible[i]);
       plugin.normalize?.(state, pod, weighted, feasible);

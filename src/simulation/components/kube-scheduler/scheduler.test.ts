@@ -7,11 +7,11 @@ import type { KubeSchedulerInspection } from '../../../protocol/insides/kube-sch
 import type { KubeSchedulerConfiguration } from './options.ts';
 import { kubeSchedulerProgram, schedulerDecision, schedulerDetails } from './program.ts';
 
-/** Just enough of an API server: objects by resource and key, watches, bindings, merge patches of status. */
+/** A minimal API server with objects by resource and key, watches, bindings and status merge patches. */
 class FakeApi {
   readonly store = new Map<string, Map<string, KubeObject>>();
   readonly requests: ApiRequest[] = [];
-  /** Answers instead of the server when it answers at all. */
+  /** Lets a test fail a request by returning a Status. */
   refuse: (request: ApiRequest) => ReturnType<typeof failure> | undefined = () => undefined;
   private readonly watches: { resource: string; stream: Stream }[] = [];
   private revision = 1;

@@ -24,11 +24,11 @@ import type { QueuedPod } from './queue/queued-pod.ts';
 import { SchedulingQueue } from './queue/scheduling-queue.ts';
 import { Algorithm, type ScheduleResult } from './schedule-one.ts';
 
-/** How an attempt ended for a pod that got no node. */
+/** The result of a failed scheduling attempt. */
 interface Failure {
   readonly message: string;
   readonly reason: 'Unschedulable' | 'SchedulerError';
-  /** The plugins to blame; none for an error. */
+  /** The plugins that rejected the pod. Empty for an error. */
   readonly refusedBy: ReadonlySet<string>;
   /** null leaves status.nominatedNodeName as it is, '' clears it. */
   readonly nominatedNode: string | null;
@@ -39,8 +39,8 @@ const BACKOFF_FLUSH_US = 1_000_000;
 const UNSCHEDULABLE_FLUSH_US = 30_000_000;
 
 /**
- * Takes one pod after the other, finds a node, and has it bound in a task of its own while the next pod is looked at.
- * Source: kubernetes v1.32 pkg/scheduler/scheduler.go, schedule_one.go.
+ * Schedules pods one at a time. Each binding runs in its own task while the next pod is scheduled. Source: kubernetes
+ * v1.32 pkg/scheduler/scheduler.go, schedule_one.go.
  */
 export class Scheduler {
   readonly cache = new Cache();
@@ -51,7 +51,7 @@ export class Scheduler {
   private readonly algorithm: Algorithm;
   private readonly informers: Informers;
   private readonly factory: SharedInformerFactory;
-  /** By scheduler name: events come from the scheduler that the pod asked for. */
+  /** Event recorders by scheduler name, so that events come from the scheduler that the pod requested. */
   private readonly events: ReadonlyMap<string, EventRecorder>;
   private readonly interestsOf: ReadonlyMap<Framework, ReadonlyMap<string, readonly ClusterEventWithHint[]>>;
   private readonly cycleRandom: RandomStream;
@@ -138,7 +138,7 @@ export class Scheduler {
     };
   }
 
-  /** Starts to follow the cluster; needs no leadership. */
+  /** Starts the informers, which doesn't require leadership. */
   startInformers(): void {
     this.factory.start();
   }
@@ -253,7 +253,7 @@ export class Scheduler {
     return errorStatus('', 'no plugin bound the pod');
   }
 
-  /** Takes back what was assumed and reserved, and lets the pods know that wait for room. */
+  /** Undoes the assumption and reservations, and requeues the pods that the freed resources may help. */
   private *giveBack(framework: Framework, queued: QueuedPod, state: CycleState, status: Status): Process<void> {
     const { info } = queued;
     framework.runUnreserve(state, info, info.nodeName);
@@ -298,7 +298,7 @@ export class Scheduler {
     });
   }
 
-  /** Answers the outcome as it came true: without nomination when a victim could not be removed. */
+  /** Returns the actual outcome, which has no nomination if a victim couldn't be deleted. */
   private *preempt(info: PodInfo, outcome: PostFilterResult): Process<PostFilterResult> {
     const parts = {
       client: this.client,
@@ -345,7 +345,7 @@ export class Scheduler {
       lastTransitionTime: formatTime(this.self.engine.nowUs),
     };
     const reply = yield* patchPodStatus(this.client, latest, { condition, nominatedNode: nominatedNode ?? undefined });
-    // Nothing to do about it: the condition is for people, the pod is in the queue.
+    // A failure needs no handling. The condition is only informational, and the pod is already queued.
     if (isFailure(reply)) this.self.touch();
   }
 
@@ -355,14 +355,14 @@ export class Scheduler {
   }
 }
 
-/** What fits into the note of an event. */
+/** The maximum length of an event's note. */
 const NOTE_LIMIT = 1024;
 
 function interestsOf(framework: Framework): ReadonlyMap<string, readonly ClusterEventWithHint[]> {
   return new Map(framework.plugins.map((plugin) => [plugin.name, plugin.events?.() ?? []]));
 }
 
-/** Acts at whole multiples of a period from now on, and sleeps without a clock while there is nothing to act upon. */
+/** Runs `act` at whole multiples of the period. While it isn't needed, this waits on `bell` without setting timers. */
 function* every(self: Actor, periodUs: number, bell: Signal, needed: () => boolean, act: () => void): Process<void> {
   const { engine } = self;
   const startUs = engine.nowUs;

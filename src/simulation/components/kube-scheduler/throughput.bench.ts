@@ -140,13 +140,13 @@ export function schedulingThroughput(nodes: number, pods: number, workload: Work
     const result = algorithm.schedule(framework, info);
     if (result.node === null) throw new Error(result.diagnosis?.message() ?? result.error?.message);
     cache.assume(info, result.node.name);
-    // The API server tells of the bound pod.
+    // Simulate the watch event for the bound pod.
     cache.setPod({ ...info.pod, spec: { ...info.pod.spec!, nodeName: result.node.name } });
   }
   return { nodes, workload, podsPerSecond: Math.round((pods * 1_000_000) / (cpuUs() - startedUs)) };
 }
 
-/** CPU time rather than time: other work on the machine does not count. */
+/** Measures CPU time instead of wall time, so that other work on the machine doesn't count. */
 function cpuUs(): number {
   const { user, system } = process.cpuUsage();
   return user + system;
@@ -194,7 +194,7 @@ function podOf(index: number, { labels, spec }: Template): Typed<Pod> {
   return { apiVersion: 'v1', kind: 'Pod', metadata, spec: { ...spec! } };
 }
 
-/** What `npm run bench` prints of the scheduler. */
+/** Returns the scheduler results that `npm run bench` prints. */
 export function benchScheduling(): Throughput[] {
   const rows: Throughput[] = [];
   for (const workload of ['plain', 'affinity', 'anti-affinity', 'spread'] as const) {

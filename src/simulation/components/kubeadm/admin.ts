@@ -6,7 +6,7 @@ export const ADMIN = '/etc/kubernetes/admin.conf';
 
 export const userAgent = `kubeadm/${VERSION}`;
 
-/** A client with the admin's kubeconfig, which only a machine of the control plane has. */
+/** Creates a client from the admin kubeconfig, which exists only on control plane machines. */
 export function adminClient(context: KubeadmContext): Client {
   const config = context.files.read(ADMIN);
   if (config === undefined)

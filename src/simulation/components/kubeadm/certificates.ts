@@ -9,19 +9,22 @@ const YEAR_US = 365 * DAY_US;
 
 export type Authority = 'ca' | 'front-proxy-ca' | 'etcd-ca';
 
-/** A certificate that kubeadm makes: its file below the directory of certificates, and who signs it; an authority signs itself. */
+/**
+ * A certificate that kubeadm creates, with its file name in the certificates directory and its signer. A CA signs
+ * itself.
+ */
 interface Made {
   readonly name: string;
-  /** As `certs check-expiration` calls it. */
+  /** The name shown by `certs check-expiration`. */
   readonly title: string;
   readonly by: Authority;
   readonly subject: string;
   readonly isAuthority?: true;
-  /** Of servers: for which names and addresses it holds. */
+  /** For a server certificate, returns the DNS names and IP addresses that it's valid for. */
   readonly hosts?: (name: string, address: string, endpoint?: string) => readonly [names: string, addresses: string];
 }
 
-/** The API server's in the cluster itself. */
+/** The API server's DNS names inside the cluster. */
 const ownNames = ['kubernetes', 'kubernetes.default', 'kubernetes.default.svc', 'kubernetes.default.svc.cluster.local'];
 
 const ofEtcd = (name: string, address: string) =>
@@ -78,7 +81,9 @@ const certificates: readonly Made[] = [
 const pem = (kind: string, words: string): string =>
   `-----BEGIN ${kind}-----\n${(encodeBase64(words).match(/.{1,64}/g) ?? []).join('\n')}\n-----END ${kind}-----\n`;
 
-/** A certificate in plain words, as those of the cluster's own signer. It lasts a year, an authority ten. */
+/**
+ * Builds a plain-text certificate, like those from the cluster's own signer. It's valid for a year, or ten for a CA.
+ */
 export function certificate(context: KubeadmContext, issuer: string, subject: string, years = 1): string {
   const { nowUs } = context.self.engine;
   return pem(
@@ -87,10 +92,13 @@ export function certificate(context: KubeadmContext, issuer: string, subject: st
   );
 }
 
-/** An RSA key of 2048 bits takes a machine about so long. */
+/** The approximate time to generate a 2048-bit RSA key. */
 const KEY_US = 120_000;
 
-/** Makes what is not there yet. `endpoint`: by which name or address the API server is found besides. `joins`: the authorities came from another machine. */
+/**
+ * Creates the missing certificates. `endpoint` is an extra name or address of the API server. `joins` means that the
+ * CAs were copied from another machine.
+ */
 export function* makeCertificates(context: KubeadmContext, endpoint?: string, joins = false): Process<void> {
   const { files, out, self, address } = context;
   const { name: machine } = self.machine;
@@ -121,20 +129,23 @@ export function* makeCertificates(context: KubeadmContext, endpoint?: string, jo
   out('[certs] Generating "sa" key and public key\n');
 }
 
-/** What all machines of the control plane have in common, below the directory of certificates. Source: kubernetes v1.32 cmd/kubeadm/app/phases/copycerts/copycerts.go, certsToTransfer. */
+/**
+ * The files in the certificates directory that all control plane machines share. Source: kubernetes v1.32
+ * cmd/kubeadm/app/phases/copycerts/copycerts.go, certsToTransfer.
+ */
 export const shared = [
   ...['ca', 'front-proxy-ca', 'etcd/ca'].flatMap((name) => [`${name}.crt`, `${name}.key`]),
   'sa.pub',
   'sa.key',
 ] as const;
 
-/** What `--discovery-token-ca-cert-hash` pins. */
+/** Computes the value for `--discovery-token-ca-cert-hash`. */
 export const hashOf = (authority: string): string =>
   `sha256:${sha256(authority)
     .map((byte) => byte.toString(16).padStart(2, '0'))
     .join('')}`;
 
-/** Where each certificate is that `kubeadm certs` looks after. */
+/** The paths of the certificates that `kubeadm certs` manages. */
 export const files = [
   ...certificates.map(({ name, title, by, isAuthority }) => ({ path: `${PKI}/${name}.crt`, title, by, isAuthority })),
   ...['admin', 'controller-manager', 'scheduler', 'super-admin'].map((name) => ({
@@ -145,7 +156,7 @@ export const files = [
   })),
 ].sort((a, b) => (a.title < b.title ? -1 : 1));
 
-/** Makes a certificate anew, for another year. */
+/** Renews a certificate for another year. */
 export function renew(context: KubeadmContext, { path, by }: { readonly path: string; readonly by: Authority }): void {
   const old = context.files.read(path);
   if (old === undefined) return;

@@ -48,7 +48,7 @@ export function* certs(context: KubeadmContext, [verb = '', ...argv]: readonly s
 
 const left = (us: number): string => (us < 0 ? '<invalid>' : shortHumanDuration(us));
 
-/** When a certificate ends, from what is written in it; of a kubeconfig, that of its user. */
+/** Reads a certificate's expiry time. For a kubeconfig, it reads the client certificate's. */
 function endOf({ files }: KubeadmContext, path: string): number | undefined {
   const text = files.read(path);
   if (text === undefined) return undefined;

@@ -28,7 +28,7 @@ export const clusterConfiguration = (podSubnet: string, endpoint: string | undef
     }),
   });
 
-/** The kubelets' configuration: a file on each machine, and a copy for those that join. */
+/** The kubelet configuration, stored as a file on each machine and in the cluster for joining nodes. */
 export const kubeletConfiguration: string = toYaml({
   apiVersion: 'kubelet.config.k8s.io/v1beta1',
   kind: 'KubeletConfiguration',
@@ -43,7 +43,7 @@ export const kubeletConfiguration: string = toYaml({
 export const kubeletConfigMap = (): KubeObject =>
   configMap('kube-system', 'kubelet-config', { kubelet: kubeletConfiguration });
 
-/** Whom to believe: everybody may read it, and its signatures say to who knows a token that it is true. */
+/** Builds the public cluster-info ConfigMap with the cluster's CA. A token's holder can verify it by its signatures. */
 export const clusterInfo = ({ files }: KubeadmContext, endpoint: string): KubeObject =>
   configMap('kube-public', 'cluster-info', {
     kubeconfig: toYaml({
@@ -89,12 +89,12 @@ subjects: [${subjects}]
 const joining = `{apiGroup: rbac.authorization.k8s.io, kind: Group, name: '${JOINING}'}`;
 const nodes = '{apiGroup: rbac.authorization.k8s.io, kind: Group, name: system:nodes}';
 
-/** Who joins may read what he needs for it. */
+/** The RBAC objects that let joining nodes read the kubeadm and kubelet configuration. */
 export const readersOfConfiguration =
   namespaced('kube-system', 'kubeadm:nodes-kubeadm-config', 'configmaps', 'kubeadm-config', `${joining}, ${nodes}`) +
   namespaced('kube-system', 'kubeadm:kubelet-config', 'configmaps', 'kubelet-config', `${joining}, ${nodes}`);
 
-/** Who joins may read the sealed certificates of the control plane. */
+/** The RBAC objects that let joining nodes read the encrypted control plane certificates. */
 export const readersOfCertificates = namespaced(
   'kube-system',
   'kubeadm:kubeadm-certs',
@@ -103,7 +103,10 @@ export const readersOfCertificates = namespaced(
   joining,
 );
 
-/** What each line of the phase `bootstrap-token` stands for. Source: kubernetes v1.32 cmd/kubeadm/app/phases/bootstraptoken/node/tlsbootstrap.go. */
+/**
+ * Each output line of the `bootstrap-token` phase, with the manifest that it applies. Source: kubernetes v1.32
+ * cmd/kubeadm/app/phases/bootstraptoken/node/tlsbootstrap.go.
+ */
 export const bootstrapRules: readonly (readonly [line: string, manifest: string])[] = [
   [
     'Configured RBAC rules to allow Node Bootstrap tokens to get nodes',

@@ -1,6 +1,6 @@
 import { KubeadmError } from './context.ts';
 
-/** What was typed behind a command, once its flags were read. */
+/** A command's parsed arguments and flags. */
 export interface Given {
   readonly words: readonly string[];
   readonly flags: ReadonlyMap<string, string>;
@@ -10,8 +10,8 @@ export interface Given {
 const common = ['--v=', '--rootfs=', '-h', '--help'];
 
 /**
- * Reads `--flag=value`, `--flag value` and switches. `known` names the flags of a command: with `=` behind them when they have a value.
- * Source: spf13/pflag v1.0, FlagSet.Parse.
+ * Parses `--flag=value`, `--flag value` and boolean flags. `known` lists the command's flags, with a trailing `=` on
+ * those that take a value. Source: spf13/pflag v1.0, FlagSet.Parse.
  */
 export function readFlags(argv: readonly string[], known: readonly string[]): Given {
   const all = [...known, ...common];

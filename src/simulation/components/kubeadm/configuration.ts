@@ -2,7 +2,7 @@ import { type Client, isFailure, resources } from '../../client-go/index.ts';
 import type { Process } from '../../engine/index.ts';
 import type { KubeadmContext } from './context.ts';
 
-/** Looks up how the cluster was made, as many commands do first. Answers what went wrong. */
+/** Reads the cluster's kubeadm-config ConfigMap, as many commands do first. Returns an error message on failure. */
 export function* readConfiguration({ out }: KubeadmContext, client: Client, who: string): Process<string | undefined> {
   out(`[${who}] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...\n`);
   const reply = yield* client.resource(resources.configMaps).get('kube-system', 'kubeadm-config');

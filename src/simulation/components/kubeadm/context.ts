@@ -3,12 +3,12 @@ import type { Actor, Process } from '../../engine/index.ts';
 /** The files of the machine; paths begin with a slash. */
 export interface MachineDirectory {
   read(path: string): string | undefined;
-  /** Makes the directories that it needs. */
+  /** Creates parent directories as needed. */
   write(path: string, text: string): void;
   remove(path: string): void;
-  /** What is in a directory, also in those below; the directory stays. */
+  /** Deletes a directory's contents recursively, but keeps the directory. */
   empty(path: string): void;
-  /** Names in a directory; empty when there is none. */
+  /** Returns the names in a directory, or an empty list if it doesn't exist. */
   list(path: string): readonly string[];
 }
 
@@ -21,30 +21,33 @@ export interface KubeadmContext {
   readonly files: MachineDirectory;
   readonly out: (text: string) => void;
   readonly err: (text: string) => void;
-  /** The next line that somebody types; undefined: nobody sits there. */
+  /** Reads the next line of input. Returns undefined if there is no interactive user. */
   readonly line: () => Process<string | undefined>;
-  /** A connection to the API server behind an endpoint, such as `172.18.0.2:6443` or a load balancer's: ask it for the server at every request. */
+  /**
+   * Connects to the API server behind an endpoint, such as `172.18.0.2:6443` or a load balancer. Call the returned
+   * function for every request.
+   */
   readonly connect: (endpoint: string) => () => Actor;
   /** Whether a machine, or the load balancer, has that name or address. */
   readonly knows: (host: string) => boolean;
-  /** etcd on the machines of the control plane, which hold the certificates for it. */
+  /** Returns the etcd processes on the control plane machines, which have the certificates for etcd. */
   readonly etcd: () => readonly Actor[];
-  /** The machines of the control plane that somebody has made. */
+  /** Returns the machines that have been set up as control plane nodes. */
   readonly controlPlanes: () => readonly string[];
-  /** Why this machine cannot be one; undefined: it can. */
+  /** Why this machine can't be a control plane node, or undefined if it can. */
   readonly unfit: string | undefined;
-  /** Makes this machine one of them. `endpoint`: it is the first, and everybody finds the cluster there. */
+  /** Registers this machine as a control plane node. The first one passes `endpoint`, the cluster's address. */
   readonly control: (endpoint?: string) => void;
   readonly runtime: () => Actor;
-  /** The unit of the kubelet, as systemctl has it. */
+  /** The kubelet's systemd unit. */
   readonly kubelet: { readonly start: () => void; readonly stop: () => void };
-  /** CoreDNS with all that it needs. */
+  /** The manifest for CoreDNS and its related objects. */
   readonly dnsManifest: string;
-  /** Takes etcd's data and everything that was installed off the machine. */
+  /** Removes etcd's data and everything that was installed from the machine. */
   readonly forget: () => void;
 }
 
-/** kubeadm gives up: what it prints behind `error execution phase …`, or as it is. */
+/** A fatal kubeadm error. Its message is printed as it is or after `error execution phase …`. */
 export class KubeadmError extends Error {
   override name = 'KubeadmError';
 }
@@ -55,5 +58,5 @@ export const MANIFESTS = '/etc/kubernetes/manifests';
 export const KUBELET_DIRECTORY = '/var/lib/kubelet';
 export const SERVICE_SUBNET = '10.96.0.0/12';
 export const SECURE_PORT = 6443;
-/** Who comes with a token of kubeadm's. */
+/** The group of users that authenticate with a kubeadm bootstrap token. */
 export const JOINING = 'system:bootstrappers:kubeadm:default-node-token';

@@ -3,7 +3,7 @@ import { ADMIN } from './admin.ts';
 import { type KubeadmContext, KubeadmError, SECURE_PORT } from './context.ts';
 import { textAt } from './text-at.ts';
 
-/** An address as it was typed, with its port. Source: kubernetes v1.32 cmd/kubeadm/app/util/endpoint.go, ParseHostPort. */
+/** Parses a user-supplied `host[:port]`. Source: kubernetes v1.32 cmd/kubeadm/app/util/endpoint.go, ParseHostPort. */
 export function readEndpoint(typed: string): { readonly host: string; readonly port: number } {
   const [host = '', port = String(SECURE_PORT), ...more] = typed.split(':');
   if (!(Number(port) >= 1 && Number(port) <= 65_535) || more.length > 0)
@@ -15,7 +15,10 @@ export function readEndpoint(typed: string): { readonly host: string; readonly p
   return { host, port: Number(port) };
 }
 
-/** `--control-plane-endpoint`: what stays when a machine of the control plane does not. Undefined without one. */
+/**
+ * Parses `--control-plane-endpoint`, the stable address that outlives any one control plane machine. Returns undefined
+ * if it isn't set.
+ */
 export function readControlPlaneEndpoint({ knows }: KubeadmContext, typed: string | undefined): string | undefined {
   if (typed === undefined) return undefined;
   const { host, port } = readEndpoint(typed);
@@ -26,7 +29,7 @@ export function readControlPlaneEndpoint({ knows }: KubeadmContext, typed: strin
   return `${host}:${port}`;
 }
 
-/** Where the cluster of this machine is found, from its admin's kubeconfig. */
+/** Returns the cluster's endpoint from this machine's admin kubeconfig. */
 export const knownEndpoint = ({ files, address }: KubeadmContext): string =>
   textAt(files.read(ADMIN) ?? '', 'clusters', 0, 'cluster', 'server')?.replace('https://', '') ??
   `${address}:${SECURE_PORT}`;

@@ -9,7 +9,7 @@ const TIMEOUT_US = 2_000_000;
 const RETRY_US = 500_000;
 const PATIENCE_US = 120_000_000;
 
-/** Asks one member after the other until one answers; what went wrong is a text. */
+/** Tries each member until one responds. Returns an error message on failure. */
 function* ask({ self, etcd }: KubeadmContext, call: MemberCall): Process<EtcdMembers | string> {
   const { network } = self.engine;
   const method = `etcd ${call.method[0].toUpperCase()}${call.method.slice(1)}`;
@@ -24,7 +24,7 @@ function* ask({ self, etcd }: KubeadmContext, call: MemberCall): Process<EtcdMem
   return problem;
 }
 
-/** The same again and again, until it is done or two minutes have passed. */
+/** Retries `ask` until it succeeds or two minutes pass. */
 function* insist(context: KubeadmContext, call: MemberCall): Process<EtcdMembers> {
   const { engine } = context.self;
   const untilUs = engine.nowUs + PATIENCE_US;
@@ -43,7 +43,10 @@ export function* checkMembers(context: KubeadmContext): Process<void> {
     throw new KubeadmError(`etcd cluster is not healthy: failed to dial endpoint: ${answer}`);
 }
 
-/** etcd on this machine learns what the others know, and gets its vote then: so nobody loses the majority meanwhile. Source: kubernetes v1.32 cmd/kubeadm/app/phases/etcd/local.go. */
+/**
+ * Adds this machine's etcd as a learner and promotes it once it has caught up, so that the cluster never loses quorum.
+ * Source: kubernetes v1.32 cmd/kubeadm/app/phases/etcd/local.go.
+ */
 export function* addMember(context: KubeadmContext): Process<void> {
   const { out, self } = context;
   const { name: host } = self.machine;
@@ -60,7 +63,10 @@ export function* addMember(context: KubeadmContext): Process<void> {
   yield* insist(context, { method: 'memberList', request: {} });
 }
 
-/** Before its data go: otherwise the others would wait for it for ever. Source: the same file, RemoveStackedEtcdMemberFromCluster. */
+/**
+ * Removes this machine's member before its data is deleted. Otherwise the others would wait for it forever. Source: the
+ * same file, RemoveStackedEtcdMemberFromCluster.
+ */
 export function* removeMember(context: KubeadmContext): Process<void> {
   const answer = yield* ask(context, { method: 'memberList', request: {} });
   const { members } = typeof answer === 'string' ? { members: undefined } : answer;

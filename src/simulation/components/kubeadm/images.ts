@@ -5,7 +5,7 @@ import { type KubeadmContext, KubeadmError, VERSION } from './context.ts';
 const ETCD_VERSION = '3.5.16-0';
 const DNS_VERSION = 'v1.11.3';
 
-/** Of a part of Kubernetes, by the name of its program. */
+/** Returns the image of a Kubernetes component. */
 export const imageOf = (name: string): string => `registry.k8s.io/${name}:${name === 'etcd' ? ETCD_VERSION : VERSION}`;
 
 /** Source: kubernetes v1.32 cmd/kubeadm/app/images/images.go, GetControlPlaneImages. */
@@ -16,7 +16,7 @@ export const images: readonly string[] = [
   imageOf('etcd'),
 ];
 
-/** Asks the machine's container runtime. */
+/** Calls the machine's container runtime. */
 export function* askRuntime<T>({ self, runtime }: KubeadmContext, method: string, body: object = {}): Process<T> {
   const reply = yield* self.engine.network.call<T | CriError>(
     self,
@@ -32,7 +32,7 @@ export function* askRuntime<T>({ self, runtime }: KubeadmContext, method: string
   return reply;
 }
 
-/** `each` hears of an image when it is there. */
+/** Pulls the missing images, calling `each` once an image is present. */
 export function* pullImages(context: KubeadmContext, each: (image: string) => void = () => {}): Process<void> {
   for (const image of images) {
     if ((yield* askRuntime<object | null>(context, 'ImageStatus', { image })) === null)

@@ -48,9 +48,9 @@ const NODE_MASK = 24;
 const CHECKS_US = 600_000;
 
 /**
- * Makes the control plane of a new cluster, phase by phase. Source: kubernetes v1.32 cmd/kubeadm/app/cmd/init.go.
- * Differs: there is no configuration file, and the Service CIDR is fixed. Only the `addon` phase can be skipped, and
- * only `upload-certs` can run on its own.
+ * Creates a new cluster's control plane, phase by phase. Source: kubernetes v1.32 cmd/kubeadm/app/cmd/init.go. Differs:
+ * there is no configuration file, and the Service CIDR is fixed. Only the `addon` phase can be skipped, and only
+ * `upload-certs` can run on its own.
  */
 export function* init(context: KubeadmContext, argv: readonly string[]): Process<void> {
   const { flags, words } = readFlags(argv, known);
@@ -140,7 +140,7 @@ function* uploadConfiguration(
   yield* putAll(client, readersOfConfiguration);
 }
 
-/** Answers the key of the certificates, `''` when they were not stored. */
+/** Uploads the certificates if requested. Returns the certificate key, or `''` if they weren't uploaded. */
 function* uploadOnceAsked(
   context: KubeadmContext,
   client: Client,
@@ -155,7 +155,7 @@ function* uploadOnceAsked(
   return key;
 }
 
-/** `kubeadm init phase upload-certs --upload-certs`: the stored ones last two hours. */
+/** Runs `kubeadm init phase upload-certs --upload-certs`. The uploaded certificates expire after two hours. */
 function* runPhase(
   context: KubeadmContext,
   [name = '', ...more]: readonly string[],
@@ -168,7 +168,7 @@ function* runPhase(
   yield* uploadOnceAsked(context, adminClient(context), flags);
 }
 
-/** Who looks on sees one cluster. */
+/** Rejects a second cluster, because the page shows only one. */
 function checkAlone({ controlPlanes, self, unfit }: KubeadmContext): void {
   if (unfit !== undefined) throw new KubeadmError(unfit);
   const other = controlPlanes().find((name) => name !== self.machine.name);
@@ -206,7 +206,7 @@ function* addOns({ out, dnsManifest }: KubeadmContext, client: Client, podSubnet
 
 const IN_LINES = '\\\n\t';
 
-/** What stands in the place of the certificates' key when they were not stored. */
+/** Returns the instructions for joining control plane nodes, which differ if the certificates weren't uploaded. */
 const others = (join: string, key: string): string =>
   key === ''
     ? `You can now join any number of control-plane nodes by copying certificate authorities
@@ -223,7 +223,10 @@ As a safeguard, uploaded-certs will be deleted in two hours; If necessary, you c
 "kubeadm init phase upload-certs --upload-certs" to reload certs afterward.
 `;
 
-/** `key`: of the certificates, where others can join the control plane. Source: kubernetes v1.32 cmd/kubeadm/app/cmd/phases/init/showjoincommand.go. */
+/**
+ * `key` is the certificate key, set if other machines can join the control plane. Source: kubernetes v1.32
+ * cmd/kubeadm/app/cmd/phases/init/showjoincommand.go.
+ */
 const done = (context: KubeadmContext, token: string, key: string | undefined): string => `
 Your Kubernetes control-plane has initialized successfully!
 

@@ -25,7 +25,10 @@ Please ensure that:
 
 `);
 
-/** By which words kubeadm speaks of a file that is not there. Source: kubernetes v1.32 cmd/kubeadm/app/phases/certs/certs.go, SharedCertificateExists. */
+/**
+ * The wording of kubeadm's error for each missing file. Source: kubernetes v1.32 cmd/kubeadm/app/phases/certs/certs.go,
+ * SharedCertificateExists.
+ */
 const missed = [
   ['ca.crt', 'certificate for CA', 'certificate'],
   ['sa.key', 'key for service account', 'private key'],
@@ -33,7 +36,10 @@ const missed = [
   ['etcd/ca.crt', 'certificate for etcd CA', 'certificate'],
 ] as const;
 
-/** What must be so before a machine can govern with others. Source: kubernetes v1.32 cmd/kubeadm/app/cmd/phases/join/preflight.go. */
+/**
+ * Runs the preflight checks for joining the control plane. Source: kubernetes v1.32
+ * cmd/kubeadm/app/cmd/phases/join/preflight.go.
+ */
 export function* checkForControlPlane(
   context: KubeadmContext,
   configuration: string,
@@ -63,7 +69,10 @@ export function* checkForControlPlane(
   yield* pullImages(context);
 }
 
-/** Certificates, kubeconfigs and manifests, before the kubelet starts. Source: kubernetes v1.32 cmd/kubeadm/app/cmd/phases/join/controlplaneprepare.go. */
+/**
+ * Writes the certificates, kubeconfigs and manifests before the kubelet starts. Source: kubernetes v1.32
+ * cmd/kubeadm/app/cmd/phases/join/controlplaneprepare.go.
+ */
 export function* prepareControlPlane(
   context: KubeadmContext,
   client: Client,
@@ -87,7 +96,10 @@ export function* prepareControlPlane(
   yield* phase(context, 'check-etcd', checkMembers(context));
 }
 
-/** The machine has a kubelet that belongs to the cluster: it gets a member of etcd, and its mark. Source: kubernetes v1.32 cmd/kubeadm/app/cmd/phases/join/controlplanejoin.go. */
+/**
+ * Adds an etcd member and marks the node as control plane, after its kubelet has joined the cluster. Source: kubernetes
+ * v1.32 cmd/kubeadm/app/cmd/phases/join/controlplanejoin.go.
+ */
 export function* joinControlPlane(context: KubeadmContext): Process<void> {
   yield* phase(context, 'control-plane-join/etcd', addMember(context));
   yield* phase(context, 'control-plane-join/mark-control-plane', markControlPlane(context, adminClient(context)));

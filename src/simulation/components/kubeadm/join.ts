@@ -36,24 +36,30 @@ const known = [
   '--apiserver-advertise-address=',
 ];
 const CHECKS_US = 400_000;
-/** How often and how long it looks for the cluster. Source: kubernetes v1.32 cmd/kubeadm/app/constants/constants.go. */
+/**
+ * The retry interval and timeout for cluster discovery. Source: kubernetes v1.32
+ * cmd/kubeadm/app/constants/constants.go.
+ */
 const RETRY_US = 5_000_000;
 const PATIENCE_US = 300_000_000;
 const BOOTSTRAP = '/etc/kubernetes/bootstrap-kubelet.conf';
 const JOINED = '/etc/kubernetes/kubelet.conf';
 
-/** The cluster that somebody wants to join. */
+/** The options of a join. */
 export interface Wanted {
   /** `HOST:PORT` */
   readonly endpoint: string;
   readonly token: string;
-  /** Undefined: whoever answers is believed. */
+  /** The expected CA certificate hash. If undefined, any server is trusted. */
   readonly authority: string | undefined;
-  /** It shall be part of the control plane, and opens the stored certificates with that key; `''` when they were copied. */
+  /** Set for a control plane join: the key for the uploaded certificates, or `''` if they were copied manually. */
   readonly certificateKey: string | undefined;
 }
 
-/** Makes a machine a node of a cluster, and with `--control-plane` part of what governs it. Source: kubernetes v1.32 cmd/kubeadm/app/cmd/join.go. */
+/**
+ * Joins a machine to a cluster as a node, or as a control plane node with `--control-plane`. Source: kubernetes v1.32
+ * cmd/kubeadm/app/cmd/join.go.
+ */
 export function* join(context: KubeadmContext, argv: readonly string[]): Process<void> {
   const { out, files } = context;
   const given = readFlags(argv, known);
@@ -92,7 +98,7 @@ function wantedBy(endpoint: string | undefined, flags: ReadonlyMap<string, strin
   return { endpoint: `${host}:${port}`, token, authority, certificateKey };
 }
 
-/** Answers whom to believe, and how the cluster was made. */
+/** Returns the cluster's CA certificate and its kubeadm configuration. */
 function* preflight(context: KubeadmContext, wanted: Wanted, ignored: string | undefined) {
   const { out } = context;
   out('[preflight] Running pre-flight checks\n');
@@ -110,11 +116,14 @@ function* preflight(context: KubeadmContext, wanted: Wanted, ignored: string | u
   return { authority, configuration };
 }
 
-/** Whoever has a token is a user of the API server until he has a certificate. */
+/** Creates a client that authenticates with the bootstrap token, for use until the node has a certificate. */
 const clientOf = ({ self, connect }: KubeadmContext, { token, endpoint }: Wanted): Client =>
   new Client(self, connect(endpoint), { user: '', credential: { token }, userAgent });
 
-/** Finds out whom to believe; answers the cluster's authority. Source: kubernetes v1.32 cmd/kubeadm/app/discovery/token/token.go. */
+/**
+ * Discovers the cluster and returns its verified CA certificate. Source: kubernetes v1.32
+ * cmd/kubeadm/app/discovery/token/token.go.
+ */
 function* discover(context: KubeadmContext, wanted: Wanted): Process<string> {
   const { engine } = context.self;
   const untilUs = engine.nowUs + PATIENCE_US;
@@ -131,12 +140,12 @@ type Found = { readonly authority: string } | { readonly problem: string; readon
 
 const PATH = '/api/v1/namespaces/kube-public/configmaps/cluster-info';
 
-/** Reads what everybody may read, and looks whether it was signed by who knows the token. */
+/** Reads the public cluster-info ConfigMap and verifies its signature with the token. */
 function* lookForCluster(context: KubeadmContext, { endpoint, token, authority }: Wanted): Process<Found> {
   const { self, knows, connect } = context;
   const { host, port } = readEndpoint(endpoint);
   const url = `https://${endpoint}${PATH}?timeout=10s`;
-  // Whoever stands before several API servers leads to one of them.
+  // A load balancer resolves to one of the API servers behind it.
   const address = knows(host) ? hostAddress(connect(endpoint)().machine.name) : host;
   const packet = { ip: address, port, protocol: 'HTTP', path: PATH, secure: true, agent: userAgent };
   const answer = (yield* kernelOf(self.engine, self.machine).routing.send('', packet, '', 10_000_000)) as {

@@ -11,7 +11,10 @@ const users: Readonly<Record<string, (machine: string) => string>> = {
   scheduler: () => 'system:kube-scheduler',
 };
 
-/** Who finds the API server how, and as whom. Source: kubernetes v1.32 cmd/kubeadm/app/util/kubeconfig/kubeconfig.go, CreateBasic. */
+/**
+ * Builds a kubeconfig for one server and user. Source: kubernetes v1.32 cmd/kubeadm/app/util/kubeconfig/kubeconfig.go,
+ * CreateBasic.
+ */
 export function kubeconfig(server: string, authority: string, user: string, credential: object): string {
   const context = `${user}@kubernetes`;
   return toYaml({
@@ -25,10 +28,10 @@ export function kubeconfig(server: string, authority: string, user: string, cred
   });
 }
 
-/** What leads to the API server of the own machine, also where there are others. */
+/** These components always use their own machine's API server, even if there are others. */
 const isLocal = (name: string): boolean => name === 'controller-manager' || name === 'scheduler';
 
-/** `endpoint`: where everybody finds the cluster. `names`: only those. */
+/** `endpoint` is the cluster's address. `names` limits which kubeconfigs are written. */
 export function writeKubeconfigs(context: KubeadmContext, endpoint: string, names = Object.keys(users)): void {
   const { files, out, self, address } = context;
   const authority = files.read(`${PKI}/ca.crt`)!;

@@ -6,7 +6,10 @@ const FLAGS =
   'KUBELET_KUBEADM_ARGS="--container-runtime-endpoint=unix:///run/containerd/containerd.sock --pod-infra-container-image=registry.k8s.io/pause:3.10"\n';
 const RESTART_US = 200_000;
 
-/** Tells the kubelet what to do, and starts it anew. Source: kubernetes v1.32 cmd/kubeadm/app/cmd/phases/init/kubelet.go. */
+/**
+ * Writes the kubelet's configuration and restarts it. Source: kubernetes v1.32
+ * cmd/kubeadm/app/cmd/phases/init/kubelet.go.
+ */
 export function* startKubelet({ files, out, kubelet }: KubeadmContext, joins = false): Process<void> {
   kubelet.stop();
   const flags = `${KUBELET_DIRECTORY}/kubeadm-flags.env`;

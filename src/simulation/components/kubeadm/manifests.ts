@@ -2,7 +2,7 @@ import { toYaml } from '../../../yaml/index.ts';
 import { type KubeadmContext, MANIFESTS, PKI, SECURE_PORT, SERVICE_SUBNET } from './context.ts';
 import { imageOf } from './images.ts';
 
-/** Paths of the machine that a component sees, by the name of the volume. */
+/** A component's host paths, by volume name. */
 type Volumes = Readonly<Record<string, readonly [path: string, type: string]>>;
 
 interface Component {
@@ -18,7 +18,7 @@ const certificates: Volumes = {
 };
 const own = (name: string): Volumes => ({ kubeconfig: [`/etc/kubernetes/${name}.conf`, 'FileOrCreate'] });
 
-/** What leads a component to the API server, and whom it believes. */
+/** The flags that connect a component to the API server and delegate its authentication and authorization. */
 const asClient = (name: string): Readonly<Record<string, string>> => ({
   'authentication-kubeconfig': `/etc/kubernetes/${name}.conf`,
   'authorization-kubeconfig': `/etc/kubernetes/${name}.conf`,
@@ -27,7 +27,7 @@ const asClient = (name: string): Readonly<Record<string, string>> => ({
   'leader-elect': 'true',
 });
 
-/** `members`: those of a cluster that it joins, itself among them. */
+/** `members` lists the members of the cluster being joined, including this one. */
 const etcd = (machine: string, address: string, members?: string): Component => ({
   flags: {
     'advertise-client-urls': `https://${address}:2379`,
@@ -117,7 +117,7 @@ const componentsOf = (address: string, podSubnet: string): Readonly<Record<strin
   'kube-scheduler': scheduler,
 });
 
-/** The files of the control plane's static Pods, by component. */
+/** The components that run as static pods on a control plane machine. */
 export const components = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd'] as const;
 export const manifestOf = (component: string): string => `${MANIFESTS}/${component}.yaml`;
 
@@ -162,12 +162,15 @@ function podOf(name: string, { flags, cpu, volumes, probes }: Component): object
   };
 }
 
-/** etcd is told of its first cluster when it starts for the first time; `members` are those of one that exists. */
+/**
+ * Writes etcd's manifest with its initial cluster, which etcd reads on its first start. Pass `members` to join an
+ * existing one.
+ */
 export function writeEtcdManifest({ files, self, address }: KubeadmContext, members?: string): void {
   files.write(manifestOf('etcd'), toYaml(podOf('etcd', etcd(self.machine.name, address, members))));
 }
 
-/** Writes what the kubelet is to run beside etcd, and says so. */
+/** Writes the static pod manifests other than etcd's, and prints progress. */
 export function writeManifests({ files, out, address }: KubeadmContext, podSubnet: string): void {
   const all = componentsOf(address, podSubnet);
   out(`[control-plane] Using manifest folder "${MANIFESTS}"\n`);

@@ -5,7 +5,7 @@ import { type KubeadmContext, KubeadmError } from './context.ts';
 const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';
 const NO_BALANCER = 'node.kubernetes.io/exclude-from-external-load-balancers';
 
-/** Once the kubelet has registered its Node. */
+/** Labels and taints the Node once the kubelet has registered it. */
 export function* markControlPlane({ out, self }: KubeadmContext, client: Client): Process<void> {
   const { name } = self.machine;
   const start = `[mark-control-plane] Marking the node ${name} as control-plane by adding the`;

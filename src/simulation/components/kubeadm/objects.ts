@@ -13,7 +13,7 @@ function resourceOf({ apiVersion, kind }: KubeObject): Resource {
   return { group, version: apiVersion.slice(slash + 1), resource, namespaced };
 }
 
-/** Creates an object, or gives one that is there what this one says. */
+/** Creates an object, or patches it if it already exists. */
 export function* put(client: Client, object: KubeObject): Process<void> {
   const resource = client.resource(resourceOf(object));
   const { namespace = '', name } = object.metadata;
@@ -23,7 +23,7 @@ export function* put(client: Client, object: KubeObject): Process<void> {
   if (isFailure(reply)) throw new KubeadmError(`unable to create ${object.kind} ${name}: ${reply.message}`);
 }
 
-/** Every object of a manifest. */
+/** Creates or patches every object in a manifest. */
 export function* putAll(client: Client, manifest: string): Process<void> {
   for (const { text } of splitDocuments(manifest)) yield* put(client, readYaml(text) as KubeObject);
 }

@@ -1,7 +1,9 @@
 import type { Process } from '../../engine/index.ts';
 import { type KubeadmContext, KubeadmError } from './context.ts';
 
-/** Runs a phase, or a part of one: `PHASE/PART`. Who looks on hears that it begins, and what goes wrong is told with its name. */
+/**
+ * Runs a phase or a subphase (`PHASE/PART`). It records an explanation at the start, and prefixes errors with the name.
+ */
 export function* phase<T>({ self }: KubeadmContext, name: string, run: Process<T>): Process<T> {
   self.why(`kubeadm.${name.replace(/^control-plane-join\//, '')}`, '', { machine: self.machine.name });
   try {

@@ -2,10 +2,10 @@ import { kernelOf } from '../../linux/index.ts';
 import { type KubeadmContext, KubeadmError, SECURE_PORT } from './context.ts';
 import { components, manifestOf } from './manifests.ts';
 
-/** One thing that must be so, and what is wrong when it is not. */
+/** A preflight check's name, and its error if it failed. */
 type Check = readonly [name: string, problem: string | undefined];
 
-/** The port of the kubelet, and the one by which the machine itself knows that somebody listens there. */
+/** The kubelet's API port and its local health port. */
 const KUBELET_PORT = 10_250;
 const HEALTH_PORT = 10_248;
 
@@ -35,7 +35,7 @@ export const checkInit = (context: KubeadmContext): readonly Check[] => [
   ...checkEtcd(context),
 ];
 
-/** The same of one that joins a control plane, whose kubelet was looked at before. */
+/** The checks for a machine joining a control plane, whose kubelet was already checked. */
 export const checkSecondary = (context: KubeadmContext): readonly Check[] => [
   ...checkControlPlane(context),
   ...checkEtcd(context),
@@ -57,11 +57,11 @@ export const checkJoin = (context: KubeadmContext, controls: boolean): readonly 
   absent(context, '/etc/kubernetes/kubelet.conf'),
   absent(context, '/etc/kubernetes/bootstrap-kubelet.conf'),
   port(context, KUBELET_PORT),
-  // Somebody may have copied the authorities of the control plane there.
+  // On a control plane join, the CAs may have been copied there beforehand.
   ...(controls ? [] : [absent(context, '/etc/kubernetes/pki/ca.crt')]),
 ];
 
-/** Gives up when something is not as it must be, unless `ignored` names it: `all`, or names with commas between them. */
+/** Throws if any check failed, unless `ignored` covers it. `ignored` is `all` or a comma-separated list of names. */
 export function insist({ err, self }: KubeadmContext, checks: readonly Check[], ignored = ''): void {
   const names = ignored.toLowerCase().split(',');
   const isIgnored = (name: string): boolean => names.includes('all') || names.includes(name.toLowerCase());

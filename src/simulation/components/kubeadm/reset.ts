@@ -16,8 +16,8 @@ const kubeconfigs = ['admin', 'super-admin', 'kubelet', 'bootstrap-kubelet', 'co
 const UNMOUNT_US = 300_000;
 
 /**
- * Takes off a machine what `init` or `join` put there. Its Node stays until somebody deletes it. Source: kubernetes v1.32 cmd/kubeadm/app/cmd/reset.go.
- * Differs: etcd's data is deleted after its process exits, not before.
+ * Removes what `init` or `join` installed on a machine. The Node object remains until it's deleted. Source: kubernetes
+ * v1.32 cmd/kubeadm/app/cmd/reset.go. Differs: etcd's data is deleted after its process exits, not before.
  */
 export function* reset(context: KubeadmContext, argv: readonly string[]): Process<void> {
   const { out, files } = context;
@@ -61,7 +61,7 @@ function* clean(context: KubeadmContext): Process<void> {
   for (const directory of directories) files.empty(directory);
   out(`[reset] Deleting files: [${kubeconfigs.join(' ')}]\n`);
   for (const file of kubeconfigs) files.remove(file);
-  // Its unit is enabled: it waits to be configured again.
+  // The kubelet's unit is still enabled, so it restarts and waits for a new configuration.
   kubelet.start();
 }
 
@@ -78,7 +78,7 @@ The reset process does not clean your kubeconfig files and you must remove them 
 Please, check the contents of the $HOME/.kube/config file.
 `;
 
-/** It goes on without an API server, too. */
+/** The reset continues even if the API server is unreachable. */
 function* tellConfiguration(context: KubeadmContext): Process<void> {
   const problem = yield* readConfiguration(context, adminClient(context), 'reset');
   if (problem !== undefined)

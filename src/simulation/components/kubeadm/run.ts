@@ -35,7 +35,7 @@ On each other machine:  kubeadm join, with what init has printed
 Available commands: ${Object.keys(commands).join(', ')}
 `;
 
-/** Runs kubeadm on its machine; answers the exit code. */
+/** Runs kubeadm on its machine and returns the exit code. */
 export function* runKubeadm(context: KubeadmContext, argv: readonly string[]): Process<number> {
   const [name = '', ...rest] = argv;
   const command = Object.hasOwn(commands, name) ? commands[name] : undefined;

@@ -12,8 +12,8 @@ function mixed(bytes: readonly number[], key: string): readonly number[] {
 }
 
 /**
- * Makes ASCII text unreadable without its key, with a sign that shows whether somebody has the right one; in hexadecimal digits.
- * Differs: uploaded certificates are encrypted with a SHA-256 keystream. kubeadm uses AES-GCM.
+ * Encrypts ASCII text with a key and returns it as hex, with a checksum that verifies the key. Differs: uploaded
+ * certificates are encrypted with a SHA-256 keystream. kubeadm uses AES-GCM.
  */
 export const seal = (text: string, key: string): string =>
   hex(sha256(key + text)) +
@@ -24,7 +24,7 @@ export const seal = (text: string, key: string): string =>
     ),
   );
 
-/** The text; undefined when the key is another, or somebody has changed it. */
+/** Decrypts the text. Returns undefined if the key is wrong or the data was modified. */
 export function unseal(sealed: string, key: string): string | undefined {
   const bytes = (sealed.match(/../g) ?? []).map((pair) => parseInt(pair, 16));
   const text = String.fromCharCode(...mixed(bytes.slice(BLOCK), key));

@@ -1,6 +1,6 @@
 import { tryYaml } from '../../../yaml/index.ts';
 
-/** The text at a place of a YAML file that anybody may have edited; undefined when there is none. */
+/** Returns the string at a path in a YAML file that a user may have edited, or undefined if there is none. */
 export function textAt(yaml: string, ...steps: readonly (string | number)[]): string | undefined {
   const read = tryYaml(yaml);
   let value: unknown = 'value' in read ? read.value : undefined;

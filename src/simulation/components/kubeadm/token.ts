@@ -22,7 +22,7 @@ const LETTERS = 'abcdefghijklmnopqrstuvwxyz0123456789';
 const TOKEN = /^([a-z0-9]{6})\.([a-z0-9]{16})$/;
 const DAY = '24h0m0s';
 
-/** `id.secret`; throws for what is no token. */
+/** Splits a token of the form `id.secret`. Throws if it's malformed. */
 export function partsOf(token: string): readonly [id: string, secret: string] {
   const [, id, secret] = TOKEN.exec(token) ?? [];
   if (id === undefined || secret === undefined)
@@ -38,7 +38,10 @@ export function newToken({ self }: KubeadmContext): string {
   return `${letters.slice(0, 6)}.${letters.slice(6)}`;
 }
 
-/** A token is a Secret. Source: kubernetes v1.32 cmd/kubeadm/app/apis/bootstraptoken/v1/utils.go, BootstrapTokenToSecret. */
+/**
+ * Creates the Secret for a bootstrap token. Source: kubernetes v1.32 cmd/kubeadm/app/apis/bootstraptoken/v1/utils.go,
+ * BootstrapTokenToSecret.
+ */
 export function* createToken(
   context: KubeadmContext,
   client: Client,
@@ -69,7 +72,7 @@ export function* createToken(
   if (isFailure(reply)) throw new KubeadmError(`a token with id "${id}" already exists`);
 }
 
-/** What one types on a machine that shall join; as part of the control plane with the key of the certificates, or without one: `''`. */
+/** Builds the `kubeadm join` command. For a control plane join, pass the certificate key, or `''` if there is none. */
 export function joinCommand(context: KubeadmContext, token: string, between = ' ', certificateKey?: string): string {
   const hash = hashOf(context.files.read(`${PKI}/ca.crt`) ?? '');
   const worker = `kubeadm join ${knownEndpoint(context)} --token ${token} ${between}--discovery-token-ca-cert-hash ${hash}`;

@@ -22,7 +22,7 @@ export function newCertificateKey({ self }: KubeadmContext): string {
   return Array.from({ length: 64 }, () => draw(16).toString(16)).join('');
 }
 
-/** Throws for what is no key. */
+/** Throws if the key is malformed. */
 export function checkKey(key: string): void {
   const odd = /[^0-9a-f]/i.exec(key)?.[0];
   const problem =
@@ -37,8 +37,9 @@ export function checkKey(key: string): void {
 }
 
 /**
- * Stores what other machines of the control plane need, sealed with a key that only who joins gets to know. It belongs to a token that lasts two hours, and
- * goes with that. Source: kubernetes v1.32 cmd/kubeadm/app/phases/copycerts/copycerts.go, UploadCerts.
+ * Uploads the certificates that other control plane machines need, encrypted with the certificate key. The Secret is
+ * owned by a two-hour token and is deleted with it. Source: kubernetes v1.32
+ * cmd/kubeadm/app/phases/copycerts/copycerts.go, UploadCerts.
  */
 export function* uploadCertificates(context: KubeadmContext, client: Client, key: string): Process<void> {
   const { out, files } = context;
@@ -64,7 +65,7 @@ export function* uploadCertificates(context: KubeadmContext, client: Client, key
   out(`[upload-certs] Using certificate key:\n${key}\n`);
 }
 
-/** The way back, on a machine that joins. Source: the same file, DownloadCerts. */
+/** Downloads and decrypts the certificates on a joining machine. Source: the same file, DownloadCerts. */
 export function* downloadCertificates({ out, files }: KubeadmContext, client: Client, key: string): Process<void> {
   const fail = (why: string): KubeadmError => new KubeadmError(`error downloading certs: ${why}`);
   out(`[download-certs] Downloading the certificates ${WHERE}\n`);

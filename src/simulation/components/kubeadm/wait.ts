@@ -8,7 +8,7 @@ const EVERY_US = 500_000;
 const PATIENCE_US = 240_000_000;
 const KUBELET = 'http://127.0.0.1:10248/healthz';
 
-/** Answers after how long it was so; undefined when it never was. */
+/** Polls until the condition holds and returns the elapsed time, or undefined on timeout. */
 function* until({ self }: KubeadmContext, isSo: () => Process<boolean>): Process<string | undefined> {
   const beganUs = self.engine.nowUs;
   for (;;) {

@@ -1,6 +1,6 @@
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 
-/** The UTF-8 bytes of a text. A lone surrogate in U+DC80…U+DCFF stands for one raw byte, as a file that is no text has. */
+/** Encodes text as UTF-8. A lone surrogate in U+DC80…U+DCFF represents one raw byte, as found in binary files. */
 export function utf8Bytes(text: string): number[] {
   return [...text].flatMap((rune) => {
     const code = rune.codePointAt(0)!;
@@ -25,7 +25,7 @@ export function base64(text: string): string {
   return out;
 }
 
-/** The text that was written as base64; bytes that are no UTF-8 come out one by one. */
+/** Decodes base64 to text. Bytes that aren't valid UTF-8 are returned individually. */
 export function fromBase64(encoded: string): string {
   const digits = [...encoded.replace(/[^A-Za-z0-9+/]/g, '')].map((rune) => ALPHABET.indexOf(rune));
   const bytes: number[] = [];

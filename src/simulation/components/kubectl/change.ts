@@ -10,7 +10,7 @@ import type { Problem, Session } from './session.ts';
 
 type DryRun = 'none' | 'client' | 'server';
 
-/** What `--dry-run` says. */
+/** Parses `--dry-run`. */
 export function dryRunOf(flags: Flags): DryRun {
   const value = flags.text('dry-run');
   if (value === 'unchanged' || value === 'true') return 'client';
@@ -23,7 +23,7 @@ const suffixes: Readonly<Record<DryRun, string>> = { none: '', client: ' (dry ru
 
 export const dryRunSuffix = (flags: Flags): string => suffixes[dryRunOf(flags)];
 
-/** `deployment.apps/web scaled`, or the object itself as `-o` wants it. */
+/** Prints a message such as `deployment.apps/web scaled`, or the object in the `-o` format. */
 export function printChange(
   session: Session,
   flags: Flags,
@@ -33,7 +33,7 @@ export function printChange(
   suffix = dryRunSuffix(flags),
   alone = false,
 ): void {
-  // label and patch make a new printer for each object; with it begins a new stream of documents.
+  // label and patch create a new printer for each object, which starts a new document stream.
   if (alone) session.printer = undefined;
   const printer = printerFor(session, flags);
   const typed = object.kind
@@ -77,7 +77,7 @@ function fieldValidationOf(flags: Flags): 'Strict' | 'Warn' | 'Ignore' {
   );
 }
 
-/** Notes what the server said against a manifest, field by field, with the place in the text. */
+/** Records the server's field errors for a manifest, with their positions in the text. */
 export function noteProblems(session: Session, manifest: ManifestObject | undefined, status: Status): void {
   if (!manifest) return;
   for (const { message, field } of complaintsOf(status)) session.problems.push(located(manifest, message, field));

@@ -3,28 +3,28 @@ import type { Flag } from './arguments/flags.ts';
 import type { Flags } from './arguments/parse.ts';
 import type { Session } from './session.ts';
 
-/** What a verb is run with. */
+/** The arguments and flags that a command runs with. */
 export interface Invocation {
   readonly args: readonly string[];
-  /** What stands behind `--`. */
+  /** The arguments after `--`. */
   readonly dashed: readonly string[] | undefined;
   readonly flags: Flags;
   /** 'kubectl rollout undo', for hints. */
   readonly path: string;
 }
 
-/** A verb of kubectl: a name, its flags and what it does. Give up by throwing a KubectlError. */
+/** A kubectl command, with its name, flags and implementation. To fail, throw a KubectlError. */
 export interface Command {
   readonly name: string;
   readonly aliases?: readonly string[];
   readonly flags?: readonly Flag[];
   readonly subcommands?: readonly Command[];
-  /** What stands behind `--` is no argument like the others. */
+  /** True if the arguments after `--` are kept separate from the others. */
   readonly takesDashed?: boolean;
-  /** Of a group: asking for nothing is no mistake. */
+  /** For a command group, true if running it without a subcommand isn't an error. */
   readonly helpIsAnswer?: boolean;
-  /** It does not speak to the cluster. */
+  /** True if the command doesn't contact the cluster. */
   readonly offline?: boolean;
-  /** Absent: only its subcommands do something. */
+  /** Absent for a command that only groups subcommands. */
   run?(session: Session, invocation: Invocation): Process<void>;
 }

@@ -11,15 +11,15 @@ import { type NodeResourcesFitArgs, scorerOf } from './resource-scorers.ts';
 const NAME = 'NodeResourcesFit';
 
 /**
- * The node must have what the pod asks for: a place, cpu, memory, local disk and extended resources. Scores by the strategy of the profile.
- * Source: kubernetes v1.32 plugins/noderesources/fit.go.
+ * Requires a node to have a free pod slot and the CPU, memory, ephemeral storage and extended resources that the pod
+ * requests. Scores nodes with the profile's strategy. Source: kubernetes v1.32 plugins/noderesources/fit.go.
  */
 export function nodeResourcesFit(_handle: Handle, args: PluginArgs): AnyPlugin {
   const options = (args[NAME] ?? {}) as NodeResourcesFitArgs;
   const scorer = scorerOf(options);
   const verdicts = new Map<string, Status>();
 
-  /** The same missing resources, the same verdict object: it is asked for per node. */
+  /** Reuses one Status for each set of missing resources, because this runs for every node. */
   function verdict(reasons: readonly string[]): Status {
     const name = reasons.length === 1 ? reasons[0] : reasons.join('\n');
     let status = verdicts.get(name);
@@ -48,7 +48,7 @@ export function nodeResourcesFit(_handle: Handle, args: PluginArgs): AnyPlugin {
   };
 }
 
-/** The fast answer to what `missing` explains. */
+/** A fast check for the common case. `missing` gives the reasons. */
 function fits(pod: PodInfo, node: NodeInfo): boolean {
   const { requests } = pod;
   const { allocatable } = node;
@@ -87,7 +87,7 @@ function isIgnored(name: string, options: NodeResourcesFitArgs): boolean {
   return slash >= 0 && options.ignoredResourceGroups?.includes(name.slice(0, slash)) === true;
 }
 
-/** Whether the empty node would do, and its older version would not have, or had less of something. */
+/** Returns whether the pod fits the empty node, and the node is new, didn't fit before, or gained resources. */
 function mayFitNow(pod: PodInfo, old: Node | undefined, node: Node): boolean {
   if (!fitsEmpty(pod, node)) return false;
   return old === undefined || !fitsEmpty(pod, old) || hasMoreOf(pod, old, node);

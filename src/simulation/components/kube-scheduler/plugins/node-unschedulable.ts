@@ -9,8 +9,8 @@ const UNSCHEDULABLE = unresolvable(NAME, 'node(s) were unschedulable');
 const TAINT: Taint = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
 
 /**
- * Keeps pods off cordoned nodes unless they tolerate the taint that a cordon means.
- * Source: kubernetes v1.32 plugins/nodeunschedulable/node_unschedulable.go.
+ * Keeps pods off cordoned nodes unless they tolerate the unschedulable taint. Source: kubernetes v1.32
+ * plugins/nodeunschedulable/node_unschedulable.go.
  */
 export const nodeUnschedulable = (): AnyPlugin => ({
   name: NAME,

@@ -9,7 +9,7 @@ import { claimNameOf, classOf, hintForOwnClaim } from './volume-claims.ts';
 const NAME = 'NodeVolumeLimits';
 const TOO_MANY = unschedulable(NAME, 'node(s) exceed max volume count');
 
-/** Drivers by volume. */
+/** Maps each volume to its driver. */
 type Volumes = Map<string, string>;
 
 const EVENTS: ReturnType<NonNullable<AnyPlugin['events']>> = [
@@ -24,14 +24,14 @@ const EVENTS: ReturnType<NonNullable<AnyPlugin['events']>> = [
 ];
 
 /**
- * A CSI driver can attach only so many volumes to a node. Source: kubernetes v1.32 plugins/nodevolumelimits/csi.go.
- * Differs: in-tree volumes don't count toward any driver's limit.
+ * Enforces each CSI driver's limit on attached volumes per node. Source: kubernetes v1.32
+ * plugins/nodevolumelimits/csi.go. Differs: in-tree volumes don't count toward any driver's limit.
  */
 export function nodeVolumeLimits(handle: Handle): AnyPlugin {
   const { listers } = handle;
   const key = handle.stateKey<ReadonlyMap<string, Volumes>>(NAME);
 
-  /** Adds the pod's CSI volumes; a missing claim of a new pod is an error, of an old one not. */
+  /** Adds the pod's CSI volumes. A missing PVC is an error for the new pod, but not for an existing one. */
   function collect(pod: Pod, volumes: Volumes, isNew: boolean): Status | null {
     const namespace = pod.metadata!.namespace ?? '';
     for (const volume of pod.spec!.volumes ?? []) {
@@ -50,7 +50,7 @@ export function nodeVolumeLimits(handle: Handle): AnyPlugin {
     return null;
   }
 
-  /** Of a claim without a volume: the driver that its class names, and an id of its own. */
+  /** Returns a PVC's driver and volume handle. An unbound PVC uses its class's provisioner and a unique ID. */
   function driverAndVolume(claim: PersistentVolumeClaim, namespace: string): readonly [string, string] {
     const volumeName = claim.spec?.volumeName;
     const volume = volumeName ? listers.persistentVolumes.get('', volumeName) : undefined;
@@ -96,7 +96,7 @@ export function nodeVolumeLimits(handle: Handle): AnyPlugin {
   };
 }
 
-/** What is attached, by node: a volume stays for a while when its last pod has left. */
+/** Returns the attached volumes by node. A volume stays attached for a while after its last pod is deleted. */
 function attachments(listers: Listers): ReadonlyMap<string, Volumes> {
   const byNode = new Map<string, Volumes>();
   for (const { spec } of listers.volumeAttachments.all() as Iterable<VolumeAttachment>) {

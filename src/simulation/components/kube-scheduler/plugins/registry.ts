@@ -19,8 +19,8 @@ import { volumeRestrictions } from './volume-restrictions.ts';
 import { volumeZone } from './volume-zone.ts';
 
 /**
- * The default profile. The order is the order in which the plugins run: a node is refused by the first that refuses it.
- * Source: kubernetes v1.32 pkg/scheduler/apis/config/v1/default_plugins.go.
+ * The default profile, in the order that the plugins run. The first plugin that rejects a node is reported. Source:
+ * kubernetes v1.32 pkg/scheduler/apis/config/v1/default_plugins.go.
  */
 export const defaultProfile: readonly ProfileEntry[] = [
   { name: 'SchedulingGates', plugin: schedulingGates, weight: 0 },

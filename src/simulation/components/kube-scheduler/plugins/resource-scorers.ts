@@ -24,7 +24,7 @@ export interface NodeResourcesFitArgs {
 }
 
 type Scorer = (pod: PodInfo, node: NodeInfo) => number;
-/** How good it is that `requested` of `allocatable` (> 0) would be taken, 0 to 100. */
+/** Scores the use of `requested` out of `allocatable` (> 0), from 0 to 100. */
 type PartScorer = (requested: number, allocatable: number) => number;
 
 const CPU_AND_MEMORY: readonly ResourceSpec[] = [
@@ -48,7 +48,7 @@ export function scorerOf(args: NodeResourcesFitArgs): Scorer {
   }
 }
 
-/** LeastAllocated over cpu and memory alike, written out: it is asked for each node of each pod. */
+/** A specialized LeastAllocated for equally weighted CPU and memory, because it runs for every node and pod. */
 function leastAllocatedByDefault(pod: PodInfo, node: NodeInfo): number {
   const { milliCpu, memoryBytes } = node.allocatable;
   if (milliCpu === 0)
@@ -60,7 +60,7 @@ function leastAllocatedByDefault(pod: PodInfo, node: NodeInfo): number {
 
 const leastAllocated: PartScorer = (requested, allocatable) =>
   requested > allocatable ? 0 : Math.trunc(((allocatable - requested) * MAX_NODE_SCORE) / allocatable);
-// More than there is counts as all of it: pods without requests are counted with assumed ones.
+// Requests are capped at allocatable. They can exceed it because pods without requests get default ones.
 const mostAllocated: PartScorer = (requested, allocatable) =>
   Math.trunc(((requested > allocatable ? allocatable : requested) * MAX_NODE_SCORE) / allocatable);
 
@@ -70,7 +70,10 @@ function byShape(shape: readonly UtilizationShapePoint[]): PartScorer {
     broken(points, requested > allocatable ? 100 : Math.trunc((requested * 100) / allocatable));
 }
 
-/** The value at `x` of the broken line through the points. Source: kubernetes v1.32 plugins/helper/shape_score.go. */
+/**
+ * Evaluates the piecewise linear function through `points` at `x`. Source: kubernetes v1.32
+ * plugins/helper/shape_score.go.
+ */
 function broken(points: readonly { x: number; y: number }[], x: number): number {
   for (let i = 0; i < points.length; i++) {
     if (x > points[i].x) continue;
@@ -102,7 +105,9 @@ function weighted(
   };
 }
 
-/** What the node has of a resource; 0 for an extended one that the pod does not ask for, so that it does not count. */
+/**
+ * Returns a node's allocatable amount. An extended resource that the pod doesn't request returns 0, so it's ignored.
+ */
 export function allocatableOf(node: NodeInfo, name: string, pod: PodInfo): number {
   switch (name) {
     case 'cpu':
@@ -116,14 +121,14 @@ export function allocatableOf(node: NodeInfo, name: string, pod: PodInfo): numbe
   }
 }
 
-/** What would be taken with the pod, where pods without requests count with assumed ones. */
+/** Returns the node's total requests including the pod, using defaults for pods without requests. */
 function nonZeroRequested(node: NodeInfo, pod: PodInfo, name: string): number {
   if (name === 'cpu') return node.nonZeroMilliCpu + pod.nonZeroMilliCpu;
   if (name === 'memory') return node.nonZeroMemoryBytes + pod.nonZeroMemoryBytes;
   return requestedOf(node, pod, name);
 }
 
-/** What would be taken with the pod, by what was asked for. */
+/** Returns the node's total actual requests including the pod. */
 export function requestedOf(node: NodeInfo, pod: PodInfo, name: string): number {
   switch (name) {
     case 'cpu':

@@ -4,7 +4,10 @@ import { unresolvable } from '../framework/status.ts';
 
 const NAME = 'SchedulingGates';
 
-/** Holds back pods until somebody has removed all of their gates. Source: kubernetes v1.32 plugins/schedulinggates/scheduling_gates.go. */
+/**
+ * Holds back a pod until all its scheduling gates are removed. Source: kubernetes v1.32
+ * plugins/schedulinggates/scheduling_gates.go.
+ */
 export const schedulingGates = (): AnyPlugin => ({
   name: NAME,
   events: () => [{ resource: 'UnscheduledPod', actions: Action.UpdatePodSchedulingGatesEliminated }],

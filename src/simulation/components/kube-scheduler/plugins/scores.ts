@@ -1,8 +1,8 @@
 import { MAX_NODE_SCORE } from '../framework/interface.ts';
 
 /**
- * Stretches scores to [0, 100] by the greatest; `reverse` turns them round, so that the fewest points are best.
- * Source: kubernetes v1.32 plugins/helper/normalize_score.go, DefaultNormalizeScore.
+ * Scales scores to [0, 100] relative to the maximum. `reverse` inverts them, so that the lowest raw score wins. Source:
+ * kubernetes v1.32 plugins/helper/normalize_score.go, DefaultNormalizeScore.
  */
 export function normalizeByMax(scores: number[], reverse: boolean): void {
   let max = 0;

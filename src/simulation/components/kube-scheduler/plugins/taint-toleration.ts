@@ -15,14 +15,17 @@ const mayBePreference = (toleration: Toleration): boolean =>
   !toleration.effect || toleration.effect === 'PreferNoSchedule';
 
 /**
- * Nodes with taints that the pod does not tolerate are out; of the rest, the fewer PreferNoSchedule taints it does not tolerate, the better.
- * Source: kubernetes v1.32 plugins/tainttoleration/taint_toleration.go.
+ * Filters out nodes with taints that the pod doesn't tolerate, and prefers nodes with fewer untolerated
+ * PreferNoSchedule taints. Source: kubernetes v1.32 plugins/tainttoleration/taint_toleration.go.
  */
 export function taintToleration(handle: Handle): AnyPlugin {
   const key = handle.stateKey<readonly Toleration[]>(`PreScore${NAME}`);
   const verdicts = new Map<string, Map<string, Status>>();
 
-  /** By key and value, without a text made of both: while a big cluster comes up, most nodes are tainted at each look. */
+  /**
+   * Caches statuses by key and value without building a string, because most nodes are tainted while a large cluster
+   * starts.
+   */
   function verdict(taint: Taint): Status {
     const value = taint.value ?? '';
     let byValue = verdicts.get(taint.key);

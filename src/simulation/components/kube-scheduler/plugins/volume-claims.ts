@@ -9,16 +9,19 @@ export function claimNameOf(pod: Pod, volume: Volume): string | undefined {
   return volume.ephemeral ? `${pod.metadata!.name}-${volume.name}` : undefined;
 }
 
-/** The beta annotation goes before the field. Source: kubernetes v1.32 component-helpers storage/volume/helpers.go, GetPersistentVolumeClaimClass. */
+/**
+ * The beta annotation takes precedence over the field. Source: kubernetes v1.32 component-helpers
+ * storage/volume/helpers.go, GetPersistentVolumeClaimClass.
+ */
 export function classOf({ metadata, spec }: PersistentVolumeClaim): string {
   return metadata?.annotations?.['volume.beta.kubernetes.io/storage-class'] ?? spec?.storageClassName ?? '';
 }
 
-/** Bound by both sides: the volume is named and the controller has said that it is done. */
+/** Returns true if the PVC names its volume and the controller has marked the binding as complete. */
 export const isFullyBound = ({ metadata, spec }: PersistentVolumeClaim): boolean =>
   !!spec?.volumeName && metadata?.annotations?.['pv.kubernetes.io/bind-completed'] !== undefined;
 
-/** The hint for events of claims: only the pod's own may help it. */
+/** The queueing hint for PVC events. Only the pod's own PVCs can make it schedulable. */
 export function hintForOwnClaim(
   { pod }: PodInfo,
   old: KubeObject | undefined,

@@ -12,7 +12,7 @@ const CLAIM_TAKEN = unschedulable(
   'node has pod using PersistentVolumeClaim with the same name and ReadWriteOncePod access mode',
 );
 
-/** What PreFilter finds out: the pod's ReadWriteOncePod claims and how many of them some pod uses already. */
+/** The PreFilter state: the pod's ReadWriteOncePod claims, and how many of them are already in use. */
 class ClaimState {
   readonly claims: ReadonlySet<string>;
   conflicts: number;
@@ -32,7 +32,8 @@ class ClaimState {
 }
 
 /**
- * Disks that can be mounted once only, and claims for one pod only. Source: kubernetes v1.32 plugins/volumerestrictions/volume_restrictions.go.
+ * Enforces exclusive access for disks that can be mounted only once and for ReadWriteOncePod claims. Source: kubernetes
+ * v1.32 plugins/volumerestrictions/volume_restrictions.go.
  */
 export function volumeRestrictions(handle: Handle): AnyPlugin {
   const key = handle.stateKey<ClaimState>(`PreFilter${NAME}`);
@@ -78,7 +79,7 @@ export function volumeRestrictions(handle: Handle): AnyPlugin {
   };
 }
 
-/** Whether a pod that is gone had a disk or a claim that this one wants, too. */
+/** Returns whether a deleted pod used a disk or claim that this pod also needs. */
 function stoodInTheWay(gone: Pod, pod: PodInfo): boolean {
   if (gone.metadata!.namespace !== pod.namespace) return false;
   const { volumes = [] } = pod.pod.spec!;
@@ -95,7 +96,7 @@ function stoodInTheWay(gone: Pod, pod: PodInfo): boolean {
 const isExclusiveDisk = (volume: Volume): boolean =>
   !!(volume.gcePersistentDisk || volume.awsElasticBlockStore || volume.rbd || volume.iscsi);
 
-/** Source: as above, isVolumeConflict. Some kinds of disk may be shared when all only read. */
+/** Some disk types can be shared if all mounts are read-only. Source: as above, isVolumeConflict. */
 function disksConflict(a: Volume, b: Volume): boolean {
   if (a.gcePersistentDisk && b.gcePersistentDisk) {
     return (

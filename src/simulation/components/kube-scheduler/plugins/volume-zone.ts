@@ -16,16 +16,16 @@ const SUCCESSORS: ReadonlyMap<string, string> = new Map([
   [BETA_REGION, REGION],
 ]);
 
-/** A label of a volume of the pod: the node must have one of the values. */
+/** A topology label on one of the pod's volumes. The node must have one of its values. */
 interface VolumeTopology {
   readonly key: string;
   readonly values: readonly string[];
 }
 
 /**
- * A pod must be in the zones of its volumes, by the labels of these. Source: kubernetes v1.32 plugins/volumezone/volume_zone.go.
- * Differs: as with InterPodAffinity, any change to a node's labels requeues a pending pod, even a change that can't
- * help. This adds scheduling attempts but never changes the result.
+ * Requires a node to be in the zones given by the labels of the pod's volumes. Source: kubernetes v1.32
+ * plugins/volumezone/volume_zone.go. Differs: as with InterPodAffinity, any change to a node's labels requeues a
+ * pending pod, even a change that can't help. This adds scheduling attempts but never changes the result.
  */
 export function volumeZone(handle: Handle): AnyPlugin {
   const key = handle.stateKey<readonly VolumeTopology[]>(`PreFilter${NAME}`);
@@ -79,7 +79,7 @@ function topologiesOf({ listers }: Handle, pod: PodInfo): VolumeTopology[] | Sta
   return topologies;
 }
 
-/** A claim without a volume is fine when its class waits for the pod. */
+/** An unbound claim is allowed if its class uses WaitForFirstConsumer. */
 function refuseUnbound(listers: Handle['listers'], className: string): Status | null {
   if (className === '') return unresolvable(NAME, 'PersistentVolumeClaim had no pv name and storageClass name');
   const storageClass = listers.storageClasses.get('', className);

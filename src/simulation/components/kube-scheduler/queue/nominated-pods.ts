@@ -3,7 +3,10 @@ import type { PodInfo } from '../framework/pod-info.ts';
 
 const NOBODY: readonly PodInfo[] = [];
 
-/** Which pods wait for a place that preemption makes for them. Source: kubernetes v1.32 pkg/scheduler/backend/queue/nominator.go. */
+/**
+ * Tracks the pods that are waiting for preemption to free their nominated node. Source: kubernetes v1.32
+ * pkg/scheduler/backend/queue/nominator.go.
+ */
 export class NominatedPods implements Nominator {
   private readonly byNode = new Map<string, PodInfo[]>();
   private readonly nodes = new Map<string, string>();

@@ -4,7 +4,7 @@ import type { PodInfo } from '../framework/pod-info.ts';
 /** A pod that waits for a node. Source: kubernetes v1.32 pkg/scheduler/framework/types.go, QueuedPodInfo. */
 export class QueuedPod {
   info: PodInfo;
-  /** When it was put into the queue last. */
+  /** When the pod was last added to the queue. */
   queuedUs: number;
   /** When it was first seen. */
   readonly since: number;
@@ -13,7 +13,7 @@ export class QueuedPod {
   unschedulablePlugins: ReadonlySet<string> = NONE;
   /** The plugin that keeps it out of the active queue; empty when none. */
   gatedBy = '';
-  /** What made it come (again): the cause of its next attempt. */
+  /** The span that queued the pod, which is the cause of its next attempt. */
   span: SpanId;
   /** When its back-off ends; meaningful in the back-off queue. */
   backoffEndsUs = 0;

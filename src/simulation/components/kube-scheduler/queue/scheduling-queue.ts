@@ -9,9 +9,9 @@ import { QueuedPod } from './queued-pod.ts';
 
 interface QueueOptions {
   readonly compare: (a: QueueOrder, b: QueueOrder) => number;
-  /** What keeps the pod out of the active queue, or null. */
+  /** Returns the status that keeps the pod out of the active queue, or null. */
   readonly preEnqueue: (pod: PodInfo) => Status | null;
-  /** The interests of a pod's profile, by plugin name. */
+  /** Returns the events that each plugin in the pod's profile registered, by plugin name. */
   readonly interests: (pod: PodInfo) => ReadonlyMap<string, readonly ClusterEventWithHint[]>;
   nowUs(): number;
   span(): SpanId;
@@ -25,13 +25,13 @@ interface InFlightEvent {
   readonly object: KubeObject | undefined;
 }
 
-/** How long a pod may lie unschedulable before it is tried again without a reason. */
+/** How long a pod stays unschedulable before it's retried without a triggering event. */
 const MAX_UNSCHEDULABLE_US = 300_000_000;
 
 /**
- * Pods that wait: ready to be tried (active), failed a moment ago (back-off), and refused until something happens (unschedulable).
- * Source: kubernetes v1.32 pkg/scheduler/backend/queue/scheduling_queue.go. The caller turns the crank: `flushBackoff` each second,
- * `flushUnschedulable` every 30 s.
+ * Holds pending pods in three queues: active (ready to try), backoff (recently failed), and unschedulable (waiting for
+ * a cluster event). The caller must run `flushBackoff` every second and `flushUnschedulable` every 30 s. Source:
+ * kubernetes v1.32 pkg/scheduler/backend/queue/scheduling_queue.go.
  */
 export class SchedulingQueue {
   private readonly active: Heap<QueuedPod>;
@@ -39,12 +39,12 @@ export class SchedulingQueue {
   private readonly unschedulable = new Map<string, QueuedPod>();
   /** Unschedulable pods by the plugin that refused them. */
   private readonly refusedBy = new Map<string, Set<QueuedPod>>();
-  /** Pods in hand, with the number of events that were known when they were taken. */
+  /** The pods being scheduled, each with the event count at the time it was popped. */
   private readonly inFlight = new Map<string, number>();
   private readonly events: InFlightEvent[] = [];
   private forgottenEvents = 0;
   private readonly bell = new Signal();
-  /** Rings when a pod enters the back-off queue. */
+  /** Notified when a pod enters the backoff queue. */
   readonly backoffBell = new Signal();
   readonly unschedulableBell = new Signal();
   private readonly options: QueueOptions;
@@ -74,7 +74,7 @@ export class SchedulingQueue {
     return this.unschedulable.size;
   }
 
-  /** Up to `most` pods of each part, for the inside view. */
+  /** Returns up to `most` pods from each queue, for inspection. */
   list(most: number): { active: QueuedPod[]; backoff: QueuedPod[]; unschedulable: QueuedPod[] } {
     const active = this.active
       .values()
@@ -89,7 +89,7 @@ export class SchedulingQueue {
     return { active, backoff, unschedulable };
   }
 
-  /** A pod that was not seen before. */
+  /** Adds a new pod. */
   add(info: PodInfo): void {
     this.activate(new QueuedPod(info, this.options.nowUs(), this.options.span()));
   }
@@ -110,7 +110,7 @@ export class SchedulingQueue {
     return queued;
   }
 
-  /** The attempt is over; events that happened meanwhile need not be kept for it. */
+  /** Ends a pod's attempt, so the events recorded during it can be discarded. */
   done(uid: string): void {
     if (!this.inFlight.delete(uid)) return;
     if (this.inFlight.size > 0) return this.forgetEvents();
@@ -119,7 +119,7 @@ export class SchedulingQueue {
   }
 
   private forgetEvents(): void {
-    // The Map keeps the order of taking, so the first is the one that needs the oldest events.
+    // The Map is in pop order, so its first entry needs the oldest events.
     const oldest: number = this.inFlight.values().next().value!;
     const gone = oldest - this.forgottenEvents;
     if (gone < 256) return;
@@ -128,8 +128,8 @@ export class SchedulingQueue {
   }
 
   /**
-   * Puts back a pod that found no node. What happened during its attempt may bring it back at once; without a plugin to blame
-   * it was an error, and it is tried again after its back-off.
+   * Returns a pod to the queue after a failed attempt. An event during the attempt may requeue it at once. If no plugin
+   * rejected it, the failure was an error, and it's retried after its backoff.
    */
   addUnschedulable(queued: QueuedPod, refusedBy: ReadonlySet<string>): void {
     const { uid } = queued;
@@ -152,7 +152,7 @@ export class SchedulingQueue {
     return false;
   }
 
-  /** Tells that something happened: pods that were refused for it come back. */
+  /** Requeues the unschedulable pods that an event may help. */
   moveAll(event: ClusterEvent, old?: KubeObject, object?: KubeObject): void {
     if (this.inFlight.size > 0) this.events.push({ event, old, object });
     if (this.unschedulable.size === 0) return;
@@ -164,7 +164,7 @@ export class SchedulingQueue {
     }
   }
 
-  /** The unschedulable pods that a plugin refused which has an interest in the event. */
+  /** Returns the unschedulable pods that were rejected by a plugin that registered for this event. */
   private concerned(event: ClusterEvent): Iterable<QueuedPod> {
     if (event.resource === '*') return [...this.unschedulable.values()];
     const found = new Set<QueuedPod>();
@@ -183,7 +183,7 @@ export class SchedulingQueue {
     object: KubeObject | undefined,
   ): boolean {
     if (event.resource === '*' || queued.unschedulablePlugins.size === 0) return true;
-    // A change of a waiting pod helps that pod only.
+    // A change to an unscheduled pod can only help that pod.
     if (event.resource === 'UnscheduledPod' && object?.metadata.uid !== queued.info.pod.metadata.uid) return false;
     const interests = this.options.interests(queued.info);
     for (const plugin of queued.unschedulablePlugins) {
@@ -195,7 +195,7 @@ export class SchedulingQueue {
     return false;
   }
 
-  /** A new version of a pod that has no node. `changes` are the events that the difference means. */
+  /** Updates an unscheduled pod. `changes` are the events derived from the difference. */
   update(info: PodInfo, changes: readonly ClusterEvent[], old: KubeObject, object: KubeObject): void {
     const { uid } = info;
     const queued = this.active.get(uid) ?? this.backoff.get(uid) ?? this.unschedulable.get(uid);
@@ -218,7 +218,7 @@ export class SchedulingQueue {
     if (this.unschedulable.has(uid)) this.unshelve(uid);
   }
 
-  /** Lets pods whose back-off is over become active. */
+  /** Activates the pods whose backoff has ended. */
   flushBackoff(): void {
     const nowUs = this.options.nowUs();
     for (
@@ -231,7 +231,7 @@ export class SchedulingQueue {
     }
   }
 
-  /** Lets pods come back that lay unschedulable for five minutes. */
+  /** Requeues the pods that have been unschedulable for five minutes. */
   flushUnschedulable(): void {
     const beforeUs = this.options.nowUs() - MAX_UNSCHEDULABLE_US;
     for (const queued of [...this.unschedulable.values()]) {

@@ -23,15 +23,15 @@ interface DiscoveryList {
 
 const AGGREGATED = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
 
-/** As kubectl's cache of discovery on disk: it outlives a run, and is asked anew only for what it does not have. */
+/** Like kubectl's discovery cache on disk, this persists between runs and is refreshed only on a miss. */
 const cache = new WeakMap<object, readonly Mapping[]>();
 
-/** The custom resources that discovery told of when it was last asked. */
+/** Returns the custom resources from the last discovery. */
 export function* knownCustom(session: Session): Process<readonly Mapping[]> {
   return cache.get(session.client.actor) ?? (yield* discover(session));
 }
 
-/** The first custom resource that `matches`; discovery is asked again before it is given up. */
+/** Returns the first matching custom resource, refreshing discovery on a miss. */
 export function* findCustom(session: Session, matches: (mapping: Mapping) => boolean): Process<Mapping | undefined> {
   const known = cache.get(session.client.actor)?.find(matches);
   return known ?? (yield* discover(session)).find(matches);
@@ -49,7 +49,9 @@ function* discover(session: Session): Process<readonly Mapping[]> {
   return mappings;
 }
 
-/** Projects beside Kubernetes have groups such as `gateway.networking.k8s.io`, too. */
+/**
+ * Built-in groups are listed explicitly, because other projects also use groups such as `gateway.networking.k8s.io`.
+ */
 const ownGroups: ReadonlySet<string> = new Set([...kinds, ...reviewKinds].map(({ group }) => group));
 
 const isCustom = ({ responseKind: { group } }: Discovered): boolean => group.includes('.') && !ownGroups.has(group);

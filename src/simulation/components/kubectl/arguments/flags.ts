@@ -1,4 +1,7 @@
-/** How a flag takes its value. `optional` may stand alone and then means `alone`; `strings` splits at commas, `texts` does not. */
+/**
+ * How a flag takes its value. `optional` defaults to `alone` if given without one. `strings` splits at commas, and
+ * `texts` doesn't.
+ */
 type FlagKind = 'text' | 'texts' | 'strings' | 'bool' | 'int' | 'duration' | 'optional';
 
 /** One flag of a command, as pflag would declare it. */
@@ -10,7 +13,7 @@ export interface Flag {
   /** Value of an `optional` flag without `=value`. */
   readonly alone?: string;
   readonly required?: boolean;
-  /** What is said whenever it is used. */
+  /** The deprecation message printed whenever the flag is used. */
   readonly deprecated?: string;
   /** It isn't simulated, so any value but the default is an error. */
   readonly isRejected?: boolean;
@@ -84,5 +87,5 @@ export const fileFlags: readonly Flag[] = [strings('filename', 'f'), text('kusto
 export const dryRunFlag: Flag = optional('dry-run', 'unchanged', 'none');
 export const validateFlag: Flag = optional('validate', 'strict', 'strict');
 export const selectorFlag: Flag = text('selector', 'l');
-/** Of commands that change objects and print what became of them. */
+/** The flags of commands that change objects and print the result. */
 export const changeFlags: readonly Flag[] = [...outputFlags, dryRunFlag];

@@ -2,7 +2,7 @@ import type { KubeObject } from '../../../apimachinery/meta.ts';
 import type { Failure } from '../errors.ts';
 import type { Info, Targets } from './targets.ts';
 
-/** What the files have, as it is: for `--local`. */
+/** Returns the objects from the files without contacting the server, for `--local`. */
 export const localInfos = (found: Targets): { infos: Info[]; failures: readonly Failure[] } => ({
   infos: found.targets.flatMap(({ mapping, namespace, name = '', manifest }) =>
     manifest
@@ -12,14 +12,14 @@ export const localInfos = (found: Targets): { infos: Info[]; failures: readonly 
   failures: found.failures,
 });
 
-/** Without the namespace that the file does not name. */
+/** Removes the namespace if the file doesn't specify one. */
 function asWritten(object: KubeObject, text: string): KubeObject {
   if (/^\s*"?namespace"?:/m.test(text)) return object;
   const { namespace: _, ...metadata } = object.metadata;
   return { ...object, metadata };
 }
 
-/** With the fields that Go's structs always print, be they empty. */
+/** Adds the fields that Go's structs always print, even when empty. */
 export function typed(object: KubeObject): KubeObject {
   const { metadata, spec } = object;
   const stamped = { ...metadata, creationTimestamp: metadata.creationTimestamp ?? null } as KubeObject['metadata'];

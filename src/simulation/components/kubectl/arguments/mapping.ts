@@ -5,7 +5,7 @@ import { fail } from '../errors.ts';
 import type { Session } from '../session.ts';
 import { findCustom, knownCustom } from './discovered.ts';
 
-/** What kubectl knows of a resource: its place in the API and its names. A Kind is one. */
+/** A resource's API location and names, as kubectl sees them. A Kind satisfies this interface. */
 export interface Mapping {
   readonly group: string;
   readonly version: string;
@@ -29,18 +29,18 @@ export const groupResourceOf = (mapping: Mapping): string =>
 export const apiVersionOfMapping = (mapping: Mapping): string =>
   mapping.group === '' ? mapping.version : `${mapping.group}/${mapping.version}`;
 
-/** The mapping of a name on the command line, or an error as kubectl's when the server has none. */
+/** Resolves a resource name from the command line, or fails with kubectl's error if the server has none. */
 export function* mappingOf(session: Session, name: string): Process<Mapping> {
   return (yield* findMapping(session, name)) ?? fail(`the server doesn't have a resource type "${name.split('.')[0]}"`);
 }
 
-/** A name in a version that is served beside the preferred one; kubectl's mapper finds the preferred one by it. */
+/** Resolves a name qualified with a non-preferred version to the preferred one, as kubectl's mapper does. */
 function inOlderVersion(name: string): Mapping | undefined {
   const [, bare, version, group] = /^([^.]+)\.(v\d\w*)\.(.+)$/.exec(name) ?? [];
   return bare !== undefined && `${group}/${version}` === 'autoscaling/v1' ? kindByName(`${bare}.${group}`) : undefined;
 }
 
-/** The same without an error. */
+/** Like `mappingOf`, but returns undefined instead of failing. */
 export function* findMapping(session: Session, name: string): Process<Mapping | undefined> {
   warnOfNamesakes(session, name.toLowerCase());
   return kindByName(name) ?? inOlderVersion(name) ?? (yield* customMapping(session, name));
@@ -76,7 +76,7 @@ export function* mappingOfType(
   );
 }
 
-/** Some commands know Kubernetes' own types only. */
+/** Fails for a custom type, for commands that support only built-in types. */
 export function requireRegistered({ group, version, kind }: Mapping): void {
   const known =
     kindByKind(group, kind) !== undefined || reviewKinds.some((one) => one.group === group && one.kind === kind);
@@ -106,7 +106,7 @@ export function* categoryMembers(session: Session, category: string): Process<Ma
     .filter((kind) => kind.categories.includes(category))
     .sort((a, b) => rank(a) - rank(b) || (a.resource < b.resource ? -1 : a.resource > b.resource ? 1 : 0));
   const known = yield* knownCustom(session);
-  // Only in its preferred version, which stands first.
+  // List each resource only in its preferred version, which comes first.
   const custom = known.filter(
     (one, i) =>
       one.categories.includes(category) &&

@@ -5,7 +5,7 @@ import { quote } from '../../../apimachinery/go-format.ts';
 import { KubectlError } from '../errors.ts';
 import type { Flag } from './flags.ts';
 
-/** The flags of one command line, by name; what was not given has its default. */
+/** The parsed flags of a command line. Flags that weren't given have their defaults. */
 export class Flags {
   private readonly given: ReadonlyMap<string, readonly string[]>;
   private readonly known: ReadonlyMap<string, Flag>;
@@ -15,7 +15,7 @@ export class Flags {
     this.given = given;
   }
 
-  /** True when the flag stands on the command line. */
+  /** Returns true if the flag was given on the command line. */
   changed(name: string): boolean {
     return this.given.has(name);
   }
@@ -32,19 +32,18 @@ export class Flags {
     return Number(this.text(name));
   }
 
-  /** Microseconds. */
   durationUs(name: string): number {
     return parseGoDuration(this.text(name)) ?? 0;
   }
 
-  /** What was given, in its order, as pflag writes it: `--output=yaml`. */
+  /** Returns the given flags in order, formatted as pflag does: `--output=yaml`. */
   spelled(): string[] {
     const textOf = (name: string): string =>
       /^(strings|texts)$/.test(this.known.get(name)?.kind ?? '') ? this.list(name).join(',') : this.text(name);
     return [...this.given.keys()].map((name) => `--${name}=${textOf(name)}`);
   }
 
-  /** 'Flag --record has been deprecated, …', a line each. */
+  /** Returns a 'Flag --record has been deprecated, …' line for each deprecated flag that was used. */
   complaints(): string {
     const used = [...this.given.keys()]
       .map((name) => this.known.get(name)!)
@@ -62,7 +61,7 @@ export class Flags {
 
 export interface ParsedLine {
   readonly args: readonly string[];
-  /** What stands behind `--`, or undefined when there is none. */
+  /** The arguments after `--`, or undefined if there is no `--`. */
   readonly dashed: readonly string[] | undefined;
   readonly flags: Flags;
 }
@@ -80,7 +79,7 @@ const configuration = {
   'strip-aliased': true,
 };
 
-/** Takes a command line apart as pflag does, with pflag's words for what is wrong. `command` is what `--help` is offered for. */
+/** Parses a command line as pflag does, with pflag's error messages. `command` is used in the `--help` hint. */
 export function parseArguments(argv: readonly string[], known: readonly Flag[], command: string): ParsedLine {
   const byName = new Map(known.map((flag) => [flag.name, flag]));
   const byShort = new Map(known.flatMap((flag) => (flag.short ? [[flag.short, flag]] : [])));
@@ -113,8 +112,8 @@ function usageError(message: string, command: string): KubectlError {
 }
 
 /**
- * Writes out what pflag allows to be left away: `-oyaml` becomes `-o=yaml`, `--all` becomes `--all=true`, so that no word
- * is taken for the value of the flag before it.
+ * Expands pflag's shorthands (`-oyaml` to `-o=yaml`, `--all` to `--all=true`), so that no argument is mistaken for the
+ * preceding flag's value.
  */
 function spellOut(
   argv: readonly string[],

@@ -8,17 +8,17 @@ import { placeOf, type Session } from '../session.ts';
 import { categoryMembers, type Mapping, mappingOf } from './mapping.ts';
 import type { Flags } from './parse.ts';
 
-/** One thing, or one list of things, that a command line names. */
+/** An object, or a list of objects, that a command line refers to. */
 export interface Target {
   readonly mapping: Mapping;
-  /** '' for all namespaces, and for what lives in none. */
+  /** '' for all namespaces and for cluster-scoped resources. */
   readonly namespace: string;
-  /** Absent: all that the selectors match. */
+  /** If absent, the target is every object that matches the selectors. */
   readonly name?: string;
   readonly subresource?: string;
   readonly labelSelector?: string;
   readonly fieldSelector?: string;
-  /** The object as the file has it. */
+  /** The object from the file, if the target came from one. */
   readonly manifest?: ManifestObject;
 }
 
@@ -34,16 +34,19 @@ export interface Info {
 export interface Targets {
   readonly targets: readonly Target[];
   readonly failures: readonly Failure[];
-  /** One object was asked for by name: it is printed by itself, not in a list. */
+  /** True if one object was requested by name, so it's printed by itself instead of in a list. */
   readonly single: boolean;
 }
 
 interface TargetOptions {
-  /** Types may stand without names: all of them are meant. Default true. */
+  /** Whether a type without names means all its objects. Defaults to true. */
   readonly allowAll?: boolean;
-  /** `--all` is a selector that matches everything: it excludes `--selector` and names. Else it only stands for missing names. */
+  /**
+   * If true, `--all` is a match-everything selector that conflicts with `--selector` and names. Otherwise it only
+   * replaces missing names.
+   */
   readonly allOrSelector?: boolean;
-  /** `--selector` has another meaning here. */
+  /** True if `--selector` has a different meaning for this command. */
   readonly noSelector?: boolean;
   /** The type of arguments that are bare names. */
   readonly defaultType?: string;
@@ -56,7 +59,10 @@ Example resource specifications include:
    '<resource> <name>'
    '<resource>'`;
 
-/** What the arguments and `-f`, `-l`, `--field-selector`, `-A` and `--all` name. Source: cli-runtime resource/builder.go. */
+/**
+ * Resolves the targets from the arguments and `-f`, `-l`, `--field-selector`, `-A` and `--all`. Source: cli-runtime
+ * resource/builder.go.
+ */
 export function* targetsOf(
   session: Session,
   args: readonly string[],
@@ -146,7 +152,7 @@ function* mappingsOf(session: Session, list: string): Process<Mapping[]> {
   return mappings.filter((mapping, i) => mappings.indexOf(mapping) === i);
 }
 
-/** Reads every target from the server. What failed is told beside what was found. */
+/** Reads every target from the server, returning failures alongside the objects found. */
 export function* readInfos(session: Session, found: Targets): Process<{ infos: Info[]; failures: Failure[] }> {
   const infos: Info[] = [];
   const failures: Failure[] = [...found.failures];
@@ -158,7 +164,7 @@ export function* readInfos(session: Session, found: Targets): Process<{ infos: I
   return { infos, failures };
 }
 
-/** What kubectl puts before the server's words when a list is refused. Source: cli-runtime resource/selector.go. */
+/** Returns kubectl's prefix for the server's error when a list fails. Source: cli-runtime resource/selector.go. */
 export function unfound(target: Target, { reason }: Status): string {
   if (target.name !== undefined || (reason !== 'NotFound' && reason !== 'BadRequest')) return '';
   const { group, version, resource } = target.mapping;

@@ -1,4 +1,4 @@
-/** The build of yargs-parser without Node's modules, as far as it is used here. */
+/** Declares the parts of yargs-parser's browser build that are used here. */
 declare module 'yargs-parser/browser' {
   interface Options {
     readonly configuration: Readonly<Record<string, boolean>>;

@@ -8,7 +8,7 @@ import { fail, failWith, usage } from '../errors.ts';
 import type { Session } from '../session.ts';
 import { alignTabs, tableTabs } from '../tabwriter.ts';
 
-/** A resource as discovery tells of it. */
+/** A resource as listed in discovery. */
 interface Served {
   readonly name: string;
   readonly groupVersion: string;
@@ -93,7 +93,10 @@ function* fetched<T>(session: Session, path: string): Process<T> {
   return code === 200 ? (body as T) : failWith(body as Status);
 }
 
-/** Every resource in the version of its group that is preferred and has it; subresources are left out. Source: client-go discovery, ServerPreferredResources. */
+/**
+ * Returns every resource in the most preferred version that serves it, excluding subresources. Source: client-go
+ * discovery, ServerPreferredResources.
+ */
 function* servedResources(session: Session): Process<Served[]> {
   const { groups } = yield* fetched<{ groups: readonly Group[] }>(session, '/apis');
   const places = [

@@ -20,8 +20,9 @@ const KEEPER = 'kubectl-last-applied';
 const ATTEMPTS_MAX = 5;
 
 /**
- * After a server-side apply: makes what client-side apply managed the applier's own, so that later applies can take it away.
- * Answers the object if it changed. What fails here is only warned about. Source: kubectl cmd/apply/apply.go, migrateToSSAIfNecessary.
+ * After a server-side apply, transfers the fields managed by client-side apply to the applier, so that later applies
+ * can remove them. Returns the object if it changed. Failures are only warnings. Source: kubectl cmd/apply/apply.go,
+ * migrateToSSAIfNecessary.
  */
 export function* migrate(
   session: Session,
@@ -44,7 +45,10 @@ export function* migrate(
   return undefined;
 }
 
-/** The annotation would go with its manager, so it gets one of its own. Source: apply.go, saveLastApplyAnnotationIfNecessary. */
+/**
+ * Gives the last-applied annotation its own manager, so that it isn't removed along with the old one. Source: apply.go,
+ * saveLastApplyAnnotationIfNecessary.
+ */
 function* keepAnnotation(
   session: Session,
   flags: Flags,
@@ -90,7 +94,7 @@ function* moveManagers(
     const before = object.metadata.managedFields ?? [];
     const after = [...names].reduce<Entries>((entries, name) => upgraded(entries, name, query.fieldManager), before);
     if (deepEqual(before, after)) return undefined;
-    // Not a test: then the server answers a conflict when somebody was faster.
+    // Use `replace` instead of `test`, so that the server returns a conflict after a concurrent write.
     const body = [
       { op: 'replace', path: '/metadata/managedFields', value: after },
       { op: 'replace', path: '/metadata/resourceVersion', value: object.metadata.resourceVersion },
@@ -105,7 +109,7 @@ function* moveManagers(
 
 const fieldsOf = (entry: ManagedFieldsEntry): FieldSet => decodeFieldsV1(entry.fieldsV1) ?? FieldSet.empty;
 
-/** Who owns the annotation. */
+/** Returns the managers that own the annotation. */
 function ownersOf(entries: Entries, operation: string): ManagedFieldsEntry[] {
   return entries.filter((entry) => entry.operation === operation && fieldsOf(entry).has(ANNOTATION_PATH));
 }

@@ -10,7 +10,7 @@ import { lastAppliedText } from '../last-applied.ts';
 import type { ManifestObject } from '../manifest/read.ts';
 import { placeOf, type Session } from '../session.ts';
 
-/** What `--prune` looks through. Source: kubectl pkg/util/prune, GetRESTMappings. */
+/** The kinds that `--prune` checks by default. Source: kubectl pkg/util/prune, GetRESTMappings. */
 const defaults = [
   '/ConfigMap',
   '/Endpoints',
@@ -30,7 +30,7 @@ const defaults = [
   'apps/StatefulSet',
 ];
 
-/** The kinds that `--prune` may delete, or undefined without it. Ends the command when the flags do not fit. */
+/** Returns the kinds that `--prune` may delete, or undefined without it. Fails if the flags are inconsistent. */
 export function pruneOf(flags: Flags): readonly Mapping[] | undefined {
   if (!flags.bool('prune')) return undefined;
   if (flags.text('selector') === '' && !flags.bool('all')) {
@@ -49,7 +49,10 @@ function entry(text: string): string {
   return `${parts[0] === 'core' ? '' : parts[0]}/${parts[2]}`;
 }
 
-/** Deletes what was applied once, has the labels, and was not applied now. Source: kubectl cmd/apply/prune.go. */
+/**
+ * Deletes previously applied objects that match the labels and weren't applied this time. Source: kubectl
+ * cmd/apply/prune.go.
+ */
 export function* prune(
   session: Session,
   flags: Flags,

@@ -41,7 +41,7 @@ export function* serverSideApply(
   return { text: `${applied.message}\n${CONFLICT_ADVICE}` };
 }
 
-/** What was managed by client-side apply becomes this manager's; then the configuration is applied once more, so that fields it dropped go. */
+/** Transfers client-side apply's fields to this manager, then applies again so that dropped fields are removed. */
 function* migrated(
   session: Session,
   flags: Flags,

@@ -146,7 +146,7 @@ function warnUnmanaged(session: Session, { mapping, name }: ManifestObject, live
   );
 }
 
-/** Built-in kinds are patched list item by list item, others by whole lists. */
+/** Built-in kinds get a strategic merge patch, which merges list items. Other kinds replace whole lists. */
 export function patchFor(
   { mapping, object }: ManifestObject,
   live: KubeObject,

@@ -22,7 +22,10 @@ const dumped: readonly (readonly [group: string, resource: string])[] = [
   ['', 'pods'],
 ];
 
-/** The nodes and what runs in kube-system and the present namespace, with the logs. Source: kubectl cmd/clusterinfo/clusterinfo_dump.go. */
+/**
+ * Dumps the nodes and the workloads and logs of kube-system and the current namespace. Source: kubectl
+ * cmd/clusterinfo/clusterinfo_dump.go.
+ */
 export const clusterInfoDump: Command = {
   name: 'dump',
   flags: [
@@ -94,7 +97,7 @@ function* listed(session: Session, group: string, resource: string, namespace: s
     verb: 'list',
   });
   if (isStatusFailure(reply)) return failWith(reply);
-  // Items of Go's lists do not say their type.
+  // Items in Go's typed lists have no kind or apiVersion.
   const items = reply.items.map((item) => {
     const {
       kind: _kind,

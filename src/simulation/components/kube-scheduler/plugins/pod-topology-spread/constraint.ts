@@ -41,7 +41,7 @@ export function constraintsOf(
     }));
 }
 
-/** matchLabelKeys: the pods that are like this one in these labels, too. */
+/** Narrows the selector to pods that have the same values as this pod for matchLabelKeys. */
 function selectorWithLabelKeys(
   { labelSelector, matchLabelKeys }: TopologySpreadConstraint,
   labels: PodInfo['labels'],
@@ -55,8 +55,8 @@ function selectorWithLabelKeys(
 }
 
 /**
- * The count of the pods that a constraint is about: those of the pod's namespace that are not being deleted.
- * A selector that matches everything counts nothing. Source: as above, countPodsMatchSelector.
+ * Counts the non-terminating pods in the namespace that match a constraint. An empty selector counts nothing. Source:
+ * as above, countPodsMatchSelector.
  */
 export function countOf(counts: PodCounts, constraint: Constraint, namespace: string): PodCount {
   const selector = constraint.selector.empty ? nothing : constraint.selector;

@@ -14,7 +14,7 @@ import type { Listers } from '../../framework/listers.ts';
 type Labels = Readonly<Record<string, string>>;
 
 /**
- * What the pod has in common with the others of its services and of its controller; everything when it has neither.
+ * Returns the combined selector of the pod's Services and controller. It matches everything if the pod has neither.
  * Source: kubernetes v1.32 plugins/helper/spread.go, DefaultSelector.
  */
 export function defaultSelector(pod: Pod, listers: Listers): Selector {
@@ -22,7 +22,7 @@ export function defaultSelector(pod: Pod, listers: Listers): Selector {
   let sets: Labels[] = NO_SETS;
   for (const service of listers.services.inNamespace(namespace)) {
     const wanted = service.spec?.selector;
-    // A service without a selector has no pods, rather than all.
+    // A Service without a selector matches no pods.
     if (!wanted || !selectorFromSet(wanted).matches(pod.metadata!.labels)) continue;
     sets = [...sets, wanted];
   }
@@ -47,7 +47,7 @@ export function defaultSelector(pod: Pod, listers: Listers): Selector {
 
 const NO_SETS: Labels[] = [];
 
-/** The pods of a controller come one after the other, so the last answer per controller is worth keeping. */
+/** Caches the last result per controller, because a controller's pods are usually scheduled consecutively. */
 const lastAnswers = new WeakMap<Selector, { readonly sets: readonly Labels[]; readonly selector: Selector }>();
 
 function combined(sets: readonly Labels[], own: Selector): Selector {

@@ -10,7 +10,7 @@ interface Domain {
 
 const none = (): Domain => ({ value: '', count: Infinity });
 
-/** A domain without pods has no count; with as many counts as domains each has some. */
+/** Returns the smallest count. Empty domains have no entry, so fewer entries than domains means 0. */
 function fewestOf(counts: ReadonlyMap<string, number>, domains: number): number {
   if (counts.size < domains) return 0;
   let fewest = Infinity;
@@ -19,17 +19,17 @@ function fewestOf(counts: ReadonlyMap<string, number>, domains: number): number 
 }
 
 /**
- * How the pods of one constraint are spread now: pods per domain, and the two emptiest domains. Pods that come and go in a
- * dry run are kept apart, so that a copy costs little.
+ * The current spread for one constraint: pods per domain, and the two emptiest domains. Dry-run changes are stored
+ * separately so that cloning is cheap.
  */
 class Spread {
   readonly constraint: Constraint;
   private readonly counts: ReadonlyMap<string, number>;
   private changes: Map<string, number> | null = null;
   private readonly domains: ReadonlyMap<string, number>;
-  /** What the emptiest domain has before any change. */
+  /** The emptiest domain's count before any changes. */
   private readonly fewest: number;
-  /** The two emptiest domains; for dry runs only, since finding them takes a look at every domain. */
+  /** The two emptiest domains. They're computed only for dry runs, because that scans every domain. */
   private least: Domain | null = null;
   private second: Domain | null = null;
 
@@ -54,7 +54,7 @@ class Spread {
     return this.changes === null ? count : count + (this.changes.get(value) ?? 0);
   }
 
-  /** What the emptiest domain has; 0 while there are fewer domains than there should be. */
+  /** The emptiest domain's count, or 0 if there are fewer domains than minDomains. */
   get minimum(): number {
     if (this.domains.size < this.constraint.minDomains) return 0;
     return this.least === null ? this.fewest : this.least.count;
@@ -92,11 +92,11 @@ class Spread {
   }
 }
 
-/** What PreFilter finds out for the hard constraints of a pod. */
+/** The PreFilter state for a pod's hard constraints. */
 export class SpreadFilterState {
   private readonly spreads: readonly Spread[];
   private readonly constraints: readonly Constraint[];
-  /** Whether the pod itself is one of those that a constraint counts. */
+  /** For each constraint, 1 if the pod matches its own selector and 0 otherwise. */
   private readonly self: readonly number[];
 
   constructor(spreads: readonly Spread[], constraints: readonly Constraint[], self: readonly number[]) {
@@ -122,7 +122,7 @@ export class SpreadFilterState {
     );
   }
 
-  /** 'fits', or why the node does not: a label is missing, or it would have too many. */
+  /** Returns 'fits', 'label' if the node lacks a topology label, or 'skew' if maxSkew would be exceeded. */
   check({ labels }: NodeInfo): 'fits' | 'label' | 'skew' {
     const { spreads, self } = this;
     for (let i = 0; i < spreads.length; i++) {
@@ -134,7 +134,7 @@ export class SpreadFilterState {
     return 'fits';
   }
 
-  /** A pod comes to (1) or leaves (-1) a node in a dry run. */
+  /** Records a pod being added to (1) or removed from (-1) a node in a dry run. */
   change(pod: PodInfo, other: PodInfo, node: NodeInfo, by: 1 | -1): void {
     if (other.namespace !== pod.namespace || !hasAllKeys(node.labels, this.constraints)) return;
     for (const spread of this.spreads) {

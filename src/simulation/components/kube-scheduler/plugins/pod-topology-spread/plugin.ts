@@ -25,7 +25,8 @@ const SYSTEM_DEFAULTS: readonly TopologySpreadConstraint[] = [
 ];
 
 /**
- * Spreads a pod and its like over zones, nodes or other domains. Source: kubernetes v1.32 plugins/podtopologyspread/plugin.go.
+ * Spreads matching pods across zones, nodes or other topology domains. Source: kubernetes v1.32
+ * plugins/podtopologyspread/plugin.go.
  */
 export function podTopologySpread(handle: Handle, args: PluginArgs): AnyPlugin {
   const given = args[NAME] as PodTopologySpreadArgs | undefined;
@@ -44,7 +45,7 @@ export function podTopologySpread(handle: Handle, args: PluginArgs): AnyPlugin {
     return selector.empty ? [] : wanted.map((constraint) => ({ ...constraint, selector }));
   }
 
-  /** Whether a pod with these labels is one of those that the pod wants to be spread among. */
+  /** Returns whether another pod matches one of this pod's hard constraints. */
   const counts = (pod: PodInfo, { metadata }: KubeObject): boolean =>
     metadata.namespace === pod.namespace &&
     constraints(pod, 'DoNotSchedule').some(({ selector }) => selector.matches(metadata.labels));
@@ -92,7 +93,7 @@ export function podTopologySpread(handle: Handle, args: PluginArgs): AnyPlugin {
   };
 }
 
-/** The fewer of its like a node's domains have, the more points; where nothing counts, none. */
+/** Gives higher scores to nodes whose domains have fewer matching pods. Ignored nodes score 0. */
 function normalize(spread: SpreadScoreState, scores: number[], nodes: readonly NodeInfo[]): void {
   let min = Infinity;
   let max = 0;

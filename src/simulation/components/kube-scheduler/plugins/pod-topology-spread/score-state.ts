@@ -15,12 +15,12 @@ interface Part {
 
 const NO_COUNTS: ReadonlyMap<string, number> = new Map();
 
-/** What PreScore finds out for the soft constraints of a pod. Source: kubernetes v1.32 plugins/podtopologyspread/scoring.go. */
+/** The PreScore state for a pod's soft constraints. Source: kubernetes v1.32 plugins/podtopologyspread/scoring.go. */
 export class SpreadScoreState {
   private readonly parts: readonly Part[];
   private readonly ignored: ReadonlySet<NodeInfo>;
 
-  /** `requireAll`: nodes that lack a topology key do not take part; with the system's default constraints they do. */
+  /** With `requireAll`, nodes that lack a topology key are ignored. The system default constraints don't require it. */
   constructor(
     snapshot: Snapshot,
     pod: PodInfo,
@@ -62,7 +62,10 @@ export class SpreadScoreState {
     return Math.round(sum);
   }
 
-  /** How many values the key has among the nodes; to have none counts as a value. Stops when it has seen all that there are: zones are few. */
+  /**
+   * Counts the key's distinct values among the nodes, treating a missing label as a value. It stops early once it has
+   * seen every value in the cluster, since there are few zones.
+   */
   private distinct(snapshot: Snapshot, nodes: readonly NodeInfo[], key: string): number {
     const [all] = snapshot.domains([key]);
     let labelled = 0;

@@ -24,10 +24,13 @@ const claimResource: Resource<Typed<PersistentVolumeClaim>> = {
   namespaced: true,
 };
 
-/** By claim, the version in which it says for which node its volume is wanted. */
+/** For each PVC, the resource version at which its selected-node annotation was written. */
 export type Choices = ReadonlyMap<string, number>;
 
-/** Reserves the volumes for their claims and asks provisioners for the others; the volume controllers do the rest. */
+/**
+ * Reserves existing volumes for their claims and requests provisioning for the rest. Volume controllers finish the
+ * binding.
+ */
 export function* bindAll(
   client: Client,
   { volumes, provisions }: NodeBindings,
@@ -75,7 +78,7 @@ export function* waitForBinding(
   }
 }
 
-/** Whether a provisioner has taken back the choice of a node, by which it asks for another. */
+/** Returns whether a provisioner removed the selected-node annotation, which asks for a different node. */
 function isTakenBack({ metadata, spec }: Typed<PersistentVolumeClaim>, choices: Choices): boolean {
   return (
     !spec?.volumeName &&

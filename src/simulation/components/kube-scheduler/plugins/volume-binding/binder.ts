@@ -14,7 +14,7 @@ interface StaticBinding {
   readonly volume: Typed<PersistentVolume>;
 }
 
-/** What is to be bound on a node: claims with the volumes found for them, and claims for which volumes must be made. */
+/** The bindings for one node: claims with matching volumes, and claims that need provisioning. */
 export interface NodeBindings {
   readonly volumes: readonly StaticBinding[];
   readonly provisions: readonly Typed<PersistentVolumeClaim>[];
@@ -22,7 +22,7 @@ export interface NodeBindings {
 
 /** Finds volumes for a pod's claims on a node. Source: kubernetes v1.32 plugins/volumebinding/binder.go. */
 export class Binder {
-  /** Volumes promised to a claim, by its uid, while the API server does not know yet. */
+  /** Volumes assumed for a claim, with the claim's UID, until the API server confirms the binding. */
   private readonly promised = new Map<string, string>();
   private readonly listers: Listers;
 
@@ -39,7 +39,7 @@ export class Binder {
     for (const { volume } of bindings?.volumes ?? []) this.promised.delete(volume.metadata.name!);
   }
 
-  /** Why the node does not reach the volume of a bound claim, or null. */
+  /** Returns why the node can't access a bound claim's volume, or null if it can access all of them. */
   objectionToBound(claims: readonly Typed<PersistentVolumeClaim>[], node: NodeInfo): string | null {
     for (const { spec } of claims) {
       const volume = this.listers.persistentVolumes.get('', spec!.volumeName!);
@@ -49,7 +49,7 @@ export class Binder {
     return null;
   }
 
-  /** What to bind for claims that wait for the pod, or null when that is not possible on the node. */
+  /** Returns the bindings for claims with delayed binding, or null if they can't be satisfied on the node. */
   delayedBindings(claims: readonly Typed<PersistentVolumeClaim>[], node: NodeInfo): NodeBindings | null {
     const selected = claims.filter(({ metadata }) => metadata.annotations?.[SELECTED_NODE] !== undefined);
     if (selected.some(({ metadata }) => metadata.annotations![SELECTED_NODE] !== node.name)) return null;

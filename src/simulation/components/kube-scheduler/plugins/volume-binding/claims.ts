@@ -4,16 +4,18 @@ import type { Listers } from '../../framework/listers.ts';
 import { isSet } from '../../framework/pod-info.ts';
 import { claimNameOf, classOf, isFullyBound } from '../volume-claims.ts';
 
-/** A pod's claims by what is to be done for them. Source: kubernetes v1.32 plugins/volumebinding/binder.go, GetPodVolumeClaims. */
+/**
+ * A pod's PVCs, grouped by binding state. Source: kubernetes v1.32 plugins/volumebinding/binder.go, GetPodVolumeClaims.
+ */
 export interface PodClaims {
   readonly bound: Typed<PersistentVolumeClaim>[];
-  /** Bound at once by the volume controller, and not yet. */
+  /** Claims with immediate binding that the volume controller hasn't bound yet. */
   readonly unboundImmediate: Typed<PersistentVolumeClaim>[];
-  /** Bound when the pod has a node. */
+  /** Claims that are bound once the pod is scheduled. */
   readonly unboundDelayed: Typed<PersistentVolumeClaim>[];
 }
 
-/** The pod's claims, or the words of what is wrong with one. */
+/** Returns the pod's PVCs, or an error message. */
 export function podClaims(pod: Pod, listers: Listers): PodClaims | string {
   const claims: PodClaims = { bound: [], unboundImmediate: [], unboundDelayed: [] };
   for (const volume of pod.spec!.volumes ?? []) {
@@ -26,7 +28,7 @@ export function podClaims(pod: Pod, listers: Listers): PodClaims | string {
         : `persistentvolumeclaim "${name}" not found`;
     const objection = objectionTo(claim);
     if (objection !== null) return objection;
-    // Somebody's claim of that very name is not the pod's own.
+    // An existing PVC with the ephemeral volume's name must be owned by this pod.
     if (volume.ephemeral && controllerOf(claim)?.uid !== pod.metadata!.uid)
       return `PVC ${claim.metadata.namespace}/${name} was not created for pod ${claim.metadata.namespace}/${pod.metadata!.name} (pod is not owner)`;
     const error = sort(claim, claims, listers);
@@ -49,11 +51,11 @@ function sort(claim: Typed<PersistentVolumeClaim>, claims: PodClaims, listers: L
   const className = classOf(claim);
   const storageClass = className === '' ? undefined : listers.storageClasses.get('', className);
   if (className !== '' && storageClass === undefined) {
-    // Nobody can say how such a claim is bound, so it counts as one that should be bound already.
+    // The binding mode is unknown, so treat the claim as having immediate binding.
     claims.unboundImmediate.push(claim);
     return null;
   }
-  // A claim that names its volume waits for the controller whatever its class says.
+  // A claim that names its volume is bound by the controller, regardless of its class's binding mode.
   const delayed = storageClass?.volumeBindingMode === 'WaitForFirstConsumer' && !claim.spec?.volumeName;
   (delayed ? claims.unboundDelayed : claims.unboundImmediate).push(claim);
   return null;

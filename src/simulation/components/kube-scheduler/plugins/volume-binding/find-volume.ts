@@ -20,7 +20,7 @@ function isBoundTo(volume: PersistentVolume, claim: Typed<PersistentVolumeClaim>
 }
 
 /**
- * Of the volumes of the claim's class the smallest that satisfies the claim on the node, or the one that is reserved for it.
+ * Returns the volume reserved for the claim, or else the smallest volume of its class that satisfies it on the node.
  * Source: kubernetes v1.32 component-helpers storage/volume/pv_helpers.go, FindMatchingVolume.
  */
 export function findMatchingVolume(

@@ -16,9 +16,8 @@ interface BindingState {
 }
 
 /**
- * A node must reach the pod's volumes, and there must be volumes, or a way to make them, for claims that wait for the pod.
- * Source: kubernetes v1.32 plugins/volumebinding/volume_binding.go.
- * Differs: storage capacity isn't checked.
+ * Requires that a node can access the pod's volumes, and that claims with delayed binding can be bound or provisioned
+ * there. Source: kubernetes v1.32 plugins/volumebinding/volume_binding.go. Differs: storage capacity isn't checked.
  */
 export function volumeBinding(handle: Handle): AnyPlugin {
   const { listers } = handle;

@@ -98,7 +98,7 @@ function* aboutResource(session: Session, verb: string, what: string, flags: Fla
   return { resourceAttributes: { namespace, verb, group, resource, subresource: flags.text('subresource'), name } };
 }
 
-// The words end with a line break of their own.
+// The real warning text ends with its own newline.
 const warn = (session: Session, words: string): void => session.warn(`${words}\n`);
 
 function warnOfType(session: Session, type: string): void {

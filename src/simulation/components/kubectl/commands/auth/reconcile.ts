@@ -21,7 +21,7 @@ export const reconcile: Command = {
     if (args.length > 0) fail('no arguments are allowed');
     if (flags.list('filename').length === 0 && flags.text('kustomize') === '') fail('must specify one of -f and -k');
     for (const manifest of yield* readManifestsOrFail(session, flags)) {
-      // What is no role and no binding is passed over.
+      // Skip objects that aren't roles or bindings.
       if (manifest.mapping.group === GROUP) yield* reconcileOne(session, flags, manifest);
     }
   },
@@ -29,7 +29,7 @@ export const reconcile: Command = {
 
 function* reconcileOne(session: Session, flags: Flags, manifest: ManifestObject): Process<void> {
   const { mapping, namespace, name } = manifest;
-  // kubectl asks for the namespace that the manifest names, though it names none.
+  // kubectl looks up the manifest's namespace even if the manifest doesn't specify one.
   if (mapping.namespaced && !manifest.placed) fail('resource name may not be empty');
   if (mapping.namespaced) yield* createMissingNamespace(session, namespace);
   const found = yield* session.get(mapping, namespace, name);

@@ -19,7 +19,10 @@ export interface Reconciliation {
   readonly removed: { readonly rules: boolean; readonly subjects: boolean };
 }
 
-/** What has to be done so that what is there gives what is wanted. Source: component-helpers auth/rbac/reconciliation. */
+/**
+ * Computes the changes that make the existing object grant what the desired one does. Source: component-helpers
+ * auth/rbac/reconciliation.
+ */
 export function reconciled(
   wanted: KubeObject,
   found: KubeObject | undefined,
@@ -72,7 +75,7 @@ function merged(wanted: KubeObject, found: KubeObject, removed: Reconciliation['
   };
 }
 
-/** Labels and annotations of both. */
+/** Merges the labels and annotations of both objects. */
 function combined(wanted: KubeObject, found: KubeObject): object {
   const both = (key: 'labels' | 'annotations'): object => {
     const all = { ...found.metadata[key], ...wanted.metadata[key] };

@@ -43,7 +43,7 @@ export const whoAmI: Command = {
   },
 };
 
-/** As Go's struct has its fields. */
+/** Orders the fields as in Go's struct. */
 function inOrder({ kind, apiVersion, metadata, status }: KubeObject): object {
   const { username, uid, groups, extra } = status.userInfo as UserInfo;
   return { kind, apiVersion, metadata, status: { userInfo: { username, uid, groups, extra } } };
