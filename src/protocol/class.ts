@@ -4,7 +4,7 @@ import type { OwnBookmark } from './slide-file.ts';
 /** The longest student name, in UTF-16 code units. */
 export const MAX_STUDENT_NAME = 60;
 
-/** Who a student is. `id` is also the name of their namespace and of their user in the cluster. */
+/** A student in a class. `id` is also the name of their namespace and of their user in the cluster. */
 export interface Student {
   readonly id: string;
   readonly name: string;

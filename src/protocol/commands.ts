@@ -5,17 +5,17 @@ import { type Checked, form, instant, list, meets, refused, take, type Taken, te
 import { MAX_STARTUP_SECONDS } from './stand-in.ts';
 import { MAX_NODES } from './topology.ts';
 
-/** What stands in a log was accepted once, so a log is read as far as its file may go. */
+/** A logged manifest was already accepted once, so its only limit is the size of the session file. */
 const manifest = text(MAX_FILE_BYTES);
-/** `namespace/pod/container`: three names, each as long as names may be. */
+/** Long enough for `namespace/pod/container` with names of the maximum length. */
 const target = text(600);
 const terminal = text(40);
 /** The ID of the student in a served class who gave the command. It runs as that user, with their own terminals. */
 const as = z.optional(text(63));
-/** Numbers the requests from outside within a run. */
+/** Identifies an external API request within a run. */
 const call = whole(1, 2 ** 52);
 
-/** What can be done to machines, processes, links and containers. */
+/** The faults that can be injected into machines, processes, links and containers. */
 export const faultTypes = [
   'power-off',
   'shutdown',
@@ -50,17 +50,17 @@ export const fault = z.object({
   peer: z.optional(target),
   /** Added latency of `slow`, in milliseconds. */
   extraMs: z.optional(whole(0, 3_600_000)),
-  /** Exit code of `crash-container`, 137 unless said otherwise. */
+  /** Exit code for `crash-container`. Default: 137. */
   exitCode: z.optional(whole(0, 255)),
   /** Value of `--controllers` for `set-controllers`: `*,-deployment-controller`. */
   controllers: z.optional(text(4_000)),
-  /** How full `fill-disk` and `fill-memory` make it, 95 unless said otherwise; 0 gives it back. */
+  /** How full `fill-disk` and `fill-memory` make the resource. Default: 95. 0 releases it. */
   percent: z.optional(whole(0, 100)),
-  /** Name of the file of `write-manifest` and `remove-manifest`, `pod.yaml` unless said otherwise. */
+  /** File name for `write-manifest` and `remove-manifest`. Default: `pod.yaml`. */
   file: z.optional(text(255)),
   /** Content of that file: one Pod in YAML or JSON. */
   manifest: z.optional(manifest),
-  /** How many `set-quota` allows, as many as at first unless said otherwise. */
+  /** The new limit for `set-quota`. Default: the initial quota. */
   limit: z.optional(whole(0, MAX_NODES)),
 });
 
@@ -69,18 +69,18 @@ export type FaultCommand = Taken<typeof fault>;
 
 export const traffic = z.object({
   type: z.literal('traffic'),
-  /** `namespace/name`; without a namespace that of `default`. */
+  /** `namespace/name`, or just a name in the `default` namespace. */
   service: form(/^([^/]+\/)?[^/]+$/, 'default/web', 600),
-  /** One of the Service's ports, its first unless said otherwise. */
+  /** One of the Service's ports. Default: its first port. */
   port: z.optional(whole(1, 65_535)),
-  /** 0 ends it. */
+  /** 0 stops the traffic. */
   requestsPerSecond: whole(0, 1_000_000),
-  /** What is asked for, `/` unless said otherwise. */
+  /** The request path. Default: `/`. */
   path: z.optional(text(2_000)),
-  /** The name that users know, for an ingress controller: `shop.example`. Absent: they ask by address. */
+  /** The Host header, for an ingress controller: `shop.example`. If absent, users connect by address. */
   host: z.optional(text(253)),
 });
-/** End users ask a Service over HTTP so many times a second, evenly, until told otherwise. */
+/** Sends end users' HTTP requests to a Service at an even rate, until another traffic command changes it. */
 export type TrafficCommand = Taken<typeof traffic>;
 
 const standIn = z.object({
@@ -117,8 +117,9 @@ const visible = [
   /** A kubectl command line, without or with the leading `kubectl`. */
   z.object({ type: z.literal('kubectl'), as, line: text(100_000), stdin: z.optional(manifest) }),
   /**
-   * What a person types into a terminal on the users' machine: whole lines with their ends, `\u0003` for Ctrl-C, `\u0004` for Ctrl-D. It goes to what
-   * runs in the foreground, else to the shell. Answered when the shell reads the next line; what is printed comes as `OutputRecord`s.
+   * Input for a terminal on the user's machine: whole lines with their newlines, `\u0003` for Ctrl-C and `\u0004` for
+   * Ctrl-D. It goes to the foreground command, or else to the shell. The command completes when the shell is ready for
+   * the next line. Output arrives as `OutputRecord`s.
    */
   z.object({
     type: z.literal('terminal'),
@@ -161,14 +162,14 @@ const visible = [
   z.object({ type: z.literal('write-files'), as, files: list(z.object({ path: text(1_000), text: manifest }), 1_000) }),
 ] as const;
 
-/** What changes the simulation. These, and only these, stand in the command log. */
+/** The commands that change the simulation. Only these are recorded in the command log. */
 export const simulationCommand = z.discriminatedUnion('type', [
   ...visible,
   /** One request to kube-apiserver that came from outside, such as from a real kubectl. */
   z.object({ type: z.literal('api'), call, request: apiRequest }),
-  /** What the client of an open connection (exec, attach) says: its standard input as text; null: its end. */
+  /** Standard input from the client of an open exec or attach connection. Null means end of input. */
   z.object({ type: z.literal('input'), call, data: z.nullable(text(1_500_000)) }),
-  /** The client of that call is gone: its watch ends. */
+  /** The client of that call disconnected, which ends its watch. */
   z.object({ type: z.literal('hang-up'), call }),
 ]);
 export type SimulationCommand = Taken<typeof simulationCommand>;
@@ -195,7 +196,7 @@ const faultByType = z.pipe(
   z.transform(({ type, ...more }) => ({ ...more, type: 'fault' as const, fault: type })),
 );
 
-/** A fault whose name stands in `type`, as scripts write it. */
+/** Parses a fault in the form that scripts use, with the fault's name in `type`. */
 export const parseFaultCommand = (value: unknown): Checked<FaultCommand> => take(faultByType, value, '');
 
 const isSpeed = (speed: unknown): boolean =>
@@ -210,17 +211,17 @@ export const clockCommand = z.discriminatedUnion('type', [
       params: { code: 'choice', limit: 'auto, max, 0.01 … 10000' },
     }),
   }),
-  /** One visible event: the next message or change. */
+  /** Advances by one visible event: the next message or change. */
   z.object({ type: z.literal('step') }),
-  /** To the next interesting event: something other than background traffic. */
+  /** Advances to the next event that isn't background traffic. */
   z.object({ type: z.literal('next') }),
   /** Runs on to a virtual time as fast as possible, then pauses. */
   z.object({ type: z.literal('advance'), toUs: instant }),
 ]);
-/** What changes only how time passes for the viewer. Speeds are virtual ms per real ms. */
+/** A command that only changes how time passes for the viewer. Speeds are virtual ms per real ms. */
 export type ClockCommand = Taken<typeof clockCommand>;
 
-/** What a simulation command answered, in virtual time. `problems` point into the manifest. */
+/** The result of a simulation command, produced in virtual time. `problems` refer to positions in the manifest. */
 export interface CommandResult {
   readonly exitCode: number;
   readonly stdout: string;
@@ -228,7 +229,7 @@ export interface CommandResult {
   readonly problems: readonly ManifestProblem[];
 }
 
-/** A complaint about a manifest; line and column count from 1, absent when unknown. */
+/** A problem in a manifest. Line and column count from 1, and are absent if unknown. */
 export interface ManifestProblem {
   readonly message: string;
   readonly line?: number;

@@ -1,6 +1,6 @@
 import type { TableName, TableRecord, Tables } from './records.ts';
 
-/** A change as it travels: the new record, or null when it is gone. */
+/** A change as it's sent to a viewer. `after` is the new record, or null if it was deleted. */
 export interface WireChange {
   readonly atUs: number;
   readonly table: TableName;
@@ -10,12 +10,12 @@ export interface WireChange {
   readonly span: number;
 }
 
-/** A change that can be taken back. */
+/** A change that can be undone. */
 export interface Change extends WireChange {
   readonly before: TableRecord | null;
 }
 
-/** Tables that can be changed; `World` is the same seen from outside. */
+/** The mutable form of the tables. `World` is the read-only view of the same data. */
 export type MutableTables = { [Name in TableName]: Map<string, TableRecord> };
 
 export const emptyTables = (): MutableTables => ({
@@ -25,7 +25,7 @@ export const emptyTables = (): MutableTables => ({
   links: new Map(),
 });
 
-/** Carries a change out and answers it with what was there before. */
+/** Applies a change and returns it with the previous record. */
 export function applyChange(tables: MutableTables, change: WireChange): Change {
   const table = tables[change.table];
   const before = table.get(change.key) ?? null;

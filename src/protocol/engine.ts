@@ -1,5 +1,5 @@
 import { version } from '../../package.json';
 import type { Engine } from './session-file.ts';
 
-/** This build, as it signs the sessions that it makes. The version is that of package.json. */
+/** Identifies this build in the sessions that it saves. The version comes from package.json. */
 export const thisEngine: Engine = { name: 'kubeglass', version };

@@ -1,23 +1,25 @@
 import type { SimulationCommand } from './commands.ts';
 import type { LoggedCommand } from './session-file.ts';
 
-/** The longest text that is taken at once, in characters: twice what the largest collections of custom resources have. */
+/**
+ * The longest text that one command accepts, in characters. It's twice the size of the largest custom resource bundles.
+ */
 export const MAX_GIVEN = 8_000_000;
-/** All texts in a session's log. A file of that is still read back, whatever language they are in. */
+/** The limit on all text in a session's log, in characters. It keeps the file within MAX_FILE_BYTES in any language. */
 export const MAX_LOG = 16_000_000;
 /** The largest session file, in bytes. */
 export const MAX_FILE_BYTES = 48 * 1024 * 1024;
-/** How many futures that were left a session keeps. */
+/** How many abandoned branches (futures) a session keeps. */
 export const MAX_FUTURES = 6;
-/** How deep brackets may be nested. kubectl itself ends at 10,000; what people write has a few dozen. */
+/** The maximum bracket nesting. kubectl's own limit is 10,000, and real manifests have a few dozen levels. */
 const MAX_DEPTH = 1_000;
-/** What is shorter always fits: it is what people type. */
+/** Text shorter than this, such as typed commands, is always accepted. */
 const SMALL = 10_000;
 
-/** Why something is not taken: it is too long, nested too deep, or the session's log has no room for it. */
+/** Why a command is rejected: it's too long, nested too deeply, or the session's log is full. */
 export type ExcessReason = 'long' | 'deep' | 'full';
 
-/** A command that is not carried out, with everything else as it was. */
+/** Thrown for a command that is rejected without changing anything. */
 export class Excess extends Error {
   override name = 'Excess';
   readonly reason: ExcessReason;
@@ -29,7 +31,7 @@ export class Excess extends Error {
   }
 }
 
-/** Looks a text over before anything slower does. */
+/** Checks a text's length and nesting cheaply, before anything slower parses it. */
 export function excessOf(text: string): 'long' | 'deep' | undefined {
   if (text.length > MAX_GIVEN) return 'long';
   if (text.length <= MAX_DEPTH) return undefined;
@@ -52,11 +54,11 @@ export const textsOf = ({ type: _, ...said }: SimulationCommand): readonly strin
 
 const lengthOf = (command: SimulationCommand): number => textsOf(command).reduce((sum, { length }) => sum + length, 0);
 
-/** How long the texts of a log are together, in characters. */
+/** The total length of the texts in a log, in characters. */
 const lengthOfLog = (commands: readonly LoggedCommand[]): number =>
   commands.reduce((sum, { command }) => sum + lengthOf(command), 0);
 
-/** The last few logs for which there is room beside another in one file. */
+/** Returns the newest futures that fit in one session file along with the `present` log. */
 export function newestThatFit<T extends { readonly commands: readonly LoggedCommand[] }>(
   futures: readonly T[],
   present: readonly LoggedCommand[],
@@ -66,10 +68,10 @@ export function newestThatFit<T extends { readonly commands: readonly LoggedComm
   return futures.slice(Math.max(first, futures.length - MAX_FUTURES));
 }
 
-/** Why a command cannot be added to a log; undefined when it can. */
+/** Returns why a command can't be added to a log, or undefined if it can. */
 export function excess(command: SimulationCommand, log: readonly LoggedCommand[]): ExcessReason | undefined {
   for (const text of textsOf(command)) {
-    // What is typed reaches its reader line by line, and files are only stored.
+    // Nesting doesn't matter for these: terminal input is read line by line, and files are only stored.
     const isStored = command.type === 'terminal' || command.type === 'write-files';
     const reason = isStored && text.length <= MAX_GIVEN ? undefined : excessOf(text);
     if (reason) return reason;

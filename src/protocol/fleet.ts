@@ -1,11 +1,17 @@
 import type { Topology } from './topology.ts';
 
-/** With more worker nodes than this the viewer receives packed changes, and whole records only of what it looks at. */
+/**
+ * Above this many worker nodes, the viewer receives packed changes, and full records only for the objects in its
+ * `Look`.
+ */
 export const MOST_WHOLE_NODES = 60;
 
 export const isFleet = ({ nodes }: Pick<Topology, 'nodes'>): boolean => nodes.length > MOST_WHOLE_NODES;
 
-/** How a pod is, in a number. `gone`: no longer in the API. `failing`: its containers break, but it is tried again; `failed`: its phase. */
+/**
+ * A pod's state as a number. `gone` means deleted from the API. `failing` means that its containers fail but are
+ * retried, and `failed` is the Failed phase.
+ */
 export const podCodes = {
   gone: 0,
   pending: 1,
@@ -19,7 +25,7 @@ export const podCodes = {
 } as const;
 export type PodCode = (typeof podCodes)[keyof typeof podCodes];
 
-/** How a node is: the two lowest bits tell its Ready condition, the others stand for themselves. */
+/** A node's state as bits. The two lowest encode its Ready condition, and the others are independent flags. */
 export const nodeBits = {
   joining: 0,
   ready: 1,
@@ -31,7 +37,10 @@ export const nodeBits = {
   pressure: 16,
 } as const;
 
-/** What the pods of one template have in common. `root` is the top of their chain of owners, `next` the owner beside them, '' for none. */
+/**
+ * What the pods of one template have in common. `root` is their top-level owner and `next` their direct owner, or '' if
+ * there is none.
+ */
 export interface PodFamily {
   readonly root: string;
   readonly next: string;
@@ -44,12 +53,13 @@ export interface FleetNode {
   readonly zone: string;
 }
 
-/** Typed arrays, or plain ones when it came as JSON. */
+/** A typed array, or a plain array if it was received as JSON. */
 export type Column = ArrayLike<number>;
 
 /**
- * A pod's change is a row of four numbers. `slot` names the pod while it lives and is used again later. `seat` is where it is:
- * 65,536 × index of its node (0: none yet) + its place there, which it keeps for life. `kind` is how and what it is: 16 × index of its family + `PodCode`.
+ * Each pod change is a row of four numbers. `slot` identifies the pod and is reused after it's deleted. `seat` is its
+ * location: 65,536 × its node's index (0 if unscheduled) + its position on that node, which never changes. `kind` is 16
+ * × its family's index + its `PodCode`.
  */
 interface PodColumns {
   readonly atUs: Column;
@@ -58,7 +68,7 @@ interface PodColumns {
   readonly kind: Column;
 }
 
-/** `state` is made of `nodeBits`. What a node has to give: millicores and MiB. */
+/** `state` is made of `nodeBits`. `cpu` and `memory` are the node's resources for pods, in millicores and MiB. */
 interface NodeColumns {
   readonly atUs: Column;
   readonly node: Column;
@@ -67,34 +77,36 @@ interface NodeColumns {
   readonly memory: Column;
 }
 
-/** Changes of a fleet, each table in order of time. */
+/** Packed changes of a large cluster (a fleet). Each table is in time order. */
 export interface FleetBlock {
-  /** What was known before is to be forgotten: this is all there is. */
+  /** True for a full snapshot, which replaces everything received before. */
   readonly whole: boolean;
-  /** Nodes and families seen for the first time; they take the next indices, nodes from 1, families from 0. */
+  /**
+   * Nodes and families that appear for the first time. They take the next indexes, nodes from 1 and families from 0.
+   */
   readonly newNodes: readonly FleetNode[];
   readonly newFamilies: readonly PodFamily[];
   readonly pods: PodColumns;
   readonly nodes: NodeColumns;
-  /** `namespace/name` of each pod whose slot was free before, in order, with a line end between them. */
+  /** The `namespace/name` of each pod that takes a free slot, in order and separated by newlines. */
   readonly births: string;
 }
 
 /**
- * Keys of the objects that a viewer looks at closely and wants whole. With a node comes all that is on it, with a pod its node, with a Service its
- * EndpointSlices, with an owner its pods, and with each its events.
+ * The keys of the objects for which a viewer wants full records. A node includes everything on it, a pod its node, a
+ * Service its EndpointSlices, and an owner its pods. Each object includes its events.
  */
 export type Look = readonly string[];
 
 export const SEATS = 65_536;
 export const KINDS = 16;
 
-/** The buffers of a message that can be handed over instead of copied. */
+/** Returns the buffers of a message that can be transferred instead of copied. */
 export function buffersOf(blocks: readonly FleetBlock[] | undefined): ArrayBuffer[] {
   const columns = (blocks ?? []).flatMap(({ pods, nodes }) => [...Object.values(pods), ...Object.values(nodes)]);
   return columns.flatMap((column: unknown) => (ArrayBuffer.isView(column) ? [column.buffer as ArrayBuffer] : []));
 }
 
-/** For `JSON.stringify`: typed arrays become lists. */
+/** A `JSON.stringify` replacer that converts typed arrays to plain arrays. */
 export const plainColumns = (_key: string, value: unknown): unknown =>
   ArrayBuffer.isView(value) ? Array.from(value as unknown as ArrayLike<number>) : value;

@@ -16,7 +16,10 @@ import type {
 import type { Arrival, LoggedCommand, Naming, SessionFile } from './session-file.ts';
 import type { Topology } from './topology.ts';
 
-/** How time passes now. `speed` is the pace that is kept, in virtual ms per real ms; in auto mode it changes all the time. */
+/**
+ * The state of the playback clock. `speed` is the current pace in virtual ms per real ms, and changes constantly in
+ * auto mode.
+ */
 export interface ClockState {
   readonly paused: boolean;
   readonly mode: 'auto' | 'fixed' | 'max';
@@ -31,7 +34,7 @@ export interface LinkRate {
   readonly count: number;
 }
 
-/** A moment worth coming back to, placed by the simulation. `key` and `params` are translated like a why record. */
+/** A notable moment, marked by the simulation. `key` and `params` are translated like those of a `why` record. */
 export interface Bookmark {
   readonly atUs: number;
   readonly key: string;
@@ -39,38 +42,41 @@ export interface Bookmark {
   readonly params: Readonly<Record<string, string | number | boolean>>;
 }
 
-/** What happened since the frame that the viewer acknowledged last; never the world. In order of time. */
+/** The changes since the last frame that the viewer acknowledged, in time order. A frame never holds the full state. */
 export interface Frame {
   readonly type: 'frame';
   readonly seq: number;
-  /** Goes up with every fork; frames of an older branch are to be ignored. */
+  /** Increases with every fork. Frames of an older branch must be ignored. */
   readonly branch: number;
   readonly nowUs: number;
   readonly revision: number;
   readonly clock: ClockState;
   readonly changes: readonly WireChange[];
-  /** Of what changed up to then only the outcome is told, a change for each record: looking back ends there. */
+  /** Changes up to this time are collapsed into one per record, so the viewer can't rewind any further. */
   readonly sinceUs?: number;
-  /** Pods and nodes of a cluster that is too large for whole records; see `isFleet`. */
+  /** The pods and nodes of a cluster that is too large for full records; see `isFleet`. */
   readonly fleet?: readonly FleetBlock[];
-  /** Messages sent since then, and those whose fate changed: `[id, fate, receivedUs]`. */
+  /** The messages sent since the last frame. `fates` lists those whose fate changed, as `[id, fate, receivedUs]`. */
   readonly messages: readonly MessageRecord[];
   readonly fates: readonly (readonly [number, MessageFate, number])[];
   readonly rates: readonly LinkRate[];
   readonly marks: readonly MarkRecord[];
   readonly bookmarks: readonly Bookmark[];
-  /** What terminals showed, in order. */
+  /** Terminal output, in order. */
   readonly output: readonly OutputRecord[];
-  /** How end users fared, second by second. Absent: nobody asked. */
+  /** The outcomes of end users' requests, per second. Absent if there were no requests. */
   readonly tallies?: readonly TallyRecord[];
-  /** Waited-for moments known now, such as an eviction: `[atUs, key, about]`, soonest first. Keys are those of `observe/waits.ts`. */
+  /**
+   * Known upcoming moments, such as an eviction, as `[atUs, key, about]`, soonest first. The keys are defined in
+   * `observe/waits.ts`.
+   */
   readonly upcoming: readonly (readonly [number, string, string])[];
 }
 
-/** One way to go on: `text` takes the place of what stands from `start` of the answer. */
+/** One completion. `text` replaces the input from the answer's `start` offset. */
 export interface Completion {
   readonly text: string;
-  /** Nothing to add behind it, as a folder or `--flag=`. */
+  /** True if no space should be added after it, as for a directory or `--flag=`. */
   readonly open?: boolean;
 }
 
@@ -85,7 +91,7 @@ export interface SchemaField {
 
 export type Answer =
   | { readonly about: 'chain'; readonly spans: readonly SpanRecord[] }
-  /** `chain`: newest first; `spans`: oldest first; `more`: how many were left away. */
+  /** `chain` is newest first, and `spans` oldest first. `more` is the number of omitted spans. */
   | {
       readonly about: 'story';
       readonly chain: readonly SpanRecord[];
@@ -94,9 +100,15 @@ export type Answer =
       readonly stations: readonly StationRecord[];
       readonly more: number;
     }
-  /** Oldest first, beginning with the request that created it; `remembered` is false when that was forgotten or never sent. */
+  /**
+   * Oldest first, starting with the request that created the object. `remembered` is false if that request was
+   * discarded or never sent.
+   */
   | { readonly about: 'said'; readonly spans: readonly SpanRecord[]; readonly remembered: boolean }
-  /** Requests that write, their commits, reasons, commands and faults; oldest first. `remembered` is false when the beginning of that time was forgotten. */
+  /**
+   * Write requests, their commits, reasons, commands and faults, oldest first. `remembered` is false if the start of
+   * the period was discarded.
+   */
   | { readonly about: 'done'; readonly spans: readonly SpanRecord[]; readonly remembered: boolean }
   | { readonly about: 'trace'; readonly json: string }
   | { readonly about: 'details'; readonly details: DetailsOf<string> | null }
@@ -118,10 +130,13 @@ export type Answer =
   | { readonly about: 'hash'; readonly traceHash: string; readonly stateHash: string; readonly nowUs: number };
 
 /**
- * The host's side. After `reset` with `keepsPast` false the viewer starts from empty tables, and the first frames bring
- * the whole history up to `atUs`. With `keepsPast` true (a fork) the viewer keeps what it has up to and including `atUs`,
- * drops what comes after, and the next frames go on from there. `readOnly`: this viewer may look and not touch. A host that serves many
- * leaves `log` empty; who needs it asks for the session. `astrayUs`: the instant at which the session had come to another state when it was saved.
+ * The messages from a host to a viewer.
+ *
+ * After a `reset` with `keepsPast` false, the viewer starts from empty tables, and the first frames bring the whole
+ * history up to `atUs`. With `keepsPast` true (a fork), the viewer keeps its data up to and including `atUs`, drops the
+ * rest, and the next frames continue from there. A `readOnly` viewer can't change anything. A host with many viewers
+ * leaves `log` empty, and a viewer that needs it asks for the session. `astrayUs` is the time at which the replayed
+ * state differs from the state that was saved.
  */
 export type HostMessage =
   | {
@@ -140,15 +155,15 @@ export type HostMessage =
   | { readonly type: 'result'; readonly id: number; readonly result: CommandResult }
   | { readonly type: 'answer'; readonly id: number; readonly answer: Answer }
   | { readonly type: 'logged'; readonly entry: LoggedCommand }
-  /** Long work: `fraction` in [0, 1]; `done` ends it. */
+  /** Progress of a long operation. `fraction` is in [0, 1], and `done` marks the end. */
   | { readonly type: 'progress'; readonly what: 'replay' | 'start'; readonly fraction: number; readonly done: boolean }
-  /** The simulation broke one of its own rules. The host can be started again from `session`. */
+  /** The simulation violated one of its invariants. The host can be restarted from `session`. */
   | { readonly type: 'crashed'; readonly message: string; readonly session: SessionFile }
   /** The simulation hung and was restarted from its log. Follows the `reset`. */
   | ({ readonly type: 'hung' } & HangReport)
   | Heartbeat
   | DownloadReport
-  /** The name of a Web Lock that the host holds until it ends, however it does. Only workers say so. */
+  /** Names a Web Lock that the host holds until it ends, for any reason. Only workers send this. */
   | { readonly type: 'lives'; readonly lock: string };
 
 /** A worker is waiting for part of the simulation's code. After `failed` its session is intact, but may not be able to continue. */
@@ -166,11 +181,14 @@ export interface Heartbeat extends Hang {
   readonly isTraced: boolean;
 }
 
-/** Said to a worker that nobody uses yet: it may begin this session, and tells of it when that is started. */
+/**
+ * Sent to an idle worker so that it can run this session ahead of time. It reports nothing until the session is
+ * started.
+ */
 export interface Foresight {
   readonly type: 'foresee';
   readonly session: SessionFile;
 }
 
-/** A worker of this name begins the session of a first visit by itself, as if that had been foreseen. */
+/** A worker with this name starts running the first-visit session by itself, as if it had received a `Foresight`. */
 export type WorkerName = 'first visit';

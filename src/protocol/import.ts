@@ -99,7 +99,7 @@ export interface ImportSummary {
   readonly problems: readonly ImportProblem[];
 }
 
-/** The result of running an import in a cluster that nobody sees. */
+/** The result of running an import in a headless cluster. */
 export interface ImportResult {
   /** Opens the imported cluster at the time when its pods have started. */
   readonly session: SessionFile;

@@ -10,7 +10,7 @@ export const zones = list(text(), 100).check(meets((names) => names.length > 0, 
 const group = z
   .extend(node, {
     count: z.optional(whole(1, MAX_NODES)),
-    /** Where the numbers in their names begin: 1 unless said otherwise. */
+    /** The first number in their names. Default: 1. */
     firstIndex: z.optional(whole(0, 1_000_000)),
     zone: z.optional(text()),
     zones: z.optional(zones),
@@ -19,8 +19,8 @@ const group = z
   })
   .check(refused(badLabel));
 /**
- * Nodes of one make, as a scenario writes them. With `count` they are called `name-1`, `name-2` … and stand in `zones` in turn;
- * without it, it is one node of exactly that name.
+ * A group of identical nodes in a scenario. With `count`, they're named `name-1`, `name-2` and so on, and spread
+ * round-robin over `zones`. Without it, the group is one node with exactly that name.
  */
 export type NodeGroup = Taken<typeof group>;
 
@@ -35,7 +35,7 @@ export const nodeGroups = list(group, MAX_NODES).check(
   ),
 );
 
-/** All nodes of a list of groups. Those that name no zone stand in the `usual` ones. */
+/** Expands groups into nodes. Groups without a zone use the `usual` zones. */
 export const nodesOf = (groups: readonly NodeGroup[], usual: readonly string[] = ['zone-a']): readonly NodeSpec[] =>
   groups.flatMap(({ count, firstIndex = 1, zone, zones: own, ...node }) => {
     const places = own ?? (zone === undefined ? usual : [zone]);

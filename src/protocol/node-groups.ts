@@ -1,7 +1,7 @@
 import type { NodeGroup } from './node-groups-file.ts';
 import type { NodeSpec } from './topology-file.ts';
 
-/** The shortest list of groups that makes these nodes again. */
+/** Returns the shortest list of groups that expands to these nodes. */
 export function groupsOf(nodes: readonly NodeSpec[]): NodeGroup[] {
   const groups: NodeGroup[] = [];
   for (let at = 0; at < nodes.length;) {
@@ -15,7 +15,9 @@ export function groupsOf(nodes: readonly NodeSpec[]): NodeGroup[] {
 const numbered = /^(.*)-(0|[1-9]\d*)$/;
 const make = ({ name: _, zone: __, ...rest }: NodeSpec): string => JSON.stringify(rest);
 
-/** How many nodes from there on are of one make, count on, and stand in zones in turn. */
+/**
+ * Counts the nodes starting at `from` that are identical, numbered consecutively, and spread round-robin over zones.
+ */
 function runFrom(nodes: readonly NodeSpec[], from: number): number {
   const [, name, index] = numbered.exec(nodes[from]!.name) ?? [];
   if (name === undefined) return 0;
@@ -33,7 +35,7 @@ function runFrom(nodes: readonly NodeSpec[], from: number): number {
   return broken < 0 ? length : broken;
 }
 
-/** After how many nodes the first zone comes again. */
+/** Returns the number of nodes after which the first zone repeats. */
 function turnOf(nodes: readonly NodeSpec[], from: number, length: number): number {
   const again = nodes.slice(from + 1, from + length).findIndex(({ zone }) => zone === nodes[from]!.zone);
   return again < 0 ? length : again + 1;

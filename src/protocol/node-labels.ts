@@ -5,8 +5,8 @@ const prefix = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*
 const VALUES = 'A-Z, a-z, 0-9, "-", "_", "."';
 
 /**
- * The first label or taint that no Node may have: kubelets would be turned away for ever. Saved sessions are not asked.
- * Source: kubernetes v1.32 apimachinery util/validation, IsQualifiedName and IsValidLabelValue.
+ * Finds the first invalid label or taint, which would keep a kubelet from ever registering. Saved sessions aren't
+ * checked. Source: kubernetes v1.32 apimachinery util/validation, IsQualifiedName and IsValidLabelValue.
  */
 export function badLabel({ labels = {}, taints = [] }: Pick<NodeSpec, 'labels' | 'taints'>) {
   const pairs = [

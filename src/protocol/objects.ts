@@ -1,6 +1,6 @@
 import type { ObjectRecord } from './records.ts';
 
-/** What an object's status says under one of its conditions, such as `Ready`. */
+/** A condition in an object's status, such as `Ready`. */
 export interface Condition {
   readonly type: string;
   readonly status: string;
@@ -13,5 +13,5 @@ export const conditionOf = ({ object }: ObjectRecord, type: string): Condition |
 /** Whether its condition `Ready` is true. */
 export const isReady = (record: ObjectRecord): boolean => conditionOf(record, 'Ready')?.status === 'True';
 
-/** The node that a pod is bound to, '' before that. */
+/** Returns the node that a pod is bound to, or '' if it isn't scheduled yet. */
 export const nodeNameOf = (pod: ObjectRecord): string => (pod.object['spec']?.nodeName as string | undefined) ?? '';

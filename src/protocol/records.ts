@@ -1,55 +1,59 @@
 import type { KubeObject } from '../simulation/apimachinery/meta.ts';
 import type { InspectionOf, Inspections } from './insides/index.ts';
 
-/** Processor time in thousandths of a core, and memory. */
+/** CPU in millicores and memory in bytes. */
 export interface Amounts {
   readonly cpuMillicores: number;
   readonly memoryBytes: number;
 }
 
-/** What Kubernetes makes of a Pod: as `kubectl get pods` says it, and as its node counts it. */
+/** Values derived from a Pod: its `kubectl get pods` columns and its resources as its node counts them. */
 export interface PodSummary {
-  /** The word under STATUS: `Running`, `Init:0/1`, `CrashLoopBackOff`. */
+  /** The STATUS column: `Running`, `Init:0/1`, `CrashLoopBackOff`. */
   readonly status: string;
-  /** Containers that are ready, and all that should be, sidecars among them. */
+  /** The number of ready containers, out of `total`. Both include sidecars. */
   readonly ready: number;
   readonly total: number;
   readonly restarts: number;
-  /** What its node keeps free for it, all containers and the overhead together. */
+  /** The total requests of all containers, plus overhead. */
   readonly requests: Amounts;
-  /** What it may use at most. Absent: as much as there is. */
+  /** The pod's limits. An absent resource is unlimited. */
   readonly limits: Partial<Amounts>;
-  /** Virtual µs at which it is evicted because of a taint of its node. Absent: nobody has decided that. */
+  /** When the pod will be evicted because of a node taint, in virtual µs. Absent if no eviction is scheduled. */
   readonly evictedAtUs?: number;
 }
 
-/** What Kubernetes makes of a Node. */
+/** Values derived from a Node. */
 export interface NodeSummary {
-  /** The words under STATUS of `kubectl get nodes`: `Ready`, `NotReady,SchedulingDisabled`. */
+  /** The STATUS column of `kubectl get nodes`: `Ready`, `NotReady,SchedulingDisabled`. */
   readonly status: string;
-  /** What it has, and what of it is there for Pods. */
+  /** The node's total resources. `allocatable` is the part that is available to Pods. */
   readonly capacity: Amounts;
   readonly allocatable: Amounts;
 }
 
-/** A cell of a table that kube-apiserver prints. Texts may hold instants in the place of ages: `cellText` reads them. */
+/**
+ * A cell of a table from kube-apiserver. Strings may contain timestamps in place of ages, which `cellText` resolves.
+ */
 export type Cell = string | number | boolean | null;
 
-/** An API object as the store has it. All else is worked out by the functions that Kubernetes' components use themselves. */
+/**
+ * An API object as it's stored. The other fields are derived with the same functions that the simulated components use.
+ */
 export interface ObjectRecord {
   readonly resource: string;
   readonly object: KubeObject;
-  /** What `kubectl get` prints of it, in its order, by the heading: `Ready`, `Up-to-date`. Without the name. */
+  /** The `kubectl get` columns other than the name, in order and keyed by heading: `Ready`, `Up-to-date`. */
   readonly cells: Readonly<Record<string, Cell>>;
-  /** Of every Pod. */
+  /** Set for every Pod. */
   readonly pod?: PodSummary;
-  /** Of every Node. */
+  /** Set for every Node. */
   readonly node?: NodeSummary;
 }
 
 export type ActorState = 'running' | 'frozen' | 'stopped';
 
-/** A process. `inspection`: what it shows of its inside; null: nothing now. */
+/** A simulated process. `inspection` is its internal state for the inspector, or null if it has none right now. */
 export interface ActorRecord {
   readonly id: string;
   readonly component: string;
@@ -57,11 +61,14 @@ export interface ActorRecord {
   readonly state: ActorState;
   readonly starts: number;
   readonly inspection: InspectionOf<string> | null;
-  /** When it ended, and when what starts processes starts it again. Absent: it runs, or nobody does. */
+  /** When it exited, and when its supervisor will restart it. Absent if it's running or won't be restarted. */
   readonly restart?: { readonly fromUs: number; readonly atUs: number };
 }
 
-/** What a process shows of its inside when it is one of these components; undefined: nothing now, or it is another one. */
+/**
+ * Returns a process's inspection if it's one of these components. Returns undefined for other components, or if it has
+ * none right now.
+ */
 export const inspectionOf = <Component extends keyof Inspections>(
   record: ActorRecord | undefined,
   ...components: readonly Component[]
@@ -70,7 +77,7 @@ export const inspectionOf = <Component extends keyof Inspections>(
     ? ((record!.inspection as Inspections[Component] | null) ?? undefined)
     : undefined;
 
-/** `etcd`: a machine that has nothing but a member of etcd. */
+/** An `etcd` machine runs only an etcd member. */
 type MachineRole = 'control-plane' | 'etcd' | 'worker' | 'outside';
 
 export interface MachineRecord {
@@ -78,13 +85,13 @@ export interface MachineRecord {
   readonly role: MachineRole;
   readonly zone: string;
   readonly powered: boolean;
-  /** The component that runs its containers. Absent: containerd. */
+  /** The machine's container runtime. Default: containerd. */
   readonly runtime?: 'crio' | 'dockerd';
-  /** What somebody filled up who is no part of Kubernetes. Absent: nothing. */
+  /** The resources that a fault has filled up from outside Kubernetes. Absent if there are none. */
   readonly filled?: readonly ('disk' | 'memory')[];
 }
 
-/** A fault in force on the links between two places. */
+/** An active fault on the links between two network locations. */
 export interface LinkRecord {
   readonly a: string;
   readonly b: string;
@@ -106,7 +113,7 @@ export type TableRecord = ObjectRecord | ActorRecord | MachineRecord | LinkRecor
 export type MessageKind = 'request' | 'response' | 'watch' | 'heartbeat' | 'raft' | 'cri' | 'packet';
 export type MessageFate = 'flying' | 'delivered' | 'held' | 'lost';
 
-/** A message on the wire. `from` and `to` are actor ids. `cause` is the span that made it be sent, 0 for none. */
+/** A network message. `from` and `to` are actor IDs. `cause` is the span that caused it, or 0 for none. */
 export interface MessageRecord {
   readonly id: number;
   readonly cause: number;
@@ -124,7 +131,7 @@ export interface MessageRecord {
 
 export type MarkKind = 'command' | 'commit' | 'why' | 'fault';
 
-/** A moment in an actor. For `why`, `method` is a message key and `params` its values. */
+/** A point-in-time event in an actor. For `why`, `method` is a message key and `params` holds its values. */
 export interface MarkRecord {
   readonly id: number;
   readonly cause: number;
@@ -138,17 +145,23 @@ export interface MarkRecord {
 
 export type SpanRecord = MessageRecord | MarkRecord;
 
-/** What an actor did because of a span, from its first to its last sign of it. Works that overlap stand in different rows. */
+/**
+ * The period in which an actor worked because of a span, from its first to its last activity. Overlapping periods are
+ * in different rows.
+ */
 export interface WorkRecord {
   readonly span: number;
   readonly actor: string;
   readonly fromUs: number;
   readonly toUs: number;
-  /** From 0. */
+  /** Counts from 0. */
   readonly row: number;
 }
 
-/** A write's way through kube-apiserver: each station with the instant at which the request was done with it, and what it said. `span` is the request's. */
+/**
+ * A write's path through kube-apiserver: each stage, with the time at which it finished and its note. `span` is the
+ * request's span.
+ */
 export interface StationRecord {
   readonly span: number;
   readonly fromUs: number;
@@ -161,10 +174,15 @@ export interface StationRecord {
 }
 
 /**
- * A piece of what a terminal showed. `typed`: what a person typed, with its line end. `prompt`: the shell reads the next line. `clear`: the
- * screen is empty from here. `editor`: a text was opened in an editor, and `editor-closed` when that ended. `request`: what was typed has sent a request
- * over the network and heard what became of it. `fetch`: a command waits for the file at the URL in `text`, until `fetch-closed`.
- * `tool`: a program that bypasses the API server was started, `ssh` or `etcdctl`. It isn't shown.
+ * One piece of terminal output. The kinds are:
+ *
+ * - `typed`: the user's input, with its newline.
+ * - `prompt`: the shell is ready for the next line.
+ * - `clear`: the screen was cleared.
+ * - `editor` and `editor-closed`: a text was opened in an editor, and the editor was closed.
+ * - `request`: a command sent a network request and got its result.
+ * - `fetch`: a command waits for the file at the URL in `text`, until `fetch-closed`.
+ * - `tool`: a program that bypasses the API server was started, `ssh` or `etcdctl`. It isn't shown.
  */
 export interface OutputRecord {
   readonly terminal: string;
@@ -190,7 +208,7 @@ export interface OutputRecord {
   readonly file?: string;
   /** Number of the fetch within its terminal, for `fetch` and `fetch-closed`. */
   readonly fetch?: number;
-  /** Number of the request, for `request`: the way of `packet/NUMBER` is known to the users' `traffic`. */
+  /** The request's number, for `request`. The users' `traffic` actor has its trace under the topic `packet/NUMBER`. */
   readonly request?: number;
   /** For `visit`, whose text is the address. Absent while the page is loading. */
   readonly result?: VisitResult;

@@ -3,9 +3,9 @@ import type { ApiRequest, NonResourceRequest } from '../simulation/apimachinery/
 import { meets, text } from './schema.ts';
 
 const verbs = ['get', 'list', 'watch', 'create', 'update', 'patch', 'delete', 'deletecollection', 'connect'] as const;
-/** HTTP lets headers and paths be no longer. */
+/** HTTP servers don't accept longer headers or paths. */
 const short = text(20_000);
-/** Nested deeper than this nothing in Kubernetes is; it keeps walks over it from overflowing. */
+/** No Kubernetes object is nested this deeply. The limit keeps recursive traversals from overflowing the stack. */
 const MAX_DEPTH = 500;
 
 const ofResource = z.looseObject({
@@ -24,7 +24,10 @@ const ofResource = z.looseObject({
 });
 const ofPath = z.looseObject({ user: short, userAgent: short, path: short, accept: short });
 
-/** A request to kube-apiserver in a log. Body, query and what a later version adds may be any JSON: the server of the simulation is there to judge it. */
+/**
+ * A logged request to kube-apiserver. The body, the query and fields from later versions can be any JSON, because the
+ * simulated server validates them.
+ */
 export const apiRequest = z.pipe(
   z.unknown().check(meets((value) => isJson(value, MAX_DEPTH), 'unreadable')),
   z.union([ofPath, ofResource]) as unknown as z.ZodMiniType<ApiRequest | NonResourceRequest>,

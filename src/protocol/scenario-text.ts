@@ -13,22 +13,22 @@ import type { Refusal } from './schema.ts';
 import type { SessionFile } from './session-file.ts';
 import { parseScenario, type ScenarioOptions } from './scenario.ts';
 
-/** What a scenario's text says. `session` is there when nothing is wrong with it. */
+/** The result of reading a scenario's text. `session` is set if it's valid. */
 export interface ScenarioReading {
-  /** The data of the text, null for one without any; undefined when it cannot be read. */
+  /** The parsed data. It's null for an empty text, and undefined if the text can't be parsed. */
   readonly value: unknown;
   readonly session?: SessionFile;
-  /** The first field that is wrong, without what is around it: `nodes[0].cpu`. */
+  /** The first invalid field, with a path relative to the scenario: `nodes[0].cpu`. */
   readonly refusal?: Refusal;
-  /** The text is no YAML, in the reader's words. */
+  /** The parser's message if the text isn't valid YAML. */
   readonly broken?: string;
-  /** Fields that nobody here knows, and where they stand. */
+  /** Unknown fields and their positions in the text. */
   readonly unknown?: readonly ({ readonly field: string } & Range)[];
-  /** What the complaint is about. */
+  /** The position of the error in the text. */
   readonly at?: Range;
 }
 
-/** Reads a scenario or a saved session, in YAML or JSON. An empty text says nothing, which is a cluster of the usual make. */
+/** Reads a scenario or a saved session, in YAML or JSON. An empty text gives the default cluster. */
 export function readScenarioText(text: string, options: ScenarioOptions = {}): ScenarioReading {
   const data = dataOf(text);
   if ('broken' in data) return data;
@@ -43,7 +43,7 @@ export function readScenarioText(text: string, options: ScenarioOptions = {}): S
 function dataOf(
   text: string,
 ): Pick<ScenarioReading, 'value'> | Required<Pick<ScenarioReading, 'value' | 'broken' | 'at'>> {
-  // Saved sessions are large, and JSON is read much faster as what it is.
+  // Saved sessions are large, and the JSON parser is much faster than the YAML parser.
   if (/^\s*\{/.test(text)) {
     try {
       return { value: JSON.parse(text) as unknown };
@@ -72,7 +72,7 @@ function placeOf(text: string, field: string): Range {
     : rangeOf(root, stepsOf(field.replace(/^(session|scenario)(?=$|[.[])/, '')));
 }
 
-/** What a file is, whatever it is called: a session or scenario, Kubernetes' objects, nothing at all, or none of these. */
+/** Classifies a file by its content, not its name: a session or scenario, Kubernetes objects, empty, or unknown. */
 export function contentOf(text: string): 'cluster' | 'objects' | 'nothing' | 'unknown' {
   const data = /^\s*\{/.test(text) ? dataOf(text) : firstData(text);
   if ('error' in data || data.value === undefined) return 'unknown';
@@ -82,7 +82,9 @@ export function contentOf(text: string): 'cluster' | 'objects' | 'nothing' | 'un
   return ['apiVersion', 'kind', 'metadata', 'items'].some((name) => name in value) ? 'objects' : 'cluster';
 }
 
-/** That of the first document which has any: templates that write nothing leave documents of comments. */
+/**
+ * Returns the data of the first non-empty document. Templates that render nothing leave documents with only comments.
+ */
 function firstData(text: string): ReturnType<typeof tryYaml> {
   const first = tryYaml(text);
   if ('error' in first || first.value !== null) return first;

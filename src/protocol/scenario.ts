@@ -9,7 +9,7 @@ import { controlPlane, parts, topology } from './topology-file.ts';
 import { MAX_NODES, type Topology, workers } from './topology.ts';
 import { quantity } from './workload-file.ts';
 
-/** What is taken when a scenario does not say it. */
+/** Defaults for what a scenario doesn't specify. */
 export interface ScenarioOptions {
   readonly seed?: string;
 }
@@ -23,10 +23,10 @@ const scenario = only({
   seed: z.optional(written(text())),
   region: z.optional(z.nullable(text())),
   controlPlane: z.optional(z.partial(controlPlane)),
-  /** A number of equal ones, or a list. */
+  /** A number of identical nodes, or a list of groups. */
   nodes: z._default(z.union([whole(1, MAX_NODES), nodeGroups]), 3),
   zones: z.optional(zones),
-  /** Of all nodes that are given by number. */
+  /** These apply to all nodes when `nodes` is a number. */
   cpu: z.optional(quantity),
   memory: z.optional(quantity),
   pods: z.optional(whole(0, 10_000)),
@@ -45,8 +45,8 @@ const scenario = only({
 type Scenario = Taken<typeof scenario>;
 
 /**
- * A scenario: a cluster and what happens in it, written by hand. A session file is a scenario too. Names the first field that is wrong, and those that
- * are unknown.
+ * Parses a scenario, which is a handwritten description of a cluster and its commands. A session file is also accepted.
+ * Reports the first invalid field and any unknown fields.
  */
 export function parseScenario(value: unknown, { seed = 'kubeglass' }: ScenarioOptions = {}): Checked<SessionFile> {
   if (typeof value === 'object' && value !== null && 'version' in value) return parseSessionFile(value);
@@ -72,7 +72,7 @@ const commandsOf = ({ manifests, commands }: Scenario): SessionFile['commands'] 
   ...commands.map(({ atMs, ...command }) => ({ atUs: atMs * 1_000, command })),
 ];
 
-/** The same cluster, whole: how it is put together is looked at there. */
+/** Expands a scenario into a full topology, which is then validated separately. */
 function clusterOf({ seed: _, naming: __, manifests: ___, commands: ____, ...given }: Scenario): Topology {
   const { name, region, nodes, zones: among, cpu, memory, pods, controlPlane: control, ...settings } = given;
   const listed = typeof nodes === 'number' ? undefined : nodesOf(nodes, among);
@@ -94,7 +94,7 @@ function clusterOf({ seed: _, naming: __, manifests: ___, commands: ____, ...giv
   };
 }
 
-/** The scenario that makes this cluster, as short as it can be written. */
+/** Returns the shortest scenario that produces this cluster. */
 export function scenarioOf(
   { nodes, timings: changed, ...topology }: Topology,
   seed?: string,

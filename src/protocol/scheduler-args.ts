@@ -5,7 +5,7 @@ export const percent = whole(0, 100);
 const names = list(text(), 100);
 const resources = list(only({ name: text(), weight: z.optional(whole(1, 100)) }), 100);
 
-/** Points of a line that only goes on to the right. */
+/** The points of a scoring curve, with strictly increasing utilization. */
 const shape = list(only({ utilization: percent, score: whole(0, 10) }), 100).check(
   meets((points) => points.length > 0, 'range', '≥ 1'),
   refused((points) => {
@@ -44,7 +44,7 @@ const rules = list(
   100,
 );
 const term = only({ matchExpressions: z.optional(rules), matchFields: z.optional(rules) });
-/** NodeAffinity, as pods have it. */
+/** The same format as a pod's NodeAffinity. */
 const addedAffinity = only({
   requiredDuringSchedulingIgnoredDuringExecution: z.optional(only({ nodeSelectorTerms: list(term, 100) })),
   preferredDuringSchedulingIgnoredDuringExecution: z.optional(
@@ -52,7 +52,7 @@ const addedAffinity = only({
   ),
 }).check(meets((affinity) => Object.keys(affinity).length > 0, 'object'));
 
-/** One plugin's line in `pluginConfig`, with what it takes. */
+/** One plugin's entry in `pluginConfig`, with its arguments. */
 const argsOf = <Name extends string, Shape extends z.core.$ZodShape>(name: Name, args: Shape) =>
   only({
     name: z.literal(name),

@@ -18,7 +18,7 @@ const points = [
   'postBind',
 ] as const;
 
-/** The plugins of kube-scheduler v1.32 that are on by default; there are no others here. */
+/** The plugins that kube-scheduler v1.32 enables by default. No others are simulated. */
 const schedulerPlugins = [
   'SchedulingGates',
   'PrioritySort',
@@ -40,11 +40,11 @@ const schedulerPlugins = [
   'DefaultBinder',
 ] as const;
 
-/** One line of a profile's plugin list. A `weight`, that of its score, of 0 or none is the default one. */
+/** A profile's list of plugins. A score `weight` that is 0 or missing means the default weight. */
 const pluginList = (names: readonly string[]) =>
   list(only({ name: z.enum(names), weight: z.optional(whole(0, 10_000)) }), 100).check(refused(twice));
 
-/** Whoever stands twice in a list. */
+/** Finds the first duplicate name in a list. */
 function twice(entries: readonly { readonly name: string }[]) {
   const again = entries.findIndex(({ name }, i) => entries.findIndex((other) => other.name === name) < i);
   return again < 0 ? undefined : ({ at: [again, 'name'], code: 'twice' } as const);
@@ -56,7 +56,7 @@ const pluginLists = only({
   disabled: z.optional(pluginList([...schedulerPlugins, '*'])),
 });
 
-/** Without these there is no scheduler: one sorts the queue, the other binds. */
+/** The scheduler can't run without a plugin that sorts the queue and one that binds. */
 const needed = { queueSort: 'PrioritySort', bind: 'DefaultBinder' } as const;
 
 /** By extension point; `multiPoint` means all of them. */
@@ -105,7 +105,7 @@ export const schedulerConfiguration = only({
   ),
 );
 
-/** Pods say by its name whom they want. */
+/** Profile names must be unique, because pods select a profile by name. */
 function namesakes(profiles: readonly { readonly schedulerName?: string }[]) {
   const seen = new Set<string>();
   for (const [i, { schedulerName }] of profiles.entries()) {
@@ -117,5 +117,8 @@ function namesakes(profiles: readonly { readonly schedulerName?: string }[]) {
   return undefined;
 }
 
-/** kubescheduler.config.k8s.io/v1 KubeSchedulerConfiguration, as far as it is modelled. Pods choose a profile by their spec.schedulerName. */
+/**
+ * The simulated part of kubescheduler.config.k8s.io/v1 KubeSchedulerConfiguration. Pods select a profile with
+ * spec.schedulerName.
+ */
 export type KubeSchedulerConfiguration = Taken<typeof schedulerConfiguration>;

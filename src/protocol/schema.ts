@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { unknownFields } from './unknown-fields.ts';
 
-/** Why a field was refused, for people: `code` is translated, `limit` fills its blank. */
+/** Why a field was rejected. `code` selects a translated message, and `limit` fills its placeholder. */
 export interface Refusal {
   readonly field: string;
   readonly code:
@@ -28,12 +28,12 @@ export type Checked<T> =
   | {
       readonly ok: true;
       readonly value: T;
-      /** Fields that nobody here knows, and that `value` is without; absent when there are none. */
+      /** Unknown fields, which were dropped from `value`. Absent if there are none. */
       readonly unknown?: readonly string[];
     }
   | { readonly ok: false; readonly refusal: Refusal };
 
-/** What a schema makes of a value that is right. */
+/** The deeply read-only type of a value that a schema has parsed. */
 export type Taken<Schema extends z.ZodMiniType> = Unchanging<z.output<Schema>>;
 type Unchanging<T> = T extends readonly (infer Item)[]
   ? readonly Unchanging<Item>[]
@@ -41,7 +41,10 @@ type Unchanging<T> = T extends readonly (infer Item)[]
     ? { readonly [Name in keyof T]: Unchanging<T[Name]> }
     : T;
 
-/** Looks a value over that came from outside. Names the first field that is wrong, below `field`, and those that `schema` does not know. */
+/**
+ * Validates an untrusted value. Reports the first invalid field, with a path starting at `field`, and any fields that
+ * `schema` doesn't know.
+ */
 export function take<Schema extends z.ZodMiniType>(
   schema: Schema,
   value: unknown,
@@ -53,7 +56,7 @@ export function take<Schema extends z.ZodMiniType>(
   return { ok: true, value: found.data as Taken<Schema>, ...(unknown.length > 0 ? { unknown } : {}) };
 }
 
-/** A name that nobody knows says more than the one that is missing for it. */
+/** Prefers an unknown key, because a misspelled name is more helpful than the missing field that it causes. */
 const first = (issues: readonly z.core.$ZodIssue[]): z.core.$ZodIssue =>
   issues.find(({ code }) => code === 'unrecognized_keys') ?? issues[0]!;
 
@@ -77,7 +80,7 @@ function refusalOf(issue: z.core.$ZodIssue, around: string): Refusal {
       return { field, code: 'choice', limit: issue.values.join(', ') };
     case 'too_big':
       return { field, code: 'long', limit: String(issue.maximum) };
-    // The message of `only`: what there is.
+    // The message from `only` lists the valid names.
     case 'unrecognized_keys':
       return { field: pathOf(field, [issue.keys[0]!]), code: 'choice', limit: issue.message, isUnknownField: true };
     // The message of a `z.regex` check is an example.
@@ -95,7 +98,10 @@ function refusalOf(issue: z.core.$ZodIssue, around: string): Refusal {
   }
 }
 
-/** What is wrong by the shape that a value was most likely meant to have: of the right type, read deepest, with the least amiss. */
+/**
+ * Picks the error of the union branch that was most likely intended: the one with the right type, the deepest path and
+ * the fewest issues.
+ */
 const nearest = (branches: readonly (readonly z.core.$ZodIssue[])[]): z.core.$ZodIssue =>
   branches.toSorted((a, b) => depth(b[0]!) - depth(a[0]!) || a.length - b.length)[0]![0]!;
 const depth = ({ path, code }: z.core.$ZodIssue): number => path.length + (code === 'invalid_type' ? 0 : 0.5);
@@ -109,18 +115,18 @@ const pathOf = (around: string, path: readonly PropertyKey[]): string =>
 
 export const text = (longest = 256) => z.string().check(z.maxLength(longest));
 
-/** What a whole value has to meet. */
+/** A check that the value as a whole must pass. */
 export const meets = <T>(condition: (value: T) => boolean, code: Complaint['code'], limit?: string) =>
   z.refine<T>(condition, { params: limit === undefined ? { code } : { code, limit } });
 
-/** A text in which YAML may have seen a number: `cpu: 4`. */
+/** A string that YAML may have parsed as a number: `cpu: 4`. */
 export const written = (checked: z.ZodMiniString) =>
   z.pipe(
     z.transform((value: unknown) => (typeof value === 'number' ? String(value) : value)),
     checked,
   );
 
-/** A number without a fraction. */
+/** An integer in the given range, inclusive. */
 export const whole = (least: number, most: number) =>
   z
     .number()
@@ -130,26 +136,26 @@ export const whole = (least: number, most: number) =>
 export const decimal = (least: number, most: number) =>
   z.number().check(meets((value) => value >= least && value <= most, 'between', `${least}–${most}`));
 
-/** A virtual year: nobody waits longer, and it keeps sums of microseconds exact. */
+/** The limit on virtual time is one year, which is long enough and keeps sums of microseconds exact. */
 const YEAR_MS = 365 * 24 * 3_600 * 1_000;
 /** Microseconds since the run began. */
 export const instant = whole(0, YEAR_MS * 1_000);
 export const instantMs = whole(0, YEAR_MS);
 
-/** A text of a certain form; `example` shows it. */
+/** A string that matches a pattern. `example` is shown in the error. */
 export const form = (pattern: RegExp, example: string, longest = 256) =>
   text(longest).check(meets((value) => pattern.test(value), 'choice', example));
 
-/** A name as Kubernetes gives them: several labels with dots between them. */
+/** An RFC 1123 subdomain, as used for Kubernetes names. */
 export const subdomain = form(/^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$/, 'RFC 1123: a-z, 0-9, "-", "."', 253);
 
-/** Fields of which no other is let through: a setting without effect would be a lie. */
+/** An object that rejects unknown fields, so that no setting is silently ignored. */
 export const only = <Shape extends z.core.$ZodShape>(shape: Shape) =>
   z.strictObject(shape, {
     error: ({ code }) => (code === 'unrecognized_keys' ? Object.keys(shape).join(', ') : undefined),
   });
 
-/** Ends at the first entry that is wrong: there may be a million of them. */
+/** A list whose validation stops at the first invalid entry, because it may have a million entries. */
 export const list = <Item extends z.ZodMiniType>(item: Item, most: number) =>
   z.pipe(
     z.array(z.unknown()).check(z.maxLength(most)),
@@ -168,14 +174,14 @@ export const list = <Item extends z.ZodMiniType>(item: Item, most: number) =>
     }),
   );
 
-/** Names that are not known beforehand, and their values. How many there are is looked at first. */
+/** A map with arbitrary keys. Its size is checked before its entries. */
 export const map = <Value extends z.ZodMiniType>(name: z.ZodMiniString, value: Value) =>
   z.pipe(
     z.record(z.string(), z.unknown()).check(meets((found) => Object.keys(found).length <= 1_000, 'long', '1000')),
     z.record(name, value),
   );
 
-/** What is wrong with a value whose fields are each fine; `at` leads to the one to mend. */
+/** A check across fields that are each valid by themselves. `at` is the path of the field to fix. */
 export const refused =
   <T>(find: (value: T) => (Complaint & { readonly at: readonly PropertyKey[] }) | undefined): z.core.CheckFn<T> =>
   ({ value, issues }) => {

@@ -4,25 +4,26 @@ import { type Checked, instant, list, refused, take, type Taken, text } from './
 import { commandLog as log, ownBookmark } from './slide-file.ts';
 import { topology } from './topology-file.ts';
 
-/** One line of the command log. Carried out when everything due at `atUs` has happened. */
+/** One entry of the command log. It runs after all events that are due at `atUs`. */
 export type LoggedCommand = Taken<typeof log>[number];
 
 export const future = z.object({ toUs: instant, commands: log });
-/** A future that was left: its whole log, and how far it had come. */
+/** An abandoned branch of a session: its whole log, and how far it had run. */
 export type Future = Taken<typeof future>;
 
 const engine = z.object({ name: text(), version: text() });
-/** What made a session, such as `kubeglass` `0.1.0`. */
+/** The program that created a session, such as `kubeglass` `0.1.0`. */
 export type Engine = Taken<typeof engine>;
 
 const arrival = z.object({ atUs: instant, stateHash: text() });
-/** What all objects of a cluster were at an instant, when everything due until then had happened: the `stateHash` of a `hash` answer. */
+/** A hash of all cluster objects at one time, after all events due by then. It's the `stateHash` of a `hash` answer. */
 export type Arrival = Taken<typeof arrival>;
 
 export const naming = z.enum(['asked', 'drawn']);
 /**
- * Where the chance in names, addresses and identifiers comes from. `asked`: from the seed, from what they are for and how many of that there were, so
- * that nothing else in the log or in a corrected simulation moves them. `drawn`: in the order in which they were made, as the first release did.
+ * How random names, addresses and IDs are generated. With `asked`, each depends only on the seed, its purpose and a
+ * counter for that purpose, so other commands and fixes to the simulation don't change it. With `drawn`, they're drawn
+ * in creation order, as in the first release.
  */
 export type Naming = Taken<typeof naming>;
 
@@ -39,23 +40,26 @@ const version = z.pipe(
 export const sessionFile = z.object({
   version,
   seed: text(),
-  /** Files without it were made when there was only `drawn`. */
+  /** Files without this field were saved when only `drawn` existed. */
   naming: z._default(naming, 'drawn'),
   topology,
   commands: log,
-  /** Where the run stood when it was saved. */
+  /** The virtual time at which the session was saved. */
   playheadUs: instant,
-  /** What a person marked, in the order in which it is shown. It changes nothing in the run. */
+  /** The user's bookmarks, in display order. They don't affect the run. */
   bookmarks: z.optional(list(ownBookmark, 500)),
-  /** Futures that were left. Each can be run again, as it has the same seed, naming and topology. */
+  /** Abandoned branches. Each can be replayed, because it has the same seed, naming and topology. */
   futures: z.optional(list(future, MAX_FUTURES)),
-  /** What made it. Kubeglass wrote neither this nor `arrivesAt` at first. */
+  /** The program that saved the file. Early versions wrote neither this nor `arrivesAt`. */
   engine: z.optional(engine),
-  /** What the run came to there. Another engine may come to something else. */
+  /** The state that the run had reached when it was saved. Another engine may reach a different state. */
   arrivesAt: z.optional(arrival),
 });
-/** All that a run depends on: replay it and get the same run. A share link is this, compressed. */
+/** Everything that a run depends on, so replaying it gives the same run. A share link contains this, compressed. */
 export type SessionFile = Taken<typeof sessionFile>;
 
-/** Takes nothing on trust: saved sessions and share links may come from anywhere. Names the first field that is wrong, and those that are unknown. */
+/**
+ * Validates a session file, which is untrusted because saved sessions and share links can come from anywhere. Reports
+ * the first invalid field and any unknown fields.
+ */
 export const parseSessionFile = (value: unknown): Checked<SessionFile> => take(sessionFile, value, 'session');

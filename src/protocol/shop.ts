@@ -33,7 +33,7 @@ const objects = [
   { group: '', resource: 'services', body: service },
 ];
 
-/** As kubectl would have left it, so that who applies a change later is not warned. */
+/** Adds the annotation that `kubectl apply` would have set, so that a later apply doesn't warn. */
 const applied = (body: (typeof objects)[number]['body']) => ({
   ...body,
   metadata: {
@@ -43,8 +43,8 @@ const applied = (body: (typeof objects)[number]['body']) => ({
 });
 
 /**
- * What made the shop before anybody came. All of it is in the log, so that it can be told; as requests and not as kubectl's work, whose code the first picture
- * does without.
+ * The commands that set up the shop. They're in the log so that they can be explained. They're API requests instead of
+ * kubectl commands, so that the first render doesn't need kubectl's code.
  */
 const before: readonly LoggedCommand[] = [
   ...objects.map(({ group, resource, body }, index): LoggedCommand => ({
@@ -64,11 +64,11 @@ const before: readonly LoggedCommand[] = [
       },
     },
   })),
-  // When its pods are ready: nobody finds it closed.
+  // Traffic starts once the pods are ready, so that no request fails.
   { atUs: 16_000_000, command: { type: 'traffic', service: 'shop', requestsPerSecond: 12 } },
 ];
 
-/** What a first visit begins with: a small shop that is open, on three machines, and users who ask a dozen times a second. */
+/** The session of a first visit: a small shop that runs on three nodes and gets 12 requests per second. */
 export const shop: SessionFile = {
   version: 1,
   naming: 'asked',
@@ -78,7 +78,7 @@ export const shop: SessionFile = {
   playheadUs: 48_000_000,
 };
 
-/** How many commands of a log nobody gave: they made the shop, and are not undone. */
+/** Returns how many of a log's commands are initial setup and not the user's. Those can't be undone. */
 export function givenBefore({ commands, topology }: Pick<SessionFile, 'commands' | 'topology'>): number {
   const { storm } = topology;
   if (storm) return commands.filter(({ atUs }) => atUs < storm.fromUs - PREPARATION_US).length;

@@ -8,11 +8,11 @@ const key = text(600);
 const word = text(40);
 
 export const target = z.object({ kind: z.enum(['object', 'actor']), key, view: z.optional(word) });
-/** What the inspector shows: an object by its key (`pods/default/web`) or a process by its id, and from which side. */
+/** What the inspector shows: an object by its key (`pods/default/web`) or a process by its ID, and which view of it. */
 export type SlideTarget = Taken<typeof target>;
 
 export const story = z.object({ id: word, about: key, step: z.optional(whole(0, 1_000)) });
-/** A story that is told of an object. With `step`, counted from 0, this one of its sentences and no other. */
+/** An object's story. With `step`, counted from 0, only that sentence is shown. */
 export type SlideStory = Taken<typeof story>;
 
 const isTempo = (value: unknown): boolean =>
@@ -41,7 +41,7 @@ export type SlideCluster = Taken<typeof cluster>;
 export const ownBookmark = z
   .object({
     atUs: instant,
-    /** What the slide says in large letters. */
+    /** The slide's title. */
     name: text(MAX_NAME),
     /** The body, in the Markdown of a lesson step. */
     text: z.optional(text(MAX_NOTES)),
@@ -54,14 +54,14 @@ export const ownBookmark = z
     selected: z.optional(target),
     /** Id of the panel that is open. */
     panel: z.optional(word),
-    /** How time goes on from there, in virtual ms per real ms; without it, it stands still. */
+    /** The playback speed from this moment, in virtual ms per real ms. If absent, time is paused. */
     tempo: z.optional(z.custom<number | 'auto'>(isTempo, { params: { code: 'between', limit: '0.01 … 10000' } })),
     story: z.optional(story),
     /** The ID of a message that is in transit at `atUs`, which the stage follows to its receiver. */
     message: z.optional(whole(0, Number.MAX_SAFE_INTEGER)),
-    /** What the class may answer to the name, which then is a question; the next press shows which one is right. */
+    /** Answer choices, which make the title a question. The next key press reveals the correct one. */
     choices: z.optional(list(text(MAX_NAME), MAX_CHOICES)),
-    /** The stage is covered until the next press. */
+    /** Hides the stage until the next key press. */
     covered: z.optional(z.boolean()),
     /** Index of the right choice. */
     right: z.optional(z.number()),
@@ -80,7 +80,7 @@ export const ownBookmark = z
   );
 
 /**
- * An instant that a person marked. Together they are the slides of a talk, in the order in which they are shown. Whatever is missing is not shown; the first
- * release wrote instants and names alone, in the order of time.
+ * A moment that the user bookmarked. In display order, the bookmarks are the slides of a talk. Absent fields aren't
+ * shown. The first release wrote only times and names, in time order.
  */
 export type OwnBookmark = Taken<typeof ownBookmark>;

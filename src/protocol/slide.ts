@@ -1,5 +1,5 @@
-/** Longest name of a bookmark. */
+/** The maximum length of a bookmark's name. */
 export const MAX_NAME = 120;
-/** Longest notes of one. */
+/** The maximum length of a bookmark's notes. */
 export const MAX_NOTES = 10_000;
 export const MAX_CHOICES = 6;

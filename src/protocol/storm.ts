@@ -2,13 +2,16 @@ import type { FaultType } from './commands.ts';
 import type { SessionFile } from './session-file.ts';
 import type { Storm } from './topology-file.ts';
 
-/** So long before the storm of a day the shop is handed to the player. */
+/** How long before the daily storm the player gets control of the shop. */
 export const PREPARATION_US = 600_000_000;
 
-/** Who does what a storm does, in the marks that it leaves. */
+/** The actor ID in the marks that a storm records. */
 export const STORM_ACTOR = 'users/storm';
 
-/** The day whose storm a session says that it is, such as `2026-12-22`; undefined for all others, also for a lesson with a storm of its own. */
+/**
+ * Returns the date of a daily storm's session, such as `2026-12-22`. Returns undefined for other sessions, including a
+ * lesson with its own storm.
+ */
 export const stormDayOf = ({ seed, topology }: Pick<SessionFile, 'seed' | 'topology'>): string | undefined =>
   topology.storm && /^storm (.*)/s.exec(seed)?.[1];
 

@@ -5,7 +5,7 @@ import { type TimingField, timingFields, type TimingName, type Timings } from '.
 const inLimits = ({ decimal: fractions, least, most }: TimingField) =>
   z.optional((fractions ? decimal : whole)(least, most));
 
-/** The shorter of two timings, `factor` times, must fit into the longer one; `equal`: it may fill it. */
+/** Checks that `shorter` times `factor` is less than `longer`. With `equal`, they may also be equal. */
 const inOrder = (shorter: TimingName, longer: TimingName, factor: number, equal = false) =>
   refused((given: Timings) => {
     const [short, long] = [
@@ -14,7 +14,7 @@ const inOrder = (shorter: TimingName, longer: TimingName, factor: number, equal 
     ];
     if (short < long || (equal && short === long)) return undefined;
     const most = equal ? long : Math.ceil(long / factor) - 1;
-    // The one that was written is the one to mend.
+    // Reports the field that the user set.
     if (given[shorter] !== undefined)
       return { at: [shorter], code: 'range', limit: `${timingFields[shorter].least}–${most}` };
     const least = equal ? short : Math.floor(short) + 1;
@@ -27,7 +27,7 @@ export const timings = only(
   },
 ).check(
   inOrder('leaderElectRenewDeadlineMs', 'leaderElectLeaseDurationMs', 1),
-  // client-go tries again up to a fifth later than it is told to.
+  // client-go adds up to 20% of jitter to the retry period.
   inOrder('leaderElectRetryPeriodMs', 'leaderElectRenewDeadlineMs', 1.2),
   inOrder('podInitialBackoffSeconds', 'podMaxBackoffSeconds', 1, true),
 );

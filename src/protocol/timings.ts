@@ -1,10 +1,10 @@
-/** A setting that a scenario may change: its unit, what is allowed, and what Kubernetes v1.32 does without it. */
+/** A timing that a scenario can change: its unit, its allowed range, and its default in Kubernetes v1.32. */
 export interface TimingField {
   readonly unit: 'ms' | 's' | 'nodes/s' | 'nodes' | '';
   readonly least: number;
   readonly most: number;
   readonly usual: number;
-  /** Where Kubernetes has it: the component, and its flag or field. */
+  /** The Kubernetes component that has this setting. `flag` is its flag or field there. */
   readonly component:
     | 'kubelet'
     | 'kube-controller-manager'

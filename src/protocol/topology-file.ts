@@ -18,7 +18,10 @@ import {
 } from './topology.ts';
 import { quantity, runningWorkloads } from './workload-file.ts';
 
-/** Names with a domain, as Kubernetes demands of what it does not know itself. Source: kubernetes v1.32 pkg/apis/core/v1/helper/helpers.go, IsExtendedResourceName. */
+/**
+ * Whether a resource name has a domain, which Kubernetes requires for extended resources. Source: kubernetes v1.32
+ * pkg/apis/core/v1/helper/helpers.go, IsExtendedResourceName.
+ */
 const isExtended = (name: string): boolean =>
   /^[a-z0-9][-a-z0-9.]*\/[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/.test(name) &&
   !/(^|\.)kubernetes\.io\//.test(name) &&
@@ -29,7 +32,7 @@ export const node = z.object({
   zone: text(),
   cpu: quantity,
   memory: quantity,
-  /** Greatest number of pods, 110 unless said otherwise. */
+  /** The maximum number of pods. Default: 110. */
   pods: z.optional(whole(0, 10_000)),
   /** Extended resources that a device plugin would report, in whole units: `{'nvidia.com/gpu': 4}`. */
   extended: z.optional(
@@ -40,9 +43,9 @@ export const node = z.object({
   ),
   /** The Node's `status.allocatable`, where it isn't what the kubelet would compute: `{cpu: '3920m'}`. */
   allocatable: z.optional(map(text(320), quantity)),
-  /** Size of its disk, 100Gi unless said otherwise. */
+  /** The size of its disk. Default: 100Gi. */
   disk: z.optional(quantity),
-  /** Container runtime, that of the topology unless said otherwise. */
+  /** The container runtime. Default: the topology's. */
   runtime: z.optional(z.enum(runtimes)),
   labels: z.optional(map(text(512), text(4_096))),
   taints: z.optional(
@@ -56,24 +59,30 @@ export const node = z.object({
     ),
   ),
 });
-/** A kubelet's machine and what it offers. Quantities as Kubernetes writes them. */
+/** A node's machine and resources. Quantities use Kubernetes' format. */
 export type NodeSpec = Taken<typeof node>;
 
 export const controlPlane = z.object({
-  /** Its machine. */
+  /** The name of its machine. */
   name: subdomain,
   zone: text(),
-  /** Whether that has a kubelet and a Node object. */
+  /** Whether that machine has a kubelet and a Node object. */
   node: z.boolean(),
-  /** How many machines it has, each with an API server, a scheduler and a controller manager of its own; they are spread over the zones. Absent: one. */
+  /**
+   * The number of control plane machines, spread over the zones. Each has its own API server, scheduler and controller
+   * manager. Default: 1.
+   */
   replicas: z.optional(z.literal(controlPlaneSizes)),
-  /** Several stand on machines of their own, `etcd-1` and so on, spread over the zones. Absent: one on the control plane's machine, or three beside three control planes. */
+  /**
+   * The number of etcd members. If there are several, they run on their own machines (`etcd-1` and so on), spread over
+   * the zones. Default: one on the control plane's machine, or three if there are three control plane machines.
+   */
   etcdMembers: z.optional(z.literal(etcdSizes)),
 });
 export type ControlPlane = Taken<typeof controlPlane>;
 
 const autoscaler = z.object({ min: z.number(), max: z.number() });
-/** Between how many nodes cluster-autoscaler keeps the cluster; nodes that are not like the first do not count. */
+/** The minimum and maximum node count for cluster-autoscaler. Only nodes that are identical to the first one count. */
 export type Autoscaler = Taken<typeof autoscaler>;
 
 /** What a storm may do to machines and links. */
@@ -89,7 +98,10 @@ export type StormEvent = Taken<typeof stormEvent>;
 const storm = z
   .object({ fromUs: instant, toUs: instant, events: list(stormEvent, 1_000) })
   .check(refused(({ fromUs, toUs }) => (toUs < fromUs ? { at: ['toUs'], code: 'order' } : undefined)));
-/** What befalls a cluster at instants known beforehand, whoever works in it. From `fromUs` to `toUs` it is counted, minute by minute, how its users fare. */
+/**
+ * A schedule of events that hit a cluster regardless of what the player does. From `fromUs` to `toUs`, the outcomes of
+ * end users' requests are counted per minute.
+ */
 export type Storm = Taken<typeof storm>;
 
 export const parts = z.object({
@@ -98,46 +110,58 @@ export const parts = z.object({
   region: text(),
   controlPlane,
   nodes: list(node, MAX_NODES),
-  /** Bare machines: each has a container runtime and a kubelet that waits for its configuration. There is no cluster until somebody types `kubeadm init`. */
+  /**
+   * Machines without a cluster. Each has a container runtime and an unconfigured kubelet, until the user runs `kubeadm
+   * init`.
+   */
   bare: z.optional(z.boolean()),
   /** Hollow nodes pull images at once and start containers in milliseconds, as kubemark does. */
   hollow: z.optional(z.boolean()),
   /** CSI drivers and their disks, with the StorageClasses `standard` (the default one), `local` and `shared`. */
   storage: z.optional(z.boolean()),
-  /** metrics-server: what `kubectl top` and autoscalers read. */
+  /** Runs metrics-server, which `kubectl top` and autoscalers read from. */
   metrics: z.optional(z.boolean()),
-  /** CoreDNS, applied when the API server is up: without it names do not resolve in pods. */
+  /** Installs CoreDNS once the API server is up. Without it, names don't resolve in pods. */
   dns: z.optional(z.boolean()),
-  /** A provider with machines and load balancers, and cloud-controller-manager, which speaks with it: Services of type LoadBalancer get an address. */
+  /**
+   * Adds a cloud provider with machines and load balancers, and cloud-controller-manager, so that LoadBalancer Services
+   * get an address.
+   */
   cloud: z.optional(z.boolean()),
-  /** cluster-autoscaler, with `cloud` only: machines for pods that fit nowhere, and none that stand idle. */
+  /** Runs cluster-autoscaler, which adds nodes for unschedulable pods and removes idle ones. Requires `cloud`. */
   autoscaler: z.optional(autoscaler),
-  /** An ingress controller for the IngressClass `nginx`, the default one, applied when the API server is up: without one Ingresses lead nowhere. */
+  /**
+   * Installs an ingress controller for the default IngressClass `nginx` once the API server is up. Without a
+   * controller, Ingresses have no effect.
+   */
   ingress: z.optional(z.boolean()),
-  /** The kinds of the Gateway API, a controller, and its GatewayClass `nginx`, applied when the API server is up: Gateways and HTTPRoutes lead somewhere. */
+  /**
+   * Installs the Gateway API's CRDs, a controller and its GatewayClass `nginx` once the API server is up, so that
+   * Gateways and HTTPRoutes work.
+   */
   gateway: z.optional(z.boolean()),
   /** Profiles, plugins and their arguments. Absent: the default profile. */
   kubeScheduler: z.optional(schedulerConfiguration),
-  /** The container runtime of all nodes that name none; containerd unless said otherwise. */
+  /** The container runtime of nodes that don't specify one. Default: containerd. */
   runtime: z.optional(z.enum(runtimes)),
   storm: z.optional(storm),
-  /** iptables unless said otherwise. */
+  /** Default: iptables. */
   proxyMode: z.optional(z.enum(proxyModes)),
-  /** With `proxyMode: ipvs` only; rr unless said otherwise. */
+  /** Requires `proxyMode: ipvs`. Default: rr. */
   ipvsScheduler: z.optional(z.enum(ipvsSchedulers)),
-  /** bridge unless said otherwise. */
+  /** Default: bridge. */
   networkPlugin: z.optional(z.enum(networkPlugins)),
   timings: z.optional(timings),
   /**
-   * What runs already. Also without an entry the session begins with a cluster that was up before: its nodes are Ready from the first
-   * second. Absent: everything begins with the session.
+   * Workloads that are already running. Even with an empty list, the session starts with an established cluster whose
+   * nodes are Ready from the first second. If absent, the cluster boots when the session starts.
    */
   running: z.optional(runningWorkloads),
 });
-/** What a cluster is built of. With seed and commands it decides a run completely. */
+/** The description of a cluster. Together with the seed and the commands, it fully determines a run. */
 export type Topology = Taken<typeof parts>;
 
-/** A cluster to be built. */
+/** The schema of a topology, including the checks across fields. */
 export const topology = parts.check(
   refused(loneMember),
   refused(namesakes),
@@ -146,7 +170,7 @@ export const topology = parts.check(
   refused(withoutEffect),
 );
 
-/** One member on one of three machines would be lost with it: three control planes would be no better than one. */
+/** Rejects three control plane machines with one etcd member, which would still be a single point of failure. */
 function loneMember({ controlPlane: { replicas, etcdMembers } }: Topology) {
   if (replicas !== 3 || etcdMembers !== 1) return undefined;
   return { at: ['controlPlane', 'etcdMembers'], code: 'choice', limit: '3, 5' } as const;
@@ -158,7 +182,9 @@ function namesakes({ controlPlane, nodes }: Topology) {
   return again < 0 ? undefined : ({ at: ['nodes', again, 'name'], code: 'twice' } as const);
 }
 
-/** The cluster begins within the bounds of its autoscaler; only a cloud has machines to order. */
+/**
+ * Checks that the initial node count is within the autoscaler's bounds, and that there is a cloud to get machines from.
+ */
 function outOfBounds({ autoscaler, cloud, nodes }: Topology) {
   if (!autoscaler) return undefined;
   if (!cloud) return { at: ['cloud'], code: 'choice', limit: 'true' } as const;
@@ -174,19 +200,21 @@ function outOfBounds({ autoscaler, cloud, nodes }: Topology) {
   return undefined;
 }
 
-/** What is said of a cluster that is there already; on bare machines the one who makes the cluster decides it. */
+/**
+ * Settings that apply only to an existing cluster. On bare machines, the user who creates the cluster decides these.
+ */
 const ofClusters = ['hollow', 'metrics', 'dns', 'cloud', 'autoscaler', 'ingress', 'gateway', 'running'] as const;
 
 function clusterOnBare(given: Topology) {
   if (!given.bare) return undefined;
   const { node, replicas = 1, etcdMembers = 1 } = given.controlPlane;
-  // kubeadm needs a kubelet there, and makes one control plane.
+  // kubeadm needs a kubelet on the control plane machine, and creates only one control plane.
   const many = !node || replicas > 1 || etcdMembers > 1 ? 'controlPlane of another make' : undefined;
   const other = many ?? ofClusters.find((name) => given[name] !== undefined && given[name] !== false);
   return other ? ({ at: ['bare'], code: 'choice', limit: `false, or no ${other}` } as const) : undefined;
 }
 
-/** A setting without effect would be a lie. */
+/** Rejects a setting that would be silently ignored. */
 function withoutEffect({ proxyMode, ipvsScheduler }: Topology) {
   if (ipvsScheduler === undefined || proxyMode === 'ipvs') return undefined;
   return { at: ['proxyMode'], code: 'choice', limit: 'ipvs' } as const;

@@ -3,21 +3,24 @@ import type { RunningWorkload } from './workload-file.ts';
 
 export type { Autoscaler, ControlPlane, NodeSpec, RunningWorkload, Topology };
 
-/** What runs the containers of a node. `docker` is Docker Engine with cri-dockerd before it. */
+/** The container runtimes. `docker` is Docker Engine with cri-dockerd. */
 export const runtimes = ['containerd', 'cri-o', 'docker'] as const;
 export type RuntimeName = (typeof runtimes)[number];
 
-/** How kube-proxy leads connections to a Service's endpoints. `userspace`: as it was at first, and could be until v1.25. */
+/** kube-proxy's modes. `userspace` is the original one, which was available until v1.25. */
 export const proxyModes = ['iptables', 'ipvs', 'nftables', 'userspace'] as const;
 export type ProxyMode = (typeof proxyModes)[number];
-/** The network of the pods: `bridge` joins them and ignores NetworkPolicies, as flannel does; `policy` enforces these besides, as Calico and Cilium do. */
+/**
+ * The pod network plugins. `bridge` connects pods and ignores NetworkPolicies, like flannel. `policy` also enforces
+ * them, like Calico and Cilium.
+ */
 export const networkPlugins = ['bridge', 'policy'] as const;
 export type NetworkPlugin = (typeof networkPlugins)[number];
-/** How IPVS chooses an endpoint: in turn, the one with the fewest connections, by the client's address. */
+/** The IPVS schedulers: round robin, least connections, and source hashing. */
 export const ipvsSchedulers = ['rr', 'lc', 'sh'] as const;
 export type IpvsScheduler = (typeof ipvsSchedulers)[number];
 
-/** The smallest number that survives the loss of one without a machine that does nothing for it. */
+/** Three is the smallest size that survives the loss of a machine without wasting one. */
 export const controlPlaneSizes = [1, 3] as const;
 export type ControlPlaneReplicas = (typeof controlPlaneSizes)[number];
 
@@ -29,14 +32,14 @@ export const controlPlaneMachines = ({ name, replicas = 1 }: ControlPlane): read
 export const etcdSizes = [1, 3, 5] as const;
 export type EtcdMembers = (typeof etcdSizes)[number];
 
-/** The machines that have nothing but a member of etcd; none when the only one stands on the control plane's. */
+/** Returns the dedicated etcd machines. There are none if the only member runs on the control plane's machine. */
 export const etcdMachines = ({ replicas = 1, etcdMembers = replicas }: ControlPlane): readonly string[] =>
   etcdMembers === 1 ? [] : Array.from({ length: etcdMembers }, (_, index) => `etcd-${index + 1}`);
 
 /** Limits of what the simulation accepts; Kubernetes documents 5,000 nodes and 150,000 Pods. */
 export const MAX_NODES = 5_000;
 export const MAX_PODS = 150_000;
-/** Each is brought up once before the session begins. */
+/** Limited because each workload is started once before the session begins. */
 export const MAX_WORKLOADS = 1_000;
 
 export interface WorkersOptions {
@@ -65,7 +68,10 @@ export interface WorkersOptions {
 
 const DEFAULT_ZONES = ['zone-a', 'zone-b', 'zone-c'] as const;
 
-/** Equal workers, spread over the zones in turn. Throws RangeError for a count outside [1, MAX_NODES]. */
+/**
+ * Creates a topology with identical workers, spread round-robin over the zones. Throws RangeError for a count outside
+ * [1, MAX_NODES].
+ */
 export function workers(options: WorkersOptions): Topology {
   const { count, zones = DEFAULT_ZONES, cpu = '4', memory = '8Gi', pods = 110, firstIndex = 1 } = options;
   if (!Number.isInteger(count) || count < 1 || count > MAX_NODES)
@@ -104,7 +110,7 @@ export function workers(options: WorkersOptions): Topology {
 /** One control-plane node and three workers of 4 cpu and 8Gi in zones a, b and c, with storage and metrics. */
 export const defaultTopology: Topology = workers({ count: 3, storage: true, metrics: true, name: 'Three workers' });
 
-/** The nodes that are like the first in all but name and zone: the ones that cluster-autoscaler orders and gives back. */
+/** Returns the nodes that match the first in all but name and zone. cluster-autoscaler adds and removes only these. */
 export function autoscaledNodes(nodes: readonly NodeSpec[]): readonly NodeSpec[] {
   const kind = (node: NodeSpec): string => JSON.stringify({ ...node, name: '', zone: '' });
   return nodes.filter((node) => kind(node) === kind(nodes[0]!));

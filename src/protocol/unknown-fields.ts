@@ -1,9 +1,9 @@
-/** Who gets more names than this does not read them. */
+/** The maximum number of unknown fields to report. */
 const MOST = 10;
 
 /**
- * Fields that stand in `given` and not in `taken`, which a check made of it: `session.topology.cloud`. Of those that many things in a list have,
- * the first.
+ * Returns the paths of fields that are in `given` but not in its parsed form `taken`, such as `session.topology.cloud`.
+ * A field that many list items share is reported only for the first.
  */
 export function unknownFields(given: unknown, taken: unknown, field: string): string[] {
   const found = new Map<string, string>();

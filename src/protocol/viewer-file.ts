@@ -5,49 +5,52 @@ import { type Checked, instant, list, take, type Taken, text, whole } from './sc
 import { future, sessionFile } from './session-file.ts';
 
 const id = whole(0, 2 ** 52);
-/** `pods/default/web`: three names, each as long as names may be. */
+/** Long enough for a key such as `pods/default/web` with names of the maximum length. */
 const objectKey = text(600);
 const objectKeys = list(objectKey, 1_000);
 const manifest = text(MAX_GIVEN);
 
 const question = z.discriminatedUnion('about', [
-  /** Spans from one back to its first cause. */
+  /** The chain of spans from this one back to its root cause. */
   z.object({ about: z.literal('chain'), span: id }),
-  /** The same, and all else that the first cause led to. */
+  /** The same chain, plus everything else that the root cause led to. */
   z.object({ about: z.literal('story'), span: id }),
-  /** Everything that was said about an object since it was last created, by its key. */
+  /** All messages about an object since it was last created, by its key. */
   z.object({ about: z.literal('said'), object: objectKey }),
-  /** What was written and decided in a time; of the objects in `whole`, by their keys, also what was asked and told. */
+  /** The writes and decisions in a period. For the object keys in `whole`, also reads and notifications. */
   z.object({ about: z.literal('done'), fromUs: instant, toUs: instant, whole: z.optional(objectKeys) }),
-  /** What was said in a time, as JSON that chrome://tracing and ui.perfetto.dev open. */
+  /** The messages in a period, as JSON for chrome://tracing and ui.perfetto.dev. */
   z.object({ about: z.literal('trace'), fromUs: instant, toUs: instant }),
-  /** A component's inside. */
+  /** A component's details on a topic. */
   z.object({ about: z.literal('details'), actor: text(), topic: text() }),
   z.object({ about: z.literal('session') }),
   /** Which Secrets the run has stored so far. */
   z.object({ about: z.literal('secrets') }),
-  /** What the run has come to, for a session that is saved. */
+  /** The run's current state hash, for saving a session. */
   z.object({ about: z.literal('arrival') }),
-  /** How the line before `cursor` could go on. */
+  /** Completions for the line up to `cursor`. */
   z.object({
     about: z.literal('completions'),
     terminal: text(40),
     line: text(100_000),
     cursor: whole(0, 100_000),
   }),
-  /** The files of the users' machine, examples among them. */
+  /** The files on the user's machine, including the examples. */
   z.object({ about: z.literal('files') }),
-  /** What may stand below a path of field names in an object of that type, lists left away. */
+  /** The fields that are allowed under a path of field names in this kind. The path omits list indexes. */
   z.object({ about: z.literal('schema'), apiVersion: text(), kind: text(), path: list(text(), 64) }),
   /** The types that the server serves. */
   z.object({ about: z.literal('kinds') }),
-  /** What is wrong with a manifest, as far as that can be told without asking the API server. */
+  /** The problems in a manifest that can be found without the API server. */
   z.object({ about: z.literal('problems'), manifest }),
-  /** What applying a manifest would change: the objects that it names as they are now, as far as the manifest (or what was applied last) says anything of them, and as it wants them. */
+  /**
+   * What applying a manifest would change: the current and desired state of its objects, limited to the fields in the
+   * manifest or in the last applied configuration.
+   */
   z.object({ about: z.literal('live'), manifest }),
   z.object({ about: z.literal('hash') }),
 ]);
-/** Questions about the inside. */
+/** The queries that a viewer can make about the simulation's internal state. */
 export type Question = Taken<typeof question>;
 
 const viewerMessage = z.discriminatedUnion('type', [
@@ -55,11 +58,12 @@ const viewerMessage = z.discriminatedUnion('type', [
   z.object({ type: z.literal('start'), session: sessionFile, traceFromUs: z.optional(instant) }),
   z.object({ type: z.literal('command'), id, command: visibleCommand }),
   z.object({ type: z.literal('clock'), command: clockCommand }),
-  /** The frame is shown; the next may come. */
+  /** Acknowledges that a frame was shown, so that the host can send the next one. */
   z.object({ type: z.literal('ack'), seq: id }),
   /**
-   * Goes back to `atUs` by replay and goes on from there; later commands of the log are dropped. With `future`, whose log must be the same up to
-   * `atUs`, it goes on with that log to the end of that future. `resend`: the viewer has forgotten what was at `atUs`, and is told all from the beginning.
+   * Rewinds to `atUs` by replay and continues from there, dropping the log's later commands. With `future`, whose log
+   * must be the same up to `atUs`, it continues with that log to its end. `resend` means that the viewer no longer has
+   * the state at `atUs` and needs everything from the beginning.
    */
   z.object({
     type: z.literal('branch'),
@@ -68,12 +72,15 @@ const viewerMessage = z.discriminatedUnion('type', [
     resend: z.optional(z.boolean()),
   }),
   z.object({ type: z.literal('ask'), id, question }),
-  /** What a fleet's viewer wants whole from now on, in the place of what it wanted before. Smaller clusters are whole anyway. */
+  /**
+   * Replaces the set of objects for which a large cluster's viewer gets full records. Smaller clusters always send full
+   * records.
+   */
   z.object({ type: z.literal('look'), look: objectKeys }),
   z.object({ type: z.literal('cancel') }),
 ]);
-/** The viewer's side: everything it may say to a host. `id` comes back with the answer. */
+/** The messages from a viewer to a host. `id` is returned with the answer. */
 export type ViewerMessage = Taken<typeof viewerMessage>;
 
-/** What came from a viewer over a wire. Names the first field that is wrong. */
+/** Validates a message received from a viewer. Reports the first invalid field. */
 export const parseViewerMessage = (value: unknown): Checked<ViewerMessage> => take(viewerMessage, value, 'message');

@@ -4,7 +4,7 @@ import { MAX_PODS, MAX_WORKLOADS } from './topology.ts';
 
 const label = (longest: number) => form(/^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/, 'RFC 1123: a-z, 0-9, "-"', longest);
 
-/** An amount above zero as Kubernetes writes it. */
+/** A positive quantity in Kubernetes' format. */
 export const quantity = written(
   text(32).check(
     meets(
@@ -16,20 +16,21 @@ export const quantity = written(
 );
 
 const workload = z.object({
-  // What is made of it has up to 16 characters more, and a label holds 63.
+  // Generated names add up to 16 characters, and a label can have 63.
   name: label(47),
-  /** Made where it is missing. Default `default`. */
+  /** Created if it doesn't exist. Default: `default`. */
   namespace: z.optional(label(63)),
   replicas: whole(0, MAX_PODS),
   image: text(512).check(meets((image) => image.trim() === image && image !== '', 'choice', 'nginx:1.27')),
-  /** What each Pod requests. Absent: nothing. */
+  /** Each Pod's requests. Default: none. */
   cpu: z.optional(quantity),
   memory: z.optional(quantity),
 });
 
 /**
- * A Deployment that runs when the session begins, as after months of operation: its Pods are Ready on their nodes, one
- * container each, labelled `app: <name>`. What finds no room, or an image that does not run, comes as Kubernetes brings it.
+ * A Deployment that is already running when the session begins. Its Pods are Ready on their nodes, with one container
+ * each and the label `app: <name>`. Pods that don't fit, or whose image doesn't run, go through the normal Kubernetes
+ * lifecycle instead.
  */
 export type RunningWorkload = Taken<typeof workload>;
 

@@ -1,10 +1,13 @@
 import type { ControllerInspection } from './kube-controller-manager.ts';
 
-/** What cloud-controller-manager shows of its inside. */
+/** cloud-controller-manager's internal state, for the inspector. */
 export interface CloudControllerManagerInspection {
   readonly identity: string;
   readonly leader: boolean;
-  /** Until when it leaves the lead to whose Lease it is, in virtual µs, as it saw it first; undefined when it leads. */
+  /**
+   * When the current leader's Lease expires, in virtual µs, counted from when this process first observed it. Undefined
+   * if this process is the leader.
+   */
   readonly waitsUntilUs?: number | undefined;
   readonly controllers: readonly ControllerInspection[];
 }

@@ -1,22 +1,22 @@
-/** What a cloud provider shows of its inside. */
+/** The cloud provider's internal state, for the inspector. */
 export interface CloudInspection {
-  /** Also those that are being made. */
+  /** Includes machines that are still being created. */
   readonly machines: number;
   readonly machineQuota: number;
   readonly loadBalancers: number;
   readonly loadBalancerQuota: number;
   readonly routes: number;
   readonly routeQuota: number;
-  /** What all of it costs now. */
+  /** The current total cost. */
   readonly dollarsPerHour: number;
-  /** Which machine its network hands packets for a range of addresses to, in the order in which they were made. */
+  /** The machine that each address range is routed to, in creation order. */
   readonly routeTable: readonly { readonly destination: string; readonly machine: string }[];
-  /** Its load balancers, in the order in which they were made. */
+  /** The load balancers, in creation order. */
   readonly list: readonly {
     readonly service: string;
-    /** Empty while it is being made. */
+    /** Empty while the load balancer is being created. */
     readonly address: string;
-    /** Machines that get connections, and those that failed their health check. */
+    /** The machines that receive connections. `unhealthy` lists those that failed their health check. */
     readonly healthy: readonly string[];
     readonly unhealthy: readonly string[];
   }[];

@@ -1,38 +1,41 @@
-/** Why a pod keeps its node, in the project's words. */
+/** Why a pod blocks the scale-down of its node, in cluster-autoscaler's own terms. */
 export type Obstacle =
   'LocalStorageRequested' | 'NotEnoughPdb' | 'NotReplicated' | 'NotSafeToEvictAnnotation' | 'UnmovableKubeSystemPod';
 
-/** Why a node stays; or `Unneeded`, and `ScaleDown` when it is being given back. */
+/** Why a node can't be removed, or else `Unneeded`, or `ScaleDown` while it's being removed. */
 export type AutoscalerVerdict =
   Obstacle | 'NoPlaceToMovePods' | 'NotUnderutilized' | 'ScaleDownDisabledAnnotation' | 'Unneeded' | 'ScaleDown';
 
-/** A node of the autoscaler's group, and why it stays or goes. */
+/** A node in the autoscaler's group and its scale-down status. */
 export interface AutoscaledNode {
   readonly name: string;
-  /** The greater share of its cpu and of its memory that pods ask for, in whole per cent. */
+  /** The larger of its requested CPU and memory shares, in whole percent. */
   readonly utilisation: number;
   readonly state: AutoscalerVerdict;
-  /** `namespace/name` of the pod that keeps it; '' when none does. */
+  /** `namespace/name` of the pod that blocks its removal, or '' if none does. */
   readonly pod: string;
-  /** When it will be given back, if nothing changes; 0 when it stays. */
+  /** When it will be removed if nothing changes, or 0 if it won't be. */
   readonly goesAtUs: number;
 }
 
-/** What cluster-autoscaler shows of its inside. */
+/** cluster-autoscaler's internal state, for the inspector. */
 export interface ClusterAutoscalerInspection {
   readonly identity: string;
   readonly leader: boolean;
-  /** Until when it leaves the lead to whose Lease it is, in virtual µs, as it saw it first; undefined when it leads. */
+  /**
+   * When the current leader's Lease expires, in virtual µs, counted from when this process first observed it. Undefined
+   * if this process is the leader.
+   */
   readonly waitsUntilUs?: number | undefined;
-  /** How many nodes the group has, also those that are coming, and the bounds of that. */
+  /** The group's size, including nodes that are being created. `min` and `max` are its bounds. */
   readonly size: number;
   readonly min: number;
   readonly max: number;
-  /** Machines that were ordered and are not ready yet. */
+  /** Machines that were requested and aren't ready yet. */
   readonly coming: readonly string[];
-  /** What the provider refused last; '' when it did not. */
+  /** The provider's last error, or '' if there was none. */
   readonly problem: string;
-  /** When machines are ordered again after the provider refused one; 0: nothing speaks against it now. */
+  /** When scale-up is retried after a provider error, or 0 if it isn't backing off. */
   readonly retryAtUs: number;
   readonly nodes: readonly AutoscaledNode[];
 }

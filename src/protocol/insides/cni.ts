@@ -1,20 +1,22 @@
-/** What the CNI plug-in shows of its inside. */
+/** The CNI plugin's internal state, for the inspector. */
 export interface CniInspection {
   readonly subnet: string;
   readonly addresses: number;
-  /** How many NetworkPolicies it enforces. Absent: it knows nothing of them. */
+  /** How many NetworkPolicies it enforces. Absent if it doesn't support them. */
   readonly policies?: number;
 }
 
-/** One direction of what NetworkPolicies let a pod do. */
+/** What NetworkPolicies allow for a pod in one direction. */
 export interface ReachSide {
-  /** The names of the policies that select the pod in this direction, sorted; none: it is open. */
+  /**
+   * The names of the policies that select the pod in this direction, sorted. If there are none, all traffic is allowed.
+   */
   readonly policies: readonly string[];
-  /** The pods at the other end that get through, both ends' policies heeded, as `namespace/name`: at most 50. */
+  /** Up to 50 peer pods that the policies of both ends allow, as `namespace/name`. */
   readonly pods: readonly string[];
-  /** There are more of these. */
+  /** Whether `pods` was truncated. */
   readonly more: boolean;
-  /** So do addresses outside the cluster. */
+  /** Whether addresses outside the cluster are allowed. */
   readonly outside: boolean;
 }
 
@@ -23,7 +25,7 @@ export interface PodReach {
   readonly egress: ReachSide;
 }
 
-/** Asked about a pod of its node, `pods/namespace/name`, a plug-in that enforces policies tells who reaches it. */
+/** A plugin that enforces policies reports the allowed traffic of each pod on its node, by `pods/namespace/name`. */
 export interface CniDetails {
   readonly [pod: `pods/${string}`]: PodReach;
 }

@@ -10,7 +10,7 @@ export interface PullInspection {
 export interface ContainerInspection {
   readonly id: string;
   readonly name: string;
-  /** Its name in the runtime, where it has one besides the id. */
+  /** Its name in the runtime, if it has one in addition to its ID. */
   readonly called?: string;
   readonly pod: string;
   readonly image: string;
@@ -20,19 +20,19 @@ export interface ContainerInspection {
   readonly isUnknownImage?: true;
 }
 
-/** How the processes of a node hang together below its first one. */
+/** The shape of a node's process tree below PID 1. */
 export interface ProcessTree {
-  /** What runs whether there are containers or not. */
+  /** The processes that run even without containers. */
   readonly daemons: readonly string[];
-  /** The parent of containers' own processes: none of the daemons, so that containers outlive them. */
+  /** The parent of the containers' processes. It isn't one of the daemons, so containers outlive them. */
   readonly parent: string;
-  /** Whether the containers of a pod share that parent; else each has one of its own. */
+  /** Whether a pod's containers share that parent. Otherwise each has its own. */
   readonly isPerPod: boolean;
-  /** Whether a pod has a process of its own that only holds its namespaces. */
+  /** Whether each pod has a pause process that holds its namespaces. */
   readonly hasPause: boolean;
 }
 
-/** What a container runtime shows of its inside: containerd, CRI-O or Docker. Lists hold at most 128 entries, the newest. */
+/** The internal state of containerd, CRI-O or Docker, for the inspector. Lists hold the newest 128 entries at most. */
 export interface ContainerRuntimeInspection {
   readonly sandboxes: number;
   readonly running: number;
@@ -42,7 +42,7 @@ export interface ContainerRuntimeInspection {
   readonly containers: readonly ContainerInspection[];
   readonly podCidr: string;
   readonly runtime: string;
-  /** Where images lie on the machine. */
+  /** The directory in which images are stored. */
   readonly imageStore: string;
   readonly processes: ProcessTree;
 }

@@ -1,25 +1,28 @@
-/** What a member shows of the agreement. */
+/** An etcd member's Raft state. */
 export interface RaftInspection {
   readonly role: 'leader' | 'follower' | 'candidate' | 'pre-candidate';
   readonly term: number;
-  /** Name of the leader's machine, empty for none. */
+  /** The name of the leader's machine, or '' if there is no leader. */
   readonly leader: string;
   readonly lastIndex: number;
   readonly commitIndex: number;
   readonly appliedIndex: number;
-  /** What a leader knows of the others. */
+  /** On the leader, each follower's replication progress. */
   readonly followers: readonly {
     readonly name: string;
     readonly matchIndex: number;
     readonly state: 'probe' | 'replicate' | 'snapshot';
   }[];
-  /** Who belongs to the cluster, by its machine. `awaited`: it was never started, and counts all the same; a `learner` does not. */
+  /**
+   * The cluster's members by machine. An `awaited` member has never started but still counts toward quorum. A `learner`
+   * doesn't count.
+   */
   readonly members: readonly { readonly machine: string; readonly is: 'voter' | 'learner' | 'awaited' }[];
   /** The newest entries, newest first. */
   readonly log: readonly { readonly index: number; readonly term: number; readonly what: string }[];
 }
 
-/** What a member of etcd shows of its inside. */
+/** An etcd member's internal state, for the inspector. */
 export interface EtcdInspection {
   readonly revision: number;
   readonly compactRevision: number;
@@ -29,6 +32,6 @@ export interface EtcdInspection {
   readonly watchers: number;
   /** Proposals that wait for the disk. */
   readonly pending: number;
-  /** How the members stand to each other. Absent: there is one. */
+  /** Absent in a single-member cluster. */
   readonly raft?: RaftInspection;
 }

@@ -36,7 +36,7 @@ export type * from './registry.ts';
 export type * from './storage.ts';
 export type * from './traffic.ts';
 
-/** What each component shows of its inside all the time, by the name of its process. */
+/** The state that each component publishes continuously, by process name. */
 export interface Inspections {
   readonly cloud: CloudInspection;
   readonly 'cloud-controller-manager': CloudControllerManagerInspection;
@@ -59,7 +59,7 @@ export interface Inspections {
   readonly traffic: TrafficInspection;
 }
 
-/** What components tell of themselves when they are asked: by topic, `''` for all that there is. */
+/** The details that components provide on request, by topic. The topic `''` means everything. */
 export interface ComponentDetails {
   readonly cni: CniDetails;
   readonly 'kube-apiserver': KubeApiserverDetails;
@@ -69,20 +69,20 @@ export interface ComponentDetails {
   readonly traffic: TrafficDetails;
 }
 
-/** Plain names and values, which the page shows as they are: all that a component needs that is in neither list. */
+/** Plain names and values that the page shows as they are. Components in neither list above can use this. */
 interface PlainInspection {
   readonly [name: string]: Plain;
 }
 export type Plain = string | number | boolean | null | readonly Plain[] | PlainInspection;
 
-/** What a process of that name shows. */
+/** The inspection type of the process with this name. */
 export type InspectionOf<Component extends string> = string extends Component
   ? Inspections[keyof Inspections] | PlainInspection
   : Component extends keyof Inspections
     ? Inspections[Component]
     : PlainInspection;
 
-/** What a process of that name tells about one topic or another. */
+/** The details type of the process with this name, for any of its topics. */
 export type DetailsOf<Component extends string> = string extends Component
   ? AnyDetails<keyof ComponentDetails>
   : Component extends keyof ComponentDetails

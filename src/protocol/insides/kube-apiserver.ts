@@ -1,17 +1,22 @@
-/** What a kube-apiserver shows of its inside. Every request since the start is counted, by verb and by class of code. */
+/**
+ * kube-apiserver's internal state, for the inspector. All requests since startup are counted by verb and status class.
+ */
 export interface KubeApiserverInspection {
   readonly requestsByVerb: Readonly<Record<string, number>>;
   readonly requestsByCode: Readonly<Record<string, number>>;
   readonly readingInFlight: number;
   readonly writingInFlight: number;
-  /** Requests that wait for a seat. */
+  /** Requests that are queued for a concurrency slot. */
   readonly waiting: number;
   readonly watchers: number;
   /** Resources with their number of objects and watches; those without either are left out. */
   readonly resources: readonly { readonly resource: string; readonly objects: number; readonly watchers: number }[];
 }
 
-/** One request for a viewer, oldest first: its number, when it was answered, how long that took (µs), the HTTP code, and who wanted what. */
+/**
+ * One request in the server's log, which is oldest first. `atUs` is when it was answered, and `code` is the HTTP
+ * status.
+ */
 export interface RequestRow {
   readonly number: number;
   readonly atUs: number;
@@ -20,7 +25,7 @@ export interface RequestRow {
   readonly verb: string;
   /** `pods`, `pods/status`. */
   readonly resource: string;
-  /** Key of the object: `pods/default/web`; of a list, its namespace. */
+  /** The object's key, such as `pods/default/web`. For a list request, its namespace. */
   readonly about: string;
   readonly user: string;
   /** Span of the request's message. */
@@ -34,7 +39,7 @@ export interface RequestLog {
   readonly rows: readonly RequestRow[];
 }
 
-/** What a kube-apiserver tells when it is asked: the requests from a number on that it still knows. */
+/** The details that kube-apiserver provides on request: the logged requests from a given number on. */
 export interface KubeApiserverDetails {
   readonly [from: `requests/${number}`]: RequestLog;
 }

@@ -1,16 +1,18 @@
-/** The last times a controller looked at something. */
+/** One of a controller's recent syncs. */
 export interface SyncRecord {
   readonly key: string;
   readonly atUs: number;
-  /** What it did, in few words; empty when there was nothing to do. */
+  /** A short description of what it did, or '' if there was nothing to do. */
   readonly what: string;
   readonly error: boolean;
 }
 
-/** One controller as the card and the inside view show it. */
+/** One controller's state, for its card and the inspector. */
 export interface ControllerInspection {
   readonly name: string;
-  /** Keys that wait for a worker, keys that wait for their time, keys in hand. */
+  /**
+   * The keys that wait for a worker. `delayed` keys wait for their retry time, and `active` keys are being processed.
+   */
   readonly queued: number;
   readonly delayed: number;
   readonly active: readonly string[];
@@ -19,13 +21,16 @@ export interface ControllerInspection {
   readonly last: readonly SyncRecord[];
 }
 
-/** What kube-controller-manager shows of its inside. */
+/** kube-controller-manager's internal state, for the inspector. */
 export interface KubeControllerManagerInspection {
   readonly identity: string;
   readonly leader: boolean;
-  /** Until when it leaves the lead to whose Lease it is, in virtual µs, as it saw it first; undefined when it leads. */
+  /**
+   * When the current leader's Lease expires, in virtual µs, counted from when this process first observed it. Undefined
+   * if this process is the leader.
+   */
   readonly waitsUntilUs?: number | undefined;
   readonly controllers: readonly ControllerInspection[];
-  /** Those that `--controllers` switches off. */
+  /** The controllers that `--controllers` disables. */
   readonly disabled: readonly string[];
 }

@@ -1,4 +1,7 @@
-/** What kube-proxy shows of its inside. The list holds at most 100 Services; asked about one of them, `namespace/name`, it tells its rules as text. */
+/**
+ * kube-proxy's internal state, for the inspector. The list holds at most 100 Services. A Service's rules are available
+ * as text under the details topic `namespace/name`.
+ */
 export interface KubeProxyInspection {
   readonly mode: 'iptables' | 'ipvs' | 'nftables' | 'userspace';
   /** The program that prints its rules. */
@@ -9,7 +12,7 @@ export interface KubeProxyInspection {
   /** Virtual µs of the last sync, -1 before the first. */
   readonly lastSyncUs: number;
   readonly syncs: number;
-  /** Services that changed since. */
+  /** The number of Services that changed since the last sync. */
   readonly pending: number;
   readonly list: readonly { readonly service: string; readonly clusterIP: string; readonly endpoints: number }[];
 }

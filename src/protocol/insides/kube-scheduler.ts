@@ -1,6 +1,6 @@
 export type DecisionOutcome = 'assumed' | 'bound' | 'unschedulable' | 'error';
 
-/** A refusal of one node. */
+/** Why a node was filtered out. */
 interface NodeVerdict {
   readonly plugin: string;
   readonly code: string;
@@ -11,24 +11,26 @@ interface NodeVerdict {
 export interface PluginScores {
   readonly plugin: string;
   readonly weight: number;
-  /** What the plugin gave, what became of it in [0, 100], and that times the weight. */
+  /** The plugin's raw score. `normalized` is scaled to [0, 100], and `weighted` is that times the weight. */
   readonly raw: readonly (number | null)[];
   readonly normalized: readonly (number | null)[];
   readonly weighted: readonly (number | null)[];
 }
 
-/** One attempt to schedule a pod, as plain data. Of clusters with more than 100 nodes it shows 100. */
+/** One attempt to schedule a pod, as plain data. It includes at most 100 nodes. */
 export interface SchedulingDecision {
   readonly id: number;
   readonly pod: string;
   readonly uid: string;
   readonly atUs: number;
   readonly outcome: DecisionOutcome;
-  /** Of all nodes: how many were looked at, and how many of these fit. */
+  /** The total number of nodes. `evaluated` counts those that were checked, and `feasible` those that fit. */
   readonly nodeCount: number;
   readonly evaluated: number;
   readonly feasible: number;
-  /** Names of the nodes shown, those that fit first, and why each was refused (null: it fits). */
+  /**
+   * The names of the included nodes, feasible ones first. `verdicts` says why each was rejected, or is null if it fits.
+   */
   readonly nodes: readonly string[];
   readonly verdicts: readonly (NodeVerdict | null)[];
   readonly scores: readonly PluginScores[];
@@ -41,7 +43,7 @@ export interface SchedulingDecision {
   readonly victims: readonly string[];
 }
 
-/** A pod in the queue, as the inside view shows it. */
+/** A pod in the scheduling queue. */
 export interface QueuedPodInspection {
   readonly pod: string;
   readonly priority: number;
@@ -53,18 +55,21 @@ export interface QueuedPodInspection {
   readonly gatedBy: string;
 }
 
-/** What kube-scheduler shows of its inside: cheap, for the card. */
+/** kube-scheduler's internal state, for its card. It's cheap to compute. */
 export interface KubeSchedulerInspection {
   readonly identity: string;
   readonly leader: boolean;
-  /** Until when it leaves the lead to whose Lease it is, in virtual µs, as it saw it first; undefined when it leads. */
+  /**
+   * When the current leader's Lease expires, in virtual µs, counted from when this process first observed it. Undefined
+   * if this process is the leader.
+   */
   readonly waitsUntilUs?: number | undefined;
   readonly active: number;
   readonly backoff: number;
   readonly unschedulable: number;
   /** Pods whose binding the API server has not confirmed yet. */
   readonly assumed: number;
-  /** The pod in hand, or empty. */
+  /** The pod that is being scheduled, or ''. */
   readonly current: string;
   readonly attempts: number;
   readonly scheduled: number;
@@ -72,7 +77,7 @@ export interface KubeSchedulerInspection {
   readonly nodes: number;
 }
 
-/** The queues and the latest decisions. Bounded, made when asked for. */
+/** The queues and the latest decisions. It's limited in size and built on request. */
 export interface SchedulerOverview {
   readonly profiles: readonly ProfileInspection[];
   readonly active: readonly QueuedPodInspection[];
@@ -89,7 +94,10 @@ interface ProfileInspection {
   readonly scores: readonly { readonly plugin: string; readonly weight: number }[];
 }
 
-/** What kube-scheduler tells when it is asked: all, or the latest decision about a pod, `namespace/name`. */
+/**
+ * The details that kube-scheduler provides on request: an overview, or the latest decision for the pod
+ * `namespace/name`.
+ */
 export interface KubeSchedulerDetails {
   readonly '': SchedulerOverview;
   readonly [pod: `${string}/${string}`]: SchedulingDecision;

@@ -2,7 +2,7 @@ export type PodWorkerState = 'sync' | 'terminating' | 'terminated' | 'finished';
 export type ProbeResult = 'success' | 'failure' | 'unknown';
 export type ProbeType = 'liveness' | 'readiness' | 'startup';
 
-/** What a kubelet shows of its inside. The list holds at most 128 pods. */
+/** A kubelet's internal state, for the inspector. The list holds at most 128 pods. */
 export interface KubeletInspection {
   readonly pods: number;
   readonly workers: Readonly<Record<PodWorkerState, number>>;
@@ -16,7 +16,10 @@ export interface KubeletInspection {
   readonly list: readonly { readonly pod: string; readonly state: PodWorkerState; readonly phase: string }[];
 }
 
-/** One probe of one container. `result` is what counts now; `inARow` how often `last` came in a row, which the thresholds are compared with. */
+/**
+ * One probe of one container. `result` is the effective result. `inARow` counts consecutive `last` results, and is
+ * compared with the thresholds.
+ */
 export interface ProbeInspection {
   readonly container: string;
   readonly type: ProbeType;
@@ -27,11 +30,11 @@ export interface ProbeInspection {
   readonly result: ProbeResult;
   readonly inARow: number;
   readonly last: ProbeResult | '';
-  /** Failed for good: waits for the container's restart. */
+  /** True if the probe reached its failure threshold and is paused until the container restarts. */
   readonly onHold: boolean;
 }
 
-/** A pod's worker with what the node holds for it. cpu in millicores, memory in bytes; 0 is none. */
+/** A pod worker and the pod's resources on the node. CPU is in millicores and memory in bytes. 0 means none. */
 export interface PodWorkerInspection {
   readonly pod: string;
   readonly uid: string;
@@ -45,7 +48,7 @@ export interface PodWorkerInspection {
   readonly probes: readonly ProbeInspection[];
 }
 
-/** What a kubelet tells when it is asked. At most 128 pods. */
+/** The details that a kubelet provides on request, for at most 128 pods. */
 export interface KubeletDetails {
   readonly '': { readonly pods: readonly PodWorkerInspection[] };
 }

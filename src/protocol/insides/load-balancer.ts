@@ -1,4 +1,4 @@
-/** What the load balancer shows of its inside: each API server, and whether connections go there. */
+/** The control plane load balancer's state: each API server, and whether it receives connections. */
 export interface LoadBalancerInspection {
   readonly servers: readonly { readonly server: string; readonly up: boolean }[];
 }

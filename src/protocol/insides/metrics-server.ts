@@ -1,11 +1,14 @@
-/** Use of one thing as of the last scrape: its key, millicores, bytes. */
+/** The usage of one node or pod at the last scrape. */
 export type UsageRow = readonly [key: string, millicores: number, memoryBytes: number];
 
-/** What metrics-server shows of its inside; of the pods the 200 that use most processor time, by `namespace/name`. */
+/**
+ * metrics-server's internal state, for the inspector. It lists the 200 pods with the highest CPU usage, by
+ * `namespace/name`.
+ */
 export interface MetricsServerInspection {
   /** Virtual µs of the last scrape, -1 before the first. */
   readonly scrapedAtUs: number;
-  /** Nodes that answered, of so many. */
+  /** How many of the `asked` nodes responded. */
   readonly answered: number;
   readonly asked: number;
   readonly nodes: readonly UsageRow[];

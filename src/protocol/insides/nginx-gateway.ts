@@ -1,5 +1,8 @@
-/** What the controller of Gateways shows of its inside. */
+/** The Gateway controller's internal state, for the inspector. */
 export interface NginxGatewayInspection {
-  /** How many requests each backend of an HTTPRoute had since the process began: by `namespace/name`, the rule's number and the backend's in it, `default/shop/0/1`. */
+  /**
+   * The requests sent to each HTTPRoute backend since startup. Keys are the route's `namespace/name`, the rule's index
+   * and the backend's index: `default/shop/0/1`.
+   */
   readonly sent: Readonly<Record<string, number>>;
 }

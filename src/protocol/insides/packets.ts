@@ -1,4 +1,6 @@
-/** Why a network plug-in let a packet not pass: the policies that select `pod` in that direction, of which none allows it. */
+/**
+ * Why the network plugin dropped a packet: these policies select `pod` in that direction, and none of them allows it.
+ */
 export interface PacketRefusal {
   /** `namespace/name`. */
   readonly pod: string;
@@ -7,64 +9,67 @@ export interface PacketRefusal {
   readonly policies: readonly string[];
 }
 
-/** What the kernel of one machine made of a packet. Instants are virtual µs. */
+/** How one machine's kernel handled a packet. Times are in virtual µs. */
 export interface PacketHop {
   readonly machine: string;
-  /** The actor whose message brought it; empty: it began on this machine. */
+  /** The actor whose message delivered the packet, or '' if it originated on this machine. */
   readonly from: string;
-  /** That message, or what made the packet be sent. */
+  /** The span of that message, or of whatever caused the packet to be sent. */
   readonly span: number;
   readonly sentUs: number;
   readonly atUs: number;
-  /** When this machine had the answer, or nobody waited any more. Absent: it is still under way. */
+  /** When this machine received the response, or the sender stopped waiting. Absent while it's in flight. */
   readonly doneUs?: number;
-  /** Whose address it carries, and `ip:port` to which it goes. */
+  /** The source address. `asked` is the destination `ip:port`. */
   readonly source: string;
   readonly asked: string;
-  /** What the rules of the machine made of it. Absent: none was for its address. */
+  /** The outcome of the machine's Service rules. Absent if none matched the destination. */
   readonly rule?: 'chosen' | 'reject' | 'drop';
-  /** `ip:port` that they chose. */
+  /** The `ip:port` that the rules chose. */
   readonly chosen?: string;
-  /** From here on it carries this machine's address. */
+  /** Set if the source was rewritten to this machine's address. */
   readonly masquerade?: true;
   readonly stopped?: PacketRefusal;
-  /** The network between the machines has no route for it. */
+  /** Set if the network between the machines has no route for it. */
   readonly isUnrouted?: true;
 }
 
-/** One question over the network, with its way and its answer. */
+/** One network request, with its path and its response. */
 export interface FollowedPacket {
   /** `HTTP`, `TCP`, `UDP`, `GRPC`. */
   readonly protocol: string;
-  /** `ip:port`, as its sender wrote to. */
+  /** The destination `ip:port` that the sender used. */
   readonly asked: string;
-  /** Of HTTP the path, of a name server the question: `A web.default.svc.cluster.local.` */
+  /** The HTTP path, or the DNS question: `A web.default.svc.cluster.local.` */
   readonly path: string;
   readonly askedUs: number;
-  /** Absent: nobody has answered yet. */
+  /** Absent until there is a response. */
   readonly tookUs?: number;
   readonly outcome?: 'open' | 'refused' | 'no-route' | 'timeout';
-  /** Of HTTP. */
+  /** The HTTP status. */
   readonly status?: number;
-  /** What a name server found: addresses or names; nothing: it knows no such name. */
+  /** The addresses or names in a DNS response. Empty if the name doesn't exist. */
   readonly found?: readonly string[];
-  /** Machine by machine. */
+  /** One entry for each machine on the way. */
   readonly hops: readonly PacketHop[];
 }
 
-/** A request that a program made: which names it looked up for it, and where it went. */
+/** A program's request: its DNS lookups and the packet that it then sent. */
 export interface FollowedRequest {
   readonly id: number;
-  /** Who asked: `pods/namespace/name`, `nodes/name` for the machine itself, `users` for end users, `terminal` for who sits at the terminal. */
+  /** The sender: `pods/namespace/name`, `nodes/name` for the machine itself, `users` for end users, or `terminal`. */
   readonly by: string;
-  /** The Service that end users asked for, `namespace/name`. */
+  /** The `namespace/name` of the Service that end users requested. */
   readonly service?: string;
   readonly names: readonly FollowedPacket[];
-  /** Absent: it only asked for names, or found none. */
+  /** Absent if it only made DNS lookups, or if they failed. */
   readonly packet?: FollowedPacket;
 }
 
-/** `packet/id` tells one request, `pods/namespace/name` the newest that a pod made, `services/namespace/name` the newest of end users; newest first. */
+/**
+ * Traced requests by topic, newest first. `packet/id` is one request, `pods/namespace/name` a pod's latest requests,
+ * and `services/namespace/name` the latest requests of end users.
+ */
 export interface TrafficDetails {
   readonly [topic: `${'packet' | 'pods' | 'services'}/${string}`]: readonly FollowedRequest[];
 }

@@ -1,4 +1,4 @@
-/** What the registry shows of its inside. */
+/** The image registry's internal state, for the inspector. */
 export interface ImageRegistryInspection {
   readonly manifests: number;
   readonly blobs: number;

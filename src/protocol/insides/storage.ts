@@ -1,4 +1,4 @@
-/** What the storage shows of its inside. */
+/** The storage backend's internal state, for the inspector. */
 export interface StorageInspection {
   readonly disks: number;
   /** By handle, at most 64. */

@@ -1,9 +1,9 @@
-/** What became of the requests of one stream. Counts are of requests, not of the packets that stand for them. */
+/** The outcomes of one stream's requests. These count requests, not the packets that represent them. */
 export interface TrafficOutcome {
   readonly answered: number;
   /** Answered with a status of 400 or more. */
   readonly failed: number;
-  /** Nobody listens, or the Service has no endpoint. */
+  /** Refused because nothing listens on the port or the Service has no endpoints. */
   readonly refused: number;
   /** No answer within ten seconds. */
   readonly lost: number;
@@ -14,30 +14,30 @@ export interface TrafficStreamInspection extends TrafficOutcome {
   /** `namespace/name`. */
   readonly service: string;
   readonly port: number;
-  /** What they ask for. */
+  /** The request path. */
   readonly path?: string;
-  /** The name that they know. Absent: they ask by address. */
+  /** The Host header. Absent if users connect by address. */
   readonly host?: string;
   readonly requestsPerSecond: number;
   readonly sinceUs: number;
-  /** Of the last whole second: its outcome, and how long an answer took on average and at most. */
+  /** The outcomes in the last full second, with the average and maximum latency. */
   readonly last: TrafficOutcome & { readonly latencyUs: number; readonly slowestUs: number };
 }
 
-/** A minute of a storm: requests answered well and not, and what stood ready for them. */
+/** One minute of a storm: its successful and failed requests, and the capacity that was available to serve them. */
 export interface StormMinute {
   readonly answered: number;
   readonly failed: number;
   readonly pods: number;
-  /** What these may use of processors together; one without a limit, all that its machine has. */
+  /** The pods' total CPU limit. A pod without a limit counts as its machine's full CPU. */
   readonly millicores: number;
   readonly machines: number;
 }
 
-/** What the users show of themselves. */
+/** The state of the simulated end users, for the inspector. */
 export interface TrafficInspection {
   readonly streams: readonly TrafficStreamInspection[];
-  /** The minutes of a storm that are over. Absent: there is none. */
+  /** The completed minutes of a storm. Absent if there is no storm. */
   readonly minutes?: readonly StormMinute[];
 }
 
@@ -46,19 +46,19 @@ export interface RequestRecord {
   readonly askedUs: number;
   readonly tookUs: number;
   readonly outcome: keyof TrafficOutcome;
-  /** The last message that was heard of it; 0: none. */
+  /** The span of its last known message, or 0 if there is none. */
   readonly span: number;
-  /** The machine by which it came in; empty: none could be reached. */
+  /** The machine through which it entered the cluster, or '' if none was reachable. */
   readonly entered: string;
-  /** What the rules of kube-proxy made of it there. Absent: it did not get that far. */
+  /** The outcome of kube-proxy's rules on that machine. Absent if it didn't get that far. */
   readonly rule?: 'chosen' | 'none' | 'reject' | 'drop';
-  /** The address that they chose. */
+  /** The address that the rules chose. */
   readonly ip?: string;
-  /** A NetworkPolicy held it up. */
+  /** Set if a NetworkPolicy blocked it. */
   readonly stopped?: true;
-  /** Of HTTP. */
+  /** The HTTP status. */
   readonly status?: number;
-  /** Its number: see `TrafficDetails`. Absent: it never left its sender. */
+  /** Its ID in `TrafficDetails`. Absent if it never left its sender. */
   readonly request?: number;
 }
 
@@ -71,7 +71,7 @@ export interface TallyRecord {
   readonly answered: number;
   /** Answered with a status of 400 or more, refused, or never answered. */
   readonly failed: number;
-  /** One of them: the first that failed, or else the first. */
+  /** A sample request: the first that failed, or else the first. */
   readonly example: RequestRecord;
   /** The same counts by endpoint, for at most 40 endpoints. */
   readonly targets?: readonly TargetTally[];

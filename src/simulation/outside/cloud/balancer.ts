@@ -6,23 +6,27 @@ import type { Process, Task } from '../../engine/index.ts';
 import type { Packet } from '../../linux/index.ts';
 import type { BalancerNetwork } from './network.ts';
 
-/** Source: kubernetes/cloud-provider-gcp providers/gce/gce_healthchecks.go: every 8 s, for 1 s; three failures take a machine out, one success brings it back. */
+/**
+ * Checks run every 8 s with a 1 s timeout. Three failures mark a machine unhealthy, and one success marks it healthy.
+ * Source: kubernetes/cloud-provider-gcp providers/gce/gce_healthchecks.go.
+ */
 const CHECK_EVERY_US = 8_000_000;
 const CHECK_TIMEOUT_US = 1_000_000;
 const FALL = 3;
-/** Longer than anybody waits. */
+/** Longer than any client's timeout. */
 const SILENCE_US = 60_000_000;
 const TIMEOUT = Object.freeze({ outcome: 'timeout' });
 
 /**
- * A load balancer that passes connections on to a port of the machines, with the client's own address, in turn to those that are well; when none is, to all.
+ * A load balancer that forwards connections round-robin to a port on the healthy machines, or on all machines if none
+ * is healthy. It preserves the client's address.
  */
 export class Balancer {
-  /** '' while it is being made. */
+  /** '' while the load balancer is being created. */
   address = '';
   readonly readyAtUs: number;
   private spec: CloudBalancerSpec;
-  /** Failed checks in a row, by machine. Absent: it has not been asked yet. */
+  /** Consecutive failed checks by machine. A machine that hasn't been checked yet has no entry. */
   private readonly failures = new Map<string, number>();
   private checking: Task | undefined;
   private next = 0;
@@ -36,7 +40,7 @@ export class Balancer {
     this.onChange = onChange;
   }
 
-  /** Lets it begin, once it is made. */
+  /** Starts the load balancer once it has been created. */
   begin(): void {
     if (this.checking) return;
     const { kernel } = this.network;
@@ -126,7 +130,7 @@ export class Balancer {
     if (!this.spec.nodes.includes(node)) return;
     const before = this.isHealthy(node);
     const isWell = reply?.outcome === 'open' && reply.http?.status === 200;
-    // One that was never well has nothing to lose.
+    // A machine that was never healthy starts at the failure threshold.
     this.failures.set(node, isWell ? 0 : (this.failures.get(node) ?? FALL) + 1);
     if (this.isHealthy(node) === before) return;
     this.network.kernel.actor.why(before ? 'cloud.unhealthy' : 'cloud.healthy', `services/${service}`, { node });

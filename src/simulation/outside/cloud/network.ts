@@ -12,7 +12,10 @@ import { hostAddress, type Kernel, kernelOf, LINUX, methodOf, type Packet } from
 const PREFIX = '203.0.113.';
 const ADDRESSES = 254;
 
-/** The provider's network between the Internet and its machines, in which the load balancers stand. No outage of its API touches it. */
+/**
+ * The provider's network between the Internet and its machines, which holds the load balancers. An outage of the
+ * provider's API doesn't affect it.
+ */
 export class BalancerNetwork {
   readonly engine: Engine;
   private readonly machine = new Machine('cloud', 'outside');
@@ -27,7 +30,7 @@ export class BalancerNetwork {
     return kernelOf(this.engine, this.machine);
   }
 
-  /** A public address that nobody has. `about` is for whom. */
+  /** Returns an unused public address. `about` names its owner. */
   addressFor(about: string): string {
     const start = this.engine.naming.next('cloud/addresses', about)(ADDRESSES);
     const addresses = Array.from({ length: ADDRESSES }, (_, i) => `${PREFIX}${1 + ((start + i) % ADDRESSES)}`);
@@ -36,7 +39,7 @@ export class BalancerNetwork {
     return free;
   }
 
-  /** Sends a packet to a port of a machine and answers what comes back; undefined when nothing does. */
+  /** Sends a packet to a port of a machine. Returns the response, or undefined if there is none. */
   *send(
     node: string,
     packet: Packet,

@@ -1,21 +1,24 @@
 import type { CloudError } from '../../contracts/cloud.ts';
 import type { Engine } from '../../engine/index.ts';
 
-/** From the order to its power. Providers name half a minute to some minutes. */
+/** The time from requesting a machine to its power-on. Real providers quote 30 seconds to a few minutes. */
 const MAKING_US = 45_000_000;
 
-/** Where machines come from and go to. */
+/** Creates and deletes machines. */
 export interface Factory {
-  /** Names of those that are there, also of those that are shutting down. */
+  /** Returns the names of the existing machines, including those that are shutting down. */
   machines(): readonly string[];
-  /** Why there is none to be had; undefined: there is. */
+  /** Returns why no machine can be created, or undefined if one can. */
   refuse(): CloudError | undefined;
-  /** Switches a new one on. */
+  /** Creates a machine and powers it on. */
   make(name: string): void;
   takeBack(name: string): void;
 }
 
-/** Machines of one size that are ordered by their number. Those that were ordered are called `workers-1` and so on; no name comes twice. */
+/**
+ * A group of identical machines that is scaled by count. New machines are named `workers-1` and so on, and names are
+ * never reused.
+ */
 export class NodeGroup {
   private readonly making = new Set<string>();
   private readonly leaving = new Set<string>();
@@ -28,7 +31,7 @@ export class NodeGroup {
     this.factory = factory;
   }
 
-  /** Those that are there to stay or are being made. */
+  /** The machines that exist or are being created, except those that are being deleted. */
   get nodes(): readonly string[] {
     return [...this.factory.machines().filter((name) => !this.leaving.has(name)), ...this.making];
   }
@@ -37,7 +40,7 @@ export class NodeGroup {
     return this.making.size;
   }
 
-  /** Orders so many, one by one. Answers why not all of them come. */
+  /** Requests `by` more machines, one at a time. Returns the error if one can't be created. */
   increase(by: number): CloudError | undefined {
     for (let i = 0; i < by; i++) {
       const refusal = this.factory.refuse();
@@ -56,7 +59,7 @@ export class NodeGroup {
   }
 
   private finish(name: string): void {
-    // Somebody may have built one of that name with his own hands meanwhile.
+    // The user may have created a machine with that name in the meantime.
     if (this.making.delete(name) && !this.factory.machines().includes(name)) this.factory.make(name);
   }
 

@@ -3,7 +3,7 @@ import { type CloudCall, isCloudError } from '../../contracts/cloud.ts';
 import type { Actor, Process, Program } from '../../engine/index.ts';
 import type { Provider } from './provider.ts';
 
-/** How long it takes to read and to write. */
+/** The latency of each API call. */
 const ANSWER_US = 150_000;
 
 /**

@@ -24,10 +24,7 @@ import {
   type Value,
 } from './values.ts';
 
-/**
- * Statements per virtual millisecond. After RESTLESS statements, pauses get longer, so a busy loop costs less real
- * time.
- */
+/** Statements per virtual ms. After RESTLESS statements, pauses get longer, so a busy loop costs less real time. */
 const STATEMENTS_PER_MS = 500;
 const RESTLESS = 500_000;
 const DEEPEST = 150;
