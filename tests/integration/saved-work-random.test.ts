@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { returnToOwnCluster, stayInCluster } from '../../src/features/lesson/page/leave.ts';
+import { leaveActivity, stayInCluster } from '../../src/app/state/activity-switch.ts';
 import { readProgress, SavedProgress } from '../../src/features/lesson/page/progress.ts';
 import { Session } from '../../src/app/state/session/index.ts';
 import { encodeShareLink } from '../../src/app/state/session/share-link.ts';
@@ -102,7 +102,7 @@ const actions: Readonly<Record<string, readonly [weight: number, Action]>> = {
   preset: [1, (_, { page }, choice) => page.store.start(freshSession(String(choice)))],
   lesson: [1, (_, { page }) => page.store.start(podDies.session, 'lesson')],
   story: [1, (_, { page }) => page.store.start(readyStories[0]!.session, 'story')],
-  leaveLesson: [1, (_, { page }) => void returnToOwnCluster(page.store, podDies)],
+  leaveLesson: [1, (_, { page }) => void leaveActivity(page.store)],
   stay: [1, (_, { page }) => stayInCluster(page.store)],
   link: [1, (_, { page }, choice) => page.store.open(choice % 3 ? encodeShareLink(freshSession('link')) : '#z=cut')],
   cancel: [1, (_, { page }) => page.store.session.cancel()],

@@ -1,6 +1,6 @@
 import { openDB } from 'idb';
 import { describe, expect, test, vi } from 'vitest';
-import { returnToOwnCluster, stayInCluster } from '../../src/features/lesson/page/leave.ts';
+import { leaveActivity, stayInCluster } from '../../src/app/state/activity-switch.ts';
 import { encodeShareLink } from '../../src/app/state/session/share-link.ts';
 import { readyStories } from '../../src/features/story/page/ready.ts';
 import { MAX_FUTURES } from '../../src/protocol/excess.ts';
@@ -33,8 +33,8 @@ async function start(page: FakePage, ...args: Parameters<FakePage['store']['star
   await page.settle();
 }
 
-async function leave(page: FakePage, lesson = podDies): Promise<void> {
-  await returnToOwnCluster(page.store, lesson);
+async function leave(page: FakePage): Promise<void> {
+  await leaveActivity(page.store);
   await page.settle();
 }
 
@@ -257,7 +257,7 @@ describe('leaving a lesson', () => {
   test('sends a command to the user’s cluster even if that is still replaying', async () => {
     const { page } = await withWork();
     await start(page, podDies.session, 'lesson');
-    await returnToOwnCluster(page.store, podDies);
+    await leaveActivity(page.store);
     page.run('RIGHT AFTER');
     expect(fileOf(await page.settle())).toMatch(/MINE.*RIGHT AFTER/);
   });

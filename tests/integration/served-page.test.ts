@@ -2,7 +2,7 @@ import { WebSocket } from 'ws';
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { applyRole } from '../../src/features/classroom/page/membership.ts';
 import { publishSlides } from '../../src/features/classroom/page/publish.ts';
-import { returnToOwnCluster } from '../../src/features/lesson/page/leave.ts';
+import { leaveActivity } from '../../src/app/state/activity-switch.ts';
 import { Player } from '../../src/features/lesson/page/player.ts';
 import { type Connect, memorySessions } from '../../src/app/state/session/index.ts';
 import { Store } from '../../src/app/state/index.ts';
@@ -173,7 +173,7 @@ test.each([
   await post('/kubeglass/v1/clock', { paused: true });
   store.clock({ type: 'pause' });
   await tab.until(() => store.playback.getState().clock.paused);
-  await returnToOwnCluster(store, lesson);
+  await leaveActivity(store);
   stopLesson();
   await shows(tab, 'class');
   await store.session.ask({ about: 'arrival' });

@@ -2,7 +2,6 @@ import { expect, onTestFinished, test } from 'vitest';
 import { questionIn } from '../../src/features/classroom/page/poll/question-link.ts';
 import { readProgress } from '../../src/features/lesson/page/progress.ts';
 import { arrive } from '../../src/app/shell/links/arrival.ts';
-import { linked } from '../../src/features/lesson/page/linked.ts';
 import { sessionOf } from '../../src/app/shell/links/sessions.ts';
 import { linkOptionsIn } from '../../src/app/shell/links/link-options.ts';
 import { askedBy } from '../../src/app/state/session/link-request.ts';
@@ -108,9 +107,9 @@ test('a link to a built-in cluster sets the time, language and theme', async () 
 });
 
 test('links to a lesson, a story and a storm start them', async () => {
-  onTestFinished(() => linked.setState({ lesson: null }));
-  await (await openLink(links.lesson)).until(() => linked.getState().lesson !== null);
-  expect(linked.getState().lesson).toBe('pod-dies');
+  const lesson = await openLink(links.lesson);
+  await lesson.until(() => lesson.store.activity.current.kind === 'lesson');
+  expect(lesson.store.activity.current.lesson).toBe('pod-dies');
   const { store, until } = await openLink(links.story);
   await until(() => store.storyPlayer.state.getState().story !== null);
   expect(store.storyPlayer.state.getState().story?.id).toBe('birth');

@@ -1,21 +1,20 @@
 import { render, screen, waitFor, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
-import { useState } from 'react';
 import { expect, test } from 'vitest';
 import { openStore } from '../../../tests/harness/component.ts';
 import { course } from '../../features/lesson/page/course/catalog.ts';
 import { loadLesson } from '../../features/lesson/page/course/load.ts';
 import { shop, type LoggedCommand } from '../../protocol/index.ts';
 import { Guide } from './Guide.tsx';
+import { enterLesson } from '../../features/lesson/page/activity.ts';
 
 const S = 1_000_000;
 const TIMEOUT = { timeout: 30_000 };
 const ignore = (): void => {};
 
-function Page({ firstLesson }: { readonly firstLesson: string | null }) {
-  const [lesson, setLesson] = useState(firstLesson);
-  const callbacks = { onLesson: setLesson, onLearn: ignore, onShare: ignore, onComparePlatforms: ignore };
-  return <Guide lesson={lesson} presenting={false} exploring={false} {...callbacks} />;
+function Page() {
+  const callbacks = { onLesson: enterLesson, onLearn: ignore, onShare: ignore, onComparePlatforms: ignore };
+  return <Guide presenting={false} exploring={false} {...callbacks} />;
 }
 
 /** Shows the guide for the demo shop at `playheadUs`, after node-2 had a fault at 50 s. */
@@ -29,7 +28,7 @@ async function afterFault(
   tab.store.start({ ...shop, commands: [...commands, failure], playheadUs });
   const { playback } = tab.store;
   await tab.until(() => playback.getState().nowUs >= playheadUs && !playback.getState().progress);
-  render(<Page firstLesson={null} />);
+  render(<Page />);
   return { ...tab, region: screen.getByRole('region', { name: 'Cluster status' }) };
 }
 
@@ -77,7 +76,8 @@ test('after a graceful shutdown the node is off, and its pods are replaced witho
 test('the tour runs as a lesson to its end, which leads to the course', async () => {
   const { until, store } = await openStore();
   await loadLesson('first-visit');
-  render(<Page firstLesson="first-visit" />);
+  enterLesson('first-visit');
+  render(<Page />);
   const lesson = await screen.findByRole('region', { name: 'Lesson' }, TIMEOUT);
   const reaches = async (step: number, title: string): Promise<void> => {
     // Inside `until`, React doesn't render, so wait for the cluster in short runs.

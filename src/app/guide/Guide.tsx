@@ -1,8 +1,7 @@
 import { useLayoutEffect } from 'react';
 import { useStore } from 'zustand';
-import { stormDayOf } from '../../protocol/index.ts';
 import { loadBundle } from '../i18n/index.ts';
-import { pageState, store } from '../state/index.ts';
+import { pageState, store, useCurrentActivity } from '../state/index.ts';
 import { lazy } from '../ui/lazy.tsx';
 import { requestFocus } from '../ui/pending-focus.ts';
 import { ObjectNamesContext } from './document/ObjectNames.tsx';
@@ -22,32 +21,28 @@ const Homework = lazy(async () => {
 });
 const Story = lazy(() => import('../../features/story/page/Story.tsx').then((module) => module.Story));
 const Slide = lazy(() => import('../../features/slides/page/Slide.tsx').then((module) => module.Slide));
-const FollowedSlide = lazy(() => import('../../features/classroom/page/FollowedSlide.tsx').then((module) => module.FollowedSlide));
+const FollowedSlide = lazy(() =>
+  import('../../features/classroom/page/FollowedSlide.tsx').then((module) => module.FollowedSlide),
+);
 const Storm = lazy(() => import('../../features/storm/page/Storm.tsx').then((module) => module.Storm));
 
-export interface GuideProps extends StatusProps {
-  /** The ID of the open lesson, or null. */
-  readonly lesson: string | null;
-}
-
 /** The text beside the stage, from one source at a time. It fills the box that it is given and scrolls inside it. */
-export function Guide(props: GuideProps) {
-  const { lesson, presenting, onLesson, onLearn } = props;
+export function Guide(props: StatusProps) {
+  const { presenting, onLesson, onLearn } = props;
+  const activity = useCurrentActivity();
+  const { kind, lesson = null } = activity;
   const story = useStore(store().storyPlayer.state, (state) => state.story);
   const slide = useSlide();
-  const isStorm = useStore(store().playback, ({ seed, topology }) =>
-    Boolean(topology && stormDayOf({ seed, topology })),
-  );
   useLayoutEffect(() => void (lesson !== null && requestFocus()), [lesson]);
-  const isReplay = lesson?.startsWith('hand-in:') === true;
+  const isReplay = kind === 'hand-in';
   const follows = useStore(pageState, ({ followsSlide }) => followsSlide);
-  const Idle = follows ? FollowedSlide : isStorm ? Storm : Status;
+  const Idle = follows ? FollowedSlide : kind === 'storm' ? Storm : Status;
   const idle = slide ? <Slide presenting={presenting} /> : <Idle {...props} />;
   return (
     <div className={presenting ? 'guide guide--large' : 'guide'}>
-      {lesson?.startsWith('own:') && <BackToEditor lesson={lesson} />}
+      {activity.kind === 'lesson' && activity.isOwn && <BackToEditor lesson={activity.lesson} />}
       <ObjectNamesContext value>
-        {(isReplay || lesson?.startsWith('homework:')) && <Homework isReplay={isReplay} hidden={story !== null} />}
+        {(isReplay || kind === 'homework') && <Homework isReplay={isReplay} hidden={story !== null} />}
         {/* A lesson keeps its place while a story is shown instead. */}
         {lesson !== null && !isReplay && (
           <Lesson key={lesson} id={lesson} hidden={story !== null} onLesson={onLesson} onLearn={onLearn} />

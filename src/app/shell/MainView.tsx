@@ -4,7 +4,7 @@ import { usePullableNode } from '../guide/status/usePullableNode.ts';
 import { useTexts } from '../i18n/index.ts';
 import { PullHintContext } from '../stage/nodes/PullHint.tsx';
 import { Stage } from '../stage/Stage.tsx';
-import { isPast, pageState, setPage, store } from '../state/index.ts';
+import { isPast, pageState, setPage, store, useCurrentActivity } from '../state/index.ts';
 import { Button, ErrorBoundary } from '../ui/index.ts';
 import { lazy } from '../ui/lazy.tsx';
 import { Progress } from './Progress.tsx';
@@ -30,7 +30,7 @@ export function MainView({ isNarrow }: { readonly isNarrow: boolean }) {
   const hasStory = useStore(store().storyPlayer.state, ({ story }) => story !== null);
   const hasScene = useStore(store().storyPlayer.state, ({ scene }) => scene !== null);
   const slide = useSlide();
-  const showsFailure = useStore(pageState, (state) => state.showsFailure);
+  const showsFailure = useCurrentActivity().kind === 'drill';
   // Stories and slides move through the past by themselves.
   const isRewound = useStore(store().playback, isPast) && !hasStory && !hasScene && !slide;
   return (

@@ -16,7 +16,6 @@ import { TopBar } from './TopBar.tsx';
 import { useFocusRequests } from './useFocusRequests.ts';
 import { useKeptLesson } from '../../features/lesson/page/useKeptLesson.ts';
 import { useLessonInput } from '../../features/lesson/page/useLessonInput.ts';
-import { useLinkedLesson } from '../../features/lesson/page/useLinkedLesson.ts';
 import { useNewer } from './useNewer.ts';
 import { useOutOfSight } from './useOutOfSight.ts';
 import { usePageActions } from './usePageActions.ts';
@@ -96,7 +95,6 @@ export function Shell() {
   useFocusRequests(presenting);
   usePanelLink();
   useOutOfSight(embed !== undefined);
-  useLinkedLesson();
   useKeptLesson();
   useLessonInput();
   useStoryPrefetch();

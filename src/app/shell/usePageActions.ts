@@ -6,6 +6,7 @@ import { openPanel, openRail } from './column/panes.ts';
 import type { PageActions } from './palette/choice.ts';
 import { bufferTyping } from './palette/early-letters.ts';
 import { useNotes } from '../../features/slides/page/useNotes.ts';
+import { showLesson } from '../../features/lesson/page/activity.ts';
 
 /** The actions that the menus, the command palette and the keyboard share. */
 export function usePageActions(): PageActions {
@@ -24,7 +25,7 @@ export function usePageActions(): PageActions {
       sessions: () => setPage({ dialog: 'sessions' }),
       notes,
       rail: openRail,
-      tour: () => setPage({ lesson: 'first-visit', mode: 'stage' }),
+      tour: () => showLesson('first-visit'),
       panels: panels.map(({ id, title }) => ({ id, title: t(`titles.${title}`), open: () => openPanel(id) })),
     }),
     [notes, t],

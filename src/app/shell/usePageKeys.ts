@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import { pageState, store } from '../state/index.ts';
+import { hasLesson, pageState, store } from '../state/index.ts';
 import { isPressedIn, useKeyBindings } from '../ui/index.ts';
 import type { PageActions } from './palette/choice.ts';
 
@@ -15,10 +15,10 @@ export function usePageKeys(actions: PageActions): void {
   useEffect(() => pageState.subscribe(({ presenting }) => void (hasPresented.current ||= presenting)), []);
   // A clicker's start button sends F5. For someone who has nothing to present, it still reloads the page.
   const start = (): boolean => {
-    const { deck } = store();
+    const { activity, deck } = store();
     if (deck.slides.length === 0 && !hasPresented.current) return false;
     const { at, shown } = deck.state.getState();
-    if (!shown && pageState.getState().lesson === null) void deck.show(Math.max(0, at));
+    if (!shown && !hasLesson(activity.current)) void deck.show(Math.max(0, at));
     actions.present();
     return true;
   };

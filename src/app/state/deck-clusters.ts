@@ -2,10 +2,10 @@ import type { LoggedCommand, SessionFile, SlideCluster } from '../../protocol/in
 import { backUp } from './backup.ts';
 import { withClusters } from './slide-clusters.ts';
 import { isPrefix } from './futures.ts';
-import type { PlaybackState } from './playback.ts';
 import { hasWork } from './session/user-work.ts';
-import { beforeReplacing } from './session/index.ts';
+import { beforeReplacing, type StartOptions } from './session/index.ts';
 import type { Store } from './store.ts';
+import { hasFirstFrame, startSession, when } from './waiting.ts';
 
 /** A replay that has stopped without a result for this long in real time was canceled. */
 const CANCELED_MS = 1_000;
@@ -29,14 +29,6 @@ export const contains = (whole: SlideCluster, part: SlideCluster): boolean =>
 /** The open cluster, with the commands that others gave if it is served. */
 export const openCluster = async ({ deck, session }: Store): Promise<SlideCluster> =>
   deck.cluster((await session.whole()).commands);
-
-/** Resolves, before the page is painted again, once the condition is true. */
-export function when({ playback }: Store, holds: (state: PlaybackState) => boolean): Promise<void> {
-  return new Promise((resolve) => {
-    if (holds(playback.getState())) return resolve();
-    const stop = playback.subscribe((state) => void (holds(state) && (stop(), resolve())));
-  });
-}
 
 /** Resolves to true when the replay has ended, or to false if the user canceled it. */
 export function unlessCanceled({ playback }: Store, replay: Promise<unknown>): Promise<boolean> {
@@ -71,19 +63,11 @@ async function switchBranch(store: Store, cluster: SlideCluster): Promise<boolea
  * does. With `place`, it is saved in place of the session that has this ID.
  */
 export async function startAndWait(store: Store, file: SessionFile, place?: string): Promise<boolean> {
-  const { session } = store;
-  // A new object, by which this start is told from any other.
-  const topology = { ...file.topology };
-  const before = store.playback.getState().topology;
-  session.start({ ...file, topology }, session.isServed ? { paused: true, origin: 'lesson' } : { paused: true, place });
-  await when(store, () => session.wanted.topology !== topology);
-  if (store.playback.getState().topology === before) return false;
+  const options: StartOptions = store.session.isServed ? { origin: 'lesson' } : { place };
+  if (!(await startSession(store, file, { ...options, paused: true }))) return false;
   await when(store, () => hasFirstFrame(store));
-  return session.file.seed === file.seed;
+  return store.session.file.seed === file.seed;
 }
-
-const hasFirstFrame = ({ world, largeCluster }: Store): boolean =>
-  largeCluster.exists || world.tables.machines.size > 0;
 
 /** Replaces the open cluster and takes the deck along. Commands that no slide has are kept as a backup. */
 function switchCluster(store: Store, open: SlideCluster, cluster: SlideCluster): Promise<boolean> {

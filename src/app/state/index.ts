@@ -1,3 +1,5 @@
+export { hasLesson, type Activity } from './activity.ts';
+export { useCurrentActivity } from './use-activity.ts';
 export type { Cell } from './cell.ts';
 export type { LargeCluster, NodeNow } from './large-cluster/large-cluster.ts';
 export { KUBERNETES_VERSION } from './kubernetes-version.ts';

@@ -28,14 +28,10 @@ export interface PageState {
   readonly droppedFiles: readonly (File | FileSystemEntry)[] | null;
   /** Any mode can be presented. */
   readonly presenting: boolean;
-  /** The ID of the open lesson, or null. */
-  readonly lesson: string | null;
   /** Whether the server runs a class. */
   readonly hasClass: boolean;
   /** Whether the guide shows the slide that someone else is presenting through the server. */
   readonly followsSlide: boolean;
-  /** Whether the stage shows a failure from the drill's report, in place of the user's cluster. */
-  readonly showsFailure: boolean;
   /** All panes, open or not, starting with the one that was asked for last. */
   readonly paneOrder: readonly Pane[];
   /** The pane that is expanded to the full height. */
@@ -47,10 +43,8 @@ export const pageState = createStore<PageState>()(() => ({
   dialog: null,
   droppedFiles: null,
   presenting: false,
-  lesson: null,
   hasClass: false,
   followsSlide: false,
-  showsFailure: false,
   paneOrder: ['drawer', 'rail', 'inspector', 'guide'],
   maximized: null,
 }));

@@ -20,6 +20,7 @@ import {
   type Reset,
   type SessionNotice,
 } from './session/index.ts';
+import { Activities } from './activity.ts';
 import { cellOf } from './cell.ts';
 import { Deck } from './deck.ts';
 import { LargeCluster } from './large-cluster/large-cluster.ts';
@@ -62,6 +63,7 @@ export class Store {
   readonly selection: SelectionStore;
   readonly notices = createNotices();
   readonly transcript = createTranscript();
+  readonly activity = new Activities(this);
   readonly lesson = createLesson();
   readonly futures = new Futures(this);
   readonly trail = createTrail();
@@ -88,7 +90,7 @@ export class Store {
     this.settings = options.beside?.settings ?? createSettings(options.storage, options.languages, options.wishes);
     this.session.follow({
       replaced: () => this.playback.setState({ ghosts: [] }),
-      loading: () => this.takeSlidesAndFutures(),
+      loading: () => this.takeSession(),
       reset: (reset) => this.reset(reset),
       frame: (frame) => this.frame(frame),
       logged: () => this.countCommands(),
@@ -290,10 +292,11 @@ export class Store {
     // A different branch reuses the same IDs for different messages.
     this.follow(null);
     this.storyPlayer.over();
-    if (!keepsPast) this.takeSlidesAndFutures();
+    if (!keepsPast) this.takeSession();
   }
 
-  private takeSlidesAndFutures(): void {
+  private takeSession(): void {
+    this.activity.update();
     this.deck.over();
     const { bookmarks = [], futures = [] } = this.session.file;
     this.playback.setState({ ownBookmarks: bookmarks });

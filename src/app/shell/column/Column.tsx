@@ -3,13 +3,14 @@ import { useStore } from 'zustand';
 import { Guide } from '../../guide/Guide.tsx';
 import { useTexts } from '../../i18n/index.ts';
 import { Inspector } from '../../panels/registry.ts';
-import { pageState, setPage, store, type Pane } from '../../state/index.ts';
+import { hasLesson, pageState, setPage, store, useCurrentActivity, type Pane } from '../../state/index.ts';
 import { Button, ErrorBoundary, Icon, IconButton, useKeyBindings } from '../../ui/index.ts';
 import { Splitter } from '../../ui/Splitter.tsx';
 import { RailPanel } from '../rail/Rail.tsx';
 import type { Screen } from '../useScreen.ts';
 import { Drawer } from './Drawer.tsx';
 import { closePane, openRail, showGuide } from './panes.ts';
+import { enterLesson } from '../../../features/lesson/page/activity.ts';
 import './column.css';
 
 const MIN_WIDTH = 280;
@@ -32,7 +33,7 @@ export function Column({ panes, screen }: ColumnProps) {
   const { columnCollapsed: isCollapsed, change } = settings;
   const { isStacked } = screen;
   const hasDrawer = panes.includes('drawer');
-  const hasLesson = useStore(pageState, ({ lesson }) => lesson !== null);
+  const inLesson = hasLesson(useCurrentActivity());
   const dismissible = panes.findLast((pane) => pane === 'rail' || pane === 'inspector');
   useKeyBindings('page', {
     Escape: dismissible && (isStacked || isCollapsed) ? () => closePane(dismissible) : undefined,
@@ -82,7 +83,7 @@ export function Column({ panes, screen }: ColumnProps) {
         </aside>
       )}
       <Drawer
-        className={hasDrawer ? `${paneClass('drawer', panes)} ${hasLesson ? 'drawer--in-lesson' : ''}` : ''}
+        className={hasDrawer ? `${paneClass('drawer', panes)} ${inLesson ? 'drawer--in-lesson' : ''}` : ''}
         isShown={hasDrawer}
         splitter={splitterOf('drawer')}
       >
@@ -101,13 +102,12 @@ const paneClass = (pane: Pane, panes: readonly Pane[]): string =>
   `column__pane ${pane === panes[1] ? 'column__pane--lower' : ''}`;
 
 function ConnectedGuide() {
-  const { lesson, presenting, mode } = useStore(pageState);
+  const { presenting, mode } = useStore(pageState);
   return (
     <Guide
-      lesson={lesson}
       presenting={presenting}
       exploring={mode === 'explore'}
-      onLesson={(id) => setPage({ lesson: id })}
+      onLesson={enterLesson}
       onLearn={() => openRail('learn')}
       onShare={() => setPage({ dialog: 'share' })}
       onComparePlatforms={() => setPage({ mode: 'platforms' })}
@@ -118,7 +118,7 @@ function ConnectedGuide() {
 /** Takes the guide's place while the guide is hidden. */
 function GuideLink({ isCollapsed }: { readonly isCollapsed: boolean }) {
   const { t } = useTexts('shell');
-  const hasLesson = useStore(pageState, ({ lesson }) => lesson !== null);
+  const inLesson = hasLesson(useCurrentActivity());
   const show = (): void => {
     showGuide();
     // This button is about to disappear.
@@ -127,7 +127,7 @@ function GuideLink({ isCollapsed }: { readonly isCollapsed: boolean }) {
   return (
     <Button look="quiet" className="column__guide-link" onClick={show}>
       <Icon name={isCollapsed ? 'chevronUp' : 'chevronLeft'} />
-      {t(hasLesson ? 'backToLesson' : isCollapsed ? 'showGuide' : 'backToGuide')}
+      {t(inLesson ? 'backToLesson' : isCollapsed ? 'showGuide' : 'backToGuide')}
     </Button>
   );
 }

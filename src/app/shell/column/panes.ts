@@ -1,7 +1,16 @@
 import { useLayoutEffect } from 'react';
 import { useStore } from 'zustand';
 import { useSlide } from '../../../features/slides/page/useSlide.ts';
-import { pageState, raisePane, setPage, store, type Pane, type Settings } from '../../state/index.ts';
+import {
+  hasLesson,
+  pageState,
+  raisePane,
+  setPage,
+  store,
+  useCurrentActivity,
+  type Pane,
+  type Settings,
+} from '../../state/index.ts';
 import type { Screen } from '../useScreen.ts';
 import { visiblePanes, type PaneFacts } from './visible-panes.ts';
 
@@ -49,7 +58,9 @@ function startGuide(): void {
 
 /** Raises a pane whenever something asks for its content. Returns the functions that stop this. */
 function followRequests(): (() => void)[] {
-  const { settings, selection, transcript, trail, storyPlayer, deck } = store();
+  const { activity, settings, selection, transcript, trail, storyPlayer, deck } = store();
+  // A link can open a lesson before the first render.
+  if (hasLesson(activity.current)) startGuide();
   return [
     settings.subscribe((now, before) => {
       if (now.drawerOpen && (!before.drawerOpen || now.drawerPanel !== before.drawerPanel)) reveal('drawer');
@@ -60,7 +71,7 @@ function followRequests(): (() => void)[] {
       ({ offered }, before) => offered !== undefined && offered !== before.offered && reveal('drawer'),
     ),
     trail.subscribe(({ span }, before) => span !== null && span !== before.span && reveal('drawer')),
-    pageState.subscribe(({ lesson }, before) => lesson !== null && lesson !== before.lesson && startGuide()),
+    activity.state.subscribe(({ lesson }, before) => lesson !== undefined && lesson !== before.lesson && startGuide()),
     storyPlayer.state.subscribe(({ story }, before) => {
       if (story && !before.story) startGuide();
       else if (!story && before.story && settings.getState().drawerOpen) raisePane('drawer');
@@ -70,11 +81,12 @@ function followRequests(): (() => void)[] {
 }
 
 function useGuideContent(isEditingSlides: boolean): PaneFacts['guide'] {
-  const hasLesson = useStore(pageState, ({ lesson, followsSlide }) => lesson !== null || followsSlide);
+  const activity = useCurrentActivity();
+  const followsSlide = useStore(pageState, (state) => state.followsSlide);
   const hasStory = useStore(store().storyPlayer.state, ({ story }) => story !== null);
   const hasSlide = useSlide() !== undefined && !isEditingSlides;
   if (hasStory || hasSlide) return 'story';
-  return hasLesson ? 'lesson' : 'status';
+  return hasLesson(activity) || followsSlide ? 'lesson' : 'status';
 }
 
 /** The panes that the column shows now. */

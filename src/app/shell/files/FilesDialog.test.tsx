@@ -9,6 +9,7 @@ import { pageState, setPage } from '../../state/index.ts';
 import { useFileDrop } from '../useFileDrop.ts';
 import { useLessonInput } from '../../../features/lesson/page/useLessonInput.ts';
 import { FilesDialog } from './FilesDialog.tsx';
+import { enterLesson } from '../../../features/lesson/page/activity.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
@@ -27,7 +28,7 @@ function Page() {
   );
 }
 
-afterEach(() => setPage({ dialog: null, lesson: null }));
+afterEach(() => setPage({ dialog: null }));
 
 async function openPage() {
   const tab = await openStore();
@@ -44,8 +45,8 @@ const drop = (role: string, files: File[], folder?: FileSystemEntry) =>
   });
 
 test('in a lesson, a folder dropped on the stage is copied by one command, and applied only on request', async () => {
-  setPage({ lesson: 'pods' });
   const { store, read } = await openPage();
+  enterLesson('pods');
   const before = store.session.file.commands.length;
   const tree = { '.git': {}, 'ch 1': { "it's.yaml": manifest }, 'big.txt': 'x'.repeat(1_000_001) };
   drop('main', [], folderEntry('course', tree));
@@ -70,8 +71,8 @@ test('a file dropped on the terminal is copied, and Undo brings back what it ove
 });
 
 test('in a lesson, several files dropped on the stage are copied, and can be imported from there', async () => {
-  setPage({ lesson: 'pods' });
   await openPage();
+  enterLesson('pods');
   drop('main', [new File([manifest], 'a.yaml'), new File([manifest], 'b.yaml')]);
   expect(await screen.findByRole('list', { name: 'New (2)' })).toHaveTextContent('a.yamlb.yaml');
   await userEvent.click(screen.getByRole('button', { name: 'Import as an app' }));

@@ -4,7 +4,8 @@ import { store, type PlaybackState } from '../../state/index.ts';
 import { readyStories } from '../../../features/story/page/ready.ts';
 import { openWhenLoaded } from '../../../features/story/page/start-ready.ts';
 import { decoded, type Asked } from '../../state/session/link-request.ts';
-import { linked } from '../../../features/lesson/page/linked.ts';
+import { showLesson } from '../../../features/lesson/page/activity.ts';
+import { isLoaded } from '../../state/waiting.ts';
 
 /**
  * Handles the rest of a link once its session has loaded: starts the lesson or story, or shows a slide or a point in
@@ -32,15 +33,14 @@ export function startLessonOnArrival(lesson: string, before: Topology | null): v
   whenThere(before, () => {
     // Pause so that the lesson starts from the cluster's current state. The lesson resumes the clock itself.
     store().clock({ type: 'pause' });
-    linked.setState({ lesson });
+    showLesson(lesson);
   });
 }
 
 /** Calls back once a cluster other than `before` has loaded. */
 function whenThere(before: Topology | null | undefined, callback: () => void): void {
-  const { playback, world, largeCluster } = store();
-  const isThere = ({ topology, ready, progress }: PlaybackState): boolean =>
-    ready && !progress && topology !== before && (largeCluster.exists || world.tables.machines.size > 0);
+  const { playback } = store();
+  const isThere = ({ topology }: PlaybackState): boolean => topology !== before && isLoaded(store());
   if (isThere(playback.getState())) return callback();
   const stop = playback.subscribe((state) => {
     if (!isThere(state)) return;

@@ -3,7 +3,7 @@ import { userEvent } from '@testing-library/user-event';
 import { expect, test } from 'vitest';
 import { openStore } from '../../../../tests/harness/component.ts';
 import { loadTexts } from '../../i18n/index.ts';
-import { pageState } from '../../state/index.ts';
+import { store } from '../../state/index.ts';
 import type { PageActions } from './choice.ts';
 import { Palette } from './Palette.tsx';
 
@@ -19,7 +19,7 @@ test('an empty result says what to try, and Enter starts the lesson that an Engl
 
   await userEvent.clear(input);
   await userEvent.type(input, 'HPA{Enter}');
-  await expect.poll(() => pageState.getState().lesson).toBe('scale-out');
+  await expect.poll(() => store().activity.current.lesson).toBe('scale-out');
 });
 
 test('a search for the lecture finds it first', async () => {

@@ -10,6 +10,7 @@ import { startPreset } from '../cluster-editor/start-preset.ts';
 import { openHomework } from '../../../features/homework/page/open.ts';
 import { openLessonEditor, pickLesson } from '../../../features/lesson/page/editor/pick.ts';
 import type { Choice } from './choice.ts';
+import { showLesson } from '../../../features/lesson/page/activity.ts';
 
 const storyKeywords: Record<ReadyStory['id'], readonly string[]> = {
   birth: ['pod', 'kubelet', 'containerd'],
@@ -42,7 +43,7 @@ export function learningChoices(language: Language, showTerm: (word: string) => 
       label: lesson.title[language],
       description: lesson.summary[language],
       words: lesson.keywords,
-      run: () => setPage({ lesson: lesson.id, mode: 'stage' }),
+      run: () => showLesson(lesson.id),
     })),
     ...readyStories.map((story): Choice => ({
       id: `story ${story.id}`,
@@ -79,7 +80,10 @@ export function lectureChoice(language: Language): Choice {
     label: t('open'),
     description: t('about'),
     words: ['teach', 'class', 'slides', 'deck'],
-    run: () => void import('../../../features/slides/page/present-lesson.ts').then(({ presentLesson }) => presentLesson(LECTURE)),
+    run: () =>
+      void import('../../../features/slides/page/present-lesson.ts').then(({ presentLesson }) =>
+        presentLesson(LECTURE),
+      ),
   };
 }
 

@@ -5,12 +5,15 @@ import { useTexts } from '../../i18n/index.ts';
 import { pageState, setPage, store, type Settings } from '../../state/index.ts';
 import { Icon, IconButton } from '../../ui/index.ts';
 import { lazy } from '../../ui/lazy.tsx';
+import { showLesson } from '../../../features/lesson/page/activity.ts';
 import './rail.css';
 
 const LearnPanel = lazy(() => import('./LearnPanel.tsx').then((module) => module.LearnPanel));
 const BuildPanel = lazy(() => import('./BuildPanel.tsx').then((module) => module.BuildPanel));
 const BreakPanel = lazy(() => import('./BreakPanel.tsx').then((module) => module.BreakPanel));
-const SlidesPanel = lazy(() => import('../../../features/slides/page/SlidesPanel.tsx').then((module) => module.SlidesPanel));
+const SlidesPanel = lazy(() =>
+  import('../../../features/slides/page/SlidesPanel.tsx').then((module) => module.SlidesPanel),
+);
 
 const TABS = ['learn', 'build', 'break', 'explore'] as const;
 const PANEL_ID = 'rail-panel';
@@ -89,10 +92,7 @@ export function RailPanel({ isSheet }: { readonly isSheet: boolean }) {
         </IconButton>
       )}
       {tab === 'learn' && (
-        <LearnPanel
-          onLesson={(lesson) => (closeRail(), setPage({ lesson, mode: 'stage' }))}
-          sheet={{ close: closeRail }}
-        />
+        <LearnPanel onLesson={(lesson) => (closeRail(), showLesson(lesson))} sheet={{ close: closeRail }} />
       )}
       {tab === 'build' && <BuildPanel sheet={sheet} />}
       {tab === 'break' && <BreakPanel sheet={sheet} />}

@@ -26,6 +26,7 @@ import { Signing, withArrival } from './signing.ts';
 /** The viewer's end of the protocol. Keeps the command log, autosaves it, and restarts a crashed host. */
 export class Session {
   readonly saved: SavedSessions;
+  next: Next | undefined;
   /** Called just before this page tells the server to replace the shared cluster. */
   onReplaceServed: ((next: SessionFile) => void) | undefined;
   /** Whether the user is a student of the server's class, and so can't replace the shared cluster. */
@@ -41,7 +42,6 @@ export class Session {
   private readonly keeper: Autosave;
   /** Whether the host on `port` has sent its first reset. */
   private hasWorld = false;
-  private next: Next | undefined;
   private plays = false;
   private readonly crashes = new Crashes();
   private readonly signing = new Signing();

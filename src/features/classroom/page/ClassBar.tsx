@@ -11,7 +11,8 @@ const openDialog = (): void => setPage({ dialog: 'class' });
 
 function returnToClass(): void {
   void store().open('');
-  setPage({ lesson: null, presenting: false });
+  store().activity.endLesson();
+  setPage({ presenting: false });
   showGuide();
 }
 

@@ -1,5 +1,5 @@
 import { showGuide } from '../../../app/shell/column/panes.ts';
-import { pageState, setPage, type Store } from '../../../app/state/index.ts';
+import { hasLesson, setPage, type Store } from '../../../app/state/index.ts';
 import type { ServerFeed } from '../../../app/state/server-feed.ts';
 import { pollsOf } from './polls.ts';
 
@@ -14,7 +14,7 @@ export function followSlides(store: Store, feed: ServerFeed): void {
     if (key === followed) return;
     followed = key;
     setPage({ followsSlide: slide !== undefined });
-    if (!slide || pageState.getState().lesson !== null) return;
+    if (!slide || hasLesson(store.activity.current)) return;
     // A student who is using the terminal or another panel is interrupted only by a question.
     if (!store.settings.getState().drawerOpen || pollsOf(deck!).asked) showGuide();
   };

@@ -7,13 +7,13 @@ import type { DrillPlan, DrillReply, DrillRequest, FailureOutcome, Finding } fro
 import { shop, type SimulationCommand } from '../../../protocol/index.ts';
 import { findEntry } from '../../lesson/page/course/catalog.ts';
 import { loadBundle } from '../../../app/i18n/index.ts';
-import { pageState, setPage } from '../../../app/state/index.ts';
+import { pageState, setPage, useCurrentActivity, type Store } from '../../../app/state/index.ts';
 import { DrillDialog } from './DrillDialog.tsx';
 import { FailureBar } from './FailureBar.tsx';
 import { LESSONS } from './merged-findings.ts';
 import { openDrill } from './open.ts';
 import { drill } from './page-drill.ts';
-import { visit } from './visit.ts';
+import { showsFailure } from './visit.ts';
 
 class FakeWorker {
   request: DrillRequest | undefined;
@@ -38,9 +38,12 @@ const planOf = (nodes: number, services: DrillPlan['services'] = { [SHOP]: 3, 'd
   notReady: [],
 });
 
+const shownFailure = ({ activity: { current } }: Store) => (current.kind === 'drill' ? current.outcome : undefined);
+
 function Page() {
-  const { dialog, showsFailure } = useStore(pageState);
-  return [showsFailure && <FailureBar key="bar" />, dialog === 'drill' && <DrillDialog key="dialog" />];
+  const { dialog } = useStore(pageState);
+  const { kind } = useCurrentActivity();
+  return [kind === 'drill' && <FailureBar key="bar" />, dialog === 'drill' && <DrillDialog key="dialog" />];
 }
 
 const press = (name: string | RegExp) => act(async () => void fireEvent.click(screen.getByRole('button', { name })));
@@ -52,9 +55,7 @@ async function setUp(options: TabOptions = {}) {
   const openWorker = () => workers[workers.push(new FakeWorker()) - 1] as unknown as Worker;
   const tab = await openStore({ first: shop, connect: connectConcurrently, openWorker, ...options });
   await loadBundle('drill');
-  onTestFinished(
-    () => (drill.clear(), setPage({ dialog: null, showsFailure: false }), visit.setState(undefined, true)),
-  );
+  onTestFinished(() => (drill.clear(), setPage({ dialog: null })));
   render(<Page />);
   await act(async () => openDrill());
   const next = () => workers.find(({ request, isEnded }) => request && !isEnded)!;
@@ -144,17 +145,17 @@ test("each row opens from the drill's cluster, which stays as it was, and the re
   const count = workers.length;
   for (const node of ['node-1', 'node-2']) {
     await press(`Show on stage: Node ${node} loses power`);
-    await until(() => visit.getState()?.outcome.target === node && store.world.poweredOff.count('') > 0);
+    await until(() => shownFailure(store)?.target === node && store.world.poweredOff.count('') > 0);
     expect(store.world.poweredOff.keys('')).toEqual([node]);
     expect(store.selection.getState().selected?.key).toBe(node === 'node-1' ? `services/${SHOP}` : 'nodes/node-2');
-    expect(store.playback.getState()).toMatchObject({ nowUs: visit.getState()!.outcome.atUs, clock: { paused: true } });
+    expect(store.playback.getState()).toMatchObject({ nowUs: shownFailure(store)!.atUs, clock: { paused: true } });
     await press('Back to the report');
     expect(screen.queryByRole('alert')).toBeNull();
     expect(screen.getByRole('button', { name: `Show on stage: Node ${node} loses power` })).toHaveFocus();
   }
   await press('Close');
   await press('Back to my cluster');
-  await until(() => !visit.getState());
+  await until(() => !showsFailure());
   expect([store.session.saved.present, store.session.file.commands]).toEqual([place, commands]);
 
   for (const [line, alerts] of [['get pods', 0] as const, ['delete service shop', 1] as const]) {
@@ -252,7 +253,7 @@ test('on a narrow screen, a row opens without the inspector', async () => {
   const narrow = vi.spyOn(globalThis, 'matchMedia').mockReturnValue({ matches: true } as MediaQueryList);
   onTestFinished(() => narrow.mockRestore());
   await press('Show on stage: Node node-1 loses power');
-  await until(() => visit.getState() !== undefined);
+  await until(showsFailure);
   expect(store.selection.getState().selected).toBeFalsy();
 });
 

@@ -1,17 +1,18 @@
 import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { formatSpan, useTexts } from '../../../app/i18n/index.ts';
-import { store, viewUs } from '../../../app/state/index.ts';
+import { store, useCurrentActivity, viewUs } from '../../../app/state/index.ts';
 import { Button } from '../../../app/ui/index.ts';
 import { failureLabel } from './labels.ts';
 import { openDrill } from './open.ts';
-import { leaveFailure, visit } from './visit.ts';
+import { leaveFailure } from './visit.ts';
 import './drill.css';
 
 /** Above the stage while it shows a failure from the drill: which one it is, and the ways back. */
 export function FailureBar() {
   const { t } = useTexts('drill');
-  const outcome = useStore(visit)?.outcome;
+  const activity = useCurrentActivity();
+  const outcome = activity.kind === 'drill' ? activity.outcome : undefined;
   const seconds = useStore(store().playback, (state) => Math.floor((viewUs(state) - (outcome?.startUs ?? 0)) / 1e6));
   const back = useRef<HTMLButtonElement>(null);
   useEffect(() => back.current?.focus(), [outcome]);

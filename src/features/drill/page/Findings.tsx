@@ -8,6 +8,7 @@ import { isComplete, type Fix, type Report } from './drill.ts';
 import { groupByFix, LESSONS, type MergedFinding } from './merged-findings.ts';
 import { failureLabel, objectLabel } from './labels.ts';
 import { drill, drillView } from './page-drill.ts';
+import { showLesson } from '../../lesson/page/activity.ts';
 
 const MAX_NAMES = 3;
 
@@ -62,12 +63,7 @@ function FindingCard({ findings, canTry }: { readonly findings: readonly MergedF
           </Button>
         )}
         {lessons.map(({ id, title }) => (
-          <button
-            key={id}
-            type="button"
-            className="link"
-            onClick={() => setPage({ dialog: null, lesson: id, mode: 'stage' })}
-          >
+          <button key={id} type="button" className="link" onClick={() => (setPage({ dialog: null }), showLesson(id))}>
             {t('findings.lesson', { title: title[language] })}
           </button>
         ))}

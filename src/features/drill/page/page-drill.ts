@@ -12,9 +12,9 @@ import {
   leaveFailure,
   ownSession,
   showFailure,
-  visit,
-  whenLoaded,
+  showsFailure,
 } from './visit.ts';
+import { whenLoaded } from '../../../app/state/waiting.ts';
 
 /** The page's drill. It outlives the dialog, so that the report is kept while the stage shows a failure. */
 export const drill = new Drill({
@@ -68,7 +68,7 @@ let wasPlaying = false;
 
 /** Starts a drill on the user's cluster. Unless `again` is set, a report on the same cluster is kept instead. */
 export async function runDrill(again: boolean): Promise<void> {
-  await whenLoaded();
+  await whenLoaded(store());
   // A served cluster's session has to be requested, which fails if the connection is lost.
   const own = await ownSession().catch(() => undefined);
   if (!isOpen) return;
@@ -82,7 +82,7 @@ export async function runDrill(again: boolean): Promise<void> {
   if (refusal || !own) return drill.clear();
   const { bookmarks, futures, arrivesAt, ...session } = own;
   // While the stage shows a failure, the page doesn't have the history of the user's cluster.
-  drill.start(visit.getState() ? session : { ...session, playheadUs: quietSinceUs(store(), session) });
+  drill.start(showsFailure() ? session : { ...session, playheadUs: quietSinceUs(store(), session) });
 }
 
 /** Call this while the dialog is open. It pauses the clock, which leaves the CPU to the workers. Returns the undo. */

@@ -4,14 +4,14 @@ import type { SimulationCommand } from '../../../protocol/index.ts';
 import { textIn } from '../../lesson/page/course/load.ts';
 import { DocumentView } from '../../../app/guide/document/DocumentView.tsx';
 import type { GuideDocument } from '../../../app/guide/document/model.ts';
-import { returnToOwnCluster } from '../../lesson/page/leave.ts';
 import { formatVirtual, translate, useLanguage, useTexts, type Language } from '../../../app/i18n/index.ts';
-import { setPage, store, viewUs, wordsOf } from '../../../app/state/index.ts';
+import { store, useCurrentActivity, viewUs, wordsOf } from '../../../app/state/index.ts';
 import { Button } from '../../../app/ui/index.ts';
 import { openHomework } from './open.ts';
 import { remarksOf, stepTitle } from './remarks.ts';
-import { replayed, type Replayed } from './replay.ts';
+import type { Replayed } from './replay.ts';
 import { Remarks } from './Results.tsx';
+import { leaveActivity } from '../../../app/state/activity-switch.ts';
 import './bar.css';
 
 /** A command is shown this long after it was given, so that its output and first effects can be seen. */
@@ -40,10 +40,8 @@ function momentsOf({ lesson, entry: { handIn, grade } }: Replayed, language: Lan
 
 /** Beside the stage while it shows a student's hand-in: their steps and commands, and the way back to the table. */
 export function HandInReplay({ hidden }: { readonly hidden: boolean }) {
-  const shown = useStore(replayed);
-  const isOpen = useStore(store().playback, ({ seed }) => seed === shown?.session.seed);
-  useEffect(() => void (isOpen || setPage({ lesson: null })), [isOpen]);
-  return shown && !hidden ? <Replay shown={shown} /> : null;
+  const activity = useCurrentActivity();
+  return activity.kind === 'hand-in' && !hidden ? <Replay shown={activity.replayed} /> : null;
 }
 
 function Replay({ shown }: { readonly shown: Replayed }) {
@@ -68,10 +66,7 @@ function Replay({ shown }: { readonly shown: Replayed }) {
     },
     back: { label: t('replay.back'), run: current > 0 ? () => go(current - 1) : undefined },
     next: { label: t('replay.next'), run: current < moments.length - 1 ? () => go(current + 1) : undefined },
-    leave: {
-      label: t('replay.leave'),
-      run: () => (setPage({ lesson: null }), void returnToOwnCluster(store(), { session })),
-    },
+    leave: { label: t('replay.leave'), run: () => void leaveActivity(store()) },
   };
   return (
     <>

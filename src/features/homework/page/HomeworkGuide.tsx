@@ -4,7 +4,7 @@ import { findHomework } from './kept-homework.ts';
 import { activePlayer } from '../../lesson/page/active-player.ts';
 import type { Player } from '../../lesson/page/player.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
-import { pageState, store } from '../../../app/state/index.ts';
+import { store } from '../../../app/state/index.ts';
 import { Button, Glyph } from '../../../app/ui/index.ts';
 import { lazy } from '../../../app/ui/lazy.tsx';
 import { openHomework } from './open.ts';
@@ -41,7 +41,7 @@ function useRecorder(player: Player): void {
     return () => {
       stop();
       activePlayer.setState({ handIn: undefined });
-      if (pageState.getState().lesson !== lesson.key) recorder.offerReturn();
+      if (store().activity.state.getState().lesson !== lesson.key) recorder.offerReturn();
     };
   }, [player, recorder]);
 }

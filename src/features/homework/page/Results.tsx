@@ -5,7 +5,7 @@ import { formatSpan, useLanguage, useTexts } from '../../../app/i18n/index.ts';
 import { Glyph } from '../../../app/ui/index.ts';
 import type { Entry } from './grader.ts';
 import { remarksOf, type Remark } from './remarks.ts';
-import { openReplay, replayed } from './replay.ts';
+import { lastReplayedId, openReplay } from './replay.ts';
 
 const COLUMNS = ['name', 'steps', 'answers', 'hints', 'time', 'result'] as const;
 const collator = new Intl.Collator(undefined, { numeric: true });
@@ -67,7 +67,7 @@ function Name({ entry, lesson }: { readonly entry: Entry; readonly lesson: Loade
   const button = useRef<HTMLButtonElement>(null);
   // Coming back from a replay, continue at its row. The dialog sets the focus first.
   useEffect(() => {
-    if (replayed.getState()?.entry.id !== entry.id) return;
+    if (lastReplayedId !== entry.id) return;
     const timer = setTimeout(() => button.current?.focus());
     return () => clearTimeout(timer);
   }, [entry.id]);

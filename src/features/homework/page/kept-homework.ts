@@ -13,7 +13,7 @@ const STORAGE_PREFIX = 'kubeglass.';
 /** What couldn't be stored, because storage is full or blocked. */
 const unstored = new Map<string, string>();
 
-/** The key that opens a student's homework: `setPage({ lesson: key })`. */
+/** The key that opens a student's homework: `enterLesson(key)`. */
 export const homeworkKey = ({ id, revision }: Lesson, name: string): string => `homework:${id}@${revision}/${name}`;
 
 /** Returns false if the homework will be lost when the page closes. */

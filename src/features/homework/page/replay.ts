@@ -1,10 +1,9 @@
-import { createStore } from 'zustand/vanilla';
 import { replayOf } from '../logic/hand-in.ts';
 import type { SessionFile } from '../../../protocol/index.ts';
 import type { LoadedLesson } from '../../lesson/page/course/load.ts';
 import { setPage, store } from '../../../app/state/index.ts';
-import { startLessonOnArrival } from '../../../app/shell/links/arrival.ts';
 import type { Entry } from './grader.ts';
+import { enterActivity } from '../../../app/state/activity-switch.ts';
 
 export interface Replayed {
   readonly lesson: LoadedLesson;
@@ -12,15 +11,22 @@ export interface Replayed {
   readonly session: SessionFile;
 }
 
-/** The hand-in whose replay was opened last. */
-export const replayed = createStore<Replayed | undefined>()(() => undefined);
+declare module '../../../app/state/activity.ts' {
+  interface ActivityKinds {
+    /** A teacher watches the replay of a student's hand-in. */
+    'hand-in': { readonly lesson: string; readonly replayed: Replayed };
+  }
+}
+
+/** The ID of the hand-in whose replay was opened last. */
+export let lastReplayedId: Entry['id'] | undefined;
 
 /** Shows a graded hand-in on the stage, in the cluster of the teacher's original. */
 export function openReplay(lesson: LoadedLesson, entry: Entry): void {
   const session = replayOf(lesson, entry.handIn!);
-  const before = store().playback.getState().topology;
-  setPage({ dialog: null, lesson: null });
-  replayed.setState({ lesson, entry, session }, true);
-  store().start(session, 'lesson');
-  startLessonOnArrival(`hand-in:${entry.id}`, before);
+  const replayed = { lesson, entry, session };
+  lastReplayedId = entry.id;
+  store().activity.endLesson();
+  setPage({ dialog: null, mode: 'stage' });
+  void enterActivity(store(), { kind: 'hand-in', lesson: `hand-in:${entry.id}`, replayed }, session, { paused: true });
 }

@@ -5,11 +5,11 @@ import { parseSessionFile } from '../../../protocol/session-file.ts';
 import { findHomework, homeworkKey, saveHomework, type Homework } from './kept-homework.ts';
 import type { Player } from '../../lesson/page/player.ts';
 import { translate } from '../../../app/i18n/index.ts';
-import { pageState, setPage, store, type Notice } from '../../../app/state/index.ts';
+import { setPage, store, type Notice } from '../../../app/state/index.ts';
 import { commonPastUs } from '../../../app/state/futures.ts';
 import { beforeReplacing } from '../../../app/state/session/index.ts';
 import type { LessonFiles } from '../../lesson/page/editor/drafts.ts';
-import { startLessonOnArrival } from '../../../app/shell/links/arrival.ts';
+import { enterActivity } from '../../../app/state/activity-switch.ts';
 
 /** Time spent is counted, and the clock's position saved, this often. */
 const TICK_MS = 2_000;
@@ -23,7 +23,7 @@ let opening: string | undefined;
 /** Starts a student's homework, or continues it if this browser has work under that name. */
 export function startHomework(lesson: Lesson, { source, translation }: LessonFiles, name: string): void {
   const key = homeworkKey(lesson, name);
-  if (pageState.getState().lesson === key) return;
+  if (store().activity.current.lesson === key) return;
   const empty = { name, commands: [], nowUs: 0, visits: [], answers: {}, hints: {}, seconds: 0 };
   const homework = { source, translation: translation.trim() === '' ? undefined : translation };
   openWork(key, lessonFor(lesson, name), { ...homework, work: findHomework(key)?.work ?? empty });
@@ -32,12 +32,12 @@ export function startHomework(lesson: Lesson, { source, translation }: LessonFil
 function openWork(key: string, { session }: Lesson, homework: Homework): void {
   const { commands, nowUs, visits } = homework.work;
   const saved = visits.length > 0 ? parseSessionFile({ ...session, commands, playheadUs: nowUs }) : undefined;
-  const before = store().playback.getState().topology;
   saveHomework(key, saved?.ok ? homework : { ...homework, work: { ...homework.work, visits: [], answers: {} } });
   opening = key;
-  setPage({ lesson: null });
-  store().start(saved?.ok ? saved.value : session, 'lesson');
-  startLessonOnArrival(key, before);
+  store().activity.endLesson();
+  setPage({ mode: 'stage' });
+  // The lesson starts the clock itself.
+  void enterActivity(store(), { kind: 'homework', lesson: key }, saved?.ok ? saved.value : session, { paused: true });
 }
 
 /** Saves a student's work while they play its lesson, and counts their hints and time. */

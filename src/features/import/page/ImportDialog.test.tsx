@@ -12,6 +12,7 @@ import { useFileDrop } from '../../../app/shell/useFileDrop.ts';
 import { useLessonInput } from '../../lesson/page/useLessonInput.ts';
 import { ImportDialog } from './ImportDialog.tsx';
 import { openImport } from './open.ts';
+import { enterLesson } from '../../lesson/page/activity.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 const PATIENT = { timeout: 20_000 };
@@ -66,7 +67,7 @@ function Page() {
   );
 }
 
-afterEach(() => setPage({ dialog: null, lesson: null }));
+afterEach(() => setPage({ dialog: null }));
 
 async function openPage() {
   const tab = await openStore();
@@ -208,7 +209,7 @@ test.each([
   ['any manifest in a lesson', ownApp, 'pods', undefined],
 ])('%s is applied, and outside a lesson its notice offers the import', async (_, manifest, lesson, label) => {
   const { store, until } = await openPage();
-  setPage({ lesson });
+  enterLesson(lesson);
   drop([new File([manifest], 'a.yaml')]);
   await waitFor(() => expect(store.session.file.commands).toMatchObject([{ command: { manifest } }]), PATIENT);
   const notice = () => store.notices.getState().notices.find(({ code }) => code?.includes('a.yaml'));

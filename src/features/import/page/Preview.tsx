@@ -6,7 +6,7 @@ import { setPage, store } from '../../../app/state/index.ts';
 import { type FileSource, isFolder } from '../../../app/ui/dropped-files.ts';
 import { Button } from '../../../app/ui/index.ts';
 import { openDrill } from '../../drill/page/open.ts';
-import { whenLoaded } from '../../drill/page/visit.ts';
+import { whenLoaded } from '../../../app/state/waiting.ts';
 import { copyToHome } from '../../../app/shell/files/drop-target.ts';
 import { applyFile } from './apply.ts';
 import { type Choices, DEFAULT_CHOICES, optionsOf } from './choices.ts';
@@ -26,7 +26,8 @@ const lastChoices = new WeakMap<readonly FileSource[], Choices>();
 
 function openResult({ session }: Pick<ImportResult, 'session'>, goal: Goal): void {
   store().start(session);
-  setPage({ dialog: null, lesson: null, mode: 'stage' });
+  store().activity.endLesson();
+  setPage({ dialog: null, mode: 'stage' });
   if (goal === 'drill') openDrill();
 }
 
@@ -45,7 +46,7 @@ const MAX_NODES_TRIED_FIRST = 20;
 
 /** Runs the trial once the cluster has opened, so that the two don't share the CPU. */
 async function tryLater(sources: readonly FileSource[], { files }: Input, options: ImportOptions): Promise<void> {
-  await whenLoaded();
+  await whenLoaded(store());
   new TrialRunner(() => store().options.openWorker!()).run(files, options, (event) => {
     if (event.type === 'imported') notifyProblems(event.result, sources);
   });

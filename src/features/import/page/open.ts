@@ -1,4 +1,4 @@
-import { pageState, setPage, store } from '../../../app/state/index.ts';
+import { hasLesson, pageState, setPage, store } from '../../../app/state/index.ts';
 import type { FileSource } from '../../../app/ui/dropped-files.ts';
 
 /** Opens the import dialog, which starts reading the files if there are any. */
@@ -7,6 +7,6 @@ export const openImport = (files?: readonly FileSource[]): void =>
 
 /** In a lesson, a class, a presentation or an embedded page, files are meant for the cluster that is open. */
 export function isGuided(): boolean {
-  const { lesson, presenting } = pageState.getState();
-  return lesson !== null || presenting || store().isInClass || store().options.embedded === true;
+  const { activity, isInClass, options } = store();
+  return hasLesson(activity.current) || pageState.getState().presenting || isInClass || options.embedded === true;
 }

@@ -15,11 +15,11 @@ import { useScene } from '../../story/page/useScene.ts';
 import { activePlayer } from './active-player.ts';
 import { buttonBlock, rewindAction, stepControls } from './controls.tsx';
 import { diagnosisOf, scoreOf, stepText } from './document.ts';
-import { returnToOwnCluster, stayInCluster } from './leave.ts';
 import { Player } from './player.ts';
 import { saveProgress } from './progress.ts';
 import { sceneOf } from './scene.ts';
 import { usePublishedStep } from './usePublishedStep.ts';
+import { leaveActivity, stayInCluster } from '../../../app/state/activity-switch.ts';
 
 export interface LessonProps {
   /** The ID of a built-in lesson, or the key of an own one. */
@@ -112,7 +112,7 @@ function lessonDocument(player: Player, props: LessonProps, language: Language):
     back: { label: tGuide('back'), run: at > 0 ? () => player.back() : undefined },
     next: { label: tGuide('next') },
     restart: { label: t('startOver'), run: () => player.startOver() },
-    leave: { label: t('leave'), run: () => (props.onLesson(null), void returnToOwnCluster(store(), lesson)) },
+    leave: { label: t('leave'), run: () => void leaveActivity(store()) },
   } as const;
   if (stuck) return { ...frame, ...stuckOn(player, stuck, language) };
   if (!step) {
@@ -156,7 +156,6 @@ function endingOf(player: Player, text: GuideDocument['step'], { onLesson, onLea
   const t = translate('lesson', language);
   const next = entryAfter(player.lesson.key);
   const { right, of } = scoreOf(player);
-  const stay = (): void => (onLesson(null), stayInCluster(store()));
   if (player.lesson.student !== undefined) return homeworkEnding(text, language);
   return {
     step: {
@@ -165,7 +164,7 @@ function endingOf(player: Player, text: GuideDocument['step'], { onLesson, onLea
         ...text.blocks,
         { kind: 'verdict', correct: true, text: of > 0 ? t('completeWithScore', { right, of }) : t('complete') },
         ...paragraphs(next && t('upNext', { title: next.title[language] })),
-        { kind: 'actions', actions: [{ label: t('stay'), run: stay }] },
+        { kind: 'actions', actions: [{ label: t('stay'), run: () => stayInCluster(store()) }] },
       ],
     },
     next: next ? { label: t('nextLesson'), run: () => onLesson(next.id) } : { label: t('allLessons'), run: onLearn },

@@ -2,7 +2,8 @@ import type { Visit } from '../logic/playthrough.ts';
 import { findEntry } from './course/catalog.ts';
 import { findHomework } from '../../homework/page/kept-homework.ts';
 import type { LoadedLesson } from './course/load.ts';
-import { keep, kept } from '../../../app/state/index.ts';
+import { keep, kept, type Store } from '../../../app/state/index.ts';
+import { enterLesson } from './activity.ts';
 
 /** The position in a lesson, which is restored after a reload. */
 export interface LessonPlace {
@@ -69,4 +70,10 @@ export function keepPlace(place: LessonPlace | undefined): void {
 export function lessonToResume(seed: string): string | undefined {
   const place = keptPlace();
   return place?.seed === seed ? place.lesson : undefined;
+}
+
+/** After a reload, enters the lesson that was in progress if the restored cluster belongs to it. */
+export function resumeLesson(store: Store): void {
+  const key = lessonToResume(store.playback.getState().seed);
+  if (key !== undefined) enterLesson(key, store);
 }

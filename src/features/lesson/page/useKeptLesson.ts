@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import { store, kept, setPage } from '../../../app/state/index.ts';
+import { store, kept } from '../../../app/state/index.ts';
 
 /** Whether a lesson was in progress. This runs on every visit, so it avoids loading the lessons. */
 const wasLearning = (): boolean =>
@@ -11,9 +11,6 @@ export function useKeptLesson(): void {
   const ready = useStore(store().playback, (playback) => playback.ready);
   useEffect(() => {
     if (!ready || !wasLearning()) return;
-    void import('./place.ts').then(({ lessonToResume }) => {
-      const lesson = lessonToResume(store().playback.getState().seed);
-      if (lesson !== undefined) setPage({ lesson });
-    });
+    void import('./place.ts').then(({ resumeLesson }) => resumeLesson(store()));
   }, [ready]);
 }

@@ -28,8 +28,8 @@ const paste = (target: Element, text: string) =>
   fireEvent.paste(target, { clipboardData: { files: [], getData: () => text } });
 
 async function opened() {
-  await expect.poll(() => pageState.getState().lesson, patiently).toMatch(/^own:/);
-  return (await loadLesson(pageState.getState().lesson!))!;
+  await expect.poll(() => store().activity.current.lesson, patiently).toMatch(/^own:/);
+  return (await loadLesson(store().activity.current.lesson!))!;
 }
 
 function serve(files: Readonly<Record<string, string>>) {
@@ -44,7 +44,7 @@ function serve(files: Readonly<Record<string, string>>) {
 beforeEach(async () => {
   await openStore();
   await loadBundle('editor');
-  const reset = (): void => setPage({ lesson: null, dialog: null });
+  const reset = (): void => setPage({ dialog: null });
   reset();
   return reset;
 });
@@ -53,7 +53,7 @@ test.each([example, windows])('the example opens when it is dropped or pasted (%
   renderHook(useLessonInput);
   drop(new File([text], 'bakery.md'));
   expect((await opened()).text.title).toBe('The bakery is down');
-  setPage({ lesson: null });
+  store().activity.endLesson();
   paste(document.body, text);
   expect((await opened()).text.title).toBe('The bakery is down');
 });
@@ -90,7 +90,7 @@ test('a lesson pasted into the manifest editor is offered instead of inserted', 
   onTestFinished(() => panel.remove());
   expect(paste(panel.appendChild(document.createElement('textarea')), short)).toBe(false);
   await expect.poll(lastMessage, patiently).toBe(translate('lessonEditor')('pasted'));
-  expect(pageState.getState().lesson).toBeNull();
+  expect(store().activity.current.lesson).toBeUndefined();
   notices().at(-1)!.action!.run();
   expect((await opened()).id).toBe('short');
 });
@@ -99,7 +99,7 @@ test('a file with a mistake opens in the editor, and keeps the draft and the clu
   drafts.source.edit(`${short}My own words.`);
   const { seed } = store().session.wanted;
   await openLessonFiles([new File([windows.replace('minutes:', 'minuts:')], 'bakery.md')]);
-  expect(pageState.getState()).toMatchObject({ dialog: 'lessonEditor', lesson: null });
+  expect([pageState.getState().dialog, store().activity.current.kind]).toEqual(['lessonEditor', 'sandbox']);
   expect(drafts.source.text).toBe(example.replace('minutes:', 'minuts:'));
   expect(drafts.source.state.getState().earlier.map(({ text }) => text)).toEqual([`${short}My own words.`]);
   expect(store().session.wanted.seed).toBe(seed);
@@ -132,5 +132,5 @@ test('links that are cut, too large, missing or not on the web open nothing', as
     expect(lastMessage() ?? notices()[0]?.key, link).toMatch(message);
   }
   expect(fetch).toHaveBeenCalledTimes(3);
-  expect(pageState.getState()).toMatchObject({ dialog: null, lesson: null });
+  expect([pageState.getState().dialog, store().activity.current.kind]).toEqual([null, 'sandbox']);
 });

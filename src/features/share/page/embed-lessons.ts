@@ -3,12 +3,12 @@ import { plainText } from '../../lesson/logic/lesson.ts';
 import { loadedLesson, loadLesson, textIn, type LoadedLesson } from '../../lesson/page/course/load.ts';
 import { findOwnLesson } from '../../lesson/page/course/own-lessons.ts';
 import type { Language } from '../../../app/i18n/index.ts';
-import { pageState } from '../../../app/state/index.ts';
+import { store } from '../../../app/state/index.ts';
 import { lessonLink } from '../../lesson/page/editor/link.ts';
 
 /** The lesson file that is being played, if any, and a link that contains it. */
 export function openLessonFile() {
-  const key = pageState.getState().lesson ?? '';
+  const key = store().activity.current.lesson ?? '';
   const [files, lesson] = [findOwnLesson(key), loadedLesson(key)];
   if (!files || !lesson) return undefined;
   const link = lessonLink({ source: files.source, translation: files.translation ?? '' }).slice(1);

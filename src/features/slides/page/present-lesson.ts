@@ -9,6 +9,7 @@ import { setPage, store, type Notice } from '../../../app/state/index.ts';
 import { insertSlides, MAX_SLIDES } from './edit.ts';
 import { shownFigure } from './figure.ts';
 import { cutAt, slidesOfLesson, type MadeSlides, type MakeOptions } from './of-lesson.ts';
+import { markCluster, returnToCluster } from '../../../app/state/activity-switch.ts';
 
 /** Something that slides can be made of. */
 export interface SlideSource {
@@ -73,7 +74,8 @@ function sessionOf(slides: readonly OwnBookmark[]): SessionFile {
 async function openDeck(slides: readonly OwnBookmark[]): Promise<boolean> {
   const { deck } = store();
   await deck.load();
-  setPage({ lesson: null, mode: 'stage' });
+  store().activity.endLesson();
+  setPage({ mode: 'stage' });
   if (!(await startAndWait(store(), sessionOf(slides)))) return false;
   await deck.show(0);
   return true;
@@ -137,18 +139,13 @@ export async function insertFrom(source: SlideSource): Promise<void> {
   if (deck.slides.length + added.length > MAX_SLIDES) return tell('error', t('tooMany', { limit: MAX_SLIDES }));
   const inserted = t('inserted', { count: added.length, title: source.title });
   if (deck.slides.length === 0) {
-    const [{ isServed, file }, id] = [session, session.saved.present];
+    const before = markCluster(store());
     if (!(await openDeck(added))) return;
-    const reopen = async (): Promise<void> => {
-      // A session without any work in it isn't kept.
-      const isKept = (await session.saved.list()).some((saved) => saved.id === id);
-      if (!isKept || !(await session.startSaved(id))) store().start(file);
-    };
-    return tell('info', inserted, { label: 'undo', run: () => void (isServed ? store().open('') : reopen()) });
+    return tell('info', inserted, { label: 'undo', run: () => void returnToCluster(store(), before) });
   }
   const { at } = deck.state.getState();
   const index = at < 0 ? deck.slides.length : at + 1;
-  setPage({ lesson: null });
+  store().activity.endLesson();
   await insertSlides(store(), index, added);
   await deck.show(index);
   const { present } = session.saved;

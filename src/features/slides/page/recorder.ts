@@ -2,7 +2,7 @@ import { commandOf } from '../../lesson/logic/actions.ts';
 import type { Action } from '../../lesson/logic/schema.ts';
 import { durationUs } from '../../lesson/logic/values.ts';
 import type { SlideCluster } from '../../../protocol/index.ts';
-import { when } from '../../../app/state/deck-clusters.ts';
+import { when } from '../../../app/state/waiting.ts';
 import { Store, TERMINAL } from '../../../app/state/index.ts';
 import { memorySessions } from '../../../app/state/session/index.ts';
 

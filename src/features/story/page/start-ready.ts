@@ -1,15 +1,28 @@
 import { store, type PlaybackState } from '../../../app/state/index.ts';
 import type { ReadyStory } from './ready.ts';
+import { enterActivity, enterOpenCluster } from '../../../app/state/activity-switch.ts';
+
+declare module '../../../app/state/activity.ts' {
+  interface ActivityKinds {
+    /** The open cluster was prepared for a story. A story about any other cluster doesn't change the activity. */
+    story: { readonly id: string };
+  }
+}
 
 /** Starts a story's own cluster and opens the story. */
 export function startReadyStory(story: ReadyStory): void {
-  store().start(story.session, 'story');
-  openWhenLoaded(story);
+  const { id, session } = story;
+  void enterActivity(store(), { kind: 'story', id }, session);
+  void subjectWhenLoaded(story).then((about) => store().storyPlayer.begin({ id, about }));
 }
 
-/** Opens a story once its cluster, which is already starting, has loaded. */
+/** Opens a story once its cluster, which a link is already starting, has loaded. */
 export function openWhenLoaded(story: ReadyStory): void {
-  void subjectWhenLoaded(story).then((about) => store().storyPlayer.begin({ id: story.id, about }));
+  const { id } = story;
+  void subjectWhenLoaded(story).then((about) => {
+    enterOpenCluster(store(), { kind: 'story', id });
+    store().storyPlayer.begin({ id, about });
+  });
 }
 
 /** Resolves to the key of the story's object once its cluster has loaded. */

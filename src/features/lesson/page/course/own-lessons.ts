@@ -15,7 +15,7 @@ const opened = new Map<string, OwnLesson>();
 export const progressKeyOf = (key: string): string => key.split('@')[0]!;
 
 /**
- * Remembers a valid lesson so that it survives a reload, and returns the key that opens it: `setPage({ lesson: key })`.
+ * Remembers a valid lesson so that it survives a reload, and returns the key that opens it: `enterLesson(key)`.
  * The key is new each time, and never that of a built-in lesson.
  */
 export function addOwnLesson(id: string, lesson: OwnLesson): string {

@@ -7,7 +7,7 @@ import example from '../../tests/example.md?raw';
 import { readLesson } from '../../logic/read.ts';
 import { shop, type SimulationCommand } from '../../../../protocol/index.ts';
 import { loadBundle, type Language } from '../../../../app/i18n/index.ts';
-import { pageState, setPage, TERMINAL } from '../../../../app/state/index.ts';
+import { pageState, setPage, store, TERMINAL } from '../../../../app/state/index.ts';
 import { BackToEditor } from './BackToEditor.tsx';
 import { currentCluster, withCluster } from './current-cluster.ts';
 import { drafts } from './drafts.ts';
@@ -21,7 +21,7 @@ beforeAll(() => {
   Range.prototype.getClientRects = () => [] as unknown as DOMRectList;
   return loadBundle('editor');
 });
-afterEach(() => setPage({ lesson: null, dialog: null }));
+afterEach(() => setPage({ dialog: null }));
 
 async function openEditor(source: string, language: Language = 'en'): Promise<void> {
   await openStore({ language });
@@ -67,7 +67,7 @@ test('the preview follows the cursor and the text, even while there are problems
 test('Play starts the lesson, which then leads back to the editor', async () => {
   await openEditor(example);
   await userEvent.click(screen.getByRole('button', { name: 'Play' }));
-  const { lesson } = pageState.getState();
+  const { lesson } = store().activity.current;
   expect(lesson).toMatch(/^own:bakery@/);
   expect(render(<BackToEditor lesson="own:other@1" />).container).toBeEmptyDOMElement();
   render(<BackToEditor lesson={lesson!} />);

@@ -8,6 +8,7 @@ import { fileText } from '../../../../app/panels/manifest/file-text.ts';
 import { pageState, setPage, store } from '../../../../app/state/index.ts';
 import { replaceDrafts, type LessonFiles } from './drafts.ts';
 import { readFiles } from './reading.ts';
+import { showLesson } from '../activity.ts';
 
 type Refusal = 'tooLarge' | 'encoding' | 'unreadable' | 'several' | 'onlyTranslation' | 'link';
 
@@ -41,7 +42,10 @@ export async function admit(files: LessonFiles): Promise<{ lesson: Lesson; key: 
   return undefined;
 }
 
-export const play = (key: string): void => setPage({ lesson: key, mode: 'stage', dialog: null });
+export function play(key: string): void {
+  showLesson(key);
+  setPage({ dialog: null });
+}
 
 /** Plays a lesson, or puts it in the editor if it has mistakes or the editor is open. */
 export async function openLesson(source: string, translation = '', onAdmitted = play): Promise<void> {

@@ -5,6 +5,7 @@ import { openStore } from '../../../../../tests/harness/component.ts';
 import { loadTexts } from '../../../../app/i18n/index.ts';
 import { pageState, setPage } from '../../../../app/state/index.ts';
 import { Present } from './Present.tsx';
+import { enterLesson } from '../../../lesson/page/activity.ts';
 
 function setFullScreen(element: Element | null): void {
   Object.defineProperty(document, 'fullscreenElement', { value: element, configurable: true });
@@ -31,9 +32,8 @@ test('opening the notes before full screen has begun does not stop the presentat
 test('the lecture is offered until there is something else to present', async () => {
   await openStore();
   await loadTexts();
-  onTestFinished(() => setPage({ lesson: null }));
   render(<Present panes={['guide']} onNotes={() => {}} />);
   const offer = screen.getByRole('button', { name: 'Open the 45-minute lecture' });
-  act(() => setPage({ lesson: 'pod-dies' }));
+  act(() => enterLesson('pod-dies'));
   expect(offer).not.toBeInTheDocument();
 });

@@ -4,7 +4,7 @@ import { LectureButton } from '../LectureButton.tsx';
 import { useSlide } from '../useSlide.ts';
 import { formatVirtual, useTexts } from '../../../../app/i18n/index.ts';
 import { presentedTextSize } from '../../../../app/stage/layout/viewport.ts';
-import { pageState, setPage, store, viewUs, type Pane } from '../../../../app/state/index.ts';
+import { pageState, setPage, store, useCurrentActivity, viewUs, type Pane } from '../../../../app/state/index.ts';
 import {
   enterFullScreen,
   Icon,
@@ -101,7 +101,7 @@ function useMinText(): void {
 /** Offers the built-in lecture to a presenter who has no slides, lesson or story to show. */
 function LectureOffer() {
   const hasSlides = useStore(store().playback, (state) => state.ownBookmarks.length > 0);
-  const hasLesson = useStore(pageState, ({ lesson }) => lesson !== null);
+  const hasLesson = useCurrentActivity().lesson !== undefined;
   const hasStory = useStore(store().storyPlayer.state, ({ story }) => Boolean(story));
   if (hasSlides || hasLesson || hasStory) return null;
   return (

@@ -1,0 +1,33 @@
+import { setPage, store, type Activity } from '../../../app/state/index.ts';
+
+declare module '../../../app/state/activity.ts' {
+  interface ActivityKinds {
+    /** The lesson's player starts the cluster, and ends the activity when another cluster replaces it. */
+    lesson: {
+      /** The ID of a built-in lesson, or the key of an own one. */
+      readonly lesson: string;
+      /** Whether the lesson comes from a file, a link or the editor. */
+      readonly isOwn: boolean;
+    };
+    /** A lesson that records a student's work, so that they can hand it in. */
+    homework: { readonly lesson: string };
+  }
+}
+
+/** Interprets a lesson's key. Keys are stored in the browser, so their prefixes can't change. */
+export const lessonActivity = (lesson: string): Activity =>
+  lesson.startsWith('homework:')
+    ? { kind: 'homework', lesson }
+    : { kind: 'lesson', lesson, isOwn: lesson.startsWith('own:') };
+
+/** Opens a lesson in the guide. Null closes the lesson and leaves its cluster open. */
+export function enterLesson(key: string | null, { activity } = store()): void {
+  if (key === null) activity.endLesson();
+  else activity.enter({ activity: lessonActivity(key) });
+}
+
+/** Opens a lesson, with the stage beside it. */
+export function showLesson(key: string): void {
+  enterLesson(key);
+  setPage({ mode: 'stage' });
+}
