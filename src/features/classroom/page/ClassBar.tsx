@@ -2,7 +2,7 @@ import type { ClassView, Student } from '../../../protocol/index.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { showGuide } from '../../../app/shell/column/panes.ts';
 import { setPage, store } from '../../../app/state/index.ts';
-import { CONTROL_API } from '../../../app/state/server-request.ts';
+import { CONTROL_API } from './server-request.ts';
 import { Button, Icon } from '../../../app/ui/index.ts';
 import { pollsOf } from './polls.ts';
 import { useClassView, useDeckView, usePrivate } from './use-server.ts';

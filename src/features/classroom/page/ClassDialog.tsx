@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { formatVirtual, useTexts } from '../../../app/i18n/index.ts';
-import { askServer } from '../../../app/state/server-request.ts';
+import { askServer } from './server-request.ts';
 import { Dialog } from '../../../app/ui/Dialog.tsx';
 import { Button, Icon, IconButton } from '../../../app/ui/index.ts';
 import { JoinCode, type TeacherView } from './JoinCode.tsx';

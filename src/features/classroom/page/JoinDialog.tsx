@@ -2,7 +2,7 @@ import { useId, useRef, useState, type ComponentProps, type SyntheticEvent } fro
 import { MAX_STUDENT_NAME, type ClassView, type JoinProblem } from '../../../protocol/index.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
-import { askServer } from '../../../app/state/server-request.ts';
+import { askServer } from './server-request.ts';
 import { Dialog } from '../../../app/ui/Dialog.tsx';
 import { Button } from '../../../app/ui/index.ts';
 

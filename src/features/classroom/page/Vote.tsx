@@ -3,7 +3,7 @@ import { useTexts } from '../../../app/i18n/index.ts';
 import { LETTERS } from './poll/question-link.ts';
 import { sendAnswer } from './poll/poll.ts';
 import { keep, kept } from '../../../app/state/index.ts';
-import { askServer } from '../../../app/state/server-request.ts';
+import { askServer } from './server-request.ts';
 import { Button } from '../../../app/ui/index.ts';
 
 const keyOf = (poll: string, student: string): string => `kubeglass.answer.${student}.${poll}`;

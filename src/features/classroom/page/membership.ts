@@ -1,7 +1,7 @@
 import type { LessonProgress } from '../../../protocol/index.ts';
 import type { Store } from '../../../app/state/index.ts';
 import type { ServerFeed } from '../../../app/state/server-feed.ts';
-import type { ServerRequest } from '../../../app/state/server-request.ts';
+import type { ServerRequest } from './server-request.ts';
 import type { HostPort } from '../../../app/state/session/index.ts';
 
 const RECONNECT_MS = 2_000;

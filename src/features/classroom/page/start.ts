@@ -1,8 +1,8 @@
 import { loadBundle } from '../../../app/i18n/index.ts';
 import { setPage, type Store } from '../../../app/state/index.ts';
-import { keepServedWork } from '../../../app/state/served-work.ts';
+import { keepServedWork } from './served-work.ts';
 import type { ServerFeed } from '../../../app/state/server-feed.ts';
-import { askServer } from '../../../app/state/server-request.ts';
+import { askServer } from './server-request.ts';
 import { followSlides } from './follow.ts';
 import { applyRole, reportProgress, stayPresent } from './membership.ts';
 import { publishSlides } from './publish.ts';

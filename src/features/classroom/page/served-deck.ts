@@ -1,5 +1,5 @@
-import type { OwnBookmark } from '../../protocol/index.ts';
-import { keep, kept } from './local-storage.ts';
+import type { OwnBookmark } from '../../../protocol/index.ts';
+import { keep, kept } from '../../../app/state/local-storage.ts';
 
 const LENT_KEY = 'kubeglass.lent-slides';
 

@@ -1,14 +1,14 @@
 /** Keeps a user's work on a page that `kubeglass serve` provides: the slides, and a cluster that they replace. */
-import { freshSession, type OwnBookmark, type SessionFile } from '../../protocol/index.ts';
-import { parseSessionFile } from '../../protocol/session-file.ts';
-import { beforeReplacing } from './session/index.ts';
-import { hasWork } from './session/user-work.ts';
-import { backUp } from './backup.ts';
+import { freshSession, type OwnBookmark, type SessionFile } from '../../../protocol/index.ts';
+import { parseSessionFile } from '../../../protocol/session-file.ts';
+import { beforeReplacing } from '../../../app/state/session/index.ts';
+import { hasWork } from '../../../app/state/session/user-work.ts';
+import { backUp } from '../../../app/state/backup.ts';
 import { isLent, markLent, textOf } from './served-deck.ts';
-import type { ServerFeed } from './server-feed.ts';
+import type { ServerFeed } from '../../../app/state/server-feed.ts';
 import type { ServerRequest } from './server-request.ts';
-import type { Store } from './store.ts';
-import { StoredWork } from './stored-work.ts';
+import type { Store } from '../../../app/state/store.ts';
+import { StoredWork } from '../../../app/state/stored-work.ts';
 
 type Slides = readonly OwnBookmark[];
 
