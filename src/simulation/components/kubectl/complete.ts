@@ -8,7 +8,7 @@ import { rareCommands } from './rare-commands.ts';
 
 const commands = [...commonCommands, ...rareCommands].sort((a, b) => compareStrings(a.name, b.name));
 
-/** What is in the cluster, for completion only. */
+/** A view of the cluster's objects, used only for completion. */
 export interface ClusterNames {
   /** The namespace to use without `-n`, if it isn't `default`. */
   readonly namespace?: string | undefined;
@@ -18,14 +18,14 @@ export interface ClusterNames {
 
 interface Suggestion {
   readonly text: string;
-  /** Nothing is to be added behind it. */
+  /** True if nothing should be appended after the suggestion. */
   readonly open?: boolean;
 }
 
-/** Undefined: a file belongs here, and the shell knows those. */
+/** Undefined means that a file name is expected, which the shell completes. */
 export type Suggestions = readonly Suggestion[] | undefined;
 
-/** Verbs whose arguments are objects of one kind without saying so. */
+/** The implied resource of commands whose arguments are bare object names. */
 const ownKind: Readonly<Record<string, string>> = {
   logs: 'pods',
   exec: 'pods',
@@ -51,7 +51,10 @@ const kindless = new Set([
 ]);
 const outputs = ['yaml', 'json', 'wide', 'name', 'jsonpath=', 'custom-columns=', 'go-template='];
 
-/** Ways to go on with `word` behind `words` (kubectl's arguments before it). Source: kubectl pkg/util/completion, in outline. */
+/**
+ * Returns the completions for `word`, given kubectl's preceding arguments `words`. Source: kubectl pkg/util/completion,
+ * in outline.
+ */
 export function completeKubectl(words: readonly string[], word: string, names: ClusterNames): Suggestions {
   const { command, args, before } = walk(words);
   if (before !== undefined && !word.startsWith('-')) return valuesOf(before, word, '', names);
@@ -74,7 +77,7 @@ interface Walked {
   readonly before: Flag | undefined;
 }
 
-/** Finds the verb and what has been given to it. */
+/** Finds the command and its arguments so far. */
 function walk(words: readonly string[]): Walked {
   let command: Command | undefined;
   const args: string[] = [];
@@ -173,7 +176,7 @@ function argumentsOf(
   );
 }
 
-/** Plural names; when none begins so, the singular and the short one. */
+/** Suggests plural resource names, or singular and short names if no plural matches. */
 function kindNames(word: string, names: ClusterNames): Suggestion[] {
   const comma = word.lastIndexOf(',') + 1;
   const start = word.slice(comma);

@@ -12,16 +12,16 @@ import { LAST_APPLIED } from './last-applied.ts';
 import { recorded } from './record.ts';
 import { placeOf, type Session } from './session.ts';
 
-/** Of `kubectl create`, most generators wrap the server's words: 'failed to create configmap: …'. */
+/** Options for `kubectl create`. Most generators prefix the server's error, as in 'failed to create configmap: …'. */
 export interface CreateOptions {
-  /** 'failed to create configmap: '; absent: the server's answer as it is. */
+  /** The error prefix, such as 'failed to create configmap: '. If absent, the server's error is printed as it is. */
   readonly context?: string;
   readonly word?: string;
-  /** False: --save-config means nothing to a dry run of the client. */
+  /** If false, --save-config has no effect on a client dry run. */
   readonly remembersDryRuns?: boolean;
 }
 
-/** Creates an object that kubectl made itself, and prints what became of it. */
+/** Creates an object that kubectl generated and prints the result. */
 export function* createObject(
   session: Session,
   flags: Flags,
@@ -47,7 +47,7 @@ export function* createObject(
   print(session, flags, mapping, reply as KubeObject, word);
 }
 
-/** What kubectl has made itself it remembers in the order of Go's structures, and without the namespace. */
+/** Adds the last-applied annotation to a generated object, in Go's field order and without an implicit namespace. */
 function asMade(made: KubeObject, session: Session): KubeObject {
   const { namespace: _, ...bare } = made.metadata;
   const text = goEscaped(JSON.stringify(inGoOrder(session.namespaceGiven ? made : { ...made, metadata: bare })));
@@ -57,7 +57,7 @@ function asMade(made: KubeObject, session: Session): KubeObject {
   };
 }
 
-/** What kubectl knows as a Go structure it prints in its order. */
+/** kubectl prints typed objects in Go's field order. */
 function print(session: Session, flags: Flags, mapping: Mapping, object: KubeObject, word: string): void {
   if (flags.text('output') !== 'json') return printChange(session, flags, mapping, object, word);
   const { managedFields: _, ...metadata } = object.metadata;
@@ -73,13 +73,13 @@ function print(session: Session, flags: Flags, mapping: Mapping, object: KubeObj
   );
 }
 
-/** What is created carries no version; kubectl takes it away. Source: cli-runtime resource/helper.go, Create. */
+/** Removes the resourceVersion, as kubectl does before a create. Source: cli-runtime resource/helper.go, Create. */
 export function unversioned(object: KubeObject): KubeObject {
   const { resourceVersion, ...metadata } = object.metadata;
   return resourceVersion === undefined ? object : { ...object, metadata };
 }
 
-/** Without a namespace that nobody asked for. */
+/** Removes the namespace unless it was given explicitly. */
 function shown(object: KubeObject, session: Session): KubeObject {
   if (session.namespaceGiven) return object;
   const { namespace, ...metadata } = object.metadata;

@@ -1,7 +1,7 @@
 import type { Status } from '../../apimachinery/status.ts';
 import { isConnectionFailure } from '../../client-go/index.ts';
 
-/** kubectl gives up: the whole text for stderr and the exit code. It is a program of its own, and this is its `exit`. */
+/** Exits kubectl with the complete stderr text and an exit code. */
 export class KubectlError extends Error {
   override name = 'KubectlError';
   readonly exitCode: number;
@@ -11,18 +11,18 @@ export class KubectlError extends Error {
   }
 }
 
-/** Something that went wrong with one of several objects: kubectl's own complaint or the server's; all of them are printed at the end. */
+/** A client or server error for one of several objects. All failures are printed at the end. */
 export type Failure =
   { readonly text: string; readonly status?: undefined } | { readonly status: Status; readonly context?: string };
 
 const SERVER = 'control-plane:6443';
 
-/** 'error: …' for what kubectl itself finds wrong. */
+/** Fails with a client-side 'error: …' message. */
 export function fail(message: string): never {
   throw new KubectlError(message.startsWith('error: ') ? message : `error: ${message}`);
 }
 
-/** As `fail`, with the hint that kubectl gives for a wrong use. Source: kubectl cmd/util, UsageErrorf. */
+/** Like `fail`, but adds kubectl's usage hint. Source: kubectl cmd/util, UsageErrorf. */
 export function usage(message: string, command: string): never {
   throw new KubectlError(`error: ${message}\nSee '${command} -h' for help and examples`);
 }
@@ -37,7 +37,10 @@ function statusText(status: Status, context = ''): string {
   return standardText(status, context);
 }
 
-/** As `statusText` without the special form for Invalid: one of several failures. Source: cmd/util, messageForError. */
+/**
+ * Like `statusText` but without the special format for Invalid, for use in a list of failures. Source: cmd/util,
+ * messageForError.
+ */
 export function standardText(status: Status, context = ''): string {
   if (isConnectionFailure(status)) return connectionText(status);
   const message = `${context}${status.message ?? ''}`;
@@ -72,7 +75,10 @@ export function failWith(status: Status, context = ''): never {
   throw new KubectlError(statusText(status, context));
 }
 
-/** Ends the command with what went wrong, if anything did. One failure is printed as if it stood alone. Source: cmd/util, MultipleErrors. */
+/**
+ * Fails if there are any failures. A single failure is printed in the standalone format. Source: cmd/util,
+ * MultipleErrors.
+ */
 export function failWithAll(failures: readonly Failure[]): void {
   if (failures.length === 0) return;
   if (failures.length === 1) failAlone(failures[0]);

@@ -8,11 +8,11 @@ import { fail, failWith, KubectlError } from './errors.ts';
 import { Mailbox } from './mailbox.ts';
 import { placeOf, type Session } from './session.ts';
 
-/** What a person types while a command runs. */
+/** The user's input while a command runs. */
 export interface Keyboard {
-  /** The next line with its end; undefined after Ctrl-D. */
+  /** Returns the next line including its newline, or undefined after Ctrl-D. */
   line(): Process<string | undefined>;
-  /** Who hears of Ctrl-C instead of being ended by it; undefined: nobody. */
+  /** Sets a handler that receives Ctrl-C instead of the command being killed. Undefined removes it. */
   onInterrupt(handler: (() => void) | undefined): void;
 }
 
@@ -25,7 +25,10 @@ interface Interaction {
   readonly tty: boolean;
 }
 
-/** Sits in front of a command in a container until it ends. Source: client-go tools/remotecommand; kubectl cmd/exec/exec.go, SetupTTY. */
+/**
+ * Runs an interactive session with a command in a container until it ends. Source: client-go tools/remotecommand;
+ * kubectl cmd/exec/exec.go, SetupTTY.
+ */
 export function* interact(session: Session, { subresource, name, ...options }: Interaction): Process<void> {
   const tty = options.tty && options.stdin && session.context.keyboard !== undefined && session.stdin === undefined;
   if (options.tty && options.stdin && !tty)
@@ -65,7 +68,7 @@ function* show(session: Session, mailbox: Mailbox<ContainerOutput>, echo: Echo):
   }
 }
 
-/** Passes on what is typed, or what came through a pipe. */
+/** Forwards keyboard input or piped standard input. */
 function* feed(session: Session, stream: Stream, echo: Echo | undefined): Process<void> {
   const { keyboard } = session.context;
   const tell = (data: string | null): void => stream.tell('request', 'input', '', data);
@@ -80,7 +83,7 @@ function* feed(session: Session, stream: Stream, echo: Echo | undefined): Proces
   }
 }
 
-/** The terminal at the other end repeats what is typed; here it stands on the screen already. */
+/** Suppresses the remote terminal's echo of input that's already on the screen. */
 class Echo {
   private expected = '';
 

@@ -1,12 +1,15 @@
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import { goJson } from './printers/json.ts';
 
-/** Where kubectl remembers what it applied last. */
+/** The annotation in which kubectl stores the last applied configuration. */
 export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
 export const lastAppliedText = (object: KubeObject): string | undefined => object.metadata.annotations?.[LAST_APPLIED];
 
-/** The object with itself, as JSON, in its annotation. Source: kubectl util/apply.go, GetModifiedConfiguration. */
+/**
+ * Returns the object with its own JSON in the last-applied annotation. Source: kubectl util/apply.go,
+ * GetModifiedConfiguration.
+ */
 export function withLastApplied(object: KubeObject): KubeObject {
   const bare = withoutLastApplied(object);
   return {
@@ -15,7 +18,7 @@ export function withLastApplied(object: KubeObject): KubeObject {
   };
 }
 
-/** The object as kubectl remembers it: always with annotations, be they none. */
+/** Returns the object as kubectl stores it in the annotation. It always has an annotations map, even if empty. */
 export function withoutLastApplied(object: KubeObject): KubeObject {
   const { [LAST_APPLIED]: _, ...annotations } = object.metadata.annotations ?? {};
   return { ...object, metadata: { ...object.metadata, annotations } };

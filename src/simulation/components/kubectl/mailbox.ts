@@ -1,6 +1,6 @@
 import { type Actor, type Deadline, type Process, Signal, type Stream } from '../../engine/index.ts';
 
-/** The events of a watch, one after the other, until the stream or the time is over. */
+/** Queues a watch's events until the stream ends or times out. */
 export class Mailbox<T> {
   private readonly letters: T[] = [];
   private readonly signal = new Signal();
@@ -21,13 +21,13 @@ export class Mailbox<T> {
     return this.late;
   }
 
-  /** The next letter, or undefined when the stream ended or the time is over. */
+  /** Returns the next event, or undefined once the stream has ended or timed out. */
   *next(): Process<T | undefined> {
     while (this.letters.length === 0 && !this.ended && !this.late) yield* this.signal.wait();
     return this.letters.shift();
   }
 
-  /** Ends the watch and forgets the time limit. */
+  /** Closes the watch and cancels the timeout. */
   close(): void {
     if (this.deadline) this.deadline.callback = null;
     this.stream.close();

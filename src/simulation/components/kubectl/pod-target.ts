@@ -6,7 +6,10 @@ import { builtIn, mappingOf, requireRegistered } from './arguments/mapping.ts';
 import { fail, failWith } from './errors.ts';
 import type { Session } from './session.ts';
 
-/** The pod that `POD` or `TYPE/NAME` means: a workload's or a Service's first one. Source: kubectl pkg/polymorphichelpers, attachablepodforobject.go. */
+/**
+ * Resolves `POD` or `TYPE/NAME` to a pod. For a workload or Service, it's the first pod. Source: kubectl
+ * pkg/polymorphichelpers, attachablepodforobject.go.
+ */
 export function* podFor(
   session: Session,
   word: string,
@@ -41,7 +44,10 @@ export function* podFor(
 
 const namesOf = (list: unknown): string[] => ((list ?? []) as readonly { name: string }[]).map(({ name }) => name);
 
-/** The container that is meant when none is named, and a word on it. Source: kubectl pkg/cmd/util/podcmd, FindOrDefaultContainerByName. */
+/**
+ * Returns the default container and prints a notice about it. Source: kubectl pkg/cmd/util/podcmd,
+ * FindOrDefaultContainerByName.
+ */
 export function defaultContainer(session: Session, { metadata, spec }: KubeObject, quiet = false): string {
   const names = namesOf(spec.containers);
   const annotated = metadata.annotations?.['kubectl.kubernetes.io/default-container'];

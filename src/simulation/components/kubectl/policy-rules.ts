@@ -3,7 +3,7 @@ import { breakdown, type Rule } from '../../kinds/rbac/policy-comparator.ts';
 
 const bracket = (list: readonly string[] | undefined): string => `[${(list ?? []).join(' ')}]`;
 
-/** Rules for the same resource and name come together. Source: pkg/util/rbac, CompactRules. */
+/** Merges rules for the same resource and name. Source: pkg/util/rbac, CompactRules. */
 export function compactRules(rules: readonly Rule[]): Rule[] {
   const simple = new Map<string, Rule>();
   const others: Rule[] = [];
@@ -22,7 +22,7 @@ export function compactRules(rules: readonly Rule[]): Rule[] {
     .map(({ rule }) => rule);
 }
 
-/** What they are sorted by: verbs first. */
+/** Returns a rule's sort key, which starts with its verbs. */
 const textOf = ({ verbs, apiGroups, resources, resourceNames, nonResourceURLs }: Rule): string =>
   `&PolicyRule{Verbs:${bracket(verbs)},APIGroups:${bracket(apiGroups)},Resources:${bracket(resources)},ResourceNames:${bracket(resourceNames)},NonResourceURLs:${bracket(nonResourceURLs)},}`;
 

@@ -11,7 +11,7 @@ interface Port {
   readonly port: number;
 }
 
-/** Where the API server leads to a Service, as `scheme:name:port` writes it. */
+/** Returns the API server's proxy URL for a Service, in `scheme:name:port` form. */
 function linkTo({ metadata, spec }: KubeObject, server: string): string {
   const [port] = (spec?.ports ?? []) as readonly Port[];
   const scheme = port && (port.name === 'https' || port.port === 443) ? 'https' : '';
@@ -20,7 +20,7 @@ function linkTo({ metadata, spec }: KubeObject, server: string): string {
   return `${server}/api/v1/namespaces/${metadata.namespace}/services/${name}/proxy`;
 }
 
-/** The control plane, and the Services that call themselves part of the cluster. Source: kubectl cmd/clusterinfo. */
+/** Prints the control plane's address and the Services labeled as cluster services. Source: kubectl cmd/clusterinfo. */
 export const clusterInfo: Command = {
   name: 'cluster-info',
   subcommands: [clusterInfoDump],

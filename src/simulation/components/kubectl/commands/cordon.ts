@@ -26,7 +26,7 @@ function* mark(session: Session, invocation: Invocation, unschedulable: boolean)
     yield* cordonNode(session, invocation.flags, node.object, unschedulable);
 }
 
-/** The nodes that the arguments or a selector name; all must be there. */
+/** Returns the nodes named by the arguments or a selector. Fails if any is missing. */
 export function* nodesOf(session: Session, { args, flags, path }: Invocation): Process<readonly Info[]> {
   const labelSelector = flags.text('selector');
   if (args.length === 0 && labelSelector === '')

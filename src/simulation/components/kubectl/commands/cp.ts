@@ -15,12 +15,12 @@ import { placeOf, type Session } from '../session.ts';
 /** `[[namespace/]pod:]path`. */
 interface CopyPlace {
   readonly namespace: string;
-  /** '' on this machine. */
+  /** '' for a local path. */
   readonly pod: string;
   readonly path: string;
 }
 
-/** Files travel as an archive through `tar` in the container. Source: kubectl cmd/cp/cp.go. */
+/** Copies files as an archive, using `tar` in the container. Source: kubectl cmd/cp/cp.go. */
 export const cp: Command = {
   name: 'cp',
   flags: [text('container', 'c'), bool('no-preserve'), text('retries')],
@@ -58,7 +58,7 @@ function placeOfWord({ namespace }: Session, word: string): CopyPlace {
 const baseOf = (path: string): string => path.replace(/\/+$/, '').split('/').at(-1)!;
 const folderOf = (path: string): string => path.replace(/\/*[^/]+\/*$/, '') || (path.startsWith('/') ? '/' : '.');
 
-/** What stands at a path of this machine; its own name is ''. */
+/** Returns the archive members for a local path. The root member's name is ''. */
 function localMembers({ context }: Session, path: string, name = ''): ArchiveMember[] {
   const content = context.readFile?.(path);
   if (content !== undefined) return [{ path: name, isDirectory: false, content }];
@@ -69,7 +69,7 @@ function localMembers({ context }: Session, path: string, name = ''): ArchiveMem
   ];
 }
 
-/** Into a folder that is there, or under the name that is given. */
+/** Copies into the destination if it's an existing directory, and otherwise to that name. */
 function* toPod(
   session: Session,
   run: Run,
@@ -97,7 +97,7 @@ function* fromPod(session: Session, run: Run, from: string, to: string): Process
   }
 }
 
-/** Runs a command in a container and keeps what it prints. */
+/** Runs a command in a container and captures its output. */
 function* runIn(
   session: Session,
   { namespace, pod }: CopyPlace,

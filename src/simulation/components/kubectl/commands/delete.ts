@@ -145,7 +145,7 @@ function noteFailure(session: Session, target: Target, status: Status, ignore: b
   failures.push({ status, context: target.manifest ? `error when deleting "${target.manifest.source}": ` : '' });
 }
 
-/** The answer to a delete is the object, or a Status that names it. */
+/** A delete returns either the object or a Status that identifies it. */
 const uidOf = (reply: KubeObject): string | undefined =>
   reply.metadata?.uid ?? (reply as { details?: { uid?: string } }).details?.uid;
 

@@ -53,7 +53,7 @@ function* describeOne(session: Session, info: Info, flags: Invocation['flags']):
   return alignTabs(lines.text, describeTabs);
 }
 
-/** A name that is not there may be the beginning of others. */
+/** If no object has the name, treats it as a name prefix. */
 function* byPrefix(
   session: Session,
   found: Targets,

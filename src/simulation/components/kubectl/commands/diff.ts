@@ -12,7 +12,7 @@ import { placeOf, type Session } from '../session.ts';
 import { unifiedHunks } from '../unified-diff.ts';
 import { isBuiltIn, patchFor } from './apply.ts';
 
-/** Exit code 1 says that there are differences, above 1 that something went wrong. Source: kubectl cmd/diff/diff.go. */
+/** Exits with 1 if there are differences, and with a higher code on error. Source: kubectl cmd/diff/diff.go. */
 export const diff: Command = {
   name: 'diff',
   flags: [
@@ -93,7 +93,7 @@ function mergedBy(
   });
 }
 
-/** Without what always differs. */
+/** Prints the object without managedFields, which always differ, unless they're requested. */
 function printed(object: KubeObject | undefined, managers: boolean): string {
   if (!object || managers) return object ? toYaml(object) : '';
   const { managedFields: _, ...metadata } = object.metadata;

@@ -10,7 +10,10 @@ import { placeOf, type Session } from '../session.ts';
 const RETRY_US = 5_000_000;
 const POLL_US = 1_000_000;
 
-/** Evicts all pods at once and waits until they are gone. Answers what went wrong, in words. Source: kubectl pkg/drain/drain.go, evictPods. */
+/**
+ * Evicts all pods in parallel and waits until they're deleted. Returns any error messages. Source: kubectl
+ * pkg/drain/drain.go, evictPods.
+ */
 export function* evictAll(session: Session, flags: Flags, pods: readonly KubeObject[]): Process<string[]> {
   if (pods.length === 0) return [];
   if (dryRunOf(flags) === 'client') {
@@ -79,7 +82,7 @@ function deletionOf(flags: Flags, { metadata: { name, namespace } }: KubeObject)
   return { ...placeOf(builtIn('', 'pods'), namespace!), verb: 'delete', name, query };
 }
 
-/** Asks once a second. False when the time ran out. Source: kubectl pkg/drain/drain.go, waitForDelete. */
+/** Polls once a second. Returns false on timeout. Source: kubectl pkg/drain/drain.go, waitForDelete. */
 function* waitUntilGone(
   session: Session,
   { metadata: { name, namespace, uid } }: KubeObject,

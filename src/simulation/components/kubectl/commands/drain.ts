@@ -90,7 +90,7 @@ function verdictOf(pod: KubeObject, flags: Flags): DrainVerdict {
   return { evict: true };
 }
 
-/** What could not be done, in words; empty when the node is drained. */
+/** Drains a node and returns any error messages. */
 function* drainNode(session: Session, flags: Flags, node: string): Process<string[]> {
   const found = yield* session.list(builtIn('', 'pods'), '', {
     fieldSelector: `spec.nodeName=${node}`,
@@ -113,7 +113,7 @@ function* drainNode(session: Session, flags: Flags, node: string): Process<strin
   return evicted;
 }
 
-/** Says which pods are still there after an eviction failed. Source: kubectl cmd/drain, deleteOrEvictPodsSimple. */
+/** Prints the pods that remain after an eviction failed. Source: kubectl cmd/drain, deleteOrEvictPodsSimple. */
 function* tellPending(session: Session, flags: Flags, node: string, errors: readonly string[]): Process<void> {
   const found = yield* session.list(builtIn('', 'pods'), '', {
     fieldSelector: `spec.nodeName=${node}`,

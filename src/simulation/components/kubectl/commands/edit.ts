@@ -66,7 +66,7 @@ function* editAll(session: Session, flags: Flags, infos: readonly Info[]): Proce
   }
 }
 
-/** Sends what has changed. Answers why it could not be. */
+/** Sends the changes and returns any error messages. */
 function* save(
   session: Session,
   flags: Flags,
@@ -135,7 +135,7 @@ function causesOf({ details, message }: Status): string[] {
   return causes.length === 0 ? [message ?? ''] : causes.map((cause) => `${cause.field}: ${cause.message}`);
 }
 
-/** Tells of the mistake on the terminal at once, and in the file when it is opened again. */
+/** Prints the error immediately, and returns the lines to show when the file is reopened. */
 function invalid(session: Session, info: Info, causes: readonly string[]): string[] {
   const what = `${groupResourceOf(info.mapping)} "${info.name}"`;
   session.err(`error: ${what} is invalid\n`);

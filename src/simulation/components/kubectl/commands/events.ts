@@ -45,7 +45,7 @@ export const events: Command = {
     const printer = printerFor(session, flags);
     if (list.length === 0)
       return session.err(everywhere ? 'No events found.\n' : `No events found in ${session.namespace} namespace.\n`);
-    // The printer of names knows no lists of this kind.
+    // The name printer doesn't support this list type.
     if (flags.text('output') === 'name') return session.line('');
     if (printer) return session.out(printer(listOf(list)));
     const rows = list.map((event) => rowOf(event, session.nowUs, everywhere).join('\t'));
@@ -73,7 +73,7 @@ const headerOf = (everywhere: boolean): string[] => [
   'MESSAGE',
 ];
 
-/** What is there, and then what comes. Columns grow and never shrink. */
+/** Prints the existing events, then watches for new ones. Columns widen but never narrow. */
 function* follow(
   session: Session,
   flags: Flags,

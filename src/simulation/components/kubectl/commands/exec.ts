@@ -4,7 +4,7 @@ import { fail } from '../errors.ts';
 import { defaultContainer, podFor } from '../pod-target.ts';
 import { interact } from '../interact.ts';
 
-/** One command in a container. Source: kubectl cmd/exec/exec.go. */
+/** Runs a command in a container. Source: kubectl cmd/exec/exec.go. */
 export const exec: Command = {
   name: 'exec',
   takesDashed: true,

@@ -55,7 +55,7 @@ function* explained(session: Session, type: string): ReturnType<typeof mappingOf
   }
 }
 
-/** What the server says of a version of a group. */
+/** Fetches the OpenAPI document for a group version. */
 function* documentOf(session: Session, version: string): Process<OpenApiDocument | undefined> {
   const { code, body } = yield* session.fetch(`/openapi/v3/${version.includes('/') ? 'apis' : 'api'}/${version}`);
   return code === 200 ? (body as OpenApiDocument) : undefined;

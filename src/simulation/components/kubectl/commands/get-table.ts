@@ -8,7 +8,7 @@ import type { Invocation } from '../command.ts';
 import type { TablePrintOptions } from '../printers/table.ts';
 import { placeOf, type Session } from '../session.ts';
 
-/** A target's table as the server prints it. */
+/** Fetches a target's server-side Table. */
 export function* readTable(session: Session, target: Target, whole: boolean): Process<Table | Status> {
   const { mapping, namespace, name, labelSelector, fieldSelector, subresource } = target;
   const query = {
@@ -42,7 +42,7 @@ export function* readTable(session: Session, target: Target, whole: boolean): Pr
   return { ...table, rows };
 }
 
-/** Names and ages only. */
+/** Builds a table with only names and ages. */
 export function plainTableOf(session: Session, objects: readonly KubeObject[]): Table {
   const columnDefinitions = ['Name', 'Age'].map((name) => ({
     name,

@@ -12,7 +12,10 @@ import { printTable } from '../printers/table.ts';
 import { placeOf, type Session } from '../session.ts';
 import { readTable, tableOptions } from './get-table.ts';
 
-/** `kubectl get -w`: prints what is there, then every change, until the watch ends. Source: kubectl cmd/get/get.go, watch. */
+/**
+ * `kubectl get -w`: prints the current state, then every change until the watch ends. Source: kubectl cmd/get/get.go,
+ * watch.
+ */
 export function* watchObjects(
   session: Session,
   invocation: Invocation,
@@ -29,7 +32,7 @@ export function* watchObjects(
   yield* watcher.follow(revision);
 }
 
-/** Of several names kubectl prints what is there before it gives up. */
+/** Given several names, kubectl prints the existing objects before it fails. */
 function* refuseSeveral(
   session: Session,
   invocation: Invocation,
@@ -69,7 +72,7 @@ class Watcher {
     this.headerPrinted = invocation.flags.bool('no-headers');
   }
 
-  /** Prints the present state and answers its revision. */
+  /** Prints the current state and returns its resource version. */
   *list(): Process<string> {
     const { flags } = this.invocation;
     const table = yield* readTable(this.session, this.target, this.printer !== undefined);

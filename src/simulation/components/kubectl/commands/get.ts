@@ -67,7 +67,7 @@ export const get: Command = {
   },
 };
 
-/** A wrong template is noticed when there is something to print. */
+/** Defers a template error until there is something to print. */
 function lazily(make: () => Printer | undefined): Printer | undefined {
   try {
     return make();
@@ -100,7 +100,7 @@ function* printObjects(session: Session, { flags }: Invocation, found: Targets, 
   failWithAll(left);
 }
 
-/** By the value at a path, what has none first. */
+/** Sorts by the value at a path, with objects that lack it first. */
 function sortBy(objects: readonly KubeObject[], path: string): readonly KubeObject[] {
   if (path === '') return objects;
   return sorted(objects, path, (object) => object);
@@ -113,7 +113,7 @@ function sorted<T>(things: readonly T[], path: string, objectOf: (thing: T) => u
   return missingFirst(keyed).map(({ thing }) => thing);
 }
 
-/** What lacks the field stands first, the last listed foremost: so it comes out of kubectl's sorting. */
+/** Objects that lack the field come first, in reverse order, matching kubectl's sort. */
 function missingFirst<T extends { readonly value: unknown }>(keyed: readonly T[]): T[] {
   const missing = keyed.filter(({ value }) => value === undefined).reverse();
   return [...missing, ...keyed.filter(({ value }) => value !== undefined).sort((a, b) => orderOf(a.value, b.value))];
@@ -161,7 +161,7 @@ function* printTables(session: Session, { flags }: Invocation, found: Targets): 
   failWithAll(failures);
 }
 
-/** A field that no row has, or that makes no sense: kubectl then prints nothing at all. */
+/** Returns true if the sort field is invalid or missing from every row. kubectl then prints nothing. */
 function sortsByNothing({ rows }: Table, path: string): boolean {
   try {
     return path !== '' && rows.every((row) => valuesAt(path, row.object).length === 0);
@@ -170,7 +170,7 @@ function sortsByNothing({ rows }: Table, path: string): boolean {
   }
 }
 
-/** Names and ages of what was read, without the server's columns: `--server-print=false`. */
+/** Builds the name and age table for `--server-print=false`. */
 function* plainTable(session: Session, target: Target): Process<Table | Status> {
   const objects = yield* readTarget(session, target);
   return isStatusFailure(objects) ? objects : plainTableOf(session, objects as readonly KubeObject[]);
@@ -181,7 +181,7 @@ function nothingFound(session: Session, found: Targets, everywhere: boolean): st
   return namespaced && !everywhere ? `No resources found in ${session.namespace} namespace.\n` : 'No resources found\n';
 }
 
-/** Rows of the same resource stand under one header, as long as nothing else comes between. */
+/** Merges consecutive tables of the same resource under one header. */
 function mergeTables(tables: readonly Printed[]): Printed[] {
   const merged: Printed[] = [];
   for (const { target, table } of tables) {

@@ -1,6 +1,6 @@
 import { fail } from '../errors.ts';
 
-/** What `key=value` and `key-` ask for. */
+/** The changes requested by `key=value` and `key-` arguments. */
 export interface Changes {
   readonly set: ReadonlyMap<string, string>;
   readonly remove: readonly string[];
@@ -10,7 +10,10 @@ const LABEL_VALUE = /^(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?$/;
 const VALUE_RULE =
   "a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyValue',  or 'my_value',  or '12345', regex used for validation is '(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?')";
 
-/** Tells resources from changes: the first word with `=` or a `-` at its end begins the changes. Source: kubectl cmd/util, GetResourcesAndPairs. */
+/**
+ * Splits the arguments into resources and changes. The changes start at the first word that has `=` or ends in `-`.
+ * Source: kubectl cmd/util, GetResourcesAndPairs.
+ */
 export function splitChanges(
   args: readonly string[],
   what: 'labels' | 'annotations',

@@ -134,7 +134,10 @@ function difference(changes: Changes, present: Readonly<Record<string, string>>)
   return Object.fromEntries([...set, ...removed.map((key) => [key, null] as const)]);
 }
 
-/** Whatever makes an object shorter has taken a label away. Source: kubectl cmd/label/label.go, updateDataChangeMsg. */
+/**
+ * kubectl reports "unlabeled" whenever the change makes the object shorter. Source: kubectl cmd/label/label.go,
+ * updateDataChangeMsg.
+ */
 function wordFor(before: KubeObject, after: KubeObject, overwrite: boolean): string {
   const [old, now] = [before, after].map(({ metadata: { labels, annotations } }) => goJson({ labels, annotations }));
   if (old === now) return 'not labeled';

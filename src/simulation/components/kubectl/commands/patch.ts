@@ -110,7 +110,7 @@ function applied(object: KubeObject, body: unknown, contentType: PatchType, kind
   return isStatusFailure(result) ? failWith(result) : (result as KubeObject);
 }
 
-/** The answer says what it is: a Scale for the subresource of that name. kubectl says nothing of a dry run here. */
+/** Prints the response's own kind, such as Scale for that subresource. kubectl doesn't mention a dry run here. */
 function printPatched(session: Session, flags: Flags, mapping: Mapping, object: KubeObject, word: string): void {
   const printer = printerFor(session, flags);
   if (printer || !object.kind || object.kind === mapping.kind)
@@ -120,7 +120,7 @@ function printPatched(session: Session, flags: Flags, mapping: Mapping, object: 
   session.line(`${nameOf(object)} ${word}`);
 }
 
-/** YAML becomes JSON. What begins as JSON goes to the server as it is, which refuses what is none. */
+/** Converts YAML to JSON. Text that starts like JSON is sent as it is, so the server rejects it if it's invalid. */
 function patchBody(source: string, isLocal: boolean): unknown {
   if (/^\s*\{/.test(source)) {
     const json = readJson(source);

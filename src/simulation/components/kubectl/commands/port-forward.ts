@@ -38,7 +38,9 @@ function named(pod: KubeObject, name: string): number {
   );
 }
 
-/** What stands behind a Service's port. Source: kubectl cmd/portforward, translateServicePortToTargetPort. */
+/**
+ * Resolves a Service port to the pod's target port. Source: kubectl cmd/portforward, translateServicePortToTargetPort.
+ */
 function behind(service: KubeObject, pod: KubeObject, port: string): number {
   const list = service.spec.ports as readonly ServicePort[];
   const found =
@@ -150,6 +152,6 @@ function* forward(
   }
 }
 
-/** A list's items and single objects say their kind; what came without one is known by its selector. */
+/** Returns the object's kind. If it has none, a Service is recognized by its ports and cluster IP. */
 const kindOf = ({ kind, spec }: KubeObject): string =>
   kind ?? (spec?.ports && spec.clusterIP !== undefined ? 'Service' : 'Pod');

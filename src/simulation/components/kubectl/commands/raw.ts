@@ -11,7 +11,7 @@ import { fail, failWith } from '../errors.ts';
 import { Mailbox } from '../mailbox.ts';
 import type { Request, Session } from '../session.ts';
 
-/** Discovery, health and the like: texts as they are, the rest as JSON. */
+/** Prints a non-resource response such as discovery or health: text as it is, and anything else as JSON. */
 function* document(session: Session, uri: string): Process<void> {
   const { code, body } = yield* session.fetch(uri);
   if (code !== 200) failWith(isStatusFailure(body) ? body : MISSING);
@@ -20,15 +20,15 @@ function* document(session: Session, uri: string): Process<void> {
   );
 }
 
-/** For an answer that is no Status. */
+/** The error to use when a failed response isn't a Status. */
 const MISSING = failure(404, 'NotFound', 'the server could not find the requested resource');
 
 interface RawPlace extends Pick<Request, 'group' | 'version' | 'resource' | 'namespace' | 'name' | 'subresource'> {
-  /** What follows a subresource. */
+  /** The path segments after the subresource. */
   readonly behind: readonly string[];
 }
 
-/** `--raw PATH`: asks for exactly that and prints the answer as the server sent it. */
+/** `--raw PATH`: requests exactly that path and prints the response unchanged. */
 export function* raw(
   session: Session,
   method: 'get' | 'create' | 'update' | 'delete',
@@ -45,7 +45,7 @@ export function* raw(
     return yield* page(session, { ...place, verb: method, body: { path: search === '' ? rest : `${rest}?${search}` } });
   }
   const query = queryOf(search);
-  // Whatever is not a no means yes; a single object is got, never watched.
+  // Any `watch` value other than 0 or false is true. A single object is always a get, never a watch.
   const watching = place.name === undefined && /(^|&)watch(=(?!(0|false)(&|$))|&|$)/i.test(search);
   const verb = method === 'get' ? (watching ? 'watch' : place.name === undefined ? 'list' : 'get') : method;
   const reply = yield* session.send({ ...place, verb, query, body });
@@ -54,7 +54,7 @@ export function* raw(
   else session.line(textOf(reply as KubeObject));
 }
 
-/** What a program in the cluster answers, as it is. */
+/** Prints a proxied response from a program in the cluster, unchanged. */
 function* page(session: Session, request: Request): Process<void> {
   const reply = yield* session.send<{ readonly http: HttpAnswer }>(request);
   if (isStatusFailure(reply)) failWith(reply);
@@ -74,7 +74,7 @@ function* follow(session: Session, { stream }: WatchAnswer, seconds: number | un
   mailbox.close();
 }
 
-/** What the server writes: items of Go's lists do not say their type again. */
+/** Serializes a body as the server would. Items in Go's typed lists have no kind or apiVersion. */
 export function textOf(body: KubeObject): string {
   const { kind = '', apiVersion, metadata, items } = body as KubeObject & { readonly items?: readonly KubeObject[] };
   if (items === undefined) return goEscaped(JSON.stringify(inGoOrder(body)));
@@ -128,7 +128,7 @@ export function queryOf(search: string): ApiQuery {
   ]);
 }
 
-/** The server's refusal of a number that is none comes from here: what it gets is read already. */
+/** Produces the server's error for an invalid number, because requests here carry already parsed values. */
 function numberOf(text: string): number {
   if (!/^[+-]?\d+$/.test(text)) failWith(badRequest(`strconv.ParseInt: parsing ${quote(text)}: invalid syntax`));
   return Number(text);

@@ -66,14 +66,17 @@ function* replaceOne(session: Session, flags: Flags, manifest: ManifestObject): 
       : { verb: 'update' as const, name, body: current, subresource };
   const reply = yield* session.send({ ...placeOf(mapping, namespace), ...request, query });
   if (isStatusFailure(reply)) return reply;
-  // A subresource may answer with a kind of its own.
+  // A subresource may return a different kind.
   if ((reply as KubeObject).kind === mapping.kind || flags.text('output') !== '')
     printChange(session, flags, mapping, reply as KubeObject, 'replaced');
   else session.line(`${nameOf(reply as KubeObject)} replaced`);
   return reply;
 }
 
-/** An object without a version replaces whatever is there. Source: cli-runtime resource/helper.go, Replace. */
+/**
+ * An object without a resourceVersion replaces the current version, whatever it is. Source: cli-runtime
+ * resource/helper.go, Replace.
+ */
 function* overwriting(
   session: Session,
   { mapping, namespace, name }: ManifestObject,

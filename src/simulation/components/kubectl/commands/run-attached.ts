@@ -16,7 +16,10 @@ const LIMIT_US = 86_400_000_000;
 const phaseOf = ({ status }: KubeObject): string => (status?.phase as string | undefined) ?? '';
 const ended = (pod: KubeObject): boolean => phaseOf(pod) === 'Succeeded' || phaseOf(pod) === 'Failed';
 
-/** `kubectl run -it`, `--attach` and `--rm`: stays with the pod until its command ends. Source: kubectl cmd/run/run.go, handleAttachPod and Run. */
+/**
+ * Handles `kubectl run -it`, `--attach` and `--rm`, staying attached until the pod's command ends. Source: kubectl
+ * cmd/run/run.go, handleAttachPod and Run.
+ */
 export function* runAttached(session: Session, flags: Flags, wanted: KubeObject): Process<void> {
   const created = yield* session.send({
     ...placeOf(pods, session.namespace),
@@ -64,7 +67,7 @@ function* sitBy(session: Session, flags: Flags, pod: KubeObject): Process<void> 
   if (flags.text('restart') !== 'Always') yield* reportEnd(session, now as KubeObject);
 }
 
-/** What a container that has ended left behind. */
+/** Prints the log of a container that has already exited. */
 export function* printLog(session: Session, name: string, container: string): Process<void> {
   const reply = yield* session.send<KubeObject>({
     ...placeOf(pods, session.namespace),
@@ -81,7 +84,7 @@ interface ContainerStatus {
   readonly state?: { readonly terminated?: { readonly exitCode: number; readonly reason?: string } };
 }
 
-/** A pod that runs once has an outcome. Source: the same file, waitForPod. */
+/** Waits for a run-once pod to finish and reports a failure. Source: the same file, waitForPod. */
 function* reportEnd(session: Session, pod: KubeObject): Process<void> {
   yield* waitForCondition(session, pods, session.namespace, pod, ended, LIMIT_US);
   const last = yield* session.get(pods, session.namespace, pod.metadata.name!);

@@ -17,7 +17,10 @@ import { fail, failWith, usage } from '../errors.ts';
 import { recordFlag } from '../record.ts';
 import type { Session } from '../session.ts';
 
-/** An image's name as registries take it: its host may have large letters, the rest has none. Source: github.com/distribution/reference, regexp.go. */
+/**
+ * A valid image reference. Only the host may contain uppercase letters. Source: github.com/distribution/reference,
+ * regexp.go.
+ */
 const REFERENCE =
   /^(?:[A-Za-z0-9][\w.-]*(?::\d+)?\/)?[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*(?:\/[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*)*(?::\w[\w.-]{0,127})?(?:@[A-Za-z][\w+.-]*:[0-9a-fA-F]{32,})?$/;
 

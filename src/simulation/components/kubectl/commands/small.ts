@@ -3,7 +3,7 @@ import type { Command } from '../command.ts';
 import { fail, usage } from '../errors.ts';
 import { helpOfGlobals } from '../help/help.ts';
 
-/** What has no meaning without a shell's own completion. Source: kubectl cmd/completion. */
+/** Only prints a note, because this terminal has completion built in. Source: kubectl cmd/completion. */
 export const completion: Command = {
   name: 'completion',
   *run(session, { args, path }) {

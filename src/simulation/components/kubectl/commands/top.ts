@@ -26,7 +26,7 @@ const nodeFlags = [selectorFlag, bool('no-headers'), text('sort-by'), bool('use-
 
 const GROUP = 'metrics.k8s.io';
 const MIB = 1_048_576;
-/** So long a pod may have no metrics yet. */
+/** How long a new pod can go without metrics before that's an error. */
 const PATIENCE_US = 120_000_000;
 
 const metricsOf = (resource: 'pods' | 'nodes'): Mapping => ({
@@ -46,7 +46,7 @@ interface Usage {
   readonly memory: string;
 }
 
-/** One line to be printed, and what it is sorted by. */
+/** An output row and its sort keys. */
 interface Row {
   readonly cells: readonly string[];
   readonly name: string;
@@ -54,7 +54,7 @@ interface Row {
   readonly memory: number;
 }
 
-/** Asks the metrics API, when there is one. */
+/** Queries the metrics API, failing if it isn't installed. */
 function* measured(
   session: Session,
   mapping: Mapping,
@@ -96,7 +96,7 @@ const amounts = ({ cpu, memory }: { readonly cpu: number; readonly memory: numbe
   `${Math.floor(memory / MIB)}Mi`,
 ];
 
-/** By name, or the greatest first. */
+/** Sorts by name, or by highest usage first. */
 function sorted(rows: readonly Row[], by: string): readonly Row[] {
   const compare = (a: Row, b: Row): number =>
     by === 'cpu'
@@ -168,7 +168,10 @@ function sumLines(list: readonly KubeObject[], width: number): string[][] {
   ];
 }
 
-/** Why there are no metrics: no pods, pods that are too young, or something that is wrong. Source: verifyEmptyMetrics. */
+/**
+ * Explains an empty result: there are no pods, the pods are too new, or metrics are missing. Source:
+ * verifyEmptyMetrics.
+ */
 function* explainNothing(session: Session, everywhere: boolean, given: Flags): Process<void> {
   const pods = yield* session.list(builtIn('', 'pods'), session.namespace, {
     labelSelector: given.text('selector') || undefined,
@@ -225,7 +228,7 @@ const node: Command = {
           : [name, cpu, memory],
       };
     });
-    // Of nodes that did not answer nothing is known.
+    // Nodes without metrics are shown as unknown.
     const silent = [...nodes.keys()].map((name) => [name, ...Array.from({ length: 4 }, () => '<unknown>')]);
     const header = ['NAME', 'CPU(cores)', 'CPU(%)', 'MEMORY(bytes)', 'MEMORY(%)'];
     print(session, [

@@ -23,7 +23,7 @@ export const version: Command = {
   },
 };
 
-/** As the binaries were built. */
+/** The build information of the real binaries. */
 const builds = new Map([
   [CLIENT, { gitCommit: '4cb5f0764b8d5f425645c6f433394fede34a8a26', buildDate: '2025-04-22T16:03:58Z', minor: '32+' }],
   [SERVER, { gitCommit: '', buildDate: '2025-01-01T00:00:00Z', minor: '32' }],

@@ -16,7 +16,7 @@ import { Mailbox } from '../mailbox.ts';
 import type { Session } from '../session.ts';
 import { waitForDeletion } from '../wait-for-deletion.ts';
 
-/** Says of an object whether what is waited for has come. */
+/** Returns whether an object meets the awaited condition. */
 type Condition = (object: KubeObject) => boolean;
 
 /** Source: kubectl cmd/wait. */
@@ -90,7 +90,7 @@ const isStale = (object: KubeObject, own: number | undefined): boolean => {
 };
 
 function byJsonPath(source: string): Condition {
-  // One `=` parts, two belong to a filter.
+  // Split at a single `=`. A double `==` is part of a filter.
   const parts = source.split(/(?<!=)=(?!=)/);
   if (parts.length > 2)
     fail(
@@ -111,7 +111,7 @@ function byJsonPath(source: string): Condition {
   };
 }
 
-/** Watches one object until the condition holds. False when the time ran out or the object went away. */
+/** Watches one object until the condition holds. Returns false on timeout or if the object is deleted. */
 export function* waitForCondition(
   session: Session,
   mapping: Mapping,

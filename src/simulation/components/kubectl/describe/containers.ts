@@ -8,7 +8,10 @@ import { probeText } from './probe.ts';
 /** A part of an object: its fields have unknown types. */
 type Data = KubeObject;
 
-/** The containers of a pod or a template. With statuses, also what became of them. Source: kubectl describe, describeContainers. */
+/**
+ * Describes the containers of a pod or template, including their state if statuses are given. Source: kubectl describe,
+ * describeContainers.
+ */
 export function describeContainers(
   title: string,
   containers: readonly Data[] | undefined,

@@ -4,7 +4,7 @@ import type { Mapping } from '../arguments/mapping.ts';
 import type { Session } from '../session.ts';
 import type { Lines } from './lines.ts';
 
-/** Describes one kind: writes tab-separated lines, without the events at the end unless it wants them elsewhere. */
+/** Describes one kind by writing tab-separated lines. It omits the trailing events unless it places them elsewhere. */
 export type Describer = (session: Session, object: KubeObject, lines: Lines, context: DescribeContext) => Process<void>;
 
 export interface DescribeContext {

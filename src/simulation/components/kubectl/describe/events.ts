@@ -19,7 +19,10 @@ interface EventFields {
   readonly message?: string;
 }
 
-/** The events of an object, oldest first (of a Node some say its name for its UID), as describe prints them at its end. Source: kubectl describe, DescribeEvents. */
+/**
+ * Prints an object's events, oldest first, at the end of its description. Some Node events use the name as the UID.
+ * Source: kubectl describe, DescribeEvents.
+ */
 export function* describeEvents(
   session: Session,
   object: KubeObject,
@@ -48,7 +51,7 @@ function printEvents(events: readonly KubeObject[], nowUs: number, lines: Lines)
   if (events.length === 0) return lines.line('Events:\t<none>');
   lines.line('Events:\n  Type\tReason\tAge\tFrom\tMessage');
   lines.at(1, '----\t------\t----\t----\t-------');
-  // Those of events.k8s.io have no last timestamp, and come first.
+  // events.k8s.io Events have no lastTimestamp, so they sort first.
   const stamp = (event: KubeObject): number => timeToUs((event as unknown as EventFields).lastTimestamp) ?? 0;
   const sorted = [...events].sort((a, b) => stamp(a) - stamp(b));
   for (const event of sorted) lines.at(1, eventLine(event as unknown as EventFields, nowUs));
@@ -62,7 +65,7 @@ function eventLine(event: EventFields, nowUs: number): string {
 const since = (time: string | null | undefined, nowUs: number): string =>
   time ? humanDuration(nowUs - timeToUs(time)!) : '<unknown>';
 
-/** '5s', or '3s (x4 over 2m)' of an event that came more than once. */
+/** Formats '5s', or '3s (x4 over 2m)' for a repeated event. */
 export function ageText(event: EventFields, nowUs: number): string {
   const first = event.firstTimestamp || event.eventTime;
   if (event.series)

@@ -6,7 +6,7 @@ import type { DescribeContext } from './describer.ts';
 import { describeEvents } from './events.ts';
 import type { Lines } from './lines.ts';
 
-/** What is described field by field: every kind without a description of its own. Source: kubectl describe, genericDescriber. */
+/** Describes any kind without its own describer, field by field. Source: kubectl describe, genericDescriber. */
 export function* describeGeneric(
   session: Session,
   object: KubeObject,

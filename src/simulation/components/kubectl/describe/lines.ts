@@ -38,7 +38,7 @@ export class Lines {
     this.map(level, 'Labels', labels, '=', skip);
   }
 
-  /** Source: printAnnotationsMultiline: long or many-lined values stand on their own lines. */
+  /** Long or multiline values go on their own lines. Source: printAnnotationsMultiline. */
   annotations(annotations: Readonly<Record<string, string>> | undefined): void {
     const entries = Object.entries(annotations ?? {})
       .filter(([key]) => key !== 'kubectl.kubernetes.io/last-applied-configuration')

@@ -174,7 +174,7 @@ function allocated(list: readonly KubeObject[], allocatable: Readonly<Record<str
     lines.at(1, `${name}\t${requests.get(name) ?? '0'}\t${limits.get(name) ?? '0'}`);
 }
 
-/** A device, or whatever else somebody has named. */
+/** Returns true for an extended resource, such as a device. */
 const isExtended = (name: string): boolean => name !== 'pods' && !isStandardContainerResource(name);
 
 function percent(amount: string, whole: string | undefined): number {

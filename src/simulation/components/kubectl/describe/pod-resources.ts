@@ -5,7 +5,7 @@ import { addQuantities, canonicalQuantity, compareQuantities } from '../../../ap
 type Amounts = Map<string, string>;
 type ResourceList = Readonly<Record<string, string>> | undefined;
 
-/** What pods ask of their node and how much they may take, by resource, as they wrote it. */
+/** The pods' total requests and limits by resource, in their original units. */
 interface Totals {
   readonly requests: Amounts;
   readonly limits: Amounts;
@@ -24,7 +24,7 @@ export function totalsOf(pods: readonly KubeObject[]): Totals {
     );
     add(totals.requests, overhead);
     add(totals.limits, limits);
-    // What is not limited is not by its overhead either.
+    // Overhead is added only to resources that have a limit.
     add(
       totals.limits,
       overhead.filter(([name]) => limits.has(name)),
@@ -33,7 +33,10 @@ export function totalsOf(pods: readonly KubeObject[]): Totals {
   return totals;
 }
 
-/** All containers and sidecars, or an init container with the sidecars before it where that is more. Source: kubectl pkg/util/resource, podRequests. */
+/**
+ * Returns the larger of all containers plus sidecars, and any init container plus the sidecars before it. Source:
+ * kubectl pkg/util/resource, podRequests.
+ */
 function together(spec: PodSpec, listOf: (container: Container) => ResourceList): Amounts {
   const all: Amounts = new Map();
   const sidecars: Amounts = new Map();

@@ -4,7 +4,7 @@ import type { Lines } from './lines.ts';
 import { describeTolerations } from './tolerations.ts';
 import { describeVolumes } from './volumes.ts';
 
-/** 'Pod Template:' and what pods will look like. Source: kubectl describe, DescribePodTemplate. */
+/** Prints the 'Pod Template:' section. Source: kubectl describe, DescribePodTemplate. */
 export function describePodTemplate(template: KubeObject | undefined, lines: Lines): void {
   lines.line('Pod Template:');
   if (!template) return lines.line('  <unset>');

@@ -37,7 +37,7 @@ export function* describeConfigMap(
 const sorted = (map: Readonly<Record<string, string>> | undefined): [string, string][] =>
   Object.entries(map ?? {}).sort(([a], [b]) => compareStrings(a, b));
 
-/** Bytes of a base64 text. */
+/** Returns the decoded size of base64 text in bytes. */
 const decodedLength = (text: string): number => Math.floor((text.replace(/=+$/, '').length * 3) / 4);
 
 /** Source: kubectl describe, describeSecret. */
@@ -170,7 +170,7 @@ interface Condition {
   readonly message?: string;
 }
 
-/** What keeps a namespace from going. */
+/** Prints a namespace's conditions, which explain what blocks its deletion. */
 function conditions(list: readonly Condition[], lines: Lines): void {
   if (list.length === 0) return;
   lines.line('Conditions:');

@@ -1,6 +1,8 @@
 import { type Data, goList, goMap } from './go-values.ts';
 
-/** A volume's type in kubectl's words, and its fields: 'Label field[:form]'. The label takes the words before the last. */
+/**
+ * A volume type's description in kubectl, and its fields as 'Label field[:form]'. The label is all but the last word.
+ */
 type VolumeType = readonly [description: string, ...fields: string[]];
 
 const mount = "on the host that shares a pod's lifetime";
@@ -148,7 +150,10 @@ const volumeTypes: Readonly<Record<string, VolumeType>> = {
   ],
 };
 
-/** What kind of volume it is and its fields (a PersistentVolume's name a namespace too), each a label with its colon and a text; undefined for a source that is described otherwise. */
+/**
+ * Returns a volume's type and fields as label and text pairs. A PersistentVolume's fields include a namespace. Returns
+ * undefined for a source that's described elsewhere.
+ */
 export function plainVolumeFields(
   volume: Data,
   isPersistent: boolean,
@@ -189,7 +194,7 @@ function textOf(form: string, value: unknown): string {
   }
 }
 
-/** Go prints the structure: volumes of pods name a secret beside them, persistent ones may name another namespace. */
+/** Formats a Secret reference as Go prints the struct. Only a PersistentVolume's reference has a namespace. */
 function referenceText(reference: { readonly name?: string; readonly namespace?: string } | undefined): string {
   if (reference === undefined) return 'nil';
   const { name = '', namespace } = reference;

@@ -15,7 +15,7 @@ export function describeVolumes(volumes: readonly Data[] | undefined, lines: Lin
   }
 }
 
-/** What kind of volume it is, and its fields, a line each; empty for an unknown kind. */
+/** Returns a volume's type and fields, one per line. Returns '' for an unknown type. */
 export function volumeText(volume: Data, isPersistent = false): string {
   const plain = plainVolumeFields(volume, isPersistent);
   if (plain) return plain.map(([label, value]) => `    ${label}\t${value}\n`).join('');
@@ -88,7 +88,7 @@ function sourceFields(source: Data): readonly Field[] {
   return source.downwardAPI ? [['DownwardAPI', true]] : [];
 }
 
-/** kubectl prints where the value stands in its memory. */
+/** kubectl prints the pointer's address instead of the value. */
 const pointer = (optional: unknown): string => (optional === undefined ? '<nil>' : '0xc000123456');
 
 const itemText = ({ fieldRef, resourceFieldRef, path }: Data): string =>
@@ -124,7 +124,7 @@ function claimFields({ volumeClaimTemplate }: Data): readonly Field[] {
   ];
 }
 
-/** One pair a line, indented once more than what stands around them. */
+/** Formats one pair per line, with extra indentation. */
 const pairs = (map: Readonly<Record<string, string>> | undefined, between: string): string =>
   Object.entries(map ?? {})
     .sort(([a], [b]) => compareStrings(a, b))

@@ -69,7 +69,7 @@ function* describeReplicaSets(session: Session, deployment: KubeObject, lines: L
   lines.line(`NewReplicaSet:\t${setsText(newest ? [newest] : [])}`);
 }
 
-/** The oldest set with the deployment's template. */
+/** Returns the oldest ReplicaSet with the Deployment's template. */
 function newReplicaSet(deployment: KubeObject, sets: readonly KubeObject[]): KubeObject | undefined {
   const wanted = templateText(deployment);
   const sorted = [...sets].sort(

@@ -11,19 +11,25 @@ const INTRODUCTION = [
   '',
 ];
 
-/** A text as it is put before a person: what to know of it stands above, as comments. Source: kubectl cmd/util/editor/editoptions.go. */
+/**
+ * Adds the instructions and any errors as comments above the text to edit. Source: kubectl
+ * cmd/util/editor/editoptions.go.
+ */
 export function withHeader(body: string, reasons: readonly string[] = []): string {
   return `${[...INTRODUCTION, ...reasons].map((line) => (line === '' ? '#' : `# ${line}`)).join('\n')}\n${body}`;
 }
 
-/** Without the lines that begin with a `#`. One further in may be part of a value, such as a script in a ConfigMap. */
+/** Removes lines that start with `#`. An indented `#` may be part of a value, such as a script in a ConfigMap. */
 export const withoutComments = (text: string): string =>
   text
     .split('\n')
     .filter((line) => !line.startsWith('#'))
     .join('\n');
 
-/** Whether two texts mean the same; what cannot be read means what it says. Source: kubectl cmd/util/helpers.go, StripComments. */
+/**
+ * Returns whether two texts parse to the same value. Unparsable text is compared literally. Source: kubectl
+ * cmd/util/helpers.go, StripComments.
+ */
 export const meansTheSame = (one: string, other: string): boolean => meaningOf(one) === meaningOf(other);
 
 function meaningOf(text: string): string {
@@ -31,7 +37,7 @@ function meaningOf(text: string): string {
   return 'value' in read ? goJson(read.value) : withoutComments(text);
 }
 
-/** Lets the person change a text. */
+/** Opens the text in the user's editor. */
 export function* openEditor(session: Session, text: string): Process<string> {
   const { edit } = session.context;
   if (!edit) return fail('unable to launch the editor "vi"');
@@ -39,7 +45,7 @@ export function* openEditor(session: Session, text: string): Process<string> {
   return typeof edited === 'string' ? edited : yield* edited;
 }
 
-/** Gives up and keeps what was written. */
+/** Saves the edited text to a temporary file and fails. */
 export function preserved(session: Session, text: string, message: string): never {
   const file = '/tmp/kubectl-edit-1234567890.yaml';
   session.context.writeFile?.(file, text);

@@ -1,4 +1,4 @@
-/** A schema of an OpenAPI v3 document, as far as `kubectl explain` looks at it. */
+/** The parts of an OpenAPI v3 schema that `kubectl explain` uses. */
 export interface DocumentSchema {
   readonly $ref?: string;
   readonly type?: string;
@@ -43,7 +43,7 @@ export function schemaOfKind(
   );
 }
 
-/** The schema of a map's values; undefined where anything may stand or nothing. */
+/** Returns the schema of a map's values, or undefined if additionalProperties is absent or a boolean. */
 export const valuesOf = ({ additionalProperties }: DocumentSchema): DocumentSchema | undefined =>
   typeof additionalProperties === 'object' ? additionalProperties : undefined;
 

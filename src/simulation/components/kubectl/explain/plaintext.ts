@@ -5,8 +5,8 @@ import { indent, wrap } from './wrap.ts';
 const SHOWN_VALUES = 4;
 
 /**
- * What `kubectl explain` prints below its heading; undefined when the path leads nowhere.
- * Source: kubectl v0.32 pkg/explain/v2/templates/plaintext.tmpl.
+ * Renders the body of `kubectl explain`. The result is undefined if the field path doesn't exist. Source: kubectl v0.32
+ * pkg/explain/v2/templates/plaintext.tmpl.
  */
 export class Plaintext {
   private readonly document: OpenApiDocument;
@@ -52,7 +52,7 @@ export class Plaintext {
     return `DESCRIPTION:\n${indent(wrap(description === '' ? '<empty>' : description, 76), 4)}\n${docs}${fields === '' ? '' : `FIELDS:\n${fields}`}`;
   }
 
-  /** Of the schema and of everything beside it. */
+  /** Joins the descriptions of the schema and of its allOf, item and value schemas. */
   private description(schema: DocumentSchema): string {
     const resolved = resolve(this.document, schema);
     const values = valuesOf(resolved);

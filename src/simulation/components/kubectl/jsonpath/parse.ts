@@ -1,7 +1,7 @@
 import { JsonPathSyntaxError, parseTemplate as parse, type Piece } from '../../../apimachinery/jsonpath/parse.ts';
 import { fail } from '../errors.ts';
 
-/** Parses a template. Ends the command with kubectl's words when it cannot. */
+/** Parses a template, failing with kubectl's error message if it's invalid. */
 export function parseTemplate(template: string): readonly Piece[] {
   try {
     return parse(template);
@@ -11,7 +11,7 @@ export function parseTemplate(template: string): readonly Piece[] {
   }
 }
 
-/** `{.a.b}`, `.a.b` and `a.b` alike. Source: kubectl cmd/get, RelaxedJSONPathExpression. */
+/** Normalizes `{.a.b}`, `.a.b` and `a.b` to the same expression. Source: kubectl cmd/get, RelaxedJSONPathExpression. */
 export function relaxed(expression: string): string {
   if (expression === '') return expression;
   const match = /^\{\.?([^{}]+)\}$|^\.?([^{}]+)$/.exec(expression);

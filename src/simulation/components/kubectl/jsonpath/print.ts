@@ -2,7 +2,7 @@ import type { Piece } from '../../../apimachinery/jsonpath/parse.ts';
 import { JsonPathError, walk } from '../../../apimachinery/jsonpath/walk.ts';
 import { goJson } from '../printers/json.ts';
 
-/** What a template prints for an object. Fields that are not there print nothing. Source: client-go util/jsonpath, Execute. */
+/** Renders a template for an object. Missing fields print nothing. Source: client-go util/jsonpath, Execute. */
 export function printTemplate(pieces: readonly Piece[], root: unknown, strict = false): string {
   return pieces.map((piece) => printPiece(piece, root, root, strict)).join('');
 }

@@ -1,18 +1,18 @@
 import { jsonProblem } from '../../../apimachinery/json-syntax.ts';
 import { type DocumentText, type Position, positionAt, splitDocuments, tryYaml } from '../../../../yaml/index.ts';
 
-/** A document that could be read, or why it could not. */
+/** A parsed document or its parse error. */
 export type Decoded =
   | { readonly document: DocumentText; readonly value: unknown }
   | { readonly document: DocumentText; readonly error: string; readonly position?: Position };
 
-/** Deeper than this nothing in Kubernetes is; Go goes down 10,000 levels, which is further than a browser's stack. */
+/** No Kubernetes object nests deeper than this. Go allows 10,000 levels, which would overflow a browser's stack. */
 const MAX_DEPTH = 1000;
 
 /**
- * Reads a manifest of several documents, in order, up to the first that is broken. One that begins with a brace is JSON
- * from its beginning to its end.
- * Source: kubernetes v1.32 apimachinery util/yaml/decoder.go, YAMLOrJSONDecoder; client-go and kubectl add where it came from.
+ * Parses a manifest's documents in order, stopping at the first invalid one. A manifest that starts with a brace is
+ * parsed entirely as JSON. Source: kubernetes v1.32 apimachinery util/yaml/decoder.go, YAMLOrJSONDecoder. client-go and
+ * kubectl add the file name to errors.
  */
 export function decodeManifest(manifest: string): Decoded[] {
   if (/^\s*\{/.test(manifest)) return decodeJsonStream(manifest);
@@ -61,7 +61,7 @@ function decodeJsonStream(manifest: string): Decoded[] {
   return decoded;
 }
 
-/** Behind the first complete JSON value from `at` on, or the end of the text; and how deep it goes. */
+/** Returns the end of the first complete JSON value from `at` (or the end of the text), and its nesting depth. */
 function endOfJson(text: string, at: number): { readonly end: number; readonly depth: number } {
   let [depth, deepest, inString] = [0, 0, false];
   for (let i = at; i < text.length; i++) {

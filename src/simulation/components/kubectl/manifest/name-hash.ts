@@ -4,7 +4,7 @@ import { utf8Bytes } from '../base64.ts';
 import { goJson } from '../printers/json.ts';
 
 const LENGTH = 10;
-/** Digits and vowels that would make words become consonants. */
+/** Replaces vowels and vowel-like digits with consonants, so that a hash can't spell a word. */
 const safe = new Map([
   ['0', 'g'],
   ['1', 'h'],
@@ -13,7 +13,7 @@ const safe = new Map([
   ['e', 't'],
 ]);
 
-/** Ten letters that tell the contents of a ConfigMap or Secret. Source: kubectl pkg/util/hash. */
+/** Returns a ten-character hash of a ConfigMap's or Secret's contents. Source: kubectl pkg/util/hash. */
 export function nameHash({ kind, metadata: { name }, data, binaryData, immutable, type }: KubeObject): string {
   const content = {
     kind,

@@ -16,7 +16,7 @@ import { kustomizeModule } from '../lazy.ts';
 /** One object of a manifest. */
 export interface ManifestObject {
   readonly mapping: Mapping;
-  /** With the namespace that it will be sent to. */
+  /** The object, including the namespace that it will be sent to. */
   readonly object: KubeObject;
   readonly namespace: string;
   readonly name: string;
@@ -37,7 +37,7 @@ interface File {
   readonly text: string;
 }
 
-/** Reads what `-f` and `-k` name, in order. A file that does not exist ends the command. */
+/** Reads the manifests from `-f` and `-k` in order. Fails if a file doesn't exist. */
 export function* readManifests(session: Session, flags: Flags): Process<Manifests> {
   const objects: ManifestObject[] = [];
   const failures: Failure[] = [];
@@ -73,7 +73,10 @@ function* filesOf(session: Session, flags: Flags): Process<File[]> {
   return [...files, { source: folder, text: kustomize(session, folder) }];
 }
 
-/** Several problems are listed without a word before them. Source: cli-runtime resource/builder.go; cmd/util, MultipleErrors. */
+/**
+ * Fails if paths are missing. Several errors are listed without the "error:" prefix. Source: cli-runtime
+ * resource/builder.go; cmd/util, MultipleErrors.
+ */
 function refuseMissing({ context }: Session, paths: readonly string[]): void {
   const missing = paths.filter(
     (path) =>
@@ -174,7 +177,9 @@ const metadataOnly: StructSchema = {
   ]),
 };
 
-/** Before anything else kubectl reads the metadata alone. Source: apimachinery runtime/serializer/json, meta.go. */
+/**
+ * kubectl decodes the metadata by itself before anything else. Source: apimachinery runtime/serializer/json, meta.go.
+ */
 function metadataError(value: unknown): string | undefined {
   const metadata = typeof value === 'object' && value !== null ? (value as Partial<KubeObject>).metadata : undefined;
   return metadata === undefined ? undefined : strictDecode(metadataOnly, { metadata }).error;

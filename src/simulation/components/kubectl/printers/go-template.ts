@@ -4,14 +4,17 @@ import { goPlain } from './go-plain.ts';
 
 type Token = { readonly text: string } | { readonly action: string };
 
-/** The part of Go's text/template that people use with kubectl: fields, range, if, else, with, len, index, printf, eq and friends, variables. */
+/**
+ * Implements the subset of Go's text/template that's commonly used with kubectl: fields, range, if, else, with, len,
+ * index, printf, comparisons and variables.
+ */
 export function goTemplateOf(template: string): (root: unknown) => string {
   const tokens = tokensOf(template);
   check(template, tokens);
   return (root) => new Run(tokens, root).block(root, () => false).text;
 }
 
-/** What Go refuses before it runs a template. */
+/** Reports the errors that Go finds when it parses a template. */
 function check(template: string, tokens: readonly Token[]): void {
   let depth = 0;
   let line = 1;
@@ -47,7 +50,7 @@ const keywords = new Set([
   'continue',
 ]);
 
-/** Words that stand for functions: outside quotes and comments, behind neither a dot nor a dollar. */
+/** Returns an action's function names: words outside quotes and comments that don't follow a dot or a dollar sign. */
 const namesIn = (action: string): string[] =>
   action.startsWith('/*')
     ? []
@@ -194,7 +197,7 @@ function fieldsOf(value: unknown, path: string): unknown {
   return found;
 }
 
-/** Splits at any of the separators that stands outside quotes and parentheses. */
+/** Splits at any separator that's outside quotes and parentheses. */
 function splitTop(source: string, separators: string): string[] {
   const parts = [''];
   let depth = 0;

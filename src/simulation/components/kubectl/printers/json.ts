@@ -10,7 +10,7 @@ export function goJsonIndented(value: unknown, indent = '    '): string {
   return write(value, indent, '');
 }
 
-/** As kubectl prints an object of its own making: in the order of its fields. */
+/** Serializes an object in its own field order, as kubectl does for objects that it generates. */
 export const jsonInOrder = (value: unknown): string => `${goEscaped(JSON.stringify(value, undefined, 4))}\n`;
 
 /** Keys in bytewise order. */

@@ -11,10 +11,10 @@ import { goPlain } from './go-plain.ts';
 import { goTemplateOf } from './go-template.ts';
 import type { Session } from '../session.ts';
 
-/** An object or a list as text. */
+/** Formats an object or a list as text. */
 export type Printer = (object: KubeObject | ObjectList) => string;
 
-/** What kubectl itself makes of several objects. */
+/** The List that kubectl builds on the client when it prints several objects. */
 interface ObjectList {
   readonly apiVersion: 'v1';
   readonly kind: 'List';
@@ -98,7 +98,7 @@ function parseAndCollect(template: string, object: unknown): unknown[] {
   return valuesAt(template, object);
 }
 
-/** Documents are parted from the second on. */
+/** Prints a `---` separator before every document after the first. */
 function yamlStream(print: Printer): Printer {
   let documents = 0;
   return (object) => `${documents++ === 0 ? '' : '---\n'}${print(object)}`;
@@ -140,7 +140,7 @@ export function nameOf(object: KubeObject): string {
   return `${group === '' ? kind : `${kind}.${group}`}/${object.metadata.name ?? ''}`;
 }
 
-/** Leaves managedFields away, unless they are wanted. */
+/** Removes managedFields unless they're requested. */
 function managed(shown: boolean): (object: KubeObject | ObjectList) => unknown {
   const strip = (object: KubeObject): KubeObject => {
     if (object.metadata?.managedFields === undefined) return object;

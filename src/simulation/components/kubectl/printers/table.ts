@@ -10,9 +10,9 @@ export interface TablePrintOptions {
   readonly withKind?: string;
   readonly showLabels?: boolean;
   readonly labelColumns?: readonly string[];
-  /** A column in front, of `--output-watch-events`. */
+  /** Returns the leading column for `--output-watch-events`. */
   readonly eventOf?: (row: TableRow) => string;
-  /** Column widths of what was printed before; grows. */
+  /** The column widths of earlier output. Printing widens them in place. */
   readonly widths?: number[];
 }
 

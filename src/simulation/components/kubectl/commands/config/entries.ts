@@ -83,7 +83,7 @@ export const setCredentials: Command = setter(
   ['embed-certs'],
 );
 
-/** `contexts.NAME.namespace` and the like, NAME possibly with dots. */
+/** Sets or unsets a property such as `contexts.NAME.namespace`. NAME may contain dots. */
 function change(config: Kubeconfig, property: string, value: string | undefined): Kubeconfig {
   if (property === 'current-context') return { ...config, 'current-context': value ?? '' };
   const [, lists, name, field] = /^(clusters|users|contexts)\.(.+?)(?:\.([a-z-]+))?$/.exec(property) ?? [];

@@ -17,7 +17,7 @@ interface NamedUser {
   readonly user: Readonly<Record<string, string>>;
 }
 
-/** What a kubeconfig file says, in the order of Go's struct. */
+/** A kubeconfig file, with fields in the order of Go's struct. */
 export interface Kubeconfig {
   readonly kind: 'Config';
   readonly apiVersion: 'v1';
@@ -30,7 +30,7 @@ export interface Kubeconfig {
 
 const CURRENT = 'kubernetes-admin@kubernetes';
 
-/** What kubeadm leaves behind on the control plane. */
+/** The kubeconfig that kubeadm writes on the control plane. */
 const initial: Kubeconfig = {
   kind: 'Config',
   apiVersion: 'v1',
@@ -53,7 +53,7 @@ const initial: Kubeconfig = {
 
 export const pathOf = (context: KubectlContext): string => context.kubeconfig ?? '/root/.kube/config';
 
-/** The kubeconfig as it stands now; the one that came with the cluster when there is no file. */
+/** Returns the current kubeconfig, or the cluster's initial one if there is no file. */
 export function readKubeconfig(context: KubectlContext): Kubeconfig {
   const text = context.kubeconfig === undefined ? undefined : context.readFile?.(context.kubeconfig);
   if (text === undefined && !context.isKubeconfigNew) {

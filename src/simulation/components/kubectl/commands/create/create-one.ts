@@ -10,7 +10,7 @@ import type { ManifestObject } from '../../manifest/read.ts';
 import { recorded } from '../../record.ts';
 import { placeOf, type Session } from '../../session.ts';
 
-/** Creates one object of a manifest, or says what it would do. */
+/** Creates one object from a manifest, or prints what a dry run would do. */
 export function* createOne(session: Session, flags: Flags, manifest: ManifestObject): Process<Failure[]> {
   const { mapping, namespace: place, source } = manifest;
   const object = recorded(

@@ -64,10 +64,10 @@ export const create: Command = {
   },
 };
 
-/** What comes through the pipe. */
+/** Reads the request body from standard input. */
 export function rawBody(session: Session): unknown {
   const read = readJson(session.stdin ?? '');
-  // The server would say so of the text, and here gets what is read already.
+  // A real server would return this error, but here requests carry already parsed bodies.
   return 'value' in read
     ? read.value
     : failWith(badRequest(`couldn't get version/kind; json parse error: ${read.error}`));

@@ -100,7 +100,7 @@ export const configMap: Command = generator({
   },
 });
 
-/** A file that is no UTF-8 was read with one character per byte, marked by the replacement of none: see KubectlContext.readFile. */
+/** In a file that isn't UTF-8, raw bytes are read as lone surrogates. See KubectlContext.readFile. */
 const isBinary = (value: string): boolean => /[\udc80-\udcff]/.test(value);
 
 const generic = generator({

@@ -37,13 +37,13 @@ export function generator({ name, aliases, flags = [], mapping, options, make }:
 const isProcess = (made: KubeObject | Process<KubeObject>): made is Process<KubeObject> =>
   typeof (made as Process<KubeObject>).next === 'function';
 
-/** The one argument. */
+/** Returns the single NAME argument. */
 function nameOf({ args, path }: Invocation): string {
   if (args.length !== 1) usage(`exactly one NAME is required, got ${args.length}`, path);
   return args[0];
 }
 
-/** Metadata as kubectl's own objects have it. */
+/** Builds the metadata of an object that kubectl generates. */
 export const named = (name: string, more: Partial<KubeObject['metadata']> = {}): KubeObject['metadata'] => ({
   creationTimestamp: null as unknown as string,
   name,

@@ -109,7 +109,7 @@ export const clusterRoleBinding: Command = generator({
   }),
 });
 
-/** What follows is of no account. */
+/** Matches an Ingress rule. Trailing text is ignored. */
 const RULE =
   /^(?<host>[\w.*-]*)(?<path>\/.*)=(?<service>[\w-]+):(?<port>[\w-]+)(?:,(?<tls>tls)(?:=(?<secret>[\w-]+))?)?/;
 

@@ -16,7 +16,10 @@ const roles: readonly GroupResource[] = [
   { group: RBAC, resource: 'clusterroles' },
 ];
 
-/** Verbs that mean something on a few resources only; those need not be served. Source: kubectl cmd/create/create_role.go, specialVerbs. */
+/**
+ * Verbs that apply only to certain resources, which don't need to be served. Source: kubectl cmd/create/create_role.go,
+ * specialVerbs.
+ */
 const specialVerbs = new Map<string, readonly GroupResource[]>([
   [
     'use',
@@ -36,7 +39,7 @@ const specialVerbs = new Map<string, readonly GroupResource[]>([
   ],
 ]);
 
-/** `--verb`, each once; `*` is all of them. */
+/** Returns the distinct `--verb` values. `*` replaces all others. */
 export function verbsOf(flags: Flags): readonly string[] {
   const verbs = [...new Set(flags.list('verb'))];
   if (verbs.length === 0) fail('at least one verb must be specified');
@@ -79,7 +82,10 @@ const standardVerbs = [
   'impersonate',
 ];
 
-/** One rule for each API group of the resources, by group. Source: the same file, generateResourcePolicyRules. */
+/**
+ * Builds one rule for each API group of the resources, sorted by group. Source: the same file,
+ * generateResourcePolicyRules.
+ */
 export function* resourceRules(session: Session, flags: Flags, verbs: readonly string[]): Process<object[]> {
   for (const verb of verbs)
     if (!standardVerbs.includes(verb)) session.warn(`'${verb}' is not a standard resource verb`);
@@ -101,7 +107,7 @@ export function* resourceRules(session: Session, flags: Flags, verbs: readonly s
     }));
 }
 
-/** A bare `*` makes whatever else was named superfluous. */
+/** A bare `*` replaces all other resources. */
 function everythingOr(wanted: readonly Wanted[]): readonly Wanted[] {
   const everything = wanted.find(
     ({ resource, group, subresource }) => resource === '*' && group === '' && subresource === '',

@@ -46,7 +46,7 @@ export const deployment: Command = generator({
   },
 });
 
-/** The name may not be the only thing before `--`: what follows is the command. */
+/** Builds a Job's spec. The arguments after `--` are the container's command. */
 function jobSpec(name: string, { dashed, flags }: Invocation, restartPolicy: string): object {
   const command = dashed && dashed.length > 0 ? { command: dashed } : {};
   return {

@@ -55,7 +55,7 @@ function suffix(session: Session, { kind, metadata }: KubeObject): string {
   return Array.from({ length: 5 }, () => ALPHABET[draw(ALPHABET.length)]).join('');
 }
 
-/** The name that was given, or one of kubectl's own making, which it tells. */
+/** Returns the given container name, or generates one and prints it. */
 function nameOf(session: Session, { flags }: Invocation, pod: KubeObject): string {
   const given = flags.text('container');
   if (given !== '') return given;
@@ -125,7 +125,7 @@ interface Status {
   readonly state?: { readonly running?: object; readonly terminated?: object };
 }
 
-/** Sits in front of the new container once it runs, when that is wanted. */
+/** Attaches to the new container once it's running, if requested. */
 function* attachTo(session: Session, { flags }: Invocation, pod: KubeObject, container: string): Process<void> {
   if (!(flags.changed('attach') ? flags.bool('attach') : flags.bool('stdin'))) return;
   const stateOf = ({ status }: KubeObject): Status['state'] =>

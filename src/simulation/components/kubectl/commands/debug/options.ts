@@ -51,7 +51,7 @@ export function checkDebugFlags({ args, dashed = [], flags }: Invocation): void 
   if (flags.bool('tty') && !flags.bool('stdin')) fail('-i/--stdin is required for containers with -t/--tty=true');
 }
 
-/** The container that is put beside the others, or on a node. */
+/** Builds the debug container for a pod or a node. */
 export function debugContainer(
   name: string,
   dashed: readonly string[] | undefined,
@@ -74,7 +74,7 @@ export function debugContainer(
   };
 }
 
-/** What a profile allows the container. Source: kubectl cmd/debug/profiles.go. */
+/** Returns the security context for a debug profile. Source: kubectl cmd/debug/profiles.go. */
 function securityOf(profile: string, isOnNode: boolean): object {
   const capabilities = new Map<string, object | undefined>([
     ['general', isOnNode ? undefined : { capabilities: { add: ['SYS_PTRACE'] } }],

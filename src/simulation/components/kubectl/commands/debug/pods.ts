@@ -9,9 +9,9 @@ interface Container {
   readonly [field: string]: unknown;
 }
 
-/** A copy of a pod to look into. Source: kubectl cmd/debug/debug.go, generatePodCopyWithDebugContainer. */
+/** Builds a copy of a pod for debugging. Source: kubectl cmd/debug/debug.go, generatePodCopyWithDebugContainer. */
 export function copyOf({ metadata, spec }: KubeObject, name: string, { dashed, flags }: Invocation): KubeObject {
-  // The old profile, and a call that changes images only, leave the rest of the pod as it is.
+  // The legacy profile, and a call that only changes images, leave the rest of the pod unchanged.
   const imagesOnly = flags.text('image') === '' && flags.text('container') === '';
   const isLegacy = flags.text('profile') === 'legacy';
   const keeps = (what: string): boolean => imagesOnly || flags.bool(`keep-${what}`);
@@ -74,7 +74,7 @@ function replaced(container: Container, dashed: readonly string[] | undefined, f
   } as Container;
 }
 
-/** A pod that sees a node's own processes, network and files. Source: the same, generateNodeDebugPod. */
+/** Builds a pod with access to a node's processes, network and files. Source: the same, generateNodeDebugPod. */
 export function nodePod(
   { metadata }: KubeObject,
   suffix: string,

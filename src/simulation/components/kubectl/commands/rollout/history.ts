@@ -22,7 +22,7 @@ import {
   workloadsOf,
 } from './workloads.ts';
 
-/** A revision: its number, why it was made and what its pods look like. */
+/** A revision's number, change cause and pod template. */
 export interface Revision {
   readonly number: number;
   readonly cause: string;
@@ -50,7 +50,7 @@ export const history: Command = {
   },
 };
 
-/** The object that holds a revision: the newest, when none is asked for. */
+/** Returns the object that holds a revision, by default the newest. */
 function* historyObject(session: Session, info: Info, wanted: number): Process<KubeObject> {
   const deployment = info.mapping.kind === 'Deployment';
   const objects = deployment
@@ -65,7 +65,7 @@ function* historyObject(session: Session, info: Info, wanted: number): Process<K
   );
 }
 
-/** Kinds with pods that have no revisions of their own. */
+/** Kinds that have pods but no revision history. */
 const visited = ['Job', 'Pod', 'ReplicaSet', 'ReplicationController', 'CronJob'];
 
 /** The revisions of a workload, oldest first. */

@@ -64,14 +64,14 @@ function* undoDeployment(session: Session, flags: Flags, info: Info, toRevision:
   return 'rolled back';
 }
 
-/** What `--dry-run=client` tells: the pods to come. */
+/** Describes the resulting pod template, for `--dry-run=client`. */
 function templateText(template: KubeObject): string {
   const lines = new Lines();
   describePodTemplate(template, lines);
   return lines.text;
 }
 
-/** The set with that revision; 0 means the one before the newest. */
+/** Returns the object with that revision. 0 means the previous revision. */
 function chosen(
   revisions: readonly { readonly object: KubeObject; readonly number: number }[],
   wanted: number,
@@ -103,7 +103,10 @@ const ownAnnotations = [
   'deprecated.deployment.rollback.to',
 ];
 
-/** The old set's annotations, but the Deployment's own of those that controllers and kubectl write. */
+/**
+ * Returns the old ReplicaSet's annotations, but keeps the Deployment's values for those that controllers and kubectl
+ * write.
+ */
 function annotationsOf(deployment: KubeObject, set: KubeObject): Readonly<Record<string, string>> {
   const kept = Object.entries(deployment.metadata.annotations ?? {}).filter(([key]) => ownAnnotations.includes(key));
   const restored = Object.entries(set.metadata.annotations ?? {}).filter(([key]) => !ownAnnotations.includes(key));

@@ -32,7 +32,7 @@ export const groupKind = (mapping: Mapping): string =>
 export const REVISION = 'deployment.kubernetes.io/revision';
 export const CHANGE_CAUSE = 'kubernetes.io/change-cause';
 
-/** The revision that an annotation tells, 0 when there is none. */
+/** Reads the revision annotation, or returns 0 if there is none. */
 export const revisionOf = (object: KubeObject): number => Number(object.metadata.annotations?.[REVISION] ?? 0);
 
 /** ReplicaSets of a Deployment, in the order of the listing. */

@@ -85,7 +85,7 @@ function* listAll(session: Session, flags: Flags, resources: readonly string[]):
 const matching = (flags: Flags, info: Info): readonly Container[] =>
   containersOf(info.object, info.mapping).filter(({ name }) => selects(flags.text('containers'), name));
 
-/** `*` stands for any letters. */
+/** Matches a name against a pattern in which `*` matches any characters. */
 const selects = (pattern: string, name: string): boolean =>
   compileRegExp(
     `^${pattern

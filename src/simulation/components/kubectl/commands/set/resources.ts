@@ -38,7 +38,7 @@ export const setResources: Command = {
   },
 };
 
-/** 'cpu=1,memory=1Gi'; undefined for nothing. */
+/** Parses 'cpu=1,memory=1Gi'. Returns undefined for an empty string. */
 export function amounts(list: string): Record<string, string> | undefined {
   if (list === '') return undefined;
   return Object.fromEntries(

@@ -29,7 +29,10 @@ export const templateFlags = [
   text('field-manager'),
 ];
 
-/** Changes the pod templates of what the arguments name, and prints `… image updated`. What `change` complains of is told at the end. */
+/**
+ * Changes the pod templates of the named objects and prints a message such as `… image updated`. Errors from `change`
+ * are reported at the end.
+ */
 export function* changeTemplates(
   session: Session,
   flags: Flags,

@@ -11,7 +11,7 @@ import { deprecated, type Kustomization, type Workspace } from './plan.ts';
 import { renamed } from './names.ts';
 import { annotated, withImages, withNamespace, withReplicas } from './transform.ts';
 
-/** An object on its way; a generated one gets a hash behind its name in the end. */
+/** An object being built. If `hashed`, a content hash is appended to its name at the end. */
 export interface Resource {
   readonly object: KubeObject;
   readonly hashed: boolean;
@@ -19,7 +19,7 @@ export interface Resource {
 
 export const kustomizationNames = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
 
-/** The manifest that a kustomization makes. Source: sigs.k8s.io/kustomize v5.5, for the fields of Kustomization. */
+/** Builds the manifest for a kustomization. Source: sigs.k8s.io/kustomize v5.5, for the fields of Kustomization. */
 export function kustomize(session: Workspace, folder: string): string {
   const built = resourcesIn(session, folder);
   const named = renamed(built, ({ object, hashed }) =>
@@ -98,5 +98,5 @@ function transformed(
   );
 }
 
-/** Kinds whose names are no names of theirs alone. */
+/** Kinds whose names are never given a prefix or suffix. */
 const nameless = ['CustomResourceDefinition', 'APIService', 'Namespace'];

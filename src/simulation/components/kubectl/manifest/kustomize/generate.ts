@@ -3,7 +3,7 @@ import { fail } from '../../errors.ts';
 import type { Resource } from './build.ts';
 import type { Generator, GeneratorOptions, Kustomization, Workspace } from './plan.ts';
 
-/** A ConfigMap or Secret of literals, files and lines of `KEY=value`. */
+/** Generates a ConfigMap or Secret from literals, files and `KEY=value` lines. */
 export function generate(
   session: Workspace,
   folder: string,

@@ -5,7 +5,10 @@ type Map = Readonly<Record<string, string>>;
 /** A part of an object: its fields have unknown types. */
 type Data = KubeObject;
 
-/** Puts labels on an object and, where they are wanted there, into its selector and its pods. Source: kustomize api/internal/konfig/builtinpluginconsts, commonlabels.go. */
+/**
+ * Adds labels to an object and, if requested, to its selector and pod template. Source: kustomize
+ * api/internal/konfig/builtinpluginconsts, commonlabels.go.
+ */
 export function labelled(plan: Kustomization, object: KubeObject): KubeObject {
   const sets = [
     ...(plan.commonLabels ? [{ pairs: plan.commonLabels, includeSelectors: true }] : []),
@@ -33,7 +36,7 @@ const withLabels = <T extends { readonly metadata?: KubeObject['metadata'] }>(ob
   metadata: { ...object.metadata, labels: { ...object.metadata?.labels, ...pairs } },
 });
 
-/** The pods that an object will make. */
+/** Applies a change to an object's pod template. */
 export function mapTemplate(object: Data, change: (template: Data) => Data): Data {
   const { spec } = object;
   if (object.kind === 'CronJob' && spec?.jobTemplate?.spec?.template) {

@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../../../apimachinery/meta.ts';
 import type { Resource } from './build.ts';
 
-/** By the field in which a reference stands: the kind it refers to and the field with the name. */
+/** Maps each reference field to the kind that it refers to and the field that holds the name. */
 const references: ReadonlyMap<string, readonly [kind: string, field: string]> = new Map([
   ['configMap', ['ConfigMap', 'name']],
   ['configMapRef', ['ConfigMap', 'name']],
@@ -20,7 +20,7 @@ const plainReferences: ReadonlyMap<string, string> = new Map([
 
 type NameOf = (kind: string, name: string) => string;
 
-/** Gives every object its new name, and every reference to it. */
+/** Renames every object and updates the references to it. */
 export function renamed(resources: readonly Resource[], name: (resource: Resource) => string): readonly Resource[] {
   const names = new Map(resources.map((one) => [`${one.object.kind}/${one.object.metadata.name}`, name(one)]));
   const nameOf: NameOf = (kind, old) => names.get(`${kind}/${old}`) ?? old;
@@ -46,7 +46,7 @@ function referring(value: unknown, field: string, nameOf: NameOf): unknown {
   const known = references.get(field);
   if (known && typeof changed[known[1]] === 'string')
     return { ...changed, [known[1]]: nameOf(known[0], changed[known[1]] as string) };
-  // A projected secret, a pull secret, or something that says its kind itself.
+  // Handle projected Secrets, pull secrets, and references that include their own kind.
   if ((field === 'secret' || field === 'imagePullSecrets') && typeof changed.name === 'string')
     return { ...changed, name: nameOf('Secret', changed.name) };
   if (['scaleTargetRef', 'roleRef', 'subjects'].includes(field) && typeof changed.kind === 'string')

@@ -35,6 +35,6 @@ function rank(kind: string): number {
 const key = ({ apiVersion, kind, metadata }: KubeObject): string =>
   `${apiVersion}/${kind}|${metadata.namespace ?? ''}|${metadata.name ?? ''}`;
 
-/** What others need comes before them. Source: kustomize api/resmap, legacy order. */
+/** Sorts dependencies before the objects that use them. Source: kustomize api/resmap, legacy order. */
 export const byKind = (a: KubeObject, b: KubeObject): number =>
   rank(a.kind) - rank(b.kind) || compareStrings(key(a), key(b));

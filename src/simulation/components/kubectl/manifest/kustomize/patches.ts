@@ -11,7 +11,7 @@ import { readYaml } from '../../../../../yaml/index.ts';
 import type { Resource } from './build.ts';
 import type { Kustomization, Patch, Target, Workspace } from './plan.ts';
 
-/** Applies the plan's patches in their order, each to all that it means. */
+/** Applies the kustomization's patches in order, each to all of its targets. */
 export function patched(
   session: Workspace,
   folder: string,

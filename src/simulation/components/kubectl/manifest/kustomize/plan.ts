@@ -5,7 +5,7 @@ export type Workspace = Pick<Session, 'err'> & {
   readonly context: Pick<Session['context'], 'readFile' | 'listFiles' | 'absolutePath'>;
 };
 
-/** What a generator makes a ConfigMap or Secret of. */
+/** The inputs of a ConfigMap or Secret generator. */
 export interface Generator {
   readonly name: string;
   readonly namespace?: string;
@@ -51,7 +51,10 @@ export interface Labels {
   readonly includeTemplates?: boolean;
 }
 
-/** The plain part of a kustomization: resources, names, namespace, labels, annotations, images, replicas, generators and patches. */
+/**
+ * The supported part of a kustomization: resources, names, namespace, labels, annotations, images, replicas, generators
+ * and patches.
+ */
 export interface Kustomization {
   readonly resources?: readonly string[];
   readonly bases?: readonly string[];
@@ -72,7 +75,7 @@ export interface Kustomization {
   readonly patchesJson6902?: readonly Patch[];
 }
 
-/** Fields that kustomize wants to be replaced. */
+/** The deprecated kustomize fields and their replacements. */
 export const deprecated: readonly (readonly [keyof Kustomization, string])[] = [
   ['bases', 'resources'],
   ['commonLabels', 'labels'],

@@ -7,7 +7,7 @@ import type { Image, Kustomization } from './plan.ts';
 /** A part of an object: its fields have unknown types. */
 type Data = KubeObject;
 
-/** The plan's namespace on everything that lives in one, and on the accounts that bindings name. */
+/** Sets the kustomization's namespace on namespaced objects and on the ServiceAccounts that bindings reference. */
 export function withNamespace({ namespace }: Kustomization, object: KubeObject): KubeObject {
   if (!namespace) return object;
   if (object.kind === 'Namespace') return { ...object, metadata: { ...object.metadata, name: namespace } };
