@@ -1,7 +1,10 @@
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 const UNREADABLE = '\ufffd';
 
-/** The text of a `!!binary` scalar, each byte that is no UTF-8 as U+FFFD; undefined when it is no base64. */
+/**
+ * Decodes a `!!binary` scalar, replacing each byte that isn't valid UTF-8 with U+FFFD. Returns undefined for invalid
+ * base64.
+ */
 export function binaryText(encoded: string): string | undefined {
   const digits = encoded.replace(/[\r\n]/g, '');
   if (digits.length % 4 !== 0 || !/^[A-Za-z0-9+/]*={0,2}$/.test(digits)) return undefined;
@@ -16,7 +19,7 @@ export function binaryText(encoded: string): string | undefined {
   return fromPercent(percent);
 }
 
-/** UTF-8 written as `%c3%a9`, with a mark for what cannot be read. */
+/** Decodes percent-encoded UTF-8 such as `%c3%a9`, with a replacement character for each invalid byte. */
 function fromPercent(text: string): string {
   return text.replace(/(%[0-7].)+|%[cd].%[89ab].|%e.(%[89ab].){2}|%f[0-4](%[89ab].){3}|%../g, (part) => {
     try {

@@ -2,13 +2,13 @@ import { type Cursor, END, isBlank, isBreak, isGap } from './cursor.ts';
 
 interface Header {
   readonly folds: boolean;
-  /** `-` drops the line feeds at the end, `+` keeps all, nothing keeps one. */
+  /** The chomping indicator: `-` drops trailing newlines, `+` keeps all of them, and '' keeps one. */
   readonly chomp: string;
-  /** Spaces further in than what is around it, 0 when the text itself shows it. */
+  /** The indentation indicator, relative to the parent. 0 means that it's detected from the text. */
   readonly indent: number;
 }
 
-/** Reads a text behind `|` or `>`. `parent` is the indentation around it, -1 for none. */
+/** Reads a block scalar after `|` or `>`. `parent` is the enclosing indentation, or -1 at the top level. */
 export function blockText(cursor: Cursor, parent: number): { readonly text: string; readonly end: number } {
   const start = cursor.offset;
   const { folds, chomp, indent: given } = header(cursor, start);
@@ -55,7 +55,7 @@ function header(cursor: Cursor, start: number): Header {
   return { folds, chomp, indent };
 }
 
-/** Over lines with nothing in them, and the indentation of the one behind; `indent` 0 takes any. */
+/** Skips empty lines and the next line's indentation. If `indent` is 0, any amount is skipped. */
 function emptyLines(
   cursor: Cursor,
   indent: number,

@@ -2,18 +2,18 @@ import { YamlError } from './error.ts';
 import { parseYaml } from './parser.ts';
 import { type ReadOptions, valueOf } from './values.ts';
 
-/** One document of a text as it was written. `firstLine` is the line, from 1, on which its text begins. */
+/** The source text of one document. `firstLine` is the line on which it starts, counted from 1. */
 export interface DocumentText {
   readonly text: string;
   readonly firstLine: number;
   readonly index: number;
-  /** What stands behind the `---` that ends it and may not, and on which line. */
+  /** Invalid text after the `---` that ends the document, and its line. */
   readonly separator?: { readonly text: string; readonly line: number };
 }
 
 /**
- * Splits a text at the lines that begin with `---`, wherever they stand; documents without a word are left out.
- * Source: kubernetes v1.32 apimachinery util/yaml/decoder.go, YAMLReader.
+ * Splits a text at every line that starts with `---`, regardless of context. Blank documents are omitted. Source:
+ * kubernetes v1.32 apimachinery util/yaml/decoder.go, YAMLReader.
  */
 export function splitDocuments(text: string): DocumentText[] {
   const documents: DocumentText[] = [];
@@ -40,7 +40,7 @@ export function splitDocuments(text: string): DocumentText[] {
 }
 
 /**
- * The JSON value of a text's first document, as kubectl reads it; null for a text without one. Throws a YamlError.
+ * Parses a text's first document to JSON, as kubectl does. Returns null if there is no document. Throws a YamlError.
  * Differs: a document can have at most 1,000 levels of nesting and 100,000 aliases, to stay within a browser's stack
  * and time limits.
  */
@@ -48,7 +48,7 @@ export function readYaml(text: string, options?: ReadOptions): unknown {
   return valueOf(parseYaml(text), options);
 }
 
-/** As `readYaml`, with what is wrong as a value. */
+/** Like `readYaml`, but returns the error instead of throwing it. */
 export function tryYaml(
   text: string,
   options?: ReadOptions,

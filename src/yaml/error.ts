@@ -1,9 +1,9 @@
 /**
- * Why a text is no YAML. The message is goyaml's, to the letter, which is what kubectl prints behind "error converting
- * YAML to JSON: "; its line is not always the one that people see, which follows from `offset`.
+ * A YAML syntax error. The message is exactly goyaml's, which kubectl prints after "error converting YAML to JSON: ".
+ * Its line number isn't always accurate, so use `offset` for the real position.
  */
 export class YamlError extends Error {
-  /** The place of the complaint in the text, in UTF-16 units from 0. */
+  /** The error's offset in the text, in UTF-16 code units from 0. */
   readonly offset: number;
   /** The message without "yaml: line 3: " before it. */
   readonly reason: string;
@@ -15,10 +15,10 @@ export class YamlError extends Error {
   }
 }
 
-/** A complaint with the line that goyaml names. It never names line 0. */
+/** Formats a message with its line number, as goyaml does. Line 0 is omitted. */
 export const atLine = (line: number, reason: string): string =>
   line > 0 ? `yaml: line ${line}: ${reason}` : `yaml: ${reason}`;
 
-/** How many lines have ended before an offset. */
+/** Counts the line breaks before an offset. */
 export const linesBefore = (text: string, offset: number): number =>
   text.slice(0, offset).match(/\r\n|[\n\r\x85\u2028\u2029]/g)?.length ?? 0;

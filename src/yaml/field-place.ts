@@ -8,30 +8,32 @@ export interface Position {
   readonly column: number;
 }
 
-/** The line and column of an offset; the end of a text is behind its last word. */
+/** Returns an offset's line and column. Offsets in trailing whitespace map to the end of the last word. */
 export function positionAt(text: string, offset: number): Position {
   const before = text.slice(0, Math.min(offset, text.trimEnd().length));
   return { line: before.split('\n').length, column: before.length - before.lastIndexOf('\n') };
 }
 
-/** The offset at which a line begins, which count from 1. */
+/** Returns the offset at which a line starts. Lines count from 1. */
 export const lineStart = (text: string, line: number): number =>
   text
     .split('\n')
     .slice(0, line - 1)
     .reduce((sum, row) => sum + row.length + 1, 0);
 
-/** Where something stands in a text: the offsets of its first character and behind its last. */
+/** A range in a text, from the offset of its first character to the offset after its last. */
 export interface Range {
   readonly from: number;
   readonly to: number;
 }
 
-/** `spec.containers[0].image` to its steps; a name in brackets, as in `labels[a.b]`, is one step. */
+/**
+ * Splits a path such as `spec.containers[0].image` into steps. A name in brackets, as in `labels[a.b]`, is one step.
+ */
 export const stepsOf = (field: string): string[] =>
   [...field.matchAll(/\[([^\]]*)\]|([^.[\]]+)/g)].map(([, bracket, name]) => bracket ?? name!);
 
-/** The place of the deepest step that exists: a missing field is shown at what is around it. */
+/** Returns the range of the deepest step that exists, so a missing field is shown at its parent. */
 export function rangeOf(root: YamlNode, steps: readonly string[]): Range {
   let node: YamlNode | undefined = root;
   let range = rangeAt(root);
@@ -60,7 +62,10 @@ function child(
   return pair && { value: pair[1], range: { from: pair[0].start, to: Math.max(pair[0].end, pair[1].end) } };
 }
 
-/** Where a field such as `spec.containers[0].image` stands in a document, or what is around it; undefined in a text that is no YAML. */
+/**
+ * Returns the position of a field such as `spec.containers[0].image`, or of its closest existing parent. Returns
+ * undefined for invalid YAML.
+ */
 export function positionOf(text: string, field: string): Position | undefined {
   try {
     const root = parseYaml(text);

@@ -1,13 +1,13 @@
-/** Go keeps whole numbers below it as what they are, and others as floats. */
+/** Go keeps integers below this limit as integers, and larger ones as floats. */
 export const BEYOND_64_BITS = 18_446_744_073_709_551_616;
 
-/** A number as Go writes it: whole ones of up to 64 bits in full, others with an exponent from a million on. */
+/** Formats a number as Go does: integers of up to 64 bits in full, and others with an exponent from one million up. */
 export function goNumber(value: number): string {
   if (Number.isInteger(value) && Math.abs(value) < BEYOND_64_BITS) return String(BigInt(value));
   return goFloat(value, value.toExponential());
 }
 
-/** As `goNumber` for a key, which is a float of 32 bits: with the fewest digits that tell it from its neighbours. */
+/** Like `goNumber`, but for a key, which is a 32-bit float. Uses the fewest digits that identify it. */
 export function goFloat32(value: number): string {
   const near = Math.fround(value);
   let digits = 1;

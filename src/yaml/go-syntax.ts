@@ -1,7 +1,7 @@
 import type { YamlNode } from './nodes.ts';
 import { type Scalar, scalarOf } from './scalars.ts';
 
-/** A node as Go's `%#v` prints the value that goyaml makes of it: part of what it says of keys that are none. */
+/** Formats a node as Go's `%#v` prints goyaml's value for it. Errors about invalid keys include this. */
 export function goSyntax(node: YamlNode | undefined): string {
   if (node === undefined) return 'interface {}(nil)';
   if (node.kind === 'alias') return goSyntax(node.target);

@@ -5,8 +5,8 @@ import type { YamlNode } from './nodes.ts';
 import { isWhole, scalarOf } from './scalars.ts';
 
 /**
- * The name that a key has in JSON, where all are text: `80: x` becomes `"80"`.
- * Source: sigs.k8s.io/yaml v1.4 yaml.go, convertToJSONableObject (behaviour and messages).
+ * Converts a key to its JSON name, which is always a string: `80: x` becomes `"80"`. Source: sigs.k8s.io/yaml v1.4
+ * yaml.go, convertToJSONableObject (behavior and messages).
  */
 export function nameOfKey(key: YamlNode, value: YamlNode): string {
   const meant = key.kind === 'alias' ? key.target : key;
@@ -19,6 +19,6 @@ export function nameOfKey(key: YamlNode, value: YamlNode): string {
   throw new YamlError(reason, key.start, reason);
 }
 
-/** Names of what is no number differ from Go's. */
+/** NaN and the infinities use YAML's names instead of Go's. */
 const floatName = (value: number): string =>
   Number.isNaN(value) ? '.nan' : Number.isFinite(value) ? goFloat32(value) : value > 0 ? '.inf' : '-.inf';

@@ -2,8 +2,8 @@ const isLetter = (rune: string): boolean => /\p{L}/u.test(rune);
 const isDigit = (rune: string | undefined): boolean => rune !== undefined && /\p{Nd}/u.test(rune);
 
 /**
- * The order in which goyaml writes keys: `a2` before `a10`, and what is no letter before letters.
- * Source: sigs.k8s.io/yaml v1.4 goyaml.v2 sorter.go, keyList.Less (behaviour).
+ * Compares keys in the order that goyaml writes them: `a2` before `a10`, and non-letters before letters. Source:
+ * sigs.k8s.io/yaml v1.4 goyaml.v2 sorter.go, keyList.Less (behavior only).
  */
 export function compareKeys(one: string, other: string): number {
   if (one === other) return 0;
@@ -17,9 +17,9 @@ export function compareKeys(one: string, other: string): number {
 
 const byCode = (a: string, b: string): number => a.codePointAt(0)! - b.codePointAt(0)!;
 
-/** By the numbers that stand at the first difference, then by how long they are. */
+/** Compares the numbers at the first difference by value, then by length. */
 function byNumber(a: readonly string[], b: readonly string[], at: number): number {
-  // Behind another digit a zero counts as one.
+  // A zero after another digit is significant, so a leading 1 is added to preserve it.
   const lead = (a[at] === '0' || b[at] === '0') && followsNumber(a, at) ? '1' : '';
   const [x, y] = [lead + digitsAt(a, at), lead + digitsAt(b, at)];
   return Number(x) - Number(y) || x.length - y.length;

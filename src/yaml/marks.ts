@@ -4,7 +4,7 @@ const isNameChar = (char: string | undefined): boolean => char !== undefined && 
 const isUriChar = (char: string | undefined): boolean =>
   char !== undefined && /[0-9A-Za-z_\-;/?:@&=+$.!~*'()%,[\]]/.test(char);
 
-/** The name behind `&` or `*`. */
+/** Reads the name after `&` or `*`. */
 export function anchorName(cursor: Cursor): string {
   const start = cursor.offset;
   cursor.skip();
@@ -60,7 +60,7 @@ function uri(cursor: Cursor, start: number): string {
   }
 }
 
-/** `%YAML 1.1` or `%TAG !e! tag:example.com,2000:`, as its words. */
+/** Reads a directive such as `%YAML 1.1` or `%TAG !e! tag:example.com,2000:` and returns its words. */
 export function directive(cursor: Cursor): readonly string[] {
   const start = cursor.offset;
   cursor.skip();

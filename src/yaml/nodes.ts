@@ -1,17 +1,17 @@
 interface Written {
-  /** Offsets of the first character and behind the last. */
+  /** The offset of the first character. `end` is the offset after the last. */
   readonly start: number;
   readonly end: number;
-  /** Aliases may stand for it. */
+  /** Whether it has an anchor that aliases can refer to. */
   readonly isNamed?: boolean;
-  /** `tag:yaml.org,2002:int` or somebody's own; undefined where none is written. */
+  /** `tag:yaml.org,2002:int` or a custom tag. Undefined if none is written. */
   readonly tag?: string;
 }
 
 export interface ScalarNode extends Written {
   readonly kind: 'scalar';
   readonly text: string;
-  /** Without quotes, so that it may mean a number or a word. */
+  /** Whether it's unquoted, so that it may resolve to a number, a boolean or null. */
   readonly plain: boolean;
 }
 
@@ -25,7 +25,7 @@ export interface MappingNode extends Written {
   readonly pairs: readonly (readonly [key: YamlNode, value: YamlNode])[];
 }
 
-/** `*name`: the node that it stands for, undefined inside of that node itself. */
+/** `*name`. `target` is the anchored node, or undefined if the alias is inside that node. */
 interface AliasNode extends Written {
   readonly kind: 'alias';
   readonly name: string;
@@ -34,5 +34,5 @@ interface AliasNode extends Written {
 
 export type YamlNode = ScalarNode | SequenceNode | MappingNode | AliasNode;
 
-/** What `!!` stands for. */
+/** The prefix that `!!` expands to. */
 export const CORE_TAGS = 'tag:yaml.org,2002:';

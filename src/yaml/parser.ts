@@ -3,11 +3,11 @@ import { CORE_TAGS, type MappingNode, type SequenceNode, type YamlNode } from '.
 import { refuseControls, Scanner } from './scanner.ts';
 import type { Token, TokenKind } from './tokens.ts';
 
-/** What may stand where a node is wanted: in a block everything, behind a key also a list that is not indented. */
+/** The context of a node. A block allows every kind of node, and after a key an unindented sequence is allowed too. */
 type Where = 'flow' | 'block' | 'behind-key';
 
 /**
- * The first document of a text as nodes with their places; undefined when there is none. Throws a YamlError.
+ * Parses a text's first document into nodes with positions. Returns undefined if there is none. Throws a YamlError.
  * Source of the messages: sigs.k8s.io/yaml v1.4 goyaml.v2, parserc.go.
  */
 export function parseYaml(text: string): YamlNode | undefined {
@@ -15,14 +15,14 @@ export function parseYaml(text: string): YamlNode | undefined {
   return new Parser(text).document();
 }
 
-/** What is refused in the end shall not cost seconds first. goyaml takes a million. */
+/** goyaml allows a million. The lower limit avoids spending seconds on a document that is rejected anyway. */
 const MAX_ALIASES = 100_000;
 const noRoot: readonly TokenKind[] = ['directive', 'document-start', 'document-end', 'end'];
 
 class Parser {
   readonly #text: string;
   readonly #scanner: Scanner;
-  /** What each name stands for at this point; undefined while it is being read. */
+  /** The current node of each anchor. It's undefined while that node is still being parsed. */
   readonly #anchors = new Map<string, YamlNode | undefined>();
   readonly #handles = new Map([
     ['!', '!'],
@@ -43,7 +43,7 @@ class Parser {
     const hasHead = kind === 'directive' || kind === 'document-start';
     if (hasHead) this.#head();
     const root = hasHead && noRoot.includes(this.#scanner.peek().kind) ? this.#nothing() : this.#node('block');
-    // What cannot be read right behind the document is part of it.
+    // A scan error right after the document counts as part of it.
     this.#scanner.peek();
     return root;
   }
@@ -63,15 +63,15 @@ class Parser {
     return this.#scanner.peek().kind === kind;
   }
 
-  /** `context` is the offset at which the thing began that cannot be read. */
+  /** `context` is the offset at which the invalid construct starts. */
   #fail(reason: string, { kind, start } = this.#scanner.peek(), context = 0): never {
-    // goyaml's parser counts lines from 0, and sees the end of a text on a line of its own.
+    // goyaml's parser counts lines from 0, and puts the end of the text on its own line.
     const endsLine = kind === 'end' && !/(^|[\n\r\x85\u2028\u2029])$/.test(this.#text.slice(0, start));
     const line = linesBefore(this.#text, start) + (endsLine ? 1 : 0);
     throw new YamlError(reason, start, atLine(line || linesBefore(this.#text, context), reason));
   }
 
-  /** What stands for a value that is not there. */
+  /** Returns the empty scalar that represents a missing value. */
   #nothing(offset = this.#scanner.peek().start): YamlNode {
     return { kind: 'scalar', text: '', plain: true, start: offset, end: offset };
   }
@@ -88,7 +88,7 @@ class Parser {
     return { kind: 'alias', name: text, target: this.#anchors.get(text), start, end };
   }
 
-  /** A node behind an anchor and a tag, one of each at most, in any order. */
+  /** Parses a node with at most one anchor and one tag, in either order. */
   #described(where: Where, start: number): YamlNode {
     let [anchor, tag]: (string | undefined)[] = [];
     for (;;) {
@@ -139,7 +139,7 @@ class Parser {
     return { kind: 'sequence', items, start, end: items.at(-1)?.end ?? start };
   }
 
-  /** A list that is not further in than its key has no end of its own. */
+  /** Parses a sequence that isn't indented under its key, and so has no end token. */
   #openSequence(): SequenceNode {
     const { start } = this.#scanner.peek();
     const items: YamlNode[] = [];
@@ -155,7 +155,7 @@ class Parser {
     this.#scanner.next();
   }
 
-  /** A part of a block mapping, or nothing when the next part or the end comes instead. */
+  /** Parses a key or value in a block, or returns an empty scalar if it's missing. */
   #inBlock(where: Where): YamlNode {
     const { kind } = this.#scanner.peek();
     return kind === 'key' || kind === 'value' || kind === 'block-end' ? this.#nothing() : this.#node(where);
@@ -211,12 +211,12 @@ class Parser {
     return [key, this.#inFlow(end)];
   }
 
-  /** A part of a flow collection, or nothing when a comma or the end comes instead. */
+  /** Parses an item of a flow collection, or returns an empty scalar if a comma or the end comes first. */
   #inFlow(end: ']' | '}'): YamlNode {
     return this.#sees(',') || this.#sees(end) ? this.#nothing() : this.#node('flow');
   }
 
-  /** Over the comma between two parts; a last one may stand before the end. */
+  /** Consumes the comma between items and returns whether another item follows. A trailing comma is allowed. */
   #hasMore(end: ']' | '}', before: number, start: number): boolean {
     if (this.#sees(end)) return false;
     if (before === 0) return true;

@@ -5,11 +5,11 @@ const endsInFlow = new Set([',', '?', '[', ']', '{', '}']);
 interface PlainText {
   readonly text: string;
   readonly end: number;
-  /** A line ended behind it, so that a key may follow. */
+  /** Whether a line break followed it, so that a key may come next. */
   readonly endedLine: boolean;
 }
 
-/** Reads text without quotes, which goes on over lines that are indented by at least `indent`. */
+/** Reads an unquoted scalar, which continues on lines that are indented by at least `indent`. */
 export function plainText(cursor: Cursor, indent: number, inFlow: boolean): PlainText {
   const start = cursor.offset;
   let text = '';
@@ -41,8 +41,8 @@ function endsHere(cursor: Cursor, inFlow: boolean): boolean {
 }
 
 /**
- * Over blanks and line breaks. What they mean: the blanks themselves within a line, a space for one break, one line
- * feed less than there are for several. `onTab` is told the column of each tab behind a break.
+ * Skips blanks and line breaks, and returns their folded value: the blanks themselves within a line, a space for one
+ * break, and n − 1 line feeds for n breaks. `onTab` gets the column of each tab after a break.
  */
 export function gapBetween(
   cursor: Cursor,
@@ -56,7 +56,7 @@ export function gapBetween(
   return { text: first === '\n' ? more || ' ' : first + more, endedLine: true };
 }
 
-/** Over blanks and line breaks behind a first break, which counts for itself. */
+/** Skips the blanks and line breaks after a first break, and returns those additional breaks. */
 export function furtherBreaks(cursor: Cursor, onTab?: (column: number) => void): string {
   let breaks = '';
   while (isBlank(cursor.code()) || isBreak(cursor.code())) {

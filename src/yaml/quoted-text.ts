@@ -28,7 +28,7 @@ const codeLengths = new Map([
   ['U', 8],
 ]);
 
-/** Reads text in single or double quotes; the cursor stands on the first of them, and then behind the last. */
+/** Reads a single- or double-quoted scalar. The cursor starts on the opening quote and ends after the closing one. */
 export function quotedText(cursor: Cursor): string {
   const start = cursor.offset;
   const quote = cursor.text[cursor.offset]!;

@@ -4,8 +4,9 @@ import { BEYOND_64_BITS } from './go-number.ts';
 import { CORE_TAGS, type ScalarNode } from './nodes.ts';
 
 /**
- * What text without quotes means to goyaml.v2, with which kubectl reads: `yes` and `on` are true, 0644 is octal, times
- * stay text and there are no base-60 numbers. Source: sigs.k8s.io/yaml v1.4 goyaml.v2 resolve.go (behaviour).
+ * The value of a scalar as goyaml.v2, which kubectl uses, resolves it: `yes` and `on` are true, 0644 is octal,
+ * timestamps stay strings, and there are no base-60 numbers. Source: sigs.k8s.io/yaml v1.4 goyaml.v2 resolve.go
+ * (behavior only).
  */
 export type Scalar = string | number | boolean | null;
 
@@ -30,13 +31,13 @@ export function resolvePlain(text: string): Scalar {
   return asWhole(plain) ?? asFraction(plain) ?? text;
 }
 
-/** What is too large for a number stays text. */
+/** A value that is too large for a float stays a string. */
 function asFraction(text: string): number | undefined {
   const value = fraction.test(text) ? Number(text) : NaN;
   return Number.isFinite(value) ? value : undefined;
 }
 
-/** Whether a number is written as a whole one, and fits into 64 bits. */
+/** Whether the text is an integer that fits in 64 bits. */
 export const isWhole = (text: string): boolean =>
   Math.abs(asWhole(text.replaceAll('_', '')) ?? Infinity) < BEYOND_64_BITS;
 
@@ -54,16 +55,16 @@ function asWhole(text: string): number | undefined {
   return sign === '-' && value !== 0 ? -value : value;
 }
 
-/** Whether other readers of YAML 1.1 would take it for a time: `2025-01-01` or `2025-01-01T00:00:00Z`. */
+/** Whether other YAML 1.1 parsers would read it as a timestamp: `2025-01-01` or `2025-01-01T00:00:00Z`. */
 export const isTime = (text: string): boolean =>
   /^\d{4}-\d\d?-\d\d?([Tt ]\d\d?:\d\d?:\d\d?(\.\d+)?( ?(Z|[-+]\d\d(:?\d\d)?))?)?$/.test(text);
 
-/** Whether other readers of YAML 1.1 would take it for a number to the base of 60. */
+/** Whether other YAML 1.1 parsers would read it as a base-60 number. */
 export const isBase60 = (text: string): boolean => /^[-+]?[0-9][0-9_]*(?::[0-5]?[0-9])+(?:\.[0-9_]*)?$/.test(text);
 
 const typed = new Set(['str', 'bool', 'int', 'float', 'null', 'timestamp']);
 
-/** What a scalar means with its quotes and its tag. Throws a YamlError when its tag asks for something else. */
+/** Resolves a scalar according to its quoting and tag. Throws a YamlError if it doesn't match its tag. */
 export function scalarOf({ text, plain, tag, start }: ScalarNode): Scalar {
   if (tag === undefined) return plain ? resolvePlain(text) : text;
   const type = tag.startsWith(CORE_TAGS) ? tag.slice(CORE_TAGS.length) : '';

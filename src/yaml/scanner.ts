@@ -6,38 +6,40 @@ import { plainText } from './plain-text.ts';
 import { quotedText } from './quoted-text.ts';
 import type { Token, TokenKind } from './tokens.ts';
 
-/** Something that is a key if a colon follows on its line. */
+/** A possible simple key: a token that becomes a key if a colon follows on the same line. */
 interface Candidate {
-  /** How many tokens came before it; NONE when there is no candidate. */
+  /** The token's index, or NONE if there is no candidate. */
   number: number;
   offset: number;
   line: number;
   column: number;
-  /** It stands where only a key may stand. */
+  /** Whether only a key is allowed at its position. */
   required: boolean;
 }
 
 const NONE = -1;
 const noCandidate = (): Candidate => ({ number: NONE, offset: 0, line: 0, column: 0, required: false });
 
-/** How far behind the beginning of a key its colon may stand. */
+/** The maximum distance from the start of a key to its colon. */
 const LONGEST_KEY = 1024;
-/** goyaml goes down 10,000 levels, which is further than the stack of a browser. */
+/** goyaml allows 10,000 levels, which would overflow a browser's stack. */
 const MAX_DEPTH = 1000;
 
 /**
- * Cuts a text into tokens, one at a time, as they are asked for: what is wrong behind the end of a document is nobody's business.
- * YAML 1.1, with the liberties and the messages of goyaml (sigs.k8s.io/yaml v1.4, goyaml.v2 scannerc.go).
+ * Tokenizes a text lazily, so that errors after the end of a document aren't reported. It implements YAML 1.1 with
+ * goyaml's deviations and messages (sigs.k8s.io/yaml v1.4, goyaml.v2 scannerc.go).
  */
 export class Scanner {
   readonly #cursor: Cursor;
-  /** Tokens not yet taken. A key is only known as one behind it, so that tokens are put in before it. */
+  /**
+   * Tokens that haven't been consumed yet. A key is recognized only at its colon, so tokens may be inserted before it.
+   */
   readonly #ready: Token[] = [];
   #taken = 0;
-  /** Columns of the block collections around. */
+  /** The columns of the enclosing block collections. */
   readonly #indents: number[] = [];
   #indent = -1;
-  /** One for each flow collection around, and one for the block outside. */
+  /** One candidate for each enclosing flow collection, and one for the block context. */
   readonly #candidates: Candidate[] = [noCandidate()];
   #keyAllowed = true;
   #ended = false;
@@ -70,7 +72,7 @@ export class Scanner {
     return false;
   }
 
-  /** Whether a colon here would still make a key of it. */
+  /** Whether a colon here would still make the candidate a key. */
   #isAlive(candidate: Candidate): boolean {
     if (candidate.number === NONE) return false;
     const { line, offset } = this.#cursor;
@@ -136,20 +138,20 @@ export class Scanner {
     this.#ready.push({ kind, start, end, text, plain, handle });
   }
 
-  /** Over some characters that are a token by themselves. */
+  /** Consumes an indicator of `length` characters as one token. */
   #sign(kind: TokenKind, length = 1): void {
     const start = this.#cursor.offset;
     this.#cursor.skip(length);
     this.#add(kind, start);
   }
 
-  /** Puts a token without characters before others that are ready. */
+  /** Inserts a zero-length token before other pending tokens. */
   #insert(kind: TokenKind, offset: number, number: number): void {
     const token: Token = { kind, start: offset, end: offset, text: '', plain: false, handle: '' };
     this.#ready.splice(number - this.#taken, 0, token);
   }
 
-  /** Begins a block collection when this column is further in than the one around. */
+  /** Starts a block collection if this column is indented further than the enclosing one. */
   #openBlock(kind: 'block-sequence' | 'block-mapping'): void {
     if (this.#opensBlock(this.#cursor.column)) this.#add(kind, this.#cursor.offset);
   }
@@ -293,10 +295,10 @@ export class Scanner {
   }
 }
 
-/** Characters that YAML has no place for. */
+/** Characters that YAML doesn't allow. */
 const control = /[^\t\n\r\x20-\x7e\x85\xa0-\ufffd]/;
 
-/** Throws when a text holds characters that no YAML may hold. Source: goyaml.v2 readerc.go. */
+/** Throws if a text contains characters that YAML doesn't allow. Source: goyaml.v2 readerc.go. */
 export function refuseControls(text: string): void {
   const at = text.search(control);
   if (at >= 0) throw new YamlError('control characters are not allowed', at);

@@ -19,16 +19,16 @@ export type TokenKind =
   | 'tag'
   | 'scalar';
 
-/** A piece of a text. There are millions in a large one, so that all have the same fields. */
+/** A token. All tokens have the same fields for performance, because a large text has millions of them. */
 export interface Token {
   readonly kind: TokenKind;
-  /** Offsets of the first character and behind the last. */
+  /** The offset of the first character. `end` is the offset after the last. */
   readonly start: number;
   readonly end: number;
   /** A scalar's text, an anchor's name, a tag. */
   readonly text: string;
-  /** Without quotes, so that it may mean a number or a word. */
+  /** Whether it's unquoted, so that it may resolve to a number, a boolean or null. */
   readonly plain: boolean;
-  /** What stands before a tag's own name: `!`, `!!`, `!e!`; empty for one that is written out. */
+  /** A tag's handle: `!`, `!!` or `!e!`. Empty for a verbatim tag. */
   readonly handle: string;
 }

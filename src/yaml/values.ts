@@ -4,11 +4,11 @@ import { CORE_TAGS, type MappingNode, type ScalarNode, type YamlNode } from './n
 import { type Scalar, scalarOf } from './scalars.ts';
 
 export interface ReadOptions {
-  /** Refuses a key that stands twice in one mapping. kubectl takes the last. */
+  /** Rejects duplicate keys in a mapping. Otherwise the last one wins, as in kubectl. */
   readonly uniqueKeys?: boolean;
 }
 
-/** As goyaml bounds the work that aliases make. Source: goyaml.v2 decode.go, allowedAliasRatio. */
+/** Limits alias expansion as goyaml does. Source: goyaml.v2 decode.go, allowedAliasRatio. */
 const [FEW_STEPS, MANY_STEPS] = [400_000, 4_000_000];
 const allowedRatio = (steps: number): number =>
   steps <= FEW_STEPS
@@ -21,13 +21,13 @@ type Fields = Record<string, unknown>;
 
 interface Built {
   readonly value: unknown;
-  /** An alias takes them again. */
+  /** The steps that building the value took. Each alias to it counts them again. */
   readonly steps: number;
 }
 
 /**
- * The JSON value of a document, as sigs.k8s.io/yaml v1.4, YAMLToJSON, makes it. What an alias stands for is shared, not
- * copied. Throws a YamlError.
+ * Converts a document to JSON as YAMLToJSON in sigs.k8s.io/yaml v1.4 does. Aliased values are shared, not copied.
+ * Throws a YamlError.
  */
 export function valueOf(root: YamlNode | undefined, options: ReadOptions = {}): unknown {
   return root === undefined ? null : new Builder(options).value(root);
@@ -103,7 +103,7 @@ class Builder {
   }
 }
 
-/** `__proto__` is a name like any other. */
+/** Treats `__proto__` as an ordinary key. */
 function put(fields: Fields, name: string, value: unknown): void {
   if (name !== '__proto__') fields[name] = value;
   else Object.defineProperty(fields, name, { value, enumerable: true, configurable: true, writable: true });

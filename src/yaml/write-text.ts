@@ -2,19 +2,22 @@ import { isBase60, isTime, resolvePlain } from './scalars.ts';
 
 /** How wide a line may get before it is folded at a space. */
 const BEST_WIDTH = 80;
-/** In bytes; longer keys stand behind a question mark. */
+/** In bytes. Longer keys are written with an explicit `?`. */
 const LONGEST_KEY = 128;
 
-/** Where a text is to stand. */
+/** The position at which a string is written. */
 interface TextPlace {
-  /** At which column its further lines begin. */
+  /** The column at which its continuation lines start. */
   readonly indent: number;
   readonly column: number;
   readonly isKey: boolean;
 }
 
 const lineBreak = /[\n\r\x85\u2028\u2029]/;
-/** What is only written by its number: goyaml counts everything beyond 16 bits among it, we also Unicode's own line breaks. */
+/**
+ * Characters that are written as escapes. As in goyaml, this includes everything beyond 16 bits. We also include
+ * Unicode's line separators.
+ */
 const special = /[^\n\x20-\x7e\xa0-\u2027\u202a-\ud7ff\ue000-\ufefe\uff00-\ufffd]/;
 
 export const isLongKey = (key: string): boolean => lineBreak.test(key) || byteLength(key) > LONGEST_KEY;
@@ -22,15 +25,15 @@ export const isLongKey = (key: string): boolean => lineBreak.test(key) || byteLe
 const byteLength = (text: string): number =>
   [...text].reduce((sum, rune) => sum + (rune < '\x80' ? 1 : rune < '\u0800' ? 2 : rune.length === 1 ? 3 : 4), 0);
 
-/** A text in the plainest way that reads back as the same text. */
+/** Writes a string in the plainest style that reads back as the same string. */
 export function writtenText(text: string, place: TextPlace): string {
   if (text.includes('\n')) return isBlock(text) && !place.isKey ? block(text, place) : doubleQuoted(text, place);
-  // A plain `<<` would merge; kubectl writes it so, and cannot read it again.
+  // An unquoted `<<` is a merge key. kubectl writes it unquoted and then can't read it back.
   if (!isItself(text) || (place.isKey && text === '<<') || special.test(text)) return doubleQuoted(text, place);
   return isPlain(text) ? folded(text, place) : folded(`'${text.replaceAll("'", "''")}'`, place);
 }
 
-/** Whether it means itself without quotes, to goyaml and to other readers of YAML 1.1. */
+/** Whether goyaml and other YAML 1.1 parsers read the unquoted text as the same string. */
 const isItself = (text: string): boolean => resolvePlain(text) === text && !isTime(text) && !isBase60(text);
 
 function isPlain(text: string): boolean {
@@ -38,7 +41,7 @@ function isPlain(text: string): boolean {
   return !/^[-?]([ \t]|$)|:([ \t]|$)| #/.test(text);
 }
 
-/** A block keeps no spaces before the end of a line. */
+/** Block style isn't used for text with spaces at the end of a line. */
 const isBlock = (text: string): boolean => !/ (\n|$)/.test(text) && !special.test(text);
 
 function block(text: string, { indent }: TextPlace): string {
@@ -90,7 +93,7 @@ function doubleQuoted(text: string, { indent, column, isKey }: TextPlace): strin
   let [out, at, wasSpace] = ['"', column + 1, false];
   for (const [i, rune] of runes.entries()) {
     if (rune === ' ' && !isKey && !wasSpace && at > BEST_WIDTH && i > 0 && i < runes.length - 1) {
-      // A space that begins the new line would be taken for its margin.
+      // A space at the start of the new line would be read as indentation.
       const guard = runes[i + 1] === ' ' ? '\\' : '';
       out += `\n${' '.repeat(indent)}${guard}`;
       at = indent + guard.length;

@@ -3,24 +3,24 @@ import { compareKeys } from './key-order.ts';
 import { isLongKey, writtenText } from './write-text.ts';
 
 /**
- * A value as kubectl prints YAML: keys sorted, lists not indented under their key, strings plain where that reads back
- * as the same string. Source: sigs.k8s.io/yaml v1.4 goyaml.v2, emitterc.go and encode.go (behaviour).
- * Differs: the key `<<` is written in quotes. kubectl writes it unquoted and then can't read it back.
+ * Formats a value as kubectl prints YAML: keys are sorted, lists aren't indented under their key, and strings are
+ * unquoted if they read back the same. Source: sigs.k8s.io/yaml v1.4 goyaml.v2, emitterc.go and encode.go (behavior
+ * only). Differs: the key `<<` is written in quotes. kubectl writes it unquoted and then can't read it back.
  */
 export function toYaml(value: unknown): string {
   return `${node(value, { indent: 0, column: 0, after: 'start' })}\n`;
 }
 
 interface Where {
-  /** The column at which a collection's parts begin. */
+  /** The column at which a collection's entries start. */
   readonly indent: number;
-  /** Where the line stands already. */
+  /** The current column in the line. */
   readonly column: number;
-  /** A collection begins on the line of a dash, but below its key. */
+  /** A collection starts on the same line after a dash, but on the next line after a key. */
   readonly after: 'start' | 'dash' | 'key';
 }
 
-/** What stands behind a key or a dash, with the space or the line break before it. */
+/** Formats the value after a key or dash, including the preceding space or line break. */
 function node(value: unknown, where: Where): string {
   const { indent, after } = where;
   const space = after === 'start' ? '' : ' ';

@@ -8,39 +8,42 @@ import type { NodeGroup } from './node-group.ts';
 import { Quotas } from './quotas.ts';
 import { Routes } from './routes.ts';
 
-/** From a new route until all of the network has it. */
+/** The time that a new route takes to propagate through the network. */
 const ROUTE_US = 2_000_000;
-/** How long a load balancer is in the making. */
+/** The time that it takes to create a load balancer. */
 const MAKING_US = 30_000_000;
 
-/** Made up, of the order that large providers ask: thousandths of a dollar an hour for a core, a GiB of memory, and a load balancer. */
+/**
+ * Invented prices, comparable to those of large providers, in thousandths of a dollar per hour for a core, a GiB of
+ * memory and a load balancer.
+ */
 const PRICES = { core: 32, gibibyte: 4, balancer: 25 } as const;
 
 const GIBIBYTE = 1_073_741_824;
 
-/** What was ordered. */
+/** The size of a requested machine. */
 export interface MachineOrder {
   readonly cpu: string;
   readonly memory: string;
 }
 
-/** Who rents the machines. */
+/** The cloud account that rents the machines. */
 interface Account {
   readonly region: string;
-  /** How labels call a zone. */
+  /** Returns a zone's name as it appears in labels. */
   readonly labelOf: (zone: string) => string;
-  /** Where pods have their addresses from. */
+  /** The address range for pods. */
   readonly clusterCidr: string;
-  /** How many machines he begins with. */
+  /** The initial number of machines. */
   readonly machines: number;
 }
 
-/** What the provider has written down: machines, load balancers and routes. It outlives the processes of its API. */
+/** The provider's persistent state: machines, load balancers and routes. It outlives the processes of its API. */
 export class Provider {
   readonly region: string;
-  /** Told when there is something new to see. */
+  /** Called when the state that viewers see has changed. */
   onChange: () => void = () => {};
-  /** The machines that come and go by their number; undefined when nobody orders any. */
+  /** The autoscaled group of machines, or undefined if there is none. */
   group: NodeGroup | undefined;
   readonly routes: Routes;
   private readonly quotas: Quotas;
@@ -59,7 +62,7 @@ export class Provider {
     this.network = new BalancerNetwork(engine, (name) => this.machines.get(name)?.machine);
   }
 
-  /** Where its load balancers take packets. */
+  /** The entry point for packets to its load balancers. */
   get gate(): { readonly machine: Machine; readonly kernel: Actor } {
     const { actor } = this.network.kernel;
     return { machine: actor.machine, kernel: actor };
@@ -70,19 +73,19 @@ export class Provider {
     this.onChange();
   }
 
-  /** Why there is no machine more to be had; undefined: there is. */
+  /** Returns why no more machines can be created, or undefined if one can. */
   refuseMachine(): CloudError | undefined {
     return this.quotas.refuse('machines', this.machineCount);
   }
 
-  /** Orders more machines for the group. Answers why not all of them come. */
+  /** Adds machines to the group. Returns the error if not all of them can be created. */
   order(by: number): CloudError | undefined {
     const refusal = this.group?.increase(by);
     this.onChange();
     return refusal;
   }
 
-  /** Lets the account have so much of something; as much as at first unless said otherwise. */
+  /** Sets a quota. Without `limit`, restores the initial one. */
   setQuota(quota: CloudQuota, limit?: number): void {
     this.quotas.set(quota, limit);
     this.onChange();
@@ -93,7 +96,7 @@ export class Provider {
     this.onChange();
   }
 
-  /** By its name or by its id; undefined when there is none any more. */
+  /** Finds an instance by name or provider ID. Returns undefined if it no longer exists. */
   instance(name: string): CloudInstance | undefined {
     const found = this.machines.get(name.slice(name.lastIndexOf('/') + 1));
     if (!found) return undefined;
@@ -113,7 +116,7 @@ export class Provider {
     return this.balancers.get(name);
   }
 
-  /** The load balancer of that name, which is ready at `readyAtUs`. */
+  /** Creates or updates the load balancer with that name. It's ready at its `readyAtUs`. */
   ensureBalancer(spec: CloudBalancerSpec): Balancer | CloudError {
     const known = this.balancers.get(spec.name);
     if (known) {
@@ -134,7 +137,7 @@ export class Provider {
     this.onChange();
   }
 
-  /** Answers how long it takes until packets follow the route. */
+  /** Returns the time until packets follow the route, or a quota error. */
   addRoute(route: CloudRoute): number | CloudError {
     const refusal = this.quotas.refuse('routes', this.routes.size);
     if (refusal) return refusal;
@@ -170,7 +173,10 @@ export class Provider {
     return this.machines.size + (this.group?.coming ?? 0);
   }
 
-  /** What all of it costs in an hour, in thousandths of a dollar. A machine is paid for as long as it is rented, with power or without. */
+  /**
+   * Returns the total cost per hour, in thousandths of a dollar. A machine is billed as long as it exists, even if it's
+   * powered off.
+   */
   private price(): number {
     let sum = this.balancers.size * PRICES.balancer;
     for (const { order } of this.machines.values())

@@ -1,19 +1,21 @@
 import type { CloudError, CloudQuota } from '../../contracts/cloud.ts';
 
-/** What the provider calls what there is only so much of. */
+/** The provider's metric name for each quota. */
 const metrics: Readonly<Record<CloudQuota, string>> = {
   machines: 'INSTANCES',
   'load-balancers': 'LOAD_BALANCERS',
   routes: 'ROUTES',
 };
 
-/** What an account may have in a region. What is there already stays when a limit falls below it. */
+/** An account's quotas in a region. Lowering a limit doesn't remove existing resources. */
 export class Quotas {
   private readonly usual: Readonly<Record<CloudQuota, number>>;
   private readonly limits = new Map<CloudQuota, number>();
   private readonly region: string;
 
-  /** Who begins with more machines than the 24 that everybody may have was allowed them, and a route to each, before. */
+  /**
+   * A cluster that starts with more than the default 24 machines gets a quota that covers them, and a route for each.
+   */
   constructor(region: string, machines: number) {
     this.region = region;
     this.usual = { machines: Math.max(24, machines), 'load-balancers': 5, routes: Math.max(250, machines) };
@@ -23,12 +25,12 @@ export class Quotas {
     return this.limits.get(quota) ?? this.usual[quota];
   }
 
-  /** Without a limit it is what it was at first. */
+  /** Without `limit`, restores the initial quota. */
   set(quota: CloudQuota, limit = this.usual[quota]): void {
     this.limits.set(quota, limit);
   }
 
-  /** Why somebody who has so many gets no more; undefined: he does. */
+  /** Returns the quota error if `used` has reached the limit, or undefined otherwise. */
   refuse(quota: CloudQuota, used: number): CloudError | undefined {
     const limit = this.limitOf(quota);
     if (used < limit) return undefined;

@@ -1,16 +1,16 @@
 import { isInCidr } from '../../apimachinery/cidr.ts';
 import type { CloudRoute } from '../../contracts/cloud.ts';
 
-/** `10.244.5.` of `10.244.5.17` and of `10.244.5.0/24`: routes lead to networks of that size. */
+/** Returns `10.244.5.` for both `10.244.5.17` and `10.244.5.0/24`. All routes are for /24 networks. */
 const networkOf = (address: string): string => address.slice(0, address.lastIndexOf('.') + 1);
 
-/** What the provider's network knows of addresses that are no machine's own. */
+/** The provider's route table, for addresses that aren't a machine's own. */
 export class Routes {
   private readonly byName = new Map<string, CloudRoute>();
   private readonly networks = new Map<string, CloudRoute>();
   private readonly clusterCidr: string;
 
-  /** Pods have their addresses from `clusterCidr`. */
+  /** `clusterCidr` is the address range for pods. */
   constructor(clusterCidr: string) {
     this.clusterCidr = clusterCidr;
   }
@@ -23,18 +23,18 @@ export class Routes {
     return [...this.byName.values()];
   }
 
-  /** Writes a route down; packets follow it once it is opened. */
+  /** Records a route. Packets follow it only after `open`. */
   add(route: CloudRoute): void {
     this.delete(route.name);
     this.byName.set(route.name, route);
   }
 
-  /** All of the network has it now, unless it is gone again. */
+  /** Activates a route once it has propagated, unless it was deleted in the meantime. */
   open(route: CloudRoute): void {
     if (this.byName.get(route.name) === route) this.networks.set(networkOf(route.destinationCidr), route);
   }
 
-  /** One that has been there for long. */
+  /** Adds a preexisting route, which is active immediately. */
   restore(route: CloudRoute): void {
     this.add(route);
     this.open(route);
@@ -48,7 +48,7 @@ export class Routes {
     if (this.networks.get(network) === route) this.networks.delete(network);
   }
 
-  /** Whether a packet for that address gets to a machine: of pods only where there is a route. */
+  /** Whether a packet for that address can reach a machine. Pod addresses need a route. */
   leadTo(address: string): boolean {
     return this.networks.has(networkOf(address)) || !isInCidr(address, this.clusterCidr);
   }

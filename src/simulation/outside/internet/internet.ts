@@ -3,13 +3,13 @@ import type { Engine, Machine } from '../../engine/index.ts';
 import { type Kernel, kernelOf, leadOutside } from '../../linux/index.ts';
 import { PublicNames } from './names.ts';
 
-/** There and back again. */
+/** The round-trip time. */
 const WAY_US = 20_000;
 
 /**
- * The Internet, as far as programs in containers ask for it; it comes into being with the first packet that is for it.
- * Differs: nothing is fetched from the real Internet. Public domain names resolve, and every web server returns a
- * placeholder page that names the site.
+ * Simulates the Internet for programs in containers. It's created lazily, on the first packet to it. Differs: nothing
+ * is fetched from the real Internet. Public domain names resolve, and every web server returns a placeholder page that
+ * names the site.
  */
 export function connectInternet(engine: Engine, machine: Machine): void {
   leadOutside(engine, () => {

@@ -1,6 +1,6 @@
 import type { DnsAnswer } from '../../contracts/programs.ts';
 
-/** Top-level domains of names that are taken to exist; those of two letters belong to countries. */
+/** The top-level domains that are assumed to exist, in addition to two-letter country codes. */
 const DOMAINS = new Set(
   `com org net edu gov mil int info biz name pro arpa app dev page cloud tech online site store shop blog wiki xyz top club live news tools systems software network digital solutions
  services media email codes works world today`.split(/\s+/),
@@ -8,18 +8,18 @@ const DOMAINS = new Set(
 const LABEL = /^[a-z0-9_]([a-z0-9_-]{0,61}[a-z0-9])?$/;
 const NOBODY: DnsAnswer = Object.freeze({ code: 'NXDOMAIN', records: [] });
 
-/** Names with an address that people know by heart. */
+/** Names with well-known addresses. */
 const known = new Map([
   ['dns.google', '8.8.8.8'],
   ['one.one.one.one', '1.1.1.1'],
 ]);
 
-/** What public name servers say. Every well-formed name under a public domain exists; names such as `web.default` do not. */
+/** Simulates public DNS. Every well-formed name under a public domain exists, but names such as `web.default` don't. */
 export class PublicNames {
-  /** Of those that somebody asked for, by address. */
+  /** The names that have been resolved so far, by address. */
   private readonly asked = new Map<string, string>();
 
-  /** `question` is `A example.com.`. */
+  /** `question` has the form `A example.com.`. */
   answer(question: string): DnsAnswer {
     const [type = 'A', full = '.'] = question.toLowerCase().split(' ');
     const name = full.replace(/\.$/, '');
@@ -30,7 +30,7 @@ export class PublicNames {
     return { code: 'NOERROR', records: type === 'a' ? [{ name: full, type: 'A', value: ip }] : [] };
   }
 
-  /** What somebody calls an address, or the address itself. */
+  /** Returns the name that was resolved to an address, or else the address itself. */
   nameOf(ip: string): string {
     return this.asked.get(ip) ?? ip;
   }

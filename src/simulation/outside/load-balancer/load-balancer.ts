@@ -1,17 +1,19 @@
 import type { LoadBalancerInspection } from '../../../protocol/insides/load-balancer.ts';
 import type { Actor } from '../../engine/index.ts';
 
-/** Who speaks to the API server of its own machine and not through a load balancer, as kubeadm sets it up. */
+/**
+ * Whether a component connects to the API server on its own machine instead of through the load balancer, as kubeadm
+ * configures it.
+ */
 const isLocal = ({ component }: Actor): boolean =>
   component === 'kube-scheduler' || component === 'kube-controller-manager';
 
 /**
- * One address for several API servers, as kubeadm's `controlPlaneEndpoint` has it: each connection goes to the next server that is well, and stays
- * there.
- * Differs: the API server load balancer picks a server but doesn't relay traffic, so messages take one hop and the load
- * balancer can't fail. Like HAProxy, it checks `/readyz` every 2 s, removes a server after three failures, restores it
- * after two successes, and closes connections to an unhealthy server (`on-marked-down shutdown-sessions`). A refused
- * connection is retried on another server immediately.
+ * One address for several API servers, like kubeadm's `controlPlaneEndpoint`. Each connection goes to the next healthy
+ * server and stays there. Differs: the API server load balancer picks a server but doesn't relay traffic, so messages
+ * take one hop and the load balancer can't fail. Like HAProxy, it checks `/readyz` every 2 s, removes a server after
+ * three failures, restores it after two successes, and closes connections to an unhealthy server (`on-marked-down
+ * shutdown-sessions`). A refused connection is retried on another server immediately.
  */
 export class LoadBalancer {
   private readonly down = new Set<Actor>();
@@ -20,11 +22,11 @@ export class LoadBalancer {
 
   standBefore(servers: readonly Actor[]): void {
     this.servers = servers;
-    // Told when they lose their power: who watched them is told when the balancer finds out.
+    // When a server loses power, its watchers are notified only once the load balancer detects that.
     for (const server of servers) server.lingering = [];
   }
 
-  /** The connection of one client; ask it for the server at every request. */
+  /** Opens a connection for one client. Call the returned function for each request to get its server. */
   connect(client: () => Actor): () => Actor {
     let at: Actor | undefined;
     return () => {
@@ -41,7 +43,7 @@ export class LoadBalancer {
     this.down.delete(server);
   }
 
-  /** Nobody is sent there any more, and who is there hears that the connection is over. */
+  /** Stops sending connections to a server and closes its existing ones. */
   markDown(server: Actor): void {
     this.down.add(server);
     server.engine.network.shut(server, (client) => !isLocal(client));
@@ -51,13 +53,15 @@ export class LoadBalancer {
     return { servers: this.servers.map((server) => ({ server: server.id, up: this.isUp(server) })) };
   }
 
-  /** A stopped process refuses connections at once: nobody waits for the next health check to go elsewhere. */
+  /**
+   * A stopped process refuses connections immediately, so clients fail over without waiting for the next health check.
+   */
   private serves(server: Actor, client: () => Actor): boolean {
     const refuses = server.machine.powered && server.state === 'stopped';
     return !refuses && this.isUp(server) && !server.engine.network.isCut(client(), server);
   }
 
-  /** In turn; the one whose turn it is when none would do. */
+  /** Picks the next usable server round-robin, or simply the next one if none is usable. */
   private choose(client: () => Actor): Actor {
     const { servers, next } = this;
     const order = servers.map((_, index) => (next + index) % servers.length);

@@ -3,7 +3,7 @@ import type { NonResourceRequest, NonResourceResponse } from '../../apimachinery
 import { type Actor, isNetworkFailure, type Process, type Program } from '../../engine/index.ts';
 import type { LoadBalancer } from './load-balancer.ts';
 
-/** What HAProxy does unless told otherwise: `inter 2s fall 3 rise 2`. */
+/** HAProxy's defaults: `inter 2s fall 3 rise 2`. */
 const INTERVAL_US = 2_000_000;
 const FALL = 3;
 const RISE = 2;
@@ -15,7 +15,9 @@ const readyz: NonResourceRequest = {
   userAgent: 'haproxy',
 };
 
-/** Looks every two seconds whether the API servers are ready: three times no takes one out, two times yes puts it back. */
+/**
+ * Checks each API server's readiness every two seconds. Three failures remove a server, and two successes restore it.
+ */
 export function loadBalancerProgram(balancer: LoadBalancer): Program {
   return function* (self: Actor): Process<void> {
     self.inspect = (): InspectionOf<'load-balancer'> => balancer.inspect();

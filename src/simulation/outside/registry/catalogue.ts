@@ -1,16 +1,19 @@
-/** What the registries hold of one repository. Sizes are of compressed layers, as they go over the wire. */
+/** One repository in the simulated registries. Sizes are those of the compressed layers that are transferred. */
 export interface CatalogueEntry {
   /** Without `docker.io/library/`. */
   readonly repository: string;
   /** The layer that images of one family share, with its size in bytes. */
   readonly base: readonly [name: string, sizeBytes: number];
-  /** What the repository adds, by tag: the first rule whose pattern matches. */
+  /** The size of the repository's own layers, by tag. The first matching pattern applies. */
   readonly sizes: readonly (readonly [tag: RegExp, sizeBytes: number])[];
-  /** How long a container of it takes from its start to its program's first answer. */
+  /** The time from a container's start to its program's first response. */
   readonly startUpUs: number;
-  /** Who runs it. Absent: root. */
+  /** The image's user. Default: root. */
   readonly user?: string;
-  /** Which tags there are. Absent: as official images have them, or any that begins with a letter or a number. */
+  /**
+   * The tags that exist. Default: the usual tags for official images, and for others any tag that starts with a letter
+   * or digit.
+   */
   readonly tags?: RegExp;
 }
 
@@ -269,7 +272,7 @@ export const catalogue: readonly CatalogueEntry[] = [
   },
 ];
 
-/** What nobody listed: an image of this size that takes this long. */
+/** The size and startup time of images that aren't listed. */
 export const unknownEntry: CatalogueEntry = {
   repository: '',
   base: debian,

@@ -1,4 +1,7 @@
-/** Top-level domains in which registries are taken to exist, besides those of countries. Inside a function, since the first picture asks for none. */
+/**
+ * Whether registries are assumed to exist under this top-level domain, in addition to country codes. The list is inside
+ * a function because the first render doesn't need it.
+ */
 const isDomain = (name: string): boolean =>
   ` com net org io dev app aws google cloud info biz edu gov mil int xyz tech online site store shop team tools works zone systems services software solutions network
   computer company digital engineering space world run page new ai co me sh gg so to fm ly eu uk us de fr nl be at ch it es pt pl cz sk hu ro bg gr se no fi
@@ -8,19 +11,22 @@ const isDomain = (name: string): boolean =>
     .includes(name);
 
 const RESERVED = /(^|\.)(example|test|invalid|localhost|local|internal|lan|home|corp|intranet|svc|cluster)$/;
-/** Of these the names themselves lead somewhere, to a page that is no registry. */
+/** Example domains. Only the bare domains resolve, and they serve a page that isn't a registry. */
 const EXAMPLES = /(^|\.)example\.(com|net|org)$/;
 const ADDRESS = /^\d{1,3}(\.\d{1,3}){3}$/;
 
-/** Why no image comes from a host such as `ghcr.io` or `localhost:5000`: undefined where one may. */
+/** Why a host such as `localhost:5000` can't serve images. */
 export interface NoRegistry {
-  /** What the client says of the connection: `dial tcp: lookup registry.example: no such host`. */
+  /** The client's connection error: `dial tcp: lookup registry.example: no such host`. */
   readonly problem?: string;
-  /** It answers, and knows no image. */
+  /** The host responds but has no images. */
   readonly isEmpty?: boolean;
 }
 
-/** RFC 2606 and 6761 reserve names for examples and for networks of one's own; names without a known top level do not lead anywhere either. */
+/**
+ * Returns why a host has no registry, or undefined if it may have one, like `ghcr.io`. Names that RFC 2606 and 6761
+ * reserve for examples and private networks don't resolve, nor do names with an unknown top-level domain.
+ */
 export function noRegistryAt(host: string): NoRegistry | undefined {
   if (host === 'docker.io') return undefined;
   const [name, port = '443'] = host.toLowerCase().split(':');

@@ -1,6 +1,7 @@
 /**
- * Whether Docker Hub has an official image of this name: nobody else can publish under `docker.io/library`, so the list is closed.
- * Source: the folder library/ of docker-library/official-images, with those that are no longer kept up but still there.
+ * Whether Docker Hub has an official image with this name. The list is complete, because only Docker can publish under
+ * `docker.io/library`. Source: the folder library/ of docker-library/official-images, including unmaintained images
+ * that are still available.
  */
 export const isOfficial = (name: string): boolean =>
   ` adminer adoptopenjdk aerospike almalinux alpine alt amazoncorretto amazonlinux api-firewall arangodb archlinux backdrop bash bonita buildpack-deps busybox

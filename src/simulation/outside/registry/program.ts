@@ -10,15 +10,18 @@ import { parseReference, type Reference } from './reference.ts';
 import { hasOfficialTag } from './tags.ts';
 
 export interface ImageRegistryOptions {
-  /** Images beside the built-in catalogue; they come first. */
+  /** Additional images, which take precedence over the built-in catalog. */
   readonly catalogue?: readonly CatalogueEntry[];
-  /** Whether somebody has built images under a repository's name on the users' machine: then it is theirs, and holds what they pushed. */
+  /**
+   * Whether the user has built images under a repository's name on their machine. The repository is then theirs and
+   * holds only what they pushed.
+   */
   readonly isOwn?: (repository: string) => boolean;
   /** Nodes don't pull these. The registry only lists them for the page. */
   readonly standIns?: ReadonlyMap<string, StandIn>;
 }
 
-/** Every image registry of the world in one process: Docker Hub, registry.k8s.io and the others of the catalogue. */
+/** Simulates all image registries in one process: Docker Hub, registry.k8s.io and the others in the catalog. */
 export function imageRegistryProgram(options: ImageRegistryOptions): Program {
   return function* (self: Actor): Process<void> {
     const registry = new ImageRegistry(
@@ -37,10 +40,10 @@ export function imageRegistryProgram(options: ImageRegistryOptions): Program {
   };
 }
 
-/** The account of who sits at the users' machine: in it is what was pushed, and nothing else. Other names that nobody listed exist. */
+/** The user's own account, which holds only what was pushed. Other unlisted names are assumed to exist. */
 const OWN = 'you/';
 
-/** What Docker Hub answers for a name that it does not have: it does not say whether there is something that others may not see. */
+/** Docker Hub's error for an unknown repository. It doesn't reveal whether a private one exists. */
 const DENIED =
   'pull access denied, repository does not exist or may require authorization: server message: insufficient_scope: authorization failed';
 
@@ -53,7 +56,7 @@ function hasTag({ tags }: CatalogueEntry, { host, repository, tag }: Reference):
     : /^\w[\w.-]*$/.test(tag);
 }
 
-/** What people pushed outlives the process. */
+/** Pushed images are stored on disk, so they outlive the process. */
 function pushedTo({ disk }: Machine): Map<string, ImageManifest> {
   let pushed = disk.get('pushed-images') as Map<string, ImageManifest> | undefined;
   if (!pushed) disk.set('pushed-images', (pushed = new Map<string, ImageManifest>()));
@@ -106,7 +109,7 @@ class ImageRegistry {
     return refusal ?? null;
   }
 
-  /** Nobody may push to what others publish. */
+  /** Returns the error for a push to an unreachable registry or to a repository that others publish. */
   private refusal(image: string): RegistryError | undefined {
     const reference = parseReference(image);
     const nowhere = noRegistryAt(reference.host);
@@ -158,7 +161,7 @@ class ImageRegistry {
     return this.entries.find((entry) => entry.repository === name) ?? unknownEntry;
   }
 
-  /** A base layer that the family shares, then two of the image's own. */
+  /** Builds a manifest from the family's shared base layer and two layers of the image's own. */
   private build(entry: CatalogueEntry, image: string, tag: string, user: string | undefined): ImageManifest {
     const own = entry.sizes.find(([pattern]) => pattern.test(tag))![1];
     const [base, baseBytes] = /alpine/.test(tag) ? (['alpine', 3_400_000] as const) : entry.base;
@@ -184,7 +187,7 @@ class ImageRegistry {
   }
 }
 
-/** A text that looks like the sha256 of `content`: equal for equal content, different otherwise. */
+/** Returns a deterministic string that looks like the sha256 digest of `content`. */
 function digestOf(content: string): string {
   const stream = new RandomStream(`sha256/${content}`);
   let hex = '';
@@ -192,7 +195,7 @@ function digestOf(content: string): string {
   return `sha256:${hex}`;
 }
 
-/** Who runs images of these repositories when the pod does not say: a number or a name. */
+/** The default user of these repositories' images, as a UID or a name. */
 const users: readonly (readonly [RegExp, string])[] = [
   [/^docker\.io\/bitnami(legacy|secure)?\//, '1001'],
   [/^docker\.io\/grafana\//, '472'],
@@ -200,5 +203,5 @@ const users: readonly (readonly [RegExp, string])[] = [
   [/^(docker\.io\/prom|quay\.io\/prometheus)\//, 'nobody'],
 ];
 
-/** Undefined: root. */
+/** Undefined means root. */
 const userOf = (repository: string): string | undefined => users.find(([pattern]) => pattern.test(repository))?.[1];

@@ -1,4 +1,4 @@
-/** A whole image reference in its parts. */
+/** A parsed full image reference. */
 export interface Reference {
   readonly host: string;
   /** `library/nginx`. */

@@ -1,6 +1,6 @@
-/** Versions with parts of at most two digits, dates and digests, as they are published. */
+/** Matches the published forms of a version: numbers with up to two digits per part, dates, and digests. */
 const version = /^(sha256:[0-9a-f]{64}|v?\d{1,2}(\.\d{1,2}){0,3}|\d\.\d\.\d{4}|\d{8}|v\d{8})$/;
-/** Words of which the tags of official images are made, with or without a number behind them. */
+/** The words that official images' tags consist of, each with an optional number after it. */
 const words = new Set(
   `latest stable mainline alpine slim trixie bookworm bullseye buster stretch jessie sid testing unstable oldstable focal jammy noble bionic xenial trusty plucky
   questing oracular mantic lunar devel rolling lts current edge glibc musl uclibc linux perl otel management apache fpm php cli zts debian ubuntu oracle oraclelinux
@@ -10,8 +10,9 @@ const words = new Set(
 );
 
 /**
- * The newest patch of each minor version of what learners mistype most; `+`: more may come. Versions of Node.js and Go are told by their minors, since every
- * patch was published. Numbers that stand here for the newest are a little more than there was.
+ * The newest patch of each minor version, for the images that learners mistype most. `+` means that more may be
+ * released, so the number is a little higher than the real newest one. Node.js and Go are listed by minor version,
+ * because every patch was published.
  */
 const releases: Readonly<Record<string, string>> = {
   nginx: `1.7.12 1.8.1 1.9.15 1.10.3 1.11.13 1.12.2 1.13.12 1.14.2 1.15.12 1.16.1 1.17.10 1.18.0 1.19.10 1.20.2 1.21.6 1.22.1 1.23.4 1.24.0 1.25.5 1.26.3 1.27.5
@@ -39,11 +40,11 @@ const releases: Readonly<Record<string, string>> = {
   memcached: '1.6',
   centos: '5.11 6.10 7.9 8.4',
 };
-/** All patches, and all minors of these majors, were published. */
+/** For these images, all patches and all minor versions of the listed majors were published. */
 const lenient = new Set(['node', 'golang', 'rabbitmq', 'memcached', 'centos']);
-/** Their versions are written with a `v`. */
+/** Images whose versions start with `v`. */
 const withV = new Set(['traefik', 'fluentd', 'cassandra']);
-/** They never had a `latest`. */
+/** Images that never had a `latest` tag. */
 const withoutLatest = new Set(['elasticsearch', 'kibana', 'logstash']);
 
 /** Whether an official image, such as `nginx`, has a tag. */
@@ -64,14 +65,14 @@ function isPublished(name: string, tag: string): boolean {
   const known = releases[name];
   if (known === undefined || /^\d{8}$/.test(tag)) return true;
   const asked = tag.replace('v', '').split('.').map(Number);
-  // Ubuntu comes in April and October, and there is no `ubuntu:22`.
+  // Ubuntu is released in April and October, and there is no `ubuntu:22`.
   if (name === 'ubuntu' && !/^\d\d\.(04|10)/.test(tag)) return false;
   return known
     .split(/\s+/)
     .some((entry) => isIn(asked, entry.replace('+', '').split('.').map(Number), lenient.has(name)));
 }
 
-/** Whether a version is one of those up to the newest that stands in the table: all parts but its last are equal, and that is no greater. */
+/** Whether a version is covered by a table entry: all parts but the last are equal, and the last is no greater. */
 function isIn(asked: readonly number[], newest: readonly number[], isLenient: boolean): boolean {
   if (asked.length > newest.length && !isLenient) return false;
   const last = newest.length - 1;

@@ -5,7 +5,10 @@ import type { Disks } from './disks.ts';
 import { drivers } from './drivers.ts';
 import { ACCOUNT, NAMESPACE } from './manifests.ts';
 
-/** How often a failed request of a driver is tried again: after 1 s, doubled up to 5 min. Source: external-provisioner, --retry-interval-start and -max. */
+/**
+ * A driver's retry backoff starts at 1 s and doubles up to 5 min. Source: external-provisioner, --retry-interval-start
+ * and -max.
+ */
 const RETRY = { baseUs: 1_000_000, maxUs: 300_000_000 } as const;
 const WORKERS = 10;
 
@@ -30,7 +33,7 @@ export class StorageContext {
     this.informers = new SharedInformerFactory(this.client);
     this.random = self.engine.random.stream(`${self.id}/latency`);
     const names = self.engine.random.stream(`${self.id}/names`);
-    // As the provisioner names itself: the driver, its pod and a number.
+    // The provisioner's identity consists of the driver, its pod and a random number.
     for (const { name } of drivers)
       this.recorders.set(
         name,
@@ -42,7 +45,7 @@ export class StorageContext {
     return this.recorders.get(driver)!;
   }
 
-  /** The time that the storage takes for something. */
+  /** Returns a random duration in the given range for a storage operation. */
   takes([least, greatest]: readonly [number, number]): number {
     return greatest > least ? this.random.between(least, greatest) : least;
   }

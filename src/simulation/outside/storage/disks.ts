@@ -2,14 +2,14 @@ import type { Machine } from '../../engine/index.ts';
 import type { CsiError } from '../../contracts/csi.ts';
 import type { Driver } from './drivers.ts';
 
-/** One volume as the storage knows it: by its handle, without a word of Kubernetes. */
+/** A volume as the storage backend sees it: identified by its handle, and independent of Kubernetes objects. */
 export interface Disk {
   readonly handle: string;
   readonly driver: string;
-  /** The zone or node in which it lives; '' for everywhere. */
+  /** The zone or node that it's in, or '' if it's reachable from everywhere. */
   readonly place: string;
   bytes: number;
-  /** The machine that it is attached to, where that is needed. */
+  /** The machine that it's attached to, for drivers that require attachment. */
   attachedTo: string | undefined;
   files: Map<string, string>;
   readonly mountedOn: Set<string>;
@@ -30,7 +30,7 @@ export class Disks {
     if (!found) disk.set(ROOM, this.byHandle);
   }
 
-  /** Makes a disk; one of that handle is there already when the call is repeated. */
+  /** Creates a disk. The call is idempotent, and returns the existing disk for a known handle. */
   create(driver: Driver, handle: string, place: string, bytes: number): Disk | CsiError {
     const known = this.byHandle.get(handle);
     if (known) return known;
@@ -78,7 +78,7 @@ export class Disks {
     if (disk?.attachedTo !== node) return;
     disk.attachedTo = undefined;
     disk.mountedOn.delete(node);
-    // A machine that still has it mounted writes into nothing from now on.
+    // From now on, writes from a machine that still has it mounted are lost.
     disk.files = new Map(disk.files);
   }
 

@@ -1,21 +1,21 @@
-/** What one kind of storage can do. */
+/** The capabilities of one CSI driver. */
 export interface Driver {
   readonly name: string;
-  /** The StorageClass that is made for it. */
+  /** The name of the driver's StorageClass. */
   readonly className: string;
   readonly isDefaultClass: boolean;
   readonly bindingMode: 'Immediate' | 'WaitForFirstConsumer';
   readonly attachRequired: boolean;
-  /** The node label within whose value a volume can be reached. Absent: from everywhere. */
+  /** The node label that limits where a volume is reachable. Undefined if it's reachable from everywhere. */
   readonly topologyKey: string | undefined;
   readonly accessModes: readonly string[];
   readonly fsType: string | undefined;
   readonly maxVolumeBytes: number;
-  /** What one place (a zone, a node) has in all. */
+  /** The total capacity of each zone or node. */
   readonly poolBytes: number;
   readonly maxVolumesPerNode: number | undefined;
   readonly handlePrefix: string;
-  /** How long the storage takes, in µs: least and greatest. */
+  /** The minimum and maximum duration of each operation, in µs. */
   readonly createUs: readonly [number, number];
   readonly deleteUs: readonly [number, number];
   readonly attachUs: readonly [number, number];
@@ -25,7 +25,7 @@ export interface Driver {
 const GI = 1_073_741_824;
 const TI = 1024 * GI;
 
-/** A cloud's block storage: a disk lives in one zone and is attached to one machine at a time. */
+/** Cloud block storage. A disk is in one zone and is attached to one machine at a time. */
 export const diskDriver: Driver = {
   name: 'disk.csi.kubeglass.dev',
   className: 'standard',
@@ -45,7 +45,7 @@ export const diskDriver: Driver = {
   detachUs: [800_000, 1_800_000],
 };
 
-/** A directory on a node's own disk: fast, and only there. */
+/** A directory on a node's own disk. It's fast, but available only on that node. */
 export const localDriver: Driver = {
   name: 'local.csi.kubeglass.dev',
   className: 'local',
@@ -65,7 +65,7 @@ export const localDriver: Driver = {
   detachUs: [0, 0],
 };
 
-/** A file server: everybody may mount it at once, from anywhere. */
+/** A file server, which any number of nodes can mount at once from any zone. */
 export const nfsDriver: Driver = {
   name: 'nfs.csi.kubeglass.dev',
   className: 'shared',

@@ -58,7 +58,7 @@ const storageClass = ({ name, className, isDefaultClass, bindingMode }: Driver):
   allowVolumeExpansion: true,
 });
 
-/** What somebody who installs the drivers applies first, in that order. */
+/** The objects that installing the drivers creates, in order. */
 export const manifests: readonly (readonly [Resource, KubeObject])[] = [
   [clusterRoles as unknown as Resource, role as unknown as KubeObject],
   [clusterRoleBindings as unknown as Resource, binding as unknown as KubeObject],

@@ -8,9 +8,9 @@ import type { ClaimObject, ClassObject } from './resources.ts';
 export const SELECTED_NODE = 'volume.kubernetes.io/selected-node';
 
 /**
- * Where a claim's volume is to be made: where the scheduler wants the pod, or, when nobody chose, somewhere that the
- * claim's name decides, so that the claims of a StatefulSet go round the zones. '' for a driver that is everywhere;
- * undefined when there is no such place. Source: kubernetes-csi external-provisioner pkg/controller/topology.go.
+ * Chooses where to create a claim's volume: at the node that the scheduler selected, or else in a location derived from
+ * the claim's name, so that a StatefulSet's claims are spread over the zones. Returns '' for a driver without topology,
+ * and undefined if no location fits. Source: kubernetes-csi external-provisioner pkg/controller/topology.go.
  */
 export function placeOf(
   driver: Driver,
@@ -38,7 +38,7 @@ export function placeOf(
   return choice[(fnv1a32(base) + Number(ordinal ?? 0)) % choice.length];
 }
 
-/** The nodes that reach a volume in `place`. */
+/** Returns the node affinity for a volume in `place`. */
 export function affinityOf({ topologyKey }: Driver, place: string): VolumeNodeAffinity | undefined {
   if (topologyKey === undefined) return undefined;
   return {

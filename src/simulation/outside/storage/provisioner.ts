@@ -25,8 +25,8 @@ const FINALIZER = 'external-provisioner.volume.kubernetes.io/finalizer';
 const GI = 1_073_741_824;
 
 /**
- * Makes volumes for the claims of its drivers' classes and deletes them when they are given back.
- * Source: kubernetes-csi external-provisioner and sig-storage-lib-external-provisioner controller/controller.go.
+ * Creates volumes for claims with its drivers' StorageClasses, and deletes them when they're released. Source:
+ * kubernetes-csi external-provisioner and sig-storage-lib-external-provisioner controller/controller.go.
  */
 export class ExternalProvisioner {
   private readonly claims: SharedInformer<ClaimObject>;
@@ -102,7 +102,7 @@ export class ExternalProvisioner {
     self.touch();
     if (isCsiError(disk)) {
       const words = this.failed(driver, claim, storageClass, disk.error);
-      // Another node may have room: the scheduler is asked again.
+      // Another node may have enough space, so let the scheduler choose again.
       if (disk.error.includes('ResourceExhausted')) yield* this.giveBack(claim);
       return words;
     }
@@ -141,7 +141,7 @@ export class ExternalProvisioner {
       });
   }
 
-  /** A volume that nobody claims any more goes, if its policy says so; its disk goes first. */
+  /** Deletes a released volume if its reclaim policy is Delete. The disk is deleted first. */
   private *syncVolume(name: string): Process<string | void> {
     const volume = this.volumes.get('', name);
     const driver = driverOf(volume?.metadata.annotations?.[PROVISIONED_BY]);
@@ -198,7 +198,7 @@ export class ExternalProvisioner {
 const volumeName = (claim: ClaimObject): string => `pvc-${claim.metadata.uid}`;
 const handleOf = (driver: Driver, claim: ClaimObject): string =>
   `${driver.handlePrefix}-${claim.metadata.uid!.replaceAll('-', '').slice(0, 17)}`;
-/** Storage comes in whole gibibytes. */
+/** Sizes are rounded up to whole gibibytes. */
 const bytesOf = (claim: ClaimObject): number =>
   Math.ceil(value(claim.spec?.resources?.requests?.storage ?? '1Gi') / GI) * GI;
 

@@ -8,8 +8,9 @@ import { driverOf } from './drivers.ts';
 import { type ClaimObject, persistentVolumeClaims, persistentVolumes, type VolumeObject } from './resources.ts';
 
 /**
- * Makes a volume larger when its claim asks for more. Source: kubernetes-csi external-resizer pkg/controller/controller.go.
- * Differs: resizing needs no file system step on the node, and sets no condition while it runs.
+ * Expands a volume when its claim requests more storage. Source: kubernetes-csi external-resizer
+ * pkg/controller/controller.go. Differs: resizing needs no file system step on the node, and sets no condition while it
+ * runs.
  */
 export class ExternalResizer {
   private readonly claims: SharedInformer<ClaimObject>;

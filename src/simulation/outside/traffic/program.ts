@@ -6,15 +6,15 @@ import { packetLogOf } from '../../linux/index.ts';
 import type { Gate } from './router.ts';
 import { RequestStream, type TrafficTarget } from './stream.ts';
 
-/** Told as service `traffic`. */
+/** A message to the `traffic` service. */
 export type TrafficOrder = (TrafficTarget & { readonly requestsPerSecond: number }) | TrafficEnd;
 
-/** The users of that Service have seen enough; of one of its ports, when it is named. */
+/** Stops the traffic to a Service, or only to one of its ports if `port` is set. */
 export interface TrafficEnd {
   readonly requestsPerSecond: 0;
   readonly service: string;
   readonly port: number | undefined;
-  /** Of those who know this name only; undefined: of all. */
+  /** Stops only the traffic with this Host header. Undefined stops all of it. */
   readonly host: string | undefined;
 }
 
@@ -23,7 +23,7 @@ const isEnd = (order: TrafficOrder): order is TrafficEnd => order.requestsPerSec
 const isMeant = (target: TrafficTarget, { service, port, host }: TrafficEnd): boolean =>
   target.service === service && (port ?? target.port) === target.port && (host ?? target.host) === target.host;
 
-/** When to count, and what stands ready at that moment. */
+/** The period in which a storm is scored, and a function that returns the current capacity. */
 export interface StormBook {
   readonly fromUs: number;
   readonly toUs: number;
@@ -32,21 +32,21 @@ export interface StormBook {
 
 const MINUTE_US = 60_000_000;
 
-/** What lies between the users and the cluster. */
+/** The connection between the end users and the cluster. */
 export interface Visits {
-  /** The machines by which they can come in, in order; more may join them. */
+  /** The machines through which requests can enter, in order. More may be added later. */
   readonly gates: Machine[];
-  /** Where a cloud's load balancers stand; undefined: there is no cloud. */
+  /** Returns the entry point of the cloud's load balancers. Undefined if there is no cloud. */
   readonly balancers: (() => Gate) | undefined;
-  /** Counts a storm's minutes; undefined: there is none. */
+  /** The storm to score, or undefined if there is none. */
   storm: StormBook | undefined;
-  /** Told of each second in which requests ended, for who looks on: must not touch the simulation. */
+  /** Called for each second in which requests ended. It's for observers and must not affect the simulation. */
   onSecond: ((second: TallyRecord) => void) | undefined;
 }
 
 /**
- * The end users, outside the cluster. They reach node ports at the nodes' addresses, and a Service's own address over a route that leads to the nodes, as
- * `minikube tunnel` makes it; from there kube-proxy's rules decide.
+ * Simulates the end users outside the cluster. They reach node ports at the nodes' addresses, and cluster IPs through a
+ * route to the nodes, like the one that `minikube tunnel` creates. From there, kube-proxy's rules apply.
  */
 export function trafficProgram(visits: Visits): Program {
   return function* (self: Actor): Process<void> {
@@ -86,7 +86,7 @@ export function trafficProgram(visits: Visits): Program {
   };
 }
 
-/** What is remembered of the ways of requests: see `TrafficDetails`. */
+/** Returns the traced requests for a topic; see `TrafficDetails`. */
 function requestsOf(all: readonly FollowedRequest[], topic: string): readonly FollowedRequest[] {
   const key = topic.slice(topic.indexOf('/') + 1);
   if (topic.startsWith('packet/')) return all.filter(({ id }) => id === Number(key));

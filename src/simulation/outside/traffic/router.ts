@@ -2,33 +2,37 @@ import type { Actor, Machine } from '../../engine/index.ts';
 import { hostAddress, LINUX, runningKernel } from '../../linux/index.ts';
 import type { TrafficTarget } from './stream.ts';
 
-/** Where a request comes into the cluster. */
+/** A point where requests enter the cluster. */
 export interface Gate {
   readonly machine: Machine;
-  /** Takes its packets. */
+  /** The actor that receives the packets. */
   readonly kernel: Actor;
 }
 
-/** Who asks machines whether they are ready; no user has this address. */
+/** The source address of the health checks. No user has this address. */
 const CHECKER = '198.51.100.0';
 const CHECK_EVERY_US = 2_000_000;
 
 /**
- * The router before the cluster. It has a route of equal cost by each machine, spreads connections over them evenly, and leaves out at once a machine
- * whose link is down; one that has just booted joins when its kube-proxy has written rules. What a dead pod behind them loses, it cannot know.
+ * The router in front of the cluster. It has an equal-cost route through each machine and spreads connections evenly
+ * over them. It drops a machine as soon as its link is down, and adds a newly booted one once its kube-proxy has
+ * written rules. It can't detect requests that are lost to a dead pod.
  */
 export class Router {
   private readonly self: Actor;
   private readonly machines: readonly Machine[];
   private readonly checks = new Map<Machine, { readonly atUs: number; readonly ready: boolean }>();
 
-  /** `machines`: those by which users can come in; more may join them. */
+  /** `machines` are those through which requests can enter. More may be added later. */
   constructor(self: Actor, machines: readonly Machine[]) {
     this.self = self;
     this.machines = machines;
   }
 
-  /** The way of a sender's `turn`-th connection; undefined when every link is down. When no machine is ready, it goes by any. */
+  /**
+   * Picks the entry point for a sender's `turn`-th connection. If no machine is ready, any reachable one is used.
+   * Returns undefined if every link is down.
+   */
   gateFor(turn: number, target: TrafficTarget): Gate | undefined {
     return this.find(turn, ({ machine }) => this.isReady(machine, target)) ?? this.find(turn, () => true);
   }
@@ -36,7 +40,8 @@ export class Router {
   private find(turn: number, serves: (gate: Gate) => boolean): Gate | undefined {
     const { length } = this.machines;
     const round = Math.floor(turn / length);
-    // Each round begins one further, so that no machine meets the same turns again and again; and who falls to a machine that is down goes to another one in each.
+    // Each round starts one machine further, so that no machine always gets the same turns. The fallback for a machine
+    // that is down also changes with each round.
     const start = turn + round;
     const next = start + 1 + (length > 1 ? round % (length - 1) : 0);
     for (let tried = 0; tried <= length; tried++) {
@@ -49,7 +54,7 @@ export class Router {
   private gateAt(index: number): Gate | undefined {
     const machine = this.machines[index];
     if (!machine?.powered) return undefined;
-    // It has none while it boots.
+    // A machine has no kernel actor while it boots.
     const kernel = machine.actors.find(({ component }) => component === LINUX);
     return kernel?.alive && !this.self.engine.network.isCut(this.self, kernel) ? { machine, kernel } : undefined;
   }
@@ -63,7 +68,10 @@ export class Router {
   }
 }
 
-/** What load balancers ask a node's health check port: whether kube-proxy has rules there, and with externalTrafficPolicy Local whether the node has pods of the Service. */
+/**
+ * Emulates a load balancer's check of a node's health check port: whether kube-proxy has written rules and, with
+ * externalTrafficPolicy Local, whether the node has pods of the Service.
+ */
 function hasRules(machine: Machine, { clusterIP, nodePort, port, localOnly }: TrafficTarget): boolean {
   const atNode = nodePort > 0;
   const flow = {

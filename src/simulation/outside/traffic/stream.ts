@@ -6,44 +6,50 @@ import type { Visits } from './program.ts';
 import { type Gate, Router } from './router.ts';
 import { type Outcome, Tally } from './tally.ts';
 
-/** Where a Service is reached: at a port of every node, or at its own address over any node. */
+/** How a Service is reached: at a node port, or at its cluster IP through any node. */
 export interface TrafficTarget {
   /** `namespace/name`. */
   readonly service: string;
   readonly port: number;
   readonly clusterIP: string;
-  /** The address of its load balancer, which is asked when there is one. */
+  /** The address of its load balancer, which is used if there is one. */
   readonly balancer?: string;
-  /** 0: none. */
+  /** 0 if the Service has no node port. */
   readonly nodePort: number;
   readonly path: string;
-  /** The name that users know; undefined: they ask by address. */
+  /** The Host header. Undefined if users connect by address. */
   readonly host: string | undefined;
-  /** Its port of a node leads to pods on that node only (externalTrafficPolicy Local). */
+  /** Whether a node port forwards only to pods on that node (externalTrafficPolicy Local). */
   readonly localOnly: boolean;
   /** The new addresses, if the Service was deleted and created again with this port. */
   readonly recreated: () => TrafficTarget | undefined;
 }
 
-/** Up to so many requests a second each has a packet of its own. */
+/** Up to this many requests per second, each request has its own packet. */
 const MOST_SINGLE = 30;
-/** Of more requests than that, each of so many packets a second stands for several, so that a million cost what ten do. */
+/**
+ * At higher rates, this many packets per second each represent several requests, so that a million cost the same as
+ * ten.
+ */
 const PACKETS_PER_SECOND = 10;
 const SECOND_US = 1_000_000;
 const HTTPS = 443;
-/** How long somebody looks at a blank page before they give up: a busy shop that is slow still serves them. After 3 s a machine says that another one does not answer. */
+/**
+ * How long a user waits for a response. It's long enough for a busy, slow shop to still serve them. A machine reports
+ * an unreachable peer sooner, after 3 s.
+ */
 const PATIENCE_US = 10_000_000;
-/** What the users' browsers say of themselves. */
+/** The users' User-Agent header. */
 const BROWSER = 'Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0';
-/** Addresses for documentation, RFC 5737: so many users there are. */
+/** The number of distinct user addresses. They're in a documentation range from RFC 5737. */
 const USERS = 200;
 
 type Reply = PacketAnswer | { readonly outcome: 'timeout' } | NetworkFailure;
 
-/** People who ask one port of one Service so many times a second, evenly. None waits for another. */
+/** An even stream of requests to one port of one Service. Requests don't wait for each other. */
 export class RequestStream {
   requestsPerSecond = 0;
-  /** Who asks anew has looked the addresses up anew. */
+  /** The current target. It's replaced when traffic is requested again, with freshly resolved addresses. */
   target: TrafficTarget;
   private readonly tally = new Tally();
   private readonly sinceUs: number;
@@ -63,7 +69,7 @@ export class RequestStream {
     this.sinceUs = self.engine.nowUs;
   }
 
-  /** Asks so often from now on. The requests are traced back to who said so. */
+  /** Sets the request rate. The requests are traced back to the command that set it. */
   setRate(requestsPerSecond: number): void {
     this.requestsPerSecond = requestsPerSecond;
     if (this.running || requestsPerSecond === 0) return;
@@ -84,7 +90,7 @@ export class RequestStream {
     };
   }
 
-  /** Second by second, until nobody asks and nothing can come back any more. */
+  /** Runs second by second, until the rate is 0 and all requests have ended. */
   private *run(): Process<void> {
     for (let quietUs = 0; quietUs <= PATIENCE_US;) {
       if (this.requestsPerSecond > 0) quietUs = 0;
@@ -126,7 +132,7 @@ export class RequestStream {
       askedUs,
       tookUs: engine.nowUs - askedUs,
       outcome: outcomeOf(reply),
-      // What came back is caused by all of its way; where nothing did, there is what was sent.
+      // Uses the response's span, whose causes cover the whole path, or else the span of the packet that was sent.
       span: gate ? Math.max(first, engine.span) : 0,
       entered: gate?.machine.name ?? '',
       ...way,

@@ -13,7 +13,7 @@ const none = (): Counts => ({ answered: 0, failed: 0, refused: 0, lost: 0 });
 
 const MAX_TARGETS = 40;
 
-/** Counts what became of requests, in all and second by second. */
+/** Counts request outcomes, in total and per second. */
 export class Tally {
   private readonly all = none();
   private second = none();
@@ -24,7 +24,7 @@ export class Tally {
   private example: RequestRecord | undefined;
   private readonly targets = new Map<string, TargetTally>();
 
-  /** Counts a request, or so many of which one packet stood. True: it is the example of this second. */
+  /** Counts one packet that represents `requests` requests. Returns true if it's now this second's example. */
   add(request: RequestRecord, requests: number): boolean {
     const { outcome, tookUs } = request;
     this.all[outcome] += requests;
@@ -47,7 +47,7 @@ export class Tally {
     this.targets.set(ip, { ip, answered: answered + good, failed: failed + bad });
   }
 
-  /** What the second that ends now came to; undefined: no request ended in it. Ask before it is closed. */
+  /** Returns the current second's outcomes, or undefined if no request ended in it. Call it before `close`. */
   record(): Pick<TallyRecord, 'answered' | 'failed' | 'example' | 'targets'> | undefined {
     const { example, second } = this;
     if (example === undefined) return undefined;
@@ -59,7 +59,10 @@ export class Tally {
     };
   }
 
-  /** Closes a second. False when it was much like the one before, so that a steady stream costs a viewer little. */
+  /**
+   * Ends the current second. Returns false if it was similar to the previous one, so that a steady stream causes few
+   * viewer updates.
+   */
   close(): boolean {
     const { second, last } = this;
     const answers = second.answered + second.failed;
