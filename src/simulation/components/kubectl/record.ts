@@ -8,7 +8,7 @@ import { placeOf, type Session } from './session.ts';
 
 export const CHANGE_CAUSE = 'kubernetes.io/change-cause';
 
-/** `--record`: the command line becomes the change's cause. */
+/** `--record` stores the command line as the change cause. */
 export const recordFlag: Flag = {
   name: 'record',
   kind: 'bool',
@@ -16,12 +16,15 @@ export const recordFlag: Flag = {
   deprecated: '--record will be removed in the future',
 };
 
-/** What is written down as the cause: 'kubectl set image deploy/web a=b --record=true'. Source: cli-runtime genericclioptions/record_flags.go, parseCommandArguments. */
+/**
+ * Builds the change cause, such as 'kubectl set image deploy/web a=b --record=true'. Source: cli-runtime
+ * genericclioptions/record_flags.go, parseCommandArguments.
+ */
 export function causeOf(path: string, { args, dashed = [], flags }: ParsedLine): string | undefined {
   return flags.bool('record') ? [path, ...args, ...dashed, ...flags.spelled()].join(' ') : undefined;
 }
 
-/** The object with the cause of its change, where `--record` asks for it. */
+/** Adds the change-cause annotation if `--record` is set. */
 export function recorded({ cause }: Session, object: KubeObject): KubeObject {
   return cause === undefined
     ? object
@@ -31,7 +34,9 @@ export function recorded({ cause }: Session, object: KubeObject): KubeObject {
       };
 }
 
-/** For commands that do not send the object themselves: one request more, whose failure nobody hears of. */
+/**
+ * Records the change cause with an extra patch, for commands that don't send the whole object. Failures are ignored.
+ */
 export function* recordAfter(
   session: Session,
   { mapping, namespace, name }: Pick<Info, 'mapping' | 'namespace' | 'name'>,

@@ -13,7 +13,7 @@ import { type KubectlContext, type Problem, Session } from './session.ts';
 import { rareCommandsModule } from './lazy.ts';
 import { suggestions } from './suggestions.ts';
 
-/** What a command line printed and how it ended. */
+/** A command's output and exit code. */
 export interface KubectlResult {
   readonly exitCode: number;
   readonly stdout: string;
@@ -66,7 +66,7 @@ export function* runKubectl(context: KubectlContext, argv: readonly string[], st
   }
 }
 
-/** kubectl is a process of its own: a mistake in it takes nothing else down. */
+/** Reports an exception as a kubectl panic, so that a bug in kubectl doesn't crash the simulation. */
 function panicked(session: Session, error: unknown): KubectlResult {
   session.err(`panic: ${error instanceof Error ? error.message : String(error)}\n`);
   return resultOf(session, 2);
@@ -102,7 +102,7 @@ function checkRequired(command: Command, line: ParsedLine): void {
   if (missing.length > 0) fail(`required flag(s) ${missing.sort(compareStrings).join(', ')} not set`);
 }
 
-/** The namespace of the kubeconfig's context. What changes the kubeconfig itself may find it broken. */
+/** Applies the namespace of the kubeconfig's context. Commands that edit the kubeconfig tolerate a missing context. */
 function inContext(context: KubectlContext, command: Command, chosen: string): KubectlContext {
   if (chosen === '' && context.namespace !== undefined && context.kubeconfig === undefined) return context;
   const config = readKubeconfig(context);
@@ -112,7 +112,9 @@ function inContext(context: KubectlContext, command: Command, chosen: string): K
   return { ...context, namespace: found?.context.namespace };
 }
 
-/** `--user` and `--cluster` choose another entry of the kubeconfig. Commands may have flags of these names for something else. */
+/**
+ * Validates `--user` and `--cluster`, which select kubeconfig entries, unless the command defines its own such flags.
+ */
 function checkEntries(context: KubectlContext, command: Command, { flags }: ParsedLine): void {
   const asked = (name: string): string =>
     command.offline || command.flags?.some((own) => own.name === name) ? '' : flags.text(name);
@@ -147,7 +149,7 @@ function configuredToken(context: KubectlContext, command: Command, { flags }: P
   return user['client-certificate-data'] || user['client-certificate'] ? '' : (user.token ?? '');
 }
 
-/** `--as` and its companions, and `--token`. */
+/** Builds the credential from `--as`, `--as-uid`, `--as-group` and `--token`. */
 function credentialOf({ flags }: ParsedLine, defaultToken: string): Credential | undefined {
   const [user, token, uid, groups] = [
     flags.text('as'),
@@ -173,7 +175,7 @@ interface Found {
   readonly rest: readonly string[];
 }
 
-/** Global flags may stand before the verb: the first word that is neither a flag nor a flag's value is the verb. */
+/** Finds the command: the first word that's neither a global flag nor a flag's value. */
 function* find(argv: readonly string[]): Process<Found> {
   const at = verbIndex(argv);
   if (at < 0) {
@@ -232,7 +234,7 @@ function unknown(word: string): KubectlError {
   return new KubectlError(`Error: unknown command "${word}" for "kubectl"${hint}`);
 }
 
-/** Commands as kubectl adds them to its root, by the groups of its help. */
+/** The commands in the order that kubectl registers them, which follows the groups in its help. */
 const suggestedInOrder = [
   'create',
   'expose',

@@ -9,7 +9,7 @@ import type { Keyboard } from './interact.ts';
 
 export type OutputStream = 'stdout' | 'stderr';
 
-/** A complaint about a manifest, as the protocol's ManifestProblem. Line and column count from 1. */
+/** A problem in a manifest, matching the protocol's ManifestProblem. Lines and columns start at 1. */
 export interface Problem {
   readonly message: string;
   readonly line?: number;
@@ -18,53 +18,53 @@ export interface Problem {
   readonly field?: string;
 }
 
-/** What a command line is run with. */
+/** The environment that kubectl runs in. */
 export interface KubectlContext {
   readonly client: Client;
   /** Receives explanations that real kubectl doesn't print. */
   readonly onNote?: (note: string) => void;
   /** The student in a served class who runs kubectl, or whose pod does. */
   readonly student?: string | undefined;
-  /** Of the kubeconfig's context; 'default' when absent. */
+  /** The namespace of the kubeconfig's context. Defaults to 'default'. */
   readonly namespace?: string;
-  /** The kubeconfig's file, read with `readFile`; absent: there is none, and the cluster's own is meant. */
+  /** The path of the kubeconfig, read with `readFile`. If absent, the cluster's initial kubeconfig is used. */
   readonly kubeconfig?: string;
   /** The file doesn't exist yet and starts empty, instead of with the cluster's own entries. */
   readonly isKubeconfigNew?: boolean;
   /** How long to wait for each response (`--request-timeout`). Absent: the client's default. */
   readonly requestTimeoutUs?: number;
-  /** A file of the working folder, or undefined when there is none. `-` is stdin. */
+  /** Reads a file from the working directory, or returns undefined if it doesn't exist. `-` is stdin. */
   readonly readFile?: (path: string) => string | undefined;
-  /** The names of the files in a folder, or undefined when it is none. */
+  /** Lists the files in a directory, or returns undefined if the path isn't a directory. */
   readonly listFiles?: (path: string) => readonly string[] | undefined;
   /** Gets the file at a URL. */
   readonly download?: (url: string) => Process<Download>;
-  /** The whole path of a folder, for messages. */
+  /** Returns a directory's absolute path, for messages. */
   readonly absolutePath?: (path: string) => string;
   /** Also creates the file's folders. Returns the reason if it fails. */
   readonly writeFile?: (path: string, text: string) => string | undefined;
-  /** Opens a text in the person's editor and answers what it has become; absent: there is no editor. May be a process that waits. */
+  /** Opens text in the user's editor and returns the result, possibly as a process. Absent if there is no editor. */
   readonly edit?: (text: string) => string | Process<string>;
-  /** What a person types meanwhile; absent: nobody sits there. */
+  /** The user's keyboard input. Absent if the session isn't interactive. */
   readonly keyboard?: Keyboard;
   /** Whether kubectl may listen on ports of the machine that it runs on. */
   readonly canListen?: boolean;
-  /** Hears of output as it comes, in order. */
+  /** Receives output as it's produced, in order. */
   readonly onOutput?: (stream: OutputStream, text: string) => void;
 }
 
 export type Request = Omit<ApiRequest, 'user' | 'userAgent'>;
 
-/** One run of kubectl: where it speaks to, what it has printed. */
+/** One run of kubectl, with its connection and its output. */
 export class Session {
   stdout = '';
   stderr = '';
   readonly problems: Problem[] = [];
-  /** Of `-o`, once it was asked for: what it prints may depend on what it printed before. */
+  /** The `-o` printer, created on first use. It's reused because its output can depend on what it printed before. */
   printer: { readonly print: ((object: KubeObject) => string) | undefined } | undefined;
-  /** Objects that are printed together in the end, where somebody wants that. */
+  /** If set, objects are collected here and printed together at the end. */
   collected: KubeObject[] | undefined;
-  /** The command line, where `--record` wants it in the objects. */
+  /** The command line to record in objects, if `--record` is set. */
   cause: string | undefined;
   readonly context: KubectlContext;
   readonly client: Client;
@@ -73,7 +73,7 @@ export class Session {
   readonly namespaceGiven: boolean;
   readonly stdin: string | undefined;
 
-  /** What `--as` and `--token` say. */
+  /** The credential from `--as` and `--token`. */
   private readonly credential: Credential | undefined;
 
   constructor(
@@ -94,7 +94,7 @@ export class Session {
     return this.client.actor.engine.nowUs;
   }
 
-  /** Prints as it is: the caller ends its lines. */
+  /** Prints text without adding a newline. */
   out(text: string): void {
     this.stdout += text;
     this.context.onOutput?.('stdout', text);
@@ -114,7 +114,7 @@ export class Session {
     this.err(`Warning: ${text}\n`);
   }
 
-  /** Sends a request and prints the warnings that came with the answer. */
+  /** Sends a request and prints any warnings in the response. */
   *send<T = KubeObject>(request: Request, options?: RequestOptions): Process<T | Status> {
     const response: ApiResponse<T> = yield* this.client.send<T>(
       this.credential === undefined ? request : { ...request, credential: this.credential },
@@ -124,7 +124,7 @@ export class Session {
     return response.body;
   }
 
-  /** Asks for what is no resource. */
+  /** Gets a non-resource URL. */
   fetch(path: string, accept?: string): Process<NonResourceResponse> {
     return this.client.fetch(path, accept, this.credential, this.context.requestTimeoutUs);
   }

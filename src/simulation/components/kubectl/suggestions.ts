@@ -1,10 +1,13 @@
-/** Commands that a mistyped word may mean, in their order: two letters away, or beginning with it. Source: spf13/cobra, SuggestionsFor. */
+/**
+ * Returns the commands that a mistyped word may mean: those within edit distance 2 or that start with it. Source:
+ * spf13/cobra, SuggestionsFor.
+ */
 export function suggestions(word: string, names: readonly string[]): string[] {
   const lower = word.toLowerCase();
   return names.filter((name) => distance(lower, name) <= 2 || name.startsWith(lower));
 }
 
-/** Levenshtein's. */
+/** Returns the Levenshtein distance. */
 function distance(a: string, b: string): number {
   let row = Array.from({ length: b.length + 1 }, (_, j) => j);
   for (let i = 1; i <= a.length; i++) {

@@ -4,9 +4,9 @@ interface TabOptions {
   readonly padding: number;
 }
 
-/** Of `kubectl get`. */
+/** The options for `kubectl get`. */
 export const tableTabs: TabOptions = { minWidth: 6, padding: 3 };
-/** Of `kubectl describe`. */
+/** The options for `kubectl describe`. */
 export const describeTabs: TabOptions = { minWidth: 0, padding: 2 };
 
 /**
@@ -60,8 +60,8 @@ function writeLines(
 }
 
 /**
- * Aligns rows that all have the same columns. `widths` remembers how wide the columns of earlier rows were, so that a
- * watch goes on under its header.
+ * Aligns rows that all have the same columns. `widths` carries over earlier rows' widths, so that a watch's output
+ * stays aligned with its header.
  */
 export function alignRows(rows: readonly (readonly string[])[], options: TabOptions, widths: number[] = []): string {
   for (const row of rows)

@@ -31,14 +31,14 @@ const linesOf = (text: string): string[] => (text === '' ? [] : text.replace(/\n
 const range = (line: number, count: number): string =>
   count === 1 ? String(line) : `${count === 0 ? line - 1 : line},${count}`;
 
-/** Behind the last change that is no further from the one before than twice the context. */
+/** Returns the end of a hunk, which includes every change within twice the context of the previous one. */
 function endOfHunk(edits: readonly Edit[], first: number): number {
   let last = first;
   for (let i = first; i < edits.length && i <= last + 2 * CONTEXT + 1; i++) if (edits[i].sign !== ' ') last = i;
   return Math.min(edits.length, last + CONTEXT + 1);
 }
 
-/** By the longest common subsequence. */
+/** Computes the edits from the longest common subsequence. */
 function editsOf(a: readonly string[], b: readonly string[]): Edit[] {
   const table = Array.from({ length: a.length + 1 }, () => new Array<number>(b.length + 1).fill(0));
   for (let i = a.length - 1; i >= 0; i--)

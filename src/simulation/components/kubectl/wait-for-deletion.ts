@@ -7,7 +7,10 @@ import type { Mapping } from './arguments/mapping.ts';
 import { Mailbox } from './mailbox.ts';
 import type { Session } from './session.ts';
 
-/** Waits until an object, the one with that uid, is gone. False when the time ran out. Source: kubectl cmd/wait/delete.go, IsDeleted. */
+/**
+ * Waits until the object with this UID is deleted. Returns false on timeout. Source: kubectl cmd/wait/delete.go,
+ * IsDeleted.
+ */
 export function* waitForDeletion(
   session: Session,
   mapping: Mapping,

@@ -6,7 +6,7 @@ import { podRequests, type Resources, resourcesOf } from '../../kinds/core/pod/r
 import type { PodObject } from './context.ts';
 import { isCritical, type Shortage } from './preemption.ts';
 
-/** Why a node does not take a pod that was bound to it. */
+/** The reason that a node rejects a pod that was bound to it. */
 export interface Rejection {
   readonly reason: string;
   readonly message: string;
@@ -20,7 +20,10 @@ interface Used {
   readonly devices: Map<string, number>;
 }
 
-/** The node's own look at a pod: what the scheduler may have missed. Source: kubernetes v1.32 pkg/kubelet/lifecycle/predicate.go, Admit. */
+/**
+ * The kubelet's admission checks, which catch what the scheduler may have missed. Source: kubernetes v1.32
+ * pkg/kubelet/lifecycle/predicate.go, Admit.
+ */
 export class Admission {
   private readonly admitted = new Map<string, PodObject>();
   private readonly used: Used = { milliCpu: 0, memoryBytes: 0, ephemeralBytes: 0, pods: 0, devices: new Map() };
@@ -32,7 +35,10 @@ export class Admission {
     this.mostPods = value(allocatable.pods);
   }
 
-  /** Admits the pod and books what it asks for, or says why not. For a critical pod that lacks nothing but resources, `makeRoom` gets them from others. */
+  /**
+   * Admits the pod and reserves its requests, or returns a rejection. If a critical pod lacks only resources,
+   * `makeRoom` preempts other pods.
+   */
   admit(
     pod: PodObject,
     node: Node | undefined,
@@ -48,7 +54,7 @@ export class Admission {
     return undefined;
   }
 
-  /** Gives back what an ended pod had. */
+  /** Releases a terminated pod's resources. */
   release(uid: string): void {
     const pod = this.admitted.get(uid);
     if (!pod) return;
@@ -78,7 +84,7 @@ export class Admission {
         used: used.ephemeralBytes,
         capacity: allocatable.ephemeralBytes,
       },
-      // A device that the node does not know is no reason: somebody else may look after it.
+      // An extended resource that the node doesn't report isn't a shortage, because another component may manage it.
       ...[...scalars].map(([resource, requested]) => ({
         resource,
         requested,
@@ -120,7 +126,7 @@ export class Admission {
   }
 }
 
-/** The ports of the machine itself that a pod's containers take. */
+/** Returns the host ports that a pod's containers use. */
 function hostPorts({ spec }: PodObject): readonly ContainerPort[] {
   return spec!.containers.flatMap(({ ports }) => ports?.filter(({ hostPort }) => (hostPort ?? 0) > 0) ?? []);
 }

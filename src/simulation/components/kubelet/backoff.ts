@@ -4,8 +4,8 @@ interface Entry {
 }
 
 /**
- * Waiting times that double. Source: client-go v0.32 util/flowcontrol/backoff.go, without jitter.
- * An entry that was not touched for twice the greatest delay starts anew.
+ * Exponential backoff by key, without jitter. An entry resets after it's unused for twice the maximum delay. Source:
+ * client-go v0.32 util/flowcontrol/backoff.go.
  */
 export class Backoff {
   private readonly entries = new Map<string, Entry>();

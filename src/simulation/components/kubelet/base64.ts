@@ -1,6 +1,6 @@
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 
-/** Bytes of base64 text as UTF-8 text, as a Secret's `data` holds it. Malformed bytes come out as U+FFFD. */
+/** Decodes base64, as in a Secret's `data`, to UTF-8 text. Malformed bytes become U+FFFD. */
 export function decodeBase64(text: string): string {
   const bytes: number[] = [];
   let bits = 0;

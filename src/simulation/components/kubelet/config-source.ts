@@ -6,7 +6,7 @@ import type { Process } from '../../engine/index.ts';
 import { decodeBase64 } from './base64.ts';
 import type { KubeletContext } from './context.ts';
 
-/** The keys of a ConfigMap or Secret as text, `missing`, or why it could not be had. */
+/** The data of a ConfigMap or Secret as text, `missing`, or an error. */
 export type ConfigData = ReadonlyMap<string, string> | 'missing' | { readonly problem: string };
 
 export type ConfigKind = 'configmap' | 'secret';

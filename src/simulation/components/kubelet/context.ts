@@ -11,26 +11,26 @@ import { CriClient } from './runtime/cri-client.ts';
 export type PodObject = Typed<Pod>;
 
 export const podAbout = (pod: PodObject): string => `pods/${pod.metadata.namespace}/${pod.metadata.name}`;
-/** A pod in messages. Source: kubernetes v1.32 pkg/kubelet/util/format, Pod. */
+/** Formats a pod for messages. Source: kubernetes v1.32 pkg/kubelet/util/format, Pod. */
 export const podText = (pod: PodObject): string =>
   `${pod.metadata.name}_${pod.metadata.namespace}(${pod.metadata.uid})`;
 
-/** What every part of the kubelet needs: who it is, whom it speaks to, chance. */
+/** The kubelet's shared dependencies: its identity, clients and random stream. */
 export class KubeletContext {
   readonly config: KubeletConfig;
   readonly client: Client;
-  /** Has its own connection and no rate limit, so that a busy kubelet is not taken for a dead one. */
+  /** Has its own connection and no rate limit, so that a busy kubelet doesn't appear to be down. */
   readonly heartbeatClient: Client;
   readonly recorder: EventRecorder;
   readonly cri: CriClient;
   readonly random: RandomStream;
   readonly hostIp: string;
   readonly hostIps: readonly { readonly ip: string }[];
-  /** How often the machine was started. */
+  /** The number of times that the machine has booted. */
   readonly boots: number;
-  /** When the kubelet began: the phase of its periodic work. */
+  /** When the kubelet started, which sets the phase of its periodic work. */
   readonly startedUs: number;
-  /** Set when the runtime has told its version. */
+  /** Set once the runtime has reported its version. */
   runtimeName = 'containerd';
   readonly self: Actor;
   readonly options: KubeletOptions;
@@ -54,7 +54,7 @@ export class KubeletContext {
     this.startedUs = self.engine.nowUs;
     const kernel = kernelOf(self.engine, self.machine);
     this.boots = kernel.actor.starts;
-    // What the machine has is told once, to its kubelet.
+    // The machine's capacity is configured only on the kubelet, so pass it on to the kernel and the disk.
     kernel.memoryBytes = value(options.capacity.memory);
     diskOf(self.machine).capacityBytes = value(options.capacity.ephemeralStorage);
   }
@@ -63,7 +63,7 @@ export class KubeletContext {
     return this.self.engine.nowUs;
   }
 
-  /** True on a node that only pretends, as kubemark's do. */
+  /** Returns true on a hollow node, which only simulates running containers, as in kubemark. */
   isHollow(): boolean {
     return this.runtimeName === 'fakeRuntime';
   }
@@ -73,7 +73,7 @@ export class KubeletContext {
     return baseUs + this.random.int(Math.floor((baseUs * percent) / 100) + 1);
   }
 
-  /** The next instant of work that is done every `periodUs` since the start, strictly after `afterUs`. */
+  /** Returns the next multiple of `periodUs` since the kubelet started that's strictly after `afterUs`. */
   nextTickUs(periodUs: number, afterUs: number): number {
     return this.startedUs + (Math.floor((afterUs - this.startedUs) / periodUs) + 1) * periodUs;
   }

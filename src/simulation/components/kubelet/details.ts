@@ -6,7 +6,7 @@ import type { StatusManager } from './status/manager.ts';
 
 const MAX_LISTED = 128;
 
-/** The pods of a node as its kubelet holds them. */
+/** Returns the kubelet's view of its pods. */
 export function kubeletDetails(kubelet: Kubelet, statuses: StatusManager): KubeletDetails[''] {
   const pods: PodWorkerInspection[] = [];
   for (const { pod, uid, state } of kubelet.workers.workers.values()) {

@@ -4,7 +4,10 @@ import { kernelOf } from '../../linux/index.ts';
 
 const PORT = 10_248;
 
-/** The kubelet's `/healthz`, for who is in the machine's own network. Source: kubernetes v1.32 pkg/kubelet/apis/config/v1beta1/defaults.go, `healthzPort`. */
+/**
+ * Serves the kubelet's `/healthz` to clients on the host network. Source: kubernetes v1.32
+ * pkg/kubelet/apis/config/v1beta1/defaults.go, `healthzPort`.
+ */
 export function listenForHealth(self: Actor): void {
   const { starts } = self;
   kernelOf(self.engine, self.machine).host.daemons.set(PORT, {

@@ -30,19 +30,22 @@ import { VOLUME_POLL_US, VolumeManager } from './volumes/manager.ts';
 import { OperationBackoff } from './volumes/operation-backoff.ts';
 import type { VolumeUse } from './volumes/usage.ts';
 
-/** How long a container of an orphan has to end. */
+/** The grace period for an orphaned pod's containers. */
 const ORPHAN_GRACE_SECONDS = 1;
 
-/** What a pod gets when the node cannot wait. */
+/** The grace period for a hard eviction. */
 const EVICTION_GRACE_SECONDS = 1;
 
-/** What of the node decides whether pods can run. */
+/** The runtime state that determines whether pods can run. */
 export interface RuntimeState {
   networkProblem(): string | undefined;
   runtimeName(): string;
 }
 
-/** The three stages of a pod on this node. Source: kubernetes v1.32 pkg/kubelet/kubelet.go, SyncPod, SyncTerminatingPod, SyncTerminatedPod. */
+/**
+ * Implements the three stages of a pod's lifecycle on this node. Source: kubernetes v1.32 pkg/kubelet/kubelet.go,
+ * SyncPod, SyncTerminatingPod, SyncTerminatedPod.
+ */
 export class Kubelet implements PodSyncer, EvictionHost {
   readonly workers: PodWorkers;
   readonly runtime: RuntimeManager;
@@ -50,11 +53,11 @@ export class Kubelet implements PodSyncer, EvictionHost {
   readonly volumes: VolumeManager;
   readonly eviction: EvictionWatch;
   readonly shutdown: ShutdownManager;
-  /** Pods from files; set once, before anything runs. */
+  /** The static pods. Set once, before anything runs. */
   statics: StaticPods | undefined;
   private readonly configs: ConfigSource;
   private readonly admission: Admission;
-  /** Critical pods that begin when others have ended. */
+  /** The preempted pods that each critical pod is waiting for. */
   private readonly victims = new Map<string, readonly PodWorker[]>();
   private readonly startErrors = new Map<string, ReadonlyMap<string, StartError>>();
   readonly context: KubeletContext;
@@ -114,7 +117,7 @@ export class Kubelet implements PodSyncer, EvictionHost {
     };
   }
 
-  /** A pod that was assigned to this node, or that was here when the kubelet started. */
+  /** Handles a pod that was assigned to this node or already existed when the kubelet started. */
   add(pod: PodObject): void {
     if (this.workers.get(pod.metadata.uid!)) return this.update(pod);
     const ended = pod.status?.phase === 'Failed' || pod.status?.phase === 'Succeeded';
@@ -143,7 +146,7 @@ export class Kubelet implements PodSyncer, EvictionHost {
       before.spec !== pod.spec ||
       before.metadata.deletionTimestamp !== pod.metadata.deletionTimestamp ||
       this.volumes.watches.metadataChanged(before, pod);
-    // Conditions of others count for readiness when the pod has gates.
+    // With readiness gates, conditions set by other components affect readiness.
     if (asked || (pod.spec!.readinessGates && before.status?.conditions !== pod.status?.conditions))
       this.workers.update(worker);
   }
@@ -154,7 +157,10 @@ export class Kubelet implements PodSyncer, EvictionHost {
     else this.statuses.forget(uid);
   }
 
-  /** Pods that the runtime still has and the API no longer knows: they were deleted while no kubelet was here. Source: HandlePodCleanups. */
+  /**
+   * Removes pods that are in the runtime but not in the API, because they were deleted while the kubelet was down.
+   * Source: HandlePodCleanups.
+   */
   *removeOrphans(): Process<void> {
     const orphans = [...this.cache.uids()].filter((uid) => !this.workers.get(uid) && !this.statics!.has(uid));
     for (const uid of orphans) {
@@ -174,7 +180,9 @@ export class Kubelet implements PodSyncer, EvictionHost {
     }
   }
 
-  /** Ends a pod that may be active for so long only. Source: kubernetes v1.32 pkg/kubelet/active_deadline.go. */
+  /**
+   * Terminates a pod when its activeDeadlineSeconds expires. Source: kubernetes v1.32 pkg/kubelet/active_deadline.go.
+   */
   private *endAtDeadline(worker: PodWorker, seconds: number): Process<void> {
     const startedUs = timeToUs(worker.pod.status?.startTime) ?? this.context.nowUs;
     const leftUs = startedUs + seconds * 1_000_000 - this.context.nowUs;
@@ -186,7 +194,10 @@ export class Kubelet implements PodSyncer, EvictionHost {
     this.workers.update(worker);
   }
 
-  /** Ends a pod because the node needs what it uses. Source: kubernetes v1.32 pkg/kubelet/eviction/eviction_manager.go, evictPod. */
+  /**
+   * Evicts a pod to free the resource that it uses. Source: kubernetes v1.32 pkg/kubelet/eviction/eviction_manager.go,
+   * evictPod.
+   */
   evict(worker: PodWorker, message: string, resource: string, isDisruption: boolean): boolean {
     if (worker.state !== 'sync' || isCritical(worker.pod)) return false;
     worker.graceSeconds = EVICTION_GRACE_SECONDS;
@@ -201,7 +212,10 @@ export class Kubelet implements PodSyncer, EvictionHost {
     this.workers.update(worker);
   }
 
-  /** Ends others so that a critical pod has what it asks for. Source: kubernetes v1.32 pkg/kubelet/preemption/preemption.go. */
+  /**
+   * Preempts other pods to free the resources that a critical pod requests. Source: kubernetes v1.32
+   * pkg/kubelet/preemption/preemption.go.
+   */
   private makeRoom(pod: PodObject, shortages: readonly Shortage[]): Rejection | undefined {
     const victims = victimsFor(pod, shortages, this.workers.workers.values());
     if ('reason' in victims) return victims;
@@ -236,7 +250,7 @@ export class Kubelet implements PodSyncer, EvictionHost {
     }
   }
 
-  /** A probe's news: readiness and startup show in the status at once; the pod is synced for what follows from it. */
+  /** Handles a probe result. Readiness and startup update the status at once, and the pod is then synced. */
   private probed({ type, podUid, container, containerId, result }: ProbeChange): void {
     const worker = this.workers.get(podUid);
     if (!worker) return;
@@ -274,7 +288,8 @@ export class Kubelet implements PodSyncer, EvictionHost {
     const error = yield* this.runtime.killer.pod(pod, runtimePod, worker.graceSeconds ?? graceOf(pod));
     if (error !== undefined) return error;
     this.prober.removePod(uid);
-    // Before anybody hears of the end: the scheduler gives its place away at once. Source: kubernetes v1.32 pkg/kubelet/kubelet_pods.go, filterOutInactivePods.
+    // Release before reporting the terminal status, because the scheduler reuses the capacity at once. Source:
+    // kubernetes v1.32 pkg/kubelet/kubelet_pods.go, filterOutInactivePods.
     this.admission.release(uid);
     this.statuses.set(worker.pod, this.generate(worker, this.cache.newest(uid), true));
     return undefined;
@@ -288,14 +303,14 @@ export class Kubelet implements PodSyncer, EvictionHost {
     this.statuses.terminate(worker.pod);
   }
 
-  /** Before somebody looks into a pod's containers. */
+  /** Fills the pod's service account volume before its containers are accessed. */
   fillAccount({ pod }: PodWorker): Process<void> {
     return this.volumes.fillAccount(pod);
   }
 
   *forget(worker: PodWorker): Process<void> {
     const { uid } = worker;
-    // The API server may need this very Pod: nobody waits for its answer.
+    // Don't wait for the response, because the API server may depend on this static pod.
     if (isStaticPod(worker.pod)) this.context.self.spawn(this.statics!.forget(worker));
     this.startErrors.delete(uid);
     this.victims.delete(uid);
@@ -324,7 +339,10 @@ export class Kubelet implements PodSyncer, EvictionHost {
     );
   }
 
-  /** Waits until the volumes are there. Source: kubernetes v1.32 pkg/kubelet/volumemanager/volume_manager.go, WaitForAttachAndMount. */
+  /**
+   * Waits until the pod's volumes are mounted. Source: kubernetes v1.32 pkg/kubelet/volumemanager/volume_manager.go,
+   * WaitForAttachAndMount.
+   */
   private *mountVolumes(worker: PodWorker): Process<boolean> {
     if (!worker.mounted) yield VOLUME_POLL_US;
     const isWanted = (): boolean => worker.state === 'sync';
@@ -339,7 +357,10 @@ export class Kubelet implements PodSyncer, EvictionHost {
     }
   }
 
-  /** A node that is short of disk takes no pod, one that is short of memory none that promises nothing. Source: pkg/kubelet/eviction/eviction_manager.go, Admit. */
+  /**
+   * Under disk pressure, a node rejects non-critical pods. Under memory pressure, it rejects only BestEffort ones.
+   * Source: pkg/kubelet/eviction/eviction_manager.go, Admit.
+   */
   private underPressure(pod: PodObject): Rejection | undefined {
     const { conditions } = this.eviction;
     if (conditions.size === 0 || isCritical(pod)) return undefined;

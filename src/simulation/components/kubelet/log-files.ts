@@ -5,8 +5,9 @@ import { machineFiles } from '../../linux/index.ts';
 import type { PodCache } from './runtime/pod-cache.ts';
 
 /**
- * Shows the logs of a machine's containers as files, for who collects them: in /var/log/pods, and in /var/log/containers under a name that tells all.
- * Source: kubernetes v1.32 pkg/kubelet/kuberuntime/helpers.go, BuildPodLogsDirectory, and legacy.go, logSymlink.
+ * Exposes container logs as files for log collectors, in /var/log/pods and under fully qualified names in
+ * /var/log/containers. Source: kubernetes v1.32 pkg/kubelet/kuberuntime/helpers.go, BuildPodLogsDirectory, and
+ * legacy.go, logSymlink.
  */
 export function showLogFiles(machine: Machine, cache: PodCache): void {
   machineFiles(machine).live = () => {

@@ -10,7 +10,7 @@ export interface NodeCapacity {
   readonly ephemeralStorage: string;
   /** What device plugins report, in whole units. */
   readonly extended?: Readonly<Record<string, number>>;
-  /** Replaces the allocatable amounts. A resource that only this names has the same capacity. */
+  /** Replaces the allocatable amounts. A resource listed only here also gets this amount as its capacity. */
   readonly allocatable?: Readonly<Record<string, string>>;
 }
 
@@ -28,9 +28,9 @@ export interface KubeletConfig {
   readonly eventRecordQPS: number;
   readonly eventBurst: number;
   /**
-   * How long Pods have when the machine goes down, and how much of it is for critical ones.
-   * Differs: graceful node shutdown is on, with 30 s in total and 10 s of that for critical pods. Kubernetes defaults
-   * to 0, which turns it off.
+   * The pods' grace period at node shutdown, and the part of it reserved for critical pods. Differs: graceful node
+   * shutdown is on, with 30 s in total and 10 s of that for critical pods. Kubernetes defaults to 0, which turns it
+   * off.
    */
   readonly shutdownGracePeriodSeconds: number;
   readonly shutdownGracePeriodCriticalPodsSeconds: number;
@@ -54,15 +54,18 @@ export const defaultConfig: KubeletConfig = {
 export interface KubeletOptions {
   readonly server: () => Actor;
   readonly runtime: () => Actor;
-  /** The path of its socket; containerd's unless said otherwise. */
+  /** The path of the runtime's socket. Defaults to containerd's. */
   readonly containerRuntimeEndpoint?: string;
-  /** Serves `csi`: the node side of the CSI drivers. Absent: none is installed. */
+  /** The actor that serves `csi`, the node side of the CSI drivers. Absent if none is installed. */
   readonly storage?: () => Actor;
   readonly nodeName: string;
   readonly capacity: NodeCapacity;
   readonly zone: string;
   readonly region: string;
-  /** `--cloud-provider=external`: the zone, the region and the provider's name of the machine are another's to write, and no pod comes before they are there. */
+  /**
+   * `--cloud-provider=external`: the cloud controller manager sets the zone, region and provider ID, and pods aren't
+   * scheduled until it does.
+   */
   readonly externalCloud?: boolean;
   /** `--node-labels`. */
   readonly labels?: Readonly<Record<string, string>>;
@@ -74,9 +77,9 @@ export interface KubeletOptions {
   readonly staticPodPath?: string;
   /** Defaults to 10.96.0.10 and cluster.local. Without servers, pods use the node's name server. */
   readonly clusterDns?: { readonly servers: readonly string[]; readonly domain: string };
-  /** The machine came without a network plugin: somebody installs one. */
+  /** True if the machine has no network plugin until one is installed. */
   readonly findsNetwork?: boolean;
-  /** A kubelet as kubemark has it: of its machine it knows only what it was told. */
+  /** True for a kubemark-style hollow kubelet, which knows only the machine details that it's configured with. */
   readonly hollow?: boolean;
   readonly standIn?: FindStandIn;
 }
@@ -85,5 +88,5 @@ export const CONTAINERD_SOCKET = '/run/containerd/containerd.sock';
 
 export const KUBELET_VERSION = 'v1.32.13';
 
-/** Why a pod ends that was active for longer than it may. */
+/** The reason for a pod that exceeded its activeDeadlineSeconds. */
 export const DEADLINE_EXCEEDED = 'DeadlineExceeded';

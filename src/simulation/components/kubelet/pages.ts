@@ -15,7 +15,10 @@ interface KubeletPages {
 const page = (body: string): HttpAnswer => ({ status: 200, body });
 const json = (body: object): HttpAnswer => page(`${JSON.stringify(body, undefined, 1)}\n`);
 
-/** Answers a GET. Source: kubernetes v1.32 pkg/kubelet/server/server.go, InstallDefaultHandlers and InstallAuthRequiredHandlers. */
+/**
+ * Handles a GET. Source: kubernetes v1.32 pkg/kubelet/server/server.go, InstallDefaultHandlers and
+ * InstallAuthRequiredHandlers.
+ */
 export function kubeletPage(pages: KubeletPages, path: string): HttpAnswer {
   switch (path.split('?', 1)[0].replace(/\/$/, '')) {
     case '/healthz':
@@ -37,7 +40,7 @@ export function kubeletPage(pages: KubeletPages, path: string): HttpAnswer {
 
 const podsOf = ({ workers }: KubeletPages) => [...workers.workers.values()].filter(({ removed }) => !removed);
 
-/** Of KubeletConfiguration what is modelled. Source: staging kubelet config/v1beta1/types.go. */
+/** Returns the simulated subset of KubeletConfiguration. Source: staging kubelet config/v1beta1/types.go. */
 function configuration({ config }: KubeletContext): object {
   const seconds = (us: number): string => `${us / 1_000_000}s`;
   return {

@@ -5,15 +5,15 @@ import type { Eviction } from './status/generate.ts';
 
 /** `sync`: containers should run. `terminating`: they are being stopped. `terminated`: all have ended. `finished`: nothing is left to do. */
 
-/** What the kubelet keeps of one pod. */
+/** The kubelet's state for one pod. */
 export interface PodWorker {
   readonly uid: string;
   pod: PodObject;
   state: PodWorkerState;
-  /** Given by an eviction; else the pod says it. */
+  /** The grace period set by an eviction. If undefined, the pod's own applies. */
   graceSeconds: number | undefined;
   eviction: Eviction | undefined;
-  /** Gone from the API: nobody wants to hear of it any more. */
+  /** True if the pod was deleted from the API, so its status is no longer reported. */
   removed: boolean;
   lastSyncUs: number;
   /** Its volumes were mounted since the kubelet started. */
@@ -26,14 +26,14 @@ export interface PodWorker {
 
 /** The three stages of a pod's life on a node. */
 export interface PodSyncer {
-  /** True when the pod has ended by itself; `failed` asks for another try. */
+  /** `terminal` is true if the pod finished by itself. `failed` requests a retry. */
   syncPod(
     worker: PodWorker,
   ): Process<{ readonly terminal: boolean; readonly failed: boolean; readonly transient?: boolean }>;
-  /** An error text asks for another try. */
+  /** Returning an error message requests a retry. */
   syncTerminatingPod(worker: PodWorker): Process<string | undefined>;
   syncTerminatedPod(worker: PodWorker): Process<void>;
-  /** The pod has ended here and is gone from the API. */
+  /** Called once the pod has terminated and was deleted from the API. */
   forget(worker: PodWorker): Process<void>;
 }
 
@@ -42,9 +42,9 @@ const TRANSIENT_BACKOFF_US = 1_000_000;
 const SYNC_TICK_US = 1_000_000;
 
 /**
- * One worker per pod, so that a slow pod holds up no other. A worker that has nothing to do has no task; news that come
- * while it works are looked at afterwards. Source: kubernetes v1.32 pkg/kubelet/pod_workers.go.
- * Differs: a healthy pod isn't resynced every minute, because nothing would change.
+ * Runs one worker per pod, so that a slow pod doesn't block others. An idle worker has no task, and updates that arrive
+ * during a sync are handled afterward. Source: kubernetes v1.32 pkg/kubelet/pod_workers.go. Differs: a healthy pod
+ * isn't resynced every minute, because nothing would change.
  */
 export class PodWorkers {
   readonly workers = new Map<string, PodWorker>();
@@ -61,7 +61,7 @@ export class PodWorkers {
     return this.workers.get(uid);
   }
 
-  /** Makes a worker for a pod; it begins with its next `update`. */
+  /** Creates a worker for a pod. It starts on its first `update`. */
   add(pod: PodObject): PodWorker {
     const uid = pod.metadata.uid!;
     const worker: PodWorker = {
@@ -83,7 +83,7 @@ export class PodWorkers {
     return worker;
   }
 
-  /** Something about the pod changed; the cause is the present span. */
+  /** Triggers a sync of the pod, caused by the current span by default. */
   update(worker: PodWorker, span: SpanId = this.context.self.engine.span): void {
     worker.span = span;
     if (worker.state === 'finished' && !worker.removed) return;
@@ -140,7 +140,7 @@ export class PodWorkers {
     } else if (failed) this.retry(worker, transient ? TRANSIENT_BACKOFF_US : BACKOFF_US);
   }
 
-  /** A sync looks at the runtime as of a relist after the last sync, so it never acts twice on one observation. */
+  /** Waits for a relist after the last sync, so that the worker never acts twice on the same observation. */
   private *waitForNewerStatus(worker: PodWorker): Process<void> {
     if (worker.lastSyncUs < 0 || worker.state === 'terminated') return;
     const { nowUs, config } = this.context;
@@ -148,7 +148,7 @@ export class PodWorkers {
     if (relistUs >= nowUs) yield relistUs - nowUs + 1;
   }
 
-  /** Comes back after the back-off and up to half of it more, at the next of the sync loop's ticks. */
+  /** Retries after the backoff plus up to 50% jitter, at the sync loop's next tick. */
   private retry(worker: PodWorker, backoffUs: number): void {
     const { nowUs } = this.context;
     const atUs = this.context.nextTickUs(SYNC_TICK_US, nowUs + this.context.jitter(backoffUs, 50)) + 1;

@@ -6,7 +6,7 @@ import type { PodObject } from './context.ts';
 import type { PodWorker } from './pod-workers.ts';
 import type { Eviction } from './status/generate.ts';
 
-/** What a node has too little of for a pod. */
+/** A resource that the node lacks for a pod. */
 export interface Shortage {
   readonly resource: string;
   readonly requested: number;
@@ -28,9 +28,9 @@ const priorityOf = ({ spec }: PodObject): number => spec!.priority ?? 0;
 export const isCritical = (pod: PodObject): boolean => priorityOf(pod) >= SYSTEM_CRITICAL || isStaticPod(pod);
 
 /**
- * Which pods must go so that a critical one fits; or the refusal when all of them together would not free enough. Promises are
- * broken last: of the guaranteed pods go only those without which even the end of all others would not do, then in the
- * same way burstable ones, then those of best effort. Behaves as kubernetes v1.32 pkg/kubelet/preemption/preemption.go.
+ * Returns the pods to preempt so that a critical pod fits, or a rejection if preempting all of them isn't enough.
+ * Guaranteed pods are chosen only if preempting all others wouldn't suffice, then Burstable pods in the same way, then
+ * BestEffort pods. Behaves like kubernetes v1.32 pkg/kubelet/preemption/preemption.go.
  */
 export function victimsFor(
   pod: PodObject,
@@ -91,7 +91,7 @@ function requestOf({ pod }: PodWorker, resource: string): number {
   return known[resource] ?? scalars.get(resource) ?? 0;
 }
 
-/** What is still missing when these pods have gone. */
+/** Returns the resources still missing after these pods are removed. */
 function without(missing: ReadonlyMap<string, number>, gone: readonly PodWorker[]): ReadonlyMap<string, number> {
   const left = [...missing].map(
     ([resource, amount]) =>
@@ -100,7 +100,9 @@ function without(missing: ReadonlyMap<string, number>, gone: readonly PodWorker[
   return new Map(left.filter(([, amount]) => amount > 0));
 }
 
-/** The pod that leaves the smallest part of the need open; of equals the one that asked for less memory, then less CPU. */
+/**
+ * Returns the pod that leaves the smallest remaining shortage. Ties go to the lower memory request, then the lower CPU.
+ */
 function mostHelpful(group: readonly PodWorker[], left: ReadonlyMap<string, number>): PodWorker {
   const open = (worker: PodWorker): number => {
     const parts = [...left].map(([resource, amount]) => Math.max(0, amount - requestOf(worker, resource)) / amount);

@@ -26,9 +26,9 @@ export type { KubeletOptions } from './options.ts';
 const MAX_LISTED = 128;
 
 /**
- * The kubelet of one node. Serves `kubelet`: logs and exec, and `shutdown` to the machine's init; its `details` are `KubeletDetails`. Source: kubernetes
- * v1.32 pkg/kubelet/kubelet.go, Run.
- * Differs: the kubelet doesn't record a `NodeAllocatableEnforced` event when it starts.
+ * Runs one node's kubelet. It serves `kubelet` for logs and exec, and `shutdown` for the machine's init system. Its
+ * `details` are `KubeletDetails`. Source: kubernetes v1.32 pkg/kubelet/kubelet.go, Run. Differs: the kubelet doesn't
+ * record a `NodeAllocatableEnforced` event when it starts.
  */
 export function kubeletProgram(options: KubeletOptions): Program {
   return function* (self: Actor): Process<void> {
@@ -97,10 +97,10 @@ export function kubeletProgram(options: KubeletOptions): Program {
   };
 }
 
-/** How often it asks the runtime how that is. Source: pkg/kubelet/kubelet.go, Run. */
+/** The interval between runtime status checks. Source: pkg/kubelet/kubelet.go, Run. */
 const RUNTIME_PERIOD_US = 5_000_000;
 
-/** Somebody installed a network plugin, or took it away: the kubelet hears of it with its next look at the runtime. */
+/** Detects the installation or removal of a network plugin at the next runtime status check. */
 function followNetwork(context: KubeletContext, runtime: RuntimeWatch): void {
   const { self } = context;
   const { starts } = self;
@@ -115,7 +115,7 @@ function followNetwork(context: KubeletContext, runtime: RuntimeWatch): void {
   };
 }
 
-/** What it answers on its port: kube-apiserver, metrics-server, and who asks by a proxy. */
+/** Serves the kubelet's port for kube-apiserver, metrics-server and proxied requests. */
 function serveOthers(context: KubeletContext, kubelet: Kubelet, cache: PodCache): void {
   const { self } = context;
   const { workers } = kubelet;
@@ -138,13 +138,13 @@ function serveOthers(context: KubeletContext, kubelet: Kubelet, cache: PodCache)
   showLogFiles(self.machine, cache);
 }
 
-/** Pods from files do not wait for an API server. */
+/** Static pods don't wait for an API server. */
 function* startStatics(statics: StaticPods, context: KubeletContext, cache: PodCache): Process<void> {
   yield* firstRelist(context, cache);
   statics.start();
 }
 
-/** The first look at the runtime comes one relist period after the start; until then pods are not synced. */
+/** Waits for the first relist, one relist period after startup. Pods aren't synced before then. */
 function* firstRelist(context: KubeletContext, cache: PodCache): Process<void> {
   yield* cache.waitConnected();
   const firstRelistUs = context.startedUs + context.config.relistPeriodUs;

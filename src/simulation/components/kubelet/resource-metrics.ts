@@ -4,7 +4,10 @@ import type { KubeletContext } from './context.ts';
 import type { PodWorkers } from './pod-workers.ts';
 import type { PodCache } from './runtime/pod-cache.ts';
 
-/** What the daemons of a node use while nothing happens, in millicores, and what the control plane's add to it: about what an idle cluster of kind shows. */
+/**
+ * The idle CPU usage of a node's daemons in millicores, followed by the control plane components' usage. The values
+ * approximate an idle kind cluster.
+ */
 const SYSTEM_MILLICORES = 35;
 const MIB = 1_048_576;
 export const componentUsage: ReadonlyMap<string, readonly [millicores: number, bytes: number]> = new Map([
@@ -16,9 +19,9 @@ export const componentUsage: ReadonlyMap<string, readonly [millicores: number, b
 ]);
 
 /**
- * What containers and the node have used, read from the control groups. Source: kubernetes v1.32 pkg/kubelet/server/server.go, /metrics/resource;
- * pkg/kubelet/metrics/collectors.
- * Differs: usage is read on request, not every 10 s by cAdvisor. The usage of node daemons is a fixed estimate.
+ * Returns the resource usage of the containers and the node, read from cgroups. Source: kubernetes v1.32
+ * pkg/kubelet/server/server.go, /metrics/resource; pkg/kubelet/metrics/collectors. Differs: usage is read on request,
+ * not every 10 s by cAdvisor. The usage of node daemons is a fixed estimate.
  */
 export function resourceMetrics(
   { self, nowUs }: KubeletContext,
@@ -33,7 +36,7 @@ export function resourceMetrics(
     millicores += cpu;
     memoryBytes += bytes;
   }
-  // The node's own count goes on when a container ends: what that has used stays in it.
+  // The node's counter includes the CPU time of containers that have exited.
   let cpuUsageUs = Math.floor(((nowUs - kernel.bootedAtUs) * millicores) / 1_000) + kernel.processors.endedUs;
   const containers: ResourceMetrics['containers'][number][] = [];
   for (const process of kernel.processes.values()) {

@@ -8,10 +8,13 @@ import { type KubeletContext, podAbout } from './context.ts';
 import type { PodWorker, PodWorkers } from './pod-workers.ts';
 import { newestContainer, type PodCache } from './runtime/pod-cache.ts';
 
-/** How soon a line is noticed. */
+/** The polling interval when following a log. */
 const FOLLOW_US = 50_000;
 
-/** What the kubelet answers to kube-apiserver. Source: kubernetes v1.32 pkg/kubelet/server/server.go; pkg/kubelet/kubelet_pods.go, GetKubeletContainerLogs. */
+/**
+ * Handles kube-apiserver's calls to the kubelet. Source: kubernetes v1.32 pkg/kubelet/server/server.go;
+ * pkg/kubelet/kubelet_pods.go, GetKubeletContainerLogs.
+ */
 export class KubeletServer {
   private readonly context: KubeletContext;
   private readonly workers: PodWorkers;
@@ -48,7 +51,7 @@ export class KubeletServer {
     }
   }
 
-  /** Puts itself between kube-apiserver and the runtime. */
+  /** Relays an exec or attach stream between kube-apiserver and the runtime. */
   private *stream(
     worker: PodWorker,
     call: KubeletCall & { method: 'exec' | 'attach' },
@@ -70,7 +73,7 @@ export class KubeletServer {
     return { stream };
   }
 
-  /** Asks a port of the pod from its own machine. Without a path: whether somebody listens. */
+  /** Connects to a pod's port from its node. Without a path, it only checks that the port is open. */
   private *portForward(
     worker: PodWorker,
     { port, path, request }: KubeletCall & { method: 'portForward' },
@@ -131,7 +134,10 @@ export class KubeletServer {
     };
   }
 
-  /** What is there already, and then what comes, until the container ends. Source: kubernetes v1.32 staging cri-client pkg/logs/logs.go, ReadLogs. */
+  /**
+   * Streams the existing log and then new lines, until the container exits. Source: kubernetes v1.32 staging cri-client
+   * pkg/logs/logs.go, ReadLogs.
+   */
   private follow(
     worker: PodWorker,
     call: KubeletCall & { method: 'containerLogs' },
@@ -175,7 +181,7 @@ export class KubeletServer {
     return (this.context.self.machine.disk.get(LOG_DIRECTORY) as ReadonlyMap<string, LogFile> | undefined)?.get(id);
   }
 
-  /** The instance whose log is asked for, or why there is none. Source: validateContainerLogStatus. */
+  /** Returns the container instance whose log is requested, or an error message. Source: validateContainerLogStatus. */
   private instance(worker: PodWorker, name: string, previous: boolean): Container | string {
     const { containers } = this.cache.newest(worker.uid);
     const instances = containers.filter((container) => container.name === name);

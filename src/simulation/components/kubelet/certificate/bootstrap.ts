@@ -26,15 +26,15 @@ interface Config {
 }
 
 /**
- * A kubelet that has a token and no certificate asks for one, and goes on when it was signed.
- * Source: kubernetes v1.32 pkg/kubelet/certificate/bootstrap/bootstrap.go, LoadClientCert.
+ * If the kubelet has a bootstrap token but no certificate, requests one and waits until it's signed. Source: kubernetes
+ * v1.32 pkg/kubelet/certificate/bootstrap/bootstrap.go, LoadClientCert.
  */
 export function* getCertificate(self: Actor, server: () => Actor): Process<void> {
   const files = machineFiles(self.machine);
   const text = files.has(OWN) ? undefined : files.get(BOOTSTRAP);
   if (text === undefined) return;
   const read = tryYaml(text);
-  // Somebody has spoilt it: without a token nobody asks for anything.
+  // A corrupted file yields no token, so the kubelet can't request a certificate.
   const config = ('value' in read && typeof read.value === 'object' ? read.value : undefined) as Config | undefined;
   const user = `system:node:${self.machine.name}`;
   const client = new Client(self, server, {

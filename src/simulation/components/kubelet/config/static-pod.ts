@@ -19,13 +19,13 @@ const MIRROR = 'kubernetes.io/config.mirror';
 export const isStaticPod = ({ metadata }: PodObject): boolean =>
   metadata.annotations?.[SOURCE] === 'file' && metadata.annotations[MIRROR] === undefined;
 
-/** The uid of the Pod of which this one is the API's copy; undefined for other Pods. */
+/** Returns the UID of the static pod that a mirror pod represents, or undefined for other pods. */
 export const mirrored = ({ metadata }: Pick<PodObject, 'metadata'>): string | undefined =>
   metadata.annotations?.[MIRROR];
 
 /**
- * The Pod of a file, or the reason why the file holds none that can run.
- * Source: kubernetes v1.32 pkg/kubelet/config/common.go, applyDefaults and tryDecodeSinglePod.
+ * Parses a static pod manifest. Returns an error message if it doesn't contain a runnable pod. Source: kubernetes v1.32
+ * pkg/kubelet/config/common.go, applyDefaults and tryDecodeSinglePod.
  */
 export function staticPod(file: string, written: unknown, nodeName: string, nowUs: number): PodObject | string {
   const unparsed = (reason: string): string => `${file}: couldn't parse as pod(${reason}), please check config file`;
@@ -65,7 +65,10 @@ export function staticPod(file: string, written: unknown, nodeName: string, nowU
   return errors.length === 0 ? whole : `invalid pod: [${errors.map(errorText).join(' ')}]`;
 }
 
-/** What the API gets to see of a static Pod. Source: kubernetes v1.32 pkg/kubelet/pod/mirror_client.go, CreateMirrorPod. */
+/**
+ * Builds the mirror pod that represents a static pod in the API. Source: kubernetes v1.32
+ * pkg/kubelet/pod/mirror_client.go, CreateMirrorPod.
+ */
 export function mirrorOf({ metadata, spec }: PodObject, nodeName: string, nodeUid: string): KubeObject {
   const { name, namespace, labels, annotations } = metadata;
   const ownerReferences = [{ apiVersion: 'v1', kind: 'Node', name: nodeName, uid: nodeUid, controller: true }];
@@ -83,7 +86,7 @@ export function mirrorOf({ metadata, spec }: PodObject, nodeName: string, nodeUi
   } as KubeObject;
 }
 
-/** 128 bits in hexadecimal digits, as long as the real one's. */
+/** Returns a 128-bit hex hash, the same length as the real kubelet's. */
 function hash(text: string): string {
   let digits = '';
   for (const seed of [0x811c9dc5, 0x01000193, 0x9e3779b9, 0x85ebca6b]) {

@@ -6,28 +6,28 @@ import { type KubeletContext, podAbout, type PodObject } from '../context.ts';
 import type { PodWorker, PodWorkers } from '../pod-workers.ts';
 import { mirrored, mirrorOf, staticPod } from './static-pod.ts';
 
-/** What runs the Pods of the files. */
+/** The part of the kubelet that runs static pods. */
 interface StaticPodRunner {
   readonly workers: PodWorkers;
   add(pod: PodObject): void;
   remove(uid: string): void;
 }
 
-/** How soon the kubelet has read what changed in the directory. */
+/** The delay before the kubelet notices a change in the directory. */
 const NOTICE_US = 50_000;
 const RETRY_US = 1_000_000;
 const RESYNC_US = 60_000_000;
 
 /**
- * Pods from files on the machine, and their copies in the API. They need no API server.
- * Source: kubernetes v1.32 pkg/kubelet/config/file.go; pkg/kubelet/kubelet.go, SyncPod; pkg/kubelet/pod/mirror_client.go.
- * Differs: changes to static pod manifests are noticed immediately. The directory isn't polled every 20 s.
+ * Manages static pods and their mirror pods. Static pods run without an API server. Source: kubernetes v1.32
+ * pkg/kubelet/config/file.go; pkg/kubelet/kubelet.go, SyncPod; pkg/kubelet/pod/mirror_client.go. Differs: changes to
+ * static pod manifests are noticed immediately. The directory isn't polled every 20 s.
  */
 export class StaticPods {
   private readonly pods = new Map<string, PodObject>();
-  /** By uid: one that waits for another of its name to end. */
+  /** The UIDs of pods that are waiting for another pod with the same name to terminate. */
   private readonly waiting = new Set<string>();
-  /** By uid: the API server is being told of them. */
+  /** The UIDs of pods whose mirror pod is being updated. */
   private readonly mirroring = new Set<string>();
   private armed = false;
   private readonly context: KubeletContext;
@@ -68,7 +68,7 @@ export class StaticPods {
     return this.pods.has(uid);
   }
 
-  /** A copy in the API was made, changed or is gone. */
+  /** Handles a mirror pod that was created, changed or deleted. */
   mirrorChanged(mirror: PodObject): void {
     const uid = mirrored(mirror)!;
     const worker = this.runner.workers.get(uid);
@@ -78,8 +78,8 @@ export class StaticPods {
   }
 
   /**
-   * Makes the API's copy equal to what runs. Source: kubernetes v1.32 pkg/kubelet/kubelet.go, SyncPod.
-   * Differs: a static pod doesn't wait for its mirror pod, because the API server may depend on that static pod.
+   * Brings a static pod's mirror pod up to date. Source: kubernetes v1.32 pkg/kubelet/kubelet.go, SyncPod. Differs: a
+   * static pod doesn't wait for its mirror pod, because the API server may depend on that static pod.
    */
   mirror(worker: PodWorker): void {
     if (this.mirroring.has(worker.uid)) return;
@@ -99,12 +99,12 @@ export class StaticPods {
     if (isFailure(reply) && reply.reason !== 'AlreadyExists') this.context.self.spawn(this.tryAgain(uid));
   }
 
-  /** Once the API server's Pods are known: those that ran before have no copies yet. */
+  /** Creates mirror pods for the static pods that started before the pod informer synced. */
   mirrorAll(): void {
     for (const uid of this.pods.keys()) this.update(uid);
   }
 
-  /** With the Pod's next periodic sync. */
+  /** Retries at the pod's next periodic sync. */
   private *tryAgain(uid: string): Process<void> {
     yield this.context.jitter(RESYNC_US, 50);
     this.update(uid);
@@ -115,7 +115,7 @@ export class StaticPods {
     if (worker?.state === 'sync') this.runner.workers.update(worker);
   }
 
-  /** The Pod has ended here and its file is gone. */
+  /** Deletes the mirror pod after the static pod has terminated and its file was removed. */
   *forget({ pod, uid }: PodWorker): Process<void> {
     const mirror = this.informer.get(pod.metadata.namespace!, pod.metadata.name!);
     if (mirror && mirrored(mirror) === uid) yield* this.deleteMirror(mirror);
@@ -165,7 +165,10 @@ export class StaticPods {
     this.context.self.spawn(this.begin(uid, pod));
   }
 
-  /** One of a name at a time. Source: kubernetes v1.32 pkg/kubelet/pod_workers.go, allowStaticPodStart. */
+  /**
+   * Starts a static pod once no other pod with its name is running. Source: kubernetes v1.32
+   * pkg/kubelet/pod_workers.go, allowStaticPodStart.
+   */
   private *begin(uid: string, pod: PodObject): Process<void> {
     const { name, namespace } = pod.metadata;
     const taken = (): boolean =>

@@ -145,7 +145,7 @@ test('a disk that is filled by others: unused images go, then pods, and a critic
   world.run(30);
   expect(world.status('plain')).toMatchObject({
     reason: 'Evicted',
-    // What its server wrote into its log counts.
+    // The server's log output counts toward its usage.
     message: expect.stringMatching(
       /^The node was low on resource: ephemeral-storage\. Threshold quantity: 10737418400, available: 8Gi\. Container c was using \d+, request is 0, has larger consumption of ephemeral-storage\. $/,
     ),

@@ -4,7 +4,7 @@ import { podLimits } from '../../../kinds/core/pod/requests.ts';
 import type { VolumeUse } from '../volumes/usage.ts';
 import type { PodUsage } from './pod-usage.ts';
 
-/** False for a pod that may write as much as it likes: then nobody has to know how much it wrote. */
+/** Returns false if the pod has no local storage limits, in which case its usage doesn't need to be measured. */
 export function isLimited(spec: PodSpec): boolean {
   return (
     podLimits(spec).ephemeralBytes > 0 ||
@@ -13,8 +13,8 @@ export function isLimited(spec: PodSpec): boolean {
 }
 
 /**
- * Why a pod has written more than it may, or undefined: one of its volumes, all of it together, or one container.
- * Source: kubernetes v1.32 pkg/kubelet/eviction/eviction_manager.go, localStorageEviction.
+ * Returns the eviction message if a volume, the whole pod or a container exceeds its storage limit. Source: kubernetes
+ * v1.32 pkg/kubelet/eviction/eviction_manager.go, localStorageEviction.
  */
 export function overItsLimit(
   { worker, containers, storage }: PodUsage,

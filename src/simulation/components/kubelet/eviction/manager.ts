@@ -10,19 +10,19 @@ import { type PodUsage, rank, usageOf } from './pod-usage.ts';
 import { type Observations, type Starved, type Threshold, thresholds, thresholdsMet } from './thresholds.ts';
 import type { EvictionHost, EvictionManager, PressureCondition } from './watch.ts';
 
-/** `evictionPressureTransitionPeriod`: so long a condition stays after its cause is gone. */
+/** `evictionPressureTransitionPeriod`: how long a pressure condition stays after its cause is gone. */
 const TRANSITION_PERIOD_US = 300_000_000;
-/** How often unused images are looked for: `ImageGCPeriod` of pkg/kubelet/kubelet.go. */
+/** The interval between image garbage collections (`ImageGCPeriod` in pkg/kubelet/kubelet.go). */
 const IMAGE_GC_PERIOD_US = 300_000_000;
-/** A disk of which less than this is free, in percent, is worth a look for unused images. */
+/** Image garbage collection is scheduled when less than this percentage of the disk is free. */
 const IMAGE_GC_FREE_PERCENT = 16;
 
 const NOBODY: readonly PodWorker[] = Object.freeze([]);
 
 /**
- * Ends pods that write more than they may, and others when the node itself runs out of memory or disk.
- * Source: kubernetes v1.32 pkg/kubelet/eviction/eviction_manager.go, synchronize.
- * Differs: only hard eviction thresholds are supported. Inodes and PIDs aren't counted.
+ * Evicts pods that exceed their storage limits, and other pods when the node runs low on memory or disk. Source:
+ * kubernetes v1.32 pkg/kubelet/eviction/eviction_manager.go, synchronize. Differs: only hard eviction thresholds are
+ * supported. Inodes and PIDs aren't counted.
  */
 export class NodeEvictionManager implements EvictionManager {
   readonly conditions = new Set<PressureCondition>();
@@ -94,7 +94,7 @@ export class NodeEvictionManager implements EvictionManager {
     this.host.context.self.touch();
   }
 
-  /** Whether some pod may write only so much. Volumes are measured in any case, each pod's in its own time. */
+  /** Returns whether any pod has a storage limit. Volume usage is measured regardless, on each pod's own schedule. */
   private hasLimits(): boolean {
     let limited = false;
     for (const { state, pod } of this.host.workers.workers.values()) {
@@ -105,7 +105,7 @@ export class NodeEvictionManager implements EvictionManager {
     return limited;
   }
 
-  /** Pods that write more than they may go whatever the node has. */
+  /** Evicts pods that exceed their storage limits, regardless of the node's free space. */
   private evictGreedy(usages: readonly PodUsage[]): readonly PodWorker[] {
     const evicted: PodWorker[] = [];
     for (const usage of usages) {
@@ -116,7 +116,7 @@ export class NodeEvictionManager implements EvictionManager {
     return evicted;
   }
 
-  /** What nobody needs goes first, then one pod. */
+  /** Frees unused node resources first, then evicts one pod. */
   private *reclaim(
     resource: Starved,
     met: readonly Threshold[],
@@ -150,7 +150,7 @@ export class NodeEvictionManager implements EvictionManager {
     this.host.context.self.spawn(this.collect(), 0);
   }
 
-  /** At the next instants of the image collector, until there is room. */
+  /** Runs image garbage collection at each period until there is enough free space. */
   private *collect(): Process<void> {
     const { context } = this.host;
     do yield context.nextTickUs(IMAGE_GC_PERIOD_US, context.nowUs) - context.nowUs;

@@ -2,10 +2,13 @@ import { bytesQuantity, canonicalQuantity, value } from '../../../apimachinery/q
 import type { PodUsage } from './pod-usage.ts';
 import type { Observations, Starved, Threshold } from './thresholds.ts';
 
-/** Machines count memory and disks in pages. */
+/** Memory and disk usage are counted in pages. */
 const PAGE = 4_096;
 
-/** Why a pod has to go that did nothing wrong. Source: kubernetes v1.32 pkg/kubelet/eviction/helpers.go, evictionMessage. */
+/**
+ * Builds the message for a node-pressure eviction. Source: kubernetes v1.32 pkg/kubelet/eviction/helpers.go,
+ * evictionMessage.
+ */
 export function pressureMessage(
   resource: Starved,
   met: readonly Threshold[],

@@ -13,7 +13,7 @@ interface ContainerUsage {
   readonly storage: number;
 }
 
-/** What a pod uses. `isKnown` is false before its sandbox is there: such a pod is the first to go. */
+/** A pod's usage. `isKnown` is false until its sandbox exists, and such a pod is evicted first. */
 export interface PodUsage {
   readonly worker: PodWorker;
   readonly isKnown: boolean;
@@ -51,7 +51,7 @@ export function usageOf(host: EvictionHost, stats: readonly ContainerStats[]): P
 }
 
 /**
- * Who goes first: who uses more than he asked for, then by priority, then by how much more.
+ * Ranks pods for eviction: first by whether usage exceeds requests, then by priority, then by the amount of excess.
  * Source: kubernetes v1.32 pkg/kubelet/eviction/helpers.go, rankMemoryPressure, rankDiskPressureFunc.
  */
 export function rank(usages: readonly PodUsage[], resource: Starved): PodUsage[] {

@@ -1,15 +1,15 @@
 import type { PressureCondition } from './watch.ts';
 
-/** What can run out, as the events call it. */
+/** A resource that can run out, as named in events. */
 export type Starved = 'memory' | 'ephemeral-storage';
 
-/** How much of something there is, in bytes. */
+/** A resource's capacity and available amount, in bytes. */
 export interface Observation {
   readonly capacity: number;
   readonly available: number;
 }
 
-/** `Signal` below which pods have to go. */
+/** The level of an eviction signal below which pods are evicted. */
 export interface Threshold {
   readonly signal: 'memory.available' | 'nodefs.available' | 'imagefs.available';
   readonly resource: Starved;
@@ -17,15 +17,16 @@ export interface Threshold {
   readonly quantity: (capacity: number) => number;
 }
 
-/** A share that Go keeps as a float32, which shows in the messages. */
+/** A fraction of capacity. Go stores it as a float32, and the rounding shows in messages. */
 const share =
   (float32: number) =>
   (capacity: number): number =>
     Math.floor(capacity * float32);
 
 /**
- * `evictionHard` by default, memory first; images and everything else lie on one file system. Inodes are not counted.
- * Source: kubernetes v1.32 pkg/kubelet/eviction/defaults_linux.go; helpers.go, signalToNodeCondition, signalToResource.
+ * The default `evictionHard` thresholds, memory first. Images share one file system with everything else, and inodes
+ * aren't counted. Source: kubernetes v1.32 pkg/kubelet/eviction/defaults_linux.go; helpers.go, signalToNodeCondition,
+ * signalToResource.
  */
 export const thresholds: readonly Threshold[] = [
   { signal: 'memory.available', resource: 'memory', condition: 'MemoryPressure', quantity: () => 100 * 1_048_576 },

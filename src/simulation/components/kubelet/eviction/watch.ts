@@ -8,7 +8,7 @@ import type { VolumeUse } from '../volumes/usage.ts';
 import { NodeEvictionManager } from './manager.ts';
 
 const MONITOR_PERIOD_US = 10_000_000;
-/** A kubelet that starts on a machine with less free disk than this looks at once. */
+/** A kubelet that starts with less than this percentage of free disk checks for eviction immediately. */
 const LITTLE_PERCENT = 20;
 const CLEANUP_POLL_US = 1_000_000;
 const CLEANUP_TIMEOUT_US = 30_000_000;
@@ -21,31 +21,34 @@ export interface EvictionHost {
   readonly workers: PodWorkers;
   readonly cache: PodCache;
   readonly runtime: { readonly images: { readonly uses: Map<string, ImageUse> } };
-  /** What a pod's volumes take of the node's disk. */
+  /** Returns the disk usage of a pod's volumes. */
   volumeUse(pod: PodObject): readonly VolumeUse[];
-  /** Whether more was written since that was added up. */
+  /** Returns whether the volumes were written to since they were last measured. */
   isVolumeUseStale(pod: PodObject): boolean;
-  /** Takes away what the runtime still has of pods that have ended, logs included. */
+  /** Removes the containers and logs of terminated pods from the runtime. */
   removeEndedContainers(): Process<void>;
-  /** `isDisruption`: the pod did nothing wrong, the node needs what it uses. False when it may not be evicted. */
+  /**
+   * Evicts a pod, or returns false if it can't be evicted. `isDisruption` means that the cause is node pressure rather
+   * than the pod's own limits.
+   */
   evict(worker: PodWorker, message: string, resource: string, isDisruption: boolean): boolean;
 }
 
-/** One look at everything, and what came of it. */
+/** Checks the node's resources and evicts pods. */
 export interface EvictionManager {
-  /** What the node is short of, or was within the last five minutes. */
+  /** The pressure conditions that hold now or held within the last five minutes. */
   readonly conditions: ReadonlySet<PressureCondition>;
-  /** True while it has to look again though nothing changes. */
+  /** True while another check is needed even if nothing changes. */
   readonly isWaiting: boolean;
-  /** Answers the pods that it evicted. */
+  /** Runs one check and returns the evicted pods. */
   synchronize(): Process<readonly PodWorker[]>;
 }
 
 const NONE: ReadonlySet<PressureCondition> = new Set();
 
 /**
- * Lets the eviction manager look at its instants, every 10 s. Source: kubernetes v1.32 pkg/kubelet/eviction/eviction_manager.go, Start.
- * Differs: usage is checked only after a container starts or stops or something is written, because nothing else
+ * Runs the eviction manager on its 10 s schedule. Source: kubernetes v1.32 pkg/kubelet/eviction/eviction_manager.go,
+ * Start. Differs: usage is checked only after a container starts or stops or something is written, because nothing else
  * changes it.
  */
 export class EvictionWatch {
@@ -61,7 +64,7 @@ export class EvictionWatch {
     return this.manager?.conditions ?? NONE;
   }
 
-  /** Looks whenever the machine has less room than before, and once if it has little now. */
+  /** Schedules a check whenever free memory or disk shrinks, and once now if either is already low. */
   follow(): void {
     const { self } = this.host.context;
     const disk = diskOf(self.machine);

@@ -9,8 +9,7 @@ const HIGH_PERCENT = 85;
 const LOW_PERCENT = 80;
 
 /**
- * Takes images away that no container uses, who was unused longest first.
- * Source: kubernetes v1.32 pkg/kubelet/images/image_gc_manager.go.
+ * Removes unused images, least recently used first. Source: kubernetes v1.32 pkg/kubelet/images/image_gc_manager.go.
  * Differs: an image's age is counted from its pull, not from the next scan up to five minutes later.
  */
 export class ImageCollector {
@@ -23,7 +22,7 @@ export class ImageCollector {
     this.uses = uses;
   }
 
-  /** The images that no container has, in the order in which they would go. */
+  /** Returns the images that no container uses, in removal order. */
   private *unused(): Process<readonly Image[]> {
     const { cri } = this.context;
     const images = yield* cri.call<readonly Image[]>({ method: 'ListImages' });
@@ -33,7 +32,7 @@ export class ImageCollector {
     return images.filter(({ id }) => !used.has(id)).toSorted((a, b) => this.lastUs(a) - this.lastUs(b));
   }
 
-  /** Makes room when images and all else have filled the disk beyond the high threshold. True when there is enough now. */
+  /** Frees space if disk usage is above the high threshold. Returns true if there is now enough. */
   *collect(): Process<boolean> {
     const unused = yield* this.unused();
     const disk = yield* this.context.cri.call<ImageFsInfo>({ method: 'ImageFsInfo' });
@@ -57,7 +56,7 @@ export class ImageCollector {
     return this.uses.get(id)?.lastUs ?? -1;
   }
 
-  /** Takes all unused images away, whatever room there is. */
+  /** Removes all unused images, regardless of free space. */
   *deleteUnused(): Process<void> {
     yield* this.free(yield* this.unused(), Infinity);
   }
@@ -79,7 +78,10 @@ export class ImageCollector {
     return freed;
   }
 
-  /** One failure may be a matter of time; the second in a row is told. Source: pkg/kubelet/kubelet.go, StartGarbageCollection. */
+  /**
+   * One failure may be transient, so ImageGCFailed is recorded only on the second in a row. Source:
+   * pkg/kubelet/kubelet.go, StartGarbageCollection.
+   */
   private fail(message: string, percent: number): void {
     const { nodeName } = this.context.options;
     const about = { kind: 'Node', name: nodeName, uid: nodeName };

@@ -7,7 +7,7 @@ import { type KubeletContext, podAbout, type PodObject } from '../context.ts';
 import { errorText } from '../runtime/cri-client.ts';
 import { applyDefaultImageTag } from './reference.ts';
 
-/** Why a container has no image: the reason of its waiting state and the message. */
+/** Why a container's image is unavailable: the waiting reason and its message. */
 interface ImageFailure {
   readonly reason:
     | 'InvalidImageName'
@@ -19,24 +19,24 @@ interface ImageFailure {
   readonly message: string;
 }
 
-/** In µs; what was there when the kubelet started is known since then. */
+/** Times are in µs. Images that were present at startup count as known since then. */
 export interface ImageUse {
   readonly knownUs: number;
   readonly lastUs: number;
 }
 
 /**
- * Makes sure that images are there. Pulls go one after the other unless the configuration says otherwise.
- * Source: kubernetes v1.32 pkg/kubelet/images/image_manager.go, EnsureImageExists.
+ * Ensures that images are present. Pulls are serialized unless the configuration disables that. Source: kubernetes
+ * v1.32 pkg/kubelet/images/image_manager.go, EnsureImageExists.
  */
 export class ImageManager {
   private readonly backoff: Backoff;
   private readonly lastErrors = new Map<string, string>();
   private readonly waiting: Future<true>[] = [];
   private busy = false;
-  /** Since when each image is known here and when a container last asked for it, by the image's id. */
+  /** When each image was first seen and last used, by image ID. */
   readonly uses = new Map<string, ImageUse>();
-  /** Pulls under way and waiting. */
+  /** The number of pulls in progress or queued. */
   pulling = 0;
   private readonly context: KubeletContext;
 
@@ -45,7 +45,7 @@ export class ImageManager {
     this.backoff = new Backoff(10_000_000, context.config.maxContainerBackOffUs);
   }
 
-  /** Answers the name to give to the runtime, or why there is none. */
+  /** Returns the image reference to pass to the runtime, or a failure. */
   *ensure(pod: PodObject, container: ContainerSpec, field: string): Process<string | ImageFailure> {
     const name = container.image!;
     const tagged = applyDefaultImageTag(name);

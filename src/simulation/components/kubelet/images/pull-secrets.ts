@@ -2,7 +2,10 @@ import type { Process } from '../../../engine/index.ts';
 import type { ConfigSource } from '../config-source.ts';
 import type { KubeletContext, PodObject } from '../context.ts';
 
-/** Says which of a pod's pull secrets are not there; its images are pulled all the same. Source: kubernetes v1.32 pkg/kubelet/kubelet_pods.go, getPullSecretsForPod. */
+/**
+ * Warns about a pod's missing pull secrets. Its images are still pulled. Source: kubernetes v1.32
+ * pkg/kubelet/kubelet_pods.go, getPullSecretsForPod.
+ */
 export function* checkPullSecrets(context: KubeletContext, configs: ConfigSource, pod: PodObject): Process<void> {
   const missing: string[] = [];
   for (const { name } of pod.spec!.imagePullSecrets ?? []) {

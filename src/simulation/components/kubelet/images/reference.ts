@@ -2,12 +2,12 @@ const domainPart = /^(localhost|[^/]*[.:][^/]*)$/;
 const repositoryPattern = /^[a-z0-9]+(?:(?:\.|_|__|-+)[a-z0-9]+)*(?:\/[a-z0-9]+(?:(?:\.|_|__|-+)[a-z0-9]+)*)*$/;
 const tagPattern = /^[A-Za-z0-9_][A-Za-z0-9_.-]{0,127}$/;
 
-/** A name with its tag, or why it is none. */
+/** A tagged image name, or why the name is invalid. */
 type Tagged = { readonly image: string } | { readonly problem: string };
 
 /**
- * Adds `:latest` to a name without tag and digest, and leaves the rest as it is. Refuses what is no image name.
- * Source: kubernetes v1.32 pkg/kubelet/images/image_manager.go, applyDefaultImageTag; distribution reference, ParseNormalizedNamed.
+ * Adds `:latest` to a name with no tag or digest, and rejects invalid image names. Source: kubernetes v1.32
+ * pkg/kubelet/images/image_manager.go, applyDefaultImageTag; distribution reference, ParseNormalizedNamed.
  */
 export function applyDefaultImageTag(image: string): Tagged {
   const problem = problemOf(image);
@@ -27,7 +27,7 @@ function problemOf(image: string): string | undefined {
   const colon = named.lastIndexOf(':');
   const tagged = colon > named.lastIndexOf('/');
   const repository = tagged ? named.slice(0, colon) : named;
-  // A domain with capitals is read as a part of the path, so the whole is looked at.
+  // A domain with capitals is parsed as part of the path, so check the whole repository name.
   const path = slash > 0 && !hasDomain ? repository : repository;
   if (path !== path.toLowerCase())
     return `invalid reference format: repository name (${upperPart(path, slash > 0 && !hasDomain)}) must be lowercase`;
@@ -36,7 +36,7 @@ function problemOf(image: string): string | undefined {
   return undefined;
 }
 
-/** A first part with capitals counts as a domain, so that only the rest is named. */
+/** Treats a first segment with capitals as a domain, so that the error names only the rest. */
 function upperPart(path: string, mayHaveDomain: boolean): string {
   const slash = path.indexOf('/');
   const first = path.slice(0, slash);

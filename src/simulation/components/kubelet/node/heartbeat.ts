@@ -36,7 +36,7 @@ export class LeaseController {
   }
 
   private *sync(): Process<void> {
-    // Nobody else writes the Lease, so what we have is most likely the newest.
+    // Only this kubelet writes the Lease, so the cached copy is most likely current.
     if (this.latest && (yield* this.update(this.latest))) return;
     const { lease, created } = yield* this.ensure();
     this.latest = lease;
@@ -57,7 +57,10 @@ export class LeaseController {
     return false;
   }
 
-  /** Gets the Lease or creates it, for as long as it takes. A Lease belongs to its Node: without one, as before the first registration, there is none until the next renewal is due. */
+  /**
+   * Gets or creates the Lease, retrying indefinitely. The Node owns the Lease, so if the Node isn't registered yet,
+   * creation waits until the next renewal.
+   */
   private *ensure(): Process<{ lease?: Typed<Lease>; created: boolean }> {
     const { nodeName } = this.context.options;
     for (

@@ -12,11 +12,11 @@ const NO_HUGE_PAGES = { 'hugepages-1Gi': '0', 'hugepages-2Mi': '0' } as const;
 /** Source: kubernetes v1.32 pkg/kubemark/hollow_kubelet.go, GetHollowKubeletConfig. */
 export const hollowProviderId = (nodeName: string): string => `kubemark://${nodeName}`;
 
-/** What a node's object is made of. */
+/** The inputs for building a Node object. */
 interface NodeFacts {
   readonly options: Omit<KubeletOptions, 'server' | 'runtime'>;
   readonly hostIp: string;
-  /** How often the machine was started. */
+  /** The number of times that the machine has booted. */
   readonly boots: number;
 }
 
@@ -63,9 +63,9 @@ export function newNode(context: KubeletContext, status: NodeStatus): Typed<Node
 }
 
 /**
- * What the machine has, and what of it pods may take.
- * Differs: extended resources such as `nvidia.com/gpu` come from the topology, not from device plugins. They are
- * reported, counted and allocated, but containers see no devices, and there is no device health or DRA.
+ * Returns the node's capacity and allocatable resources. Differs: extended resources such as `nvidia.com/gpu` come from
+ * the topology, not from device plugins. They are reported, counted and allocated, but containers see no devices, and
+ * there is no device health or DRA.
  */
 export function machineResources({ capacity: given, hollow }: Pick<KubeletOptions, 'capacity' | 'hollow'>): {
   readonly capacity: Record<string, string>;
@@ -98,7 +98,7 @@ export function machineResources({ capacity: given, hollow }: Pick<KubeletOption
   return { capacity, allocatable: { ...allocatable, ...stated } };
 }
 
-/** Everything of the status but the conditions. */
+/** Builds the node's status except for its conditions. */
 export function machineStatus(context: NodeFacts, runtimeVersion: string): NodeStatus {
   const { options, hostIp } = context;
   return {
@@ -112,7 +112,7 @@ export function machineStatus(context: NodeFacts, runtimeVersion: string): NodeS
   };
 }
 
-/** In canonical form, as the API server keeps it: a status that reads back otherwise would be sent again and again. */
+/** Uses the API server's canonical form. A status that reads back differently would be resent forever. */
 const kibibytes = (bytes: number): string => canonicalQuantity(`${Math.floor(bytes / 1024)}Ki`);
 
 function nodeInfo(
@@ -138,7 +138,7 @@ function nodeInfo(
 const uuidOf = (id: string, variant: string): string =>
   `${id.slice(0, 8)}-${id.slice(8, 12)}-4${id.slice(13, 16)}-${variant}${id.slice(17, 20)}-${id.slice(20)}`;
 
-/** What the kubelet says of its node; `ready` is undefined when all is well, else the reason that it is not. */
+/** The node's health. `ready` is undefined if the node is Ready, and otherwise the reason that it isn't. */
 export interface NodeHealth {
   readonly ready: string | undefined;
   readonly memoryPressure: boolean;

@@ -3,7 +3,10 @@ import type { KubeletContext } from '../context.ts';
 
 const MAX_NAME = 15;
 
-/** Tells of processes that die since the machine has no memory left; what outgrows its own limit is told in its Pod's status. Source: kubernetes v1.32 pkg/kubelet/oom/oom_watcher_linux.go, Start. */
+/**
+ * Records an event when a process is killed because the node is out of memory. A container that exceeds its own limit
+ * is reported in its pod's status instead. Source: kubernetes v1.32 pkg/kubelet/oom/oom_watcher_linux.go, Start.
+ */
 export function watchOutOfMemory({ self, options: { nodeName }, recorder }: KubeletContext): void {
   kernelOf(self.engine, self.machine).onOutOfMemory = ({ pid, options }) => {
     if (!self.alive) return;

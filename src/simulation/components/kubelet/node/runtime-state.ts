@@ -6,7 +6,10 @@ import type { RuntimeState } from '../kubelet.ts';
 import type { PodCache } from '../runtime/pod-cache.ts';
 
 const RETRY_US = 1_000_000;
-/** How long a runtime may be silent. Source: pkg/kubelet/kubelet.go, maxWaitForContainerRuntime; pkg/kubelet/pleg/generic.go, relistThreshold. */
+/**
+ * How long the runtime can be unreachable before it's reported as down. Source: pkg/kubelet/kubelet.go,
+ * maxWaitForContainerRuntime; pkg/kubelet/pleg/generic.go, relistThreshold.
+ */
 const DOWN_AFTER_US = 30_000_000;
 const RELIST_THRESHOLD_US = 180_000_000;
 const AT_FIRST =
@@ -18,7 +21,7 @@ const AT_FIRST =
  * s.
  */
 export class RuntimeWatch implements RuntimeState {
-  /** Rung when the answer of `problem` may have changed. */
+  /** Notified when the result of `problem` may have changed. */
   readonly changed = new Signal();
   private shuttingDown = false;
   private version: RuntimeVersion | undefined;
@@ -55,13 +58,13 @@ export class RuntimeWatch implements RuntimeState {
     return `[container runtime is down, PLEG is not healthy: pleg was last seen active ${goDuration(silentUs)} ago; threshold is 3m0s]`;
   }
 
-  /** From now on the node is not ready. */
+  /** Marks the node as not ready from now on. */
   shutDown(): void {
     this.shuttingDown = true;
     this.changed.notify();
   }
 
-  /** Asks version and status, until both are known. */
+  /** Requests the runtime's version and status, retrying until both succeed. */
   *refresh(): Process<void> {
     for (;;) {
       yield* this.cache.waitConnected();
@@ -77,7 +80,7 @@ export class RuntimeWatch implements RuntimeState {
     }
   }
 
-  /** Tells the runtime the node's range for pods. */
+  /** Sends the node's pod CIDR to the runtime. */
   *setPodCidr(podCidr: string): Process<void> {
     if (podCidr === this.sentCidr) return;
     this.sentCidr = podCidr;

@@ -12,19 +12,19 @@ export const NODE_SHUTDOWN = {
   message: 'Pod was rejected as the node is shutting down.',
 } as const;
 
-/** Pods of a class, and how long they have. */
+/** A group of pods and its shutdown grace period. */
 interface Group {
   readonly workers: readonly PodWorker[];
   readonly seconds: number;
 }
 
 /**
- * Ends the Pods when the machine is about to go down: the ordinary ones first, then the critical.
- * Source: kubernetes v1.32 pkg/kubelet/nodeshutdown/nodeshutdown_manager_linux.go.
+ * Terminates pods when the machine shuts down: regular pods first, then critical ones. Source: kubernetes v1.32
+ * pkg/kubelet/nodeshutdown/nodeshutdown_manager_linux.go.
  */
 export class ShutdownManager {
   active = false;
-  /** Told when the shutdown begins. */
+  /** Called when the shutdown begins. */
   onBegin: (() => void) | undefined;
   private readonly ended = new Future<true>();
   private readonly context: KubeletContext;
@@ -35,7 +35,7 @@ export class ShutdownManager {
     this.workers = workers;
   }
 
-  /** Answers when the machine may go down. */
+  /** Returns once the machine can power off. */
   *run(): Process<void> {
     if (this.active) return void (yield* this.ended.wait());
     this.active = true;

@@ -25,13 +25,13 @@ const NO_PRESSURE: ReadonlySet<PressureCondition> = new Set();
 const HEARTBEAT = { kind: 'heartbeat' } as const;
 
 /**
- * Registers the node and keeps its status. Computed every 10 s, sent when it changed or every 5 min.
+ * Registers the node and maintains its status. The status is computed every 10 s, and sent on change or every 5 min.
  * Source: kubernetes v1.32 pkg/kubelet/kubelet_node_status.go.
  */
 export class NodeStatusUpdater {
   readonly registered = new Future<true>();
   nodeUid: string | undefined;
-  /** What the node is short of. */
+  /** Returns the node's pressure conditions. */
   pressure: () => ReadonlySet<PressureCondition> = () => NO_PRESSURE;
   /** The attachable volumes that the node's pods use. */
   volumesInUse: () => readonly string[] = () => NONE;
@@ -66,7 +66,7 @@ export class NodeStatusUpdater {
     }
   }
 
-  /** A change of the runtime's state is told at once. */
+  /** Reports changes in the runtime's state immediately. */
   private *followRuntime(): Process<void> {
     for (;;) {
       yield this.runtime.changed;
@@ -74,7 +74,10 @@ export class NodeStatusUpdater {
     }
   }
 
-  /** Tries after 100 ms, and then ever more seldom. Source: kubernetes v1.32 pkg/kubelet/kubelet_node_status.go, registerWithAPIServer. */
+  /**
+   * Registers the node, retrying with a backoff that starts at 100 ms. Source: kubernetes v1.32
+   * pkg/kubelet/kubelet_node_status.go, registerWithAPIServer.
+   */
   private *register(): Process<void> {
     const { options, self } = this.context;
     const status = this.compute(undefined);
@@ -95,7 +98,7 @@ export class NodeStatusUpdater {
     }
   }
 
-  /** A node that exists already gets back the labels that the kubelet decides. Source: updateDefaultLabels. */
+  /** Restores the kubelet-managed labels on a Node that already exists. Source: updateDefaultLabels. */
   private *reconcileLabels(node: Typed<Node>): Process<Typed<Node>> {
     const wanted = nodeLabels(this.context);
     const labels = node.metadata.labels ?? {};
@@ -106,7 +109,7 @@ export class NodeStatusUpdater {
     return isFailure(reply) ? node : reply;
   }
 
-  /** One at a time; a request during a sync is another sync afterwards. */
+  /** Runs one sync at a time. A request during a sync triggers another one afterward. */
   private *sync(): Process<void> {
     this.wanted = true;
     if (this.syncing) return;
@@ -135,7 +138,7 @@ export class NodeStatusUpdater {
       : seen;
   }
 
-  /** Of a thousand nodes nearly all look and find nothing to say, every ten seconds. */
+  /** A fast path, because in a large cluster nearly every ten-second check finds no change. */
   private nothingNew(): boolean {
     const isDue = this.context.nowUs - this.lastReportUs >= this.context.config.nodeStatusReportFrequencyUs;
     return (
@@ -157,7 +160,7 @@ export class NodeStatusUpdater {
     this.announceSchedulable(node);
     const problem = this.problem();
     const isDue = nowUs - this.lastReportUs >= config.nodeStatusReportFrequencyUs;
-    // Nothing that goes into the status has changed since the last look.
+    // None of the status's inputs changed since the last check.
     if (!isDue && node === this.compared && problem === this.comparedProblem) return true;
     this.compared = node;
     this.comparedProblem = problem;
@@ -203,7 +206,7 @@ export class NodeStatusUpdater {
     };
   }
 
-  /** The machine does not change while the kubelet runs; worked out once per version of the runtime. */
+  /** Returns the machine's status, cached per runtime version because it doesn't change while the kubelet runs. */
   private machine(): NodeStatus {
     const { runtimeVersion } = this.runtime;
     if (this.known?.version !== runtimeVersion)
@@ -211,7 +214,10 @@ export class NodeStatusUpdater {
     return this.known.status;
   }
 
-  /** Noticed when the status is computed, not when it happens. Source: recordNodeSchedulableEvent. */
+  /**
+   * Records the cordon or uncordon event when the status is computed, not when the change happens. Source:
+   * recordNodeSchedulableEvent.
+   */
   private announceSchedulable({ spec }: Typed<Node>): void {
     const unschedulable = spec?.unschedulable ?? false;
     if (unschedulable === this.unschedulable) return;
@@ -227,7 +233,7 @@ export class NodeStatusUpdater {
   }
 
   private announceReboot(before: NodeStatus | undefined, { nodeInfo }: NodeStatus): void {
-    // A status from before the runtime answered says nothing certain of the machine.
+    // The boot ID isn't reliable in a status written before the runtime responded.
     const bootId = before?.nodeInfo?.containerRuntimeVersion ? before.nodeInfo.bootID : undefined;
     if (!bootId || bootId === nodeInfo!.bootID || this.announcedBoot === nodeInfo!.bootID) return;
     this.announcedBoot = nodeInfo!.bootID;
@@ -241,7 +247,7 @@ export class NodeStatusUpdater {
     this.context.self.why('kubelet.rebooted', `nodes/${nodeName}`);
   }
 
-  /** Emits an event when a condition is new or changed. Readiness that is new and false is nothing to tell. */
+  /** Records an event when a condition is added or changes, except for the initial Ready condition. */
   private announce(before: readonly NodeCondition[] | undefined, { type, status }: NodeCondition): void {
     const old = before?.find((condition) => condition.type === type);
     if (old?.status === status || (type === 'Ready' && !old)) return;
@@ -261,7 +267,7 @@ export class NodeStatusUpdater {
 
 const fields = ['capacity', 'allocatable', 'addresses', 'daemonEndpoints', 'nodeInfo', 'volumesInUse'] as const;
 
-/** Conditions always change, by their heartbeat time; the rest seldom does. */
+/** Conditions always change because of their heartbeat time. The other fields rarely do. */
 function changedFields(before: NodeStatus, after: NodeStatus): Record<string, unknown> {
   const patch: Record<string, unknown> = {};
   for (const field of fields) if (!deepEqual(before[field], after[field])) patch[field] = after[field] ?? null;

@@ -27,7 +27,7 @@ export class ProbeManager implements ProbeResults, FailedProbes, WorkerHost {
     liveness: new Results(),
   };
   readonly prober: Prober;
-  /** Told of every result that is news. */
+  /** Called whenever a probe's result changes. */
   onChange: ((change: ProbeChange) => void) | undefined;
   readonly context: KubeletContext;
   private readonly source: PodSource;
@@ -123,7 +123,7 @@ export class ProbeManager implements ProbeResults, FailedProbes, WorkerHost {
     this.onChange?.({ type: worker.type, podUid: worker.podUid, container: worker.spec.name, containerId, result });
   }
 
-  /** The worker of a probe, told to probe now, since somebody waits for its result. */
+  /** Finds a probe's worker and triggers it now, because its result is needed. */
   private triggerOf(podUid: string, container: string, type: ProbeType): ProbeWorker | undefined {
     const worker = this.workers
       .get(podUid)

@@ -7,19 +7,19 @@ import { type KubeletContext, podAbout, type PodObject } from '../context.ts';
 import { containerField } from '../runtime/fields.ts';
 import type { ProbeType } from '../../../../protocol/insides/kubelet.ts';
 
-/** One try of a probe. */
+/** The result of one probe attempt. */
 interface ProbeTry {
   readonly ok: boolean;
   readonly output: string;
 }
 
 const OK: ProbeTry = Object.freeze({ ok: true, output: '' });
-/** What a probe says of itself. */
+/** The User-Agent of probes. */
 const AGENT = 'kube-probe/1.32';
 const READINESS_ANNOTATION = 'hollow.h1/readiness';
 const title: Record<ProbeType, string> = { liveness: 'Liveness', readiness: 'Readiness', startup: 'Startup' };
 
-/** Asks containers how they are. Source: kubernetes v1.32 pkg/kubelet/prober/prober.go and pkg/probe. */
+/** Runs probes against containers. Source: kubernetes v1.32 pkg/kubelet/prober/prober.go and pkg/probe. */
 export class Prober {
   private readonly context: KubeletContext;
   private readonly runtimeName: () => string;
@@ -29,7 +29,7 @@ export class Prober {
     this.runtimeName = runtimeName;
   }
 
-  /** Tries once and tells of a failure in an event. */
+  /** Runs a probe once and records an event if it fails. */
   *probe(
     type: ProbeType,
     pod: PodObject,
@@ -154,7 +154,7 @@ function* probeStandIn({ hangs }: LinuxProcess, { timeoutSeconds = 1 }: Probe): 
   return { ok: false, output: 'context deadline exceeded' };
 }
 
-/** Of the two addresses of `localhost` Go tells the first. */
+/** `localhost` has two addresses, and Go reports the first. */
 const dialled = (host: string): string => (host === 'localhost' ? '[::1]' : host);
 const dialError = (answer: PacketAnswer): string =>
   answer.outcome === 'refused' ? 'connection refused' : 'no route to host';

@@ -8,7 +8,10 @@ export interface ProbeChange {
   readonly result: ProbeResult;
 }
 
-/** The newest result of one sort of probe by container id. Source: kubernetes v1.32 pkg/kubelet/prober/results/results_manager.go. */
+/**
+ * The latest result of one probe type, by container ID. Source: kubernetes v1.32
+ * pkg/kubelet/prober/results/results_manager.go.
+ */
 export class Results {
   private readonly byContainer = new Map<string, ProbeResult>();
 
@@ -16,7 +19,7 @@ export class Results {
     return this.byContainer.get(containerId);
   }
 
-  /** True when the result is news. */
+  /** Returns true if the result changed. */
   set(containerId: string, result: ProbeResult): boolean {
     if (this.byContainer.get(containerId) === result) return false;
     this.byContainer.set(containerId, result);

@@ -7,7 +7,10 @@ import type { Prober } from './prober.ts';
 import type { ProbeInspection, ProbeResult, ProbeType } from '../../../../protocol/insides/kubelet.ts';
 import type { Results } from './results.ts';
 
-/** What the first answer of a program takes: long enough for its pod to be seen running and not ready. Later ones take no time of their own. */
+/**
+ * The latency of a program's first probe response, long enough for the pod to be seen as running but not ready. Later
+ * responses add no delay.
+ */
 const FIRST_US = { least: 1_000, most: 5_000 } as const;
 const initial: Record<ProbeType, ProbeResult> = { liveness: 'success', readiness: 'failure', startup: 'unknown' };
 
@@ -21,9 +24,9 @@ export interface WorkerHost {
 }
 
 /**
- * Probes one container in one way, for as long as its pod lives. Source: kubernetes v1.32 pkg/kubelet/prober/worker.go.
- * Differs: a stand-in isn't probed until its start-up time is over, so no probe restarts it for starting slowly. Once
- * it passes a probe, the probe isn't repeated until the container hangs or exits.
+ * Runs one type of probe for one container for the lifetime of its pod. Source: kubernetes v1.32
+ * pkg/kubelet/prober/worker.go. Differs: a stand-in isn't probed until its start-up time is over, so no probe restarts
+ * it for starting slowly. Once it passes a probe, the probe isn't repeated until the container hangs or exits.
  */
 export class ProbeWorker {
   private containerId = '';
@@ -85,7 +88,7 @@ export class ProbeWorker {
   private *loop(): Process<void> {
     const { context } = this.host;
     const periodUs = (this.probe.periodSeconds ?? 10) * 1_000_000;
-    // After a restart of the kubelet all probes would come in the same instant.
+    // Add jitter after a kubelet restart, or all probes would run at the same time.
     if (context.nowUs - context.startedUs < periodUs) yield context.random.int(periodUs);
     while (yield* this.doProbe()) {
       const bell = (this.bell = new Future<true>());

@@ -4,7 +4,7 @@ import type { PodObject } from '../context.ts';
 import { newestContainer, type RuntimePod } from './pod-cache.ts';
 import { isSidecar, shouldContainerBeRestarted } from './restart.ts';
 
-/** A running container that has to go. */
+/** A running container that must be killed. */
 interface Kill {
   readonly container: Container;
   readonly spec: ContainerSpec;
@@ -17,14 +17,14 @@ interface PodActions {
   readonly killPod: boolean;
   readonly createSandbox: boolean;
   readonly attempt: number;
-  /** Each is started once, whether the pod is initialised or not. */
+  /** Each is started once, even if the pod isn't initialized. */
   readonly ephemeralToStart: readonly ContainerSpec[];
   readonly initToStart: readonly ContainerSpec[];
   readonly toStart: readonly ContainerSpec[];
   readonly toKill: readonly Kill[];
 }
 
-/** What the prober found out that matters here: probes whose failure ends a container. */
+/** The probe results that affect container actions, such as failures that kill a container. */
 export interface FailedProbes {
   livenessFailed(containerId: string): boolean;
   startupFailed(containerId: string): boolean;
@@ -38,7 +38,7 @@ type IsOutdated = (container: Container) => boolean;
 const NO_CONTAINERS: readonly ContainerSpec[] = Object.freeze([]);
 const NO_KILLS: readonly Kill[] = Object.freeze([]);
 
-/** Nothing more is to be done but to stop what is left. */
+/** The actions that only stop what's left of the pod. */
 const killOnly: PodActions = Object.freeze({
   killPod: true,
   createSandbox: false,
@@ -50,8 +50,8 @@ const killOnly: PodActions = Object.freeze({
 });
 
 /**
- * Compares what a pod's spec asks with what runs. Source: kubernetes v1.32 pkg/kubelet/kuberuntime/kuberuntime_manager.go, computePodActions.
- * Differs: pods can't be resized in place.
+ * Compares a pod's spec with its running containers. Source: kubernetes v1.32
+ * pkg/kubelet/kuberuntime/kuberuntime_manager.go, computePodActions. Differs: pods can't be resized in place.
  */
 export function computePodActions(
   pod: PodObject,
@@ -146,7 +146,7 @@ function succeeded(runtimePod: RuntimePod, name: string): boolean {
 }
 
 interface InitActions {
-  /** The pod's own containers have to wait. */
+  /** True if the app containers must wait. */
   readonly blocked: boolean;
   readonly failed: boolean;
   readonly toStart: readonly ContainerSpec[];
@@ -156,8 +156,8 @@ interface InitActions {
 const noInit: InitActions = Object.freeze({ blocked: false, failed: false, toStart: NO_CONTAINERS, toKill: NO_KILLS });
 
 /**
- * One init container after the other; sidecars stay and are restarted. The last one that ever ran says how far the pod has come.
- * Source: pkg/kubelet/kuberuntime/kuberuntime_container.go, computeInitContainerActions.
+ * Runs init containers one at a time, keeping sidecars running. The last one that has run determines the pod's
+ * progress. Source: pkg/kubelet/kuberuntime/kuberuntime_container.go, computeInitContainerActions.
  */
 function initActions(
   pod: PodObject,
@@ -192,7 +192,7 @@ interface Plan {
   readonly toKill: Kill[];
 }
 
-/** An init container that runs to its end: whether the next one may come. */
+/** Checks a regular init container and returns whether the next one can start. */
 function follow(
   { pod, isOutdated, toStart, toKill }: Plan,
   spec: ContainerSpec,
@@ -209,7 +209,7 @@ function follow(
   return 'waiting';
 }
 
-/** A sidecar: it is up again when it ended, and the next one may come when it has started. */
+/** Restarts a sidecar that has exited. The next init container can start once the sidecar has started. */
 function keep(
   { pod, probes, isOutdated, toStart, toKill }: Plan,
   spec: ContainerSpec,

@@ -4,8 +4,9 @@ import type { KubeletContext, PodObject } from '../context.ts';
 const LOGS = 'var/log/pods';
 
 /**
- * How often a container was started. The runtime knows it of what it still has; after a reboot the names of the log files tell.
- * Source: kubernetes v1.32 pkg/kubelet/kuberuntime/kuberuntime_container.go, calcRestartCountByLogDir. A hollow node writes no logs.
+ * Tracks how many times each container was started. The runtime knows this for its existing containers, and after a
+ * reboot it's derived from log file names. A hollow node writes no logs. Source: kubernetes v1.32
+ * pkg/kubelet/kuberuntime/kuberuntime_container.go, calcRestartCountByLogDir.
  */
 export class Attempts {
   private readonly context: KubeletContext;

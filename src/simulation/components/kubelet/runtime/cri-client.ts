@@ -3,7 +3,9 @@ import { type Actor, isNetworkFailure, type Process } from '../../../engine/inde
 
 const CALL_TIMEOUT_US = 120_000_000;
 
-/** Asks the container runtime over its socket. A runtime that is away answers with a CriError of code Unavailable. */
+/**
+ * Calls the container runtime over its socket. If the runtime is down, calls return a CriError with code Unavailable.
+ */
 export class CriClient {
   private readonly self: Actor;
   private readonly runtime: () => Actor;
@@ -38,7 +40,7 @@ export function errorText(error: CriError): string {
   return error.code === undefined ? error.error : rpcText(error);
 }
 
-/** The error with its code always, as it comes from other calls than PullImage. */
+/** Formats the error with its code, as for calls other than PullImage. */
 export function rpcText(error: CriError): string {
   return `rpc error: code = ${error.code ?? 'Unknown'} desc = ${error.error}`;
 }

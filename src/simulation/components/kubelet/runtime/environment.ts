@@ -21,7 +21,10 @@ interface ConfigProblem {
 
 type Variables = Map<string, string>;
 
-/** Turns a container's spec into what the runtime is asked for. Source: kubernetes v1.32 pkg/kubelet/kubelet_pods.go, makeEnvironmentVariables. */
+/**
+ * Builds the runtime configuration from a container's spec. Source: kubernetes v1.32 pkg/kubelet/kubelet_pods.go,
+ * makeEnvironmentVariables.
+ */
 export class Environment {
   private readonly context: KubeletContext;
   private readonly configs: ConfigSource;
@@ -170,7 +173,7 @@ export class Environment {
     };
   }
 
-  /** Undefined when it is missing and may be. */
+  /** Returns undefined if the object is missing and optional. */
   private *data(
     pod: PodObject,
     kind: ConfigKind,
@@ -203,7 +206,7 @@ const isTask = ({ spec }: PodObject, { name, restartPolicy }: ContainerSpec): bo
     ? restartPolicy !== 'Always'
     : spec!.restartPolicy !== 'Always';
 
-/** The variables that a `subPathExpr` names and that have no value. Unlike a command, a folder cannot do without. */
+/** Returns the unset variables that a `subPathExpr` references. Unlike a command, a mount path requires them. */
 function unsetInMounts(
   { volumeMounts }: ContainerSpec,
   valueOf: (name: string) => string | undefined,

@@ -3,7 +3,7 @@ import { milliValue, value } from '../../../apimachinery/quantity.ts';
 import type { PodObject } from '../context.ts';
 import type { NodeCapacity } from '../options.ts';
 
-/** What a pod can tell its containers of itself that is not in the object yet. */
+/** The downward API values that aren't in the pod object yet. */
 export interface PodFacts {
   readonly podIp: string;
   readonly hostIp: string;
@@ -46,7 +46,10 @@ function formatMap(map: Readonly<Record<string, string>> | undefined): string {
   return keys.map((key) => `${key}=${JSON.stringify(map![key])}`).join('\n');
 }
 
-/** The value of a resource for the downward API: limits that are not set are the node's. Source: kubernetes v1.32 pkg/api/v1/resource/helpers.go, ExtractContainerResourceValue. */
+/**
+ * Returns a resource value for the downward API. An unset limit defaults to the node's amount. Source: kubernetes v1.32
+ * pkg/api/v1/resource/helpers.go, ExtractContainerResourceValue.
+ */
 export function resourceValue(
   container: ContainerSpec,
   resource: string,

@@ -17,7 +17,7 @@ export class PodGarbage {
     this.cache = cache;
   }
 
-  /** Keeps one ended container per name: the status shows no more. */
+  /** Keeps one exited container per name, since the status shows no more than that. */
   *prune(runtimePod: RuntimePod, pod: PodObject): Process<void> {
     const old = supersededIn(runtimePod);
     const sandboxes = new Set(old.map(({ sandboxId }) => sandboxId));
@@ -25,7 +25,10 @@ export class PodGarbage {
     yield* this.remove(runtimePod, old, sandboxes, podAbout(pod));
   }
 
-  /** Before a pod gets another sandbox: its init containers run again, so nothing may say that they have. */
+  /**
+   * Removes old containers before a pod gets a new sandbox. Its init containers must run again, so their records go
+   * too.
+   */
   *makeRoom(runtimePod: RuntimePod, pod: PodObject): Process<void> {
     const init = new Set(pod.spec!.initContainers?.map(({ name }) => name));
     const old = new Set([...supersededIn(runtimePod), ...runtimePod.containers.filter(({ name }) => init.has(name))]);
@@ -35,14 +38,14 @@ export class PodGarbage {
     if (old.size > 0) this.cache.noteRemoved(pod.metadata.uid!, new Set([...old].map(({ id }) => id)));
   }
 
-  /** Takes every sandbox of a pod away, with the containers in it. */
+  /** Removes all of a pod's sandboxes and their containers. */
   *removeAll({ sandbox, containers }: RuntimePod, about: string): Process<void> {
     const ids = new Set(containers.map(({ sandboxId }) => sandboxId));
     if (sandbox) ids.add(sandbox.id);
     for (const sandboxId of ids) yield* this.context.cri.call<null>({ method: 'RemovePodSandbox', sandboxId }, about);
   }
 
-  /** `sandboxes` go when nothing is left in them. */
+  /** Removes the `old` containers, then any of `sandboxes` that are empty. */
   private *remove(
     { containers }: RuntimePod,
     old: readonly Container[],
@@ -56,7 +59,7 @@ export class PodGarbage {
   }
 }
 
-/** Ended containers after which another one of the same name ended. */
+/** Returns the exited containers that have a newer exited container with the same name. */
 function supersededIn({ containers }: RuntimePod): Container[] {
   const kept = new Set<string>();
   const old: Container[] = [];

@@ -12,7 +12,7 @@ const HTTP_TIMEOUT_US = 30_000_000;
 /** Runs lifecycle hooks. Source: kubernetes v1.32 pkg/kubelet/lifecycle/handlers.go. */
 export class HookRunner {
   private readonly context: KubeletContext;
-  /** Where a pod can be reached: its status may not have it yet. */
+  /** Returns a pod's IP address, which may not be in its status yet. */
   private readonly addressOf: (pod: PodObject) => string;
 
   constructor(context: KubeletContext, addressOf: (pod: PodObject) => string) {
@@ -20,7 +20,7 @@ export class HookRunner {
     this.addressOf = addressOf;
   }
 
-  /** Answers an error text, or undefined when the hook succeeded. */
+  /** Returns an error message, or undefined if the hook succeeded. */
   *postStart(pod: PodObject, container: Container, hook: LifecycleHandler): Process<string | undefined> {
     const error = yield* this.run(pod, container, hook);
     if (error === undefined) return undefined;
@@ -34,7 +34,7 @@ export class HookRunner {
     return error;
   }
 
-  /** Answers how many seconds it took, at most the grace period. A hook that fails does not keep the container. */
+  /** Returns the seconds that the hook took, at most the grace period. A failing hook doesn't prevent termination. */
   *preStop(pod: PodObject, container: Container, hook: LifecycleHandler, graceSeconds: number): Process<number> {
     const startedUs = this.context.nowUs;
     const finished = new Future<string | undefined>();

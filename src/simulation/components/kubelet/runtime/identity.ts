@@ -2,7 +2,10 @@ import type { Container } from 'kubernetes-types/core/v1.d.ts';
 import type { ContainerConfig } from '../../../contracts/cri.ts';
 import type { PodObject } from '../context.ts';
 
-/** Who runs a container and what that one may do, as its security context and the pod's say. Source: kubernetes v1.32 pkg/kubelet/kuberuntime/security_context.go, determineEffectiveSecurityContext. */
+/**
+ * Returns a container's user and privileges from its own and its pod's security context. Source: kubernetes v1.32
+ * pkg/kubelet/kuberuntime/security_context.go, determineEffectiveSecurityContext.
+ */
 export function identityOf({ spec }: PodObject, container: Container): Pick<ContainerConfig, 'user' | 'security'> {
   const common = spec!.securityContext;
   const own = container.securityContext;

@@ -23,8 +23,8 @@ export class Killer {
   }
 
   /**
-   * Stops one container: preStop hook, its turn, SIGTERM, and SIGKILL when the grace period is over. Answers an error text or undefined.
-   * `turn`: what has to end before it, when the order matters.
+   * Stops one container: runs the preStop hook, waits for its turn, sends SIGTERM, and sends SIGKILL after the grace
+   * period. `turn` lists the containers that must exit first. Returns an error message or undefined.
    */
   *container(
     pod: PodObject,
@@ -62,7 +62,10 @@ export class Killer {
     return isCriError(reply) && reply.code !== 'NotFound' ? reply.error : undefined;
   }
 
-  /** Answers how many seconds it took, at most those that are left. Source: pkg/kubelet/kuberuntime/kuberuntime_termination_order.go. */
+  /**
+   * Returns the seconds spent waiting, at most the remaining grace period. Source:
+   * pkg/kubelet/kuberuntime/kuberuntime_termination_order.go.
+   */
   private *waitForTurn({ after }: Turn, seconds: number): Process<number> {
     const { nowUs, self } = this.context;
     for (const ended of after) {
@@ -78,7 +81,7 @@ export class Killer {
     return Math.floor((this.context.nowUs - nowUs) / 1_000_000);
   }
 
-  /** Stops a pod's containers together, sidecars when the others have ended, the last one first; then its sandbox. */
+  /** Stops a pod's app containers in parallel, then its sidecars in reverse order, then its sandbox. */
   *pod(pod: PodObject, runtimePod: RuntimePod, graceSeconds: number): Process<string | undefined> {
     const running = runtimePod.containers.filter((container) => container.state === 'CONTAINER_RUNNING');
     const failure = yield* this.together(pod, running, graceSeconds);
@@ -90,7 +93,7 @@ export class Killer {
       podAbout(pod),
     );
     if (isCriError(reply)) return reply.error;
-    // The address stays in the status of a pod that has ended.
+    // A terminated pod keeps its IP address in its status.
     this.cache.noteSandbox(pod.metadata.uid!, { ...sandbox, state: 'SANDBOX_NOTREADY' });
     return undefined;
   }
@@ -120,13 +123,13 @@ export class Killer {
   }
 }
 
-/** When a container may be stopped: after the ends of others. */
+/** A container's place in the termination order: it's stopped after the others in `after` exit. */
 interface Turn {
   readonly after: readonly Future<true>[];
   readonly ended: Future<true>;
 }
 
-/** Undefined where the order does not matter, since there is no sidecar. */
+/** Returns undefined if the pod has no sidecars, because the order then doesn't matter. */
 function turnsOf(pod: PodObject, containers: readonly Container[]): ReadonlyMap<string, Turn> | undefined {
   const sidecars = (pod.spec!.initContainers ?? []).filter(isSidecar).map(({ name }) => name);
   if (sidecars.length === 0) return undefined;

@@ -22,7 +22,7 @@ import { Attempts } from './attempts.ts';
 import { commandsReadToken } from '../volumes/account-volume.ts';
 import type { VolumeManager } from '../volumes/manager.ts';
 
-/** What a sync of a pod came to. `failed`: try again after a while. */
+/** The result of a pod sync. `failed` requests a retry after a delay. */
 export interface SyncOutcome {
   readonly startErrors: ReadonlyMap<string, StartError>;
   readonly failed: boolean;
@@ -33,7 +33,10 @@ const NO_ERRORS: ReadonlyMap<string, StartError> = new Map();
 const FINE: SyncOutcome = Object.freeze({ startErrors: NO_ERRORS, failed: false });
 const FAILED: SyncOutcome = Object.freeze({ startErrors: NO_ERRORS, failed: true });
 
-/** Brings a pod's containers to what its spec says. Source: kubernetes v1.32 pkg/kubelet/kuberuntime/kuberuntime_manager.go, SyncPod. */
+/**
+ * Reconciles a pod's containers with its spec. Source: kubernetes v1.32 pkg/kubelet/kuberuntime/kuberuntime_manager.go,
+ * SyncPod.
+ */
 export class RuntimeManager {
   readonly images: ImageManager;
   readonly killer: Killer;
@@ -217,9 +220,9 @@ export class RuntimeManager {
     return { reason: 'PostStartHookError', message: error };
   }
 
-  /** Whether a container that ended has to wait before it is started again. Source: doBackOff. */
+  /** Returns an error if an exited container is still in its restart backoff. Source: doBackOff. */
   private backOff(pod: PodObject, spec: ContainerSpec, runtimePod: RuntimePod): StartError | undefined {
-    // Of a container that was just killed for its probes this is the run before: the picture is from before the kill.
+    // For a container just killed by a probe, this is its previous run, because the snapshot predates the kill.
     const last = runtimePod.containers.findLast(
       ({ name, state }) => name === spec.name && state === 'CONTAINER_EXITED',
     );
@@ -253,7 +256,7 @@ export class RuntimeManager {
     return specs.length > 0;
   }
 
-  /** Takes the sandbox and what is left of the containers away, once the pod is gone from the API. */
+  /** Removes the sandbox and remaining containers once the pod is deleted from the API. */
   *removePod(pod: PodObject): Process<void> {
     const { uid } = pod.metadata;
     this.forgetBackoff(pod, () => true);
@@ -262,7 +265,9 @@ export class RuntimeManager {
   }
 }
 
-/** How long a pod has to end, at least a second. Source: pkg/kubelet/pod_workers.go, calculateEffectiveGracePeriod. */
+/**
+ * Returns a pod's grace period, at least one second. Source: pkg/kubelet/pod_workers.go, calculateEffectiveGracePeriod.
+ */
 export const graceOf = ({ metadata, spec }: PodObject): number =>
   metadata.deletionGracePeriodSeconds || (spec!.terminationGracePeriodSeconds ?? 30) || 1;
 

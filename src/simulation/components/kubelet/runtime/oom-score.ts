@@ -7,8 +7,8 @@ const GUARANTEED = -997;
 const BEST_EFFORT = 1000;
 
 /**
- * How soon the kernel kills a container when the machine has no memory left: what promises nothing goes first, what asked for much of the memory late.
- * Source: kubernetes v1.32 pkg/kubelet/qos/policy.go, GetContainerOOMScoreAdjust.
+ * Returns a container's OOM score adjustment. BestEffort containers are killed first, and those that request more of
+ * the node's memory are killed later. Source: kubernetes v1.32 pkg/kubelet/qos/policy.go, GetContainerOOMScoreAdjust.
  */
 export function oomScoreAdj({ options }: KubeletContext, { spec }: PodObject, { resources }: ContainerSpec): number {
   const qosClass = spec!.priorityClassName === 'system-node-critical' ? 'Guaranteed' : podQosClass(spec!);

@@ -22,10 +22,10 @@ interface Fresh {
 }
 
 /**
- * The kubelet's picture of its pods in the runtime (PLEG and pod cache). The real one lists all containers every
- * second and compares; this one is told of changes and looks at them at the same instants, so that an idle node costs
- * nothing and a change is seen as late as there. Source: kubernetes v1.32 pkg/kubelet/pleg/generic.go, Relist.
- * Differs: the kubelet receives container events instead of relisting every second, but acts on them at the same times.
+ * The kubelet's view of its pods in the runtime (PLEG and pod cache). The real kubelet relists all containers every
+ * second. This one receives events and processes them on the same schedule, so an idle node costs nothing and changes
+ * are seen with the same delay. Source: kubernetes v1.32 pkg/kubelet/pleg/generic.go, Relist. Differs: the kubelet
+ * receives container events instead of relisting every second, but acts on them at the same times.
  */
 export class PodCache {
   private readonly pods = new Map<string, RuntimePod>();
@@ -35,7 +35,7 @@ export class PodCache {
   /** Called for each pod of which a container started or ended, with the span of the cause; `died` lists those that ended. */
   onChange: ((uid: string, died: readonly Container[], span: SpanId) => void) | undefined;
   private up = new Future<true>();
-  /** Since when the runtime is away; undefined while it is there. */
+  /** When the runtime became unreachable, or undefined while it's connected. */
   lostUs: number | undefined;
 
   constructor(context: KubeletContext) {
@@ -55,7 +55,7 @@ export class PodCache {
     return this.pods.get(uid) ?? NO_RUNTIME_POD;
   }
 
-  /** What is known beyond the last relist: for the moments at which the real kubelet asks the runtime itself. */
+  /** Returns state newer than the last relist, for cases where the real kubelet queries the runtime directly. */
   newest(uid: string): RuntimePod {
     return this.fresh.get(uid)?.pod ?? this.get(uid);
   }
@@ -110,13 +110,13 @@ export class PodCache {
     return true;
   }
 
-  /** A sandbox that was just made is seen at the next relist, as everything else is. */
+  /** Records a sandbox change. Like any other change, it becomes visible at the next relist. */
   noteSandbox(uid: string, sandbox: Sandbox): void {
     this.note(uid, { sandbox, containers: this.newest(uid).containers });
     this.relistSoon();
   }
 
-  /** Nothing tells of containers that were removed. */
+  /** Records removed containers, because the runtime sends no event for them. */
   noteRemoved(uid: string, ids: ReadonlySet<string>): void {
     const { sandbox, containers } = this.newest(uid);
     this.note(uid, { sandbox, containers: containers.filter(({ id }) => !ids.has(id)) });

@@ -7,8 +7,9 @@ const CLUSTER_DNS: NonNullable<KubeletOptions['clusterDns']> = { servers: ['10.9
 const MOST_HOSTNAME = 63;
 
 /**
- * How a pod is called and whom it asks for names; undefined for the usual: by its own name, and the cluster's name server.
- * Source: kubernetes v1.32 pkg/kubelet/kubelet_pods.go, GeneratePodHostNameAndDomain; pkg/kubelet/network/dns/dns.go, GetPodDNS.
+ * Returns a pod's hostname and DNS configuration, or undefined for the defaults (its own name and the cluster DNS).
+ * Source: kubernetes v1.32 pkg/kubelet/kubelet_pods.go, GeneratePodHostNameAndDomain; pkg/kubelet/network/dns/dns.go,
+ * GetPodDNS.
  */
 export function podNames(
   { metadata, spec }: PodObject,

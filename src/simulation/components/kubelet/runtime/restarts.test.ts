@@ -8,7 +8,7 @@ const busybox = (name: string, script: string, more: object = {}) => ({
   command: ['sh', '-c', script],
   ...more,
 });
-/** A shell hears a signal while it waits, not while it runs a command. */
+/** A shell handles a signal during `wait`, but not while a foreground command runs. */
 const stopsAfter = (seconds: number): string => `trap 'exit 0' TERM; sleep ${seconds} & wait`;
 
 test('a container that is killed for its liveness again and again ends in the same back-off as one that fails by itself', () => {

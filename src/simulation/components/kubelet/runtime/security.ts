@@ -13,7 +13,10 @@ const runtimeClasses: Resource<Typed<RuntimeClass>> = {
   namespaced: false,
 };
 
-/** Why a container may not run as who its image says, or undefined. Source: kubernetes v1.32 pkg/kubelet/kuberuntime/security_context.go, verifyRunAsNonRoot. */
+/**
+ * Returns an error if the container would run as root despite runAsNonRoot. Source: kubernetes v1.32
+ * pkg/kubelet/kuberuntime/security_context.go, verifyRunAsNonRoot.
+ */
 export function* breaksNonRoot(
   { cri }: KubeletContext,
   pod: PodObject,
@@ -34,7 +37,10 @@ export function* breaksNonRoot(
     : `container has runAsNonRoot and image has non-numeric user (${user}), cannot verify user is non-root ${where}`;
 }
 
-/** What the runtime calls the class of a pod, '' for its own choice; or why there is none. Source: pkg/kubelet/runtimeclass/runtimeclass_manager.go, LookupRuntimeHandler. */
+/**
+ * Returns the handler of a pod's RuntimeClass ('' for the runtime's default), or an error. Source:
+ * pkg/kubelet/runtimeclass/runtimeclass_manager.go, LookupRuntimeHandler.
+ */
 export function* runtimeHandler(
   { client }: KubeletContext,
   { spec }: PodObject,

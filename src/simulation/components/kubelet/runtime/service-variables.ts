@@ -3,7 +3,7 @@ import type { Typed } from '../../../apimachinery/meta.ts';
 import { byNamespace, NAMESPACE_INDEX, type SharedInformer } from '../../../client-go/index.ts';
 import type { PodObject } from '../context.ts';
 
-/** Variables by name, and the same as the runtime is told them; both in the order of names, shared and never changed. */
+/** Service variables as a map and as the runtime's list. Both are sorted by name, shared and immutable. */
 export interface ServiceEnvironment {
   readonly byName: ReadonlyMap<string, string>;
   readonly list: readonly { readonly name: string; readonly value: string }[];
@@ -11,15 +11,16 @@ export interface ServiceEnvironment {
 
 const NOTHING: ServiceEnvironment = Object.freeze({ byName: new Map<string, string>(), list: Object.freeze([]) });
 const DEFAULT = 'default';
-/** The Service of the API server itself: every container hears of it. */
+/** The API server's Service, whose variables every container gets. */
 const MASTER = 'kubernetes';
 
 /**
- * What containers are told of the Services that exist when they start: `WEB_SERVICE_HOST`, `WEB_PORT_80_TCP_ADDR` and so on.
- * Source: kubernetes v1.32 pkg/kubelet/kubelet_pods.go, getServiceEnvVarMap; pkg/kubelet/envvars/envvars.go, FromServices.
+ * Builds the environment variables for the Services that exist when a container starts, such as `WEB_SERVICE_HOST` and
+ * `WEB_PORT_80_TCP_ADDR`. Source: kubernetes v1.32 pkg/kubelet/kubelet_pods.go, getServiceEnvVarMap;
+ * pkg/kubelet/envvars/envvars.go, FromServices.
  */
 export class ServiceVariables {
-  /** By namespace, '' for those who want no links; made anew after a change of a Service. */
+  /** Cached by namespace ('' for pods with service links disabled), and rebuilt after a Service changes. */
   private readonly made = new Map<string, ServiceEnvironment>();
   private readonly services: SharedInformer<Typed<Service>>;
 
@@ -46,7 +47,7 @@ export class ServiceVariables {
       ({ metadata }) => namespace !== DEFAULT || metadata.name !== MASTER,
     );
     const master = this.services.get(DEFAULT, MASTER);
-    // Of two of that name the API server's own counts.
+    // If two Services have this name, the API server's takes precedence.
     const heard = master ? [...services.filter(({ metadata }) => metadata.name !== MASTER), master] : services;
     const pairs = heard.flatMap(variablesOf).sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));
     return pairs.length === 0

@@ -2,7 +2,7 @@ import type { ContainerStatus, PodCondition } from 'kubernetes-types/core/v1.d.t
 import type { PodObject } from '../context.ts';
 import { isSidecar } from '../runtime/restart.ts';
 
-/** A condition before it has its times. */
+/** A condition without its timestamps. */
 export interface ConditionDraft {
   readonly type: string;
   readonly status: 'True' | 'False';

@@ -17,12 +17,12 @@ export interface StartError {
   readonly message: string;
 }
 
-/** What the statuses are made of. */
+/** The inputs for building container statuses. */
 export interface StatusInput {
   readonly pod: PodObject;
   readonly runtimePod: RuntimePod;
   readonly startErrors: ReadonlyMap<string, StartError> | undefined;
-  /** How the runtime calls itself: `containerd` in `containerd://<id>`. */
+  /** The runtime's name, such as `containerd` in `containerd://<id>`. */
   readonly runtimeName: string;
 }
 
@@ -37,8 +37,8 @@ const initializing: ContainerState = Object.freeze({ waiting: Object.freeze({ re
 const NOTHING: ContainerState = Object.freeze({});
 
 /**
- * The API's view of a pod's containers of one sort, without readiness.
- * Source: kubernetes v1.32 pkg/kubelet/kubelet_pods.go, convertToAPIContainerStatuses.
+ * Builds the API statuses for one kind of a pod's containers, without readiness. Source: kubernetes v1.32
+ * pkg/kubelet/kubelet_pods.go, convertToAPIContainerStatuses.
  */
 export function containerStatuses(
   input: StatusInput,
@@ -69,7 +69,7 @@ function oneStatus(input: StatusInput, spec: ContainerSpec, old: ContainerStatus
   const status = draft(spec, waiting, old.restartCount);
   status.lastState = old.lastState ?? NOTHING;
   if (old.state?.running && !status.lastState.terminated) {
-    // It ran when we last looked and the runtime does not know it any more: a reboot.
+    // The container was running but the runtime no longer has it, which means that the node rebooted.
     status.lastState = {
       terminated: {
         reason: STATUS_UNKNOWN,
@@ -150,7 +150,7 @@ function volumeMounts(spec: ContainerSpec): ContainerStatus['volumeMounts'] {
   );
 }
 
-/** A container that should run and could not be started waits, with the reason. */
+/** Sets the waiting state and reason of a container that should run but failed to start. */
 function applyStartError(
   { pod, runtimePod, startErrors }: StatusInput,
   spec: ContainerSpec,

@@ -14,12 +14,12 @@ import { type ConditionDraft, containersReady, initialized, kubeletConditions, p
 import { containerStatuses, type StatusInput } from './container-statuses.ts';
 import { getPhase } from './phase.ts';
 
-/** The node's own reason to end a pod. With `isDisruption` the pod did nothing wrong: the node needs what it uses. */
+/** The node's reason for terminating a pod. `isDisruption` means that the node, not the pod, was the cause. */
 export interface Eviction {
   readonly reason: string;
   readonly message: string;
   readonly isDisruption: boolean;
-  /** What the condition DisruptionTarget says, when it is not the message. */
+  /** The DisruptionTarget condition's message, if it differs from `message`. */
   readonly conditionMessage?: string;
 }
 
@@ -34,13 +34,13 @@ interface GenerateInput extends StatusInput {
   readonly old: PodStatus;
   readonly probes: ProbeResults;
   readonly hostIp: string;
-  /** The same as the status has it. */
+  /** The same address, as the status's list. */
   readonly hostIps: readonly { readonly ip: string }[];
   /** Why the node evicted the pod. */
   readonly eviction?: Eviction;
 }
 
-/** A status whose own conditions have no times yet: the status manager gives them. */
+/** A status whose kubelet-owned conditions have no timestamps yet. The status manager adds them. */
 export type StatusDraft = Omit<PodStatus, 'conditions'> & { conditions: readonly (ConditionDraft | PodCondition)[] };
 
 /**
@@ -61,7 +61,7 @@ export function generateStatus(input: GenerateInput, isTerminal: boolean): Statu
     if (sidecar) applyProbes(status, uid, probes);
     else applyInit(status);
   }
-  // Past its deadline a pod has failed, however its containers end.
+  // A pod past its deadline is Failed, regardless of how its containers exit.
   const phase = input.eviction?.reason === DEADLINE_EXCEEDED ? 'Failed' : phaseOf(input, containers, init, isTerminal);
   const status: StatusDraft = {
     phase,
@@ -80,7 +80,7 @@ export function generateStatus(input: GenerateInput, isTerminal: boolean): Statu
   return status;
 }
 
-/** They have no probes, are never ready, and nothing waits for them. */
+/** Ephemeral containers have no probes, are never ready, and don't block anything. */
 function ephemeralStatuses(input: GenerateInput): ContainerStatus[] {
   const statuses = containerStatuses(
     input,
@@ -173,7 +173,7 @@ const notReadyToStart: ConditionDraft = Object.freeze({ type: 'PodReadyToStartCo
 const scheduled: ConditionDraft = Object.freeze({ type: 'PodScheduled', status: 'True' });
 const NONE: readonly PodCondition[] = Object.freeze([]);
 
-/** Conditions that somebody else wrote. */
+/** Returns the conditions that other components wrote. */
 function foreignConditions(pod: PodObject, old: PodStatus): readonly PodCondition[] {
   const disruption = old.conditions?.find(isDisruption) ?? pod.status?.conditions?.find(isDisruption);
   const theirs =

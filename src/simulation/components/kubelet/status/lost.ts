@@ -5,7 +5,7 @@ import { STATUS_UNKNOWN } from './container-statuses.ts';
 
 const MESSAGE = 'The container could not be located when the pod was terminated';
 
-/** The status of a container of an ended pod: one that nobody saw end has failed. */
+/** Returns a terminated pod's container status. A container whose exit wasn't observed is marked as failed. */
 export function lost(status: ContainerStatus): ContainerStatus {
   if (status.state?.terminated) return status;
   const terminated = { reason: STATUS_UNKNOWN, message: MESSAGE, exitCode: 137, startedAt: null, finishedAt: null };
@@ -15,13 +15,16 @@ export function lost(status: ContainerStatus): ContainerStatus {
 const hasStarted = ({ state, lastState }: ContainerStatus): boolean =>
   !state?.waiting || lastState?.terminated !== undefined;
 
-/** Of init containers, those whose turn came; the first always counts as one. Source: kubernetes v1.32 pkg/kubelet/status/status_manager.go, initializedContainers. */
+/**
+ * Applies `lost` to the init containers that were reached, which always includes the first. Source: kubernetes v1.32
+ * pkg/kubelet/status/status_manager.go, initializedContainers.
+ */
 export function withLost(statuses: readonly ContainerStatus[]): ContainerStatus[] {
   const last = Math.max(0, statuses.findLastIndex(hasStarted));
   return statuses.map((status, i) => (i <= last ? lost(status) : status));
 }
 
-/** Whether the pod came as far as its containers proper. Source: as above, hasPodInitialized. */
+/** Returns whether the pod got as far as its app containers. Source: as above, hasPodInitialized. */
 export function hasInitialized(
   { spec }: PodObject,
   { containerStatuses = [], initContainerStatuses = [] }: PodStatus,

@@ -16,13 +16,13 @@ interface Entry {
   readonly namespace: string;
   readonly name: string;
   status: PodStatus;
-  /** No container is left and nothing will be started: the object may go. */
+  /** True once no container remains or will be started, so the pod object can be deleted. */
   finished: boolean;
-  /** What the API answered to our last patch; newer than what the informer has, for a while. */
+  /** The response to the last patch, which is briefly newer than the informer's copy. */
   answered: PodObject | undefined;
   span: SpanId;
   queued: boolean;
-  /** From a file: the API has only a copy of the Pod, under another uid. */
+  /** True for a static pod, whose mirror pod in the API has a different UID. */
   readonly isStatic: boolean;
 }
 
@@ -31,9 +31,9 @@ const SYNC_PERIOD_US = 10_000_000;
 const RESUME_US = 20_000_000;
 
 /**
- * Keeps the newest status of every pod and tells the API of changes, one pod at a time.
- * Source: kubernetes v1.32 pkg/kubelet/status/status_manager.go.
- * Differs: status patches are computed against the informer's copy of the pod, instead of fetching the pod first.
+ * Keeps every pod's latest status and sends changes to the API server, one pod at a time. Source: kubernetes v1.32
+ * pkg/kubelet/status/status_manager.go. Differs: status patches are computed against the informer's copy of the pod,
+ * instead of fetching the pod first.
  */
 export class StatusManager {
   private readonly entries = new Map<string, Entry>();
@@ -56,8 +56,8 @@ export class StatusManager {
   }
 
   /**
-   * Somebody else wrote our part of a status, as the node lifecycle controller does while a node is silent: at the next tick
-   * it is put right. Source: syncBatch, needsReconcile.
+   * Detects that another component changed the kubelet's part of a status, as the node lifecycle controller does for an
+   * unreachable node, and corrects it at the next tick. Source: syncBatch, needsReconcile.
    */
   private notice(pod: PodObject): void {
     const uid = mirrored(pod) ?? pod.metadata.uid!;
@@ -69,7 +69,7 @@ export class StatusManager {
       this.retryLater(uid, entry);
   }
 
-  /** Statuses that wait for the API server. */
+  /** The number of statuses waiting to be sent. */
   get pending(): number {
     return this.queue.length;
   }
@@ -133,7 +133,7 @@ export class StatusManager {
     });
   }
 
-  /** Says that the pod has ended for good. Source: TerminatePod. */
+  /** Marks the pod as permanently terminated. Source: TerminatePod. */
   terminate(pod: PodObject): void {
     const known = this.entries.get(pod.metadata.uid!)?.status ?? pod.status ?? {};
     const { containerStatuses, initContainerStatuses } = known;
@@ -141,14 +141,14 @@ export class StatusManager {
     const status: PodStatus = {
       ...known,
       phase: ended ? known.phase : 'Failed',
-      // Where no container's turn came, the init containers say enough.
+      // If no app container was reached, only the init container statuses are updated.
       ...(containerStatuses && hasInitialized(pod, known) ? { containerStatuses: containerStatuses.map(lost) } : {}),
       ...(initContainerStatuses ? { initContainerStatuses: withLost(initContainerStatuses) } : {}),
     };
     this.update(pod, ended ? status : this.failConditions(status), true);
   }
 
-  /** Sends a Pod's status once more: its copy in the API is new. */
+  /** Resends a static pod's status after its mirror pod was recreated. */
   renew(uid: string): void {
     const entry = this.entries.get(uid);
     if (entry) this.enqueue(uid, entry);
@@ -203,7 +203,7 @@ export class StatusManager {
     this.bell.notify();
   }
 
-  /** Gives conditions their times and keeps the start time. The draft is ours now. */
+  /** Adds timestamps to the conditions and preserves the start time. Takes ownership of the draft. */
   private complete(pod: PodObject, draft: StatusDraft): PodStatus {
     const old = this.entries.get(pod.metadata.uid!)?.status ?? pod.status;
     const now = formatTime(this.context.nowUs);
@@ -248,7 +248,7 @@ export class StatusManager {
       if (isFailure(reply))
         return isNotFound(reply) && !entry.isStatic ? this.onGone?.(uid) : this.retryLater(uid, entry);
       entry.answered = reply;
-      // Equal and shared: one copy of the status for the whole cluster, and the next comparison is short.
+      // Share the equal object, so that the cluster keeps one copy and the next comparison is fast.
       if (reply.status && deepEqual(entry.status, reply.status)) entry.status = reply.status;
     }
     if (entry.finished && !entry.isStatic && (entry.answered ?? current).metadata.deletionTimestamp)
@@ -261,7 +261,10 @@ export class StatusManager {
     return this.context.nowUs - (timeToUs(status.startTime) ?? 0) < RESUME_US;
   }
 
-  /** A pod is not called ended while a container of it may still run: others would take its place. Source: mergePodStatus. */
+  /**
+   * Holds back a terminal phase while a container may still run, or other pods would take its resources too early.
+   * Source: mergePodStatus.
+   */
   private heldBack(uid: string, current: PodObject, next: PodStatus): PodStatus {
     const before = current.status ?? {};
     if (!isEnded(next.phase)) return next;
@@ -269,7 +272,7 @@ export class StatusManager {
     return { ...next, phase: before.phase, reason: before.reason, message: before.message };
   }
 
-  /** The pod as the API has it, as far as we know. */
+  /** Returns the latest known version of the pod in the API. */
   private current(uid: string, entry: Entry): PodObject | undefined {
     const seen = this.pods.get(entry.namespace, entry.name);
     if (!seen || (seen.metadata.uid !== uid && mirrored(seen) !== uid)) return undefined;
@@ -281,7 +284,7 @@ export class StatusManager {
       : seen;
   }
 
-  /** The last word: the object itself goes. */
+  /** Deletes the pod object, which is the final step. */
   private *delete(uid: string, entry: Entry, namespace: string, name: string): Process<void> {
     const reply = yield* this.client.delete(namespace, name, {
       query: { gracePeriodSeconds: 0, preconditions: { uid } },
@@ -290,7 +293,7 @@ export class StatusManager {
     this.context.self.why('kubelet.deleted', `pods/${namespace}/${name}`);
   }
 
-  /** Source: syncTicker: what could not be sent is tried again every 10 s. */
+  /** Retries unsent statuses every 10 s. Source: syncTicker. */
   private retryLater(uid: string, entry: Entry): void {
     this.waiting.set(uid, entry);
     if (this.retryArmed) return;
@@ -314,7 +317,10 @@ const isEnded = (phase: string | undefined): boolean => phase === 'Failed' || ph
 const isReady = (conditions: readonly PodCondition[] | undefined): boolean =>
   conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') ?? false;
 
-/** What has ended is not ready, and says why by its phase. Source: mergePodStatus, generateContainersReadyConditionForTerminalPhase. */
+/**
+ * Marks a terminated pod as not ready, with a reason based on its phase. Source: mergePodStatus,
+ * generateContainersReadyConditionForTerminalPhase.
+ */
 function neverReady(status: PodStatus): PodStatus {
   const reason = status.phase === 'Failed' ? 'PodFailed' : 'PodCompleted';
   const isRight = ({ type, status: ready, reason: given }: PodCondition): boolean =>
@@ -338,7 +344,7 @@ function withTime(draft: ConditionDraft | PodCondition, old: PodStatus | undefin
   return condition as unknown as PodCondition;
 }
 
-/** Conditions of others stay as the API has them. Source: mergePodStatus. */
+/** Keeps the API's version of conditions that the kubelet doesn't own. Source: mergePodStatus. */
 function merge(current: PodObject, status: PodStatus): PodStatus {
   const theirs = current.status?.conditions;
   if (!theirs || theirs.every((condition) => kubeletConditions.has(condition.type))) return status;

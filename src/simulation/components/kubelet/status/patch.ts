@@ -15,9 +15,9 @@ const plainFields = [
 ] as const;
 
 /**
- * The strategic merge patch that takes a pod from one status to another, or undefined when they are equal. Lists with a
- * merge key carry what changed and the order; others travel whole.
- * Source: kubernetes v1.32 pkg/util/pod/pod.go, PatchPodStatus.
+ * Returns the strategic merge patch between two statuses, or undefined if they're equal. Lists with a merge key include
+ * only changes and their order, and other lists are sent whole. Source: kubernetes v1.32 pkg/util/pod/pod.go,
+ * PatchPodStatus.
  */
 export function statusPatch(uid: string, old: PodStatus, next: PodStatus): object | undefined {
   const status: Record<string, unknown> = {};
