@@ -40,7 +40,7 @@ const common = {
 
 /**
  * The object is stored, but its webhooks are never called. Source: kubernetes v1.32
- * pkg/registry/admissionregistration/mutatingwebhookconfiguration/strategy.go. Stored; no webhook is called.
+ * pkg/registry/admissionregistration/mutatingwebhookconfiguration/strategy.go.
  */
 export const mutatingWebhookConfigurationKind = declareKind<Typed<MutatingWebhookConfiguration>>({
   ...common,
@@ -56,7 +56,7 @@ export const mutatingWebhookConfigurationKind = declareKind<Typed<MutatingWebhoo
 
 /**
  * The object is stored, but its webhooks are never called. Source: kubernetes v1.32
- * pkg/registry/admissionregistration/validatingwebhookconfiguration/strategy.go. Stored; no webhook is called.
+ * pkg/registry/admissionregistration/validatingwebhookconfiguration/strategy.go.
  */
 export const validatingWebhookConfigurationKind = declareKind<Typed<ValidatingWebhookConfiguration>>({
   ...common,

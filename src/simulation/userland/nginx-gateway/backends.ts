@@ -15,7 +15,7 @@ export interface Backend {
 
 /**
  * `at` is the reference's field path in the route. Source: nginx-gateway-fabric v1.6
- * internal/mode/static/state/graph/backend_refs.go, createBackendRef. `at`: where it stands in the route.
+ * internal/mode/static/state/graph/backend_refs.go, createBackendRef.
  */
 export function backendOf(reference: BackendRef, route: HttpRoute, at: string, known: Known): Backend {
   const { namespace = route.metadata.namespace!, name, port = 0, weight = 1 } = reference;
