@@ -1,6 +1,9 @@
 import type { CloudInstance } from './cloud.ts';
 
-/** The labels that a provider's machine gives its Node. Source: kubernetes v1.32 cloud-provider controllers/node/node_controller.go, getNodeModifiersFromCloudProvider. */
+/**
+ * Returns the Node labels for a cloud instance. Source: kubernetes v1.32 cloud-provider
+ * controllers/node/node_controller.go, getNodeModifiersFromCloudProvider.
+ */
 export const cloudLabels = ({ type, zone, region }: CloudInstance): Record<string, string> => ({
   'beta.kubernetes.io/instance-type': type,
   'failure-domain.beta.kubernetes.io/region': region,

@@ -1,6 +1,6 @@
-/** A machine as its provider knows it. */
+/** A machine at the cloud provider. */
 export interface CloudInstance {
-  /** What stands in `spec.providerID` of its Node: `kubeglass://region-1/zone-a/node-1`. */
+  /** The Node's `spec.providerID`, such as `kubeglass://region-1/zone-a/node-1`. */
   readonly providerId: string;
   readonly name: string;
   readonly type: string;
@@ -15,28 +15,28 @@ export interface CloudPort {
   readonly protocol: 'TCP' | 'UDP';
 }
 
-/** What a load balancer is to do. */
+/** The desired configuration of a load balancer. */
 export interface CloudBalancerSpec {
   /** Unique at the provider. */
   readonly name: string;
-  /** `namespace/name` of the Service, as a label for people. */
+  /** The Service's `namespace/name`, for display. */
   readonly service: string;
   readonly ports: readonly CloudPort[];
-  /** Names of the machines that it leads to. */
+  /** The names of the backend machines. */
   readonly nodes: readonly string[];
-  /** What it asks each machine over HTTP: those that answer 200 get connections. */
+  /** The HTTP health check. Only machines that return 200 get connections. */
   readonly healthCheck: { readonly port: number; readonly path: string };
-  /** Networks that may use it, as `198.51.100.0/24`. Empty: everybody. */
+  /** The allowed client CIDRs, such as `198.51.100.0/24`. If empty, all clients are allowed. */
   readonly sourceRanges: readonly string[];
 }
 
-/** Machines of one size that are ordered and given back by their number. */
+/** A resizable group of identical machines. */
 export interface CloudNodeGroup {
-  /** Names of its machines, with those that are still being made and without those that were given back. */
+  /** The names of its machines, including those being created and excluding those being deleted. */
   readonly nodes: readonly string[];
 }
 
-/** In a provider's network: packets for a range of addresses go to a machine. */
+/** A route in the provider's network that sends a CIDR's traffic to a machine. */
 export interface CloudRoute {
   /** Unique at the provider. */
   readonly name: string;
@@ -46,33 +46,33 @@ export interface CloudRoute {
   readonly targetNode: string;
 }
 
-/** What a provider lets an account have only so much of. */
+/** The resources that the provider limits per account. */
 export const cloudQuotas = ['machines', 'load-balancers', 'routes'] as const;
 export type CloudQuota = (typeof cloudQuotas)[number];
 
-/** What is asked of a provider's API, as service `cloud`. */
+/** A call to the provider's API, which is served as `cloud`. */
 export type CloudCall =
-  /** Answers a `CloudInstance`, or null when there is no such machine any more. `name` is a machine's name or its `providerId`. */
+  /** Returns a `CloudInstance`, or null if the machine no longer exists. `name` is a machine's name or `providerId`. */
   | { readonly method: 'GetInstance'; readonly name: string }
-  /** Answers whether there is one. */
+  /** Returns whether the load balancer exists. */
   | { readonly method: 'GetLoadBalancer'; readonly name: string }
-  /** Makes one, or changes it. Answers its address when it is ready. */
+  /** Creates or updates a load balancer, and returns its address once it's ready. */
   | { readonly method: 'EnsureLoadBalancer'; readonly name: string; readonly spec: CloudBalancerSpec }
   | { readonly method: 'UpdateLoadBalancer'; readonly name: string; readonly nodes: readonly string[] }
   | { readonly method: 'DeleteLoadBalancer'; readonly name: string }
-  /** Answers all `CloudRoute`s. */
+  /** Returns all `CloudRoute`s. */
   | { readonly method: 'ListRoutes' }
-  /** Answers when the network has it. */
+  /** Returns once the route is active. */
   | { readonly method: 'CreateRoute'; readonly route: CloudRoute }
   | { readonly method: 'DeleteRoute'; readonly name: string }
-  /** Answers a `CloudNodeGroup`. */
+  /** Returns a `CloudNodeGroup`. */
   | { readonly method: 'GetNodeGroup'; readonly name: string }
-  /** Orders more machines for the group of that name; answers at once, they come later. */
+  /** Requests more machines for the named group. It returns immediately, and the machines arrive later. */
   | { readonly method: 'IncreaseSize'; readonly name: string; readonly by: number }
-  /** Gives the machine of that name back: its group is smaller by one. */
+  /** Deletes the named machine and shrinks its group by one. */
   | { readonly method: 'DeleteNode'; readonly name: string };
 
-/** What the provider refuses, in its own words. */
+/** An error from the provider. */
 export interface CloudError {
   readonly error: string;
 }

@@ -1,4 +1,7 @@
-/** What a container runtime asks of the CNI plug-in; `subnet` is the range of the network configuration. Source: containernetworking/cni SPEC 1.0, in shape. */
+/**
+ * A container runtime's call to the CNI plugin. `subnet` is the CIDR from the network configuration. Source:
+ * containernetworking/cni SPEC 1.0, in shape.
+ */
 export type CniCall =
   | { readonly command: 'ADD'; readonly sandboxId: string; readonly pod: string; readonly subnet: string }
   | { readonly command: 'DEL'; readonly sandboxId: string }

@@ -1,21 +1,23 @@
-/** What a kubelet and a container runtime say to each other. Source: cri-api v1 pkg/apis/runtime/v1/api.proto, in shape. */
+/**
+ * The messages between a kubelet and a container runtime. Source: cri-api v1 pkg/apis/runtime/v1/api.proto, in shape.
+ */
 
 export type ContainerState = 'CONTAINER_CREATED' | 'CONTAINER_RUNNING' | 'CONTAINER_EXITED' | 'CONTAINER_UNKNOWN';
 type SandboxState = 'SANDBOX_READY' | 'SANDBOX_NOTREADY';
 
-/** Whom a pod asks for names. */
+/** A pod's DNS configuration. */
 export interface NameService {
   readonly servers: readonly string[];
   readonly searches: readonly string[];
   readonly options: readonly string[];
 }
 
-/** How a pod is called and whom it knows by name. */
+/** A pod's hostname and name resolution settings. */
 export interface PodNames {
   readonly hostname: string;
-  /** What comes after the hostname in its full name. */
+  /** The domain that follows the hostname in the FQDN. */
   readonly domain?: string;
-  /** More lines of its hosts file. */
+  /** Extra entries for the hosts file. */
   readonly aliases?: readonly { readonly ip?: string; readonly hostnames?: readonly string[] }[];
   readonly dns: NameService;
 }
@@ -26,13 +28,13 @@ export interface SandboxConfig {
   readonly podNamespace: string;
   readonly attempt: number;
   readonly hostNetwork: boolean;
-  /** As a RuntimeClass names it. Absent: the runtime's own choice. */
+  /** The RuntimeClass's handler. If absent, the runtime uses its default. */
   readonly runtimeHandler?: string;
-  /** Absent: the pod's name, and the cluster's name server. */
+  /** Defaults to the pod's name and the cluster DNS. */
   readonly names?: PodNames;
-  /** Its containers see each other's processes. */
+  /** True if the pod's containers share a PID namespace. */
   readonly sharesProcesses?: boolean;
-  /** They see those of the whole machine. */
+  /** True if the pod's containers use the host's PID namespace. */
   readonly seesMachine?: boolean;
 }
 
@@ -44,24 +46,27 @@ export interface Sandbox extends SandboxConfig {
   readonly ip: string;
 }
 
-/** A volume as a container sees it. `files` is the volume's own content by path below `containerPath`, shared by all who mount it. */
+/**
+ * A volume mounted in a container. `files` holds its contents by path relative to `containerPath`, and is shared by all
+ * mounts of the volume.
+ */
 export interface Mount {
   readonly containerPath: string;
   readonly readOnly: boolean;
   readonly files: Map<string, string>;
 }
 
-/** Groups and capabilities of who runs a container. */
+/** A container's groups and capabilities. */
 interface ContainerSecurity {
-  /** Absent: the user's own. */
+  /** Defaults to the user's primary group. */
   readonly group?: number;
   readonly groups: readonly number[];
-  /** Whose the pod's volumes are, and what is written there. Absent: nobody's in particular. */
+  /** The group that owns the pod's volumes and the files written to them, if any. */
   readonly fsGroup?: number;
   readonly isPrivileged?: boolean;
   readonly add: readonly string[];
   readonly drop: readonly string[];
-  /** Absent or true: a program may gain more than its caller has. */
+  /** Whether a program may gain more privileges than its parent. */
   readonly canGainPrivileges: boolean;
 }
 
@@ -75,29 +80,38 @@ export interface ContainerConfig {
   /** 0 means none. */
   readonly memoryLimitBytes: number;
   readonly cpuLimitMillicores: number;
-  /** How soon the kernel kills it when the machine has no memory left, -1000 to 1000. Absent: 0. */
+  /** The OOM score adjustment, from -1000 to 1000. Defaults to 0. */
   readonly oomScoreAdj?: number;
   /** Volumes in the container, the longest path first. */
   readonly mounts?: readonly Mount[];
-  /** Keeps standard input open for who attaches; `once`: it ends with the first of them. Absent: it is at its end at once. */
+  /**
+   * Keeps stdin open for attached clients. With `once`, it closes when the first one detaches. If absent, stdin is at
+   * EOF.
+   */
   readonly stdin?: 'open' | 'once';
   readonly tty?: boolean;
-  /** Where its programs start. Absent: where the image says. */
+  /** The working directory. Defaults to the image's. */
   readonly workingDir?: string;
-  /** Nothing can be written but in volumes. */
+  /** If true, only volumes are writable. */
   readonly readOnlyRootfs?: boolean;
-  /** Who runs it. Absent: whom the image says. */
+  /** The user to run as. Defaults to the image's. */
   readonly user?: string;
-  /** What its security context says besides. Absent: nothing. */
+  /** The rest of the security context, if any. */
   readonly security?: ContainerSecurity;
-  /** Where the program leaves its last words, and whether the end of its log will do when it fails without any. Absent: `/dev/termination-log`, and no. */
+  /**
+   * The termination message path, and whether to fall back to the end of the log on failure. Defaults to
+   * `/dev/termination-log` with no fallback.
+   */
   readonly lastWords?: { readonly path: string; readonly orLog: boolean };
-  /** Ports that the pod names for it, and whether the pod waits for its end. Programs that nobody knows go by them. Absent: none, no. */
+  /**
+   * The container's declared ports, and whether the pod waits for it to exit. They determine the behavior of unknown
+   * images. Both default to none.
+   */
   readonly ports?: readonly number[];
   readonly isTask?: boolean;
-  /** The container whose processes it sees besides its own. Absent: none. */
+  /** The container whose PID namespace this one shares, if any. */
   readonly target?: string;
-  /** Annotations of the pod; programs of the catalogue may read them. */
+  /** The pod's annotations, which programs in the catalog may read. */
   readonly annotations: Readonly<Record<string, string>>;
 }
 
@@ -113,12 +127,11 @@ export interface Container extends ContainerConfig {
   /** `Completed`, `Error`, `OOMKilled`, as the CRI reports it. */
   readonly reason: string;
   /**
-   * Why it could not be started, or its last words.
-   * Differs: the container runtime returns a container's termination message. A real kubelet mounts the file and reads
-   * it.
+   * The start error or the termination message. Differs: the container runtime returns a container's termination
+   * message. A real kubelet mounts the file and reads it.
    */
   readonly message?: string;
-  /** Its program may read files: what the kubelet writes late has to be there before it starts. */
+  /** True if the program may read files, so lazily written volume contents must exist before it starts. */
   readonly readsFiles?: true;
   readonly imageId: string;
   /** It runs a stand-in instead of its image. */
@@ -129,11 +142,11 @@ export interface Image {
   readonly id: string;
   readonly repoTags: readonly string[];
   readonly sizeBytes: number;
-  /** Who runs what is in it: a number or a name. Absent: root. */
+  /** The image's user, as a number or a name. Defaults to root. */
   readonly user?: string;
 }
 
-/** The answer of `ImageFsInfo`: the file system on which images and the containers' own layers lie. */
+/** The response to `ImageFsInfo`: the file system that holds images and containers' writable layers. */
 export interface ImageFsInfo {
   readonly capacityBytes: number;
   readonly usedBytes: number;
@@ -148,7 +161,7 @@ export interface CriError {
 export const isCriError = (reply: unknown): reply is CriError =>
   typeof reply === 'object' && reply !== null && 'error' in reply;
 
-/** The answer of `Status`. A network that is not ready carries the reason and message of its condition. */
+/** The response to `Status`. If the network isn't ready, `reason` and `message` come from its condition. */
 export interface RuntimeStatus {
   readonly runtimeReady: boolean;
   readonly networkReady: boolean;
@@ -156,13 +169,13 @@ export interface RuntimeStatus {
   readonly message: string;
 }
 
-/** The answer of `Version`. */
+/** The response to `Version`. */
 export interface RuntimeVersion {
   readonly runtimeName: string;
   readonly runtimeVersion: string;
 }
 
-/** What a running container uses; `ListContainerStats` answers one for each. */
+/** A running container's resource usage. `ListContainerStats` returns one for each. */
 export interface ContainerStats {
   readonly containerId: string;
   readonly podUid: string;
@@ -173,7 +186,7 @@ export interface ContainerStats {
   readonly writableLayerBytes: number;
 }
 
-/** The answer of `ExecSync`. */
+/** The response to `ExecSync`. */
 export interface ExecResult {
   readonly exitCode: number;
   readonly output: string;
@@ -201,7 +214,7 @@ export type CriCall =
       readonly command: readonly string[];
       readonly timeoutSeconds: number;
     }
-  /** Answers `{stream}` of ContainerOutput. */
+  /** Returns `{stream}` of ContainerOutput. */
   | {
       readonly method: 'Exec';
       readonly containerId: string;

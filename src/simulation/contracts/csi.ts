@@ -1,8 +1,8 @@
-/** What a kubelet and the node side of a CSI driver say to each other. Source: container-storage-interface v1 csi.proto, in shape. */
+/** A kubelet's call to the node side of a CSI driver. Source: container-storage-interface v1 csi.proto, in shape. */
 export type CsiNodeCall =
-  /** Which drivers run on the node; answers CsiNodeInfo[]. */
+  /** Lists the drivers on the node. Returns CsiNodeInfo[]. */
   | { readonly method: 'NodeGetInfo'; readonly node: string }
-  /** Stages and publishes a volume; answers CsiVolume or CsiError. */
+  /** Stages and publishes a volume. Returns a CsiVolume or a CsiError. */
   | { readonly method: 'NodePublishVolume'; readonly driver: string; readonly handle: string; readonly node: string }
   | { readonly method: 'NodeUnpublishVolume'; readonly driver: string; readonly handle: string; readonly node: string };
 
@@ -10,17 +10,17 @@ export type CsiNodeCall =
 export interface CsiNodeInfo {
   readonly driver: string;
   readonly topologyKeys: readonly string[];
-  /** How many of its volumes the node can have. Absent: any number. */
+  /** The maximum number of this driver's volumes on the node. Unlimited if absent. */
   readonly maxVolumes?: number;
 }
 
-/** A published volume: its files by path, shared by all who have it mounted. */
+/** A published volume's files by path, shared by all its mounts. */
 export interface CsiVolume {
   readonly files: Map<string, string>;
 }
 
 export interface CsiError {
-  /** As gRPC errors print. */
+  /** The message, formatted like a gRPC error. */
   readonly error: string;
 }
 

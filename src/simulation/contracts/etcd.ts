@@ -1,4 +1,4 @@
-/** What kube-apiserver and etcd say to each other. Source: etcd 3.5 api/etcdserverpb/rpc.proto, in shape. */
+/** The messages between kube-apiserver and etcd. Source: etcd 3.5 api/etcdserverpb/rpc.proto, in shape. */
 
 /** A key with its newest value. Values are frozen objects that are shared, never copied. */
 export interface KeyValue {
@@ -6,7 +6,7 @@ export interface KeyValue {
   readonly value: unknown;
   readonly createRevision: number;
   readonly modRevision: number;
-  /** 1 at creation, one more per put; begins anew after a delete. */
+  /** Starts at 1, increases with each put, and resets after a delete. */
   readonly version: number;
   /** Lease that the key is attached to, 0 for none. */
   readonly lease: number;
@@ -47,7 +47,7 @@ export type Operation =
   | { readonly op: 'delete'; readonly key: string; readonly rangeEnd?: string }
   | { readonly op: 'range'; readonly key: string; readonly rangeEnd?: string };
 
-/** If all comparisons hold, `success` is carried out, else `failure`; all of it at one revision. */
+/** Runs `success` if all comparisons hold and `failure` otherwise, all at one revision. */
 export interface TxnRequest {
   readonly compare: readonly Compare[];
   readonly success: readonly Operation[];
@@ -64,7 +64,7 @@ export interface TxnResponse {
 export interface WatchRequest {
   readonly key: string;
   readonly rangeEnd?: string;
-  /** First revision of interest; 0 or absent: from now on. */
+  /** The first revision to send. If 0 or absent, the watch starts after the current revision. */
   readonly startRevision?: number;
 }
 
@@ -75,39 +75,39 @@ export interface WatchResponse {
   readonly compactRevision?: number;
 }
 
-/** What a backup holds, by key; `ttlUs` is 0 for what no lease ends. */
+/** A backup's contents by key. `ttlUs` is 0 for keys without a lease. */
 export type Backup = ReadonlyMap<string, { readonly value: unknown; readonly ttlUs: number }>;
 
-/** How one member stands, by its own word: needs no agreement. */
+/** A member's local status, which needs no consensus. */
 export interface MemberStatus {
   readonly revision: number;
   readonly keys: number;
-  /** Characters of all values, those of the past that are not compacted too. */
+  /** The total characters of all values, including uncompacted history. */
   readonly size: number;
-  /** The machine of who leads; empty while nobody does. */
+  /** The leader's machine, or empty if there is no leader. */
   readonly leader: string;
   readonly term: number;
   readonly index: number;
   readonly applied: number;
-  /** Undefined when it was taken out. */
+  /** Undefined if this member was removed. */
   readonly member: EtcdMember | undefined;
 }
 
-/** One who belongs to a cluster of etcd, be it there or not. */
+/** A member of an etcd cluster, whether or not it's running. */
 export interface EtcdMember {
-  /** Never given to another one. */
+  /** IDs are never reused. */
   readonly id: number;
   /** Empty until it was started for the first time. */
   readonly name: string;
-  /** The machine on which the others look for it. */
+  /** The machine where the other members reach it. */
   readonly host: string;
-  /** How often that machine belonged to the cluster before. */
+  /** How many times this machine was a member before. */
   readonly before: number;
-  /** It gets all that is written, and does not count where most must agree. */
+  /** A learner replicates the log but doesn't count toward the quorum. */
   readonly isLearner: boolean;
 }
 
-/** The answer to all that is asked of members. */
+/** The response to every membership call. */
 export interface EtcdMembers {
   readonly members: readonly EtcdMember[];
 }
@@ -116,16 +116,16 @@ type EtcdErrorCode =
   'compacted' | 'future-revision' | 'no-leader' | 'not-leader' | 'timeout' | 'lease-not-found' | 'no-space' | 'members';
 export interface EtcdError {
   readonly error: EtcdErrorCode;
-  /** In etcd's words, such as `etcdserver: mvcc: required revision has been compacted`. */
+  /** etcd's message, such as `etcdserver: mvcc: required revision has been compacted`. */
   readonly message: string;
   readonly compactRevision?: number;
 }
 
-/** Expected failures, in etcd's words. Source: etcd 3.5 api/v3rpc/rpctypes/error.go. */
+/** Returns true for an expected etcd failure. Source: etcd 3.5 api/v3rpc/rpctypes/error.go. */
 export const isEtcdError = (answer: unknown): answer is EtcdError =>
   typeof answer === 'object' && answer !== null && 'error' in answer;
 
-/** What is behind every key that begins with `prefix`: the end of its range. */
+/** Returns the range end that covers every key starting with `prefix`. */
 export const prefixEnd = (prefix: string): string =>
   prefix.slice(0, -1) + String.fromCharCode(prefix.charCodeAt(prefix.length - 1) + 1);
 
@@ -140,17 +140,17 @@ export type EtcdCall =
   | { readonly method: 'leaseRevoke'; readonly request: { readonly lease: number } }
   | { readonly method: 'status'; readonly request: Record<string, never> }
   | { readonly method: 'memberStatus'; readonly request: Record<string, never> }
-  /** Answers a Backup of what this member has, agreed on or not. */
+  /** Returns a Backup of this member's local data, without consensus. */
   | { readonly method: 'snapshot'; readonly request: Record<string, never> }
-  /** Leadership goes to the member on that machine. */
+  /** Transfers leadership to the member on that machine. */
   | { readonly method: 'moveLeader'; readonly request: { readonly to: string } }
   | MemberCall;
 
-/** Who belongs to it, and who shall. Each is answered with EtcdMembers, as they are then. */
+/** The calls that list or change the membership. Each returns the resulting EtcdMembers. */
 export type MemberCall =
-  /** `local`: as this member knows them, also when most others are gone. */
+  /** With `local`, returns this member's own view, which works without a quorum. */
   | { readonly method: 'memberList'; readonly request: { readonly local?: boolean } }
   | { readonly method: 'memberAdd'; readonly request: { readonly host: string; readonly isLearner: boolean } }
   | { readonly method: 'memberRemove'; readonly request: { readonly id: number } }
-  /** A learner that has caught up gets its vote. */
+  /** Promotes a learner that has caught up to a voting member. */
   | { readonly method: 'memberPromote'; readonly request: { readonly id: number } };

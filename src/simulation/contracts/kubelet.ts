@@ -1,6 +1,8 @@
 import type { PacketAnswer, PacketRequest } from './programs.ts';
 
-/** What kube-apiserver asks of a kubelet on port 10250, for `kubectl logs` and `kubectl exec`. Called as service `kubelet`. */
+/**
+ * kube-apiserver's calls to a kubelet on port 10250, for `kubectl logs` and `kubectl exec`. The service is `kubelet`.
+ */
 export type KubeletCall =
   | {
       readonly method: 'containerLogs';
@@ -12,7 +14,7 @@ export type KubeletCall =
       readonly sinceSeconds?: number;
       /** RFC 3339. */
       readonly sinceTime?: string;
-      /** Answers `{stream}` of `{lines}` that lasts as long as the container. */
+      /** If true, the call returns a `{stream}` of `{lines}` that lasts until the container exits. */
       readonly follow?: boolean;
     }
   | ({
@@ -33,15 +35,18 @@ export type KubeletCall =
       readonly namespace: string;
       readonly pod: string;
       readonly port: number;
-      /** Of an HTTP request that was forwarded. */ readonly path?: string;
+      /** The path of a forwarded HTTP request. */ readonly path?: string;
       /** The whole forwarded request, with its method, headers and body. */
       readonly request?: Omit<PacketRequest, 'ip' | 'port'>;
     };
 
-/** Processor time and memory of a container or a machine, as their control groups count them. Called as service `metrics/resource`, answered by ResourceMetrics. */
+/**
+ * The CPU time and memory of a container or machine, from its cgroup. The `metrics/resource` service returns these in
+ * ResourceMetrics.
+ */
 export interface ResourcePoint {
   readonly startedAtUs: number;
-  /** Since then. */
+  /** The CPU time used since `startedAtUs`. */
   readonly cpuUsageUs: number;
   readonly memoryBytes: number;
 }
@@ -56,14 +61,19 @@ export interface ResourceMetrics {
   })[];
 }
 
-/** How somebody sits in front of a command. With `stream` the answer is `{stream}` of ContainerOutput; without, the whole output when it has ended. */
+/**
+ * The interactive options of a command. With `stream`, the response is a `{stream}` of ContainerOutput. Otherwise it's
+ * the full output after the command exits.
+ */
 export interface Terminal {
   readonly stream?: boolean;
   readonly stdin?: boolean;
   readonly tty?: boolean;
 }
 
-/** What comes out of a command. The last one is `exitCode` or `error`. Told back: texts, and null at their end. */
+/**
+ * A command's output. The last message is `exitCode` or `error`. The client sends input as strings, then null for EOF.
+ */
 export type ContainerOutput =
   | { readonly stdout: string }
   | { readonly stderr: string }
@@ -77,9 +87,9 @@ export interface LogLine {
 
 /** A container's log file on the node's disk, newest lines last. */
 export interface LogFile {
-  /** Lines written in all, also those that are not kept any more. */
+  /** The total number of lines written, including those no longer kept. */
   readonly written: number;
-  /** What it takes on the disk. */
+  /** The size on disk. */
   readonly bytes: number;
   readonly lines: readonly LogLine[];
 }

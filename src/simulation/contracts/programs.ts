@@ -1,56 +1,59 @@
 import type { NfsReply } from './nfs.ts';
 
-/** What a container runtime knows of the program that it starts. */
+/** The program that a container runtime starts. */
 export interface ProgramSpec {
   readonly image: string;
   readonly command: readonly string[];
   readonly args: readonly string[];
   readonly env: readonly { readonly name: string; readonly value: string }[];
   readonly annotations: Readonly<Record<string, string>>;
-  /** As the pod is called inside: its name, or spec.hostname. */
+  /** The pod's hostname: its name, or spec.hostname. */
   readonly podName: string;
   readonly podNamespace?: string;
-  /** Hollow nodes pretend: shells end at once and servers listen at once. */
+  /** True on hollow nodes, where shells exit at once and servers listen at once. */
   readonly hollow: boolean;
   /** The container's `containerPort` values and the ports of its probes. Absent: it has no `containerPort`. */
   readonly containerPorts?: readonly number[];
-  /** Where it starts. Absent: /. */
+  /** The working directory. Defaults to /. */
   readonly workingDir?: string;
-  /** Its pod waits for it to end: an init container, or one of a pod that does not always restart them. */
+  /** True if the pod waits for it to exit: an init container, or a container whose restart policy isn't Always. */
   readonly isTask?: boolean;
 }
 
-/** What a program may wait for: µs to sleep, or whatever the engine can wake it by. */
+/** What a program can yield: a sleep in µs, or anything that the engine can wait on. */
 export type ProgramWait =
   | number
   | { readonly ready: boolean; readonly value: unknown; subscribe(task: never): void; unsubscribe(task: never): void };
 /** A program's main routine; its value is the exit code. */
 export type ProgramMain = Generator<ProgramWait, number, unknown>;
 
-/** What a program sees of its container's files. Paths are absolute and normal. Problems are errno texts such as `No such file or directory`. */
+/**
+ * A program's view of its container's files. Paths are absolute and normalized. Errors are errno strings such as `No
+ * such file or directory`.
+ */
 export interface ProgramFiles {
   read(path: string): string | undefined;
-  /** Undefined when it worked, else the problem. */
+  /** Returns an error string, or undefined on success. */
   write(path: string, content: string, append: boolean): string | undefined;
   remove(path: string): boolean;
-  /** Makes a file of so many zeros, or of as many as there is room for. */
+  /** Creates a file of `bytes` zeros, or as many as fit. */
   fill(path: string, bytes: number): { readonly written: number; readonly problem?: string };
   /** In bytes; 0 when there is no such file. */
   sizeOf(path: string): number;
-  /** The file system on which a path lies. */
+  /** Returns the file system that contains a path. */
   space(path: string): ProgramSpace;
-  /** Undefined when it worked, else the problem. */
+  /** Returns an error string, or undefined on success. */
   makeDirectory(path: string): string | undefined;
-  /** Removes a directory with all that is in it. */
+  /** Removes a directory recursively. */
   removeDirectory(path: string): void;
-  /** Names in a directory, sorted; undefined when there is none. */
+  /** Returns the sorted names in a directory, or undefined if it doesn't exist. */
   list(path: string): readonly string[] | undefined;
   canWrite(path: string): boolean;
-  /** Whether a volume lies there, which everybody may write to. */
+  /** Returns whether the path is in a volume, which every user can write to. */
   isVolume(path: string): boolean;
-  /** Whose a file or a directory is, by number, and who may do what with it: `rwxr-xr-x`. */
+  /** Returns the numeric owner and the permissions, such as `rwxr-xr-x`. */
   ownerOf(path: string): { readonly uid: number; readonly gid: number; readonly mode: string };
-  /** Says who may do what with it from now on. */
+  /** Sets the permissions. */
   setMode(path: string, mode: string): void;
   /** When a file was last written, in virtual time. */
   changedAtUs(path: string): number;
@@ -58,14 +61,14 @@ export interface ProgramFiles {
 
 /** The processes of a container. */
 export interface ProgramProcesses {
-  /** Runs something beside what runs already; `ended` hears its exit code. It ends with the container at the latest. */
+  /** Starts a background process and passes its exit code to `ended`. It's killed when the container exits. */
   start(command: string, main: ProgramMain, ended: (exitCode: number) => void): StartedProcess;
-  /** Something runs in its caller's place, and shall be seen. The answer is to be called at its end. */
+  /** Lists a command that runs inline in its caller. Call the returned function when it ends. */
   enter(command: string): () => void;
   list(): readonly { readonly pid: number; readonly command: string }[];
-  /** The first process is called so from now on. */
+  /** Sets the main process's title. */
   rename(title: string): void;
-  /** `TERM`, `KILL`, or '' to look whether it is there. False: it is not. */
+  /** Sends `TERM` or `KILL`, or '' to check for existence. Returns false if the process doesn't exist. */
   signal(pid: number, signal: string): boolean;
 }
 
@@ -75,7 +78,7 @@ export interface StartedProcess {
   stop(exitCode: number): void;
 }
 
-/** How large a file system is and how much of it is taken. */
+/** A file system's size and usage. */
 export interface ProgramSpace {
   readonly device: 'overlay' | 'tmpfs';
   readonly totalBytes: number;
@@ -84,67 +87,73 @@ export interface ProgramSpace {
 
 /** Standard input of a program. */
 export interface ProgramInput {
-  /** The next line with its end, undefined when there is none any more. The last one may have no end; one that Ctrl-C cut off ends in \x03. */
+  /**
+   * Reads the next line including its newline, or undefined at EOF. The last line may have no newline, and a line
+   * interrupted by Ctrl-C ends in \x03.
+   */
   readonly line: () => Generator<ProgramWait, string | undefined, unknown>;
-  /** Whether a terminal is at the other end: then programs prompt. */
+  /** Whether input comes from a terminal, in which case programs show prompts. */
   readonly tty: boolean;
-  /** How often Ctrl-C was typed. */
+  /** Returns how many times Ctrl-C was pressed. */
   readonly interrupts: () => number;
   /** Waits for the next Ctrl-C. */
   readonly interrupted: () => Generator<ProgramWait, void, unknown>;
 }
 
-/** Who runs a program, in numbers. `groups` has all of them, sorted. */
+/** A program's numeric user and groups. `groups` lists all its groups, sorted. */
 export interface ProgramIdentity {
   readonly uid: number;
   readonly gid: number;
   readonly groups: readonly number[];
 }
 
-/** A port on which somebody listens in a container's network. */
+/** A listening port in a container's network namespace. */
 export interface Socket {
   readonly port: number;
   readonly isLocal: boolean;
-  /** Whose it is, where it is the container's own program. */
+  /** The program's name, set only if it's the container's own. */
   readonly program?: string;
 }
 
 /** A command line of kubectl in a container. */
 export interface KubectlCall {
-  /** `kubectl` first. */
+  /** The arguments, starting with `kubectl`. */
   readonly words: readonly string[];
   readonly input: string;
   readonly out: (text: string) => void;
   readonly err: (text: string) => void;
-  /** Its environment. */
+  /** The environment variables. */
   readonly variables: ReadonlyMap<string, string>;
-  /** The absolute path of a name as it was written. */
+  /** Resolves a file name to an absolute path. */
   readonly path: (name: string) => string;
 }
 
-/** What a running program may use of its container. */
+/** The interface between a running program and its container. */
 export interface ProgramIo {
   readonly spec: ProgramSpec;
   readonly files: ProgramFiles;
   readonly processes: ProgramProcesses;
-  /** Uses so much processor time, and answers the µs that this takes under the container's limit. */
+  /** Consumes CPU time and returns how many µs that takes under the container's limit. */
   readonly work: (cpuUs: number) => number;
-  /** What SIGTERM does from now on; undefined: nothing. `heard` is called when it comes; after Infinity µs: the program ends itself. */
+  /**
+   * Sets how SIGTERM is handled, or ignores it if undefined. `heard` is called when the signal arrives. An `afterUs` of
+   * Infinity means that the program exits by itself.
+   */
   readonly onTerminate: (
     what: { readonly exitCode: number; readonly afterUs: number; readonly heard?: () => void } | undefined,
   ) => void;
   readonly nowUs: () => number;
   /** Writes one line to the container's log. */
   readonly print: (line: string) => void;
-  /** Writes one line to the log of the container's first process. Absent: that is what `print` does. */
+  /** Writes one line to the main process's log. Absent if `print` already does that. */
   readonly firstPrint?: (line: string) => void;
-  /** Absent: at its end from the beginning. */
+  /** If absent, stdin is at EOF. */
   readonly stdin?: ProgramInput;
-  /** Writes a text that is no whole line, such as a prompt. */
+  /** Writes text without a newline, such as a prompt. */
   readonly write?: (text: string) => void;
   /** An integer in [0, bound). */
   readonly random: (bound: number) => number;
-  /** Asks a server by its address, through the routes and the packet filter of the machine. */
+  /** Sends a request to an IP address, through the machine's routes and packet filter. */
   readonly request: (
     ip: string,
     port: number,
@@ -154,86 +163,92 @@ export interface ProgramIo {
     secure?: boolean,
     headers?: RequestHeaders,
   ) => Generator<ProgramWait, PacketAnswer | { readonly outcome: 'timeout' }, unknown>;
-  /** Answers from now on what comes to these ports, until the answer is called. False when a program of the same network already does. */
+  /**
+   * Listens on the server's ports until the returned function is called. Returns false if a port is already in use in
+   * the same network namespace.
+   */
   readonly listen: (server: Listener) => false | (() => void);
-  /** It belongs to the container's first process, and not to a command that somebody runs in it later. */
+  /** True for the container's main process, and false for a command run in it later. */
   readonly isFirst: boolean;
-  /** When the container's first process began: long ago for what ran before anybody looked. */
+  /** When the container's main process started. For a restored container, this predates the simulation. */
   readonly startedAtUs: number;
   readonly ip: string;
-  /** Tells who looks at the simulation why something happened; nobody in the container hears it. */
+  /** Records an explanation for the simulation's viewer. It isn't visible inside the container. */
   readonly why: (reason: string, params: Readonly<Record<string, string>>) => void;
-  /** What the packet filter of its network holds, in the words of the program that prints it; '' when there is nothing. A pod with a network of its own has none. */
+  /**
+   * Returns the network namespace's packet filter rules as the tool prints them, or '' if there are none. A pod with
+   * its own network namespace has none.
+   */
   readonly tables: (tool: 'iptables-save' | 'nft' | 'ipvsadm' | 'ipset' | 'ip') => string;
-  /** Who listens in its network, by port. */
+  /** Lists the listening sockets in the network namespace, by port. */
   readonly sockets: () => readonly Socket[];
-  /** Who runs it: a number or a name. */
+  /** The user that runs the program, as a number or a name. */
   readonly user: string;
   readonly identity: () => ProgramIdentity;
-  /** Runs a command line of kubectl with the rights of the container's account. Its value is the exit code. */
+  /** Runs a kubectl command with the permissions of the pod's ServiceAccount, and returns the exit code. */
   readonly kubectl: (call: KubectlCall) => ProgramMain;
-  /** Takes what a program threw and did not mean to, after which it is over. Throws it on when the simulation cannot go on. */
+  /** Handles an unexpected exception that ended a program. Rethrows it if the simulation can't continue. */
   readonly outlive: (error: unknown) => void;
-  /** Says how much memory the program has taken beyond what it starts with. */
+  /** Sets how much memory the program uses beyond its initial amount. */
   readonly useMemory: (bytes: number) => void;
 }
 
-/** What a server answers over HTTP. */
+/** An HTTP response. */
 export interface HttpAnswer {
   readonly status: number;
   readonly body: string;
-  /** Where to ask instead. */
+  /** The redirect target. */
   readonly location?: string;
 }
 
-/** What a client says of itself and of its request. */
+/** The method, headers and body of a request. */
 export interface RequestHeaders {
-  /** Absent: GET. */
+  /** Defaults to GET. */
   readonly method?: string;
   /** `User-Agent`. */
   readonly agent?: string;
-  /** `Host`, with the port where it is not the usual one. */
+  /** `Host`, including the port if it isn't the default. */
   readonly host?: string;
-  /** It stands for so many that are sent at once. Absent: for itself. */
+  /** The number of simultaneous requests that this one represents. Defaults to 1. */
   readonly requests?: number;
   /** `Authorization: Bearer …`: the token. */
   readonly token?: string;
-  /** What is sent with it. */
+  /** The request body. */
   readonly data?: string;
-  /** All other headers, by their names in small letters. Absent: none. */
+  /** Any other headers, by lowercase name. */
   readonly headers?: Readonly<Record<string, string>>;
 }
 
-/** A request over HTTP as its server sees it. */
+/** An HTTP request as the server sees it. */
 export interface HttpRequest extends Required<Omit<RequestHeaders, 'token' | 'data' | 'headers'>> {
   readonly path: string;
   readonly port: number;
-  /** The address that it comes from. */
+  /** The client's IP address. */
   readonly source: string;
-  /** What was sent with it. Absent: nothing. */
+  /** The request body, if any. */
   readonly data?: string;
-  /** All other headers, by their names in small letters. Absent: none. */
+  /** Any other headers, by lowercase name. */
   readonly headers?: Readonly<Record<string, string>>;
 }
 
-/** What a program listens with. */
+/** A program's listening ports and their handlers. */
 export interface Listener {
   readonly ports: readonly number[];
   /** It also answers on every port that no other program in its pod listens on. */
   readonly anyPort?: boolean;
-  /** Only who asks 127.0.0.1 reaches it. Absent: everybody. */
+  /** If true, the listener is reachable only at 127.0.0.1. */
   readonly isLocal?: boolean;
-  /** Absent: it speaks no HTTP. A generator takes its time. */
+  /** Handles HTTP requests, if the server supports HTTP. A handler that takes time returns a generator. */
   readonly http?: (request: HttpRequest) => HttpAnswer | Generator<ProgramWait, HttpAnswer, unknown>;
-  /** Answers a line of the server's own protocol, as its client sends it. */
+  /** Handles one line of the server's own protocol. */
   readonly talk?: (line: string) => string | Generator<ProgramWait, string, unknown>;
-  /** Answers a request to mount a directory. */
+  /** Handles a request to mount a directory. */
   readonly nfs?: (path: string) => NfsReply;
-  /** It answers gRPC's health checks. */
+  /** True if the server responds to gRPC health checks. */
   readonly grpc?: boolean;
 }
 
-/** `value` is an address, a name, or of SRV records `priority weight port name`. Names end in a dot. */
+/** `value` is an address, a name, or `priority weight port name` for an SRV record. Names end in a dot. */
 export interface DnsRecord {
   readonly name: string;
   readonly type: 'A' | 'CNAME' | 'SRV' | 'PTR';
@@ -245,20 +260,20 @@ export interface DnsAnswer {
   readonly records: readonly DnsRecord[];
 }
 
-/** What a packet to a pod asks. */
+/** A request packet sent to a pod. */
 export interface PacketRequest extends RequestHeaders {
   readonly ip: string;
   readonly port: number;
   readonly protocol: 'TCP' | 'UDP' | 'HTTP' | 'GRPC';
-  /** Of HTTP the path, of a name server the question: `A web.default.svc.cluster.local.`, of others a line of their own protocol. */
+  /** The HTTP path, a DNS question such as `A web.default.svc.cluster.local.`, or a line of another protocol. */
   readonly path: string;
-  /** The address that it comes from. Absent: the machine itself. */
+  /** The source IP address. Defaults to the machine itself. */
   readonly source?: string;
-  /** Asked over TLS. */
+  /** True if the request uses TLS. */
   readonly secure?: boolean;
 }
 
-/** What comes back. `secure`: over TLS, with a certificate of the cluster's own authority. */
+/** The response to a packet. `secure` means TLS with a certificate from the cluster's own CA. */
 export type PacketAnswer =
   | { readonly outcome: 'refused' | 'no-route' }
   | {
@@ -266,34 +281,36 @@ export type PacketAnswer =
       readonly http?: HttpAnswer;
       readonly dns?: DnsAnswer;
       readonly nfs?: NfsReply;
-      /** In the server's own protocol. */ readonly text?: string;
-      /** To who only connects: requests of HTTP would be understood. */
+      /** The response in the server's own protocol. */ readonly text?: string;
+      /** Tells a client that only connects that the server supports HTTP. */
       readonly speaksHttp?: true;
       readonly secure?: boolean;
-      /** The server stands in the Internet: over TLS everybody trusts its certificate. */
+      /** True for an internet server, whose TLS certificate every client trusts. */
       readonly isPublic?: boolean;
-      /** The server needs so long for it. */ readonly afterUs?: number;
+      /** The server's response time. */ readonly afterUs?: number;
     };
 
-/** A program as far as anybody outside it can tell. Frozen and shared between containers of one kind. */
+/** The externally visible behavior of a program. It's frozen and shared between containers of the same kind. */
 export interface ProgramDescription {
-  /** What it does and when it ends. Absent: it runs until a signal ends it. */
+  /** The main routine. If absent, the program runs until a signal ends it. */
   readonly main?: (io: ProgramIo) => ProgramMain;
-  /** Ports on which it listens from its start on. Most programs say where they listen when they are up: `ProgramIo.listen`. */
+  /** The ports that are open from the start. Most programs instead call `ProgramIo.listen` once they're ready. */
   readonly ports: readonly number[];
-  /** Listens on every port and says that all is well: on hollow nodes, which only pretend. */
+  /** If true, the program listens on every port and always reports success. Used on hollow nodes. */
   readonly anyPort: boolean;
-  /** On hollow nodes: the server that it would be, which answers without having started. */
+  /** On hollow nodes, returns a listener that responds without the program having started. */
   readonly pretends?: (io: ProgramIo) => Listener;
-  /** What SIGTERM does until the program says otherwise: `exitCode` after `afterUs`. Undefined: it is ignored, until SIGKILL. */
+  /**
+   * The initial SIGTERM handling: exit with `exitCode` after `afterUs`. If undefined, SIGTERM is ignored until SIGKILL.
+   */
   readonly onTerminate: { readonly exitCode: number; readonly afterUs: number } | undefined;
-  /** What is called first, with what the image says of it. Absent: what the pod says. */
+  /** The main process's command line, including the image's defaults. Defaults to the pod's command. */
   readonly words?: readonly string[];
-  /** It may look into its container's files by itself, before anybody else does. */
+  /** True if the program may read its container's files on its own, before any user does. */
   readonly readsFiles?: boolean;
   /** Runs a command inside the container. */
   readonly exec: (command: readonly string[], io: ProgramIo) => ProgramMain;
-  /** It speaks to the API server: its name among the runtime's daemons, which also answer for it. */
+  /** For a program that calls the API server, the name of the runtime daemon that runs it and handles its packets. */
   readonly daemon?: string;
   /** Kubeglass doesn't recognize the image, so what this program does is a guess. */
   readonly isUnknownImage?: boolean;
@@ -303,9 +320,9 @@ export interface ProgramDescription {
   readonly startError?: string;
   readonly memoryBytes: number;
   readonly cpuMillicores: number;
-  /** Processor time that one request costs it. Absent: none to speak of. */
+  /** The CPU time that one request uses. Negligible if absent. */
   readonly requestCpuUs?: number;
-  /** Files that its image brings along, by path, and variables that it sets. Absent: none. */
+  /** The image's files by path, and its environment variables, if any. */
   readonly files?: ReadonlyMap<string, string>;
   readonly env?: readonly { readonly name: string; readonly value: string }[];
 }

@@ -1,16 +1,16 @@
-/** What a container runtime asks of an image registry. */
+/** A container runtime's call to an image registry. */
 export type RegistryCall =
   | { readonly method: 'manifest'; readonly image: string }
   | { readonly method: 'layers'; readonly image: string }
   | { readonly method: 'blob'; readonly digest: string }
-  /** Answers a boolean, or why nothing can be pushed there. */
+  /** Returns a boolean, or why pushing isn't allowed. */
   | { readonly method: 'has-blob'; readonly digest: string; readonly image: string }
   | { readonly method: 'push-blob'; readonly digest: string; readonly sizeBytes: number }
   | { readonly method: 'push-manifest'; readonly image: string; readonly manifest: ImageManifest };
 
-/** What somebody built upon an image that the registries have always had. */
+/** The configuration of an image that a user built on top of a built-in one. */
 export interface ImageConfig {
-  /** The whole name of that image: what its programs do, those of this one do. */
+  /** The base image's full name. This image's programs behave like the base's. */
   readonly base: string;
   readonly entrypoint: readonly string[];
   readonly cmd: readonly string[];
@@ -25,15 +25,15 @@ export interface ImageManifest {
   readonly layers: readonly { readonly digest: string; readonly sizeBytes: number }[];
   /** How long a container of this image takes from start to running its program. */
   readonly startUpUs: number;
-  /** Who runs it: a number or a name. Absent: root. */
+  /** The image's user, as a number or a name. Defaults to root. */
   readonly user?: string;
-  /** Absent: it is one of the catalogue. */
+  /** Absent for images in the built-in catalog. */
   readonly config?: ImageConfig;
 }
 
 export interface RegistryError {
   /** `not found`, `no such host`, … */
   readonly error: string;
-  /** True when the registry answered and knows no such image; false when it could not be asked. */
+  /** True if the registry responded that the image doesn't exist, and false if it was unreachable. */
   readonly notFound: boolean;
 }

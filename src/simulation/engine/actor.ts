@@ -13,16 +13,16 @@ interface WatchError {
   readonly message: string;
 }
 
-/** A computer. Without power nothing on it runs, answers or remembers anything that is not on its disk. */
+/** A computer. When it loses power, its processes stop and only its disk is preserved. */
 export class Machine {
   powered = true;
   readonly actors: Actor[] = [];
   /** What survives a power cut, by owner's name: container images, kubelet checkpoints, an etcd member's data. */
   readonly disk = new Map<string, unknown>();
   readonly name: string;
-  /** Where the machine stands; latency between machines of different zones is higher. */
+  /** The machine's zone. Latency is higher between zones. */
   readonly zone: string;
-  /** Its processors, in thousandths. */
+  /** The machine's CPU capacity. */
   readonly millicores: number;
 
   constructor(name: string, zone: string, millicores = 4_000) {
@@ -34,56 +34,62 @@ export class Machine {
 
 export type ActorState = 'running' | 'frozen' | 'stopped';
 
-/** What a request handler learns about the request besides its body. */
+/** The metadata that a request handler gets along with the body. */
 export interface CallContext {
-  /** The actor that asked. */
+  /** The calling actor. */
   readonly from: Actor;
   readonly span: SpanId;
   readonly kind: MessageKind;
   /** True when the caller no longer waits (timeout, crash). */
   readonly cancelled: boolean;
-  /** Opens a stream of messages from this actor to the caller. Return it in the answer. */
+  /** Opens a stream of messages from this actor to the caller. Return it in the response. */
   openStream(): Stream;
 }
 
-/** Answers one request. Runs as a task of the serving actor. */
+/** Handles one request, as a task of the serving actor. */
 export type Handler = (body: unknown, context: CallContext) => Process<unknown>;
 
-/** What an actor does from its start on. Called anew at every start: memory does not survive a crash. */
+/** An actor's main routine. It's called on every start, because memory doesn't survive a crash. */
 export type Program = (actor: Actor) => Process<void>;
 
 /**
- * One operating-system process: a component on a machine. Its tasks are cancelled when it crashes and
- * held back while it is frozen; its peers learn of it only through the network.
+ * An operating system process that runs one component on a machine. Its tasks are canceled when it crashes and paused
+ * while it's frozen. Its peers learn of either only through the network.
  */
 export class Actor {
   state: ActorState = 'stopped';
-  /** Set while running: `services.get('api')` answers requests for that service. */
+  /** The request handlers by service name, such as `api`. Set while the actor runs. */
   readonly services = new Map<string, Handler>();
-  /** Set while running: takes the messages that nobody answers. */
+  /** Receives one-way messages. Set while the actor runs. */
   onPost: ((body: unknown) => void) | undefined;
-  /** What it asked and waits for. Used by the network. */
+  /** The actor's pending outbound calls. Used by the network. */
   readonly outbound = new Chain<Call>();
-  /** The way it sent the last message. Used by the network. */
+  /** The route of the last message sent. Used by the network. */
   lastRoute: Route | undefined;
   readonly streams = new Set<Stream>();
-  /** Set for who stands behind a load balancer: how its clients hear that it is silent, before they would find out by themselves. Used by the network. */
+  /**
+   * Set for a server behind a load balancer. The callbacks tell its clients that it's down before their own timeouts
+   * would. Used by the network.
+   */
   lingering: (() => void)[] | undefined;
-  /** Told when the process has ended, however it did: what starts processes listens here. */
+  /** Called when the process ends for any reason. Supervisors use this. */
   onStop: (() => void) | undefined;
-  /** How often the process was started. */
+  /** How many times the process was started. */
   starts = 0;
-  /** When it started and stopped, in turns. */
+  /** The alternating start and stop times. */
   readonly changesAtUs: number[] = [];
-  /** Told before the program runs, at every start. */
+  /** Called on every start, before the program runs. */
   onStart: (() => void) | undefined;
-  /** Told of each `why`, and of other events that belong in a log. */
+  /** Called for each `why`, and for other events that belong in a log. */
   onLog: ((key: string, about: string, params?: Readonly<Record<string, unknown>>) => void) | undefined;
   /** Its latest failures to list or watch a resource, oldest first, for its log. */
   watchErrors: WatchError[] | undefined;
-  /** What the actor shows of its inside: plain data, read by the observer when `touched` says it changed. */
+  /** Returns the actor's internal state as plain data. The observer reads it after `touch` signals a change. */
   inspect: (() => unknown) | undefined;
-  /** More of its inside, for whoever asks: plain data about a topic, made at the time. `''` is the topic of all that there is; undefined for an unknown one. */
+  /**
+   * Returns more internal state on demand, as plain data for a topic. `''` means everything, and an unknown topic
+   * returns undefined.
+   */
   details: ((topic: string) => unknown) | undefined;
   private readonly tasks = new Chain<Task>();
   private readonly heldBack: Runnable[] = [];
@@ -117,7 +123,7 @@ export class Actor {
     this.touch();
   }
 
-  /** Ends the process at once: tasks, memory and connections go. Peers on live machines see a reset. */
+  /** Ends the process immediately, dropping its tasks, memory and connections. Peers on live machines see a reset. */
   crash(): void {
     if (this.state === 'stopped') return;
     this.state = 'stopped';
@@ -133,7 +139,7 @@ export class Actor {
       this,
       tasks.flatMap(({ call }) => call ?? []),
     );
-    // Who observes it is told what becomes of it, too.
+    // Notify observers of the state change too.
     this.onStop?.();
     this.touch();
   }
@@ -145,7 +151,7 @@ export class Actor {
     this.touch();
   }
 
-  /** Lets a frozen process go on; what came meanwhile is handled now, in its order. */
+  /** Resumes a frozen process. Work that arrived in the meantime runs now, in order. */
   thaw(): void {
     if (this.state !== 'frozen') return;
     this.state = 'running';
@@ -162,7 +168,7 @@ export class Actor {
     return task;
   }
 
-  /** Runs what answers `call`, beginning within the present event. Only while no task runs. */
+  /** Starts the handler for `call` within the current event. Call it only while no task is running. */
   begin(process: Process<unknown>, span: SpanId, call: Call): void {
     const task = new Task(this.engine, this, process, span);
     task.call = call;
@@ -170,12 +176,12 @@ export class Actor {
     task.goOn(undefined);
   }
 
-  /** Answers requests for `service` with `handler` until the actor stops. */
+  /** Handles requests for `service` with `handler` until the actor stops. */
   serve(service: string, handler: Handler): void {
     this.services.set(service, handler);
   }
 
-  /** Keeps `runnable` for later when the actor is frozen, and says whether it did. */
+  /** Defers `runnable` if the actor is frozen, and returns whether it did. */
   holdsWhileFrozen(runnable: Runnable): boolean {
     if (this.state !== 'frozen') return false;
     this.heldBack.push(runnable);
@@ -186,12 +192,12 @@ export class Actor {
     this.tasks.delete(task);
   }
 
-  /** Tells observers that `inspect` or `state` would answer something new. */
+  /** Notifies observers that `inspect` or `state` has changed. */
   touch(): void {
     this.engine.onTouch?.(this);
   }
 
-  /** Records a reason under the present cause. Source of captions and of the Why tab. */
+  /** Records an explanation under the current span. Captions and the Why tab are built from these. */
   why(key: string, about: string, params?: Readonly<Record<string, string | number | boolean>>): void {
     this.engine.trace.mark(this.engine.span, 'why', this.id, key, about, this.engine.nowUs, params);
     this.onLog?.(key, about, params);

@@ -1,15 +1,18 @@
-/** What can stand in a `Chain`; in one at a time. */
+/** A member of a `Chain`. It can be in only one chain at a time. */
 export interface Link<T> {
   ahead: T | null;
   behind: T | null;
 }
 
-/** A set in order of arrival whose members hold each other: most are in it for a moment, so that coming and going must cost no memory. */
+/**
+ * An intrusive doubly linked list in insertion order. Most members stay only briefly, so adding and removing them must
+ * not allocate.
+ */
 export class Chain<T extends Link<T>> {
   private first: T | null = null;
   private last: T | null = null;
 
-  /** Puts a member that is in no chain behind the others. */
+  /** Appends a member that isn't in any chain. */
   add(member: T): void {
     const { last } = this;
     member.ahead = last;
@@ -18,7 +21,7 @@ export class Chain<T extends Link<T>> {
     this.last = member;
   }
 
-  /** Takes a member out. It must be in. */
+  /** Removes a member, which must be in this chain. */
   delete(member: T): void {
     const { ahead, behind } = member;
     if (ahead === null) this.first = behind;

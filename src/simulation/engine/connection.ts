@@ -5,14 +5,14 @@ import { Future } from './future.ts';
 import type { Route } from './route.ts';
 import type { MessageKind, SpanId } from './trace.ts';
 
-/** Why a request got no answer. Expected: callers handle it as a value. */
+/** Why a request got no response. These failures are expected, so callers handle them as values. */
 export type NetworkFailureReason =
   'connection refused' | 'connection reset by peer' | 'timeout' | 'http2: client connection lost';
 
 /** How a stream ended. */
 type StreamEnd = NetworkFailureReason | 'end';
 
-/** A request that was not answered by its addressee. */
+/** The result of a request that got no response. */
 export class NetworkFailure {
   readonly reason: NetworkFailureReason;
   constructor(reason: NetworkFailureReason) {
@@ -22,7 +22,7 @@ export class NetworkFailure {
 
 export const isNetworkFailure = (reply: unknown): reply is NetworkFailure => reply instanceof NetworkFailure;
 
-/** One request and its answer to come; it is also what its handler learns about it. */
+/** A request and its future response. It's also the handler's CallContext. */
 export class Call extends Future<unknown> implements CallContext, Expiring, Link<Call> {
   ahead: Call | null = null;
   behind: Call | null = null;
@@ -32,7 +32,7 @@ export class Call extends Future<unknown> implements CallContext, Expiring, Link
   readonly kind: MessageKind;
   readonly method: string;
   readonly about: string;
-  /** The way to the server; its `back` is the way of the answer. */
+  /** The route to the server. The response uses its `back` route. */
   readonly route: Route;
   /** The span of the request. */
   span: SpanId = 0;
@@ -63,14 +63,14 @@ export class Call extends Future<unknown> implements CallContext, Expiring, Link
     this.settle(new NetworkFailure('timeout'));
   }
 
-  /** Ends the call at the caller's side with an answer or a failure. */
+  /** Completes the call for the caller, with a response or a failure. */
   settle(answer: unknown): void {
     if (this.ready) return;
     this.close();
     this.resolve(answer);
   }
 
-  /** The answer has come: who asked goes on within this event. */
+  /** Delivers the response and resumes the caller within the current event. */
   arrive(answer: unknown): void {
     if (this.ready) return;
     this.close();
@@ -84,12 +84,12 @@ export class Call extends Future<unknown> implements CallContext, Expiring, Link
 }
 
 /**
- * An ordered flow of messages from a server to a client, such as a watch; the client may talk back with `tell`. Set `onMessage` and `onClose`
- * at the client and `onClosed` at the server; each runs inside its own actor.
+ * An ordered flow of messages from a server to a client, such as a watch. The client can reply with `tell`. Set
+ * `onMessage` and `onClose` on the client and `onClosed` on the server. Each runs inside its own actor.
  */
 export class Stream {
   open = true;
-  /** The way of its messages, once one was sent. Used by the network. */
+  /** The route of its messages, set after the first one. Used by the network. */
   route: Route | undefined;
   /** The server's end: called once when the client ended it, crashed, or was lost. */
   onClosed: (() => void) | undefined;
@@ -97,7 +97,7 @@ export class Stream {
   onTold: ((body: unknown) => void) | undefined;
   private messageHandler: ((body: unknown) => void) | undefined;
   private closeHandler: ((reason: StreamEnd) => void) | undefined;
-  /** What arrived in the same instant as the answer that carries the stream, before its reader could listen. */
+  /** Buffers messages that arrived together with the response, before the client could set a handler. */
   private early: { body: unknown; span: SpanId }[] | null = [];
   private earlyEnd: StreamEnd | undefined;
   readonly server: Actor;
@@ -110,7 +110,7 @@ export class Stream {
     client.streams.add(this);
   }
 
-  /** The client's end: set it at once after the answer; what is there already is handed over at that moment. */
+  /** The client's message handler. Set it right after the response. Buffered messages are delivered at that point. */
   set onMessage(handler: ((body: unknown) => void) | undefined) {
     this.messageHandler = handler;
     if (handler === undefined || this.early === null) return;
@@ -137,7 +137,7 @@ export class Stream {
     else this.early?.push({ body, span: this.client.engine.span });
   }
 
-  /** Tells the client, once, that nothing more will come. */
+  /** Notifies the client, once, that the stream has ended. */
   finish(reason: StreamEnd): void {
     const handler = this.closeHandler;
     if (handler === undefined) {
@@ -159,7 +159,7 @@ export class Stream {
     if (this.open) this.server.engine.network.push(this, kind, method, about, body);
   }
 
-  /** Sends one message to the server; it arrives after everything told before. */
+  /** Sends one message to the server, in order. */
   tell(kind: MessageKind, method: string, about: string, body: unknown): void {
     if (this.open) this.client.engine.network.tell(this, kind, method, about, body);
   }
@@ -169,12 +169,12 @@ export class Stream {
     if (this.open) this.server.engine.network.closeStream(this, this.server, 'end');
   }
 
-  /** The client gives the stream up. */
+  /** The client closes the stream. */
   close(): void {
     if (this.open) this.server.engine.network.closeStream(this, this.client, 'end');
   }
 
-  /** Takes the stream out of both actors' books. */
+  /** Removes the stream from both actors. */
   detach(): void {
     this.open = false;
     this.server.streams.delete(this);

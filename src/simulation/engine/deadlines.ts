@@ -1,7 +1,7 @@
 import type { Engine } from './engine.ts';
 import type { Runnable } from './queue.ts';
 
-/** Something that gives up when its time is over. */
+/** Something that expires when its deadline passes. */
 export interface Expiring {
   expire(): void;
 }
@@ -13,8 +13,8 @@ export interface Deadline {
 }
 
 /**
- * All deadlines of one duration. They fall due in the order in which they were set, so one list and a single
- * queue entry serve any number of requests in flight: a 60 s timeout per request costs the heap nothing.
+ * All deadlines with the same duration. They expire in the order that they were set, so one list and one queue entry
+ * serve any number of in-flight requests, and per-request timeouts add nothing to the heap.
  */
 class DeadlineList implements Runnable {
   private readonly pending: Deadline[] = [];
@@ -51,7 +51,10 @@ class DeadlineList implements Runnable {
     if (!this.armed && this.head < this.pending.length) this.arm(this.pending[this.head].atUs);
   }
 
-  /** Nearly all are cancelled within milliseconds: kept until they would be due, they would all outlive the garbage of their instant. */
+  /**
+   * Drops canceled deadlines early. Nearly all are canceled within milliseconds, and keeping them until they're due
+   * would promote them to the garbage collector's old generation.
+   */
   private forgetCancelled(): void {
     const { pending } = this;
     while (this.head < pending.length && pending[this.head].callback === null) this.head++;
@@ -70,7 +73,7 @@ class DeadlineList implements Runnable {
   }
 }
 
-/** Timeouts by duration. Use it for what is nearly always cancelled; use `engine.after` for what happens. */
+/** Timeouts grouped by duration. Use this for timers that are nearly always canceled, and `engine.after` for others. */
 export class Deadlines {
   private readonly lists = new Map<number, DeadlineList>();
   private readonly engine: Engine;
@@ -79,7 +82,7 @@ export class Deadlines {
     this.engine = engine;
   }
 
-  /** Calls back after `durationUs` unless the answer's `callback` is set to null before. */
+  /** Runs the callback after `durationUs`, unless the returned deadline's `callback` is set to null first. */
   add(durationUs: number, callback: (() => void) | Expiring): Deadline {
     let list = this.lists.get(durationUs);
     if (!list) this.lists.set(durationUs, (list = new DeadlineList(this.engine, durationUs)));

@@ -5,7 +5,7 @@ import type { Runnable } from './queue.ts';
 import type { Route } from './route.ts';
 import type { MessageSpan } from './trace.ts';
 
-/** A message under way. Runs at its arrival, inside the actor that it reaches. */
+/** A message in flight. It runs on arrival, inside the receiving actor. */
 export abstract class Delivery implements Runnable {
   span!: MessageSpan;
   readonly engine: Engine;
@@ -25,14 +25,14 @@ export abstract class Delivery implements Runnable {
     this.arrive();
   }
 
-  /** False when nobody waits for the message any more. */
+  /** False if nothing is waiting for the message anymore. */
   abstract get wanted(): boolean;
   protected abstract handle(): void;
 
-  /** Somebody took the message off the wire. Who waits for it finds out by itself. */
+  /** Called when the message is dropped. A waiting caller finds out through its timeout. */
   dropped(): void {}
 
-  /** What happens when the machine answers but the process is gone. */
+  /** Called when the machine is up but the process isn't running. */
   protected refuse(): void {
     this.lose();
   }
@@ -84,7 +84,7 @@ export class RequestDelivery extends Delivery {
   }
 }
 
-/** An answer on its way back to the caller. */
+/** A response on its way back to the caller. */
 export class AnswerDelivery extends Delivery {
   private readonly call: Call;
   private readonly answer: unknown;
@@ -119,7 +119,7 @@ export class StreamDelivery extends Delivery {
     return this.stream.client.streams.has(this.stream) || this.stream.open;
   }
 
-  /** What follows could not be delivered in order any more. */
+  /** Dropping a message breaks the stream, because later ones could no longer be delivered in order. */
   override dropped(): void {
     this.engine.network.breakStream(this.stream);
   }
@@ -130,7 +130,10 @@ export class StreamDelivery extends Delivery {
   }
 }
 
-/** A message that nobody answers. Who sends it says it again if need be, so nothing keeps it: neither a cut link nor a process that does not read. */
+/**
+ * A one-way message. The sender repeats it if needed, so it isn't buffered for a cut link or a process that isn't
+ * reading.
+ */
 export class PostDelivery extends Delivery {
   private readonly body: unknown;
 
@@ -151,7 +154,7 @@ export class PostDelivery extends Delivery {
   }
 }
 
-/** The end of a stream, told to one of its two ends. */
+/** Notifies one end of a stream that it was closed. */
 export class CloseDelivery extends Delivery {
   private readonly stream: Stream;
   private readonly reason: NetworkFailureReason | 'end';
@@ -164,7 +167,7 @@ export class CloseDelivery extends Delivery {
 
   readonly wanted = true;
 
-  /** Without the last word the other end notices by its pings. */
+  /** If the close message is lost, the other end notices through its ping timeout. */
   override dropped(): void {
     this.engine.deadlines.add(CONNECTION_LOST_US, () => this.handle());
   }

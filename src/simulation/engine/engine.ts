@@ -16,7 +16,7 @@ export interface EngineOptions {
   /** Default `asked`. */
   readonly naming?: NamingWay;
   readonly network?: NetworkOptions;
-  /** How many spans the trace remembers. Default 262,144. */
+  /** How many spans the trace keeps. Defaults to 262,144. */
   readonly traceCapacity?: number;
   /** Freeze objects deeply where they are shared, so that a mutation throws. For tests and development. */
   readonly freeze?: boolean;
@@ -30,8 +30,8 @@ class Callback implements Runnable {
 }
 
 /**
- * The virtual clock and everything that hangs on it. Time is an integer number of microseconds since the start
- * and moves only when the queue is run.
+ * The virtual clock and the event loop. Time is an integer number of microseconds since the start, and it advances only
+ * when the queue runs.
  */
 export class Engine {
   nowUs = 0;
@@ -120,9 +120,9 @@ export class Engine {
   }
 
   /**
-   * Runs everything due up to and including `untilUs`, then stands there. Stops early, with the clock at the last
-   * event, after `maxEvents` events or when `stop()` answers true after an event. Also stops while an event waits for a
-   * module. Answers true when it arrived.
+   * Runs all events up to and including `untilUs`, then sets the clock to it and returns true. Returns false if it
+   * stops early, with the clock at the last event: after `maxEvents` events, when `stop()` returns true, or while an
+   * event waits for a module.
    */
   runUntil(untilUs: number, maxEvents = Infinity, stop?: () => boolean): boolean {
     if (this.held && (!this.finishHeld() || stop?.())) return false;
@@ -137,9 +137,9 @@ export class Engine {
   }
 
   /**
-   * Takes what a program threw that people run inside the simulation, such as one in a container: it alone has ended. Answers whether its code is
-   * wrong; a RangeError says only that it wanted more than there is. Throws the error on under `freeze`, so that tests find such code, and when it is
-   * the simulation itself that is wrong.
+   * Handles an exception from a program that a user runs inside the simulation, such as in a container. Only that
+   * program ends. Returns whether it's a bug, since a RangeError only means that the program hit a limit. Rethrows
+   * under `freeze`, so that tests find such bugs, and for errors in the simulation itself.
    */
   outlive(error: unknown): boolean {
     if (error instanceof RangeError) return false;

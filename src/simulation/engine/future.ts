@@ -1,10 +1,10 @@
 import type { Process, Task, Waitable } from './process.ts';
 
-/** A value that arrives once. Whoever waits gets it, in the order in which they came. */
+/** A value that's resolved once. Waiting tasks resume in the order that they started waiting. */
 export class Future<T> implements Waitable {
   ready = false;
   value: T | undefined = undefined;
-  /** Nearly always one task waits, so it needs no list. */
+  /** There is nearly always just one waiter, so the first is stored without a list. */
   private first: Task | null = null;
   private others: Task[] | null = null;
 
@@ -19,7 +19,9 @@ export class Future<T> implements Waitable {
     if (others) for (const task of others) task.wake(value);
   }
 
-  /** The same, but who waits goes on within this event. For deliveries, which run while no task does. */
+  /**
+   * Like `resolve`, but resumes the waiter within the current event. Used by deliveries, which run outside any task.
+   */
   hand(value: T): void {
     const { first } = this;
     if (this.ready || first === null || this.others !== null) return this.resolve(value);
@@ -46,7 +48,7 @@ export class Future<T> implements Waitable {
   }
 }
 
-/** A bell: `yield* signal.wait()` sleeps until the next `notify`. Nothing is remembered between rings. */
+/** A notification without memory: `yield* signal.wait()` sleeps until the next `notify`. */
 export class Signal implements Waitable {
   readonly ready = false;
   readonly value = undefined;

@@ -8,7 +8,7 @@ export function invariant(condition: unknown, message: string): asserts conditio
   if (!condition) throw new InvariantViolation(message);
 }
 
-/** Where a run stood when it crashed: enough to reach the same point again. */
+/** Where a run was when it crashed, which is enough to reproduce the crash. */
 export interface CrashSite {
   seed: string;
   nowUs: number;
@@ -16,7 +16,7 @@ export interface CrashSite {
   actor: string | undefined;
 }
 
-/** The same error with the story that reproduces it. */
+/** Wraps an error with the information needed to reproduce it. */
 export class SimulationCrash extends Error {
   override name = 'SimulationCrash';
   readonly site: CrashSite;

@@ -1,8 +1,9 @@
 import { fingerprint, type RandomSource, RandomStream } from './random.ts';
 
 /**
- * Where the chance in names, addresses and identifiers comes from. `asked`: from what they are for and how many of that there were, so that nothing
- * else in the run can move them. `drawn`: from one stream for all, in the order in which they were made, as the first released sessions know it.
+ * How names, addresses and IDs are randomized. With `asked`, each value depends only on its purpose and how many were
+ * generated for it, so nothing else in the run affects it. With `drawn`, all values come from one stream in creation
+ * order, as the first released sessions require.
  */
 export type NamingWay = 'drawn' | 'asked';
 
@@ -10,12 +11,12 @@ export type NamingWay = 'drawn' | 'asked';
 export type Draw = (bound: number) => number;
 
 const DAY_US = 24 * 3_600 * 1_000_000;
-/** More than are made of one thing in a day. */
+/** More than the number of values generated for one key in a day. */
 const TURNS_A_DAY = 10_000_000;
 
 /**
- * Gives chance to what makes names. Counts for each thing how often it was asked for, and forgets what nobody asked for during a whole virtual day:
- * then the count goes on from a number that no earlier day reached.
+ * Provides the randomness for generated names. It counts the requests for each key and forgets keys that are unused for
+ * a whole virtual day. Their count then restarts from a number that no earlier day reached.
  */
 export class Naming {
   readonly way: NamingWay;
@@ -32,14 +33,17 @@ export class Naming {
     this.clock = clock;
   }
 
-  /** Another one at every call, for what comes again under the same description: `about` says for what, such as `pods/default/web-`. */
+  /**
+   * Returns a different random source on every call, for keys that recur. `about` is the key, such as
+   * `pods/default/web-`.
+   */
   next(purpose: string, about: string): Draw {
     if (this.way === 'drawn') return this.drawn(purpose);
     const seed = `${this.random.seed}/${purpose}/${about}`;
     return drawOf(new RandomStream(seed, this.turn(fingerprint(seed))));
   }
 
-  /** The same one at every call, for what there is only once. */
+  /** Returns the same random source on every call, for keys that are unique. */
   same(purpose: string, about: string): Draw {
     if (this.way === 'drawn') return this.drawn(purpose);
     return drawOf(new RandomStream(`${this.random.seed}/${purpose}/${about}`));

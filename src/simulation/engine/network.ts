@@ -9,7 +9,7 @@ import type { MessageKind, SpanId } from './trace.ts';
 
 const DEFAULT_TIMEOUT_US = 30_000_000;
 
-/** A place in a fault: a machine's name, an actor's id, or `*` for everybody. */
+/** One side of a network fault: a machine's name, an actor's ID, or `*` for everything. */
 export type NetworkPlace = string;
 
 interface LinkFault {
@@ -20,7 +20,7 @@ interface LinkFault {
 }
 
 export interface CallOptions {
-  /** Gives up after this long with a NetworkFailure `timeout`. Default 30 s. */
+  /** The call fails with a `timeout` NetworkFailure after this long. Defaults to 30 s. */
   readonly timeoutUs?: number;
   readonly kind?: MessageKind;
   /** The object that the request is about, for the trace. */
@@ -30,21 +30,21 @@ export interface CallOptions {
 const isProcess = (actor: Actor, place: NetworkPlace): boolean => actor.id === place || actor.component === place;
 const isAt = (actor: Actor, place: NetworkPlace): boolean =>
   place === '*' || actor.machine.name === place || isProcess(actor, place);
-/** What a machine says to itself needs no cable: only a fault between two processes by name reaches that. */
+/** Traffic within a machine doesn't use the network, so only a fault that names both processes affects it. */
 const isBetween = (a: NetworkPlace, b: NetworkPlace, from: Actor, to: Actor): boolean =>
   from.machine === to.machine ? isProcess(from, a) && isProcess(to, b) : isAt(from, a) && isAt(to, b);
 const crosses = ({ a, b }: LinkFault, from: Actor, to: Actor): boolean =>
   isBetween(a, b, from, to) || isBetween(b, a, from, to);
 
 /**
- * Carries every message. Links lose time, and order is kept per pair.
- * Differs: latency is uniformly distributed: 0.12–0.18 ms within a machine, 0.25–0.4 ms within a zone and 0.4–0.6 ms
- * between zones. Messages aren't split into packets. A cut link buffers what TCP would retransmit, and both ends
- * disconnect after 45 s, as with HTTP/2 pings. A message that you drop isn't retransmitted: a request times out, and a
- * stream breaks, so its watcher has to reconnect.
+ * Carries every message. Links add latency and preserve order for each pair of actors. Differs: latency is uniformly
+ * distributed: 0.12–0.18 ms within a machine, 0.25–0.4 ms within a zone and 0.4–0.6 ms between zones. Messages aren't
+ * split into packets. A cut link buffers what TCP would retransmit, and both ends disconnect after 45 s, as with HTTP/2
+ * pings. A message that you drop isn't retransmitted: a request times out, and a stream breaks, so its watcher has to
+ * reconnect.
  */
 export class Network {
-  /** Messages under way by kind; the pace of the clock follows them. */
+  /** The number of in-flight messages by kind, which determines the clock's pace. */
   readonly flying: Record<MessageKind, number> = {
     request: 0,
     response: 0,
@@ -64,7 +64,7 @@ export class Network {
     this.options = options;
   }
 
-  /** Asks `to` and waits for its answer, which may be a NetworkFailure. */
+  /** Calls `to` and waits for the response, which may be a NetworkFailure. */
   *call<T>(
     from: Actor,
     to: Actor,
@@ -85,7 +85,7 @@ export class Network {
     )) as T | NetworkFailure;
   }
 
-  /** Asks `to`; yield what it answers to wait for the reply, which may be a NetworkFailure. */
+  /** Calls `to`. Yield the result to wait for the response, which may be a NetworkFailure. */
   request(
     from: Actor,
     to: Actor,
@@ -103,7 +103,7 @@ export class Network {
     return call;
   }
 
-  /** Sends the answer of a call on its way. Used by deliveries. */
+  /** Sends a call's response. Used by deliveries. */
   answer(call: Call, answer: unknown): void {
     if (!call.open) return;
     const kind = call.kind === 'request' ? 'response' : call.kind;
@@ -120,7 +120,7 @@ export class Network {
     );
   }
 
-  /** The client of a stream says something to its server. */
+  /** Sends a message from a stream's client to its server. */
   tell(stream: Stream, kind: MessageKind, method: string, about: string, body: unknown): void {
     this.transmit(
       new StreamDelivery(this.engine, this.route(stream.client, stream.server), stream, body),
@@ -130,12 +130,12 @@ export class Network {
     );
   }
 
-  /** Sends a message that nobody answers and that may get lost. It arrives at `onPost`. */
+  /** Sends a one-way message that may be lost. It's delivered to `onPost`. */
   post(from: Actor, to: Actor, kind: MessageKind, method: string, about: string, body: unknown): void {
     this.transmit(new PostDelivery(this.engine, this.route(from, to), body), kind, method, about);
   }
 
-  /** One end closes the stream in order; the other end hears of it after what was sent before. */
+  /** Closes a stream gracefully. The other end is notified after all earlier messages. */
   closeStream(stream: Stream, by: Actor, reason: NetworkFailureReason | 'end'): void {
     stream.detach();
     if (by === stream.client) stream.abandon();
@@ -144,7 +144,10 @@ export class Network {
     this.transmit(new CloseDelivery(this.engine, this.route(by, other), stream, reason), 'response', 'close', '');
   }
 
-  /** Breaks all connections of an actor that stopped, with the calls that it had not answered. Peers of a machine without power notice only later. */
+  /**
+   * Breaks a stopped actor's connections and fails its unanswered calls. If its machine lost power, peers notice only
+   * later.
+   */
   disconnect(actor: Actor, unanswered: readonly Call[]): void {
     const silent = !actor.machine.powered;
     for (const call of actor.outbound.list()) call.settle(undefined);
@@ -158,7 +161,10 @@ export class Network {
     }
   }
 
-  /** Who stands between a server and its clients ends their connections: the clients hear of it now, whatever became of the server. */
+  /**
+   * Lets a proxy close the connections between a server and its clients. The clients notice immediately, whatever the
+   * server's state.
+   */
   shut(server: Actor, concerns: (client: Actor) => boolean): void {
     for (const tell of server.lingering?.splice(0) ?? []) tell();
     for (const stream of [...server.streams])
@@ -184,7 +190,7 @@ export class Network {
     this.applyFaults();
   }
 
-  /** Takes back `cut` and `slow` between two places. What was held goes on. */
+  /** Undoes `cut` and `slow` between two places, and delivers the buffered messages. */
   heal(a: NetworkPlace, b: NetworkPlace): void {
     const same = (fault: LinkFault): boolean => (fault.a === a && fault.b === b) || (fault.a === b && fault.b === a);
     this.faults = this.faults.filter((fault) => !same(fault));
@@ -202,8 +208,8 @@ export class Network {
   }
 
   /**
-   * Takes one message off the wire: it never arrives. Who asked waits for its timeout; a stream cannot go on without one of its
-   * messages, so its connection breaks and both ends hear of it. False when no such message is under way.
+   * Drops an in-flight message. A caller waits for its timeout. A stream can't skip a message, so it breaks and both
+   * ends are notified. Returns false if no such message is in flight.
    */
   drop(id: SpanId): boolean {
     const delivery = this.takeFromQueue(id) ?? this.takeFromHeld(id);
@@ -330,7 +336,7 @@ export class Network {
     this.engine.deadlines.add(CONNECTION_LOST_US, callback);
   }
 
-  /** The surviving end of a stream whose other machine lost its power gives up after the ping timeout. */
+  /** When one end's machine loses power, closes the stream at the other end after the ping timeout. */
   private loseLater(stream: Stream, dead: Actor): void {
     stream.detach();
     const { onClosed } = stream;

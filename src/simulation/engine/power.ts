@@ -1,12 +1,12 @@
 import type { Machine } from './actor.ts';
 
-/** Takes the power from a machine: every process ends without a word to its peers. The disk stays. */
+/** Cuts a machine's power. Every process ends without notifying its peers, and the disk is preserved. */
 export function powerOff(machine: Machine): void {
   machine.powered = false;
   for (const actor of machine.actors) actor.crash();
 }
 
-/** Gives a machine power again. What starts on it, and when, is the owner's business. */
+/** Restores a machine's power. The caller decides which processes start, and when. */
 export function powerOn(machine: Machine): void {
   machine.powered = true;
 }

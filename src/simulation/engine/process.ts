@@ -40,7 +40,7 @@ export class Task implements Runnable, Link<Task> {
   span: SpanId;
   finished = false;
   onDone: ((value: unknown) => void) | undefined;
-  /** The request that the process answers with what it returns. */
+  /** The request that this task's return value responds to. */
   call: Call | undefined;
   /** Inherited from the task that spawned this one. */
   origin: Origin | undefined;
@@ -59,7 +59,7 @@ export class Task implements Runnable, Link<Task> {
     this.span = span;
   }
 
-  /** Makes the task go on with `value` at the present instant, after what is already due. */
+  /** Schedules the task to resume with `value` at the current time, after the events that are already due. */
   wake(value: unknown): void {
     if (this.finished) return;
     this.input = value;
@@ -67,7 +67,7 @@ export class Task implements Runnable, Link<Task> {
     this.entry = this.engine.enqueue(this.engine.nowUs, this);
   }
 
-  /** Goes on with `value` within the present event. Only while no task runs. */
+  /** Resumes the task with `value` within the current event. Call it only while no task is running. */
   goOn(value: unknown): void {
     if (this.finished) return;
     this.input = value;
@@ -96,20 +96,20 @@ export class Task implements Runnable, Link<Task> {
     engine.task = this;
     engine.span = span;
     engine.onTask?.();
-    // No `finally`: a throw ends the run, and the crash report wants to know who was running.
+    // There is no `finally` here. An exception ends the run, and the crash report needs the running task.
     this.advance();
     engine.task = outerTask;
     engine.span = outerSpan;
   }
 
-  /** Adopts another cause from here on: a worker does so for each key that it takes from its queue. */
+  /** Switches the task to another cause, as a worker does for each key that it takes from its queue. */
   follow(span: SpanId): void {
     this.span = span;
     this.engine.span = span;
     this.engine.onTask?.();
   }
 
-  /** Ends the task where it stands; its `finally` blocks run, its caller hears nothing. */
+  /** Cancels the task. Its `finally` blocks run, but its caller isn't notified. */
   cancel(): void {
     if (this.finished) return;
     this.finished = true;

@@ -10,20 +10,20 @@ export interface QueueEntry {
   target: Runnable | null;
 }
 
-/** Children per place of the heap: fewer levels than with two, and the times of four lie side by side in memory. */
+/** The heap's branching factor. Four gives fewer levels than two, and the children's times are adjacent in memory. */
 const ARITY = 4;
 
 /**
- * Ordered by (time, sequence): equal instants keep the order in which they were pushed, so the queue alone decides who goes first and
- * a run can be repeated. What is due later is in a heap. What is pushed for the instant that is being run comes after everything
- * that is there for it, so it stands in line and costs no sorting; that is nearly half of all.
+ * Orders events by time and then by insertion order, which makes runs deterministic. Future events are in a heap.
+ * Events for the current instant, nearly half of all, run after everything already queued for it, so they use a FIFO
+ * list and need no sorting.
  */
 export class EventQueue {
   private readonly heap: QueueEntry[] = [];
-  /** The heap's times and sequence numbers, place by place: comparing them must not touch the entries, which lie all over the memory. */
+  /** Parallel arrays of the heap's times and sequence numbers, so that comparisons don't read the scattered entries. */
   private times = new Float64Array(1_024);
   private seqs = new Float64Array(1_024);
-  /** Overwritten again and again: an array that shrinks is made anew. */
+  /** The FIFO list. It's overwritten in place, because shrinking an array reallocates it. */
   private readonly line: QueueEntry[] = [];
   private head = 0;
   private tail = 0;
@@ -49,7 +49,7 @@ export class EventQueue {
   }
 
   peek(): QueueEntry | undefined {
-    // Cancelled entries leave when it is their turn; nobody pays for them earlier.
+    // Canceled entries are removed lazily, when they reach the front.
     let next = this.next();
     while (next !== undefined && next.target === null) {
       this.pop();
@@ -94,7 +94,7 @@ export class EventQueue {
     const { atUs } = entry;
     while (index > 0) {
       const parent = ((index - 1) / ARITY) | 0;
-      // Whoever was pushed last goes last among equals.
+      // Among equal times, the entry pushed last runs last.
       if (times[parent] <= atUs) break;
       this.move(parent, index);
       index = parent;

@@ -9,7 +9,7 @@ function seedWord(text: string, salt: number): number {
   return (hash ^ (hash >>> 16)) >>> 0;
 }
 
-/** A number of 52 bits that stands for a text: two texts in a run never have the same. */
+/** A 52-bit hash of a string, wide enough to avoid collisions within a run. */
 export const fingerprint = (text: string): number => seedWord(text, 4) * 0x10_0000 + (seedWord(text, 5) >>> 12);
 
 /**
@@ -62,8 +62,8 @@ export class RandomStream {
 }
 
 /**
- * Hands out named streams. A stream depends on the run's seed and its own name only, so a newcomer's draws
- * shift nobody else's.
+ * Provides named random streams. Each depends only on the run's seed and its own name, so adding a stream doesn't
+ * affect the others.
  */
 export class RandomSource {
   private readonly streams = new Map<string, RandomStream>();

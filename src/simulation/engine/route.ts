@@ -16,21 +16,21 @@ export interface NetworkOptions {
 }
 
 export const defaultNetworkOptions: NetworkOptions = {
-  // A call between two processes of one machine costs its encoding and two context switches, not only the copy.
+  // A call within one machine still pays for encoding and two context switches, not just the copy.
   loopback: { baseUs: 120, jitterUs: 60 },
   sameZone: { baseUs: 250, jitterUs: 150 },
   crossZone: { baseUs: 400, jitterUs: 200 },
 };
 
-/** The way from one actor to another. First in, first out, as a TCP connection is. */
+/** The path from one actor to another. It's first in, first out, like a TCP connection. */
 export class Route {
   lastArrivalUs = 0;
   cut = false;
   /** Added by a `slow` fault. */
   extraUs = 0;
-  /** What was sent into a cut link. TCP keeps trying, so it arrives after the link heals. */
+  /** Messages sent while the link is cut. TCP retransmits them, so they arrive after the link heals. */
   readonly held: Delivery[] = [];
-  /** The way back, once it was used. */
+  /** The reverse route, set on first use. */
   back: Route | undefined;
   readonly from: Actor;
   readonly to: Actor;
@@ -44,14 +44,14 @@ export class Route {
     this.random = random;
   }
 
-  /** Draws when a message sent now arrives, never before one that was sent earlier. */
+  /** Draws the arrival time of a message sent now. It's never before that of an earlier message. */
   arrivalUs(nowUs: number): number {
     const drawn = nowUs + this.latency.baseUs + this.random.int(this.latency.jitterUs + 1) + this.extraUs;
     return (this.lastArrivalUs = drawn > this.lastArrivalUs ? drawn : this.lastArrivalUs);
   }
 }
 
-/** The latency that the places of two machines imply. */
+/** Returns the latency between two actors, based on their machines and zones. */
 export function latencyBetween(from: Actor, to: Actor, options: NetworkOptions): Latency {
   if (from.machine === to.machine) return options.loopback;
   return from.machine.zone === to.machine.zone ? options.sameZone : options.crossZone;

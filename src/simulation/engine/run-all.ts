@@ -2,7 +2,7 @@ import type { Actor } from './actor.ts';
 import { Future } from './future.ts';
 import type { Process } from './process.ts';
 
-/** Runs processes side by side and answers their results in the same order. */
+/** Runs processes concurrently and returns their results in order. */
 export function* runAll<T>(self: Actor, processes: readonly Process<T>[]): Process<T[]> {
   if (processes.length === 1) return [yield* processes[0]];
   const results = new Array<T>(processes.length);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { Trace } from './trace.ts';
 
-/** Says `count` things, the first of them 10 µs after the start. */
+/** Records `count` spans, the first at 10 µs. */
 function talk(trace: Trace, count: number): void {
   for (let i = 1; i <= count; i++) {
     if (i % 3 === 0) trace.mark(i - 1, 'why', 'a', `reason ${i}`, '', 10 * i, { i });

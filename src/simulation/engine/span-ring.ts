@@ -3,8 +3,8 @@ import type { MarkKind, MessageFate, MessageKind, Span, SpanId, WhyParams } from
 const FIRST_SIZE = 4_096;
 
 /**
- * The newest `capacity` spans, column by column. Were they kept as objects, each would outlive the garbage of its instant, and in a large
- * cluster copying them would be a fifth of the collector's work. What is asked for is put together anew.
+ * Stores the last `capacity` spans in columns. As objects, they would survive into the old generation, and copying them
+ * would be a fifth of the garbage collector's work in a large cluster. Span objects are rebuilt on demand.
  */
 export class SpanRing {
   readonly capacity: number;
@@ -30,7 +30,7 @@ export class SpanRing {
     this.ends = new Float64Array(size);
   }
 
-  /** The next span; answers its id. */
+  /** Adds a span and returns its ID. */
   put(
     cause: SpanId,
     kind: MessageKind | MarkKind,
@@ -60,7 +60,7 @@ export class SpanRing {
     return id > 0 && id <= this.newest && id > this.newest - this.capacity;
   }
 
-  /** What became of a message, if it is still remembered. */
+  /** Records a message's outcome, if its span is still stored. */
   settle(id: SpanId, fate: MessageFate, receivedUs: number): void {
     if (!this.has(id)) return;
     const at = id % this.capacity;
@@ -110,7 +110,7 @@ export class SpanRing {
     return found;
   }
 
-  /** Before the first round the columns double; a small cluster never needs them whole. */
+  /** Doubles the columns until the ring first fills. A small cluster never needs the full capacity. */
   private grow(): void {
     const size = Math.min(this.capacity, 2 * this.causes.length);
     const [causes, starts, ends] = [this.causes, this.starts, this.ends].map((old) => {

@@ -3,10 +3,10 @@ import { SpanRing } from './span-ring.ts';
 /** Identifies a span. 0 means "no cause": the beginning of a chain. Grows by one per span. */
 export type SpanId = number;
 
-/** What travels between actors. `heartbeat` is a request or response that only says "I am alive". */
+/** The kinds of message between actors. `heartbeat` is a request or response that only reports liveness. */
 export type MessageKind = 'request' | 'response' | 'watch' | 'heartbeat' | 'raft' | 'cri' | 'packet';
 
-/** What happened to a span that is not a message: a change of state or a reason somebody gave. */
+/** The kinds of span that aren't messages: state changes and explanations. */
 export type MarkKind = 'command' | 'commit' | 'why' | 'fault';
 
 /** How a message ended. `held` waits behind a cut link; `lost` never arrives. */
@@ -21,7 +21,7 @@ export interface MessageSpan {
   /** Actor ids, such as `control-plane/kube-apiserver`. */
   readonly from: string;
   readonly to: string;
-  /** What is said: `create pods`, `etcd Txn`, `RunPodSandbox`, `MODIFIED pods`. */
+  /** The operation, such as `create pods`, `etcd Txn`, `RunPodSandbox` or `MODIFIED pods`. */
   readonly method: string;
   /** The object it is about: `pods/default/web-x`, or empty. */
   readonly about: string;
@@ -53,8 +53,8 @@ export const isMessage = (span: Span): span is MessageSpan => 'from' in span;
 const NO_PARAMS: WhyParams = Object.freeze({});
 
 /**
- * Everything that was said and why, as a tree of causes. Keeps the newest `capacity` spans; older ones are
- * forgotten (a replay brings them back), and `dropped` says so.
+ * Records all messages and marks as a tree of causes. It keeps the last `capacity` spans, and `dropped` counts the
+ * older ones. A replay restores them.
  */
 export class Trace {
   private readonly ring: SpanRing;
@@ -71,7 +71,7 @@ export class Trace {
     return this.ring.newest + 1;
   }
 
-  /** How many spans were forgotten. */
+  /** The number of old spans that were discarded. */
   get dropped(): number {
     return Math.max(0, this.ring.newest - this.ring.capacity);
   }
@@ -100,7 +100,7 @@ export class Trace {
     return span;
   }
 
-  /** Notes what became of a message. */
+  /** Records a message's outcome. */
   settle(span: MessageSpan, fate: MessageFate, receivedUs: number): void {
     span.fate = fate;
     span.receivedUs = receivedUs;
@@ -123,12 +123,12 @@ export class Trace {
     return span;
   }
 
-  /** The span of that id as it stands now, or undefined when there is none or it was forgotten. */
+  /** Returns a span's current state, or undefined if it doesn't exist or was discarded. */
   get(id: SpanId): Span | undefined {
     return this.ring.get(id);
   }
 
-  /** Like `get(id)?.kind`, and costs next to nothing. */
+  /** Like `get(id)?.kind`, but without building the span. */
   kindOf(id: SpanId): MessageKind | MarkKind | undefined {
     return this.ring.kindOf(id);
   }
@@ -148,7 +148,7 @@ export class Trace {
     return spans;
   }
 
-  /** The spans about one of these keys, oldest first, as far as they are remembered. */
+  /** Returns the retained spans about any of these keys, oldest first. */
   about(keys: ReadonlySet<string>): Span[] {
     return this.ring.about(keys).map((id) => this.ring.get(id)!);
   }

@@ -1,4 +1,4 @@
-/** A file or directory in an archive; `path` without a slash at either end. */
+/** A file or directory in an archive. `path` has no leading or trailing slash. */
 export interface ArchiveMember {
   readonly path: string;
   readonly isDirectory: boolean;
@@ -9,8 +9,8 @@ const BLOCK = 512;
 const MODE = { file: '0000644', directory: '0000755' };
 
 /**
- * Members as `tar` writes them, in text: what is not ASCII counts as many bytes as it has in UTF-8, in which texts travel.
- * Source: POSIX.1-1988, ustar interchange format. A name of more than 99 bytes gets GNU's long-name header.
+ * Packs members into a tar archive held in a string. Sizes count UTF-8 bytes, since text is transferred as UTF-8. A
+ * name over 99 bytes gets GNU's long-name header. Source: POSIX.1-1988, ustar interchange format.
  */
 export function packArchive(members: readonly ArchiveMember[]): string {
   return `${members.map(pack).join('')}${'\0'.repeat(2 * BLOCK)}`;
@@ -50,7 +50,9 @@ function packEntry({ path, isDirectory, content }: ArchiveMember, type: string):
 const octal = (value: number, digits: number): string => value.toString(8).padStart(digits, '0');
 const padded = (text: string, bytes: number): string => text + '\0'.repeat(Math.max(0, bytes - bytesIn(text)));
 
-/** What an archive holds, or undefined when it is none. What is neither a file nor a directory is left out. */
+/**
+ * Returns an archive's files and directories, skipping other entries. Returns undefined if it isn't a valid archive.
+ */
 export function unpackArchive(archive: string): readonly ArchiveMember[] | undefined {
   const members: ArchiveMember[] = [];
   const reader = new Reader(archive);
@@ -73,7 +75,7 @@ export function unpackArchive(archive: string): readonly ArchiveMember[] | undef
 
 const textOf = (field: string): string => field.replace(/\0[\s\S]*$/, '').trim();
 
-/** Takes text by its length in UTF-8. */
+/** Reads text by its length in UTF-8 bytes. */
 class Reader {
   private readonly text: string;
   private at = 0;
@@ -103,7 +105,7 @@ function bytesIn(text: string): number {
   return bytes;
 }
 
-/** As UTF-8. */
+/** Encodes text as UTF-8. */
 const bytesOf = (text: string): number[] =>
   [...text].flatMap((rune) => {
     const code = rune.codePointAt(0)!;

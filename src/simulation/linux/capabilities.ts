@@ -1,20 +1,20 @@
-/** In the order of their numbers. Source: Linux include/uapi/linux/capability.h. */
+/** The capability names in numeric order. Source: Linux include/uapi/linux/capability.h. */
 const NAMES =
   `CHOWN DAC_OVERRIDE DAC_READ_SEARCH FOWNER FSETID KILL SETGID SETUID SETPCAP LINUX_IMMUTABLE NET_BIND_SERVICE NET_BROADCAST NET_ADMIN NET_RAW IPC_LOCK IPC_OWNER SYS_MODULE
  SYS_RAWIO SYS_CHROOT SYS_PTRACE SYS_PACCT SYS_ADMIN SYS_BOOT SYS_NICE SYS_RESOURCE SYS_TIME SYS_TTY_CONFIG MKNOD LEASE AUDIT_WRITE AUDIT_CONTROL SETFCAP MAC_OVERRIDE MAC_ADMIN SYSLOG
  WAKE_ALARM BLOCK_SUSPEND AUDIT_READ PERFMON BPF CHECKPOINT_RESTORE`.split(/\s+/);
-/** What a container's root may do. Source: containerd v1.7 oci/spec.go, defaultUnixCaps. */
+/** The default capabilities of root in a container. Source: containerd v1.7 oci/spec.go, defaultUnixCaps. */
 const USUAL =
   'CHOWN DAC_OVERRIDE FSETID FOWNER MKNOD NET_RAW SETGID SETUID SETFCAP SETPCAP NET_BIND_SERVICE SYS_CHROOT KILL AUDIT_WRITE';
 
-/** What is asked for beyond the usual, and what is given up; `ALL` is all of them. */
+/** The capabilities to add to or drop from the defaults. `ALL` means all of them. */
 export interface CapabilityChange {
   readonly isPrivileged?: boolean;
   readonly add?: readonly string[];
   readonly drop?: readonly string[];
 }
 
-/** As /proc shows them: 16 hexadecimal digits. */
+/** Returns the capability mask as /proc shows it, in 16 hex digits. */
 export function capabilitiesOf({ isPrivileged = false, add = [], drop = [] }: CapabilityChange): string {
   const plain = (name: string): string => name.toUpperCase().replace(/^CAP_/, '');
   const [added, dropped] = [add.map(plain), drop.map(plain)];

@@ -3,7 +3,7 @@ import { CpuAccount, Processors } from './cpu.ts';
 
 const SECOND = 1_000_000;
 
-/** Asks `perSecond` times a second for `seconds`; answers the longest wait of the last second, in ms. */
+/** Sends `perSecond` requests a second for `seconds`, and returns the longest wait in the last second, in ms. */
 function load(account: CpuAccount, perSecond: number, eachUs: number, fromUs: number, seconds: number): number {
   let slowest = 0;
   for (let i = 0; i < perSecond * seconds; i++) {
@@ -16,7 +16,7 @@ function load(account: CpuAccount, perSecond: number, eachUs: number, fromUs: nu
 test('a process uses what its requests cost, and what it always uses', () => {
   const account = new CpuAccount(new Processors(4_000), 0, 10, 0);
   expect(load(account, 20, 10_000, 0, 10)).toBe(10);
-  // 20 × 10 ms and 10 ms of its own, each second.
+  // Each second uses 20 × 10 ms for requests plus 10 ms of baseline.
   expect(account.usageUs(10 * SECOND) / 10).toBeCloseTo(210_000, -4);
   expect(account.usageUs(20 * SECOND) - account.usageUs(10 * SECOND)).toBeLessThanOrEqual(110_000);
 });

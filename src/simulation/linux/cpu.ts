@@ -1,15 +1,15 @@
 const WINDOW_US = 1_000_000;
-/** Whoever waits longer than this for a processor is given up by everybody; a server takes no more until it has caught up. */
+/** Every client times out before this wait for a CPU, so a server rejects requests until its backlog is shorter. */
 const MOST_WAITING_US = 60_000_000;
 
-/** The processors of a machine. Where more is wanted than there is, everybody gets the same part of what he wants. */
+/** A machine's CPUs. When demand exceeds capacity, every process gets the same fraction of its demand. */
 export class Processors {
-  /** What all processes use without being asked anything, in millicores. */
+  /** The total baseline usage of all processes, in millicores. */
   steady = 0;
-  /** What processes that have ended had used. */
+  /** The CPU time used by processes that have exited. */
   endedUs = 0;
   private readonly busy = new Set<CpuAccount>();
-  /** What part of what is wanted there is, in per mille. */
+  /** The fraction of demand that can be met, in per mille. */
   private share = 1_000;
   private knownUntilUs = -1;
   readonly millicores: number;
@@ -26,7 +26,7 @@ export class Processors {
     this.busy.delete(account);
   }
 
-  /** Looked at anew once a second, and only when somebody works or looks. */
+  /** Returns the share, recomputing it on demand at most once a second. */
   shareAt(nowUs: number): number {
     if (nowUs < this.knownUntilUs) return this.share;
     this.knownUntilUs = nowUs + WINDOW_US;
@@ -42,9 +42,9 @@ export class Processors {
 }
 
 /**
- * The processor time of one process, as its control group counts it: what it always uses, and the work that requests give it. Work waits when it
- * comes faster than the group's limit or the machine lets it be done.
- * Differs: CPU time is shared continuously, without time slices, in proportion to demand instead of `cpu.weight`.
+ * One process's CPU time as its cgroup counts it: its baseline usage plus the work from requests. Work queues up when
+ * it arrives faster than the cgroup's limit or the machine allows. Differs: CPU time is shared continuously, without
+ * time slices, in proportion to demand instead of `cpu.weight`.
  */
 export class CpuAccount {
   private usedUs = 0;
@@ -58,7 +58,7 @@ export class CpuAccount {
   /** The most it may use, in millicores. */
   private readonly most: number;
 
-  /** `limit` in millicores, 0: none but the machine's. */
+  /** `limit` is in millicores. 0 means that only the machine's capacity applies. */
   constructor(processors: Processors, startedAtUs: number, steady: number, limit: number) {
     this.processors = processors;
     this.seenUs = this.windowUs = startedAtUs;
@@ -72,7 +72,10 @@ export class CpuAccount {
     return this.usedUs;
   }
 
-  /** Takes `count` requests of `eachUs` processor time; answers the µs until the first of them is done, or undefined when too many wait. */
+  /**
+   * Queues `count` requests of `eachUs` CPU time each. Returns the µs until the first completes, or undefined if the
+   * backlog is too long.
+   */
   work(nowUs: number, count: number, eachUs: number): number | undefined {
     this.processors.join(this);
     this.settle(nowUs);
@@ -81,11 +84,11 @@ export class CpuAccount {
     if (waitUs > MOST_WAITING_US) return undefined;
     this.waitingUs += count * eachUs;
     this.cameUs += count * eachUs;
-    // One request has one thread: it is no faster than one processor.
+    // A request is single-threaded, so it can't use more than one core.
     return waitUs + Math.floor((eachUs * 1_000) / (rate < 1_000 ? rate : 1_000));
   }
 
-  /** What it would use for requests if it could, in millicores. */
+  /** Returns the CPU demand from requests, in millicores. */
   wantedForWork(nowUs: number): number {
     this.turn(nowUs);
     const came = this.cameBeforeUs > this.cameUs ? this.cameBeforeUs : this.cameUs;
@@ -93,7 +96,7 @@ export class CpuAccount {
     return wanted < this.most - this.steady ? wanted : this.most - this.steady;
   }
 
-  /** How fast it may work now, in millicores, at least one. */
+  /** Returns the currently available rate in millicores, at least 1. */
   private rateAt(nowUs: number): number {
     const share = this.processors.shareAt(nowUs);
     const rate = share === 1_000 ? this.most : Math.floor(((this.steady + this.wantedForWork(nowUs)) * share) / 1_000);

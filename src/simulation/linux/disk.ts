@@ -1,21 +1,21 @@
 import type { Machine } from '../engine/index.ts';
 
 const GIB = 1_073_741_824;
-/** What the operating system itself takes. */
+/** The space that the operating system uses. */
 const SYSTEM_BYTES = 6 * GIB;
-/** Less than a few blocks more is nothing to look up for. */
+/** Growth below this size isn't reported. */
 const NOTABLE_BYTES = 4_096;
 
 /**
- * The one file system of a machine: how large it is and how much of it is taken. It keeps no files.
- * Differs: one file system holds images and all other data. An image takes up its download size.
+ * Tracks the capacity and usage of a machine's single file system. It doesn't store files. Differs: one file system
+ * holds images and all other data. An image takes up its download size.
  */
 export class Disk {
   capacityBytes = 100 * GIB;
   usedBytes = SYSTEM_BYTES;
-  /** What somebody filled it with who is no part of Kubernetes. */
+  /** The space used by files outside Kubernetes. */
   ballastBytes = 0;
-  /** Told when there is notably more on it than when it was told last; what is taken away is nobody's worry. */
+  /** Called when usage has grown notably since the last call. Decreases aren't reported. */
   onGrowth: (() => void) | undefined;
   private toldBytes = SYSTEM_BYTES;
 
@@ -23,7 +23,7 @@ export class Disk {
     return this.capacityBytes > this.usedBytes ? this.capacityBytes - this.usedBytes : 0;
   }
 
-  /** Takes so much more, or gives so much back. */
+  /** Adds to the used space, or frees space if `bytes` is negative. */
   take(bytes: number): void {
     this.usedBytes += bytes;
     if (this.usedBytes < this.toldBytes) this.toldBytes = this.usedBytes;
@@ -32,7 +32,7 @@ export class Disk {
     this.onGrowth?.();
   }
 
-  /** Lets somebody else's file fill it up to a share of the whole, in percent; 0 takes that file away. */
+  /** Fills the disk to a percentage of its capacity with a file outside Kubernetes. 0 removes that file. */
   fill(percent: number): void {
     const others = this.usedBytes - this.ballastBytes;
     const wanted = Math.floor((this.capacityBytes * percent) / 100) - others;
@@ -45,7 +45,7 @@ export class Disk {
 
 const DISK = '/dev/vda1';
 
-/** A machine's disk; what is on it outlives every boot. */
+/** Returns a machine's disk, which survives reboots. */
 export function diskOf({ disk }: Machine): Disk {
   let found = disk.get(DISK) as Disk | undefined;
   if (!found) disk.set(DISK, (found = new Disk()));

@@ -1,6 +1,6 @@
 import type { Disk } from './disk.ts';
 
-/** Whose a file is, and who may do what with it: `rw-r--r--`. Absent: what is usual. */
+/** A file's owner and permissions, such as `rw-r--r--`. If `mode` is absent, the default applies. */
 export interface FileOwner {
   readonly uid: number;
   readonly gid: number;
@@ -8,11 +8,11 @@ export interface FileOwner {
 }
 
 /**
- * Files by path, and the room they take: a text as many bytes as it has characters, and beside it zeros that nobody keeps.
- * `disk` is where they lie; without one in memory, as in a tmpfs.
+ * Files by path, with their sizes. Text counts one byte per character, and padding zeros are counted but not stored.
+ * The files are on `disk`, or in memory like a tmpfs if there is none.
  */
 export class FileTree extends Map<string, string> {
-  /** No more than this fits. */
+  /** The maximum total size. */
   readonly limitBytes: number;
   private taken = 0;
   private characters = 0;
@@ -27,12 +27,12 @@ export class FileTree extends Map<string, string> {
     this.limitBytes = limitBytes;
   }
 
-  /** Of all files together. */
+  /** The total size of all files. */
   get bytes(): number {
     return this.taken;
   }
 
-  /** Of the texts alone, without zeros. */
+  /** The total size of the text, excluding padding zeros. */
   get textBytes(): number {
     return this.characters;
   }
@@ -56,12 +56,12 @@ export class FileTree extends Map<string, string> {
     (this.times ??= new Map()).set(path, atUs);
   }
 
-  /** When a file was last written, as far as somebody noted it. */
+  /** Returns when a file was last written, if that was recorded. */
   changedAtUs(path: string): number | undefined {
     return this.times?.get(path);
   }
 
-  /** Notes whose a file is; root's need no note. */
+  /** Records a file's owner. Files owned by root need no entry. */
   own(path: string, owner: FileOwner): void {
     (this.owners ??= new Map()).set(path, owner);
   }
@@ -96,7 +96,7 @@ export class FileTree extends Map<string, string> {
     super.clear();
   }
 
-  /** Writes so many zeros behind a file's text, in place of those that were there. Answers how many found room. */
+  /** Sets the number of padding zeros after a file's text. Returns how many fit. */
   fill(path: string, bytes: number): number {
     if (!this.has(path)) this.set(path, '');
     const before = this.zeros.get(path) ?? 0;

@@ -1,6 +1,6 @@
 /**
- * The address of a machine in the cluster's own network, by its name: `node-3` → 172.18.0.6. Machines with numbers and another name have a network for
- * that name (172.20–172.31), so that `gpu-1` is not `node-1`; names without a number have a hash in 172.19.0.0/16.
+ * Returns a machine's IP address from its name, such as 172.18.0.6 for `node-3`. Other numbered names get a network for
+ * their prefix (172.20–172.31), so `gpu-1` differs from `node-1`. Names without a number hash into 172.19.0.0/16.
  */
 export function hostAddress(machineName: string): string {
   if (machineName === 'control-plane') return '172.18.0.2';

@@ -1,12 +1,12 @@
-/** Who a process is to the kernel. */
+/** A process's numeric user and groups. */
 export interface Identity {
   readonly uid: number;
   readonly gid: number;
-  /** All of them, the first too, in their order. */
+  /** All its groups in order, including the primary one. */
   readonly groups: readonly number[];
 }
 
-/** Who shall run something: a number or a name, its group where that is said, and more groups. */
+/** The requested identity: a user number or name, an optional primary group, and supplementary groups. */
 export interface Claim {
   readonly user: string;
   readonly group?: number;
@@ -17,8 +17,8 @@ const entries = (text: string): string[][] =>
   text.split('\n').flatMap((line) => (line === '' ? [] : [line.split(':')]));
 
 /**
- * Looks a user up in /etc/passwd and /etc/group. A number that is not there has group 0 and belongs nowhere.
- * Source: containerd v1.7 oci/spec_opts.go, WithUser and WithAdditionalGIDs; the kernel keeps groups sorted.
+ * Looks up a user in /etc/passwd and /etc/group. An unknown UID gets GID 0 and no group memberships. The kernel keeps
+ * groups sorted. Source: containerd v1.7 oci/spec_opts.go, WithUser and WithAdditionalGIDs.
  */
 export function identityOf({ user, group, groups = [] }: Claim, passwdFile: string, groupFile: string): Identity {
   const known = entries(passwdFile).find(([name, , uid]) => name === user || uid === user);

@@ -14,17 +14,17 @@ export const LINUX = 'linux';
 export const DAEMONS_BYTES = 400 * 1_048_576;
 const CORE_MILLICORES = 1_000;
 const SPARED_BYTES = 50 * 1_048_576;
-/** A process touches what it asked for little by little. */
+/** The delay before an OOM kill, because a process touches its allocated memory gradually. */
 const RECLAIM_AFTER_US = 100_000;
 
 /**
- * The kernel of a machine: what lives as long as the power is on, whichever daemon crashes. Container processes belong
- * to it, not to containerd, so they outlive containerd as they do behind their shims.
+ * A machine's kernel, which lives while the power is on, whichever daemons crash. It owns the container processes, so
+ * they survive a containerd crash as they do behind real shims.
  */
 export class Kernel {
   readonly processes = new Map<number, LinuxProcess>();
   readonly namespaces = new NetworkNamespaces();
-  /** The machine's own network: of daemons, and of pods that ask for it. */
+  /** The host network namespace, used by daemons and hostNetwork pods. */
   readonly host = new NetworkNamespace('');
   readonly routing: Routing;
   readonly netfilter = new Netfilter();
@@ -32,13 +32,13 @@ export class Kernel {
   readonly processors: Processors;
   readonly bootedAtUs: number;
   memoryBytes = 8 * 1_073_741_824;
-  /** Memory that somebody took who is no part of Kubernetes. */
+  /** The memory used by processes outside Kubernetes. */
   ballastBytes = 0;
-  /** Told when that is more than before. */
+  /** Called when `ballastBytes` grows. */
   onBallast: (() => void) | undefined;
-  /** Told of each process that had to die since the machine had no memory left. */
+  /** Called for each process that's killed because the machine is out of memory. */
   onOutOfMemory: ((victim: LinuxProcess) => void) | undefined;
-  /** It stands for the Internet: all public addresses are its own. */
+  /** True for the machine that represents the internet, which owns all public addresses. */
   isOutside = false;
   private takenBytes = DAEMONS_BYTES;
   private isReclaiming = false;
@@ -58,7 +58,7 @@ export class Kernel {
     );
   }
 
-  /** `startedAtUs` is earlier than now for what ran before anybody looked. */
+  /** `startedAtUs` is in the past for processes that predate the simulation. */
   start(options: ProcessOptions, startedAtUs = this.actor.engine.nowUs): LinuxProcess {
     const process = new LinuxProcess(this.nextPid++, startedAtUs, options);
     this.processes.set(process.pid, process);
@@ -76,14 +76,14 @@ export class Kernel {
     return process;
   }
 
-  /** Sends a signal. A process that ignores SIGTERM goes on. */
+  /** Sends a signal. A process that ignores SIGTERM keeps running. */
   kill(process: LinuxProcess, signal: Signal): void {
     if (!process.running) return;
     if (signal === 'SIGKILL') return this.end(process, 137);
     const { onTerminate } = process;
     if (process.terminating || onTerminate === undefined) return;
     onTerminate.heard?.();
-    // It ends itself when it has done what it wants to do before.
+    // The process exits by itself once it has finished shutting down.
     if (onTerminate.afterUs === Infinity) return;
     process.terminating = true;
     onTerminate.heard?.();
@@ -102,7 +102,7 @@ export class Kernel {
     this.kill(process, 'SIGKILL');
   }
 
-  /** A process and its volumes in memory have so much more than it began with. */
+  /** Sets how much memory a process and its memory-backed volumes use beyond the initial amount. */
   growMemory(process: LinuxProcess, grownBytes: number): void {
     if (!process.running) return;
     const more = grownBytes - process.grownBytes;
@@ -121,7 +121,7 @@ export class Kernel {
     return this.takenBytes + this.ballastBytes > this.memoryBytes;
   }
 
-  /** Kills one after the other until there is enough for the rest. */
+  /** OOM-kills processes one at a time until there is enough memory. */
   private *reclaimMemory(): Process<void> {
     yield RECLAIM_AFTER_US;
     this.isReclaiming = false;
@@ -133,7 +133,7 @@ export class Kernel {
     }
   }
 
-  /** What the control group of a process counts. */
+  /** Returns a process's CPU account, creating it if needed. */
   cpuOf(process: LinuxProcess): CpuAccount {
     const { cpuMillicores, cpuLimitMillicores } = process.options;
     return (process.cpu ??= new CpuAccount(this.processors, process.startedAtUs, cpuMillicores, cpuLimitMillicores));
@@ -150,7 +150,7 @@ export class Kernel {
     return cpu ? cpu.usageUs(nowUs) : Math.floor(((nowUs - startedAtUs) * options.cpuMillicores) / 1_000);
   }
 
-  /** Lets a process outside of all pods take a share of the memory, in percent, but for a little that is left to the others; 0 ends it. */
+  /** Fills memory to a percentage with a process outside Kubernetes, leaving a small reserve. 0 ends that process. */
   fillMemory(percent: number): void {
     const share = Math.floor((this.memoryBytes * percent) / 100);
     this.ballastBytes = Math.max(0, Math.min(share, this.memoryBytes - this.takenBytes - SPARED_BYTES));
@@ -162,7 +162,7 @@ export class Kernel {
     this.processes.delete(process.pid);
   }
 
-  /** What another machine or a daemon of this one sends here. */
+  /** Handles a packet from another machine or a local daemon. */
   *receive(body: unknown, context: CallContext): Process<unknown> {
     const packet = body as Packet;
     if (packet.forwarded === true || this.routing.leadsAway(packet))
@@ -170,18 +170,18 @@ export class Kernel {
     return yield* this.serve(packet);
   }
 
-  /** Hands a packet over and takes the time that its server needs. */
+  /** Delivers a packet and waits for the server's response time. */
   *serve(packet: Packet): Process<unknown> {
     return yield* served(this.deliver(packet));
   }
 
-  /** Hands a packet to who listens at an address of this machine; 127.0.0.1 is its own network, as for all of its daemons. */
+  /** Delivers a packet to the listener at a local address. 127.0.0.1 means the host network namespace. */
   deliver(packet: Packet): unknown {
     const namespace = LOOPBACK.test(packet.ip) ? this.host : this.at(packet.ip);
     return namespace ? (namespace.ask(packet) ?? { outcome: 'refused' }) : { outcome: 'no-route' };
   }
 
-  /** The network behind an address of this machine. */
+  /** Returns the network namespace that owns a local address. */
   at(ip: string): NetworkNamespace | undefined {
     if (ip === this.host.address || (this.isOutside && isPublicAddress(ip))) return this.host;
     return this.namespaces.at(ip);
@@ -213,19 +213,19 @@ export class Kernel {
 }
 
 const kernels = new WeakMap<Actor, { kernel: Kernel; starts: number }>();
-/** The kernels' actors of a run, in order of their first boot: who is on the wire. */
+/** Each simulation's kernel actors, in order of first boot. These are the machines on the network. */
 const wires = new WeakMap<Engine, Set<Actor>>();
 
-/** The machine of a run that stands for the Internet, made when the first packet is for it. */
+/** Each simulation's internet machine, which is created for the first packet sent to it. */
 const outsides = new WeakMap<Engine, () => Kernel>();
 
-/** Says who answers at public addresses. */
+/** Registers the kernel that handles public addresses. */
 export const leadOutside = (engine: Engine, outside: () => Kernel): void => void outsides.set(engine, outside);
 
-/** Which addresses the network between the machines of a run leads to, where that is not a matter of course. */
+/** For simulations with restricted routing, tests which addresses the network between machines can reach. */
 const fabrics = new WeakMap<Engine, (ip: string) => boolean>();
 
-/** Lets packets from machine to machine pass only when there is a way to their address, and back to their sender's. */
+/** Lets packets pass between machines only if there is a route to the destination and back to the source. */
 export const routePackets = (engine: Engine, leadsTo: (ip: string) => boolean): void =>
   void fabrics.set(engine, leadsTo);
 
@@ -238,7 +238,7 @@ function ownerOf(engine: Engine, ip: string): Kernel | undefined {
   return isPublicAddress(ip) ? outsides.get(engine)?.() : undefined;
 }
 
-/** The kernel that runs on a machine now, for who only looks. */
+/** Returns a machine's running kernel without starting one, for observers. */
 export function runningKernel({ actors, powered }: Machine): Kernel | undefined {
   const actor = actors.find(({ component }) => component === LINUX);
   const entry = actor && kernels.get(actor);
@@ -260,5 +260,5 @@ export function kernelOf(engine: Engine, machine: Machine): Kernel {
   return kernel;
 }
 
-/** The machine's processes are started by others; the kernel itself only waits. */
+/** The kernel's program does nothing, because other code starts the machine's processes. */
 function* boot(): Process<void> {}

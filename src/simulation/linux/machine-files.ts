@@ -4,14 +4,14 @@ import { FileTree } from './file-tree.ts';
 import { systemFilesOf } from './system-files.ts';
 import { FILES, tellWatcher } from './watched-directory.ts';
 
-/** Files that are written when somebody reads them, by path without a slash before it. */
+/** Files that are generated when they're read, by path without a leading slash. */
 export type LiveFiles = () => ReadonlyMap<string, () => string>;
 
 const NONE: ReturnType<LiveFiles> = new Map();
 
-/** All files of a machine, by path without a slash before it. An empty directory is a path with a slash behind it. */
+/** All of a machine's files, by path without a leading slash. An empty directory is a path with a trailing slash. */
 class MachineFiles extends FileTree {
-  /** Logs of containers; undefined before a kubelet has begun. */
+  /** The container logs. Undefined until a kubelet has started. */
   live: LiveFiles | undefined;
   private readonly machine: Machine;
   private isWritten = false;
@@ -49,7 +49,7 @@ class MachineFiles extends FileTree {
     yield* this.written().keys();
   }
 
-  /** Whether it is a directory: `/`, or something is below it. */
+  /** Returns whether the path is the root or has entries under it. */
   isDirectory(path: string): boolean {
     const below = path === '' ? '' : `${path}/`;
     for (const known of this.keys()) if (known.startsWith(below)) return true;
@@ -60,7 +60,7 @@ class MachineFiles extends FileTree {
     return this.live?.() ?? NONE;
   }
 
-  /** Most machines are never looked into. */
+  /** Writes the system files on first access, because most machines are never inspected. */
   private begin(): void {
     if (this.isWritten) return;
     this.isWritten = true;
@@ -68,7 +68,7 @@ class MachineFiles extends FileTree {
   }
 }
 
-/** The files of a machine; they outlive every boot. */
+/** Returns a machine's files, which survive reboots. */
 export function machineFiles(machine: Machine): MachineFiles {
   let files = machine.disk.get(FILES) as MachineFiles | undefined;
   if (!files) machine.disk.set(FILES, (files = new MachineFiles(diskOf(machine), machine)));

@@ -1,4 +1,4 @@
-/** What a machine has in /etc/machine-id: 32 hexadecimal digits, by its name. */
+/** Returns the contents of /etc/machine-id: 32 hex digits derived from the machine's name. */
 export function machineId(name: string): string {
   let id = '';
   for (let salt = 0; id.length < 32; salt++) {

@@ -1,6 +1,6 @@
 import type { PacketRefusal } from '../../protocol/insides/packets.ts';
 
-/** A connection that begins, as the tables see it. */
+/** A new connection, as the packet filter sees it. */
 export interface Flow {
   readonly ip: string;
   readonly port: number;
@@ -12,26 +12,26 @@ export interface Flow {
   readonly loopback?: boolean;
   /** Whether it came in from another machine. */
   readonly forwarded: boolean;
-  /** It stands for so many connections. Absent: for itself. */
+  /** The number of connections that this one represents. Defaults to 1. */
   readonly connections?: number;
 }
 
-/** What the tables make of a connection: another destination, a refusal, silence; undefined when no rule matches. */
+/** The packet filter's result: a new destination, reject or drop. Undefined if no rule matches. */
 export type PacketVerdict =
   | {
       readonly ip: string;
       readonly port: number;
-      /** It goes on in the name of this machine. */
+      /** If true, the source address is rewritten to this machine's. */
       readonly masquerade?: boolean;
     }
   | 'reject'
   | 'drop'
   | undefined;
 
-/** The rules of one owner as a packet meets them. `draw` answers an integer in [0, bound). */
+/** Applies one owner's rules to a connection. `draw` returns an integer in [0, bound). */
 export type Translate = (flow: Flow, draw: (bound: number) => number) => PacketVerdict;
 
-/** A connection to or from a pod of this machine, once it is known who answers it. */
+/** A connection to or from a local pod, after its destination was resolved. */
 export interface Passage {
   readonly source: string;
   readonly ip: string;
@@ -39,27 +39,32 @@ export interface Passage {
   readonly protocol: 'tcp' | 'udp';
 }
 
-/** Whether a connection may pass. `isFirst`: this is its first packet, and none that its sender has sent again. `why` takes the reason when it may not. */
+/**
+ * Returns whether a connection is allowed. `isFirst` is false for a retransmission. `why` collects the reason for a
+ * denial.
+ */
 export type Guard = (passage: Passage, isFirst: boolean, why?: PacketRefusal[]) => boolean;
 
-/** Programs that print a machine's tables: `iptables-save`, `nft list ruleset`, `ipvsadm -Ln`, `ipset list`, and of `ip address` what an owner has added. */
+/**
+ * The tools that print a machine's tables: `iptables-save`, `nft list ruleset`, `ipvsadm -Ln`, `ipset list`, and `ip
+ * address` (only what an owner added).
+ */
 export type TableTool = 'iptables-save' | 'nft' | 'ipvsadm' | 'ipset' | 'ip';
 
-/** What one owner has in the tables, in the words of the program that prints it. Written when somebody looks. */
+/** One owner's rules in each tool's format, generated on demand. */
 export type Tables = { readonly [Tool in TableTool]?: () => string };
 
 /**
- * The packet filter's tables of a machine. A rule set outlives the process that wrote it and dies with the power.
- * Differs: packet rules are generated when a packet or a viewer needs them, instead of being rewritten on every node at
- * every change.
+ * A machine's packet filter. Rules outlive the process that wrote them and are lost on power off. Differs: packet rules
+ * are generated when a packet or a viewer needs them, instead of being rewritten on every node at every change.
  */
 export class Netfilter {
   private readonly tables = new Map<string, Tables>();
   private readonly translators = new Map<string, Translate>();
-  /** What stands before the pods' interfaces. It outlives the process that put it there. Absent: everything passes. */
+  /** The filter on the pods' interfaces, which outlives the process that set it. If undefined, everything passes. */
   guard: Guard | undefined;
 
-  /** Replaces what `owner` had in the tables: the same rules to be read and to be met by packets. */
+  /** Replaces an owner's rules, both their printed form and their effect on packets. */
   restore(owner: string, tables: Tables, translate: Translate): void {
     this.tables.set(owner, tables);
     this.translators.set(owner, translate);
@@ -70,7 +75,7 @@ export class Netfilter {
     this.translators.delete(owner);
   }
 
-  /** Sends a new connection through everybody's rules; the first that matches decides. */
+  /** Runs a new connection through every owner's rules. The first match decides. */
   translate(flow: Flow, draw: (bound: number) => number): PacketVerdict {
     for (const translate of this.translators.values()) {
       const verdict = translate(flow, draw);
@@ -79,7 +84,7 @@ export class Netfilter {
     return undefined;
   }
 
-  /** What a program prints of the tables now, by owner in order of their first write; '' when nobody wrote anything for it. */
+  /** Returns a tool's current output, by owner in order of first write. Returns '' if there are no rules for it. */
   print(tool: TableTool): string {
     return [...this.tables.values()].flatMap((tables) => tables[tool]?.() ?? []).join('\n');
   }

@@ -8,7 +8,7 @@ export interface Daemon {
 
 const NONE: readonly LinuxProcess[] = [];
 
-/** A network of its own inside a machine: one per pod sandbox. */
+/** A network namespace in a machine. Each pod sandbox has one. */
 export class NetworkNamespace {
   /** The address of eth0, '' until the CNI plug-in has set it. */
   address = '';
@@ -24,7 +24,7 @@ export class NetworkNamespace {
     return this.inside ?? NONE;
   }
 
-  /** By port; who starts anew takes its own place. */
+  /** The listening daemons by port. A restarted daemon replaces its own entry. */
   get daemons(): Map<number, Daemon> {
     return (this.served ??= new Map<number, Daemon>());
   }
@@ -39,7 +39,7 @@ export class NetworkNamespace {
     return undefined;
   }
 
-  /** What comes back from a port; undefined when nobody listens there. */
+  /** Returns the response from a port, or undefined if nothing listens on it. */
   ask(packet: { readonly port: number; readonly source?: string }): unknown {
     const process = this.listener(packet.port);
     if (process) return process.options.answer(packet, process);
@@ -76,7 +76,7 @@ export class NetworkNamespaces {
     return this.byAddress.get(address);
   }
 
-  /** Gives a namespace its address; '' takes it away. */
+  /** Sets a namespace's address. '' removes it. */
   setAddress(name: string, address: string): void {
     const namespace = this.byName.get(name);
     if (!namespace) return;

@@ -2,12 +2,15 @@ import type { LinuxProcess } from './process.ts';
 
 const NEVER = -1000;
 
-/** What counts against a process, in thousandths of the memory there is. Source: Linux mm/oom_kill.c, oom_badness. */
+/** Returns a process's OOM score, in thousandths of the machine's memory. Source: Linux mm/oom_kill.c, oom_badness. */
 function badness({ options, grownBytes }: LinuxProcess, capacityBytes: number): number {
   return Math.floor(((options.memoryBytes + grownBytes) * 1_000) / capacityBytes) + options.oomScoreAdj;
 }
 
-/** Whom the kernel kills when a machine has no memory left; undefined when it may kill nobody. The older of equals goes. */
+/**
+ * Returns the process to kill when the machine is out of memory, or undefined if none can be. The older one loses a
+ * tie.
+ */
 export function outOfMemoryVictim(processes: Iterable<LinuxProcess>, capacityBytes: number): LinuxProcess | undefined {
   let victim: LinuxProcess | undefined;
   for (const process of processes) {

@@ -6,51 +6,53 @@ import { LOOPBACK, type Packet } from './routing.ts';
 type Written<T> = { -readonly [Key in keyof T]: T[Key] };
 type Request = Written<FollowedRequest> & { readonly names: FollowedPacket[] };
 
-/** Who sends a packet, as `FollowedRequest` has it. */
+/** A packet's sender, as recorded in `FollowedRequest`. */
 export interface Asker extends Pick<FollowedRequest, 'by' | 'service'> {
-  /** A command that somebody runs in a container: what its own program asks all the time does not push that out. */
+  /**
+   * True for a command that a user runs in a container. The main program's frequent requests don't evict its records.
+   */
   readonly isCommand?: boolean;
 }
 
-/** As much of an answer as is remembered. */
+/** The parts of a response that are recorded. */
 interface Answer {
   readonly outcome?: string;
   readonly http?: { readonly status: number };
   readonly dns?: { readonly records: readonly { readonly value: string }[] };
 }
 
-/** So many of those that were told of as examples are kept besides: some minutes' worth of end users. */
+/** How many example requests are also kept, which covers a few minutes of end-user traffic. */
 const MOST_KEPT = 400;
-/** So many requests of one asker are remembered, and so many askers. */
+/** How many requests are kept per sender, and how many senders. */
 const MOST_REQUESTS = 10;
 const MOST_ASKERS = 100;
 const DNS_PORT = 53;
 /** `A web.default.svc.cluster.local.` → `web`. */
 const firstLabel = ({ path }: Pick<FollowedPacket, 'path'>): string => /^\S+ ([^.]*)/.exec(path)?.[1] ?? '';
 
-/** The newest requests that programs of a run made, for who looks on. Nothing in the simulation depends on it. */
+/** The most recent requests made by programs, for observers. Nothing in the simulation depends on it. */
 class PacketLog {
-  /** Told when a packet of a request was answered, or given up. */
+  /** Called when a request's packet gets a response or times out. */
   onAnswer: ((request: FollowedRequest) => void) | undefined;
   private newest = 0;
-  /** By asker; who asked last stands last. */
+  /** Requests by sender, with the most recent sender last. */
   private readonly requests = new Map<string, Request[]>();
   private readonly kept: FollowedRequest[] = [];
-  /** For which names a process has asked without a request that needed them yet. */
+  /** Each task's DNS lookups that no connection has used yet. */
   private readonly lookups = new WeakMap<Task, Request>();
 
-  /** All that are remembered, newest first. */
+  /** All retained requests, newest first. */
   get all(): readonly FollowedRequest[] {
     return [...new Set([...[...this.requests.values()].flat(), ...this.kept])].sort((a, b) => b.id - a.id);
   }
 
-  /** Remembers one also when newer ones have pushed it out. */
+  /** Keeps a request even after newer ones evict it. */
   keep(request: FollowedRequest): void {
     this.kept.push(request);
     if (this.kept.length > MOST_KEPT) this.kept.shift();
   }
 
-  /** Notes a packet with the request to which it belongs: a name is looked up for what is asked next. */
+  /** Records a packet under its request. A DNS lookup is grouped with the connection that follows it. */
   add(asker: Asker, packet: FollowedPacket, isName: boolean, task: Task | null): FollowedRequest {
     const open = task ? this.lookups.get(task) : undefined;
     const joins =
@@ -87,7 +89,7 @@ export function packetLogOf(engine: Engine): PacketLog {
   return log;
 }
 
-/** Sends a packet with a trail, which is remembered. What stays within its sender's network leads nowhere. */
+/** Sends a packet and records its trail. Loopback packets aren't recorded. */
 export function* followed<Reply>(
   engine: Engine,
   asker: Asker,

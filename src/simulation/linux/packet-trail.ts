@@ -5,19 +5,24 @@ import type { Packet } from './routing.ts';
 
 type Written<T> = { -readonly [Key in keyof T]: T[Key] };
 
-/** What became of a connection, for who looks on, as the kernel's packet tracing tells it. No machine reads it. */
+/**
+ * A connection's path and outcome, like the kernel's packet tracing. It's only for observers, and no machine reads it.
+ */
 export interface PacketTrail {
-  /** What the rules made of it at the machine where it came in. `none`: no rule was for its address. Absent: it never got that far. */
+  /**
+   * The rules' result on the machine where the packet entered. `none` means that no rule matched. Absent if it never
+   * got that far.
+   */
   rule?: 'chosen' | 'none' | 'reject' | 'drop';
-  /** The machine, where a load balancer chose it. */
+  /** The machine that a load balancer chose, if any. */
   entered?: string;
   /** The address that the rules chose. */
   ip?: string;
-  /** A NetworkPolicy held it up. */
+  /** True if a NetworkPolicy blocked it. */
   stopped?: true;
-  /** The request to which it belongs, as it is remembered. */
+  /** The recorded request that it belongs to. */
   request?: FollowedRequest;
-  /** Its way, machine by machine. */
+  /** The machines that it passed through, in order. */
   readonly hops: PacketHop[];
 }
 
@@ -26,7 +31,7 @@ export class HopWriter {
   private readonly hop: Written<PacketHop>;
   private readonly trail: PacketTrail;
 
-  /** `sender`: who sent it here over the wire; undefined: it begins on this machine. */
+  /** `sender` is the actor that sent the packet over the network, or undefined if it starts on this machine. */
   constructor(trail: PacketTrail, { ip, port, source = '' }: Packet, kernel: Actor, sender: Actor | undefined) {
     const { engine, machine } = kernel;
     const { span, nowUs } = engine;
@@ -38,7 +43,7 @@ export class HopWriter {
     trail.hops.push(this.hop);
   }
 
-  /** What the machine's rules made of it. */
+  /** Records the result of the machine's rules. */
   judged(verdict: PacketVerdict): void {
     const { trail, hop } = this;
     const chosen = typeof verdict === 'object' ? verdict : undefined;
@@ -56,7 +61,7 @@ export class HopWriter {
     if (refusal) this.hop.stopped = refusal;
   }
 
-  /** The network between the machines knows no way on. */
+  /** Records that the network between machines has no route to the destination. */
   unrouted(): void {
     this.hop.isUnrouted = true;
   }

@@ -1,12 +1,12 @@
 import type { Identity } from './identity.ts';
 
-/** What /proc tells of a process. */
+/** The process details that /proc shows. */
 interface ProcessFacts extends Identity {
   /** Its program's file name. */
   readonly name: string;
   readonly pid: number;
   readonly memoryBytes: number;
-  /** Of root; others hold none, and can only get these. */
+  /** The capabilities that root holds. Other users hold none and can gain only these. */
   readonly capabilities: string;
   readonly canGainPrivileges: boolean;
 }

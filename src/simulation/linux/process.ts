@@ -1,16 +1,16 @@
 import type { Process, Task } from '../engine/index.ts';
 import type { CpuAccount } from './cpu.ts';
 
-/** How a process ends when it is asked to. */
+/** How a process responds to SIGTERM. */
 export interface Termination {
   readonly exitCode: number;
-  /** Infinity: it ends by itself. */
+  /** The delay before it exits. Infinity means that the program exits by itself. */
   readonly afterUs: number;
   /** Called when the signal comes. */
   readonly heard?: () => void;
 }
 
-/** What a process is to the kernel. */
+/** The kernel's description of a process. */
 export interface ProcessOptions {
   readonly command: string;
   /** The control group it runs in: `/kubepods/burstable/pod<uid>/<container>`. */
@@ -23,24 +23,24 @@ export interface ProcessOptions {
   readonly onTerminate: Termination | undefined;
   /** True when it listens on a port at an instant. */
   readonly listens: (port: number, process: LinuxProcess) => boolean;
-  /** What it uses without being asked anything. */
+  /** The baseline usage, without any requests. */
   readonly cpuMillicores: number;
   readonly memoryBytes: number;
-  /** How much sooner than its size says it is killed when the machine has no memory left: -1000 (never) to 1000. */
+  /** The OOM score adjustment, from -1000 (never killed) to 1000. */
   readonly oomScoreAdj: number;
   /** The quota of its control group, 0: none. */
   readonly cpuLimitMillicores: number;
-  /** Answers a packet that reached a port on which it listens. */
+  /** Handles a packet for a port that the process listens on. */
   readonly answer: (packet: unknown, process: LinuxProcess) => unknown;
   /** Set only for a stand-in: how long it takes to pass its probes. */
   readonly standInStartupUs?: number | undefined;
-  /** Told once, when the process has ended. */
+  /** Called once, when the process has exited. */
   readonly onExit: (process: LinuxProcess) => void;
 }
 
 export type Signal = 'SIGTERM' | 'SIGKILL';
 
-/** One process of a machine. Ended ones stay in the table until somebody reaps them. */
+/** One process on a machine. An exited process stays in the table until it's reaped. */
 export class LinuxProcess {
   exitCode: number | undefined;
   exitedAtUs = 0;
@@ -48,17 +48,17 @@ export class LinuxProcess {
   task: Task | undefined;
   /** Set once SIGTERM was seen. */
   terminating = false;
-  /** It accepts connections and answers none. */
+  /** True if the process accepts connections but never responds. */
   hangs = false;
   /** Called when it starts to hang and when it ends. */
   watchers: (() => void)[] | undefined;
   /** What SIGTERM does now; the process may change it. */
   onTerminate: Termination | undefined;
-  /** Opened when somebody first looks, or asks it something. */
+  /** Created on first use, by an observer or a request. */
   cpu: CpuAccount | undefined;
-  /** The kernel killed it for its memory. */
+  /** True if the kernel OOM-killed it. */
   oomKilled = false;
-  /** Memory that it took beyond what it begins with, and what lies in its control group's volumes. */
+  /** The memory used beyond the initial amount, including its cgroup's memory-backed volumes. */
   grownBytes = 0;
   readonly pid: number;
   readonly startedAtUs: number;

@@ -9,26 +9,32 @@ export interface Packet {
   readonly port: number;
   readonly protocol: string;
   readonly source?: string;
-  /** What is asked for, in the words of its protocol. */
+  /** The request, in its protocol's format. */
   readonly path?: string;
   /** Set on the way from one machine to another. */
   readonly forwarded?: boolean;
-  /** It stands for so many connections. */
+  /** The number of connections that this packet represents. */
   readonly requests?: number;
-  /** Which of its sender's packets it is, where it stands for many: they go where many would go on average, evenly. */
+  /**
+   * The packet's index among its sender's, if it represents many connections. It spreads such packets evenly, as that
+   * many connections would be on average.
+   */
   readonly turn?: number;
-  /** Written on the way, for who looks on. No machine reads it. */
+  /** Filled in along the way, for observers. No machine reads it. */
   readonly trail?: PacketTrail;
 }
 
-/** How long a neighbour is asked for before it is given up: three tries, one a second. */
+/** The timeout for resolving a neighbor: three attempts, one second apart. */
 const NEIGHBOUR_US = 3_000_000;
-/** The first packet of a TCP connection is sent again after a second, then after twice as long each time, until its sender gives up after six. Source: linux net/ipv4, tcp_syn_retries. */
+/**
+ * A TCP SYN is retransmitted after one second, with the delay doubling each time, and fails after six retries. Source:
+ * linux net/ipv4, tcp_syn_retries.
+ */
 const RESEND_US = 1_000_000;
 const LONGEST_US = 127_000_000;
 const DNS_PORT = 53;
 export const LOOPBACK = /^127\./;
-/** The cluster's own networks: what is not there has no route; what is elsewhere is never answered. */
+/** The cluster's own networks. An unknown address in them has no route, and one outside them times out. */
 const OWN_NETWORK = /^(10\.(?:24[4-9]|25[0-5])|172\.1[89])\./;
 const POD_NETWORK = /^10\.(?:24[4-9]|25[0-5])\./;
 const NO_ROUTE = Object.freeze({ outcome: 'no-route' });
@@ -41,14 +47,14 @@ export class Routing {
   private readonly ownerOf: (ip: string) => Kernel | undefined;
   private readonly leadsTo: (ip: string) => boolean;
 
-  /** `leadsTo`: whether the network between the machines knows the way to an address. */
+  /** `leadsTo` returns whether the network between machines has a route to an address. */
   constructor(kernel: Kernel, ownerOf: (ip: string) => Kernel | undefined, leadsTo: (ip: string) => boolean) {
     this.kernel = kernel;
     this.ownerOf = ownerOf;
     this.leadsTo = leadsTo;
   }
 
-  /** Sends from a network of this machine; answers what comes back, or `timeout`. */
+  /** Sends a packet from a local network namespace. Returns the response or `timeout`. */
   *send(namespace: string, packet: Packet, about: string, timeoutUs: number): Process<unknown> {
     const from = namespace === '' ? this.kernel.host : this.kernel.namespaces.get(namespace);
     if (!from) return NO_ROUTE;
@@ -56,18 +62,21 @@ export class Routing {
     if (LOOPBACK.test(packet.ip) || packet.ip === source) {
       const answer = from.ask({ ...packet, source: LOOPBACK.test(packet.ip) ? packet.ip : source });
       if (answer !== undefined) return yield* served(answer);
-      // Only the machine itself has rules for its own addresses.
+      // Only the host namespace has rules for its own addresses.
       if (from !== this.kernel.host) return REFUSED;
     }
     return yield* this.pass({ ...packet, source }, about, timeoutUs);
   }
 
-  /** Whether a daemon of this machine asks somebody elsewhere: a Service, another machine, the world. A pod that is not here is gone. */
+  /**
+   * Returns whether a local daemon's packet is for a Service, another machine or the internet. A pod address that isn't
+   * local means that the pod is gone.
+   */
   leadsAway({ ip }: Packet): boolean {
     return !LOOPBACK.test(ip) && !POD_NETWORK.test(ip) && this.kernel.at(ip) === undefined;
   }
 
-  /** What another machine or a daemon of this one sent: for a port of this one, for a pod of it, or on its way. */
+  /** Routes a packet from another machine or a local daemon to a local port, a local pod, or onward. */
   *forward(packet: Packet, sender: Sender): Process<unknown> {
     return yield* this.pass(packet, '', NEIGHBOUR_US * 10, sender);
   }
@@ -147,19 +156,25 @@ export class Routing {
   }
 }
 
-/** `HTTP :80`, and for how many requests it stands when it does so: `HTTP :80 ×50`. Of a name server also the question: `UDP :53 A web.default.svc.cluster.local.` */
+/**
+ * Formats a packet for the trace: `HTTP :80`, `HTTP :80 ×50` if it represents many requests, or `UDP :53 A
+ * web.default.svc.cluster.local.` for DNS.
+ */
 export function methodOf({ protocol, port, requests, path }: Packet): string {
   if (port === DNS_PORT && path) return `${protocol} :${port} ${path}`;
   return requests === undefined ? `${protocol} :${port}` : `${protocol} :${port} ×${requests}`;
 }
 
-/** Who sent a packet from another machine: it gives up by itself. */
+/** The remote sender of a packet, which has its own timeout. */
 interface Sender {
   readonly from: Actor;
   readonly cancelled: boolean;
 }
 
-/** What is held up is dropped without a word. Who connects over TCP tries again, and gets through when the way is open meanwhile; over UDP programs have to do that themselves. */
+/**
+ * Blocked packets are dropped silently. TCP retransmits and succeeds if the path opens in the meantime. UDP programs
+ * must retry on their own.
+ */
 function* isLetThroughLater(
   isOpen: () => boolean,
   protocol: Flow['protocol'],
@@ -176,7 +191,7 @@ function* isLetThroughLater(
   return false;
 }
 
-/** An answer, when its server has made it. Some have to ask others first. */
+/** Waits for a server's response, which may be a process that makes its own requests. */
 export function* served(answer: unknown): Process<unknown> {
   if (typeof (answer as Partial<Process<unknown>>).next === 'function') return yield* answer as Process<unknown>;
   const { afterUs } = answer as { readonly afterUs?: number };

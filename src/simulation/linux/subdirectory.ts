@@ -1,12 +1,12 @@
 import { type FileOwner, FileTree } from './file-tree.ts';
 
 /**
- * A directory of some files, or one file of them (under ''), as who has mounted only that sees it. What is written there is written into the whole,
- * as long as that has room.
+ * A view of a directory, or of a single file (under ''), for a mount of only that path. Writes go to the underlying
+ * tree while it has space.
  */
 export class Subdirectory extends FileTree {
   private readonly whole: Map<string, string>;
-  /** The same, where somebody keeps account of its room. */
+  /** The same object as `whole`, if that tracks its size. */
   private readonly tree: FileTree | undefined;
   private readonly path: string;
 

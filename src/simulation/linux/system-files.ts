@@ -23,7 +23,7 @@ SUPPORT_URL="https://www.debian.org/support"
 BUG_REPORT_URL="https://bugs.debian.org/"
 `;
 
-/** Directories of a Debian machine that is a node, without a slash before them. */
+/** The directories of a Debian node, without leading slashes. */
 const directories =
   `bin boot dev dev/net dev/shm etc/cni/net.d etc/containerd etc/kubernetes/manifests etc/kubernetes/pki etc/ssl/certs home lib/modules/${KERNEL_VERSION} lib64 media mnt
  opt/cni/bin root run/containerd run/systemd/resolve run/udev sbin srv sys/block sys/bus sys/class sys/fs/bpf sys/fs/cgroup sys/kernel/debug tmp usr/bin usr/lib usr/libexec/kubernetes
@@ -34,7 +34,7 @@ const directories =
 const empty =
   'dev/fuse dev/kmsg dev/net/tun dev/null dev/random dev/tty dev/urandom dev/zero run/xtables.lock var/log/syslog';
 
-/** The files that a machine comes with, by path without a slash before it. A directory that is empty ends in a slash. */
+/** Returns a machine's initial files, by path without a leading slash. An empty directory ends in a slash. */
 export function systemFilesOf(name: string): ReadonlyMap<string, string> {
   return new Map([
     ...directories.map((path) => [`${path}/`, ''] as const),

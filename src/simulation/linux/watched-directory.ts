@@ -1,18 +1,18 @@
 import type { Machine } from '../engine/index.ts';
 
-/** Where a kubelet looks for the Pods that nobody schedules. */
+/** The directory where a kubelet looks for static pod manifests. */
 export const MANIFEST_DIRECTORY = '/etc/kubernetes/manifests';
 /** Where a container runtime looks for the configuration of its network plugin. */
 export const NETWORK_DIRECTORY = '/etc/cni/net.d';
 
-/** Under which the files of a machine lie on its disk, and under which who watches a directory of them. */
+/** The disk keys for a machine's files and for its watched directories. */
 export const FILES = '/';
 const keyOf = (path: string): string => `directory ${path}`;
 
-/** A directory on a machine's disk that somebody watches, as inotify does. */
+/** A directory on a machine's disk that's watched for changes, as with inotify. */
 export class WatchedDirectory {
   readonly files = new Map<string, unknown>();
-  /** Of who watches now; a process that starts anew takes the place of the one before. */
+  /** The current watcher's callback. A restarted process replaces the previous one. */
   onChange: (() => void) | undefined;
 
   write(name: string, content: unknown): void {
@@ -39,7 +39,7 @@ export function watchedDirectory({ disk }: Machine, path: string): WatchedDirect
   return directory;
 }
 
-/** A file of the machine, by path without a slash before it, was written or removed: who watches its directory hears of it. */
+/** Notifies a directory's watcher that a file was written or removed. `path` has no leading slash. */
 export function tellWatcher({ disk }: Machine, path: string, text: string | undefined): void {
   const slash = path.lastIndexOf('/');
   const name = path.slice(slash + 1);

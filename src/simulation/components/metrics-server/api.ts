@@ -72,7 +72,7 @@ export class MetricsApi {
     };
   }
 
-  /** Nothing until every container is known. */
+  /** Returns undefined until every container has metrics. */
   private podMetrics({ metadata, status }: KubeObject, nowUs: number): KubeObject | undefined {
     const keys = this.scraper.pods.get(`${metadata.namespace}/${metadata.name}`);
     if (!keys || status?.phase !== 'Running') return undefined;
@@ -120,7 +120,7 @@ const byName = (a: KubeObject, b: KubeObject): number =>
   compareStrings(a.metadata.namespace ?? '', b.metadata.namespace ?? '') ||
   compareStrings(a.metadata.name!, b.metadata.name!);
 
-/** `metadata.name` and `metadata.namespace` are all that can be asked for. */
+/** Only `metadata.name` and `metadata.namespace` are supported as field selectors. */
 function hasFields({ name, namespace }: KubeObject['metadata'], selector = ''): boolean {
   return selector.split(',').every((term) => {
     const match = /^metadata\.(name|namespace)(!?=)=?(.*)$/.exec(term);

@@ -1,11 +1,11 @@
 import type { ResourcePoint } from '../../contracts/kubelet.ts';
 
-/** What was measured at one instant. */
+/** One measurement. */
 export interface MetricsPoint extends ResourcePoint {
   readonly atUs: number;
 }
 
-/** What was used between two instants. cpu in billionths of a processor. */
+/** The usage between two measurements. CPU is in nanocores. */
 export interface Usage {
   readonly cpuNano: bigint;
   readonly memoryBytes: number;
@@ -13,12 +13,13 @@ export interface Usage {
   readonly windowUs: number;
 }
 
-/** A container younger than this says too little. */
+/** A container younger than this has too little data. */
 const LEAST_WINDOW_US = 10_000_000;
 
 /**
- * The last two points of everything that is measured, by key. Use is the difference of two, so a thing is known at the second scrape; a container that
- * is new since the last one is known at once when it ran for ten seconds. Source: kubernetes-sigs/metrics-server v0.7 pkg/storage.
+ * The last two points of every measured object, by key. Usage is their difference, so it's available from the second
+ * scrape. A new container's usage is available at once if it has run for ten seconds. Source:
+ * kubernetes-sigs/metrics-server v0.7 pkg/storage.
  */
 export class Points {
   private last: ReadonlyMap<string, MetricsPoint> = new Map();
@@ -29,7 +30,7 @@ export class Points {
     this.resolutionUs = resolutionUs;
   }
 
-  /** Takes the place of everything that was known: who did not answer is not known any more. */
+  /** Replaces all points. Objects missing from this scrape are dropped. */
   store(points: ReadonlyMap<string, MetricsPoint>, startsFresh: boolean): void {
     const before = new Map<string, MetricsPoint>();
     for (const [key, point] of points) {
@@ -45,7 +46,7 @@ export class Points {
     if (startsFresh && ageUs >= LEAST_WINDOW_US && ageUs < this.resolutionUs)
       return { ...point, atUs: point.startedAtUs, cpuUsageUs: 0 };
     const last = this.last.get(key);
-    // Another start: the count began anew.
+    // The container restarted, so its counter was reset.
     if (!last || point.startedAtUs >= last.atUs) return undefined;
     return point.atUs > last.atUs ? last : this.before.get(key);
   }

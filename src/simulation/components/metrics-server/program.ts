@@ -19,9 +19,10 @@ const ANSWER_US = 300;
 const MAX_LISTED = 200;
 
 /**
- * metrics-server: asks every kubelet each 15 s and serves metrics.k8s.io/v1beta1 to kube-apiserver, as service `api`.
- * Differs: the metrics-server that a cluster starts with is a process on the first control plane machine, not a
- * Deployment. One installed from its URL runs in a pod and ignores its flags. Scraping an idle cluster takes one message per node.
+ * Runs metrics-server, which scrapes every kubelet every 15 s and serves metrics.k8s.io/v1beta1 to kube-apiserver as
+ * service `api`. Differs: the metrics-server that a cluster starts with is a process on the first control plane
+ * machine, not a Deployment. One installed from its URL runs in a pod and ignores its flags. Scraping an idle cluster
+ * takes one message per node.
  */
 export function metricsServerProgram({ server, kubelet }: MetricsServerOptions): Program {
   return function* (self: Actor): Process<void> {

@@ -5,11 +5,14 @@ import { type MetricsPoint, Points } from './points.ts';
 /** --metric-resolution of the released manifest. */
 const RESOLUTION_US = 15_000_000;
 const TIMEOUT_US = 10_000_000;
-/** Nodes are not all asked at once: 8 ms for each, within 4 s. */
+/** Scrapes are staggered by 8 ms per node, over at most 4 s. */
 const SPREAD_PER_NODE_US = 8_000;
 const MOST_SPREAD_US = 4_000_000;
 
-/** Asks every kubelet what its containers have used. Source: kubernetes-sigs/metrics-server v0.7 pkg/scraper/scraper.go and pkg/server/server.go, runScrape. */
+/**
+ * Scrapes container usage from every kubelet. Source: kubernetes-sigs/metrics-server v0.7 pkg/scraper/scraper.go and
+ * pkg/server/server.go, runScrape.
+ */
 export class Scraper {
   readonly nodes = new Points(RESOLUTION_US);
   readonly containers = new Points(RESOLUTION_US);
@@ -32,7 +35,7 @@ export class Scraper {
     const { engine } = this.self;
     for (let nextUs = engine.nowUs; ;) {
       yield* this.scrape();
-      // A ticker drops the ticks that nobody was there for.
+      // Like a Go ticker, skip the ticks that were missed.
       while (nextUs <= engine.nowUs) nextUs += RESOLUTION_US;
       yield nextUs - engine.nowUs;
     }

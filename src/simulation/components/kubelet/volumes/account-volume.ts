@@ -6,24 +6,24 @@ import type { KubeletContext, PodObject } from '../context.ts';
 import type { VolumeFiles } from './machine-directories.ts';
 
 const ACCOUNTS = 'kubelet/accounts';
-/** Of the volume that the API server gives every pod. */
+/** The name prefix of the token volume that the API server adds to every pod. */
 const VOLUME_PREFIX = 'kube-api-access-';
 const SECOND_US = 1_000_000;
 
 interface Account {
   readonly files: VolumeFiles;
-  /** When four fifths of the token's time are over. */
+  /** When 80% of the token's lifetime has passed. */
   renewUs: number;
 }
 
 /**
- * The volumes with which pods show themselves to the API server.
- * Source: kubernetes v1.32 pkg/kubelet/token/token_manager.go and pkg/volume/projected.
- * Differs: the token in `kube-api-access-…` is requested when a program that may read files starts, or when you look
- * inside the container, not when the pod starts. This avoids issuing tokens that are never read.
+ * Manages the service account token volumes that pods use to authenticate to the API server. Source: kubernetes v1.32
+ * pkg/kubelet/token/token_manager.go and pkg/volume/projected. Differs: the token in `kube-api-access-…` is requested
+ * when a program that may read files starts, or when you look inside the container, not when the pod starts. This
+ * avoids issuing tokens that are never read.
  */
 export class AccountVolumes {
-  /** By pod; on the disk, so that containers and a new kubelet see the same files. */
+  /** Keyed by pod and stored on disk, so that containers and a restarted kubelet see the same files. */
   private readonly accounts: Map<string, Account>;
   private readonly context: KubeletContext;
 
@@ -34,7 +34,7 @@ export class AccountVolumes {
     disk.set(ACCOUNTS, this.accounts);
   }
 
-  /** The files of a pod's volume; one map for all of its containers, filled later. */
+  /** Returns the files of a pod's volume. All its containers share the map, which is filled later. */
   files(uid: string): VolumeFiles {
     let account = this.accounts.get(uid);
     if (account === undefined) this.accounts.set(uid, (account = { files: new Map(), renewUs: 0 }));
@@ -45,7 +45,7 @@ export class AccountVolumes {
     this.accounts.delete(uid);
   }
 
-  /** Makes sure that what the containers of a pod see is there, and not about to expire. `make` writes the volume anew. */
+  /** Ensures that the volume's files exist and the token isn't about to expire. `make` regenerates the volume. */
   *fill(pod: PodObject, make: (volume: Volume) => Process<VolumeFiles | { readonly problem: string }>): Process<void> {
     const account = this.accounts.get(pod.metadata.uid!);
     const volume = pod.spec!.volumes?.find(isAccountVolume);
@@ -57,7 +57,7 @@ export class AccountVolumes {
     account.renewUs = this.context.nowUs + Math.floor((seconds * SECOND_US * 4) / 5);
   }
 
-  /** Asks for a token that ends with the pod; answers it, or why there is none. */
+  /** Requests a token bound to the pod. Returns the token or an error. */
   *token(
     pod: PodObject,
     { audience, expirationSeconds = 3_600 }: ServiceAccountTokenProjection,
@@ -85,11 +85,11 @@ export class AccountVolumes {
 const tokenOf = (source: { readonly serviceAccountToken?: unknown }): boolean =>
   source.serviceAccountToken !== undefined;
 
-/** Whether it is the one that the API server gives every pod. */
+/** Returns whether this is the token volume that the API server adds to every pod. */
 export const isAccountVolume = ({ name, projected }: Volume): boolean =>
   name.startsWith(VOLUME_PREFIX) && projected?.sources?.some(tokenOf) === true;
 
-/** Whether a container's hooks or probes read the token: they look into it before anybody else does. */
+/** Returns whether a container's hooks or probes read the token, in which case it's needed before they run. */
 export function commandsReadToken({ lifecycle, livenessProbe, readinessProbe, startupProbe }: Container): boolean {
   const commands = [lifecycle?.postStart, lifecycle?.preStop, livenessProbe, readinessProbe, startupProbe];
   return commands.some((one) => one?.exec?.command?.some((word) => word.includes('/secrets/kubernetes.io/')) === true);

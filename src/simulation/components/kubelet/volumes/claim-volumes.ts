@@ -26,31 +26,34 @@ const volumes: Resource<Typed<PersistentVolume>> = {
 
 /** How long a sync waits for a pod's volumes. Source: kubernetes v1.32 pkg/kubelet/volumemanager/volume_manager.go, podAttachAndMountTimeout. */
 const WAIT_US = 123_000_000;
-/** Looking for the device, checking the file system and mounting it. */
+/** The time to find the device, check the file system and mount it. */
 const MOUNT_US = 150_000;
 
-/** A claim's volume on its way into a pod. */
+/** A PVC's volume that's being mounted into a pod. */
 interface Wanted {
   readonly name: string;
   readonly volume: Typed<PersistentVolume>;
-  /** What the node's status calls it; undefined when nothing has to be attached. */
+  /** The volume's name in the node's status, or undefined if it doesn't need attaching. */
   readonly unique: string | undefined;
 }
 
-/** Why a claim's volume is not there. */
+/** Why a PVC's volume couldn't be mounted. */
 export interface MountFailure {
-  /** What is said of it. Nothing when only the time ran out. Source: kubernetes v1.32 pkg/kubelet/kubelet.go, SyncPod, at WaitForAttachAndMount. */
+  /**
+   * The event message. Absent if the wait only timed out. Source: kubernetes v1.32 pkg/kubelet/kubelet.go, SyncPod, at
+   * WaitForAttachAndMount.
+   */
   readonly words?: string;
-  /** An operation that failed is tried again by itself; with anything else the pod's sync ends. */
+  /** A failed operation is retried on its own. Any other failure ends the pod's sync. */
   readonly isOperation: boolean;
 }
 
 /**
- * The volumes behind claims: waits until they are attached to this node, mounts them, lets them go.
- * Source: kubernetes v1.32 pkg/kubelet/volumemanager, pkg/volume/csi, pkg/volume/local.
+ * Manages PVC volumes: waits until they're attached to this node, mounts them, and unmounts them. Source: kubernetes
+ * v1.32 pkg/kubelet/volumemanager, pkg/volume/csi, pkg/volume/local.
  */
 export class ClaimVolumes {
-  /** Pods by the attachable volume that they use, from the wish to mount it to its unmounting. */
+  /** The pods that use each attachable volume, from the mount request until the unmount. */
   private readonly users = new Map<string, Set<string>>();
   private readonly context: KubeletContext;
   private readonly nodes: SharedInformer<Typed<Node>>;
@@ -63,12 +66,15 @@ export class ClaimVolumes {
     this.plugins = plugins;
   }
 
-  /** What the node's status says is in use. */
+  /** Returns the value for the node's `status.volumesInUse`. */
   inUse(): readonly string[] {
     return [...this.users.keys()].sort(compareStrings);
   }
 
-  /** Mounts what is not in `files` yet, for as long as `isWanted`. Undefined when all volumes are there or nobody wants them any more. */
+  /**
+   * Mounts the volumes that aren't in `files` yet, while `isWanted` holds. Returns undefined once all are mounted or no
+   * longer needed.
+   */
   *mount(pod: PodObject, files: Map<string, VolumeFiles>, isWanted: () => boolean): Process<MountFailure | undefined> {
     const missing = (pod.spec!.volumes ?? []).filter((volume) => isClaim(volume) && !files.has(volume.name));
     if (missing.length === 0) return undefined;
@@ -116,7 +122,7 @@ export class ClaimVolumes {
     return undefined;
   }
 
-  /** The pod's containers have ended. */
+  /** Unmounts a pod's volumes after its containers have exited. */
   unmount(uid: string): void {
     for (const { volume } of this.mounted.get(uid) ?? []) {
       const { csi } = volume.spec!;
@@ -132,7 +138,10 @@ export class ClaimVolumes {
     else this.users.set(unique, new Set([uid]));
   }
 
-  /** The volume that a claim is bound to, or why there is none. Source: pkg/kubelet/volumemanager/populator, createVolumeSpec. */
+  /**
+   * Returns the volume that a PVC is bound to, or an error message. Source: pkg/kubelet/volumemanager/populator,
+   * createVolumeSpec.
+   */
   private *resolve(pod: PodObject, volume: Volume): Process<Wanted | string> {
     const { client } = this.context;
     const { namespace, name: podName } = pod.metadata;
@@ -176,7 +185,7 @@ export class ClaimVolumes {
     );
   }
 
-  /** The volume's files, or the words of what went wrong. */
+  /** Returns the volume's files, or an error message. */
   private *open(pod: PodObject, { metadata, spec }: Typed<PersistentVolume>): Process<VolumeFiles | string> {
     yield MOUNT_US;
     const { csi, hostPath, local, nfs } = spec!;

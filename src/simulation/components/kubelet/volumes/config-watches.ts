@@ -6,7 +6,7 @@ import type { ConfigKind } from '../config-source.ts';
 import type { KubeletContext, PodObject } from '../context.ts';
 import { isAccountVolume } from './account-volume.ts';
 
-/** The longest time between two syncs of a pod: `syncFrequency` and half of it more. */
+/** The longest time between two syncs of a pod: `syncFrequency` plus 50% jitter. */
 const LONGEST_RESYNC_US = 90_000_000;
 
 interface Watched {
@@ -16,13 +16,12 @@ interface Watched {
 }
 
 /**
- * Watches the ConfigMaps and Secrets that pods of this node have mounted, each once, and the pods' own metadata where a volume shows it.
- * Source: kubernetes v1.32 pkg/kubelet/util/manager/watch_based_manager.go.
- * Differs: a changed ConfigMap, Secret or label reaches a mounted volume at a random time within 90 s. Volumes are
- * synced only after a change.
+ * Watches each ConfigMap and Secret that this node's pods mount, and the pod metadata exposed in volumes. Source:
+ * kubernetes v1.32 pkg/kubelet/util/manager/watch_based_manager.go. Differs: a changed ConfigMap, Secret or label
+ * reaches a mounted volume at a random time within 90 s. Volumes are synced only after a change.
  */
 export class ConfigWatches {
-  /** Told when a pod's next sync is due. */
+  /** Called when a pod's next sync is due. */
   onDue: ((uid: string) => void) | undefined;
   private readonly watched = new Map<string, Watched>();
   private readonly followers = new Map<string, { readonly keys: Set<string>; readonly showsMetadata: boolean }>();
@@ -33,7 +32,7 @@ export class ConfigWatches {
     this.context = context;
   }
 
-  /** Begins to follow what a pod has mounted. */
+  /** Starts watching the objects that a pod mounts. */
   follow(pod: PodObject): void {
     const uid = pod.metadata.uid!;
     const volumes = (pod.spec!.volumes ?? []).filter(canChange);
@@ -63,12 +62,12 @@ export class ConfigWatches {
     return this.followers.has(uid);
   }
 
-  /** Whether something changed since the pod's files were written; says so once. */
+  /** Returns whether anything changed since the pod's files were written, and clears the flag. */
   takeStale(uid: string): boolean {
     return this.stale.delete(uid);
   }
 
-  /** Whether a change of the pod itself shows in its files: then it is synced at once. */
+  /** Returns whether a change to the pod affects its files, in which case it's synced immediately. */
   metadataChanged(before: PodObject, pod: PodObject): boolean {
     const uid = pod.metadata.uid!;
     if (this.followers.get(uid)?.showsMetadata !== true) return false;
@@ -103,7 +102,7 @@ export class ConfigWatches {
     return watched;
   }
 
-  /** The pod sees the change with its next periodic sync, and sooner if something else makes it sync. */
+  /** The pod sees the change at its next periodic sync, or sooner if something else triggers a sync. */
   private due(uid: string): void {
     if (this.stale.has(uid)) return;
     this.stale.add(uid);
@@ -117,7 +116,7 @@ export class ConfigWatches {
   }
 }
 
-/** Whether a volume's files follow something that can change. */
+/** Returns whether a volume's files come from a source that can change. */
 export const canChange = (volume: Volume): boolean =>
   (volume.configMap ?? volume.secret ?? volume.projected ?? volume.downwardAPI) !== undefined &&
   !isAccountVolume(volume);

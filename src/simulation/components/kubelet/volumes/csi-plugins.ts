@@ -21,8 +21,8 @@ const csiDrivers: Resource<Typed<CSIDriver>> = {
 const RETRY_US = 2_000_000;
 
 /**
- * The CSI drivers of this node, and how the kubelet speaks to them. Source: kubernetes v1.32 pkg/volume/csi, nodeinfomanager.
- * Differs: CSINode objects exist only if the topology enables `storage`.
+ * The kubelet's client for this node's CSI drivers. Source: kubernetes v1.32 pkg/volume/csi, nodeinfomanager. Differs:
+ * CSINode objects exist only if the topology enables `storage`.
  */
 export class CsiPlugins {
   private registered: ReadonlySet<string> = new Set();
@@ -32,7 +32,7 @@ export class CsiPlugins {
     this.context = context;
   }
 
-  /** Asks the drivers what they offer here and says so in the node's CSINode. */
+  /** Queries the node's drivers and records them in its CSINode. */
   *register(nodeUid: string): Process<void> {
     if (!this.context.options.storage) return;
     const { nodeName } = this.context.options;
@@ -62,7 +62,10 @@ export class CsiPlugins {
     }
   }
 
-  /** Whether a driver's volumes must be attached first; of an unknown driver they must. Source: pkg/volume/csi/csi_plugin.go, skipAttach. */
+  /**
+   * Returns whether a driver's volumes must be attached first. For an unknown driver, they must. Source:
+   * pkg/volume/csi/csi_plugin.go, skipAttach.
+   */
   *needsAttach(driver: string): Process<boolean> {
     const reply = yield* this.context.client.resource(csiDrivers).get('', driver);
     return isFailure(reply) || reply.spec.attachRequired !== false;

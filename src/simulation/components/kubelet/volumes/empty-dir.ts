@@ -4,14 +4,17 @@ import { podLimits } from '../../../kinds/core/pod/requests.ts';
 import { diskOf, FileTree } from '../../../linux/index.ts';
 import type { KubeletContext, PodObject } from '../context.ts';
 
-/** What goes with its pod. What lies in memory goes with the power too: `boot` is the start of the machine that it belongs to. */
+/**
+ * An emptyDir, which is deleted with its pod. A memory-backed one is also lost on reboot, so `boot` records the boot
+ * that it belongs to.
+ */
 export class EmptyDirectory extends FileTree {
   boot: number | undefined;
 }
 
 /**
- * An empty directory that lives as long as its pod: on the disk, or in memory with as much room as the pod may have memory.
- * Source: kubernetes v1.32 pkg/volume/emptydir/empty_dir.go, calculateEmptyDirMemorySize.
+ * Creates an emptyDir on disk, or in memory with a size capped by the pod's memory limit. Source: kubernetes v1.32
+ * pkg/volume/emptydir/empty_dir.go, calculateEmptyDirMemorySize.
  */
 export function emptyDirectory(
   { self, options, boots }: KubeletContext,

@@ -7,8 +7,9 @@ import { machineDirectory, type VolumeFiles } from './machine-directories.ts';
 const CHARACTER_DEVICE = /^dev\/(null|zero|u?random|fuse|tty|kmsg|net\/tun)$/;
 
 /**
- * A path of the machine in a pod, or why it is not what the pod says that it is. What is missing is made: a file where the type says so, else a directory.
- * Source: kubernetes v1.32 pkg/volume/hostpath/host_path.go, checkTypeInternal.
+ * Returns a host path's files, or an error if the path doesn't match its declared type. A missing path is created as a
+ * file if the type says so, and otherwise as a directory. Source: kubernetes v1.32 pkg/volume/hostpath/host_path.go,
+ * checkTypeInternal.
  */
 export function hostPathFiles(
   context: KubeletContext,

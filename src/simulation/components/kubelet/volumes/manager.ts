@@ -26,7 +26,7 @@ import { nfsModule } from './lazy.ts';
 import type { VolumeFiles } from './machine-directories.ts';
 import { VolumeUsage, type VolumeUse } from './usage.ts';
 
-/** A volume of files that could not be written. */
+/** A volume whose files couldn't be written. */
 interface MountProblem {
   readonly volume: string;
   readonly problem: string;
@@ -37,14 +37,15 @@ const wordsOf = ({ volume, problem }: MountProblem): string =>
   `MountVolume.SetUp failed for volume "${volume}" : ${problem}`;
 
 const POD_VOLUMES = 'kubelet/pods';
-/** How often a pod that waits for its volumes is looked at. */
+/** The polling interval for a pod that's waiting for its volumes. */
 export const VOLUME_POLL_US = 300_000;
 
 /**
- * The volumes of the pods on this node and what is in them. Source: kubernetes v1.32 pkg/kubelet/volumemanager, pkg/volume.
+ * Manages the volumes of this node's pods and their contents. Source: kubernetes v1.32 pkg/kubelet/volumemanager,
+ * pkg/volume.
  */
 export class VolumeManager {
-  /** By pod and volume; on the disk, so that containers and a new kubelet see the same files. */
+  /** Keyed by pod and volume and stored on disk, so that containers and a restarted kubelet see the same files. */
   private readonly pods: Map<string, Map<string, VolumeFiles>>;
   private readonly context: KubeletContext;
   private readonly configs: ConfigSource;
@@ -70,7 +71,7 @@ export class VolumeManager {
     this.accounts = new AccountVolumes(context);
   }
 
-  /** Makes the node's CSI drivers known. */
+  /** Registers the node's CSI drivers. */
   registerPlugins(nodeUid: string): Process<void> {
     return this.plugins.register(nodeUid);
   }
@@ -80,7 +81,10 @@ export class VolumeManager {
     return this.claims.inUse();
   }
 
-  /** Sets up what is not there yet, for as long as `isWanted`. Answers the volumes that could not be. Only kinds that somebody can look into have files. */
+  /**
+   * Mounts the missing volumes while `isWanted` holds, and returns the failures. Only volume types with readable
+   * contents get files.
+   */
   *mount(pod: PodObject, isWanted: () => boolean): Process<readonly MountFailure[]> {
     const problems: MountFailure[] = [];
     const volumes = pod.spec!.volumes ?? [];
@@ -104,12 +108,12 @@ export class VolumeManager {
     return failure === undefined ? problems : [...problems, failure];
   }
 
-  /** Before somebody looks into a pod's containers: its token, if it has one. */
+  /** Fills the pod's token volume, if it has one, before its containers are accessed. */
   fillAccount(pod: PodObject): Process<void> {
     return this.accounts.fill(pod, (volume) => this.projected(pod, volume));
   }
 
-  /** What a container sees of the pod's volumes, or undefined when it mounts none. `expand` puts its variables into a text. */
+  /** Returns a container's mounts, or undefined if it has none. `expand` substitutes its environment variables. */
   mounts(
     pod: PodObject,
     spec: PodSpec['containers'][number],
@@ -137,12 +141,12 @@ export class VolumeManager {
     return mounts.sort((a, b) => b.containerPath.length - a.containerPath.length);
   }
 
-  /** What is known of the room that a pod's volumes take. */
+  /** Returns the last measured usage of a pod's volumes. */
   usage(pod: PodObject): readonly VolumeUse[] {
     return this.measured.of(pod, this.pods.get(pod.metadata.uid!));
   }
 
-  /** Whether more has been written since. */
+  /** Returns whether the volumes were written to since they were measured. */
   isUsageStale(pod: PodObject): boolean {
     return this.measured.isStale(pod, this.pods.get(pod.metadata.uid!));
   }
@@ -156,7 +160,7 @@ export class VolumeManager {
     this.claims.unmount(uid);
   }
 
-  /** Writes anew what follows something that changed. Containers that mounted a part of it keep what they had. */
+  /** Rewrites the volumes whose source changed. Containers with a subPath mount keep the old contents. */
   private *refresh(pod: PodObject, mounted: ReadonlyMap<string, VolumeFiles>): Process<void> {
     for (const volume of pod.spec!.volumes ?? []) {
       const files = canChange(volume) ? mounted.get(volume.name) : undefined;
@@ -265,7 +269,7 @@ export class VolumeManager {
   }
 }
 
-/** After a reboot what lay in memory is set up anew. */
+/** Drops memory-backed volumes after a reboot, so that they're recreated. */
 function forgetLost(volumes: Map<string, VolumeFiles>, boots: number): void {
   for (const [name, files] of volumes)
     if (files instanceof EmptyDirectory && files.boot !== undefined && files.boot !== boots) volumes.delete(name);
@@ -276,7 +280,7 @@ const isWrittenByKubelet = ({ configMap, secret, projected, downwardAPI }: Volum
 const isReadOnly = (volume: Volume): boolean =>
   (volume.persistentVolumeClaim ?? volume.nfs)?.readOnly === true || isWrittenByKubelet(volume);
 
-/** The part of a volume below a path, or the one file that the path names, as it is now: what the kubelet writes anew does not reach it. */
+/** Copies a subPath of a volume, either a directory or one file. Later updates by the kubelet don't reach the copy. */
 function copyOf(files: VolumeFiles, path: string): VolumeFiles {
   const part: VolumeFiles = new Map();
   const whole = files.get(path);

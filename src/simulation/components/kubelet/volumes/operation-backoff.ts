@@ -3,10 +3,13 @@ import type { KubeletContext } from '../context.ts';
 
 const FIRST_US = 500_000;
 const LAST_US = 122_000_000;
-/** How soon a pod that is told to go stops waiting. */
+/** The polling interval, which bounds how long a terminating pod keeps waiting. */
 const LOOK_US = 500_000;
 
-/** The pause after a failed operation on a pod's volumes, doubled each time. Source: kubernetes v1.32 pkg/util/goroutinemap/exponentialbackoff. */
+/**
+ * The exponential backoff after a failed operation on a pod's volumes. Source: kubernetes v1.32
+ * pkg/util/goroutinemap/exponentialbackoff.
+ */
 export class OperationBackoff {
   private readonly context: KubeletContext;
   private pauseUs = FIRST_US;
@@ -15,7 +18,7 @@ export class OperationBackoff {
     this.context = context;
   }
 
-  /** Waits for the end of the pause or for `untilUs`, and no longer than `isWanted` holds. */
+  /** Waits until the backoff ends, `untilUs` passes, or `isWanted` returns false. */
   *wait(isWanted: () => boolean, untilUs = Infinity): Process<void> {
     const { context } = this;
     const endUs = Math.min(context.nowUs + this.pauseUs, untilUs);

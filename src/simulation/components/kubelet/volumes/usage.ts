@@ -2,7 +2,7 @@ import type { KubeletContext, PodObject } from '../context.ts';
 import { EmptyDirectory } from './empty-dir.ts';
 import type { VolumeFiles } from './machine-directories.ts';
 
-/** What a volume takes. `isEphemeral`: on the node's disk, and gone with the pod. */
+/** A volume's usage. `isEphemeral` means that it's on the node's disk and is deleted with the pod. */
 export interface VolumeUse {
   readonly name: string;
   readonly bytes: number;
@@ -17,7 +17,10 @@ interface Measured {
 const PERIOD_US = 60_000_000;
 const NOTHING: readonly VolumeUse[] = Object.freeze([]);
 
-/** Adds up the files of pods' volumes, each pod's every one to two minutes. Source: kubernetes v1.32 pkg/kubelet/server/stats/volume_stat_calculator.go. */
+/**
+ * Measures each pod's volumes every one to two minutes. Source: kubernetes v1.32
+ * pkg/kubelet/server/stats/volume_stat_calculator.go.
+ */
 export class VolumeUsage {
   private readonly measured = new Map<string, Measured>();
   private readonly context: KubeletContext;
@@ -37,7 +40,7 @@ export class VolumeUsage {
     return volumes;
   }
 
-  /** Whether what is known of a pod is no longer true. */
+  /** Returns whether a pod's last measurement is out of date. */
   isStale(pod: PodObject, files: ReadonlyMap<string, VolumeFiles> | undefined): boolean {
     const known = this.measured.get(pod.metadata.uid!);
     return (
