@@ -57,14 +57,14 @@ function removeUnused(cache) {
 /** Returns the path of the server's bundle. */
 export async function serverBundle() {
   const cache = join(root, 'node_modules', '.cache', 'kubeglass', 'server');
-  const build = (outDir) => bundle(join(root, 'src/hosts/node/main.ts'), { outDir });
-  return join(await cachedBuild(cache, serverFingerprint, build), 'main.mjs');
+  const build = (outDir) => bundle(join(root, 'src/hosts/node/cli.ts'), { outDir });
+  return join(await cachedBuild(cache, serverFingerprint, build), 'cli.mjs');
 }
 
 /**
  * Installs and builds what is missing. Throws when that fails.
  * @param {{ page: boolean }} wanted `page`: whether dist/ is needed too
- * @returns {Promise<typeof import('../src/hosts/node/main.ts')>}
+ * @returns {Promise<typeof import('../src/hosts/node/cli.ts')>}
  */
 export async function freshServer({ page }) {
   ensureReady();

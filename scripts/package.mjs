@@ -1,7 +1,8 @@
 // Builds what the package holds: dist/, the page, and server/, which needs no packages. npm runs this before it packs (`prepack`), and when somebody
 // installs from a git URL (`prepare`). It also runs `prepare` after each `npm install` in a checkout, where `npm start` builds when that is needed.
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { isAbsolute, join, relative } from 'node:path';
+import { commandUsages } from '../bin/commands.mjs';
 import { dist, ensureBuilt } from './fresh-build.mjs';
 import { licences } from './licences-plugin.mjs';
 import { bundle } from './run-ts.mjs';
@@ -51,9 +52,10 @@ if (process.env.npm_lifecycle_event !== 'prepare' || !isCalledHere()) {
   ensureBuilt();
   const bundled = licences();
   const outDir = join(root, 'server');
-  await bundle(join(root, 'src/hosts/node/main.ts'), {
+  await bundle(join(root, 'src/hosts/node/cli.ts'), {
     outDir,
     plugins: [bundled.plugin(), importSharedChunks(), minified],
   });
+  for (const [name, text] of commandUsages()) writeFileSync(join(outDir, `${name}.usage.txt`), `${text}\n`);
   bundled.write(join(outDir, 'licences.txt'));
 }

@@ -118,15 +118,14 @@ export type ImportRefusal =
   | { readonly code: 'too-large'; readonly limit: keyof typeof IMPORT_LIMITS }
   | { readonly code: 'empty' | 'helm-chart' | 'kubeconfig'; readonly problems: readonly ImportProblem[] };
 
-/** Asks a new simulation worker to try an import. */
+/** The input of the `import` job. */
 export interface ImportRequest {
-  readonly type: 'import';
   readonly files: readonly ImportFile[];
   readonly options: ImportOptions;
 }
 
 /**
- * The worker replies with `refused`, or with `planned` and later `imported`. The planned session is the result's, unless
+ * The job ends with `refused`, or reports `planned` and ends with `imported`. The planned session is the result's, unless
  * the pods take unusually long to start, so the page can prefetch it during the trial.
  */
 export type ImportReply =

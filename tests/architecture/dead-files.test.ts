@@ -11,7 +11,7 @@ const entries = [
   'offline/service-worker.ts',
   'embed/main.ts',
   'hosts/worker/worker.ts',
-  'hosts/node/main.ts',
+  'hosts/node/cli.ts',
   // Started by `npm start`.
   'hosts/node/static-server.ts',
 ];

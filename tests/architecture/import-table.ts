@@ -18,7 +18,7 @@ const ui = ['react', 'react-dom', 'i18next', 'framer-motion', 'radix-ui', 'zusta
 const editor = ['codemirror', '@codemirror', '@lezer', '@replit/codemirror-vim'];
 const charts = ['d3-scale', 'd3-shape', '@tanstack/react-virtual'];
 const terminal = ['@xterm', 'xterm-readline', 'dompurify'];
-const onNode = ['features/*/logic', 'hosts/node', 'session', 'simulation/cluster', 'protocol', 'yaml'];
+const onNode = ['features/*/logic', 'hosts/node', 'session/**', 'simulation/cluster', 'protocol', 'yaml'];
 const view = [
   'app/registry/faults',
   'app/registry/stand-ins',
@@ -77,16 +77,17 @@ export const importTable: readonly Room[] = [
     typesOnly: ['simulation/apimachinery'],
     packages: [...types, 'zod', 'fflate'],
   },
+  { room: 'session/jobs', mayImport: [], packages: [] },
   { room: 'session', mayImport: ['simulation/cluster', 'protocol', 'features/*/logic'], packages: [] },
   {
     room: 'features/*/logic',
     // Lessons and the drill read objects with the simulation's own functions.
-    mayImport: ['features/*/logic', 'session', 'simulation/**', 'protocol', 'yaml'],
+    mayImport: ['features/*/logic', 'session/**', 'simulation/**', 'protocol', 'yaml'],
     packages: [...types, 'js-yaml', 'markdown-it', 'markdown-it-cjk-friendly', 'zod'],
   },
   {
     room: 'features/*/page',
-    mayImport: ['features/*/page', 'features/*/logic', 'app/**', 'embed', 'protocol', 'yaml'],
+    mayImport: ['features/*/page', 'features/*/logic', 'session/jobs', 'app/**', 'embed', 'protocol', 'yaml'],
     packages: [...ui, ...editor, 'js-yaml', 'gifenc', 'uqr'],
   },
   { room: 'features/*/text', mayImport: ['app/i18n'], packages: [] },
@@ -94,12 +95,12 @@ export const importTable: readonly Room[] = [
   { room: 'features/*/server', mayImport: onNode, packages: ['node:', 'hono', '@hono/node-server', 'zod'] },
   {
     room: 'hosts/worker',
-    mayImport: ['session', 'features/*/logic', 'simulation/cluster', 'protocol'],
+    mayImport: ['session/**', 'simulation/cluster', 'protocol'],
     packages: ['fflate', 'idb'],
   },
   {
     room: 'hosts/node',
-    mayImport: [...onNode, 'features/*/command', 'features/*/server'],
+    mayImport: ['session/**', 'simulation/cluster', 'protocol', 'yaml'],
     packages: ['node:', 'hono', '@hono/node-server', '@peculiar/x509', 'reflect-metadata', 'ws'],
   },
   { room: 'hosts/*', mayImport: ['simulation/cluster', 'protocol'], packages: ['node:'] },

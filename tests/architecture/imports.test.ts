@@ -7,7 +7,9 @@ const testPackages = ['vitest', 'fast-check', 'node:', '@testing-library/', 'fak
 function complaintsOf(file: string): string[] {
   // A feature's integration tests, like those in tests/, may import anything.
   if (file.includes('/tests/')) return [];
-  return importsOf(file).flatMap(({ specifier, target, typeOnly }) => {
+  return importsOf(file).flatMap(({ specifier, target, typeOnly, isGlob }) => {
+    // This is how hosts find jobs, commands and plug-ins without naming a feature.
+    if (isGlob && file.startsWith('hosts/')) return [];
     if (target === undefined) {
       if (isTest(file) && testPackages.some((name) => specifier === name || specifier.startsWith(name))) return [];
       return packageObjection(file, specifier) ?? [];

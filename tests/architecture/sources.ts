@@ -11,6 +11,8 @@ export interface Import {
   readonly typeOnly: boolean;
   /** An `import()` or a worker's URL, which loads nothing while the file itself is evaluated. */
   readonly isDynamic?: boolean;
+  /** A file that `import.meta.glob` finds by its name, so the importer works without it. */
+  readonly isGlob?: boolean;
   /** From src/ ('simulation/engine/queue.ts'); undefined for a package. */
   readonly target: string | undefined;
 }
@@ -53,7 +55,16 @@ function parseImports(file: string): Import[] {
   );
   for (const [, specifier] of text.matchAll(/(?:\bimport\(\s*|new URL\(\s*)['"]([^'"]+)['"]/g))
     found.push({ ...resolved(file, specifier!, false), isDynamic: true });
+  for (const [, pattern] of text.matchAll(/import\.meta\.glob(?:<.*>)?\(\s*'([^']+)'/g))
+    for (const target of matching(resolved(file, pattern!, false).target!))
+      found.push({ specifier: pattern!, typeOnly: false, isDynamic: true, isGlob: true, target });
   return found;
+}
+
+/** The source files that match a pattern in which `*` stands for part of a name. */
+function matching(pattern: string): string[] {
+  const expression = new RegExp(`^${pattern.replaceAll('.', '\\.').replaceAll('*', '[^/]*')}$`);
+  return sourceFiles().filter((file) => expression.test(file));
 }
 
 type ModuleStatement = ts.ImportDeclaration | ts.ExportDeclaration;

@@ -1,4 +1,6 @@
 // `kubeglass serve` for class.ts. It sends its address to the parent process, and answers any message with its usage.
+import { serveClass } from '../../src/features/classroom/server/classroom.plugin.ts';
+import { ClassStore } from '../../src/features/classroom/server/state.ts';
 import { main } from '../../src/hosts/node/main.ts';
 
 export interface ServerUsage {
@@ -8,11 +10,12 @@ export interface ServerUsage {
   readonly peakMiB: number;
 }
 
-const server = await main(process.argv.slice(2), '');
+const store = new ClassStore();
+const server = await main(process.argv.slice(2), '', [(context) => serveClass(context, store)]);
 if (!server) process.exit(1);
 process.on('message', () => {
   const { userCPUTime, systemCPUTime, maxRSS } = process.resourceUsage();
   process.send!({ cpuMs: (userCPUTime + systemCPUTime) / 1000, peakMiB: maxRSS / 1024 } satisfies ServerUsage);
 });
 process.on('disconnect', () => process.exit(0));
-process.send!({ url: server.url, code: server.class!.code });
+process.send!({ url: server.url, code: store.state.code });

@@ -2,6 +2,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { dist } from '../../scripts/fresh-build.mjs';
 import { parseServeOptions } from '../../src/hosts/node/options.ts';
 import { startServer } from '../../src/hosts/node/server.ts';
+import { plugins } from '../harness/server-plugins.ts';
 import { findings } from './accessibility.ts';
 import { coursePage } from './course-page.ts';
 import { Kubeglass } from './page.ts';
@@ -121,6 +122,7 @@ test('a teacher picks a lesson, a language and a theme under Share, and her page
 test('a served page is shown in the frames of the sites that were named, and in no other', async () => {
   const server = await startServer(parseServeOptions(['--port', '0', '--framed-by', 'http://localhost:*']), {
     appFolder: dist,
+    plugins,
     onCrash: (error) => {
       throw error;
     },

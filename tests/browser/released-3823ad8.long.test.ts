@@ -2,6 +2,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { dist } from '../../scripts/fresh-build.mjs';
 import { parseServeOptions } from '../../src/hosts/node/options.ts';
 import { startServer } from '../../src/hosts/node/server.ts';
+import { plugins } from '../harness/server-plugins.ts';
 import { type Route, samplesOf } from '../released/artefacts.ts';
 import { Kubeglass } from './page.ts';
 import { nodesAre, state } from './steps.ts';
@@ -82,7 +83,11 @@ test('both embed snippets show their content, and the element sends its events',
 
 test('the server still has its static files, and --framed-by is in the header', async () => {
   const options = parseServeOptions(['--port', '0', '--framed-by', 'https://course.example']);
-  const server = await startServer(options, { appFolder: dist, onCrash: (error) => expect.unreachable(String(error)) });
+  const server = await startServer(options, {
+    appFolder: dist,
+    plugins,
+    onCrash: (error) => expect.unreachable(String(error)),
+  });
   onTestFinished(() => server.close());
   expect((await fetch(server.url)).headers.get('content-security-policy')).toContain('https://course.example');
   for (const { path } of jsonOf<readonly Route[]>('routes.json'))

@@ -10,6 +10,7 @@ import { serveFolder } from '../../src/hosts/node/static-server.ts';
 import { kubeconfigFor } from '../../src/hosts/node/kubeconfig.ts';
 import { parseServeOptions } from '../../src/hosts/node/options.ts';
 import { type RunningServer, startServer } from '../../src/hosts/node/server.ts';
+import { plugins } from '../harness/server-plugins.ts';
 import { sharedBrowser } from './shared-browser.ts';
 
 const kubectlThere = spawnSync('kubectl', ['version', '--client']).status === 0;
@@ -32,6 +33,7 @@ afterAll(async () => {
 async function serve(port: number): Promise<RunningServer> {
   const started = await startServer(parseServeOptions(['--port', String(port), '--nodes', '3'])!, {
     appFolder: dist,
+    plugins,
     onCrash: (error) => crashes.push(error),
   });
   writeFileSync(join(folder, 'config'), kubeconfigFor(started.url));

@@ -3,6 +3,7 @@ import { main } from '../../src/hosts/node/main.ts';
 import { HangPolicy } from '../../src/protocol/index.ts';
 import { Cluster } from '../../src/simulation/cluster/cluster.ts';
 import { CRASH, injectHang } from './hang.ts';
+import { plugins } from './server-plugins.ts';
 
 injectHang();
 HangPolicy.prototype.limitMs = () => 1_500;
@@ -11,4 +12,4 @@ Cluster.prototype.execute = function (command, onResult) {
   if (command.type === 'terminal' && command.input === `${CRASH}\n`) throw new Error('injected crash');
   execute.call(this, command, onResult);
 };
-await main(process.argv.slice(2), '');
+await main(process.argv.slice(2), '', plugins);

@@ -12,6 +12,7 @@ import { createServerFeed, withServerFeed } from '../../src/app/state/server-fee
 import { requestsTo, type ServerRequest } from '../../src/features/classroom/page/server-request.ts';
 import { parseServeOptions } from '../../src/hosts/node/options.ts';
 import { type RunningServer, startServer } from '../../src/hosts/node/server.ts';
+import { plugins } from '../harness/server-plugins.ts';
 import { freshSession, type HostMessage, type SessionFile } from '../../src/protocol/index.ts';
 import { builtInLesson } from '../harness/lessons.ts';
 import { openTab, type Tab } from '../harness/tab.ts';
@@ -26,7 +27,7 @@ const BROWSER_COPY = 'kubeglass.served-slides';
 
 let server: RunningServer;
 beforeAll(async () => {
-  server = await startServer(options, { onCrash: (error) => expect.fail(String(error)) });
+  server = await startServer(options, { plugins, onCrash: (error) => expect.fail(String(error)) });
 });
 afterAll(async () => {
   vi.unstubAllGlobals();
@@ -204,7 +205,7 @@ test('slides that are inserted with a cluster of their own stay in the deck of t
 
 test("in a class, a student's controls are off, and the teacher's command in the past starts no branch", async () => {
   const flags = ['--headless', '--port', '0', '--nodes', '1', '--token', TOKEN, '--class'];
-  const room = await startServer(parseServeOptions(flags), { onCrash: (error) => expect.fail(String(error)) });
+  const room = await startServer(parseServeOptions(flags), { plugins, onCrash: (error) => expect.fail(String(error)) });
   onTestFinished(() => room.close());
   const { code } = (await requestsTo(`${room.url}/kubeglass/v1`, teacher)('GET', 'class')).body;
   const joined = await fetch(`${room.url}/kubeglass/v1/class/join`, {

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { flags } from '../../src/hosts/node/options.ts';
 
@@ -9,10 +9,16 @@ const repository = join(import.meta.dirname, '../..');
 const read = (file: string): string => readFileSync(join(repository, file), 'utf8');
 const { version, dependencies } = JSON.parse(read('package.json')) as { version: string; dependencies?: object };
 
-/** What the package holds before anything is built, away from every node_modules. */
+const featureFiles = readdirSync(join(repository, 'src/features'), { recursive: true, encoding: 'utf8' })
+  .map((file) => join('src/features', file))
+  .sort();
+const usageFiles = featureFiles.filter((file) => file.endsWith('.usage.txt'));
+
+/** What the help needs of a checkout, away from every node_modules. */
 const bare = mkdtempSync(join(tmpdir(), 'kubeglass-bare-'));
 beforeAll(() => {
   for (const path of ['bin', 'package.json']) cpSync(join(repository, path), join(bare, path), { recursive: true });
+  for (const file of usageFiles) cpSync(join(repository, file), join(bare, file));
 });
 afterAll(() => rmSync(bare, { recursive: true }));
 
@@ -21,7 +27,18 @@ const kubeglass = (...argv: string[]): string =>
 
 test('--version and --help need nothing but Node', () => {
   expect(kubeglass('--version')).toBe(`${version}\n`);
-  for (const argv of [['--help'], ['serve', '-h']]) expect(kubeglass(...argv)).toBe(read('bin/usage.txt'));
+  const sections = ['bin/usage.txt', ...usageFiles].map((file) => read(file).trimEnd()).sort();
+  for (const argv of [['--help'], ['serve', '-h']])
+    expect(
+      kubeglass(...argv)
+        .trimEnd()
+        .split('\n\n')
+        .sort(),
+    ).toEqual(sections);
+});
+
+test.each(featureFiles.filter((file) => file.endsWith('.command.ts')))('%s has a help text of its own', (file) => {
+  expect(kubeglass(basename(file, '.command.ts'), '--help')).toBe(read(file.replace(/command\.ts$/, 'usage.txt')));
 });
 
 test('the lock file has the version of package.json', () => {

@@ -10,6 +10,7 @@ import { decodeShareLink } from '../../src/app/state/session/share-link.ts';
 import { createAppStore } from '../../src/app/state/index.ts';
 import { flags, parseServeOptions } from '../../src/hosts/node/options.ts';
 import { startServer } from '../../src/hosts/node/server.ts';
+import { plugins } from '../harness/server-plugins.ts';
 import { catalog } from '../../src/features/lesson/page/course/catalog.ts';
 import { foulOf } from '../../src/features/storm/logic/rules.ts';
 import { type Checked, parseSessionFile, type SessionFile, stormDayOf } from '../../src/protocol/index.ts';
@@ -169,7 +170,7 @@ test('every flag still exists', () => {
 test('every control route returns at least what it did', async () => {
   const argv = ['--port', '0', '--headless', '--speed', 'auto', '--scenario', released('cloud.yaml')];
   const crashes: unknown[] = [];
-  const server = await startServer(parseServeOptions(argv), { onCrash: (error) => void crashes.push(error) });
+  const server = await startServer(parseServeOptions(argv), { plugins, onCrash: (error) => void crashes.push(error) });
   onTestFinished(() => server.close());
   for (const { method, path, body, answer = {}, fields = [] } of jsonOf<readonly Route[]>('routes.json')) {
     if (!path.startsWith('/kubeglass/')) continue;

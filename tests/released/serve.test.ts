@@ -3,6 +3,7 @@ import { WebSocket } from 'ws';
 import { kubeconfigFor } from '../../src/hosts/node/kubeconfig.ts';
 import { parseServeOptions } from '../../src/hosts/node/options.ts';
 import { type RunningServer, startServer } from '../../src/hosts/node/server.ts';
+import { plugins } from '../harness/server-plugins.ts';
 import type { HostMessage, ViewerMessage } from '../../src/protocol/index.ts';
 import { expected, jsonOf, released } from './artefacts.ts';
 
@@ -20,6 +21,7 @@ let server: RunningServer;
 beforeAll(async () => {
   const options = ['--port', '0', '--headless', '--speed', '1', '--scenario', released('scenario.yaml')];
   server = await startServer(parseServeOptions(options)!, {
+    plugins,
     onCrash: (error) => {
       throw error;
     },

@@ -3,11 +3,8 @@ import { DataDirectory } from './data/data-directory.ts';
 import { writeKubeconfig } from './kubeconfig-file.ts';
 import { kubeconfigFor } from './kubeconfig.ts';
 import { parseServeOptions, type ServeOptions, UsageError } from './options.ts';
-import { type RunningServer, startServer } from './server.ts';
-
-export { runDrillCommand as drill } from '../../features/drill/command/command.ts';
-export { runGradeCommand as grade } from '../../features/homework/command/command.ts';
-export { runLessonCommand as lesson } from '../../features/lesson/command/command.ts';
+import type { ServerPlugin } from './plugin.ts';
+import { type RunningServer, type ServerSurroundings, startServer } from './server.ts';
 
 function onCrash(error: unknown): void {
   console.error(error instanceof Error ? error.stack : String(error));
@@ -30,27 +27,25 @@ const HOLLOW_NODES =
   "The nodes are hollow: they report pods as Running but don't pull images or run programs.\n" +
   'For nodes that do, start without --nodes, or use a --scenario file without "hollow: true".';
 
-const classGreeting = ({ token, code }: NonNullable<RunningServer['class']>, url: string, outside?: string) => [
-  `Teacher's link (keep it secret): ${url}/?token=${encodeURIComponent(token)}`,
-  `Students open ${outside ?? url}/ and enter the join code ${code}`,
-  ...(outside ? [] : ['Only this machine can connect. To let students in, start with --host 0.0.0.0.']),
-];
-
 /** The startup message, with the URLs for this machine and for others. */
-function greeting({ url, port, class: joining }: RunningServer, { host, kubeconfig, session }: ServeOptions): string {
+function greeting({ url, port, hooks }: RunningServer, { host, kubeconfig, session }: ServeOptions): string {
   const [scheme] = url.split(':');
   const outside = outsideAddress(host);
   const others = outsideNames(host).map((name) => urlOf(scheme!, name, port));
   return [
     `Kubeglass is at ${url}/${kubeconfig === undefined ? '' : `, its kubeconfig at ${kubeconfig}`}`,
     ...(others.length > 0 && others[0] !== url ? [`From other machines: ${others.join(', ')}`] : []),
-    ...(joining ? classGreeting(joining, url, outside && urlOf(scheme!, outside, port)) : []),
+    ...hooks.flatMap((one) => one.greeting?.(url, outside && urlOf(scheme!, outside, port)) ?? []),
     ...(session.topology.hollow ? [HOLLOW_NODES] : []),
   ].join('\n');
 }
 
-async function open(options: ServeOptions, appFolder: string, data?: DataDirectory): Promise<RunningServer> {
-  const server = await startServer(options, { appFolder, onCrash, ...data?.surroundings });
+async function open(
+  options: ServeOptions,
+  surroundings: ServerSurroundings,
+  data?: DataDirectory,
+): Promise<RunningServer> {
+  const server = await startServer(options, { ...surroundings, ...data?.surroundings });
   try {
     if (options.kubeconfig !== undefined) writeKubeconfig(options.kubeconfig, kubeconfigFor(server.apiUrl, server.pki));
     data?.record(server, onDiskFailure);
@@ -66,13 +61,17 @@ async function open(options: ServeOptions, appFolder: string, data?: DataDirecto
  * Runs `kubeglass serve …`. `appFolder` contains the built page. Resolves once the server is listening. On failure,
  * prints the reason and resolves with undefined.
  */
-export async function main(argv: readonly string[], appFolder: string): Promise<RunningServer | undefined> {
+export async function main(
+  argv: readonly string[],
+  appFolder: string,
+  plugins: readonly ServerPlugin[] = [],
+): Promise<RunningServer | undefined> {
   try {
     const given = parseServeOptions(argv);
     const data = given.data && new DataDirectory(given.data.path, given);
     if (data) process.once('exit', () => data.close());
     const options = data?.options ?? given;
-    const server = await open(options, appFolder, data);
+    const server = await open(options, { appFolder, onCrash, plugins }, data);
     console.log(greeting(server, options) + (data ? `\n${data.summary}` : ''));
     return server;
   } catch (error) {

@@ -11,21 +11,13 @@ import { StreamHandler } from './api/streams/handler.ts';
 import { type Identity, makePki, type Pki } from './auth/certificates.ts';
 import { Authenticator, VIEWERS_ONLY_WATCH } from './auth/authenticator.ts';
 import { hasSecrets } from './auth/secret-access.ts';
-import { MAX_STUDENT_BYTES } from '../../features/classroom/server/allowance.ts';
-import { studentApiLimits } from '../../features/classroom/server/api-limits.ts';
-import { Classroom } from '../../features/classroom/server/classroom.ts';
-import { adoptSlides } from '../../features/classroom/server/deck.ts';
-import { classRefusal } from '../../features/classroom/server/gate.ts';
-import { memberOf } from '../../features/classroom/server/member.ts';
-import { Seat } from '../../features/classroom/server/seat.ts';
-import { ClassStore } from '../../features/classroom/server/state.ts';
-import { controlRoutes, type ControlState } from './control/routes.ts';
+import { controlRoutes } from './control/routes.ts';
 import { ServerHost } from './server-host.ts';
 import { type Door, refusal } from './guard.ts';
 import { listen } from './listen.ts';
 import type { ServeOptions } from './options.ts';
 import { pageRoutes } from './page.ts';
-import { isAnswer } from '../../features/classroom/server/polls.ts';
+import type { AccessControl, PluginStorage, ServerHooks, ServerPlugin } from './plugin.ts';
 import { VIEWER_PATH, ViewerHandler } from './viewers/handler.ts';
 import { Viewers } from './viewers/viewers.ts';
 
@@ -37,20 +29,21 @@ export interface RunningServer {
   readonly apiUrl: string;
   /** With --tls: the certificates. */
   readonly pki: Pki | undefined;
-  /** With --class: the teacher's token, and the join code when the server started. */
-  readonly class: { readonly token: string; readonly code: string } | undefined;
+  /** What the plug-ins added. */
+  readonly hooks: readonly ServerHooks[];
   /** Milliseconds since the cluster started. */
   virtualTimeMs(): number;
   close(): Promise<void>;
 }
 
-interface ServerSurroundings {
+export interface ServerSurroundings {
   /** The folder of the built page. If it's undefined or doesn't exist, no page is served. */
   readonly appFolder?: string;
   /** Called when the simulation violates an invariant. The simulation has stopped. */
   readonly onCrash: (error: unknown) => void;
-  /** The students, slides and polls. By default, there are none yet. */
-  readonly classStore?: ClassStore;
+  /** What features add to the server. By default, nothing. */
+  readonly plugins?: readonly ServerPlugin[];
+  readonly storage?: PluginStorage;
   /** Called before the host's clock first runs. */
   readonly onHost?: (serverHost: ServerHost) => void;
   /** With --tls: the certificate authority of an earlier start. */
@@ -74,25 +67,27 @@ export async function startServer(options: ServeOptions, surroundings: ServerSur
       `serve: --scenario: at ${astrayUs / 1e6} s this session differs from the one that was saved, because the simulation has changed`,
     );
   const streams = new StreamHandler(serverHost);
-  const store = surroundings.classStore ?? new ClassStore();
-  if (store.state.slides.length === 0) adoptSlides(store, options.session.bookmarks);
-  const classroom = options.class ? new Classroom(serverHost, store) : undefined;
-  if (classroom) serverHost.limits = studentApiLimits(serverHost, classroom);
-  const token = options.token ?? (classroom && store.state.token);
-  const viewers = new ViewerHandler(new Viewers(serverHost, store, classroom));
   const pki = options.tls === true ? await makePki(namesOf(options.host), surroundings.authority) : undefined;
+  const { plugins = [], storage } = surroundings;
+  const hooks = plugins.map((plugin) => plugin({ serverHost, options, pki, storage }));
+  const access = hooks.find((one) => one.access)?.access;
+  // Otherwise nothing would protect the server, because --class doesn't require --token.
+  if (options.class && !access) {
+    serverHost.stop();
+    throw new Error("--class: this build of Kubeglass can't run a class");
+  }
+  const viewers = new ViewerHandler(new Viewers(serverHost, hooks));
   const scheme = pki === undefined ? 'http' : 'https';
+  const credentials = {
+    token: access?.token ?? options.token,
+    identify: access && ((key: string) => access.identify(key)),
+  };
   const gate: Gate = {
-    keeper: new Authenticator({ token, identify: classroom?.identify.bind(classroom) }, () =>
-      hasSecrets(serverHost.run),
-    ),
-    classroom,
+    keeper: new Authenticator(credentials, () => hasSecrets(serverHost.run)),
+    access,
     door: { anyName: !isLoopback(options.host), scheme },
   };
-  const server = serverFor(
-    pki,
-    listenerFor(serverHost, gate, { store, classroom, pki }, pageOf(options, surroundings)),
-  );
+  const server = serverFor(pki, listenerFor(serverHost, gate, hooks, pageOf(options, surroundings)));
   const doors: Doors = { gate, streams, viewers, mayTouch: surroundings.mayTouch ?? (() => true) };
   server.on('upgrade', (incoming, socket, head) => upgrade(doors, incoming, socket, head));
   try {
@@ -102,7 +97,7 @@ export async function startServer(options: ServeOptions, surroundings: ServerSur
       port,
       pki,
       url,
-      class: classroom && { token: token!, code: store.state.code },
+      hooks,
       apiUrl: pki === undefined ? url + gate.keeper.adminPath : url,
       virtualTimeMs: () => serverHost.nowUs / 1000,
       close: () => (streams.close(), viewers.close(), close(serverHost, server)),
@@ -123,7 +118,7 @@ const asksForJson = ({ headers }: IncomingMessage): boolean => headers.accept?.s
 interface Gate {
   readonly keeper: Authenticator;
   readonly door: Door;
-  readonly classroom: Classroom | undefined;
+  readonly access: AccessControl | undefined;
 }
 
 /** The names in the server certificate. */
@@ -168,30 +163,30 @@ const pageOf = (
 
 function listenerFor(
   serverHost: ServerHost,
-  { keeper, door, classroom }: Gate,
-  state: ControlState,
+  { keeper, door, access }: Gate,
+  hooks: readonly ServerHooks[],
   page: Hono | undefined,
 ): RequestListener {
-  const rest = getRequestListener(routesFor(serverHost, state, page).fetch);
+  const rest = getRequestListener(routesFor(serverHost, hooks, page).fetch);
   return (incoming, outgoing) => {
     const { host, origin } = incoming.headers;
     const { right, cookie, redirect } = keeper.admit(incoming);
     const api = apiPath.test(incoming.url!) || (incoming.url === '/' && (page === undefined || asksForJson(incoming)));
     const idle =
-      !classroom &&
+      !access &&
       !Authenticator.looks(incoming) &&
-      !isAnswer(incoming.method, incoming.url) &&
+      !hooks.some((one) => one.allowsWrite?.(incoming)) &&
       (right === 'viewer' || (right === 'subject' && !api))
         ? VIEWERS_ONLY_WATCH
         : undefined;
     const problem = refusal(host, origin, door) ?? idle;
     if (problem !== undefined) return refuse(outgoing, forbidden('', '', '', problem));
-    const denial = classroom && classRefusal(classroom, incoming, api);
+    const denial = access?.refusal(incoming, api);
     if (denial) return refuse(outgoing, denial);
     if (cookie !== undefined) outgoing.setHeader('set-cookie', cookie);
     if (redirect !== undefined)
       return void outgoing.writeHead(303, { location: redirect, 'cache-control': 'no-store' }).end();
-    const maxBytes = classroom && right !== 'admin' ? MAX_STUDENT_BYTES : undefined;
+    const maxBytes = right !== 'admin' ? access?.maxBodyBytes : undefined;
     if (api)
       return void knock(serverHost, incoming, outgoing, maxBytes).catch((error: unknown) => fail(outgoing, error));
     return void rest(incoming, outgoing);
@@ -213,11 +208,11 @@ function refuse(outgoing: ServerResponse, status: Status): void {
 
 function routesFor(
   serverHost: ServerHost,
-  state: ControlState,
+  hooks: readonly ServerHooks[],
   page: Hono | undefined,
 ): Hono<{ Bindings: HttpBindings }> {
   const app = new Hono<{ Bindings: HttpBindings }>();
-  app.route('/kubeglass/v1', controlRoutes(serverHost, state));
+  app.route('/kubeglass/v1', controlRoutes(serverHost, hooks));
   if (page !== undefined) app.route('/', page);
   app.all('/*', (c) => c.text('404 page not found\n', 404));
   return app;
@@ -241,13 +236,12 @@ function upgrade(
   const { host, origin } = incoming.headers;
   const { right } = gate.keeper.admit(incoming);
   if (refusal(host, origin, gate.door) !== undefined) return turnAway(socket, '403 Forbidden');
-  const { classroom } = gate;
-  const denial = classroom && classRefusal(classroom, incoming, incoming.url !== VIEWER_PATH);
+  const { access } = gate;
+  const denial = access?.refusal(incoming, incoming.url !== VIEWER_PATH);
   if (denial) return turnAway(socket, `${denial.code} ${denial.reason}`);
   if (incoming.url === VIEWER_PATH) {
-    const seat = classroom && new Seat(classroom, memberOf(incoming));
-    if (seat?.allowance && seat.allowance.pages >= seat.allowance.maxPages)
-      return turnAway(socket, '429 Too Many Requests');
+    const seat = access?.seatFor(incoming);
+    if (access && !seat) return turnAway(socket, '429 Too Many Requests');
     return viewers.upgrade(incoming, socket, head, right !== 'admin' || !mayTouch(incoming), seat);
   }
   if (right === 'viewer' || !streams.upgrade(incoming, socket, head))

@@ -1,6 +1,3 @@
-import type { GradeRequest } from '../../features/homework/logic/messages.ts';
-import type { ImportRequest } from '../../protocol/import.ts';
-import type { DrillRequest } from '../../features/drill/logic/types.ts';
 import {
   buffersOf,
   shop,
@@ -10,7 +7,10 @@ import {
   type ViewerMessage,
   type WorkerName,
 } from '../../protocol/index.ts';
+import { answerJob, type JobFile, type JobRequest } from '../../session/jobs/job.ts';
 import { WorkerHost } from './worker-host.ts';
+
+const jobs = import.meta.glob<JobFile>('../../features/*/logic/*.job.ts');
 
 /** A prefetched session and its buffered messages. Null if there is none or the page has started it. */
 let prefetched: { readonly session: SessionFile; readonly untold: HostMessage[] } | null = null;
@@ -32,7 +32,7 @@ const workerHost = new WorkerHost({
   },
   nowMs: () => performance.now(),
   // Vite replaces this with true under `npm run dev`, and with false in a build.
-  freeze: (import.meta as { env?: { DEV?: boolean } }).env?.DEV === true,
+  freeze: import.meta.env.DEV,
   later,
 });
 
@@ -90,26 +90,14 @@ function tellLife(): void {
     .catch(() => undefined);
 }
 
-/** Grading uses this worker, because a worker of its own would put the simulation in the build twice. */
-function startGrading(request: GradeRequest): void {
+/** Jobs use this worker, because a worker of their own would put the simulation in the build twice. */
+function startJob(request: JobRequest): void {
   drop();
-  import('./grading.ts').then(({ grade }) => grade(request)).catch(reportError);
+  void answerJob(jobs, request, (reply) => self.postMessage(reply));
 }
 
-function startImport(request: ImportRequest): void {
-  drop();
-  import('./importing.ts').then(({ answerImport }) => answerImport(request)).catch(reportError);
-}
-
-function startDrill(request: DrillRequest): void {
-  drop();
-  import('./drill.ts').then(({ drill }) => drill(request)).catch(reportError);
-}
-
-self.onmessage = ({ data }: MessageEvent<ViewerMessage | Foresight | GradeRequest | ImportRequest | DrillRequest>) => {
-  if (data.type === 'import') return startImport(data);
-  if (data.type === 'grade') return startGrading(data);
-  if (data.type === 'drill') return startDrill(data);
+self.onmessage = ({ data }: MessageEvent<ViewerMessage | Foresight | JobRequest>) => {
+  if (data.type === 'job') return startJob(data);
   if (data.type === 'foresee') return prefetch(data.session);
   tellLife();
   if (!isBegun(data)) workerHost.receive(data);

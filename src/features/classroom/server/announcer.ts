@@ -1,6 +1,7 @@
-import type { Viewer } from '../../../hosts/node/viewers/viewer.ts';
+import type { ConnectedPage } from '../../../hosts/node/plugin.ts';
 import type { Classroom } from './classroom.ts';
 import { deckView } from './deck.ts';
+import { ClassSeat } from './seat.ts';
 import type { ClassState, ClassStore } from './state.ts';
 
 /** The roster changes with every command, so the teacher gets it at most this often. */
@@ -9,21 +10,21 @@ const ROSTER_MS = 200;
 /** Keeps the pages up to date on the deck and the class. */
 export class Announcer {
   private timer: ReturnType<typeof setTimeout> | undefined;
-  private readonly viewers: ReadonlySet<Viewer>;
+  private readonly pages = new Map<ConnectedPage, ClassSeat | undefined>();
   private readonly store: ClassStore;
   private readonly classroom: Classroom | undefined;
 
-  constructor(viewers: ReadonlySet<Viewer>, store: ClassStore, classroom: Classroom | undefined) {
-    this.viewers = viewers;
+  constructor(store: ClassStore, classroom: Classroom | undefined) {
     this.store = store;
     this.classroom = classroom;
     store.subscribe((changes) => this.changed(changes));
   }
 
-  connected(viewer: Viewer): void {
-    const { seat } = viewer;
-    this.sendClass(viewer);
-    viewer.send({ type: 'deck', view: deckView(this.store.state, !viewer.readOnly) });
+  connected(page: ConnectedPage): void {
+    const seat = page.seat instanceof ClassSeat ? page.seat : undefined;
+    this.pages.set(page, seat);
+    this.sendClass(page);
+    page.send({ type: 'deck', view: deckView(this.store.state, !page.readOnly) });
     if (seat?.allowance) seat.allowance.pages++;
     if (seat?.student === undefined) return;
     // A reload repairs a namespace that was deleted, or that couldn't be created while the API server was down.
@@ -31,7 +32,9 @@ export class Announcer {
     this.sendRosterSoon();
   }
 
-  disconnected({ seat }: Viewer): void {
+  disconnected(page: ConnectedPage): void {
+    const seat = this.pages.get(page);
+    this.pages.delete(page);
     if (seat?.allowance) seat.allowance.pages--;
     if (seat?.student !== undefined) this.sendRosterSoon();
   }
@@ -39,25 +42,26 @@ export class Announcer {
   private changed({ slides, position, removed, students, code }: Partial<ClassState>): void {
     if (slides ?? position) {
       const [whole, shown] = [deckView(this.store.state, true), deckView(this.store.state, false)];
-      for (const viewer of this.viewers) viewer.send({ type: 'deck', view: viewer.readOnly ? shown : whole });
+      for (const page of this.pages.keys()) page.send({ type: 'deck', view: page.readOnly ? shown : whole });
     }
     if (students ?? code) this.sendRosterSoon();
     if (!removed) return;
-    for (const viewer of this.viewers) {
-      if (viewer.seat?.member.role !== 'student' || viewer.seat.student !== undefined) continue;
-      this.sendClass(viewer);
-      viewer.close('removed from the class');
+    for (const [page, seat] of this.pages) {
+      if (seat?.member.role !== 'student' || seat.student !== undefined) continue;
+      this.sendClass(page);
+      page.close('removed from the class');
     }
   }
 
-  private sendClass(viewer: Viewer): void {
-    if (viewer.seat) viewer.send({ type: 'class', view: this.classroom!.viewOf(viewer.seat.member) });
+  private sendClass(page: ConnectedPage): void {
+    const seat = this.pages.get(page);
+    if (seat) page.send({ type: 'class', view: this.classroom!.viewOf(seat.member) });
   }
 
   private sendRosterSoon(): void {
     this.timer ??= setTimeout(() => {
       this.timer = undefined;
-      for (const viewer of this.viewers) if (viewer.seat?.member.role === 'teacher') this.sendClass(viewer);
+      for (const [page, seat] of this.pages) if (seat?.member.role === 'teacher') this.sendClass(page);
     }, ROSTER_MS).unref();
   }
 }

@@ -8,6 +8,7 @@ import {
 import { answerQuestion } from '../../../simulation/cluster/answers.ts';
 import { STUDENT_PREFIX } from '../../../simulation/cluster/api.ts';
 import type { Run } from '../../../simulation/cluster/run.ts';
+import type { Seat } from '../../../hosts/node/plugin.ts';
 import { hasSecrets } from '../../../hosts/node/auth/secret-access.ts';
 import { redactedAnswer } from '../../../hosts/node/viewers/redact.ts';
 import { type Allowance, MAX_STUDENT_BYTES, TOO_FAST } from './allowance.ts';
@@ -16,7 +17,7 @@ import type { Classroom, Member } from './classroom.ts';
 const MAX_TERMINALS = 16;
 
 /** One page's place in a class: what it may see and do. */
-export class Seat {
+export class ClassSeat implements Seat {
   readonly member: Member;
   /** Undefined for the teacher, who has no limits. */
   readonly allowance: Allowance | undefined;
@@ -31,6 +32,10 @@ export class Seat {
   /** The student's ID, unless they have been removed. */
   get student(): string | undefined {
     return this.member.role === 'student' ? this.classroom.find(this.member.id)?.id : undefined;
+  }
+
+  get mayRunCommands(): boolean {
+    return this.student !== undefined;
   }
 
   /** The output of this person's own terminals, under the IDs that their page uses. */

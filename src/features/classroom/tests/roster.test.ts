@@ -105,7 +105,7 @@ test('students are set up again after an undo and in a new cluster', async () =>
 test('a class continues from its saved state', async () => {
   const next = await ServedClass.start(flags, new ClassStore(JSON.parse(JSON.stringify(store.state))));
   try {
-    expect(next.server.class).toEqual(served.server.class);
+    expect([next.token, next.code]).toEqual([served.token, served.code]);
     expect((await next.teacher.request('GET', 'polls/q')).body.counts).toEqual([0, 1]);
     const pods = `/kubeglass/v1/key/${store.state.students[0]!.key}/api/v1/namespaces/student-ana/pods`;
     await eventually(async () => expect((await next.guest().request('GET', pods)).status).toBe(200));
@@ -124,6 +124,6 @@ test('a removed student loses their page, key and namespace', async () => {
     expect((await teacher.request('GET', '/api/v1/namespaces/student-ana')).status).toBe(404),
   );
   await teacher.request('POST', 'class/code');
-  expect((await tryJoin('Ána', served.server.class!.code)).reason).toBe('wrong-code');
+  expect((await tryJoin('Ána', served.code)).reason).toBe('wrong-code');
   expect((await tryJoin('Ána')).student.id).toBe('student-ana-3');
 });

@@ -1,7 +1,8 @@
 import { once } from 'node:events';
 import { expect, vi } from 'vitest';
 import { WebSocket } from 'ws';
-import type { ClassStore } from '../server/state.ts';
+import { serveClass } from '../server/classroom.plugin.ts';
+import { ClassStore } from '../server/state.ts';
 import { parseServeOptions } from '../../../hosts/node/options.ts';
 import { type RunningServer, startServer } from '../../../hosts/node/server.ts';
 import type {
@@ -92,15 +93,25 @@ export class Person {
 export class ServedClass {
   readonly server: RunningServer;
   readonly teacher: Person;
+  /** The teacher's token, with --class. */
+  readonly token: string | undefined;
+  /** The join code when the server started. */
+  readonly code: string;
 
-  private constructor(server: RunningServer) {
+  private constructor(server: RunningServer, store: ClassStore) {
     this.server = server;
-    this.teacher = new Person(server.url, server.class && { authorization: `Bearer ${server.class.token}` });
+    this.token = server.hooks[0]!.access?.token;
+    this.code = store.state.code;
+    this.teacher = new Person(server.url, this.token ? { authorization: `Bearer ${this.token}` } : undefined);
   }
 
-  static async start(flags: readonly string[], classStore?: ClassStore): Promise<ServedClass> {
+  static async start(flags: readonly string[], store = new ClassStore()): Promise<ServedClass> {
     const options = parseServeOptions(['--headless', '--port', '0', ...flags]);
-    return new ServedClass(await startServer(options, { classStore, onCrash: (error) => expect.fail(String(error)) }));
+    const server = await startServer(options, {
+      plugins: [(context) => serveClass(context, store)],
+      onCrash: (error) => expect.fail(String(error)),
+    });
+    return new ServedClass(server, store);
   }
 
   guest(): Person {
@@ -110,7 +121,7 @@ export class ServedClass {
   /** Joins, and waits until the student has access to their namespace. */
   async join(name: string): Promise<Person> {
     const student = this.guest();
-    const { body } = await student.request('POST', 'class/join', { code: this.server.class!.code, name });
+    const { body } = await student.request('POST', 'class/join', { code: this.code, name });
     const pods = `/api/v1/namespaces/${body.student.id}/pods`;
     await eventually(async () => expect((await student.request('GET', pods)).status).toBe(200));
     return student.connect();

@@ -107,11 +107,10 @@ export interface DrillPlan {
 }
 
 /**
- * Asks a simulation worker for one step of a drill, on the session as it is at its playhead. A worker answers any number
- * of requests, in order. `fix` runs commands and answers with the session once the cluster has settled, and with
- * the error messages of the commands that failed.
+ * The input of the `drill` job: one step of a drill, on the session as it is at its playhead. `fix` runs commands and
+ * answers with the session once the cluster has settled, and with the error messages of the commands that failed.
  */
-export type DrillRequest = { readonly type: 'drill'; readonly session: SessionFile } & (
+export type DrillRequest = { readonly session: SessionFile } & (
   | { readonly step: 'plan' }
   | { readonly step: 'failure'; readonly failure: Failure }
   | { readonly step: 'fix'; readonly commands: readonly SimulationCommand[] }

@@ -2,6 +2,7 @@ import { act, fireEvent, render, screen, within } from '@testing-library/react';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { useStore } from 'zustand';
 import { openStore } from '../../../../tests/harness/component.ts';
+import { ManualWorker } from '../../../../tests/harness/manual-worker.ts';
 import { connectConcurrently, type TabOptions } from '../../../../tests/harness/tab.ts';
 import type { DrillPlan, DrillReply, DrillRequest, FailureOutcome, Finding } from '../logic/types.ts';
 import { shop, type SimulationCommand } from '../../../protocol/index.ts';
@@ -14,15 +15,6 @@ import { LESSONS } from './merged-findings.ts';
 import { openDrill } from './open.ts';
 import { drill } from './page-drill.ts';
 import { showsFailure } from './visit.ts';
-
-class FakeWorker {
-  request: DrillRequest | undefined;
-  isEnded = false;
-  onmessage = (_: { data: DrillReply }): void => {};
-  onerror = (_: { message: string; preventDefault(): void }): void => {};
-  postMessage = (request: DrillRequest): void => void (this.request = request);
-  terminate = (): void => void (this.isEnded = true);
-}
 
 const SHOP = 'default/shop';
 const scale: SimulationCommand = { type: 'kubectl', line: 'scale deployment shop --replicas=4' };
@@ -51,20 +43,18 @@ const openTab = (name: RegExp) => fireEvent.mouseDown(screen.getByRole('tab', { 
 const rows = () => screen.getAllByRole('rowgroup').slice(1);
 
 async function setUp(options: TabOptions = {}) {
-  const workers: FakeWorker[] = [];
-  const openWorker = () => workers[workers.push(new FakeWorker()) - 1] as unknown as Worker;
+  const workers: ManualWorker<DrillRequest, DrillReply>[] = [];
+  const openWorker = () => workers[workers.push(new ManualWorker()) - 1] as unknown as Worker;
   const tab = await openStore({ first: shop, connect: connectConcurrently, openWorker, ...options });
   await loadBundle('drill');
   onTestFinished(() => (drill.clear(), setPage({ dialog: null })));
   render(<Page />);
   await act(async () => openDrill());
-  const next = () => workers.find(({ request, isEnded }) => request && !isEnded)!;
+  const next = () => workers.find(({ input, isEnded }) => input && !isEnded)!;
   const reply = (answer: (request: DrillRequest) => DrillReply) =>
     act(async () => {
       const worker = next();
-      const data = answer(worker.request!);
-      worker.request = undefined;
-      worker.onmessage({ data });
+      worker.finish(answer(worker.input!));
     });
   /** Answers a waiting failure, in which `names` go from 3 ready endpoints to `least` and then to `after`. */
   const fail = (least: number, after: number, more: Partial<FailureOutcome> = {}, names = [SHOP]) =>
@@ -104,7 +94,7 @@ test('rows fill in worst first, a crash fails only its row, and Cancel keeps a p
   expect(rows()).toHaveLength(2);
   expect(screen.getByText('Already not Ready before any failure: 1 Service')).toBeVisible();
 
-  await act(async () => next().onerror({ message: 'invariant failed', preventDefault() {} }));
+  await act(async () => next().crash('invariant failed'));
   expect(rows()[0]).toHaveTextContent('No result: the simulation crashed. invariant failed');
   expect(screen.getByText('Tried 3 of 12 failures…')).toBeVisible();
   await press('Cancel');
@@ -235,8 +225,8 @@ test('a row leads with an outage that has no column, and explains paused evictio
 
 test('idle time at the end of the session is not replayed', async () => {
   const { next } = await setUp({ first: { ...shop, playheadUs: shop.playheadUs + 200_000_000 } });
-  expect(next().request!.session.playheadUs).toBeLessThan(shop.playheadUs + 60_000_000);
-  expect(next().request!.session.playheadUs).toBeGreaterThanOrEqual(shop.commands.at(-1)!.atUs);
+  expect(next().input!.session.playheadUs).toBeLessThan(shop.playheadUs + 60_000_000);
+  expect(next().input!.session.playheadUs).toBeGreaterThanOrEqual(shop.commands.at(-1)!.atUs);
 });
 
 test('a cluster without a Service of its own gets an explanation', async () => {

@@ -4,7 +4,7 @@ import type { Report } from './drill.ts';
 import { outcomesOf } from './impact.ts';
 import { verdictOf } from './labels.ts';
 import { drill } from './page-drill.ts';
-import type { Crash } from './worker-pool.ts';
+import type { Crash } from '../../../session/jobs/runner.ts';
 
 export const crashText = (t: Translate<'drill'>, { reason, detail }: Crash): string =>
   `${t(`crash.${reason}`)} ${detail}`.trim();

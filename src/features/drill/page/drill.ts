@@ -1,7 +1,7 @@
 import { createStore } from 'zustand/vanilla';
-import type { DrillPlan, Failure, FailureOutcome, Finding } from '../logic/types.ts';
+import type { DrillPlan, DrillReply, DrillRequest, Failure, FailureOutcome, Finding } from '../logic/types.ts';
 import type { SessionFile } from '../../../protocol/index.ts';
-import { WorkerPool, type Crash, type PoolOptions } from './worker-pool.ts';
+import { type Crash, JobRunner, type RunnerOptions } from '../../../session/jobs/runner.ts';
 
 export type Fix = NonNullable<Finding['fix']>;
 
@@ -47,10 +47,10 @@ export const isComplete = ({ rows }: Report): boolean => rows.length > 0 && rows
 /** Runs a failure drill in workers, and keeps its report. One drill or trial runs at a time. */
 export class Drill {
   readonly state = createStore<DrillState>()(() => ({}));
-  private readonly pool: WorkerPool;
+  private readonly runner: JobRunner<DrillRequest, DrillReply>;
 
-  constructor(options: PoolOptions) {
-    this.pool = new WorkerPool(options);
+  constructor(options: RunnerOptions) {
+    this.runner = new JobRunner('drill', options);
   }
 
   /** Replaces the report with a new drill on this session. */
@@ -70,7 +70,7 @@ export class Drill {
 
   /** Runs what was canceled or has crashed. Finished rows stay. */
   resume(): void {
-    this.pool.close();
+    this.runner.close();
     const rows = this.current.rows.map((row) => ({ ...row, crash: undefined }));
     this.update({ isRunning: true, crash: undefined, rows });
     void this.run();
@@ -78,7 +78,7 @@ export class Drill {
 
   /** Ends the workers. Finished rows stay. */
   cancel(): void {
-    this.pool.close();
+    this.runner.close();
     if (this.state.getState().report) this.update({ isRunning: false });
   }
 
@@ -89,7 +89,7 @@ export class Drill {
   }
 
   clear(): void {
-    this.pool.close();
+    this.runner.close();
     this.state.setState({}, true);
   }
 
@@ -104,7 +104,7 @@ export class Drill {
     );
   }
 
-  /** Canceling closes the pool, and so leaves this waiting forever. */
+  /** Canceling closes the runner, and so leaves this waiting forever. */
   private async run(): Promise<void> {
     const crash = (await this.change()) ?? (await this.plan());
     if (crash) this.update({ crash });
@@ -112,11 +112,16 @@ export class Drill {
     this.cancel();
   }
 
+  private async ask<R extends DrillRequest>(request: R): Promise<Extract<DrillReply, { step: R['step'] }> | Crash> {
+    const outcome = await this.runner.run(request);
+    return 'result' in outcome ? (outcome.result as Extract<DrillReply, { step: R['step'] }>) : outcome;
+  }
+
   private async change(): Promise<Crash | undefined> {
     const { trial } = this.state.getState();
     if (!trial || trial.isChanged) return undefined;
     const commands = trial.fixes.flatMap((fix) => fix.commands);
-    const reply = await this.pool.ask({ type: 'drill', step: 'fix', session: trial.session, commands });
+    const reply = await this.ask({ step: 'fix', session: trial.session, commands });
     if ('reason' in reply) return reply;
     this.update({ session: reply.session, errors: reply.errors ?? [], isChanged: true });
     return undefined;
@@ -124,7 +129,7 @@ export class Drill {
 
   private async plan(): Promise<Crash | undefined> {
     if (this.current.plan) return undefined;
-    const reply = await this.pool.ask({ type: 'drill', step: 'plan', session: this.current.session });
+    const reply = await this.ask({ step: 'plan', session: this.current.session });
     if ('reason' in reply) return reply;
     this.update({ plan: reply.plan, rows: emptyReason(reply.plan) ? [] : reply.plan.failures });
     return undefined;
@@ -132,7 +137,7 @@ export class Drill {
 
   private async tryRow({ kind, target }: Failure, index: number): Promise<void> {
     const failure = { kind, target };
-    const reply = await this.pool.ask({ type: 'drill', step: 'failure', session: this.current.session, failure });
+    const reply = await this.ask({ step: 'failure', session: this.current.session, failure });
     const row = 'reason' in reply ? { ...failure, crash: reply } : { ...failure, outcome: reply.outcome };
     this.update({ rows: this.current.rows.with(index, row) });
   }

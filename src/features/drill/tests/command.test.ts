@@ -4,7 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, afterEach, expect, test, vi } from 'vitest';
-import { runDrillCommand } from '../command/command.ts';
+import { ManualWorker } from '../../../../tests/harness/manual-worker.ts';
+import { command } from '../command/drill.command.ts';
 import { readInputs } from '../command/inputs.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'kubeglass-drill-'));
@@ -94,7 +95,7 @@ test.each([
   [[write('config', 'apiVersion: v1\nkind: Config\n')], 'never connects to a cluster'],
 ])('invalid input %# exits with 2 and says why', async (argv, message) => {
   const [out, error] = [vi.spyOn(console, 'log'), vi.spyOn(console, 'error').mockImplementation(() => undefined)];
-  expect(await runDrillCommand(argv)).toBe(2);
+  expect(await command(argv, { openThread: () => new ManualWorker() })).toBe(2);
   expect(out).not.toHaveBeenCalled();
   expect(error.mock.calls.join()).toContain(message);
   expect(error.mock.calls.join()).not.toContain('\u001b');

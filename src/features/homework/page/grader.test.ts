@@ -1,7 +1,8 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { lessonFrom, webLesson } from '../../../../tests/harness/lessons.ts';
+import { ManualWorker } from '../../../../tests/harness/manual-worker.ts';
 import { handInLink, handInOf, handInText } from '../logic/hand-in.ts';
-import type { GradeReply, GradeRequest } from '../logic/messages.ts';
+import type { GradeRequest, Verdict } from '../logic/grade-request.ts';
 import type { Grade } from '../logic/result.ts';
 import { Grader } from './grader.ts';
 
@@ -9,27 +10,18 @@ const lesson = lessonFrom(webLesson(['A'], ['B']));
 const handInBy = (name: string) =>
   handInOf(lesson, { name, commands: [], nowUs: 1, visits: [], answers: {}, hints: {}, seconds: 1 });
 
-/** A worker that answers only when the test says so. */
-class ManualWorker {
-  request: GradeRequest | undefined;
-  isEnded = false;
-  onmessage: ((event: { data: GradeReply }) => void) | undefined;
-  onerror: ((event: Partial<ErrorEvent>) => void) | undefined;
-  postMessage = (request: GradeRequest): void => void (this.request = structuredClone(request));
-  terminate = (): void => void (this.isEnded = true);
-  finish = (): void => this.onmessage!({ data: { type: 'graded', result: { grade: {} as Grade } } });
-}
+const GRADED: Verdict = { grade: {} as Grade };
 
 function graderOf(...names: string[]) {
-  const workers: ManualWorker[] = [];
-  const openWorker = (): Worker => workers[workers.push(new ManualWorker()) - 1] as unknown as Worker;
+  const workers: ManualWorker<GradeRequest, Verdict>[] = [];
+  const openWorker = () => workers[workers.push(new ManualWorker()) - 1]!;
   const grader = new Grader({ openWorker, maxWorkers: 2, timeLimitMs: 1_000 });
   for (const name of names) grader.add(`${name}.json`, handInText(handInBy(name)));
   grader.setLesson(lesson);
   return {
     grader,
     workers,
-    of: (name: string) => workers.findLast(({ request }) => request?.handIn.name === name)!,
+    of: (name: string) => workers.findLast(({ input }) => input?.handIn.name === name)!,
     results: () => grader.state.getState().entries.map(({ grade, problem }) => (grade ? 'graded' : problem?.reason)),
   };
 }
@@ -39,34 +31,34 @@ afterEach(() => void vi.useRealTimers());
 
 test('a hand-in that hangs or crashes fails alone, and can be tried again', () => {
   const { grader, workers, of, results } = graderOf('hangs', 'crashes', 'a', 'b');
-  of('crashes').onerror!({ message: 'boom', preventDefault: () => {} });
-  of('a').finish();
-  of('b').finish();
+  of('crashes').crash('boom');
+  of('a').finish(GRADED);
+  of('b').finish(GRADED);
   expect(results()).toEqual([undefined, 'crashed', 'graded', 'graded']);
   vi.advanceTimersByTime(1_000);
   expect(results()).toEqual(['timeout', 'crashed', 'graded', 'graded']);
   expect(workers.map(({ isEnded }) => isEnded)).toEqual([true, true, true]);
   grader.retry();
-  of('hangs').finish();
+  of('hangs').finish(GRADED);
   expect(results()).toEqual(['graded', undefined, 'graded', 'graded']);
 });
 
 test('Cancel ends the workers and keeps the finished rows, and another original grades everything again', () => {
   const { grader, workers, of, results } = graderOf('a', 'b', 'c');
-  of('a').finish();
+  of('a').finish(GRADED);
   grader.cancel();
-  of('b').finish();
+  of('b').finish(GRADED);
   vi.advanceTimersByTime(5_000);
   expect(results()).toEqual(['graded', undefined, undefined]);
   expect(workers.every(({ isEnded }) => isEnded)).toBe(true);
   grader.setLesson({ ...lesson, id: 'other' });
   expect(results()).toEqual([undefined, undefined, undefined]);
-  expect(of('a').request!.lesson.id).toBe('other');
+  expect(JSON.parse(of('a').input!.lesson).id).toBe('other');
 });
 
 test('the same hand-in is added once, as a file or a link, and Clear can be undone', () => {
   const { grader, of, results } = graderOf('a');
-  of('a').finish();
+  of('a').finish(GRADED);
   const links = `Hi! ${handInLink(handInBy('a'))}\n${handInLink(handInBy('b')).slice(0, 40)}`;
   expect(grader.add('Link', links)).toBe(1);
   expect(results()).toEqual(['graded', 'damaged']);

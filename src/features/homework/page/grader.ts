@@ -1,6 +1,7 @@
 import { createStore } from 'zustand/vanilla';
+import { JobRunner, type RunnerOptions } from '../../../session/jobs/runner.ts';
 import { handInText, readHandIns, type HandIn } from '../logic/hand-in.ts';
-import type { GradeReply, GradeRequest } from '../logic/messages.ts';
+import { type GradeRequest, type Verdict, verdictOf } from '../logic/grade-request.ts';
 import type { Row } from '../logic/result.ts';
 import type { Lesson } from '../../lesson/logic/lesson.ts';
 
@@ -8,13 +9,6 @@ import type { Lesson } from '../../lesson/logic/lesson.ts';
 export interface Entry extends Row {
   readonly id: number;
   readonly handIn?: HandIn;
-}
-
-interface GraderOptions {
-  readonly openWorker: () => Worker;
-  readonly maxWorkers: number;
-  /** The real time that one replay may take. Loading the worker's code gets as long again. */
-  readonly timeLimitMs: number;
 }
 
 export const isWaiting = ({ grade, problem }: Row): boolean => !grade && !problem;
@@ -30,23 +24,23 @@ export class Grader {
     entries: [],
     isCanceled: false,
   }));
-  private readonly options: GraderOptions;
-  private lesson: Lesson | undefined;
-  /** By the ID of the entry that is being graded. */
-  private readonly running = new Map<number, { readonly worker: Worker; timer?: ReturnType<typeof setTimeout> }>();
+  private readonly runner: JobRunner<GradeRequest, Verdict>;
+  /** The original, as JSON. */
+  private lesson: string | undefined;
+  /** The IDs of the entries that the runner has. */
+  private readonly running = new Set<number>();
   /** The text of each hand-in, so that adding a folder twice doesn't make everyone a copy of themselves. */
   private readonly known = new Set<string>();
   private nextId = 0;
 
-  constructor(options: GraderOptions) {
-    this.options = options;
+  constructor(options: RunnerOptions) {
+    this.runner = new JobRunner('grade', options);
   }
 
   /** Sets the original, and grades everything again. */
   setLesson(lesson: Lesson | undefined): void {
     this.stopWorkers();
-    // A message can't carry the steps' functions.
-    this.lesson = lesson && (JSON.parse(JSON.stringify(lesson)) as Lesson);
+    this.lesson = lesson && JSON.stringify(lesson);
     this.run(this.state.getState().entries.map(reset));
   }
 
@@ -100,47 +94,25 @@ export class Grader {
     return this.known.size < this.known.add(text).size;
   }
 
-  private run(entries: readonly Entry[], idle?: Worker): void {
+  private run(entries: readonly Entry[]): void {
     this.state.setState({ entries, isCanceled: false });
-    const waiting = this.lesson ? entries.filter((entry) => isWaiting(entry) && !this.running.has(entry.id)) : [];
-    const next = waiting.slice(0, this.options.maxWorkers - this.running.size);
-    if (next.length === 0) idle?.terminate();
-    for (const [index, entry] of next.entries()) this.grade(entry, (index === 0 && idle) || this.options.openWorker());
+    const { lesson, running } = this;
+    const waiting = lesson ? entries.filter((entry) => isWaiting(entry) && !running.has(entry.id)) : [];
+    for (const { id } of waiting) running.add(id);
+    for (const { id, handIn } of waiting)
+      this.runner.start({ lesson: lesson!, handIn: handIn! }, (outcome) => this.finish(id, verdictOf(outcome)));
   }
 
-  private grade({ id, handIn }: Entry, worker: Worker): void {
-    const job: { readonly worker: Worker; timer?: ReturnType<typeof setTimeout> } = { worker };
-    this.running.set(id, job);
-    const finish = (result: Pick<Row, 'grade' | 'problem'>): void => {
-      if (this.running.get(id) !== job) return;
-      clearTimeout(job.timer);
-      this.running.delete(id);
-      const isBroken = canRetry({ name: '', source: '', ...result });
-      if (isBroken) worker.terminate();
-      const entries = this.state.getState().entries.map((entry) => (entry.id === id ? { ...entry, ...result } : entry));
-      this.run(entries, isBroken ? undefined : worker);
-    };
-    const startTimer = (): void => {
-      clearTimeout(job.timer);
-      job.timer = setTimeout(() => finish({ problem: { reason: 'timeout' } }), this.options.timeLimitMs);
-    };
-    worker.onmessage = ({ data }: MessageEvent<GradeReply>) => {
-      if (data.type === 'grading') startTimer();
-      else if (data.type === 'graded') finish(data.result);
-    };
-    worker.onerror = (event) => {
-      event.preventDefault();
-      finish({ problem: { reason: 'crashed', detail: event.message } });
-    };
-    startTimer();
-    worker.postMessage({ type: 'grade', lesson: this.lesson!, handIn: handIn! } satisfies GradeRequest);
+  private finish(id: number, verdict: Verdict): void {
+    this.running.delete(id);
+    if (this.running.size === 0) this.runner.close();
+    this.state.setState(({ entries }) => ({
+      entries: entries.map((entry) => (entry.id === id ? { ...entry, ...verdict } : entry)),
+    }));
   }
 
   private stopWorkers(): void {
-    for (const { worker, timer } of this.running.values()) {
-      clearTimeout(timer);
-      worker.terminate();
-    }
+    this.runner.close();
     this.running.clear();
   }
 }

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test, vi } from 'vitest';
-import { runGradeCommand } from '../command/command.ts';
+import { command } from '../command/grade.command.ts';
 import { handInLink, handInText } from '../logic/hand-in.ts';
 import { lessonFrom, webLesson } from '../../../../tests/harness/lessons.ts';
 import { Student } from './student.ts';
@@ -61,7 +61,7 @@ test.each([
   [[at('web.md'), '--timeout', '0'], '--timeout must be'],
 ])('an invalid command line is explained: %#', async (argv, message) => {
   const error = vi.spyOn(console, 'error').mockImplementation(() => undefined);
-  expect(await runGradeCommand(argv)).toBe(2);
+  expect(await command(argv, { openThread: () => expect.fail('no thread is needed') })).toBe(2);
   expect(error).toHaveBeenLastCalledWith(expect.stringContaining(message));
   error.mockRestore();
 });

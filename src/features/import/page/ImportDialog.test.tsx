@@ -4,6 +4,7 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { useStore } from 'zustand';
 import { openStore } from '../../../../tests/harness/component.ts';
 import { folderEntry } from '../../../../tests/harness/folder-entry.ts';
+import { ManualWorker } from '../../../../tests/harness/manual-worker.ts';
 import { freshSession, workers as equalNodes } from '../../../protocol/index.ts';
 import type { ImportReply, ImportRequest, ImportResult, ImportSummary } from '../../../protocol/import.ts';
 import { loadBundle } from '../../../app/i18n/index.ts';
@@ -17,24 +18,13 @@ import { enterLesson } from '../../lesson/page/activity.ts';
 vi.setConfig({ testTimeout: 60_000 });
 const PATIENT = { timeout: 20_000 };
 
-class FakeWorker {
-  readonly requests: ImportRequest[] = [];
-  isEnded = false;
-  onmessage: ((event: { data: unknown }) => void) | null = null;
-  onerror: ((event: ErrorEvent) => void) | null = null;
-
-  postMessage(request: ImportRequest): void {
-    if (request.files.length > 0) this.requests.push(request);
-    else
-      queueMicrotask(() => this.onmessage?.({ data: { type: 'refused', refusal: { code: 'empty', problems: [] } } }));
-  }
-
-  terminate(): void {
-    this.isEnded = true;
-  }
-
-  reply(data: ImportReply | { readonly type: 'heartbeat' }): void {
-    act(() => this.onmessage?.({ data }));
+class FakeWorker extends ManualWorker<ImportRequest, ImportReply, ImportReply> {
+  reply(reply: ImportReply | { readonly type: 'heartbeat' }): void {
+    act(() => {
+      if (reply.type === 'heartbeat') this.send(reply);
+      else if (reply.type === 'planned') this.report(reply);
+      else this.finish(reply);
+    });
   }
 }
 
@@ -77,7 +67,7 @@ async function openPage() {
   await loadBundle('importing');
   render(<Page />);
   const asked = async (index: number): Promise<FakeWorker> => {
-    await waitFor(() => expect(workers[index]?.requests).toHaveLength(1), PATIENT);
+    await waitFor(() => expect(workers[index]?.inputs).toHaveLength(1), PATIENT);
     return workers[index]!;
   };
   return { ...tab, workers, prefetch, asked };
@@ -106,7 +96,7 @@ test('the empty dialog starts a worker and explains what to import, and pasted t
   await userEvent.click(screen.getByRole('textbox'));
   await userEvent.paste(ownApp);
   await click('Continue');
-  expect((await asked(0)).requests[0]).toMatchObject({ files: [{ text: ownApp }], options: { standIns: true } });
+  expect((await asked(0)).inputs[0]).toMatchObject({ files: [{ text: ownApp }], options: { standIns: true } });
 });
 
 test('the summary comes before any change, and Import opens the result as a new session', async () => {
@@ -170,7 +160,7 @@ test('other options are tried in a new worker, and an invalid field blocks the i
   fireEvent.change(memory, { target: { value: '16Gi' } });
   expect(screen.getByRole('status')).not.toHaveTextContent('become Ready');
   const options = { shape: { nodes: 3, zones: 3, cpu: '4', memory: '16Gi' }, kustomization: 'prod' };
-  await waitFor(() => expect(workers.at(-1)!.requests).toMatchObject([{ options }]), PATIENT);
+  await waitFor(() => expect(workers.at(-1)!.inputs).toMatchObject([{ options }]), PATIENT);
 });
 
 test('refused objects take one line, and the details name each with its file and line', async () => {
@@ -185,7 +175,7 @@ test('refused objects take one line, and the details name each with its file and
 
 test('a refusal says what to do, and a crash can be tried again', async () => {
   const { worker, asked } = await openPlanned();
-  act(() => worker.onerror!(new ErrorEvent('error', { message: 'out of memory' })));
+  act(() => worker.crash('out of memory'));
   expect(screen.getByRole('alert')).toHaveTextContent('Nothing was changed. out of memory');
   await click('Try again');
   (await asked(1)).reply({ type: 'refused', refusal: { code: 'helm-chart', problems: [] } });

@@ -16,7 +16,7 @@ import { needsImport } from './own-app.ts';
 import type { Input } from './read-input.ts';
 import { Refusal } from './Refusal.tsx';
 import { Summary } from './Summary.tsx';
-import { TrialRunner } from './trial-runner.ts';
+import { runTrial, type TrialRunner, trialRunner } from './trial-runner.ts';
 import { type Trial, useTrial } from './useTrial.ts';
 
 type Goal = 'open' | 'drill';
@@ -47,7 +47,7 @@ const MAX_NODES_TRIED_FIRST = 20;
 /** Runs the trial once the cluster has opened, so that the two don't share the CPU. */
 async function tryLater(sources: readonly FileSource[], { files }: Input, options: ImportOptions): Promise<void> {
   await whenLoaded(store());
-  new TrialRunner(() => store().options.openWorker!()).run(files, options, (event) => {
+  runTrial(trialRunner(), { files, options }, (event) => {
     if (event.type === 'imported') notifyProblems(event.result, sources);
   });
 }

@@ -4,7 +4,7 @@ import type { SessionFile } from '../../../protocol/index.ts';
 import { store } from '../../../app/state/index.ts';
 import type { FileSource } from '../../../app/ui/dropped-files.ts';
 import { type Input, readInput } from './read-input.ts';
-import { type TrialEvent, TrialRunner } from './trial-runner.ts';
+import { runTrial, type TrialEvent, type TrialRunner, trialRunner } from './trial-runner.ts';
 
 /** How long the options must stay the same before they're tried, so that typing doesn't start a worker per key. */
 const TYPING_MS = 300;
@@ -26,7 +26,7 @@ export interface Trial {
 
 /** A runner whose first worker starts as soon as the dialog opens. */
 export function useRunner(): TrialRunner {
-  const [runner] = useState(() => new TrialRunner(() => store().options.openWorker!()));
+  const [runner] = useState(trialRunner);
   useEffect(() => {
     runner.warmUp();
     return () => runner.close();
@@ -73,7 +73,7 @@ export function useTrial(runner: TrialRunner, sources: readonly FileSource[], op
       if (event.type === 'planned') store().prefetch(event.session);
       setProgress((before) => advance(before, event, options));
     };
-    const start = (): void => void (cancel = runner.run(input.files, options, listen));
+    const start = (): void => void (cancel = runTrial(runner, { files: input.files, options }, listen));
     const timer = setTimeout(start, options === firstOptions ? 0 : TYPING_MS);
     return () => (clearTimeout(timer), cancel?.());
   }, [runner, input, options, firstOptions]);

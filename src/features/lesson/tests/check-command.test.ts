@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { runLessonCommand } from '../command/command.ts';
+import { runLessonCommand } from '../command/lesson.command.ts';
 import { examplePath, webLesson } from '../../../../tests/harness/lessons.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'kubeglass-lesson-'));

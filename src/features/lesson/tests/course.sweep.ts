@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import { expect, test } from 'vitest';
-import { runLessonCommand } from '../command/command.ts';
+import { runLessonCommand } from '../command/lesson.command.ts';
 import { lessonPaths } from '../../../../tests/harness/lessons.ts';
 
 test.each(lessonPaths.map((path) => [basename(path), path]))('%s can be finished, also after mistakes', (_, path) => {

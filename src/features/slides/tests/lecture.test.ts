@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { findEntry } from '../../lesson/page/course/catalog.ts';
 import { LECTURE, loadLesson } from '../../lesson/page/course/load.ts';
-import { runLessonCommand } from '../../lesson/command/command.ts';
+import { runLessonCommand } from '../../lesson/command/lesson.command.ts';
 import { isTask } from '../../lesson/logic/lesson.ts';
 import { lecturePath, lessonAt } from '../../../../tests/harness/lessons.ts';
 

@@ -1,3 +1,4 @@
+import type { IncomingMessage } from 'node:http';
 import type { HttpBindings } from '@hono/node-server';
 import { type Context, Hono } from 'hono';
 import { bodyLimit } from 'hono/body-limit';
@@ -5,13 +6,8 @@ import { spansBetween, traceBetween } from '../../../simulation/cluster/trace/sp
 import { unknownFields } from '../../../protocol/index.ts';
 import { hasSecrets, isRestricted, SESSION_HAS_SECRETS } from '../auth/secret-access.ts';
 import type { ServerHost } from '../server-host.ts';
-import type { Pki } from '../auth/certificates.ts';
-import type { Classroom } from '../../../features/classroom/server/classroom.ts';
-import { adoptSlides, deckRoutes } from '../../../features/classroom/server/deck.ts';
-import { senderOf } from '../../../features/classroom/server/member.ts';
-import { classRoutes } from '../../../features/classroom/server/routes.ts';
-import type { ClassStore } from '../../../features/classroom/server/state.ts';
-import { pollRoutes, Polls } from '../../../features/classroom/server/polls.ts';
+import { studentOf } from '../auth/caller.ts';
+import type { ServerHooks } from '../plugin.ts';
 import { redactSpan } from '../viewers/redact.ts';
 import { parseClockOrder } from './clock.ts';
 import { parseFault } from './fault.ts';
@@ -25,32 +21,20 @@ const MAX_GUEST_BODY_BYTES = 16 * 1024;
 const limitTo = (maxSize: number) =>
   bodyLimit({ maxSize, onError: (c) => c.json({ error: `the body is larger than ${maxSize} bytes` }, 413) });
 
-/** What the server has besides its cluster. */
-export interface ControlState {
-  readonly store: ClassStore;
-  /** Undefined without `--class`. */
-  readonly classroom: Classroom | undefined;
-  readonly pki: Pki | undefined;
-}
-
 /** The JSON control API for the clock, faults and traces. An invalid request gets a 400 with `{"error": "…"}`. */
-export function controlRoutes(
-  serverHost: ServerHost,
-  { store, classroom, pki }: ControlState,
-): Hono<{ Bindings: HttpBindings }> {
+export function controlRoutes(serverHost: ServerHost, hooks: readonly ServerHooks[]): Hono<{ Bindings: HttpBindings }> {
   const app = new Hono<{ Bindings: HttpBindings }>();
   const [large, small] = [limitTo(MAX_BODY_BYTES), limitTo(MAX_GUEST_BODY_BYTES)];
-  app.use((c, next) => (senderOf(c).role === 'teacher' ? large : small)(c, next));
+  const isGuest = (incoming: IncomingMessage): boolean => isRestricted(incoming) || studentOf(incoming) !== undefined;
+  app.use((c, next) => (isGuest(c.env.incoming) ? small : large)(c, next));
   const hidesSecrets = (c: Context<{ Bindings: HttpBindings }>): boolean =>
     isRestricted(c.env.incoming) && hasSecrets(serverHost.run);
   app.get('/state', (c) => c.json(stateOf(serverHost)));
   app.post('/clock', (c) => setClock(serverHost, c));
   app.post('/faults', (c) => fault(serverHost, c));
-  app.post('/start', (c) => start(serverHost, store, c));
+  app.post('/start', (c) => start(serverHost, hooks, c));
   app.get('/trace', (c) => trace(serverHost, c, hidesSecrets(c)));
-  app.route('/polls', pollRoutes(new Polls(undefined, store), classroom !== undefined));
-  app.route('/deck', deckRoutes(store));
-  if (classroom) app.route('/class', classRoutes(classroom, pki));
+  for (const { routes } of hooks) if (routes) app.route('/', routes);
   app.get('/share', (c) =>
     hidesSecrets(c) ? c.json({ error: SESSION_HAS_SECRETS }, 403) : c.json(serverHost.run.signed()),
   );
@@ -99,11 +83,11 @@ async function fault(serverHost: ServerHost, c: Context): Promise<Response> {
  * Replaces the cluster with a new one and runs it until it has settled. The body is `{nodes?, zones?, seed?}`, or
  * `{scenario}` with a scenario or session file.
  */
-async function start(serverHost: ServerHost, store: ClassStore, c: Context): Promise<Response> {
+async function start(serverHost: ServerHost, hooks: readonly ServerHooks[], c: Context): Promise<Response> {
   const order = parseStartOrder(await bodyOf(c));
   if (typeof order === 'string') return c.json({ error: order }, 400);
   const { session, ...unknown } = order;
-  adoptSlides(store, session.bookmarks);
+  for (const one of hooks) one.onSession?.(session);
   const warnings = await serverHost.restart(session);
   const { astrayUs } = serverHost.run;
   const astray = astrayUs === undefined ? {} : { arrivesElsewhereAtMs: astrayUs / 1000 };

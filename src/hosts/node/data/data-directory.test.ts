@@ -79,7 +79,7 @@ test('flags for another cluster are refused, and flags that lock clients out get
 test('a large journal is compacted at startup and keeps its state', async () => {
   const first = await serve('--nodes', '1');
   await first.create('kept');
-  for (const code of ['x'.repeat(2_000_000), 'BCDFGH']) first.classStore.update({ code });
+  for (const code of ['x'.repeat(2_000_000), 'BCDFGH']) first.storage.write('class.', { code }, { sync: true });
   await first.stop();
   const before = restore(new LogFile<JournalRecord>(journal).read());
   await (await serve()).stop();

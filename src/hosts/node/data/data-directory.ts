@@ -2,8 +2,8 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { thisEngine } from '../../../protocol/engine.ts';
 import type { Identity } from '../auth/certificates.ts';
-import { type ClassState, ClassStore } from '../../../features/classroom/server/state.ts';
 import type { ServeOptions } from '../options.ts';
+import type { PluginStorage } from '../plugin.ts';
 import type { ServerHost } from '../server-host.ts';
 import type { RunningServer } from '../server.ts';
 import { Journal } from './journal.ts';
@@ -12,7 +12,6 @@ import { LogFile } from './log-file.ts';
 import { type JournalRecord, recordsOf, restore, type Saved, sessionRecord, valueRecord } from './records.ts';
 import { accessWarnings, resumedOptions, type Settings, settingsOf } from './settings.ts';
 
-const CLASS_PREFIX = 'class.';
 /** A larger journal is rewritten at startup without its obsolete records. */
 const COMPACT_ABOVE_BYTES = 1024 * 1024;
 /** Replaying more virtual time than this can take long enough to need a message. */
@@ -38,23 +37,22 @@ function problemWith(path: string, error: unknown): Error {
 
 const warn = (text: string): void => console.error(`serve: --data: ${text}`);
 
-const classValues = (state: Partial<ClassState>): Record<string, unknown> =>
-  Object.fromEntries(Object.entries(state).map(([key, value]) => [CLASS_PREFIX + key, value]));
-
 /**
  * The directory of `--data`. Construct it, start a server with its `options` and `surroundings`, and then call
  * `record`. The journal isn't changed until then. Errors say what to do.
  */
-export class DataDirectory {
+export class DataDirectory implements PluginStorage {
   /** The command line's options, with the saved session, port and speed. */
   readonly options: ServeOptions;
-  private readonly classStore: ClassStore;
+  /** What the plug-ins wrote before `record` was called. */
+  private readonly unsaved: Record<string, unknown> = {};
   private readonly path: string;
   private readonly file: LogFile<JournalRecord>;
   private readonly saved: Saved;
   private readonly settings: Settings | undefined;
   private unlock: (() => void) | undefined;
   private host: ServerHost | undefined;
+  private journal: Journal | undefined;
 
   /** Creates the directory if necessary, locks it and reads it. Call `close` to release it. */
   constructor(path: string, options: ServeOptions) {
@@ -75,16 +73,27 @@ export class DataDirectory {
       console.error(
         `Replaying ${session.commands.length} commands and ${Math.round(session.playheadUs / 60e6)} min of virtual time from ${path}…`,
       );
-    const fields = [...this.saved.values].filter(([key]) => key.startsWith(CLASS_PREFIX));
-    this.classStore = new ClassStore(
-      Object.fromEntries(fields.map(([key, value]) => [key.slice(CLASS_PREFIX.length), value])),
-    );
   }
 
   /** What to pass to `startServer`. */
   get surroundings() {
-    const { classStore, authority } = this;
-    return { classStore, authority, onHost: (host: ServerHost) => this.resume(host) };
+    return {
+      storage: this as PluginStorage,
+      authority: this.authority,
+      onHost: (host: ServerHost) => this.resume(host),
+    };
+  }
+
+  read(prefix: string): Record<string, unknown> {
+    const values = [...this.saved.values].filter(([key]) => key.startsWith(prefix));
+    return Object.fromEntries(values.map(([key, value]) => [key.slice(prefix.length), value]));
+  }
+
+  write(prefix: string, values: object, { sync }: { readonly sync: boolean }): void {
+    const prefixed = Object.fromEntries(Object.entries(values).map(([key, value]) => [prefix + key, value]));
+    if (this.journal) this.journal.set(prefixed);
+    else Object.assign(this.unsaved, prefixed);
+    if (sync) this.journal?.save();
   }
 
   /** A line for the startup message. */
@@ -120,7 +129,7 @@ export class DataDirectory {
     const authority = pki && { certificate: pki.authority, key: pki.authorityKey };
     const settings = settingsOf(this.options, port, this.settings);
     const values = new Map(this.saved.values);
-    const current = { settings, ...(authority && { authority }), ...classValues(this.classStore.state) };
+    const current = { settings, ...(authority && { authority }), ...this.unsaved };
     for (const [key, value] of Object.entries(current)) values.set(key, value);
     for (const warning of this.warnings(settings, authority)) warn(warning);
     try {
@@ -129,13 +138,8 @@ export class DataDirectory {
       throw problemWith(this.path, error);
     }
     const journal = new Journal(this.file, host, values, (error) => onFailure(problemWith(this.path, error)));
-    host.journal = journal;
+    host.journal = this.journal = journal;
     journal.save();
-    this.classStore.subscribe((changes) => {
-      journal.set(classValues(changes));
-      // An action is synced together with the student's command.
-      if (changes.actions === undefined) journal.save();
-    });
   }
 
   close(): void {

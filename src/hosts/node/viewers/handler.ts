@@ -3,7 +3,7 @@ import type { Duplex } from 'node:stream';
 import { type WebSocket, WebSocketServer } from 'ws';
 import { parseViewerMessage } from '../../../protocol/index.ts';
 import { Budget } from '../budget.ts';
-import type { Seat } from '../../../features/classroom/server/seat.ts';
+import type { Seat } from '../plugin.ts';
 import type { Viewer, ViewerWire } from './viewer.ts';
 import type { Viewers } from './viewers.ts';
 

@@ -1,5 +1,5 @@
 import type { ClassMessage, HostMessage, Look, OutputRecord } from '../../../protocol/index.ts';
-import type { Seat } from '../../../features/classroom/server/seat.ts';
+import type { ConnectedPage, Seat } from '../plugin.ts';
 import type { ServerHost } from '../server-host.ts';
 import type { ChroniclePlace } from './chronicle.ts';
 import type { Frames } from './frames.ts';
@@ -21,10 +21,10 @@ const MAX_WAITING_BYTES = 8 * 1024 * 1024;
  * One connected page. It gets a frame only after acknowledging the previous one, so a slow page gets fewer frames and
  * never delays the others.
  */
-export class Viewer {
+export class Viewer implements ConnectedPage {
   /** The page can't control the simulation or read Secrets. A student's page can still run commands. */
   readonly readOnly: boolean;
-  /** Undefined without `--class`. */
+  /** Undefined under the default access rules. */
   readonly seat: Seat | undefined;
   /** The read position. If undefined, the next frame contains the full state. */
   private place: ChroniclePlace | undefined;
@@ -83,7 +83,7 @@ export class Viewer {
 
   private tellReset(keepsPast: boolean): void {
     const { serverHost } = this;
-    const readOnly = this.readOnly && this.seat?.student === undefined;
+    const readOnly = this.readOnly && !this.seat?.mayRunCommands;
     const { astrayUs } = serverHost.run;
     const { topology, nowUs } = serverHost.run.cluster;
     this.wire.send({

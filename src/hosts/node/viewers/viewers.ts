@@ -9,11 +9,7 @@ import type {
 import { answerQuestion } from '../../../simulation/cluster/answers.ts';
 import type { Run } from '../../../simulation/cluster/run.ts';
 import { hasSecrets } from '../auth/secret-access.ts';
-import { Announcer } from '../../../features/classroom/server/announcer.ts';
-import type { Classroom } from '../../../features/classroom/server/classroom.ts';
-import { adoptSlides } from '../../../features/classroom/server/deck.ts';
-import type { Seat } from '../../../features/classroom/server/seat.ts';
-import { ClassStore } from '../../../features/classroom/server/state.ts';
+import type { Seat, ServerHooks } from '../plugin.ts';
 import type { ServerHost } from '../server-host.ts';
 import { Frames } from './frames.ts';
 import { redactedAnswer } from './redact.ts';
@@ -28,26 +24,27 @@ export class Viewers {
   private readonly viewers = new Set<Viewer>();
   private readonly serverHost: ServerHost;
   private readonly frames: Frames;
-  private readonly store: ClassStore;
-  private readonly announcer: Announcer;
+  private readonly hooks: readonly ServerHooks[];
 
-  constructor(serverHost: ServerHost, store = new ClassStore(), classroom?: Classroom) {
+  constructor(serverHost: ServerHost, hooks: readonly ServerHooks[] = []) {
     this.serverHost = serverHost;
-    this.store = store;
-    this.announcer = new Announcer(this.viewers, store, classroom);
-    this.frames = new Frames(serverHost, classroom !== undefined);
+    this.hooks = hooks;
+    this.frames = new Frames(
+      serverHost,
+      hooks.some(({ access }) => access),
+    );
     serverHost.onTurn = () => this.turn();
     serverHost.onReset = (keepsPast, place) => {
       this.frames.forget();
       for (const viewer of this.viewers) viewer.reset(keepsPast ? place : undefined);
       this.look();
-      classroom?.setUpAll();
+      for (const one of hooks) one.onReset?.();
     };
     serverHost.onProgress = (fraction, done) => {
       for (const viewer of this.viewers) viewer.send({ type: 'progress', what: 'replay', fraction, done });
     };
     serverHost.onHang = (report) => {
-      classroom?.afterHang(report);
+      for (const one of hooks) one.onHang?.(report);
       // The command and the log may contain Secrets.
       const redacted = { removed: report.removed, isGuess: report.isGuess, command: '' };
       for (const viewer of this.viewers) viewer.send({ type: 'hung', ...(viewer.readOnly ? redacted : report) });
@@ -63,13 +60,13 @@ export class Viewers {
   add(wire: ViewerWire, readOnly = false, seat?: Seat): Viewer {
     const viewer = new Viewer(this.serverHost, this.frames, wire, readOnly, seat);
     this.viewers.add(viewer);
-    this.announcer.connected(viewer);
+    for (const one of this.hooks) one.onConnect?.(viewer);
     return viewer;
   }
 
   remove(viewer: Viewer): void {
     this.viewers.delete(viewer);
-    this.announcer.disconnected(viewer);
+    for (const one of this.hooks) one.onDisconnect?.(viewer);
     this.look();
   }
 
@@ -146,7 +143,7 @@ export class Viewers {
   private steer(message: Exclude<ViewerMessage, { type: 'ack' | 'ask' | 'look' | 'command' }>): void {
     switch (message.type) {
       case 'start':
-        adoptSlides(this.store, message.session.bookmarks);
+        for (const one of this.hooks) one.onSession?.(message.session);
         return void this.serverHost.restart(message.session);
       case 'branch':
         return void this.serverHost.fork(message.atUs, message.future, message.resend);

@@ -4,6 +4,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { dist } from '../../../../../scripts/fresh-build.mjs';
 import { parseServeOptions } from '../../../../hosts/node/options.ts';
 import { startServer, type RunningServer } from '../../../../hosts/node/server.ts';
+import { plugins } from '../../../../../tests/harness/server-plugins.ts';
 import { findings } from '../../../../../tests/browser/accessibility.ts';
 import { sharedBrowser } from '../../../../../tests/browser/shared-browser.ts';
 
@@ -19,6 +20,7 @@ const errors: string[] = [];
 beforeAll(async () => {
   server = await startServer(parseServeOptions(['--port', '0', '--class', '--token', TOKEN]), {
     appFolder: dist,
+    plugins,
     onCrash: (error) => errors.push(String(error)),
   });
 });

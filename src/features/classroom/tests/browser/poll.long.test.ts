@@ -2,6 +2,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { dist } from '../../../../../scripts/fresh-build.mjs';
 import { parseServeOptions } from '../../../../hosts/node/options.ts';
 import { startServer } from '../../../../hosts/node/server.ts';
+import { plugins } from '../../../../../tests/harness/server-plugins.ts';
 import { findings } from '../../../../../tests/browser/accessibility.ts';
 import { Kubeglass, phone } from '../../../../../tests/browser/page.ts';
 
@@ -16,6 +17,7 @@ afterAll(() => kubeglass.close());
 test('telephones answer a slide, and the wall counts them while the question can be read', async () => {
   const server = await startServer(parseServeOptions(['--port', '0', '--token', token]), {
     appFolder: dist,
+    plugins,
     onCrash: (error) => {
       throw error;
     },

@@ -1,16 +1,17 @@
 import { accessSync, constants, existsSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import type { Command, CommandContext } from '../../../hosts/node/command.ts';
 import { problemMessage } from '../../lesson/logic/format/problems.ts';
 import { csvOf } from '../logic/report.ts';
 import type { Row } from '../logic/result.ts';
 import { cleanName } from '../../lesson/logic/student.ts';
 import type { Lesson, LessonLanguage } from '../../lesson/logic/lesson.ts';
 import { readLesson } from '../../lesson/logic/read.ts';
-import { textOf } from '../../lesson/command/command.ts';
+import { textOf } from '../../lesson/command/lesson-file.ts';
 import { readInputs, type Input } from './inputs.ts';
 import { tableOf } from './table.ts';
-import { gradeAll } from './workers.ts';
+import { gradeAll } from './threads.ts';
 
 const USAGE = 'usage: kubeglass grade [--csv FILE] [--language en|ko] [--timeout SECONDS] LESSON.md HAND-IN…';
 
@@ -65,10 +66,11 @@ function showProgress(done: number, total: number): void {
   else if (done % 10 === 0 || done === total) console.error(text);
 }
 
-async function rowsOf({ lesson, inputs, limitMs, language }: Job): Promise<Row[]> {
+async function rowsOf({ lesson, inputs, limitMs, language }: Job, context: CommandContext): Promise<Row[]> {
   const handIns = inputs.flatMap(({ read }) => (read.ok ? read.value : []));
   showProgress(0, handIns.length);
-  const outcomes = await gradeAll(lesson, handIns, limitMs, (done) => showProgress(done, handIns.length));
+  const onProgress = (done: number): void => showProgress(done, handIns.length);
+  const outcomes = await gradeAll(lesson, handIns, { ...context, limitMs, onProgress });
   return inputs
     .map(({ source, read }): Row =>
       read.ok
@@ -79,10 +81,10 @@ async function rowsOf({ lesson, inputs, limitMs, language }: Job): Promise<Row[]
 }
 
 /**
- * Runs `kubeglass grade …`. Returns the exit code: 0 if every hand-in was graded, whatever its score, 1 if any couldn't
- * be, and 2 if the command line or the lesson is invalid or the CSV file can't be written.
+ * Exits with 0 if every hand-in was graded, whatever its score, with 1 if any couldn't be, and with 2 if the command
+ * line or the lesson is invalid or the CSV file can't be written.
  */
-export async function runGradeCommand(argv: readonly string[]): Promise<number> {
+export const command: Command = async (argv, context) => {
   let job: Job;
   try {
     job = parse(argv);
@@ -91,7 +93,7 @@ export async function runGradeCommand(argv: readonly string[]): Promise<number> 
     return 2;
   }
   const { lesson, language, csv } = job;
-  const rows = await rowsOf(job);
+  const rows = await rowsOf(job, context);
   const failed = rows.filter(({ problem }) => problem).length;
   console.log(`${tableOf(lesson, rows, language).join('\n')}\n\n${rows.length - failed} graded, ${failed} not graded`);
   if (rows.some(({ problem }) => problem?.reason === 'timeout'))
@@ -106,4 +108,4 @@ export async function runGradeCommand(argv: readonly string[]): Promise<number> 
   }
   if (csv !== undefined) console.log(`Wrote ${csv}`);
   return failed > 0 ? 1 : 0;
-}
+};

@@ -1,15 +1,15 @@
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { tooLarge } from '../logic/format/file.ts';
-import { MAX_LESSON_BYTES, problemMessage, type Problem } from '../logic/format/problems.ts';
+import type { Command } from '../../../hosts/node/command.ts';
+import { problemMessage, type Problem } from '../logic/format/problems.ts';
 import { lessonFor } from '../logic/student.ts';
 import { readLesson } from '../logic/read.ts';
 import { readTranslation } from '../logic/translate.ts';
-import { encodingOf } from '../../../protocol/encoding.ts';
 import { playCarelessly } from './careless-learner.ts';
 import { checkLesson, type Finding } from './check.ts';
 import type { Log } from './learner.ts';
+import { textOf } from './lesson-file.ts';
 
 const USAGE = 'usage: kubeglass lesson check [--verbose] [--seed N] [--student NAME] FILE…';
 
@@ -21,19 +21,6 @@ interface Options {
 
 const findingsOf = (problems: readonly Problem[]): Finding[] =>
   problems.map((problem) => ({ line: problem.line, message: problemMessage(problem) }));
-
-/** Throws an Error if the file is missing, too large or not text. */
-export function textOf(path: string): string {
-  if (!existsSync(path)) throw new Error(`${path} doesn't exist`);
-  // UTF-16 takes up to twice the space. The reader checks the exact limit.
-  if (statSync(path).size > MAX_LESSON_BYTES * 2) throw new Error(problemMessage(tooLarge));
-  const bytes = readFileSync(path);
-  try {
-    return new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);
-  } catch {
-    throw new Error("the file isn't UTF-8; save it as UTF-8");
-  }
-}
 
 /** `NAME.ko.md` translates `NAME.md`. */
 function checkTranslation(path: string, text: string): readonly Finding[] {
@@ -104,3 +91,5 @@ export function runLessonCommand(argv: readonly string[], print: Log = console.l
   print(`${options.files.length - failed} passed, ${failed} failed`);
   return failed > 0 ? 1 : 0;
 }
+
+export const command: Command = (argv) => runLessonCommand(argv);

@@ -12,12 +12,16 @@ import {
 } from '../../../protocol/import.ts';
 import { MAX_STARTUP_SECONDS } from '../../../protocol/stand-in.ts';
 import { runImport } from '../../import/logic/index.ts';
+import type { Command } from '../../../hosts/node/command.ts';
+import { MAX_THREADS } from '../../../hosts/node/thread.ts';
+import { JobRunner } from '../../../session/jobs/runner.ts';
+import '../../../session/preload.ts';
 import { planDrill } from '../logic/answer.ts';
 import { importLines, refusalLines } from './import-text.ts';
 import { readInputs } from './inputs.ts';
 import { reportLines } from './report.ts';
 import { listOf, printable } from './text.ts';
-import { optimizeOnlyHotCode, tryFailures } from './workers.ts';
+import { type DrillRunner, optimizeOnlyHotCode, tryFailures } from './threads.ts';
 
 const USAGE = 'usage: kubeglass drill [options] FILE…  (- reads standard input; --help lists the options)';
 
@@ -103,11 +107,7 @@ function jsonOf({ summary }: ImportResult, { notReady }: DrillPlan, outcomes: re
   return { failures, notReady, import: summary };
 }
 
-/**
- * Runs `kubeglass drill …`. Returns the exit code: 0 if the drill ran, whatever it found, and 2 if the command line or
- * the input is invalid.
- */
-export async function runDrillCommand(argv: readonly string[]): Promise<number> {
+async function drill(argv: readonly string[], runner: DrillRunner): Promise<number> {
   let job: ReturnType<typeof parse>;
   try {
     job = parse(argv);
@@ -120,6 +120,8 @@ export async function runDrillCommand(argv: readonly string[]): Promise<number> 
   const options = withFolder(job.options, paths);
   showProgress('Importing…');
   optimizeOnlyHotCode();
+  // The threads load their code while this one imports.
+  runner.warmUp();
   const result = runImport(files, options);
   if ('code' in result) return fail(refusalLines(result));
   const { kustomizations } = result.summary;
@@ -136,9 +138,15 @@ export async function runDrillCommand(argv: readonly string[]): Promise<number> 
   if (!isJson) console.log(printable(summary));
   const onProgress = (done: number): void => showProgress(`Tried ${done} of ${plan.failures.length} failures`);
   onProgress(0);
-  const outcomes = await tryFailures(result.session, plan.failures, onProgress);
+  const outcomes = await tryFailures(runner, result.session, plan.failures, onProgress);
   showProgress('');
   if (isJson) console.log(JSON.stringify(jsonOf(result, plan, outcomes), null, 2));
   else console.log(printable(reportLines(plan, outcomes, options.startupSeconds, result.session.topology.nodes)));
   return 0;
 }
+
+/** Exits with 0 if the drill ran, whatever it found, and with 2 if the command line or the input is invalid. */
+export const command: Command = (argv, { openThread }) => {
+  const runner: DrillRunner = new JobRunner('drill', { openWorker: openThread, maxWorkers: MAX_THREADS });
+  return drill(argv, runner).finally(() => runner.close());
+};

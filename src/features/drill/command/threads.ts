@@ -1,0 +1,31 @@
+import { setFlagsFromString } from 'node:v8';
+import type { SessionFile } from '../../../protocol/index.ts';
+import type { JobRunner } from '../../../session/jobs/runner.ts';
+import type { DrillReply, DrillRequest, Failure, FailureOutcome } from '../logic/types.ts';
+
+export type DrillRunner = JobRunner<DrillRequest, DrillReply>;
+
+/**
+ * A drill runs a lot of code a few thousand times each. Node.js 20 would spend a third of the CPU time optimizing that
+ * code, on cores that the other threads need. Later versions don't have this flag.
+ */
+export function optimizeOnlyHotCode(): void {
+  if (process.versions.node.startsWith('20.')) setFlagsFromString('--interrupt-budget=1000000');
+}
+
+/** Returns the outcomes in the order of the failures. Rejects if a simulation crashes or a thread can't start. */
+export function tryFailures(
+  runner: DrillRunner,
+  session: SessionFile,
+  failures: readonly Failure[],
+  onProgress: (done: number) => void,
+): Promise<FailureOutcome[]> {
+  let done = 0;
+  const tryFailure = async (failure: Failure): Promise<FailureOutcome> => {
+    const ended = await runner.run({ step: 'failure', session, failure });
+    if ('reason' in ended) throw new Error(ended.detail);
+    onProgress(++done);
+    return (ended.result as Extract<DrillReply, { step: 'failure' }>).outcome;
+  };
+  return Promise.all(failures.map(tryFailure));
+}

@@ -1,0 +1,18 @@
+import type { JobOutcome } from '../../../session/jobs/runner.ts';
+import type { HandIn } from './hand-in.ts';
+import type { Row } from './result.ts';
+
+/** The input of the `grade` job. */
+export interface GradeRequest {
+  /** The teacher's original as JSON, because a message can't carry the steps' functions. */
+  readonly lesson: string;
+  readonly handIn: HandIn;
+}
+
+export type Verdict = Pick<Row, 'grade' | 'problem'>;
+
+export function verdictOf(outcome: JobOutcome<Verdict>): Verdict {
+  if ('result' in outcome) return outcome.result;
+  const { reason, detail } = outcome;
+  return { problem: reason === 'timeout' ? { reason } : { reason, detail } };
+}

@@ -1,0 +1,8 @@
+import type { Job } from '../../../session/jobs/job.ts';
+import '../../../session/preload.ts';
+import type { Lesson } from '../../lesson/logic/lesson.ts';
+import { gradeHandIn } from './grade.ts';
+import type { GradeRequest, Verdict } from './grade-request.ts';
+
+export const job: Job<GradeRequest, Verdict> = ({ lesson, handIn }) =>
+  gradeHandIn(JSON.parse(lesson) as Lesson, handIn);

@@ -1,0 +1,12 @@
+import type { ImportReply, ImportRequest } from '../../../protocol/import.ts';
+import type { Job } from '../../../session/jobs/job.ts';
+import '../../../session/preload.ts';
+import { planImport, tryImport } from './index.ts';
+
+/** Reports the summary as soon as the files are read, and returns the result after the trial. */
+export const job: Job<ImportRequest, ImportReply, ImportReply> = ({ files, options }, report) => {
+  const plan = planImport(files, options);
+  if ('code' in plan) return { type: 'refused', refusal: plan };
+  report({ type: 'planned', summary: plan.summary, session: plan.session });
+  return { type: 'imported', result: tryImport(plan) };
+};

@@ -1,0 +1,17 @@
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { encodingOf } from '../../../protocol/encoding.ts';
+import { tooLarge } from '../logic/format/file.ts';
+import { MAX_LESSON_BYTES, problemMessage } from '../logic/format/problems.ts';
+
+/** Throws an Error if the file is missing, too large or not text. */
+export function textOf(path: string): string {
+  if (!existsSync(path)) throw new Error(`${path} doesn't exist`);
+  // UTF-16 takes up to twice the space. The reader checks the exact limit.
+  if (statSync(path).size > MAX_LESSON_BYTES * 2) throw new Error(problemMessage(tooLarge));
+  const bytes = readFileSync(path);
+  try {
+    return new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);
+  } catch {
+    throw new Error("the file isn't UTF-8; save it as UTF-8");
+  }
+}
