@@ -34,7 +34,25 @@ export interface AppOptions {
 
 declare const kubeglass: Scripting;
 
-/** Runs one frame. `advanceTimers` moves the fake clock. */
+/** Runs a test's frames. A test that has timed out is still waiting, and must not disturb the next one. */
+class Frames {
+  private current: Promise<void> | undefined;
+  private isStopped = false;
+
+  /** Runs one frame. `advanceTimers` moves the fake clock. */
+  run(advanceTimers: () => unknown): Promise<void> {
+    return this.isStopped ? new Promise(() => {}) : (this.current = runFrame(advanceTimers));
+  }
+
+  async stop(): Promise<void> {
+    this.isStopped = true;
+    await this.current?.catch(() => {});
+    await nextTask();
+  }
+}
+
+const nextTask = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+
 async function runFrame(advanceTimers: () => unknown): Promise<void> {
   await act(async () => {
     await advanceTimers();
@@ -44,7 +62,7 @@ async function runFrame(advanceTimers: () => unknown): Promise<void> {
   await act(async () => {
     await vi.dynamicImportSettled();
     // Lets message channels and IndexedDB deliver.
-    await new Promise((resolve) => setImmediate(resolve));
+    await nextTask();
   });
 }
 
@@ -53,6 +71,7 @@ export class App {
   readonly user: UserEvent = userEvent.setup({ delay: null, pointerEventsCheck: 0 });
   /** Console errors and warnings, including React's, and uncaught errors. Any left at the end fail the test. */
   readonly errors: string[] = [];
+  readonly frames = new Frames();
   private unload: (() => void) | undefined;
 
   /** Runs frames until the promise settles. */
@@ -66,7 +85,7 @@ export class App {
 
   /** Runs frames for this long in the page's own time. */
   async wait(ms: number): Promise<void> {
-    for (let left = ms; left > 0; left -= FRAME_MS) await runFrame(() => vi.advanceTimersByTime(FRAME_MS));
+    for (let left = ms; left > 0; left -= FRAME_MS) await this.frames.run(() => vi.advanceTimersByTime(FRAME_MS));
   }
 
   /** `window.kubeglass.command`. An API request finishes only while the cluster's clock runs. */
@@ -137,14 +156,14 @@ function nextLoad(): number {
   return (counter.pageLoads = (counter.pageLoads ?? 0) + 1);
 }
 
-function driveFramesFromQueries(): void {
+function driveFramesFromQueries(frames: Frames): void {
   const before = { ...getConfig() };
   configure({
-    asyncUtilTimeout: 20_000,
+    asyncUtilTimeout: 10_000,
     defaultHidden: true,
     // The default prints the whole page for every failed attempt.
     getElementError: (message) => new Error(message?.slice(0, 2_000)),
-    unstable_advanceTimersWrapper: runFrame,
+    unstable_advanceTimersWrapper: (advanceTimers: () => unknown) => frames.run(advanceTimers),
   });
   onTestFinished(() => configure(before));
 }
@@ -165,12 +184,13 @@ function collectErrors(errors: string[]): void {
 export async function openApp(options: AppOptions = {}): Promise<App> {
   const { hash = '#start=empty', language = 'en', size = desktop, first = false } = options;
   await installBrowserApis(size, language);
-  driveFramesFromQueries();
   const app = new App();
+  driveFramesFromQueries(app.frames);
   collectErrors(app.errors);
   let lastText = '';
   onTestFailed(() => console.log(`The page's text: ${lastText}`));
-  onTestFinished(() => {
+  onTestFinished(async () => {
+    await app.frames.stop();
     lastText = document.body.textContent;
     app.close();
     localStorage.clear();

@@ -1,4 +1,4 @@
-import { IDBFactory } from 'fake-indexeddb';
+import * as fakeIndexedDb from 'fake-indexeddb';
 import { onTestFinished, vi } from 'vitest';
 import { InProcessWorker } from './worker.ts';
 
@@ -119,15 +119,26 @@ function blankDrawing(): object {
   return new Proxy({}, { get: (own, name): unknown => Reflect.get(own, name) ?? (() => results[name]) });
 }
 
+/** React Flow starts a drag on `mousedown` and needs the event's `view`, which user-event leaves out. */
+function preventDrags(): void {
+  const stop = (event: MouseEvent): void => {
+    if (event.target instanceof Element && event.target.closest('.react-flow')) event.stopPropagation();
+  };
+  addEventListener('mousedown', stop, true);
+  onTestFinished(() => removeEventListener('mousedown', stop, true));
+}
+
 /** Until the test ends, adds the browser APIs that the whole page needs, and stops real time. Motion is reduced. */
 export async function installBrowserApis(size: Size, locale: string): Promise<void> {
   await replaceAnimationFrames();
   replaceLayout(size);
+  preventDrags();
   replaceValues(HTMLCanvasElement.prototype, { getContext: blankDrawing });
   replaceValues(navigator, { languages: [locale] });
   replaceValues(globalThis, {
     Worker: InProcessWorker,
-    indexedDB: new IDBFactory(),
+    ...Object.fromEntries(Object.entries(fakeIndexedDb).filter(([name]) => name.startsWith('IDB'))),
+    indexedDB: new fakeIndexedDb.IDBFactory(),
     Path2D: function Path2D() {
       return blankDrawing();
     },
