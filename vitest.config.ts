@@ -1,10 +1,10 @@
 import { defineConfig } from 'vitest/config';
 import { lessonCatalog } from './scripts/lesson-catalog-plugin.ts';
-import { nodeTests } from './tests/harness/vitest-options.ts';
+import { nodeTests, plugins } from './tests/harness/vitest-options.ts';
 
 /** Tests that need no browser. Browser tests and seed sweeps have their own configuration. */
 export default defineConfig({
-  plugins: [lessonCatalog],
+  plugins: [...plugins, lessonCatalog],
   test: {
     ...nodeTests,
     // These limits catch a hang. They don't measure speed.

@@ -1,8 +1,9 @@
 import { defineConfig } from 'vitest/config';
-import { nodeTests } from '../harness/vitest-options.ts';
+import { nodeTests, plugins } from '../harness/vitest-options.ts';
 
 /** Browser tests of the production build. `long.config.ts` runs the `*.long.test.ts` files. */
 export default defineConfig({
+  plugins,
   test: {
     ...nodeTests,
     include: ['{,src/features/*/}tests/browser/**/*.test.ts'],

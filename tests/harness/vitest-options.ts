@@ -1,31 +1,22 @@
 import { join } from 'node:path';
 import type { TestUserConfig } from 'vitest/config';
+import { simulationBundle } from './simulation-bundle.ts';
 
-/**
- * Has Node load the simulation as native modules, which run as fast as a bundle and faster than in Vite's module
- * runner. The listed folders import only each other, so no module is loaded twice.
- */
-const nativeSimulation = {
-  execArgv: ['--import', '@oxc-node/core/register'],
-  server: {
-    deps: {
-      external: [
-        /\/src\/(simulation|protocol|yaml|hosts|session|features\/\w+\/(logic|command|server))\/(?!.*\.test\.ts$)/,
-      ],
-    },
-  },
-} satisfies TestUserConfig;
+/** Watch mode notices a change only in the modules that Vite loads, so it does without the bundle. */
+const isWatching = !process.argv.includes('run');
+
+export const plugins = isWatching ? [] : [simulationBundle];
 
 /** The options that every Vitest configuration shares. */
 export const nodeTests = {
   root: join(import.meta.dirname, '../..'),
-  setupFiles: ['tests/harness/setup.ts'],
+  setupFiles: ['tests/harness/setup.ts', ...(isWatching ? ['src/simulation/cluster/preload.ts'] : [])],
   pool: 'forks',
   // Test files share a worker's modules, so the simulation and the browser start once for each worker.
   isolate: false,
   maxWorkers: 2,
+  // The simulation makes many short-lived objects. A larger young generation collects them less often.
+  execArgv: ['--max-semi-space-size=64'],
   // Keeps transformed modules between runs.
   experimental: { fsModuleCache: true },
-  // Watch mode notices a change only in the modules that Vite loads.
-  ...(process.argv.includes('run') ? nativeSimulation : {}),
 } satisfies TestUserConfig;
