@@ -26,7 +26,7 @@ export interface Resource<T extends KubeObject = KubeObject> {
   readonly version: string;
   readonly resource: string;
   readonly namespaced: boolean;
-  /** Type only; never set. */
+  /** Used only for typing and never set. */
   readonly objectType?: T;
 }
 

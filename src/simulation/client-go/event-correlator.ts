@@ -45,7 +45,7 @@ interface Subject {
 
 /**
  * Reduces one recorder's events. It counts duplicates, combines many similar events into one, and rate limits events
- * per object. Source: client-go v0.32 tools/record/events_cache.go, in behaviour. Differs: when the cache is full, all
+ * per object. Source: client-go v0.32 tools/record/events_cache.go, in behavior. Differs: when the cache is full, all
  * state for the least recently used object is dropped at once.
  */
 export class EventCorrelator {

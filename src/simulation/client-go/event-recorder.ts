@@ -21,7 +21,7 @@ const MAX_TRIES = 12;
 
 /**
  * Records Kubernetes events about objects, in the background and in order, after aggregation and spam filtering.
- * Source: client-go v0.32 tools/record/event.go, in behaviour.
+ * Source: client-go v0.32 tools/record/event.go, in behavior.
  */
 export class EventRecorder {
   private readonly queue: Pending[] = [];

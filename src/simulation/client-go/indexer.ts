@@ -7,7 +7,7 @@ const NOTHING: ReadonlyMap<string, never> = new Map<string, never>();
 
 /**
  * A keyed store with indexes. The cost of an index lookup depends on the result's size, not the store's. Source:
- * client-go v0.32 tools/cache/thread_safe_store.go, in behaviour.
+ * client-go v0.32 tools/cache/thread_safe_store.go, in behavior.
  */
 export class Indexer<T extends KubeObject = KubeObject> {
   private readonly items = new Map<string, T>();

@@ -14,7 +14,7 @@ export interface RateLimiterOptions {
 
 /**
  * A deduplicating queue of keys. A key that's added while it's being processed is requeued afterward. Each key keeps
- * the span that first added it. Source: client-go v0.32 util/workqueue, in behaviour.
+ * the span that first added it. Source: client-go v0.32 util/workqueue, in behavior.
  */
 export class Workqueue {
   private readonly queue: string[] = [];

@@ -160,7 +160,7 @@ export class Actor {
     this.touch();
   }
 
-  /** Runs a process as a task of this actor, beginning at the present instant. */
+  /** Runs a process as a task of this actor, starting at the current time. */
   spawn(process: Process<unknown>, span: SpanId = this.engine.span): Task {
     const task = new Task(this.engine, this, process, span);
     this.tasks.add(task);

@@ -70,17 +70,17 @@ export class Engine {
     this.deadlines = new Deadlines(this);
   }
 
-  /** Puts a runnable into the queue at an instant, not before now. */
+  /** Queues a runnable at the given time, or now if that's in the past. */
   enqueue(atUs: number, target: Runnable): QueueEntry {
     return this.queue.push(atUs < this.nowUs ? this.nowUs : atUs, target);
   }
 
-  /** Calls back after a delay. Set the entry's `target` to null to cancel. Not tied to an actor: see `after`. */
+  /** Runs a callback after a delay. Set the entry's `target` to null to cancel. The timer isn't tied to an actor. */
   after(delayUs: number, callback: () => void): QueueEntry {
     return this.enqueue(this.nowUs + delayUs, new Callback(callback));
   }
 
-  /** The instant of the next event, or Infinity when nothing is left to happen. */
+  /** The time of the next event, or Infinity if the queue is empty. */
   get nextAtUs(): number {
     const entry = this.queue.peek();
     return entry ? entry.atUs : Infinity;

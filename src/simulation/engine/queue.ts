@@ -3,7 +3,7 @@ export interface Runnable {
   run(): void;
 }
 
-/** One entry of the queue. `target` becomes null when the entry is cancelled. */
+/** One entry of the queue. `target` becomes null when the entry is canceled. */
 export interface QueueEntry {
   readonly atUs: number;
   readonly seq: number;

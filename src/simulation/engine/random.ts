@@ -50,7 +50,7 @@ export class RandomStream {
     return low + this.int(high - low + 1);
   }
 
-  /** True in `numerator` of `denominator` draws. */
+  /** Returns true with probability `numerator` / `denominator`. */
   chance(numerator: number, denominator: number): boolean {
     return this.int(denominator) < numerator;
   }

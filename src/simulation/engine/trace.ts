@@ -30,10 +30,10 @@ export interface MessageSpan {
   fate: MessageFate;
 }
 
-/** Parameters of a reason, all printable; translated texts refer to them by name. */
+/** The printable parameters of an explanation. Translated texts refer to them by name. */
 export type WhyParams = Readonly<Record<string, string | number | boolean>>;
 
-/** A moment in one actor: a commit, a reason, a command, a fault. */
+/** An instantaneous span in one actor: a commit, an explanation, a command or a fault. */
 export interface MarkSpan {
   readonly id: SpanId;
   readonly cause: SpanId;

@@ -1,11 +1,11 @@
-/** Limits and shares of one control group. 0 means none. */
+/** Limits and shares of one cgroup. 0 means none. */
 export interface CgroupLimits {
   readonly cpuRequestMillicores: number;
   readonly cpuLimitMillicores: number;
   readonly memoryLimitBytes: number;
 }
 
-/** The control groups of a machine, by path. */
+/** The cgroups of a machine, by path. */
 export class Cgroups {
   private readonly groups = new Map<string, CgroupLimits>();
 

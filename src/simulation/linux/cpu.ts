@@ -66,7 +66,7 @@ export class CpuAccount {
     this.steady = steady < this.most ? steady : this.most;
   }
 
-  /** µs of processor time since the process began, up to now. */
+  /** Returns the process's total CPU time in µs. */
   usageUs(nowUs: number): number {
     this.settle(nowUs);
     return this.usedUs;

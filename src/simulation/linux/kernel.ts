@@ -64,7 +64,7 @@ export class Kernel {
     this.processes.set(process.pid, process);
     const wanted = this.steadyMillicores(options);
     this.processors.steady += wanted;
-    // Only an account throttles a process to its limit, or to its share of a busy machine.
+    // Only a CPU account throttles a process to its limit, or to its share of a busy machine.
     if (wanted < options.cpuMillicores || wanted >= CORE_MILLICORES) this.cpuOf(process);
     this.takeMemory(options.memoryBytes);
     this.namespaceOf(process)?.enter(process);
@@ -96,7 +96,7 @@ export class Kernel {
     this.end(process, exitCode);
   }
 
-  /** Ends a process that took more memory than its control group may have. */
+  /** Ends a process that took more memory than its cgroup may have. */
   oomKill(process: LinuxProcess): void {
     process.oomKilled = true;
     this.kill(process, 'SIGKILL');
@@ -144,7 +144,7 @@ export class Kernel {
     return Math.min(cpuMillicores, cpuLimitMillicores || Infinity, this.processors.millicores);
   }
 
-  /** Processor time of a process since it began. */
+  /** Returns a process's total CPU time. */
   usedUs({ cpu, startedAtUs, options }: LinuxProcess): number {
     const { nowUs } = this.actor.engine;
     return cpu ? cpu.usageUs(nowUs) : Math.floor(((nowUs - startedAtUs) * options.cpuMillicores) / 1_000);

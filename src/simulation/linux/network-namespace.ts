@@ -10,7 +10,7 @@ const NONE: readonly LinuxProcess[] = [];
 
 /** A network namespace in a machine. Each pod sandbox has one. */
 export class NetworkNamespace {
-  /** The address of eth0, '' until the CNI plug-in has set it. */
+  /** The address of eth0, '' until the CNI plugin has set it. */
   address = '';
   private inside: LinuxProcess[] | undefined;
   private served: Map<number, Daemon> | undefined;

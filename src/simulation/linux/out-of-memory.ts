@@ -8,8 +8,8 @@ function badness({ options, grownBytes }: LinuxProcess, capacityBytes: number): 
 }
 
 /**
- * Returns the process to kill when the machine is out of memory, or undefined if none can be. The older one loses a
- * tie.
+ * Returns the process to kill when the machine is out of memory, or undefined if none can be. On a tie, it picks the
+ * older one.
  */
 export function outOfMemoryVictim(processes: Iterable<LinuxProcess>, capacityBytes: number): LinuxProcess | undefined {
   let victim: LinuxProcess | undefined;

@@ -13,7 +13,7 @@ export interface Termination {
 /** The kernel's description of a process. */
 export interface ProcessOptions {
   readonly command: string;
-  /** The control group it runs in: `/kubepods/burstable/pod<uid>/<container>`. */
+  /** The cgroup it runs in: `/kubepods/burstable/pod<uid>/<container>`. */
   readonly cgroup: string;
   /** The network namespace, '' for the machine's own. */
   readonly namespace: string;
@@ -28,7 +28,7 @@ export interface ProcessOptions {
   readonly memoryBytes: number;
   /** The OOM score adjustment, from -1000 (never killed) to 1000. */
   readonly oomScoreAdj: number;
-  /** The quota of its control group, 0: none. */
+  /** The quota of its cgroup, 0: none. */
   readonly cpuLimitMillicores: number;
   /** Handles a packet for a port that the process listens on. */
   readonly answer: (packet: unknown, process: LinuxProcess) => unknown;

@@ -8,7 +8,6 @@ import type { Actor } from '../../engine/index.ts';
  */
 const SILENCE_US = 300_000_000;
 
-/** The autoscaler's Events. */
 export class Events {
   private readonly said = new Map<string, number>();
   private readonly self: Actor;

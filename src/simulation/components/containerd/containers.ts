@@ -27,7 +27,7 @@ const NO_FILES: ReadonlyMap<string, string> = new Map<string, string>();
 /** How long a program runs before it exceeds its memory limit. */
 const OOM_AFTER_US = 400_000;
 
-/** Containers and the processes in them. Source: containerd v1.7 pkg/cri/sbserver, in behaviour. */
+/** Containers and the processes in them. Source: containerd v1.7 pkg/cri/sbserver, in behavior. */
 export class Containers {
   readonly runtime: Runtime;
   private readonly images: Images;

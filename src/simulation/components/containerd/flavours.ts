@@ -56,7 +56,7 @@ const containerd: Flavour = {
   rebootReason: 'Unknown',
 };
 
-/** Source: cri-o v1.32, crun v1.20, in behaviour. */
+/** Source: cri-o v1.32, crun v1.20, in behavior. */
 const crio: Flavour = {
   runtimeName: 'cri-o',
   version: '1.32.4',
@@ -76,7 +76,7 @@ const crio: Flavour = {
   }),
 };
 
-/** Docker Engine behind cri-dockerd. Source: moby v28, cri-dockerd v0.3, in behaviour. */
+/** Docker Engine behind cri-dockerd. Source: moby v28, cri-dockerd v0.3, in behavior. */
 const docker: Flavour = {
   runtimeName: 'docker',
   version: '28.0.4',

@@ -1,4 +1,4 @@
-/** A short image name as containerd stores it: `nginx` → `docker.io/library/nginx:latest`. Source: distribution reference, ParseDockerRef, in behaviour. */
+/** A short image name as containerd stores it: `nginx` → `docker.io/library/nginx:latest`. Source: distribution reference, ParseDockerRef, in behavior. */
 export function normalize(image: string): string {
   const slash = image.indexOf('/');
   const first = slash < 0 ? '' : image.slice(0, slash);

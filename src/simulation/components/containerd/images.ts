@@ -21,7 +21,7 @@ interface Pull {
 }
 
 /**
- * The image store and its pulls. Source: containerd v1.7 pkg/cri/server/image_pull.go, in behaviour.
+ * The image store and its pulls. Source: containerd v1.7 pkg/cri/server/image_pull.go, in behavior.
  * Differs: image layers are pulled one at a time.
  */
 export class Images {

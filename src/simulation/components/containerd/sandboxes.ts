@@ -4,7 +4,7 @@ import { isNetworkFailure, type Process } from '../../engine/index.ts';
 import type { Runtime } from './runtime.ts';
 import type { SandboxRecord } from './store.ts';
 
-/** Pod sandboxes: a network namespace with the pause process in it. Source: containerd v1.7 pkg/cri/sbserver, in behaviour. */
+/** Pod sandboxes: a network namespace with the pause process in it. Source: containerd v1.7 pkg/cri/sbserver, in behavior. */
 export class Sandboxes {
   private readonly runtime: Runtime;
 

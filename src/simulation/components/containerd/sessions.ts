@@ -10,7 +10,7 @@ import type { ContainerRecord } from './store.ts';
 
 const KILLED = 137;
 
-/** Handles interactive exec and attach sessions. Source: containerd v1.7 pkg/cri/streaming, in behaviour. */
+/** Handles interactive exec and attach sessions. Source: containerd v1.7 pkg/cri/streaming, in behavior. */
 export class Sessions {
   private readonly runtime: Runtime;
   private readonly containers: Containers;

@@ -41,7 +41,7 @@ const requests: Readonly<Partial<Record<CriCall['method'], string>>> = {
 
 /**
  * Adapts Docker Engine, which doesn't implement the CRI, for the kubelet. Serves `cri`. Source: cri-dockerd v0.3 core,
- * in behaviour. Differs: the simulated Docker Engine manages sandboxes and their networks, instead of cri-dockerd.
+ * in behavior. Differs: the simulated Docker Engine manages sandboxes and their networks, instead of cri-dockerd.
  */
 export function criDockerdProgram({ engine }: CriDockerdOptions): Program {
   return function* (self: Actor): Process<void> {

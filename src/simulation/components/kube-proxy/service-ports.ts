@@ -37,7 +37,6 @@ export interface ServicePort {
 /** The node that kube-proxy runs on. */
 export interface ProxyNode {
   readonly nodeName: string;
-  /** The node's address. */
   readonly nodeIP: string;
   /** The node's zone, for Services that prefer nearby endpoints. */
   readonly zone?: string;

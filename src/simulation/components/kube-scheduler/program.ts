@@ -76,7 +76,7 @@ export function schedulerDetails(actor: Actor): SchedulerOverview | undefined {
   };
 }
 
-/** The latest of the last 200 decisions that was about the pod, by `namespace/name`. */
+/** Returns the latest decision for the pod `namespace/name` among the last 200. */
 export function schedulerDecision(actor: Actor, pod: string) {
   return running.get(actor)?.log.of(pod);
 }

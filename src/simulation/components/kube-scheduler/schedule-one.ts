@@ -189,7 +189,7 @@ export class Algorithm {
     for (let i = 0; ; i++) if (this.totals[i] === best && left-- === 0) return i;
   }
 
-  /** Fills `raw`, `weighted` (after normalisation and weight) and `totals`, all aligned with `feasible`. */
+  /** Fills `raw`, `weighted` (after normalization and weight) and `totals`, all aligned with `feasible`. */
   private score(plugins: readonly WeightedScore[], state: CycleState, pod: PodInfo): void {
     const { feasible, totals } = this;
     const count = feasible.length;

@@ -240,7 +240,7 @@ export class Scheduler {
       const status = yield* plugin.permit(state, info, node);
       if (status !== null) return status;
     }
-    // From here on only an error can happen, which no event resolves.
+    // From here on, any failure is an error that no cluster event resolves.
     this.queue.done(info.uid);
     for (const plugin of framework.preBinds) {
       const status = yield* plugin.preBind(state, info, node, this.client);

@@ -35,7 +35,6 @@ export class WatcherGroup<W extends Watcher> {
     return true;
   }
 
-  /** Visits the watchers of `key`. */
   visit(key: string, visit: (watcher: W) => void): void {
     for (let i = this.startingAfter(key) - 1; i >= 0; i--) {
       const furthest = this.furthest[i];

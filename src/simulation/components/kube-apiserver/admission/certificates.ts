@@ -77,7 +77,7 @@ function refuseSigner(
 
 type Conditions = readonly CertificateSigningRequestCondition[];
 
-/** Approval changes the conditions and nothing else. */
+/** The approval subresource can change only the conditions. */
 function approval(object: KubeObject, old: KubeObject, clock: { readonly nowUs: number }): KubeObject {
   const conditions = (object.status?.conditions ?? []) as Conditions;
   return {

@@ -3,7 +3,7 @@ import type { KubeObject } from '../../../apimachinery/meta.ts';
 import type { MatchResources, MatchRule } from '../../../kinds/admissionregistration/policy.ts';
 import type { AdmissionRequest } from './plugin.ts';
 
-/** A request as a policy's rules see it. */
+/** The request attributes that a policy's rules match against. */
 export interface Matched {
   readonly request: AdmissionRequest;
   readonly version: string;

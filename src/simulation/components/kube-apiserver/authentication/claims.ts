@@ -19,7 +19,7 @@ interface PrivateClaims {
   readonly warnafter?: number;
 }
 
-/** A token of the TokenRequest API. Times are unix seconds. */
+/** A token of the TokenRequest API. Times are Unix seconds. */
 export interface Claims {
   readonly aud: readonly string[];
   readonly exp: number;

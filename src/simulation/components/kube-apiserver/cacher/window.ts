@@ -23,7 +23,7 @@ export class EventWindow {
     return this.events.length - this.head;
   }
 
-  /** The oldest revision from which a watch may begin is one more than this. */
+  /** The oldest revision that a watch can start from is this value plus one. */
   get oldestAfter(): number {
     return this.after;
   }

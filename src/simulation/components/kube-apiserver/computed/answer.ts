@@ -11,7 +11,7 @@ import { presentOne } from '../table.ts';
 import { apiServices } from './api-services.ts';
 import { componentStatuses } from './component-statuses.ts';
 
-/** Computes a resource's objects, sorted by name. */
+/** Computes a resource's objects. */
 type Compute = (server: ApiServer) => readonly KubeObject[];
 
 const computed: Readonly<Record<string, Compute | undefined>> = {

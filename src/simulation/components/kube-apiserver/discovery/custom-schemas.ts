@@ -73,7 +73,7 @@ export function customSchemas(
 
 const sorted = (map: Json): Json => Object.fromEntries(sortedEntries(map));
 
-/** Converts a definition's schema to OpenAPI. The keywords are the same except for those specific to definitions. */
+/** Converts a definition's schema to OpenAPI, which uses the same keywords. Properties are sorted by name. */
 function openApiOf(schema: JsonSchema): Json {
   const { properties, items, additionalProperties, allOf, anyOf, oneOf, not, ...plain } = schema;
   const list = (all: readonly JsonSchema[] | undefined, name: string): Json =>

@@ -76,7 +76,10 @@ function subEntryOf(parent: ServedResource, { name, responseKind, verbs }: Serve
   };
 }
 
-/** Aggregated discovery: groups, versions and resources in one answer. Source: k8s.io/api/apidiscovery/v2/types.go. */
+/**
+ * Builds aggregated discovery, which has groups, versions and resources in one response. Source:
+ * k8s.io/api/apidiscovery/v2/types.go.
+ */
 export function apiGroupDiscoveryList(version: 'v2' | 'v2beta1', groups: readonly ServedGroup[]): object {
   const items = groups.map((group) => ({
     metadata: group.name === '' ? { creationTimestamp: null } : { name: group.name, creationTimestamp: null },

@@ -2,7 +2,7 @@ import type { KubeObject } from '../../../apimachinery/meta.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Nobody owns these, and they differ from write to write. */
+/** These fields have no manager, and they differ from write to write. */
 const unowned: ReadonlySet<string> = new Set([
   'name',
   'namespace',

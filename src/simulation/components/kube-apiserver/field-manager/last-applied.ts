@@ -29,7 +29,10 @@ function parsed(text: string | undefined): unknown {
   }
 }
 
-/** The object with that configuration in its annotation, or without the annotation where that would be too long. Source: lastappliedupdater.go, SetLastApplied. */
+/**
+ * Stores the configuration in the last-applied annotation, or removes the annotation if it would be too long. Source:
+ * lastappliedupdater.go, SetLastApplied.
+ */
 export function withLastApplied(object: KubeObject, config: string): KubeObject {
   const text = `${config}\n`;
   if (object.metadata.annotations?.[LAST_APPLIED] === text) return object;

@@ -1,10 +1,10 @@
 import type { Attributes, AccessVerdict } from '../authorization.ts';
 
-/** The verdicts about one verb on one resource. */
+/** The cached decisions for one verb on one resource. */
 interface Known {
   readonly group: string;
   readonly subresource: string;
-  /** The verdict in all namespaces, when it does not depend on the namespace. */
+  /** The decision for all namespaces, if it doesn't depend on the namespace. */
   everywhere: AccessVerdict | undefined;
   byNamespace: Map<string, AccessVerdict> | undefined;
 }

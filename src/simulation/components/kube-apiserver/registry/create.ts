@@ -34,7 +34,7 @@ export function* createObject(server: ApiServer, scope: Scope, admitted: KubeObj
   }
 }
 
-/** One attempt, with one name. */
+/** Makes one attempt to store the object, with one name. */
 function* store(server: ApiServer, scope: Scope, admitted: KubeObject): Process<KubeObject | Status> {
   const { kind } = scope.resource;
   // A strategy may need the new name and uid: a Job selects its pods by them.

@@ -31,7 +31,7 @@ function scaleOf(scope: Scope, object: KubeObject): KubeObject {
     kind: 'Scale',
     apiVersion: 'autoscaling/v1',
     metadata: { name, namespace, uid, resourceVersion, creationTimestamp },
-    // A zero is left out, as Go's clients leave it out of what they send.
+    // A zero is omitted, as Go's clients omit it.
     spec: specOf(replicasAt(object, paths?.spec ?? SPEC)),
     status: { replicas: replicasAt(object, paths?.status ?? STATUS) ?? 0, ...(selector ? { selector } : {}) },
   };

@@ -191,7 +191,7 @@ export class DeploymentSync {
     this.parts.context.note(objectKey(this.deployment), `${name} ${from} → ${to}`);
   }
 
-  /** Deletes the oldest empty sets beyond the history limit. Source: sync.go, cleanupDeployment. */
+  /** Deletes the oldest empty ReplicaSets beyond the history limit. Source: sync.go, cleanupDeployment. */
   private *cleanUp(old: readonly ReplicaSetObject[]): Process<void> {
     const limit = this.deployment.spec!.revisionHistoryLimit ?? 10;
     const alive = old.filter((set) => !set.metadata.deletionTimestamp);

@@ -86,7 +86,7 @@ export class DisruptionController {
   private *sync(key: string): Process<SyncResult> {
     const budget = this.budgets.store.get(key);
     if (!budget) return undefined;
-    // Only a cluster with budgets pays for this index.
+    // The index is created only in clusters that have PDBs.
     this.pods.addIndex(LABEL_INDEX, labelKeys);
     const all = this.pods.store.byIndex(LABEL_INDEX, labelKeyOf(budget)).values();
     const pods = [...all].filter((pod) => selectorMatches(budget.spec?.selector, pod.metadata.labels));

@@ -7,7 +7,7 @@ import { FAILURE_COUNT, IGNORED_FAILURE_COUNT, indexOf, isPodFailed, isTracked, 
 const countOf = (pod: PodObject, annotation: string): number =>
   Number(pod.metadata.annotations?.[annotation] ?? 0) || 0;
 
-/** Failures of the pod's index before this pod, those that a policy ignores included. */
+/** Returns how often the pod's index failed before this pod, including failures that the policy ignores. */
 export const earlierFailures = (pod: PodObject): number =>
   countOf(pod, FAILURE_COUNT) + countOf(pod, IGNORED_FAILURE_COUNT);
 

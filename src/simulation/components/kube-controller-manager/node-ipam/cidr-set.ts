@@ -75,5 +75,5 @@ export class CidrSet {
 
 const toNumber = (address: string): number => address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0);
 
-/** Beyond 31 a shift would wrap. */
+/** A JavaScript shift wraps beyond 31 bits. */
 const powerOfTwo = (exponent: number): number => (exponent > 30 ? 0x4000_0000 * (1 << (exponent - 30)) : 1 << exponent);

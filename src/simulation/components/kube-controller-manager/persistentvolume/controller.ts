@@ -192,7 +192,10 @@ export class PersistentVolumeController {
     return this.recorder.event(claim, 'Normal', 'WaitForPodScheduled', `waiting for ${who} to be scheduled`);
   }
 
-  /** A claim made before there was a default class gets it now. Source: pv_controller.go, assignDefaultStorageClass. */
+  /**
+   * Assigns the default class to a claim that was created before one existed. Source: pv_controller.go,
+   * assignDefaultStorageClass.
+   */
   private *giveDefaultClass(claim: ClaimObject): Process<string | undefined> {
     if (hasClass(claim)) return undefined;
     const chosen = defaultClass(this.classes.store.values());

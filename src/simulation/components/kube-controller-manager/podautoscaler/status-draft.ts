@@ -21,7 +21,7 @@ export class StatusDraft {
       ({ currentMetrics: null, desiredReplicas: 0, conditions: [] } as unknown as HorizontalPodAutoscalerStatus);
   }
 
-  /** Whether more than the measured numbers changed. */
+  /** Whether anything other than the metric values changed. */
   get matters(): boolean {
     const { before, status } = this;
     return (

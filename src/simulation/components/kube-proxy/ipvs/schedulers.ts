@@ -11,7 +11,7 @@ type Schedule = (servers: readonly RealServer[], last: string, source: string) =
 const BUCKETS = 256;
 const GOLDEN_RATIO = 0x61c88647;
 
-/** Picks the server after the previous one. Source: Linux 6.6 net/netfilter/ipvs/ip_vs_rr.c, in behaviour. */
+/** Picks the server after the previous one. Source: Linux 6.6 net/netfilter/ipvs/ip_vs_rr.c, in behavior. */
 const roundRobin: Schedule = (servers, last) =>
   servers[(servers.findIndex(({ name }) => name === last) + 1) % servers.length]!;
 

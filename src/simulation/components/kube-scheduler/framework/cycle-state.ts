@@ -2,7 +2,7 @@
 export interface StateKey<T> {
   readonly name: string;
   readonly index: number;
-  /** Type only; never set. */
+  /** Used only for typing and never set. */
   readonly valueType?: T;
 }
 

@@ -32,7 +32,7 @@ export interface QueueOrder {
   readonly queuedUs: number;
 }
 
-/** null: go on with all nodes. A set: only these nodes. SKIP: leave out the plugin's Filter. */
+/** Null keeps all nodes, a set limits the nodes, and SKIP skips the plugin's Filter. */
 type PreFilterOutcome = Status | ReadonlySet<string> | null;
 
 export interface PreFilterPlugin extends Plugin {

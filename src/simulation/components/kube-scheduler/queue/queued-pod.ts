@@ -15,7 +15,7 @@ export class QueuedPod {
   gatedBy = '';
   /** The span that queued the pod, which is the cause of its next attempt. */
   span: SpanId;
-  /** When its back-off ends; meaningful in the back-off queue. */
+  /** When its backoff ends. Meaningful only in the backoff queue. */
   backoffEndsUs = 0;
 
   constructor(info: PodInfo, nowUs: number, span: SpanId) {

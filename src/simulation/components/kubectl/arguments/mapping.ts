@@ -84,7 +84,7 @@ export function requireRegistered({ group, version, kind }: Mapping): void {
     fail(`no kind "${kind}" is registered for version "${group}/${version}" in scheme "pkg/scheme/scheme.go:28"`);
 }
 
-/** The mapping of a resource such as an owner reference's or a scale target's. */
+/** Returns the mapping of a built-in resource, such as an owner reference's or a scale target's. */
 export const builtIn = (group: string, resource: string): Mapping => kindByResource(group, resource)!;
 
 function* customMapping(session: Session, name: string): Process<Mapping | undefined> {

@@ -54,7 +54,7 @@ export class StaticPods {
     this.directory = watchedDirectory(context.self.machine, context.options.staticPodPath ?? MANIFEST_DIRECTORY);
   }
 
-  /** Reads the directory, and again whenever something in it changes. */
+  /** Reads the directory now and whenever its contents change. */
   start(): void {
     const { self } = this.context;
     const { starts } = self;

@@ -22,7 +22,7 @@ export interface PodUsage {
   readonly storage: number;
 }
 
-/** The usage of all pods that should run. Source: kubernetes v1.32 pkg/kubelet/stats/cri_stats_provider.go, in behaviour. */
+/** The usage of all pods that should run. Source: kubernetes v1.32 pkg/kubelet/stats/cri_stats_provider.go, in behavior. */
 export function usageOf(host: EvictionHost, stats: readonly ContainerStats[]): PodUsage[] {
   const byPod = new Map<string, ContainerStats[]>();
   for (const stat of stats) {

@@ -38,7 +38,6 @@ export class ProbeManager implements ProbeResults, FailedProbes, WorkerHost {
     this.prober = new Prober(context, () => source.runtimeName());
   }
 
-  /** Number of probe workers. */
   get size(): number {
     let count = 0;
     for (const workers of this.workers.values()) count += workers.length;

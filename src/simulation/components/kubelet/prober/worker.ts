@@ -191,7 +191,7 @@ export class ProbeWorker {
       return;
     this.set(result);
     if (result === 'failure' && this.type !== 'readiness') {
-      // The container will be restarted; probing goes on with the next one.
+      // The container will be restarted, so probing resumes with the new instance.
       this.onHold = true;
       this.run = 0;
     }

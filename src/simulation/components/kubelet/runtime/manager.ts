@@ -248,7 +248,7 @@ export class RuntimeManager {
     };
   }
 
-  /** Resets the restart and pull back-off of a pod's containers with matching images. False if it has none. */
+  /** Resets the restart and pull backoff of a pod's containers with matching images. False if it has none. */
   forgetBackoff({ metadata: { uid }, spec }: PodObject, matches: (image: string) => boolean): boolean {
     const specs = [...spec!.containers, ...(spec!.initContainers ?? [])].filter(({ image }) => matches(image!));
     for (const { name } of specs) this.backoff.forget(`${uid}/${name}`);

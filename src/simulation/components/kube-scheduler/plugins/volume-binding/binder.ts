@@ -65,7 +65,7 @@ export class Binder {
     const volumes: StaticBinding[] = [];
     const left: Typed<PersistentVolumeClaim>[] = [];
     const chosen = new Set<string>();
-    // The smallest first, so that it does not take the volume that only fits a bigger one.
+    // Match the smallest claim first, so that it doesn't take the only volume that fits a larger one.
     for (const claim of [...claims].sort((a, b) => storageBytes(a) - storageBytes(b))) {
       const volume = findMatchingVolume(
         claim,

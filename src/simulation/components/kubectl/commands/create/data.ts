@@ -74,7 +74,7 @@ function envEntries(session: Session, path: string): [string, string][] {
     .split('\n')
     .map((line) => line.trimStart())
     .filter((line) => line !== '' && !line.startsWith('#'));
-  // A key alone takes its value from kubectl's own environment, where it is not set.
+  // A key without a value would be read from kubectl's environment, where it isn't set.
   return lines.map((line) =>
     line.includes('=') ? [line.slice(0, line.indexOf('=')), line.slice(line.indexOf('=') + 1)] : [line, ''],
   );
