@@ -187,14 +187,15 @@ export const importTable: readonly Room[] = [
  * The files directly in simulation/cluster are on top: they may import every folder, and no folder may import them.
  */
 export const clusterFolders: Readonly<Record<string, readonly string[]>> = {
-  kubectl: [],
+  policies: [],
+  kubectl: ['policies'],
   configuration: [],
-  assembly: ['kubectl', 'configuration'],
+  assembly: ['policies', 'kubectl', 'configuration'],
   restore: ['assembly'],
   trace: ['assembly'],
   observe: ['assembly'],
   'node-tools': ['kubectl', 'configuration', 'assembly'],
-  terminal: ['kubectl', 'assembly', 'trace', 'node-tools'],
+  terminal: ['policies', 'kubectl', 'assembly', 'trace', 'node-tools'],
   commands: ['kubectl', 'assembly', 'terminal'],
   queries: ['assembly', 'terminal'],
 };

@@ -25,7 +25,7 @@ export interface TrafficStreamInspection extends TrafficOutcome {
 }
 
 /** One minute of a storm: its successful and failed requests, and the capacity that was available to serve them. */
-export interface StormMinute {
+export interface TrafficMinute {
   readonly answered: number;
   readonly failed: number;
   readonly pods: number;
@@ -38,7 +38,7 @@ export interface StormMinute {
 export interface TrafficInspection {
   readonly streams: readonly TrafficStreamInspection[];
   /** The completed minutes of a storm. Absent if there is no storm. */
-  readonly minutes?: readonly StormMinute[];
+  readonly minutes?: readonly TrafficMinute[];
 }
 
 /** What happened to one request of an end user. */

@@ -27,4 +27,4 @@ export { parsePath, type ResourcePath, verbOf } from '../apimachinery/request-pa
 export { inGoOrder, isCustomKind } from '../kinds/schema/in-go-order.ts';
 export type { ApiAnswer, ApiSink } from './commands/api-calls.ts';
 export { mapTimestamps, mapRequestTimestamps } from './commands/timestamps.ts';
-export { STUDENT_PREFIX, STUDENT_ROLE } from '../contracts/students.ts';
+export { STUDENT_LABEL, STUDENT_PREFIX, STUDENT_ROLE } from './policies/students.ts';

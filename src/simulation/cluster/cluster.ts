@@ -69,6 +69,7 @@ export class Cluster {
     this.calls = new ApiCalls(this.assembly);
     this.origins = new Origins(this.engine);
     this.supervisor = new Supervisor(this.engine, topology.hollow ?? false, this.assembly.kubeadmComponents);
+    this.onCommit(({ kv }) => this.assembly.students.onWrite(kv));
     if (topology.autoscaler) connectNodeGroup(this);
   }
 

@@ -134,8 +134,8 @@ export interface Container extends ContainerConfig {
   /** True if the program may read files, so lazily written volume contents must exist before it starts. */
   readonly readsFiles?: true;
   readonly imageId: string;
-  /** It runs a stand-in instead of its image. */
-  readonly isStandIn?: boolean;
+  /** Whether the container runs an `ImageOverride` instead of its image. */
+  readonly isOverridden?: boolean;
 }
 
 export interface Image {

@@ -314,8 +314,8 @@ export interface ProgramDescription {
   readonly daemon?: string;
   /** Kubeglass doesn't recognize the image, so what this program does is a guess. */
   readonly isUnknownImage?: boolean;
-  /** Set only for a stand-in: how long it takes to pass its probes. */
-  readonly standInStartupUs?: number;
+  /** Only for an image override: it passes every probe once it has run for this long, unless it hangs. */
+  readonly passesProbesAfterUs?: number;
   /** Why it cannot be started at all, such as a command that is not in the image. */
   readonly startError?: string;
   readonly memoryBytes: number;

@@ -28,4 +28,3 @@ export { Subdirectory } from './subdirectory.ts';
 export { KERNEL_VERSION } from './system-files.ts';
 export { GATEWAY } from './public-address.ts';
 export { processLog, writeLog } from './process-log.ts';
-export { throttle } from './student-throttle.ts';

@@ -32,8 +32,8 @@ export interface ProcessOptions {
   readonly cpuLimitMillicores: number;
   /** Handles a packet for a port that the process listens on. */
   readonly answer: (packet: unknown, process: LinuxProcess) => unknown;
-  /** Set only for a stand-in: how long it takes to pass its probes. */
-  readonly standInStartupUs?: number | undefined;
+  /** If set, the process passes every probe once it has run for this long, unless it hangs. */
+  readonly passesProbesAfterUs?: number | undefined;
   /** Called once, when the process has exited. */
   readonly onExit: (process: LinuxProcess) => void;
 }

@@ -1,6 +1,5 @@
-import { STUDENT_ROLE } from '../../../simulation/cluster/api.ts';
+import { STUDENT_LABEL, STUDENT_ROLE } from '../../../simulation/cluster/api.ts';
 
-const LABEL = 'kubeglass/student';
 const RBAC = 'rbac.authorization.k8s.io';
 
 /** Closes what a namespace administrator could use against other namespaces and Pod Security doesn't cover. */
@@ -23,7 +22,7 @@ spec:
   validationActions: [Deny]
   matchResources:
     namespaceSelector:
-      matchLabels: {${LABEL}: "true"}
+      matchLabels: {${STUDENT_LABEL}: "true"}
 ---`;
 
 /** The objects that all students share. */
@@ -60,7 +59,7 @@ export const studentManifest = (id: string): string => `apiVersion: v1
 kind: Namespace
 metadata:
   name: ${id}
-  labels: {${LABEL}: "true", pod-security.kubernetes.io/enforce: baseline}
+  labels: {${STUDENT_LABEL}: "true", pod-security.kubernetes.io/enforce: baseline}
 ---
 apiVersion: v1
 kind: LimitRange

@@ -1,6 +1,6 @@
 import type { NodeSpec } from '../../../protocol/topology.ts';
 import { controllerOf, type KubeObject } from '../../../simulation/apimachinery/meta.ts';
-import { WAS_RUNNING } from '../../../simulation/contracts/stand-ins.ts';
+import { WAS_RUNNING } from '../../../simulation/cluster/policies/imported-pods.ts';
 import { isKind, POD_OWNERS } from '../../../simulation/cluster/commands/import-objects.ts';
 import type { Inventory } from './objects.ts';
 

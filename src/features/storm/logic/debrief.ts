@@ -1,4 +1,4 @@
-import type { LoggedCommand, Storm, StormMinute, TallyRecord } from '../../../protocol/index.ts';
+import type { LoggedCommand, Storm, TrafficMinute, TallyRecord } from '../../../protocol/index.ts';
 
 const MINUTE_US = 60_000_000;
 /** A request fails at most this long after it was sent: users wait 10 seconds, and outcomes are reported each second. */
@@ -38,7 +38,7 @@ export interface ShopState {
 export interface StormRecord {
   readonly storm: Storm;
   readonly commands: readonly LoggedCommand[];
-  readonly minutes: readonly StormMinute[];
+  readonly minutes: readonly TrafficMinute[];
   /** The request outcomes in (fromUs, toUs]. */
   readonly tallies: (fromUs: number, toUs: number) => readonly TallyRecord[];
   readonly shopAt: (atUs: number) => ShopState;

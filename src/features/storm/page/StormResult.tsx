@@ -3,7 +3,7 @@ import { lessonFor, worstMinuteOf } from '../logic/debrief.ts';
 import { stormOf } from '../logic/draw.ts';
 import { foulOf } from '../logic/rules.ts';
 import { costOf, scoreOf, stripOf } from '../logic/score.ts';
-import { stormDayOf, type StormMinute } from '../../../protocol/index.ts';
+import { stormDayOf, type TrafficMinute } from '../../../protocol/index.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { pageAddress } from '../../../app/ui/page-address.ts';
 import { useShareLink } from '../../../app/export/share-address.ts';
@@ -17,7 +17,7 @@ import { Strip } from './Strip.tsx';
 import { formatCoins } from './use-storm.ts';
 
 interface StormResultProps {
-  readonly minutes: readonly StormMinute[];
+  readonly minutes: readonly TrafficMinute[];
   readonly onLesson: (id: string) => void;
   readonly onClose: () => void;
 }
@@ -34,7 +34,8 @@ export function StormResult({ minutes, onLesson, onClose }: StormResultProps) {
   const [worst] = useState(() => worstMinuteOf(recordOf(store(), minutes)));
   const diagnosis = worst?.diagnosis;
   const coins = formatCoins(scoreOf(minutes));
-  const sum = (of: (minute: StormMinute) => number): number => minutes.reduce((total, minute) => total + of(minute), 0);
+  const sum = (of: (minute: TrafficMinute) => number): number =>
+    minutes.reduce((total, minute) => total + of(minute), 0);
   const [answered, failed] = [sum((minute) => minute.answered), sum((minute) => minute.failed)];
   const copy = async (): Promise<void> => {
     // If the session is too long for a link or contains Secrets, link to the storm alone.

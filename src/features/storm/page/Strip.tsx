@@ -1,10 +1,10 @@
 import { moodOf } from '../logic/score.ts';
-import type { StormMinute } from '../../../protocol/index.ts';
+import type { TrafficMinute } from '../../../protocol/index.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
 import './storm.css';
 
 /** A square for each minute. Both its color and its height show how many requests were answered. */
-export function Strip({ minutes, label }: { readonly minutes: readonly StormMinute[]; readonly label?: string }) {
+export function Strip({ minutes, label }: { readonly minutes: readonly TrafficMinute[]; readonly label?: string }) {
   const { t } = useTexts('storm');
   const good = minutes.filter((minute) => moodOf(minute) === 'good').length;
   return (

@@ -1,5 +1,5 @@
 import type { ShopState, StormRecord } from '../logic/debrief.ts';
-import type { Change, ObjectRecord, StormMinute } from '../../../protocol/index.ts';
+import type { Change, ObjectRecord, TrafficMinute } from '../../../protocol/index.ts';
 import { isReady, matches, nodeNameOf, parseTime, type Store, type World } from '../../../app/state/index.ts';
 
 /** Whether a pod or pod template has the labels that the shop's Service selects. */
@@ -20,7 +20,7 @@ export function shopImages(world: World, toUs: number): readonly (readonly strin
 }
 
 /** Reads the storm's history from the store, which must be showing the present. */
-export function recordOf({ world, tallies, session }: Store, minutes: readonly StormMinute[]): StormRecord {
+export function recordOf({ world, tallies, session }: Store, minutes: readonly TrafficMinute[]): StormRecord {
   const { topology, commands } = session.file;
   const isRelevant = (key: string): boolean => key.startsWith('pods/default/') || key.startsWith('nodes/');
   const present = [...world.tables.objects].filter(([key]) => isRelevant(key));

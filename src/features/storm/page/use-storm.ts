@@ -1,5 +1,5 @@
 import { useStore } from 'zustand';
-import { inspectionOf, type StormMinute } from '../../../protocol/index.ts';
+import { inspectionOf, type TrafficMinute } from '../../../protocol/index.ts';
 import { store, isPast, type PlaybackState } from '../../../app/state/index.ts';
 
 export type Phase = 'none' | 'before' | 'during' | 'over';
@@ -15,7 +15,7 @@ function phaseOf(state: PlaybackState): Phase {
 export const usePhase = (): Phase => useStore(store().playback, phaseOf);
 
 /** The results of the storm's minutes so far. */
-export function useMinutes(): readonly StormMinute[] {
+export function useMinutes(): readonly TrafficMinute[] {
   const users = useStore(store().world.cell('actors', 'users/traffic'));
   return inspectionOf(users, 'traffic')?.minutes ?? [];
 }

@@ -79,7 +79,7 @@ describe('preparing', () => {
 
   it('costs what the pods may use, and a whole machine without a limit', () => {
     const world = opened();
-    const cost = (): number => (world.advance(120_000_000), costOf(world.cluster.assembly.visits.storm!.ready()));
+    const cost = (): number => (world.advance(120_000_000), costOf(world.cluster.assembly.visits.report!.ready()));
     expect(cost()).toBe(5.3);
     world.printed('set resources deployment/shop --limits=cpu=600m');
     expect(cost()).toBe(5.9);

@@ -1,8 +1,8 @@
-import { inspectionOf, type SessionFile, type StormMinute } from '../../../protocol/index.ts';
+import { inspectionOf, type SessionFile, type TrafficMinute } from '../../../protocol/index.ts';
 import { Cluster } from '../../../simulation/cluster/cluster.ts';
 
 /** The minutes of a storm after what was done before it, played without anybody who looks on. */
-export function played({ seed, naming = 'asked', topology, commands }: SessionFile): readonly StormMinute[] {
+export function played({ seed, naming = 'asked', topology, commands }: SessionFile): readonly TrafficMinute[] {
   const cluster = Cluster.create({ seed, naming, topology });
   for (const { atUs, command } of commands) {
     cluster.runUntil(atUs);

@@ -4,7 +4,6 @@ import { milliValue } from '../../apimachinery/quantity.ts';
 import { etcdProgram } from '../../components/etcd/program.ts';
 import { sealOnce } from '../../components/kube-apiserver/program.ts';
 import { CidrSet } from '../../components/kube-controller-manager/node-ipam/cidr-set.ts';
-import type { StandIn } from '../../contracts/stand-ins.ts';
 import { Actor, type Engine, Machine, type Program } from '../../engine/index.ts';
 import { routePackets } from '../../linux/index.ts';
 import { cloudProgram } from '../../outside/cloud/program.ts';
@@ -30,6 +29,8 @@ import {
 } from './control-plane.ts';
 import { regionLabel, zoneLabel, zonesOf } from './zone-labels.ts';
 import { clusterCidrOf, type Connect, nodePrograms, type NodeDependencies, usesRoutes } from './node-programs.ts';
+import { inspectStandIns, type StandIns } from '../policies/stand-ins.ts';
+import { Students } from '../policies/students.ts';
 
 /** A machine with what is supposed to run on it, in the order in which it starts. */
 export interface Host {
@@ -56,8 +57,8 @@ export interface Assembly {
   readonly provider: Provider | undefined;
   /** Repositories under whose names images were made on the users' machine. */
   readonly ownImages: Set<string>;
-  /** By the image's full name. */
-  readonly standIns: Map<string, StandIn>;
+  readonly standIns: StandIns;
+  readonly students: Students;
   /** On bare machines: the processes that containers hold. */
   readonly kubeadmComponents: KubeadmComponents | undefined;
   /** There: how everybody finds an API server. */
@@ -140,6 +141,7 @@ export function assemble(engine: Engine, topology: Topology, clusterCidr = clust
     registry,
     provider,
     ...images,
+    students: containers.students,
     kubeadmComponents: dependencies.kubeadmComponents,
     apiEndpoints,
     visits,
@@ -199,7 +201,7 @@ function forget(machine: Machine, hosts: Map<string, Host>, actors: Map<string, 
 const visitsTo = (provider: Provider | undefined): Visits => ({
   gates: [],
   balancers: provider && (() => provider.gate),
-  storm: undefined,
+  report: undefined,
   onSecond: undefined,
 });
 
@@ -207,13 +209,14 @@ const visitsTo = (provider: Provider | undefined): Visits => ({
 function containersOf(
   engine: Engine,
   topology: Topology,
-): Pick<NodeDependencies, 'programs' | 'kubeadmComponents' | 'standIns'> {
+): Pick<NodeDependencies, 'programs' | 'kubeadmComponents' | 'standIns' | 'students'> {
   const programs = programsOf(engine);
   const kubeadmComponents = topology.bare ? new KubeadmComponents() : undefined;
   return {
     programs: kubeadmComponents ? withKubernetes(programs, kubeadmComponents) : programs,
     kubeadmComponents,
     standIns: new Map(),
+    students: new Students(engine),
   };
 }
 
@@ -240,7 +243,13 @@ function addOutside(
   provider: Provider | undefined,
 ) {
   const [registry, ...others] = add('outside', 'outside', 'outside', [
-    ['registry', imageRegistryProgram({ isOwn: (repository) => ownImages.has(repository), standIns })],
+    [
+      'registry',
+      imageRegistryProgram({
+        isOwn: (repository) => ownImages.has(repository),
+        inspectMore: () => inspectStandIns(standIns),
+      }),
+    ],
     ...(topology.storage ? [['storage', storageProgram({ server: connect(() => find('storage')!) })] as const] : []),
     ...(balancer ? [['load-balancer', loadBalancerProgram(balancer)] as const] : []),
     ...(provider ? [['cloud', cloudProgram(provider)] as const] : []),

@@ -12,6 +12,7 @@ import { type Connect, nodePrograms, type NodeDependencies, usesRoutes } from '.
 import { zonesOf } from './zone-labels.ts';
 import { controllerManagerSettings, electionSettings, schedulerSettings } from './settings.ts';
 import { cloudModule } from './lazy.ts';
+import { STUDENT_ROLE } from '../policies/students.ts';
 
 /**
  * Bringing a real cluster up takes about as many writes that nobody sees here: flow schemas, add-ons, certificates, heartbeats.
@@ -107,6 +108,8 @@ export function controlPlanePrograms(
         kubelet,
         aggregated,
         authorizationModes: ['Node', 'RBAC'],
+        // Students know the seed, so they can derive any token.
+        tokenIsolationRole: STUDENT_ROLE,
         defaultTolerationSeconds: timings.podEvictionTolerationSeconds,
       }),
     ],

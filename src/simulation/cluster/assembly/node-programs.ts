@@ -1,6 +1,5 @@
 import type { NodeSpec, RuntimeName, Topology } from '../../../protocol/topology.ts';
 import { cniProgram } from '../../components/cni/program.ts';
-import { normalize } from '../../components/containerd/image-name.ts';
 import { containerdProgram } from '../../components/containerd/program.ts';
 import { criDockerdProgram } from '../../components/cri-dockerd/program.ts';
 import { kubeProxyProgram } from '../../components/kube-proxy/program.ts';
@@ -10,7 +9,6 @@ import type { Actor, Program } from '../../engine/index.ts';
 import { NETWORK_DIRECTORY, watchedDirectory } from '../../linux/index.ts';
 import { metricsServerInPod } from '../../components/metrics-server/program.ts';
 import type { RunProgram } from '../../contracts/programs.ts';
-import type { FindStandIn, StandIn } from '../../contracts/stand-ins.ts';
 import { kubeletService } from '../configuration/kubelet-service.ts';
 import type { KubeadmComponents } from '../configuration/kubeadm-components.ts';
 import { kubectlInContainer } from '../kubectl/kubectl-in-containers.ts';
@@ -19,6 +17,9 @@ import { regionLabel, zoneLabel } from './zone-labels.ts';
 import { kubeletSettings, proxySyncPeriodUs } from './settings.ts';
 import { daemonsModule } from '../../userland/lazy.ts';
 import { loadProgram } from '../../userland/load-program.ts';
+import { wasRunning } from '../policies/imported-pods.ts';
+import { findStandIn, type StandIns } from '../policies/stand-ins.ts';
+import type { Students } from '../policies/students.ts';
 
 /** Where the networks of the nodes come from: the usual /16 is enough for 256 of them. */
 export const clusterCidrOf = ({ nodes }: Topology): string => (nodes.length > 200 ? '10.128.0.0/9' : '10.244.0.0/16');
@@ -61,8 +62,8 @@ export interface NodeDependencies {
   readonly storage: Actor | undefined;
   /** What a container of an image does. */
   readonly programs: RunProgram;
-  /** By the image's full name. */
-  readonly standIns: Map<string, StandIn>;
+  readonly standIns: StandIns;
+  readonly students: Students;
   /** On bare machines: who is held by containers. */
   readonly kubeadmComponents: KubeadmComponents | undefined;
   readonly kubelet: (node: string) => Actor | undefined;
@@ -87,14 +88,24 @@ export function nodePrograms(
   node: NodeSpec,
   topology: Topology,
   connect: Connect,
-  { registry, storage, programs, podCidr, kubeadmComponents, kubelet, aggregated, standIns }: NodeDependencies,
+  {
+    registry,
+    storage,
+    programs,
+    podCidr,
+    kubeadmComponents,
+    kubelet,
+    aggregated,
+    standIns,
+    students,
+  }: NodeDependencies,
   own: () => readonly Actor[],
 ): (readonly [string, Program])[] {
   const find = (component: string) => (): Actor => own().find((actor) => actor.component === component)!;
   const server = connect(find('kubelet'));
   const { runtime = topology.runtime ?? 'containerd' } = node;
   const { component, endpoint } = runtimes[runtime];
-  const standIn: FindStandIn = (image) => (standIns.size > 0 ? standIns.get(normalize(image)) : undefined);
+  const imageOverride = findStandIn(standIns);
   return [
     ['cni', cniProgram({ nodeName: node.name, policyServer: enforces(topology) ? connect(find('cni')) : undefined })],
     [
@@ -108,8 +119,11 @@ export function nodePrograms(
         podCidr: podCidr(),
         programs,
         loadProgram,
-        standIn,
-        kubectl: (actor, io, call) => kubectlInContainer(() => connect(() => actor), actor, io, call),
+        imageOverride,
+        requestDelayUs: students.requestDelayUs,
+        daemonRefusal: students.daemonRefusal,
+        kubectl: (actor, io, call) =>
+          kubectlInContainer(() => connect(() => actor), actor, io, call, students.ownerOf(io.spec.podNamespace)),
         daemon: (name) =>
           name === 'metrics-server'
             ? () => metricsServerInPod({ server: connect(find(component)), kubelet }, aggregated)
@@ -134,7 +148,8 @@ export function nodePrograms(
         taints: node.taints,
         config: kubeletSettings(topology.timings),
         hollow: topology.hollow,
-        standIn,
+        imageOverride,
+        isAlreadyRunning: wasRunning,
         findsNetwork: kubeadmComponents !== undefined,
       }),
     ],
@@ -157,13 +172,13 @@ export function nodePrograms(
 const bareRuntime = (
   kubeadmComponents: KubeadmComponents,
   own: () => readonly Actor[],
-): Pick<ContainerdOptions, 'loadProgram' | 'resident' | 'hasNetwork'> => ({
+): Pick<ContainerdOptions, 'loadProgram' | 'machineProcess' | 'hasNetwork'> => ({
   *loadProgram(spec) {
     yield* loadProgram(spec);
     // A Kubernetes component that this node can't run is looked up among the daemons.
     yield* daemonsModule.load();
   },
-  *resident(name, command, io) {
+  *machineProcess(name, command, io) {
     const actor = own().find(({ component }) => component === name);
     if (!actor) return undefined;
     const { readConfiguration } = yield* configurationModule.load();

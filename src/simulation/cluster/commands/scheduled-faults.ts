@@ -15,7 +15,7 @@ export function scheduleFaults(cluster: CommandTarget, { fromUs, toUs, events }:
     const millicores = pods.reduce((sum, { spec }) => sum + mayUse(cluster, spec), 0);
     return { pods: pods.length, millicores, machines: workers() };
   };
-  assembly.visits.storm = { fromUs, toUs, ready };
+  assembly.visits.report = { fromUs, toUs, ready };
 }
 
 const mayUse = (cluster: CommandTarget, spec: PodSpec): number =>

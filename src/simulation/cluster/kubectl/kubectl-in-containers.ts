@@ -1,9 +1,8 @@
 import type { KubectlCall, ProgramIo } from '../../contracts/programs.ts';
-import { studentOf } from '../../contracts/students.ts';
 import type { Actor, Process } from '../../engine/index.ts';
 import { kubectlIo } from './kubectl-io.ts';
 import { ClosableClient } from './closable-client.ts';
-import { accountOf } from '../../userland/daemons/account.ts';
+import { accountOf, ANONYMOUS } from '../../userland/daemons/account.ts';
 import { runKubectl } from './run-kubectl.ts';
 
 const ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount';
@@ -17,10 +16,10 @@ export function* kubectlInContainer(
   actor: Actor,
   io: ProgramIo,
   call: KubectlCall,
+  student: string | undefined,
 ): Process<number> {
   const { files } = io;
   const kubeconfig = call.variables.get('KUBECONFIG') ?? `${call.variables.get('HOME') ?? '/root'}/.kube/config`;
-  const student = studentOf(io.spec.podNamespace);
   // Any kubeconfig makes kubectl the administrator, so a student's pod can't use one.
   const isConfigured = !student && files.read(kubeconfig) !== undefined;
   const argv = call.words.slice(1);
@@ -29,7 +28,7 @@ export function* kubectlInContainer(
     return 1;
   }
   const client = new ClosableClient(actor, connect(), {
-    user: isConfigured ? 'kubernetes-admin' : accountOf(io),
+    user: isConfigured ? 'kubernetes-admin' : allowedAccount(io, student),
     userAgent: 'kubectl',
     qps: 50,
     burst: 300,
@@ -45,4 +44,10 @@ export function* kubectlInContainer(
   } finally {
     client.close();
   }
+}
+
+/** The token's signature isn't checked, so a student's pod can only use the accounts of its own namespace. */
+function allowedAccount(io: ProgramIo, student: string | undefined): string {
+  const account = accountOf(io);
+  return !student || account.startsWith(`system:serviceaccount:${student}:`) ? account : ANONYMOUS;
 }

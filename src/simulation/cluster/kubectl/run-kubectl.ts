@@ -1,11 +1,29 @@
 import type { KubectlContext, KubectlResult } from '../../components/kubectl/index.ts';
 import type { Process } from '../../engine/index.ts';
-import { throttle } from '../../linux/index.ts';
 import { kubectlModule } from './lazy.ts';
+import { throttle } from '../policies/student-throttle.ts';
+
+interface Caller extends KubectlContext {
+  /** The student in a served class who runs kubectl, or whose pod does. */
+  readonly student?: string | undefined;
+}
+
+const studentRestrictions = (student: string): Partial<KubectlContext> => ({
+  defaultUser: student,
+  // Anyone who knows the seed can derive a token.
+  tokenRefusal: "students can't use tokens in a class. To act as your ServiceAccount, use --as.",
+  listenRefusal: (command) =>
+    `kubectl ${command} isn't available to students here. Use curl with the Service's IP, or your own kubectl.`,
+});
 
 /** Runs kubectl in a cluster whose simulated Internet serves the manifests that tutorials link to. */
-export function* runKubectl(context: KubectlContext, argv: readonly string[], stdin?: string): Process<KubectlResult> {
+export function* runKubectl(
+  { student, ...context }: Caller,
+  argv: readonly string[],
+  stdin?: string,
+): Process<KubectlResult> {
   const kubectl = yield* kubectlModule.load();
-  if (context.student) yield* throttle(context.client.actor.engine, context.student, 'kubectl');
-  return yield* kubectl.runKubectl({ download: kubectl.downloadBuiltIn, ...context }, argv, stdin);
+  if (student) yield* throttle(context.client.actor.engine, student, 'kubectl');
+  const restrictions = student ? studentRestrictions(student) : {};
+  return yield* kubectl.runKubectl({ download: kubectl.downloadBuiltIn, ...context, ...restrictions }, argv, stdin);
 }

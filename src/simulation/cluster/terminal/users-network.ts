@@ -9,9 +9,9 @@ import {
   methodOf,
   type Packet,
   runningKernel,
-  throttle,
 } from '../../linux/index.ts';
 import type { Assembly } from '../assembly/assembly.ts';
+import { throttle } from '../policies/student-throttle.ts';
 
 type Reply = PacketAnswer | { readonly outcome: 'timeout' };
 

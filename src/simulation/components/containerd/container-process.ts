@@ -46,8 +46,8 @@ export class ContainerProcess implements ProcessOptions {
     return this.record.program.onTerminate;
   }
 
-  get standInStartupUs(): number | undefined {
-    return this.record.program.standInStartupUs;
+  get passesProbesAfterUs(): number | undefined {
+    return this.record.program.passesProbesAfterUs;
   }
 
   listens(port: number): boolean {

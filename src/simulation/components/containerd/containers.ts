@@ -77,7 +77,7 @@ export class Containers {
       exitCode: 0,
       reason: '',
       imageId: image.id,
-      isStandIn: image.program !== undefined,
+      isOverridden: image.program !== undefined,
     };
     const spec = specOf(config, sandbox, runtime.options.instant === true, image.config);
     if (!image.program && runtime.options.loadProgram) yield* runtime.options.loadProgram(spec);

@@ -1,5 +1,4 @@
 import type { PacketRequest, ProgramIo } from '../../contracts/programs.ts';
-import { studentOf } from '../../contracts/students.ts';
 import { Actor, Future, type Process } from '../../engine/index.ts';
 import { processLog } from '../../linux/index.ts';
 import type { DaemonAnswer } from './options.ts';
@@ -16,13 +15,12 @@ export function* runDaemon(
   record: ContainerRecord,
   io: ProgramIo,
 ): Process<number> {
-  // These programs have their component's identity, or take its place in the cluster.
-  if (studentOf(io.spec.podNamespace))
-    return (io.print(`${name}: only the teacher can run a cluster component in a class`), 1);
+  const refusal = options.daemonRefusal?.(io.spec.podNamespace);
+  if (refusal) return (io.print(`${name}: ${refusal}`), 1);
   const { command, args } = record.status;
-  const resident = options.resident && (yield* options.resident(name, [...command, ...args], io));
-  if (typeof resident === 'number') return resident;
-  if (resident) return yield* runResident(resident.actor, record, resident.startUpUs, io);
+  const wrapped = options.machineProcess && (yield* options.machineProcess(name, [...command, ...args], io));
+  if (typeof wrapped === 'number') return wrapped;
+  if (wrapped) return yield* runMachineProcess(wrapped.actor, record, wrapped.startUpUs, io);
   const ended = new Future<number>();
   const program = options.daemon?.(name)?.(
     io,
@@ -45,7 +43,7 @@ export function* runDaemon(
 const SILENT = { outcome: 'open', afterUs: 120_000_000 } as const;
 
 /** Runs a container that wraps one of the machine's processes. Both exit together. */
-function* runResident(actor: Actor, record: ContainerRecord, startUpUs: number, io: ProgramIo): Process<number> {
+function* runMachineProcess(actor: Actor, record: ContainerRecord, startUpUs: number, io: ProgramIo): Process<number> {
   yield startUpUs;
   // Another container on this machine already runs the process and holds its ports.
   if (actor.state !== 'stopped') return 1;

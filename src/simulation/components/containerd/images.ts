@@ -42,11 +42,11 @@ export class Images {
   find(image: string): StoredImage | undefined {
     const { options, flavour, store } = this.runtime;
     const name = this.nameOf(image);
-    const standIn = options.standIn?.(image);
-    if (!standIn) return store.images.get(name);
+    const override = options.imageOverride?.(image);
+    if (!override) return store.images.get(name);
     // It isn't stored, so nothing remains when it's turned off. Its user isn't root, which `runAsNonRoot` requires.
-    const id = flavour.imageId(repositoryOf(name), standIn.digest);
-    return { id, repoTags: [name], sizeBytes: 0, startUpUs: 0, layers: [], user: '65532', program: standIn.program };
+    const id = flavour.imageId(repositoryOf(name), override.digest);
+    return { id, repoTags: [name], sizeBytes: 0, startUpUs: 0, layers: [], user: '65532', program: override.program };
   }
 
   list(): readonly Image[] {

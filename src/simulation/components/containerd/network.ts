@@ -1,6 +1,5 @@
 import type { PacketAnswer, PacketRequest, ProgramWait } from '../../contracts/programs.ts';
-import { studentOf } from '../../contracts/students.ts';
-import { followed, throttle } from '../../linux/index.ts';
+import { followed } from '../../linux/index.ts';
 import type { Runtime } from './runtime.ts';
 import type { ContainerRecord } from './store.ts';
 
@@ -12,7 +11,7 @@ export const networkOf = ({ sandbox: { status } }: ContainerRecord): string => (
 
 /** Opens a connection from a container. `isCommand` is true for an exec'd command rather than the main program. */
 export function* request(
-  { kernel }: Runtime,
+  { kernel, options }: Runtime,
   record: ContainerRecord,
   packet: PacketRequest,
   timeoutUs: number,
@@ -20,7 +19,8 @@ export function* request(
 ): Waiting<Answer> {
   const { podNamespace, podName } = record.sandbox.status;
   const about = `pods/${podNamespace}/${podName}`;
-  if (studentOf(podNamespace)) yield* throttle(kernel.actor.engine, podNamespace, 'request');
+  const delayUs = options.requestDelayUs?.(podNamespace) ?? 0;
+  if (delayUs > 0) yield delayUs;
   const sent = { ...packet, trail: { hops: [] } };
   const sending = kernel.routing.send(networkOf(record), sent, about, timeoutUs);
   return (yield* followed(kernel.actor.engine, { by: about, isCommand }, sent, sending)) as Answer;

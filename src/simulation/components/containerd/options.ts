@@ -6,7 +6,7 @@ import type {
   ProgramSpec,
   RunProgram,
 } from '../../contracts/programs.ts';
-import type { FindStandIn } from '../../contracts/stand-ins.ts';
+import type { FindImageOverride } from '../../contracts/image-overrides.ts';
 import type { Actor, Process, Program } from '../../engine/index.ts';
 import type { RuntimeName } from './flavours.ts';
 
@@ -24,7 +24,7 @@ export type Daemon = (
 export type DaemonAnswer = (packet: PacketRequest) => PacketAnswer | Process<PacketAnswer>;
 
 /** A machine process wrapped by a container, with its startup time, or the exit code if it can't start. */
-export type Resident = { readonly actor: Actor; readonly startUpUs: number } | number;
+export type MachineProcess = { readonly actor: Actor; readonly startUpUs: number } | number;
 
 export interface ContainerdOptions {
   readonly registry: () => Actor;
@@ -43,11 +43,19 @@ export interface ContainerdOptions {
   readonly programs?: RunProgram;
   /** Loads the code that `programs` and `daemon` need for a container. */
   readonly loadProgram?: (spec: ProgramSpec) => Process<void>;
-  readonly standIn?: FindStandIn;
+  readonly imageOverride?: FindImageOverride;
+  /** Called for each request that a pod in the namespace sends. Returns how long the request must wait, in µs. */
+  readonly requestDelayUs?: (namespace: string) => number;
+  /** Returns why pods in the namespace can't run a daemon, or undefined if they can. */
+  readonly daemonRefusal?: (namespace: string | undefined) => string | undefined;
   /** The programs that `ProgramDescription.daemon` names. */
   readonly daemon?: (name: string) => Daemon | undefined;
   /** Returns the machine process for the named program and its command line, or undefined if there is none. */
-  readonly resident?: (name: string, command: readonly string[], io: ProgramIo) => Process<Resident | undefined>;
+  readonly machineProcess?: (
+    name: string,
+    command: readonly string[],
+    io: ProgramIo,
+  ) => Process<MachineProcess | undefined>;
   /** Returns whether a network plugin is installed. If absent, the machine has one preinstalled. */
   readonly hasNetwork?: () => boolean;
   /** Runs a kubectl command for a container's program, using `actor` for its connections. */

@@ -49,7 +49,7 @@ export interface StoredImage extends Image {
   readonly layers: readonly string[];
   /** Set only for a user-built image. */
   readonly config?: ImageConfig;
-  /** Set only for a stand-in. */
+  /** Set only for an image override. */
   readonly program?: ProgramDescription;
 }
 

@@ -23,6 +23,11 @@ export interface KubeApiserverOptions {
   readonly advertiseAddress?: string;
   /** Whether other API servers also appear in those endpoints. */
   readonly isOneOfSeveral?: boolean;
+  /**
+   * While a ClusterRole with this name exists, a token sent over the simulated network works only from a pod in its
+   * ServiceAccount's namespace.
+   */
+  readonly tokenIsolationRole?: string;
   readonly inFlight?: InFlightLimits;
   /** Whether responses to writes include the time at which each stage finished. Defaults to true. */
   readonly recordStations?: boolean;

@@ -8,7 +8,7 @@ import { compactor } from './compactor.ts';
 import { Discovery } from './discovery/discovery.ts';
 import { reconcileEndpoints } from './endpoint-reconciler.ts';
 import type { KubeApiserverOptions } from './options.ts';
-import { listenForPods } from './pod-door.ts';
+import { listenForPods } from './pod-listener.ts';
 import { ApiServer } from './server.ts';
 
 export type { KubeApiserverOptions } from './options.ts';

@@ -1,7 +1,7 @@
 import type { Container, PodTemplateSpec } from 'kubernetes-types/core/v1.d.ts';
 import type { ObjectMeta } from 'kubernetes-types/meta/v1.d.ts';
 
-/** An annotation on imported workloads. A shared link without their environment values then has the same pod names. */
+/** A workload with this annotation has the same pod names whatever the values of its environment variables are. */
 export const HASH_WITHOUT_ENV = 'kubeglass.dev/hash-without-env';
 
 const withoutValues = (container: Container): Container => ({

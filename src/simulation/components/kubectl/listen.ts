@@ -17,8 +17,7 @@ export class LocalPorts {
   private readonly open: number[] = [];
 
   constructor({ context, client: { actor } }: Session, command: string, addresses: readonly string[]) {
-    if (context.student)
-      fail(`kubectl ${command} isn't available to students here. Use curl with the Service's IP, or your own kubectl.`);
+    if (context.listenRefusal) fail(context.listenRefusal(command));
     if (!context.canListen) fail(`kubectl ${command} is only simulated in the terminal and on nodes. Run it there.`);
     this.network = kernelOf(actor.engine, actor.machine).host;
     this.isLoopback = addresses.every((address) => LOOPBACK.test(address));

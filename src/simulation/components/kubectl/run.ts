@@ -39,9 +39,7 @@ export function* runKubectl(context: KubectlContext, argv: readonly string[], st
     );
     checkEntries(context, command, line);
     const credential = credentialOf(line, configuredToken(context, command, line));
-    // Anyone who knows the seed can derive a token.
-    if (context.student && credential?.token !== undefined && !command.offline)
-      fail("students can't use tokens in a class. To act as your ServiceAccount, use --as.");
+    if (context.tokenRefusal && credential?.token !== undefined && !command.offline) fail(context.tokenRefusal);
     session = new Session(
       { ...inContext(context, command, line.flags.text('context')), requestTimeoutUs: requestTimeoutUs(line) },
       credential,

@@ -23,8 +23,12 @@ export interface KubectlContext {
   readonly client: Client;
   /** Receives explanations that real kubectl doesn't print. */
   readonly onNote?: (note: string) => void;
-  /** The student in a served class who runs kubectl, or whose pod does. */
-  readonly student?: string | undefined;
+  /** The user of the built-in kubeconfig, whose namespace has the same name. Defaults to the administrator. */
+  readonly defaultUser?: string;
+  /** If set, a command that would send a token fails with this message. */
+  readonly tokenRefusal?: string;
+  /** If set, a command that would listen on a port fails with the message that this returns. */
+  readonly listenRefusal?: (command: string) => string;
   /** The namespace of the kubeconfig's context. Defaults to 'default'. */
   readonly namespace?: string;
   /** The path of the kubeconfig, read with `readFile`. If absent, the cluster's initial kubeconfig is used. */

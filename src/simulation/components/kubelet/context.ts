@@ -2,7 +2,6 @@ import type { Pod } from 'kubernetes-types/core/v1.d.ts';
 import type { Typed } from '../../apimachinery/meta.ts';
 import { value } from '../../apimachinery/quantity.ts';
 import { Client, EventRecorder } from '../../client-go/index.ts';
-import { WAS_RUNNING } from '../../contracts/stand-ins.ts';
 import type { Actor, RandomStream } from '../../engine/index.ts';
 import { diskOf, hostAddress, kernelOf } from '../../linux/index.ts';
 import { CONTAINERD_SOCKET, defaultConfig, type KubeletConfig, type KubeletOptions } from './options.ts';
@@ -79,7 +78,7 @@ export class KubeletContext {
   }
 
   containerEvent(pod: PodObject, field: string, type: 'Normal' | 'Warning', reason: string, message: string): void {
-    if (type === 'Normal' && pod.metadata.annotations?.[WAS_RUNNING] && pod.status?.phase === 'Pending') return;
+    if (type === 'Normal' && pod.status?.phase === 'Pending' && this.options.isAlreadyRunning?.(pod.metadata)) return;
     this.recorder.event(pod, type, reason, message, field);
   }
 }

@@ -1,5 +1,6 @@
+import type { ObjectMeta } from 'kubernetes-types/meta/v1.d.ts';
 import type { Taint } from 'kubernetes-types/core/v1.d.ts';
-import type { FindStandIn } from '../../contracts/stand-ins.ts';
+import type { FindImageOverride } from '../../contracts/image-overrides.ts';
 import type { Actor } from '../../engine/index.ts';
 
 /** Quantities as Kubernetes writes them. */
@@ -81,7 +82,9 @@ export interface KubeletOptions {
   readonly findsNetwork?: boolean;
   /** True for a kubemark-style hollow kubelet, which knows only the machine details that it's configured with. */
   readonly hollow?: boolean;
-  readonly standIn?: FindStandIn;
+  readonly imageOverride?: FindImageOverride;
+  /** Whether a new pod counts as already running. The kubelet starts it, but doesn't report that first start. */
+  readonly isAlreadyRunning?: (pod: ObjectMeta) => boolean;
 }
 
 export const CONTAINERD_SOCKET = '/run/containerd/containerd.sock';

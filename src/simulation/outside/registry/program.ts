@@ -1,7 +1,6 @@
 import type { InspectionOf } from '../../../protocol/insides/index.ts';
 import type { ImageRegistryInspection } from '../../../protocol/insides/registry.ts';
 import type { ImageManifest, RegistryCall, RegistryError } from '../../contracts/registry.ts';
-import type { StandIn } from '../../contracts/stand-ins.ts';
 import { type Actor, type Machine, type Process, type Program, RandomStream } from '../../engine/index.ts';
 import { catalogue, type CatalogueEntry, unknownEntry } from './catalogue.ts';
 import { noRegistryAt } from './hosts.ts';
@@ -17,8 +16,8 @@ export interface ImageRegistryOptions {
    * holds only what they pushed.
    */
   readonly isOwn?: (repository: string) => boolean;
-  /** Nodes don't pull these. The registry only lists them for the page. */
-  readonly standIns?: ReadonlyMap<string, StandIn>;
+  /** Returns more fields for the registry's inspection. */
+  readonly inspectMore?: () => Partial<InspectionOf<'registry'>>;
 }
 
 /** Simulates all image registries in one process: Docker Hub, registry.k8s.io and the others in the catalog. */
@@ -29,10 +28,7 @@ export function imageRegistryProgram(options: ImageRegistryOptions): Program {
       pushedTo(self.machine),
       options.isOwn,
     );
-    self.inspect = (): InspectionOf<'registry'> => {
-      const times = [...(options.standIns ?? [])].map(([image, one]) => [image, one.startupSeconds] as const);
-      return { ...registry.inspect(), ...(times.length > 0 && { standIns: Object.fromEntries(times) }) };
-    };
+    self.inspect = (): InspectionOf<'registry'> => ({ ...registry.inspect(), ...options.inspectMore?.() });
     self.serve('registry', function* (body) {
       self.touch();
       return registry.answer(body as RegistryCall);

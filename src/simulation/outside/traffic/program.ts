@@ -1,6 +1,6 @@
 import type { DetailsOf, InspectionOf } from '../../../protocol/insides/index.ts';
 import type { Actor, Machine, Process, Program } from '../../engine/index.ts';
-import type { StormMinute, TallyRecord } from '../../../protocol/insides/traffic.ts';
+import type { TrafficMinute, TallyRecord } from '../../../protocol/insides/traffic.ts';
 import type { FollowedRequest } from '../../../protocol/insides/packets.ts';
 import { packetLogOf } from '../../linux/index.ts';
 import type { Gate } from './router.ts';
@@ -23,11 +23,11 @@ const isEnd = (order: TrafficOrder): order is TrafficEnd => order.requestsPerSec
 const isMeant = (target: TrafficTarget, { service, port, host }: TrafficEnd): boolean =>
   target.service === service && (port ?? target.port) === target.port && (host ?? target.host) === target.host;
 
-/** The period in which a storm is scored, and a function that returns the current capacity. */
-export interface StormBook {
+/** The period in which requests are counted by the minute. `ready` measures the cluster at the end of each minute. */
+export interface MinuteReport {
   readonly fromUs: number;
   readonly toUs: number;
-  readonly ready: () => Pick<StormMinute, 'pods' | 'millicores' | 'machines'>;
+  readonly ready: () => Pick<TrafficMinute, 'pods' | 'millicores' | 'machines'>;
 }
 
 const MINUTE_US = 60_000_000;
@@ -38,8 +38,8 @@ export interface Visits {
   readonly gates: Machine[];
   /** Returns the entry point of the cloud's load balancers. Undefined if there is no cloud. */
   readonly balancers: (() => Gate) | undefined;
-  /** The storm to score, or undefined if there is none. */
-  storm: StormBook | undefined;
+  /** Set this before the program starts to get `minutes` in its inspection. */
+  report: MinuteReport | undefined;
   /** Called for each second in which requests ended. It's for observers and must not affect the simulation. */
   onSecond: ((second: TallyRecord) => void) | undefined;
 }
@@ -51,11 +51,11 @@ export interface Visits {
 export function trafficProgram(visits: Visits): Program {
   return function* (self: Actor): Process<void> {
     const streams = new Map<string, RequestStream>();
-    const minutes: StormMinute[] = [];
+    const minutes: TrafficMinute[] = [];
     const tell = (second: TallyRecord): void => visits.onSecond?.(second);
     self.inspect = (): InspectionOf<'traffic'> => ({
       streams: [...streams.values()].map((stream) => stream.inspect()),
-      ...(visits.storm ? { minutes: [...minutes] } : {}),
+      ...(visits.report ? { minutes: [...minutes] } : {}),
     });
     self.details = (topic): DetailsOf<'traffic'> | undefined => requestsOf(packetLogOf(self.engine).all, topic);
     self.serve('traffic', function* (body) {
@@ -72,14 +72,14 @@ export function trafficProgram(visits: Visits): Program {
       }
       self.touch();
     });
-    const { storm } = visits;
-    if (!storm || self.engine.nowUs > storm.fromUs) return;
-    yield storm.fromUs - self.engine.nowUs;
+    const { report } = visits;
+    if (!report || self.engine.nowUs > report.fromUs) return;
+    yield report.fromUs - self.engine.nowUs;
     let before = totalOf(streams.values());
-    while (self.engine.nowUs < storm.toUs) {
+    while (self.engine.nowUs < report.toUs) {
       yield MINUTE_US;
       const now = totalOf(streams.values());
-      minutes.push({ answered: now.answered - before.answered, failed: now.failed - before.failed, ...storm.ready() });
+      minutes.push({ answered: now.answered - before.answered, failed: now.failed - before.failed, ...report.ready() });
       before = now;
       self.touch();
     }
@@ -93,7 +93,7 @@ function requestsOf(all: readonly FollowedRequest[], topic: string): readonly Fo
   return all.filter(({ by, service }) => (topic.startsWith('services/') ? service === key : by === topic));
 }
 
-function totalOf(streams: Iterable<RequestStream>): Pick<StormMinute, 'answered' | 'failed'> {
+function totalOf(streams: Iterable<RequestStream>): Pick<TrafficMinute, 'answered' | 'failed'> {
   const total = { answered: 0, failed: 0 };
   for (const stream of streams) {
     const { answered, failed, refused, lost } = stream.inspect();

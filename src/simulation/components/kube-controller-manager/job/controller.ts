@@ -54,7 +54,7 @@ export class JobController {
   private readonly recorder: EventRecorder;
   private readonly podControl: PodControl;
   private readonly door: ResourceClient<JobObject>;
-  private readonly podDoor: ResourceClient<PodObject>;
+  private readonly podClient: ResourceClient<PodObject>;
   private readonly backoffs = new Map<string, Backoff>();
   private readonly context: ControllerContext;
 
@@ -67,7 +67,7 @@ export class JobController {
     this.recorder = context.recorder('job-controller');
     this.podControl = new PodControl(context.client, this.recorder);
     this.door = context.client.resource(jobs);
-    this.podDoor = context.client.resource(resources.pods);
+    this.podClient = context.client.resource(resources.pods);
     const enqueue = (job: JobObject): void => this.queue.add(objectKey(job));
     this.jobs.addHandler({ onAdd: enqueue, onUpdate: (old, job) => this.jobSeen(old, job), onDelete: enqueue });
     new OwnerKeys('Job', this.jobs, (job) => job.spec!.selector).follow(this.pods.informer, (key, pod, old, gone) =>
@@ -109,7 +109,7 @@ export class JobController {
     const orphans = [...this.pods.orphans(job.metadata.namespace ?? '').values()];
     const owners = this.door as unknown as ResourceClient<KubeObject>;
     const claimed = yield* claim(
-      { owner: job, selector: job.spec!.selector!, owners, objects: this.podDoor },
+      { owner: job, selector: job.spec!.selector!, owners, objects: this.podClient },
       owned,
       orphans,
     );
@@ -247,7 +247,7 @@ export class JobController {
 
   private *releaseOne(pod: PodObject): Process<string | undefined> {
     const patch = { metadata: { '$deleteFromPrimitiveList/finalizers': [TRACKING] } };
-    const reply = yield* this.podDoor.patch(
+    const reply = yield* this.podClient.patch(
       pod.metadata.namespace!,
       pod.metadata.name!,
       'application/strategic-merge-patch+json',

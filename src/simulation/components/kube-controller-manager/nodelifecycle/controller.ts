@@ -55,7 +55,7 @@ export class NodeLifecycleController {
   private readonly pods: SharedInformer<PodObject>;
   private readonly leases: SharedInformer<Typed<Lease>>;
   private readonly door: ResourceClient<NodeObject>;
-  private readonly podDoor: ResourceClient<PodObject>;
+  private readonly podClient: ResourceClient<PodObject>;
   private readonly recorder: EventRecorder;
   private readonly nodeQueue: Workqueue;
   private readonly podQueue: Workqueue;
@@ -72,7 +72,7 @@ export class NodeLifecycleController {
     indexPodsByNode(this.pods);
     this.leases = context.leases();
     this.door = context.client.resource(resources.nodes);
-    this.podDoor = context.client.resource(resources.pods);
+    this.podClient = context.client.resource(resources.pods);
     this.recorder = context.recorder('node-controller');
     this.nodeQueue = context.queue('node_lifecycle_controller');
     this.podQueue = context.queue('node_lifecycle_controller_pods');
@@ -290,7 +290,7 @@ export class NodeLifecycleController {
         ready &&
         withPodCondition(pod.status!.conditions!, { ...ready, status: 'False' }, formatTime(this.context.nowUs));
       if (!conditions) continue;
-      const reply = yield* this.podDoor.updateStatus({ ...pod, status: { ...pod.status, conditions } });
+      const reply = yield* this.podClient.updateStatus({ ...pod, status: { ...pod.status, conditions } });
       if (isFailure(reply)) {
         if (!isNotFound(reply)) all = false;
         continue;

@@ -43,7 +43,7 @@ export class ReplicaSetController {
   private readonly expectations: Expectations;
   private readonly podControl: PodControl;
   private readonly door: ResourceClient<ReplicaSetObject>;
-  private readonly podDoor: ResourceClient<PodObject>;
+  private readonly podClient: ResourceClient<PodObject>;
   private readonly context: ControllerContext;
   private readonly flavour: Flavour;
   private readonly pods: ControlledPods;
@@ -59,7 +59,7 @@ export class ReplicaSetController {
     this.expectations = new Expectations(context.self.engine);
     this.podControl = new PodControl(context.client, context.recorder(flavour.component));
     this.door = context.client.resource(flavour.resource);
-    this.podDoor = context.client.resource(resources.pods);
+    this.podClient = context.client.resource(resources.pods);
     this.sets.addHandler({
       onAdd: (set) => this.queue.add(objectKey(set)),
       onUpdate: (_old, set) => this.queue.add(objectKey(set)),
@@ -170,7 +170,7 @@ export class ReplicaSetController {
     if (allFit && orphans.size === 0) return { delta: 0 };
     const owned = allFit ? [] : [...this.pods.of(set.metadata.uid!).values()].filter(isPodActive);
     const owners = this.door as unknown as ResourceClient<KubeObject>;
-    const claims = { owner: set, selector: this.flavour.selector(set), owners, objects: this.podDoor };
+    const claims = { owner: set, selector: this.flavour.selector(set), owners, objects: this.podClient };
     const claimed = yield* claim(claims, owned, [...orphans.values()].filter(isPodActive));
     return { delta: claimed.adopted.length - claimed.released.length, error: claimed.error };
   }

@@ -45,7 +45,7 @@ export class StatefulSetController {
   private readonly recorder: EventRecorder;
   private readonly history: History;
   private readonly door: ResourceClient<StatefulSetObject>;
-  private readonly podDoor: ResourceClient<PodObject>;
+  private readonly podClient: ResourceClient<PodObject>;
   private readonly context: ControllerContext;
 
   constructor(context: ControllerContext) {
@@ -57,7 +57,7 @@ export class StatefulSetController {
     this.queue = context.queue('statefulset');
     this.recorder = context.recorder('statefulset-controller');
     this.door = context.client.resource(statefulSets);
-    this.podDoor = context.client.resource(resources.pods);
+    this.podClient = context.client.resource(resources.pods);
     const enqueue = (set: StatefulSetObject): void => this.queue.add(objectKey(set));
     this.sets.addHandler({ onAdd: enqueue, onUpdate: (_old, set) => enqueue(set), onDelete: enqueue });
     // A new pod may be waiting for its predecessor's PVC to be deleted.
@@ -102,7 +102,7 @@ export class StatefulSetController {
     const orphans = [...this.pods.orphans(set.metadata.namespace ?? '').values()].filter(mine);
     const owners = this.door as unknown as ResourceClient<KubeObject>;
     const claimed = yield* claim(
-      { owner: set, selector: set.spec!.selector, owners, objects: this.podDoor },
+      { owner: set, selector: set.spec!.selector, owners, objects: this.podClient },
       owned,
       orphans,
     );
@@ -185,7 +185,7 @@ export class StatefulSetController {
       step.ordinal,
     );
     const refused = yield* this.createClaims(set, step.ordinal);
-    const reply = refused === undefined ? yield* this.podDoor.create(pod) : undefined;
+    const reply = refused === undefined ? yield* this.podClient.create(pod) : undefined;
     const error = refused ?? (isFailure(reply) ? textOf(reply) : undefined);
     // The watch hasn't seen this controller's own create yet, so don't record an event.
     if (isFailure(reply) && isAlreadyExists(reply)) return error;
@@ -208,7 +208,7 @@ export class StatefulSetController {
       statefulset: set.metadata.name!,
       reason,
     });
-    const reply = yield* this.podDoor.delete(namespace!, name!);
+    const reply = yield* this.podClient.delete(namespace!, name!);
     const error = isFailure(reply) && !isNotFound(reply) ? textOf(reply) : undefined;
     this.tell(set, name!, 'delete', error);
     return error;

@@ -55,7 +55,7 @@ export class ImageManager {
       return { reason: 'InvalidImageName', message };
     }
     const { image } = tagged;
-    if (this.context.options.standIn?.(image)) return this.present(pod, name, image, true, field);
+    if (this.context.options.imageOverride?.(image)) return this.present(pod, name, image, true, field);
     const found = yield* this.context.cri.call<Image | null>({ method: 'ImageStatus', image }, podAbout(pod));
     if (isCriError(found)) {
       const message = `Failed to inspect image "${name}": ${errorText(found)}`;

@@ -37,10 +37,10 @@ export class Prober {
     spec: ContainerSpec,
     containerId: string,
     probe: Probe,
-    standIn: LinuxProcess | undefined,
+    override: LinuxProcess | undefined,
   ): Process<boolean> {
-    const result = yield* standIn
-      ? probeStandIn(standIn, probe)
+    const result = yield* override
+      ? probeOverride(override, probe)
       : this.run(type, pod, status, spec, containerId, probe);
     if (!result.ok)
       this.context.containerEvent(
@@ -147,8 +147,8 @@ export class Prober {
   }
 }
 
-/** A stand-in passes every kind of probe, on any host and port, unless it hangs. */
-function* probeStandIn({ hangs }: LinuxProcess, { timeoutSeconds = 1 }: Probe): Process<ProbeTry> {
+/** An image override passes every kind of probe, on any host and port, unless it hangs. */
+function* probeOverride({ hangs }: LinuxProcess, { timeoutSeconds = 1 }: Probe): Process<ProbeTry> {
   if (!hangs) return OK;
   yield timeoutSeconds * 1_000_000;
   return { ok: false, output: 'context deadline exceeded' };

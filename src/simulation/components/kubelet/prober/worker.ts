@@ -25,13 +25,14 @@ export interface WorkerHost {
 
 /**
  * Runs one type of probe for one container for the lifetime of its pod. Source: kubernetes v1.32
- * pkg/kubelet/prober/worker.go. Differs: a stand-in isn't probed until its start-up time is over, so no probe restarts
- * it for starting slowly. Once it passes a probe, the probe isn't repeated until the container hangs or exits.
+ * pkg/kubelet/prober/worker.go.
+ * A process with `passesProbesAfterUs` isn't probed before that time. Once it passes a probe, the probe isn't repeated
+ * until it hangs or exits.
  */
 export class ProbeWorker {
   private containerId = '';
-  /** The container's process, if it's a stand-in. */
-  private standIn: LinuxProcess | undefined;
+  /** The container's process, if it runs an image override. */
+  private override: LinuxProcess | undefined;
   private onHold = false;
   private last: ProbeResult | undefined;
   private run = 0;
@@ -97,7 +98,7 @@ export class ProbeWorker {
       const sinceUs = engine.nowUs;
       const timer = this.isSettled() ? undefined : engine.after(periodUs, ring);
       if (!timer)
-        (this.standIn!.watchers ??= []).push(() =>
+        (this.override!.watchers ??= []).push(() =>
           engine.after(periodUs - ((engine.nowUs - sinceUs) % periodUs), ring),
         );
       yield bell;
@@ -105,19 +106,19 @@ export class ProbeWorker {
     }
   }
 
-  /** Whether the result can't change until the stand-in hangs or exits. */
+  /** Whether the result can't change until the override's process hangs or exits. */
   private isSettled(): boolean {
-    const { standIn } = this;
-    if (!standIn?.running || standIn.hangs) return false;
+    const { override } = this;
+    if (!override?.running || override.hangs) return false;
     return this.last === 'success' && this.results.get(this.containerId) === 'success';
   }
 
-  private findStandIn(): LinuxProcess | undefined {
+  private findOverride(): LinuxProcess | undefined {
     const { self, options } = this.host.context;
-    if (!options.standIn?.(this.spec.image!)) return undefined;
+    if (!options.imageOverride?.(this.spec.image!)) return undefined;
     const id = this.containerId.slice(this.containerId.indexOf('://') + 2);
     return [...kernelOf(self.engine, self.machine).processes.values()].find(
-      (process) => process.options.standInStartupUs !== undefined && process.options.cgroup.endsWith(id),
+      (process) => process.options.passesProbesAfterUs !== undefined && process.options.cgroup.endsWith(id),
     );
   }
 
@@ -141,8 +142,8 @@ export class ProbeWorker {
       this.set('success');
       return false;
     }
-    const standIn = (this.standIn ??= this.findStandIn());
-    if (standIn && context.nowUs < standIn.startedAtUs + standIn.options.standInStartupUs!) return true;
+    const override = (this.override ??= this.findOverride());
+    if (override && context.nowUs < override.startedAtUs + override.options.passesProbesAfterUs!) return true;
     if (!this.isDue(container)) return true;
     const id = this.containerId;
     if (this.last === undefined) yield context.random.between(FIRST_US.least, FIRST_US.most);
@@ -153,7 +154,7 @@ export class ProbeWorker {
       this.spec,
       id.slice(id.indexOf('://') + 3),
       this.probe,
-      standIn,
+      override,
     );
     this.count(ok ? 'success' : 'failure');
     return true;
@@ -172,7 +173,7 @@ export class ProbeWorker {
     if (this.containerId !== '') this.results.remove(this.containerId);
     this.containerId = containerId;
     this.set(initial[this.type]);
-    this.standIn = undefined;
+    this.override = undefined;
     this.onHold = false;
     this.last = undefined;
     this.run = 0;

@@ -71,9 +71,9 @@ export class RuntimeManager {
     this.environment = new Environment(context, configs, services);
   }
 
-  /** Whether the stand-in for a container's image was turned on or off since the container was created. */
-  private readonly isOutdated = ({ image, isStandIn }: Container): boolean =>
-    !isStandIn !== !this.context.options.standIn?.(image);
+  /** Whether the override for a container's image was turned on or off since the container was created. */
+  private readonly isOutdated = ({ image, isOverridden }: Container): boolean =>
+    !isOverridden !== !this.context.options.imageOverride?.(image);
 
   *syncPod(pod: PodObject, runtimePod: RuntimePod): Process<SyncOutcome> {
     const actions = computePodActions(pod, runtimePod, this.probes, this.isOutdated);

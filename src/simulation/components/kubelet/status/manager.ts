@@ -3,7 +3,6 @@ import { deepEqual, deepFreeze } from '../../../apimachinery/equality.ts';
 import { isNotFound } from '../../../apimachinery/status.ts';
 import { formatTime, timeToUs } from '../../../apimachinery/time.ts';
 import { isFailure, type ResourceClient, resources, type SharedInformer } from '../../../client-go/index.ts';
-import { WAS_RUNNING } from '../../../contracts/stand-ins.ts';
 import { type Process, Signal, type SpanId } from '../../../engine/index.ts';
 import { isStaticPod, mirrored } from '../config/static-pod.ts';
 import { type KubeletContext, podAbout, type PodObject } from '../context.ts';
@@ -27,7 +26,7 @@ interface Entry {
 }
 
 const SYNC_PERIOD_US = 10_000_000;
-/** After this long, an imported pod that isn't Ready reports its status like any other. */
+/** After this long, a pod that counts as already running but isn't Ready reports its status like any other. */
 const RESUME_US = 20_000_000;
 
 /**
@@ -255,9 +254,10 @@ export class StatusManager {
       yield* this.delete(uid, entry, namespace!, name!);
   }
 
-  /** An imported pod's first status is sent when it's Ready again, which saves two of its three writes. */
+  /** A pod that counts as already running gets its first status when it's Ready, which saves two of three writes. */
   private isResuming({ metadata, status: sent }: PodObject, { status, finished }: Entry): boolean {
-    if (!metadata.annotations?.[WAS_RUNNING] || sent?.startTime || finished || isReady(status.conditions)) return false;
+    if (!this.context.options.isAlreadyRunning?.(metadata)) return false;
+    if (sent?.startTime || finished || isReady(status.conditions)) return false;
     return this.context.nowUs - (timeToUs(status.startTime) ?? 0) < RESUME_US;
   }
 

@@ -57,7 +57,7 @@ export const pathOf = (context: KubectlContext): string => context.kubeconfig ??
 export function readKubeconfig(context: KubectlContext): Kubeconfig {
   const text = context.kubeconfig === undefined ? undefined : context.readFile?.(context.kubeconfig);
   if (text === undefined && !context.isKubeconfigNew) {
-    if (context.student) return ofStudent(context.student);
+    if (context.defaultUser) return ofUser(context.defaultUser);
     return context.namespace ? withNamespace(initial, context.namespace) : initial;
   }
   const read = (readYaml(text ?? '') ?? {}) as Partial<Kubeconfig>;
@@ -72,7 +72,7 @@ export function readKubeconfig(context: KubectlContext): Kubeconfig {
   };
 }
 
-const ofStudent = (name: string): Kubeconfig => ({
+const ofUser = (name: string): Kubeconfig => ({
   ...initial,
   users: initial.users.map((one) => ({ ...one, name })),
   contexts: [{ name: `${name}@kubernetes`, context: { cluster: 'kubernetes', user: name, namespace: name } }],

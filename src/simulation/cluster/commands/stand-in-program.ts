@@ -1,5 +1,5 @@
-import type { Listener, ProgramDescription, ProgramIo, ProgramMain } from '../contracts/programs.ts';
-import { Future } from '../engine/index.ts';
+import type { Listener, ProgramDescription, ProgramIo, ProgramMain } from '../../contracts/programs.ts';
+import { Future } from '../../engine/index.ts';
 
 /** How long a stand-in runs as an init container or in a Job. */
 const TASK_US = 1_000_000;
@@ -7,7 +7,9 @@ const TASK_US = 1_000_000;
 /**
  * The program that runs instead of an image, whatever the container's command is.
  * Differs: a stand-in uses almost no CPU or memory, calls no other service and answers every HTTP request with 200. With
- * `hostNetwork`, it listens only on the ports that its container declares.
+ * `hostNetwork`, it listens only on the ports that its container declares. It isn't probed until its start-up time is
+ * over, so no probe restarts it for starting slowly. Once it passes a probe, the probe isn't repeated until the container
+ * hangs or exits.
  */
 export function standInProgram(startupUs: number): ProgramDescription {
   return {
@@ -16,7 +18,7 @@ export function standInProgram(startupUs: number): ProgramDescription {
     anyPort: false,
     onTerminate: { exitCode: 0, afterUs: 0 },
     exec: refuseCommand,
-    standInStartupUs: startupUs,
+    passesProbesAfterUs: startupUs,
     memoryBytes: 0,
     cpuMillicores: 1,
   };

@@ -3,7 +3,6 @@ import type { ApiQuery, ApiRequest } from '../../apimachinery/request.ts';
 import { parsePath, type ResourcePath, verbOf } from '../../apimachinery/request-path.ts';
 import { badRequest, failure, isStatusFailure, type Status, unauthorized } from '../../apimachinery/status.ts';
 import type { HttpAnswer, PacketAnswer, PacketRequest } from '../../contracts/programs.ts';
-import { STUDENT_ROLE } from '../../contracts/students.ts';
 import type { Process } from '../../engine/index.ts';
 import { inGoOrder } from '../../kinds/schema/in-go-order.ts';
 import { kernelOf } from '../../linux/index.ts';
@@ -45,7 +44,7 @@ function* answered(server: ApiServer, discovery: Discovery, packet: PacketReques
 function* ask(server: ApiServer, discovery: Discovery, packet: PacketRequest): Process<HttpAnswer> {
   const { token, agent = '', method = 'GET' } = packet;
   const who = { user: '', userAgent: agent, credential: token === undefined ? {} : { token } };
-  if (token !== undefined && isForeignInClass(server, token, packet.source)) return written(unauthorized());
+  if (token !== undefined && isForeignToken(server, token, packet.source)) return written(unauthorized());
   const [path, search = ''] = packet.path.split('?');
   const place = placeIn(path);
   if (place === 'malformed') return written(badRequest('invalid URL escape'));
@@ -59,9 +58,10 @@ function* ask(server: ApiServer, discovery: Discovery, packet: PacketRequest): P
   return { status: code, body: JSON.stringify(inGoOrder(body as object), undefined, 2) };
 }
 
-/** Students know the seed, so they can derive any token. In a class, one works only from a pod in its own namespace. */
-function isForeignInClass({ access, resources }: ApiServer, token: string, source = ''): boolean {
-  if (!resources.get('rbac.authorization.k8s.io', 'clusterroles')?.cached('', STUDENT_ROLE)) return false;
+/** Whether tokens are isolated, and this one doesn't come from a pod in its ServiceAccount's namespace. */
+function isForeignToken({ access, resources, options }: ApiServer, token: string, source = ''): boolean {
+  const role = options.tokenIsolationRole;
+  if (role === undefined || !resources.get('rbac.authorization.k8s.io', 'clusterroles')?.cached('', role)) return false;
   const user = access.identify({ user: '', credential: { token } });
   const namespace = isStatusFailure(user) ? undefined : serviceAccountOf(user.name)?.namespace;
   if (namespace === undefined) return true;
