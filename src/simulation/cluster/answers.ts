@@ -1,10 +1,10 @@
 import type { Answer, DetailsOf, Question } from '../../protocol/index.ts';
 import { completionsModule, manifestAnswersModule, schemaAnswersModule } from './queries/lazy.ts';
 import type { Run } from './run.ts';
-import { traceBetween } from './trace/spans.ts';
 import { completedWork } from './trace/completed-work.ts';
-import { messagesAbout } from './trace/object-messages.ts';
 import { explain } from './trace/explanation.ts';
+import { messagesAbout } from './trace/object-messages.ts';
+import { traceBetween } from './trace/spans.ts';
 
 /** Answers a question about the inside. Reads only. Needs the modules that `modulesForQuestion` lists. `student` selects whose files and namespace. */
 export function answerQuestion(run: Run, question: Question, student?: string): Answer {

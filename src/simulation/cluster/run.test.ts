@@ -1,5 +1,5 @@
-import { freshSession } from '../../protocol/fresh-session.ts';
 import { expect, test } from 'vitest';
+import { freshSession } from '../../protocol/fresh-session.ts';
 import { workers } from '../../protocol/topology.ts';
 import { Run } from './run.ts';
 

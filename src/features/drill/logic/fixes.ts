@@ -1,5 +1,6 @@
 import { MOST_WHOLE_NODES, type SimulationCommand } from '../../../protocol/index.ts';
 import type { KubeObject } from '../../../simulation/apimachinery/meta.ts';
+import { ZONE_LABEL } from '../../../simulation/apimachinery/well-known.ts';
 import type { Cluster } from '../../../simulation/cluster/cluster.ts';
 import type { NodeObject } from '../../../simulation/components/kube-controller-manager/node-conditions.ts';
 import type { PodObject } from '../../../simulation/components/kube-controller-manager/pod-state.ts';
@@ -7,7 +8,6 @@ import { toYaml } from '../../../yaml/index.ts';
 import { podsPerNode } from './capacity.ts';
 import { combine, type Fix, patchOf } from './change.ts';
 import { nodesFor, sharesSingleNodeVolume, spreadConstraint, spreadFix, zoneOf } from './spread-fix.ts';
-import { ZONE_LABEL } from './workloads.ts';
 
 /** Lets a budget allow one eviction. Where possible, a single replica gets a second one, which avoids an outage. */
 export function budgetFix(cluster: Cluster, budget: KubeObject, workload: KubeObject | undefined, pod: PodObject): Fix {

@@ -1,13 +1,14 @@
 import type { LabelSelector } from 'kubernetes-types/meta/v1.d.ts';
 import type { PodSpec, Taint, TopologySpreadConstraint } from 'kubernetes-types/core/v1.d.ts';
 import type { KubeObject } from '../../../simulation/apimachinery/meta.ts';
+import { ZONE_LABEL } from '../../../simulation/apimachinery/well-known.ts';
 import type { Cluster } from '../../../simulation/cluster/cluster.ts';
 import type { NodeObject } from '../../../simulation/components/kube-controller-manager/node-conditions.ts';
 import { matchesNodeAffinity } from '../../../simulation/kinds/core/node/affinity.ts';
 import { tolerationsTolerateTaint } from '../../../simulation/kinds/core/node/taints.ts';
 import { podsPerNode } from './capacity.ts';
 import { combine, type Fix, patchOf } from './change.ts';
-import { claimsOf, HOSTNAME_LABEL, ZONE_LABEL } from './workloads.ts';
+import { claimsOf, HOSTNAME_LABEL } from './workloads.ts';
 
 const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
 const PLACE_LABELS = [ZONE_LABEL, HOSTNAME_LABEL];

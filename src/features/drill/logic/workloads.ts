@@ -1,7 +1,6 @@
 import { controllerOf, type KubeObject } from '../../../simulation/apimachinery/meta.ts';
 import type { Cluster } from '../../../simulation/cluster/cluster.ts';
 
-export const ZONE_LABEL = 'topology.kubernetes.io/zone';
 export const HOSTNAME_LABEL = 'kubernetes.io/hostname';
 
 /** The kinds that replace an evicted pod on another node, and their resources. */

@@ -1,9 +1,9 @@
 import { newerFeaturesOf, removeNewerFeature } from '../../../protocol/newer-features.ts';
 import { parseApiVersion } from '../../../simulation/apimachinery/group.ts';
 import { controllerOf, type KubeObject } from '../../../simulation/apimachinery/meta.ts';
+import { builtInKind, isKind, nameOf, noMatchMessage } from '../../../simulation/cluster/commands/import-objects.ts';
 import { strictDecode } from '../../../simulation/kinds/schema/decode.ts';
 import { kindSchema } from '../../../simulation/kinds/schema/structure.ts';
-import { builtInKind, isKind, nameOf, noMatchMessage } from '../../../simulation/cluster/commands/import-objects.ts';
 import { invalidQuantity } from './hints.ts';
 import type { Inventory } from './objects.ts';
 import type { Found } from './read.ts';

@@ -1,7 +1,7 @@
 import type { PodSpec, Volume } from 'kubernetes-types/core/v1.d.ts';
 import { controllerOf, type KubeObject } from '../../../simulation/apimachinery/meta.ts';
-import { HASH_WITHOUT_ENV } from '../../../simulation/components/kube-controller-manager/hashed-template.ts';
 import { isKind } from '../../../simulation/cluster/commands/import-objects.ts';
+import { HASH_WITHOUT_ENV } from '../../../simulation/components/kube-controller-manager/hashed-template.ts';
 import { containersOf, type Inventory, podSpecOf } from './objects.ts';
 
 /** Volume types that mount in the simulation without anything else. */

@@ -1,7 +1,7 @@
 import type { ImportFile, ImportProblem } from '../../../protocol/import.ts';
-import { tryYaml } from '../../../yaml/index.ts';
 import { kustomize, kustomizationNames } from '../../../simulation/components/kubectl/manifest/kustomize/build.ts';
 import type { Kustomization } from '../../../simulation/components/kubectl/manifest/kustomize/plan.ts';
+import { tryYaml } from '../../../yaml/index.ts';
 
 export interface Manifests {
   /** The texts to read objects from. */

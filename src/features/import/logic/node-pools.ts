@@ -3,8 +3,8 @@ import { type ClusterShape, IMPORT_LIMITS } from '../../../protocol/import.ts';
 import { type NodeSpec, workers } from '../../../protocol/topology.ts';
 import { value } from '../../../simulation/apimachinery/quantity.ts';
 import { isQualifiedName, isValidLabelValue } from '../../../simulation/apimachinery/validation.ts';
+import { ZONE_LABEL } from '../../../simulation/apimachinery/well-known.ts';
 import { isKind } from '../../../simulation/cluster/commands/import-objects.ts';
-import { ZONE_LABEL } from './nodes.ts';
 import { containersOf, type Inventory, podSpecOf } from './objects.ts';
 
 /** The values that a workload accepts for each node label. */

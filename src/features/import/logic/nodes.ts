@@ -3,10 +3,10 @@ import { node as nodeSchema } from '../../../protocol/topology-file.ts';
 import type { NodeSpec, Topology } from '../../../protocol/topology.ts';
 import type { KubeObject } from '../../../simulation/apimachinery/meta.ts';
 import { value } from '../../../simulation/apimachinery/quantity.ts';
+import { ZONE_LABEL } from '../../../simulation/apimachinery/well-known.ts';
 import { nameOf } from '../../../simulation/cluster/commands/import-objects.ts';
 import type { Inventory } from './objects.ts';
 
-export const ZONE_LABEL = 'topology.kubernetes.io/zone';
 const REGION_LABEL = 'topology.kubernetes.io/region';
 
 /** Every simulated node is in a zone. This one is for nodes without a zone label, which don't get one. */

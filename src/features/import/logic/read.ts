@@ -1,7 +1,8 @@
 import type { ImportFile, ImportProblem } from '../../../protocol/import.ts';
-import { type DocumentText, splitDocuments } from '../../../yaml/index.ts';
+import { isMap } from '../../../simulation/apimachinery/managed-fields/merge-type.ts';
 import type { KubeObject } from '../../../simulation/apimachinery/meta.ts';
 import { type Decoded, decodeManifest, decodeYaml } from '../../../simulation/components/kubectl/manifest/decode.ts';
+import { type DocumentText, splitDocuments } from '../../../yaml/index.ts';
 import { hintFor, syntaxMessage } from './hints.ts';
 
 /** An object with its place. Items of a list have no line. */
@@ -62,9 +63,6 @@ function splitJoined(document: DocumentText): DocumentText[] {
     return part;
   });
 }
-
-const isMap = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** The items of a typed list such as `PodList` have no kind of their own. */
 function itemsOf(value: unknown): unknown[] {

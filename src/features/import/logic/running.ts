@@ -1,7 +1,7 @@
 import type { NodeSpec } from '../../../protocol/topology.ts';
 import { controllerOf, type KubeObject } from '../../../simulation/apimachinery/meta.ts';
-import { WAS_RUNNING } from '../../../simulation/cluster/policies/imported-pods.ts';
 import { isKind, POD_OWNERS } from '../../../simulation/cluster/commands/import-objects.ts';
+import { WAS_RUNNING } from '../../../simulation/cluster/policies/imported-pods.ts';
 import type { Inventory } from './objects.ts';
 
 /** A readiness gate that nothing sets. It keeps a pod from becoming Ready, but not the pod that replaces it. */

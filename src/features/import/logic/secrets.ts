@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../../simulation/apimachinery/meta.ts';
-import { decodeBase64, encodeBase64 } from '../../../simulation/kinds/base64.ts';
 import { isKind } from '../../../simulation/cluster/commands/import-objects.ts';
+import { decodeBase64, encodeBase64 } from '../../../simulation/kinds/base64.ts';
 
 export const PLACEHOLDER = 'placeholder';
 

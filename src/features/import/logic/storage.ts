@@ -1,6 +1,7 @@
 import type { PersistentVolumeClaimSpec } from 'kubernetes-types/core/v1.d.ts';
 import type { NodeSpec } from '../../../protocol/topology.ts';
 import type { KubeObject } from '../../../simulation/apimachinery/meta.ts';
+import { ZONE_LABEL } from '../../../simulation/apimachinery/well-known.ts';
 import {
   diskDriver,
   type Driver,
@@ -9,7 +10,6 @@ import {
   localDriver,
   nfsDriver,
 } from '../../../simulation/outside/storage/drivers.ts';
-import { ZONE_LABEL } from './nodes.ts';
 import { type Inventory, podSpecOf } from './objects.ts';
 
 const NO_PROVISIONER = 'kubernetes.io/no-provisioner';

@@ -1,8 +1,8 @@
 import type { Actor, Machine } from '../../engine/index.ts';
 import { hostAddress, machineFiles } from '../../linux/index.ts';
 import type { LoadBalancer } from '../../outside/load-balancer/load-balancer.ts';
-import type { Host } from './assembly.ts';
 import type { KubeadmComponents } from '../configuration/kubeadm-components.ts';
+import type { Host } from './assembly.ts';
 
 /** The name of the load balancer that stands ready before API servers that may come. */
 const BALANCER = 'load-balancer';

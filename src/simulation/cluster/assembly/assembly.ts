@@ -11,26 +11,26 @@ import { Provider } from '../../outside/cloud/provider.ts';
 import { connectInternet } from '../../outside/internet/internet.ts';
 import { LoadBalancer } from '../../outside/load-balancer/load-balancer.ts';
 import { loadBalancerProgram } from '../../outside/load-balancer/program.ts';
-import { programsOf } from '../../userland/first-release.ts';
 import { imageRegistryProgram } from '../../outside/registry/program.ts';
 import { storageProgram } from '../../outside/storage/program.ts';
 import { trafficProgram, type Visits } from '../../outside/traffic/program.ts';
+import { programsOf } from '../../userland/first-release.ts';
+import { KubeadmComponents } from '../configuration/kubeadm-components.ts';
 import { usersProgram } from '../kubectl/add-ons.ts';
+import { inspectStandIns, type StandIns } from '../policies/stand-ins.ts';
+import { Students } from '../policies/students.ts';
 import { ApiEndpoints } from './api-endpoints.ts';
 import { withKubernetes } from './component-images.ts';
-import { KubeadmComponents } from '../configuration/kubeadm-components.ts';
-import { stackedEtcd } from './stacked-etcd.ts';
 import {
   addControlPlane,
   CONTROL_PLANE_SIZE,
   controlPlanePrograms,
-  type ControlPlaneDependencies,
+  type ControlPlaneContext,
   etcdOptions,
 } from './control-plane.ts';
-import { regionLabel, zoneLabel, zonesOf } from './zone-labels.ts';
 import { clusterCidrOf, type Connect, nodePrograms, type NodeDependencies, usesRoutes } from './node-programs.ts';
-import { inspectStandIns, type StandIns } from '../policies/stand-ins.ts';
-import { Students } from '../policies/students.ts';
+import { stackedEtcd } from './stacked-etcd.ts';
+import { regionLabel, zoneLabel, zonesOf } from './zone-labels.ts';
 
 /** A machine with what is supposed to run on it, in the order in which it starts. */
 export interface Host {
@@ -87,7 +87,7 @@ export function assemble(engine: Engine, topology: Topology, clusterCidr = clust
   const hosts = new Map<string, Host>();
   const actors = new Map<string, Actor>();
   const provider = providerOf(engine, topology, clusterCidr);
-  const visits = visitsTo(provider);
+  const visits = trafficOf(provider);
   const containers = containersOf(engine, topology);
   const add = addingTo(engine, hosts, actors, visits, containers.kubeadmComponents);
   const balancer = topology.bare || (topology.controlPlane.replicas ?? 1) > 1 ? new LoadBalancer() : undefined;
@@ -102,7 +102,7 @@ export function assemble(engine: Engine, topology: Topology, clusterCidr = clust
   const dependencies: NodeDependencies = { registry, storage, ...containers, podCidr, kubelet, aggregated: new Map() };
   const kubectl = addUsers(add, topology, connect, trafficProgram(visits));
   const members = addEtcd(add, topology);
-  const surroundings: ControlPlaneDependencies = {
+  const context: ControlPlaneContext = {
     topology,
     connect,
     dependencies,
@@ -111,13 +111,13 @@ export function assemble(engine: Engine, topology: Topology, clusterCidr = clust
     cloud,
     clusterCidr: networks ? '' : clusterCidr,
   };
-  const machines = addControlPlane(add, surroundings);
+  const machines = addControlPlane(add, context);
   const apiservers = machines.map((own) => own.find(({ component }) => component === 'kube-apiserver')!);
   if (!topology.bare) balancer?.standBefore(apiservers);
   const etcdMembers = [...(members ?? machines[0].slice(0, 1))];
   for (const [{ machine }] of machines) provider?.addMachine(machine, CONTROL_PLANE_SIZE);
   const addWorker = (node: NodeSpec): void => {
-    const own = addWorkerTo(add, node, surroundings, hosts);
+    const own = addWorkerTo(add, node, context, hosts);
     if (mayControl(topology)) etcdMembers.push(own[0]);
     if (mayControl(topology)) apiservers.push(own[1]);
     provider?.addMachine(own[0].machine, node);
@@ -157,13 +157,13 @@ const mayControl = ({ bare, nodes }: Topology): boolean => bare === true && node
 function addWorkerTo(
   add: Add,
   node: NodeSpec,
-  surroundings: ControlPlaneDependencies,
+  context: ControlPlaneContext,
   hosts: ReadonlyMap<string, Host>,
 ): readonly Actor[] {
-  const { topology, connect, dependencies } = surroundings;
+  const { topology, connect, dependencies } = context;
   const own = (): readonly Actor[] => hosts.get(node.name)!.actors;
   const programs = nodePrograms(node, topology, connect, dependencies, own);
-  const all = mayControl(topology) ? [...controlPlanePrograms(surroundings, node.name, own), ...programs] : programs;
+  const all = mayControl(topology) ? [...controlPlanePrograms(context, node.name, own), ...programs] : programs;
   return add(node.name, node.zone, 'worker', all, milliValue(node.cpu));
 }
 
@@ -198,7 +198,7 @@ function forget(machine: Machine, hosts: Map<string, Host>, actors: Map<string, 
 }
 
 /** Nobody looks on yet, and no storm is known of. */
-const visitsTo = (provider: Provider | undefined): Visits => ({
+const trafficOf = (provider: Provider | undefined): Visits => ({
   gates: [],
   balancers: provider && (() => provider.gate),
   report: undefined,

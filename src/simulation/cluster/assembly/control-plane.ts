@@ -7,12 +7,12 @@ import { kubeSchedulerProgram } from '../../components/kube-scheduler/program.ts
 import { metricsServerProgram } from '../../components/metrics-server/program.ts';
 import type { Actor, Program } from '../../engine/index.ts';
 import { hostAddress } from '../../linux/index.ts';
-import type { Add } from './assembly.ts';
-import { type Connect, nodePrograms, type NodeDependencies, usesRoutes } from './node-programs.ts';
-import { zonesOf } from './zone-labels.ts';
-import { controllerManagerSettings, electionSettings, schedulerSettings } from './settings.ts';
-import { cloudModule } from './lazy.ts';
 import { STUDENT_ROLE } from '../policies/students.ts';
+import type { Add } from './assembly.ts';
+import { cloudModule } from './lazy.ts';
+import { type Connect, nodePrograms, type NodeDependencies, usesRoutes } from './node-programs.ts';
+import { controllerManagerSettings, electionSettings, schedulerSettings } from './settings.ts';
+import { zonesOf } from './zone-labels.ts';
 
 /**
  * Bringing a real cluster up takes about as many writes that nobody sees here: flow schemas, add-ons, certificates, heartbeats.
@@ -23,7 +23,7 @@ export const FIRST_REVISION = 1_000;
 export const etcdOptions: EtcdOptions = { seal: sealObject, firstRevision: FIRST_REVISION };
 
 /** What the control plane has beside its own machines. */
-export interface ControlPlaneDependencies {
+export interface ControlPlaneContext {
   readonly topology: Topology;
   readonly connect: Connect;
   readonly dependencies: NodeDependencies;
@@ -43,12 +43,12 @@ export const CONTROL_PLANE_SIZE = { cpu: '4', memory: '8Gi' } as const;
  * Differs: control plane components are supervised processes, not static pods. With three control plane nodes, etcd has
  * three or five members on separate machines (kubeadm's external etcd topology, not the stacked one).
  */
-export function addControlPlane(add: Add, surroundings: ControlPlaneDependencies): readonly (readonly Actor[])[] {
-  const zones = zonesOf(surroundings.topology);
+export function addControlPlane(add: Add, context: ControlPlaneContext): readonly (readonly Actor[])[] {
+  const zones = zonesOf(context.topology);
   const machines: (readonly Actor[])[] = [];
-  for (const [index, name] of controlPlaneMachines(surroundings.topology.controlPlane).entries()) {
+  for (const [index, name] of controlPlaneMachines(context.topology.controlPlane).entries()) {
     const metricsServer = (): Actor => machines[0].find(({ component }) => component === 'metrics-server')!;
-    machines.push(addMachine(add, surroundings, name, zones[index % zones.length], index, metricsServer));
+    machines.push(addMachine(add, context, name, zones[index % zones.length], index, metricsServer));
   }
   if (machines.length > 1)
     shareSigningKey(
@@ -60,16 +60,16 @@ export function addControlPlane(add: Add, surroundings: ControlPlaneDependencies
 
 function addMachine(
   add: Add,
-  surroundings: ControlPlaneDependencies,
+  context: ControlPlaneContext,
   name: string,
   zone: string,
   index: number,
   metricsServer: () => Actor,
 ): readonly Actor[] {
-  const { topology, connect, dependencies } = surroundings;
+  const { topology, connect, dependencies } = context;
   let actors: readonly Actor[] = [];
   const own = (): readonly Actor[] => actors;
-  const programs = controlPlanePrograms(surroundings, name, own, index, metricsServer);
+  const programs = controlPlanePrograms(context, name, own, index, metricsServer);
   if (!topology.controlPlane.node) return (actors = add(name, zone, 'control-plane', programs));
   const spec = nodeOf(topology, name, zone);
   return (actors = add(name, zone, 'control-plane', [
@@ -80,13 +80,13 @@ function addMachine(
 
 /** What a machine runs as part of the control plane. `own`: the processes of that machine. */
 export function controlPlanePrograms(
-  surroundings: ControlPlaneDependencies,
+  context: ControlPlaneContext,
   name: string,
   own: () => readonly Actor[],
   index = 0,
   metricsServer?: () => Actor,
 ): readonly (readonly [string, Program])[] {
-  const { topology, connect, dependencies, etcdMembers, cloud, clusterCidr } = surroundings;
+  const { topology, connect, dependencies, etcdMembers, cloud, clusterCidr } = context;
   const timings = topology.timings ?? {};
   const { kubeadmComponents, kubelet } = dependencies;
   const find = (component: string) => (): Actor => own().find((actor) => actor.component === component)!;
@@ -97,7 +97,7 @@ export function controlPlanePrograms(
   const aggregated =
     topology.metrics && metricsServer ? new Map([['metrics.k8s.io', metricsServer]]) : dependencies.aggregated;
   return [
-    ...(etcdMembers ? [] : [['etcd', etcdProgram(surroundings.etcdOptions)] as const]),
+    ...(etcdMembers ? [] : [['etcd', etcdProgram(context.etcdOptions)] as const]),
     [
       'kube-apiserver',
       kubeApiserverProgram({

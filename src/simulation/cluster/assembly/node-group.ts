@@ -1,8 +1,8 @@
 import { autoscaledNodes } from '../../../protocol/topology.ts';
 import { NodeGroup } from '../../outside/cloud/node-group.ts';
+import { addWorker } from './add-worker.ts';
 import type { MachineControl } from './cluster-parts.ts';
 import { removeWorker } from './remove-worker.ts';
-import { addWorker } from './add-worker.ts';
 
 /** Lets the provider make machines for this cluster and take them back. Those of another make than the first stay what they are. */
 export function connectNodeGroup(cluster: MachineControl): void {

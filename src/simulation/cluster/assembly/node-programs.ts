@@ -1,25 +1,25 @@
 import type { NodeSpec, RuntimeName, Topology } from '../../../protocol/topology.ts';
 import { cniProgram } from '../../components/cni/program.ts';
+import type { ContainerdOptions } from '../../components/containerd/options.ts';
 import { containerdProgram } from '../../components/containerd/program.ts';
 import { criDockerdProgram } from '../../components/cri-dockerd/program.ts';
 import { kubeProxyProgram } from '../../components/kube-proxy/program.ts';
 import type { NodeCapacity } from '../../components/kubelet/options.ts';
-import type { ContainerdOptions } from '../../components/containerd/options.ts';
-import type { Actor, Program } from '../../engine/index.ts';
-import { NETWORK_DIRECTORY, watchedDirectory } from '../../linux/index.ts';
 import { metricsServerInPod } from '../../components/metrics-server/program.ts';
 import type { RunProgram } from '../../contracts/programs.ts';
-import { kubeletService } from '../configuration/kubelet-service.ts';
-import type { KubeadmComponents } from '../configuration/kubeadm-components.ts';
-import { kubectlInContainer } from '../kubectl/kubectl-in-containers.ts';
-import { configurationModule } from '../configuration/lazy.ts';
-import { regionLabel, zoneLabel } from './zone-labels.ts';
-import { kubeletSettings, proxySyncPeriodUs } from './settings.ts';
+import type { Actor, Program } from '../../engine/index.ts';
+import { NETWORK_DIRECTORY, watchedDirectory } from '../../linux/index.ts';
 import { daemonsModule } from '../../userland/lazy.ts';
 import { loadProgram } from '../../userland/load-program.ts';
+import type { KubeadmComponents } from '../configuration/kubeadm-components.ts';
+import { kubeletService } from '../configuration/kubelet-service.ts';
+import { configurationModule } from '../configuration/lazy.ts';
+import { kubectlInContainer } from '../kubectl/kubectl-in-containers.ts';
 import { wasRunning } from '../policies/imported-pods.ts';
 import { findStandIn, type StandIns } from '../policies/stand-ins.ts';
 import type { Students } from '../policies/students.ts';
+import { kubeletSettings, proxySyncPeriodUs } from './settings.ts';
+import { regionLabel, zoneLabel } from './zone-labels.ts';
 
 /** Where the networks of the nodes come from: the usual /16 is enough for 256 of them. */
 export const clusterCidrOf = ({ nodes }: Topology): string => (nodes.length > 200 ? '10.128.0.0/9' : '10.244.0.0/16');
@@ -83,51 +83,31 @@ const enforces = ({ networkPlugin }: Topology): boolean => networkPlugin === 'po
 export const usesRoutes = (topology: Topology): boolean =>
   topology.cloud === true && !topology.hollow && !enforces(topology);
 
-/** The daemons of a node, runtime first. */
+/** The daemons of a node, with the container runtime before the kubelet. `own` returns that node's actors. */
 export function nodePrograms(
   node: NodeSpec,
   topology: Topology,
   connect: Connect,
-  {
-    registry,
-    storage,
-    programs,
-    podCidr,
-    kubeadmComponents,
-    kubelet,
-    aggregated,
-    standIns,
-    students,
-  }: NodeDependencies,
+  dependencies: NodeDependencies,
   own: () => readonly Actor[],
 ): (readonly [string, Program])[] {
+  const { storage, kubeadmComponents } = dependencies;
   const find = (component: string) => (): Actor => own().find((actor) => actor.component === component)!;
   const server = connect(find('kubelet'));
   const { runtime = topology.runtime ?? 'containerd' } = node;
   const { component, endpoint } = runtimes[runtime];
-  const imageOverride = findStandIn(standIns);
+  const imageOverride = findStandIn(dependencies.standIns);
   return [
     ['cni', cniProgram({ nodeName: node.name, policyServer: enforces(topology) ? connect(find('cni')) : undefined })],
     [
       component,
       containerdProgram({
         runtime,
-        registry: () => registry,
         cni: find('cni'),
         nodeName: node.name,
         instant: topology.hollow,
-        podCidr: podCidr(),
-        programs,
-        loadProgram,
         imageOverride,
-        requestDelayUs: students.requestDelayUs,
-        daemonRefusal: students.daemonRefusal,
-        kubectl: (actor, io, call) =>
-          kubectlInContainer(() => connect(() => actor), actor, io, call, students.ownerOf(io.spec.podNamespace)),
-        daemon: (name) =>
-          name === 'metrics-server'
-            ? () => metricsServerInPod({ server: connect(find(component)), kubelet }, aggregated)
-            : daemonsModule.get().daemonOf(name)?.(connect(find(component))),
+        ...containerOptions(dependencies, connect, find(component)),
         ...(kubeadmComponents ? bareRuntime(kubeadmComponents, own) : {}),
       }),
     ],
@@ -167,6 +147,26 @@ export function nodePrograms(
     ],
   ];
 }
+
+/** Where a runtime's containers get their images and addresses, and what they can run. */
+const containerOptions = (
+  { registry, programs, podCidr, kubelet, aggregated, students }: NodeDependencies,
+  connect: Connect,
+  runtime: () => Actor,
+): Omit<ContainerdOptions, 'cni' | 'nodeName'> => ({
+  registry: () => registry,
+  podCidr: podCidr(),
+  programs,
+  loadProgram,
+  requestDelayUs: students.requestDelayUs,
+  daemonRefusal: students.daemonRefusal,
+  kubectl: (actor, io, call) =>
+    kubectlInContainer(() => connect(() => actor), actor, io, call, students.ownerOf(io.spec.podNamespace)),
+  daemon: (name) =>
+    name === 'metrics-server'
+      ? () => metricsServerInPod({ server: connect(runtime), kubelet }, aggregated)
+      : daemonsModule.get().daemonOf(name)?.(connect(runtime)),
+});
 
 /** What a container runtime on a bare machine knows besides. */
 const bareRuntime = (

@@ -1,9 +1,9 @@
 import type { EtcdDisk } from '../../components/etcd/index.ts';
 import { type EtcdOptions } from '../../components/etcd/index.ts';
 import { sealOnce } from '../../components/kube-apiserver/program.ts';
+import type { KubeadmComponents } from '../configuration/kubeadm-components.ts';
 import type { Host } from './assembly.ts';
 import { etcdOptions } from './control-plane.ts';
-import type { KubeadmComponents } from '../configuration/kubeadm-components.ts';
 
 /** etcd as kubeadm has it: a member on each machine of the control plane, started with the words of its manifest. */
 export const stackedEtcd = (kubeadmComponents: KubeadmComponents, hosts: ReadonlyMap<string, Host>): EtcdOptions => ({

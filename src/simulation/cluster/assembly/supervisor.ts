@@ -1,8 +1,8 @@
 import { EtcdDisk } from '../../components/etcd/index.ts';
 import { type Actor, type Engine, powerOff, powerOn } from '../../engine/index.ts';
 import { machineFiles, MANIFEST_DIRECTORY } from '../../linux/index.ts';
-import type { Host } from './assembly.ts';
 import type { KubeadmComponents } from '../configuration/kubeadm-components.ts';
+import type { Host } from './assembly.ts';
 
 /** How long a machine takes from power to its first process. */
 const BOOT_US = 5_000_000;

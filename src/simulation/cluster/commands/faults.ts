@@ -2,16 +2,16 @@ import type { FaultCommand } from '../../../protocol/commands.ts';
 import { MOST_WHOLE_NODES } from '../../../protocol/fleet.ts';
 import { isDNS1123Subdomain } from '../../apimachinery/validation.ts';
 import { unknownController, writeControllersFlag } from '../../components/kube-controller-manager/controllers-flag.ts';
+import { decodeManifest } from '../../components/kubectl/manifest/decode.ts';
 import { mirrored } from '../../components/kubelet/config/static-pod.ts';
 import { cloudQuotas } from '../../contracts/cloud.ts';
 import { type Actor, isMessage } from '../../engine/index.ts';
-import type { ClusterControl } from '../assembly/cluster-parts.ts';
 import { diskOf, kernelOf, machineFiles, MANIFEST_DIRECTORY } from '../../linux/index.ts';
-import type { Host } from '../assembly/assembly.ts';
-import { removeWorker } from '../assembly/remove-worker.ts';
 import { addWorker } from '../assembly/add-worker.ts';
+import type { Host } from '../assembly/assembly.ts';
+import type { ClusterControl } from '../assembly/cluster-parts.ts';
 import { runtimeOf } from '../assembly/node-programs.ts';
-import { decodeManifest } from '../../components/kubectl/manifest/decode.ts';
+import { removeWorker } from '../assembly/remove-worker.ts';
 
 /** A fault that cannot be done, with the reason in words. Nothing has changed. */
 export class FaultRefused extends Error {

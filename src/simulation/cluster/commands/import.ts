@@ -23,7 +23,8 @@ const SECOND_US = 1_000_000;
 /** Pods start in the order of their original start times, over at most this many seconds. */
 const MAX_START_SECONDS = 20;
 const MAX_ADOPTION_SECONDS = 120;
-const LARGE_MACHINES = 12;
+/** With more machines than this, including those that aren't nodes, Services are created after the pods are Ready. */
+const MAX_MACHINES_FOR_EARLY_SERVICES = 12;
 const POD_ROUND_US = 8 * SECOND_US;
 const MAX_POD_ROUNDS = 30;
 const GIB = 1_073_741_824;
@@ -65,7 +66,7 @@ export function* createObjects(
   yield* creator.createDependencies();
   for (const pod of objects.filter(isMirrorPod)) writeStaticPod(pod, hosts);
   yield* creator.createRunningPods();
-  yield* creator.createWorkloads(hosts.size > LARGE_MACHINES);
+  yield* creator.createWorkloads(hosts.size > MAX_MACHINES_FOR_EARLY_SERVICES);
   const { refused } = creator;
   return { exitCode: refused.length > 0 ? 1 : 0, stdout: JSON.stringify(refused), stderr: '', problems: [] };
 }
@@ -152,9 +153,9 @@ class Creator {
   }
 
   /** Every node gets each change of an EndpointSlice, so a large cluster gets its Services when the pods are Ready. */
-  *createWorkloads(isLarge: boolean): Process<void> {
+  *createWorkloads(delaysServices: boolean): Process<void> {
     for (const one of this.ofKind('Namespace')) yield* this.patch(one, { metadata: one.metadata });
-    yield* this.createAll(this.ofKind(...(isLarge ? [] : ['Service']), ...RULES));
+    yield* this.createAll(this.ofKind(...(delaysServices ? [] : ['Service']), ...RULES));
     // Each controller must have seen the pods before it sees their owner.
     yield SECOND_US;
     yield* this.createAll(this.ofKind(...FIRST_OWNERS));
@@ -162,8 +163,8 @@ class Creator {
     yield* this.waitForAdoption();
     yield* this.createAll(this.ofKind('DaemonSet', 'ReplicationController', 'Deployment', 'CronJob'));
     for (const pod of this.ofKind('Pod')) if (!isRunning(pod)) yield* this.createPod(pod);
-    if (isLarge) yield* this.waitForPods();
-    yield* this.createAll(this.ofKind(...(isLarge ? ['Service'] : []), ...LAST));
+    if (delaysServices) yield* this.waitForPods();
+    yield* this.createAll(this.ofKind(...(delaysServices ? ['Service'] : []), ...LAST));
   }
 
   /** Returns when the number of pods and of Ready pods has stopped changing. */

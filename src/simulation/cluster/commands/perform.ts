@@ -7,15 +7,15 @@ import type {
   TrafficCommand,
 } from '../../../protocol/commands.ts';
 import { Client } from '../../client-go/index.ts';
+import { splitLine } from '../../components/kubectl/split-line.ts';
 import { isMessage, type Process } from '../../engine/index.ts';
 import type { ClusterControl } from '../assembly/cluster-parts.ts';
+import { runKubectl } from '../kubectl/run-kubectl.ts';
 import type { Terminals } from '../terminal/terminals.ts';
 import type { ApiCalls } from './api-calls.ts';
 import { FaultRefused, planFault } from './faults.ts';
 import { importModule, standInsModule } from './lazy.ts';
-import { runKubectl } from '../kubectl/run-kubectl.ts';
 import { planTraffic, serviceOf } from './traffic.ts';
-import { splitLine } from '../../components/kubectl/split-line.ts';
 
 export type ResultListener = (result: CommandResult) => void;
 

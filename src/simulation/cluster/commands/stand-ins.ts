@@ -2,8 +2,8 @@ import type { StandInCommand } from '../../../protocol/commands.ts';
 import { DEFAULT_STARTUP_SECONDS } from '../../../protocol/import.ts';
 import { STAND_IN_DIGEST } from '../../../protocol/stand-in.ts';
 import { normalize } from '../../components/containerd/image-name.ts';
-import { standInProgram } from './stand-in-program.ts';
 import type { AssembledCluster } from '../assembly/cluster-parts.ts';
+import { standInProgram } from './stand-in-program.ts';
 
 /** Turns stand-ins on or off, and tells each running kubelet which images now run differently. */
 export function setStandIns({ assembly, engine }: AssembledCluster, command: StandInCommand): void {

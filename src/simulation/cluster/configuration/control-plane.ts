@@ -1,11 +1,12 @@
 import { formatMicroTime } from '../../apimachinery/time.ts';
+import { SERVICE_SUBNET } from '../../apimachinery/well-known.ts';
 import type { ProgramIo } from '../../contracts/programs.ts';
 import type { Actor, Process } from '../../engine/index.ts';
 import { hostAddress } from '../../linux/index.ts';
-import type { KubeadmComponents } from './kubeadm-components.ts';
 import { checkFiles, checkValues } from './control-plane-files.ts';
 import { etcdError } from './etcd-connection.ts';
 import { type Flags, parseFlags } from './flags.ts';
+import type { KubeadmComponents } from './kubeadm-components.ts';
 import { dialError, type ReadFile, serverOf } from './kubeconfig.ts';
 import { commandFailed, klog, notSimulated, StartError } from './messages.ts';
 
@@ -21,7 +22,7 @@ const BUILT_IN = new Set(
   `allocate-node-cidrs=true allow-privileged=true authorization-mode=Node,RBAC bind-address=127.0.0.1
   client-cert-auth=true cluster-name=kubernetes config=/var/lib/kube-proxy/config.conf
   enable-admission-plugins=NodeRestriction enable-bootstrap-token-auth=true leader-elect=true
-  listen-metrics-urls=http://127.0.0.1:2381 secure-port=6443 service-cluster-ip-range=10.96.0.0/12
+  listen-metrics-urls=http://127.0.0.1:2381 secure-port=6443 service-cluster-ip-range=${SERVICE_SUBNET}
   service-account-issuer=https://kubernetes.default.svc.cluster.local snapshot-count=10000
   use-service-account-credentials=true`.split(/\s+/),
 );

@@ -1,7 +1,7 @@
-import { decodeBase64 } from '../../kinds/base64.ts';
 import type { Machine } from '../../engine/index.ts';
-import type { KubeadmComponents } from './kubeadm-components.ts';
+import { decodeBase64 } from '../../kinds/base64.ts';
 import type { Flags } from './flags.ts';
+import type { KubeadmComponents } from './kubeadm-components.ts';
 import { isAddressOf, type ReadFile, splitUrl } from './kubeconfig.ts';
 
 /** Whether the etcd CA signed the certificate in this file. Simulated certificates name their issuer in plain text. */

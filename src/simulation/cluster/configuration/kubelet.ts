@@ -4,8 +4,8 @@ import { CONTAINERD_SOCKET, type KubeletOptions } from '../../components/kubelet
 import { kubeletProgram } from '../../components/kubelet/program.ts';
 import type { Actor, Process } from '../../engine/index.ts';
 import { machineFiles, writeLog } from '../../linux/index.ts';
-import type { KubeadmComponents } from './kubeadm-components.ts';
 import { type Flags, parseFlags } from './flags.ts';
+import type { KubeadmComponents } from './kubeadm-components.ts';
 import { dialError, fieldAt, type ReadFile, serverOf } from './kubeconfig.ts';
 import { fieldType, type KubeletFile, loadKubeletFile } from './kubelet-file.ts';
 import { isSimulatedField, isSimulatedFlag, mergeSettings, withSettings } from './kubelet-settings.ts';

@@ -1,8 +1,8 @@
 import type { KubectlCall, ProgramIo } from '../../contracts/programs.ts';
 import type { Actor, Process } from '../../engine/index.ts';
-import { kubectlIo } from './kubectl-io.ts';
-import { ClosableClient } from './closable-client.ts';
 import { accountOf, ANONYMOUS } from '../../userland/daemons/account.ts';
+import { ClosableClient } from './closable-client.ts';
+import { kubectlIo } from './kubectl-io.ts';
 import { runKubectl } from './run-kubectl.ts';
 
 const ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount';

@@ -1,7 +1,7 @@
 import type { KubectlContext, KubectlResult } from '../../components/kubectl/index.ts';
 import type { Process } from '../../engine/index.ts';
-import { kubectlModule } from './lazy.ts';
 import { throttle } from '../policies/student-throttle.ts';
+import { kubectlModule } from './lazy.ts';
 
 interface Caller extends KubectlContext {
   /** The student in a served class who runs kubectl, or whose pod does. */

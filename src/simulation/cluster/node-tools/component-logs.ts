@@ -2,8 +2,8 @@ import { quote } from '../../apimachinery/go-format.ts';
 import { formatMicroTime } from '../../apimachinery/time.ts';
 import type { Actor, Machine } from '../../engine/index.ts';
 import { hostAddress, writeLog } from '../../linux/index.ts';
-import { openDataDirectory } from './etcd-data.ts';
 import type { ClusterControl } from '../assembly/cluster-parts.ts';
+import { openDataDirectory } from './etcd-data.ts';
 
 const VERSION = 'v1.32.13';
 

@@ -6,9 +6,9 @@ import { execInContainer } from '../../userland/load-program.ts';
 import { baseName } from '../../userland/shell/world.ts';
 import { etcdTool, instant, type Tool } from '../../userland/terminal/index.ts';
 import { packetTools } from '../../userland/tools/packet-tools.ts';
+import type { ClusterControl } from '../assembly/cluster-parts.ts';
 import { runOn } from './machine-process.ts';
 import { unsupported } from './units.ts';
-import type { ClusterControl } from '../assembly/cluster-parts.ts';
 
 /** The etcd members that exist, or the first machine's if kubeadm hasn't created one yet. */
 export function etcdMembersOf({ assembly: { etcdMembers, kubeadmComponents } }: ClusterControl): readonly Actor[] {

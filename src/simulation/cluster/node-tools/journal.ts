@@ -4,9 +4,9 @@ import { formatTime, timeToUs } from '../../apimachinery/time.ts';
 import { EtcdDisk } from '../../components/etcd/index.ts';
 import type { Actor, Machine } from '../../engine/index.ts';
 import { processLog } from '../../linux/index.ts';
+import type { ClusterControl } from '../assembly/cluster-parts.ts';
 import { leadingLine, logLine, startLines, watchErrorLine } from './component-logs.ts';
 import { pidOf, serviceOf } from './units.ts';
-import type { ClusterControl } from '../assembly/cluster-parts.ts';
 
 export interface Entry {
   readonly atUs: number;

@@ -3,9 +3,9 @@ import type { Machine, Process } from '../../engine/index.ts';
 import { runningKernel } from '../../linux/index.ts';
 import type { ToolCall } from '../../userland/terminal/index.ts';
 import { optionsOf } from '../../userland/tools/options.ts';
+import type { ClusterControl } from '../assembly/cluster-parts.ts';
 import { type Entry, formatEntry, journalOf } from './journal.ts';
 import { fail, rejectOptions, serviceOf, unitsOf, unsupported, withSuffix } from './units.ts';
-import type { ClusterControl } from '../assembly/cluster-parts.ts';
 
 const FOLLOW_US = 1_000_000;
 const unitUs: Readonly<Record<string, number>> = { s: 1e6, m: 60e6, h: 3_600e6, d: 86_400e6 };

@@ -7,17 +7,17 @@ import type { Actor, Machine, Process } from '../../engine/index.ts';
 import { hostAddress, machineFiles } from '../../linux/index.ts';
 import { coreDnsManifest } from '../../userland/coredns/manifest.ts';
 import { MachineDisk, readAll, type Tool, type ToolCall } from '../../userland/terminal/index.ts';
+import type { ClusterControl } from '../assembly/cluster-parts.ts';
+import { runtimeOf } from '../assembly/node-programs.ts';
 import { writeKubeletFiles } from '../configuration/node-files.ts';
 import { kubectlIo } from '../kubectl/kubectl-io.ts';
-import { kubeadmModule } from './lazy.ts';
-import { runtimeOf } from '../assembly/node-programs.ts';
 import { logComponents } from './component-logs.ts';
 import { deleteDataDirectory } from './etcd-data.ts';
 import { execInComponent } from './etcdctl.ts';
 import { nodeTools } from './index.ts';
 import { findKubeconfig } from './kubeconfig.ts';
+import { kubeadmModule } from './lazy.ts';
 import { runOn } from './machine-process.ts';
-import type { ClusterControl } from '../assembly/cluster-parts.ts';
 
 /** What is installed on the cluster's machines besides the tools of every system. */
 export function machineTools(

@@ -1,11 +1,11 @@
+import { storeOf } from '../../components/containerd/store.ts';
+import { componentUsage } from '../../components/kubelet/resource-metrics.ts';
 import type { Actor, Machine } from '../../engine/index.ts';
 import { runningKernel } from '../../linux/index.ts';
 import type { ProcessLine, World } from '../../userland/shell/world.ts';
-import { storeOf } from '../../components/containerd/store.ts';
-import { componentUsage } from '../../components/kubelet/resource-metrics.ts';
+import type { ClusterControl } from '../assembly/cluster-parts.ts';
 import { kubeletCommand } from '../configuration/kubelet-unit.ts';
 import { pidOf, unitsOf } from './units.ts';
-import type { ClusterControl } from '../assembly/cluster-parts.ts';
 
 /** The command line of a unit's main process. */
 export function commandOf({ component, machine }: Actor): string {

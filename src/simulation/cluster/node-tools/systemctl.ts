@@ -3,6 +3,7 @@ import type { Actor, Machine } from '../../engine/index.ts';
 import { machineFiles } from '../../linux/index.ts';
 import type { ToolCall } from '../../userland/terminal/index.ts';
 import { optionsOf } from '../../userland/tools/options.ts';
+import type { ClusterControl } from '../assembly/cluster-parts.ts';
 import { formatEntry, journalOf } from './journal.ts';
 import { commandOf } from './processes.ts';
 import {
@@ -16,7 +17,6 @@ import {
   unsupported,
   withSuffix,
 } from './units.ts';
-import type { ClusterControl } from '../assembly/cluster-parts.ts';
 
 const UNITS = '/usr/lib/systemd/system';
 const WANTS = '/etc/systemd/system/multi-user.target.wants';

@@ -1,9 +1,9 @@
 import type { FleetBlock, Look } from '../../../protocol/fleet.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import type { Actor } from '../../engine/index.ts';
-import type { ObservedCluster } from './observed-cluster.ts';
 import { DetailFilter } from './detail-filter.ts';
 import type { Keys } from './keys.ts';
+import type { ObservedCluster } from './observed-cluster.ts';
 import { Packer } from './packer.ts';
 
 /** The part of an observer that is different above some sixty nodes: pods and nodes go in columns, and whole only where somebody looks. */

@@ -1,3 +1,4 @@
+import { isFleet } from '../../../protocol/fleet.ts';
 import type {
   ActorRecord,
   Bookmark,
@@ -12,8 +13,8 @@ import type {
   TallyRecord,
   WireChange,
 } from '../../../protocol/index.ts';
-import { isFleet } from '../../../protocol/fleet.ts';
 import { trimOutput } from '../../../protocol/records.ts';
+import type { KubeObject } from '../../apimachinery/meta.ts';
 import type { EtcdEvent } from '../../contracts/etcd.ts';
 import {
   type Actor,
@@ -23,22 +24,21 @@ import {
   type MessageSpan,
   type Span,
 } from '../../engine/index.ts';
+import type { Definition } from '../../kinds/apiextensions/version.ts';
 import { diskOf, runningKernel } from '../../linux/index.ts';
 import type { Host } from '../assembly/assembly.ts';
 import { runtimeOf } from '../assembly/node-programs.ts';
-import type { ObservedCluster } from './observed-cluster.ts';
 import { Changes } from './backlog.ts';
 import { bookmarkFor } from './bookmarks.ts';
-import { LargeClusterObserver } from './large-cluster.ts';
 import { Highlights } from './highlights.ts';
 import { Keys } from './keys.ts';
+import { LargeClusterObserver } from './large-cluster.ts';
 import { MessageBuffer } from './message-buffer.ts';
 import { isBuiltIn, recordOf } from './object-record.ts';
+import type { ObservedCluster } from './observed-cluster.ts';
 import { PendingWork } from './pending-work.ts';
 import { Relevance } from './relevance.ts';
 import { Waits } from './waits.ts';
-import type { KubeObject } from '../../apimachinery/meta.ts';
-import type { Definition } from '../../kinds/apiextensions/version.ts';
 
 /** What happened since the last take. */
 export type Observation = Pick<

@@ -1,5 +1,5 @@
-import type { FindImageOverride, ImageOverride } from '../../contracts/image-overrides.ts';
 import { normalize } from '../../components/containerd/image-name.ts';
+import type { FindImageOverride, ImageOverride } from '../../contracts/image-overrides.ts';
 
 /** What runs instead of an image that the user has declared to work. */
 export interface StandIn extends ImageOverride {

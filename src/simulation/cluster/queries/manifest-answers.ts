@@ -1,15 +1,16 @@
-import type { Answer } from '../../../protocol/frames.ts';
 import type { ManifestProblem } from '../../../protocol/commands.ts';
+import type { Answer } from '../../../protocol/frames.ts';
+import { toYaml } from '../../../yaml/index.ts';
 import { errorText, type FieldError } from '../../apimachinery/field.ts';
 import { apiVersionOf, parseApiVersion } from '../../apimachinery/group.ts';
+import { isMap } from '../../apimachinery/managed-fields/merge-type.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
+import { decodeManifest } from '../../components/kubectl/manifest/decode.ts';
 import type { StrategyContext } from '../../kinds/kind.ts';
 import { kindByKind } from '../../kinds/registry.ts';
 import { strictDecode } from '../../kinds/schema/decode.ts';
 import { kindSchema } from '../../kinds/schema/structure.ts';
 import type { ObjectReader } from '../assembly/cluster-parts.ts';
-import { decodeManifest } from '../../components/kubectl/manifest/decode.ts';
-import { toYaml } from '../../../yaml/index.ts';
 
 const MAX_PROBLEMS = 50;
 
@@ -157,9 +158,6 @@ function lastApplied({ metadata }: KubeObject): unknown {
     return null;
   }
 }
-
-type Json = Readonly<Record<string, unknown>>;
-const isMap = (value: unknown): value is Json => typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Of a value only what one of the others speaks of. Items of a list are matched by name, else by their place. */
 function spokenOf(value: unknown, others: readonly unknown[]): unknown {

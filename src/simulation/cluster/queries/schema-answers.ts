@@ -2,12 +2,12 @@ import type { Answer, SchemaField } from '../../../protocol/frames.ts';
 import { compareStrings } from '../../apimachinery/equality.ts';
 import { parseApiVersion } from '../../apimachinery/group.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
-import { rootStructs } from '../../kinds/schema/generated/structures.ts';
 import { kinds } from '../../kinds/registry.ts';
+import { describeField } from '../../kinds/schema/descriptions.ts';
 import { enumOf } from '../../kinds/schema/enums.ts';
+import { rootStructs } from '../../kinds/schema/generated/structures.ts';
 import { explainType, fieldAt, innermost, kindSchema, structSchema } from '../../kinds/schema/structure.ts';
 import type { ObjectReader } from '../assembly/cluster-parts.ts';
-import { describeField } from '../../kinds/schema/descriptions.ts';
 
 type SchemaAnswer = Extract<Answer, { about: 'schema' }>;
 

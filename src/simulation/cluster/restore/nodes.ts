@@ -9,8 +9,8 @@ import { cloudLabels } from '../../contracts/cloud-labels.ts';
 import type { Engine, Machine } from '../../engine/index.ts';
 import { hostAddress } from '../../linux/index.ts';
 import { type Assembly, type Host, NODE_MASK_SIZE } from '../assembly/assembly.ts';
-import { regionLabel, zoneLabel } from '../assembly/zone-labels.ts';
 import { capacityOf, clusterCidrOf, usesRoutes } from '../assembly/node-programs.ts';
+import { regionLabel, zoneLabel } from '../assembly/zone-labels.ts';
 import type { Backup } from './backup.ts';
 import type { Patterns } from './patterns.ts';
 

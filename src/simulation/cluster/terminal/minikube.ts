@@ -7,8 +7,8 @@ import { type ImageStore, wholeName } from '../../userland/build/store.ts';
 import type { Tool, ToolCall } from '../../userland/terminal/index.ts';
 import { optionsOf } from '../../userland/tools/options.ts';
 import type { Assembly } from '../assembly/assembly.ts';
-import type { Browser } from './browser.ts';
 import { runtimeOf } from '../assembly/node-programs.ts';
+import type { Browser } from './browser.ts';
 
 interface Context {
   readonly hosts: Assembly['hosts'];

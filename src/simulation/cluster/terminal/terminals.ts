@@ -5,8 +5,10 @@ import type {
   TerminalCommand,
   WriteFilesCommand,
 } from '../../../protocol/commands.ts';
+import type { FollowedRequest } from '../../../protocol/index.ts';
 import { BROWSER, type OutputRecord } from '../../../protocol/records.ts';
 import type { Actor, Process } from '../../engine/index.ts';
+import { packetLogOf } from '../../linux/index.ts';
 import {
   builders,
   type Home,
@@ -27,21 +29,19 @@ import {
 } from '../../userland/terminal/index.ts';
 import { instant } from '../../userland/tools/call.ts';
 import type { Assembly } from '../assembly/assembly.ts';
-import { Fetches } from './fetches.ts';
-import { Browser } from './browser.ts';
-import { kubectlIo } from '../kubectl/kubectl-io.ts';
-import { findKubeconfig } from '../node-tools/kubeconfig.ts';
-import type { Origins } from '../trace/origins.ts';
 import { ClosableClient } from '../kubectl/closable-client.ts';
-import type { FollowedRequest } from '../../../protocol/index.ts';
-import { packetLogOf } from '../../linux/index.ts';
-import { machineNetwork, usersNetwork } from './users-network.ts';
+import { kubectlIo } from '../kubectl/kubectl-io.ts';
+import { runKubectl } from '../kubectl/run-kubectl.ts';
+import { findKubeconfig } from '../node-tools/kubeconfig.ts';
 import { machineTools } from '../node-tools/machine-tools.ts';
-import { etcdTools } from './etcd-tools.ts';
 import { nslookupOn } from '../node-tools/network.ts';
 import { processTable } from '../node-tools/processes.ts';
+import type { Origins } from '../trace/origins.ts';
+import { Browser } from './browser.ts';
+import { etcdTools } from './etcd-tools.ts';
+import { Fetches } from './fetches.ts';
 import { minikubeTool } from './minikube.ts';
-import { runKubectl } from '../kubectl/run-kubectl.ts';
+import { machineNetwork, usersNetwork } from './users-network.ts';
 import { writeFiles } from './write-files.ts';
 
 /** Of what a command printed, its answer holds so many characters. */

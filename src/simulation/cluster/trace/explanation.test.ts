@@ -3,8 +3,8 @@ import { type SessionFile, workers } from '../../../protocol/index.ts';
 import { isMessage } from '../../engine/index.ts';
 import { Run } from '../run.ts';
 import type { TraceEvent } from './chrome-trace.ts';
-import { spansBetween, traceBetween } from './spans.ts';
 import { explain } from './explanation.ts';
+import { spansBetween, traceBetween } from './spans.ts';
 
 const SECOND_US = 1_000_000;
 const session: SessionFile = {

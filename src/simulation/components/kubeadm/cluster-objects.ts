@@ -1,8 +1,9 @@
-import type { KubeObject } from '../../apimachinery/meta.ts';
 import { toYaml } from '../../../yaml/index.ts';
-import { JOINING, type KubeadmContext, PKI, SERVICE_SUBNET, VERSION } from './context.ts';
-import { imageOf } from './images.ts';
+import type { KubeObject } from '../../apimachinery/meta.ts';
+import { SERVICE_SUBNET } from '../../apimachinery/well-known.ts';
 import { encodeBase64 } from '../../kinds/base64.ts';
+import { JOINING, type KubeadmContext, PKI, VERSION } from './context.ts';
+import { imageOf } from './images.ts';
 
 const configMap = (namespace: string, name: string, data: Readonly<Record<string, string>>): KubeObject =>
   ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name, namespace }, data }) as KubeObject;

@@ -56,7 +56,6 @@ export const VERSION = 'v1.32.13';
 export const PKI = '/etc/kubernetes/pki';
 export const MANIFESTS = '/etc/kubernetes/manifests';
 export const KUBELET_DIRECTORY = '/var/lib/kubelet';
-export const SERVICE_SUBNET = '10.96.0.0/12';
 export const SECURE_PORT = 6443;
 /** The group of users that authenticate with a kubeadm bootstrap token. */
 export const JOINING = 'system:bootstrappers:kubeadm:default-node-token';

@@ -1,5 +1,6 @@
 import { isInCidr } from '../../apimachinery/cidr.ts';
 import { isValidCIDR } from '../../apimachinery/validation.ts';
+import { SERVICE_SUBNET } from '../../apimachinery/well-known.ts';
 import type { Client } from '../../client-go/index.ts';
 import type { Process } from '../../engine/index.ts';
 import { adminClient } from './admin.ts';
@@ -14,7 +15,7 @@ import {
   readersOfConfiguration,
 } from './cluster-objects.ts';
 import { readFlags } from './command-line.ts';
-import { type KubeadmContext, KubeadmError, MANIFESTS, SECURE_PORT, SERVICE_SUBNET, VERSION } from './context.ts';
+import { type KubeadmContext, KubeadmError, MANIFESTS, SECURE_PORT, VERSION } from './context.ts';
 import { knownEndpoint, readControlPlaneEndpoint } from './endpoint.ts';
 import { pullImages } from './images.ts';
 import { writeKubeconfigs } from './kubeconfig.ts';

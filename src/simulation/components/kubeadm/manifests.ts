@@ -1,5 +1,6 @@
 import { toYaml } from '../../../yaml/index.ts';
-import { type KubeadmContext, MANIFESTS, PKI, SECURE_PORT, SERVICE_SUBNET } from './context.ts';
+import { SERVICE_SUBNET } from '../../apimachinery/well-known.ts';
+import { type KubeadmContext, MANIFESTS, PKI, SECURE_PORT } from './context.ts';
 import { imageOf } from './images.ts';
 
 /** A component's host paths, by volume name. */

@@ -1,11 +1,6 @@
 import { isInCidr } from '../../../apimachinery/cidr.ts';
 import { invariant, type Naming } from '../../../engine/index.ts';
-
-/**
- * --service-cluster-ip-range. No node gets a pod CIDR within it. Source: kubernetes v1.32
- * pkg/controller/nodeipam/ipam/range_allocator.go, filterOutServiceRange.
- */
-const SERVICE_RANGE = '10.96.0.0/12';
+import { SERVICE_SUBNET } from '../../../apimachinery/well-known.ts';
 
 /**
  * Returns the index of a node's preferred pod CIDR, taken from the end of its IP address (10.244.4.0/24 for
@@ -40,7 +35,9 @@ export class CidrSet {
   allocate(start = this.next): string | undefined {
     for (let tries = 0; tries < this.count; tries++) {
       const index = (start + tries) % this.count;
-      if (this.used.has(index) || isInCidr(this.text(index).split('/')[0], SERVICE_RANGE)) continue;
+      // No node gets a network inside the Service range. Source: kubernetes v1.32
+      // pkg/controller/nodeipam/ipam/range_allocator.go, filterOutServiceRange.
+      if (this.used.has(index) || isInCidr(this.text(index).split('/')[0], SERVICE_SUBNET)) continue;
       this.used.add(index);
       this.next = (index + 1) % this.count;
       return this.text(index);
