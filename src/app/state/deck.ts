@@ -22,7 +22,7 @@ export class Deck {
   /** The page is on its way to a slide. */
   isMoving = false;
   private readonly store: Store;
-  private player: Promise<import('./deck-player.ts').DeckPlayer> | undefined;
+  private player: Promise<import('../../features/slides/page/deck-player.ts').DeckPlayer> | undefined;
 
   constructor(store: Store) {
     this.store = store;
@@ -87,7 +87,9 @@ export class Deck {
 
   /** Downloads the code that shows slides. */
   load() {
-    return (this.player ??= import('./deck-player.ts').then(({ DeckPlayer }) => new DeckPlayer(this.store)));
+    return (this.player ??= import('../../features/slides/page/deck-player.ts').then(
+      ({ DeckPlayer }) => new DeckPlayer(this.store),
+    ));
   }
 
   /** Handles one press of a clicker. Presses take effect in order. */

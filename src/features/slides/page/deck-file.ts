@@ -2,7 +2,7 @@ import { deckFile } from '../logic/write.ts';
 import { MAX_LESSON_BYTES } from '../../lesson/logic/format/problems.ts';
 import { translate } from '../../../app/i18n/index.ts';
 import { replaceDrafts } from '../../lesson/page/editor/drafts.ts';
-import { openCluster } from '../../../app/state/deck-clusters.ts';
+import { openCluster } from './deck-clusters.ts';
 import { setPage, store } from '../../../app/state/index.ts';
 import { saveFile } from '../../../app/ui/index.ts';
 

@@ -1,6 +1,6 @@
 import { tidySlide } from '../logic/read.ts';
 import type { OwnBookmark } from '../../../protocol/index.ts';
-import { contains, openCluster } from '../../../app/state/deck-clusters.ts';
+import { contains, openCluster } from './deck-clusters.ts';
 import { withClusters } from '../../../app/state/slide-clusters.ts';
 import type { Store } from '../../../app/state/index.ts';
 

@@ -3,7 +3,7 @@ import type { OwnBookmark, SessionFile } from '../../../protocol/index.ts';
 import { findEntry } from '../../lesson/page/course/catalog.ts';
 import { loadLesson, textIn, type LoadedLesson } from '../../lesson/page/course/load.ts';
 import { loadTexts, translate } from '../../../app/i18n/index.ts';
-import { startAndWait } from '../../../app/state/deck-clusters.ts';
+import { startAndWait } from './deck-clusters.ts';
 import { withClusters, withSharedClusters } from '../../../app/state/slide-clusters.ts';
 import { setPage, store, type Notice } from '../../../app/state/index.ts';
 import { insertSlides, MAX_SLIDES } from './edit.ts';

@@ -1,13 +1,13 @@
-import { indexAfter, type OwnBookmark } from '../../protocol/index.ts';
-import { isPrediction } from '../../protocol/slide-audience.ts';
-import { wordsOf } from './command-words.ts';
+import { indexAfter, type OwnBookmark } from '../../../protocol/index.ts';
+import { isPrediction } from '../../../protocol/slide-audience.ts';
+import { wordsOf } from '../../../app/state/command-words.ts';
 import { goToCluster, replayUpTo, unlessCanceled } from './deck-clusters.ts';
-import { isChange } from './marks.ts';
-import { withClusters } from './slide-clusters.ts';
-import { isPast, type PlaybackState } from './playback.ts';
-import type { View } from './selection.ts';
-import type { Store } from './store.ts';
-import { when } from './waiting.ts';
+import { isChange } from '../../../app/state/marks.ts';
+import { withClusters } from '../../../app/state/slide-clusters.ts';
+import { isPast, type PlaybackState } from '../../../app/state/playback.ts';
+import type { View } from '../../../app/state/selection.ts';
+import type { Store } from '../../../app/state/store.ts';
+import { when } from '../../../app/state/waiting.ts';
 
 const VIEWS: readonly string[] = ['overview', 'why', 'yaml', 'events', 'requests', 'inside'] satisfies View[];
 

@@ -1,11 +1,11 @@
-import type { LoggedCommand, SessionFile, SlideCluster } from '../../protocol/index.ts';
-import { backUp } from './backup.ts';
-import { withClusters } from './slide-clusters.ts';
-import { isPrefix } from './futures.ts';
-import { hasWork } from './session/user-work.ts';
-import { beforeReplacing, type StartOptions } from './session/index.ts';
-import type { Store } from './store.ts';
-import { hasFirstFrame, startSession, when } from './waiting.ts';
+import type { LoggedCommand, SessionFile, SlideCluster } from '../../../protocol/index.ts';
+import { backUp } from '../../../app/state/backup.ts';
+import { withClusters } from '../../../app/state/slide-clusters.ts';
+import { isPrefix } from '../../../app/state/futures.ts';
+import { hasWork } from '../../../app/state/session/user-work.ts';
+import { beforeReplacing, type StartOptions } from '../../../app/state/session/index.ts';
+import type { Store } from '../../../app/state/store.ts';
+import { hasFirstFrame, startSession, when } from '../../../app/state/waiting.ts';
 
 /** A replay that has stopped without a result for this long in real time was canceled. */
 const CANCELED_MS = 1_000;
