@@ -27,6 +27,7 @@ import { createServerFeed, withServerFeed } from './app/state/server-feed.ts';
 import { expectFirstPicture } from './app/ui/first-picture.ts';
 import { styleNonce } from './app/ui/style-nonce.ts';
 import { applyTheme } from './app/theme.ts';
+import { loadSlidePlayer } from './features/slides/page/load-player.ts';
 
 // Where Radix's scroll lock looks for the nonce of the styles that it adds.
 Object.assign(globalThis, { __webpack_nonce__: styleNonce });
@@ -71,6 +72,7 @@ const store = createAppStore({
   admits: async (session) =>
     !session.topology.storm || (await import('./features/storm/page/link.ts')).admitsStorm(session),
   prefetch,
+  loadSlidePlayer,
   openWorker: simulationWorker,
   first: shop,
   givenBefore,

@@ -1,6 +1,7 @@
 import { memorySessions } from '../../src/app/state/session/index.ts';
 import { Store, type StoreOptions } from '../../src/app/state/index.ts';
 import { WorkerHost } from '../../src/hosts/worker/worker-host.ts';
+import { loadSlidePlayer } from '../../src/features/slides/page/load-player.ts';
 import '../../src/simulation/cluster/preload.ts';
 
 /** The page's store and its simulation worker in one process, without a DOM. */
@@ -33,6 +34,7 @@ export async function openTab(
   const shown: (() => void)[] = [];
   const store = createStore({
     saved: memorySessions(),
+    loadSlidePlayer,
     nextFrame: (callback) => void shown.push(callback),
     connect: (listener) => {
       const workerHost = new WorkerHost({

@@ -16,13 +16,18 @@ export interface DeckState {
   readonly ran?: number;
 }
 
-/** The user's bookmarks, which are also slides. The code that shows them is in `deck-player.ts`. */
+/** Takes the page to a slide's cluster and moment. */
+export interface SlidePlayer {
+  show(index: number): Promise<void>;
+  walk(by: 1 | -1): Promise<void>;
+}
+
+/** The user's bookmarks, which are also slides. Without a slide player, showing one only goes to its time. */
 export class Deck {
   readonly state = createStore<DeckState>()(() => ({ at: -1, shown: false, open: true }));
   /** The page is on its way to a slide. */
   isMoving = false;
   private readonly store: Store;
-  private player: Promise<import('../../features/slides/page/deck-player.ts').DeckPlayer> | undefined;
 
   constructor(store: Store) {
     this.store = store;
@@ -86,15 +91,13 @@ export class Deck {
   }
 
   /** Downloads the code that shows slides. */
-  load() {
-    return (this.player ??= import('../../features/slides/page/deck-player.ts').then(
-      ({ DeckPlayer }) => new DeckPlayer(this.store),
-    ));
+  load(): Promise<SlidePlayer> | undefined {
+    return this.store.options.loadSlidePlayer?.(this.store);
   }
 
   /** Handles one press of a clicker. Presses take effect in order. */
   async walk(by: 1 | -1): Promise<void> {
-    return (await this.load()).walk(by);
+    return (await this.load())?.walk(by);
   }
 
   /** Reveals the hidden parts of the current slide. */
@@ -103,7 +106,8 @@ export class Deck {
   }
 
   async show(index: number): Promise<void> {
-    return (await this.load()).show(index);
+    const player = await this.load();
+    return player ? player.show(index) : this.store.seek(this.slides[index]?.atUs ?? Infinity);
   }
 
   /** Records that the page no longer shows the slide. */

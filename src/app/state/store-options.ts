@@ -1,5 +1,6 @@
 import type { SessionFile } from '../../protocol/index.ts';
 import type { PageSurroundings } from './session/index.ts';
+import type { SlidePlayer } from './deck.ts';
 import type { ServerFeed } from './server-feed.ts';
 import type { Store } from './store.ts';
 import type { Settings, KeyValueStorage } from './settings.ts';
@@ -16,6 +17,8 @@ export interface StoreOptions extends PageSurroundings {
   readonly givenBefore?: (session: SessionFile) => number;
   /** Prepares a session that the user is likely to start. */
   readonly prefetch?: (session: SessionFile) => void;
+  /** Downloads the code that shows slides. It must resolve to the same player each time for one store. */
+  readonly loadSlidePlayer?: (store: Store) => Promise<SlidePlayer>;
   /** Starts a simulation worker for grading. The caller must terminate it. */
   readonly openWorker?: () => Worker;
   /** The page is a stage inside another site's page. It doesn't save sessions or the position in a lesson. */

@@ -13,6 +13,7 @@ import { slideContent } from './blocks.ts';
 import { commandsOn, pressButton, pressNth } from './buttons.ts';
 import { figureDocument } from './figure.ts';
 import { useSlide } from './useSlide.ts';
+import { playerOf } from './deck-player.ts';
 import './deck.css';
 
 const useVotes = (question: SlideQuestion | undefined) =>
@@ -29,16 +30,13 @@ export function Slide({ presenting }: { readonly presenting: boolean }) {
   const [slide, visible, total] = [slides[at], audienceSlide(slides, at, open), slides.length];
   const [votes, revealedVotes] = [useVotes(visible?.question), useVotes(visible?.revealed)];
   useSubjects(slide?.show);
-  useEffect(
-    () => void deck.load().then((player) => (player.press = (one, nth) => pressNth(store(), one, nth))),
-    [deck],
-  );
+  useEffect(() => void (playerOf(store()).press = (one, nth) => pressNth(store(), one, nth)), []);
   if (!slide || !visible) return null;
   const isLast = at === total - 1 && open && ran >= commandsOn(slide).length;
   const leave = (): void => deck.leave();
   const showsVotes = open && !isPrediction(slides, at);
   const { title, blocks } = slideContent(visible, language, {
-    run: (block) => void deck.load().then((player) => player.inTurn(() => pressButton(store(), block))),
+    run: (block) => void playerOf(store()).inTurn(() => pressButton(store(), block)),
     // Votes would sway those who haven't answered yet.
     votes: showsVotes ? votes : undefined,
     revealedVotes,

@@ -2,6 +2,7 @@ import { indexAfter, type OwnBookmark } from '../../../protocol/index.ts';
 import { isPrediction } from '../../../protocol/slide-audience.ts';
 import { wordsOf } from '../../../app/state/command-words.ts';
 import { goToCluster, replayUpTo, unlessCanceled } from './deck-clusters.ts';
+import type { SlidePlayer } from '../../../app/state/deck.ts';
 import { isChange } from '../../../app/state/marks.ts';
 import { withClusters } from '../../../app/state/slide-clusters.ts';
 import { isPast, type PlaybackState } from '../../../app/state/playback.ts';
@@ -20,8 +21,16 @@ const FROM_MEMORY = /^(kube-scheduler|cri|rules|watch|kube-apiserver\/stages)$/;
 /** A message has been received and handled this long after it was halfway. */
 const MESSAGE_US = 50_000;
 
-/** Takes the page to each slide's cluster and moment. Use it through `store.deck`. */
-export class DeckPlayer {
+const players = new WeakMap<Store, DeckPlayer>();
+
+/** Returns the store's only player. */
+export function playerOf(store: Store): DeckPlayer {
+  if (!players.has(store)) players.set(store, new DeckPlayer(store));
+  return players.get(store)!;
+}
+
+/** Takes the page to each slide's cluster and moment. `store.deck.show` and `store.deck.walk` call it. */
+class DeckPlayer implements SlidePlayer {
   /** Presses a slide's Run or Apply button, by position. Resolves to false if there is none. The slide's view sets it. */
   press: ((slide: OwnBookmark, index: number) => Promise<boolean>) | undefined;
   private readonly store: Store;
