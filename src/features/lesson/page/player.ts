@@ -138,11 +138,10 @@ export class Player {
     const actions = this.hasLeft ? [] : setup;
     this.hasLeft = true;
     this.pendingSetup += actions.length;
-    this.speed.startWatching();
     for (const action of actions) void performQuietly(this.store, action, SETUP_TERMINAL);
     if (this.approach()) return;
     this.state.setState({ ...stepStart, waiting: 'watching' });
-    this.speed.normal();
+    this.speed.waitStarted();
   }
 
   /** Runs through the rest of a wait quickly. */
@@ -220,16 +219,12 @@ export class Player {
   /** Shows the latest step. */
   private enter(answers: PlayerState['answers'], hasLeft = false): void {
     [this.hasLeft, this.action, this.asksForCheck] = [hasLeft, undefined, false];
-    this.speed.resetHurry();
     this.state.setState({ ...stepStart, at: this.playthrough.index, answers });
-    this.setReadingSpeed();
+    this.speed.stepShown(this.stepBeforeEnding);
   }
 
-  private setReadingSpeed(): void {
-    const { step } = this;
-    if (this.state.getState().stuck) this.speed.slow();
-    else if (!step || this.isAtEnding) this.speed.normal();
-    else this.speed.setFor(step);
+  private get stepBeforeEnding(): Step | undefined {
+    return this.isAtEnding ? undefined : this.step;
   }
 
   private update(): void {
@@ -253,8 +248,7 @@ export class Player {
     else if (!stuck && isTask(this.step!)) this.watchTask();
     else if (this.hasActionEnded()) {
       this.action = undefined;
-      // A speed that the learner chose stays.
-      if (state.clock.mode === 'auto') this.setReadingSpeed();
+      this.speed.actionEnded(this.stepBeforeEnding, stuck !== undefined);
     }
   }
 
@@ -276,14 +270,12 @@ export class Player {
     if (added <= own) return;
     const changes = isChange({ method: wordsOf(this.store.session.file.commands.at(-1)!.command) });
     this.action = { atUs: nowUs, changes };
-    this.speed.resetHurry();
-    if (this.state.getState().waiting === 'no') this.speed.startWatching();
     if (changes) {
       this.asksForCheck = false;
       this.playthrough.noteAction();
       this.keep();
     }
-    if (this.state.getState().waiting === 'no') this.speed.normal();
+    this.speed.actionTaken(this.state.getState().waiting !== 'no');
   }
 
   private hasActionEnded(): boolean {
@@ -326,8 +318,8 @@ export class Player {
     const [before, feedback] = [this.state.getState().feedback, this.feedbackOf(judgment)];
     if (identityOf(feedback) === identityOf(before)) return;
     this.state.setState({ feedback });
-    if (feedback?.kind === 'settling') this.speed.fastForward();
-    else if (before?.kind === 'settling') this.speed.normal();
+    const isSettling = feedback?.kind === 'settling';
+    if (isSettling || before?.kind === 'settling') this.speed.settlingChanged(isSettling);
   }
 
   private feedbackOf({ broken, remark, isSettling, unmet }: Judgment): Feedback | undefined {
