@@ -2,7 +2,7 @@ import * as fakeIndexedDb from 'fake-indexeddb';
 import { onTestFinished, vi } from 'vitest';
 import { browserSessions, type BrowserPage } from '../../src/app/state/session/session-storage.ts';
 import { Interrupted } from '../../src/app/state/session/index.ts';
-import { Store, type StoreOptions } from '../../src/app/state/index.ts';
+import { createAppStore, type Store, type StoreOptions } from '../../src/app/state/index.ts';
 import { shop, givenBefore } from '../../src/protocol/index.ts';
 import { FakeHost } from './fake-host.ts';
 
@@ -66,7 +66,7 @@ export class FakeBrowser {
   }
 }
 
-/** One page load in a tab. Its hosts answer only during `step` and `settle`. */
+/** One page load in a tab. Its hosts answer only during `step` and `settle`. `store()` returns the newest page's. */
 export class FakePage {
   readonly store: Store;
   readonly hosts: FakeHost[] = [];
@@ -83,7 +83,7 @@ export class FakePage {
     this.sessionStorage = sessionStorage;
     this.options = options;
     browser.pages.add(this);
-    this.store = new Store({
+    this.store = createAppStore({
       saved: browserSessions(this.window()),
       first: shop,
       givenBefore,
