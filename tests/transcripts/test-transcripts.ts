@@ -1,0 +1,46 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { podView } from '../../src/app/stage/pod-view.ts';
+import { cellText } from '../../src/protocol/index.ts';
+import type { KubeObject } from '../../src/simulation/apimachinery/meta.ts';
+import { recordOf } from '../../src/simulation/cluster/observe/object-record.ts';
+import { kindByKind } from '../../src/simulation/kinds/registry.ts';
+import { runPage } from '../harness/run-page.ts';
+
+const manifests = join(import.meta.dirname, 'manifests');
+
+/** Where the page would say something else of an object than `kubectl get` prints at that instant: heading, kubectl, page. */
+function differencesOf(object: KubeObject, nowUs: number): readonly (readonly string[])[] {
+  const slash = object.apiVersion.indexOf('/');
+  const kind = kindByKind(slash < 0 ? '' : object.apiVersion.slice(0, slash), object.kind);
+  if (!kind) return [];
+  const { columns, row } = kind.printer;
+  const record = recordOf(kind.resource, object);
+  const printed = new Map(row(object, nowUs).map((cell, at) => [columns[at]!.name, String(cell ?? '')]));
+  const shown = new Map(Object.entries(record.cells).map(([heading, cell]) => [heading, cellText(cell, nowUs)]));
+  if (record.pod) {
+    const { status, restarts } = podView(record);
+    shown.set('Status', status);
+    // When it restarted last stands behind the number.
+    shown.set('Restarts', printed.get('Restarts')!.replace(/^\d+/, String(restarts)));
+  }
+  return columns
+    .filter(({ name, priority }) => priority === 0 && name !== 'Name' && shown.get(name) !== printed.get(name))
+    .map(({ name }) => [`${kind.resource}/${object.metadata.name}`, name, printed.get(name)!, shown.get(name) ?? '']);
+}
+
+/** Defines a test for each transcript in a folder. `npx vitest run -u tests/transcripts` rewrites their output. */
+export function testTranscripts(folder: string): void {
+  const names = readdirSync(folder).filter((name) => name.endsWith('.txt'));
+  test.each(names.sort())('%s', async (name) => {
+    const path = join(folder, name);
+    const different: (readonly string[])[] = [];
+    const today = runPage(readFileSync(path, 'utf8'), manifests, (object, nowUs) => {
+      different.push(...differencesOf(object, nowUs));
+    });
+    await expect(today).toMatchFileSnapshot(path);
+    // The page says of everything, at every moment, what kubectl says.
+    expect(different).toEqual([]);
+  });
+}
