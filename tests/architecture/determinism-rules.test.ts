@@ -12,10 +12,10 @@ test('the simulation and the protocol compile without DOM or Node.js types', () 
 
 describe('the runtime guard', () => {
   test('real time and random numbers throw while the simulation runs, and work again afterward', async () => {
-    const { underGlass } = await import('../harness/determinism-guard.ts');
-    expect(() => underGlass(() => Date.now())).toThrow(/clock\.nowUs/);
-    expect(() => underGlass(() => Math.random())).toThrow(/random\.stream/);
-    expect(underGlass(() => 7)).toBe(7);
+    const { withDeterminismGuard } = await import('../harness/determinism-guard.ts');
+    expect(() => withDeterminismGuard(() => Date.now())).toThrow(/clock\.nowUs/);
+    expect(() => withDeterminismGuard(() => Math.random())).toThrow(/random\.stream/);
+    expect(withDeterminismGuard(() => 7)).toBe(7);
     expect(Date.now()).toBeGreaterThan(0);
     expect(Math.random()).toBeLessThan(1);
   });

@@ -1,11 +1,11 @@
 import { spawnSync } from 'node:child_process';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { underGlass } from '../harness/determinism-guard.ts';
+import { withDeterminismGuard } from '../harness/determinism-guard.ts';
 import { digest, scenarios } from './scenarios.ts';
 
 describe('determinism', () => {
   let hashes: readonly string[];
-  beforeAll(() => void (hashes = scenarios.map((scenario) => underGlass(() => digest(scenario)))));
+  beforeAll(() => void (hashes = scenarios.map((scenario) => withDeterminismGuard(() => digest(scenario)))));
   const lines = (): string => scenarios.map(({ name }, index) => `${hashes[index]}  ${name}\n`).join('');
 
   it('gives the recorded hash for every canonical scenario, under glass', async () => {

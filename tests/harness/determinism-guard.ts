@@ -11,7 +11,7 @@ const doors: readonly { owner: object; name: string; what: string }[] = [
 ];
 
 /** Runs `work` with real time and chance made to throw, for our code and for what it depends on. `work` is synchronous. */
-export function underGlass<T>(work: () => T): T {
+export function withDeterminismGuard<T>(work: () => T): T {
   const saved = doors.map(({ owner, name }) => Object.getOwnPropertyDescriptor(owner, name));
   doors.forEach(({ owner, name, what }) =>
     Object.defineProperty(owner, name, { configurable: true, value: shut(name, what) }),
@@ -25,7 +25,7 @@ export function underGlass<T>(work: () => T): T {
 
 function shut(name: string, what: string): () => never {
   return () => {
-    throw new Error(`under glass: ${name} was called while the simulation ran; use ${what}`);
+    throw new Error(`determinism guard: ${name} was called while the simulation ran; use ${what}`);
   };
 }
 

@@ -4,7 +4,7 @@ import { Cluster } from '../../src/simulation/cluster/cluster.ts';
 import type { CommandResult, SimulationCommand } from '../../src/protocol/commands.ts';
 import { workers, type Topology } from '../../src/protocol/topology.ts';
 import type { KubeObject } from '../../src/simulation/apimachinery/meta.ts';
-import { underGlass } from './determinism-guard.ts';
+import { withDeterminismGuard } from './determinism-guard.ts';
 
 const SECOND = 1_000_000;
 /** How long a command may take in virtual time before the page gives up. */
@@ -28,7 +28,7 @@ export class World {
 
   /** Builds a cluster and lets it come up: nodes Ready, controllers elected. */
   create(topology: Topology, seed: string): Cluster {
-    this.made = underGlass(() => Cluster.create({ seed, topology, freeze: true }));
+    this.made = withDeterminismGuard(() => Cluster.create({ seed, topology, freeze: true }));
     this.made.onCommit(({ type, kv }, _span, nowUs) => {
       if (type === 'put' && kv.key.startsWith('/registry/')) this.onWrite?.(kv.value as KubeObject, nowUs);
     });
@@ -38,13 +38,13 @@ export class World {
 
   advance(durationUs: number): void {
     const { cluster } = this;
-    underGlass(() => cluster.runUntil(cluster.nowUs + durationUs));
+    withDeterminismGuard(() => cluster.runUntil(cluster.nowUs + durationUs));
   }
 
   /** Carries a command out and runs the clock until it has answered. */
   execute(command: SimulationCommand): CommandResult {
     const { cluster } = this;
-    return underGlass(() => {
+    return withDeterminismGuard(() => {
       let result: CommandResult | undefined;
       cluster.execute(command, (answer) => (result = answer));
       if (!result) cluster.runUntil(cluster.nowUs + PATIENCE_US, Infinity, () => result !== undefined);

@@ -3,19 +3,19 @@ import { type Topology, workers } from '../../src/protocol/index.ts';
 import { Client, isFailure, resources } from '../../src/simulation/client-go/index.ts';
 import { Cluster } from '../../src/simulation/cluster/cluster.ts';
 import type { Actor } from '../../src/simulation/engine/index.ts';
-import { underGlass } from '../harness/determinism-guard.ts';
+import { withDeterminismGuard } from '../harness/determinism-guard.ts';
 
 const SECOND_US = 1_000_000;
 const three = workers({ count: 3, replicas: 3 });
 
 function create(topology: Topology = three): Cluster {
-  const cluster = underGlass(() => Cluster.create({ seed: 'high', topology, freeze: true }));
+  const cluster = withDeterminismGuard(() => Cluster.create({ seed: 'high', topology, freeze: true }));
   wait(cluster, 40);
   return cluster;
 }
 
 function wait(cluster: Cluster, seconds: number): void {
-  underGlass(() => cluster.runUntil(cluster.nowUs + seconds * SECOND_US));
+  withDeterminismGuard(() => cluster.runUntil(cluster.nowUs + seconds * SECOND_US));
 }
 
 /** What the server at that place has of the ConfigMaps in its watch cache, and what it answers to who wants the newest. */
@@ -77,7 +77,7 @@ test.each(['stop', 'freeze', 'power-off'] as const)(
 );
 
 test('a cluster that ran before has all its control planes from the first second', () => {
-  const cluster = underGlass(() =>
+  const cluster = withDeterminismGuard(() =>
     Cluster.create({
       seed: 'high',
       topology: { ...three, running: [{ name: 'web', replicas: 6, image: 'nginx:1.27' }] },

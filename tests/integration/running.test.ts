@@ -3,7 +3,7 @@ import { type Topology, workers } from '../../src/protocol/index.ts';
 import { canonicalJson } from '../../src/simulation/apimachinery/equality.ts';
 import type { KubeObject } from '../../src/simulation/apimachinery/meta.ts';
 import { Cluster } from '../../src/simulation/cluster/cluster.ts';
-import { underGlass } from '../harness/determinism-guard.ts';
+import { withDeterminismGuard } from '../harness/determinism-guard.ts';
 import { runUntilDone } from '../harness/wait.ts';
 
 const SECOND_US = 1_000_000;
@@ -20,17 +20,17 @@ const manifest = JSON.stringify({
 });
 
 function wait(cluster: Cluster, seconds: number): void {
-  underGlass(() => cluster.runUntil(cluster.nowUs + seconds * SECOND_US));
+  withDeterminismGuard(() => cluster.runUntil(cluster.nowUs + seconds * SECOND_US));
 }
 
 function create(topology: Topology): Cluster {
-  const cluster = underGlass(() => Cluster.create({ seed: 'running', topology, freeze: true }));
+  const cluster = withDeterminismGuard(() => Cluster.create({ seed: 'running', topology, freeze: true }));
   wait(cluster, 60);
   return cluster;
 }
 
 function kubectl(cluster: Cluster, line: string, stdin?: string): void {
-  underGlass(() => {
+  withDeterminismGuard(() => {
     let exitCode: number | undefined;
     cluster.execute(
       { type: 'kubectl', line, ...(stdin === undefined ? {} : { stdin }) },
@@ -100,7 +100,7 @@ test('what runs already is what apply would have brought up, and behaves alike: 
 });
 
 test('what starts finds everything: nothing is made again, nothing is written but signs of life', () => {
-  const cluster = underGlass(() =>
+  const cluster = withDeterminismGuard(() =>
     Cluster.create({
       seed: 'found',
       topology: workers({
@@ -110,7 +110,7 @@ test('what starts finds everything: nothing is made again, nothing is written bu
       freeze: true,
     }),
   );
-  underGlass(() => cluster.runUntil(0));
+  withDeterminismGuard(() => cluster.runUntil(0));
   const restored = cluster.store.revision;
   wait(cluster, 240);
   const written = new Set(

@@ -45,7 +45,7 @@ spec:
 `;
 
 /** Four workers on which specs change, nodes are drained and lose power, pods are deleted and controllers crash: drawn from `seed`, and the same each time. */
-export class Workshop {
+export class ChangingCluster {
   readonly cluster: Cluster;
   readonly done: string[] = [];
   readonly parallel: boolean;
@@ -55,7 +55,7 @@ export class Workshop {
   private drained = '';
 
   constructor(seed: string) {
-    this.random = new RandomStream(`workshop/${seed}`);
+    this.random = new RandomStream(`changing/${seed}`);
     this.parallel = this.random.int(2) === 0;
     this.cluster = Cluster.create({ seed, topology: workers({ count: 4 }), freeze: true });
   }

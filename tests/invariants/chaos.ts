@@ -25,7 +25,7 @@ const STORM_US = 420 * SECOND;
 export const RECOVERY_US = 1_200 * SECOND;
 
 /** A cluster of four workers under random faults, drawn from `seed`. Every run of a seed is the same run. */
-export class Storm {
+export class RandomFaults {
   readonly cluster: Cluster;
   readonly done: string[] = [];
   private readonly random: RandomStream;

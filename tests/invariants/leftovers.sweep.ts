@@ -1,7 +1,9 @@
-import { describe, it } from 'vitest';
+import { test } from 'vitest';
 import { leftovers } from './leftovers.ts';
+import { seeds } from './seeds.ts';
 
-describe('workloads that come and go, 120 seeds', () => {
-  for (let seed = 1; seed <= 120; seed++)
-    it(`nothing is left behind, seed ${seed}`, () => leftovers(`leftovers-sweep-${seed}`), 60_000);
-});
+test.each(seeds(20, 120))(
+  'deleted workloads leave nothing behind, seed %i',
+  (seed) => leftovers(`leftovers-sweep-${seed}`),
+  60_000,
+);

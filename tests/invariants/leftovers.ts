@@ -3,7 +3,7 @@ import { type SimulationCommand, workers } from '../../src/protocol/index.ts';
 import type { KubeObject } from '../../src/simulation/apimachinery/meta.ts';
 import { Cluster } from '../../src/simulation/cluster/cluster.ts';
 import { RandomStream } from '../../src/simulation/engine/index.ts';
-import { underGlass } from '../harness/determinism-guard.ts';
+import { withDeterminismGuard } from '../harness/determinism-guard.ts';
 
 const SECOND = 1_000_000;
 const RESOURCES = [
@@ -56,7 +56,7 @@ const kinds: Readonly<Record<string, (name: string, random: RandomStream) => str
 
 /** Workloads of all kinds come and go while machines and controllers fail; when the last is deleted, nothing of them is left. */
 export function leftovers(seed: string): void {
-  underGlass(() => {
+  withDeterminismGuard(() => {
     const random = new RandomStream(`leftovers/${seed}`);
     const cluster = Cluster.create({ seed, topology: { ...workers({ count: 3 }), storage: true }, freeze: true });
     const done: string[] = [];

@@ -1,18 +1,21 @@
-import { describe, it } from 'vitest';
-import { weather } from './random-faults.ts';
+import { test } from 'vitest';
+import { checkRandomFaults } from './random-faults.ts';
+import { seeds } from './seeds.ts';
 
-describe('invariants under random faults, 240 seeds', () => {
-  for (let seed = 1; seed <= 240; seed++) it(`hold and heal, seed ${seed}`, () => weather(`sweep-${seed}`), 300_000);
-  for (let seed = 1; seed <= 40; seed++)
-    it(
-      `hold and heal with three control planes, seed ${seed}`,
-      () => weather(`ha-sweep-${seed}`, seed % 5 === 0, seed % 3 === 0 ? 5 : 3, 3),
-      300_000,
-    );
-  for (let seed = 1; seed <= 60; seed++)
-    it(
-      `hold and heal with several members of etcd, seed ${seed}`,
-      () => weather(`members-sweep-${seed}`, false, seed % 3 === 0 ? 5 : 3),
-      300_000,
-    );
-});
+test.each(seeds(40, 240))(
+  'invariants hold under random faults, seed %i',
+  (seed) => checkRandomFaults(`sweep-${seed}`),
+  300_000,
+);
+
+test.each(seeds(10, 40))(
+  'invariants hold with three control planes, seed %i',
+  (seed) => checkRandomFaults(`ha-sweep-${seed}`, seed % 5 === 0, seed % 3 === 0 ? 5 : 3, 3),
+  300_000,
+);
+
+test.each(seeds(10, 60))(
+  'invariants hold with several etcd members, seed %i',
+  (seed) => checkRandomFaults(`members-sweep-${seed}`, false, seed % 3 === 0 ? 5 : 3),
+  300_000,
+);

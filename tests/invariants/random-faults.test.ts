@@ -1,17 +1,26 @@
 import { describe, it } from 'vitest';
-import { weather } from './random-faults.ts';
+import { checkRandomFaults } from './random-faults.ts';
 
-// The short sibling of storm.sweep.ts: a few seeds in every `npm test`.
+// The short sibling of random-faults.sweep.ts: a few seeds in every `npm test`.
 describe('invariants under random faults', () => {
-  for (let seed = 1; seed <= 12; seed++) it(`hold and heal, seed ${seed}`, () => weather(`storm-${seed}`), 300_000);
-  for (let seed = 1; seed <= 4; seed++)
-    it(`hold and heal in a cluster that ran before, seed ${seed}`, () => weather(`before-${seed}`, true), 300_000);
+  for (let seed = 1; seed <= 12; seed++)
+    it(`hold and heal, seed ${seed}`, () => checkRandomFaults(`storm-${seed}`), 300_000);
   for (let seed = 1; seed <= 4; seed++)
     it(
-      `hold and heal with three control planes, seed ${seed}`,
-      () => weather(`controls-${seed}`, false, 3, 3),
+      `hold and heal in a cluster that ran before, seed ${seed}`,
+      () => checkRandomFaults(`before-${seed}`, true),
       300_000,
     );
   for (let seed = 1; seed <= 4; seed++)
-    it(`hold and heal with three members of etcd, seed ${seed}`, () => weather(`members-${seed}`, false, 3), 300_000);
+    it(
+      `hold and heal with three control planes, seed ${seed}`,
+      () => checkRandomFaults(`controls-${seed}`, false, 3, 3),
+      300_000,
+    );
+  for (let seed = 1; seed <= 4; seed++)
+    it(
+      `hold and heal with three members of etcd, seed ${seed}`,
+      () => checkRandomFaults(`members-${seed}`, false, 3),
+      300_000,
+    );
 });

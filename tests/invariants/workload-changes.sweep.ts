@@ -1,7 +1,9 @@
-import { describe, it } from 'vitest';
-import { shift } from './workload-changes.ts';
+import { test } from 'vitest';
+import { checkWorkloadChanges } from './workload-changes.ts';
+import { seeds } from './seeds.ts';
 
-describe('workloads under changes, drains and outages, 120 seeds', () => {
-  for (let seed = 1; seed <= 120; seed++)
-    it(`budgets, ordinals and indexes hold, seed ${seed}`, () => void shift(`shift-sweep-${seed}`), 300_000);
-});
+test.each(seeds(20, 120))(
+  'budgets, ordinals and indexes hold under changes, drains and outages, seed %i',
+  (seed) => void checkWorkloadChanges(`shift-sweep-${seed}`),
+  300_000,
+);

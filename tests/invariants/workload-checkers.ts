@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../src/simulation/apimachinery/meta.ts';
 import type { Cluster } from '../../src/simulation/cluster/cluster.ts';
-import { COMPLETIONS, MIN_AVAILABLE, type Workshop } from './changing-cluster.ts';
+import { COMPLETIONS, MIN_AVAILABLE, type ChangingCluster } from './changing-cluster.ts';
 
 interface Container {
   readonly pod: string;
@@ -18,7 +18,7 @@ const isEvicted = (pod: KubeObject): boolean =>
   ) ?? false;
 
 /** Looks on while people work, and complains about what controllers must never do. */
-export class WorkshopCheckers {
+export class WorkloadCheckers {
   readonly complaints: string[] = [];
   /** How many evictions went through: a run without any shows nothing about budgets. */
   evictions = 0;
@@ -95,7 +95,7 @@ export class WorkshopCheckers {
 }
 
 /** What is not yet as the specs say. */
-export function unsettled({ cluster, ordinals }: Workshop): string[] {
+export function unsettled({ cluster, ordinals }: ChangingCluster): string[] {
   const problems: string[] = [];
   const pods = cluster.objects('pods').filter(({ metadata }) => metadata.namespace === 'default');
   const names = pods

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { repository } from '../../architecture/sources.ts';
-import { underGlass } from '../../harness/determinism-guard.ts';
+import { withDeterminismGuard } from '../../harness/determinism-guard.ts';
 import { testSuite } from '../suite-tests.ts';
 import { loadCases, type TimelineCase, type TimelineEvent } from './case.ts';
 import { check } from './check.ts';
@@ -13,12 +13,12 @@ const cases = loadCases(join(repository, 'tests', 'conformance', 'golden', 'time
 
 describe('failures and rollouts go as they went in a real v1.32 cluster', () => {
   const byName = new Map(cases.map((one) => [one.name, one]));
-  testSuite('timelines', [...byName.keys()], (name) => underGlass(() => check(byName.get(name)!)));
+  testSuite('timelines', [...byName.keys()], (name) => withDeterminismGuard(() => check(byName.get(name)!)));
 });
 
 describe('the comparison sees', () => {
   const one = cases.find(({ name }) => name === 'one-of-5-ts0')!;
-  const run = underGlass(() => runInPhase(one, 'timelines'));
+  const run = withDeterminismGuard(() => runInPhase(one, 'timelines'));
   const isAbout = (text: string) => (event: TimelineEvent) => event.what.includes(text);
   const against = (change: (event: TimelineEvent) => TimelineEvent | undefined): string[] => wrongIn(one, run, change);
 
@@ -71,7 +71,7 @@ describe('the comparison sees', () => {
 describe('the comparison sees in our run', () => {
   const shifted = (name: string, from: (event: TimelineEvent) => boolean, byMs: number): string[] => {
     const one = cases.find((candidate) => candidate.name === name)!;
-    const run = underGlass(() => runInPhase(one, 'timelines'));
+    const run = withDeterminismGuard(() => runInPhase(one, 'timelines'));
     const firstMs = run.events.find(from)!.tMs;
     const events = run.events.map((event) => (event.tMs >= firstMs ? { ...event, tMs: event.tMs + byMs } : event));
     return differences(one, events, run.leases);
@@ -99,7 +99,9 @@ test('a node that the set-up does not have joins; a component of the control pla
     step(100, 'start kubelet of node-1'),
     step(5_000, 'start kube-controller-manager'),
   ];
-  const run = underGlass(() => runInPhase({ name: 'joins', setup, trigger: '', durationMs: 8_000, events }, 'joins'));
+  const run = withDeterminismGuard(() =>
+    runInPhase({ name: 'joins', setup, trigger: '', durationMs: 8_000, events }, 'joins'),
+  );
   const at = (text: string): number | undefined =>
     run.events.find(({ name, what }) => name.endsWith('node-1') && what.includes(text))?.tMs;
   expect(at('Ready=True')).toBeLessThan(1_000);

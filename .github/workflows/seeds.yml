@@ -1,0 +1,22 @@
+# Runs every seed of the random-fault tests. Each pull request runs a fixed hundred of them.
+name: All seeds
+
+on:
+  schedule:
+    - cron: '17 3 * * 1'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  seeds:
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 20
+          cache: npm
+      - run: npm run test:sweeps -- --only seeds --all-seeds

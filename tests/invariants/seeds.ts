@@ -1,0 +1,3 @@
+/** Seeds 1 to `always`, or 1 to `all` with `npm run test:sweeps -- --all-seeds`. */
+export const seeds = (always: number, all: number): number[] =>
+  Array.from({ length: process.env['ALL_SEEDS'] ? all : always }, (_, index) => index + 1);
