@@ -7,17 +7,19 @@ import { suites } from './suites.ts';
 /** Throws if the command line names an unknown suite, stage or option. */
 function chosenStages(): readonly Stage[] {
   const { values, positionals } = parseArgs({
-    options: { only: { type: 'string', multiple: true } },
+    options: { only: { type: 'string', multiple: true }, since: { type: 'string' }, 'all-seeds': { type: 'boolean' } },
     allowPositionals: true,
   });
   const [suite = 'test', unexpected] = positionals;
   if (unexpected !== undefined) throw new Error(`Unexpected argument "${unexpected}". Choose a stage with --only.`);
   if (!Object.hasOwn(suites, suite))
     throw new Error(`Unknown suite "${suite}". Use ${Object.keys(suites).join(', ')}.`);
-  const names = suites[suite].map(({ name }) => name);
+  if (values['all-seeds']) process.env['ALL_SEEDS'] = '1';
+  const stages = suites[suite](values.since);
+  const names = stages.map(({ name }) => name);
   const unknown = values.only?.find((name) => !names.includes(name));
   if (unknown !== undefined) throw new Error(`Unknown stage "${unknown}". Use --only with ${names.join(', ')}.`);
-  return suites[suite].filter(({ name }) => values.only?.includes(name) ?? true);
+  return stages.filter(({ name }) => values.only?.includes(name) ?? true);
 }
 
 try {

@@ -1,10 +1,15 @@
+import { affectedLessons, affectedTests } from './affected.ts';
+import { changedFiles, checkout } from './git.ts';
 import { scriptStage, vitestStage, type Stage } from './stage.ts';
 
 const typecheck = scriptStage('typecheck', 'scripts/typecheck.mjs');
-const lint = scriptStage('lint', 'node_modules/oxlint/bin/oxlint');
+const lint = (...files: string[]): Stage => scriptStage('lint', 'node_modules/oxlint/bin/oxlint', ...files);
 const unusedExports = scriptStage('exports', 'node_modules/knip/bin/knip.js', '--no-progress');
-const format = scriptStage('format', 'node_modules/prettier/bin/prettier.cjs', '--check', '--cache', '.');
+const format = (...files: string[]): Stage =>
+  scriptStage('format', 'node_modules/prettier/bin/prettier.cjs', '--check', '--cache', '--ignore-unknown', ...files);
 const build = scriptStage('build', '--eval', "import('./scripts/fresh-build.mjs').then((m) => m.ensureBuilt())");
+const playLessons = (...paths: string[]): Stage =>
+  scriptStage('lessons', 'bin/kubeglass.mjs', 'lesson', 'check', ...paths);
 const project = (name: string): Stage => vitestStage(name, '--project', name);
 const exclusive = (stage: Stage): Stage => ({ ...stage, exclusive: true });
 
@@ -19,21 +24,46 @@ const kubectl: Stage = {
   },
 };
 
-const check = [project('unit'), typecheck, lint, project('component'), unusedExports];
+/** More files than this may not fit on a command line. */
+const MAX_LISTED_FILES = 300;
+
+/** The stages for the files that changed since a commit. */
+function check(since: string | undefined): Stage[] {
+  const [changed, current] = [changedFiles(since), checkout()];
+  const present = changed.filter((file) => current.files.includes(file));
+  const code = present.filter((file) => /\.tsx?$/.test(file));
+  const isLarge = present.length > MAX_LISTED_FILES;
+  const tests = affectedTests(changed, current);
+  const lessons = affectedLessons(changed, current);
+  console.log(`${changed.length} changed files reach ${tests.length} test files and ${lessons.length} lesson files.`);
+  const projects = ['unit', 'component', 'integration'].map((name) => `--project=${name}`);
+  return [
+    vitestStage('tests', ...projects, ...(tests.length > MAX_LISTED_FILES ? [] : tests)),
+    typecheck,
+    ...(lessons.length > 0 ? [playLessons(...lessons)] : []),
+    ...(code.length > 0 ? [isLarge ? lint() : lint('--no-error-on-unmatched-pattern', ...code)] : []),
+    ...(present.length > 0 ? [isLarge ? format('.') : format(...present)] : []),
+  ];
+}
 
 /** The stages of `npm run check`, `npm test` and `npm run test:sweeps`. Long stages start first. */
-export const suites: Readonly<Record<string, readonly Stage[]>> = {
+export const suites: Readonly<Record<string, (since: string | undefined) => readonly Stage[]>> = {
   check,
-  test: [
+  test: () => [
     project('integration'),
-    ...check,
+    project('component'),
+    project('unit'),
+    playLessons('lessons'),
+    typecheck,
+    lint(),
+    unusedExports,
     build,
     exclusive(vitestStage('browser', '--config', 'tests/browser/vitest.config.ts')),
   ],
-  sweeps: [
+  sweeps: () => [
     vitestStage('seeds', '--config', 'tests/invariants/vitest.config.ts'),
     project('long'),
-    format,
+    format('.'),
     exclusive(kubectl),
     exclusive(vitestStage('browser', '--config', 'tests/browser/long.config.ts')),
   ],

@@ -3,7 +3,7 @@ import { catalog } from '../page/course/catalog.ts';
 import { conditionFields, isTask } from '../logic/lesson.ts';
 import { lessonAt, lessonPaths } from '../../../../tests/harness/lessons.ts';
 
-// course.sweep.ts plays these lessons.
+// The `lessons` stage of `npm test` plays these lessons.
 const lessons = lessonPaths.map(lessonAt);
 const challenges = lessons.filter(({ isChallenge }) => isChallenge);
 const course = lessons.filter(({ isChallenge, id }) => !isChallenge && id !== 'first-visit');

@@ -1,0 +1,48 @@
+import { expect, test } from 'vitest';
+import { affectedLessons, affectedTests, type Checkout } from './affected.ts';
+
+const sources: Record<string, string> = {
+  'lessons/1-basics/01-pod.md': '',
+  'lessons/1-basics/01-pod.ko.md': '',
+  'lessons/1-basics/02-node.md': '',
+  'src/simulation/kinds/pod.ts': '',
+  'src/simulation/cluster/run.ts': "import { pod } from '../kinds/pod.ts';",
+  'src/simulation/cluster/run.test.ts': "import {\n  Run,\n  type Options,\n} from './run.ts';",
+  'src/app/ui/Button.tsx': '',
+  'src/app/ui/button.css': '',
+  'src/app/stage/Pod.tsx': "const Button = lazy(() => import('../ui/Button.tsx'));",
+  'src/app/stage/Pod.test.tsx': "import { Pod } from './Pod.tsx';\nimport '../../simulation/cluster/run.ts';",
+  'src/app/guide/types.test.ts': "import type { Props } from '../ui/Button.tsx';",
+  'src/features/lesson/page/catalog.ts': "import.meta.glob('../../../../lessons/**/*.md');",
+  'src/features/lesson/tests/course.test.ts': "export * from '../page/catalog.ts';",
+  'src/features/lesson/text/en.ts': '',
+  'tests/architecture/docs.test.ts': '',
+  'tests/browser/drag.test.ts': "import '../../src/app/ui/Button.tsx';",
+  'tests/integration/slow.long.test.ts': "import '../../src/app/ui/Button.tsx';",
+  'tests/transcripts/faults/oom.txt': '',
+  'tests/transcripts/transcripts.test.ts': '',
+};
+const checkout: Checkout = { files: Object.keys(sources), read: (file) => sources[file]! };
+const namesFor = (file: string): string =>
+  affectedTests([file], checkout)
+    .map((path) => /(\w+)\.test/.exec(path)![1])
+    .join(' ');
+
+test.each([
+  ['README.md', 'docs'],
+  ['src/app/ui/Button.tsx', 'Pod docs'],
+  ['src/app/stage/removed.ts', 'Pod docs'],
+  ['src/simulation/kinds/pod.ts', 'run docs transcripts'],
+  ['src/simulation/cluster/run.test.ts', 'run docs'],
+  ['src/features/lesson/text/en.ts', 'course docs'],
+  ['lessons/1-basics/02-node.md', 'course docs'],
+  ['tests/transcripts/faults/oom.txt', 'docs transcripts'],
+  ['package-lock.json', 'run Pod types course docs transcripts'],
+])('a change to %s runs: %s', (file, names) => expect(namesFor(file)).toBe(names));
+
+test('a changed lesson is played, and its translation is checked', () => {
+  expect(affectedLessons(['lessons/1-basics/01-pod.md', 'lessons/1-basics/removed.md'], checkout)).toEqual([
+    'lessons/1-basics/01-pod.md',
+    'lessons/1-basics/01-pod.ko.md',
+  ]);
+});

@@ -1,0 +1,80 @@
+import { posix } from 'node:path';
+import { importsIn } from './imports.ts';
+
+/** A checkout's files, as paths from its root with '/' on every system. */
+export interface Checkout {
+  readonly files: readonly string[];
+  read(file: string): string;
+}
+
+/** Every test depends on these without importing them. */
+const CONFIGURATION =
+  /^(package(-lock)?\.json|vitest\.config\.ts|tests\/harness\/(setup|component-setup|simulation-bundle|vitest-options)\.ts)$/;
+
+/** These check the simulation as a whole, on behalf of all the other tests that run a cluster. */
+const WHOLE_SIMULATION = /^tests\/(transcripts|determinism)\//;
+
+const isQuickTest = (file: string): boolean =>
+  /(?<!\.long)\.test\.tsx?$/.test(file) && !file.includes('tests/browser/');
+const isUnder = (folder: string, file: string): boolean => file.startsWith(`${folder}/`);
+
+/** Maps each file to those that load it. The type check covers imports of types. */
+function importersOf(checkout: Checkout): Map<string, string[]> {
+  const importers = new Map<string, string[]>();
+  for (const file of checkout.files.filter((name) => /\.(tsx?|mjs)$/.test(name)))
+    for (const { target, typeOnly } of importsIn(file, checkout.read(file), checkout.files)) {
+      if (target === undefined || typeOnly) continue;
+      if (!importers.has(target)) importers.set(target, []);
+      importers.get(target)!.push(file);
+    }
+  return importers;
+}
+
+/** Almost every test reaches all of the simulation through a cluster, and all of the page through its entry. */
+const isHub = (file: string, importer: string): boolean =>
+  file === 'src/main.tsx' ||
+  file === 'src/features/registry.ts' ||
+  (isUnder('src/simulation/cluster', file) && !isUnder('src/simulation', importer));
+
+function reachedFrom(changed: readonly string[], checkout: Checkout): Set<string> {
+  const importers = importersOf(checkout);
+  const reached = new Set(changed);
+  for (const file of reached)
+    for (const importer of importers.get(file) ?? []) if (!isHub(file, importer)) reached.add(importer);
+  return reached;
+}
+
+/** The tests of the file's feature, or else those in the nearest folder that has any. They may read it as data. */
+function testsNear(file: string, tests: readonly string[]): readonly string[] {
+  const feature = /^src\/features\/[^/]+(?=\/)/.exec(file)?.[0];
+  if (feature) return tests.filter((test) => isUnder(feature, test));
+  for (let folder = posix.dirname(file); folder.includes('/'); folder = posix.dirname(folder)) {
+    const beside = tests.filter((test) => posix.dirname(test) === folder);
+    if (beside.length > 0) return beside;
+  }
+  return [];
+}
+
+/** Returns the test files that `npm run check` runs for a change. docs/TESTING.md describes the rule. */
+export function affectedTests(changed: readonly string[], checkout: Checkout): readonly string[] {
+  const tests = checkout.files.filter(isQuickTest);
+  if (changed.some((file) => CONFIGURATION.test(file))) return tests;
+  const reached = reachedFrom(changed, checkout);
+  const near = new Set(changed.filter((file) => !isQuickTest(file)).flatMap((file) => testsNear(file, tests)));
+  const changesSimulation = changed.some((file) => isUnder('src/simulation', file) && !isQuickTest(file));
+  return tests.filter(
+    (test) =>
+      reached.has(test) ||
+      near.has(test) ||
+      isUnder('tests/architecture', test) ||
+      (changesSimulation && WHOLE_SIMULATION.test(test)),
+  );
+}
+
+/** Returns the changed lesson files. A translation is checked against its original, so that brings it along. */
+export function affectedLessons(changed: readonly string[], { files }: Checkout): readonly string[] {
+  const isLesson = (file: string): boolean => /^lessons\/.*(?<!README)\.md$/.test(file);
+  return files.filter(
+    (file) => isLesson(file) && (changed.includes(file) || changed.includes(file.replace(/\.ko\.md$/, '.md'))),
+  );
+}
