@@ -1,4 +1,4 @@
-/** The records of a data directory's journal. docs/DATA.md describes the format. */
+/** The records of a data directory's journal. docs/FORMATS.md describes the format. */
 import type { LoggedCommand, SessionFile } from '../../../protocol/index.ts';
 import type { Speed } from '../options.ts';
 
