@@ -6,7 +6,10 @@ import { explain } from './trace/explanation.ts';
 import { messagesAbout } from './trace/object-messages.ts';
 import { traceBetween } from './trace/spans.ts';
 
-/** Answers a question about the inside. Reads only. Needs the modules that `modulesForQuestion` lists. `student` selects whose files and namespace. */
+/**
+ * Answers a read-only question about the simulation. The modules that `modulesForQuestion` lists must be loaded. With
+ * `student`, the answer uses that student's files and namespace.
+ */
 export function answerQuestion(run: Run, question: Question, student?: string): Answer {
   const { cluster } = run;
   switch (question.about) {

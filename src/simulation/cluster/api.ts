@@ -1,4 +1,4 @@
-/** What a host needs of the Kubernetes API to put it behind HTTP. */
+/** The parts of the Kubernetes API that a host needs to serve it over HTTP. */
 export { goEscaped } from '../apimachinery/json-escapes.ts';
 export { readJson } from '../apimachinery/json-syntax.ts';
 export {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { freshSession, defaultTopology } from '../../protocol/index.ts';
 import { Run } from './run.ts';
 
-/** A run in which somebody did something, saved just after a commit, when more may be due at the same instant. */
+/** Returns a session that was saved right after a commit, when more events may be due at the same time. */
 function saved() {
   const run = new Run(freshSession('one', defaultTopology));
   for (const _ of run.replay([], 30_000_000)) void _;
@@ -29,7 +29,7 @@ test('a run says what it came to, and who runs its log comes to the same', () =>
 test('who comes to something else knows at which instant', () => {
   const session = saved();
   const { arrivesAt } = session;
-  // As if the engine had been another one: the same log, and one command of it does something else.
+  // Changing one command imitates a different engine, in which the same log has another effect.
   const other = {
     ...session,
     commands: [{ ...session.commands[0]!, command: { type: 'kubectl', line: 'get pods' } as const }],

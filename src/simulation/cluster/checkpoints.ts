@@ -2,12 +2,12 @@ import type { Arrival } from '../../protocol/session-file.ts';
 import type { Cluster } from './cluster.ts';
 
 /**
- * What a cluster came to at the last instant that is over for good: no command is given there any more, and nothing is due. So whoever runs the same
- * log comes to the same.
+ * Computes and checks checkpoints. A checkpoint is the state hash at the latest time that is fully past, when no more
+ * commands or events can occur. Every replay of the same log has the same hash at that time.
  */
 export class Checkpoints {
   private readonly cluster: Cluster;
-  /** The instant of the newest commit, and the revision just before the first one of that instant. */
+  /** The time of the latest commit. `before` is the revision that preceded the first commit at that time. */
   private writtenUs = 0;
   private before = 1;
 
@@ -20,7 +20,10 @@ export class Checkpoints {
     });
   }
 
-  /** Takes some 10 ms for a small cluster, and a second for thousands of nodes. Undefined before anything was over. */
+  /**
+   * Returns the latest checkpoint, or undefined at time 0. Takes about 10 ms for a small cluster, and a second for
+   * thousands of nodes.
+   */
   last(): Arrival | undefined {
     const { nowUs, store } = this.cluster;
     if (nowUs === 0) return undefined;
@@ -30,7 +33,9 @@ export class Checkpoints {
     };
   }
 
-  /** Whether the cluster, which has carried out every command up to that instant, comes to the same there. */
+  /**
+   * Runs to the checkpoint's time and returns whether the state matches. All earlier commands must have been executed.
+   */
   isMet({ atUs, stateHash }: Arrival): boolean {
     this.cluster.runUntil(atUs);
     return this.cluster.stateHash() === stateHash;

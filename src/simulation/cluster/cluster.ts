@@ -23,42 +23,42 @@ import type { Terminals } from './terminal/terminals.ts';
 
 export interface ClusterOptions {
   readonly seed: string;
-  /** Default `asked`. */
+  /** Defaults to `asked`. */
   readonly naming?: Naming;
   readonly topology: Topology;
-  /** Freeze what is shared, so that a mutation throws. For tests and development. */
+  /** Freezes shared objects, so that a mutation throws. For tests and development. */
   readonly freeze?: boolean;
   readonly traceCapacity?: number;
 }
 
 const storeOf = ({ machine }: Actor): MvccStore => EtcdDisk.of(machine).store;
 
-/** Everything below a prefix that ends in a slash: the range ends with the character behind the slash. */
+/** Reads the keys below a prefix that ends in `/`. The range ends at `0`, which is the character after `/`. */
 const readBelow = (store: MvccStore, prefix: string, revision = store.revision): readonly KeyValue[] =>
   store.rangeAt({ key: prefix, rangeEnd: `${prefix.slice(0, -1)}0` }, revision).kvs;
 
 export type { ResultListener };
 
 /**
- * A whole cluster on a virtual clock: the façade that hosts drive. Synchronous; time moves only by `runUntil` and `step`.
- * A run is a pure function of seed, topology and the commands with their instants.
+ * A whole cluster on a virtual clock. All methods are synchronous, and time advances only in `runUntil`. A run is a
+ * pure function of the seed, the topology and the timestamped commands.
  */
 export class Cluster {
   readonly engine: Engine;
   readonly assembly: Assembly;
   readonly supervisor: Supervisor;
   readonly topology: Topology;
-  /** Requests that come from outside, over a host's HTTP. */
+  /** The API requests that a host has received over HTTP. */
   readonly calls: ApiCalls;
   readonly origins: Origins;
-  /** Called after a fault was carried out; the observer reads power and links anew. */
+  /** Called after a fault, so that the observer reads the machines' power and the links again. */
   onFault: (() => void) | undefined;
-  /** Receives what terminals show, in order. */
+  /** Receives the terminals' output, in order. */
   onOutput: ((record: OutputRecord) => void) | undefined;
   private openTerminals: Terminals | undefined;
   private readonly followers = new Set<CommitFollower>();
   private readonly keys = new Keys();
-  /** How much of what ran before is there, in [0, 1]. */
+  /** The fraction of `topology.running` that has been restored, in [0, 1]. */
   private restored = 0;
 
   private constructor(options: ClusterOptions) {
@@ -73,7 +73,7 @@ export class Cluster {
     if (topology.autoscaler) connectNodeGroup(this);
   }
 
-  /** Builds the cluster and puts its first starts into the queue: at time 0 everything has power and nothing runs. */
+  /** Builds the cluster and schedules its boot. At time 0, every machine has power and no process is running. */
   static create(options: ClusterOptions): Cluster {
     const cluster = new Cluster(options);
     cluster.startAll();
@@ -99,7 +99,7 @@ export class Cluster {
     }));
   }
 
-  /** What etcd has on its disk, for reading only; of several members the one that has most. */
+  /** etcd's store, for reading only. With several members, it's the one with the highest revision. */
   get store(): MvccStore {
     const [first, ...others] = this.assembly.etcdMembers;
     if (others.length === 0) return storeOf(first);
@@ -108,7 +108,10 @@ export class Cluster {
       .reduce((newest, store) => (store.revision > newest.revision ? store : newest), storeOf(first));
   }
 
-  /** Calls `listener` once at every commit, in order, whichever member applies it first. The answer takes it away again. */
+  /**
+   * Calls `listener` once for each commit, in order, when the first member applies it. Returns a function that
+   * unsubscribes.
+   */
   onCommit(listener: CommitListener): () => void {
     const follower = new CommitFollower(this.assembly.etcdMembers.map(storeOf), listener);
     this.followers.add(follower);
@@ -118,7 +121,9 @@ export class Cluster {
     };
   }
 
-  /** A machine came later. On bare machines it may become a member of etcd. */
+  /**
+   * Adds a worker and powers it on. A bare machine may become an etcd member later, so its commits are followed too.
+   */
   join(node: NodeSpec): void {
     const host = this.assembly.join(node);
     if (this.topology.bare) for (const follower of this.followers) follower.add(storeOf(host.actors[0]));
@@ -130,17 +135,17 @@ export class Cluster {
   }
 
   /**
-   * Carries a command out now, after everything that is due at this instant; the answer comes in virtual time. Refusals
-   * (an unknown target, a broken manifest) come as results too.
+   * Executes a command now, after the events that are already due. `onResult` is called when the command finishes in
+   * virtual time. Errors such as an unknown target or an invalid manifest are results too.
    */
   execute(command: SimulationCommand, onResult: ResultListener = () => {}): void {
     this.engine.runUntil(this.engine.nowUs);
     perform(this, command, onResult);
-    // What takes no time, such as `ls`, is done at once, even while the clock stands still.
+    // Commands that take no time, such as `ls`, must finish even while the clock is paused.
     if ('terminal' in command) this.engine.runUntil(this.engine.nowUs);
   }
 
-  /** The actor of that id, or the only one with that component name. */
+  /** Returns the actor with this ID, or the only actor with this component name. */
   findActor(name: string): Actor | undefined {
     const byId = this.assembly.actors.get(name);
     if (byId) return byId;
@@ -151,20 +156,20 @@ export class Cluster {
     return found.length === 1 ? found[0] : undefined;
   }
 
-  /** The object of that key (`pods/default/web`) as etcd has it now. */
+  /** Returns the object that etcd has under a key such as `pods/default/web`. */
   object(key: string): KubeObject | undefined {
     const etcdKey = this.keys.toEtcd(key) ?? this.learned().toEtcd(key);
     return etcdKey === undefined ? undefined : (this.store.get(etcdKey)?.value as KubeObject | undefined);
   }
 
-  /** The keys, once they have heard of every definition. */
+  /** Registers every CustomResourceDefinition with `keys`, and returns `keys`. */
   private learned(): Keys {
     for (const { spec } of this.objects('customresourcedefinitions'))
       this.keys.fromEtcd(`/registry/${spec?.group}/${spec?.names?.plural}/`);
     return this.keys;
   }
 
-  /** All objects of a resource as etcd has them, by key. For tests, exports and snapshots. */
+  /** Returns the objects that etcd has of one resource, or of all, ordered by key. For tests, exports and snapshots. */
   objects(resource?: string): KubeObject[] {
     const prefix =
       resource === undefined
@@ -176,12 +181,12 @@ export class Cluster {
       .map((kv) => kv.value as KubeObject);
   }
 
-  /** A digest of everything said so far, and one of everything stored now. */
+  /** Returns a hash of the trace so far, and one of etcd's current contents. */
   hash(): { trace: string; state: string } {
     return { trace: this.engine.trace.hash, state: this.stateHash() };
   }
 
-  /** A digest of everything stored at a revision that is not compacted. */
+  /** Returns a hash of etcd's contents at a revision, which must not have been compacted. */
   stateHash(revision = this.store.revision): string {
     let state = 0;
     for (const kv of readBelow(this.store, '/registry/', revision))
@@ -189,12 +194,14 @@ export class Cluster {
     return state.toString(16).padStart(8, '0');
   }
 
-  /** True while what ran before the session is put in its place: then every event is a piece of work of some milliseconds. */
+  /**
+   * Whether `topology.running` is still being restored. Until then, each event takes several milliseconds of real time.
+   */
   get isRestoring(): boolean {
     return this.restored < 1;
   }
 
-  /** How much of the beginning is done, in [0, 1]: first what ran before is put in its place, then machine after machine is switched on. */
+  /** The progress of startup, in [0, 1]. It covers restoring `topology.running` and then booting the machines. */
   get begun(): number {
     const { switchedOn } = this.supervisor;
     const on = switchedOn / this.assembly.hosts.size;
@@ -209,7 +216,7 @@ export class Cluster {
     };
     if (topology.running === undefined) return start();
     let restoring: Generator<number, void, void> | undefined;
-    // A piece per event, so that a host can stop between them.
+    // Each event restores one batch, so that a host can stop between batches.
     const goOn = (): void => {
       restoring ??= restoreModule.get().restore(engine, assembly, topology);
       const { done, value } = restoring.next();

@@ -12,7 +12,7 @@ import { terminalsModule } from './terminal/lazy.ts';
 
 export type { LazyModule };
 
-/** Workloads that are already running are built with a second engine, which can't be held. */
+/** Restoring `running` workloads uses a second engine, which can't wait for a download. */
 export const modulesForTopology = ({ running }: Topology): readonly LazyModule[] =>
   running === undefined
     ? []

@@ -10,7 +10,7 @@ test('a replay tells how much is done, also while what ran before is put in its 
   expect(steps.length).toBeGreaterThan(20);
   expect(steps.every((done, index) => done >= (steps[index - 1] ?? 0) && done <= 1)).toBe(true);
   expect(steps.at(-1)).toBe(1);
-  // Half of the steps do not belong to the last tenth of the way.
+  // Progress is spread out: after half of the steps, it hasn't reached 90%.
   expect(steps[steps.length >> 1]).toBeLessThan(0.9);
   expect(run.cluster.nowUs).toBe(10_000_000);
 });

@@ -9,30 +9,30 @@ import { Cluster, type ClusterOptions, type ResultListener } from './cluster.ts'
 import { Observer } from './observe/observer.ts';
 import { modulesForCommand, modulesForTopology } from './required-modules.ts';
 
-/** How much virtual time a replay covers between two looks at the clock of its host. */
+/** The most virtual time that a replay covers before it yields to its host. */
 const SLICE_US = 1_000_000;
 const SLICE_EVENTS = 2_000;
-/** Into how many instants of a replay one can look back and find the inside of a process as it was. */
+/** How many times a replay records the internal state of the processes, for looking back later. */
 const SAMPLES = 60;
-/** While a large cluster begins, single events hold thousands of objects. */
+/** While a large cluster starts, a single event can handle thousands of objects, so a replay yields more often. */
 const BEGINNING_EVENTS = 50;
 
-/** What a replay costs, in milliseconds of a worker: beginning takes so much per node and per Pod that runs already, … */
+/** Estimated real time to start a cluster, for each node and for each pod that is already running. */
 const BEGIN_NODE_MS = 4;
 const BEGIN_POD_MS = 0.1;
-/** … and a second of heartbeats so much, and per node. */
+/** Estimated real time to simulate one idle second: a fixed part, and a part for each node. */
 const SECOND_MS = 1;
 const SECOND_NODE_MS = 0.02;
 
 /**
- * A session that is being run: a cluster, its observer, and the log that reproduces both. Knows no real time; a host
- * turns the crank.
+ * A running session: a cluster, its observer, and the command log that reproduces both. It has no real clock, so a host
+ * must advance it.
  */
 export class Run {
   readonly cluster: Cluster;
   readonly observer: Observer;
   readonly log: LoggedCommand[] = [];
-  /** The instant at which the session had come to something else when it was saved; undefined as long as that is not so. */
+  /** The time of the saved checkpoint that this replay didn't match, or undefined if there was no mismatch. */
   astrayUs: number | undefined;
   /** For a watchdog: called before and after each command is executed. */
   onCommand: ((command: SimulationCommand) => void) | undefined;
@@ -69,7 +69,10 @@ export class Run {
     return !cluster.engine.isHeld || cluster.runUntil(cluster.nowUs);
   }
 
-  /** Carries a command out at the present instant and writes it into the log. Unless all modules are preloaded, `prepare` must have returned true. */
+  /**
+   * Executes a command at the current time and appends it to the log. Unless all modules are preloaded, `prepare` must
+   * have returned true.
+   */
   execute(command: SimulationCommand, onResult?: ResultListener): LoggedCommand {
     if (command.type === 'api' && command.call > this.calls) this.calls = command.call;
     const { cluster } = this;
@@ -85,7 +88,7 @@ export class Run {
     return entry;
   }
 
-  /** Passes a request from outside on to kube-apiserver; answers the number of the call, by which its client hangs up. */
+  /** Sends an external request to kube-apiserver. Returns the call number to pass to `hangUp`. */
   call(request: ApiCommand['request'], sink: ApiSink): number {
     const call = ++this.calls;
     this.cluster.calls.listen(call, sink);
@@ -93,14 +96,15 @@ export class Run {
     return call;
   }
 
-  /** The client of that call is gone. Writes nothing into the log when the call is over anyway. */
+  /** Reports that a call's client has disconnected. Nothing is logged if the call has already ended. */
   hangUp(call: number): void {
     if (this.cluster.calls.isOpen(call)) this.execute({ type: 'hang-up', call });
   }
 
   /**
-   * Runs to `toUs` carrying out `commands` at their instants. A generator so that a host can show progress and give up:
-   * each step does a bounded piece of work and yields the fraction done. It makes no progress while it waits for a module.
+   * Runs to `toUs`, executing each command at its time. It's a generator so that a host can show progress or cancel:
+   * each step does a bounded amount of work and yields the fraction done. It makes no progress while it waits for a
+   * module.
    */
   *replay(commands: readonly LoggedCommand[], toUs: number): Generator<number, void, void> {
     const { arrivesAt, cluster } = this;
@@ -129,7 +133,7 @@ export class Run {
     yield* this.runTo(toUs, endUs);
   }
 
-  /** What reproduces this run up to now. */
+  /** Returns the session that reproduces this run up to now. */
   session(): SessionFile {
     const { topology, nowUs } = this.cluster;
     return {
@@ -143,12 +147,12 @@ export class Run {
     };
   }
 
-  /** The same with what it came to, for whoever runs it another time. */
+  /** Returns the session with a checkpoint, so that a replay can detect that it diverged. */
   signed(): SessionFile {
     return { ...this.session(), ...this.arrival() };
   }
 
-  /** What the run has come to, see `Checkpoints.last`. */
+  /** Returns the latest checkpoint. See `Checkpoints.last`. */
   arrival(): Pick<SessionFile, 'arrivesAt'> {
     const arrivesAt = this.checkpoints.last();
     return arrivesAt === undefined ? {} : { arrivesAt };
@@ -165,7 +169,7 @@ export class Run {
     }
   }
 
-  /** Not while a new session begins: nobody was there yet. */
+  /** The startup of a new session isn't sampled, because it happens before the user can do anything. */
   private sample(endUs: number): void {
     const { nowUs } = this.cluster;
     if (endUs <= SETTLED_US || nowUs - this.sampledUs < endUs / SAMPLES) return;
@@ -173,7 +177,9 @@ export class Run {
     this.observer.sample();
   }
 
-  /** The share of the work that is done on the way to `endUs`: virtual time alone would stand still while thousands of nodes begin. */
+  /**
+   * Estimates the fraction of the work that is done. Virtual time alone wouldn't move while thousands of nodes start.
+   */
   private done(endUs: number): number {
     const { nowUs, begun, topology } = this.cluster;
     const pods = (topology.running ?? []).reduce((sum, { replicas }) => sum + replicas, 0);

@@ -43,7 +43,7 @@ export interface ImportPlan {
 /** ConfigMap values beyond this length, in characters, are replaced if the objects don't fit into a session. */
 const MAX_VALUE_LENGTH = 1_000;
 
-/** For estimating how long the pods take to start, in virtual time. The controllers' rate limits decide the second. */
+/** Used to estimate how long the pods take to start, in virtual time. The controllers' rate limits set the pod rate. */
 const START_SECONDS = 45;
 const PODS_PER_SECOND = 10;
 

@@ -5,7 +5,7 @@ import { type Decoded, decodeManifest, decodeYaml } from '../../../simulation/co
 import { type DocumentText, splitDocuments } from '../../../yaml/index.ts';
 import { hintFor, syntaxMessage } from './hints.ts';
 
-/** An object with its place. Items of a list have no line. */
+/** An object with its file and line. Items of a list have no line. */
 export interface Found {
   readonly object: KubeObject;
   readonly path: string;

@@ -95,7 +95,7 @@ function reasonOf(pod: Pod): string {
   return status?.message ?? waiting?.message ?? waiting?.reason ?? condition?.message ?? status?.phase ?? '';
 }
 
-/** Pods that a quota or Pod Security admission refused don't exist, so only their controller's events tell of them. */
+/** Pods that a quota or Pod Security admission refused don't exist, so only their controller's events show them. */
 function failedCreations(cluster: Cluster): ImportProblem[] {
   const problems = new Map<string, ImportProblem>();
   for (const { reason, message, involvedObject } of cluster.objects('events')) {

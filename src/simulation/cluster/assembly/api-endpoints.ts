@@ -4,11 +4,11 @@ import type { LoadBalancer } from '../../outside/load-balancer/load-balancer.ts'
 import type { KubeadmComponents } from '../configuration/kubeadm-components.ts';
 import type { Host } from './assembly.ts';
 
-/** The name of the load balancer that stands ready before API servers that may come. */
+/** The name of the control plane's load balancer, which exists before any API server does. */
 const BALANCER = 'load-balancer';
 const KUBECONFIGS = ['etc/kubernetes/kubelet.conf', 'etc/kubernetes/bootstrap-kubelet.conf'];
 
-/** The machine behind an endpoint such as `https://172.18.0.2:6443`, by its name or address; as it is when there is none. */
+/** Returns the host name or address in an endpoint such as `https://172.18.0.2:6443`. */
 const hostOf = (endpoint: string): string => endpoint.replace(/^https?:\/\//, '').replace(/:\d*$/, '');
 
 /**
@@ -17,7 +17,7 @@ const hostOf = (endpoint: string): string => endpoint.replace(/^https?:\/\//, ''
  * automatically.
  */
 export class ApiEndpoints {
-  /** What the users' kubectl was told: the endpoint in the admin's kubeconfig. */
+  /** The endpoint in the administrator's kubeconfig, which the user's kubectl uses. */
   endpoint = '';
   private readonly hosts: ReadonlyMap<string, Host>;
   private readonly kubeadmComponents: KubeadmComponents;
@@ -30,7 +30,7 @@ export class ApiEndpoints {
     kubeadmComponents.nowhere = () => this.gate;
   }
 
-  /** The connection of a process to the API server of its cluster; ask it for the server at every request. */
+  /** Connects a process to its cluster's API server. Call the returned function for every request. */
   connect(client: () => Actor): () => Actor {
     let known: string | undefined;
     let at: (() => Actor) | undefined;
@@ -42,21 +42,21 @@ export class ApiEndpoints {
     };
   }
 
-  /** A connection to an endpoint. */
+  /** Like `connect`, but for a given endpoint. */
   reach(endpoint: string, client: () => Actor): () => Actor {
     const host = hostOf(endpoint);
     if (this.isBalancer(host)) return this.balancer.connect(client);
-    // At an address that nobody has connections are refused, as by a load balancer that nobody has set up.
+    // An unknown address must refuse connections, which is what the unconfigured load balancer does.
     return () => this.serverOn(host) ?? this.gate;
   }
 
-  /** Whether a machine, or the load balancer, has that name or address. */
+  /** Whether the endpoint names the load balancer or a machine that can run an API server. */
   knows(endpoint: string): boolean {
     const host = hostOf(endpoint);
     return this.isBalancer(host) || this.serverOn(host) !== undefined;
   }
 
-  /** The load balancer is told of all API servers of the cluster. */
+  /** Updates the load balancer's list of API servers, if the cluster's endpoint is the load balancer. */
   refresh(): void {
     const { kubeadmComponents, balancer, gate } = this;
     if (!this.isBalancer(hostOf(this.endpoint))) return;
@@ -72,7 +72,7 @@ export class ApiEndpoints {
     if (servers.length > 0) gate.start();
   }
 
-  /** The process of the load balancer. */
+  /** The load balancer's process. */
   private get gate(): Actor {
     return this.hosts.get('outside')!.actors.find(({ component }) => component === BALANCER)!;
   }

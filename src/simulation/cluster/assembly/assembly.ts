@@ -32,7 +32,7 @@ import { clusterCidrOf, type Connect, nodePrograms, type NodeDependencies, usesR
 import { stackedEtcd } from './stacked-etcd.ts';
 import { regionLabel, zoneLabel, zonesOf } from './zone-labels.ts';
 
-/** A machine with what is supposed to run on it, in the order in which it starts. */
+/** A machine and its processes, in start order. */
 export interface Host {
   readonly machine: Machine;
   readonly role: 'control-plane' | 'etcd' | 'worker' | 'outside';
@@ -43,31 +43,36 @@ export interface Host {
 export interface Assembly {
   readonly hosts: ReadonlyMap<string, Host>;
   readonly actors: ReadonlyMap<string, Actor>;
-  /** All members; the first stands for them where one is enough. On bare machines one for each that may have one. */
+  /**
+   * All etcd members; `etcd` is the first. With bare machines, every machine that could join the control plane has one.
+   */
   readonly etcdMembers: readonly Actor[];
   readonly etcd: Actor;
-  /** One on each machine of the control plane; the first stands for them where one is enough. On bare machines one for each that may have one. */
+  /**
+   * One for each control plane machine; `apiserver` is the first. With bare machines, every machine that could join the
+   * control plane has one.
+   */
   readonly apiservers: readonly Actor[];
   readonly apiserver: Actor;
-  /** A new connection from the users' machine to an API server: ask it for the server at every request. */
+  /** Opens a connection from the user's machine to an API server. Call the returned function for every request. */
   readonly connect: () => () => Actor;
   readonly kubectl: Actor;
   readonly registry: Actor;
-  /** Whose machines these are; undefined when they are one's own. */
+  /** The cloud provider, or undefined if the cluster isn't in a cloud. */
   readonly provider: Provider | undefined;
-  /** Repositories under whose names images were made on the users' machine. */
+  /** The repositories of the images that were built on the user's machine. */
   readonly ownImages: Set<string>;
   readonly standIns: StandIns;
   readonly students: Students;
-  /** On bare machines: the processes that containers hold. */
+  /** Set only with bare machines. */
   readonly kubeadmComponents: KubeadmComponents | undefined;
-  /** There: how everybody finds an API server. */
+  /** Set only with bare machines. */
   readonly apiEndpoints: ApiEndpoints | undefined;
-  /** Tells how end users fare. */
+  /** The entry points for end users' traffic, and the callbacks that report on it. */
   readonly visits: Visits;
-  /** One more machine with a node's daemons. It has no power yet. */
+  /** Adds a machine with a node's daemons. It's still powered off. */
   join(node: NodeSpec): Host;
-  /** A machine without power is taken away. */
+  /** Removes a machine, which must be powered off. */
   leave(host: Host): void;
 }
 
@@ -82,7 +87,7 @@ export type Add = (
   millicores?: number,
 ) => readonly Actor[];
 
-/** Builds machines and actors; nothing runs yet. */
+/** Builds the machines and actors without starting them. */
 export function assemble(engine: Engine, topology: Topology, clusterCidr = clusterCidrOf(topology)): Assembly {
   const hosts = new Map<string, Host>();
   const actors = new Map<string, Actor>();
@@ -93,7 +98,7 @@ export function assemble(engine: Engine, topology: Topology, clusterCidr = clust
   const balancer = topology.bare || (topology.controlPlane.replicas ?? 1) > 1 ? new LoadBalancer() : undefined;
   const apiEndpoints = containers.kubeadmComponents && new ApiEndpoints(hosts, containers.kubeadmComponents, balancer!);
   const connect: Connect = (client) => (apiEndpoints ?? balancer)?.connect(client) ?? (() => apiservers[0]);
-  // Nobody gives hollow nodes networks: their runtimes have some.
+  // The controller manager doesn't allocate pod CIDRs to hollow nodes, so their runtimes get them from here.
   const networks = topology.hollow ? new CidrSet(clusterCidr, NODE_MASK_SIZE) : undefined;
   const images = { ownImages: new Set<string>(), standIns: containers.standIns };
   const { registry, storage, cloud } = addOutside(add, topology, connect, balancer, images, provider);
@@ -150,10 +155,10 @@ export function assemble(engine: Engine, topology: Topology, clusterCidr = clust
   };
 }
 
-/** On bare machines any of them can be made part of the control plane. */
+/** Whether workers can join the control plane, which any bare machine in a small cluster can. */
 const mayControl = ({ bare, nodes }: Topology): boolean => bare === true && nodes.length <= MOST_WHOLE_NODES;
 
-/** A worker; where it may govern a cluster, with the processes for that before its own. */
+/** Adds a worker. If it can join the control plane, the control plane's processes come first in its list. */
 function addWorkerTo(
   add: Add,
   node: NodeSpec,
@@ -167,7 +172,7 @@ function addWorkerTo(
   return add(node.name, node.zone, 'worker', all, milliValue(node.cpu));
 }
 
-/** Makes a machine with its processes, known by their names. */
+/** Returns a function that creates a machine with its actors and registers them by name. */
 const addingTo =
   (
     engine: Engine,
@@ -197,7 +202,7 @@ function forget(machine: Machine, hosts: Map<string, Host>, actors: Map<string, 
   gates.splice(gates.indexOf(machine), 1);
 }
 
-/** Nobody looks on yet, and no storm is known of. */
+/** The callbacks are set later, by the observer and by `scheduleFaults`. */
 const trafficOf = (provider: Provider | undefined): Visits => ({
   gates: [],
   balancers: provider && (() => provider.gate),
@@ -205,7 +210,7 @@ const trafficOf = (provider: Provider | undefined): Visits => ({
   onSecond: undefined,
 });
 
-/** What containers do; on bare machines they hold the parts of Kubernetes as well. */
+/** Sets up the programs that containers run. On bare machines, these include Kubernetes' own components. */
 function containersOf(
   engine: Engine,
   topology: Topology,
@@ -220,7 +225,6 @@ function containersOf(
   };
 }
 
-/** Whose machines these are. */
 function providerOf(engine: Engine, topology: Topology, clusterCidr: string): Provider | undefined {
   if (!topology.cloud) return undefined;
   const provider = new Provider(engine, {
@@ -233,7 +237,9 @@ function providerOf(engine: Engine, topology: Topology, clusterCidr: string): Pr
   return provider;
 }
 
-/** What a cluster needs and does not run itself: images, disks, and the load balancer before several API servers. */
+/**
+ * Adds the services outside the cluster: the image registry, storage, the API servers' load balancer and the cloud API.
+ */
 function addOutside(
   add: Add,
   topology: Topology,
@@ -259,7 +265,7 @@ function addOutside(
   return { registry, storage: find('storage'), cloud: find('cloud') };
 }
 
-/** Who asks the cluster for something: the person with kubectl, and the users of what runs in it. */
+/** Adds the machine that runs the user's kubectl and the end users' traffic. Returns the kubectl actor. */
 function addUsers(add: Add, topology: Topology, connect: Connect, traffic: Program): Actor {
   const [kubectl] = add('users', 'outside', 'outside', [
     [
@@ -274,7 +280,10 @@ function addUsers(add: Add, topology: Topology, connect: Connect, traffic: Progr
   return kubectl;
 }
 
-/** The members of etcd on machines of their own, from the control plane's zone on in all zones; undefined when there is one, which stands beside the API server. */
+/**
+ * Adds etcd members on their own machines, spread over the zones starting with the control plane's. Returns undefined
+ * if etcd has one member, which runs on the API server's machine.
+ */
 function addEtcd(add: Add, topology: Topology): readonly Actor[] | undefined {
   const machines = etcdMachines(topology.controlPlane);
   if (machines.length === 0) return undefined;

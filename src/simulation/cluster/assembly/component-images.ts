@@ -5,7 +5,7 @@ import type { KubeadmComponents } from '../configuration/kubeadm-components.ts';
 const IMAGE = /^registry\.k8s\.io\/(etcd|kube-apiserver|kube-controller-manager|kube-scheduler|kube-proxy):/;
 const MEBIBYTE = 1_048_576;
 
-/** Memory in MiB and thousandths of a processor, in round figures of a small cluster. */
+/** Approximate usage in a small cluster: memory in MiB and CPU in millicores. */
 const needs: Readonly<Record<string, readonly [memory: number, cpu: number]>> = {
   etcd: [45, 20],
   'kube-apiserver': [250, 45],
@@ -14,14 +14,14 @@ const needs: Readonly<Record<string, readonly [memory: number, cpu: number]>> = 
   'kube-proxy': [15, 1],
 };
 
-/** Where their health is asked for. kube-apiserver and kube-proxy listen by themselves. */
+/** The ports that health probes connect to. kube-apiserver and kube-proxy open their own. */
 const ports: Readonly<Record<string, readonly number[]>> = {
   etcd: [2379, 2380, 2381],
   'kube-controller-manager': [10_257],
   'kube-scheduler': [10_259],
 };
 
-/** The programs of all images, and those of Kubernetes itself, which are processes of the simulation. */
+/** Extends `run` with the images of Kubernetes' components, whose containers wrap the simulated components. */
 export const withKubernetes =
   (run: RunProgram, kubeadmComponents: KubeadmComponents): RunProgram =>
   (spec) => {

@@ -22,20 +22,19 @@ export const FIRST_REVISION = 1_000;
 
 export const etcdOptions: EtcdOptions = { seal: sealObject, firstRevision: FIRST_REVISION };
 
-/** What the control plane has beside its own machines. */
+/** What the control plane's components depend on. */
 export interface ControlPlaneContext {
   readonly topology: Topology;
   readonly connect: Connect;
   readonly dependencies: NodeDependencies;
-  /** Absent: each machine of the control plane has its own. */
+  /** Undefined if each control plane machine runs its own etcd. */
   readonly etcdMembers: readonly Actor[] | undefined;
   readonly etcdOptions: EtcdOptions;
-  /** The API of the provider whose machines these are, if there is one. */
+  /** The cloud provider's API, if there is one. */
   readonly cloud: Actor | undefined;
   readonly clusterCidr: string;
 }
 
-/** What a machine of the control plane has. */
 export const CONTROL_PLANE_SIZE = { cpu: '4', memory: '8Gi' } as const;
 
 /**
@@ -78,7 +77,7 @@ function addMachine(
   ]));
 }
 
-/** What a machine runs as part of the control plane. `own`: the processes of that machine. */
+/** Returns the control plane programs of one machine. `own` returns that machine's actors. */
 export function controlPlanePrograms(
   context: ControlPlaneContext,
   name: string,
@@ -90,7 +89,7 @@ export function controlPlanePrograms(
   const timings = topology.timings ?? {};
   const { kubeadmComponents, kubelet } = dependencies;
   const find = (component: string) => (): Actor => own().find((actor) => actor.component === component)!;
-  // kubeadm leads both to the API server of their own machine, also where there are others.
+  // kubeadm points the scheduler and the controller manager at the API server on their own machine.
   const server = find('kube-apiserver');
   const serverFor = (component: string) => kubeadmComponents?.unlessMisdirected(find(component), server) ?? server;
   const election = electionSettings(timings);
@@ -124,7 +123,7 @@ export function controlPlanePrograms(
         },
         config: {
           ...controllerManagerSettings(timings),
-          // On bare machines `kubeadm init --pod-network-cidr` decides it, or whoever edits the manifest.
+          // On bare machines, this comes from `kubeadm init --pod-network-cidr` or from an edit of the manifest.
           get clusterCidr() {
             return kubeadmComponents
               ? (kubeadmComponents.flag(find('kube-controller-manager')(), 'cluster-cidr') ?? '')
@@ -149,7 +148,7 @@ export function controlPlanePrograms(
   ];
 }
 
-/** Who speaks with the provider. */
+/** The components that call the cloud provider's API. */
 function cloudPrograms(
   topology: Topology,
   cloud: Actor | undefined,
@@ -180,16 +179,16 @@ function cloudPrograms(
   ];
 }
 
-/** What a machine of the control plane is as a node. */
+/** The node spec of a control plane machine. */
 const nodeOf = ({ cloud, bare }: Topology, name: string, zone: string): NodeSpec => ({
   name,
   zone,
   ...CONTROL_PLANE_SIZE,
-  // There kubeadm says it of the Node, once that is there.
+  // On bare machines, kubeadm adds the label and the taint after the Node has registered.
   ...(bare ? {} : markOf(cloud)),
 });
 
-/** What says of a Node that it belongs to the control plane. */
+/** The labels and the taint that mark a control plane node. */
 const markOf = (cloud: boolean | undefined): Pick<NodeSpec, 'labels' | 'taints'> => ({
   labels: {
     'node-role.kubernetes.io/control-plane': '',
@@ -199,7 +198,7 @@ const markOf = (cloud: boolean | undefined): Pick<NodeSpec, 'labels' | 'taints'>
   taints: [controlPlaneTaint],
 });
 
-/** The only API server is at the address that is usual; several are each at that of their machine. On bare machines others may join. */
+/** A single API server uses the default address. If there are several, or more can join, each uses its machine's. */
 const addressOf = ({ controlPlane: { replicas = 1 }, bare }: Topology, machine: string) =>
   replicas === 1 && !bare ? {} : { advertiseAddress: hostAddress(machine), isOneOfSeveral: true };
 

@@ -4,7 +4,10 @@ import { addWorker } from './add-worker.ts';
 import type { MachineControl } from './cluster-parts.ts';
 import { removeWorker } from './remove-worker.ts';
 
-/** Lets the provider make machines for this cluster and take them back. Those of another make than the first stay what they are. */
+/**
+ * Lets the cloud provider add and remove workers for the autoscaler. Nodes that differ from the topology's first node
+ * aren't in the group.
+ */
 export function connectNodeGroup(cluster: MachineControl): void {
   const { assembly, engine, topology } = cluster;
   const grouped = new Set(autoscaledNodes(topology.nodes));

@@ -21,10 +21,9 @@ import type { Students } from '../policies/students.ts';
 import { kubeletSettings, proxySyncPeriodUs } from './settings.ts';
 import { regionLabel, zoneLabel } from './zone-labels.ts';
 
-/** Where the networks of the nodes come from: the usual /16 is enough for 256 of them. */
+/** The range that nodes' pod CIDRs come from. The usual /16 has room for only 256 nodes. */
 export const clusterCidrOf = ({ nodes }: Topology): string => (nodes.length > 200 ? '10.128.0.0/9' : '10.244.0.0/16');
 
-/** What a node's machine has. */
 export const capacityOf = ({
   cpu,
   memory,
@@ -41,7 +40,7 @@ export const capacityOf = ({
   allocatable,
 });
 
-/** The process of each runtime that holds the containers, and where its kubelet reaches it. */
+/** The process name and CRI socket of each container runtime. */
 const runtimes: Readonly<Record<RuntimeName, { readonly component: string; readonly endpoint: string }>> = {
   containerd: { component: 'containerd', endpoint: '/run/containerd/containerd.sock' },
   'cri-o': { component: 'crio', endpoint: '/var/run/crio/crio.sock' },
@@ -49,27 +48,27 @@ const runtimes: Readonly<Record<RuntimeName, { readonly component: string; reado
 };
 const runtimeComponents: ReadonlySet<string> = new Set(Object.values(runtimes).map(({ component }) => component));
 
-/** The process that holds the containers of a machine, if it is a node. */
+/** Returns a host's container runtime, or undefined if it isn't a node. */
 export const runtimeOf = ({ actors }: { readonly actors: readonly Actor[] }): Actor | undefined =>
   actors.find(({ component }) => runtimeComponents.has(component));
 
-/** A connection to an API server on behalf of a process: ask it for the server at every request. */
+/** Connects a process to an API server. Call the returned function for every request. */
 export type Connect = (client: () => Actor) => () => Actor;
 
-/** What a node's daemons have beside the cluster. */
+/** What a node's daemons depend on, besides the API server. */
 export interface NodeDependencies {
   readonly registry: Actor;
   readonly storage: Actor | undefined;
-  /** What a container of an image does. */
+  /** Looks up the program that a container runs. */
   readonly programs: RunProgram;
   readonly standIns: StandIns;
   readonly students: Students;
-  /** On bare machines: who is held by containers. */
+  /** Set only with bare machines. */
   readonly kubeadmComponents: KubeadmComponents | undefined;
   readonly kubelet: (node: string) => Actor | undefined;
   /** The API groups that pods serve. */
   readonly aggregated: Map<string, () => Actor>;
-  /** The next node's range of addresses, where the cluster gives none. */
+  /** Allocates a pod CIDR for a hollow node. Returns undefined for other nodes, which get theirs from the cluster. */
   readonly podCidr: () => string | undefined;
 }
 
@@ -77,8 +76,8 @@ export interface NodeDependencies {
 const enforces = ({ networkPlugin }: Topology): boolean => networkPlugin === 'policy';
 
 /**
- * Whether a cloud's routes carry packets from pod to pod of other machines. The plugin that enforces policies has tunnels for that, and hollow
- * nodes have networks that nobody gave them.
+ * Whether the cloud's routes carry pod traffic between nodes. The network policy plugin uses tunnels instead, and the
+ * pod CIDRs of hollow nodes aren't allocated by the cluster.
  */
 export const usesRoutes = (topology: Topology): boolean =>
   topology.cloud === true && !topology.hollow && !enforces(topology);
@@ -168,7 +167,7 @@ const containerOptions = (
       : daemonsModule.get().daemonOf(name)?.(connect(runtime)),
 });
 
-/** What a container runtime on a bare machine knows besides. */
+/** The additional options of a container runtime on a bare machine. */
 const bareRuntime = (
   kubeadmComponents: KubeadmComponents,
   own: () => readonly Actor[],

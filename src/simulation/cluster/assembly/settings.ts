@@ -6,7 +6,7 @@ import type { KubeSchedulerConfiguration } from '../../components/kube-scheduler
 import type { KubeletConfig } from '../../components/kubelet/options.ts';
 import { defaultNetworkOptions, type Latency, type NetworkOptions } from '../../engine/index.ts';
 
-/** The settings that are there: a component keeps its own default for the others. */
+/** Drops the undefined settings, so that the component uses its own defaults for them. */
 function given<T extends object>(settings: { readonly [Name in keyof T]?: T[Name] | undefined }): Partial<T> {
   return Object.fromEntries(Object.entries(settings).filter(([, value]) => value !== undefined)) as Partial<T>;
 }
@@ -41,7 +41,7 @@ export const schedulerSettings = ({
 }: Timings = {}): KubeSchedulerConfiguration =>
   given<KubeSchedulerConfiguration>({ podInitialBackoffSeconds, podMaxBackoffSeconds });
 
-/** Of the mode in use. */
+/** The minimum sync period of the configured kube-proxy mode. */
 export const proxySyncPeriodUs = ({ proxyMode = 'iptables', timings = {} }: Topology): number | undefined =>
   us(timings[`${proxyMode === 'userspace' ? 'iptables' : proxyMode}MinSyncPeriodMs`]);
 

@@ -5,11 +5,11 @@ import type { KubeadmComponents } from '../configuration/kubeadm-components.ts';
 import type { Host } from './assembly.ts';
 import { etcdOptions } from './control-plane.ts';
 
-/** etcd as kubeadm has it: a member on each machine of the control plane, started with the words of its manifest. */
+/** Options for kubeadm's stacked etcd: one member on each control plane machine, configured by its manifest's flags. */
 export const stackedEtcd = (kubeadmComponents: KubeadmComponents, hosts: ReadonlyMap<string, Host>): EtcdOptions => ({
   ...etcdOptions,
   seal: sealOnce,
-  // A new cluster goes on counting where the one before it ended: who looks on sees one history.
+  // A new cluster continues from the previous one's revision, so that the observer sees a single history.
   get firstRevision() {
     const disks = [...hosts.values()].flatMap(({ machine }) => machine.disk.get('etcd') ?? []);
     const reached = disks.map((disk) => (disk as EtcdDisk).store.revision);

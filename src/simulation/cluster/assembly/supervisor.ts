@@ -4,18 +4,21 @@ import { machineFiles, MANIFEST_DIRECTORY } from '../../linux/index.ts';
 import type { KubeadmComponents } from '../configuration/kubeadm-components.ts';
 import type { Host } from './assembly.ts';
 
-/** How long a machine takes from power to its first process. */
+/** The time from powering a machine on until its first process starts. */
 const BOOT_US = 5_000_000;
-/** systemd's RestartSec of the kubelet's unit, and about the first back-off of a static pod. */
+/** The `RestartSec` of the kubelet's systemd unit, which is also about the first back-off of a static pod. */
 const RESTART_US = 10_000_000;
 
-/** logind's InhibitDelayMaxSec as the kubelet sets it: its whole grace period; and how long the rest of the machine takes to stop. */
+/**
+ * logind's `InhibitDelayMaxSec`, which the kubelet sets to its whole grace period. The machine's other services then
+ * take `LAST_SERVICES_US` to stop.
+ */
 const INHIBIT_DELAY_US = 31_000_000;
 const LAST_SERVICES_US = 1_000_000;
 
 /**
- * What starts processes: systemd on a node, the kubelet's static pods on the control plane. A crashed process comes
- * back by itself; a stopped one waits until it is started.
+ * Starts processes, as systemd does on a node and the kubelet does for static pods. A process that crashes is
+ * restarted, and one that was stopped stays down until it's started.
  */
 export class Supervisor {
   private readonly stopped = new Set<Actor>();
@@ -35,15 +38,15 @@ export class Supervisor {
     this.bootUs = hollow ? 0 : BOOT_US;
   }
 
-  /** Makes this the one that starts a host's processes again when they end, be it by a fault or by their own doing. */
+  /** Restarts the host's processes from now on, whether a fault ends them or they exit. */
   adopt(host: Host): void {
     for (const actor of host.actors) if (this.starts(actor)) actor.onStop = () => this.startLater(actor);
   }
 
-  /** How many machines were switched on for the first time. */
+  /** The number of machines that have been powered on at least once. */
   switchedOn = 0;
 
-  /** Switches all machines on: the workers one after the other, once the control plane is there. */
+  /** Schedules the first boot of all machines. Workers boot at random times, after the control plane. */
   bootAll(hosts: Iterable<Host>): void {
     const random = this.engine.random.stream('cluster/start');
     for (const host of hosts) {
@@ -56,25 +59,25 @@ export class Supervisor {
     }
   }
 
-  /** A machine that came later is switched on. */
+  /** Powers on a machine that was added later. */
   join(host: Host): void {
     this.adopt(host);
     this.switchedOn++;
     this.powerOn(host);
   }
 
-  /** Starts everything on a host, runtime before kubelet. */
+  /** Starts a host's processes in order, so the container runtime starts before the kubelet. */
   boot(host: Host): void {
     for (const actor of host.actors) if (this.starts(actor) && !this.stopped.has(actor)) actor.start();
   }
 
-  /** False for what a container holds: the kubelet starts that. */
+  /** Returns false for components that run in containers, because the kubelet starts those. */
   private starts(actor: Actor): boolean {
     return this.kubeadmComponents?.holds(actor) !== true;
   }
 
   powerOff(host: Host): void {
-    // A boot that is under way comes to nothing, also when the power is back before it would have ended.
+    // This cancels a boot in progress, even if the power returns before that boot would have finished.
     this.boots.set(host, (this.boots.get(host) ?? 0) + 1);
     powerOff(host.machine);
   }
@@ -89,7 +92,10 @@ export class Supervisor {
     });
   }
 
-  /** As `systemctl poweroff`: the kubelet may delay it while it ends its Pods. `then` is told when that is over, perhaps twice: somebody else may have cut the power meanwhile, or brought it back. */
+  /**
+   * Shuts a machine down like `systemctl poweroff`, which the kubelet may delay while it terminates its pods. `then` is
+   * called afterward, possibly twice, and even if the machine's power was cut or restored in the meantime.
+   */
   shutdown(host: Host, then: () => void = () => {}): void {
     const boot = this.boots.get(host);
     const off = (): void => {
@@ -119,11 +125,11 @@ export class Supervisor {
     if (!this.starts(actor)) return (moveManifest(actor, MANIFESTS, ASIDE), actor.crash());
     this.stopped.add(actor);
     actor.crash();
-    // It may have ended before, and nobody starts it again now.
+    // It may already have exited. Its pending restart is now canceled, which the observer must see.
     actor.touch();
   }
 
-  /** When a process ended that is started again, and when that will be; undefined when it runs or stays down. */
+  /** Returns when a process exited and when it will restart, or undefined if it's running or won't restart. */
   restartOf(actor: Actor): { readonly fromUs: number; readonly atUs: number } | undefined {
     const restart = this.restarts.get(actor);
     if (restart === undefined || actor.state !== 'stopped' || restart.starts !== actor.starts) return undefined;
@@ -140,11 +146,11 @@ export class Supervisor {
 
   private startLater(actor: Actor): void {
     const { starts, machine } = actor;
-    // Without power nobody counts the seconds; the next boot starts everything.
+    // Without power there is no restart timer. The next boot starts everything.
     if (!machine.powered) return;
     const { nowUs } = this.engine;
     this.restarts.set(actor, { starts, fromUs: nowUs, atUs: nowUs + RESTART_US });
-    // systemd starts again what failed: a member of etcd that was taken out of its cluster has ended well.
+    // systemd restarts only failed processes, and an etcd member that was removed from its cluster exits successfully.
     if (hasLeft(actor)) return this.stop(actor);
     this.engine.after(RESTART_US, () => {
       if (actor.starts === starts && !this.stopped.has(actor)) actor.start();
@@ -157,7 +163,7 @@ const hasLeft = ({ component, machine }: Actor): boolean => component === 'etcd'
 const MANIFESTS = MANIFEST_DIRECTORY.slice(1);
 const ASIDE = 'etc/kubernetes';
 
-/** How one stops and starts a static Pod: its manifest goes out of the kubelet's sight and back. */
+/** Stops or starts a static pod by moving its manifest out of or into the kubelet's directory. */
 function moveManifest({ component, machine }: Actor, from: string, to: string): void {
   const files = machineFiles(machine);
   const text = files.get(`${from}/${component}.yaml`);

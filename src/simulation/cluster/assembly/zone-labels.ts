@@ -9,14 +9,14 @@ export const zonesOf = ({ controlPlane, nodes }: Topology): readonly string[] =>
 ];
 
 /**
- * A zone's name as the value of its nodes' label. People call zones what they like, and the stage shows that; a label
- * holds few letters, so that `서울` becomes `seoul` and `Rack 1` `Rack-1`.
+ * Converts a zone's display name, which can be any text, to a valid label value. For example, `서울` becomes `seoul` and
+ * `Rack 1` becomes `Rack-1`.
  */
 export const zoneLabel = (topology: Topology, zone: string): string => labelAmong(zonesOf(topology), zone, 'zone');
 
 export const regionLabel = ({ region }: Topology): string => labelAmong([region], region, 'region');
 
-/** Two names never get the same label: the later one counts on. */
+/** If two names would get the same label, the later one gets a numeric suffix. */
 function labelAmong(names: readonly string[], name: string, nameless: string): string {
   if (isLabel(name)) return name;
   const taken = new Set(names.filter(isLabel));
@@ -42,7 +42,7 @@ function inLatin(name: string): string {
     .replace(/[^A-Za-z0-9]+$/, '');
 }
 
-/** Without accents. */
+/** Removes accents. */
 const bare = (rune: string): string => rune.normalize('NFD').replace(/\p{M}/gu, '');
 
 const initials = 'g kk n d tt r m b pp s ss - j jj ch k t p h'.split(' ');
@@ -50,7 +50,7 @@ const medials = 'a ae ya yae eo e yeo ye o wa wae oe yo u wo we wi yu eu ui i'.s
 const finals = '- k k k n n n t l k m l l l p l m p p t t ng t t k t p t'.split(' ');
 const [FIRST_SYLLABLE, SYLLABLES] = [0xac00, 11_172];
 
-/** A syllable of Hangul by the Revised Romanization of Korean, which its neighbours do not change here. */
+/** Romanizes a Hangul syllable by the Revised Romanization of Korean, ignoring sound changes between syllables. */
 function romanized(rune: string): string | undefined {
   const index = rune.codePointAt(0)! - FIRST_SYLLABLE;
   if (index < 0 || index >= SYLLABLES) return undefined;

@@ -9,27 +9,29 @@ import type {
 import { Client, type WatchAnswer } from '../../client-go/index.ts';
 import { type Actor, isNetworkFailure, type Process, type Stream } from '../../engine/index.ts';
 
-/** The answer to a request from outside. Code 0: kube-apiserver could not be reached. */
+/** The response to an external request. Code 0 means that kube-apiserver couldn't be reached. */
 export type ApiAnswer = ApiResponse<unknown> | NonResourceResponse;
 
-/** Who asked. Called during a run, in virtual order; of a watch, events follow the answer until `onEnd`. */
+/** Receives the response to an external request, in virtual time. For a watch, events follow until `onEnd`. */
 export interface ApiSink {
   onAnswer(answer: ApiAnswer): void;
   onEvent(event: WatchEvent): void;
   onEnd(): void;
 }
 
-/** Who asks. Requests from outside travel as messages of `users/kubectl`. */
+/** External requests are sent as messages of the `users/kubectl` actor. */
 export interface Callers {
   readonly kubectl: Actor;
-  /** A connection to an API server. */
+  /** Opens a connection to an API server. */
   readonly connect: () => () => Actor;
 }
 
 const deaf: ApiSink = { onAnswer: () => {}, onEvent: () => {}, onEnd: () => {} };
 const TIMEOUT_US = 60_000_000;
 
-/** Requests that a host received for kube-apiserver, by number. In a replay nobody listens, and the same happens. */
+/**
+ * The requests that a host received for kube-apiserver, by call number. A replay makes the same requests without sinks.
+ */
 export class ApiCalls {
   private readonly sinks = new Map<number, ApiSink>();
   private readonly open = new Map<number, Stream | undefined>();
@@ -40,17 +42,17 @@ export class ApiCalls {
     this.callers = callers;
   }
 
-  /** Names who hears the answer of a call that is about to be placed. */
+  /** Registers the sink for a call. Call this before `place`. */
   listen(call: number, sink: ApiSink): void {
     this.sinks.set(call, sink);
   }
 
-  /** Whether somebody still waits for something of that call. */
+  /** Whether the call's client is still waiting for a response or for events. */
   isOpen(call: number): boolean {
     return this.open.has(call);
   }
 
-  /** Sends the request. Writes leave a mark, to which everything that follows is traced back. */
+  /** Sends the request. A write gets a mark in the trace, which is the cause of everything that follows from it. */
   place({ call, request }: ApiCommand): void {
     const { kubectl } = this.callers;
     const { engine } = kubectl;
@@ -66,12 +68,12 @@ export class ApiCalls {
     engine.span = outer;
   }
 
-  /** The client says something over a connection that is open; null: it says nothing more. */
+  /** Sends the client's input over an open connection. `null` ends the input. */
   say(call: number, data: string | null): void {
     this.open.get(call)?.tell('request', 'input', '', data);
   }
 
-  /** The client is gone: a watch ends, and an answer to come is for nobody. */
+  /** Handles a client's disconnect: a watch ends, and a pending response is discarded. */
   hangUp(call: number): void {
     this.open.get(call)?.close();
     this.open.delete(call);
@@ -109,7 +111,7 @@ export class ApiCalls {
     };
   }
 
-  /** One client per user and program, without a rate limit: the real one outside has its own. */
+  /** Returns the client for a user and user agent. It has no rate limit, because the real client has its own. */
   private clientOf({ user, userAgent }: ApiRequest): Client {
     const key = `${user}\n${userAgent}`;
     let client = this.clients.get(key);

@@ -17,7 +17,7 @@ function world() {
   const run = new Run(session, { freeze: true });
   run.cluster.runUntil(session.playheadUs);
   const { cluster } = run;
-  /** Runs on until a message of that sort is under way. */
+  /** Runs until a matching message is in flight. */
   const wait = (wanted: (span: MessageSpan) => boolean): MessageSpan => {
     let found: MessageSpan | undefined;
     const { trace } = cluster.engine;

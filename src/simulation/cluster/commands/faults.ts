@@ -13,12 +13,12 @@ import type { ClusterControl } from '../assembly/cluster-parts.ts';
 import { runtimeOf } from '../assembly/node-programs.ts';
 import { removeWorker } from '../assembly/remove-worker.ts';
 
-/** A fault that cannot be done, with the reason in words. Nothing has changed. */
+/** Thrown before anything has changed, if a fault can't be applied. The message says why. */
 export class FaultRefused extends Error {
   override name = 'FaultRefused';
 }
 
-/** What carries a fault out on every target, or on none: all targets are looked up first. */
+/** Validates a fault for all of its targets, and returns a function that applies it. Throws `FaultRefused`. */
 export function planFault(cluster: ClusterControl, command: FaultCommand): () => void {
   const targets = typeof command.target === 'string' ? [command.target] : command.target;
   const actions = targets.map((target) => plan(cluster, command, target));
@@ -83,7 +83,7 @@ function planLink(cluster: ClusterControl, command: FaultCommand, target: string
   throw new FaultRefused(`fault: unknown fault "${String(command.fault)}"`);
 }
 
-/** The message may have arrived since somebody reached for it. */
+/** The message may have arrived since the user selected it. */
 function dropMessage(cluster: ClusterControl, target: string): () => void {
   const span = cluster.engine.trace.get(Number(target));
   if (!span || !isMessage(span) || (span.fate !== 'flying' && span.fate !== 'held'))
@@ -114,7 +114,7 @@ function addNode(cluster: ClusterControl, { target: name, peer }: FaultCommand):
   return () => (like ? cluster.join({ ...like, name }) : addWorker(cluster, name));
 }
 
-/** The provider lets the account have more, or less. */
+/** Changes one of the cloud account's quotas. */
 function setQuota({ assembly: { provider } }: ClusterControl, target: string, limit?: number): () => void {
   const quota = cloudQuotas.find((name) => name === target);
   if (!provider) throw new FaultRefused('target: there is no cloud that could have a quota');
@@ -122,7 +122,7 @@ function setQuota({ assembly: { provider } }: ClusterControl, target: string, li
   return () => provider.setQuota(quota, limit);
 }
 
-/** Its owner gives it back at the provider. */
+/** Deletes a worker at the cloud provider. */
 function deleteMachine(cluster: ClusterControl, target: string): () => void {
   if (!cluster.assembly.provider)
     throw new FaultRefused('target: there is no cloud to which a machine could be given back');
@@ -131,7 +131,7 @@ function deleteMachine(cluster: ClusterControl, target: string): () => void {
   return () => removeWorker(cluster, target);
 }
 
-/** Changes a flag in the manifest of kube-controller-manager: the kubelet starts it anew. */
+/** Changes the `--controllers` flag of kube-controller-manager and restarts it, as editing its manifest would. */
 function setControllers(cluster: ClusterControl, target: string, flag = '*'): (actor: Actor) => void {
   if (cluster.findActor(target)?.component !== 'kube-controller-manager')
     throw new FaultRefused(`target: "${target}" has no controllers; kube-controller-manager has`);
@@ -147,7 +147,7 @@ function setControllers(cluster: ClusterControl, target: string, flag = '*'): (a
 
 const FULL_PERCENT = 95;
 
-/** Somebody else's file, or a process outside of all Pods, takes what the node's Pods need. */
+/** Fills a node's disk or memory, as a file or process that belongs to no pod would. */
 function fill(cluster: ClusterControl, { fault, percent = FULL_PERCENT }: FaultCommand, target: string): () => void {
   if (!(percent >= 0 && percent <= 100)) throw new FaultRefused('percent: must be between 0 and 100');
   return onHost(cluster, target, ({ machine }) => {
@@ -156,7 +156,7 @@ function fill(cluster: ClusterControl, { fault, percent = FULL_PERCENT }: FaultC
   });
 }
 
-/** A file in the directory of static Pods. */
+/** Writes or removes a file in a node's static pod directory. */
 function manifestFile(
   cluster: ClusterControl,
   { fault, file = 'pod.yaml', manifest }: FaultCommand,
@@ -185,13 +185,13 @@ function onActor(cluster: ClusterControl, target: string, action: (actor: Actor)
 function placeOf(cluster: ClusterControl, place: string): string {
   if (place === '*' || cluster.assembly.hosts.has(place)) return place;
   const actor = cluster.findActor(place);
-  // Of several API servers, all of them: a node reaches any by the load balancer.
+  // With several API servers, the name means all of them, because the load balancer can send a node to any.
   if (!actor && cluster.assembly.apiservers.length > 1 && place === 'kube-apiserver') return place;
   if (!actor) throw new FaultRefused(`target: there is no machine or process named "${place}"`);
   return actor.id;
 }
 
-/** It ends with an exit code, or hangs. */
+/** Makes a container exit with the given code, or hang. */
 function breakContainer(cluster: ClusterControl, target: string, how: number | 'hang'): () => void {
   const [namespace, name, container] = target.split('/');
   const pod = cluster.object(`pods/${namespace}/${name}`);
@@ -202,7 +202,7 @@ function breakContainer(cluster: ClusterControl, target: string, how: number | '
   const kill = runtime?.services.get('fault');
   if (!runtime || !kill) throw new FaultRefused(`target: the container runtime of ${node} is not running`);
   const context = { from: runtime, span: cluster.engine.span, kind: 'cri', cancelled: false } as never;
-  // Of a Pod that came from a file the API has only a copy: the runtime knows the original.
+  // For a static pod, the API has only a mirror pod, and the runtime uses the original's UID.
   const podUid = mirrored(pod) ?? pod.metadata.uid;
   return () => void runtime.spawn(kill({ podUid, container, how }, context));
 }

@@ -24,7 +24,10 @@ export interface CommandTarget extends ClusterControl {
   readonly terminals: Terminals;
 }
 
-/** Carries one command out. Its span is the keystroke to which everything that follows is traced back; `actor` is whose. */
+/**
+ * Executes one command. Its mark in the trace is the cause of everything that follows, and `actor` is shown as its
+ * author.
+ */
 export function perform(
   cluster: CommandTarget,
   command: SimulationCommand,
@@ -41,7 +44,7 @@ export function perform(
   const { engine } = cluster;
   const outer = engine.span;
   try {
-    // What is refused has not happened, so it leaves no mark.
+    // This throws before the mark is recorded, so a refused command leaves no mark.
     const act = planOf(cluster, command, onResult);
     const kind = command.type === 'fault' ? 'fault' : 'command';
     engine.span = engine.trace.mark(0, kind, actor, nameOf(command), aboutOf(cluster, command), engine.nowUs).id;
@@ -54,7 +57,7 @@ export function perform(
   }
 }
 
-/** What is to be done, once all that could speak against it was looked at. Throws FaultRefused. */
+/** Validates a command and returns a function that executes it. Throws `FaultRefused`. */
 function planOf(cluster: CommandTarget, command: Visible, onResult: ResultListener): () => void {
   if (command.type === 'import') return () => spawnImport(cluster, command.manifest, onResult);
   if (command.type === 'stand-in')

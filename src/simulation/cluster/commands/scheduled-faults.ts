@@ -4,7 +4,10 @@ import type { Storm } from '../../../protocol/topology-file.ts';
 import { podCeiling, resourcesOf } from '../../kinds/core/pod/requests.ts';
 import { type CommandTarget, perform } from './perform.ts';
 
-/** Lets happen what is to happen, each at its instant; what cannot be done then is left out. The users count how they fare. */
+/**
+ * Schedules the commands in `topology.storm`, skipping any that is refused when its time comes. Also has the end users'
+ * requests counted for each minute of that period.
+ */
 export function scheduleFaults(cluster: CommandTarget, { fromUs, toUs, events }: Storm): void {
   const { engine, assembly } = cluster;
   for (const { atUs, command } of events)

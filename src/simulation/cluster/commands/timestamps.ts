@@ -10,7 +10,9 @@ interface Typed {
 
 type Change = (instant: string) => string;
 
-/** An object that the API answers, with each of its instants changed; texts that only look like instants stay. */
+/**
+ * Applies `change` to every timestamp field of an API object. Strings that only look like timestamps aren't changed.
+ */
 export function mapTimestamps<T>(object: T, change: Change): T {
   return mapInstants(typeOf(object), object, change);
 }
@@ -20,7 +22,7 @@ function typeOf(object: unknown): FieldType | undefined {
   return typeof apiVersion === 'string' && typeof kind === 'string' ? objectType(apiVersion, kind) : undefined;
 }
 
-/** The same for what a request brings: an object, a part of one, a list of operations, or the options of a log. */
+/** Applies `change` to the timestamps in a request's body: an object, a partial object, a JSON patch or log options. */
 export function mapRequestTimestamps(request: ApiRequest, change: Change): ApiRequest {
   const { body, subresource, contentType } = request;
   if (typeof body !== 'object' || body === null) return request;
@@ -40,7 +42,7 @@ function typeOfResource({ group, version, resource }: ApiRequest): FieldType | u
 
 function inOperation(type: FieldType | undefined, operation: unknown, change: Change): unknown {
   const { path, value } = (operation ?? {}) as { readonly path?: unknown; readonly value?: unknown };
-  // An operation without a value stays one: what a log cannot hold must not reach the run.
+  // Don't add `value: undefined` to an operation. The log can't store it, so a replay would differ.
   const at = typeof path === 'string' && value !== undefined ? typeAtPointer(type, path) : undefined;
   return at === undefined ? operation : { ...(operation as object), value: mapInstants(at, value, change) };
 }

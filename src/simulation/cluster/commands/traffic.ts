@@ -25,7 +25,7 @@ export function planTraffic(cluster: ClusterControl, command: TrafficCommand): (
 function orderOf(cluster: ClusterControl, command: TrafficCommand): TrafficOrder {
   const service = serviceOf(command);
   const { requestsPerSecond, host } = command;
-  // Also for what is gone.
+  // Stopping the requests must work even if the Service has been deleted.
   if (requestsPerSecond === 0) return { service, port: command.port, host, requestsPerSecond };
   return { ...targetOf(cluster, command), requestsPerSecond };
 }

@@ -1,30 +1,33 @@
 import type { ProgramIo, ProgramMain } from '../../contracts/programs.ts';
 import type { Actor, Machine } from '../../engine/index.ts';
 
-/** What a machine's init system does not start on bare machines, since containers hold it: static Pods and a DaemonSet. With how long each takes to begin, in round figures. */
+/**
+ * The components that systemd doesn't start on bare machines, because they run as static pods or in a DaemonSet, with
+ * their approximate start-up times.
+ */
 const startUpUs: ReadonlyMap<string, number> = new Map([
   ['etcd', 700_000],
   ['kube-apiserver', 2_400_000],
   ['kube-controller-manager', 900_000],
   ['kube-scheduler', 600_000],
   ['kube-proxy', 300_000],
-  // No container holds it: somebody else's machine has it, which is told of when a cluster is made behind it.
+  // It runs outside the cluster, not in a container, and appears when a cluster uses it as its endpoint.
   ['load-balancer', 0],
 ]);
 
 interface Installed {
   /** The flags that it last started with. */
   readonly flags: ReadonlyMap<string, string>;
-  /** How often it had been started when somebody installed it. */
+  /** The actor's start count at the time when it was installed. */
   readonly startsBefore: number;
 }
 
 /**
- * The processes of a cluster that somebody makes on bare machines. Each runs as long as the container that holds it, and is told of from its first start
- * until its machine is reset.
+ * Tracks the components of a cluster that the user builds with kubeadm. Each runs as long as its container does, and
+ * the page shows it from its first start until its machine is reset.
  */
 export class KubeadmComponents {
-  /** How many machines are being made part of a cluster now. */
+  /** The number of machines on which kubeadm is running now. */
   installing = 0;
   /** Runs a command in a component's container. Set by kubeadm, so that the tools load lazily. */
   exec: ((component: string, command: readonly string[], io: ProgramIo) => ProgramMain) | undefined;
@@ -36,17 +39,17 @@ export class KubeadmComponents {
   nowhere: (() => Actor) | undefined;
   private readonly installed = new Map<Actor, Installed>();
 
-  /** Whether a container holds it, be it there or not. */
+  /** Whether the component is one that runs in a container, even if it isn't installed yet. */
   holds({ component }: Actor): boolean {
     return startUpUs.has(component);
   }
 
-  /** Nobody has installed it yet, or its first container still begins. */
+  /** Whether the component isn't installed, or its first container is still starting. */
   isAbsent(actor: Actor): boolean {
     return this.holds(actor) && actor.starts === (this.installed.get(actor)?.startsBefore ?? actor.starts);
   }
 
-  /** A container begins to run it with these flags. Answers undefined for what no container holds. */
+  /** Records that a container is starting the component with these flags. Returns undefined for other components. */
   enter(actor: Actor, flags: Installed['flags']): { readonly actor: Actor; readonly startUpUs: number } | undefined {
     const us = startUpUs.get(actor.component);
     if (us === undefined) return undefined;
@@ -55,13 +58,13 @@ export class KubeadmComponents {
     return { actor, startUpUs: us };
   }
 
-  /** What was installed on a machine is gone. */
+  /** Uninstalls a machine's components. */
   leave(machine: Machine): void {
     this.controlPlanes.delete(machine);
     for (const actor of machine.actors) if (this.installed.delete(actor)) actor.touch();
   }
 
-  /** The value of a flag with which a process was started; undefined without one. */
+  /** Returns the value of a flag that a component was started with, or undefined. */
   flag(actor: Actor | undefined, name: string): string | undefined {
     return actor && this.installed.get(actor)?.flags.get(name);
   }

@@ -5,7 +5,7 @@ import { gatewayDefinitions } from '../../userland/nginx-gateway/definitions/ind
 import { gatewayClassManifest, gatewayControllerManifest } from '../../userland/nginx-gateway/manifest.ts';
 import type { AddOn } from './add-ons.ts';
 
-/** What is applied for an add-on, as YAML. */
+/** Returns an add-on's manifest as YAML. */
 export function manifestOf(addOn: AddOn): string {
   switch (addOn) {
     case 'dns':

@@ -6,10 +6,10 @@ import { runKubectl } from './run-kubectl.ts';
 
 const RETRY_US = 1_000_000;
 
-/** What is applied once, when a cluster is new. */
+/** An add-on that is applied once, when a cluster is created. */
 export type AddOn = 'dns' | 'network-policy' | 'ingress' | 'ingress-with-cloud' | 'gateway';
 
-/** In the order in which they are applied. */
+/** Returns a topology's add-ons in the order in which they are applied. */
 const addOnsOf = ({ dns, networkPlugin, ingress, gateway, cloud }: Topology): readonly AddOn[] => [
   ...(dns ? (['dns'] as const) : []),
   ...(networkPlugin === 'policy' ? (['network-policy'] as const) : []),
@@ -17,7 +17,10 @@ const addOnsOf = ({ dns, networkPlugin, ingress, gateway, cloud }: Topology): re
   ...(gateway ? (['gateway'] as const) : []),
 ];
 
-/** The users' machine: whoever sets the cluster up applies its add-ons from there, as soon as the API server answers. What people delete later stays deleted. */
+/**
+ * The program on the user's machine that applies the add-ons once the API server responds. Each is applied only once,
+ * so objects that the user deletes later stay deleted.
+ */
 export function usersProgram(server: () => Actor, topology: Topology): Program {
   return function* (self: Actor): Process<void> {
     for (const addOn of addOnsOf(topology)) {

@@ -2,7 +2,7 @@ import type { ApiRequest, ApiResponse } from '../../apimachinery/request.ts';
 import { Client, type RequestOptions, type WatchAnswer } from '../../client-go/index.ts';
 import type { Process, Stream } from '../../engine/index.ts';
 
-/** A client that knows what it has opened, so that nothing stays open when kubectl is killed. */
+/** A client that tracks its streams, so that they can be closed when kubectl is killed. */
 export class ClosableClient extends Client {
   private readonly opened: Stream[] = [];
 

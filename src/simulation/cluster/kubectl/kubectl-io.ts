@@ -1,7 +1,7 @@
 import type { KubectlContext } from '../../components/kubectl/index.ts';
 import type { KubectlCall, ProgramFiles } from '../../contracts/programs.ts';
 
-/** What kubectl has of where it was called: the files, by the names that people write, and who reads what it prints. */
+/** Connects kubectl to its caller's files and output. Paths are resolved against the caller's working directory. */
 export const kubectlIo = (
   call: Pick<KubectlCall, 'path' | 'out' | 'err'>,
   files: Pick<ProgramFiles, 'read' | 'list' | 'write' | 'makeDirectory'>,

@@ -19,7 +19,7 @@ This is a placeholder for the signing key of pkgs.k8s.io.
 -----END PGP PUBLIC KEY BLOCK-----
 `;
 
-/** Files that installation guides link to. `name` is what the user is told about. */
+/** The files that installation guides link to. `name` appears in a note to the user. */
 const published: readonly (readonly [address: string, text: () => string, name?: string])[] = [
   [String.raw`github\.com/kubernetes-sigs/gateway-api/${RELEASE}/standard-install\.yaml`, gatewayDefinitions],
   [

@@ -2,7 +2,10 @@ import { Actor, type Engine, Future, type Machine, type Process } from '../../en
 
 const KILLED = 137;
 
-/** Runs a program as a process of a machine, which speaks for itself. Answers its exit code; it ends with the machine, and when nobody waits for it. */
+/**
+ * Runs a program as its own actor on a machine, and returns its exit code. The program ends if the machine stops or the
+ * caller is canceled.
+ */
 export function* runOn(
   engine: Engine,
   machine: Machine,

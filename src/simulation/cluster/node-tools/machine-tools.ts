@@ -19,7 +19,7 @@ import { findKubeconfig } from './kubeconfig.ts';
 import { kubeadmModule } from './lazy.ts';
 import { runOn } from './machine-process.ts';
 
-/** What is installed on the cluster's machines besides the tools of every system. */
+/** Returns the tools that cluster machines have in addition to the standard ones. */
 export function machineTools(
   cluster: ClusterControl,
   machine: Machine,
@@ -52,7 +52,10 @@ function* kubeadm(cluster: ClusterControl, self: Actor, call: ToolCall): Process
   }
 }
 
-/** With the kubeconfig that its user has: on bare machines there is none before `kubeadm init`, and then it is root's to say where. */
+/**
+ * Runs kubectl with the machine's kubeconfig. A bare machine has none before `kubeadm init`, and afterward the user
+ * must copy it or set `KUBECONFIG`.
+ */
 function* kubectl(
   { assembly }: ClusterControl,
   self: Actor,
@@ -117,7 +120,7 @@ function contextOf(cluster: ClusterControl, self: Actor, call: ToolCall): Kubead
       kubeadmComponents.leave(machine);
       deleteDataDirectory(machine);
       const disk = EtcdDisk.of(machine);
-      // While others remember the cluster, this machine alone forgets it.
+      // If other control plane machines remain, they keep the cluster's data, and only this member's copy is erased.
       if (kubeadmComponents.controlPlanes.size > 0) disk.empty();
       else disk.restoreBackup(new Map(), engine.nowUs);
       disk.foundCluster();

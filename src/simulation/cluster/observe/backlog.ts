@@ -1,22 +1,22 @@
 import type { WireChange } from '../../../protocol/index.ts';
 
-/** How many changes are told one by one. */
+/** The number of recent changes that are always reported individually. */
 const TOLD = 100_000;
 
-/** What was collected, in order of time. `sinceUs`: of what changed up to then only the outcome is told, a change for each record. */
+/** Changes in order of time. Up to `sinceUs`, they are merged into one change for each record. */
 export interface Backlog {
   readonly changes: readonly WireChange[];
   readonly sinceUs?: number;
 }
 
 /**
- * The changes that nobody has taken yet. A page that is hidden, or a replay of weeks, lets them pile up: the oldest are then put together
- * to what they led to, so that there are never more than 200,000 and one for each record.
+ * Buffers changes until the host takes them. They pile up while the page is hidden or a long session is replayed, so
+ * the oldest are merged. The buffer never holds more than 200,000 changes plus one for each record.
  */
 export class Changes {
   private recent: WireChange[] = [];
   private readonly outcome = new Map<string, WireChange>();
-  /** Records that were born since the last take: when they die as well, there is nothing to tell. */
+  /** The records that were created since the last take. If one is also deleted, neither change is reported. */
   private readonly newborn = new Set<string>();
   private sinceUs: number | undefined;
   private readonly told: number;
@@ -49,7 +49,7 @@ export class Changes {
     const old = this.recent.splice(0, this.recent.length - this.told);
     for (const change of old) {
       const address = addressOf(change);
-      // Taken out first, so that what changed last stands last.
+      // Deleting first keeps the map in the order of the latest change.
       this.outcome.delete(address);
       if (change.after !== null || !this.newborn.delete(address)) this.outcome.set(address, change);
     }

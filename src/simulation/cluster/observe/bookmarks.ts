@@ -1,7 +1,7 @@
 import type { Bookmark } from '../../../protocol/index.ts';
 import type { MarkSpan } from '../../engine/index.ts';
 
-/** The reasons that are worth coming back to. */
+/** The reasons that get a bookmark on the timeline. */
 const WORTHY: ReadonlySet<string> = new Set([
   'nodelifecycle.unknown',
   'tainteviction.evicted',
@@ -16,15 +16,15 @@ const WORTHY: ReadonlySet<string> = new Set([
   'kubelet.back-off',
   'etcd.elected',
 ]);
-/** Of a rollout's progress only its end: that it is complete, or that it was given up. */
+/** A rollout gets a bookmark only when it completes or exceeds its deadline. */
 const rolloutEnds: ReadonlySet<unknown> = new Set(['NewReplicaSetAvailable', 'ProgressDeadlineExceeded']);
 
-/** The first leader of a new cluster is no news. */
+/** The first leader election in a new cluster gets no bookmark. */
 const isWorthy = ({ method, params }: MarkSpan): boolean =>
   (WORTHY.has(method) && params['term'] !== 1) ||
   (method === 'deployment.progress' && rolloutEnds.has(params['reason']));
 
-/** A bookmark for a mark that deserves one: a command, a fault, or a worthy reason. */
+/** Returns the bookmark for a command, a fault or an important reason, and undefined for other marks. */
 export function bookmarkFor(mark: MarkSpan): Bookmark | undefined {
   const { atUs, method, about, params, kind } = mark;
   if (kind === 'commit' || (kind === 'why' && !isWorthy(mark))) return undefined;

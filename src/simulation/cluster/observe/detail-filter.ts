@@ -2,30 +2,33 @@ import type { Look } from '../../../protocol/fleet.ts';
 import { controllerOf, type KubeObject } from '../../apimachinery/meta.ts';
 import type { Packer } from './packer.ts';
 
-/** Resources of which a fleet has so many that they are told whole only when somebody looks at them. */
+/** Resources that are so numerous in a large cluster that full objects are sent only while the user inspects them. */
 const HEAVY: ReadonlySet<string> = new Set(['pods', 'nodes', 'leases', 'endpointslices', 'events', 'csinodes']);
 const NODE_LEASE = 'leases/kube-node-lease/';
-/** Of the pods of an owner that is looked at, so many are told. */
+/** The maximum number of pods to send for an inspected owner. */
 const MOST_OF_OWNER = 200;
-/** Events about anything: so many are told between two frames, and so many are kept. */
+/** For Events about objects that aren't inspected: how many are sent with each frame, and how many the page keeps. */
 const MOST_NEWS = 40;
 const KEPT_NEWS = 400;
 
 export interface Whole {
-  /** Hands over a whole record, or null when the viewer is to forget it. */
+  /** Sends a full object to the page, or null to remove it there. */
   tell(key: string, object: KubeObject | null): void;
-  /** The object of a key as it is now. */
+  /** Returns the current object with this key. */
   find(key: string): KubeObject | undefined;
-  /** Keys of the objects whose keys begin so. */
+  /** Returns the keys that start with a prefix. */
   below(prefix: string): readonly string[];
 }
 
-/** Decides which objects of a fleet are told whole: all that are few, and of the many those that somebody looks at. */
+/**
+ * Decides which objects of a large cluster are sent in full: those of the numerous resources only while the user
+ * inspects them, and all others always.
+ */
 export class DetailFilter {
-  /** Names of the nodes that are looked at: their daemons are told too. */
+  /** The names of the inspected nodes. Their processes are sent too. */
   machines: ReadonlySet<string> = new Set();
   private keys: ReadonlySet<string> = new Set();
-  /** What the viewer has of the many. */
+  /** The keys of the objects of numerous resources that the page has. */
   private readonly told = new Set<string>();
   private news: string[] = [];
   private readonly fresh = new Set<string>();
@@ -37,7 +40,7 @@ export class DetailFilter {
     this.whole = whole;
   }
 
-  /** From now on these are looked at, and nothing else. */
+  /** Replaces the set of inspected keys. */
   look(keys: Look): void {
     this.keys = new Set(keys);
     this.machines = new Set(keys.filter((key) => key.startsWith('nodes/')).map((key) => key.slice('nodes/'.length)));
@@ -49,7 +52,7 @@ export class DetailFilter {
     }
   }
 
-  /** A write: tells it when it is of the few or looked at. */
+  /** Sends a written object if it's inspected or its resource isn't numerous. */
   onWrite(key: string, resource: string, object: KubeObject | null): void {
     if (!HEAVY.has(resource) || (resource === 'leases' && !key.startsWith(NODE_LEASE)))
       return this.whole.tell(key, object);
@@ -60,13 +63,13 @@ export class DetailFilter {
     else if (resource === 'events') this.keepNews(key);
   }
 
-  /** Tells an object that the viewer has once more. */
+  /** Sends an object again, if the page has it. */
   retell(key: string): void {
     const object = this.told.has(key) ? this.whole.find(key) : undefined;
     if (object) this.tell(key, object);
   }
 
-  /** Before a frame: the newest events go with it. */
+  /** Sends the latest Events. Call this before each frame. */
   tellNews(): void {
     if (this.fresh.size === 0) return;
     for (const key of [...this.fresh].slice(-MOST_NEWS)) {
@@ -108,7 +111,7 @@ export class DetailFilter {
     }
   }
 
-  /** A pod whose owner is looked at, while there are not too many. */
+  /** Whether the pod's owner is inspected and there is room for another pod. */
   private hasOwner(pod: KubeObject): boolean {
     const owner = controllerOf(pod);
     return (
@@ -123,7 +126,7 @@ export class DetailFilter {
     return this.keys.has(namespace ? `${resource}/${namespace}/${name}` : `${resource}/${name}`);
   }
 
-  /** Keys of what is told with a key that is looked at. Events are named after what they are about. */
+  /** Returns an inspected key and the keys that are sent with it. An Event's name starts with its object's name. */
   private around(key: string): string[] {
     const [resource, second, third] = key.split('/');
     const [namespace, name] = third === undefined ? ['default', second] : [second, third];

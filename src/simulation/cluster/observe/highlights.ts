@@ -25,7 +25,9 @@ const DECISIONS: ReadonlySet<string> = new Set([
   'tainteviction.evicted',
 ]);
 
-/** Picks the highlights of what follows a command. Each sort counts once, so ten new pods take no longer than one. */
+/**
+ * Picks the highlights among the effects of a command. Each type counts once, so ten new pods take no longer than one.
+ */
 export class Highlights {
   latest: Highlight | undefined;
   private readonly seen = new Set<string>();

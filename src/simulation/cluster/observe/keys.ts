@@ -14,7 +14,7 @@ export class Keys {
     }
   }
 
-  /** `/registry/<prefix>/…` → resource, or undefined for keys of another kind. */
+  /** Returns the resource of `/registry/<prefix>/…`, or undefined if the prefix is unknown. */
   resourceOf(etcdKey: string): string | undefined {
     return this.split(etcdKey)?.resource;
   }
@@ -37,7 +37,7 @@ export class Keys {
     let end = etcdKey.indexOf('/', start);
     let resource = this.resourceByPrefix.get(etcdKey.slice(start, end));
     if (resource === undefined && end > 0) {
-      // Prefixes of two parts, such as `services/specs`.
+      // Some prefixes have two segments, such as `services/specs`.
       end = etcdKey.indexOf('/', end + 1);
       resource = this.resourceByPrefix.get(etcdKey.slice(start, end));
     }
@@ -45,7 +45,7 @@ export class Keys {
     return resource === undefined ? undefined : { resource, rest: etcdKey.slice(end + 1) };
   }
 
-  /** Objects of definitions are kept under `<group>/<plural>`; a group has a dot in it. */
+  /** Custom resources are stored under `<group>/<plural>`, and their group always contains a dot. */
   private custom(prefix: string): string | undefined {
     const slash = prefix.indexOf('/');
     const [group, plural] = [prefix.slice(0, slash), prefix.slice(slash + 1)];

@@ -6,7 +6,10 @@ import type { Keys } from './keys.ts';
 import type { ObservedCluster } from './observed-cluster.ts';
 import { Packer } from './packer.ts';
 
-/** The part of an observer that is different above some sixty nodes: pods and nodes go in columns, and whole only where somebody looks. */
+/**
+ * The part of the observer that is used above 60 nodes. It sends pods and nodes as columns of numbers, and as full
+ * objects only while the user inspects them.
+ */
 export class LargeClusterObserver {
   private readonly cluster: ObservedCluster;
   private readonly packer: Packer;
@@ -18,7 +21,7 @@ export class LargeClusterObserver {
     const below = (prefix: string): string[] => {
       const key = keys.toEtcd(prefix)!;
       const last = key.length - 1;
-      // The range ends with the character behind the last one of the prefix.
+      // The range ends at the prefix with its last character incremented.
       const rangeEnd = key.slice(0, last) + String.fromCharCode(key.charCodeAt(last) + 1);
       return cluster.store
         .rangeAt({ key, rangeEnd }, cluster.store.revision)
@@ -26,7 +29,7 @@ export class LargeClusterObserver {
     };
     this.packer = new Packer(find);
     this.close = new DetailFilter(this.packer, { find, below, tell });
-    // What a cluster begins with was written before anybody watched.
+    // The initial objects were written before the observer was attached.
     cluster.store.visitAt(cluster.store.revision, (kv) => {
       const found = keys.fromEtcd(kv.key);
       if (found) this.onWrite(found.key, found.resource, kv.value as KubeObject);
@@ -41,7 +44,7 @@ export class LargeClusterObserver {
     this.close.onWrite(key, resource, object);
   }
 
-  /** More is known of an object than was written. */
+  /** Sends an object again, because something that isn't stored in it has changed. */
   retell(key: string): void {
     this.close.retell(key);
   }
@@ -50,19 +53,21 @@ export class LargeClusterObserver {
     this.packer.onMachine({ name, zone }, powered, this.cluster.nowUs);
   }
 
-  /** Whether a process is told of: those of thousands of nodes only where somebody looks. */
+  /** Whether a process is sent to the page. A worker's processes are sent only while that node is inspected. */
   tells({ machine }: Actor): boolean {
     return this.cluster.assembly.hosts.get(machine.name)?.role !== 'worker' || this.close.machines.has(machine.name);
   }
 
-  /** For rates: a node's process counts for its whole zone, `zone-a/kubelet`. */
+  /**
+   * Returns the name under which an actor's message rates are counted. Workers are summed by zone: `zone-a/kubelet`.
+   */
   placeOf(actor: string): string {
     const slash = actor.indexOf('/');
     const host = this.cluster.assembly.hosts.get(actor.slice(0, slash));
     return host?.role === 'worker' ? host.machine.zone + actor.slice(slash) : actor;
   }
 
-  /** Answers the processes that are told of from now on, or no longer. */
+  /** Replaces the set of inspected keys, and returns the actors that start or stop being sent. */
   look(keys: Look): readonly Actor[] {
     const before = this.close.machines;
     this.close.look(keys);

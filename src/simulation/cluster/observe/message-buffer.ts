@@ -56,7 +56,7 @@ export class MessageBuffer {
     else this.skipped.set(key, { from, to, kind, count: 1 });
   }
 
-  /** What became of the messages that were in flight at the last frame. */
+  /** Returns the outcome of the messages that were in flight at the last frame. */
   private readFates(): (readonly [number, MessageFate, number])[] {
     const fates: (readonly [number, MessageFate, number])[] = [];
     const still: MessageSpan[] = [];

@@ -12,15 +12,18 @@ import { memoise } from '../../kinds/fill.ts';
 import type { Printer } from '../../kinds/kind.ts';
 import { kinds } from '../../kinds/registry.ts';
 
-/** What has to be known besides an object. */
+/** Facts about an object that aren't stored in it. */
 export interface Circumstances {
-  /** When a Pod has to leave its node. */
+  /** When a pod will be evicted from its node. */
   readonly evictedAtUs?: number;
-  /** Of a custom resource: its definition. */
+  /** The definition of a custom resource. */
   readonly definition?: Definition;
 }
 
-/** An object as the page receives it: what Kubernetes makes of it is worked out here, once per change. */
+/**
+ * Builds the record that the page receives for an object. kubectl's columns and the summaries are computed here, once
+ * for each change.
+ */
 export function recordOf(
   resource: string,
   object: KubeObject,
@@ -32,7 +35,7 @@ export function recordOf(
   return record;
 }
 
-/** Of a name that two groups have, the kind that kubectl means by it: the first. */
+/** If two API groups have the same resource name, the first one wins, as in kubectl. */
 const printers: ReadonlyMap<string, Printer> = new Map(
   kinds.map(({ resource, printer }) => [resource, printer] as const).reverse(),
 );

@@ -28,7 +28,7 @@ function observed() {
   const cluster = Cluster.create({ seed: 'observer', topology: workers({ count: 3 }), freeze: true });
   const observer = new Observer(cluster);
   const tables = emptyTables();
-  /** Runs on in frames, folding each into the tables. */
+  /** Runs the cluster in frames, and applies each frame's changes to the tables. */
   const run = (seconds: number, frames = 20): Observation[] => {
     const taken: Observation[] = [];
     const startUs = cluster.nowUs;
@@ -45,7 +45,7 @@ function observed() {
 
 const kubectl = (line: string): SimulationCommand => ({ type: 'kubectl', line });
 
-/** What etcd has, by object key. */
+/** Returns etcd's contents by object key. */
 function stored(cluster: Cluster): Map<string, unknown> {
   const keys = new Keys();
   const found = new Map<string, unknown>();
@@ -87,7 +87,7 @@ describe('an observer', () => {
     cluster.execute({ type: 'fault', fault: 'power-off', target: 'node-2' });
     run(60);
     const taint = cluster.object('nodes/node-2')!.spec!.taints.find(({ effect }: Taint) => effect === 'NoExecute');
-    // The controller hears of the taint some milliseconds after it was written.
+    // The controller sees the taint a few milliseconds after it's written.
     const expectedUs = timeToUs(taint.timeAdded)! + 300 * SECOND_US;
     expect(evictions()).toEqual([expect.any(Number)]);
     expect(Math.abs(evictions()[0]! - expectedUs)).toBeLessThan(2 * SECOND_US);

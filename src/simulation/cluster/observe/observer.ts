@@ -46,7 +46,7 @@ export type Observation = Pick<
   'changes' | 'sinceUs' | 'fleet' | 'messages' | 'fates' | 'rates' | 'marks' | 'bookmarks' | 'output' | 'tallies'
 >;
 
-/** What these show of themselves is a row of measurements: each is told, however fast time goes. */
+/** These components' inspections are time series, so every update is sent, however fast the clock runs. */
 const measuring: ReadonlySet<string> = new Set(['metrics-server', 'traffic']);
 const MAX_MARKS = 2_000;
 const MAX_OUTPUT = 20_000;
@@ -55,15 +55,14 @@ const MAX_BOOKMARKS = 1_000;
 const MAX_TALLIES = 3_600;
 
 /**
- * Watches a cluster without touching it and hands over what changed, once. Cost follows what changed: nothing
- * here walks the cluster except the first take.
+ * Collects a cluster's changes for the page without affecting the simulation. The cost depends on what changed: only
+ * the first `take` visits the whole cluster.
  */
 export class Observer {
   /** Counts the commands, messages and reasons that aren't background activity. Auto tempo follows this number. */
   interesting = 0;
   /** When `interesting` last went up. */
   lastInterestingUs = 0;
-  /** What is waited for. */
   readonly waits: Waits;
   readonly pendingWork = new PendingWork();
   readonly highlights = new Highlights();
@@ -82,9 +81,9 @@ export class Observer {
   private readonly machines = new Map<string, string>();
   private readonly links = new Map<string, string>();
   private readonly states = new Map<Actor, ActorState>();
-  /** In a cluster too large to be told whole. */
+  /** Set only for a large cluster. */
   private readonly fleet: LargeClusterObserver | undefined;
-  /** Span of the write that is being told. */
+  /** The span of the write that is being processed. */
   private writing = 0;
   private readonly unhook: () => void;
 
@@ -107,7 +106,7 @@ export class Observer {
     this.unhook = cluster.onCommit((event, span, nowUs) => this.onCommit(event, span, nowUs));
   }
 
-  /** Everything since the last take. The first take holds the whole world. */
+  /** Returns everything since the previous call. The first call returns the whole cluster. */
   take(): Observation {
     this.readActors();
     const fleet = this.fleet?.take();
@@ -134,7 +133,10 @@ export class Observer {
     this.noteInterest();
   }
 
-  /** What the viewer of a fleet wants whole from now on; smaller clusters are told whole anyway. */
+  /**
+   * Sets which objects of a large cluster are sent in full. It has no effect on smaller clusters, which send all of
+   * them.
+   */
   look(keys: Look): void {
     this.writing = 0;
     for (const actor of this.fleet?.look(keys) ?? []) {
@@ -143,7 +145,7 @@ export class Observer {
     }
   }
 
-  /** The whole fleet as it stands, for a viewer who comes late. */
+  /** Returns a large cluster's current pods and nodes, for a page that connects later. */
   wholeFleet(): readonly FleetBlock[] | undefined {
     return this.fleet && [this.fleet.whole()];
   }
@@ -154,8 +156,8 @@ export class Observer {
   }
 
   /**
-   * Throws away what was collected: the viewer of a fork has that past already. Processes are told anew, since what they
-   * show of their inside was sampled at other instants.
+   * Discards what was collected, because the page already has a new branch's history. Processes are sent again, since
+   * the replay sampled their state at different times.
    */
   reset(): void {
     this.changes.clear();
@@ -168,7 +170,7 @@ export class Observer {
     for (const actor of this.cluster.assembly.actors.values()) this.touch(actor);
   }
 
-  /** Stops observing; the cluster may be dropped. */
+  /** Stops observing, so that the cluster can be garbage collected. */
   detach(): void {
     this.unhook();
     this.cluster.engine.trace.onSpan = undefined;
@@ -178,12 +180,14 @@ export class Observer {
     this.cluster.assembly.visits.onSecond = undefined;
   }
 
-  /** Reads what processes show now: for who runs through a long time and looks back at it later. */
+  /**
+   * Records the current state of the processes. A long replay calls this at intervals, so that the user can look back.
+   */
   sample(): void {
     this.readActors();
   }
 
-  /** When a process began, ended or froze is known to the instant; its inside is looked at now and then. */
+  /** A start, exit or freeze is recorded at once. Other changes to a process are only sampled. */
   private onTouch(actor: Actor): void {
     if (measuring.has(actor.component)) return this.readActor(actor);
     this.touch(actor);
@@ -215,14 +219,16 @@ export class Observer {
     return recordOf(resource, object, isBuiltIn(resource) ? {} : { definition: this.definitionOf(resource, object) });
   }
 
-  /** What a custom resource is an instance of; undefined once that is gone. */
+  /** Returns a custom resource's definition, or undefined if it has been deleted. */
   private definitionOf(resource: string, { apiVersion }: KubeObject): Definition | undefined {
     const group = apiVersion.slice(0, apiVersion.indexOf('/'));
     const name = resource.endsWith(`.${group}`) ? resource : `${resource}.${group}`;
     return this.cluster.object(`customresourcedefinitions/${name}`) as Definition | undefined;
   }
 
-  /** That a Pod has to leave its node, or may stay after all, is written nowhere: it is told when it is decided. */
+  /**
+   * A scheduled or canceled eviction isn't stored in any object, so the pod is sent again when the controller decides.
+   */
   private onReason(span: MarkSpan): void {
     const { about } = span;
     const before = this.waits.evictionOf(about);
@@ -254,7 +260,7 @@ export class Observer {
     if (this.bookmarks.length >= 2 * MAX_BOOKMARKS) this.bookmarks = this.bookmarks.slice(-MAX_BOOKMARKS);
   }
 
-  /** Pieces of one instant are put together: a program prints line by line. */
+  /** Programs print line by line, so output from the same instant is merged. */
   private onOutput(record: OutputRecord): void {
     const last = this.output.at(-1);
     const joins =
@@ -280,7 +286,7 @@ export class Observer {
   }
 
   private readActor(actor: Actor, atUs = this.cluster.nowUs): void {
-    // What nobody has installed is not told of, nor what was taken away again.
+    // A component that isn't installed is hidden, and removed from the page if it ran before.
     if (this.cluster.assembly.kubeadmComponents?.isAbsent(actor))
       return void (actor.starts > 0 && this.change(atUs, 'actors', actor.id, null, 0));
     const { id, component, machine, state, starts } = actor;
@@ -318,7 +324,7 @@ export class Observer {
     this.readLinks();
   }
 
-  /** A machine that is gone takes its processes with it. */
+  /** Removes a deleted machine and its processes from the page. */
   private forget(name: string): void {
     const { nowUs, engine } = this.cluster;
     this.machines.delete(name);
@@ -360,7 +366,7 @@ export class Observer {
   }
 }
 
-/** Whoever sets `inspect` says whose inside it is: tests/architecture has an eye on that. */
+/** The cast is safe because tests/architecture checks that every `inspect` function declares its component's type. */
 const shownBy = ({ inspect }: Actor): ActorRecord['inspection'] =>
   (inspect?.() as ActorRecord['inspection'] | undefined) ?? null;
 

@@ -25,11 +25,11 @@ interface PackedNode extends FleetNode {
   state: number;
   cpu: number;
   memory: number;
-  /** The pods on it by their places; a place that became free is undefined. */
+  /** The node's pods by position. A free position is undefined. */
   readonly pods: (PackedPod | undefined)[];
 }
 
-/** Rows that wait for a frame; with more than this the next block tells everything anew. */
+/** If more rows than this are waiting for a frame, the next block contains the whole state instead. */
 const MOST_ROWS = 400_000;
 const MEBIBYTE = 1_048_576;
 
@@ -47,7 +47,7 @@ const noRows = () => ({
 /** Finds an object by its key, `replicasets/default/web-5d`. */
 export type Find = (key: string) => KubeObject | undefined;
 
-/** Turns the changes of pods and nodes into columns of numbers. What did not change in them costs nothing. */
+/** Encodes changes to pods and nodes as columns of numbers. A write that changes none of those numbers adds no row. */
 export class Packer {
   private readonly podsByKey = new Map<string, PackedPod>();
   private readonly freeSlots: number[] = [];
@@ -68,13 +68,13 @@ export class Packer {
     this.find = find;
   }
 
-  /** Says that there is such a machine, and whether it has power. */
+  /** Records a machine and whether it has power. */
   onMachine({ name, zone }: FleetNode, powered: boolean, atUs: number): void {
     const node = this.nodeList[this.indexOf(name, zone)];
     this.changeNode(node, (node.state & ~nodeBits.off) | (powered ? 0 : nodeBits.off), node.cpu, node.memory, atUs);
   }
 
-  /** A Node object, or null when it was deleted. */
+  /** Records a change to a Node. `object` is null if it was deleted. */
   onNode(name: string, object: KubeObject | null, atUs: number): void {
     const node = this.nodeList[this.indexOf(name, object?.metadata.labels?.['topology.kubernetes.io/zone'] ?? '')];
     const { allocatable = {} } = object?.status ?? {};
@@ -87,7 +87,7 @@ export class Packer {
     );
   }
 
-  /** A Pod by `namespace/name`, or null when it is gone. */
+  /** Records a change to the pod with the key `namespace/name`. `object` is null if it was deleted. */
   onPod(key: string, object: KubeObject | null, atUs: number): void {
     const before = this.podsByKey.get(key);
     if (object === null) {
@@ -104,13 +104,16 @@ export class Packer {
     this.addPodRow(atUs, pod.slot, seat, kind);
   }
 
-  /** Keys of the pods on a node, without `pods/` before them. */
+  /** Returns the keys of a node's pods, without the `pods/` prefix. */
   podsOn(node: string): readonly string[] {
     const { pods } = this.nodeList[this.nodeIndex.get(node) ?? 0];
     return pods.flatMap((pod) => pod?.key ?? []);
   }
 
-  /** Keys of the pods of a namespace whose next owner has that name, at most `most`. Walks all pods: for a person's question. */
+  /**
+   * Returns the keys of up to `most` pods in a namespace whose direct owner is named `next`. It scans all pods, so call
+   * it only in response to the user.
+   */
   podsOf(namespace: string, next: string, most: number): readonly string[] {
     const found: string[] = [];
     for (const { key, family } of this.podsByKey.values()) {
@@ -120,7 +123,7 @@ export class Packer {
     return found;
   }
 
-  /** What changed since the last time; undefined when nothing did. */
+  /** Returns the changes since the previous call, or undefined if there are none. */
   take(nowUs: number): FleetBlock | undefined {
     if (this.overflowed) return this.whole(nowUs);
     const { rows, births } = this;
@@ -130,7 +133,7 @@ export class Packer {
     return block;
   }
 
-  /** Everything as it is now, for who has nothing yet. */
+  /** Returns the whole current state. */
   whole(nowUs: number): FleetBlock {
     this.forget();
     this.toldNodes = 1;
@@ -145,7 +148,7 @@ export class Packer {
     return block;
   }
 
-  /** The viewer has all of it already. */
+  /** Discards the pending rows, because the page already has them. */
   forget(): void {
     this.rows = noRows();
     this.births = [];
@@ -232,7 +235,7 @@ export class Packer {
     this.addPodRow(atUs, pod.slot, 0, podCodes.gone);
   }
 
-  /** Leaves its place and takes the first free one of another node; answers its new seat. */
+  /** Moves a pod to the first free position on another node, and returns its new seat. */
   private move(pod: PackedPod, to: number): number {
     const from = Math.floor(pod.seat / SEATS);
     if (from > 0) this.nodeList[from].pods[pod.seat % SEATS] = undefined;
@@ -257,7 +260,7 @@ export class Packer {
     return index;
   }
 
-  /** `default/Deployment/web`: the top of the chain of owners, '' without one. */
+  /** Returns the pod's top-level owner, such as `default/Deployment/web`, or '' if it has none. */
   private rootOf({ metadata }: KubeObject): string {
     const next = controllerOf({ metadata });
     if (!next) return '';

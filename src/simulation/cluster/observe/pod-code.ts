@@ -10,7 +10,7 @@ interface ContainerStatus {
 
 const FAILURES = /BackOff|Err|Invalid/;
 
-/** How a pod is, in one number: what the STATUS column of `kubectl get pods` says, less finely. */
+/** Encodes a pod's status as one number. It's a coarser version of the STATUS column of `kubectl get pods`. */
 export function podCode({ metadata, spec, status }: KubeObject): PodCode {
   if (metadata.deletionTimestamp !== undefined) return podCodes.terminating;
   if (status?.phase === 'Succeeded') return podCodes.succeeded;

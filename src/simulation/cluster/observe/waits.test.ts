@@ -24,7 +24,7 @@ it('foretells that a silent node is given up and when its pods are evicted, and 
   seen.length = 0;
   until(givenUpUs - SECOND_US);
   expect(seen).not.toContain('nodelifecycle.unknown');
-  // The controller looks every 5 s.
+  // The controller checks every 5 s.
   until(givenUpUs + 6 * SECOND_US);
   expect(seen).toContain('nodelifecycle.unknown');
   expect(soonest('silence')).toBeUndefined();

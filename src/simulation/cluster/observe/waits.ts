@@ -4,7 +4,10 @@ import type { KubeObject } from '../../apimachinery/meta.ts';
 import { timeToUs } from '../../apimachinery/time.ts';
 import type { MarkSpan } from '../../engine/index.ts';
 
-/** What is waited for. `cloud-refusal`: a machine was refused, and is asked for again; `silence`: a node is given up when its Lease stays as old as it is. */
+/**
+ * The type of a wait. `cloud-refusal` ends when the autoscaler retries a refused machine, and `silence` when a node
+ * whose Lease isn't renewed is marked NotReady.
+ */
 export type WaitKey =
   | 'eviction'
   | 'back-off'
@@ -15,10 +18,10 @@ export type WaitKey =
   | 'silence'
   | 'progress-deadline';
 
-/** At an instant, something about an object: `[atUs, key, about]`. */
+/** The end of a wait: `[atUs, key, about]`, where `about` is an object's key. */
 export type Upcoming = readonly [number, WaitKey, string];
 
-/** The reasons that begin a wait, with the value that says how many seconds it takes. */
+/** The reasons that start a wait, each with the parameter that holds its length in seconds. */
 const begins: Readonly<Record<string, readonly [WaitKey, string]>> = {
   'tainteviction.scheduled': ['eviction', 'seconds'],
   'kubelet.back-off': ['back-off', 'seconds'],
@@ -27,7 +30,7 @@ const begins: Readonly<Record<string, readonly [WaitKey, string]>> = {
   'job.backoff': ['job-back-off', 'seconds'],
   'cluster-autoscaler.scale-up-failed': ['cloud-refusal', 'seconds'],
 };
-/** The reasons that end one before its time. */
+/** The reasons that end a wait early. */
 const ends: Readonly<Record<string, WaitKey>> = {
   'tainteviction.cancelled': 'eviction',
   'tainteviction.evicted': 'eviction',
@@ -36,7 +39,7 @@ const ends: Readonly<Record<string, WaitKey>> = {
 };
 
 const GRACE_MS = 50_000;
-/** A Lease is renewed every 10 s: one that is older is being missed. */
+/** A Lease is renewed every 10 s, so at this age a renewal has been missed. */
 const MISSED_US = 14_000_000;
 const SHOWN = 12;
 const LEASES = 'leases/kube-node-lease/';
@@ -49,11 +52,12 @@ function hasStartedStandIn({ metadata, status }: KubeObject): boolean {
 }
 
 /**
- * The moments that are waited for, from what components say and write. Costs follow what happens: nothing here looks at what did not change.
+ * Tracks the timers that the user may be waiting for, from components' reasons and writes. The cost depends only on
+ * what changed.
  */
 export class Waits {
   private readonly known = new Map<string, Upcoming>();
-  /** When each node was last heard of; the longest silent first. */
+  /** When each node last renewed its Lease, oldest first. */
   private readonly heard = new Map<string, number>();
   private readonly givenUp = new Set<string>();
   private readonly graceUs: number;
@@ -72,12 +76,14 @@ export class Waits {
     this.known.set(`${key} ${about}`, [atUs + Number(params[value]) * 1_000_000, key, about]);
   }
 
-  /** When a Pod, `pods/default/web`, is evicted because of its node's taints; undefined: nobody has decided that. */
+  /**
+   * Returns when a pod such as `pods/default/web` will be evicted for its node's taints, or undefined if it won't be.
+   */
   evictionOf(about: string): number | undefined {
     return this.known.get(`eviction ${about}`)?.[0];
   }
 
-  /** `object`: undefined when it was deleted. */
+  /** `object` is undefined if it was deleted. */
   onCommit(about: string, object: KubeObject | undefined, nowUs: number): void {
     if (about.startsWith(LEASES)) return this.onLease(about.slice(LEASES.length), object, nowUs);
     if (!object) return this.forget(about);
@@ -87,7 +93,7 @@ export class Waits {
       for (const key of ['back-off', 'image-pull-back-off', 'grace']) this.known.delete(`${key} ${about}`);
   }
 
-  /** What is still to come, soonest first, a dozen at most. */
+  /** Returns up to 12 waits that haven't ended, soonest first. */
   upcoming(nowUs: number): readonly Upcoming[] {
     const found: Upcoming[] = [];
     for (const [name, wait] of this.known) {
@@ -103,7 +109,7 @@ export class Waits {
   }
 
   private onLease(node: string, lease: KubeObject | undefined, nowUs: number): void {
-    // Put in anew, so that the order of the map is the order of the silence.
+    // Deleting first keeps the map ordered by the time of the last renewal.
     this.heard.delete(node);
     this.givenUp.delete(node);
     if (lease) this.heard.set(node, nowUs);
@@ -122,7 +128,7 @@ export class Waits {
       this.known.delete(`${key} ${about}`);
   }
 
-  /** A rollout that does not move on is given up by its controller. */
+  /** Tracks the progress deadline, after which the controller marks a stalled rollout as failed. */
   private onDeployment(about: string, { spec, status }: KubeObject): void {
     const progressing = status?.conditions?.find(({ type }: { type: string }) => type === 'Progressing');
     const sinceUs = timeToUs(progressing?.lastUpdateTime);

@@ -4,7 +4,7 @@ import { completeWord, wordsBefore } from '../../userland/terminal/index.ts';
 import type { ObjectReader } from '../assembly/cluster-parts.ts';
 import type { Terminals } from '../terminal/terminals.ts';
 
-/** How a line in a terminal could go on: kubectl's words, else programs and files. */
+/** Returns the completions for a terminal line: kubectl's for a kubectl command, and otherwise programs and files. */
 export function completionsOf(
   cluster: ObjectReader & { readonly terminals: Terminals },
   id: string,

@@ -14,7 +14,10 @@ import type { ObjectReader } from '../assembly/cluster-parts.ts';
 
 const MAX_PROBLEMS = 50;
 
-/** What stands against a manifest, told without a request: what kubectl would not read, and what the kind's validation says of a new object. */
+/**
+ * Returns a manifest's problems without making a request: kubectl's parse errors, and the validation errors that
+ * creating each object would cause.
+ */
 export function problemsOf(cluster: ObjectReader, manifest: string): Extract<Answer, { about: 'problems' }> {
   const problems: ManifestProblem[] = [];
   for (const decoded of decodeManifest(manifest)) {
@@ -27,7 +30,7 @@ export function problemsOf(cluster: ObjectReader, manifest: string): Extract<Ans
   return { about: 'problems', problems: problems.slice(0, MAX_PROBLEMS) };
 }
 
-/** A List's objects, or the one object; what is no object at all is one problem. */
+/** Returns a List's items, or else the value itself. A value that isn't an object is reported later, as one problem. */
 function itemsOf(value: unknown): unknown[] {
   if (value === null) return [];
   const { kind, items } = (typeof value === 'object' ? value : {}) as { kind?: unknown; items?: unknown };
@@ -55,7 +58,10 @@ function inObject(cluster: ObjectReader, value: unknown): Problem[] {
   return unknown.length > 0 ? unknown : invalid(kind, decoded.object);
 }
 
-/** `unknown field "spec.foo"` and `Go struct field DeploymentSpec.spec.replicas of type` name their place. */
+/**
+ * Extracts the field from messages such as `unknown field "spec.foo"` and `Go struct field DeploymentSpec.spec.replicas
+ * of type`.
+ */
 function placeIn(message: string): { field?: string } {
   const field = /field "([^"]+)"/.exec(message)?.[1] ?? /Go struct field [^. ]*\.(\S+) of type/.exec(message)?.[1];
   return field === undefined ? {} : { field };
@@ -75,7 +81,7 @@ function isCustom(cluster: ObjectReader, { apiVersion, kind }: KubeObject): bool
 
 const context: StrategyContext = { nowUs: 0, randomInt: () => 0 };
 
-/** Validation of the object as a client would create it: with defaults, and with a name and namespace. */
+/** Validates the object as it would be created: with defaults, a name and a namespace. */
 function invalid(kind: NonNullable<ReturnType<typeof kindByKind>>, object: KubeObject): Problem[] {
   const metadata = {
     ...object.metadata,
@@ -89,12 +95,15 @@ function invalid(kind: NonNullable<ReturnType<typeof kindByKind>>, object: KubeO
       .validate(made)
       .map((error: FieldError) => ({ message: `${error.field}: ${errorText(error)}`, field: error.field }));
   } catch {
-    // The server would say it better: it decodes more strictly before it validates.
+    // The API server decodes more strictly before it validates, so it will give a better message.
     return [];
   }
 }
 
-/** What applying a manifest would change: the objects as they are, of each only what the manifest or the one applied before says, and as it wants them. A student sees only their own namespace. */
+/**
+ * Returns both sides of the diff for applying a manifest. The live side has only the fields that this manifest or the
+ * last applied one sets. A student sees only their own namespace.
+ */
 export function liveOf(cluster: ObjectReader, manifest: string, student?: string): Extract<Answer, { about: 'live' }> {
   const live: string[] = [];
   const wanted: string[] = [];
@@ -113,7 +122,7 @@ export function liveOf(cluster: ObjectReader, manifest: string, student?: string
 
 type Find = (resource: string, namespace: string, name: string) => KubeObject | undefined;
 
-/** Finds objects by their names; those of a resource are gone through once, however many are asked for. */
+/** Returns a function that finds objects by name. It indexes each resource once, on first use. */
 function finderIn(cluster: ObjectReader): Find {
   const byResource = new Map<string, ReadonlyMap<string, KubeObject>>();
   return (resource, namespace, name) => {
@@ -159,7 +168,7 @@ function lastApplied({ metadata }: KubeObject): unknown {
   }
 }
 
-/** Of a value only what one of the others speaks of. Items of a list are matched by name, else by their place. */
+/** Keeps the parts of `value` that one of `others` also has. List items are matched by name, or else by index. */
 function spokenOf(value: unknown, others: readonly unknown[]): unknown {
   if (isMap(value)) {
     const maps = others.filter(isMap);

@@ -13,7 +13,9 @@ type SchemaAnswer = Extract<Answer, { about: 'schema' }>;
 
 const NOTHING: SchemaAnswer = { about: 'schema', description: '', type: '', fields: [] };
 
-/** What may stand below a path of fields of a kind, lists and maps passed through, and what the field itself is for. */
+/**
+ * Returns the description of the field at a path, and the fields below it. The path skips list indexes and map keys.
+ */
 export function schemaOf(
   cluster: ObjectReader,
   apiVersion: string,
@@ -46,7 +48,10 @@ export function schemaOf(
   };
 }
 
-/** The documentation says in prose what a field may be: `One of Always, Never, IfNotPresent.`, `Can be "Delete" or "Retain"`. */
+/**
+ * Extracts a field's allowed values from its description, such as `One of Always, Never, IfNotPresent.` or `Can be
+ * "Delete" or "Retain"`.
+ */
 function valuesIn(description: string): string[] {
   const [, list] =
     /(?:[Oo]ne of|[Cc]an be|Must be|Valid options are|Valid values are:?|Supports) ((?:"?[A-Z]\w+"?(?: \([^)]*\))?(?:, or |, and |, | or | and )?){2,})/.exec(
@@ -98,7 +103,7 @@ function passed(schema: JsonSchema | undefined): JsonSchema | undefined {
 
 const typeOf = (schema: JsonSchema): string => (schema.items ? `[]${typeOf(schema.items)}` : (schema.type ?? 'Object'));
 
-/** Every type that may be written into a manifest. */
+/** Returns every kind that a manifest can use. */
 export function kindsOf(cluster: ObjectReader): Extract<Answer, { about: 'kinds' }> {
   const builtIn = kinds
     .map(({ group, version, kind }) => ({ apiVersion: group === '' ? version : `${group}/${version}`, kind }))

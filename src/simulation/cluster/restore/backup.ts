@@ -7,7 +7,7 @@ import type { Actor, Draw, Engine, Naming } from '../../engine/index.ts';
 import type { Assembly } from '../assembly/assembly.ts';
 import { FIRST_REVISION } from '../assembly/control-plane.ts';
 
-/** The backup out of which etcd's disk is filled before anything runs. */
+/** Writes the initial objects directly to etcd's disk, before any process runs. */
 export class Backup {
   private readonly naming: Naming;
   private readonly disk: EtcdDisk;
@@ -23,12 +23,12 @@ export class Backup {
     this.disk.store.revision = FIRST_REVISION;
   }
 
-  /** Chance for the name or uid of what is described so: another at every call. */
+  /** Returns a random source for the name or UID of the described object. Each call returns a different one. */
   chanceFor(about: string): Draw {
     return this.naming.next('cluster/running', about);
   }
 
-  /** True where each Pod's address is its own matter, false where they are given in turn. */
+  /** Whether pod addresses are derived for each pod, instead of being allocated in sequence. */
   get scatters(): boolean {
     return this.naming.way === 'asked';
   }
@@ -37,12 +37,12 @@ export class Backup {
     return generateUid(this.chanceFor(about));
   }
 
-  /** Gives the other members of etcd what the first one has. */
+  /** Copies the first etcd member's data to the other members. */
   spread(): void {
     for (const { machine } of this.others) EtcdDisk.of(machine).become(this.disk.snapshot());
   }
 
-  /** Writes an object. It and its metadata must belong to nobody else. */
+  /** Writes an object. This mutates its metadata, so neither the object nor the metadata may be shared. */
   put(key: string, object: KubeObject): void {
     this.disk.restore(key, object);
     if (this.freeze) deepFreeze(object);

@@ -14,10 +14,10 @@ import { regionLabel, zoneLabel } from '../assembly/zone-labels.ts';
 import type { Backup } from './backup.ts';
 import type { Patterns } from './patterns.ts';
 
-/** Nodes beyond so many different ones are patterned after the first. */
+/** The maximum number of node shapes to rehearse. Nodes of any further shape are copied from the first. */
 const MAX_SHAPES = 50;
 
-/** A node that is up: its object, and its machine as Pods need it. */
+/** A restored node: its object, and the parts of its machine that restoring pods needs. */
 export interface RunningNode {
   readonly name: string;
   readonly object: KubeObject;
@@ -28,11 +28,11 @@ export interface RunningNode {
   readonly podCidr: string;
 }
 
-/** What of a node is in its object beside names and numbers. */
+/** A node's shape is the part of its object that isn't a name or a number: its label keys and taints. */
 const shapeOf = ({ labels, taints }: NodeSpec): string =>
   JSON.stringify([Object.keys(labels ?? {}).sort((a, b) => (a < b ? -1 : 1)), taints ?? []]);
 
-/** One node of each shape. */
+/** Returns one node of each shape. */
 export function examplesOf(nodes: readonly NodeSpec[]): NodeSpec[] {
   const examples = new Map<string, NodeSpec>();
   for (const node of nodes)
@@ -40,7 +40,7 @@ export function examplesOf(nodes: readonly NodeSpec[]): NodeSpec[] {
   return [...examples.values()];
 }
 
-/** Puts nodes, one by one, into the backup and onto their machines. */
+/** Restores nodes one at a time, both in etcd and on their machines. */
 export class RunningNodes {
   private readonly networks: CidrSet;
   private readonly examples = new Map<string, ReturnType<Patterns['node']>>();
@@ -66,7 +66,10 @@ export class RunningNodes {
     for (const example of examplesOf(topology.nodes)) this.examples.set(shapeOf(example), patterns.node(example));
   }
 
-  /** Takes over a node of the control plane, which has its network already. Answers its object in a cluster of this size. */
+  /**
+   * Registers a control plane node, which may already have a pod CIDR. Returns its object, adjusted to this cluster's
+   * size.
+   */
   occupy(node: KubeObject): KubeObject {
     const { metadata, spec } = node;
     const podCidr: string = spec.podCIDR ?? this.networks.allocate(this.startFor(metadata.name!));
@@ -101,13 +104,15 @@ export class RunningNodes {
     };
   }
 
-  /** Where a cloud's routes carry packets, there is one to each node. */
+  /** Adds the cloud route to a node, if the cluster uses routes. */
   private lead({ name = '', uid = '' }: KubeObject['metadata'], destinationCidr: string): void {
     if (usesRoutes(this.topology))
       this.assembly.provider!.routes.restore({ name: uid, destinationCidr, targetNode: name });
   }
 
-  /** Hollow nodes have their networks in turn: nobody gives them any. */
+  /**
+   * Returns the index of a node's preferred pod CIDR. Hollow nodes have none, because theirs are assigned in sequence.
+   */
   private startFor(name: string): number | undefined {
     return this.topology.hollow ? undefined : networkStart(this.engine.naming, hostAddress(name));
   }
@@ -142,7 +147,7 @@ export class RunningNodes {
     };
   }
 
-  /** What another node has of its own, as this one has it: of the same name, and owned by it when it is owned. */
+  /** Copies another node's Lease or CSINode for this node, replacing its name, UID and owner. */
   private belonging(pattern: KubeObject, { metadata: { name, uid } }: KubeObject): KubeObject {
     const { ownerReferences, ...metadata } = pattern.metadata;
     const owners = ownerReferences && {
@@ -165,7 +170,7 @@ export class RunningNodes {
   }
 }
 
-/** A CSINode whose drivers know their node by that name. */
+/** Returns a CSINode whose drivers have this node ID. */
 function withNodeId(csiNode: KubeObject, nodeID: string): KubeObject {
   const drivers = (csiNode.spec.drivers ?? []).map((driver: object) => ({ ...driver, nodeID }));
   return { ...csiNode, spec: { ...csiNode.spec, drivers } };

@@ -2,7 +2,7 @@ import { formatMicroTime, formatTime, parseTime } from '../../apimachinery/time.
 
 const instant = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z$/;
 
-/** The same value with every instant in it moved into the past. What has none in it is shared, not copied. */
+/** Moves every timestamp in a value into the past. Parts without timestamps are shared, not copied. */
 export function earlier<T>(value: T, byUs: number): T {
   if (typeof value === 'string') return (instant.test(value) ? moved(value, byUs) : value) as T;
   if (typeof value !== 'object' || value === null) return value;

@@ -12,26 +12,26 @@ import type { Assembly } from '../assembly/assembly.ts';
 import { earlier } from './past.ts';
 import { placeOf } from './rehearsal.ts';
 
-/** One Pod of a workload that came up, and what belongs to it. */
+/** A workload's objects from the rehearsal, where it ran with one pod. */
 export interface Pattern {
   readonly workload: RunningWorkload;
   readonly deployment: KubeObject;
   readonly set: KubeObject;
-  /** Absent: the Pod did not become Ready. */
+  /** Undefined if the pod didn't become Ready. */
   readonly pod: KubeObject | undefined;
-  /** What the runtime has of the Pod, on that machine. */
+  /** The runtime's record of the pod on `machine`. */
   readonly record: PodRecord | undefined;
   readonly machine: Machine | undefined;
 }
 
-/** Reads what a rehearsal left, as things that are long past. */
+/** Reads the objects that a rehearsal created, with their timestamps moved into the past. */
 export class Patterns {
   private readonly store: MvccStore;
   private readonly assembly: Assembly;
   readonly agoUs: number;
   private readonly topology: Topology;
 
-  /** `agoUs` is how much earlier than in the rehearsal everything was. */
+  /** `agoUs` is how far the timestamps are moved. */
   constructor(assembly: Assembly, topology: Topology, agoUs: number) {
     this.assembly = assembly;
     this.topology = topology;
@@ -44,7 +44,10 @@ export class Patterns {
     return found && earlier(found, this.agoUs);
   }
 
-  /** What belongs to the cluster and to no workload or worker, by etcd key: namespaces, roles, accounts, the control plane's own Nodes. */
+  /**
+   * Yields the objects that belong to no workload or worker, such as namespaces, roles, ServiceAccounts and the control
+   * plane's Nodes, with their etcd keys.
+   */
   *common(): IterableIterator<readonly [key: string, object: KubeObject]> {
     const own = new Set(controlPlaneMachines(this.topology.controlPlane));
     const ofNodes = /^\/registry\/(minions|csinodes|leases\/kube-node-lease)\//;
@@ -55,7 +58,7 @@ export class Patterns {
     }
   }
 
-  /** The Node of one of the workers, its Lease, and what it knows of CSI drivers if there are any. */
+  /** Returns a worker's Node, its Lease, and its CSINode if it has one. */
   node({ name }: NodeSpec): {
     readonly node: KubeObject;
     readonly lease: KubeObject;

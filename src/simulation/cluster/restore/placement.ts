@@ -2,7 +2,10 @@ import type { RunningWorkload } from '../../../protocol/topology.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import { milliValue, value } from '../../apimachinery/quantity.ts';
 
-/** What the scheduler takes for Pods that ask for nothing. Source: kubernetes v1.32 pkg/scheduler/util/pod_resources.go. */
+/**
+ * The scheduler's defaults for pods without resource requests. Source: kubernetes v1.32
+ * pkg/scheduler/util/pod_resources.go.
+ */
 const DEFAULT_MILLICORES = 100;
 const DEFAULT_MEMORY_BYTES = 200 * 1_048_576;
 
@@ -13,7 +16,7 @@ interface Room {
   cpuLeft: number;
   memoryLeft: number;
   podsLeft: number;
-  /** The shares of cpu and memory in use, together; who has least comes first. */
+  /** The sum of the fractions of CPU and memory in use. The node with the lowest load is filled first. */
   load: number;
 }
 
@@ -24,10 +27,10 @@ interface Room {
  * rules.
  */
 export class Placement {
-  /** A heap: the first is the next. */
+  /** A min-heap, with the next node to use first. */
   private readonly rooms: Room[];
 
-  /** Nodes in the order in which equals are taken. Those with a taint that repels Pods are left out. */
+  /** Orders the nodes for breaking ties, and leaves out those with a taint that repels pods. */
   constructor(nodes: readonly KubeObject[]) {
     const order = throughZones(nodes).filter((index) => !repels(nodes[index]));
     this.rooms = order.map((index) => {
@@ -47,7 +50,7 @@ export class Placement {
 
   private readonly rank: ReadonlyMap<number, number>;
 
-  /** The node of each replica, by its index; fewer than wanted when they find no room. */
+  /** Returns the node index of each replica. The list is shorter than `replicas` if some don't fit. */
   place({ replicas, cpu, memory }: RunningWorkload): number[] {
     const asked = { cpu: milliValue(cpu), memory: value(memory) };
     const placed: number[] = [];
@@ -113,7 +116,7 @@ const fits = (room: Room, asked: { cpu: number; memory: number }): boolean =>
 const repels = (node: KubeObject): boolean =>
   (node.spec?.taints ?? []).some(({ effect }: { effect: string }) => effect !== 'PreferNoSchedule');
 
-/** The indexes of nodes, one of each zone in turn. */
+/** Returns the nodes' indexes, taking one from each zone in rotation. */
 function throughZones(nodes: readonly KubeObject[]): number[] {
   const zones = new Map<string, number[]>();
   nodes.forEach((node, index) => {

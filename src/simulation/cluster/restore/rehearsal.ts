@@ -9,19 +9,19 @@ import { Supervisor } from '../assembly/supervisor.ts';
 
 const SECOND_US = 1_000_000;
 const SLICE_EVENTS = 500;
-/** By then nodes are Ready and have their networks. */
+/** By this time, the nodes are Ready and have pod CIDRs. */
 const SETTLED_US = 30 * SECOND_US;
-/** An image that is not up by then does not run. */
+/** A workload that isn't Ready by this time is treated as unable to run. */
 const PATIENCE_US = 600 * SECOND_US;
-/** A node's network has 253 addresses. */
+/** A node's pod CIDR has 253 addresses. */
 const PODS_PER_STAGE = 200;
 
-/** How a workload is known in etcd. */
+/** Returns a workload's `namespace/name`. */
 export const placeOf = ({ namespace = 'default', name }: RunningWorkload): string => `${namespace}/${name}`;
 
 /**
- * A small cluster like the one that is wanted, in which each workload has come up with one Pod: what the simulation made there is the pattern
- * for all others. Steps do a bounded piece of work and yield 0; the value is the cluster as it stands at the end.
+ * Runs a small version of the cluster with one pod for each workload. The objects that it creates are the templates for
+ * the full cluster. Each step does a bounded amount of work and yields 0. Returns the small cluster.
  */
 export function* rehearse(
   { seed, naming }: Engine,
@@ -31,7 +31,7 @@ export function* rehearse(
   const engine = new Engine({ seed: `${seed}/rehearsal`, naming: naming.way, traceCapacity: 1_024 });
   const workloads = topology.running ?? [];
   const nodes = [...examples, ...stages(workloads.length, topology)];
-  // Several control planes are nodes of the cluster too, and they cannot share an etcd that is on one of them.
+  // Several control plane machines can't share an etcd that runs on one of them, so they keep their etcd members.
   const controlPlane =
     topology.controlPlane.replicas === 3
       ? topology.controlPlane
@@ -48,12 +48,12 @@ export function* rehearse(
   return { assembly, endUs: engine.nowUs };
 }
 
-/** Nothing of the real cluster is done yet. */
+/** Yields 0 because the rehearsal doesn't count as progress. */
 function* run(engine: Engine, untilUs: number): Generator<number, void, void> {
   while (!engine.runUntil(untilUs, SLICE_EVENTS)) yield 0;
 }
 
-/** Nodes with room for every workload at once. */
+/** Returns extra nodes that have room for all workloads. */
 function stages(workloads: number, { nodes }: Topology): NodeSpec[] {
   const zone = nodes[0]?.zone ?? 'stage';
   return Array.from({ length: Math.ceil(workloads / PODS_PER_STAGE) }, (_, i) => ({
@@ -77,7 +77,7 @@ function* create({ kubectl, apiserver }: Assembly, workloads: readonly RunningWo
     yield* client.resource(resources.deployments).create(deployment(workload) as never, { query });
 }
 
-/** As `kubectl create deployment` writes it. */
+/** Returns the Deployment that `kubectl create deployment` would create. */
 function deployment({ name, namespace = 'default', image, cpu, memory }: RunningWorkload): KubeObject {
   const labels = { app: name };
   const requests = { ...(cpu === undefined ? {} : { cpu }), ...(memory === undefined ? {} : { memory }) };
@@ -94,7 +94,10 @@ function deployment({ name, namespace = 'default', image, cpu, memory }: Running
   return { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name, namespace, labels }, spec };
 }
 
-/** The image's own name without repository and tag. Source: kubernetes v1.32 kubectl pkg/cmd/create/create_deployment.go, buildPodSpec. */
+/**
+ * Returns the image's name without its repository and tag. Source: kubernetes v1.32 kubectl
+ * pkg/cmd/create/create_deployment.go, buildPodSpec.
+ */
 function containerName(image: string): string {
   const [last] = image.slice(image.lastIndexOf('/') + 1).split(/[:@]/);
   return last.toLowerCase().replace(/[^a-z0-9-]/g, '') || 'app';

@@ -8,17 +8,18 @@ import { Placement } from './placement.ts';
 import { rehearse } from './rehearsal.ts';
 import { putSets, RunningPods } from './workloads.ts';
 
-/** For how long everything has been there. */
+/** The age of the restored objects. */
 const AGE_US = 90 * 24 * 3_600 * 1_000_000;
-/** How many nodes or Pods are made in one piece. */
+/** The number of nodes or pods that one step restores. */
 const PIECE = 100;
 
-/** What a node is in Pods, as far as the work of making it goes. */
+/** For progress reports: restoring a node takes as long as restoring this many pods. */
 const PODS_PER_NODE = 2;
 
 /**
- * Fills etcd's disk and the machines with what ran for months, as if the whole control plane were restored from a backup: nothing runs yet, and what
- * starts afterwards finds everything. Each step does a bounded piece of work and yields how much is done, below 1.
+ * Fills etcd's disk and the machines with workloads that have run for months, as if the control plane had been restored
+ * from a backup. The components start afterward and find everything in place. Each step does a bounded amount of work
+ * and yields the fraction done, which is below 1.
  */
 export function* restore(engine: Engine, assembly: Assembly, topology: Topology): Generator<number, void, void> {
   const rehearsal = yield* rehearse(engine, topology, examplesOf(topology.nodes));

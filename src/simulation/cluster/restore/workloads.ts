@@ -5,10 +5,10 @@ import type { Backup } from './backup.ts';
 import type { RunningNode } from './nodes.ts';
 import type { Pattern } from './patterns.ts';
 
-/** A Pod that runs, of which others are made. */
+/** A pattern whose pod became Ready, so that other pods can be copied from it. */
 type PodPattern = Pattern & { readonly pod: KubeObject; readonly record: object; readonly machine: object };
 
-/** Writes a Deployment and its ReplicaSet with `running` of the wanted replicas. */
+/** Writes a Deployment and its ReplicaSet, whose statuses report `running` replicas. */
 export function putSets(backup: Backup, { workload, deployment, set }: Pattern, running: number): void {
   const { name, namespace = 'default', replicas } = workload;
   const wanted = {
@@ -29,7 +29,7 @@ export function putSets(backup: Backup, { workload, deployment, set }: Pattern, 
 
 const counts = ['replicas', 'updatedReplicas', 'readyReplicas', 'availableReplicas', 'fullyLabeledReplicas'] as const;
 
-/** The status of one replica as that of many; undefined takes the numbers away, as a Deployment without any has it. */
+/** Sets the replica counts in a status. With undefined, it removes them, as in a Deployment without pods. */
 function counted(status: Record<string, unknown>, running: number | undefined): Record<string, unknown> {
   const next = { ...status };
   for (const field of counts) {
@@ -40,7 +40,7 @@ function counted(status: Record<string, unknown>, running: number | undefined): 
   return next;
 }
 
-/** Makes Pods of one workload. */
+/** Creates the pods of one workload. */
 export class RunningPods {
   private readonly names = new Set<string>();
   private readonly specs = new Map<RunningNode, object>();

@@ -24,7 +24,7 @@ export function etcdTools(cluster: Parameters<typeof etcdMembersOf>[0]): [string
   ];
 }
 
-/** Every member stops, finds the backup in the place of its data, and is started again by whoever starts it. */
+/** Stops every member and replaces its data with the backup. The supervisor or the kubelet then restarts it. */
 function restoreEtcd(members: readonly Actor[], backup: Backup): void {
   const [first, ...others] = members.map(({ machine }) => EtcdDisk.of(machine));
   for (const member of members) if (member.alive) member.crash();

@@ -5,7 +5,7 @@ import { Run } from '../run.ts';
 
 const S = 1_000_000;
 
-/** A run with a terminal, and everything that it showed. */
+/** A run with a terminal, and all of that terminal's output. */
 class Desk {
   readonly run = new Run(freshSession('one', defaultTopology), { freeze: true });
   readonly records: OutputRecord[] = [];
@@ -22,7 +22,7 @@ class Desk {
     return result;
   }
 
-  /** Types a line and lets time pass until the shell reads the next one. */
+  /** Types a line and runs until the shell reads the next one. */
   line(text: string, limitS = 60): CommandResult {
     let result: CommandResult | undefined;
     this.run.execute({ type: 'terminal', terminal: 't', input: `${text}\n` }, (one) => (result = one));
@@ -356,7 +356,7 @@ describe('completion', () => {
 });
 
 describe('a manifest', () => {
-  // The example of a canary needs the kinds of the Gateway API, and says so.
+  // The canary example says that it needs the Gateway API's kinds.
   const run = new Run(freshSession('one', { ...defaultTopology, gateway: true }));
   run.cluster.runUntil(30 * S);
   const problems = (manifest: string) => {

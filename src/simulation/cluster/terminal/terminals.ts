@@ -44,9 +44,9 @@ import { minikubeTool } from './minikube.ts';
 import { machineNetwork, usersNetwork } from './users-network.ts';
 import { writeFiles } from './write-files.ts';
 
-/** Of what a command printed, its answer holds so many characters. */
+/** The maximum length of stdout, and of stderr, in a command's result. */
 const MAX_ANSWER = 1_000_000;
-/** To ssh a connection is the way to a machine, and nobody's question. */
+/** ssh connections aren't offered as requests to follow. */
 const SSH = ':22';
 
 const teacherOnly = instant(({ words, err }) => {
@@ -54,22 +54,20 @@ const teacherOnly = instant(({ words, err }) => {
   return 1;
 });
 
-/** Who asks. What runs in terminals runs as `users/kubectl`. */
+/** What the terminals use of the cluster. Their commands run as the `users/kubectl` actor. */
 interface Callers {
   readonly kubectl: Actor;
-  /** A connection to an API server. */
+  /** Opens a connection to an API server. */
   readonly connect: () => () => Actor;
-  /** Where images come from, and where people push their own. */
   readonly registry: Actor;
-  /** Repositories under whose names images were made on the users' machine. */
+  /** The repositories of the images that were built on the user's machine. */
   readonly ownImages: Set<string>;
-  /** The machines of the run, and those by which users can come in. */
   readonly hosts: Assembly['hosts'];
   readonly visits: Assembly['visits'];
   readonly origins: Origins;
-  /** Receives what terminals show, in order. */
+  /** Receives the terminals' output, in order. */
   readonly onOutput: (record: OutputRecord) => void;
-  /** The cluster, for who sits at one of its machines. */
+  /** Returns the cluster, for the tools that run on its machines. */
   readonly cluster: () => Parameters<typeof machineTools>[0];
 }
 
@@ -80,15 +78,15 @@ interface Answering {
   stderr: string;
 }
 
-/** The terminals on the users' machine, and the files that they share. Made when something is typed for the first time. */
+/** The terminals on the user's machine, and the files that they share. They are created on first use. */
 export class Terminals {
   private readonly terminals = new Map<string, Terminal>();
   private readonly answering = new Map<string, Answering[]>();
   private readonly fetches = new Map<string, Fetches>();
   private files: Home | undefined;
-  /** The images of the users' machine. */
+  /** The images on the user's machine. */
   private images: ImageStore | undefined;
-  /** The mark of the command line that asked last: `watch` asks again and again with one cause. */
+  /** The trace mark of the latest kubectl line. It's reused when a command such as `watch` repeats that line. */
   private marked:
     { readonly line: string; readonly typed: number; readonly span: number; readonly by: Terminal } | undefined;
   private openBrowser: Browser | undefined;
@@ -119,7 +117,7 @@ export class Terminals {
     return this.openBrowser?.isRunning === true || [...this.terminals.values()].some((one) => one.runs(task));
   }
 
-  /** Says in the terminal whose command is behind a request that this one can be followed. */
+  /** Offers to follow a request, in the terminal whose command caused it. */
   private offer({ id: request, by, packet }: FollowedRequest): void {
     if (by === 'users' || packet?.asked.endsWith(SSH)) return;
     if (this.openBrowser?.isRunning) return this.show(BROWSER, 'request', '', { request });
@@ -131,7 +129,7 @@ export class Terminals {
       if (terminal.busy && (sender ?? terminal) === terminal) this.show(id, 'request', '', { request });
   }
 
-  /** Whether what happens now goes back to the command line that asked last. */
+  /** Whether the latest kubectl line caused the code that is running now. */
   private isBehind(): boolean {
     const { trace, span } = this.callers.kubectl.engine;
     return this.marked !== undefined && trace.chain(span).at(-1)?.id === this.marked.span;
@@ -154,7 +152,7 @@ export class Terminals {
     ));
   }
 
-  /** Takes what was typed; answers when the shell reads the next line. */
+  /** Sends input to a terminal. `onResult` is called when the shell reads the next line. */
   type(
     { terminal: id, input, columns, close, fetches }: TerminalCommand,
     onResult: (result: CommandResult) => void,
@@ -315,7 +313,7 @@ export class Terminals {
     });
   }
 
-  /** kubectl as a program of the shell. */
+  /** Runs kubectl as a shell command. */
   private *kubectl(call: ToolCall, own: Terminal, download: Downloader): Process<number> {
     const found = findKubeconfig(call, this.callers.cluster().assembly, `${HOME}/.kube/config`);
     if ('error' in found) return (call.err(`${found.error}\n`), 1);
@@ -362,7 +360,7 @@ export class Terminals {
     return new ClosableClient(kubectl, connect(), { user, userAgent: 'kubectl', qps: 50, burst: 300 });
   }
 
-  /** The span of the keystroke to which everything that follows is traced back. */
+  /** Returns the trace mark for a kubectl line, which is the cause of everything that follows from it. */
   private markFor({ words }: ToolCall, by: Terminal): number {
     const line = words
       .map((word) => (/^[\w@%+=:,./{}[\]*?-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`))
@@ -376,7 +374,10 @@ export class Terminals {
   }
 }
 
-/** Whether a command line reads its input to the end: for `-f -`, and with `-i` what comes through a pipe. All others leave it to who comes after them. */
+/**
+ * Whether kubectl reads all of its input, as it does for `-f -` and for `-i` with a pipe. Otherwise, the input is left
+ * for the next command.
+ */
 function readsInput(argv: readonly string[], isTerminal: boolean): boolean {
   const dashes = argv.indexOf('--');
   const own = dashes < 0 ? argv : argv.slice(0, dashes);

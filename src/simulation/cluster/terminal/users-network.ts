@@ -15,10 +15,13 @@ import { throttle } from '../policies/student-throttle.ts';
 
 type Reply = PacketAnswer | { readonly outcome: 'timeout' };
 
-/** --service-cluster-ip-range. */
+/** Matches the addresses in `SERVICE_SUBNET`. */
 const SERVICES = /^10\.(9[6-9]|10\d|11[01])\./;
 
-/** How programs in terminals reach servers: the cluster's machines at their addresses, Services' own addresses over a route that leads to the machines, as `minikube tunnel` makes it, and the Internet. */
+/**
+ * The network of the terminal's programs. They can reach the cluster's machines, the Internet, and cluster IPs through
+ * a route to the nodes like that of `minikube tunnel`.
+ */
 export function usersNetwork(
   { kubectl, visits, hosts }: Pick<Assembly, 'kubectl' | 'visits' | 'hosts'>,
   student?: string,
@@ -39,7 +42,7 @@ export function usersNetwork(
   return { actor: kubectl, request, hosts: names, nameServer: GATEWAY };
 }
 
-/** How they do so on one of the cluster's machines. */
+/** The network of programs that run on one of the cluster's machines. */
 export function machineNetwork(machine: Machine, users: ReturnType<typeof usersNetwork>) {
   const { engine } = users.actor;
   const request: ProgramIo['request'] = function* (ip, port, protocol, path, timeoutUs, secure, headers) {
@@ -51,7 +54,7 @@ export function machineNetwork(machine: Machine, users: ReturnType<typeof usersN
   return { ...users, request };
 }
 
-/** To a Service's own address by a machine that has rules for it. */
+/** Sends a packet to a cluster IP through a node, whose kube-proxy rules forward it. */
 function* tunnel({ actor, host }: Kernel, gate: Machine, packet: Packet, timeoutUs: number): Process<Reply> {
   const sent = { ...packet, source: host.address, forwarded: true };
   const to = runningKernel(gate)!.actor;

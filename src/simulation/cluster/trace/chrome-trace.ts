@@ -12,7 +12,7 @@ export interface TraceEvent {
   readonly dur?: number;
   readonly cat?: string;
   readonly id?: number;
-  /** A flow ends in the slice around it, not in the next one. */
+  /** Binds a flow's end to the enclosing slice instead of the next one. */
   readonly bp?: 'e';
   readonly s?: 't';
   readonly args?: Readonly<Record<string, unknown>>;
@@ -24,7 +24,7 @@ export interface ChromeTrace {
   readonly traceEvents: readonly TraceEvent[];
 }
 
-/** Numbers for machines and for the rows of their processes, given in the order in which they are first met. */
+/** Numbers the machines and the rows of their components, in order of first appearance. */
 class Places {
   readonly names: TraceEvent[] = [];
   private readonly processes = new Map<string, number>();
@@ -59,8 +59,9 @@ class Places {
 }
 
 /**
- * Spans as a trace: a process per machine, a thread per component (more where it did several things at once), a slice per piece of
- * work, a flow per message, an instant per reason, command and commit: names first, then all by time. `spans`: oldest first.
+ * Converts spans, given oldest first, to a trace. A machine becomes a process, a component a thread (or several, for
+ * concurrent work), a piece of work a slice, a message a flow, and a reason, command or commit an instant event. The
+ * names come first, and the other events follow in order of time.
  */
 export function chromeTrace(spans: readonly Span[], about: Readonly<Record<string, string>> = {}): ChromeTrace {
   const places = new Places();
@@ -77,10 +78,12 @@ export function chromeTrace(spans: readonly Span[], about: Readonly<Record<strin
   };
 }
 
-/** A slice before what happens in it, and the longer slice before the shorter: what reads a trace as it comes can nest them. */
+/**
+ * Orders a slice before its contents and a longer slice before a shorter one, so that a streaming reader can nest them.
+ */
 const byTime = (a: TraceEvent, b: TraceEvent): number => a.ts! - b.ts! || (b.dur ?? 0) - (a.dur ?? 0);
 
-/** Slices of no length would hold no flow. */
+/** A flow can't attach to a slice of zero length. */
 const durationOf = ({ fromUs, toUs }: WorkRecord): number => Math.max(1, toUs - fromUs);
 
 function sliceOf(work: WorkRecord, cause: Span | undefined, places: Places): TraceEvent {

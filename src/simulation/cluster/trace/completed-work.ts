@@ -7,8 +7,8 @@ const MOST_SPANS = 10_000;
 const WRITES = /^(create|update|patch|delete|etcd Txn)\b/;
 
 /**
- * What was written and decided in [fromUs, toUs], oldest first: no questions, no answers, no news, no packets, but for the objects of which the whole is
- * wanted.
+ * Returns the writes and decisions in [fromUs, toUs], oldest first. Reads, responses, watch events and packets are
+ * included only for the objects in `whole`.
  */
 export function completedWork(
   cluster: AssembledCluster,

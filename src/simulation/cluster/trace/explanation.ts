@@ -4,14 +4,14 @@ import { isMessage, type Span } from '../../engine/index.ts';
 import type { AssembledCluster } from '../assembly/cluster-parts.ts';
 import { workRecordsOf } from './work-records.ts';
 
-/** A picture of more than this is none. */
+/** A diagram with more spans than this is unreadable. */
 const MOST_SPANS = 1_200;
 
 type Explanation = Extract<Answer, { about: 'story' }>;
 
 /**
- * Everything that the first cause of a span led to, with the way from there to the span itself always among it. `more` is how many
- * spans were left away: the latest.
+ * Returns everything that a span's root cause led to, always including the path from the root to that span. `more` is
+ * the number of spans that were cut off at the end.
  */
 export function explain(cluster: AssembledCluster, id: number): Explanation {
   const { trace } = cluster.engine;
@@ -38,7 +38,9 @@ export function explain(cluster: AssembledCluster, id: number): Explanation {
   };
 }
 
-/** Where the requests among these spans were inside kube-apiserver, and until when, as far as its audit log still has them. */
+/**
+ * Returns the stages that these requests passed in kube-apiserver, with their times, if the audit log still has them.
+ */
 function stationsOf(cluster: AssembledCluster, spans: readonly Span[]): StationRecord[] {
   const { apiservers } = cluster.assembly;
   const servers = new Set(apiservers.map(({ id }) => id));

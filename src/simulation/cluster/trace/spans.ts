@@ -2,18 +2,18 @@ import { isMessage, type Span, type Trace } from '../../engine/index.ts';
 import type { AssembledCluster } from '../assembly/cluster-parts.ts';
 import { type ChromeTrace, chromeTrace } from './chrome-trace.ts';
 
-/** The newest so many: what opens such files opens no larger ones with pleasure. */
+/** Only the latest spans are exported, because trace viewers struggle with larger files. */
 const MOST_SPANS = 100_000;
 
 export const atOf = (span: Span): number => (isMessage(span) ? span.sentUs : span.atUs);
 
-/** What was said and decided in [fromUs, toUs], oldest first, as far as it is remembered. */
+/** Returns the spans in [fromUs, toUs] that the trace still has, oldest first. */
 export function spansBetween({ engine: { trace } }: AssembledCluster, fromUs: number, toUs: number): Span[] {
   const last = firstFrom(trace, toUs + 1);
   return trace.range(Math.max(firstFrom(trace, fromUs), last - MOST_SPANS), last);
 }
 
-/** The id of the first span at or after an instant: they are numbered as they come. */
+/** Returns the ID of the first span at or after a time. IDs increase with time. */
 function firstFrom(trace: Trace, us: number): number {
   let [low, high] = [trace.dropped + 1, trace.next];
   while (low < high) {

@@ -11,8 +11,9 @@ interface Draft {
 const keyOf = (span: number, actor: string): string => `${span}@${actor}`;
 
 /**
- * What actors did, as stretches of time: from a message's arrival until the last thing that it made its receiver say, or hear as an
- * answer to that. Works of one actor that overlap stand in different rows, from 0. Ordered by time. `spans`: oldest first.
+ * Converts spans, given oldest first, to periods of work in order of time. A period lasts from a message's arrival
+ * until the last message that its receiver sent because of it, or the response to that message. One actor's overlapping
+ * periods get different rows, numbered from 0.
  */
 export function workRecordsOf(spans: readonly Span[]): WorkRecord[] {
   const drafts = new Map<string, Draft>();
@@ -40,7 +41,7 @@ export function workRecordsOf(spans: readonly Span[]): WorkRecord[] {
 const answers = (answer: MessageSpan, asked: MessageSpan): boolean =>
   answer.from === asked.to && answer.to === asked.from && answer.kind !== 'watch';
 
-/** The lowest row of its actor in which nothing else is going on. */
+/** Gives each period the lowest row of its actor that is free at that time. */
 function inRows(drafts: readonly Draft[]): WorkRecord[] {
   const busyUntilUs = new Map<string, number[]>();
   return drafts
