@@ -12,8 +12,8 @@ const KUBECONFIGS = ['etc/kubernetes/kubelet.conf', 'etc/kubernetes/bootstrap-ku
 const hostOf = (endpoint: string): string => endpoint.replace(/^https?:\/\//, '').replace(/:\d*$/, '');
 
 /**
- * How everybody finds an API server on bare machines: at the endpoint that stands in the kubeconfig of its machine, as kubeadm wrote it.
- * Differs: the control plane load balancer needs no setup, and it discovers added and removed API servers
+ * Finds the API server for a client on a bare machine, from the endpoint that kubeadm wrote to that machine's
+ * kubeconfig. Differs: the control plane load balancer needs no setup, and it discovers added and removed API servers
  * automatically.
  */
 export class ApiEndpoints {
@@ -27,7 +27,7 @@ export class ApiEndpoints {
     this.hosts = hosts;
     this.kubeadmComponents = kubeadmComponents;
     this.balancer = balancer;
-    kubeadmComponents.nowhere = () => this.gate;
+    kubeadmComponents.nowhere = () => this.balancerActor;
   }
 
   /** Connects a process to its cluster's API server. Call the returned function for every request. */
@@ -47,7 +47,7 @@ export class ApiEndpoints {
     const host = hostOf(endpoint);
     if (this.isBalancer(host)) return this.balancer.connect(client);
     // An unknown address must refuse connections, which is what the unconfigured load balancer does.
-    return () => this.serverOn(host) ?? this.gate;
+    return () => this.serverOn(host) ?? this.balancerActor;
   }
 
   /** Whether the endpoint names the load balancer or a machine that can run an API server. */
@@ -58,7 +58,7 @@ export class ApiEndpoints {
 
   /** Updates the load balancer's list of API servers, if the cluster's endpoint is the load balancer. */
   refresh(): void {
-    const { kubeadmComponents, balancer, gate } = this;
+    const { kubeadmComponents, balancer, balancerActor } = this;
     if (!this.isBalancer(hostOf(this.endpoint))) return;
     const servers = [...kubeadmComponents.controlPlanes].flatMap(({ actors }) =>
       actors.filter(({ component }) => component === 'kube-apiserver'),
@@ -67,13 +67,13 @@ export class ApiEndpoints {
       return;
     for (const server of balancer.servers) server.lingering = undefined;
     balancer.standBefore(servers);
-    kubeadmComponents.enter(gate, new Map());
-    gate.crash();
-    if (servers.length > 0) gate.start();
+    kubeadmComponents.enter(balancerActor, new Map());
+    balancerActor.crash();
+    if (servers.length > 0) balancerActor.start();
   }
 
   /** The load balancer's process. */
-  private get gate(): Actor {
+  private get balancerActor(): Actor {
     return this.hosts.get('outside')!.actors.find(({ component }) => component === BALANCER)!;
   }
 

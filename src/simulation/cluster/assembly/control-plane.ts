@@ -15,8 +15,8 @@ import { controllerManagerSettings, electionSettings, schedulerSettings } from '
 import { zonesOf } from './zone-labels.ts';
 
 /**
- * Bringing a real cluster up takes about as many writes that nobody sees here: flow schemas, add-ons, certificates, heartbeats.
- * Differs: resourceVersions in a new cluster start at 1,000.
+ * Starting a real cluster takes about this many writes that aren't simulated, such as flow schemas, add-ons,
+ * certificates and heartbeats. Differs: resourceVersions in a new cluster start at 1,000.
  */
 export const FIRST_REVISION = 1_000;
 
@@ -38,7 +38,7 @@ export interface ControlPlaneContext {
 export const CONTROL_PLANE_SIZE = { cpu: '4', memory: '8Gi' } as const;
 
 /**
- * The processes of each machine of the control plane, from its zone on in all zones.
+ * Adds the control plane machines, spread over the zones starting with the control plane's. Returns each one's actors.
  * Differs: control plane components are supervised processes, not static pods. With three control plane nodes, etcd has
  * three or five members on separate machines (kubeadm's external etcd topology, not the stacked one).
  */

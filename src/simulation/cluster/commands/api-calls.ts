@@ -26,7 +26,7 @@ export interface Callers {
   readonly connect: () => () => Actor;
 }
 
-const deaf: ApiSink = { onAnswer: () => {}, onEvent: () => {}, onEnd: () => {} };
+const noSink: ApiSink = { onAnswer: () => {}, onEvent: () => {}, onEnd: () => {} };
 const TIMEOUT_US = 60_000_000;
 
 /**
@@ -57,7 +57,7 @@ export class ApiCalls {
     const { kubectl } = this.callers;
     const { engine } = kubectl;
     const outer = engine.span;
-    const sink = this.sinks.get(call) ?? deaf;
+    const sink = this.sinks.get(call) ?? noSink;
     this.sinks.delete(call);
     this.open.set(call, undefined);
     engine.span = isWrite(request)
@@ -69,7 +69,7 @@ export class ApiCalls {
   }
 
   /** Sends the client's input over an open connection. `null` ends the input. */
-  say(call: number, data: string | null): void {
+  sendInput(call: number, data: string | null): void {
     this.open.get(call)?.tell('request', 'input', '', data);
   }
 

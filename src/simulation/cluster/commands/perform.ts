@@ -35,7 +35,7 @@ export function perform(
   actor = 'users/you',
 ): void {
   if (command.type === 'api') return cluster.calls.place(command);
-  if (command.type === 'input') return cluster.calls.say(command.call, command.data);
+  if (command.type === 'input') return cluster.calls.sendInput(command.call, command.data);
   if (command.type === 'hang-up') return cluster.calls.hangUp(command.call);
   if (command.type === 'terminal') return cluster.terminals.of(command.as).type(command, onResult);
   if (command.type === 'editor') return onResult(cluster.terminals.of(command.as).edited(command));

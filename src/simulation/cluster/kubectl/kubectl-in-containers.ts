@@ -8,8 +8,9 @@ import { runKubectl } from './run-kubectl.ts';
 const ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount';
 
 /**
- * kubectl as a program of a container: as the ServiceAccount whose token lies there, and in its namespace; or as its kubeconfig says, where somebody mounted one.
- * Differs: kubectl in a container connects to the API server directly, not through the `kubernetes` Service.
+ * Runs kubectl in a container. It uses the container's kubeconfig if there is one, and otherwise the mounted
+ * ServiceAccount token and its namespace. Differs: kubectl in a container connects to the API server directly, not
+ * through the `kubernetes` Service.
  */
 export function* kubectlInContainer(
   connect: () => () => Actor,

@@ -1,7 +1,7 @@
 import type { WireChange } from '../../../protocol/index.ts';
 
 /** The number of recent changes that are always reported individually. */
-const TOLD = 100_000;
+const MAX_UNMERGED = 100_000;
 
 /** Changes in order of time. Up to `sinceUs`, they are merged into one change for each record. */
 export interface Backlog {
@@ -17,18 +17,18 @@ export class Changes {
   private recent: WireChange[] = [];
   private readonly outcome = new Map<string, WireChange>();
   /** The records that were created since the last take. If one is also deleted, neither change is reported. */
-  private readonly newborn = new Set<string>();
+  private readonly created = new Set<string>();
   private sinceUs: number | undefined;
-  private readonly told: number;
+  private readonly maxUnmerged: number;
 
-  constructor(told = TOLD) {
-    this.told = told;
+  constructor(maxUnmerged = MAX_UNMERGED) {
+    this.maxUnmerged = maxUnmerged;
   }
 
-  add(change: WireChange, isBorn = false): void {
+  add(change: WireChange, isCreated = false): void {
     this.recent.push(change);
-    if (isBorn) this.newborn.add(addressOf(change));
-    if (this.recent.length >= 2 * this.told) this.fold();
+    if (isCreated) this.created.add(addressOf(change));
+    if (this.recent.length >= 2 * this.maxUnmerged) this.fold();
   }
 
   take(): Backlog {
@@ -41,17 +41,17 @@ export class Changes {
   clear(): void {
     this.recent = [];
     this.outcome.clear();
-    this.newborn.clear();
+    this.created.clear();
     this.sinceUs = undefined;
   }
 
   private fold(): void {
-    const old = this.recent.splice(0, this.recent.length - this.told);
+    const old = this.recent.splice(0, this.recent.length - this.maxUnmerged);
     for (const change of old) {
       const address = addressOf(change);
       // Deleting first keeps the map in the order of the latest change.
       this.outcome.delete(address);
-      if (change.after !== null || !this.newborn.delete(address)) this.outcome.set(address, change);
+      if (change.after !== null || !this.created.delete(address)) this.outcome.set(address, change);
     }
     this.sinceUs = old.at(-1)!.atUs;
   }

@@ -13,9 +13,9 @@ import { Packer } from './packer.ts';
 export class LargeClusterObserver {
   private readonly cluster: ObservedCluster;
   private readonly packer: Packer;
-  private readonly close: DetailFilter;
+  private readonly details: DetailFilter;
 
-  constructor(cluster: ObservedCluster, keys: Keys, tell: (key: string, object: KubeObject | null) => void) {
+  constructor(cluster: ObservedCluster, keys: Keys, send: (key: string, object: KubeObject | null) => void) {
     this.cluster = cluster;
     const find = (key: string): KubeObject | undefined => cluster.object(key);
     const below = (prefix: string): string[] => {
@@ -28,7 +28,7 @@ export class LargeClusterObserver {
         .kvs.map((kv) => keys.fromEtcd(kv.key)!.key);
     };
     this.packer = new Packer(find);
-    this.close = new DetailFilter(this.packer, { find, below, tell });
+    this.details = new DetailFilter(this.packer, { find, below, send });
     // The initial objects were written before the observer was attached.
     cluster.store.visitAt(cluster.store.revision, (kv) => {
       const found = keys.fromEtcd(kv.key);
@@ -41,12 +41,12 @@ export class LargeClusterObserver {
     const name = key.slice(resource.length + 1);
     if (resource === 'pods') this.packer.onPod(name, object, nowUs);
     else if (resource === 'nodes') this.packer.onNode(name, object, nowUs);
-    this.close.onWrite(key, resource, object);
+    this.details.onWrite(key, resource, object);
   }
 
   /** Sends an object again, because something that isn't stored in it has changed. */
-  retell(key: string): void {
-    this.close.retell(key);
+  resend(key: string): void {
+    this.details.resend(key);
   }
 
   onPower(name: string, zone: string, powered: boolean): void {
@@ -54,8 +54,8 @@ export class LargeClusterObserver {
   }
 
   /** Whether a process is sent to the page. A worker's processes are sent only while that node is inspected. */
-  tells({ machine }: Actor): boolean {
-    return this.cluster.assembly.hosts.get(machine.name)?.role !== 'worker' || this.close.machines.has(machine.name);
+  sends({ machine }: Actor): boolean {
+    return this.cluster.assembly.hosts.get(machine.name)?.role !== 'worker' || this.details.machines.has(machine.name);
   }
 
   /**
@@ -69,9 +69,9 @@ export class LargeClusterObserver {
 
   /** Replaces the set of inspected keys, and returns the actors that start or stop being sent. */
   look(keys: Look): readonly Actor[] {
-    const before = this.close.machines;
-    this.close.look(keys);
-    const after = this.close.machines;
+    const before = this.details.machines;
+    this.details.look(keys);
+    const after = this.details.machines;
     const changed = [...before]
       .filter((name) => !after.has(name))
       .concat([...after].filter((name) => !before.has(name)));
@@ -82,7 +82,7 @@ export class LargeClusterObserver {
   }
 
   take(): FleetBlock | undefined {
-    this.close.tellNews();
+    this.details.sendEvents();
     return this.packer.take(this.cluster.nowUs);
   }
 

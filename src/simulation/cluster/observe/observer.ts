@@ -82,7 +82,7 @@ export class Observer {
   private readonly links = new Map<string, string>();
   private readonly states = new Map<Actor, ActorState>();
   /** Set only for a large cluster. */
-  private readonly fleet: LargeClusterObserver | undefined;
+  private readonly largeCluster: LargeClusterObserver | undefined;
   /** The span of the write that is being processed. */
   private writing = 0;
   private readonly unhook: () => void;
@@ -90,10 +90,10 @@ export class Observer {
   constructor(cluster: ObservedCluster) {
     this.cluster = cluster;
     this.relevance = new Relevance(cluster.engine);
-    this.messages = new MessageBuffer(this.relevance, (actor) => this.fleet?.placeOf(actor) ?? actor);
+    this.messages = new MessageBuffer(this.relevance, (actor) => this.largeCluster?.placeOf(actor) ?? actor);
     this.waits = new Waits(cluster.topology.timings?.nodeMonitorGracePeriodMs);
     if (isFleet(cluster.topology))
-      this.fleet = new LargeClusterObserver(cluster, this.keys, (key, object) =>
+      this.largeCluster = new LargeClusterObserver(cluster, this.keys, (key, object) =>
         this.change(cluster.nowUs, 'objects', key, object && this.recordOf(key, object), this.writing),
       );
     cluster.engine.trace.onSpan = (span) => this.onSpan(span);
@@ -109,7 +109,7 @@ export class Observer {
   /** Returns everything since the previous call. The first call returns the whole cluster. */
   take(): Observation {
     this.readActors();
-    const fleet = this.fleet?.take();
+    const fleet = this.largeCluster?.take();
     const { marks, bookmarks, output, tallies } = this;
     this.marks = [];
     this.bookmarks = [];
@@ -139,15 +139,15 @@ export class Observer {
    */
   look(keys: Look): void {
     this.writing = 0;
-    for (const actor of this.fleet?.look(keys) ?? []) {
-      if (this.fleet!.tells(actor)) this.touched.add(actor);
+    for (const actor of this.largeCluster?.look(keys) ?? []) {
+      if (this.largeCluster!.sends(actor)) this.touched.add(actor);
       else this.change(this.cluster.nowUs, 'actors', actor.id, null, 0);
     }
   }
 
   /** Returns a large cluster's current pods and nodes, for a page that connects later. */
   wholeFleet(): readonly FleetBlock[] | undefined {
-    return this.fleet && [this.fleet.whole()];
+    return this.largeCluster && [this.largeCluster.whole()];
   }
 
   /** The messages in flight, without background traffic. */
@@ -166,7 +166,7 @@ export class Observer {
     this.bookmarks = [];
     this.output = [];
     this.tallies = [];
-    this.fleet?.forget();
+    this.largeCluster?.forget();
     for (const actor of this.cluster.assembly.actors.values()) this.touch(actor);
   }
 
@@ -197,7 +197,7 @@ export class Observer {
   }
 
   private touch(actor: Actor): void {
-    if (this.fleet?.tells(actor) !== false) this.touched.add(actor);
+    if (this.largeCluster?.sends(actor) !== false) this.touched.add(actor);
   }
 
   private onCommit(event: EtcdEvent, span: number, nowUs: number): void {
@@ -208,7 +208,7 @@ export class Observer {
     const object = event.type === 'put' ? (event.kv.value as KubeObject) : null;
     this.waits.onCommit(found.key, object ?? undefined, nowUs);
     this.pendingWork.onCommit(found.resource, found.key, object, event.kv.version === 1, nowUs);
-    if (this.fleet) return this.fleet.onWrite(found.key, found.resource, object);
+    if (this.largeCluster) return this.largeCluster.onWrite(found.key, found.resource, object);
     const after = object && this.recordOf(found.key, object);
     this.changes.add({ atUs: nowUs, table: 'objects', key: found.key, after, span }, event.kv.version === 1);
   }
@@ -236,7 +236,7 @@ export class Observer {
     if (this.waits.evictionOf(about) === before) return;
     this.writing = span.id;
     const object = this.cluster.object(about);
-    if (this.fleet) this.fleet.retell(about);
+    if (this.largeCluster) this.largeCluster.resend(about);
     else if (object && object.metadata.deletionTimestamp === undefined)
       this.change(span.atUs, 'objects', about, this.recordOf(about, object), span.id);
   }
@@ -310,7 +310,7 @@ export class Observer {
       const text = `${host.role} ${powered} ${filled.join()}`;
       if (this.machines.get(name) === text) continue;
       this.machines.set(name, text);
-      if (host.role !== 'outside') this.fleet?.onPower(name, zone, powered);
+      if (host.role !== 'outside') this.largeCluster?.onPower(name, zone, powered);
       const record: MachineRecord = {
         name,
         role: host.role,

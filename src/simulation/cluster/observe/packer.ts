@@ -52,15 +52,15 @@ export class Packer {
   private readonly podsByKey = new Map<string, PackedPod>();
   private readonly freeSlots: number[] = [];
   private slots = 0;
-  private readonly nobody: PackedNode = { name: '', zone: '', state: 0, cpu: 0, memory: 0, pods: [] };
-  private readonly nodeList: PackedNode[] = [this.nobody];
+  private readonly noNode: PackedNode = { name: '', zone: '', state: 0, cpu: 0, memory: 0, pods: [] };
+  private readonly nodeList: PackedNode[] = [this.noNode];
   private readonly nodeIndex = new Map<string, number>([['', 0]]);
   private readonly families: PodFamily[] = [];
   private readonly familyIndex = new Map<string, number>();
   private rows = noRows();
   private births: string[] = [];
-  private toldNodes = 1;
-  private toldFamilies = 0;
+  private sentNodes = 1;
+  private sentFamilies = 0;
   private overflowed = false;
   private readonly find: Find;
 
@@ -91,10 +91,10 @@ export class Packer {
   onPod(key: string, object: KubeObject | null, atUs: number): void {
     const before = this.podsByKey.get(key);
     if (object === null) {
-      if (before) this.bury(before, atUs);
+      if (before) this.removePod(before, atUs);
       return;
     }
-    const pod = before ?? this.bear(key, object);
+    const pod = before ?? this.addPod(key, object);
     const node = this.indexOf(object.spec?.nodeName ?? '', '');
     const kind = pod.family * KINDS + podCode(object);
     const seat = Math.floor(pod.seat / SEATS) === node ? pod.seat : this.move(pod, node);
@@ -136,8 +136,8 @@ export class Packer {
   /** Returns the whole current state. */
   whole(nowUs: number): FleetBlock {
     this.forget();
-    this.toldNodes = 1;
-    this.toldFamilies = 0;
+    this.sentNodes = 1;
+    this.sentFamilies = 0;
     for (const node of this.nodeList.slice(1)) this.addNodeRow(node, nowUs);
     for (const { key, slot, seat, kind } of this.podsByKey.values()) {
       this.births.push(key);
@@ -153,15 +153,15 @@ export class Packer {
     this.rows = noRows();
     this.births = [];
     this.overflowed = false;
-    this.toldNodes = this.nodeList.length;
-    this.toldFamilies = this.families.length;
+    this.sentNodes = this.nodeList.length;
+    this.sentFamilies = this.families.length;
   }
 
   private block(whole: boolean, { pods, nodes }: ReturnType<typeof noRows>, births: readonly string[]): FleetBlock {
     return {
       whole,
-      newNodes: this.nodeList.slice(this.toldNodes).map(({ name, zone }) => ({ name, zone })),
-      newFamilies: this.families.slice(this.toldFamilies),
+      newNodes: this.nodeList.slice(this.sentNodes).map(({ name, zone }) => ({ name, zone })),
+      newFamilies: this.families.slice(this.sentFamilies),
       pods: {
         atUs: Float64Array.from(pods.atUs),
         slot: Uint32Array.from(pods.slot),
@@ -190,11 +190,11 @@ export class Packer {
 
   private changeNode(node: PackedNode, state: number, cpu: number, memory: number, atUs: number): void {
     if (
-      node === this.nobody ||
+      node === this.noNode ||
       (node.state === state &&
         node.cpu === cpu &&
         node.memory === memory &&
-        this.nodeIndex.get(node.name)! < this.toldNodes)
+        this.nodeIndex.get(node.name)! < this.sentNodes)
     )
       return;
     Object.assign(node, { state, cpu, memory });
@@ -220,7 +220,7 @@ export class Packer {
     pods.kind.push(kind);
   }
 
-  private bear(key: string, object: KubeObject): PackedPod {
+  private addPod(key: string, object: KubeObject): PackedPod {
     const slot = this.freeSlots.pop() ?? this.slots++;
     const pod: PackedPod = { key, slot, family: this.familyOf(object), seat: 0, kind: 0 };
     this.podsByKey.set(key, pod);
@@ -228,7 +228,7 @@ export class Packer {
     return pod;
   }
 
-  private bury(pod: PackedPod, atUs: number): void {
+  private removePod(pod: PackedPod, atUs: number): void {
     this.move(pod, 0);
     this.podsByKey.delete(pod.key);
     this.freeSlots.push(pod.slot);

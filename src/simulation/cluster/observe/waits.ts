@@ -58,8 +58,8 @@ function hasStartedStandIn({ metadata, status }: KubeObject): boolean {
 export class Waits {
   private readonly known = new Map<string, Upcoming>();
   /** When each node last renewed its Lease, oldest first. */
-  private readonly heard = new Map<string, number>();
-  private readonly givenUp = new Set<string>();
+  private readonly renewedUs = new Map<string, number>();
+  private readonly notReady = new Set<string>();
   private readonly graceUs: number;
 
   constructor(nodeMonitorGracePeriodMs = GRACE_MS) {
@@ -69,7 +69,7 @@ export class Waits {
   onReason({ method, about, atUs, params }: MarkSpan): void {
     const end = ends[method];
     if (end !== undefined) this.known.delete(`${end} ${about}`);
-    if (method === 'nodelifecycle.unknown') this.givenUp.add(about.slice(about.lastIndexOf('/') + 1));
+    if (method === 'nodelifecycle.unknown') this.notReady.add(about.slice(about.lastIndexOf('/') + 1));
     const begin = begins[method];
     if (!begin) return;
     const [key, value] = begin;
@@ -100,19 +100,19 @@ export class Waits {
       if (wait[0] > nowUs) found.push(wait);
       else this.known.delete(name);
     }
-    for (const [node, heardUs] of this.heard) {
-      if (nowUs - heardUs < MISSED_US) break;
-      if (!this.givenUp.has(node) && heardUs + this.graceUs > nowUs)
-        found.push([heardUs + this.graceUs, 'silence', `nodes/${node}`]);
+    for (const [node, lastUs] of this.renewedUs) {
+      if (nowUs - lastUs < MISSED_US) break;
+      if (!this.notReady.has(node) && lastUs + this.graceUs > nowUs)
+        found.push([lastUs + this.graceUs, 'silence', `nodes/${node}`]);
     }
     return found.sort((a, b) => a[0] - b[0]).slice(0, SHOWN);
   }
 
   private onLease(node: string, lease: KubeObject | undefined, nowUs: number): void {
     // Deleting first keeps the map ordered by the time of the last renewal.
-    this.heard.delete(node);
-    this.givenUp.delete(node);
-    if (lease) this.heard.set(node, nowUs);
+    this.renewedUs.delete(node);
+    this.notReady.delete(node);
+    if (lease) this.renewedUs.set(node, nowUs);
   }
 
   private forget(about: string): void {

@@ -113,7 +113,7 @@ export function liveOf(cluster: ObjectReader, manifest: string, student?: string
     for (const value of itemsOf(decoded.value)) {
       const object = liveObject(cluster, find, value as KubeObject, student);
       if (object && (!student || object.metadata.namespace === student))
-        live.push(toYaml(spokenOf(object, [value, lastApplied(object)])));
+        live.push(toYaml(pickFields(object, [value, lastApplied(object)])));
       wanted.push(toYaml(value));
     }
   }
@@ -169,7 +169,7 @@ function lastApplied({ metadata }: KubeObject): unknown {
 }
 
 /** Keeps the parts of `value` that one of `others` also has. List items are matched by name, or else by index. */
-function spokenOf(value: unknown, others: readonly unknown[]): unknown {
+function pickFields(value: unknown, others: readonly unknown[]): unknown {
   if (isMap(value)) {
     const maps = others.filter(isMap);
     if (maps.length === 0) return value;
@@ -177,7 +177,7 @@ function spokenOf(value: unknown, others: readonly unknown[]): unknown {
     return Object.fromEntries(
       kept.map(([key, one]) => [
         key,
-        spokenOf(
+        pickFields(
           one,
           maps.map((map) => map[key]),
         ),
@@ -187,7 +187,7 @@ function spokenOf(value: unknown, others: readonly unknown[]): unknown {
   if (!Array.isArray(value)) return value;
   const lists = others.filter(Array.isArray);
   return value.map((item: unknown, i) =>
-    spokenOf(
+    pickFields(
       item,
       lists.map((list: readonly unknown[]) =>
         isMap(item) && typeof item.name === 'string'

@@ -75,7 +75,7 @@ export class RunningNodes {
     const podCidr: string = spec.podCIDR ?? this.networks.allocate(this.startFor(metadata.name!));
     this.networks.occupy(podCidr);
     this.runtimeOf(this.assembly.hosts.get(metadata.name!)!, podCidr);
-    this.lead(metadata, podCidr);
+    this.addRoute(metadata, podCidr);
     return { ...node, metadata: { ...metadata, annotations: { ...metadata.annotations, [TTL_ANNOTATION]: this.ttl } } };
   }
 
@@ -85,14 +85,14 @@ export class RunningNodes {
     const pattern = this.examples.get(shapeOf(spec)) ?? this.examples.values().next().value!;
     const object = this.node(spec, podCidr, pattern.node);
     this.backup.put(`/registry/minions/${spec.name}`, object);
-    this.lead(object.metadata, podCidr);
-    const lease = this.belonging(pattern.lease, object);
+    this.addRoute(object.metadata, podCidr);
+    const lease = this.copyFor(pattern.lease, object);
     this.backup.put(`/registry/leases/kube-node-lease/${spec.name}`, {
       ...lease,
       spec: { ...lease.spec, holderIdentity: spec.name },
     });
     if (pattern.csi)
-      this.backup.put(`/registry/csinodes/${spec.name}`, withNodeId(this.belonging(pattern.csi, object), spec.name));
+      this.backup.put(`/registry/csinodes/${spec.name}`, withNodeId(this.copyFor(pattern.csi, object), spec.name));
     return {
       name: spec.name,
       object,
@@ -105,7 +105,7 @@ export class RunningNodes {
   }
 
   /** Adds the cloud route to a node, if the cluster uses routes. */
-  private lead({ name = '', uid = '' }: KubeObject['metadata'], destinationCidr: string): void {
+  private addRoute({ name = '', uid = '' }: KubeObject['metadata'], destinationCidr: string): void {
     if (usesRoutes(this.topology))
       this.assembly.provider!.routes.restore({ name: uid, destinationCidr, targetNode: name });
   }
@@ -148,7 +148,7 @@ export class RunningNodes {
   }
 
   /** Copies another node's Lease or CSINode for this node, replacing its name, UID and owner. */
-  private belonging(pattern: KubeObject, { metadata: { name, uid } }: KubeObject): KubeObject {
+  private copyFor(pattern: KubeObject, { metadata: { name, uid } }: KubeObject): KubeObject {
     const { ownerReferences, ...metadata } = pattern.metadata;
     const owners = ownerReferences && {
       ownerReferences: ownerReferences.map((owner) => ({ ...owner, name: name!, uid: uid! })),

@@ -21,10 +21,8 @@ interface Room {
 }
 
 /**
- * Puts Pods on nodes as a scheduler that saw them one by one would: each to the node that is used least, among equals through the zones in
- * turn.
- * Differs: pods that are already running when a session starts are placed by resource usage only. They have no affinity
- * rules.
+ * Places pods one at a time, each on the least used node. Ties go to the zones in rotation. Differs: pods that are
+ * already running when a session starts are placed by resource usage only. They have no affinity rules.
  */
 export class Placement {
   /** A min-heap, with the next node to use first. */

@@ -24,6 +24,6 @@ export function messagesAbout(
   const creates = `create ${key.slice(0, key.indexOf('/'))}`;
   // The response has the same method, but it comes after watchers have already been notified.
   const created = inOrder.findLastIndex(({ method, kind }) => method === creates && kind === 'request');
-  const told = inOrder.slice(Math.max(0, created), Math.max(0, created) + MOST_SPANS);
-  return { about: 'said', spans: told.map((span) => ({ ...span })), remembered: created >= 0 };
+  const history = inOrder.slice(Math.max(0, created), Math.max(0, created) + MOST_SPANS);
+  return { about: 'said', spans: history.map((span) => ({ ...span })), remembered: created >= 0 };
 }
