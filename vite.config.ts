@@ -12,7 +12,7 @@ import { buildSingleFile } from './scripts/single-file.ts';
 import { SINGLE_FILE } from './src/app/ui/single-file.ts';
 import { styleNonce } from './src/app/ui/style-nonce.ts';
 
-/** Of the page, its workers and its service worker together. */
+/** Collects the licenses of the packages in the page, its workers and its service worker. */
 const bundled = licences();
 
 const dist = join(import.meta.dirname, 'dist');
@@ -45,7 +45,10 @@ const policyMeta: Plugin = {
   ],
 };
 
-/** What makes a browser fetch the words of a language, once `first-script.ts` has taken it out of its template. */
+/**
+ * Returns a template with preload links for a language's text. The browser fetches them once `first-script.ts` takes
+ * them out of the template.
+ */
 function wordsOf(language: string, chunks: readonly Rolldown.OutputChunk[], html: string): string {
   const words = chunks.find(({ facadeModuleId }) => facadeModuleId?.endsWith(`/i18n/${language}/index.ts`))!;
   const files = [words.fileName, ...words.imports].filter((file) => !html.includes(file));
@@ -53,7 +56,10 @@ function wordsOf(language: string, chunks: readonly Rolldown.OutputChunk[], html
   return `<template id="words-${language}">${links.join('')}</template>`;
 }
 
-/** Puts `src/first-script.ts`, which says why, before the page's own scripts, waiting for nothing, and tells it where the worker is. */
+/**
+ * Inserts `src/first-script.ts` as an async script before the page's own scripts, and passes it the worker's URL. That
+ * file explains why.
+ */
 const simulationFirst: Plugin = {
   name: 'kubeglass:simulation-first',
   apply: 'build',
@@ -75,12 +81,15 @@ const simulationFirst: Plugin = {
   },
 };
 
-/** Has V8 compile these files beside the main thread while they come, and not function by function on it. To other engines it is a comment. */
+/**
+ * Tells V8 to compile these files in the background while they download, instead of function by function on the main
+ * thread. Other engines ignore the hint.
+ */
 const compileHints: Plugin = {
   name: 'kubeglass:compile-hints',
   apply: 'build',
   generateBundle: {
-    // It counts only as the first line, and Vite writes one of its own there.
+    // The hint works only on the first line, so add it after Vite has inserted its own first line.
     order: 'post',
     handler(_options, bundle) {
       for (const file of Object.values(bundle))
@@ -90,7 +99,7 @@ const compileHints: Plugin = {
   },
 };
 
-/** Files whose names carry a hash of their contents need no other mark. */
+/** Lists the built files. Those with a content hash in their name need no revision. */
 function builtFiles(folder: string): { readonly url: string; readonly revision: string | null }[] {
   const files = readdirSync(folder, { recursive: true, withFileTypes: true }).filter(
     (entry) => entry.isFile() && !/\.map$|^service-worker/.test(entry.name),
@@ -107,7 +116,10 @@ function builtFiles(folder: string): { readonly url: string; readonly revision: 
   });
 }
 
-/** How one plain script is built beside the page: not every browser takes a module for a service worker, nor every host lets other pages load one. */
+/**
+ * The build configuration for a classic script. Some browsers don't support module service workers, and some hosts
+ * don't allow other sites to load modules.
+ */
 function plainScript(entry: string, name: string, { define = {}, write = true } = {}): InlineConfig {
   return {
     configFile: false,
@@ -135,7 +147,7 @@ const scripts: Plugin = {
     const define = { BUILT_FILES: JSON.stringify(appFiles) };
     await build(plainScript('src/offline/service-worker.ts', 'service-worker.js', { define }));
     await build(plainScript('src/embed/main.ts', 'stage.js'));
-    // It says nothing but types, so it is its own declaration.
+    // This file contains only types, so it can serve as its own declaration file.
     copyFileSync('src/embed/stage.ts', join(dist, 'stage.d.ts'));
     bundled.write(join(dist, 'licences.txt'));
     const licenses = readFileSync(join(dist, 'licences.txt'), 'utf8');
@@ -144,7 +156,7 @@ const scripts: Plugin = {
   },
 };
 
-/** Modules of the protocol do nothing when they are loaded: what nobody uses of them, such as a check beside a type, is left out. */
+/** Protocol modules have no side effects, so unused exports, such as a validator next to a type, can be dropped. */
 const treeshake = { moduleSideEffects: [{ test: /\/src\/protocol\//, sideEffects: false }] };
 
 export default defineConfig({
@@ -174,7 +186,7 @@ export default defineConfig({
   },
   build: {
     sourcemap: false,
-    // A font or worker inlined as data: would fall to the policy above.
+    // The Content Security Policy would block a font or worker that is inlined as a data: URL.
     assetsInlineLimit: 0,
     rolldownOptions: {
       treeshake,

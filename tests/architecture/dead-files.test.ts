@@ -3,7 +3,10 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { importsOf, isTest, sourceFiles, sourceRoot } from './sources.ts';
 
-/** Where programs start: the page (which names its worker), its second window, the service worker, the element for other pages and the command line. */
+/**
+ * The entry points: the page (which references its worker), its second window, the service worker, the embed element
+ * and the command line.
+ */
 const entries = [
   'main.tsx',
   'notes.tsx',

@@ -58,7 +58,9 @@ test('no file needs itself by way of others', () => {
   expect(inCircles(edges)).toEqual([]);
 });
 
-/** What is left when all is taken away, again and again, that needs nothing more or that nothing needs. */
+/**
+ * Finds import cycles by repeatedly removing the files that import nothing or that nothing imports. Returns the rest.
+ */
 function inCircles(edges: ReadonlyMap<string, ReadonlySet<string>>): readonly string[] {
   const left = new Map(
     [...edges].map(([file, targets]) => [file, new Set([...targets].filter((to) => edges.has(to)))]),

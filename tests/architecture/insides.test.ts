@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { isTest, read, sourceFiles } from './sources.ts';
 
-/** Where a process says what it shows of its inside, and what it tells when it is asked. */
+/**
+ * Matches the assignments through which a component exposes its internal state (`inspect`) and its details on request.
+ */
 const SAYS = /\bself\.(inspect|details) = (.*)/g;
 
 test('what a component shows and tells has the type by which the page reads it', () => {

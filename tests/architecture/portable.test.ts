@@ -19,7 +19,7 @@ function filesWith(pattern: RegExp): string[] {
   return committed().filter((file) => pattern.test(readFileSync(join(repository, file), 'utf8')));
 }
 
-// Put together from halves, so that this file is not its own first finding.
+// Host names are built from parts so that this file doesn't match its own patterns.
 const host = (...labels: string[]) => new RegExp(labels.join('\\.'));
 
 test('no file names the host of a package registry', () => {

@@ -12,7 +12,7 @@ import type { ServerUsage } from './class-server.ts';
 import type { Figure } from './table.ts';
 
 const STUDENTS = 100;
-/** Students join, and later give each command, evenly spread over this time. */
+/** Each round of joins or commands is spread evenly over this time. */
 const ROUND_MS = 10_000;
 const LINES = ['kubectl create deployment web --image=nginx', 'kubectl get pods', 'kubectl get deployment web -o yaml'];
 

@@ -16,7 +16,7 @@ export function booted(topology: Topology): Cluster {
   return cluster;
 }
 
-/** CPU seconds from apply to the Deployment's own word that all replicas are ready. */
+/** Returns the CPU seconds from apply until every Deployment reports that all of its replicas are ready. */
 function rollOut(cluster: Cluster, deployments: number, replicas: number): number {
   const done = (name: string): boolean =>
     cluster.object(`deployments/default/${name}`)?.status?.readyReplicas === replicas;
@@ -32,8 +32,8 @@ function rollOut(cluster: Cluster, deployments: number, replicas: number): numbe
 }
 
 /**
- * The headline: 1,000 pods on 10 nodes, then 10,000 on 100, per pod. The first time is that of a process that has just
- * started and still compiles what it runs; the others are those of one that runs for a while, as a worker does.
+ * The main benchmark: 1,000 pods on 10 nodes, then the cost per pod for 10,000 on 100. The first run includes JIT
+ * compilation. The others measure a warm process, like a worker that has been running for a while.
  */
 export function deployments(): Figure[] {
   const times: number[] = [];
@@ -58,7 +58,7 @@ export function deployments(): Figure[] {
   ];
 }
 
-/** How much faster than real time a cluster goes in which nothing but heartbeats happens. */
+/** Measures how much faster than real time an idle cluster runs, with only heartbeats. */
 export function idle(): Figure {
   const cluster = booted(workers({ count: 100 }));
   const tenMinutes = (): number => cpuSeconds(() => cluster.runUntil(cluster.nowUs + 600 * SECOND_US));
@@ -71,14 +71,14 @@ export function idle(): Figure {
   };
 }
 
-/** 1,000 nodes and 30,000 pods. */
+/** Measures starting 1,000 nodes and 30,000 pods. */
 export function up(): Figure[] {
   const startMs = performance.now();
   const cluster = booted(workers({ count: 1_000, ...large }));
   const cpu = rollOut(cluster, 30, 1_000);
   const seconds = (performance.now() - startMs) / 1000;
   const heap = heapMegabytes();
-  // Asked for after the measurement, so that the cluster is still there while the heap is measured.
+  // Reading the cluster after the measurement keeps it from being garbage collected before then.
   const pods = cluster.objects('pods').length;
   return [
     { name: `1,000 nodes and ${pods.toLocaleString('en-US')} pods come up`, value: seconds, unit: 's', target: '≤ 60' },
@@ -87,7 +87,7 @@ export function up(): Figure[] {
   ];
 }
 
-/** A Deployment from nothing to 10,000 replicas and back, on 1,000 nodes. */
+/** Measures scaling a Deployment from 0 to 10,000 replicas and back, on 1,000 nodes. */
 export function scale(): Figure {
   const cluster = booted(workers({ count: 1_000, ...large }));
   cluster.execute({ type: 'apply', manifest: nginxDeployment(0, 'web') });

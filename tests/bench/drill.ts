@@ -13,7 +13,7 @@ import type { Figure } from './table.ts';
 
 const REPLICAS = 10;
 
-/** Deployments of ten replicas, each with a Service and a budget. */
+/** Generates Deployments of ten replicas, each with a Service and a PodDisruptionBudget. */
 function manifests(pods: number): ImportFile {
   const items = Array.from({ length: pods / REPLICAS }, (_, index) => {
     const [metadata, labels] = [{ name: `app-${index}` }, { app: `app-${index}` }];
@@ -79,7 +79,7 @@ function command(): Figure[] {
   ];
 }
 
-/** The whole command, and how the cost of each kind of failure grows in a cluster that is four times as large. */
+/** Measures the whole command, and how the cost of each kind of failure grows in a cluster four times as large. */
 export function drill(): Figure[] {
   const [small, large] = [generated(12, 250), generated(50, 1_000)];
   const failures: Failure[] = [

@@ -6,7 +6,7 @@ import type { Figure } from './table.ts';
 const DAY_US = 86_400_000_000;
 const PARTS = 4;
 
-/** Something to forget: pods that come and go. */
+/** Creates and deletes pods continuously, so that there is memory to release. */
 const cronJob = `apiVersion: batch/v1
 kind: CronJob
 metadata: {name: tick}
@@ -18,7 +18,7 @@ spec:
         spec: {restartPolicy: Never, containers: [{name: tick, image: busybox, command: [sh, -c, 'echo tick; sleep 5']}]}
 `;
 
-/** What a tab has in its memory, worker and page together but for what is drawn, while it runs as fast as it can for so many minutes. */
+/** Measures a tab's memory (worker and page, without rendering) while it runs at maximum speed for `minutes`. */
 export async function endurance(minutes: number): Promise<Figure[]> {
   const tab = await openTab();
   const { store } = tab;

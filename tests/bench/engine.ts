@@ -2,7 +2,7 @@ import { Actor, Engine, Machine } from '../../src/simulation/engine/index.ts';
 import { cpuSeconds } from './cpu.ts';
 import type { Figure } from './table.ts';
 
-/** Wake-ups of 5,000 periodic processes. */
+/** Measures the wake-up rate of 5,000 periodic processes. */
 export function wakeUps(): Figure {
   const engine = new Engine({ seed: 'bench' });
   const actor = new Actor(engine, new Machine('machine', 'zone'), 'actor', function* () {});

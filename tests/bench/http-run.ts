@@ -3,7 +3,7 @@ import { parseServeOptions } from '../../src/hosts/node/options.ts';
 import { startServer } from '../../src/hosts/node/server.ts';
 import '../../src/simulation/cluster/preload.ts';
 
-/** Measures the HTTP door over loopback, with its clients in a thread of their own; prints figures as JSON. Called by `http.ts`. */
+/** Measures the HTTP API over loopback, with the clients in a separate thread, and prints JSON. `http.ts` runs this. */
 const client = `
 const http = require('node:http');
 const { parentPort, workerData: { port } } = require('node:worker_threads');

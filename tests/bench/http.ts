@@ -3,7 +3,7 @@ import { Run } from '../../src/simulation/cluster/run.ts';
 import { freshSession, workers } from '../../src/protocol/index.ts';
 import type { Figure } from './table.ts';
 
-/** The HTTP door over loopback: see http-run.ts. */
+/** Measures the HTTP API over loopback. See http-run.ts. */
 export function http(): Figure[] {
   const { stdout, stderr, status } = spawnSync(process.execPath, ['scripts/run-ts.mjs', 'tests/bench/http-run.ts'], {
     encoding: 'utf8',
@@ -28,7 +28,7 @@ export function http(): Figure[] {
 
 const PODS = 1_000;
 
-/** `kubectl get pods -A` in the simulation: what it takes of the worker's time. */
+/** Measures how much of the worker's time the built-in `kubectl get pods -A` takes. */
 export function terminal(): Figure {
   const run = new Run(freshSession('bench', workers({ count: 20, hollow: true })));
   const { cluster } = run;

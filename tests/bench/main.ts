@@ -1,4 +1,5 @@
-// npm run bench [-- --json] [-- --only NAME] [-- --minutes N]: figures in one run, so that their ratios hold however busy the machine is.
+// npm run bench [-- --json] [-- --only NAME] [-- --minutes N]
+// All figures come from one run, so their ratios are comparable even on a busy machine.
 import { parseArgs } from 'node:util';
 import { servedClass } from './class.ts';
 import { deployments, idle, scale, up } from './cluster.ts';
@@ -43,7 +44,7 @@ const benches: Record<string, () => Figure | Figure[] | Promise<Figure[]>> = {
   fleet,
   world,
 };
-/** `npm run bench:browser`: what a person sees of it. */
+/** The benchmarks of `npm run bench:browser`, which measure what a user sees. */
 const inBrowser = ['download', 'startup', 'load', 'newcomer', 'page', 'middle', 'fleet', 'world', 'scrub'];
 
 function wanted(): { names: readonly string[]; json: boolean; minutes: number } {

@@ -3,7 +3,7 @@ import type { Figure } from './table.ts';
 
 type Measured = Readonly<Record<string, number>>;
 
-/** One measurement of the built page in a browser of its own: see scripts/bench-browser.mjs. */
+/** Runs one measurement of the built page in a new browser. See scripts/bench-browser.mjs. */
 function inBrowser<T = Measured>(what: string): T {
   const { stdout, stderr, status } = spawnSync(process.execPath, ['scripts/bench-browser.mjs', what], {
     encoding: 'utf8',
@@ -38,7 +38,7 @@ export function load(): Figure[] {
   ];
 }
 
-/** What somebody waits for in their first minutes. */
+/** Measures the delays that a new user sees in the first few minutes. */
 export function newcomer(): Figure[] {
   const measured = inBrowser('minutes');
   return [
@@ -74,7 +74,7 @@ interface Level {
   readonly interval: { readonly p50: number; readonly p95: number };
 }
 
-/** Panning and zooming over 5,000 nodes that a stand-in for the simulation tells of, level by level. */
+/** Measures panning and zooming at each level of detail, over 5,000 nodes from a mock simulation. */
 export function fleet(): Figure[] {
   const {
     nodes: _nodes,

@@ -6,7 +6,7 @@ import type { Figure } from './table.ts';
 
 const SECOND_US = 1_000_000;
 
-/** What a person might do within an hour: a service, a dead node, its return, an update. */
+/** A typical hour of use: create a Deployment and a Service, power a node off and on, and roll out an update. */
 const commands: readonly LoggedCommand[] = [
   { atUs: 30 * SECOND_US, command: { type: 'apply', manifest: nginxDeployment(10) } },
   { atUs: 40 * SECOND_US, command: { type: 'apply', manifest: nginxService } },
@@ -18,7 +18,7 @@ const commands: readonly LoggedCommand[] = [
   },
 ];
 
-/** Acting in the past replays the log up to there: the last instant of an hour costs most. */
+/** A command given in the past replays the log up to that time. This measures the worst case, the end of the hour. */
 export function fork(): Figure {
   const hour = (): number =>
     cpuSeconds(() => {

@@ -5,10 +5,10 @@ import type { Figure } from './table.ts';
 
 const SECOND_US = 1_000_000;
 const REPLICAS = 1_000;
-/** How often a page takes a frame, in virtual time at real speed. */
+/** The virtual time between a page's frames at 1×. */
 const FRAME_US = 100_000;
 
-/** The largest cluster that Kubernetes documents, with everything running, as a page's worker has it. */
+/** Measures the largest cluster that Kubernetes supports, with all pods running, set up as in a page's worker. */
 export function running(): Figure[] {
   const workloads = Array.from({ length: MAX_PODS / REPLICAS }, (_, i) => ({
     name: `web-${i}`,
@@ -56,7 +56,7 @@ function begun(session: ReturnType<typeof freshSession>): { run: Run; seconds: n
   return { run: made.run!, seconds, longestMs: longest.seconds * 1000 };
 }
 
-/** CPU seconds for so many seconds of virtual time, with a frame taken as often as a page does. */
+/** Returns the CPU seconds for `seconds` of virtual time, taking frames as often as a page does. */
 function play(run: Run, seconds: number): number {
   const { cluster, observer } = run;
   const endUs = cluster.nowUs + seconds * SECOND_US;
@@ -68,7 +68,7 @@ function play(run: Run, seconds: number): number {
   });
 }
 
-/** What the worker does between the command and the frame that tells of it. */
+/** Returns the worker's CPU ms between a power command and the frame that reports it. */
 function powerMs(run: Run, fault: 'power-off' | 'power-on'): number {
   let told = false;
   const seconds = cpuSeconds(() => {

@@ -4,7 +4,7 @@ import {
 } from '../../src/simulation/components/kube-scheduler/throughput.bench.ts';
 import type { Figure } from './table.ts';
 
-/** Scheduling cycles per CPU second with the default profile: plain pods, and how much harder constraints make it. */
+/** Measures scheduling cycles per CPU second with the default profile, for plain pods and for pods with constraints. */
 export function scheduler(): Figure[] {
   return [...ofSize(100, 10_000, '≥ 5,000'), ...ofSize(5_000, 5_000, '≥ 2,000')];
 }

@@ -20,7 +20,7 @@ const orders: readonly (readonly [number, SimulationCommand])[] = [
   [3_000, kubectl('scale deployment/web --replicas=3')],
 ];
 
-/** An hour of the default cluster as the page takes it in. */
+/** Builds the page's history of one hour of the default cluster. */
 function hour(): World {
   const run = new Run({ seed: 'bench', topology: defaultTopology });
   const world = new World();
@@ -33,7 +33,7 @@ function hour(): World {
   return world;
 }
 
-/** The slowest way through an hour that was: from end to end, and from anywhere to anywhere. */
+/** Measures the slowest seek in an hour of history, both from end to end and between points in the middle. */
 export function scrub(): Figure {
   const world = hour();
   let slowest = 0;

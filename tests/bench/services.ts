@@ -10,7 +10,7 @@ const CHANGES = 20;
 
 const wait = (cluster: Cluster, seconds: number): void => void cluster.runUntil(cluster.nowUs + seconds * SECOND_US);
 
-/** Runs the clock until the command has answered; throws when it was refused. */
+/** Executes a command and advances the clock until it finishes. Throws if it fails. */
 function carryOut(cluster: Cluster, command: SimulationCommand): void {
   let refusal: string | undefined;
   cluster.execute(command, ({ exitCode, stderr }) => (refusal = exitCode === 0 ? '' : stderr));
@@ -45,7 +45,10 @@ const policy: Numbered = (index, port) => ({
   spec: { podSelector: { matchLabels: { app: `app-${index}` } }, ingress: [{ ports: [{ port }] }] },
 });
 
-/** Answers what measures the CPU ms of changing one among `count`. Users ask meanwhile, so that every machine needs its rules after each change. */
+/**
+ * Returns a function that measures the CPU ms to change one of `count` objects. Traffic runs meanwhile, so that every
+ * node needs its rules again after each change.
+ */
 function among(count: number, numbered: Numbered): () => number {
   const cluster = shop({ networkPlugin: 'policy' });
   apply(
@@ -94,7 +97,7 @@ function ingress(): Figure {
   };
 }
 
-/** The ways into a cluster: many Services, many NetworkPolicies, and a crowd at an Ingress. */
+/** Measures networking with many Services, many NetworkPolicies, and heavy traffic through an Ingress. */
 export const doors = (): Figure[] => [
   ...changes('Services', service),
   ...changes('NetworkPolicies', policy),

@@ -1,9 +1,9 @@
-/** One measured figure with the target it is held against. */
+/** One measurement and its target. */
 export interface Figure {
   readonly name: string;
   readonly value: number;
   readonly unit: string;
-  /** What the project promised, in words. */
+  /** The project's performance target, as text. */
   readonly target: string;
 }
 

@@ -9,7 +9,7 @@ import { pageNames, pageText } from './page-runner.ts';
 const folder = join(import.meta.dirname);
 const SECOND = 1_000_000;
 
-/** Every object of every manifest in the golden pages. */
+/** Returns every object from the manifests in the golden transcripts. */
 function manifests(): object[] {
   const texts = pageNames(folder).flatMap((name) =>
     [...pageText(folder, name).matchAll(/<<EOF[^\n]*\n([\s\S]*?)\nEOF/g)].map((match) => match[1]),
@@ -84,7 +84,7 @@ function edited(object: object, edits: readonly Edit[]): unknown {
   return copy;
 }
 
-// What a client sends may be wrong in any way: it is refused or taken, and no process falls over.
+// A client can send anything. The request may be accepted or rejected, but no component may crash.
 test('20,000 damaged manifests break neither kubectl nor the control plane', () => {
   const objects = manifests();
   let cluster = new PageCluster(3, 'page');

@@ -12,7 +12,7 @@ const COMMAND_US = 150_000;
 /** A command that runs in virtual time. */
 export interface Running {
   exitCode: number | undefined;
-  /** Goes on until it is stopped: a watch. */
+  /** The command runs until it's stopped, as a watch does. */
   readonly endless: boolean;
   readonly deadlineUs: number;
 }
@@ -22,7 +22,9 @@ function writeFileIn(path: string, text: string): undefined {
   writeFileSync(path, text);
 }
 
-/** The world of a golden page: hollow nodes from node-0, no Node of the control plane, a fresh namespace. */
+/**
+ * The cluster for a golden transcript: hollow nodes numbered from node-0, no control plane Node, and a new namespace.
+ */
 export class PageCluster {
   readonly cluster: Cluster;
   private readonly namespace: string;
@@ -47,7 +49,7 @@ export class PageCluster {
     this.cluster.runUntil(this.nowUs + us);
   }
 
-  /** Starts a kubectl command line in a folder; `onOutput` hears what it prints. */
+  /** Starts a kubectl command line in the folder `cwd`. `onOutput` receives its output. */
   start(
     argv: readonly string[],
     cwd: string,
@@ -57,7 +59,7 @@ export class PageCluster {
     edit?: (text: string) => string,
     kubeconfig?: string,
   ): Running {
-    // A person and a process take their time: no two commands happen in the same instant.
+    // Typing a command and starting a process take time, so no two commands run at the same instant.
     this.advance(COMMAND_US);
     const { kubectl, apiserver } = this.cluster.assembly;
     kubectl.start();
@@ -84,7 +86,7 @@ export class PageCluster {
     return running;
   }
 
-  /** Runs a command to its end and answers what it printed. */
+  /** Runs a command to completion and returns its exit code and output. */
   now(argv: readonly string[]): { exitCode: number; output: string } {
     let output = '';
     const running = this.start(argv, '/', undefined, 0, (_stream, text) => (output += text));
@@ -92,7 +94,7 @@ export class PageCluster {
     return { exitCode: running.exitCode ?? 124, output };
   }
 
-  /** Until nothing but heartbeats was written for three seconds. */
+  /** Advances until only heartbeats have been written for three seconds. */
   settle(): void {
     const startUs = this.nowUs;
     for (let quietUs = 0; quietUs < 3 * SECOND;) {
@@ -117,7 +119,7 @@ export class PageCluster {
   }
 }
 
-/** What KUBE_EDITOR does to a text, by way of a file in `folder`. Undefined without an editor. */
+/** Returns a function that runs KUBE_EDITOR on a text, through a file in `folder`. Undefined if there is no editor. */
 export function editWith(editor: string | undefined, folder: string): ((text: string) => string) | undefined {
   if (editor === undefined) return undefined;
   return (text) => {
@@ -131,7 +133,7 @@ export function editWith(editor: string | undefined, folder: string): ((text: st
 const isWatch = (argv: readonly string[]): boolean =>
   argv[0] === 'get' && argv.some((word) => word === '-w' || word.startsWith('--watch'));
 
-/** Bytes that are no UTF-8 become U+DC80…U+DCFF, one each. */
+/** Reads a file. If it isn't valid UTF-8, each non-ASCII byte becomes a code unit from U+DC80 to U+DCFF. */
 function readText(path: string): string | undefined {
   if (!existsSync(path) || statSync(path).isDirectory()) return undefined;
   const bytes = readFileSync(path);

@@ -10,7 +10,7 @@ export interface StepResult {
   readonly got: string;
 }
 
-/** The pages in a folder and its subfolders, such as `basics/discovery.txt`, sorted. */
+/** Lists the transcripts in a folder and its subfolders, such as `basics/discovery.txt`, sorted. */
 export const pagesIn = (folder: string): string[] =>
   readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.txt'))
@@ -20,7 +20,7 @@ export const pagesIn = (folder: string): string[] =>
 export const matches = (name: string, words: readonly string[]): boolean =>
   words.length === 0 || words.some((word) => name.includes(word));
 
-/** A page passes if every step prints what was recorded. */
+/** A transcript passes if every step prints what was recorded. */
 export function pageResult(name: string, steps: readonly StepResult[]): CheckResult {
   const lines = steps
     .map((step) => ({ ...step, want: normalizeUnstable(`${step.want}\n`), got: normalizeUnstable(`${step.got}\n`) }))

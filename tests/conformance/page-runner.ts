@@ -13,7 +13,7 @@ import { ProcessGroup, SAMPLE_INTERVAL_MS } from './process-group.ts';
 
 const IDLE_SAMPLES = 3;
 
-/** Every golden page, such as `basics/discovery.txt`, sorted. `folder` is tests/conformance. */
+/** Lists every golden transcript, such as `basics/discovery.txt`, sorted. `folder` is tests/conformance. */
 export const pageNames = (folder: string): string[] => pagesIn(join(folder, 'golden/pages'));
 
 export const pageText = (folder: string, name: string): string =>
@@ -24,7 +24,7 @@ interface Waiting {
   readonly running: Running;
 }
 
-/** Runs a golden page once with the built-in kubectl. `folder` is tests/conformance. */
+/** Runs a golden transcript once with the built-in kubectl. `folder` is tests/conformance. */
 export async function checkPage(folder: string, name: string): Promise<CheckResult> {
   const runner = new PageRunner(folder);
   try {
@@ -36,7 +36,9 @@ export async function checkPage(folder: string, name: string): Promise<CheckResu
   }
 }
 
-/** Runs golden pages under bash, with a kubectl on the PATH that is ours and acts on a simulated cluster. */
+/**
+ * Runs golden transcripts under bash. The kubectl on the PATH is the built-in one, connected to a simulated cluster.
+ */
 export class PageRunner {
   private readonly home = mkdtempSync(join(tmpdir(), 'kubeglass-pages-'));
   private readonly work = join(this.home, 'work');
@@ -98,7 +100,7 @@ export class PageRunner {
     return results;
   }
 
-  /** Empty when it went well. */
+  /** Performs a directive. Returns an empty list on success, and a failed step otherwise. */
   private directive(text: string, line: number): StepResult[] {
     const [word, ...args] = text.split(/\s+/);
     try {
@@ -199,7 +201,7 @@ export class PageRunner {
     }
   }
 
-  /** The simulation broke: whoever waits is told, and the page goes on to fail. */
+  /** Reports a simulation crash to every waiting command, which makes the transcript fail. */
   private crash(error: unknown): void {
     this.pumping = false;
     for (const { socket } of this.waiting)
@@ -235,7 +237,7 @@ interface Request {
   readonly cwd: string;
   readonly stdin?: string;
   readonly timeoutSeconds: number;
-  /** KUBE_EDITOR. */
+  /** The value of KUBE_EDITOR. */
   readonly editor?: string;
 }
 

@@ -5,7 +5,7 @@ import { testSuite } from './suite-tests.ts';
 
 const folder = import.meta.dirname;
 
-// The pages run under bash: the pipes and loops in them are bash's.
+// The transcripts use bash pipes and loops.
 describe.skipIf(!existsSync('/bin/bash'))('recorded sessions of a real cluster, in process', () => {
   testSuite('pages', pageNames(folder), (name) => checkPage(folder, name), { concurrent: true });
 });

@@ -4,8 +4,9 @@ import { describe, expect, test } from 'vitest';
 import { runWords } from '../harness/container-script.ts';
 
 /**
- * What real shells answered: busybox 1.35 to `sh -c SCRIPT` (ash.txt) and bash 5.2 with busybox's tools to `bash -c SCRIPT` (bash.txt), in an empty folder
- * /tmp, with both outputs in one. A script ends at `----`, its answer at `====`.
+ * Output recorded from real shells: busybox 1.35 with `sh -c SCRIPT` (ash.txt), and bash 5.2 with busybox's tools with
+ * `bash -c SCRIPT` (bash.txt). Each ran in an empty /tmp, with stdout and stderr merged. A script ends at `----`, and
+ * its output ends at `====`.
  */
 const shells = [
   ['sh', 'busybox', 'ash.txt'],

@@ -12,7 +12,7 @@ const kubectl = (line: string): SimulationCommand => ({ type: 'kubectl', line })
 const apply = (manifest: string): SimulationCommand => ({ type: 'apply', manifest });
 const type = (line: string): SimulationCommand => ({ type: 'terminal', terminal: 'page', input: `${line}\n` });
 
-/** Gives the commands two at a time, so that the second one has to wait for what the first one loads. */
+/** Sends the commands two at a time, so that the second one has to wait for what the first one loads. */
 const scenario = (
   name: string,
   loads: readonly string[],

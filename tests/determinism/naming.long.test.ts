@@ -23,7 +23,7 @@ spec:
     spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
 `;
 
-/** What people do, and what then makes names by itself: a rollout, a Service on every node, volumes, a machine that dies. */
+/** Commands that cause names to be generated: a rollout, a NodePort Service, volumes and a node failure. */
 const lesson: Log = [
   [35 * SECOND, apply(nginxDeployment(5))],
   [36 * SECOND, apply(nginxService.replace('ports:', 'type: NodePort\n  ports:'))],
@@ -33,12 +33,15 @@ const lesson: Log = [
   [460 * SECOND, { type: 'kubectl', line: 'rollout restart deployment nginx-deployment' }],
 ];
 
-/** Without the death: how many pods it takes along depends on where the scheduler put them. */
+/** Omits the node failure, because the number of pods that it affects depends on where they were scheduled. */
 const calm = lesson.filter(([, { type }]) => type !== 'fault');
 
 const resources = ['nodes', 'pods', 'replicasets', 'services', 'persistentvolumeclaims', 'persistentvolumes'];
 
-/** Everything of these resources that was ever there but what is called `more`, with its uid, node, addresses, ports and container ids. */
+/**
+ * Returns every object of these resources that ever existed, except those named `more`, with its UID, node, addresses,
+ * ports and container IDs.
+ */
 function named(
   seed: string,
   more: Log,

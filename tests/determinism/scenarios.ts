@@ -2,7 +2,7 @@ import { defaultTopology, type SimulationCommand, type Topology, workers } from 
 import { Cluster } from '../../src/simulation/cluster/cluster.ts';
 import { nginxDeployment, nginxService } from '../harness/manifests.ts';
 
-/** A canonical run: what is done when, and how long it goes on. */
+/** A reference run: its commands with their times, and when it ends. */
 export interface Scenario {
   readonly name: string;
   readonly seed: string;
@@ -83,7 +83,7 @@ export const scenarios: readonly Scenario[] = [
   },
 ];
 
-/** Runs a scenario and answers its digest: `<trace hash> <state hash> <events>`. */
+/** Runs a scenario and returns its digest: `<trace hash> <state hash> <events>`. */
 export function digest(scenario: Scenario): string {
   const cluster = Cluster.create({ seed: scenario.seed, topology: scenario.topology });
   for (const [atUs, command] of scenario.commands) {

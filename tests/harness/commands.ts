@@ -11,7 +11,7 @@ import { trace } from './commands/trace.ts';
 import { traffic, users } from './commands/traffic.ts';
 import { why } from './commands/why.ts';
 
-/** Every word of the transcript language. */
+/** All commands that a transcript can use. */
 export const commands: readonly Command[] = [
   topology,
   kubectl,

@@ -8,26 +8,26 @@ import { runInContainer } from '../../src/simulation/userland/shell/container-sh
 export interface ScriptOptions {
   readonly image?: string;
   readonly env?: Readonly<Record<string, string>>;
-  /** Virtual seconds after which it is given up. */
+  /** The time limit in virtual seconds. */
   readonly limitS?: number;
-  /** When somebody sends SIGTERM. */
+  /** When to send SIGTERM, in virtual seconds. */
   readonly terminateAtS?: number;
-  /** Where it begins. Absent: `/`. */
+  /** The working directory. Defaults to `/`. */
   readonly folder?: string;
   readonly files?: Readonly<Record<string, string>>;
 }
 
 export interface ScriptResult {
-  /** -1: it still ran. */
+  /** The exit code, or -1 if the program was still running. */
   readonly code: number;
   readonly out: string;
   readonly seconds: number;
-  /** The most memory that it said to have taken. */
+  /** The peak memory usage that the program reported. */
   readonly memoryBytes: number;
   readonly files: ContainerFiles;
 }
 
-/** Runs words in a container that has nothing around it: no cluster, and a network in which only 10.0.0.2 answers, on port 80. */
+/** Runs a command in an isolated container. There is no cluster, and only 10.0.0.2:80 is reachable on the network. */
 export function runWords(words: readonly string[], options: ScriptOptions = {}): ScriptResult {
   const engine = new Engine({ seed: 'script' });
   const machine = new Machine('node', 'a');

@@ -1,4 +1,4 @@
-/** The doors of the real world that the simulation must never open. `what` names the replacement below the line. */
+/** The nondeterministic APIs that the simulation must never call. `what` names the replacement to use. */
 const doors: readonly { owner: object; name: string; what: string }[] = [
   { owner: Date, name: 'now', what: 'clock.nowUs' },
   { owner: Math, name: 'random', what: 'random.stream(name)' },
@@ -10,7 +10,10 @@ const doors: readonly { owner: object; name: string; what: string }[] = [
   { owner: globalThis, name: 'fetch', what: 'a message on the simulated network' },
 ];
 
-/** Runs `work` with real time and chance made to throw, for our code and for what it depends on. `work` is synchronous. */
+/**
+ * Runs the synchronous function `work` while real clocks, timers and randomness throw, both in our code and in its
+ * dependencies.
+ */
 export function withDeterminismGuard<T>(work: () => T): T {
   const saved = doors.map(({ owner, name }) => Object.getOwnPropertyDescriptor(owner, name));
   doors.forEach(({ owner, name, what }) =>

@@ -66,7 +66,9 @@ export class FakeBrowser {
   }
 }
 
-/** One page load in a tab. Its hosts answer only during `step` and `settle`. `store()` returns the newest page's. */
+/**
+ * One page load in a tab. Its hosts respond only during `step` and `settle`. `store()` returns the newest page's store.
+ */
 export class FakePage {
   readonly store: Store;
   readonly hosts: FakeHost[] = [];
@@ -120,7 +122,7 @@ export class FakePage {
     };
   }
 
-  /** Gives a command without waiting for it. */
+  /** Sends a command without waiting for its result. */
   run(line: string): void {
     this.store.act({ type: 'kubectl', line }).catch((error: unknown) => {
       if (!(error instanceof Interrupted)) throw error as Error;

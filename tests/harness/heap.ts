@@ -3,7 +3,7 @@ import { runInNewContext } from 'node:vm';
 
 let collect: (() => void) | undefined;
 
-/** Megabytes of the heap that are in use after everything that nobody reaches was collected. */
+/** Forces a garbage collection and returns the heap in use, in megabytes. */
 export function heapMegabytes(): number {
   if (!collect) {
     setFlagsFromString('--expose-gc');

@@ -7,7 +7,7 @@ import { readYaml, toYaml } from '../../src/yaml/index.ts';
 
 const context = { nowUs: 0, randomInt: () => 0 };
 
-/** The object a manifest says, with nothing added. */
+/** Parses a manifest without applying defaults. */
 export function written(manifest: string): KubeObject {
   return readYaml(manifest) as KubeObject;
 }
@@ -18,7 +18,7 @@ export function kindOf(object: { apiVersion: string; kind: string }): Kind {
   return kind;
 }
 
-/** The object of a manifest with its defaults, as it is when it comes to be validated. Frozen like everything from etcd. */
+/** Returns a manifest's object with its defaults, as validation sees it. It's frozen, like every object from etcd. */
 export function created(manifest: string): KubeObject {
   const object = written(manifest);
   const kind = kindOf(object);
@@ -26,13 +26,13 @@ export function created(manifest: string): KubeObject {
   return kind.strategy.prepareForCreate(kind.default({ ...object, metadata }), context);
 }
 
-/** What is wrong with a manifest that is to be created. */
+/** Returns the validation errors for creating a manifest's object. */
 export function errorsOf(manifest: string): string[] {
   const object = created(manifest);
   return kindOf(object).strategy.validate(object).map(errorText);
 }
 
-/** What is wrong with changing the created object of a manifest. */
+/** Creates a manifest's object and returns the validation errors for updating it with `change`. */
 export function updateErrorsOf(manifest: string, change: (object: KubeObject) => KubeObject): string[] {
   const first = created(manifest);
   const old = { ...first, metadata: { ...first.metadata, resourceVersion: '1', uid: 'u' } };
@@ -41,7 +41,7 @@ export function updateErrorsOf(manifest: string, change: (object: KubeObject) =>
   return kind.strategy.validateUpdate(changed, old).map(errorText);
 }
 
-/** `base` with the fields of `change`: maps are merged, anything else is replaced, null takes a field away. Both are YAML. */
+/** Merges `change` into `base`, both in YAML. Maps are merged, null removes a field, and other values are replaced. */
 export function changed(base: string, change: string): string {
   return toYaml(merge(readYaml(base), readYaml(change)));
 }
@@ -60,12 +60,12 @@ function isMap(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** What is wrong with a patch of the created object of a manifest. */
+/** Creates a manifest's object and returns the validation errors for patching it. */
 export function patchErrorsOf(manifest: string, patch: string): string[] {
   return updateErrorsOf(manifest, (object) => merge(object, readYaml(patch)) as KubeObject);
 }
 
-/** What the server warns of when a manifest is created. */
+/** Returns the API server's warnings for creating a manifest's object. */
 export function warningsOf(manifest: string): string[] {
   const object = created(manifest);
   return kindOf(object).strategy.warningsOnCreate?.(object) ?? [];

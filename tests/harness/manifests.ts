@@ -1,4 +1,4 @@
-/** The Deployment that Kubernetes' own documentation begins with. */
+/** The introductory Deployment example from the Kubernetes documentation. */
 export function nginxDeployment(replicas = 3, name = 'nginx-deployment', image = 'nginx:1.14.2'): string {
   return `apiVersion: apps/v1
 kind: Deployment
@@ -24,7 +24,7 @@ spec:
 `;
 }
 
-/** A Service in front of it. */
+/** A Service that selects the pods of `nginxDeployment`. */
 export const nginxService = `apiVersion: v1
 kind: Service
 metadata:

@@ -19,7 +19,7 @@ import {
 import { runProgram } from '../../src/simulation/userland/run.ts';
 import { imageRegistryProgram } from '../../src/simulation/outside/registry/program.ts';
 
-/** An answer of which the test says what it must be. */
+/** An untyped response. The test asserts its shape. */
 // eslint-disable-next-line @typescript-eslint/no-explicit-any
 export type Loose = any;
 
@@ -29,7 +29,7 @@ interface Watch {
   readonly selector: string;
 }
 
-/** Just enough of kube-apiserver for the node's components: store, patch, watch by one field. */
+/** A minimal kube-apiserver for node components. It stores and patches objects, and watches with one field selector. */
 export class FakeApi {
   readonly objects = new Map<string, KubeObject>();
   readonly requests: string[] = [];
@@ -63,7 +63,7 @@ export class FakeApi {
     return (function* () {})();
   };
 
-  /** Sends what happened since a revision, after the answer of the watch itself. */
+  /** Sends the events since a revision, after the watch's own response. */
   private *replay({ stream, resource, selector }: Watch, revision: number): Process<void> {
     for (const { resource: changed, event } of this.changes) {
       if (
@@ -93,7 +93,7 @@ export class FakeApi {
       .map((event) => `${event.type} ${event.reason}: ${event.message}${event.count > 1 ? ` (x${event.count})` : ''}`);
   }
 
-  /** Every status that a pod of the namespace `default` ever had. */
+  /** Returns every status that a pod in the `default` namespace has had. */
   history(name: string): Loose[] {
     return this.statuses.get(name) ?? [];
   }
@@ -233,7 +233,7 @@ export class NodeWorld {
     this.boot();
   }
 
-  /** Runs for so many virtual seconds. */
+  /** Advances virtual time by `seconds`. */
   run(seconds: number): void {
     this.engine.runUntil(this.engine.nowUs + Math.round(seconds * 1_000_000));
   }
@@ -258,7 +258,7 @@ export class NodeWorld {
     return this[component].inspect?.();
   }
 
-  /** Asks one of the daemons as its peers would, and answers what it says. */
+  /** Sends a request to one of the daemons, as another component would, and returns the reply. */
   ask(component: 'kubelet' | 'containerd', body: unknown, service: string = component): Loose {
     let answer: unknown;
     const asker = new Actor(this.engine, new Machine('asker', 'zone-a'), `asker-${this.engine.events}`, (self) =>

@@ -1,4 +1,4 @@
-/** One block of a page: comments, then commands, then what they answered. */
+/** One block of a transcript: comments, then commands, then their output. */
 export interface Block {
   readonly comment: readonly string[];
   /** The lines before `----`; a here-document's lines belong to the command above. */
@@ -9,8 +9,8 @@ export interface Block {
 const BORDER = '----';
 
 /**
- * Reads a page in the format of datadriven tests: blocks of `#` comments, command lines, `----` and the answer, which ends
- * at an empty line. An answer with empty lines inside stands between a double `----` and another.
+ * Parses a transcript in the datadriven test format. Each block has `#` comments, command lines, `----` and the output,
+ * which ends at an empty line. Output that contains empty lines is enclosed in two double `----` separators.
  */
 export function parsePage(text: string): Block[] {
   const lines = text.replace(/\r/g, '').split('\n');
@@ -49,7 +49,7 @@ function endOfLong(lines: readonly string[], from: number): number {
   return end;
 }
 
-/** Writes a page; the inverse of parsePage. */
+/** Formats a transcript. This is the inverse of `parsePage`. */
 export function formatPage(blocks: readonly Block[]): string {
   const texts = blocks.map(({ comment, input, answer }) => {
     const head = comment.join('\n').replace(/^\n+|\n+$/g, '');

@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../src/simulation/apimachinery/meta.ts';
 
-/** True when the pod's Ready condition is True and it is not going away. */
+/** Whether the pod's Ready condition is True and the pod isn't terminating. */
 export function isPodReady(pod: KubeObject): boolean {
   const conditions: readonly { type: string; status: string }[] = pod.status?.conditions ?? [];
   return (

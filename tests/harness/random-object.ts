@@ -30,7 +30,9 @@ const texts = [
 const integers = [0, 1, 2, -1, 80, 65_536, 600, 2_147_483_647];
 const quantities = ['0', '1', '-1', '500m', '1Gi', '1.5', '2Mi'];
 
-/** Any object of the types of a schema, sound or not: the same one for the same seed. Every chance is one in so many. */
+/**
+ * Generates random objects that have a schema's field types but may be invalid. The same seed gives the same objects.
+ */
 export class RandomObject {
   #state: number;
 
@@ -38,7 +40,7 @@ export class RandomObject {
     this.#state = (seed + 1) | 0;
   }
 
-  /** An integer from 0 to below `count`. */
+  /** Returns an integer in [0, count). */
   below(count: number): number {
     this.#state = (Math.imul(this.#state, 1_664_525) + 1_013_904_223) | 0;
     return (this.#state >>> 8) % count;

@@ -1,5 +1,7 @@
-// node scripts/run-ts.mjs tests/harness/replay.ts SESSION.json [EVENT]: replays a saved session in Node. Where it crashes, it says what was said and decided last.
-// With the number of an event it stops in the debugger before that one: node scripts/run-ts.mjs --inspect-brk tests/harness/replay.ts SESSION.json EVENT
+// Replays a saved session in Node.js. If it crashes, prints the last messages and decisions.
+// node scripts/run-ts.mjs tests/harness/replay.ts SESSION.json
+// To pause in the debugger just before an event, pass the event's number:
+// node scripts/run-ts.mjs --inspect-brk tests/harness/replay.ts SESSION.json EVENT
 import { readFileSync } from 'node:fs';
 import { parseSessionFile } from '../../src/protocol/index.ts';
 import { Run, SimulationCrash } from '../../src/simulation/cluster/run.ts';
@@ -13,7 +15,7 @@ const line = (span: Span): string =>
     ? `${span.sentUs} µs  ${span.from} → ${span.to}  ${span.method} ${span.about}`
     : `${span.atUs} µs  ${span.actor}  ${span.method} ${span.about}`;
 
-/** Stands in the debugger, if there is one, when `event` is the next to run. */
+/** Pauses in the debugger, if one is attached, just before `event` runs. */
 function stopBefore(engine: Engine, event: number): void {
   const { queue } = engine;
   const pop = queue.pop.bind(queue);

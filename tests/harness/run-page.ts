@@ -2,7 +2,7 @@ import { type Block, commandsOf, formatPage, parsePage } from './page.ts';
 import { commands } from './commands.ts';
 import { World } from './world.ts';
 
-/** Runs a page and answers it with the answers of today. `onWrite` is told of every object that is written meanwhile. */
+/** Runs a transcript and returns it with the current output. `onWrite` is called for every object that is written. */
 export function runPage(text: string, folder: string, onWrite?: World['onWrite']): string {
   const world = new World(folder);
   world.onWrite = onWrite;

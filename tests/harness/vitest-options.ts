@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import type { TestUserConfig } from 'vitest/config';
 import { simulationBundle } from './simulation-bundle.ts';
 
-/** Watch mode notices a change only in the modules that Vite loads, so it does without the bundle. */
+/** Watch mode only detects changes in modules that Vite loads, so it doesn't use the bundle. */
 const isWatching = !process.argv.includes('run');
 
 export const plugins = isWatching ? [] : [simulationBundle];

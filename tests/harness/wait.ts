@@ -2,7 +2,9 @@ import type { KubeObject } from '../../src/simulation/apimachinery/meta.ts';
 import type { Cluster } from '../../src/simulation/cluster/cluster.ts';
 import { isPodReady } from './pods.ts';
 
-/** Runs a cluster in steps of virtual time until `done` holds; throws with `what` when it did not within the limit. */
+/**
+ * Runs a cluster in steps of virtual time until `done` returns true. Throws an error that names `what` after `limitUs`.
+ */
 export function runUntilDone(
   cluster: Cluster,
   what: string,
@@ -17,12 +19,12 @@ export function runUntilDone(
   }
 }
 
-/** The number of ready pods, by their own word. */
+/** Counts the pods whose status is Ready. */
 export function readyPods(cluster: Cluster): number {
   return cluster.objects('pods').filter(isPodReady).length;
 }
 
-/** True when every Node says that it is ready. */
+/** Whether every expected Node exists and is Ready. */
 export function allNodesReady(cluster: Cluster): boolean {
   const nodes = cluster.objects('nodes');
   const expected =

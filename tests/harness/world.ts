@@ -7,12 +7,12 @@ import type { KubeObject } from '../../src/simulation/apimachinery/meta.ts';
 import { withDeterminismGuard } from './determinism-guard.ts';
 
 const SECOND = 1_000_000;
-/** How long a command may take in virtual time before the page gives up. */
+/** The timeout for one command, in virtual time. */
 const PATIENCE_US = 900 * SECOND;
 
-/** What a page acts on: one cluster, made by `topology` or at the first command that needs it. */
+/** The cluster that a transcript runs against. It's created by `topology`, or by the first command that needs it. */
 export class World {
-  /** Told of every object that is written. */
+  /** Called for every object that is written. */
   onWrite: ((object: KubeObject, nowUs: number) => void) | undefined;
   private made: Cluster | undefined;
   private readonly folder: string;
@@ -26,7 +26,7 @@ export class World {
     return (this.made ??= this.create(workers({ count: 3 }), 'page'));
   }
 
-  /** Builds a cluster and lets it come up: nodes Ready, controllers elected. */
+  /** Creates a cluster and runs it until the nodes are Ready and leader election has finished. */
   create(topology: Topology, seed: string): Cluster {
     this.made = withDeterminismGuard(() => Cluster.create({ seed, topology, freeze: true }));
     this.made.onCommit(({ type, kv }, _span, nowUs) => {
@@ -41,7 +41,7 @@ export class World {
     withDeterminismGuard(() => cluster.runUntil(cluster.nowUs + durationUs));
   }
 
-  /** Carries a command out and runs the clock until it has answered. */
+  /** Executes a command and advances the clock until it returns a result. */
   execute(command: SimulationCommand): CommandResult {
     const { cluster } = this;
     return withDeterminismGuard(() => {
@@ -53,14 +53,14 @@ export class World {
     });
   }
 
-  /** What kubectl prints for a line. Throws with its complaint when it fails. */
+  /** Returns the standard output of a kubectl command line. Throws with its standard error if it fails. */
   printed(line: string, stdin?: string): string {
     const { exitCode, stdout, stderr } = this.execute({ type: 'kubectl', line, stdin });
     if (exitCode !== 0) throw new Error(`${line}: ${stderr}`);
     return stdout;
   }
 
-  /** The text of a manifest beside the pages. */
+  /** Reads a file from the manifest folder. Returns undefined if it doesn't exist. */
   file(path: string): string | undefined {
     const full = join(this.folder, path);
     return existsSync(full) ? readFileSync(full, 'utf8') : undefined;

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 
-/** What people write into strings, and YAML might take for something else. */
+/** String fragments that YAML might parse as another type or as syntax. */
 const pieces = [
   ...['a', 'word', 'y', 'n', 'yes', 'No', 'on', 'OFF', 'true', '~', 'null', 'NaN', '.inf', '<<', '='],
   ...['0', '1', '0644', '0x1F', '0b11', '1e3', '1_000', '.5', '-1', '+1', '08', '1.10', '100000000000000000000'],
@@ -12,7 +12,9 @@ const pieces = [
   ...['lorem ipsum dolor sit amet', 'long-'.repeat(30)],
 ];
 
-/** Strings that look like numbers, dates, words and structure, with every kind of blank, sign and letter. */
+/**
+ * Strings that look like numbers, dates, keywords or YAML syntax, with all kinds of whitespace, symbols and letters.
+ */
 export const oddText = fc.oneof(
   { weight: 6, arbitrary: fc.array(fc.constantFrom(...pieces), { maxLength: 5 }).map((found) => found.join('')) },
   { weight: 1, arbitrary: fc.array(fc.constantFrom(...pieces), { maxLength: 40 }).map((found) => found.join('')) },
@@ -21,7 +23,7 @@ export const oddText = fc.oneof(
 
 const numbers = [0, 1, -1, 1.5, -0.25, 1e21, 1e-7, 123_456_789_012, 1_000_000, 1_234_567.5, Number.MAX_SAFE_INTEGER];
 
-/** Any JSON value, with such strings as keys too. */
+/** Any JSON value. Object keys come from `oddText` too. */
 export const oddValue: fc.Arbitrary<unknown> = fc.letrec<{ any: unknown }>((tie) => ({
   any: fc.oneof(
     { maxDepth: 4, withCrossShrink: true },

@@ -15,7 +15,7 @@ type Ask = Partial<ApiRequest> & Pick<ApiRequest, 'verb' | 'resource'>;
 
 const SECOND = 1_000_000;
 
-/** A whole cluster with RBAC, and somebody outside who asks its API server under any name. */
+/** A full cluster with RBAC, and an external client that can call its API server as any user. */
 export class AccessWorld {
   readonly cluster = Cluster.create({
     seed: 'access',
@@ -31,7 +31,7 @@ export class AccessWorld {
     this.cluster.runUntil(this.cluster.nowUs + seconds * SECOND);
   }
 
-  /** Asks as kubernetes-admin, or as the request says. */
+  /** Sends a request as `request.user`, which defaults to kubernetes-admin. */
   ask(request: Ask): ApiResponse<unknown> {
     const full = { group: '', version: 'v1', namespace: 'default', ...request };
     return this.run(this.client(request.user ?? 'kubernetes-admin').send<unknown>(full));

@@ -60,7 +60,7 @@ const starts: Record<Kind, (store: Store) => unknown> = {
   storm: (store) => store.start(stormOf(DAY)),
 };
 const kinds = Object.keys(starts) as Kind[];
-/** A storm is opened like a preset, so it becomes the user's own cluster and has no way back but the notice. */
+/** The Storm game opens like a preset, so it becomes the user's own cluster. Only the notice offers a way back. */
 const leavable = kinds.filter((kind) => kind !== 'storm');
 
 /** One page load with a real simulation. Like the guide, it runs a player while the activity is a lesson. */

@@ -8,7 +8,7 @@ const object = (apiVersion: string, kind: string, name: string, body: object = {
   ...body,
 });
 
-/** A quota whose controller has counted once. */
+/** Creates a ResourceQuota with its status filled in, as if the controller had synced it once. */
 function quota(
   world: ApiWorld,
   hard: Record<string, string>,

@@ -445,7 +445,8 @@ describe('names', () => {
     const drawn: string[] = Array.from({ length: 9 }, () => first.made(generated).metadata.name);
     expect(new Set(drawn).size).toBe(9);
     expect(drawn[0]).toMatch(/^gen-[bcdfghjklmnpqrstvwxz2456789]{5}$/);
-    // The same seed draws the same names again: seven of them are taken, then eight.
+    // The same seed generates the same names. Seven of them are already taken in the first case, and eight in the
+    // second.
     const seven = new ApiWorld('names');
     for (const name of drawn.slice(0, 7)) seven.made(configMap(name));
     expect(seven.made(generated).metadata.name).toBe(drawn[7]);

@@ -18,11 +18,11 @@ import {
 import { kinds } from '../../src/simulation/kinds/registry.ts';
 
 export type Ask = Partial<ApiRequest> & Pick<ApiRequest, 'verb' | 'resource'>;
-// Deliberately loose: a test reads what it wants to see.
+// This is deliberately untyped, so that a test can read any field.
 // eslint-disable-next-line @typescript-eslint/no-explicit-any
 export type Loose = any;
 
-/** etcd and kube-apiserver alone, and somebody to ask them: nothing happens that the test does not do. */
+/** Only etcd, kube-apiserver and a client. No controllers run, so only the test changes anything. */
 export class ApiWorld {
   readonly engine: Engine;
   readonly machine = new Machine('control-plane', 'zone-a');
@@ -90,7 +90,7 @@ export class ApiWorld {
     return result.value;
   }
 
-  /** Sends requests side by side and answers all answers. */
+  /** Sends requests concurrently and returns all responses. */
   together(requests: readonly Ask[]): ApiResponse<Loose>[] {
     const answers: ApiResponse<Loose>[] = [];
     const { client } = this;
@@ -115,7 +115,7 @@ export class ApiWorld {
     return this.ask({ verb: 'create', resource: kinds.find((one) => one.kind === kind)!.resource, body, ...more });
   }
 
-  /** Creates and throws when that is refused. */
+  /** Creates an object and returns it. Throws if the request fails. */
   made(body: object, more: Partial<Ask> = {}): Loose {
     const { code, body: answer } = this.create(body, more);
     if (code >= 400 || code === 0) throw new Error(JSON.stringify(answer));
@@ -134,7 +134,7 @@ export class ApiWorld {
     return this.ask({ verb: 'list', resource, query, ...more }).body;
   }
 
-  /** Opens a watch; what it says fills up as time passes. */
+  /** Opens a watch. The returned lists fill up as time advances. */
   watch(
     resource: string,
     query: ApiQuery = {},
@@ -156,14 +156,14 @@ export class ApiWorld {
     return { events, bodies, ended: () => over };
   }
 
-  /** Lets etcd forget everything but the present. */
+  /** Compacts etcd up to the current revision. */
   compact(): void {
     const { store } = EtcdDisk.of(this.machine);
     store.compact(store.revision);
   }
 }
 
-/** `403 Forbidden: pods "a" is forbidden: …` */
+/** Formats a Status response, such as `403 Forbidden: pods "a" is forbidden: …`. */
 export const words = ({ code, body }: ApiResponse<Loose>): string =>
   `${code} ${(body as Status).reason ?? ''}: ${(body as Status).message ?? ''}`;
 

@@ -34,7 +34,7 @@ test.each(controllers.filter(({ account }) => account !== '').map(({ account }) 
   'the controller %s has its role, bound to its account',
   (account) => {
     const name = `system:controller:${account}`;
-    // Two of them have rights in namespaces only.
+    // Two of the controllers have only a namespaced Role.
     expect((named('clusterroles', name) ?? named('roles', name))?.rules.length).toBeGreaterThan(0);
     expect((named('clusterrolebindings', name) ?? named('rolebindings', name))?.subjects).toEqual([
       { kind: 'ServiceAccount', name: account, namespace: 'kube-system' },

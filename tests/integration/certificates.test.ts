@@ -3,7 +3,7 @@ import type { ApiRequest } from '../../src/simulation/apimachinery/request.ts';
 import { readToken } from '../../src/simulation/apimachinery/jwt.ts';
 import { AccessWorld } from './access-world.ts';
 
-// Made by openssl, for /O=devs/O=ops/CN=jane, /O=system:nodes/CN=system:node:node-0 and /O=system:masters/CN=eve.
+// Generated with openssl for /O=devs/O=ops/CN=jane, /O=system:nodes/CN=system:node:node-0 and /O=system:masters/CN=eve.
 const jane =
   'LS0tLS1CRUdJTiBDRVJUSUZJQ0FURSBSRVFVRVNULS0tLS0KTUlIbk1JR09BZ0VBTUN3eERUQUxCZ05WQkFvTUJHUmxkbk14RERBS0JnTlZCQW9NQTI5d2N6RU5NQXNHQTFVRQpBd3dFYW1GdVpUQlpNQk1HQnlxR1NNNDlBZ0VHQ0NxR1NNNDlBd0VIQTBJQUJIZEFiYWxFSjFsZThBUForL0gwCnBEWGdRNUtFdjFORUpYUkVwQ2RlRUh0eWlBWlFKVnArYWlYWFNZMFZHVjdXSHZHOUw2WkFWck1ScmdmWmN2Z2sKcUh1Z0FEQUtCZ2dxaGtqT1BRUURBZ05JQURCRkFpQnFURU5WeUZrR0VLMXpSSVRFSXgzeXVFVEwwKzFuOG92dQpEN3RiR1ZLS3RRSWhBT0w3N3FaSUNLN0NqVFROSFN5eXQ3citlVUdscENRU0Fpc0lmTEQ1dStXdAotLS0tLUVORCBDRVJUSUZJQ0FURSBSRVFVRVNULS0tLS0K';
 const node =
@@ -123,7 +123,7 @@ describe('requests for certificates', () => {
   });
 
   test('of kubelets for themselves are approved without a person', () => {
-    // As kubeadm has it.
+    // kubeadm creates the same binding.
     const role = 'system:certificates.k8s.io:certificatesigningrequests:selfnodeclient';
     world.apply({
       apiVersion: 'rbac.authorization.k8s.io/v1',

@@ -92,7 +92,7 @@ class Sea extends ApiWorld {
     return this.ask({ verb: 'get', resource: 'customresourcedefinitions', name }).body;
   }
 
-  /** What discovery says of the group. */
+  /** Fetches a discovery document, by default the group's. */
   discovered(path = `/apis/${GROUP}`): Loose {
     const { engine, client, apiserver } = this;
     return this.run(
@@ -289,7 +289,7 @@ describe('objects', () => {
     expect(
       scaleOf({ verb: 'patch', contentType: 'application/merge-patch+json', body: { spec: { replicas: -1 } } }).code,
     ).toBe(422);
-    // Go leaves a zero out of what it sends.
+    // Go omits zero values when it serializes.
     expect(scaleOf({ verb: 'update', body: { metadata: { name: 'tub' }, spec: {} } }).body).toMatchObject({ spec: {} });
     expect(sea.boats({ verb: 'get', name: 'tub' }).body.spec.oars).toBe(0);
   });

@@ -9,7 +9,7 @@ const SECOND = 1_000_000;
 const STEP_S = 5;
 const LIMIT_S = 900;
 
-/** The terminal of the cluster that a first visit begins with. */
+/** A terminal on the default cluster that a first-time visitor gets. */
 class Class {
   private readonly run = new Run(shop, { freeze: true });
 
@@ -30,7 +30,7 @@ class Class {
     return result.stdout + result.stderr;
   }
 
-  /** Lets time pass until the line answers so. */
+  /** Repeats a command while advancing time, until its output matches `wanted`. */
   until(line: string, wanted: RegExp): void {
     let answer = this.type(line);
     for (let waitedS = 0; !wanted.test(answer) && waitedS < LIMIT_S; waitedS += STEP_S) {
@@ -49,7 +49,7 @@ const available = (name: string, count: number): Sign => [
 const events = (pod: string): string =>
   `kubectl get events --field-selector involvedObject.name=${pod} -o custom-columns=MESSAGE:.message`;
 
-/** What somebody types who wants to see that the first line of an example is true, in turn. */
+/** For each example, the commands that verify the claim in its first line, in order. */
 const signs: Readonly<Record<string, readonly Sign[]>> = {
   'deployment.yaml': [
     available('web', 3),
@@ -135,7 +135,7 @@ const refused: Readonly<Record<string, RegExp>> = {
   'broken-typo.yaml': /unknown field "spec\.replica"/,
 };
 
-/** What an example says has to be there first. */
+/** For each example that depends on another, the one that must be applied first. */
 const before: Readonly<Record<string, string>> = { 'canary.yaml': 'gateway-api.yaml' };
 
 test.each([...examples.keys()])('%s does what its first line says', (name) => {

@@ -15,7 +15,7 @@ test('a moment that the page has forgotten comes back by replay, and the present
   void store.act({ type: 'kubectl', line: 'create namespace blue' });
   await until(() => playback.getState().done === 1);
   await advance(60);
-  // As if the host had told only what the first 50 seconds came to.
+  // Act as if the host had sent only the net result of the first 50 seconds.
   world.append([{ atUs: now(), table: 'links', key: 'none', after: null, span: 0 }], true, 50 * SECOND_US);
   await advance(61);
   expect(playback.getState().earliestUs).toBe(50 * SECOND_US);

@@ -3,7 +3,7 @@ import { World } from '../../src/app/state/world.ts';
 import { type Topology, workers } from '../../src/protocol/index.ts';
 import { Run } from '../../src/simulation/cluster/run.ts';
 
-/** Bare machines, as the page sees them. */
+/** Machines without Kubernetes installed, and the page's view of them. */
 class Machines {
   readonly world = new World();
   readonly run: Run;
@@ -55,7 +55,7 @@ it('a cluster moves to machines that came later, and who looks on misses nothing
   expect(machines.world.object('configmaps/default/seen')).toBeDefined();
   expect(machines.governing).toEqual(['control-plane', 'later']);
 
-  // With the last of them the cluster is gone, and another begins wherever somebody wants it.
+  // Resetting the last one removes the cluster. A new cluster can then be created on any machine.
   machines.type('ssh later kubeadm reset -f');
   expect(machines.world.tables.objects.size).toBe(0);
   machines.type('ssh node-1 kubeadm init', 90);

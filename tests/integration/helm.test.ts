@@ -30,7 +30,7 @@ afterAll(async () => {
   expect(crashes).toEqual([]);
 });
 
-/** The server is in this process: it must not be kept waiting. */
+/** Runs Helm asynchronously, because the server is in this process and must not be blocked. */
 async function helm(...args: string[]): Promise<string> {
   return (
     await promisify(execFile)(binary!, args, {

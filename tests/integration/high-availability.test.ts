@@ -18,7 +18,7 @@ function wait(cluster: Cluster, seconds: number): void {
   withDeterminismGuard(() => cluster.runUntil(cluster.nowUs + seconds * SECOND_US));
 }
 
-/** What the server at that place has of the ConfigMaps in its watch cache, and what it answers to who wants the newest. */
+/** Lists the ConfigMap names on one API server. `resourceVersion` selects its watch cache or the latest data. */
 function namesAt(cluster: Cluster, server: Actor, resourceVersion: string): string[] {
   let names: string[] = [];
   const { kubectl } = cluster.assembly;

@@ -182,7 +182,7 @@ describe('with a token', () => {
     expect((await ask(server, path + CONFIG_MAPS, post(), configMap('by-path'))).code).toBe(201);
     expect((await ask(server, `${path}${CONFIG_MAPS}/by-path`)).body).toMatchObject({ metadata: { name: 'by-path' } });
     expect((await ask(server, path)).code).toBe(200);
-    // A kubeconfig of another token watches and does not touch.
+    // A kubeconfig made for another token has read-only access.
     const other = path.replace(/[^/]+$/, 'x');
     expect((await ask(server, other + CONFIG_MAPS)).code).toBe(200);
     expect((await ask(server, other + CONFIG_MAPS, post(), configMap('no'))).code).toBe(403);

@@ -29,7 +29,7 @@ afterAll(async () => {
   expect(crashes).toEqual([]);
 });
 
-/** In YAML, as `curl --data-binary @file.yaml` would: JSON is YAML. */
+/** Posts with the YAML content type, as `curl --data-binary @file.yaml` would. JSON is valid YAML. */
 async function post(resource: string, object: object): Promise<void> {
   const response = await fetch(`${server.url}${DEFAULT}/${resource}`, {
     method: 'POST',

@@ -38,7 +38,7 @@ async function create(metadata: object, container: object): Promise<void> {
   expect(response.status).toBe(201);
 }
 
-/** A client of exec or attach: what came over each channel. */
+/** An exec or attach client that collects the data from each channel. */
 class Client {
   readonly channels = ['', '', '', ''];
   readonly closed: Promise<number>;
@@ -216,7 +216,7 @@ describe('logs', () => {
 });
 
 describe('over a WebSocket', () => {
-  /** What comes as text and as bytes, until the server closes. */
+  /** Collects text and binary messages until the server closes the connection. */
   async function read(path: string, protocols: string[] = []): Promise<{ texts: string[]; bytes: string }> {
     const heard = { texts: [] as string[], bytes: '' };
     const socket = new WebSocket(server.url.replace('http', 'ws') + path, protocols);

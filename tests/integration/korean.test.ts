@@ -12,11 +12,11 @@ const korean = namespacesIn(
 );
 
 const HANGUL = /[가-힣]/;
-/** What Kubernetes, keyboards and file formats call something is the same in every language. */
+/** Terms from Kubernetes, key names and file formats are the same in every language. */
 const SAME =
   /^(\W|\d|\{\{\w+\}\}|kubectl|get|etcd|containerd|DNS|CrashLoopBackOff|kube[\w-]*|YAML|JSON|PNG|SVG|QR|CPU|cpu|IP|CIDR|[A-Z]\w*(Autoscaler|Budget|Slice|Lease|Class)|Lease|Kubeglass|Docker|Compose|English|Ctrl|Shift|Alt|Tab|Esc|Enter|Space|Del|Pending|Running|(Not)?Ready|Unknown|SchedulingDisabled|app=web|canary|CoreDNS|GPU|HA|RBAC|raft|CRI|ms|MB|s|A|B|C|F|P|W|T)*$/;
 
-/** Every text with its path. */
+/** Returns every string with its path. */
 function textsIn(value: unknown, path = ''): [string, string][] {
   if (typeof value === 'string') return [[path, value]];
   return Object.entries(value as object).flatMap(([name, inner]) => textsIn(inner, `${path}/${name}`));
@@ -27,7 +27,7 @@ const said = textsIn(JSON.parse(JSON.stringify({ korean, ...Object.fromEntries(l
 
 describe('Korean', () => {
   test('no field, title or sentence is left in English', () => {
-    // Who reads English looks for this one.
+    // 'View in English' stays in English, because English speakers have to find it.
     const left = textsIn(korean).filter(
       ([, text]) => !HANGUL.test(text) && !SAME.test(text) && text !== 'View in English',
     );

@@ -30,7 +30,7 @@ const groups: Record<string, string> = {
 };
 const clusterWide = new Set(['namespaces', 'nodes', 'priorityclasses']);
 
-/** A control plane of etcd and kube-apiserver, and somebody to ask it. */
+/** Starts etcd, kube-apiserver and a client. */
 function world(seed = 'api') {
   const engine = new Engine({ seed, freeze: true });
   const machine = new Machine('control-plane', 'zone-a');
@@ -61,7 +61,7 @@ function world(seed = 'api') {
     );
     return isNetworkFailure(reply) ? { code: 0, body: { message: reply.reason } as never } : reply;
   };
-  /** Runs a process to its end and answers what it answers. */
+  /** Runs a process to completion and returns its result. */
   const run = <T>(process: Process<T>, limitUs = 30_000_000): T => {
     let result: { value: T } | undefined;
     client.spawn(process).onDone = (value) => (result = { value: value as T });
@@ -83,7 +83,7 @@ function world(seed = 'api') {
     ask({ verb: 'list', resource, query }).body as unknown as KubeList;
   const names = (resource: string, query: ApiQuery = {}): string[] =>
     list(resource, query).items.map(({ metadata }) => metadata.name!);
-  /** Opens a watch; the answer fills up as time passes. */
+  /** Opens a watch. The returned lists fill up as time advances. */
   const watch = (
     resource: string,
     query: ApiQuery = {},
@@ -780,7 +780,7 @@ describe('kube-apiserver: the rest of the house', () => {
       subresource: 'scale',
       body: { metadata: { name: 'web' }, spec: {} },
     };
-    // Go's clients leave a zero out, and the server does.
+    // Go clients omit zero values, and so does the server.
     expect(object(ask({ resource: 'deployments', ...emptied } as never)).spec).toEqual({});
     expect(get('deployments', 'web').spec).toMatchObject({ replicas: 0 });
     const missing = ask({ verb: 'get', resource: 'deployments', name: 'nix', subresource: 'scale' });

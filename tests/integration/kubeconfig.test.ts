@@ -26,7 +26,7 @@ afterEach(async () => {
   vi.restoreAllMocks();
 });
 
-/** What the command line prints, and the server that it leaves. */
+/** Runs the command line and returns its output. The running server is stored in `server`. */
 async function serve(...argv: string[]): Promise<string> {
   const said: string[] = [];
   for (const stream of ['log', 'error'] as const)

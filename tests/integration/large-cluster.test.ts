@@ -25,14 +25,14 @@ function watched() {
       cluster.runUntil(Math.min(endUs, cluster.nowUs + 400_000));
       const { changes, fleet: blocks } = observer.take();
       world.append(changes, true);
-      // As it travels between a server and a page.
+      // Serialize the blocks as a server does when it sends them to a page.
       if (blocks) fleet.take(JSON.parse(JSON.stringify(blocks, plainColumns)) as FleetBlock[], true);
     }
   };
   return { cluster, observer, fleet, world, run };
 }
 
-/** Node of each pod as etcd has it. */
+/** Returns each pod's node according to etcd. */
 const stored = (cluster: Cluster): Record<string, string> =>
   Object.fromEntries(
     cluster

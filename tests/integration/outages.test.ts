@@ -6,7 +6,7 @@ import { Run } from '../../src/simulation/cluster/run.ts';
 
 const THEN_US = 50_000_000;
 
-/** The shop from a moment on, as the page sees it. */
+/** Runs the demo shop from a fixed time, with the page's view of it. */
 class Watched {
   readonly world = new World();
   private readonly run: Run;
@@ -24,7 +24,10 @@ class Watched {
     this.run.execute({ type: 'terminal', terminal: 'one', input: `${line}\n` });
   }
 
-  /** Everything that is told until an instant, each change once: `at: component is; believed; next until`. */
+  /**
+   * Runs until `seconds` and returns one line for each change in the reported outages: `at: component is; believed;
+   * next until`.
+   */
   until(seconds: number): string[] {
     const told: string[] = [];
     for (let second = this.run.cluster.nowUs / 1_000_000; second <= seconds; second += 0.5) {

@@ -12,7 +12,7 @@ const kinds = {
   referencegrants: 'ReferenceGrant',
 };
 
-/** Kinds of the Gateway API's names in which anything may stand. */
+/** CRDs with the Gateway API's names, whose schemas accept any content. */
 const definitions = Object.entries(kinds).map(([plural, kind]) => ({
   apiVersion: 'apiextensions.k8s.io/v1',
   kind: 'CustomResourceDefinition',

@@ -9,7 +9,7 @@ import type { Family, Image } from '../../src/simulation/userland/images/image.t
 const SECOND = 1_000_000;
 const wrong = (): never => (undefined as unknown as () => never)();
 
-/** An image whose code is wrong in all places where an image has code. */
+/** An image in which every code path has a bug. */
 const broken: Image = {
   entrypoint: ['serve'],
   programs: {

@@ -8,7 +8,7 @@ import { ApiWorld, type Ask, configMap, type Loose, pod } from './api-world.ts';
 const HARD = { pods: '4', 'requests.cpu': '1', configmaps: '3', services: '3', 'services.nodeports': '2' };
 const RESYNC_US = 310_000_000;
 
-/** An API server with the controller that counts quotas. */
+/** Starts an API server and the ResourceQuota controller. */
 function world(seed: string): ApiWorld {
   const made = new ApiWorld(seed);
   new Actor(
@@ -22,7 +22,7 @@ function world(seed: string): ApiWorld {
   return made;
 }
 
-/** What there is, counted anew. */
+/** Computes the actual usage from the stored objects. */
 function truth(api: ApiWorld): Record<keyof typeof HARD, number> {
   const items = (resource: string): Loose[] => api.list(resource).items;
   const pods = items('pods').filter(({ status }) => status.phase !== 'Succeeded');
@@ -83,7 +83,7 @@ const request: fc.Arbitrary<Ask> = fc.oneof(
   })),
 );
 
-/** Requests one after another, or a burst of things to be made. */
+/** Each step is either a single request or a burst of concurrent creates. */
 const step = fc.oneof(
   { weight: 3, arbitrary: request.map((one) => [one]) },
   {
@@ -104,7 +104,7 @@ test('whatever is made, changed and deleted, the quota is never exceeded, and wh
         const now = truth(api);
         for (const [resource, hard] of Object.entries(HARD))
           expect(now[resource as keyof typeof HARD], resource).toBeLessThanOrEqual(milliValue(hard) / 1000);
-        // Somebody types: the controller hears of a deletion before the next thing is asked for.
+        // Pause as a person would, so that the controller sees a deletion before the next request.
         api.settle(100_000);
       }
       api.settle(RESYNC_US);

@@ -43,7 +43,7 @@ function kubectl(cluster: Cluster, line: string, stdin?: string): void {
 
 const running = (hollow: boolean): Cluster => create(workers({ ...options, hollow, running: [workload] }));
 
-/** The same cluster with nothing in it, into which somebody put the same Deployment. */
+/** Starts the same cluster empty, and then creates the same Deployment with kubectl. */
 function applied(hollow: boolean): Cluster {
   const cluster = create(workers({ ...options, hollow }));
   kubectl(cluster, 'create -f -', manifest);
@@ -52,7 +52,7 @@ function applied(hollow: boolean): Cluster {
   return cluster;
 }
 
-/** Every object but the events, with what chance and the clock decide written alike, sorted. */
+/** Returns every object except Events, sorted, with random values and timestamps normalized. */
 function described(cluster: Cluster): string[] {
   return cluster
     .objects()
@@ -93,7 +93,7 @@ test('what runs already is what apply would have brought up, and behaves alike: 
     cluster.execute({ type: 'fault', fault: 'power-on', target: 'node-2' });
     wait(cluster, 120);
   }
-  // In how many steps a rollout went is a matter of milliseconds.
+  // Generations are ignored, because the number of steps in a rollout depends on millisecond timing.
   const afterwards = (cluster: Cluster): string[] =>
     described(cluster).map((text) => text.replaceAll(/(eneration)":\d+/g, '$1":0'));
   expect(afterwards(a)).toEqual(afterwards(b));

@@ -65,7 +65,7 @@ const reload: Action = async (user, tab) => {
   user.tabs[user.tabs.indexOf(tab)] = tabOf(tab.page.reload());
 };
 
-/** A command given in the past first waits for a replay. It counts as work once it has been given to the session. */
+/** A command issued in the past first waits for a replay. It counts as work once the session has received it. */
 const runCommand: Action = (user, { page }) => {
   const { session } = page.store;
   session.command = (command) => {

@@ -3,7 +3,9 @@ import { parseScenario } from '../../src/protocol/index.ts';
 import { Cluster } from '../../src/simulation/cluster/cluster.ts';
 import { schedulerDetails } from '../../src/simulation/components/kube-scheduler/program.ts';
 
-/** Two schedulers by name: one spreads, one packs; a third has no filter for taints and looks at no score but one. */
+/**
+ * Three scheduler profiles: one spreads pods, one packs them using a single score plugin, and one has no taint filter.
+ */
 const scenario = {
   nodes: 3,
   seed: 'schedulers',

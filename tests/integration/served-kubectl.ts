@@ -6,10 +6,10 @@ import { kubeconfigFor } from '../../src/hosts/node/kubeconfig.ts';
 import { parseServeOptions } from '../../src/hosts/node/options.ts';
 import { type RunningServer, startServer } from '../../src/hosts/node/server.ts';
 
-/** Whether there is a real kubectl to ask with. */
+/** Whether a real kubectl is installed. */
 export const hasKubectl = spawnSync('kubectl', ['version', '--client']).status === 0;
 
-/** A served cluster and the kubectl of the PATH in front of it, with a home of its own. */
+/** A served cluster and the kubectl from the PATH, which gets a temporary home directory. */
 export class ServedKubectl {
   readonly server: RunningServer;
   readonly crashes: unknown[];
@@ -21,7 +21,7 @@ export class ServedKubectl {
     writeFileSync(join(this.home, 'config'), kubeconfigFor(server.url), { mode: 0o600 });
   }
 
-  /** `options`: what `serve` is told besides its port. */
+  /** `options` are additional flags for `serve`. */
   static async start(...options: string[]): Promise<ServedKubectl> {
     const crashes: unknown[] = [];
     const onCrash = (error: unknown): void => void crashes.push(error);
@@ -34,7 +34,7 @@ export class ServedKubectl {
     rmSync(this.home, { recursive: true, force: true });
   }
 
-  /** What kubectl prints, errors after the rest. `input`: what it reads with `-f -`. */
+  /** Returns kubectl's stdout followed by its stderr. `input` is its standard input, for `-f -`. */
   run(args: readonly string[], input = ''): Promise<string> {
     const env = { PATH: process.env.PATH, HOME: this.home, KUBECONFIG: join(this.home, 'config'), TZ: 'UTC' };
     return new Promise((resolve) => {
@@ -43,7 +43,7 @@ export class ServedKubectl {
     });
   }
 
-  /** Virtual time goes on by so much. */
+  /** Advances virtual time by `ms`. */
   async advance(ms: number): Promise<void> {
     await fetch(`${this.server.url}/kubeglass/v1/clock`, { method: 'POST', body: JSON.stringify({ advanceMs: ms }) });
   }

@@ -42,7 +42,7 @@ const resourceOf: Readonly<Record<string, string>> = {
 };
 const clusterWide: readonly string[] = ['nodes', 'namespaces'];
 
-/** A custom kind as a CustomResourceDefinition would bring it. */
+/** A custom kind like one that a CustomResourceDefinition would declare. */
 const backend = declareKind({
   group: 'example.com',
   version: 'v1',
@@ -328,7 +328,7 @@ describe('managedFields of every write', () => {
       ]).code,
     ).toBe(200);
     expect(get('configmaps/doc').metadata.managedFields).toBeUndefined();
-    // From then on nothing is noted until somebody applies.
+    // From then on, field managers aren't tracked until the next apply.
     merge('two', 'configmaps/doc', { data: { c: '2' } });
     expect(get('configmaps/doc').metadata.managedFields).toBeUndefined();
   });
@@ -557,7 +557,7 @@ describe('server-side apply', () => {
     const object = get('deployments/web');
     expect([object.spec.replicas, object.status.replicas]).toEqual([1, 1]);
     expect(fieldsOf(object, 'controller', 'Apply')).toEqual({ 'f:status': { 'f:replicas': {} } });
-    // Through the main resource a status is nobody's.
+    // A status that is sent to the main resource is ignored, and no manager owns it.
     apply('me', { ...deployment({ replicas: 1 }), status: { replicas: 5 } });
     expect(get('deployments/web').status.replicas).toBe(1);
     expect(JSON.stringify(fieldsOf(get('deployments/web'), 'me', 'Apply'))).not.toContain('f:status');

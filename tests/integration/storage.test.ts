@@ -7,7 +7,7 @@ import { World } from '../harness/world.ts';
 const SECOND = 1_000_000;
 const listOf = (items: readonly object[]): string => JSON.stringify({ apiVersion: 'v1', kind: 'List', items });
 
-/** A cluster with storage whose zones are a, b, a, … */
+/** A cluster with storage, whose nodes alternate between zone-a and zone-b. */
 class StorageWorld extends World {
   constructor(seed: string, count = 3) {
     super('');
@@ -178,7 +178,7 @@ test('a node that was cut off and lost its disk writes into nothing', () => {
   expect(world.ready('new')).toBe(true);
   expect(world.kubectl('exec new -- cat /v/note')).toBe('before');
   expect(world.disks()[0]).toMatchObject({ handle, attachedTo: 'node-3', mountedOn: ['node-3'] });
-  // By now the old container, which nobody could stop, has written once more.
+  // By then the old container, which couldn't be stopped, has written again.
   world.seconds(200);
   expect(world.kubectl('exec new -- cat /v/note')).toBe('before');
 });

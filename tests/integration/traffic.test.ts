@@ -38,7 +38,7 @@ class Shop {
     return result!.stderr;
   }
 
-  /** What became of the requests that end in the time to come. */
+  /** Runs for `seconds` and returns the outcomes of the requests that finish in that time. */
   watch(seconds: number): readonly TallyRecord[] {
     const seen: TallyRecord[] = [];
     this.cluster.assembly.visits.onSecond = (second) => seen.push(second);
@@ -98,11 +98,11 @@ test('each request fares for itself: with one of three Pods dead a third is lost
     shop.kubectl(`get pods -o wide --no-headers --field-selector=status.podIP=${pod}`),
   )!;
   shop.cluster.execute({ type: 'fault', fault: 'power-off', target: node });
-  // Until who waits for the dead one gives up.
+  // Wait until requests to the powered-off node start to time out.
   shop.run(11);
   const during = shop.watch(30);
   expect(during).toHaveLength(30);
-  // What ends in this time was asked up to ten seconds before.
+  // Requests that finish in this period were sent up to ten seconds earlier.
   const share = sum(during, 'failed') / (sum(during, 'answered') + sum(during, 'failed'));
   expect(share).toBeGreaterThan(0.25);
   expect(share).toBeLessThan(0.42);
@@ -117,7 +117,7 @@ test('each request fares for itself: with one of three Pods dead a third is lost
   }
   shop.run(30);
   expect(sum(shop.watch(10), 'failed')).toBe(0);
-  // Back again, it is asked only when its kube-proxy has rules.
+  // After the node is back, it gets requests only once its kube-proxy has installed rules.
   shop.cluster.execute({ type: 'fault', fault: 'power-on', target: node });
   const after = shop.watch(60);
   expect(sum(after, 'failed')).toBe(0);

@@ -4,7 +4,7 @@ import { parseServeOptions } from '../../src/hosts/node/options.ts';
 import { type RunningServer, startServer } from '../../src/hosts/node/server.ts';
 import type { Frame, HostMessage, ViewerMessage } from '../../src/protocol/index.ts';
 
-/** A page that is not there: it keeps what it was told, and shows frames as long as it is `awake`. */
+/** A fake page. It keeps the messages that it receives, and acknowledges frames while it's `awake`. */
 class Page {
   readonly heard: HostMessage[] = [];
   awake = true;
@@ -25,7 +25,7 @@ class Page {
     this.socket.send(JSON.stringify(message));
   }
 
-  /** Resolves with what `find` finds in what was heard. */
+  /** Resolves with the result of `find` as soon as it finds something in the received messages. */
   until<T>(find: (heard: readonly HostMessage[]) => T | undefined | false): Promise<T> {
     return new Promise((resolve) => {
       const check = (): void => {
@@ -150,7 +150,7 @@ describe('pages that watch a served cluster', () => {
     expect(reset).toMatchObject({ atUs });
     expect((await ask('/api/v1/namespaces/default/configmaps/before')).kind).toBe('ConfigMap');
     expect((await ask('/api/v1/namespaces/default/configmaps/after')).code).toBe(404);
-    // Who comes now reads the past of the new branch from its beginning.
+    // A viewer that connects now gets the new branch's history from the beginning.
     await visit().sees('configmaps/default/before');
   });
 

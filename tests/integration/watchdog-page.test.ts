@@ -5,7 +5,7 @@ import { WorkerHost } from '../../src/hosts/worker/worker-host.ts';
 import { freshSession, type HostMessage, type SessionFile } from '../../src/protocol/index.ts';
 import { HANG, injectHang } from '../harness/hang.ts';
 
-/** A worker in this thread, on fake timers. A hang silences it for good. */
+/** A worker in this thread, on fake timers. After a hang, it never responds again. */
 interface FakeWorker {
   isBlocked: boolean;
 }
@@ -33,7 +33,7 @@ const connect: Connect = (listener) => {
   };
 };
 
-/** Stands in for cpu-timer-worker.ts. */
+/** Replaces cpu-timer-worker.ts. */
 class CpuTimerWorker {
   onmessage = (): void => {};
   private timer: ReturnType<typeof setTimeout> | undefined;

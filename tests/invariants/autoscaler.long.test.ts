@@ -5,7 +5,7 @@ import { World } from '../harness/world.ts';
 
 const SECOND_US = 1_000_000;
 const STEP_US = 20 * SECOND_US;
-/** Everything that the autoscaler waits for is over by then, one machine after the other. */
+/** Enough steps for all of the autoscaler's delays to expire, for one node after another. */
 const STEPS = 180;
 const MIN = 2;
 const MAX = 9;
@@ -52,14 +52,14 @@ test.each(['calm', 'lake'])('an autoscaled cluster never swings (seed %s)', (see
       const went = before.filter((name) => !now.includes(name));
       changes += came.length + went.length;
       hasShrunk ||= went.length > 0;
-      // While the load stays the same, a machine that went is not ordered again.
+      // While the load stays the same, no node is added after one was removed.
       expect(hasShrunk ? came : [], `phase ${phase}, step ${step}`).toEqual([]);
       expect(now.length).toBeGreaterThanOrEqual(MIN);
       expect(now.length).toBeLessThanOrEqual(MAX);
       before = now;
     }
     const waiting = world.printed('get pods --field-selector=status.phase=Pending -o name');
-    // Nobody waits for a machine that could be ordered.
+    // No pod stays Pending while another node could be added.
     expect(waiting === '' || before.length === MAX, waiting).toBe(true);
   }
   expect(changes).toBeGreaterThan(0);

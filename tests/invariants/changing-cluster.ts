@@ -44,7 +44,10 @@ spec:
   template: { spec: { restartPolicy: Never, containers: [{ name: c, image: busybox, command: [sh, -c, 'sleep 40'] }] } }
 `;
 
-/** Four workers on which specs change, nodes are drained and lose power, pods are deleted and controllers crash: drawn from `seed`, and the same each time. */
+/**
+ * A cluster of four workers with random spec changes, drains, power failures, pod deletions and controller crashes. The
+ * same seed gives the same run.
+ */
 export class ChangingCluster {
   readonly cluster: Cluster;
   readonly done: string[] = [];
@@ -60,7 +63,10 @@ export class ChangingCluster {
     this.cluster = Cluster.create({ seed, topology: workers({ count: 4 }), freeze: true });
   }
 
-  /** Boots, applies, works for ten minutes, then leaves everything whole. Calls `watch` every second. */
+  /**
+   * Starts the cluster, applies the workloads, makes changes for ten minutes, and then repairs everything. Calls
+   * `watch` every second.
+   */
   run(watch: () => void): void {
     const { cluster } = this;
     cluster.runUntil(30 * SECOND);
@@ -74,7 +80,7 @@ export class ChangingCluster {
     }
     if (this.off !== '') this.power();
     if (this.drained !== '') this.drain();
-    // What was asked while the API server was away was refused: the end state is asked for once more.
+    // Requests failed while the API server was down, so request the final state again.
     this.cluster.runUntil(this.cluster.nowUs + 60 * SECOND);
     for (const node of NODES) this.act({ type: 'kubectl', line: `uncordon ${node}` });
     this.act({ type: 'kubectl', line: `scale statefulset db --replicas=${this.ordinals}` });
@@ -119,7 +125,7 @@ export class ChangingCluster {
     this.act({ type: 'kubectl', line: `scale statefulset db --replicas=${this.ordinals}` });
   }
 
-  /** At most one node is drained at a time; the next time it comes back. */
+  /** Drains a node, or uncordons the one that the previous call drained. */
   private drain(): void {
     if (this.drained !== '') this.act({ type: 'kubectl', line: `uncordon ${this.drained}` });
     const node = this.drained === '' ? this.random.pick(NODES) : '';
@@ -145,8 +151,9 @@ export class ChangingCluster {
 }
 
 /**
- * The power went after the container was made and before it was started, and nothing may run twice: such a Pod stays Pending until somebody deletes it.
- * Source: kubernetes v1.32 pkg/kubelet/kuberuntime/kuberuntime_manager.go, computePodActions.
+ * Whether the node lost power after a container was created but before it started. With `restartPolicy: Never`, such a
+ * pod stays Pending until it's deleted. Source: kubernetes v1.32 pkg/kubelet/kuberuntime/kuberuntime_manager.go,
+ * computePodActions.
  */
 const isStranded = ({ spec, status }: KubeObject): boolean =>
   spec?.restartPolicy === 'Never' &&

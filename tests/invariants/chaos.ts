@@ -20,11 +20,11 @@ const PROCESSES = [
   'node-1/kube-proxy',
   'node-2/containerd',
 ];
-/** How long faults go on, and how long the cluster then has to become whole. */
+/** How long faults are injected, and how long the cluster then has to recover. */
 const STORM_US = 420 * SECOND;
 export const RECOVERY_US = 1_200 * SECOND;
 
-/** A cluster of four workers under random faults, drawn from `seed`. Every run of a seed is the same run. */
+/** A cluster of four workers under random faults. The same seed gives the same run. */
 export class RandomFaults {
   readonly cluster: Cluster;
   readonly done: string[] = [];
@@ -32,16 +32,18 @@ export class RandomFaults {
   private readonly off = new Set<string>();
   private readonly frozen = new Set<string>();
   private readonly cut = new Set<string>();
-  /** What the Deployment should have in the end. */
+  /** The replica count that the Deployment should have at the end. */
   replicas = 6;
 
   private readonly ranBefore: boolean;
 
-  /** `ranBefore`: the Deployment was there before the session began, instead of being applied. */
   private readonly processes: readonly string[];
   private readonly members: readonly string[];
 
-  /** `etcdMembers` and `replicas` of the control plane: where there are several, these machines and their processes get their share of the faults. */
+  /**
+   * With `ranBefore`, the Deployment is already running when the session starts instead of being applied. If there are
+   * several `etcdMembers` or control plane `replicas`, their machines and processes get faults too.
+   */
   constructor(seed: string, ranBefore = false, etcdMembers: EtcdMembers = 1, replicas: ControlPlaneReplicas = 1) {
     this.ranBefore = ranBefore;
     this.random = new RandomStream(`storm/${seed}`);
@@ -63,7 +65,10 @@ export class RandomFaults {
     );
   }
 
-  /** Boots, applies, breaks things for seven minutes, then heals everything. Calls `watch` after every action. */
+  /**
+   * Starts the cluster, applies the workload, injects faults for seven minutes, and then repairs everything. Calls
+   * `watch` after every action.
+   */
   run(watch: () => void): void {
     const { cluster } = this;
     cluster.runUntil(30 * SECOND);
@@ -125,7 +130,7 @@ export class RandomFaults {
     this.act({ type: 'fault', fault: cut ? 'cut' : 'heal', target, peer: this.peerOf(target) });
   }
 
-  /** A machine of the control plane or of etcd loses everybody, the others too. */
+  /** A control plane or etcd machine is partitioned from everything, including the other members. */
   private peerOf(target: string): string {
     return this.members.includes(target)
       ? '*'
@@ -154,7 +159,7 @@ export class RandomFaults {
     for (const target of this.cut) this.act({ type: 'fault', fault: 'heal', target, peer: this.peerOf(target) });
     for (const target of this.frozen) this.act({ type: 'fault', fault: 'thaw', target });
     for (const target of this.off) this.act({ type: 'fault', fault: 'power-on', target });
-    // What was asked while the API server was away was refused; ask for the end state once everything is up.
+    // Requests failed while the API server was down, so request the final state again once everything is up.
     this.cluster.runUntil(this.cluster.nowUs + 60 * SECOND);
     this.act({ type: 'kubectl', line: `scale deployment nginx-deployment --replicas=${this.replicas}` });
   }

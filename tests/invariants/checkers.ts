@@ -4,7 +4,7 @@ import type { Cluster } from '../../src/simulation/cluster/cluster.ts';
 import { Actor, Machine } from '../../src/simulation/engine/index.ts';
 import { allNodesReady } from '../harness/wait.ts';
 
-/** Looks on during a run and complains about what must never happen. */
+/** Observes a run and records violations of its invariants. */
 export class Checkers {
   readonly complaints: string[] = [];
   private lastRevision = 0;
@@ -20,7 +20,7 @@ export class Checkers {
     this.startInformer();
   }
 
-  /** Starts to look as soon as etcd is there. */
+  /** Starts observing. Call this once etcd is running. */
   attach(): void {
     const { store } = this.cluster;
     if (this.hooked) return;
@@ -44,7 +44,7 @@ export class Checkers {
       revisions.forEach((revision, i) => {
         if (!committed?.has(revision))
           this.complaints.push(`informer saw ${key} at revision ${revision}, which etcd never had`);
-        // A relist tells of the same revision again, as client-go does; an older one must never come.
+        // A relist may repeat a revision, as in client-go, but must never deliver an older one.
         if (i > 0 && revision < revisions[i - 1])
           this.complaints.push(`informer saw ${key} go back from ${revisions[i - 1]} to ${revision}`);
       });
@@ -96,7 +96,7 @@ export class Checkers {
   }
 }
 
-/** What is not yet whole: empty once the cluster has become what its specs say. */
+/** Lists what hasn't recovered yet. The list is empty once the cluster matches its specs. */
 export function unfinished(cluster: Cluster, replicas: number): string[] {
   const problems: string[] = [];
   if (!allNodesReady(cluster)) problems.push('not all nodes are ready');

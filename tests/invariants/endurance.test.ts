@@ -6,7 +6,10 @@ import { heapMegabytes } from '../harness/heap.ts';
 
 const MINUTE_US = 60_000_000;
 
-/** Megabytes by which the heap grows in each of so many stretches of virtual time; the first is for what fills up and then stays as large. */
+/**
+ * Returns the heap growth, in megabytes, during each period of virtual time. The first period is a warm-up in which
+ * bounded buffers fill.
+ */
 function growth(run: (minutes: number) => void, stretches: readonly number[]): number[] {
   return stretches.map((minutes) => {
     const before = heapMegabytes();
@@ -16,7 +19,8 @@ function growth(run: (minutes: number) => void, stretches: readonly number[]): n
 }
 
 test('a cluster in which nothing happens remembers no more after hours than after one', () => {
-  // A small trace is soon full; a heartbeat that remembers the one before it costs a megabyte in 25 minutes.
+  // A small trace fills up quickly. If each heartbeat retained the previous one, it would leak a megabyte in 25
+  // minutes.
   const cluster = Cluster.create({ seed: 'endurance', topology: workers({ count: 1 }), traceCapacity: 4_096 });
   const observer = new Observer(cluster);
   const run = (minutes: number): void => {

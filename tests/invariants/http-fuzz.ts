@@ -8,16 +8,16 @@ import { requests, type WireRequest } from './http-requests.ts';
 
 export interface Fuzzed {
   readonly crashes: readonly unknown[];
-  /** Answers by status. */
+  /** The number of responses for each status code. */
   readonly statuses: ReadonlyMap<number, number>;
-  /** Requests that the server failed at. */
+  /** Requests that caused a server error. */
   readonly failures: readonly (WireRequest & { readonly answer: string })[];
   readonly alive: boolean;
   readonly stateHash: string;
   readonly replayedHash: string;
 }
 
-/** Sends so many requests to a server of its own, then replays what it logged. */
+/** Starts a server, sends it `count` random requests, and then replays its command log. */
 export async function fuzz(count: number, seed: number): Promise<Fuzzed> {
   const crashes: unknown[] = [];
   const server = await startServer(parseServeOptions(['--headless', '--port', '0', '--nodes', '2', '--speed', '5'])!, {
@@ -47,7 +47,7 @@ export async function fuzz(count: number, seed: number): Promise<Fuzzed> {
   await ask('/kubeglass/v1/clock', { paused: true });
   const { stateHash } = await ask('/kubeglass/v1/state');
   const alive = (await ask('/api/v1/namespaces/default')).kind === 'Namespace';
-  // Asked again: to look at the namespace has let the clock run on.
+  // Read the state again, because the request for the namespace advanced the clock.
   const after = (await ask('/kubeglass/v1/state')).stateHash as string;
   const session = parseSessionFile(await ask('/kubeglass/v1/share'));
   await server.close();
@@ -65,11 +65,11 @@ export async function fuzz(count: number, seed: number): Promise<Fuzzed> {
   return { crashes, statuses, failures, alive, stateHash: after, replayedHash: run.cluster.hash().state };
 }
 
-/** What a real v1.32 answers with 500 as well, though it is the client's fault. */
+/** Client errors for which a real v1.32 API server also returns 500. */
 const realFailure = /"message":"(failed to create typed patch object |resourceVersion: Invalid value: )/;
 const LONGEST_MS = 10_000;
 
-/** Writes the bytes as they are and reads until there is a whole head; what streams is hung up on. */
+/** Writes the raw request and reads until the response headers are complete. Streaming responses are disconnected. */
 function exchange(port: number, { method, path, headers, body }: WireRequest): Promise<string> {
   return new Promise((resolve) => {
     const socket = connect(port, '127.0.0.1');

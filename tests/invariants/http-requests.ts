@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 
-/** A request as it goes over the wire, right or wrong. */
+/** A raw HTTP request, which may be invalid. */
 export interface WireRequest {
   readonly method: string;
   readonly path: string;
@@ -57,7 +57,7 @@ const send = (method: string, path: string, body: unknown, type = 'application/j
   body: (JSON.stringify(body) as string | undefined) ?? '',
 });
 
-/** What programs really ask. */
+/** Requests that real clients send. */
 const valid: readonly WireRequest[] = [
   get('/api'),
   get('/apis'),
@@ -216,7 +216,7 @@ const inHeaders: fc.Arbitrary<Mutation> = fc
   )
   .map(([name, text, known]) => (request) => ({ ...request, headers: { ...request.headers, [name]: known || text } }));
 
-/** Another value, or none, at some place of a JSON body. */
+/** Replaces or removes the value at a random path in a JSON body. */
 const inBody: fc.Arbitrary<Mutation> = fc
   .tuple(fc.array(fc.nat(20), { minLength: 1, maxLength: 6 }), fc.option(value, { nil: undefined }))
   .map(([way, put]) => (request) => {

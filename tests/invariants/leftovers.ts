@@ -19,7 +19,7 @@ const RESOURCES = [
 ];
 const NODES = ['node-1', 'node-2', 'node-3'] as const;
 
-/** A pod template in YAML's flow style, one of many. */
+/** Returns a random pod template in YAML flow style. */
 function template(name: string, random: RandomStream, ends: boolean): string {
   const command = ends
     ? `sleep ${random.between(1, 40)}; exit ${random.pick([0, 0, 1])}`
@@ -54,7 +54,10 @@ const kinds: Readonly<Record<string, (name: string, random: RandomStream) => str
     `apiVersion: v1\nkind: Service\nmetadata: {name: ${name}}\nspec: {selector: {app: ${name}}, ports: [{port: 80}]}`,
 };
 
-/** Workloads of all kinds come and go while machines and controllers fail; when the last is deleted, nothing of them is left. */
+/**
+ * Creates and deletes workloads of all kinds while nodes and controllers fail. Checks that nothing remains after the
+ * last one is deleted.
+ */
 export function leftovers(seed: string): void {
   withDeterminismGuard(() => {
     const random = new RandomStream(`leftovers/${seed}`);

@@ -8,7 +8,7 @@ import { type Connection, isAllowed, type Party, type Policy } from './policy-or
 import { randomLabels, randomPolicy } from './random-policies.ts';
 
 const SECOND_US = 1_000_000;
-/** Somebody who is let in has connected by then. */
+/** An allowed connection is established within this time. */
 const PATIENCE_US = SECOND_US / 2;
 const namespaces = ['default', 'red', 'blue'];
 const ports = { http: { port: 8080, protocol: 'TCP' }, names: { port: 53, protocol: 'UDP' } } as const;
@@ -25,7 +25,7 @@ const apply = (world: World, items: readonly object[]): void => {
   expect(exitCode, manifest).toBe(0);
 };
 
-/** Nine pods in three namespaces, on nodes whose pods answer at every port. */
+/** Creates nine pods in three namespaces, on hollow nodes whose pods accept connections on every port. */
 function begin(random: RandomStream, seed: string): { readonly world: World; readonly parties: readonly Party[] } {
   const world = new World('');
   world.create({ ...workers({ count: 3, hollow: true }), networkPlugin: 'policy' }, seed);
@@ -67,7 +67,7 @@ function begin(random: RandomStream, seed: string): { readonly world: World; rea
   return { world, parties };
 }
 
-/** Opens all connections at once, each from its pod's own network; answers which were let through. */
+/** Opens all connections at once, each from its pod's network namespace. Returns which ones were allowed. */
 function open(world: World, connections: readonly Connection[]): boolean[] {
   const passed = connections.map(() => false);
   const kernels = ['control-plane', 'node-1', 'node-2', 'node-3'].flatMap(
@@ -104,7 +104,7 @@ test('what random policies let through is what their text says', () => {
       });
       for (const policy of changed) {
         const { name, namespace } = policy.metadata;
-        // Applied over the old one, it would keep the policyTypes that were filled in there.
+        // Delete the old policy first, because applying over it would keep its defaulted policyTypes.
         world.execute({
           type: 'kubectl',
           line: `kubectl delete networkpolicy ${name} -n ${namespace} --ignore-not-found`,
@@ -120,6 +120,6 @@ test('what random policies let through is what their text says', () => {
       for (const passes of expected) counts[passes ? 'open' : 'stopped']++;
     }
   }
-  // Neither of them is rare, or nothing would have been shown.
+  // Both outcomes must be common, or the test proves nothing.
   expect(Math.min(counts.open, counts.stopped)).toBeGreaterThan(2_000);
 }, 300_000);

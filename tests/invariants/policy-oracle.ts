@@ -1,4 +1,4 @@
-/** Judges connections by the text of NetworkPolicies, as the documentation reads, and shares no code with the simulation. */
+/** Evaluates NetworkPolicies as the Kubernetes documentation describes them. It shares no code with the simulation. */
 
 type Labels = Readonly<Record<string, string>>;
 
@@ -39,7 +39,7 @@ export interface Party {
   readonly namespaceLabels: Labels;
   readonly labels: Labels;
   readonly ip: string;
-  /** Its ports by name. */
+  /** The pod's named ports. */
   readonly ports: Readonly<Record<string, { readonly port: number; readonly protocol: 'TCP' | 'UDP' }>>;
 }
 
@@ -50,7 +50,7 @@ export interface Connection {
   readonly protocol: 'TCP' | 'UDP';
 }
 
-/** Both ends have to agree; who asks itself needs no leave. */
+/** Both egress and ingress must allow a connection. A pod can always connect to itself. */
 export function isAllowed(policies: readonly Policy[], connection: Connection): boolean {
   const { from, to } = connection;
   return from === to || (agrees(policies, connection, 'Egress') && agrees(policies, connection, 'Ingress'));

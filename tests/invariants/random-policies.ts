@@ -1,7 +1,7 @@
 import type { RandomStream } from '../../src/simulation/engine/random.ts';
 import type { Policy, PolicyPeer, PolicyPort, Selector } from './policy-oracle.ts';
 
-/** Labels of which pods and namespaces have some, and selectors ask for some. */
+/** The labels from which pods, namespaces and selectors each get a random subset. */
 const values = { app: ['web', 'api'], tier: ['front', 'back'], team: ['red', 'blue'] } as const;
 const keys = Object.keys(values) as (keyof typeof values)[];
 
@@ -56,7 +56,7 @@ function randomPort(random: RandomStream): PolicyPort {
   return random.int(4) === 0 ? { ...port, protocol: pick(random, ['TCP', 'UDP']) } : port;
 }
 
-/** A valid policy, or one of the usual shapes that close or open everything. */
+/** Returns a random valid policy, or one of the common deny-all or allow-all policies. */
 export function randomPolicy(
   random: RandomStream,
   name: string,

@@ -4,7 +4,7 @@ import { RandomStream } from '../../src/simulation/engine/random.ts';
 import { World } from '../harness/world.ts';
 
 const SECOND_US = 1_000_000;
-/** Whoever was never answered has given up by then. */
+/** Every request without a response has timed out by then. */
 const AFTERMATH_US = 40 * SECOND_US;
 
 const readiness = { readinessProbe: { httpGet: { path: '/', port: 80 }, periodSeconds: 2 } };
@@ -13,7 +13,7 @@ const preStop = { lifecycle: { preStop: { sleep: { seconds: 5 } } } };
 const doors = ['ClusterIP', 'NodePort', 'LoadBalancer', 'Ingress'] as const;
 type Door = (typeof doors)[number];
 
-/** A server that needs some seconds before it listens, as most do. */
+/** A Deployment whose server takes a few seconds to start listening, as most do. */
 const shop = (random: RandomStream, care: object) => ({
   apiVersion: 'apps/v1',
   kind: 'Deployment',
@@ -38,7 +38,9 @@ const shop = (random: RandomStream, care: object) => ({
   },
 });
 
-/** What users get while one version replaces another, in a cluster and with a Deployment that are drawn from the seed. */
+/**
+ * Counts successful and failed user requests during a rolling update. The seed determines the cluster and Deployment.
+ */
 function rollOut(seed: string, door: Door, care: object): { answered: number; failed: number } {
   const random = new RandomStream(seed);
   const world = new World('');

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { checkWorkloadChanges } from './workload-changes.ts';
 
-// The short sibling of workload-changes.sweep.ts.
+// A short version of workload-changes.sweep.ts.
 test('budgets, ordinals and indexes hold while people work, and every spec comes true', () => {
   let evictions = 0;
   for (let seed = 1; seed <= 8; seed++) evictions += checkWorkloadChanges(`shift-${seed}`);

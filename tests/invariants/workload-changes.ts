@@ -5,7 +5,10 @@ import { unsettled, WorkloadCheckers } from './workload-checkers.ts';
 
 const STEP_US = 5_000_000;
 
-/** One seed: changes, drains and outages, then quiet; fails with everything that is needed to see it again. Answers how many evictions there were. */
+/**
+ * Runs one seed of changes, drains and outages, and then lets the cluster settle. A failure includes everything needed
+ * to reproduce it. Returns the number of evictions.
+ */
 export function checkWorkloadChanges(seed: string): number {
   let evictions = 0;
   withDeterminismGuard(() => {

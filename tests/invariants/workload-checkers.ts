@@ -17,15 +17,18 @@ const isEvicted = (pod: KubeObject): boolean =>
       one.type === 'DisruptionTarget' && one.reason === 'EvictionByEvictionAPI',
   ) ?? false;
 
-/** Looks on while people work, and complains about what controllers must never do. */
+/** Observes a run with workload changes, and records violations of the controllers' invariants. */
 export class WorkloadCheckers {
   readonly complaints: string[] = [];
-  /** How many evictions went through: a run without any shows nothing about budgets. */
+  /** The number of successful evictions. A run without any doesn't test PodDisruptionBudgets. */
   evictions = 0;
   private completed = new Set<number>();
-  /** The Deployment's pods as etcd had them last, by etcd key. */
+  /** The latest version of each of the Deployment's pods, by etcd key. */
   private readonly web = new Map<string, KubeObject>();
-  /** Healthy pods that somebody deleted since kube-controller-manager gave its last sign of life: until it is back, evictions go by what it knew. */
+  /**
+   * Healthy pods that were deleted since kube-controller-manager last renewed its Lease. Until it's back, evictions are
+   * based on a budget status that still counts them.
+   */
   private unseen = 0;
   private readonly cluster: Cluster;
 
@@ -56,7 +59,7 @@ export class WorkloadCheckers {
       this.complaints.push(`evicting ${pod.metadata.name} leaves ${others} healthy pods at ${this.cluster.nowUs}`);
   }
 
-  /** No index is lost once it is done, and none counts twice. */
+  /** A completed index must never be lost or counted twice. */
   private checkJob({ status }: KubeObject): void {
     const done = new Set<number>();
     for (const part of String(status?.completedIndexes ?? '')
@@ -76,7 +79,7 @@ export class WorkloadCheckers {
     this.completed = done;
   }
 
-  /** A name of a StatefulSet is at work at most once: on the machines, whatever the API says. */
+  /** Each StatefulSet pod must run on at most one node. This checks the container runtimes, not the API. */
   checkOrdinals(): void {
     const places = new Map<string, string>();
     for (let i = 1; i <= 4; i++) {
@@ -94,7 +97,7 @@ export class WorkloadCheckers {
   }
 }
 
-/** What is not yet as the specs say. */
+/** Lists what doesn't match the specs yet. */
 export function unsettled({ cluster, ordinals }: ChangingCluster): string[] {
   const problems: string[] = [];
   const pods = cluster.objects('pods').filter(({ metadata }) => metadata.namespace === 'default');

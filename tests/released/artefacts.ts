@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
-/** Reads the samples that a release made. `released` gives a sample's path. */
+/** Reads the samples that a release produced. `released` returns a sample's path. */
 export function samplesOf(commit: '67de7cb' | '3823ad8') {
   const released = (name: string): string => fileURLToPath(new URL(`${commit}/${name}`, import.meta.url));
   const textOf = (name: string): string => readFileSync(released(name), 'utf8');
@@ -19,7 +19,10 @@ export interface Route {
   readonly fields?: readonly string[];
 }
 
-/** What a session showed then. `stateHash` is that of the simulation of then, which may have been corrected since: no test compares it. */
+/**
+ * What a session showed in the release. No test compares the sample's `stateHash`, because the simulation may have been
+ * corrected since then.
+ */
 export interface Shown {
   readonly virtualTimeMs: number;
   readonly nodes: number;
@@ -28,7 +31,7 @@ export interface Shown {
   readonly objects: readonly string[];
 }
 
-/** Answers of the control API by request, and what a server said to a page. */
+/** The control API's responses by request, and the messages that the server sent to a page. */
 export interface Served {
   readonly viewerTypes: readonly string[];
   readonly viewerAnswers: Readonly<Record<string, readonly [about: string, keys: readonly string[]]>>;

@@ -12,7 +12,7 @@ interface ControlRequest {
   readonly method: string;
   readonly path: string;
   readonly body?: object;
-  /** Fields whose values are compared, or `keys`: that they are there. */
+  /** The fields whose values are compared, or `keys` to check only that the fields exist. */
   readonly keep: 'keys' | readonly string[];
 }
 
@@ -36,7 +36,7 @@ test('the control API still answers each request with what it answered', async (
     const answer = (await response.json()) as Readonly<Record<string, unknown>>;
     const [status, kept] = expected.serve[name] as [number, readonly string[] | object];
     expect([name, response.status]).toEqual([name, status]);
-    // More may be said than was then, never less.
+    // A response may have more fields than it had in the release, but never fewer.
     if (keep === 'keys') expect(Object.keys(answer), name).toEqual(expect.arrayContaining(kept as string[]));
     else expect(answer, name).toMatchObject(kept);
   }

@@ -7,7 +7,7 @@ import { type Checked, freshSession, parseSessionFile, type SessionFile } from '
 import { openRun } from '../harness/session-run.ts';
 import { expected, jsonOf, type Shown, textOf } from './artefacts.ts';
 
-/** The session, of which nothing was left out. */
+/** Returns the session. Fails if it's refused or any part of it was dropped. */
 function whole(checked: Checked<SessionFile>): SessionFile {
   expect(checked).toEqual({ ok: true, value: expect.anything() as unknown });
   return (checked as Extract<typeof checked, { ok: true }>).value;
@@ -15,7 +15,7 @@ function whole(checked: Checked<SessionFile>): SessionFile {
 
 const KINDS = 'deployments,statefulsets,configmaps,services,namespaces,persistentvolumeclaims';
 
-/** What the session shows where it was looked at then. */
+/** Returns what the session shows now, at the virtual time at which the sample was taken. */
 function shownBy(session: SessionFile, { virtualTimeMs }: Shown): Shown {
   const { run, answer } = openRun(session, virtualTimeMs);
   const count = (resource: string): number => run.cluster.objects(resource).length;

@@ -10,7 +10,7 @@ import { runPage } from '../harness/run-page.ts';
 
 const manifests = join(import.meta.dirname, 'manifests');
 
-/** Where the page would say something else of an object than `kubectl get` prints at that instant: heading, kubectl, page. */
+/** Lists the cells in which the UI differs from `kubectl get` for an object at that time, as [heading, kubectl, UI]. */
 function differencesOf(object: KubeObject, nowUs: number): readonly (readonly string[])[] {
   const slash = object.apiVersion.indexOf('/');
   const kind = kindByKind(slash < 0 ? '' : object.apiVersion.slice(0, slash), object.kind);
@@ -22,7 +22,7 @@ function differencesOf(object: KubeObject, nowUs: number): readonly (readonly st
   if (record.pod) {
     const { status, restarts } = podView(record);
     shown.set('Status', status);
-    // When it restarted last stands behind the number.
+    // kubectl prints the time of the last restart after the count.
     shown.set('Restarts', printed.get('Restarts')!.replace(/^\d+/, String(restarts)));
   }
   return columns
@@ -40,7 +40,7 @@ export function testTranscripts(folder: string): void {
       different.push(...differencesOf(object, nowUs));
     });
     await expect(today).toMatchFileSnapshot(path);
-    // The page says of everything, at every moment, what kubectl says.
+    // For every version of every object, the UI must show the same values as kubectl.
     expect(different).toEqual([]);
   });
 }

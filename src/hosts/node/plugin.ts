@@ -40,7 +40,7 @@ export interface PluginStorage {
 export interface ServerHooks {
   /** Routes below /kubeglass/v1. */
   readonly routes?: Hono<{ Bindings: HttpBindings }>;
-  /** Replaces the default access rules, under which everyone but the admin only watches. */
+  /** Replaces the default access rules, under which everyone except the admin is read-only. */
   readonly access?: AccessControl;
   /** Whether a read-only client may send this request although it's a write. */
   allowsWrite?(incoming: IncomingMessage): boolean;
@@ -55,7 +55,7 @@ export interface ServerHooks {
   onDisconnect?(page: ConnectedPage): void;
 }
 
-/** Lets in users who have keys of their own. */
+/** Authenticates and authorizes users who have their own keys. */
 export interface AccessControl {
   /** The admin's token. */
   readonly token: string;

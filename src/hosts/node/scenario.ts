@@ -39,5 +39,5 @@ export function scenarioFrom(
   return seed === undefined ? session : { ...session, seed };
 }
 
-/** `nodes[2].cpu: must be …` */
+/** Formats a validation error, such as `nodes[2].cpu: must be …`. */
 export const problemText = (refusal: Refusal): string => `${refusal.field}: ${refusalText(refusal)}`;

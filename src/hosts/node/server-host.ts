@@ -60,7 +60,7 @@ export class ServerHost {
   onHang: ((report: HangReport) => void) | undefined;
   watched: () => boolean = () => false;
   limits: LineLimits | undefined;
-  /** With `--data`, saves changes before any client hears of them. */
+  /** With `--data`, saves changes before any client is notified of them. */
   journal: Journal | undefined;
   private readonly driver = new Driver({ ...habits, nowMs: () => performance.now() });
   private successor: Successor | undefined;
@@ -300,7 +300,7 @@ export class ServerHost {
     this.prepare({ session, run: this.hangs.createRun(session), recoveries: [...recoveries, recovery], done }, false);
   }
 
-  /** Gives an error to everyone who waits for the run. */
+  /** Fails every request and command that is waiting for the run. */
   private abandonRun(reason: InterruptReason): Recovery {
     const recovery = this.hangs.recover(this.run.session(), this.run, reason);
     const { message } = recovery;

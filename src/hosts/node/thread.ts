@@ -6,7 +6,7 @@ import type { JobWorker } from '../../session/jobs/runner.ts';
 /** How many threads a command uses at most. */
 export const MAX_THREADS = Math.min(4, availableParallelism());
 
-/** A Node.js thread in the shape of a Web Worker. */
+/** Wraps a Node.js worker thread in the Web Worker interface. */
 export class Thread implements JobWorker {
   onmessage: ((event: { readonly data: unknown }) => void) | null = null;
   onerror: ((error: Error) => void) | null = null;

@@ -2,7 +2,9 @@ import type { Highlight } from '../../simulation/cluster/observe/highlights.ts';
 
 /** Real ms for which the clock nearly stops at a decision, so that it can be read. */
 const DECISION_MS = 2_000;
-/** Real ms at 1× before the clock may race again: after a fault, the first failed requests, or a pod becoming Ready. */
+/**
+ * Real ms at 1× before the clock may speed up again: after a fault, the first failed requests, or a pod becoming Ready.
+ */
 const LINGER_MS = 3_000;
 /** An older highlight is ignored, because it was skipped or played at another speed. */
 const RECENT_US = 100_000;
@@ -33,7 +35,7 @@ export class Emphasis {
     return true;
   }
 
-  /** Spends real time at 1×. Returns false if the clock may race. */
+  /** Spends real time at 1×. Returns false if the clock may speed up. */
   linger(elapsedMs: number): boolean {
     if (this.lingerMs <= 0) return false;
     this.lingerMs -= elapsedMs;

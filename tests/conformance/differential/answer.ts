@@ -2,7 +2,7 @@ import { normalizeUnstable, withoutTimingLogs } from '../unstable-output.ts';
 import { Normaliser, squeeze } from '../golden/golden.mjs';
 import type { DifferentialSession, Line } from './session.ts';
 
-/** What a command line printed and how it ended. */
+/** A command's output and exit code. */
 export interface Answer {
   readonly stdout: string;
   readonly stderr: string;
@@ -10,14 +10,14 @@ export interface Answer {
 }
 
 /**
- * One side of a comparison: makes answers comparable. Ages, identifiers, times and random names are told apart only by the
- * order in which they appear; everything else counts, blanks included, except where an age decides how wide a column is.
+ * Normalizes one side's output for comparison. Ages, IDs, times and random names are distinguished only by their order
+ * of appearance. Everything else must match, including whitespace, unless a column's width depends on an age.
  */
 export class Reader {
   private readonly normaliser: Normaliser;
   private readonly side: { readonly server: string; readonly home: string };
 
-  /** `server`: the address that this side's kubectl talks to; `home`: its folder. */
+  /** `server` is the address that this side's kubectl connects to, and `home` is its home directory. */
   constructor(session: DifferentialSession, side: { readonly server: string; readonly home: string }) {
     this.normaliser = new Normaliser(session.page);
     this.side = side;
@@ -50,8 +50,9 @@ export class Reader {
 const widthDependsOnAge = (text: string): boolean => /<age>|<host>|<ip>|<nodeport>|<rv>|<minute>/.test(text);
 
 /**
- * Lines of kubectl's own log carry the time and its process. Builds of kubectl that serve several versions log what
- * others print as 'error: …'; what is logged as a warning is about a connection and not about the cluster.
+ * Normalizes kubectl's own log lines, which contain the time and process ID. Builds of kubectl that support several
+ * versions log what other builds print as 'error: …'. Logged warnings are dropped, because they are about the
+ * connection and not the cluster.
  */
 const withoutLog = (stderr: string): string =>
   stderr

@@ -8,7 +8,7 @@ import { milliseconds, NAMESPACE, pageConfig, type Side } from './side.ts';
 
 const LIMIT_US = 600_000_000;
 
-/** The page's kubectl, in process. */
+/** The built-in kubectl, running in this process. */
 export class OurSide implements Side {
   readonly server = 'https://control-plane:6443';
   readonly home = mkdtempSync(join(tmpdir(), 'kubeglass-ours-'));

@@ -6,11 +6,11 @@ import type { Answer } from './answer.ts';
 import type { Directive, DifferentialSession, Line } from './session.ts';
 import type { Side } from './side.ts';
 
-/** `kubectl plugin list` looks into every folder of the PATH: only kubectl's own and the system's are given. */
+/** `kubectl plugin list` searches every folder on the PATH, so it has only kubectl's folder and the system folders. */
 const folderOfKubectl = (process.env.PATH ?? '').split(delimiter).find((folder) => existsSync(join(folder, 'kubectl')));
 const path = [...new Set([folderOfKubectl ?? '/usr/bin', '/usr/bin', '/bin'])].join(delimiter);
 
-/** The kubectl of the PATH against `serve`. */
+/** The real kubectl from the PATH, connected to `serve`. */
 export class RealSide implements Side {
   readonly server: string;
   readonly home: string;

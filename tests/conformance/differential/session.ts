@@ -4,7 +4,7 @@ import { splitLine } from '../../../src/simulation/components/kubectl/index.ts';
 import { parsePage } from '../golden/golden.mjs';
 import { uniqueNames } from '../known-differences.ts';
 
-/** One line: kubectl's words, what it reads, what it edits with, when it is stopped. */
+/** One kubectl command line, with its arguments, input, editor and timeout. */
 export interface Line {
   readonly kind: 'line';
   /** Identifies the line in known-differences.json: `get.txt: kubectl get pods (2)`. */
@@ -13,12 +13,12 @@ export interface Line {
   readonly text: string;
   readonly argv: readonly string[];
   readonly stdin: string | undefined;
-  /** A shell command that changes the file whose name follows it: KUBE_EDITOR. */
+  /** The value of KUBE_EDITOR: a shell command that edits the file named by its last argument. */
   readonly editor: string | undefined;
-  /** Seconds after which the command is interrupted; 0: never. */
+  /** Seconds after which the command is interrupted, or 0 for no timeout. */
   readonly timeoutSeconds: number;
   readonly sort: boolean;
-  /** kubectl answers with a help text, which ours is not: only the exit code counts. */
+  /** Only the exit code is compared, because kubectl prints a help text and ours is different. */
   readonly codeOnly: boolean;
 }
 
@@ -28,12 +28,15 @@ export interface Directive {
   readonly words: readonly string[];
 }
 
-/** A file of command lines in the format of the golden pages, without answers: both kubectls give those. */
+/**
+ * A file of command lines in the format of the golden transcripts. It has no expected output, because the two kubectls
+ * are compared with each other.
+ */
 export interface DifferentialSession {
   readonly name: string;
   readonly nodes: number;
   readonly steps: readonly (Line | Directive)[];
-  /** For the normaliser. */
+  /** The parsed file, which the normalizer needs. */
   readonly page: ReturnType<typeof parsePage>;
 }
 

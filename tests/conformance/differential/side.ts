@@ -13,7 +13,7 @@ export interface Side {
 
 export const NAMESPACE = 'page';
 
-/** '2m' is 120000. */
+/** Converts a duration such as '2m' to milliseconds. The default unit is seconds. */
 export function milliseconds(text: string): number {
   const match = /^(\d+(?:\.\d+)?)(ms|s|m|h)?$/.exec(text);
   if (!match) throw new Error(`bad duration ${text}`);

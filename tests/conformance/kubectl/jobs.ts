@@ -16,7 +16,7 @@ const differential = join(conformance, 'differential');
 /** Loading the YAML generators takes over a second, and only one worker needs them. */
 const loadYaml = () => import('../yaml/compare.ts');
 
-/** A unit of work for one worker process: a page, a differential session or all YAML checks. */
+/** A unit of work for one worker process: a golden transcript, a differential session or all YAML checks. */
 export interface Job {
   readonly suite: 'kubectl-pages' | 'differential' | 'yaml';
   readonly name: string;
@@ -40,7 +40,7 @@ export async function allJobs(): Promise<Job[]> {
   ];
 }
 
-/** Runs a job once, in a new home directory and a new cluster. `show` prints the real kubectl's answers in sessions. */
+/** Runs a job once, in a new home directory and a new cluster. `show` prints the real kubectl's output in sessions. */
 export async function runJob(job: Job, cluster: ServedCluster, show: boolean): Promise<CheckResult[]> {
   const client = new RealClient(cluster);
   try {

@@ -1,5 +1,5 @@
-// Runs the golden pages, the differential sessions and the YAML checks with the kubectl on the PATH.
-// The options are described in scripts/test-kubectl.mjs.
+// Runs the golden transcripts, the differential sessions and the YAML checks with the kubectl on the PATH. The options
+// are described in scripts/test-kubectl.mjs.
 import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { type CheckResult, formatVerdict, judge, knownDifferences } from '../known-differences.ts';

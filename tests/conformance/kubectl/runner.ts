@@ -18,7 +18,7 @@ if kill $command 2>/dev/null; then wait $command; exit 124; fi
 kill $timer
 exit $status`;
 
-/** Runs one golden page under bash with the real kubectl. `sleep` and `timeout` count virtual time. */
+/** Runs one golden transcript under bash with the real kubectl. `sleep` and `timeout` count virtual time. */
 export class KubectlRunner {
   private readonly client: RealClient;
   private readonly env: NodeJS.ProcessEnv;

@@ -65,7 +65,7 @@ export class ServedCluster {
     await this.advancing;
   }
 
-  /** Performs a page's directive: `settle`, `advance 5s`, `sleep 5s` or a fault such as `power-off node-1`. */
+  /** Performs a transcript's directive: `settle`, `advance 5s`, `sleep 5s` or a fault such as `power-off node-1`. */
   async perform([word, argument]: readonly string[]): Promise<void> {
     if (word === 'settle') await this.settle();
     else if (word === 'advance' || word === 'sleep') await this.advanceBy(milliseconds(argument));

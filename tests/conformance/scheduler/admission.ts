@@ -8,7 +8,7 @@ const builtIn: ReadonlyMap<string, number> = new Map([
   ['system-node-critical', 2_000_001_000],
 ]);
 
-/** The pod as the API server would have stored it: what admission and the pod's strategy make of it. */
+/** Returns the pod as the API server would store it, after admission and the pod strategy have run. */
 export function admit(pod: Typed<Pod>, objects: readonly KubeObject[]): Typed<Pod> {
   const { metadata } = pod;
   const uid = metadata.uid ?? `uid-${metadata.namespace ?? 'default'}-${metadata.name}`;
@@ -39,7 +39,7 @@ export function admit(pod: Typed<Pod>, objects: readonly KubeObject[]): Typed<Po
   };
 }
 
-/** On a host network the host port is the container port. */
+/** With host networking, the host port defaults to the container port. */
 function withPortDefaults({ spec }: Pod) {
   const containers = spec!.containers.map((container) => ({
     ...container,
@@ -56,7 +56,7 @@ function withPortDefaults({ spec }: Pod) {
   );
 }
 
-/** What has a limit and no request asks for its limit. */
+/** A resource with a limit but no request gets a request equal to the limit. */
 function requestsFromLimits<
   T extends { limits?: Record<string, string>; requests?: Record<string, string> } | undefined,
 >(resources: T): T {

@@ -9,7 +9,7 @@ export interface Refusal {
 
 type ByNode = Readonly<Record<string, number>>;
 
-/** What the real scheduler decided; absent fields did not apply. */
+/** The real scheduler's decision. Fields that didn't apply are absent. */
 export interface Recorded {
   readonly scheduled: boolean;
   readonly winners?: readonly string[];

@@ -3,7 +3,7 @@ import type { PluginScores } from '../../../src/protocol/insides/kube-scheduler.
 import type { Recorded, SchedulerCase } from './case.ts';
 import { decide, type Outcome } from './decide.ts';
 
-/** Where our decision differs from the recorded one; nothing when it does not. */
+/** Lists the differences between our decision and the recorded one. The list is empty if they match. */
 export function differences(scheduled: SchedulerCase): string[] {
   const outcome = decide(scheduled);
   const { result } = scheduled;
@@ -68,7 +68,7 @@ function checkScores(
 }
 
 const byNode = (nodes: readonly string[], values: readonly (number | null)[]) =>
-  // `+ 0` makes a negative zero an ordinary one: Go's integers know no other.
+  // `+ 0` turns -0 into 0, because Go's integers have no negative zero.
   Object.fromEntries(nodes.flatMap((node, i) => (values[i] === null ? [] : [[node, values[i]! + 0]])));
 
 function winners(nodes: readonly string[], totals: readonly (number | null)[]): string[] {

@@ -15,7 +15,7 @@ import { Algorithm } from '../../../src/simulation/components/kube-scheduler/sch
 import { admit } from './admission.ts';
 import type { SchedulerCase } from './case.ts';
 
-/** What our scheduler does with a case. */
+/** Our scheduler's result for a case. */
 export interface Outcome {
   readonly gated: boolean;
   readonly decision: SchedulingDecision | undefined;
@@ -42,7 +42,7 @@ function namespace(name: string, labels: Record<string, string>): KubeObject {
   };
 }
 
-/** Objects by kind, read like informers' stores. */
+/** Stores objects by kind, with the same read interface as informer stores. */
 class Objects {
   private readonly kinds = new Map<string, Map<string, KubeObject>>();
 
@@ -70,7 +70,9 @@ function stored(objects: readonly KubeObject[]): Objects {
   return store;
 }
 
-/** uids, and a namespace for what needs one; a volume's claimRef gets the uid of the claim of that name. */
+/**
+ * Fills in the UID and, for namespaced kinds, the namespace. A volume's claimRef gets the UID of the claim it names.
+ */
 function withIdentity(object: KubeObject, objects: readonly KubeObject[]): KubeObject {
   const cluster = ['Namespace', 'PriorityClass', 'RuntimeClass', 'StorageClass', 'PersistentVolume', 'CSINode'];
   const metadata = {

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { SchedulerCase } from './case.ts';
 
-/** The cases of a folder, by name. */
+/** Loads the cases in a folder, sorted by file name. */
 export function loadCases(folder: string): SchedulerCase[] {
   const files = readdirSync(folder)
     .filter((file) => file.endsWith('.json'))

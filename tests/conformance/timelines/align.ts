@@ -1,40 +1,48 @@
 import type { Change, Life, Track } from './tracks.ts';
 
-/** How far apart two instants may be that should be the same, in ms. */
+/** Returns the allowed difference, in ms, between the times of two matching changes at `tMs`. */
 export type Tolerance = (tMs: number) => number;
 
 export interface Terms {
   readonly tolerance: Tolerance;
-  /** The end of what is compared, in ms. */
+  /** The time at which the comparison ends, in ms. */
   readonly horizonMs: number;
-  /** Whether things were still going on when the recording ended: then what comes at its end may be ours alone. */
+  /**
+   * Whether the cluster was still changing when the recording ended. If so, our run may have extra changes at the end.
+   */
   readonly cut: boolean;
-  /** Whether the horizon lies inside the recording, so that its own changes may be missing at the end too. */
+  /**
+   * Whether the comparison ends before the recording does. If so, its last recorded changes may be missing in our run
+   * too.
+   */
   readonly inside: boolean;
 }
 
-/** From when on a change may be missing on the other side, in ms. */
+/** Returns the time, in ms, after which a change on `side` doesn't need a match on the other side. */
 export function excusedFromMs({ tolerance, horizonMs, cut, inside }: Terms, side: 'theirs' | 'ours'): number {
   if (inside) return horizonMs - tolerance(horizonMs);
   if (side === 'theirs') return Infinity;
-  // We are at most a little ahead of the recording.
+  // Our run is at most slightly ahead of the recording.
   return cut ? horizonMs - Math.min(tolerance(horizonMs), AHEAD_MS + horizonMs * AHEAD_SHARE) : horizonMs;
 }
 
 const AHEAD_MS = 500;
 const AHEAD_SHARE = 0.25;
 
-/** A value that stands no longer than this may be overwritten before anybody writes it down. */
+/** A value that lasts no longer than this may be superseded before it's ever written. */
 const BRIEF_MS = 2_500;
 
-/** A scheduler that has not seen a node's change yet fails once and tries again after its back-off of a second. */
+/**
+ * Whether the pod was scheduled soon after this change. A scheduler that hasn't seen a node update yet fails once, and
+ * retries after a backoff of one second.
+ */
 function isScheduledSoon(life: Life, { tMs }: Change): boolean {
   return life.tracks.get('node')?.changes.some((change) => change.tMs >= tMs && change.tMs - tMs <= BRIEF_MS) ?? false;
 }
 
 const UNREACHABLE = 'taint node.kubernetes.io/unreachable:NoExecute';
 
-/** What differs between a recorded life and ours, a line each. */
+/** Returns one line for each difference between an object's recorded history and ours. */
 export function differencesOf(theirs: Life, ours: Life, terms: Terms): string[] {
   const found: string[] = [];
   for (const property of new Set([...theirs.tracks.keys(), ...ours.tracks.keys()])) {
@@ -76,7 +84,7 @@ function alignTracks(
   return align(a, b, mayMiss, near);
 }
 
-/** The least number of complaints that makes the two the same. */
+/** Aligns two lists of changes so that the fewest differences remain, and returns those differences. */
 function align(
   a: readonly Change[],
   b: readonly Change[],
@@ -115,7 +123,7 @@ function align(
   return lines.reverse();
 }
 
-/** The node monitor passes every 5 s and drifts by what a pass takes. */
+/** The node monitor runs every 5 s, and drifts by the duration of each pass. */
 export const NEXT_PASS_MS = 5_600;
 
 function elsewhere(change: Change, ours: readonly Change[]): string {
@@ -123,7 +131,7 @@ function elsewhere(change: Change, ours: readonly Change[]): string {
   return same.length > 0 ? ` (ours at ${same.join(', ')})` : ' (ours: never)';
 }
 
-/** One object's sure changes come in one order: its watch delivers them so. */
+/** An object's `sure` changes must have the same order on both sides, because a watch delivers them in order. */
 function orderDifferences(theirs: Life, ours: Life, terms: Terms): string[] {
   const lines: string[] = [];
   const [a, b] = [milestones(theirs), milestones(ours)];

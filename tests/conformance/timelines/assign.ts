@@ -1,4 +1,7 @@
-/** The pairing of rows with columns of least total cost, as `columnOfRow` (−1 for none). Hungarian method. */
+/**
+ * Finds the cheapest assignment of rows to columns with the Hungarian method. Returns each row's column, or −1 for
+ * none.
+ */
 export function assign(cost: readonly (readonly number[])[], columns: number): number[] {
   const rows = cost.length;
   const size = Math.max(rows, columns);

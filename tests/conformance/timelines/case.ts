@@ -24,7 +24,7 @@ export interface TimelineEvent {
   readonly what: string;
 }
 
-/** A run of a real control plane: what stood before, what was done, what was seen. */
+/** A recorded run of a real control plane: its initial state, the actions taken, and the observed events. */
 export interface TimelineCase {
   readonly name: string;
   readonly setup: {
@@ -37,7 +37,7 @@ export interface TimelineCase {
   readonly events: readonly TimelineEvent[];
 }
 
-/** The cases of a folder, by name. */
+/** Loads the cases in a folder, sorted by file name. */
 export function loadCases(folder: string): TimelineCase[] {
   const files = readdirSync(folder)
     .filter((file) => file.endsWith('.json'))

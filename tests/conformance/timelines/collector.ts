@@ -4,14 +4,17 @@ import type { TimelineCase, TimelineEvent } from './case.ts';
 const PERIOD_MS = 20_000;
 const QUARANTINE_MS = 40_000;
 const LOAD_MS = 500;
-/** Our passes can be laid beside the recorded ones to half a pass of the node monitor, whose own must stay where they are. */
+/**
+ * Our collector's passes can be aligned with the recording only to within half a node monitor period, because the node
+ * monitor's passes must keep their phase.
+ */
 const BESIDE_MS = 2_500;
 
 const isStep = ({ kind }: TimelineEvent): boolean => kind === 'Step';
 const isCollected = ({ kind, what }: TimelineEvent): boolean =>
   kind === 'Pod' && (what.includes('DeletionByPodGC') || what === 'phase=Failed');
 
-/** A Step that leaves pods to the garbage collector, and when it had the first of them in both timelines. */
+/** A Step that leaves pods for the pod garbage collector, and when the first of them was collected in each timeline. */
 export interface Collection {
   readonly step: string;
   readonly deleted: boolean;
@@ -19,7 +22,7 @@ export interface Collection {
   readonly ours: { readonly atMs: number; readonly waitedMs: number };
 }
 
-/** What the collector did after a Node was deleted or called out of service. */
+/** Finds the pod garbage collections that follow the deletion of a Node or its out-of-service taint. */
 export function collectionsOf(one: TimelineCase, ours: readonly TimelineEvent[]): Collection[] {
   const [theirSteps, ourSteps] = [one.events.filter(isStep), ours.filter(isStep)];
   return theirSteps.flatMap(({ what }, i) => {
@@ -39,7 +42,10 @@ function firstAfter(events: readonly TimelineEvent[], steps: readonly TimelineEv
   return found && { atMs: found.tMs, waitedMs: found.tMs - step.tMs };
 }
 
-/** By how much the Steps must come later for the collector's passes to fall as they fell in the recording: whole passes of the node monitor. */
+/**
+ * Returns how long to delay the Steps so that the collector's passes have the same phase as in the recording. The delay
+ * is a whole number of node monitor periods.
+ */
 export function collectorShiftMs(one: TimelineCase, ours: readonly TimelineEvent[], monitorPeriodMs: number): number {
   const [first] = collectionsOf(one, ours);
   if (!first) return 0;
@@ -47,7 +53,10 @@ export function collectorShiftMs(one: TimelineCase, ours: readonly TimelineEvent
   return ((late % PERIOD_MS) + PERIOD_MS) % PERIOD_MS;
 }
 
-/** The recording within the bounds of Kubernetes, and ours beside the recording: with the same phase, the same wait. */
+/**
+ * Checks that the recorded wait is within Kubernetes' bounds, and that ours is close to it. With the same phase, the
+ * waits should be equal.
+ */
 export function collectorComplaints({ step, deleted, theirs, ours }: Collection): string[] {
   const [least, most] = deleted ? [QUARANTINE_MS, QUARANTINE_MS + 2 * PERIOD_MS] : [0, PERIOD_MS];
   const found: string[] = [];

@@ -2,7 +2,7 @@ import { excusedFromMs, NEXT_PASS_MS, type Terms } from './align.ts';
 import type { TimelineEvent } from './case.ts';
 import { withoutChance } from './replica.ts';
 
-/** Reasons that come as often as some clock or race has it: that they come is compared, not how often. */
+/** Reasons whose count depends on timing. The comparison checks that they occur, but not how often. */
 const UNCOUNTED = new Set([
   'Unhealthy',
   'BackOff',
@@ -14,7 +14,10 @@ const UNCOUNTED = new Set([
   'ScalingReplicaSet',
   'FailedScheduling',
 ]);
-/** Reasons that come or not: races of the real kubelet's start, or between controllers. Pulling: whether the node has the image is history. */
+/**
+ * Reasons that may or may not occur, because of races in the real kubelet's startup or between controllers. Pulling
+ * depends on whether the node already had the image.
+ */
 const UNSURE = new Set([
   'FailedMount',
   'FailedToUpdateEndpointSlices',
@@ -24,15 +27,15 @@ const UNSURE = new Set([
   'InvalidDiskCapacity',
   'ImageGCFailed',
 ]);
-/** The kubelet writes its node's conditions every 10 s, the events with them. */
+/** The kubelet reports its node's conditions, and the related events, every 10 s. */
 const REPORT_MS = 10_500;
 const EVENT_MS = 3_500;
-/** Events have a client of their own, with limits of its own. */
+/** Events can arrive late, because they are sent by a separate client with its own rate limits. */
 const EVENT_LAG_MS = 1_000;
-/** A recorder falls silent about an object after 25 events; the recorded kubelet counted them by reason. */
+/** An event recorder drops an object's events after the first 25. The recorded kubelet counted them per reason. */
 const TALKATIVE = 20;
 
-/** Compares core/v1 Events: which came, how often, when. */
+/** Compares core/v1 Events: which ones occurred, how often and when. */
 export function compareEvents(
   theirs: readonly TimelineEvent[],
   ours: readonly TimelineEvent[],
@@ -89,7 +92,7 @@ function timesByKey(events: readonly TimelineEvent[]): Map<string, number[]> {
   return found;
 }
 
-/** Whether the node stayed so for so long that its kubelet cannot have missed it. */
+/** Whether the node stayed cordoned or uncordoned long enough that its kubelet must have noticed. */
 function isNoticed(events: readonly TimelineEvent[], key: string, horizonMs: number): boolean {
   const node = /^Node\/(\S+?):/.exec(key)?.[1];
   const changes = events.filter(
@@ -99,7 +102,7 @@ function isNoticed(events: readonly TimelineEvent[], key: string, horizonMs: num
   return changes.some(({ what, tMs }, i) => what === wanted && (changes[i + 1]?.tMs ?? horizonMs) - tMs > REPORT_MS);
 }
 
-/** Whether some object of this kind was spoken about so often that what came later may be missing. */
+/** Whether an object of this kind had so many events that the recorder may have dropped later ones. */
 function silenced(events: readonly TimelineEvent[], key: string): boolean {
   const [involved] = key.split(': ');
   const counts = new Map<string, number>();
@@ -114,7 +117,7 @@ const reasonOf = (key: string): string => {
   return involved.startsWith('Node/') && reason === 'NodeNotReady' ? 'NodeNotReady of a Node' : reason;
 };
 
-/** The sentence without what chance decides: names of replicas, of nodes, of volumes; counts. */
+/** Returns the event's text without its random parts: counts, and the names of replicas, nodes and volumes. */
 function keyOf({ name, what }: Pick<TimelineEvent, 'name' | 'what'>): string {
   const involved = withoutChance(name);
   const text = withoutChance(what)

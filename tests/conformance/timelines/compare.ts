@@ -11,19 +11,19 @@ import { spreadDifferences } from './spread.ts';
 import { type Life, livesOf } from './tracks.ts';
 import { lateFromMs, warp } from './warp.ts';
 
-/** Load, and watches that do not wait for each other. */
+/** The base tolerance, which covers machine load and the lack of ordering between watches. */
 const NOISE_MS = 2_000;
-/** A kubelet that starts took up to 3.1 s to its first Ready, its pods as long again. */
+/** In the recordings, a starting kubelet took up to 3.1 s to report Ready, and its pods took as long again. */
 const STARTING_MS = 3_500;
 const STARTING_FOR_MS = 9_000;
 /** Several kubelets that start at once share the recording machine's two cores. */
 const STARTING_TOGETHER_MS = 5_000;
 const LATE_MOUNT_MS = 2_500;
-/** Load stretches what is made of many short steps, such as the waves of a rollout. */
+/** Machine load slows down sequences of many short steps, such as the waves of a rollout. */
 const STRETCH = 0.15;
 const STRETCHED_FOR_MS = 15_000;
 
-/** What is wrong with our timeline in the light of the recorded one, a line each; empty when they are the same run. */
+/** Returns one line for each difference between our timeline and the recorded one. The list is empty if they match. */
 export function differences(
   one: TimelineCase,
   ourEvents: readonly TimelineEvent[],
@@ -58,7 +58,7 @@ function toleranceOf(one: TimelineCase): (tMs: number) => number {
   const steps = one.events.filter(({ kind }) => kind === 'Step');
   const starts = steps.filter(({ what }) => what.startsWith('start kubelet')).map(({ tMs }) => tMs);
   const kills = steps.some(({ what }) => what.startsWith('SIGKILL'));
-  // A kubelet that cannot mount yet tries again after some half a second, then a second.
+  // A kubelet that can't mount a volume yet retries after about half a second, and then after a second.
   const noise = one.events.some(({ kind, what }) => kind === 'Event' && what.includes('FailedMount'))
     ? LATE_MOUNT_MS
     : NOISE_MS;
@@ -92,13 +92,13 @@ function compareLives(
   return found;
 }
 
-/** Objects that are told apart by nothing but chance form a group; every other is a group of its own. */
+/** Returns the key of an object's group. Interchangeable replicas share a group, and every other object has its own. */
 function groupOf(one: TimelineCase, { kind, name, tracks }: Life): string {
   const replica = kind === 'Pod' ? replicasOf(name) : undefined;
   if (!replica) return `${kind}/${name}`;
   const created = tracks.get('life')?.changes.find(({ value }) => value.startsWith('created'));
   if (created) return `${replica} ${created.value}`;
-  // On which node a pod stands matters when something happens to nodes.
+  // A pod's node matters only if a Step affects a node or names the pod.
   const placed =
     one.events.some(({ kind: k, what }) => k === 'Step' && /node-/.test(what)) ||
     one.events.some(({ kind: k, what }) => k === 'Step' && what.includes(name));
@@ -122,7 +122,7 @@ function compareGroup(theirs: readonly Life[], ours: readonly Life[], terms: Ter
       j < ours.length ? lines[i][j].length * 1e7 + distance(a, ours[j]) : missing[i].length * 1e7,
     ),
   );
-  // Rows for what only we have keep the square honest.
+  // Pad the cost matrix to a square, with rows for the objects that exist only in our run.
   for (let k = theirs.length; k < columns; k++)
     cost.push(Array.from({ length: columns }, (_, j) => (j < ours.length ? extra[j].length * 1e7 : 0)));
   const pairs = assign(cost, columns);
@@ -132,7 +132,7 @@ function compareGroup(theirs: readonly Life[], ours: readonly Life[], terms: Ter
   });
 }
 
-/** How far apart two lives are in time, for choosing between pairings that are equally right. */
+/** Returns how far apart two histories are in time. It breaks ties between pairings with equally many differences. */
 function distance(a: Life, b: Life): number {
   let sum = 0;
   for (const [property, { changes }] of a.tracks) {

@@ -2,26 +2,34 @@ import type { TimelineEvent } from './case.ts';
 
 const FIRST_BACK_OFF_MS = 10_000;
 const MOST_BACK_OFF_MS = 300_000;
-/** After a failed sync the pod's worker comes back after 10 to 15 s: so late may a back-off's end be noticed, but not later than half of it, since 10 s are over at the first time. */
+/**
+ * How late the kubelet may notice that a backoff has ended. After a failed sync, the pod worker retries in 10 to 15 s.
+ * The delay is also at most half the backoff, because a 10 s backoff has already ended at the first retry.
+ */
 const noticedMs = (backOffMs: number): number => Math.min(15_500, backOffMs / 2 + 500);
 const SLACK_MS = 3_000;
-/** What a container that is seen to start but not to end may have run. */
+/** How long a container may have run if its start was observed but its exit wasn't. */
 const RUN_MS = 5_000;
 
-/** From here on the jitter of the kubelet's workers adds up: instants are compared as intervals. Infinity without a crash loop. */
+/**
+ * Returns when the first crash loop starts, or Infinity if there is none. From then on, the jitter of the kubelet's pod
+ * workers accumulates, so intervals are compared instead of absolute times.
+ */
 export function crashLoopStartMs(events: readonly TimelineEvent[]): number {
   const first = events.find(({ kind, what }) => kind === 'Pod' && what.includes('CrashLoopBackOff'));
   return first ? first.tMs : Infinity;
 }
 
-/** A restart as it was seen, and when the container had ended before, if that was seen too. */
+/** An observed restart. `endedMs` is when the previous container exited, if that was observed too. */
 interface Start {
   readonly restarts: number;
   readonly tMs: number;
   readonly endedMs: number | undefined;
 }
 
-/** Checks each pod's restarts against the back-off, in both timelines, and that both come as far. */
+/**
+ * Checks each pod's restarts against the backoff in both timelines, and that the restart counts differ by at most one.
+ */
 export function crashLoopDifferences(
   theirs: readonly TimelineEvent[],
   ours: readonly TimelineEvent[],
@@ -74,7 +82,7 @@ function startsOf(events: readonly TimelineEvent[], durationMs: number): Map<str
   return starts;
 }
 
-/** The first restart does not wait. */
+/** The first restart has no backoff. */
 const backOffOf = (restarts: number): number =>
   restarts === 0 ? 0 : Math.min(FIRST_BACK_OFF_MS * 2 ** (restarts - 1), MOST_BACK_OFF_MS);
 

@@ -1,6 +1,9 @@
 import type { TimelineCase } from './case.ts';
 
-/** Whether things were still going on when the recording ended: pods that came or went on living nodes, or a taint of a node that was back. */
+/**
+ * Whether the cluster was still changing when the recording ended: pods were starting or terminating on live nodes, or
+ * a recovered node still had a taint.
+ */
 export function isCutOff({ events, setup }: TimelineCase): boolean {
   // Without a readiness probe a pod is ready as soon as it runs.
   const isProbed = setup.objects.some(({ spec }) => JSON.stringify(spec ?? {}).includes('"readinessProbe"'));

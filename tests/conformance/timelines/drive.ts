@@ -16,33 +16,38 @@ import '../../../src/simulation/cluster/preload.ts';
 const SECOND = 1_000_000;
 const MONITOR_PERIOD_US = 5 * SECOND;
 const COLLECTOR_PERIOD_US = 20 * SECOND;
-/** What a run goes on after the recording's end, so that a change that comes a little later is still seen. */
-/** How long a kubelet takes from its start to the first renewal of its Lease, about. */
+/** The approximate time from a kubelet's start to its first Lease renewal. */
 const START_TO_RENEWAL_US = 10_000;
+/** How long a run continues after the recording ends, so that slightly later changes are still seen. */
 const OVERTIME_US = 6 * SECOND;
 
-/** How the moments that chance decides in a real cluster are laid: as they fell in the recording. */
+/** Settings that make timing that is random in a real cluster match the recording. */
 export interface Phases {
-  /** Added to the first Step's instant, so that passes of the node monitor fall as they did. */
+  /** Delays the first Step so that the node monitor's passes have the recorded phase. */
   readonly startShiftUs: number;
-  /** By node: when its kubelet is restarted before the first Step, so that its Lease is renewed as it was. */
+  /**
+   * For each node, shifts its kubelet's restart before the first Step so that its Lease renewals have the recorded
+   * phase.
+   */
   readonly restartShiftUs: ReadonlyMap<string, number>;
-  /** The order in which nodes join. It decides between nodes that fall silent together, as chance does in a real cluster. */
+  /**
+   * The order in which nodes join. It breaks ties between nodes that fail together, which is random in a real cluster.
+   */
   readonly nodeOrder?: readonly string[];
   readonly seed: string;
-  /** Only a look at when the node monitor passes. */
+  /** Stops when the first node is Unknown. This is used to find the node monitor's phase. */
   readonly untilUnknown?: boolean;
 }
 
-/** What our run of a case was. */
+/** The result of running a case in the simulation. */
 export interface OurRun {
   readonly events: readonly TimelineEvent[];
-  /** By node, the last renewal of its Lease before the first Step, and before it was killed. */
+  /** Each node's last Lease renewal before the first Step (`before`), and before the node was killed (`leases`). */
   readonly before: ReadonlyMap<string, number>;
   readonly leases: ReadonlyMap<string, number>;
 }
 
-/** Recreates a case's set-up on a simulated cluster, does its Steps and writes down what happens. */
+/** Recreates a case's setup in a simulated cluster, performs its Steps and records what happens. */
 export class Drive {
   private readonly one: TimelineCase;
   private readonly cluster: Cluster;
@@ -114,7 +119,7 @@ export class Drive {
     cluster.runUntil(27 * SECOND);
   }
 
-  /** The scheduler stands still meanwhile: the recording says where the pods are. */
+  /** Creates the objects while the scheduler is stopped, so that pods can be bound to their recorded nodes. */
   private setUp(objects: readonly KubeObject[]): void {
     if (objects.length === 0) return;
     const { cluster, one } = this;
@@ -195,7 +200,7 @@ export class Drive {
     );
   }
 
-  /** Brings the clock to the first Step, with Leases and monitor passes where the recording had them. */
+  /** Advances to the first Step, with Lease renewals and node monitor passes in the recorded phase. */
   private start(steps: readonly Step[]): void {
     const { cluster, recorder, one } = this;
     let startUs =
@@ -218,7 +223,10 @@ export class Drive {
     recorder.events.length = 0;
   }
 
-  /** Of pods that are ready, those go first whose age is a smaller power of two: pods that were set up together must not lie on both sides of one. */
+  /**
+   * Whether all Ready pods have the same age when rounded down to a power of two. Scale-down deletes pods by that
+   * rounded age, youngest first, so pods that were set up together must not differ in it.
+   */
   private isOfOneAge(atUs: number): boolean {
     const ages = this.pods().flatMap(({ status }) => {
       const ready = status?.conditions?.find(({ type }: { type: string }) => type === 'Ready')?.lastTransitionTime;
@@ -257,13 +265,13 @@ export class Drive {
     else if (action.do === 'kubectl') this.kubectl(this.withRealNames(action.line), action.recorded);
   }
 
-  /** The recorded cluster has no leader election: nobody waits for the Lease of the one who was killed. */
+  /** Also deletes the killed component's Lease, because the recorded cluster has no leader election to wait for. */
   private component(fault: 'stop' | 'start' | 'restart', target: string): void {
     this.cluster.execute({ type: 'fault', fault, target });
     if (fault !== 'start') this.kubectl(`delete lease ${target} -n kube-system --ignore-not-found`);
   }
 
-  /** A node that the set-up does not have is a new one when its kubelet starts. */
+  /** Whether the node is part of the setup. Any other node is new when its kubelet starts. */
   private joined(node: string): boolean {
     return this.one.setup.nodes.some(({ name }) => name === node);
   }

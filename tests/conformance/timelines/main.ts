@@ -1,4 +1,5 @@
-// The cases of a folder against our simulation: `--cases DIR`, by default the golden ones; `--verbose` shows every difference, `--only NAME` one case, `--seed TEXT` other chances.
+// Compares the simulation with recorded timelines. `--cases DIR` replaces the golden cases, `--verbose` prints every
+// difference, `--only NAME` runs one case, and `--seed TEXT` changes the random seed.
 import { join } from 'node:path';
 import { judge, knownDifferences, printVerdict } from '../known-differences.ts';
 import { loadCases } from './case.ts';

@@ -1,6 +1,9 @@
 import { controllerOf, type KubeObject } from '../../../src/simulation/apimachinery/meta.ts';
 
-/** The recordings' names of objects: `web-pod-3`, `web-rs-1`, `web-slice-1`, `db-1 (incarnation 2)`. */
+/**
+ * Maps objects to the normalized names in the recordings: `web-pod-3`, `web-rs-1`, `web-slice-1`, `db-1 (incarnation
+ * 2)`.
+ */
 export class Names {
   private readonly byUid = new Map<string, string>();
   private readonly byName = new Map<string, string>();
@@ -8,7 +11,7 @@ export class Names {
   private readonly incarnations = new Map<string, number>();
   private readonly owners = new Map<string, string>();
 
-  /** Gives a name at first sight. */
+  /** Assigns a normalized name the first time that an object is seen. */
   see(resource: string, object: KubeObject): void {
     const { uid, name, namespace } = object.metadata;
     if (namespace !== 'demo' || uid === undefined || this.byUid.has(uid)) return;
@@ -19,7 +22,7 @@ export class Names {
     if (resource === 'replicasets' && owner) this.owners.set(name!, owner.name);
   }
 
-  /** Fixes what the next pod of an owner is called, when the recording says which is which. */
+  /** Overrides a pod's normalized name, to match it with a specific pod in the recording. */
   call(uid: string, realName: string, name: string): void {
     this.byUid.set(uid, name);
     this.byName.set(realName, name);
@@ -33,12 +36,12 @@ export class Names {
     return this.of(object);
   }
 
-  /** The newest object of that real name. */
+  /** Returns the normalized name of the newest object with this real name. */
   named(name: string): string {
     return this.byName.get(name) ?? name;
   }
 
-  /** The real name behind one of ours. */
+  /** Returns the real name for a normalized one. */
   real(given: string): string {
     for (const [name, known] of this.byName) if (known === given) return name;
     return given;
@@ -48,7 +51,7 @@ export class Names {
     return (uid === undefined ? undefined : this.byUid.get(uid)) ?? this.named(name);
   }
 
-  /** Real names inside a sentence become ours. */
+  /** Replaces the real names in a text with normalized ones. */
   inText(text: string): string {
     return text.replace(/[a-z0-9]([-a-z0-9]*[a-z0-9])?/g, (word) => this.byName.get(word) ?? word);
   }

@@ -5,7 +5,9 @@ const isNewPodReady =
   ({ kind, name, what }: TimelineEvent): boolean =>
     kind === 'Pod' && created.has(name) && what === 'Ready=True';
 
-/** What a Deployment does to its ReplicaSets before the first new pod is ready is decided by its strategy alone. */
+/**
+ * Compares how a Deployment scales its ReplicaSets until the first new pod is Ready. Only its strategy determines that.
+ */
 export function orderOfRollout(theirs: readonly TimelineEvent[], ours: readonly TimelineEvent[]): string[] {
   const [a, b] = [theirs, ours].map((events) => {
     const created = new Set(
@@ -23,12 +25,15 @@ export function orderOfRollout(theirs: readonly TimelineEvent[], ours: readonly 
     : [`ReplicaSets before the first new pod is ready: recorded ${a || 'nothing'}; ours ${b || 'nothing'}`];
 }
 
-/** Orders that hold in every run of Kubernetes. */
+/** Checks the ordering rules that hold in every run of Kubernetes. */
 export function orderRules(events: readonly TimelineEvent[], parallel: ReadonlySet<string>): string[] {
   return [...statefulSetOrder(events, parallel), ...endpointOrder(events), ...nodeOrder(events)];
 }
 
-/** OrderedReady: one after the other, up and down. What others delete, such as the garbage collector, has no order. */
+/**
+ * With OrderedReady, pods are created and deleted one at a time. Deletions by others, such as the garbage collector,
+ * have no order.
+ */
 function statefulSetOrder(events: readonly TimelineEvent[], parallel: ReadonlySet<string>): string[] {
   const found: string[] = [];
   const byController = new Set(
@@ -61,7 +66,7 @@ function statefulSetOrder(events: readonly TimelineEvent[], parallel: ReadonlySe
   return found;
 }
 
-/** An endpoint follows its pod. */
+/** An endpoint must not become ready before its pod does. */
 function endpointOrder(events: readonly TimelineEvent[]): string[] {
   const found: string[] = [];
   const ready = new Map<string, boolean>();
@@ -74,7 +79,7 @@ function endpointOrder(events: readonly TimelineEvent[]): string[] {
   return found;
 }
 
-/** Unknown, then NoSchedule, then NoExecute. */
+/** A node must become Unknown first, then get the NoSchedule taint, and then the NoExecute taint. */
 function nodeOrder(events: readonly TimelineEvent[]): string[] {
   const found: string[] = [];
   const seen = new Map<string, number>();

@@ -4,7 +4,7 @@ import { Drive, type OurRun, type Phases } from './drive.ts';
 
 const PERIOD_MS = 5_000;
 const GRACE_MS = 50_000;
-/** What is left between our Leases and the recorded ones. */
+/** The margin for the remaining difference between our Lease renewal times and the recorded ones. */
 const MARGIN_MS = 120;
 const LEASE_INTERVAL_MS = 10_000;
 const KILL_AFTER_RENEWAL_MS = 1_000;
@@ -16,8 +16,8 @@ const firstUnknown = (events: readonly TimelineEvent[]): number | undefined =>
   events.find(({ kind, what }) => kind === 'Node' && what.startsWith('Ready=Unknown'))?.tMs;
 
 /**
- * Our run of a case with Leases and monitor passes in the recording's phase, and nodes that fall silent together tainted
- * in its order: chance decides all three in a real cluster.
+ * Runs a case so that Lease renewals and node monitor passes have the recorded phase, and nodes that fail together are
+ * tainted in the recorded order. All three are random in a real cluster.
  */
 export function runInPhase(recorded: TimelineCase, seed: string): OurRun {
   const one = delayLateNodes(recorded);
@@ -31,7 +31,7 @@ export function runInPhase(recorded: TimelineCase, seed: string): OurRun {
   let run = again({ untilUnknown: wanted !== undefined });
   if (wanted === undefined) return beside(run);
   const found = firstUnknown(run.events)!;
-  // Passes stay where they are on the clock; the first Step moves against them.
+  // The passes happen at fixed times, so shift the first Step relative to them.
   const shift = (((found - wanted) % PERIOD_MS) + PERIOD_MS) % PERIOD_MS;
   run = again({ untilUnknown: false, startShiftUs: shift * 1000, restartShiftUs: shifts(one, run, phases) });
   for (let tries = 0; tries < CORRECTIONS && off(one, run); tries++)
@@ -62,8 +62,9 @@ function delayLateNodes(one: TimelineCase): TimelineCase {
 }
 
 /**
- * When the first node should become Unknown in our run: as recorded, but inside every silent node's bounds. Real passes
- * drift by what they take, ours do not, so a node whose Lease lay just beside a pass would fall on its other side.
+ * Returns when the first node should become Unknown in our run: the recorded time, clamped to the bounds of every
+ * failed node. Real passes drift by their duration and ours don't, so without clamping a node whose Lease expired very
+ * close to a pass could be detected by a different pass.
  */
 function wantedUnknown(one: TimelineCase): number | undefined {
   const first = firstUnknown(one.events);
@@ -96,7 +97,8 @@ function shifts(one: TimelineCase, run: OurRun, before: Phases): Map<string, num
   return new Map(
     [...recordedLeases(one)].map(([node, tMs]) => {
       const difference = (tMs - (run.before.get(node) ?? tMs)) * 1000;
-      // The renewal that was meant came just after the first Step: a little earlier, then exactly.
+      // If the intended renewal came just after the first Step, move it slightly earlier. The next attempt aligns it
+      // exactly.
       const change = difference > RENEWAL_US ? -LITTLE_US : Math.abs(difference) < RENEWAL_US ? difference : 0;
       return [node, (before.restartShiftUs.get(node) ?? 0) + change];
     }),
@@ -111,7 +113,10 @@ const unreachable = (events: readonly TimelineEvent[], effect: string): string[]
   ),
 ];
 
-/** Nodes in the order that has ours tainted NoExecute one after the other as theirs were; undefined when they are. */
+/**
+ * Returns the join order in which our nodes get the NoExecute taint in the recorded order. Undefined if they already
+ * do.
+ */
 function orderFor(one: TimelineCase, run: OurRun): string[] | undefined {
   const all = one.setup.nodes.map(({ name }) => name);
   const full = (events: readonly TimelineEvent[]): string[] => [

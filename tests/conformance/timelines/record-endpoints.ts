@@ -6,7 +6,7 @@ interface Endpoint {
   readonly targetRef?: { readonly kind: string; readonly name: string; readonly uid?: string };
 }
 
-/** One line per update of a slice: endpoints that came, changed, went. */
+/** Returns one line for an EndpointSlice update, listing the endpoints that were added, changed or removed. */
 export function describeEndpoints(
   before: KubeObject | undefined,
   after: KubeObject | undefined,

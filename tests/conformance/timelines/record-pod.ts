@@ -18,7 +18,7 @@ interface ContainerStatus {
   };
 }
 
-/** What changed of a pod, a line each. */
+/** Returns one line for each change to a pod. */
 export function describePod(before: KubeObject | undefined, after: KubeObject | undefined, names: Names): string[] {
   if (!after) return [`removed phase=${before!.status?.phase}`];
   const lines: string[] = [];

@@ -31,7 +31,7 @@ const statusTexts: ReadonlyMap<string, StatusText> = new Map<string, StatusText>
   ],
 ]);
 
-/** What changed of a workload or budget, a line each. */
+/** Returns one line for each change to a workload or PodDisruptionBudget. */
 export function describeWorkload(
   kind: string,
   before: KubeObject | undefined,

@@ -7,12 +7,12 @@ import type { Names } from './names.ts';
 import { describePod } from './record-pod.ts';
 import { describeWorkload } from './record-workload.ts';
 
-/** Writes down what is committed, in the words of the recordings. */
+/** Records etcd commits as timeline events, in the same format as the recordings. */
 export class Recorder {
   readonly events: TimelineEvent[] = [];
   readonly names: Names;
   startUs = 0;
-  /** Instants of every lease renewal, by node. */
+  /** The times of all Lease renewals, by node. */
   readonly renewals = new Map<string, number[]>();
   private readonly keys = new Keys();
 
@@ -24,7 +24,7 @@ export class Recorder {
     this.events.push({ tMs: Math.round((nowUs - this.startUs) / 1000), kind, name, what });
   }
 
-  /** To be hung on the store. What happens before the first Step is seen only for its names. */
+  /** The listener for the store's commits. Commits before the first Step are used only to assign names. */
   commit(event: EtcdEvent, nowUs: number): void {
     const place = this.keys.fromEtcd(event.kv.key);
     if (!place) return;

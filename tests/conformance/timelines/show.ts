@@ -1,4 +1,4 @@
-// node scripts/run-ts.mjs tests/conformance/timelines/show.ts FILE: our run of a case, line by line.
+// Prints the simulated timeline of a case: node scripts/run-ts.mjs tests/conformance/timelines/show.ts FILE
 import { readFileSync } from 'node:fs';
 import type { TimelineCase } from './case.ts';
 import { runInPhase } from './phases.ts';

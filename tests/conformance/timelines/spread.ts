@@ -2,8 +2,9 @@ import type { TimelineCase, TimelineEvent } from './case.ts';
 import { replicasOf } from './replica.ts';
 
 /**
- * Compares how each workload's pods are spread over the nodes in the end. Which node has how many is chance. How many there are on one is a rule where the
- * workload has one; elsewhere the scheduler only prefers nodes with fewer, and one more or less is chance too.
+ * Compares the final spread of each workload's pods over the nodes, ignoring which node has which count. The counts
+ * must match if the workload has a spreading rule. Otherwise the scheduler only prefers emptier nodes, so they may
+ * differ by one.
  */
 export function spreadDifferences(
   one: TimelineCase,

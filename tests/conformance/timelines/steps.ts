@@ -1,14 +1,16 @@
 import type { KubeObject } from '../../../src/simulation/apimachinery/meta.ts';
 import type { TimelineCase, TimelineEvent } from './case.ts';
 
-/** What a Step of a recording asks to be done. */
+/** The action that a recorded Step describes. */
 export type Action =
   | { readonly do: 'kill' | 'start' | 'freeze' | 'thaw'; readonly node: string }
   | { readonly do: 'component'; readonly fault: 'stop' | 'start' | 'restart'; readonly target: string }
   | { readonly do: 'create'; readonly objects: readonly KubeObject[] }
   | { readonly do: 'kubectl'; readonly line: string; readonly recorded?: boolean };
 
-/** A Step and when it is due: so long after the start, or after the last of the first `unknowns` nodes became Unknown. */
+/**
+ * A Step and when it's due: `afterMs` after the start, or after the last of the first `unknowns` nodes became Unknown.
+ */
 export interface Step {
   readonly event: TimelineEvent;
   readonly action: Action;
@@ -90,7 +92,7 @@ function find(one: TimelineCase, kind: string, name: string): KubeObject {
   return found;
 }
 
-/** The recording names the key by its last word. */
+/** Returns the full key of a taint, which the recording abbreviates to its last segment. */
 function fullTaint(word: string, one: TimelineCase): string {
   for (const { kind, what } of one.events) {
     const match = kind === 'Node' || kind === 'Step' ? /^taint (?:added|\S+) ([^=:]+)/.exec(what) : null;
@@ -99,7 +101,7 @@ function fullTaint(word: string, one: TimelineCase): string {
   throw new Error(`no taint "${word}" is ever added`);
 }
 
-/** The objects of the set-up that a Step says it creates; all of them when it names none. */
+/** Returns the setup objects that a create Step names, or all of them if it names none. */
 function namedIn(what: string, one: TimelineCase): readonly KubeObject[] {
   const named = one.setup.objects.filter(({ kind, metadata }) =>
     new RegExp(`\\b${kind} ${metadata.name}\\b`).test(what),
@@ -112,7 +114,7 @@ function imagePatch(object: KubeObject, image: string): object {
   return { spec: { template: { spec: { containers: [{ name: container.name, image }] } } } };
 }
 
-/** The recordings' failing template has a readiness probe of its own, once a second. */
+/** The failing pod template in the recordings has its own readiness probe, which runs once a second. */
 function failingPatch(object: KubeObject, image: string, annotations: Record<string, string>): object {
   const [container] = object.spec.template.spec.containers as { name: string; readinessProbe?: object }[];
   const readinessProbe = container.readinessProbe ?? { httpGet: { path: '/', port: 80 }, periodSeconds: 1 };
@@ -139,7 +141,7 @@ function undoPatch(object: KubeObject): object {
   return { spec: { template: { metadata: { annotations }, spec: { containers: [{ name, image, readinessProbe }] } } } };
 }
 
-/** The image that turns up after the Step and was not there before. */
+/** Returns the first image that appears after the Step and isn't in the setup. */
 function newImage(one: TimelineCase, step: TimelineEvent): string {
   const old = new Set(
     one.setup.objects.flatMap((object) =>
@@ -161,7 +163,9 @@ function actionOf(event: TimelineEvent, one: TimelineCase): Action {
   throw new Error(`unknown Step: ${event.what}`);
 }
 
-/** The Steps of a recording, in order, each relative to the last Ready=Unknown before it, as its trigger's words have it. */
+/**
+ * Returns a recording's Steps in order. Each is timed from the last Ready=Unknown before it, as the trigger describes.
+ */
 export function stepsOf(one: TimelineCase): Step[] {
   const unknown = one.events.filter((event) => event.kind === 'Node' && event.what.startsWith('Ready=Unknown'));
   return one.events

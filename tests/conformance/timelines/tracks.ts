@@ -1,21 +1,21 @@
 import type { TimelineEvent } from './case.ts';
 
-/** A property of an object took a value. */
+/** A new value of one property of an object. */
 export interface Change {
   readonly tMs: number;
   readonly value: string;
 }
 
 /**
- * How one property of an object went. A `sure` property is written once per change and never missed; the others are
- * summaries, and a value that stands only briefly may never be written.
+ * The history of one property of an object. A `sure` property is written once per change and never skipped. The others
+ * are summaries, so a value that lasts only briefly may never be written.
  */
 export interface Track {
   readonly sure: boolean;
   readonly changes: Change[];
 }
 
-/** An object's life by property. */
+/** An object's history, by property. */
 export interface Life {
   readonly kind: string;
   readonly name: string;
@@ -34,7 +34,7 @@ const SURE = new Set([
   'Ready of the node',
 ]);
 
-/** The lives of all objects in a timeline, by `kind/name`. */
+/** Returns the histories of all objects in a timeline, keyed by `kind/name`. */
 export function livesOf(events: readonly TimelineEvent[]): Map<string, Life> {
   const lives = new Map<string, Life>();
   for (const event of events)
@@ -91,7 +91,7 @@ function nodeChange(what: string, say: Say): Said[] {
 
 function podChange(what: string, say: Say): Said[] {
   if (what.startsWith('created') || what.startsWith('removed')) return say('life', what);
-  // Which node it is is a matter of chance between equals.
+  // The node is ignored, because the scheduler picks randomly among equally good ones.
   if (what.startsWith('scheduled')) return say('node', 'scheduled');
   if (what.startsWith('unschedulable')) return say('pending', what);
   if (what.startsWith('phase')) return say('phase', what);
@@ -120,6 +120,6 @@ function workloadChange(kind: string, what: string, say: Say): Said[] {
   if (what.startsWith('status')) return say('status', what);
   if (/^(Available|Progressing|ReplicaFailure)=/.test(what)) return say(what.split('=')[0], what);
   if (what.startsWith('created') || what === 'deleted') return say('life', what);
-  // A rollout's steps may be taken one by one or at once: where they lead to counts.
+  // A rollout's scaling steps may happen one by one or all at once, so only the resulting count is compared.
   return kind === 'ReplicaSet' ? say('scale', `to ${what.split('->')[1]}`) : say('replicas', what);
 }

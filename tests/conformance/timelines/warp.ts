@@ -2,9 +2,9 @@ import type { TimelineCase, TimelineEvent } from './case.ts';
 import { collectionsOf, collectorComplaints } from './collector.ts';
 import { NEXT_PASS_MS } from './align.ts';
 
-/** Source: the node monitor's 5 s pass and 50 s grace. */
+/** Source: the node monitor's 5 s period and 50 s grace period. */
 const UNKNOWN_AFTER_LEASE_MS = [49_900, 55_400] as const;
-/** Every 10 s and up to 4 % more. */
+/** A kubelet renews its Lease every 10 s, plus up to 4% jitter. */
 const RENEWAL_MS = 10_200;
 
 const TOGETHER_MS = 1_000;
@@ -15,8 +15,8 @@ interface Anchor {
 }
 
 /**
- * Our timeline in the recording's time. Moments that chance decides (when a node's silence is noticed, when the pod
- * garbage collector passes) are laid over each other after their bounds were checked; Steps follow them.
+ * Shifts our timeline to the recording's time. Randomly timed moments (when a node's failure is detected, and when the
+ * pod garbage collector runs) are checked against their bounds and then aligned. The Steps that follow are aligned too.
  */
 export function warp(
   one: TimelineCase,
@@ -30,7 +30,7 @@ export function warp(
     ...collectorAnchors(one, ours, complaints),
   ]
     .sort((a, b) => a.oursMs - b.oursMs)
-    // What comes together is laid over each other once: an object's own order must stay.
+    // Keep only the first of several close anchors, so that shifting doesn't reorder an object's events.
     .reduce<Anchor[]>(
       (kept, anchor) =>
         kept.length > 0 && anchor.oursMs - kept.at(-1)!.oursMs < TOGETHER_MS ? kept : [...kept, anchor],
@@ -71,7 +71,7 @@ function unknownAnchors(
       mine.tMs - (leases.get(name) ?? NaN),
       recordedLease === undefined ? least : tMs - recordedLease,
     ];
-    // One recording took a pass longer under load; nothing may be earlier.
+    // One recording took an extra pass under load. Nothing may happen early.
     if (recordedWait < least - 500 || recordedWait > most + NEXT_PASS_MS)
       complaints.push(
         `Node ${name}: recorded as Unknown ${recordedWait} ms after its last Lease renewal, out of bounds`,
@@ -82,7 +82,10 @@ function unknownAnchors(
   });
 }
 
-/** When the recorded monitor, under load, first took a pass longer than it should to notice a node; Infinity when it never did. */
+/**
+ * Returns when the recorded node monitor first detected a node one pass late because of load, or Infinity if it never
+ * did.
+ */
 export function lateFromMs(one: TimelineCase): number {
   const late = unknowns(one.events).find(
     ({ name, tMs }) => tMs - (lastRenewal(one, name) ?? tMs) > UNKNOWN_AFTER_LEASE_MS[1],
@@ -90,7 +93,7 @@ export function lateFromMs(one: TimelineCase): number {
   return late?.tMs ?? Infinity;
 }
 
-/** The last renewal before the node was killed; those between the first Step and a later kill were not recorded. */
+/** Estimates the last Lease renewal before the node was killed. Renewals after the first Step weren't recorded. */
 function lastRenewal(one: TimelineCase, node: string): number | undefined {
   const found = one.events.find(
     (event) => event.kind === 'Lease' && event.name === node && event.what.includes('before trigger'),
@@ -101,7 +104,7 @@ function lastRenewal(one: TimelineCase, node: string): number | undefined {
   return found === undefined ? undefined : found + Math.floor((killed - found) / RENEWAL_MS) * RENEWAL_MS;
 }
 
-/** After a Node is deleted or called out of service, the collector's next passes are anywhere in their period. */
+/** After a Node is deleted or tainted out-of-service, the collector's next pass can come at any point in its period. */
 function collectorAnchors(one: TimelineCase, ours: readonly TimelineEvent[], complaints: string[]): Anchor[] {
   return collectionsOf(one, ours).map((collection) => {
     complaints.push(...collectorComplaints(collection));

@@ -12,7 +12,7 @@ interface Damage {
   readonly added: string;
 }
 
-/** Texts with some characters lost and others come in, as happens under people's fingers. */
+/** Generates texts with a few characters removed or inserted, like typing mistakes. */
 export const damaged = (texts: readonly string[]): fc.Arbitrary<string> =>
   fc
     .tuple(
@@ -34,5 +34,5 @@ function damage(text: string, { at, removed, added }: Damage): string {
   return text.slice(0, from) + added + text.slice(from + removed);
 }
 
-/** Several documents, and JSON, are told apart before YAML is read. */
+/** Multi-document input and JSON are detected before the YAML parser runs. */
 const isOneDocument = (text: string): boolean => !/^---/m.test(text) && !/^\s*\{/.test(text) && !text.includes('kind');

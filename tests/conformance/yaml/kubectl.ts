@@ -3,12 +3,12 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-/** What kubectl makes of a text: the value of its first document, or its complaint. */
+/** The result of parsing a text with kubectl: the value of its first document, or the error message. */
 export type Reading = { readonly value: unknown } | { readonly error: string };
 
 /**
- * Reads texts with the kubectl of the PATH, which asks no server for it. A text whose value is a mapping without a `kind`
- * is answered with that value, since kubectl prints it in its complaint; one that is no mapping, with an error.
+ * Parses texts with the kubectl on the PATH, which needs no server for this. A mapping without a `kind` returns its
+ * value, because kubectl prints it in the error message. Anything that isn't a mapping returns an error.
  */
 export function readByKubectl(texts: readonly string[]): Reading[] {
   const folder = mkdtempSync(join(tmpdir(), 'kubeglass-yaml-'));

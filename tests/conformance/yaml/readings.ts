@@ -5,24 +5,26 @@ import { type Reading, readByKubectl } from './kubectl.ts';
 
 const file = join(process.cwd(), 'tests/conformance/yaml/readings.jsonl');
 
-/** What kubectl v1.32 made of some texts, one of them on each line: `["a: yes\n", {"value": {"a": true}}]`. */
+/**
+ * Returns how kubectl v1.32 parsed each text. The file has one entry per line: `["a: yes ", {"value": {"a": true}}]`.
+ */
 export const recorded = (): [text: string, reading: Reading][] =>
   readFileSync(file, 'utf8')
     .trimEnd()
     .split('\n')
     .map((line) => JSON.parse(line) as [string, Reading]);
 
-/** Asks kubectl anew. A text is added by writing `["…", null]` on a line of its own. */
+/** Records all texts again with the real kubectl. To add a text, first add a line `["…", null]` to the file. */
 export function record(): void {
   const texts = [...new Set(recorded().map(([text]) => text))];
   const readings = readByKubectl(texts);
   writeFileSync(file, texts.map((text, i) => `${JSON.stringify([text, readings[i]])}\n`).join(''));
 }
 
-/** What the product makes of a text, in the form of `readByKubectl`. */
+/** Parses a text with our YAML reader, and returns the result in the same form as `readByKubectl`. */
 export function readByUs(text: string): Reading {
   try {
-    // kubectl reads line by line, and ends the last one too.
+    // kubectl reads line by line, and adds a newline to the last line if it has none.
     const value = asJson(readYaml(text.endsWith('\n') ? text : `${text}\n`));
     if (value === null || (typeof value === 'object' && !Array.isArray(value))) return { value };
     const kind = Array.isArray(value) ? 'array' : typeof value === 'boolean' ? 'bool' : typeof value;
@@ -33,5 +35,5 @@ export function readByUs(text: string): Reading {
   }
 }
 
-/** As a file of answers keeps it: without -0. */
+/** Round-trips a value through JSON, as the recordings do. This turns -0 into 0. */
 const asJson = (value: unknown): unknown => JSON.parse(JSON.stringify(value)) as unknown;

@@ -1,6 +1,6 @@
 import { type Command, duration } from '../command.ts';
 
-/** `advance 60s`: virtual time passes. */
+/** `advance 60s` advances virtual time. */
 export const advance: Command = {
   name: 'advance',
   run(world, [text]) {

@@ -1,6 +1,6 @@
 import type { Command } from '../command.ts';
 
-/** `cloud`: what the account has of each quota, and which machine the provider's network leads to for which addresses. */
+/** `cloud` prints the account's usage of each quota, and the provider's routes from address ranges to machines. */
 export const cloud: Command = {
   name: 'cloud',
   run({ cluster }) {

@@ -1,7 +1,7 @@
 import type { EtcdInspection } from '../../../src/protocol/insides/etcd.ts';
 import type { Command } from '../command.ts';
 
-/** `etcd`: how each member sees itself. */
+/** `etcd` prints the Raft role and term that each member reports. */
 export const etcd: Command = {
   name: 'etcd',
   run: ({ cluster }) =>

@@ -7,40 +7,40 @@ function perform(world: World, command: Omit<FaultCommand, 'type'>): string {
   return exitCode === 0 ? '' : stderr;
 }
 
-/** `power-off node-2`, `crash kube-scheduler`: one word for each fault that has one target or several. */
+/** Builds the command for a fault that takes only targets, such as `power-off node-2` or `crash kube-scheduler`. */
 const single = (fault: FaultType): Command => ({
   name: fault,
   run: (world, targets) => perform(world, { fault, target: targets.length === 1 ? targets[0] : targets }),
 });
 
-/** `cut node-1 kube-apiserver`: both ways; the second place is kube-apiserver unless said otherwise. */
+/** `cut node-1 kube-apiserver` affects the link in both directions. The peer defaults to kube-apiserver. */
 const link = (fault: FaultType): Command => ({
   name: fault,
   run: (world, [target, peer, ms]) => perform(world, { fault, target, peer, ...(ms ? { extraMs: Number(ms) } : {}) }),
 });
 
-/** `fill-disk node-1 90`: up to 90 %. */
+/** `fill-disk node-1 90` fills the disk to 90%. */
 const filling = (fault: FaultType): Command => ({
   name: fault,
   run: (world, [target, percent]) =>
     perform(world, { fault, target, ...(percent ? { percent: Number(percent) } : {}) }),
 });
 
-/** `write-manifest node-1 web.yaml`, with the file as input. */
+/** `write-manifest node-1 web.yaml` reads the file's contents from standard input. */
 const manifest = (fault: FaultType): Command => ({
   name: fault,
   run: (world, [target, file], { stdin }) =>
     perform(world, { fault, target, ...(file ? { file } : {}), ...(stdin ? { manifest: stdin } : {}) }),
 });
 
-/** `set-controllers *,-deployment`: kube-controller-manager starts anew with that flag. */
+/** `set-controllers *,-deployment` restarts kube-controller-manager with that `--controllers` flag. */
 const controllers: Command = {
   name: 'set-controllers',
   run: (world, [flag]) =>
     perform(world, { fault: 'set-controllers', target: 'kube-controller-manager', controllers: flag }),
 };
 
-/** `set-quota machines 4`; without a number as at first. */
+/** `set-quota machines 4` sets a cloud quota. Without a number, it restores the initial quota. */
 const quota: Command = {
   name: 'set-quota',
   run: (world, [target = '', limit]) =>

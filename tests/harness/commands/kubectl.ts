@@ -1,6 +1,9 @@
 import type { Command } from '../command.ts';
 
-/** A kubectl command line. `-f FILE` reads tests/transcripts/manifests/FILE. Answers stdout, then stderr, then the exit code unless it is 0. */
+/**
+ * Runs a kubectl command line. `-f FILE` reads tests/transcripts/manifests/FILE. Prints stdout, then stderr, then the
+ * exit code unless it's 0.
+ */
 export const kubectl: Command = {
   name: 'kubectl',
   run(world, _args, { line, stdin }) {

@@ -4,7 +4,7 @@ import type { World } from '../world.ts';
 const STEP_US = 1_000_000;
 const QUIET_US = 10_000_000;
 
-/** `settle [quiet=10s] [limit=300s]`: virtual time passes until nothing but heartbeats has been written for a while. */
+/** `settle [quiet=10s] [limit=300s]` advances virtual time until only heartbeats have been written for `quiet`. */
 export const settle: Command = {
   name: 'settle',
   run(world, args) {
@@ -21,7 +21,7 @@ export const settle: Command = {
   },
 };
 
-/** Writes that are no heartbeats: neither leases nor what a kubelet or a leader says to show that it is alive. */
+/** Advances by `us` and returns whether anything other than heartbeats (Leases and Nodes) or Events was written. */
 function changesDuring(world: World, us: number): boolean {
   const { trace } = world.cluster.engine;
   const from = trace.next;

@@ -1,6 +1,9 @@
 import type { Command } from '../command.ts';
 
-/** `$ docker build -t you/shop .`: a line typed into a terminal of the users' machine, with what it showed until the next prompt. */
+/**
+ * `$ docker build -t you/shop .` types a line into a terminal on the user's machine, and prints its output up to the
+ * next prompt.
+ */
 export const terminal: Command = {
   name: '$',
   run(world, _args, { line }) {

@@ -11,7 +11,12 @@ import {
 } from '../../../src/protocol/topology.ts';
 import { type Command, options } from '../command.ts';
 
-/** `topology workers=3 seed=x cpu=4 memory=8Gi zones=a,b bare hollow storage metrics dns cloud autoscaler=3-10 ingress gateway control-plane-node=no control-planes=3 etcd=3 runtimes=containerd,docker proxy=ipvs scheduler=lc network=policy`: a new cluster, up for 30 s. */
+/**
+ * Creates a new cluster and runs it for 30 s:
+ * `topology workers=3 seed=x cpu=4 memory=8Gi zones=a,b bare hollow storage metrics dns cloud autoscaler=3-10 ingress
+ * gateway control-plane-node=no control-planes=3 etcd=3 runtimes=containerd,docker proxy=ipvs scheduler=lc
+ * network=policy`
+ */
 export const topology: Command = {
   name: 'topology',
   run(world, args) {
@@ -56,14 +61,14 @@ export const topology: Command = {
   },
 };
 
-/** `3-10`. */
+/** Parses the minimum and maximum node count, such as `3-10`. */
 function autoscalerOf(bounds: string | undefined): Autoscaler | undefined {
   if (bounds === undefined) return undefined;
   const [min, max] = bounds.split('-').map(Number);
   return { min, max };
 }
 
-/** One for each node, in turn. */
+/** Assigns the runtimes to the nodes round-robin. */
 function withRuntimes(runtimes: readonly RuntimeName[] | undefined, topology: Topology): Topology {
   return runtimes
     ? { ...topology, nodes: topology.nodes.map((node, i) => ({ ...node, runtime: runtimes[i % runtimes.length] })) }

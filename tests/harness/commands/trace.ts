@@ -3,8 +3,9 @@ import { type Command, options } from '../command.ts';
 import { aboutMatches, objectKeyOf } from './about.ts';
 
 /**
- * `trace pods/default/web-*`: the causes of the newest change of an object, from the keystroke to the commit, one span a line.
- * `commit=first` takes the oldest change; `times` puts milliseconds since the keystroke in front.
+ * `trace pods/default/web-*` prints the causes of an object's latest change, from the user's command to the etcd
+ * commit, one span per line. `commit=first` selects the oldest change. `times` prefixes each line with the milliseconds
+ * since the command.
  */
 export const trace: Command = {
   name: 'trace',

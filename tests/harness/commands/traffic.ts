@@ -1,7 +1,7 @@
 import type { TrafficInspection } from '../../../src/protocol/insides/traffic.ts';
 import { type Command, options } from '../command.ts';
 
-/** `traffic web 30 host=shop.example path=/cart`: end users ask the Service so many times a second from now on. */
+/** `traffic web 30 host=shop.example path=/cart` starts sending 30 end-user requests per second to the Service. */
 export const traffic: Command = {
   name: 'traffic',
   run(world, [service, rate, ...more]) {
@@ -15,7 +15,7 @@ export const traffic: Command = {
   },
 };
 
-/** `users`: what became of their requests in the last second in which something came back, and how long an answer took on average. */
+/** `users` prints the outcomes of end-user requests in the last second that had any, and their average latency. */
 export const users: Command = {
   name: 'users',
   run(world) {

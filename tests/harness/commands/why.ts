@@ -2,7 +2,10 @@ import { isMessage, type MarkSpan } from '../../../src/simulation/engine/index.t
 import type { Command } from '../command.ts';
 import { aboutMatches } from './about.ts';
 
-/** `why pods/default/web-* kubelet`: what the components said about an object, oldest first; with a second word only reasons that begin so. */
+/**
+ * `why pods/default/web-* kubelet` prints the reasons that components recorded for an object, oldest first. The
+ * optional second argument filters the reasons by prefix.
+ */
 export const why: Command = {
   name: 'why',
   run(world, [pattern, reason = '']) {

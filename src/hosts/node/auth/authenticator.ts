@@ -134,7 +134,7 @@ const cookieAttributes = ({ socket }: IncomingMessage): string =>
 
 const studentCookieName = ({ socket }: IncomingMessage): string => `${STUDENT_COOKIE}-${socket.localPort}`;
 
-/** Outlasts the browser, so that a student who closes it doesn't lose their name and namespace. */
+/** The cookie survives a browser restart, so that a student doesn't lose their name and namespace. */
 export const studentCookie = (incoming: IncomingMessage, key: string): string =>
   `${studentCookieName(incoming)}=${key}; Max-Age=${STUDENT_COOKIE_SECONDS}; ${cookieAttributes(incoming)}`;
 

@@ -1,6 +1,6 @@
 import { MAX_SPEED, MIN_SPEED, type Speed } from '../options.ts';
 
-/** `{speed}`, `{paused}` or `{advanceMs}`, or several of them. */
+/** The body of a clock request. It can have any combination of these fields. */
 interface ClockOrder {
   readonly speed?: Speed;
   readonly paused?: boolean;

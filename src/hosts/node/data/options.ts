@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 
-/** `--data`, and which flags were given that a saved session has its own values for. */
+/** The `--data` directory, and which of the given flags overlap with values that a saved session stores. */
 export interface DataOptions {
   readonly path: string;
   /** The flags that describe a new cluster, by name. */

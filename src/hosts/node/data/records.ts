@@ -22,7 +22,7 @@ export type JournalRecord =
   | { readonly type: 'value'; readonly key: string; readonly value: unknown }
   | { readonly type: 'list'; readonly key: string; readonly parts: readonly ListPart[] };
 
-/** What a journal amounts to. */
+/** The state that results from applying a journal's records. */
 export interface Saved {
   readonly session: SessionFile | undefined;
   readonly clock: SavedClock | undefined;

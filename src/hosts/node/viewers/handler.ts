@@ -10,7 +10,9 @@ import type { Viewers } from './viewers.ts';
 export const VIEWER_PATH = '/kubeglass/v1/viewer';
 /** The largest message that a page sends is a session file. */
 const MAX_FRAME_BYTES = 32 * 1024 * 1024;
-/** For students and guests. It's more than a command may have, so that a large one gets an error message. */
+/**
+ * The limit for students and guests. It exceeds the command size limit, so that a large command gets an error message.
+ */
 const MAX_STUDENT_FRAME_BYTES = 2 * 1024 * 1024;
 const PING_EVERY_MS = 15_000;
 

@@ -29,7 +29,7 @@ const MAX_STREAMS = 1_000;
  * Source: the SPDY/3.1 draft; github.com/moby/spdystream v0.5.
  */
 export class SpdyConnection {
-  /** Called with each stream that the client opens, once it was accepted. */
+  /** Called for each stream that the client opens, after it has been accepted. */
   onStream: (stream: SpdyStream) => void = () => {};
   onClose: () => void = () => {};
   private waiting: Buffer = Buffer.alloc(0);
