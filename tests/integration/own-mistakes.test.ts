@@ -9,7 +9,7 @@ import type { Family, Image } from '../../src/simulation/userland/images/image.t
 const SECOND = 1_000_000;
 const wrong = (): never => (undefined as unknown as () => never)();
 
-/** An image in which every code path has a bug. */
+/** An image that throws from each kind of code: a program's main function and its request handlers. */
 const broken: Image = {
   entrypoint: ['serve'],
   programs: {

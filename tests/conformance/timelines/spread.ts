@@ -3,8 +3,8 @@ import { replicasOf } from './replica.ts';
 
 /**
  * Compares the final spread of each workload's pods over the nodes, ignoring which node has which count. The counts
- * must match if the workload has a spreading rule. Otherwise the scheduler only prefers emptier nodes, so they may
- * differ by one.
+ * must match if the workload has a spreading rule. Otherwise the scheduler only prefers emptier nodes, so the skew
+ * may differ by one.
  */
 export function spreadDifferences(
   one: TimelineCase,

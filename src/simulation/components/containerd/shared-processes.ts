@@ -20,9 +20,9 @@ const MACHINE_PID = 1_000;
 const FIRST_PROCESS = 1_000;
 
 /**
- * Returns the containers that share a PID namespace with this one: the whole pod under `shareProcessNamespace`, or the
- * target of an ephemeral container. Returns undefined if the namespace isn't shared. Differs: a process has a different
- * PID when seen through a shared process namespace than when seen without one.
+ * Returns the containers that share a PID namespace with this one: all on the node under `hostPID`, the whole pod under
+ * `shareProcessNamespace`, or the target of an ephemeral container. Returns undefined if the namespace isn't shared.
+ * Differs: a process has a different PID when seen through a shared process namespace than when seen without one.
  */
 function peersOf(record: ContainerRecord, store: Store): readonly Peer[] | undefined {
   const { sandbox, status } = record;

@@ -32,9 +32,10 @@ export class AwkInterpreter {
   private statements = 0;
   private rests = 0;
   private depth = 0;
-  /** Buffered output to commands, followed by the open output files and input streams. */
+  /** The buffered output for each command that is printed to. */
   private readonly pipes = new Map<string, string>();
   private readonly written = new Set<string>();
+  /** The files and commands that are being read from. */
   private readonly readers = new Map<string, Input>();
   private readonly ranges = new Set<Rule>();
 
