@@ -83,7 +83,7 @@ export const isFailure: (reply: unknown) => reply is Status = isStatusFailure;
 export class Client {
   readonly actor: Actor;
   private readonly server: () => Actor;
-  /** Copied out of the options because every request reads them, and options objects have many different shapes. */
+  /** Copied out of the options for speed: every request reads them, and V8 is slow to read objects of varying shape. */
   private readonly user: string;
   private readonly credential: Credential | undefined;
   private readonly userAgent: string;

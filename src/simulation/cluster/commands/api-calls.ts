@@ -19,7 +19,10 @@ export interface ApiSink {
   onEnd(): void;
 }
 
-/** External requests are sent as messages of the `users/kubectl` actor. */
+/**
+ * How requests from a real client, such as kubectl over HTTP, enter the simulation: the `users/kubectl` actor sends
+ * them.
+ */
 export interface Callers {
   readonly kubectl: Actor;
   /** Opens a connection to an API server. */

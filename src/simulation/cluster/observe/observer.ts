@@ -286,7 +286,7 @@ export class Observer {
   }
 
   private readActor(actor: Actor, atUs = this.cluster.nowUs): void {
-    // A component that isn't installed is hidden, and removed from the page if it ran before.
+    // The page doesn't show a component that isn't installed. If it ran before, the page has a record to delete.
     if (this.cluster.assembly.kubeadmComponents?.isAbsent(actor))
       return void (actor.starts > 0 && this.change(atUs, 'actors', actor.id, null, 0));
     const { id, component, machine, state, starts } = actor;

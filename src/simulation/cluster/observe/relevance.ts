@@ -11,7 +11,10 @@ const EVENT = /^(\/registry\/)?events\//;
 const MESSAGES_PER_COMMAND = 64;
 /** How many causes are searched for the command behind a packet. */
 const MAX_CAUSES = 256;
-/** A line typed into `kubectl exec -it` leaves no chain of causes, but its requests start within this time. */
+/**
+ * The trace doesn't link a line typed into `kubectl exec -it` to its requests, so those that start this soon after it
+ * count as its own.
+ */
 const TYPED_US = 20_000;
 
 const isAtUsers = (actor: string): boolean => actor.startsWith('users/');

@@ -31,7 +31,7 @@ const properties: Readonly<Record<string, readonly string[]>> = {
     ' ',
   ),
 };
-/** What kubeadm's Corefile has. These describe the simulation closely enough not to be reported. */
+/** Settings from kubeadm's Corefile. The simulation behaves as they say, so they get no "not simulated" note. */
 const USUAL = ['cache 30', 'pods insecure', 'ttl 30', 'max_concurrent 1000', 'lameduck 5s'];
 
 export const zoneOf = (name: string): string => name.toLowerCase().replace(/\.?$/, '.');

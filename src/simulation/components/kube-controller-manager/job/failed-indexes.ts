@@ -52,7 +52,10 @@ export function waitingForReplacement(
   return waiting;
 }
 
-/** The counts that the pod's replacement carries. Source: indexed_job_utils.go, getNewIndexFailureCounts. */
+/**
+ * Returns the failure-count annotations for the pod that replaces this one. Source: indexed_job_utils.go,
+ * getNewIndexFailureCounts.
+ */
 export function nextCounts(job: JobObject, replaced: PodObject | undefined): Record<string, string> {
   if (replaced === undefined) return { [FAILURE_COUNT]: '0' };
   const isIgnored = judgeFailure(job, replaced).action === 'Ignore';

@@ -11,7 +11,10 @@ const causes: readonly (readonly [RegExp, string])[] = [
   [INDENTED_WITH_NO_BREAK_SPACE, NO_BREAK_SPACE],
 ];
 
-/** Looks for a cause at a syntax error. A no-break space can cause an error many lines later. */
+/**
+ * Adds a note if a common pasting mistake explains a syntax error. A no-break space can cause an error many lines
+ * later.
+ */
 export function noteSyntaxError(session: Session, document: DocumentText, errorLine: number): void {
   const lines = document.text.split('\n');
   const at = errorLine - document.firstLine;
