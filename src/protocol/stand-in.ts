@@ -1,3 +1,4 @@
+export const DEFAULT_STARTUP_SECONDS = 5;
 export const MAX_STARTUP_SECONDS = 3_600;
 
 /** The `imageID` in a container's status ends with this digest if the container is a stand-in. */

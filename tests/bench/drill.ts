@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { tryFailure } from '../../src/features/drill/logic/answer.ts';
 import type { Failure } from '../../src/features/drill/logic/types.ts';
-import type { ImportFile, ImportOptions } from '../../src/protocol/import.ts';
+import type { ImportFile, ImportOptions } from '../../src/features/import/logic/types.ts';
 import type { SessionFile } from '../../src/protocol/index.ts';
 import { planImport, runImport } from '../../src/features/import/logic/index.ts';
 import type { ImportPlan } from '../../src/features/import/logic/plan.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
-import type { ImportFile } from '../../src/protocol/import.ts';
+import type { ImportFile } from '../../src/features/import/logic/types.ts';
 
 // The path is relative to the repository, because the benchmarks run this file from a bundle.
 const dump = (folder: string, name: string): ImportFile => ({

@@ -9,7 +9,7 @@ import {
   IMPORT_LIMITS,
   type ImportOptions,
   type ImportResult,
-} from '../../../protocol/import.ts';
+} from '../../import/logic/types.ts';
 import { MAX_STARTUP_SECONDS } from '../../../protocol/stand-in.ts';
 import { runImport } from '../../import/logic/index.ts';
 import type { Command } from '../../../hosts/node/command.ts';

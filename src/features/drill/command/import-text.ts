@@ -7,7 +7,7 @@ import {
   type Limitation,
   type LimitationCode,
   type ObjectName,
-} from '../../../protocol/import.ts';
+} from '../../import/logic/types.ts';
 import { groupBy } from '../logic/workloads.ts';
 import { TOO_LARGE } from './inputs.ts';
 import { listOf, plural, wrap } from './text.ts';

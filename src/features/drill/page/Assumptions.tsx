@@ -1,5 +1,5 @@
 import { DRILL_LIMITS } from '../logic/types.ts';
-import { DEFAULT_STARTUP_SECONDS } from '../../../protocol/import.ts';
+import { DEFAULT_STARTUP_SECONDS } from '../../import/logic/types.ts';
 import type { SessionFile } from '../../../protocol/index.ts';
 import { formatVirtual, useTexts } from '../../../app/i18n/index.ts';
 import type { Report } from './drill.ts';

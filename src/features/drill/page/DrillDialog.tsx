@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { IMPORT_LIMITS } from '../../../protocol/import.ts';
+import { IMPORT_LIMITS } from '../../import/logic/types.ts';
 import { formatNumber, useTexts } from '../../../app/i18n/index.ts';
 import { setPage } from '../../../app/state/index.ts';
 import { Dialog } from '../../../app/ui/Dialog.tsx';

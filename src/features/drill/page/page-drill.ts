@@ -1,6 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 import type { FailureOutcome } from '../logic/types.ts';
-import { IMPORT_LIMITS } from '../../../protocol/import.ts';
+import { IMPORT_LIMITS } from '../../import/logic/types.ts';
 import { setPage, store, wordsOf } from '../../../app/state/index.ts';
 import { Drill, emptyReason, type Fix, type Report, type Trial } from './drill.ts';
 import { freshnessOf } from './freshness.ts';

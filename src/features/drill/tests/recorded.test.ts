@@ -8,7 +8,7 @@ import { outcomeOf } from '../logic/outcome.ts';
 import { SECOND_US, Trial } from '../logic/trial.ts';
 import type { FailureOutcome } from '../logic/types.ts';
 import type { LoggedCommand, SessionFile, SimulationCommand } from '../../../protocol/index.ts';
-import type { ImportResult } from '../../../protocol/import.ts';
+import type { ImportResult } from '../../import/logic/types.ts';
 import { runImport } from '../../import/logic/index.ts';
 import { Run } from '../../../simulation/cluster/run.ts';
 import {

@@ -1,4 +1,4 @@
-import type { ImportFile, ImportProblem } from '../../../protocol/import.ts';
+import type { ImportFile, ImportProblem } from './types.ts';
 import { kustomize, kustomizationNames } from '../../../simulation/components/kubectl/manifest/kustomize/build.ts';
 import type { Kustomization } from '../../../simulation/components/kubectl/manifest/kustomize/plan.ts';
 import { tryYaml } from '../../../yaml/index.ts';

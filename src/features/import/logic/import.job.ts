@@ -1,4 +1,4 @@
-import type { ImportReply, ImportRequest } from '../../../protocol/import.ts';
+import type { ImportReply, ImportRequest } from './types.ts';
 import type { Job } from '../../../session/jobs/job.ts';
 import '../../../session/preload.ts';
 import { planImport, tryImport } from './index.ts';

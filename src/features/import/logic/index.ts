@@ -1,4 +1,4 @@
-import type { ImportFile, ImportOptions, ImportRefusal, ImportResult } from '../../../protocol/import.ts';
+import type { ImportFile, ImportOptions, ImportRefusal, ImportResult } from './types.ts';
 import { planImport } from './plan.ts';
 import { tryImport } from './trial.ts';
 

@@ -1,5 +1,5 @@
 import type { PodSpec } from 'kubernetes-types/core/v1.d.ts';
-import { type ClusterShape, IMPORT_LIMITS } from '../../../protocol/import.ts';
+import { type ClusterShape, IMPORT_LIMITS } from './types.ts';
 import { type NodeSpec, workers } from '../../../protocol/topology.ts';
 import { value } from '../../../simulation/apimachinery/quantity.ts';
 import { isQualifiedName, isValidLabelValue } from '../../../simulation/apimachinery/validation.ts';

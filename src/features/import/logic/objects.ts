@@ -1,5 +1,5 @@
 import type { PodSpec } from 'kubernetes-types/core/v1.d.ts';
-import type { ImportProblem, Limitation, LimitationCode, ObjectName } from '../../../protocol/import.ts';
+import type { ImportProblem, Limitation, LimitationCode, ObjectName } from './types.ts';
 import type { KubeObject } from '../../../simulation/apimachinery/meta.ts';
 import { builtInKind, isKind, keyOf, nameOf, POD_OWNERS } from '../../../simulation/cluster/commands/import-objects.ts';
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { sixNodes } from '../../../../tests/harness/dumps.ts';
-import { IMPORT_LIMITS, type ImportFile, type ImportOptions, type ObjectName } from '../../../protocol/import.ts';
+import { IMPORT_LIMITS, type ImportFile, type ImportOptions, type ObjectName } from './types.ts';
 import { topology } from '../../../protocol/topology-file.ts';
 import type { KubeObject } from '../../../simulation/apimachinery/meta.ts';
 import { type ImportPlan, planImport } from './plan.ts';

@@ -10,7 +10,7 @@ import {
   type ImportOptions,
   type ImportRefusal,
   type ImportSummary,
-} from '../../../protocol/import.ts';
+} from './types.ts';
 import type { SessionFile } from '../../../protocol/session-file.ts';
 import type { NodeSpec } from '../../../protocol/topology.ts';
 import { compareStrings } from '../../../simulation/apimachinery/equality.ts';

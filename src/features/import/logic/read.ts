@@ -1,4 +1,4 @@
-import type { ImportFile, ImportProblem } from '../../../protocol/import.ts';
+import type { ImportFile, ImportProblem } from './types.ts';
 import { isMap } from '../../../simulation/apimachinery/managed-fields/merge-type.ts';
 import type { KubeObject } from '../../../simulation/apimachinery/meta.ts';
 import { type Decoded, decodeManifest, decodeYaml } from '../../../simulation/components/kubectl/manifest/decode.ts';

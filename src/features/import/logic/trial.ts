@@ -1,7 +1,7 @@
 import type { Pod } from 'kubernetes-types/core/v1.d.ts';
 import type { CommandResult } from '../../../protocol/commands.ts';
 import { SETTLED_US } from '../../../protocol/fresh-session.ts';
-import type { ImportProblem, ImportResult } from '../../../protocol/import.ts';
+import type { ImportProblem, ImportResult } from './types.ts';
 import type { KubeObject } from '../../../simulation/apimachinery/meta.ts';
 import { isPodReady } from '../../../simulation/kinds/core/pod/conditions.ts';
 import { Cluster } from '../../../simulation/cluster/cluster.ts';

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { ImportProblem, ObjectName } from '../../../protocol/import.ts';
+import type { ImportProblem, ObjectName } from '../logic/types.ts';
 import { type Translate, useTexts } from '../../../app/i18n/index.ts';
 import { Button, Glyph, type Tone } from '../../../app/ui/index.ts';
 import type { Skipped } from './read-input.ts';

@@ -6,7 +6,7 @@ import { openStore } from '../../../../tests/harness/component.ts';
 import { folderEntry } from '../../../../tests/harness/folder-entry.ts';
 import { ManualWorker } from '../../../../tests/harness/manual-worker.ts';
 import { freshSession, workers as equalNodes } from '../../../protocol/index.ts';
-import type { ImportReply, ImportRequest, ImportResult, ImportSummary } from '../../../protocol/import.ts';
+import type { ImportReply, ImportRequest, ImportResult, ImportSummary } from '../logic/types.ts';
 import { loadBundle } from '../../../app/i18n/index.ts';
 import { pageState, setPage } from '../../../app/state/index.ts';
 import { useFileDrop } from '../../../app/shell/useFileDrop.ts';

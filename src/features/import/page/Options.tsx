@@ -1,4 +1,4 @@
-import { IMPORT_LIMITS, type ImportSummary } from '../../../protocol/import.ts';
+import { IMPORT_LIMITS, type ImportSummary } from '../logic/types.ts';
 import { MAX_STARTUP_SECONDS } from '../../../protocol/stand-in.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { Check } from '../../../app/shell/cluster-editor/Check.tsx';

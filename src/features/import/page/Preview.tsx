@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { MAX_GIVEN } from '../../../protocol/index.ts';
-import type { ImportOptions, ImportResult } from '../../../protocol/import.ts';
+import type { ImportOptions, ImportResult } from '../logic/types.ts';
 import { translate, useTexts } from '../../../app/i18n/index.ts';
 import { setPage, store } from '../../../app/state/index.ts';
 import { type FileSource, isFolder } from '../../../app/ui/dropped-files.ts';

@@ -1,5 +1,5 @@
 import { useId, useState } from 'react';
-import { IMPORT_LIMITS } from '../../../protocol/import.ts';
+import { IMPORT_LIMITS } from '../logic/types.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { Button, copyText, Icon, IconButton } from '../../../app/ui/index.ts';
 import { FileButton } from '../../../app/ui/FileButton.tsx';

@@ -1,4 +1,4 @@
-import type { ImportResult, ImportSummary, LimitationCode } from '../../../protocol/import.ts';
+import type { ImportResult, ImportSummary, LimitationCode } from '../logic/types.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { KUBERNETES_VERSION } from '../../../app/state/index.ts';
 import { Glyph } from '../../../app/ui/index.ts';

@@ -1,9 +1,4 @@
-import {
-  type ClusterShape,
-  DEFAULT_STARTUP_SECONDS,
-  IMPORT_LIMITS,
-  type ImportOptions,
-} from '../../../protocol/import.ts';
+import { type ClusterShape, DEFAULT_STARTUP_SECONDS, IMPORT_LIMITS, type ImportOptions } from '../logic/types.ts';
 import { MAX_STARTUP_SECONDS } from '../../../protocol/stand-in.ts';
 import { quantityOf } from '../../../app/state/quantity.ts';
 

@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib';
 import { expect, test, vi } from 'vitest';
 import { folderEntry } from '../../../../tests/harness/folder-entry.ts';
-import { IMPORT_LIMITS } from '../../../protocol/import.ts';
+import { IMPORT_LIMITS } from '../logic/types.ts';
 import type { FileSource } from '../../../app/ui/dropped-files.ts';
 import { readInput } from './read-input.ts';
 

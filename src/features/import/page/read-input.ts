@@ -1,4 +1,4 @@
-import { IMPORT_LIMITS, type ImportFile } from '../../../protocol/import.ts';
+import { IMPORT_LIMITS, type ImportFile } from '../logic/types.ts';
 import { fileText } from '../../../app/panels/manifest/file-text.ts';
 import { MAX_ENTRIES, readFiles, type ReadFiles, type SkippedFile } from '../../../app/panels/read-files.ts';
 import type { FileSource } from '../../../app/ui/dropped-files.ts';

@@ -1,5 +1,5 @@
 import { store } from '../../../app/state/index.ts';
-import type { ImportReply, ImportRequest } from '../../../protocol/import.ts';
+import type { ImportReply, ImportRequest } from '../logic/types.ts';
 import { JobRunner } from '../../../session/jobs/runner.ts';
 
 export type TrialEvent = ImportReply | { readonly type: 'crashed'; readonly message: string };

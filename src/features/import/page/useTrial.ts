@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { ImportOptions, ImportRefusal, ImportResult, ImportSummary } from '../../../protocol/import.ts';
+import type { ImportOptions, ImportRefusal, ImportResult, ImportSummary } from '../logic/types.ts';
 import type { SessionFile } from '../../../protocol/index.ts';
 import { store } from '../../../app/state/index.ts';
 import type { FileSource } from '../../../app/ui/dropped-files.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { ImportFile, ImportOptions, ImportResult } from '../../../protocol/import.ts';
+import type { ImportFile, ImportOptions, ImportResult } from '../logic/types.ts';
 import { parseSessionFile } from '../../../protocol/index.ts';
 import type { KubeObject } from '../../../simulation/apimachinery/meta.ts';
 import { planImport, runImport } from '../logic/index.ts';

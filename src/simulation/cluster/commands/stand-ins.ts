@@ -1,6 +1,5 @@
 import type { StandInCommand } from '../../../protocol/commands.ts';
-import { DEFAULT_STARTUP_SECONDS } from '../../../protocol/import.ts';
-import { STAND_IN_DIGEST } from '../../../protocol/stand-in.ts';
+import { DEFAULT_STARTUP_SECONDS, STAND_IN_DIGEST } from '../../../protocol/stand-in.ts';
 import { normalize } from '../../components/containerd/image-name.ts';
 import type { AssembledCluster } from '../assembly/cluster-parts.ts';
 import { standInProgram } from './stand-in-program.ts';

@@ -1,0 +1,121 @@
+import type { ImportProblem, ObjectName } from '../../../protocol/import.ts';
+import type { SessionFile } from '../../../protocol/session-file.ts';
+
+export { DEFAULT_STARTUP_SECONDS } from '../../../protocol/stand-in.ts';
+export type { ImportProblem, ObjectName };
+
+/** The largest input that an import accepts: all files together, in characters, and the nodes and pods in them. */
+export const IMPORT_LIMITS = { characters: 40_000_000, nodes: 100, pods: 2_000 } as const;
+
+export interface ImportFile {
+  /** The path within the chosen folder, or a name such as `stdin`. */
+  readonly path: string;
+  readonly text: string;
+}
+
+/** Equal worker nodes, spread over the zones in turn. */
+export interface ClusterShape {
+  readonly nodes: number;
+  readonly zones: number;
+  readonly cpu: string;
+  readonly memory: string;
+}
+
+export const DEFAULT_SHAPE: ClusterShape = { nodes: 3, zones: 3, cpu: '4', memory: '8Gi' };
+
+export interface ImportOptions {
+  /** Default: the nodes in the files, or `DEFAULT_SHAPE` if there are none. */
+  readonly shape?: ClusterShape;
+  /** Whether the images run as stand-ins. Default: true. */
+  readonly standIns?: boolean;
+  /** How long a stand-in takes to pass its probes. Default: `DEFAULT_STARTUP_SECONDS`. */
+  readonly startupSeconds?: number;
+  /** The folder of the kustomization to build, if the files have several. Default: the first of `kustomizations`. */
+  readonly kustomization?: string;
+}
+
+/**
+ * Something that Kubeglass can't simulate, and what `detail` holds for it:
+ *
+ * - `operator`: a custom resource, or a pod that one owns (`detail` is the owner's kind). No operator runs.
+ * - `webhook`: an admission webhook or an aggregated API, which is left out.
+ * - `newer-field`: a field or value that needs a later Kubernetes version. It's removed; `detail` is its path.
+ * - `unknown-field`: any other field that v1.32 doesn't have. It's removed; `detail` is its path.
+ * - `unknown-kind`: a kind that is neither built in nor defined in the files. It's left out.
+ * - `volume`: a volume whose driver isn't simulated (`detail`). A simulated volume replaces it.
+ * - `volume-guessed`: a claim whose PersistentVolume isn't in the files. It's assumed to be a disk in its pod's zone.
+ * - `scheduler`: pods for another scheduler (`detail`). The default scheduler places them.
+ * - `not-running`: a pod or Job that has finished or is being deleted, or a Helm test. It's left out.
+ * - `node-not-ready`: a node that was NotReady or under pressure. It's imported as a cordoned node.
+ * - `pod-not-ready`: a pod that wasn't Ready in the dump. It stays that way, but its replacement becomes Ready.
+ * - `readiness-gate`: a readiness gate (`detail`) whose controller doesn't run. It's removed.
+ */
+export type LimitationCode =
+  | 'operator'
+  | 'webhook'
+  | 'newer-field'
+  | 'unknown-field'
+  | 'unknown-kind'
+  | 'volume'
+  | 'scheduler'
+  | 'not-running'
+  | 'node-not-ready'
+  | 'pod-not-ready'
+  | 'readiness-gate'
+  | 'volume-guessed';
+
+export interface Limitation {
+  readonly code: LimitationCode;
+  readonly object: ObjectName;
+  readonly detail?: string;
+}
+
+export interface ImportSummary {
+  /** How many objects of each kind the files have, most first. */
+  readonly found: readonly { readonly kind: string; readonly count: number }[];
+  /** The nodes and zones in the files; 0 zones if no node has a zone label. Absent if there are no Node objects. */
+  readonly cluster?: { readonly nodes: number; readonly zones: number };
+  /** The folders with a kustomization that no other one includes. */
+  readonly kustomizations: readonly string[];
+  readonly images: readonly string[];
+  /** Objects that the files refer to but don't contain, and that the import creates. */
+  readonly added: readonly ObjectName[];
+  /** The number of Secrets whose values were replaced. */
+  readonly secretsReplaced: number;
+  readonly limitations: readonly Limitation[];
+  readonly problems: readonly ImportProblem[];
+}
+
+/** The result of running an import in a headless cluster. */
+export interface ImportResult {
+  /** Opens the imported cluster at the time when its pods have started. */
+  readonly session: SessionFile;
+  /** The summary, with the objects that the API server refused added to `problems`. */
+  readonly summary: ImportSummary;
+  readonly readyPods: number;
+  /** Pods that didn't become Ready, with the scheduler's or the kubelet's message. */
+  readonly notReady: readonly { readonly pod: ObjectName; readonly message: string }[];
+}
+
+/**
+ * Why nothing can be imported. `limit` is the exceeded entry of `IMPORT_LIMITS`. `empty`: no Kubernetes object was
+ * found. `helm-chart`: the files are a chart that must be rendered first. `kubeconfig`: the only file has credentials.
+ */
+export type ImportRefusal =
+  | { readonly code: 'too-large'; readonly limit: keyof typeof IMPORT_LIMITS }
+  | { readonly code: 'empty' | 'helm-chart' | 'kubeconfig'; readonly problems: readonly ImportProblem[] };
+
+/** The input of the `import` job. */
+export interface ImportRequest {
+  readonly files: readonly ImportFile[];
+  readonly options: ImportOptions;
+}
+
+/**
+ * The job ends with `refused`, or reports `planned` and ends with `imported`. The planned session is the result's, unless
+ * the pods take unusually long to start, so the page can prefetch it during the trial.
+ */
+export type ImportReply =
+  | { readonly type: 'refused'; readonly refusal: ImportRefusal }
+  | { readonly type: 'planned'; readonly summary: ImportSummary; readonly session: SessionFile }
+  | { readonly type: 'imported'; readonly result: ImportResult };
