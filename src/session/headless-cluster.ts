@@ -1,100 +1,143 @@
-import { commandOf, SETUP_TERMINAL } from '../features/lesson/logic/actions.ts';
-import type { ClusterView } from '../features/lesson/logic/conditions/view.ts';
-import type { Action } from '../features/lesson/logic/schema.ts';
-import {
-  applyChange,
-  emptyTables,
-  indexAfter,
-  Messages,
-  type CommandResult,
-  type MarkRecord,
-  type MessageRecord,
-  type OutputRecord,
-  type SessionFile,
-  type SimulationCommand,
-  type Tables,
-  type TallyRecord,
-} from '../protocol/index.ts';
+import type { CommandResult, SessionFile, SimulationCommand, Topology } from '../protocol/index.ts';
+import type { KubeObject, NodeObject, PodObject } from '../simulation/cluster/objects.ts';
+import { Keys } from '../simulation/cluster/observe/keys.ts';
+import type { Observation } from '../simulation/cluster/observe/observer.ts';
 import { Run } from '../simulation/cluster/run.ts';
 
-/** The ID of the learner's terminal, as in the page. */
-const LEARNER_TERMINAL = 'page';
+export const SECOND_US = 1_000_000;
 
-/** A command that was given. `result` is set when it ends. */
+/** A command that was started. `result` is set when it ends. */
 export interface Call {
   result?: CommandResult;
 }
 
-const after = <T extends { readonly atUs: number }>(records: readonly T[], fromUs: number): readonly T[] =>
-  records.slice(indexAfter(records, fromUs));
+export interface Machine {
+  readonly name: string;
+  readonly zone: string;
+  readonly isWorker: boolean;
+  readonly isPowered: boolean;
+}
+
+/** `object` is undefined after a deletion. */
+type ChangeListener<T = KubeObject> = (key: string, object: T | undefined) => void;
 
 /**
- * A running cluster without a page. It shows a lesson the same records that the page would. Every lazy module of the
- * simulation must be loaded first, as `preload.ts` does.
+ * A running cluster without a page. Its virtual clock moves only when a method says so. Import `preload.ts` first,
+ * because it can't wait for the simulation's lazy modules.
  */
-export class HeadlessCluster implements ClusterView {
+export class HeadlessCluster {
   private readonly run: Run;
-  private readonly mutableTables = emptyTables();
-  private readonly allMarks: MarkRecord[] = [];
-  private readonly allTallies: TallyRecord[] = [];
-  private readonly allOutput: OutputRecord[] = [];
-  private readonly allMessages = new Messages();
+  private readonly listeners = new Map<string, ChangeListener[]>();
 
-  /** Replays a session up to its playhead. */
-  constructor(session: SessionFile) {
-    this.run = new Run(session);
+  /** Replays a session up to its playhead. `observe` enables `takeRecords`, which makes the cluster slower. */
+  constructor(session: SessionFile, { observe = false } = {}) {
+    this.run = new Run(session, { observe });
     for (const _ of this.run.replay(session.commands, session.playheadUs));
-    this.observe();
   }
 
   get nowUs(): number {
     return this.run.cluster.nowUs;
   }
 
-  get tables(): Tables {
-    return this.mutableTables as Tables;
+  get topology(): Topology {
+    return this.run.cluster.topology;
   }
-
-  marks = (fromUs: number): readonly MarkRecord[] => after(this.allMarks, fromUs);
-  tallies = (fromUs: number): readonly TallyRecord[] => after(this.allTallies, fromUs);
-  output = (fromUs: number): readonly OutputRecord[] => after(this.allOutput, fromUs);
-  messages = (fromUs: number): readonly MessageRecord[] => this.allMessages.between(fromUs, Infinity);
 
   /** The session that reproduces this cluster. */
   get session(): SessionFile {
     return this.run.session();
   }
 
-  /** Starts an action, which takes effect as time passes. */
-  start(action: Action, terminal: string = LEARNER_TERMINAL): Call {
+  /** The session with a hash of the cluster's state, which lets a later replay notice that it differs. */
+  signedSession(): SessionFile {
+    return this.run.signed();
+  }
+
+  /** Starts a command, which takes effect as time passes, and adds it to the session. */
+  execute(command: SimulationCommand): Call {
     const call: Call = {};
-    const command = commandOf(action, terminal);
-    if (command) this.run.execute(command, (result) => (call.result = result));
+    this.run.execute(command, (result) => (call.result = result));
     return call;
   }
 
-  /** Carries out a command from a log. */
-  execute(command: SimulationCommand): void {
-    this.run.execute(command);
-    this.observe();
-  }
-
-  /** Presses Ctrl+C in the learner's terminal. */
-  interrupt(): void {
-    this.run.execute({ type: 'terminal', terminal: LEARNER_TERMINAL, input: '\u0003' });
+  /** Runs until the call ends, but for at most `limitUs`. Returns undefined if it hasn't ended. */
+  finish(call: Call, limitUs: number): CommandResult | undefined {
+    const { cluster } = this.run;
+    if (!call.result) cluster.runUntil(this.nowUs + limitUs, undefined, () => call.result !== undefined);
+    // A replay runs all events of an instant before it stops, so this cluster must too.
+    cluster.runUntil(this.nowUs);
+    return call.result;
   }
 
   advance(us: number): void {
     for (const _ of this.run.replay([], this.nowUs + us));
-    this.observe();
   }
 
-  private observe(): void {
-    const { changes, marks, messages, fates, output, tallies = [] } = this.run.observer.take();
-    for (const change of changes) applyChange(this.mutableTables, change);
-    for (const mark of marks) this.allMarks.push(mark);
-    for (const tally of tallies) this.allTallies.push(tally);
-    for (const record of output) if (record.terminal !== SETUP_TERMINAL) this.allOutput.push(record);
-    this.allMessages.take(messages, fates, []);
+  /** Does nothing if that time has passed. */
+  advanceTo(us: number): void {
+    this.advance(us - this.nowUs);
+  }
+
+  /** The object with a key such as `pods/default/web`, as etcd has it now. */
+  object(key: string): KubeObject | undefined {
+    return this.run.cluster.object(key);
+  }
+
+  /** All objects of a resource such as `deployments`, sorted by key. */
+  objects(resource: string): KubeObject[] {
+    return this.run.cluster.objects(resource);
+  }
+
+  pods(): PodObject[] {
+    return this.objects('pods') as PodObject[];
+  }
+
+  nodes(): NodeObject[] {
+    return this.objects('nodes') as NodeObject[];
+  }
+
+  /** All machines, including those that aren't nodes. */
+  machines(): Machine[] {
+    return [...this.run.cluster.assembly.hosts.values()].map(({ role, machine: { name, zone, powered } }) => ({
+      name,
+      zone,
+      isWorker: role === 'worker',
+      isPowered: powered,
+    }));
+  }
+
+  /** Whether the node's machine has no power or no longer exists. */
+  isDown(node: string | undefined): boolean {
+    return node !== undefined && this.run.cluster.assembly.hosts.get(node)?.machine.powered !== true;
+  }
+
+  /** The internal state that a process such as `users/traffic` shows. */
+  inspect(process: string): unknown {
+    return this.run.cluster.findActor(process)?.inspect?.();
+  }
+
+  /** Digests of all messages so far and of the stored objects. */
+  hash(): { readonly trace: string; readonly state: string } {
+    return this.run.cluster.hash();
+  }
+
+  /** Calls the listener after each later write to the resource, with a key such as `pods/default/web`. */
+  watch<T = KubeObject>(resource: string, listener: ChangeListener<T>): void {
+    if (this.listeners.size === 0) this.followCommits();
+    this.listeners.set(resource, [...(this.listeners.get(resource) ?? []), listener as ChangeListener]);
+  }
+
+  /** The records that a page would have received since the last call. Requires `observe`. */
+  protected takeRecords(): Observation {
+    return this.run.observer.take();
+  }
+
+  private followCommits(): void {
+    const keys = new Keys();
+    this.run.cluster.onCommit(({ type, kv }) => {
+      const found = keys.fromEtcd(kv.key);
+      for (const listener of (found && this.listeners.get(found.resource)) ?? [])
+        listener(found!.key, type === 'put' ? (kv.value as KubeObject) : undefined);
+    });
   }
 }

@@ -78,7 +78,10 @@ export const importTable: readonly Room[] = [
     packages: [...types, 'zod', 'fflate'],
   },
   { room: 'session/jobs', mayImport: [], packages: [] },
-  { room: 'session', mayImport: ['simulation/cluster', 'protocol', 'features/*/logic'], packages: [] },
+  { room: 'session', mayImport: ['simulation/cluster', 'protocol'], packages: [] },
+  { room: 'library', mayImport: ['session', 'protocol', 'yaml'], packages: [] },
+  // The drill reaches the simulation only through session/index.ts.
+  { room: 'features/drill/logic', mayImport: ['session/**', 'protocol', 'yaml'], packages: types },
   {
     room: 'features/*/logic',
     // Lessons and the drill read objects with the simulation's own functions.
@@ -239,7 +242,8 @@ export function objection(from: string, to: string, typeOnly: boolean): string |
 function covers(pattern: string, imported: { readonly row: Room; readonly name: string }): boolean {
   if (pattern.endsWith('/**'))
     return imported.name === pattern.slice(0, -3) || imported.name.startsWith(pattern.slice(0, -2));
-  return imported.row.room === pattern || imported.name === pattern;
+  const wildcard = imported.name.replace(/^features\/[^/]+/, 'features/*');
+  return [imported.row.room, imported.name, wildcard].includes(pattern);
 }
 
 /** What stands against a file's use of a package, or undefined. */

@@ -38,9 +38,9 @@ spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
 `;
 
 test('without --nodes and --scenario, the cluster pulls images and runs programs as on the page', () => {
-  const { run, answer, shell } = openRun(parseServeOptions([]).session);
+  const { cluster, answer, shell } = openRun(parseServeOptions([]).session);
   expect(answer({ type: 'apply', manifest: MANIFEST }).stderr).toBe('');
-  run.cluster.runUntil(run.cluster.nowUs + 90_000_000);
+  cluster.advance(90_000_000);
   const pods = shell('kubectl get pods');
   expect(pods).toMatch(/^own-init +1\/1 +Running/m);
   expect(pods).toMatch(/^busybox-init +1\/1 +Running/m);

@@ -58,8 +58,8 @@ test.each([
 ])("the session %s has the user's nodes, file, ConfigMap and slides", (_, read) => {
   const session = accepted(read());
   expect(session).toMatchObject({ playheadUs: 150_000_000, bookmarks: SLIDES });
-  const { run, shell } = openRun(session);
-  expect(run.cluster.objects('nodes')).toHaveLength(5);
+  const { cluster, shell } = openRun(session);
+  expect(cluster.objects('nodes')).toHaveLength(5);
   expect(shell('cat mine.txt; kubectl get configmap mine -o name')).toBe('안녕 mine\nconfigmap/mine\n');
 });
 

@@ -17,8 +17,8 @@ const KINDS = 'deployments,statefulsets,configmaps,services,namespaces,persisten
 
 /** Returns what the session shows now, at the virtual time at which the sample was taken. */
 function shownBy(session: SessionFile, { virtualTimeMs }: Shown): Shown {
-  const { run, answer } = openRun(session, virtualTimeMs);
-  const count = (resource: string): number => run.cluster.objects(resource).length;
+  const { cluster, answer } = openRun(session, virtualTimeMs);
+  const count = (resource: string): number => cluster.objects(resource).length;
   const [nodes, pods] = [count('nodes'), count('pods')];
   const { stdout } = answer({ type: 'kubectl', line: `get ${KINDS} -A -o name` });
   const objects = stdout.split('\n').filter((line) => line !== '' && !/kube-|kubernetes$/.test(line));

@@ -30,7 +30,6 @@ const SECOND_NODE_MS = 0.02;
  */
 export class Run {
   readonly cluster: Cluster;
-  readonly observer: Observer;
   readonly log: LoggedCommand[] = [];
   /** The time of the saved checkpoint that this replay didn't match, or undefined if there was no mismatch. */
   astrayUs: number | undefined;
@@ -39,6 +38,7 @@ export class Run {
   onCommandDone: (() => void) | undefined;
   private readonly checkpoints: Checkpoints;
   private readonly arrivesAt: Arrival | undefined;
+  private readonly ownObserver: Observer | undefined;
   private calls = 0;
   private sampledUs = 0;
   readonly naming: Naming;
@@ -46,7 +46,7 @@ export class Run {
 
   constructor(
     session: Pick<SessionFile, 'seed' | 'topology' | 'arrivesAt'> & Partial<Pick<SessionFile, 'naming'>>,
-    options: Pick<ClusterOptions, 'freeze'> = {},
+    { observe = true, ...options }: Pick<ClusterOptions, 'freeze'> & { readonly observe?: boolean } = {},
   ) {
     const { seed, naming = 'asked', topology, arrivesAt } = session;
     this.seed = seed;
@@ -54,7 +54,13 @@ export class Run {
     this.cluster = Cluster.create({ seed, naming, topology, ...options });
     this.checkpoints = new Checkpoints(this.cluster);
     this.arrivesAt = arrivesAt;
-    this.observer = new Observer(this.cluster);
+    this.ownObserver = observe ? new Observer(this.cluster) : undefined;
+  }
+
+  /** Throws if the run was created with `observe: false`. */
+  get observer(): Observer {
+    if (!this.ownObserver) throw new Error('This run has no observer.');
+    return this.ownObserver;
   }
 
   /** Runs the events that are due. Returns false if they or the command need a module that isn't loaded yet. */
@@ -79,7 +85,7 @@ export class Run {
     const entry: LoggedCommand = { atUs: cluster.nowUs, command };
     // Events that were already due must not be attributed to this command.
     cluster.runUntil(entry.atUs);
-    this.observer.onCommand(this.log.length);
+    this.ownObserver?.onCommand(this.log.length);
     cluster.origins.track(this.log.push(entry) - 1, command, () => {
       this.onCommand?.(command);
       cluster.execute(command, onResult);
@@ -174,7 +180,7 @@ export class Run {
     const { nowUs } = this.cluster;
     if (endUs <= SETTLED_US || nowUs - this.sampledUs < endUs / SAMPLES) return;
     this.sampledUs = nowUs;
-    this.observer.sample();
+    this.ownObserver?.sample();
   }
 
   /**

@@ -6,7 +6,7 @@ import { drainCommand } from './orders.ts';
 import { outcomeOf } from './outcome.ts';
 import { zoneOf } from './spread-fix.ts';
 import { stuckPods, withoutPods } from './stuck-pods.ts';
-import { SECOND_US, type Trial } from './trial.ts';
+import { type HeadlessCluster, SECOND_US } from '../../../session/index.ts';
 
 const COMMAND_SECONDS = 60;
 
@@ -14,17 +14,17 @@ const COMMAND_SECONDS = 60;
  * The nodes that have power, except those that run the simulated control plane. An imported control-plane node is an
  * ordinary node. `zone` is the name that the stage shows, and is unset without a zone label.
  */
-function workersOf({ cluster }: Trial): { readonly name: string; readonly zone: string | undefined }[] {
-  return [...cluster.assembly.hosts.values()].flatMap(({ role, machine: { name, zone, powered } }) => {
-    const node = role === 'worker' && powered ? cluster.object(`nodes/${name}`) : undefined;
+function workersOf(cluster: HeadlessCluster): { readonly name: string; readonly zone: string | undefined }[] {
+  return cluster.machines().flatMap(({ name, zone, isWorker, isPowered }) => {
+    const node = isWorker && isPowered ? cluster.object(`nodes/${name}`) : undefined;
     return node ? { name, zone: zoneOf(node) && zone } : [];
   });
 }
 
 /** Lists the failures to try, and the state of the cluster before them. */
 export function planDrill(session: SessionFile): DrillPlan {
-  const { trial } = startTrial(session);
-  const workers = workersOf(trial);
+  const { cluster } = startTrial(session);
+  const workers = workersOf(cluster);
   const zones = new Set(workers.flatMap(({ zone }) => zone ?? []));
   return {
     failures: [
@@ -32,15 +32,17 @@ export function planDrill(session: SessionFile): DrillPlan {
       ...[...zones].map((target): Failure => ({ kind: 'zone', target })),
       ...workers.map(({ name }): Failure => ({ kind: 'drain', target: name })),
     ],
-    services: Object.fromEntries([...new EndpointCounter(trial).services].map(([name, { before }]) => [name, before])),
-    notReady: stuckPods(trial).map(withoutPods),
+    services: Object.fromEntries(
+      [...new EndpointCounter(cluster).services].map(([name, { before }]) => [name, before]),
+    ),
+    notReady: stuckPods(cluster).map(withoutPods),
   };
 }
 
 /** Tries one failure of the session's plan. Throws a RangeError if it has no such target. */
 export function tryFailure(session: SessionFile, { kind, target }: Failure): FailureOutcome {
   const start = startTrial(session);
-  const nodes = workersOf(start.trial)
+  const nodes = workersOf(start.cluster)
     .filter(({ name, zone }) => (kind === 'zone' ? zone : name) === target)
     .map(({ name }) => name);
   if (nodes.length === 0) throw new RangeError(`no running worker node matches the ${kind} target "${target}"`);
@@ -48,7 +50,7 @@ export function tryFailure(session: SessionFile, { kind, target }: Failure): Fai
     kind === 'drain'
       ? drainCommand(target)
       : { type: 'fault', fault: 'power-off', target: kind === 'zone' ? nodes : target };
-  const commands = [{ atUs: start.trial.nowUs, command }];
+  const commands = [{ atUs: start.cluster.nowUs, command }];
   return { kind, target, ...outcomeOf(session, start, { kind, nodes, commands }) };
 }
 
@@ -57,22 +59,23 @@ export function applyFix(
   session: SessionFile,
   commands: readonly SimulationCommand[],
 ): { readonly session: SessionFile; readonly errors?: readonly string[] } {
-  const { trial, settler } = startTrial(session);
-  const { cluster } = trial;
+  const { cluster, settler } = startTrial(session);
   const errors: string[] = [];
   for (const command of new Map(commands.map((one) => [JSON.stringify(one), one])).values()) {
     const isAdded = command.type === 'fault' && command.fault === 'add-node';
-    if (isAdded && cluster.assembly.hosts.has(String(command.target))) continue;
-    const call = trial.execute(command);
-    for (let seconds = 0; seconds < COMMAND_SECONDS && !call.result; seconds++) trial.advance(SECOND_US);
+    if (isAdded && cluster.machines().some(({ name }) => name === String(command.target))) continue;
+    const call = cluster.execute(command);
+    for (let seconds = 0; seconds < COMMAND_SECONDS && !call.result; seconds++) cluster.advance(SECOND_US);
     if (call.result?.exitCode !== 0) errors.push(call.result?.stderr.trim() ?? 'the API server did not answer');
   }
   // A rollout pauses for minReadySeconds after each pod.
   const workloads = [...cluster.objects('deployments'), ...cluster.objects('statefulsets')];
   settler.settle(Math.max(0, ...workloads.map(({ spec }) => spec.minReadySeconds ?? 0)) * SECOND_US);
   const { arrivesAt, ...rest } = session;
-  const log = [...session.commands.filter(({ atUs }) => atUs <= session.playheadUs), ...trial.log];
-  return { session: { ...rest, commands: log, playheadUs: trial.nowUs }, ...(errors.length > 0 && { errors }) };
+  return {
+    session: { ...rest, commands: cluster.session.commands, playheadUs: cluster.nowUs },
+    ...(errors.length > 0 && { errors }),
+  };
 }
 
 /** Answers one step of a drill. Every lazy module of the simulation must be loaded first, as `preload.ts` does. */

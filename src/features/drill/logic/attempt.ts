@@ -1,14 +1,12 @@
 import type { FailureOutcome, Finding, PendingPods } from './types.ts';
 import type { LoggedCommand, SessionFile } from '../../../protocol/index.ts';
-import { controllerOf, objectKey } from '../../../simulation/apimachinery/meta.ts';
-import { isPodActive, type PodObject } from '../../../simulation/components/kube-controller-manager/pod-state.ts';
+import { controllerOf, HeadlessCluster, isPodActive, objectKey, type PodObject } from '../../../session/index.ts';
 import { budgetsOf } from './budgets.ts';
 import { EndpointCounter, type EndpointHistory } from './endpoints.ts';
 import { findingsOf } from './findings.ts';
 import type { Eviction } from './orders.ts';
 import { Settler } from './settle.ts';
 import { newlyStuck, stuckPods, withoutPods } from './stuck-pods.ts';
-import { Trial } from './trial.ts';
 import { isNodeBound, workloadOf } from './workloads.ts';
 
 /** What is done to which nodes. For a drain, the last command is the one that has to finish. */
@@ -33,43 +31,43 @@ export interface Attempt {
   readonly podsBefore: readonly PodObject[];
 }
 
-/** A trial that is ready for a failure. */
+/** A copy of a session's cluster that is ready for a failure. */
 export interface Start {
-  readonly trial: Trial;
+  readonly cluster: HeadlessCluster;
   readonly settler: Settler;
 }
 
 export function startTrial(session: SessionFile): Start {
-  const trial = new Trial(session);
-  const settler = new Settler(trial);
+  const cluster = new HeadlessCluster(session);
+  const settler = new Settler(cluster);
   settler.warmUp();
-  return { trial, settler };
+  return { cluster, settler };
 }
 
 /** Records the evictions from the nodes. A StatefulSet replaces its pod only once that is gone. */
-function followEvictions(trial: Trial, nodes: readonly string[], pods: readonly PodObject[]): Eviction[] {
+function followEvictions(cluster: HeadlessCluster, nodes: readonly string[], pods: readonly PodObject[]): Eviction[] {
   const evictions: Eviction[] = [];
-  const onNodes = pods.filter((pod) => nodes.includes(pod.spec!.nodeName!) && workloadOf(trial.cluster, pod).object);
+  const onNodes = pods.filter((pod) => nodes.includes(pod.spec!.nodeName!) && workloadOf(cluster, pod).object);
   const staying = new Map(onNodes.map((pod) => [`pods/${objectKey(pod)}`, pod]));
-  trial.watch<PodObject>('pods', (key, pod) => {
+  cluster.watch<PodObject>('pods', (key, pod) => {
     if (!staying.has(key) || (pod && (isPodActive(pod) || controllerOf(pod)?.kind === 'StatefulSet'))) return;
-    evictions.push({ pod: staying.get(key)!, atUs: trial.nowUs });
+    evictions.push({ pod: staying.get(key)!, atUs: cluster.nowUs });
     staying.delete(key);
   });
   return evictions;
 }
 
 /** Runs a disruption until the cluster has settled. */
-export function attempt({ trial, settler }: Start, { kind, nodes, commands }: Disruption): Attempt {
-  const { cluster, nowUs: startUs } = trial;
-  const podsBefore = trial.pods().filter(isPodActive);
-  const stuckBefore = stuckPods(trial);
+export function attempt({ cluster, settler }: Start, { kind, nodes, commands }: Disruption): Attempt {
+  const startUs = cluster.nowUs;
+  const podsBefore = cluster.pods().filter(isPodActive);
+  const stuckBefore = stuckPods(cluster);
   const budgetsBefore = cluster.objects('poddisruptionbudgets');
-  const counter = new EndpointCounter(trial);
-  const evictions = followEvictions(trial, nodes, podsBefore);
+  const counter = new EndpointCounter(cluster);
+  const evictions = followEvictions(cluster, nodes, podsBefore);
   const calls = commands.map(({ atUs, command }) => {
-    cluster.runUntil(atUs);
-    const call = trial.execute(command);
+    cluster.advanceTo(atUs);
+    const call = cluster.execute(command);
     if (command.type === 'fault') counter.update();
     return call;
   });
@@ -80,20 +78,20 @@ export function attempt({ trial, settler }: Start, { kind, nodes, commands }: Di
   const isBlocked = kind === 'drain' && result?.exitCode !== 0;
   const error = result?.stderr.trim().split('\n').at(-1);
   const isLeft = (pod: PodObject): boolean => nodes.includes(pod.spec!.nodeName!) && !isNodeBound(pod);
-  const kept = isBlocked ? trial.pods().filter(isLeft) : [];
+  const kept = isBlocked ? cluster.pods().filter(isLeft) : [];
   const budgets = new Set(kept.filter(isPodActive).flatMap((pod) => budgetsOf(budgetsBefore, pod).map(objectKey)));
-  const stuck = newlyStuck(stuckBefore, stuckPods(trial, stuckBefore));
+  const stuck = newlyStuck(stuckBefore, stuckPods(cluster, stuckBefore));
   const { services } = counter;
   return {
     commands,
     startUs,
-    endUs: trial.nowUs,
+    endUs: cluster.nowUs,
     isSettled,
     services,
     pending: stuck.map(withoutPods),
     blocked: isBlocked ? { pods: kept.map(objectKey), budgets: [...budgets], ...(error && { error }) } : undefined,
     evictions,
     podsBefore,
-    findings: findingsOf(trial, { kind, nodes, podsBefore, budgetsBefore, services, stuck, kept }),
+    findings: findingsOf(cluster, { kind, nodes, podsBefore, budgetsBefore, services, stuck, kept }),
   };
 }

@@ -1,5 +1,4 @@
-import { selectorFromLabelSelector } from '../../../simulation/apimachinery/labels.ts';
-import type { KubeObject } from '../../../simulation/apimachinery/meta.ts';
+import { type KubeObject, selectorFromLabelSelector } from '../../../session/index.ts';
 
 /** The PodDisruptionBudgets that select a pod. */
 export const budgetsOf = (budgets: readonly KubeObject[], { metadata }: KubeObject): KubeObject[] =>

@@ -1,18 +1,23 @@
 import type { Node, PodSpec } from 'kubernetes-types/core/v1.d.ts';
-import type { PodObject } from '../../../simulation/components/kube-controller-manager/pod-state.ts';
-import { DryRun, type DryRunCluster, staticListers } from '../../../simulation/components/kube-scheduler/dry-run.ts';
-import { podRequests, resourcesOf } from '../../../simulation/kinds/core/pod/requests.ts';
-import type { Trial } from './trial.ts';
+import {
+  DryRun,
+  type DryRunCluster,
+  type HeadlessCluster,
+  type PodObject,
+  podRequests,
+  resourcesOf,
+  staticListers,
+} from '../../../session/index.ts';
 import { isNodeBound } from './workloads.ts';
 
 /** Whether a scheduler's message says that at least one node lacks resources. */
 export const lacksCapacity = (message: string): boolean => /Insufficient |Too many pods/.test(message);
 
-export const dryRunCluster = (trial: Trial): DryRunCluster => ({
-  nodes: trial.nodes(),
-  listers: staticListers((resource) => trial.cluster.objects(resource)),
-  config: trial.cluster.topology.kubeScheduler ?? {},
-  nowUs: trial.nowUs,
+export const dryRunCluster = (cluster: HeadlessCluster): DryRunCluster => ({
+  nodes: cluster.nodes(),
+  listers: staticListers((resource) => cluster.objects(resource)),
+  config: cluster.topology.kubeScheduler ?? {},
+  nowUs: cluster.nowUs,
 });
 
 /** How many such pods the resources of an empty node allow. */
@@ -37,17 +42,17 @@ function withoutRequests(pod: PodObject): PodObject {
  * scheduler's message can't tell: it names only the first reason for each node, so "Insufficient cpu" may hide an
  * anti-affinity rule or a spread constraint.
  */
-export function nodesIfRoom(trial: Trial, pods: readonly PodObject[]): (string | undefined)[] {
+export function nodesIfRoom(cluster: HeadlessCluster, pods: readonly PodObject[]): (string | undefined)[] {
   if (pods.length === 0) return [];
-  const cluster = dryRunCluster(trial);
-  const nodes = cluster.nodes.map((node) => ({
+  const snapshot = dryRunCluster(cluster);
+  const nodes = snapshot.nodes.map((node) => ({
     ...node,
     status: { ...node.status, allocatable: { ...node.status?.allocatable, pods: '100000' } },
   }));
-  const placed = trial
+  const placed = cluster
     .pods()
     .flatMap((pod) => (!pod.spec!.nodeName ? [] : isNodeBound(pod) ? pod : withoutRequests(pod)));
-  const dryRun = new DryRun({ ...cluster, nodes }, placed);
+  const dryRun = new DryRun({ ...snapshot, nodes }, placed);
   const chosen = new Set<string>();
   return pods.map((pod) => {
     // The scheduler tries a nominated node first.

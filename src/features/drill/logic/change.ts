@@ -1,5 +1,5 @@
 import type { Finding } from './types.ts';
-import type { KubeObject } from '../../../simulation/apimachinery/meta.ts';
+import type { KubeObject } from '../../../session/index.ts';
 import { toYaml } from '../../../yaml/index.ts';
 
 export type Fix = NonNullable<Finding['fix']>;

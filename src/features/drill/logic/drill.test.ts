@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { Cause, Failure, FailureOutcome } from './types.ts';
 import { freshSession, type SessionFile, shop, type Topology, workers } from '../../../protocol/index.ts';
-import '../../../simulation/cluster/preload.ts';
-import { Run } from '../../../simulation/cluster/run.ts';
+import { HeadlessCluster } from '../../../session/index.ts';
+import '../../../session/preload.ts';
 import { attempt, startTrial } from './attempt.ts';
 import { applyFix, planDrill, tryFailure } from './answer.ts';
 
@@ -46,7 +46,7 @@ function sessionWith(items: readonly object[], topology = cluster(3)): SessionFi
 
 const nodeOf = (session: SessionFile, name: string): string =>
   startTrial(session)
-    .trial.pods()
+    .cluster.pods()
     .find(({ metadata }) => metadata.labels?.app === name)!.spec!.nodeName!;
 
 const causesOf = ({ findings }: FailureOutcome): Cause[] => findings.map(({ cause }) => cause);
@@ -97,10 +97,10 @@ describe('a failure', () => {
   test('is the run that the page replays', () => {
     const start = startTrial(shop);
     const { runs, atUs, services } = tryFailure(shop, drain('node-1'));
-    const run = new Run(shop);
-    for (const _ of run.replay([...shop.commands, ...runs[0]!], atUs));
+    const session = { ...shop, commands: [...shop.commands, ...runs[0]!], playheadUs: atUs };
+    const observed = new HeadlessCluster(session, { observe: true });
     attempt(start, { kind: 'drain', nodes: ['node-1'], commands: runs[0]! });
-    expect(start.trial.cluster.hash()).toEqual(run.cluster.hash());
+    expect(start.cluster.hash()).toEqual(observed.hash());
     expect(services['default/shop']).toMatchObject({ before: 3, least: 2, after: 3, secondsWithout: 0 });
   });
 

@@ -1,6 +1,5 @@
 import type { Endpoint } from 'kubernetes-types/discovery/v1.d.ts';
-import { type KubeObject, objectKey } from '../../../simulation/apimachinery/meta.ts';
-import type { Trial } from './trial.ts';
+import { type HeadlessCluster, type KubeObject, objectKey } from '../../../session/index.ts';
 
 /** A Service's ready endpoints since the start of a failure. */
 export interface EndpointHistory {
@@ -28,19 +27,18 @@ const serviceOf = ({ metadata }: KubeObject): string =>
 export class EndpointCounter {
   /** By `namespace/name`. */
   readonly services = new Map<string, EndpointHistory>();
-  private readonly trial: Trial;
+  private readonly cluster: HeadlessCluster;
   /** By Service, then by the slice's key. */
   private readonly slices = new Map<string, Map<string, readonly Endpoint[]>>();
   private readonly owners = new Map<string, string>();
 
-  constructor(trial: Trial) {
-    this.trial = trial;
-    for (const slice of trial.cluster.objects('endpointslices'))
-      this.store(`endpointslices/${objectKey(slice)}`, slice);
-    for (const service of trial.cluster.objects('services'))
+  constructor(cluster: HeadlessCluster) {
+    this.cluster = cluster;
+    for (const slice of cluster.objects('endpointslices')) this.store(`endpointslices/${objectKey(slice)}`, slice);
+    for (const service of cluster.objects('services'))
       if (service.spec.type !== 'ExternalName' && Object.keys(service.spec.selector ?? {}).length > 0)
         this.start(objectKey(service));
-    trial.watch('endpointslices', (key, slice) => this.count(this.store(key, slice)));
+    cluster.watch('endpointslices', (key, slice) => this.count(this.store(key, slice)));
   }
 
   /** Call this after a node loses power, and before reading the histories. */
@@ -49,7 +47,7 @@ export class EndpointCounter {
   }
 
   private start(service: string): void {
-    const { nowUs } = this.trial;
+    const { nowUs } = this.cluster;
     const listed = this.listed(service);
     const before = this.usable(listed);
     this.services.set(service, {
@@ -84,13 +82,13 @@ export class EndpointCounter {
   }
 
   private usable(listed: ReadonlyMap<string, string | undefined>): number {
-    return [...listed.values()].every((node) => this.trial.isDown(node)) ? 0 : listed.size;
+    return [...listed.values()].every((node) => this.cluster.isDown(node)) ? 0 : listed.size;
   }
 
   private count(service: string): void {
     const history = this.services.get(service);
     if (!history) return;
-    const { nowUs } = this.trial;
+    const { nowUs } = this.cluster;
     const listed = this.listed(service);
     if (history.now === 0 && history.before > 0) history.withoutUs += nowUs - history.countedUs;
     history.countedUs = nowUs;

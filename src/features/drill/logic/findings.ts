@@ -1,8 +1,12 @@
 import type { NodeSelectorTerm } from 'kubernetes-types/core/v1.d.ts';
 import type { Cause, Failure, Finding } from './types.ts';
-import { type KubeObject, objectKey } from '../../../simulation/apimachinery/meta.ts';
-import type { PodObject } from '../../../simulation/components/kube-controller-manager/pod-state.ts';
-import { matchesNodeSelectorTerms } from '../../../simulation/kinds/core/node/affinity.ts';
+import {
+  type HeadlessCluster,
+  type KubeObject,
+  matchesNodeSelectorTerms,
+  objectKey,
+  type PodObject,
+} from '../../../session/index.ts';
 import { allowsNothing, budgetsOf } from './budgets.ts';
 import { lacksCapacity, nodesIfRoom } from './capacity.ts';
 import type { Fix } from './change.ts';
@@ -10,7 +14,6 @@ import type { EndpointHistory } from './endpoints.ts';
 import { budgetFix, deploymentFix, spareNodeFix } from './fixes.ts';
 import { nodesFor, spreadFix, zoneOf } from './spread-fix.ts';
 import type { StuckPods } from './stuck-pods.ts';
-import type { Trial } from './trial.ts';
 import { claimsOf, groupBy, idOf, isNodeBound, workloadOf } from './workloads.ts';
 
 /** What one run of a failure showed. */
@@ -34,7 +37,7 @@ interface Found {
 }
 
 /** Why a Service had all of its pods on the failed nodes. */
-function outageCauses({ cluster }: Trial, { kind, nodes }: Evidence, pods: readonly PodObject[]): Found[] {
+function outageCauses(cluster: HeadlessCluster, { kind, nodes }: Evidence, pods: readonly PodObject[]): Found[] {
   if (!pods.every((pod) => nodes.includes(pod.spec!.nodeName!) && !isNodeBound(pod))) return [];
   const nodeCount = new Set(pods.map(({ spec }) => spec!.nodeName)).size;
   return [...groupBy(pods, (pod) => workloadOf(cluster, pod).id)].flatMap(([object, own]): Found[] => {
@@ -56,10 +59,9 @@ function outageCauses({ cluster }: Trial, { kind, nodes }: Evidence, pods: reado
 }
 
 /** Whether the pod has a volume in a zone where no working node is left for it. */
-function hasStrandedVolume(trial: Trial, { nodes }: Evidence, pod: PodObject): boolean {
-  const { cluster } = trial;
+function hasStrandedVolume(cluster: HeadlessCluster, { nodes }: Evidence, pod: PodObject): boolean {
   const left = nodesFor(cluster, pod.spec!).filter(
-    ({ metadata: { name } }) => !nodes.includes(name!) && !trial.isDown(name),
+    ({ metadata: { name } }) => !nodes.includes(name!) && !cluster.isDown(name),
   );
   return claimsOf(cluster, pod).some(({ spec }) => {
     const volume = cluster.object(`persistentvolumes/${spec.volumeName}`);
@@ -69,10 +71,9 @@ function hasStrandedVolume(trial: Trial, { nodes }: Evidence, pod: PodObject): b
   });
 }
 
-function volumeCauses(trial: Trial, evidence: Evidence): Found[] {
-  const { cluster } = trial;
+function volumeCauses(cluster: HeadlessCluster, evidence: Evidence): Found[] {
   return evidence.stuck.flatMap(({ workload: object, pods }) => {
-    const pod = pods.find((one) => hasStrandedVolume(trial, evidence, one));
+    const pod = pods.find((one) => hasStrandedVolume(cluster, evidence, one));
     if (!pod) return [];
     // No change moves the volume. A second replica with a volume of its own keeps the Service up.
     const workload = workloadOf(cluster, pod).object;
@@ -81,7 +82,7 @@ function volumeCauses(trial: Trial, evidence: Evidence): Found[] {
   });
 }
 
-function budgetCauses({ cluster }: Trial, { kept, budgetsBefore }: Evidence): Found[] {
+function budgetCauses(cluster: HeadlessCluster, { kept, budgetsBefore }: Evidence): Found[] {
   return kept.flatMap((pod) =>
     budgetsOf(budgetsBefore, pod)
       .filter(allowsNothing)
@@ -92,12 +93,12 @@ function budgetCauses({ cluster }: Trial, { kept, budgetsBefore }: Evidence): Fo
   );
 }
 
-function capacityCauses(trial: Trial, { stuck }: Evidence): Found[] {
+function capacityCauses(cluster: HeadlessCluster, { stuck }: Evidence): Found[] {
   const short = stuck.filter(
     ({ state, message, pods }) => state === 'unschedulable' && lacksCapacity(message) && !isNodeBound(pods[0]!),
   );
   const nodes = nodesIfRoom(
-    trial,
+    cluster,
     short.map(({ pods }) => pods[0]!),
   );
   const fitting = short.flatMap((pods, index) => (nodes[index] ? { ...pods, node: nodes[index] } : []));
@@ -105,7 +106,7 @@ function capacityCauses(trial: Trial, { stuck }: Evidence): Found[] {
   return fitting.map(({ workload, node }) => ({
     cause: 'no-capacity',
     object: workload,
-    fix: spareNodeFix(trial.cluster, node, podsFor(node)),
+    fix: spareNodeFix(cluster, node, podsFor(node)),
   }));
 }
 
@@ -117,18 +118,18 @@ export const mergeFindings = (findings: readonly Finding[]): Finding[] =>
   }));
 
 /** The causes that are clear from the objects and this run. */
-export function findingsOf(trial: Trial, evidence: Evidence): Finding[] {
+export function findingsOf(cluster: HeadlessCluster, evidence: Evidence): Finding[] {
   const pods = new Map(evidence.podsBefore.map((pod) => [objectKey(pod), pod]));
   const services = [...evidence.services].map(([name, history]) => {
     const own = history.pods.flatMap((key) => pods.get(key) ?? []);
-    const workloads = new Set(own.map((pod) => workloadOf(trial.cluster, pod).id));
+    const workloads = new Set(own.map((pod) => workloadOf(cluster, pod).id));
     return { name, pods: own, workloads, isOut: history.before > 0 && history.least === 0 };
   });
   const found = [
-    ...services.flatMap((service) => (service.isOut ? outageCauses(trial, evidence, service.pods) : [])),
-    ...volumeCauses(trial, evidence),
-    ...budgetCauses(trial, evidence),
-    ...capacityCauses(trial, evidence),
+    ...services.flatMap((service) => (service.isOut ? outageCauses(cluster, evidence, service.pods) : [])),
+    ...volumeCauses(cluster, evidence),
+    ...budgetCauses(cluster, evidence),
+    ...capacityCauses(cluster, evidence),
   ];
   return mergeFindings(
     found.map(({ cause, object, workload = object, fix }) => ({

@@ -1,16 +1,23 @@
 import { MOST_WHOLE_NODES, type SimulationCommand } from '../../../protocol/index.ts';
-import type { KubeObject } from '../../../simulation/apimachinery/meta.ts';
-import { ZONE_LABEL } from '../../../simulation/apimachinery/well-known.ts';
-import type { Cluster } from '../../../simulation/cluster/cluster.ts';
-import type { NodeObject } from '../../../simulation/components/kube-controller-manager/node-conditions.ts';
-import type { PodObject } from '../../../simulation/components/kube-controller-manager/pod-state.ts';
+import {
+  type HeadlessCluster,
+  type KubeObject,
+  type NodeObject,
+  type PodObject,
+  ZONE_LABEL,
+} from '../../../session/index.ts';
 import { toYaml } from '../../../yaml/index.ts';
 import { podsPerNode } from './capacity.ts';
 import { combine, type Fix, patchOf } from './change.ts';
 import { nodesFor, sharesSingleNodeVolume, spreadConstraint, spreadFix, zoneOf } from './spread-fix.ts';
 
 /** Lets a budget allow one eviction. Where possible, a single replica gets a second one, which avoids an outage. */
-export function budgetFix(cluster: Cluster, budget: KubeObject, workload: KubeObject | undefined, pod: PodObject): Fix {
+export function budgetFix(
+  cluster: HeadlessCluster,
+  budget: KubeObject,
+  workload: KubeObject | undefined,
+  pod: PodObject,
+): Fix {
   const { minAvailable, maxUnavailable } = budget.spec;
   const isStranded = nodesFor(cluster, pod.spec!).length < 2;
   const spread =
@@ -24,7 +31,7 @@ export function budgetFix(cluster: Cluster, budget: KubeObject, workload: KubeOb
  * Replaces a pod with a Deployment of two replicas. Undefined if the pod has environment values, because the manifest
  * would copy them into the session's log.
  */
-export function deploymentFix(cluster: Cluster, { metadata, spec: podSpec }: PodObject): Fix | undefined {
+export function deploymentFix(cluster: HeadlessCluster, { metadata, spec: podSpec }: PodObject): Fix | undefined {
   const { name, namespace, labels } = metadata;
   const { nodeName, priority, preemptionPolicy, ephemeralContainers, ...spec } = podSpec!;
   const containers = [...spec.containers, ...(spec.initContainers ?? [])];
@@ -52,18 +59,18 @@ export function deploymentFix(cluster: Cluster, { metadata, spec: podSpec }: Pod
 }
 
 /** Adds as many copies of a node as the pods' requests need. Undefined if the simulation can't add that many. */
-export function spareNodeFix(cluster: Cluster, like: string, pods: readonly PodObject[]): Fix | undefined {
+export function spareNodeFix(cluster: HeadlessCluster, like: string, pods: readonly PodObject[]): Fix | undefined {
   const node = cluster.object(`nodes/${like}`) as NodeObject;
   const { pods: _, 'ephemeral-storage': __, ...offered } = node.status!.allocatable!;
   const allocatable = Object.fromEntries(Object.entries(offered).filter(([, amount]) => amount !== '0'));
   const count = Math.ceil(pods.reduce((sum, { spec }) => sum + 1 / podsPerNode(spec!, node), 0));
-  const { hosts } = cluster.assembly;
-  const workers = [...hosts.values()].filter(({ role }) => role === 'worker').length;
+  const machines = cluster.machines();
+  const workers = machines.filter(({ isWorker }) => isWorker).length;
   if (workers + count > MOST_WHOLE_NODES || !cluster.topology.nodes.some(({ name }) => name === like)) return undefined;
   const names: string[] = [];
   for (let number = 1; names.length < count; number++) {
     const name = `spare-${number}-${like.split('.')[0]!.slice(-40)}`;
-    if (!hosts.has(name)) names.push(name);
+    if (!machines.some((machine) => machine.name === name)) names.push(name);
   }
   const zone = zoneOf(node);
   const manifestOf = (name: string): string =>

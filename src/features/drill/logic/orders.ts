@@ -2,11 +2,7 @@
 // simulation always evicts them in the same order, whatever the seed. These commands bring about other orders.
 import { DRILL_LIMITS } from './types.ts';
 import type { LoggedCommand, SimulationCommand } from '../../../protocol/index.ts';
-import { formatMicroTime } from '../../../simulation/apimachinery/time.ts';
-import type { PodObject } from '../../../simulation/components/kube-controller-manager/pod-state.ts';
-import { RandomStream } from '../../../simulation/engine/index.ts';
-import { podRequests } from '../../../simulation/kinds/core/pod/requests.ts';
-import { SECOND_US } from './trial.ts';
+import { formatMicroTime, type PodObject, podRequests, RandomStream, SECOND_US } from '../../../session/index.ts';
 import { groupBy } from './workloads.ts';
 
 /** Enough for a controller to create the replacement and for the scheduler to place it. */

@@ -4,7 +4,7 @@ import { attempt, type Attempt, type Disruption, type Start, startTrial } from '
 import { mergeFindings } from './findings.ts';
 import { deletionCommands, drainCommands, lastHeartbeats } from './orders.ts';
 import { screenOrders } from './screening.ts';
-import { SECOND_US } from './trial.ts';
+import { SECOND_US } from '../../../session/index.ts';
 import { groupBy } from './workloads.ts';
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, number) => total + number, 0);
@@ -77,7 +77,7 @@ export function outcomeOf(
   const first = attempt(start, disruption);
   const { evictions, startUs } = first;
   const { kind, nodes } = disruption;
-  const race = screenOrders({ ...first, trial: start.trial, nodes });
+  const race = screenOrders({ ...first, cluster: start.cluster, nodes });
   const rest = (race?.orders ?? []).map((order) => {
     const commands =
       kind === 'drain'

@@ -1,17 +1,14 @@
 // A replay takes about a thousand times as long as scheduling its pods. So the scheduler alone tries each eviction order
 // first, and only the orders that it expects to end differently are replayed. The report has only results of replays.
 import { DRILL_LIMITS, type PendingPods } from './types.ts';
-import { controllerOf } from '../../../simulation/apimachinery/meta.ts';
-import { isPodFinished, type PodObject } from '../../../simulation/components/kube-controller-manager/pod-state.ts';
-import { DryRun } from '../../../simulation/components/kube-scheduler/dry-run.ts';
+import { controllerOf, DryRun, type HeadlessCluster, isPodFinished, type PodObject } from '../../../session/index.ts';
 import { dryRunCluster, lacksCapacity } from './capacity.ts';
 import { EXTREME_ORDERS, type Eviction, type Order, ordersOf } from './orders.ts';
-import type { Trial } from './trial.ts';
 import { workloadOf } from './workloads.ts';
 
 /** A failure's first run, at its end. */
 export interface FirstRun {
-  readonly trial: Trial;
+  readonly cluster: HeadlessCluster;
   readonly nodes: readonly string[];
   readonly podsBefore: readonly PodObject[];
   readonly evictions: readonly Eviction[];
@@ -31,16 +28,16 @@ function replacementOf({ metadata, spec, status, ...type }: PodObject): PodObjec
   return { ...type, metadata: { ...metadata, uid: `${metadata.uid}+` }, spec: rest };
 }
 
-function forecaster({ trial, nodes, podsBefore }: FirstRun): (order: Order) => Forecast {
-  const cluster = dryRunCluster(trial);
+function forecaster({ cluster, nodes, podsBefore }: FirstRun): (order: Order) => Forecast {
+  const snapshot = dryRunCluster(cluster);
   const isOnFailedNode = ({ spec }: PodObject): boolean => nodes.includes(spec!.nodeName!);
   const placed = [
     ...podsBefore.filter((pod) => pod.spec!.nodeName && !isOnFailedNode(pod)),
-    ...trial.pods().filter((pod) => isOnFailedNode(pod) && !isPodFinished(pod)),
+    ...cluster.pods().filter((pod) => isOnFailedNode(pod) && !isPodFinished(pod)),
   ];
-  const idOf = (pod: PodObject): string => workloadOf(trial.cluster, pod).id;
+  const idOf = (pod: PodObject): string => workloadOf(cluster, pod).id;
   return (order) => {
-    const dryRun = new DryRun(cluster, placed);
+    const dryRun = new DryRun(snapshot, placed);
     const queue = order.flat(2).map(replacementOf);
     const [winners, losers] = [new Set<string>(), new Set<string>()];
     let [waiting, hasPreempted] = [[] as PodObject[], false];

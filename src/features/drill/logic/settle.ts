@@ -1,21 +1,22 @@
 import { DRILL_LIMITS } from './types.ts';
 import { STAND_IN_DIGEST } from '../../../protocol/stand-in.ts';
-import { controllerOf, type KubeObject } from '../../../simulation/apimachinery/meta.ts';
-import { timeToUs } from '../../../simulation/apimachinery/time.ts';
 import {
-  type NodeObject,
-  noExecuteTaints,
-} from '../../../simulation/components/kube-controller-manager/node-conditions.ts';
-import {
+  controllerOf,
+  type HeadlessCluster,
+  isNodeReady,
   isPodFinished,
   isPodReady,
   isPodTerminating,
+  type KubeObject,
+  type NodeObject,
+  noExecuteTaints,
   podCondition,
   type PodObject,
-} from '../../../simulation/components/kube-controller-manager/pod-state.ts';
-import { stayOf } from '../../../simulation/components/kube-controller-manager/tainteviction/toleration.ts';
-import { isNodeReady } from '../../../simulation/kinds/core/node/conditions.ts';
-import { SECOND_US, type Trial } from './trial.ts';
+  SECOND_US,
+  settle,
+  stayOf,
+  timeToUs,
+} from '../../../session/index.ts';
 import { workloadOf } from './workloads.ts';
 
 /** Longer than the scheduler's longest backoff (10 s) and the retry period of `kubectl drain` (5 s). */
@@ -53,27 +54,27 @@ const podState = (pod: PodObject): string | undefined =>
 
 const nodeState = (node: NodeObject): string => `${isNodeReady(node)} ${node.spec?.taints?.length}`;
 
-/** Runs a trial until its pods and nodes have stopped changing and no timer that would change them is running. */
+/** Runs a cluster until its pods and nodes have stopped changing and no timer that would change them is running. */
 export class Settler {
-  private readonly trial: Trial;
+  private readonly cluster: HeadlessCluster;
   private changedUs = 0;
   private warmedUs = 0;
   /** The workloads that weren't Ready after the warm-up. Undefined until then. */
   private unready: ReadonlySet<string> | undefined;
 
-  constructor(trial: Trial) {
-    this.trial = trial;
-    this.follow('pods', trial.pods(), podState);
-    this.follow('nodes', trial.nodes(), nodeState);
+  constructor(cluster: HeadlessCluster) {
+    this.cluster = cluster;
+    this.follow('pods', cluster.pods(), podState);
+    this.follow('nodes', cluster.nodes(), nodeState);
   }
 
   /** Lets a rollout or a failure that is in progress at the playhead finish. */
   warmUp(): void {
-    const { trial } = this;
+    const { cluster } = this;
     this.run(SECOND_US);
-    this.warmedUs = trial.nowUs;
-    const pods = trial.pods().filter((pod) => !isPodReady(pod) && !isPodFinished(pod));
-    this.unready = new Set(pods.map((pod) => workloadOf(trial.cluster, pod).id));
+    this.warmedUs = cluster.nowUs;
+    const pods = cluster.pods().filter((pod) => !isPodReady(pod) && !isPodFinished(pod));
+    this.unready = new Set(pods.map((pod) => workloadOf(cluster, pod).id));
   }
 
   /** Returns false if the cluster is still changing after `DRILL_LIMITS.capSeconds`. */
@@ -82,14 +83,15 @@ export class Settler {
   }
 
   private run(quietUs: number): boolean {
-    const { trial } = this;
-    const capUs = trial.nowUs + DRILL_LIMITS.capSeconds * SECOND_US;
-    this.changedUs = trial.nowUs;
-    while (trial.nowUs < capUs) {
-      trial.advance(Math.min(quietUs, 5 * SECOND_US, capUs - trial.nowUs));
-      if (trial.nowUs - this.changedUs >= quietUs && !this.isWaiting()) return true;
-    }
-    return false;
+    const { cluster } = this;
+    this.changedUs = cluster.nowUs;
+    return settle(cluster, {
+      quietUs,
+      stepUs: Math.min(quietUs, 5 * SECOND_US),
+      limitUs: DRILL_LIMITS.capSeconds * SECOND_US,
+      lastChangeUs: () => this.changedUs,
+      isWaiting: () => this.isWaiting(),
+    });
   }
 
   private follow<T extends KubeObject>(
@@ -97,23 +99,23 @@ export class Settler {
     objects: readonly T[],
     stateOf: (object: T) => string | undefined,
   ): void {
-    const { trial } = this;
+    const { cluster } = this;
     const keyOf = ({ metadata: { namespace, name } }: KubeObject): string =>
       [resource, namespace, name].filter(Boolean).join('/');
     const states = new Map(objects.map((object) => [keyOf(object), stateOf(object)]));
-    trial.watch<T>(resource, (key, object) => {
+    cluster.watch<T>(resource, (key, object) => {
       const state = object && stateOf(object);
-      if (states.get(key) !== state) this.changedUs = trial.nowUs;
+      if (states.get(key) !== state) this.changedUs = cluster.nowUs;
       states.set(key, state);
     });
   }
 
   private isWaiting(): boolean {
-    const { cluster } = this.trial;
-    const nodes = new Map(this.trial.nodes().map((node) => [node.metadata.name!, node]));
+    const { cluster } = this;
+    const nodes = new Map(this.cluster.nodes().map((node) => [node.metadata.name!, node]));
     return (
       [...nodes.values()].some((node) => this.isNodeWaiting(node)) ||
-      this.trial.pods().some((pod) => !isPodFinished(pod) && this.isPodWaiting(pod, nodes)) ||
+      this.cluster.pods().some((pod) => !isPodFinished(pod) && this.isPodWaiting(pod, nodes)) ||
       (this.unready !== undefined &&
         this.changedWithin(RETRY_US) &&
         cluster.objects('replicasets').some(creationFailureOf))
@@ -121,26 +123,27 @@ export class Settler {
   }
 
   private changedWithin(us: number): boolean {
-    return this.trial.nowUs - this.changedUs < us;
+    return this.cluster.nowUs - this.changedUs < us;
   }
 
   private isNodeWaiting(node: NodeObject): boolean {
-    if (isNodeReady(node)) return this.trial.isDown(node.metadata.name);
+    if (isNodeReady(node)) return this.cluster.isDown(node.metadata.name);
     return noExecuteTaints(node).length === 0 && this.changedWithin(TAINT_US);
   }
 
   private isPodWaiting(pod: PodObject, nodes: ReadonlyMap<string, NodeObject>): boolean {
-    const { trial } = this;
+    const { cluster } = this;
     const { nodeName, tolerations = [] } = pod.spec!;
     if (nodeName === undefined) {
       if (podCondition(pod, 'PodScheduled')?.status !== 'False') return this.isStarting(pod);
-      return trial.cluster.topology.autoscaler !== undefined && this.changedWithin(RETRY_US);
+      return cluster.topology.autoscaler !== undefined && this.changedWithin(RETRY_US);
     }
     const node = nodes.get(nodeName);
     // The pod garbage collector will delete it.
     if (!node) return true;
     const isReachable = isNodeReady(node);
-    if (isPodTerminating(pod)) return isReachable && trial.nowUs < timeToUs(pod.metadata.deletionTimestamp)! + QUIET_US;
+    if (isPodTerminating(pod))
+      return isReachable && cluster.nowUs < timeToUs(pod.metadata.deletionTimestamp)! + QUIET_US;
     if (stayOf(noExecuteTaints(node), tolerations).kind !== 'forever') return true;
     if (!isReachable) return false;
     return isPodReady(pod) ? this.unready !== undefined && this.changedWithin(probeUs(pod)) : this.isStarting(pod);
@@ -148,12 +151,12 @@ export class Settler {
 
   /** Whether a pod that isn't Ready may still become so. */
   private isStarting(pod: PodObject): boolean {
-    const { trial, unready } = this;
+    const { cluster, unready } = this;
     const statuses = containerStatusesOf(pod);
     if (statuses.some(({ state }) => FAILING.test(state?.waiting?.reason ?? ''))) return false;
     const createdUs = timeToUs(pod.metadata.creationTimestamp)!;
-    const ageUs = trial.nowUs - createdUs;
-    if (!unready || unready.has(workloadOf(trial.cluster, pod).id)) return ageUs < WARM_UP_US;
+    const ageUs = cluster.nowUs - createdUs;
+    if (!unready || unready.has(workloadOf(cluster, pod).id)) return ageUs < WARM_UP_US;
     // It was Ready before, so its probe fails because of something else that failed.
     if (createdUs + SECOND_US < this.warmedUs) return this.changedWithin(WARM_UP_US);
     return ageUs < VOLUME_US || statuses.some(({ state }) => state?.running);

@@ -1,11 +1,13 @@
 import type { LabelSelector } from 'kubernetes-types/meta/v1.d.ts';
 import type { PodSpec, Taint, TopologySpreadConstraint } from 'kubernetes-types/core/v1.d.ts';
-import type { KubeObject } from '../../../simulation/apimachinery/meta.ts';
-import { ZONE_LABEL } from '../../../simulation/apimachinery/well-known.ts';
-import type { Cluster } from '../../../simulation/cluster/cluster.ts';
-import type { NodeObject } from '../../../simulation/components/kube-controller-manager/node-conditions.ts';
-import { matchesNodeAffinity } from '../../../simulation/kinds/core/node/affinity.ts';
-import { tolerationsTolerateTaint } from '../../../simulation/kinds/core/node/taints.ts';
+import {
+  type HeadlessCluster,
+  type KubeObject,
+  matchesNodeAffinity,
+  type NodeObject,
+  tolerationsTolerateTaint,
+  ZONE_LABEL,
+} from '../../../session/index.ts';
 import { podsPerNode } from './capacity.ts';
 import { combine, type Fix, patchOf } from './change.ts';
 import { claimsOf, HOSTNAME_LABEL } from './workloads.ts';
@@ -16,7 +18,7 @@ const PLACE_LABELS = [ZONE_LABEL, HOSTNAME_LABEL];
 export const zoneOf = ({ metadata }: KubeObject): string | undefined => metadata.labels?.[ZONE_LABEL];
 
 /** The nodes that a pod's selector, affinity, tolerations and size allow. Ignores the taints that a failure adds. */
-export function nodesFor(cluster: Cluster, spec: PodSpec): NodeObject[] {
+export function nodesFor(cluster: HeadlessCluster, spec: PodSpec): NodeObject[] {
   const allows = (taint: Taint): boolean =>
     taint.effect === 'PreferNoSchedule' ||
     taint.key.startsWith('node.kubernetes.io/') ||
@@ -79,13 +81,17 @@ export const spreadConstraint = (
 });
 
 /** Whether all replicas would share a volume that only one node can mount. */
-export function sharesSingleNodeVolume(cluster: Cluster, namespace: string | undefined, spec: PodSpec): boolean {
+export function sharesSingleNodeVolume(
+  cluster: HeadlessCluster,
+  namespace: string | undefined,
+  spec: PodSpec,
+): boolean {
   const claims = claimsOf(cluster, { apiVersion: 'v1', kind: 'Pod', metadata: { namespace: namespace! }, spec });
   return claims.some((claim) => !claim.spec.accessModes.some((mode: string) => mode.endsWith('Many')));
 }
 
 /** An HPA would undo a change to `replicas`. */
-function autoscalerFixes(cluster: Cluster, { kind, metadata }: KubeObject): Fix[] {
+function autoscalerFixes(cluster: HeadlessCluster, { kind, metadata }: KubeObject): Fix[] {
   return cluster
     .objects('horizontalpodautoscalers')
     .filter(({ metadata: { namespace }, spec: { scaleTargetRef: target, minReplicas = 1 } }) => {
@@ -104,7 +110,7 @@ function autoscalerFixes(cluster: Cluster, { kind, metadata }: KubeObject): Fix[
  * Gives a Deployment or StatefulSet at least two replicas in different zones, or on different nodes if there is only
  * one zone. It removes a rule that pins the pods to one zone or node. Undefined if they can't run in two places.
  */
-export function spreadFix(cluster: Cluster, workload: KubeObject, pod: KubeObject): Fix | undefined {
+export function spreadFix(cluster: HeadlessCluster, workload: KubeObject, pod: KubeObject): Fix | undefined {
   const { kind, metadata } = workload;
   const { replicas, selector, template } = workload.spec;
   // The pod's containers have the requests that the API server adds by default.

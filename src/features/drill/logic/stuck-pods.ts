@@ -1,18 +1,16 @@
 import type { PendingPods } from './types.ts';
-import type { KubeObject } from '../../../simulation/apimachinery/meta.ts';
 import {
-  type NodeObject,
-  noExecuteTaints,
-} from '../../../simulation/components/kube-controller-manager/node-conditions.ts';
-import {
+  type HeadlessCluster,
   isPodFinished,
   isPodReady,
   isPodTerminating,
+  type KubeObject,
+  type NodeObject,
+  noExecuteTaints,
   podCondition,
   type PodObject,
-} from '../../../simulation/components/kube-controller-manager/pod-state.ts';
+} from '../../../session/index.ts';
 import { containerStatusesOf, creationFailureOf } from './settle.ts';
-import type { Trial } from './trial.ts';
 import { groupBy, idOf, isNodeBound, workloadOf } from './workloads.ts';
 
 /** The pods of one workload that aren't Ready. `pods` lacks those that the ReplicaSet couldn't create. */
@@ -20,28 +18,28 @@ export interface StuckPods extends PendingPods {
   readonly pods: readonly PodObject[];
 }
 
-function stateOf(trial: Trial, pod: PodObject): PendingPods['state'] | undefined {
+function stateOf(cluster: HeadlessCluster, pod: PodObject): PendingPods['state'] | undefined {
   const { nodeName } = pod.spec!;
   if (isPodFinished(pod)) return undefined;
-  if (trial.isDown(nodeName)) {
+  if (cluster.isDown(nodeName)) {
     if (isNodeBound(pod)) return undefined;
     if (!isPodTerminating(pod)) return 'not-evicted';
-    return workloadOf(trial.cluster, pod).kind === 'StatefulSet' ? 'terminating' : undefined;
+    return workloadOf(cluster, pod).kind === 'StatefulSet' ? 'terminating' : undefined;
   }
   if (isPodTerminating(pod) || isPodReady(pod)) return undefined;
   return nodeName === undefined ? 'unschedulable' : 'starting';
 }
 
 /** The node lifecycle controller pauses evictions by not tainting the node. */
-function stayReason({ cluster }: Trial, { spec }: PodObject): NonNullable<PendingPods['reason']> {
+function stayReason(cluster: HeadlessCluster, { spec }: PodObject): NonNullable<PendingPods['reason']> {
   const node = cluster.object(`nodes/${spec!.nodeName}`) as NodeObject | undefined;
   return node && noExecuteTaints(node).length > 0 ? 'toleration' : 'evictions-paused';
 }
 
 /** The latest Warning event's message, by the UID of its object. */
-function warningsOf(trial: Trial): Map<string | undefined, string> {
+function warningsOf(cluster: HeadlessCluster): Map<string | undefined, string> {
   const timeOf = (event: KubeObject): string => event.lastTimestamp ?? event.eventTime ?? '';
-  const warnings = trial.cluster.objects('events').filter(({ type }) => type === 'Warning');
+  const warnings = cluster.objects('events').filter(({ type }) => type === 'Warning');
   warnings.sort((a, b) => Number(timeOf(a) > timeOf(b)) - Number(timeOf(a) < timeOf(b)));
   return new Map(warnings.map(({ involvedObject, message }) => [involvedObject?.uid, message]));
 }
@@ -51,7 +49,7 @@ function startMessage(pod: PodObject, warning: string | undefined): string {
   return waiting?.message ?? warning ?? waiting?.reason ?? podCondition(pod, 'Ready')?.message ?? '';
 }
 
-function notCreated({ cluster }: Trial): StuckPods[] {
+function notCreated(cluster: HeadlessCluster): StuckPods[] {
   return cluster.objects('replicasets').flatMap((set) => {
     const failure = creationFailureOf(set);
     const count = set.spec.replicas - (set.status?.replicas ?? 0);
@@ -71,22 +69,22 @@ function notCreated({ cluster }: Trial): StuckPods[] {
  * The pods that should be Ready but aren't, by workload. A workload has the state and message of a pod that isn't in
  * `before`, if it has one.
  */
-export function stuckPods(trial: Trial, before: readonly StuckPods[] = []): StuckPods[] {
+export function stuckPods(cluster: HeadlessCluster, before: readonly StuckPods[] = []): StuckPods[] {
   const old = new Set(before.flatMap(({ pods }) => pods.map(({ metadata }) => metadata.uid)));
-  const stuck = trial.pods().filter((pod) => stateOf(trial, pod));
+  const stuck = cluster.pods().filter((pod) => stateOf(cluster, pod));
   stuck.sort((a, b) => Number(old.has(a.metadata.uid)) - Number(old.has(b.metadata.uid)));
-  const warnings = stuck.length > 0 ? warningsOf(trial) : undefined;
-  const created = [...groupBy(stuck, (pod) => workloadOf(trial.cluster, pod).id)].map(([workload, pods]) => {
+  const warnings = stuck.length > 0 ? warningsOf(cluster) : undefined;
+  const created = [...groupBy(stuck, (pod) => workloadOf(cluster, pod).id)].map(([workload, pods]) => {
     const pod = pods[0]!;
-    const state = stateOf(trial, pod)!;
+    const state = stateOf(cluster, pod)!;
     const messages: Partial<Record<typeof state, string | undefined>> = {
       unschedulable: podCondition(pod, 'PodScheduled')?.message,
       starting: startMessage(pod, warnings?.get(pod.metadata.uid)),
     };
-    const reason = state === 'not-evicted' && { reason: stayReason(trial, pod) };
+    const reason = state === 'not-evicted' && { reason: stayReason(cluster, pod) };
     return { workload, count: pods.length, state, ...reason, message: messages[state] ?? '', pods };
   });
-  return [...groupBy([...created, ...notCreated(trial)], ({ workload }) => workload).values()].map((all) => ({
+  return [...groupBy([...created, ...notCreated(cluster)], ({ workload }) => workload).values()].map((all) => ({
     ...all[0]!,
     count: all.reduce((sum, { count }) => sum + count, 0),
   }));

@@ -1,5 +1,4 @@
-import { controllerOf, type KubeObject } from '../../../simulation/apimachinery/meta.ts';
-import type { Cluster } from '../../../simulation/cluster/cluster.ts';
+import { controllerOf, type HeadlessCluster, type KubeObject } from '../../../session/index.ts';
 
 export const HOSTNAME_LABEL = 'kubernetes.io/hostname';
 
@@ -24,7 +23,7 @@ export interface Workload {
 
 export const idOf = ({ kind, metadata }: KubeObject): string => `${metadata.namespace}/${kind}/${metadata.name}`;
 
-export function workloadOf(cluster: Cluster, child: KubeObject): Workload {
+export function workloadOf(cluster: HeadlessCluster, child: KubeObject): Workload {
   const { namespace } = child.metadata;
   const owner = controllerOf(child);
   if (!owner) return { id: idOf(child), kind: child.kind, isCustom: false };
@@ -42,7 +41,7 @@ export function isNodeBound(pod: KubeObject): boolean {
 }
 
 /** The PersistentVolumeClaims that a pod uses, except those that are deleted with it. */
-export const claimsOf = (cluster: Cluster, { metadata, spec }: KubeObject): KubeObject[] =>
+export const claimsOf = (cluster: HeadlessCluster, { metadata, spec }: KubeObject): KubeObject[] =>
   ((spec.volumes ?? []) as { persistentVolumeClaim?: { claimName: string } }[]).flatMap(
     ({ persistentVolumeClaim: claim }) =>
       (claim && cluster.object(`persistentvolumeclaims/${metadata.namespace}/${claim.claimName}`)) ?? [],

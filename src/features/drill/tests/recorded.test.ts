@@ -5,7 +5,7 @@ import { applyFix, tryFailure } from '../logic/answer.ts';
 import { startTrial } from '../logic/attempt.ts';
 import { EndpointCounter } from '../logic/endpoints.ts';
 import { outcomeOf } from '../logic/outcome.ts';
-import { SECOND_US, Trial } from '../logic/trial.ts';
+import { HeadlessCluster, SECOND_US } from '../../../session/index.ts';
 import type { FailureOutcome } from '../logic/types.ts';
 import type { LoggedCommand, SessionFile, SimulationCommand } from '../../../protocol/index.ts';
 import type { ImportResult } from '../../import/logic/types.ts';
@@ -40,12 +40,12 @@ const workloadName = (service: string): string => service.split('/')[1]!.replace
 const letterOf = (pod: PodObject): string =>
   isPodTerminating(pod) ? 'T' : isPodReady(pod) ? 'R' : pod.status?.phase === 'Pending' ? 'P' : 'N';
 
-/** The trial's state in the form of `outcomes.txt`. */
-function cellsOf(trial: Trial): Cells {
-  const { services } = new EndpointCounter(trial);
+/** The cluster's state in the form of `outcomes.txt`. */
+function cellsOf(cluster: HeadlessCluster): Cells {
+  const { services } = new EndpointCounter(cluster);
   const endpoints = new Map([...services].map(([name, { leastListed }]) => [workloadName(name), `/${leastListed}`]));
   const cellOf = (name: string): string => {
-    const letters = trial.pods().flatMap((pod) => (pod.metadata.name!.startsWith(name) ? letterOf(pod) : []));
+    const letters = cluster.pods().flatMap((pod) => (pod.metadata.name!.startsWith(name) ? letterOf(pod) : []));
     const counts = [...'RNPT'].map((letter) => `${letters.filter((one) => one === letter).length}${letter}`);
     return (counts.filter((count) => !count.startsWith('0')).join('') || '0R') + (endpoints.get(name) ?? '');
   };
@@ -73,29 +73,29 @@ describe('the simulation ends as the real cluster did', () => {
     [4, kubectl(`delete node ${nodeName('2-22')}`), [10, 95]],
     [6, { type: 'fault', fault: 'power-off', target: [nodeName('1-11'), nodeName('1-22')] } as const, [70, 390]],
   ])('in case %i', (number, command, times) => {
-    const trial = new Trial(session);
-    trial.execute(command);
+    const cluster = new HeadlessCluster(session);
+    cluster.execute(command);
     for (const seconds of times) {
-      trial.cluster.runUntil(session.playheadUs + seconds * SECOND_US);
-      expect([cellsOf(trial)]).toEqual(recorded(number, seconds));
+      cluster.advanceTo(session.playheadUs + seconds * SECOND_US);
+      expect([cellsOf(cluster)]).toEqual(recorded(number, seconds));
     }
   });
 
   test('in case 5, where one order leaves search with an endpoint and another with none', () => {
     const start = startTrial(session);
-    const commands = [{ atUs: start.trial.nowUs, command: kubectl(`delete node ${inZone('c')}`) }];
+    const commands = [{ atUs: start.cluster.nowUs, command: kubectl(`delete node ${inZone('c')}`) }];
     const nodes = [nodeName('3-11'), nodeName('3-22')];
     const { services, runs, startUs, atUs } = outcomeOf(session, start, { kind: 'zone', nodes, commands });
     expect(services['tickets/search']).toMatchObject({ before: 3, least: 0, after: 0, afterRange: [0, 1], run: 0 });
 
-    const ends = runs.map((run) => cellsOf(new Trial(sessionAfter(run, startUs + 95 * SECOND_US))));
+    const ends = runs.map((run) => cellsOf(new HeadlessCluster(sessionAfter(run, startUs + 95 * SECOND_US))));
     for (const end of recorded(5, 95)) expect(ends).toContainEqual(end);
 
     // The page opens the worst order by replaying its commands with an observer.
     const worst = sessionAfter(runs[0]!, atUs);
     const run = new Run(worst);
     for (const _ of run.replay(worst.commands, atUs));
-    expect(run.cluster.hash()).toEqual(new Trial(worst).cluster.hash());
+    expect(run.cluster.hash()).toEqual(new HeadlessCluster(worst).hash());
   });
 });
 

@@ -3,8 +3,9 @@ import { isSameCommand, setupAfter } from './means.ts';
 import type { Note } from './result.ts';
 import { isTask, type Lesson, type Step } from '../../lesson/logic/lesson.ts';
 import { Playthrough } from '../../lesson/logic/playthrough.ts';
+import type { Condition, Test } from '../../lesson/logic/schema.ts';
 import type { LoggedCommand, SimulationCommand } from '../../../protocol/index.ts';
-import { HeadlessCluster } from '../../../session/headless-cluster.ts';
+import { LessonCluster } from '../../lesson/logic/lesson-cluster.ts';
 
 /** A frame of the page can end between the events of one µs, and each rewind moves a step's start back by 1 µs. */
 const GRACE_US = 100;
@@ -12,16 +13,21 @@ const GRACE_US = 100;
 const AUDIT_US = 1_000_000;
 const SLICE_US = 10_000_000;
 
+const hasDuration = ({ for: duration, any = [], all = [], not }: Test): boolean =>
+  duration !== undefined || [...any, ...all, ...(not ? [not] : [])].some(hasDuration);
+
 /** Whether a task's result can depend on what happens between two evaluations. */
-const dependsOnFrames = (steps: readonly Step[], at: number): boolean =>
-  /"permanent":true|"for":/.test(JSON.stringify([steps[at]!.check, steps.slice(0, at + 1).map(({ keep }) => keep)]));
+function dependsOnFrames(steps: readonly Step[], at: number): boolean {
+  const conditions: readonly Condition[] = [...steps[at]!.check, ...steps.slice(0, at + 1).flatMap(({ keep }) => keep)];
+  return conditions.some((condition) => condition.permanent === true || hasDuration(condition));
+}
 
 /**
  * Replays a student's commands in a lesson's cluster, and evaluates the lesson at the times at which their page did.
  * Those times only say when to look: whether a step is reached or passed is decided here.
  */
 export class Replay {
-  readonly cluster: HeadlessCluster;
+  readonly cluster: LessonCluster;
   readonly playthrough: Playthrough;
   readonly notes: Note[] = [];
   /** How many of the commands were carried out. */
@@ -31,7 +37,7 @@ export class Replay {
   private audit: Playthrough | undefined;
 
   constructor(lesson: Lesson, commands: readonly LoggedCommand[]) {
-    this.cluster = new HeadlessCluster(lesson.session);
+    this.cluster = new LessonCluster(lesson.session);
     this.playthrough = new Playthrough(lesson);
     this.commands = commands;
   }

@@ -1,16 +1,19 @@
 import type { Pod } from 'kubernetes-types/core/v1.d.ts';
-import type { CommandResult } from '../../../protocol/commands.ts';
 import { SETTLED_US } from '../../../protocol/fresh-session.ts';
 import type { ImportProblem, ImportResult } from './types.ts';
-import type { KubeObject } from '../../../simulation/apimachinery/meta.ts';
-import { isPodReady } from '../../../simulation/kinds/core/pod/conditions.ts';
-import { Cluster } from '../../../simulation/cluster/cluster.ts';
+import {
+  HeadlessCluster,
+  isPodReady,
+  type KubeObject,
+  type PodObject,
+  SECOND_US,
+  settle,
+} from '../../../session/index.ts';
 import { keyOf, nameOf } from '../../../simulation/cluster/commands/import-objects.ts';
 import { containersOf } from './objects.ts';
 import type { ImportPlan } from './plan.ts';
 import { NOT_READY_GATE } from './running.ts';
 
-const SECOND_US = 1_000_000;
 /** The trial ends after this much virtual time, even if pods still change. */
 const MAX_SECONDS = 900;
 /** How long nothing may change before the cluster counts as settled, depending on what it could still wait for. */
@@ -27,21 +30,19 @@ const WATCHED = [
 
 /** Runs a planned import until its pods have started or stopped changing. Every lazy module must be loaded. */
 export function tryImport({ summary, session, startupSeconds, places }: ImportPlan): ImportResult {
-  const cluster = Cluster.create(session);
-  const commands = session.commands.map(({ command }) => command);
-  const results: CommandResult[] = [];
-  cluster.runUntil(SETTLED_US);
-  for (const command of commands) cluster.execute(command, (result) => results.push(result));
-  while (results.length < commands.length) cluster.runUntil(cluster.nowUs + SECOND_US);
-  settle(cluster, startupSeconds);
-  cluster.runUntil(Math.max(cluster.nowUs, session.playheadUs));
-  const refused = (JSON.parse(results.at(-1)!.stdout) as ImportProblem[]).map((problem) => ({
+  const cluster = new HeadlessCluster({ ...session, commands: [], playheadUs: SETTLED_US });
+  const calls = session.commands.map(({ command }) => cluster.execute(command));
+  while (calls.some(({ result }) => !result)) cluster.advance(SECOND_US);
+  waitForPods(cluster, startupSeconds);
+  cluster.advanceTo(session.playheadUs);
+  const { result } = calls[session.commands.findIndex(({ command }) => command.type === 'import')]!;
+  const refused = (JSON.parse(result!.stdout) as ImportProblem[]).map((problem) => ({
     ...problem,
     ...places.get(keyOf(problem.object!)),
   }));
   const pods = activePods(cluster);
   const notReady = pods
-    .filter((pod) => !isPodReady(pod as Pod))
+    .filter((pod) => !isPodReady(pod as PodObject))
     .map((pod) => ({ pod: nameOf(pod), message: reasonOf(pod as Pod) }));
   return {
     session: { ...session, playheadUs: cluster.nowUs },
@@ -51,27 +52,31 @@ export function tryImport({ summary, session, startupSeconds, places }: ImportPl
   };
 }
 
-const activePods = (cluster: Cluster): KubeObject[] =>
+const activePods = (cluster: HeadlessCluster): KubeObject[] =>
   cluster.objects('pods').filter(({ status }) => status?.phase !== 'Succeeded');
 
 const wasNotReady = ({ spec }: Pod): boolean => spec?.readinessGates?.[0]?.conditionType === NOT_READY_GATE;
 
-function settle(cluster: Cluster, startupSeconds: number): void {
-  let [version, quietSeconds] = [0, 0];
-  for (let second = 0; second < MAX_SECONDS; second++) {
-    cluster.runUntil(cluster.nowUs + SECOND_US);
-    const latest = WATCHED.flatMap((resource) => cluster.objects(resource)).reduce(
-      (most, { metadata }) => Math.max(most, Number(metadata.resourceVersion)),
-      0,
-    );
-    quietSeconds = latest === version ? quietSeconds + 1 : 0;
-    version = latest;
-    if (quietSeconds >= QUIET_SECONDS.ready && quietSeconds >= patienceSeconds(cluster, startupSeconds)) return;
-  }
+function waitForPods(cluster: HeadlessCluster, startupSeconds: number): void {
+  let [version, changedUs] = [0, cluster.nowUs];
+  settle(cluster, {
+    stepUs: SECOND_US,
+    limitUs: MAX_SECONDS * SECOND_US,
+    quietUs: QUIET_SECONDS.ready * SECOND_US,
+    lastChangeUs() {
+      const latest = WATCHED.flatMap((resource) => cluster.objects(resource)).reduce(
+        (most, { metadata }) => Math.max(most, Number(metadata.resourceVersion)),
+        0,
+      );
+      if (latest !== version) [version, changedUs] = [latest, cluster.nowUs];
+      return changedUs;
+    },
+    isWaiting: (unchangedUs) => unchangedUs < patienceSeconds(cluster, startupSeconds) * SECOND_US,
+  });
 }
 
-function patienceSeconds(cluster: Cluster, startupSeconds: number): number {
-  const waiting = activePods(cluster).filter((pod) => !isPodReady(pod as Pod) && !wasNotReady(pod as Pod));
+function patienceSeconds(cluster: HeadlessCluster, startupSeconds: number): number {
+  const waiting = activePods(cluster).filter((pod) => !isPodReady(pod as PodObject) && !wasNotReady(pod as Pod));
   const starting = waiting.filter(({ spec, status }) => spec.nodeName && status?.phase !== 'Failed');
   const probes = starting
     .flatMap(({ spec }) => containersOf(spec))
@@ -96,7 +101,7 @@ function reasonOf(pod: Pod): string {
 }
 
 /** Pods that a quota or Pod Security admission refused don't exist, so only their controller's events show them. */
-function failedCreations(cluster: Cluster): ImportProblem[] {
+function failedCreations(cluster: HeadlessCluster): ImportProblem[] {
   const problems = new Map<string, ImportProblem>();
   for (const { reason, message, involvedObject } of cluster.objects('events')) {
     const { kind, namespace, name } = involvedObject;

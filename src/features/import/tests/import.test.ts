@@ -13,8 +13,8 @@ function open(file: string | ImportFile, options?: ImportOptions) {
     [typeof file === 'string' ? { path: 'app.yaml', text: file } : file],
     options,
   ) as ImportResult;
-  const { run, answer } = openRun(result.session, result.session.playheadUs / 1000 + 120_000);
-  return { ...result, cluster: run.cluster, answer };
+  const { cluster, answer } = openRun(result.session, result.session.playheadUs / 1000 + 120_000);
+  return { ...result, cluster, answer };
 }
 
 const placeOf = ({ metadata, spec }: KubeObject) => `${metadata.namespace}/${metadata.name} ${spec.nodeName}`;

@@ -1,32 +1,33 @@
 import { describeAction } from '../logic/actions.ts';
-import { SETUP_TERMINAL } from '../logic/format/session.ts';
 import type { Lesson, Step } from '../logic/lesson.ts';
+import { LessonCluster } from '../logic/lesson-cluster.ts';
 import { Playthrough, type Approach, type Judgment, type Visit } from '../logic/playthrough.ts';
 import type { Action } from '../logic/schema.ts';
-import { durationUs, fillAll } from '../logic/values.ts';
+import { goToNextStep, perform, type Script, type ScriptTarget, taskTimeoutUs, waitUntil } from '../logic/script.ts';
+import { fillAll } from '../logic/values.ts';
 import type { CommandResult, SessionFile } from '../../../protocol/index.ts';
-import '../../../simulation/cluster/preload.ts';
-import { HeadlessCluster } from '../../../session/headless-cluster.ts';
+import { type Call, SECOND_US } from '../../../session/headless-cluster.ts';
+import '../../../session/preload.ts';
 
-export const SECOND_US = 1_000_000;
-/** A task must be complete this long after its solution, unless it has a `timeout`. */
-const DEFAULT_TASK_TIMEOUT = '2m';
-/** A command that runs longer than this is interrupted. */
-const COMMAND_TIMEOUT_US = 90 * SECOND_US;
+export { SECOND_US };
+
+const SLEPT: CommandResult = { exitCode: 0, stdout: '', stderr: '', problems: [] };
 
 export type Log = (line: string) => void;
 
 /** Does what a person does in the page: gives commands, lets time pass and goes to the next step. */
 export class Learner {
   readonly playthrough: Playthrough;
-  cluster: HeadlessCluster;
+  cluster: LessonCluster;
   /** The longest time between two evaluations. The page evaluates once per frame, which can be seconds apart. */
   frameUs: number = SECOND_US;
   private readonly log: Log;
+  /** The action that was started last. */
+  private call: Call = {};
 
   constructor(lesson: Lesson, log: Log, session: SessionFile = lesson.session, visits: readonly Visit[] = []) {
     this.playthrough = new Playthrough(lesson, visits);
-    this.cluster = new HeadlessCluster(session);
+    this.cluster = new LessonCluster(session);
     this.log = log;
   }
 
@@ -47,31 +48,18 @@ export class Learner {
     const commands = session.commands.filter(
       ({ atUs }, at) => atUs < us || at < this.playthrough.lesson.session.commands.length,
     );
-    this.cluster = new HeadlessCluster({ ...session, commands, playheadUs: us });
+    this.cluster = new LessonCluster({ ...session, commands, playheadUs: us });
     this.playthrough.rewindTo(index, us);
   }
 
   /** Lets time pass until a condition is true, and returns whether it is. */
   until(holds: () => boolean, mostUs: number): boolean {
-    const fromUs = this.cluster.nowUs;
-    while (!holds()) {
-      const passedUs = this.cluster.nowUs - fromUs;
-      if (passedUs >= mostUs) return false;
-      // Like the page, start slowly and speed up.
-      this.cluster.advance(Math.min(this.frameUs, Math.max(this.frameUs / 10, Math.round(passedUs / 10))));
-    }
-    return true;
+    return this.play(waitUntil(this.target, holds, mostUs));
   }
 
   /** Goes to the next step, and waits until it is reached or the lesson is stuck. */
   next(): Approach {
-    const { playthrough, cluster } = this;
-    const setup = playthrough.leave(cluster.nowUs);
-    for (const action of setup) cluster.start(action, SETUP_TERMINAL);
-    if (setup.length > 0) cluster.advance(1_000);
-    let approach: Approach = { state: 'waiting' };
-    this.until(() => (approach = playthrough.approach(cluster)).state !== 'waiting', Infinity);
-    return approach;
+    return this.play(goToNextStep(this.target, this.playthrough));
   }
 
   judge(): Judgment {
@@ -81,27 +69,37 @@ export class Learner {
   /** Performs an action and waits for its end. Returns undefined if it had to be interrupted. */
   perform(given: Action): CommandResult | undefined {
     const action = fillAll(given, this.playthrough.values);
-    const never = (): boolean => (this.judge(), false);
     this.log(`$ ${describeAction(action)}`);
-    if (typeof action === 'object' && 'sleep' in action) {
-      this.until(never, durationUs(action.sleep));
-      return { exitCode: 0, stdout: '', stderr: '', problems: [] };
-    }
-    this.playthrough.noteAction();
-    const call = this.cluster.start(action);
-    this.cluster.advance(1_000);
-    const hasEnded = this.until(() => (this.judge(), call.result !== undefined), COMMAND_TIMEOUT_US);
-    if (!hasEnded && typeof action === 'string') {
-      this.cluster.interrupt();
-      this.until(() => call.result !== undefined, SECOND_US);
-    }
-    const output = `${call.result?.stdout ?? ''}${call.result?.stderr ?? ''}`.trimEnd();
+    if (typeof action === 'object' && 'sleep' in action) this.call = { result: SLEPT };
+    else this.playthrough.noteAction();
+    const hasEnded = this.play(perform(this.target, action, () => this.judge()));
+    const { result } = this.call;
+    const output = `${result?.stdout ?? ''}${result?.stderr ?? ''}`.trimEnd();
     if (output !== '') this.log(output);
-    return hasEnded ? call.result : undefined;
+    return hasEnded ? result : undefined;
   }
 
   /** Waits for the task to be complete, and returns whether it is. */
-  finishTask(mostUs: number = durationUs(this.step.timeout ?? DEFAULT_TASK_TIMEOUT)): boolean {
+  finishTask(mostUs: number = taskTimeoutUs(this.step)): boolean {
     return this.until(() => this.judge().isDone, mostUs);
+  }
+
+  private get target(): ScriptTarget {
+    const { cluster } = this;
+    return {
+      view: cluster,
+      maxStepUs: () => this.frameUs,
+      interrupt: () => cluster.interrupt(),
+      start: (action, terminal) => {
+        const call = (this.call = cluster.start(action, terminal));
+        return () => call.result !== undefined;
+      },
+    };
+  }
+
+  private play<T>(script: Script<T>): T {
+    let next = script.next();
+    for (; !next.done; next = script.next()) this.cluster.advance(next.value);
+    return next.value;
   }
 }

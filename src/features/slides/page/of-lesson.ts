@@ -1,21 +1,18 @@
 import { actionOf, describeAction } from '../../lesson/logic/actions.ts';
 import { markdownOf } from '../logic/markdown.ts';
 import { clusterOf, sharedFields, slidesInFile, tidySlide } from '../logic/read.ts';
-import { SETUP_TERMINAL } from '../../lesson/logic/format/session.ts';
 import { isTask, type CodeBlock, type Inline, type Step, type TextBlock } from '../../lesson/logic/lesson.ts';
 import { Playthrough, type Visit } from '../../lesson/logic/playthrough.ts';
 import type { Action } from '../../lesson/logic/schema.ts';
-import { durationUs, fill, fillAll } from '../../lesson/logic/values.ts';
+import { goToNextStep, perform, taskTimeoutUs, waitUntil } from '../../lesson/logic/script.ts';
+import { fill, fillAll } from '../../lesson/logic/values.ts';
 import type { OwnBookmark, SlideCluster } from '../../../protocol/index.ts';
 import type { LoadedLesson } from '../../lesson/page/course/load.ts';
 import { translate, withParticles, type Language } from '../../../app/i18n/index.ts';
 import type { Store } from '../../../app/state/index.ts';
-import { viewOf } from '../../lesson/page/cluster-view.ts';
 import { FilledText } from '../../lesson/page/text.ts';
 import { Recorder } from './recorder.ts';
 
-/** A task must be complete this long after its solution, unless it has a `timeout`. */
-const TASK_TIMEOUT = '2m';
 /** What follows a slide starts this much later, so that the slide doesn't show its beginning. */
 const GAP_US = 1_000;
 
@@ -45,20 +42,15 @@ async function finishStep(recorder: Recorder, playthrough: Playthrough, lesson: 
   const step = lesson.steps[playthrough.index]!;
   const solution = step.solution.map(keyOf);
   const buttons = buttonsOf(lesson, playthrough.index).filter((action) => !solution.includes(keyOf(action)));
-  const isDone = (): boolean => !isTask(step) || playthrough.judge(viewOf(recorder.store)).isDone;
+  const isDone = (): boolean => !isTask(step) || playthrough.judge(recorder.view).isDone;
   for (const action of fillAll([...buttons, ...step.solution], playthrough.values))
-    await recorder.perform(action, isDone);
-  return recorder.until(isDone, durationUs(step.timeout ?? TASK_TIMEOUT));
+    await recorder.play(perform(recorder, action, isDone));
+  return recorder.play(waitUntil(recorder, isDone, taskTimeoutUs(step)));
 }
 
 /** Goes to the next step, and resolves to whether it was reached. */
 async function reachNext(recorder: Recorder, playthrough: Playthrough): Promise<boolean> {
-  const setup = playthrough.leave(recorder.nowUs);
-  for (const action of setup) recorder.begin(action, SETUP_TERMINAL);
-  if (setup.length > 0) await recorder.advance(GAP_US);
-  let state = 'waiting';
-  await recorder.until(() => (state = playthrough.approach(viewOf(recorder.store)).state) !== 'waiting', Infinity);
-  return state === 'reached';
+  return (await recorder.play(goToNextStep(recorder, playthrough))).state === 'reached';
 }
 
 /** The output of the previous step's commands stays, because this step may refer to it. */
@@ -132,7 +124,7 @@ async function play(
   );
   const recorder = new Recorder(page, signal);
   try {
-    await recorder.start(before ? cutAt(before.cluster!, before.atUs) : clusterOf(lesson.session));
+    await recorder.open(before ? cutAt(before.cluster!, before.atUs) : clusterOf(lesson.session));
     while (playthrough.index + 1 < to && (await reachNext(recorder, playthrough))) {
       onProgress?.(playthrough.visits.length / lesson.steps.length);
       await recorder.advance(GAP_US);

@@ -15,7 +15,7 @@ export async function slidesOfStory(
   const recorder = new Recorder(page, signal);
   try {
     const cluster = clusterOf(session);
-    await recorder.start(cluster);
+    await recorder.open(cluster);
     const keys = recorder.store.world.byResource.keys(subject.slice(0, subject.indexOf('/')));
     const about = keys.find((key) => key.startsWith(subject))!;
     const story = await recorder.unlessStopped(loadStory(recorder.store, { id, about }, signal));

@@ -1,17 +1,17 @@
 import { commandOf } from '../../lesson/logic/actions.ts';
+import type { ClusterView } from '../../lesson/logic/conditions/view.ts';
 import type { Action } from '../../lesson/logic/schema.ts';
-import { durationUs } from '../../lesson/logic/values.ts';
+import type { Script, ScriptTarget } from '../../lesson/logic/script.ts';
+import { viewOf } from '../../lesson/page/cluster-view.ts';
 import type { SlideCluster } from '../../../protocol/index.ts';
 import { when } from '../../../app/state/waiting.ts';
 import { Store, TERMINAL } from '../../../app/state/index.ts';
 import { memorySessions } from '../../../app/state/session/index.ts';
 
 const SECOND_US = 1_000_000;
-/** A command that runs longer than this is interrupted, as in `kubeglass lesson check`. */
-const COMMAND_TIMEOUT_US = 90 * SECOND_US;
 
 /** Runs a cluster out of sight and as fast as possible, in a simulation of its own. Close it after use. */
-export class Recorder {
+export class Recorder implements ScriptTarget {
   readonly store: Store;
   private readonly stopped: Promise<never>;
 
@@ -47,7 +47,7 @@ export class Recorder {
     return this.store.deck.cluster();
   }
 
-  async start(cluster: SlideCluster): Promise<void> {
+  async open(cluster: SlideCluster): Promise<void> {
     this.store.session.start({ version: 1, ...cluster }, { paused: true });
     await this.unlessStopped(when(this.store, ({ ready }) => ready));
   }
@@ -66,34 +66,29 @@ export class Recorder {
     await this.unlessStopped(when(this.store, ({ nowUs }) => nowUs >= toUs));
   }
 
-  /** Lets time pass until a condition is true, in steps that grow with the wait. Resolves to whether it is. */
-  async until(holds: () => boolean, mostUs: number): Promise<boolean> {
-    const fromUs = this.nowUs;
-    while (!holds()) {
-      const passedUs = this.nowUs - fromUs;
-      if (passedUs >= mostUs) return false;
-      const stepUs = Math.min(Math.max(SECOND_US, passedUs / 30), Math.max(SECOND_US / 10, passedUs / 10));
-      await this.advance(Math.round(stepUs));
-    }
-    return true;
+  async play<T>(script: Script<T>): Promise<T> {
+    let next = script.next();
+    for (; !next.done; next = script.next()) await this.advance(next.value);
+    return next.value;
   }
 
-  /** Starts an action, and returns a function that says whether it has ended. */
-  begin(action: Action, terminal: string = TERMINAL): () => boolean {
+  get view(): ClusterView {
+    return viewOf(this.store);
+  }
+
+  /** Each step is a round trip to the worker, so long waits take larger ones. */
+  maxStepUs(waitedUs: number): number {
+    return Math.max(SECOND_US, waitedUs / 30);
+  }
+
+  start(action: Action, terminal: string = TERMINAL): () => boolean {
     let hasEnded = false;
     const end = (): void => void (hasEnded = true);
     this.store.session.command(commandOf(action, terminal)!).then(end, end);
     return () => hasEnded;
   }
 
-  /** Performs an action and waits for its end. `watch` is called as time passes. */
-  async perform(action: Action, watch: () => void): Promise<void> {
-    if (typeof action === 'object' && 'sleep' in action)
-      return void (await this.until(() => (watch(), false), durationUs(action.sleep)));
-    const hasEnded = this.begin(action);
-    await this.advance(1_000);
-    if ((await this.until(() => (watch(), hasEnded()), COMMAND_TIMEOUT_US)) || typeof action !== 'string') return;
+  interrupt(): void {
     void this.store.session.command({ type: 'terminal', terminal: TERMINAL, input: '\u0003' }).catch(() => undefined);
-    await this.until(hasEnded, SECOND_US);
   }
 }
