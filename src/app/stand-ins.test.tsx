@@ -108,13 +108,10 @@ test.each([
   expect(problems()).toEqual(isOffered ? [{ image: UNKNOWN, cause: 'unknown' }] : []);
 });
 
-test("a container that the user crashed isn't blamed on its image", async () => {
+test("a container that the user made hang isn't blamed on its image", async () => {
   const { store, wait, problems } = await open({ image: UNKNOWN, readinessProbe: { httpGet: { port: 80 } } });
-  // The first restart is immediate, and the second has a back-off.
-  for (let crashes = 0; crashes < 2; crashes++) {
-    void store.session.command({ type: 'fault', fault: 'crash-container', target: 'default/app' });
-    await wait(5);
-  }
+  void store.session.command({ type: 'fault', fault: 'hang-container', target: 'default/app' });
+  await wait(60);
   expect(store.world.readyPods.keys('')).toEqual([]);
   expect(problems()).toEqual([]);
 });

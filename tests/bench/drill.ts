@@ -3,9 +3,8 @@ import { tryFailure } from '../../src/features/drill/logic/answer.ts';
 import type { Failure } from '../../src/features/drill/logic/types.ts';
 import type { ImportFile, ImportOptions } from '../../src/features/import/logic/types.ts';
 import type { SessionFile } from '../../src/protocol/index.ts';
-import { planImport, runImport } from '../../src/features/import/logic/index.ts';
-import type { ImportPlan } from '../../src/features/import/logic/plan.ts';
-import { Run } from '../../src/simulation/cluster/run.ts';
+import { runImport } from '../../src/features/import/logic/index.ts';
+import { HeadlessCluster } from '../../src/session/index.ts';
 import { sixNodes } from '../harness/dumps.ts';
 import { cpuSeconds } from './cpu.ts';
 import { REPORT } from './grading.ts';
@@ -43,21 +42,15 @@ function imported(file: ImportFile, pods: number, options: ImportOptions = {}): 
 const generated = (nodes: number, pods: number): SessionFile =>
   imported(manifests(pods), pods, { shape: { nodes, zones: 3, cpu: '4', memory: '8Gi' } });
 
-/** Seconds to plan an import and replay its session with an observer, as the page's workers do. */
-function openingSeconds(file: ImportFile, options?: ImportOptions): number {
-  const startMs = performance.now();
-  const { session } = planImport([file], options) as ImportPlan;
-  const run = new Run(session);
-  for (const _ of run.replay(session.commands, session.playheadUs));
-  return (performance.now() - startMs) / 1_000;
-}
-
+/** The import's trial run, and then one replay of its session with an observer, as when the page opens it. */
 export function importing(): Figure[] {
-  const small = openingSeconds(sixNodes('full.yaml'));
-  const large = openingSeconds(manifests(1_000), { shape: { nodes: 50, zones: 3, cpu: '4', memory: '8Gi' } });
+  const opening = (sessionOf: () => SessionFile): number =>
+    cpuSeconds(() => void new HeadlessCluster(sessionOf(), { observe: true }));
+  const small = opening(() => imported(sixNodes('full.yaml'), 26));
+  const large = opening(() => generated(50, 1_000));
   return [
-    { name: 'reading and replaying the six-node dump, without the page', value: small, unit: 's', target: '≤ 3' },
-    { name: 'the same, manifests for 50 nodes and 1,000 pods', value: large, unit: 's', target: '≤ 10' },
+    { name: 'importing, trying and opening the six-node dump', value: small, unit: 'CPU s', target: '≤ 3' },
+    { name: 'the same, 50 nodes and 1,000 pods', value: large, unit: 'CPU s', target: '≤ 10' },
   ];
 }
 
@@ -70,7 +63,7 @@ function command(): Figure[] {
   const { user, system } = JSON.parse(stdout.trim().split('\n').at(-1)!) as NodeJS.CpuUsage;
   return [
     {
-      name: 'kubeglass drill of the six-node dump, with bundling and import',
+      name: 'kubeglass drill of the six-node dump, with its import',
       value: seconds,
       unit: 's',
       target: '≤ 15',
