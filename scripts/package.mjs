@@ -1,6 +1,6 @@
 // Builds what the package holds: dist/, the page, and server/, which needs no packages. npm runs this before it packs (`prepack`), and when somebody
 // installs from a git URL (`prepare`). It also runs `prepare` after each `npm install` in a checkout, where `npm start` builds when that is needed.
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { isAbsolute, join, relative } from 'node:path';
 import { commandUsages } from '../bin/commands.mjs';
 import { dist, ensureBuilt } from './fresh-build.mjs';
@@ -23,6 +23,24 @@ const minified = {
     ...options,
     comments: false,
     minify: { compress: true, mangle: { keepNames: true } },
+  }),
+};
+
+/** The library shares its chunks with the server and also runs in browsers, so those chunks must not import from Node.js. */
+const portable = {
+  name: 'kubeglass:portable',
+  enforce: 'pre',
+  resolveId(source, importer) {
+    return source === 'fflate' ? this.resolve('fflate/browser', importer) : null;
+  },
+  // By default, `require` would be defined in the runtime chunk, which every other chunk imports.
+  outputOptions: (options) => ({
+    ...options,
+    polyfillRequire: false,
+    intro: ({ moduleIds }) =>
+      moduleIds.some((id) => /node_modules[\\/]ws[\\/]/.test(id))
+        ? "import { createRequire as makeRequire } from 'node:module'; const require = makeRequire(import.meta.url);"
+        : '',
   }),
 };
 
@@ -54,8 +72,10 @@ if (process.env.npm_lifecycle_event !== 'prepare' || !isCalledHere()) {
   const outDir = join(root, 'server');
   await bundle(join(root, 'src/hosts/node/cli.ts'), {
     outDir,
-    plugins: [bundled.plugin(), importSharedChunks(), minified],
+    plugins: [bundled.plugin(), importSharedChunks(), portable, minified],
+    others: { library: join(root, 'src/library/index.ts') },
   });
+  copyFileSync(join(root, 'src/library/api.ts'), join(outDir, 'library.d.mts'));
   for (const [name, text] of commandUsages()) writeFileSync(join(outDir, `${name}.usage.txt`), `${text}\n`);
   bundled.write(join(outDir, 'licences.txt'));
 }

@@ -10,12 +10,13 @@ const ownFolder = join(root, 'node_modules', '.cache', 'kubeglass', 'run', Strin
 
 /**
  * @param {string} entry
- * @param {{ outDir?: string, plugins?: import('vite').Plugin[] }} [options] outDir: emptied first; default: one of this process, which the caller removes
+ * @param {{ outDir?: string, plugins?: import('vite').Plugin[], others?: Record<string, string> }} [options] outDir: emptied first; default: one of this process, which the caller removes.
+ *   others: more entries by name, which share their chunks with the first
  * @returns {Promise<string>} the bundle's path in it
  */
-export async function bundle(entry, { outDir = ownFolder, plugins = [] } = {}) {
+export async function bundle(entry, { outDir = ownFolder, plugins = [], others = {} } = {}) {
   const { build } = await import('vite');
-  const name = `${basename(entry, '.ts')}.mjs`;
+  const name = basename(entry, '.ts');
   await build({
     root,
     configFile: false,
@@ -25,15 +26,18 @@ export async function bundle(entry, { outDir = ownFolder, plugins = [] } = {}) {
     // Node 20 runs what is written here as it stands; packages other than Node's own are bundled too.
     ssr: { noExternal: true },
     build: {
-      ssr: resolve(entry),
+      ssr: true,
       outDir,
       emptyOutDir: true,
       target: 'node20',
       minify: false,
-      rollupOptions: { output: { entryFileNames: name, format: 'es' } },
+      rollupOptions: {
+        input: { [name]: resolve(entry), ...others },
+        output: { entryFileNames: '[name].mjs', format: 'es' },
+      },
     },
   });
-  return join(outDir, name);
+  return join(outDir, `${name}.mjs`);
 }
 
 /** Bundles and runs; answers the exit code. `nodeArgs` stand before the file, such as `--expose-gc`. */

@@ -139,7 +139,9 @@ export const decimal = (least: number, most: number) =>
 /** The limit on virtual time is one year, which is long enough and keeps sums of microseconds exact. */
 const YEAR_MS = 365 * 24 * 3_600 * 1_000;
 /** Microseconds since the run began. */
-export const instant = whole(0, YEAR_MS * 1_000);
+/** The latest virtual time that a session can have. */
+export const MAX_US = YEAR_MS * 1_000;
+export const instant = whole(0, MAX_US);
 export const instantMs = whole(0, YEAR_MS);
 
 /** A string that matches a pattern. `example` is shown in the error. */

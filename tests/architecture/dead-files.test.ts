@@ -15,6 +15,7 @@ const entries = [
   'embed/main.ts',
   'hosts/worker/worker.ts',
   'hosts/node/cli.ts',
+  'library/index.ts',
   // Started by `npm start`.
   'hosts/node/static-server.ts',
 ];

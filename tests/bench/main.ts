@@ -9,6 +9,7 @@ import { endurance } from './endurance.ts';
 import { wakeUps } from './engine.ts';
 import { grading } from './grading.ts';
 import { http, terminal } from './http.ts';
+import { packageSize } from './package.ts';
 import { download, fleet, load, middle, newcomer, page, startup, world } from './page.ts';
 import { fork } from './replay.ts';
 import { running } from './running.ts';
@@ -35,6 +36,7 @@ const benches: Record<string, () => Figure | Figure[] | Promise<Figure[]>> = {
   import: importing,
   drill,
   endurance: () => endurance(minutes),
+  package: packageSize,
   download,
   startup,
   load,

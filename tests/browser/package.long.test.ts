@@ -1,7 +1,10 @@
-import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { spawnSync } from 'node:child_process';
+import { isBuiltin } from 'node:module';
 import { join } from 'node:path';
+import { build } from 'vite';
 import { expect, onTestFinished, test } from 'vitest';
+import { serveFolder } from '../../src/hosts/node/static-server.ts';
 import { installed, pack, served, sh } from './installed.ts';
 import { sharedBrowser } from './shared-browser.ts';
 
@@ -9,17 +12,18 @@ const LESSON = join(import.meta.dirname, '../../lessons/2-workloads/06-scale-out
 
 const kubectlThere = spawnSync('kubectl', ['version', '--client']).status === 0;
 
-test('a packed file, installed in a clean folder, serves a page and a cluster, and carries the licences of what it bundles', async ({
+test('a packed file, installed in a clean folder, serves a page and a cluster, works as a library, and carries the licences of what it bundles', async ({
   skip,
 }) => {
-  const file = await pack();
-  expect(statSync(file).size).toBeLessThan(4_000_000);
-  const folder = await installed(file);
+  const folder = await installed(await pack());
   expect(readdirSync(join(folder, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['kubeglass']);
   expectLicences(join(folder, 'node_modules', 'kubeglass'));
-  await expectElement(folder);
+  await expectTypes(folder);
+  const link = await expectLibrary(folder);
+  const kubeglass = join(folder, 'node_modules/.bin/kubeglass');
+  expect(await sh(folder, kubeglass, '--help')).toMatch(/kubeglass serve[^]*kubeglass lesson check/);
   // The server reads lessons with the page's copies of the Markdown and YAML libraries. A problem would reject this.
-  await sh(folder, join(folder, 'node_modules/.bin/kubeglass'), 'lesson', 'check', LESSON);
+  await sh(folder, kubeglass, 'lesson', 'check', LESSON);
   const kubeconfig = join(folder, 'kubeconfig');
   const address = await served(folder, '--kubeconfig', kubeconfig);
 
@@ -29,6 +33,10 @@ test('a packed file, installed in a clean folder, serves a page and a cluster, a
   page.on('pageerror', (error) => complaints.push(error.message));
   await page.goto(address);
   await page.getByRole('group', { name: 'node-2' }).first().waitFor();
+  await page.goto('about:blank');
+  await page.goto(address + new URL(link).hash);
+  await page.getByRole('button', { name: /^web-/ }).first().waitFor();
+  await page.getByRole('group', { name: 'node-2 (' }).first().waitFor();
   expect(complaints).toEqual([]);
 
   const nodes = (await (await fetch(`${address}/api/v1/nodes`)).json()) as { items: unknown[] };
@@ -40,8 +48,51 @@ test('a packed file, installed in a clean folder, serves a page and a cluster, a
   );
 }, 300_000);
 
-/** A course that is built with npm imports the element, with its types. */
-async function expectElement(folder: string): Promise<void> {
+const EXAMPLE = `import { createCluster } from 'kubeglass';
+const cluster = await createCluster({ nodes: 3 });
+const created = await cluster.run('kubectl create deployment web --image=nginx');
+await cluster.fault('power-off', 'node-2');
+await cluster.advance('6m');
+const { stdout } = await cluster.run('kubectl get nodes -o json | jq -r .items[2].spec.taints[0].key');
+console.log(JSON.stringify({ created, stdout, link: cluster.link() }));
+`;
+
+/** Runs the example in Node.js and, bundled, in a browser. Returns the link that it prints. */
+async function expectLibrary(folder: string): Promise<string> {
+  writeFileSync(join(folder, 'example.mjs'), EXAMPLE);
+  const printed = (await sh(folder, 'node', 'example.mjs')).trim();
+  const { link, ...results } = JSON.parse(printed) as { link: string };
+  expect(results).toEqual({
+    created: { stdout: 'deployment.apps/web created\n', stderr: '', exitCode: 0 },
+    stdout: 'node.kubernetes.io/unreachable\n',
+  });
+
+  writeFileSync(join(folder, 'index.html'), '<script type="module" src="./example.mjs"></script>');
+  // Vite would replace a Node.js module with an empty one, where other bundlers fail.
+  const browserOnly = { name: 'browser-only', enforce: 'pre', resolveId: rejectBuiltin } as const;
+  await build({ root: folder, configFile: false, logLevel: 'error', plugins: [browserOnly], build: { minify: false } });
+  const site = await serveFolder(join(folder, 'dist'));
+  onTestFinished(() => site.close());
+  const page = await (await sharedBrowser()).newPage();
+  const logged = new Promise((resolve, reject) => {
+    page.on('console', (message) => message.type() === 'log' && resolve(message.text())).on('pageerror', reject);
+  });
+  try {
+    expect((await Promise.all([logged, page.goto(`http://127.0.0.1:${site.port}/`, { waitUntil: 'commit' })]))[0]).toBe(
+      printed,
+    );
+  } finally {
+    await page.close();
+  }
+  return link;
+}
+
+function rejectBuiltin(source: string, importer: string | undefined): void {
+  if (isBuiltin(source)) throw new Error(`${importer} imports ${source}`);
+}
+
+/** A project that is built with npm imports the element and the library, with their types. */
+async function expectTypes(folder: string): Promise<void> {
   // Sites are rendered on servers too, where there are no elements.
   await sh(folder, 'node', '--input-type=module', '--eval', "await import('kubeglass/stage')");
   const course = `import 'kubeglass/stage';
@@ -50,12 +101,19 @@ stage.lesson = 'pod-dies';
 stage.addEventListener('lesson', ({ detail }) => console.log(detail.finished satisfies boolean));
 // @ts-expect-error
 stage.lesson = 7;
+${EXAMPLE}
+created.exitCode satisfies number;
+await createCluster(cluster.session());
+// @ts-expect-error
+await cluster.fault('explode', 'node-2');
 `;
   writeFileSync(join(folder, 'course.ts'), course);
   const tsc = join(import.meta.dirname, '../../node_modules/typescript/bin/tsc');
   const options = [
     '--noEmit',
     '--strict',
+    '--target',
+    'es2022',
     '--module',
     'esnext',
     '--moduleResolution',

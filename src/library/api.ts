@@ -1,0 +1,99 @@
+// The types of `import … from 'kubeglass'`. This file imports nothing, because the package ships it as it is.
+
+/** A cluster and what happens in it. docs/SCENARIOS.md in the repository lists all fields. */
+export interface Scenario {
+  /** The number of worker nodes, named `node-1`, `node-2` and so on, or a list of node groups. Default: 3. */
+  readonly nodes?: number | readonly object[];
+  readonly zones?: readonly string[];
+  /** The same seed and the same calls give the same results. Default: `kubeglass`. */
+  readonly seed?: string | number;
+  /** YAML to apply once the nodes are Ready. */
+  readonly manifests?: string;
+  readonly [field: string]: unknown;
+}
+
+/** Everything that reproduces a cluster, as plain JSON. The page saves and opens the same format. */
+export interface Session {
+  readonly version: 1;
+  readonly seed: string;
+  readonly topology: object;
+  readonly commands: readonly { readonly atUs: number; readonly command: object }[];
+  /** The virtual time since the cluster started, in microseconds. */
+  readonly playheadUs: number;
+}
+
+export interface RunResult {
+  readonly stdout: string;
+  readonly stderr: string;
+  readonly exitCode: number;
+}
+
+export interface RunOptions {
+  /** The virtual time after which the command is interrupted, with exit code 124. Default: `10m`. */
+  readonly timeout?: string;
+}
+
+/** docs/SCRIPTING.md in the repository lists the target and the effect of each one. */
+export type Fault =
+  | 'power-off'
+  | 'shutdown'
+  | 'power-on'
+  | 'add-node'
+  | 'delete-machine'
+  | 'freeze'
+  | 'thaw'
+  | 'crash'
+  | 'restart'
+  | 'stop'
+  | 'start'
+  | 'cut'
+  | 'heal'
+  | 'slow'
+  | 'drop'
+  | 'crash-container'
+  | 'hang-container'
+  | 'fill-disk'
+  | 'fill-memory'
+  | 'set-controllers'
+  | 'write-manifest'
+  | 'remove-manifest'
+  | 'set-quota';
+
+export interface FaultOptions {
+  /** For `cut`, `heal` and `slow`: the other end of the link. */
+  readonly peer?: string;
+  /** For `slow`: the added latency. */
+  readonly extraMs?: number;
+  /** For `crash-container`. Default: 137. */
+  readonly exitCode?: number;
+  /** For `fill-disk` and `fill-memory`. Default: 95. */
+  readonly percent?: number;
+  /** For `set-controllers`: the value of `--controllers`. */
+  readonly controllers?: string;
+  /** For `write-manifest` and `remove-manifest`: the static pod's file name. Default: `pod.yaml`. */
+  readonly file?: string;
+  /** For `write-manifest`: the static pod. */
+  readonly manifest?: string;
+  /** For `set-quota`. */
+  readonly limit?: number;
+}
+
+/** A simulated cluster. Its clock moves only during `run` and `advance`, and there is nothing to close. */
+export interface Cluster {
+  /** Runs a command line or a script in a new shell. A command that fails resolves with its exit code. */
+  run(command: string, options?: RunOptions): Promise<RunResult>;
+  /** Injects a fault, or repairs one. Rejects if the target doesn't exist. */
+  fault(fault: Fault, target: string | readonly string[], options?: FaultOptions): Promise<void>;
+  /** Lets virtual time pass, such as `500ms`, `30s`, `6m` or `1h30m`. */
+  advance(duration: string): Promise<void>;
+  /** The session so far. `createCluster` and the page continue from it. */
+  session(): Session;
+  /** A URL that opens the session in the page at `page`. Default: where `npx kubeglass` serves it. */
+  link(page?: string): string;
+}
+
+/**
+ * Starts a cluster from a scenario or a saved session, given as an object or as YAML or JSON text. Rejects with an error
+ * that names the field if the input is invalid.
+ */
+export declare function createCluster(source?: Scenario | Session | string): Promise<Cluster>;

@@ -1,0 +1,45 @@
+import { type Checked, parseScenario, type Refusal, type SessionFile } from '../protocol/index.ts';
+import { refusalText } from '../protocol/refusal-text.ts';
+import { contentOf, readScenarioText } from '../protocol/scenario-text.ts';
+import { parseGoDuration } from '../session/index.ts';
+import { positionAt } from '../yaml/index.ts';
+
+const errorOf = (refusal: Refusal): Error => new Error(`${refusal.field}: ${refusalText(refusal)}`);
+
+/** An unknown field is usually a typo. */
+export function rejectUnknown([field]: readonly string[] = []): void {
+  if (field !== undefined) throw new Error(`${field}: unknown field`);
+}
+
+/** Throws if the value is invalid or has an unknown field. */
+export function valueOf<T>(checked: Checked<T>): T {
+  if (!checked.ok) throw errorOf(checked.refusal);
+  rejectUnknown(checked.unknown);
+  return checked.value;
+}
+
+function dataOf(text: string): unknown {
+  if (contentOf(text) === 'objects') throw new Error('scenario: has Kubernetes objects; put them under "manifests"');
+  const { value, broken, at } = readScenarioText(text);
+  if (broken !== undefined) throw new Error(`scenario: line ${positionAt(text, at!.from).line}: ${broken}`);
+  return value;
+}
+
+/** `hasManifests` means that the session's first command applies the scenario's `manifests`. */
+export function readSource(source: unknown): { readonly session: SessionFile; readonly hasManifests: boolean } {
+  const data = typeof source === 'string' ? dataOf(source) : source;
+  const checked = parseScenario(data);
+  if (!checked.ok) throw errorOf(checked.refusal);
+  const { version, manifests } = data as Record<string, unknown>;
+  // A later release may have added fields to a saved session.
+  if (version !== undefined) return { session: checked.value, hasManifests: false };
+  return { session: valueOf(checked), hasManifests: manifests !== undefined };
+}
+
+/** Parses a duration such as `6m` into microseconds. Throws if it's invalid or more than `maxUs`. */
+export function durationUs(field: string, text: unknown, maxUs: number): number {
+  const us = typeof text === 'string' ? parseGoDuration(text) : undefined;
+  if (us === undefined || us < 0) throw new Error(`${field}: must be text with a unit, such as "30s", "6m" or "1h30m"`);
+  if (us > maxUs) throw new Error(`${field}: must be at most ${Math.floor(maxUs / 1e6)}s, where the session would end`);
+  return us;
+}

@@ -1,0 +1,95 @@
+import { expect, expectTypeOf, test } from 'vitest';
+import { type FaultCommand, type FaultType, shop } from '../protocol/index.ts';
+import { unpackText } from '../protocol/packed-text.ts';
+import type { Fault, FaultOptions } from './api.ts';
+import { createCluster } from './index.ts';
+
+const PODS = `kubectl get pods -o jsonpath='{range .items[*]}{.spec.nodeName} {.metadata.deletionTimestamp}{"\\n"}{end}'`;
+
+test('pods leave a node without power, and the session and its link reproduce that', async () => {
+  const cluster = await createCluster({ nodes: 3 });
+  expect(await cluster.run('kubectl create deployment web --image=nginx --replicas=3')).toEqual({
+    stdout: 'deployment.apps/web created\n',
+    stderr: '',
+    exitCode: 0,
+  });
+  await cluster.run('kubectl rollout status deployment web');
+  await cluster.fault('power-off', 'node-2');
+  await cluster.advance('6m');
+  const session = cluster.session();
+  expect(JSON.parse(unpackText(cluster.link().replace('http://127.0.0.1:8001/#s=', ''), 1e6)!)).toEqual(session);
+  const pods = await cluster.run(PODS);
+  expect(pods.stdout.match(/^node-[13] $/gm)).toHaveLength(3);
+  expect(pods.stdout).toMatch(/^node-2 \d/m);
+  for (const saved of [session, JSON.stringify(session)]) {
+    const again = await createCluster(saved);
+    expect(again.session()).toEqual(session);
+    expect(await again.run(PODS)).toEqual(pods);
+  }
+});
+
+test("a scenario's manifests exist when the cluster is returned, and a session of the page opens too", async () => {
+  const cluster = await createCluster(
+    'nodes: 1\nmanifests: |\n  apiVersion: v1\n  kind: ConfigMap\n  metadata: {name: a}',
+  );
+  expect((await cluster.run('kubectl get cm/a -o name')).stdout).toBe('configmap/a\n');
+  expect((await (await createCluster(shop)).run('kubectl get deploy shop -o name')).exitCode).toBe(0);
+});
+
+test('each command has a shell of its own, and they share their files', async () => {
+  const cluster = await createCluster({ nodes: 1 });
+  await cluster.run("export A=1\ncat > note <<'END'\nit's $A\nEND");
+  expect(await cluster.run('cat note; echo "[$A]" >&2; exit 3')).toEqual({
+    stdout: "it's $A\n",
+    stderr: '[]\n',
+    exitCode: 3,
+  });
+  expect(await cluster.run('echo "unfinished')).toMatchObject({ stderr: expect.stringMatching(/\S/), exitCode: 2 });
+  await cluster.run('ssh node-1');
+  expect((await cluster.run('ssh node-1 hostname; ls note')).stdout).toBe('node-1\nnote\n');
+  expect(await cluster.run('cat')).toEqual({ stdout: '', stderr: '', exitCode: 0 });
+});
+
+test.each([
+  ['kubectl get nodes -w', /node-1 +Ready/],
+  ["trap '' INT; echo started; sleep infinity", /started/],
+  ['echo started; while true; do :; done', /started/],
+])('%s is interrupted, with its output so far', async (command, output) => {
+  const cluster = await createCluster({ nodes: 1 });
+  const { stdout, stderr, exitCode } = await cluster.run(command, { timeout: '5s' });
+  expect([stdout, stderr, exitCode]).toEqual([expect.stringMatching(output), expect.stringContaining('after 5s'), 124]);
+  expect((await cluster.run('echo next')).stdout).toBe('next\n');
+});
+
+test.each([
+  [{ nodes: 0 }, 'nodes: must be'],
+  [{ node: 3 }, /^node: must be one of: .*nodes/],
+  [null, 'scenario: must be an object'],
+  ['nodes: [', 'scenario: line 1'],
+  ['apiVersion: v1\nkind: Pod', 'put them under "manifests"'],
+  [{ version: 1, seed: 'a' }, 'session.topology'],
+  [{ nodes: 1, manifests: 'apiVersion: v1\nkind: Nothing\nmetadata: {name: a}' }, /^manifests: .*Nothing/s],
+])('the source %j is rejected', async (source, message) => {
+  await expect(createCluster(source as never)).rejects.toThrow(message);
+});
+
+test('invalid arguments are rejected by name', async () => {
+  const cluster = await createCluster({ nodes: 1 });
+  await expect(cluster.run(7 as never)).rejects.toThrow('command: must be text');
+  await expect(cluster.run('echo \u0003')).rejects.toThrow("command: can't contain");
+  await expect(cluster.run('ls', { timeout: 'soon' })).rejects.toThrow('timeout: must be');
+  await expect(cluster.run('ls', { timout: '1s' } as never)).rejects.toThrow('timout: unknown field');
+  for (const duration of [360, '6', '-1s', '9000h'])
+    await expect(cluster.advance(duration as never)).rejects.toThrow('duration: must be');
+  await expect(cluster.fault('explode' as never, 'node-1')).rejects.toThrow(/^fault: must be one of: .*power-off/);
+  await expect(cluster.fault('slow', 'node-1', { extraMs: -1 })).rejects.toThrow('extraMs: must be');
+  await expect(cluster.fault('slow', 'node-1', { delay: 1 } as never)).rejects.toThrow('delay: unknown field');
+  expect(() => cluster.link('example.com')).toThrow('page: must be a URL');
+  expect(cluster.session().commands).toEqual([]);
+  await expect(cluster.fault('power-off', 'node-9')).rejects.toThrow('node-9');
+});
+
+test('the published types list the same faults and options as the protocol', () => {
+  expectTypeOf<Fault>().toEqualTypeOf<FaultType>();
+  expectTypeOf<keyof FaultOptions>().toEqualTypeOf<Exclude<keyof FaultCommand, 'type' | 'fault' | 'target'>>();
+});
