@@ -50,8 +50,9 @@ const policyMeta: Plugin = {
  * them out of the template.
  */
 function wordsOf(language: string, chunks: readonly Rolldown.OutputChunk[], html: string): string {
-  const words = chunks.find(({ facadeModuleId }) => facadeModuleId?.endsWith(`/i18n/${language}/index.ts`))!;
-  const files = [words.fileName, ...words.imports].filter((file) => !html.includes(file));
+  const initial = new RegExp(`/(i18n/${language}/index|text/${language}/initial)\\.ts$`);
+  const words = chunks.filter(({ facadeModuleId }) => initial.test(facadeModuleId ?? ''));
+  const files = words.flatMap(({ fileName, imports }) => [fileName, ...imports]).filter((file) => !html.includes(file));
   const links = files.map((file) => `<link rel="modulepreload" crossorigin href="./${file}">`);
   return `<template id="words-${language}">${links.join('')}</template>`;
 }
@@ -202,7 +203,7 @@ export default defineConfig({
               name: 'common',
               tags: ['$initial'],
               priority: 2,
-              test: /src\/app\/(i18n\/(?!en\/|ko\/)|ui\/|theme\.ts$|state\/local-storage\.ts$)|node_modules\/zustand\//,
+              test: /src\/app\/(i18n\/(?!en\/|ko\/)|ui\/|theme\.ts$|state\/local-storage\.ts$)|\/text\/index\.ts$|node_modules\/zustand\//,
             },
             {
               name: 'page',

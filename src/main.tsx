@@ -27,7 +27,13 @@ import { createServerFeed, withServerFeed } from './app/state/server-feed.ts';
 import { expectFirstPicture } from './app/ui/first-picture.ts';
 import { styleNonce } from './app/ui/style-nonce.ts';
 import { applyTheme } from './app/theme.ts';
-import { loadSlidePlayer } from './features/slides/page/load-player.ts';
+import { contributions, registerFeatures } from './app/registry/feature/index.ts';
+import { admitsSession, arrive, sessionOf } from './app/shell/links/sessions.ts';
+import { onFailedDownload } from './app/ui/lazy.tsx';
+import { serverTag } from './app/ui/server-tags.ts';
+import { features } from './features/registry.ts';
+
+registerFeatures(features);
 
 // Where Radix's scroll lock looks for the nonce of the styles that it adds.
 Object.assign(globalThis, { __webpack_nonce__: styleNonce });
@@ -41,8 +47,8 @@ function storage(): Storage | undefined {
   }
 }
 
-/** The server adds this meta tag when the page should show the server's cluster. */
-const served = document.querySelector('meta[name="kubeglass-served"]')?.getAttribute('content');
+/** Set if the page should show the server's cluster. */
+const served = serverTag('served');
 
 function viewerAddress(path: string): string {
   const url = new URL(path, location.href);
@@ -65,14 +71,10 @@ const store = createAppStore({
   // An embedded stage belongs to the page around it, not to the reader's own sessions.
   saved: embed ? memorySessions() : browserSessions(),
   embedded: embed !== undefined,
-  named: async (opens) =>
-    opens === '' || /^#[sz]=/.test(opens)
-      ? undefined
-      : (await import('./app/shell/links/sessions.ts')).sessionOf(opens),
-  admits: async (session) =>
-    !session.topology.storm || (await import('./features/storm/page/link.ts')).admitsStorm(session),
+  named: sessionOf,
+  admits: admitsSession,
   prefetch,
-  loadSlidePlayer,
+  loadSlidePlayer: contributions('loadSlidePlayer')[0],
   openWorker: simulationWorker,
   first: shop,
   givenBefore,
@@ -91,8 +93,9 @@ const stopWaiting = store.playback.subscribe(({ ready }) => {
   nextFrame(() => afterFrame(pictured));
 });
 openScripting(store);
-if (served && !embed)
-  void import('./features/classroom/page/start.ts').then(({ startServed }) => startServed(store, feed));
+onFailedDownload(() =>
+  store.tell({ tone: 'error', key: 'page-download-failed', params: {}, reloads: () => location.reload() }),
+);
 
 const root = document.getElementById('root');
 if (root === null) throw new Error('index.html has no #root');
@@ -102,7 +105,7 @@ async function openAddress(isFirst: boolean): Promise<void> {
   const asked = askedBy(location.hash);
   const isLink = asked.opens !== '' || asked.at !== undefined || asked.slide !== undefined;
   const { topology } = store.playback.getState();
-  if (isLink) void import('./app/shell/links/arrival.ts').then(({ arrive }) => arrive(asked, topology));
+  if (isLink) void arrive(asked, topology);
   if (isFirst || asked.opens !== '') await store.open(asked.opens);
   // An embedded stage isn't saved, so it needs its link again after a reload.
   if (isLink && !embed) history.replaceState(null, '', location.pathname + location.search);

@@ -2,12 +2,10 @@ import './app/ui/tokens.css';
 import './app/ui/base.css';
 import './app/ui/controls.css';
 import { createRoot } from 'react-dom/client';
-import { changeLanguage, loadTexts } from './app/i18n/index.ts';
-import { asksClass } from './features/classroom/page/poll/question-link.ts';
-import { Ballot } from './features/classroom/page/poll/Ballot.tsx';
-import { Notes } from './features/slides/page/presenter/Notes.tsx';
+import { changeLanguage } from './app/i18n/index.ts';
 import { applyTheme } from './app/theme.ts';
 import { styleNonce } from './app/ui/style-nonce.ts';
+import type { NotesWindow } from './app/registry/feature/notes-window.ts';
 
 Object.assign(globalThis, { __webpack_nonce__: styleNonce });
 
@@ -17,8 +15,11 @@ function themed(theme: Parameters<typeof applyTheme>[0]): void {
   stopFollowing = applyTheme(theme, 'system');
 }
 themed('system');
-await Promise.all([changeLanguage(navigator.language.startsWith('ko') ? 'ko' : 'en'), loadTexts()]);
-const { hash } = location;
-createRoot(document.getElementById('root')!).render(
-  asksClass(hash) ? <Ballot hash={hash} /> : <Notes id={hash.slice(1)} applyTheme={themed} />,
+const hash = location.hash;
+// Not the registry, because the descriptors need the whole app, which a phone shouldn't download for a ballot.
+const windows = Object.values(
+  import.meta.glob<NotesWindow>('./features/*/page/*/notes-window.ts', { eager: true, import: 'notesWindow' }),
 );
+const { View, texts } = windows.find(({ matches }) => matches?.(hash)) ?? windows.find(({ matches }) => !matches)!;
+await Promise.all([changeLanguage(navigator.language.startsWith('ko') ? 'ko' : 'en'), texts.load()]);
+createRoot(document.getElementById('root')!).render(<View hash={hash} applyTheme={themed} />);

@@ -20,6 +20,7 @@ const charts = ['d3-scale', 'd3-shape', '@tanstack/react-virtual'];
 const terminal = ['@xterm', 'xterm-readline', 'dompurify'];
 const onNode = ['features/*/logic', 'hosts/node', 'session/**', 'simulation/cluster', 'protocol', 'yaml'];
 const view = [
+  'app/registry/feature',
   'app/registry/faults',
   'app/registry/stand-ins',
   'app/state/session',
@@ -90,12 +91,24 @@ export const importTable: readonly Room[] = [
   },
   {
     room: 'features/*/page',
-    mayImport: ['features/*/page', 'features/*/logic', 'session/jobs', 'app/**', 'embed', 'protocol', 'yaml'],
+    mayImport: [
+      'features/*/page',
+      'features/*/text',
+      'features/*/logic',
+      'session/jobs',
+      'app/**',
+      'embed',
+      'protocol',
+      'yaml',
+    ],
     packages: [...ui, ...editor, 'js-yaml', 'gifenc', 'uqr'],
   },
   { room: 'features/*/text', mayImport: ['app/i18n'], packages: [] },
   { room: 'features/*/command', mayImport: [...onNode, 'features/*/command'], packages: ['node:'] },
   { room: 'features/*/server', mayImport: onNode, packages: ['node:', 'hono', '@hono/node-server', 'zod'] },
+  // The descriptors, and their registry.
+  { room: 'features/*', mayImport: ['features/*/page', 'features/*/text', 'app/**'], packages: ['react', 'zustand'] },
+  { room: 'features', mayImport: ['features/*'], typesOnly: ['app/registry/feature'], packages: [] },
   {
     room: 'hosts/worker',
     mayImport: ['session/**', 'simulation/cluster', 'protocol'],
@@ -107,10 +120,26 @@ export const importTable: readonly Room[] = [
     packages: ['node:', 'hono', '@hono/node-server', '@peculiar/x509', 'reflect-metadata', 'ws'],
   },
   { room: 'hosts/*', mayImport: ['simulation/cluster', 'protocol'], packages: ['node:'] },
-  { room: 'app/i18n', mayImport: ['features/*/text'], packages: ['i18next', 'react'] },
+  { room: 'app/i18n', mayImport: [], packages: ['i18next', 'react'] },
   { room: 'app/ui', mayImport: ['app/i18n'], packages: [...ui, 'react-error-boundary'] },
   { room: 'app/state/session', mayImport: ['protocol'], packages: ['idb', 'fflate'] },
   { room: 'app/state', mayImport: ['app/state/session', 'protocol'], packages: ['zustand'] },
+  // The `Feature` type describes what a feature adds to every part of the page.
+  {
+    room: 'app/registry/feature',
+    mayImport: ['app/i18n'],
+    typesOnly: [
+      'app',
+      'app/state',
+      'app/state/session',
+      'app/ui',
+      'app/guide/document',
+      'app/guide/status',
+      'app/shell/palette',
+      'protocol',
+    ],
+    packages: ['react'],
+  },
   { room: 'app/registry/components', mayImport: view, packages: ui },
   { room: 'app/registry/stand-ins', mayImport: view, packages: ui },
   { room: 'app/registry/attachments', mayImport: view, packages: [] },
@@ -127,7 +156,7 @@ export const importTable: readonly Room[] = [
   { room: 'app/views/explore', mayImport: view, packages: [...ui, '@xyflow', '@dagrejs/dagre'] },
   {
     room: 'app/shell/rail',
-    mayImport: [...view, 'features/*/page', 'app/stage', 'app/guide/**', 'app', 'features/*/logic'],
+    mayImport: [...view, 'app/stage', 'app/guide/**', 'app'],
     packages: ui,
   },
   {
@@ -138,10 +167,7 @@ export const importTable: readonly Room[] = [
       'app/stage',
       'app/shell/rail',
       'app/shell/cluster-editor',
-      'features/*/page',
-
       'app/guide/glossary',
-
       'app/search',
     ],
     packages: [...ui, 'cmdk'],
@@ -157,7 +183,6 @@ export const importTable: readonly Room[] = [
       'app/panels/terminal',
       'app/panels/fetch',
       'app/panels/versions',
-      'features/*/page',
       'yaml',
     ],
     packages: [...ui, ...editor, ...terminal, ...charts],
@@ -166,23 +191,22 @@ export const importTable: readonly Room[] = [
   {
     room: 'app/guide/document',
     mayImport: [...view, 'app/guide/glossary'],
-    typesOnly: ['features/*/logic'],
     packages: ui,
   },
   {
     room: 'app/guide/status',
-    mayImport: [...view, 'app/guide/document', 'app/registry/**', 'app/stage/failures', 'features/*/logic'],
+    mayImport: [...view, 'app/guide/document', 'app/registry/**', 'app/stage/failures'],
     packages: ui,
   },
   {
     room: 'app',
-    mayImport: ['app/**', 'embed', 'protocol', 'features/*/logic', 'features/*/page'],
+    mayImport: ['app/**', 'embed', 'protocol'],
     packages: [...ui, 'workbox-window'],
   },
   { room: 'embed', mayImport: [], packages: [] },
   { room: 'offline', mayImport: [], packages: ['workbox-core', 'workbox-precaching'] },
   // Only main.tsx: it mounts the app and hands it the worker.
-  { room: '', mayImport: ['app/**', 'features/*/page', 'hosts/worker', 'protocol'], packages: ui },
+  { room: '', mayImport: ['app/**', 'features', 'hosts/worker', 'protocol'], packages: ui },
 ];
 
 /**
@@ -211,6 +235,19 @@ function clusterObjection(from: string, to: string): string | undefined {
   return `simulation/cluster/${importer} may not import ${imported ? `simulation/cluster/${imported}` : to}`;
 }
 
+/** The other features that a feature may import. A feature that isn't listed imports none. */
+export const featureDependencies: Readonly<Record<string, readonly string[]>> = {
+  lesson: ['story'],
+  share: ['lesson', 'story'],
+  homework: ['lesson'],
+  slides: ['lesson', 'story'],
+  drill: ['import', 'lesson'],
+  classroom: ['lesson', 'share', 'slides'],
+  storm: ['lesson'],
+};
+
+const featureOf = (file: string): string | undefined => /^features\/(\w+)\//.exec(file)?.[1];
+
 /** The row that the table has for a file (its path from src/), and the room's own name: `simulation/components/*` and `simulation/components/kubelet`. */
 export function roomOf(file: string): { readonly row: Room; readonly name: string } {
   const parts = file.replace(/(\.\w+)*$/, '').split('/');
@@ -232,6 +269,9 @@ export function roomOf(file: string): { readonly row: Room; readonly name: strin
 export function objection(from: string, to: string, typeOnly: boolean): string | undefined {
   const importer = roomOf(from);
   const imported = roomOf(to);
+  const [feature, other] = [featureOf(from), featureOf(to)];
+  if (feature && other && feature !== other && !featureDependencies[feature]?.includes(other))
+    return `${feature} doesn't depend on ${other}`;
   if (importer.name === imported.name) return clusterObjection(from, to);
   if (importer.row.mayImport.some((pattern) => covers(pattern, imported))) return undefined;
   if (importer.row.typesOnly?.includes(imported.row.room) === true)

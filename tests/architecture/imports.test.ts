@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { clusterFolders, objection, packageObjection, roomOf } from './import-table.ts';
-import { importsOf, isTest, sourceFiles } from './sources.ts';
+import { clusterFolders, featureDependencies, objection, packageObjection, roomOf } from './import-table.ts';
+import { importsOf, isTest, read, sourceFiles } from './sources.ts';
 
 const testPackages = ['vitest', 'fast-check', 'node:', '@testing-library/', 'fake-indexeddb'];
 
@@ -8,8 +8,8 @@ function complaintsOf(file: string): string[] {
   // A feature's integration tests, like those in tests/, may import anything.
   if (file.includes('/tests/')) return [];
   return importsOf(file).flatMap(({ specifier, target, typeOnly, isGlob }) => {
-    // This is how hosts find jobs, commands and plug-ins without naming a feature.
-    if (isGlob && file.startsWith('hosts/')) return [];
+    // This is how jobs, commands, plug-ins and second windows are found without naming a feature.
+    if (isGlob && (file.startsWith('hosts/') || file === 'notes.tsx')) return [];
     if (target === undefined) {
       if (isTest(file) && testPackages.some((name) => specifier === name || specifier.startsWith(name))) return [];
       return packageObjection(file, specifier) ?? [];
@@ -27,6 +27,14 @@ test('every import in src/ is one that the table allows', () => {
     complaintsOf(file).map((complaint) => `src/${file}: ${complaint}`),
   );
   expect(complaints).toEqual([]);
+});
+
+test('the registry lists every feature, after those that it depends on', () => {
+  const listed = Array.from(read('features/registry.ts').matchAll(/^ {2}(\w+)Feature,$/gm), ([, name]) => name!);
+  const folders = sourceFiles().flatMap((file) => /^features\/(\w+)\/feature\.ts$/.exec(file)?.[1] ?? []);
+  expect(listed.toSorted()).toEqual(folders.toSorted());
+  for (const [index, name] of listed.entries())
+    expect(listed.slice(0, index), name).toEqual(expect.arrayContaining([...(featureDependencies[name] ?? [])]));
 });
 
 test('no import leads round in a circle of rooms below the line', () => {
@@ -120,6 +128,9 @@ describe('the table itself', () => {
     ],
     ['app/state/world.ts', 'app/stage/stage.tsx', 'app/state may not import app/stage'],
     ['hosts/node/serve.ts', 'hosts/worker/worker.ts', 'hosts/node may not import hosts/worker'],
+    ['app/shell/Shell.tsx', 'features/drill/page/open.ts', 'app may not import features/drill/page'],
+    ['app/App.tsx', 'features/registry.ts', 'app may not import features'],
+    ['features/lesson/page/place.ts', 'features/homework/page/work.ts', "lesson doesn't depend on homework"],
     ['features/lesson/logic/read.ts', 'app/state/store.ts', 'features/lesson/logic may not import app/state'],
   ])('%s may not import %s', (from, to, complaint) => {
     expect(objection(from, to, false)).toBe(complaint);

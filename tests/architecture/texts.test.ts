@@ -23,9 +23,9 @@ test('Korean text is only in the Korean text files', () => {
   expect(others.filter(hasKorean)).toEqual([]);
 });
 
-test('only the loader imports text files, so that a page downloads one language', () => {
+test('only the declarations of bundles import text files, so that a page downloads one language', () => {
   const importers = pageFiles
     .filter((file) => !TEXT_FILE.test(file))
     .filter((file) => importsOf(file).some(({ target = '', typeOnly }) => !typeOnly && TEXT_FILE.test(target)));
-  expect(importers).toEqual(['app/i18n/texts.ts']);
+  expect(importers.filter((file) => !/^features\/\w+\/text\/index\.ts$/.test(file))).toEqual(['app/i18n/texts.ts']);
 });

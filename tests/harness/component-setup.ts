@@ -3,6 +3,7 @@ import '@testing-library/jest-dom/vitest';
 import { cleanup } from '@testing-library/react';
 import { afterEach, beforeEach, vi } from 'vitest';
 import { changeLanguage, loadTexts } from '../../src/app/i18n/index.ts';
+import './features.ts';
 
 vi.mock('zustand/vanilla', async (original) =>
   (await import('./app/module-stores.ts')).trackModuleStores(await original()),

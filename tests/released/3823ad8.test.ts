@@ -1,8 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { questionIn } from '../../src/features/classroom/page/poll/question-link.ts';
 import { readProgress } from '../../src/features/lesson/page/progress.ts';
-import { arrive } from '../../src/app/shell/links/arrival.ts';
-import { sessionOf } from '../../src/app/shell/links/sessions.ts';
+import { arrive, sessionOf } from '../../src/app/shell/links/sessions.ts';
 import { linkOptionsIn } from '../../src/app/shell/links/link-options.ts';
 import { askedBy } from '../../src/app/state/session/link-request.ts';
 import { memorySessions } from '../../src/app/state/session/index.ts';
@@ -15,6 +14,7 @@ import { catalog } from '../../src/features/lesson/page/course/catalog.ts';
 import { foulOf } from '../../src/features/storm/logic/rules.ts';
 import { type Checked, parseSessionFile, type SessionFile, stormDayOf } from '../../src/protocol/index.ts';
 import { readScenarioText } from '../../src/protocol/scenario-text.ts';
+import '../harness/features.ts';
 import { openRun } from '../harness/session-run.ts';
 import { openTab, type TabOptions } from '../harness/tab.ts';
 import { type Route, samplesOf } from './artefacts.ts';
@@ -46,9 +46,8 @@ async function open(options: TabOptions) {
 /** Opens a link as the page does at startup. */
 async function openLink(link: string) {
   const asked = askedBy(urlOf(link).hash);
-  const named = async (opens: string) => (opens.startsWith('#z=') ? undefined : await sessionOf(opens));
-  const tab = await open({ hash: asked.opens, named });
-  arrive(asked, null);
+  const tab = await open({ hash: asked.opens, named: sessionOf });
+  await arrive(asked, null);
   return tab;
 }
 

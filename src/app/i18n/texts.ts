@@ -1,27 +1,22 @@
 import i18next, { type TFunction } from 'i18next';
 import { useSyncExternalStore } from 'react';
-import type * as homework from '../../features/homework/text/en/homework.ts';
-import type * as handout from '../../features/slides/text/en/handout.ts';
-import type * as importing from '../../features/import/text/en/importing.ts';
 import type * as initial from './en/index.ts';
-import type * as classroom from '../../features/classroom/text/en/classroom.ts';
-import type * as drill from '../../features/drill/text/en/drill.ts';
 import type * as lazy from './en/lazy.ts';
-import type * as editor from '../../features/lesson/text/en/lesson-editor.ts';
 import type * as terminalDialogs from './en/terminal-dialogs.ts';
 import { withParticles } from './particles.ts';
 import type { Translation } from './translation.ts';
 
 export type Language = 'en' | 'ko';
-type Resources = typeof initial &
-  typeof classroom &
-  typeof drill &
-  typeof lazy &
-  typeof editor &
-  typeof homework &
-  typeof handout &
-  typeof importing &
-  typeof terminalDialogs;
+
+/** The English namespaces, by owner. Each feature adds its own in `text/index.ts`. */
+export interface TextOwners {
+  app: typeof initial & typeof lazy & typeof terminalDialogs;
+}
+
+type Intersection<Union> = (Union extends unknown ? (value: Union) => void : never) extends (value: infer All) => void
+  ? All
+  : never;
+type Resources = Intersection<TextOwners[keyof TextOwners]>;
 export type Namespace = keyof Resources;
 export type Translate<N extends Namespace> = TFunction<N>;
 
@@ -37,43 +32,56 @@ interface Texts<N extends Namespace> {
   readonly i18n: typeof i18next;
 }
 
-interface Bundles {
-  initial(): Promise<Translation<typeof initial>>;
-  classroom(): Promise<Translation<typeof classroom>>;
-  drill(): Promise<Translation<typeof drill>>;
-  lazy(): Promise<Translation<typeof lazy>>;
-  homework(): Promise<Translation<typeof homework>>;
-  editor(): Promise<Translation<typeof editor>>;
-  terminalDialogs(): Promise<Translation<typeof terminalDialogs>>;
-  importing(): Promise<Translation<typeof importing>>;
-  handout(): Promise<Translation<typeof handout>>;
+/** Namespaces that download together, one language at a time. */
+export interface TextBundle {
+  readonly download: Readonly<Record<Language, () => Promise<object>>>;
+  /** Loads the bundle in the current language, and again whenever the language changes. */
+  load(): Promise<void>;
 }
 
-/** Each language is several downloads. The return types make a namespace that is missing in Korean a compile error. */
-const bundles: Record<Language, Bundles> = {
-  en: {
-    initial: () => import('./en/index.ts'),
-    classroom: () => import('../../features/classroom/text/en/classroom.ts'),
-    drill: () => import('../../features/drill/text/en/drill.ts'),
-    lazy: () => import('./en/lazy.ts'),
-    homework: () => import('../../features/homework/text/en/homework.ts'),
-    editor: () => import('../../features/lesson/text/en/lesson-editor.ts'),
-    terminalDialogs: () => import('./en/terminal-dialogs.ts'),
-    importing: () => import('../../features/import/text/en/importing.ts'),
-    handout: () => import('../../features/slides/text/en/handout.ts'),
+/** Declares a bundle. A namespace or key that is missing in Korean is a compile error. */
+export function textBundle<English extends object>(
+  en: () => Promise<English>,
+  ko: () => Promise<Translation<NoInfer<English>>>,
+): TextBundle {
+  const bundle: TextBundle = {
+    download: { en, ko },
+    load: () => (needed.add(bundle), load(requested, [bundle])),
+  };
+  return bundle;
+}
+
+/** The text of the terminal's editor and of the dialog that copies files. */
+export const terminalDialogTexts = textBundle(
+  () => import('./en/terminal-dialogs.ts'),
+  () => import('./ko/terminal-dialogs.ts'),
+);
+
+/** The bundles that the whole page can rely on. */
+export interface PageTexts {
+  /** Loads before the first render. */
+  readonly initial?: TextBundle;
+  /** Loads with the first lazy component or action. */
+  readonly lazy?: TextBundle;
+}
+
+const pageTexts = new Set<PageTexts>([
+  {
+    initial: textBundle(
+      () => import('./en/index.ts'),
+      () => import('./ko/index.ts'),
+    ),
+    lazy: textBundle(
+      () => import('./en/lazy.ts'),
+      () => import('./ko/lazy.ts'),
+    ),
   },
-  ko: {
-    initial: () => import('./ko/index.ts'),
-    classroom: () => import('../../features/classroom/text/ko/classroom.ts'),
-    drill: () => import('../../features/drill/text/ko/drill.ts'),
-    lazy: () => import('./ko/lazy.ts'),
-    homework: () => import('../../features/homework/text/ko/homework.ts'),
-    editor: () => import('../../features/lesson/text/ko/lesson-editor.ts'),
-    terminalDialogs: () => import('./ko/terminal-dialogs.ts'),
-    importing: () => import('../../features/import/text/ko/importing.ts'),
-    handout: () => import('../../features/slides/text/ko/handout.ts'),
-  },
-};
+]);
+
+/** Adds a feature's text to the page's. Call it before `changeLanguage`. */
+export const addTexts = (texts: PageTexts): void => void pageTexts.add(texts);
+
+const bundlesOf = (kind: keyof PageTexts): TextBundle[] => [...pageTexts].flatMap((texts) => texts[kind] ?? []);
 
 // Don't escape values: React does that.
 void i18next.init({
@@ -86,30 +94,31 @@ void i18next.init({
   interpolation: { escapeValue: false },
 });
 
-const loaded = new Set<string>();
+const loaded = { en: new Set<TextBundle>(), ko: new Set<TextBundle>() };
 const listeners = new Set<() => void>();
 /** The language asked for last. It is shown once its text has loaded. */
 let requested: Language = 'en';
-/** The bundles that a change of language has to load. */
-const needed = new Set<keyof Bundles>(['initial']);
+/** The bundles that a change of language has to load, besides the initial ones. */
+const needed = new Set<TextBundle>();
 
 const currentLanguage = (): Language => (i18next.language === 'ko' ? 'ko' : 'en');
 
-async function load(language: Language, bundle: keyof Bundles): Promise<void> {
-  const name = `${language}/${bundle}`;
-  if (loaded.has(name)) return;
-  const namespaces = await bundles[language][bundle]();
-  if (loaded.has(name)) return;
-  for (const [namespace, messages] of Object.entries(namespaces))
+/** The bundles become available together, so that a view never has only part of its text. */
+async function load(language: Language, bundles: readonly TextBundle[]): Promise<void> {
+  const isMissing = (bundle: TextBundle): boolean => !loaded[language].has(bundle);
+  const missing = bundles.filter(isMissing);
+  const downloads = await Promise.all(missing.map((bundle) => bundle.download[language]()));
+  if (!missing.some(isMissing)) return;
+  for (const [namespace, messages] of downloads.flatMap(Object.entries))
     i18next.addResourceBundle(language, namespace, messages, false, false, { skipCopy: true });
-  loaded.add(name);
+  for (const bundle of missing) loaded[language].add(bundle);
   for (const listener of listeners) listener();
 }
 
 /** Switches the language once its text has loaded. Await it before the first render. */
 export async function changeLanguage(language: Language): Promise<void> {
   requested = language;
-  await Promise.all([...needed].map((bundle) => load(language, bundle)));
+  await load(language, [...bundlesOf('initial'), ...needed]);
   if (requested !== language) return;
   if (typeof document !== 'undefined') document.documentElement.lang = language;
   if (i18next.language === language) return;
@@ -118,18 +127,12 @@ export async function changeLanguage(language: Language): Promise<void> {
 }
 
 /**
- * Loads the namespaces of `lazy.ts`. `lazy()` does this for components, so only other code that reads them has to
- * await it. With a language, it loads all text of that language without switching to it.
+ * Loads the page's lazy text, as `ui/lazy.tsx` does for the code that it loads. With a language, it loads the page's
+ * text in that language without switching to it.
  */
 export async function loadTexts(language: Language = requested): Promise<void> {
-  needed.add('lazy');
-  await Promise.all([load(language, 'initial'), load(language, 'lazy')]);
-}
-
-/** Loads the text of a feature that few visits need. It isn't in `lazy.ts`, because most visits download that. */
-export async function loadBundle(bundle: Exclude<keyof Bundles, 'initial' | 'lazy'>): Promise<void> {
-  needed.add(bundle);
-  await load(requested, bundle);
+  for (const bundle of bundlesOf('lazy')) needed.add(bundle);
+  await load(language, [...bundlesOf('initial'), ...bundlesOf('lazy')]);
 }
 
 /** A whole namespace, for tables that are searched or listed. Undefined until it has loaded, which this call starts. */
@@ -186,7 +189,7 @@ function subscribe(listener: () => void): () => void {
 export const useTexts = <N extends Namespace>(namespace: N): Texts<N> =>
   useSyncExternalStore(subscribe, () => textsOf(namespace, currentLanguage())) as unknown as Texts<N>;
 
-const loadedState = (): string => `${currentLanguage()}/${loaded.size}`;
+const loadedState = (): string => `${currentLanguage()}/${loaded.en.size + loaded.ko.size}`;
 
 /** The current language. The component also renders again when more text has loaded. */
 export function useLanguage(): Language {

@@ -1,6 +1,7 @@
 import type { ComponentType } from 'react';
 import type { panels as texts } from '../i18n/en/panels.ts';
 import { lazy } from '../ui/lazy.tsx';
+import { slotCode } from '../registry/feature/Slot.tsx';
 
 /** A panel: its title, and its code, which loads when it's first opened. */
 export interface Panel {
@@ -43,4 +44,6 @@ export const panels: readonly Panel[] = [
   },
 ];
 
-export const Inspector = lazy(() => import('./inspector/Inspector.tsx').then((module) => module.Inspector));
+export const Inspector = lazy(() => import('./inspector/Inspector.tsx').then((module) => module.Inspector), {
+  needs: [slotCode('inspector')],
+});

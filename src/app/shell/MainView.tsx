@@ -1,15 +1,16 @@
 import { useStore } from 'zustand';
-import { useSlide } from '../../features/slides/page/useSlide.ts';
 import { usePullableNode } from '../guide/status/usePullableNode.ts';
 import { useTexts } from '../i18n/index.ts';
 import { PullHintContext } from '../stage/nodes/PullHint.tsx';
 import { Stage } from '../stage/Stage.tsx';
-import { isPast, pageState, setPage, store, useCurrentActivity } from '../state/index.ts';
+import { isPast, pageState, setPage, store } from '../state/index.ts';
 import { Button, ErrorBoundary } from '../ui/index.ts';
 import { lazy } from '../ui/lazy.tsx';
 import { Progress } from './Progress.tsx';
 import { ToPresent } from './timeline/Timeline.tsx';
 import { useFileDrop } from './useFileDrop.ts';
+import { useOpenSources } from '../registry/feature/index.ts';
+import { Slot } from '../registry/feature/Slot.tsx';
 
 const Explore = lazy(() => import('../views/explore/Explore.tsx').then((module) => module.Explore));
 const Futures = lazy(() => import('../views/compare/Futures.tsx').then((module) => module.Futures));
@@ -17,8 +18,6 @@ const PlatformComparison = lazy(() =>
   import('../views/compare/platforms/PlatformComparison.tsx').then((module) => module.PlatformComparison),
 );
 const StageText = lazy(() => import('../views/text/StageText.tsx').then((module) => module.StageText));
-const FailureBar = lazy(() => import('../../features/drill/page/FailureBar.tsx').then((module) => module.FailureBar));
-const SlideCover = lazy(() => import('../../features/slides/page/Slide.tsx').then((module) => module.SlideCover));
 
 const showStage = (): void => setPage({ mode: 'stage' });
 
@@ -29,13 +28,12 @@ export function MainView({ isNarrow }: { readonly isNarrow: boolean }) {
   const mode = useStore(pageState, (state) => state.mode);
   const hasStory = useStore(store().storyPlayer.state, ({ story }) => story !== null);
   const hasScene = useStore(store().storyPlayer.state, ({ scene }) => scene !== null);
-  const slide = useSlide();
-  const showsFailure = useCurrentActivity().kind === 'drill';
+  const isNarrated = useOpenSources().some(({ role }) => role === 'story');
   // Stories and slides move through the past by themselves.
-  const isRewound = useStore(store().playback, isPast) && !hasStory && !hasScene && !slide;
+  const isRewound = useStore(store().playback, isPast) && !isNarrated && !hasScene;
   return (
     <main className="shell__stage" {...files.handlers}>
-      {showsFailure && <FailureBar />}
+      <Slot name="aboveStage" />
       <div className={`shell__view ${isRewound ? 'shell__view--past' : ''}`}>
         <ErrorBoundary
           part="stage"
@@ -47,7 +45,7 @@ export function MainView({ isNarrow }: { readonly isNarrow: boolean }) {
           }
         >
           <View needsStage={hasStory} isNarrow={isNarrow} />
-          {slide && <SlideCover />}
+          <Slot name="overStage" />
         </ErrorBoundary>
         <Progress />
         {files.over && <p className="shell__drop">{t('dropFiles')}</p>}

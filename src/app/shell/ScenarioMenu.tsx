@@ -6,8 +6,8 @@ import { KUBERNETES_VERSION, store, useLocked } from '../state/index.ts';
 import { useClusterName } from './cluster-editor/cluster-name.ts';
 import { presetIds } from './cluster-editor/presets.ts';
 import { randomSeed, startPreset } from './cluster-editor/start-preset.ts';
-import { openImport } from '../../features/import/page/open.ts';
 import { Button, Icon, Menu, type MenuItem } from '../ui/index.ts';
+import { withFeatureItems } from './menu-items.ts';
 
 /** Shows the current cluster's name and a menu for switching to another. */
 export function ScenarioMenu({ actions }: { readonly actions: PageActions }) {
@@ -22,7 +22,6 @@ export function ScenarioMenu({ actions }: { readonly actions: PageActions }) {
     ...presetIds.map((id) => ({ id, label: tTopology(`presets.${id}`), onSelect: () => startPreset(id) })),
     { kind: 'separator', id: 'own' },
     { id: 'build', label: t('buildCluster'), onSelect: actions.cluster },
-    { id: 'import', label: t('importApp'), onSelect: () => openImport() },
     { id: 'sessions', label: t('sessions'), onSelect: actions.sessions },
     {
       id: 'new',
@@ -34,7 +33,7 @@ export function ScenarioMenu({ actions }: { readonly actions: PageActions }) {
     { kind: 'label', id: 'seed', label: t('seed', { seed }) },
   ];
   return (
-    <Menu items={items}>
+    <Menu items={withFeatureItems('scenario', items)}>
       <Button look="quiet" className="top-bar__scenario" aria-label={`${t('scenario')}: ${name}`}>
         <Icon name="cluster" />
         <span title={name}>{name}</span>

@@ -9,6 +9,8 @@ import { Button, Icon, IconButton, Menu, type MenuItem } from '../ui/index.ts';
 import { isSingleFile, SINGLE_FILE } from '../ui/single-file.ts';
 import { systemTheme } from '../theme.ts';
 import { ScenarioMenu } from './ScenarioMenu.tsx';
+import { menuActions } from '../registry/feature/index.ts';
+import { withFeatureItems } from './menu-items.ts';
 import './top-bar.css';
 
 /** Returns the opposite of the visible theme, or `system` if that matches the system theme. */
@@ -21,7 +23,8 @@ function otherTheme(theme: Theme): Theme {
 export function TopBar({ actions, isRailShown }: { readonly actions: PageActions; readonly isRailShown: boolean }) {
   const { t } = useTexts('shell');
   const { t: tPalette } = useTexts('palette');
-  const isLocked = useLocked();
+  // The features' actions here and in the menus depend on the user's role.
+  useLocked();
   return (
     <header className="top-bar">
       <ColumnToggle />
@@ -42,16 +45,18 @@ export function TopBar({ actions, isRailShown }: { readonly actions: PageActions
         </IconButton>
         <LanguageButton />
         <ThemeButton />
-        <Button look="quiet" className="top-bar__wide" title={t('share')} onClick={actions.share}>
-          <Icon name="share" />
-          <span className="top-bar__word">{t('share')}</span>
-        </Button>
-        {!isLocked && (
-          <Button look="quiet" className="top-bar__wide" title={`${t('present')} (F)`} onClick={actions.present}>
-            <Icon name="present" />
-            <span className="top-bar__word">{t('present')}</span>
+        {menuActions('topBar').map(({ id, label, shortcut, icon, run }) => (
+          <Button
+            key={id}
+            look="quiet"
+            className="top-bar__wide"
+            title={shortcut ? `${label} (${shortcut})` : label}
+            onClick={run}
+          >
+            <Icon name={icon} />
+            <span className="top-bar__word">{label}</span>
           </Button>
-        )}
+        ))}
         <MoreMenu actions={actions} />
       </div>
     </header>
@@ -107,19 +112,11 @@ function MoreMenu({ actions }: { readonly actions: PageActions }) {
   const { t } = useTexts('shell');
   const { t: tPalette } = useTexts('palette');
   const settings = useStore(store().settings);
-  const presenterItems: MenuItem[] = [
-    { id: 'present', label: t('present'), shortcut: 'F', onSelect: actions.present },
-    { id: 'slides', label: t('slides'), onSelect: () => actions.rail('slides') },
-    { id: 'notes', label: t('notes'), onSelect: actions.notes },
-  ];
   const items: MenuItem[] = [
     { id: 'palette', label: tPalette('title'), shortcut: 'Ctrl K', onSelect: actions.palette },
-    { id: 'share', label: t('share'), onSelect: actions.share },
-    ...(useLocked() ? [] : presenterItems),
     { id: 'cluster', label: t('buildCluster'), onSelect: actions.cluster },
     { id: 'sessions', label: t('sessions'), onSelect: actions.sessions },
     { id: 'text', label: t('asText'), shortcut: 'T', onSelect: actions.text },
-    { id: 'tour', label: tPalette('actions.tour'), onSelect: actions.tour },
     {
       id: 'inspector',
       label: settings.inspectorOpen ? t('closeInspector') : t('openInspector'),
@@ -132,7 +129,7 @@ function MoreMenu({ actions }: { readonly actions: PageActions }) {
   if (!isSingleFile() && !import.meta.env.DEV && !store().options.attach)
     items.push({ id: 'download', label: t('downloadApp'), onSelect: downloadSingleFile });
   return (
-    <Menu items={items} align="end">
+    <Menu items={withFeatureItems('more', items)} align="end">
       <IconButton label={t('more')}>
         <Icon name="more" />
       </IconButton>

@@ -1,33 +1,12 @@
 import { useState, type DragEvent } from 'react';
-import { useTexts } from '../i18n/index.ts';
-import { store } from '../state/index.ts';
-import { type FileSource, holdsFiles, sourcesOf } from '../ui/dropped-files.ts';
-import { openFiles } from './files/drop-target.ts';
-import { openImport } from '../../features/import/page/open.ts';
-import { useOpenFile } from './useOpenFile.ts';
+import { holdsFiles, sourcesOf } from '../ui/dropped-files.ts';
+import { lazyAction } from '../ui/lazy.tsx';
 
-/** Handles files dropped on the stage: applies or opens a single file, and imports or copies several. */
+const openDropped = lazyAction(() => import('./files/open-dropped.ts').then((module) => module.openDropped));
+
+/** Makes the stage a drop zone. */
 export function useFileDrop() {
-  const { t } = useTexts('panels');
-  const openFile = useOpenFile();
   const [over, setOver] = useState(false);
-  const apply = async (sources: readonly FileSource[]): Promise<void> => {
-    if (sources.length > 1) return openFiles(sources);
-    const name = sources[0]?.name ?? '';
-    if (/\.gz$/i.test(name)) return openImport(sources);
-    const dropped = await (await import('../panels/manifest/dropped.ts')).readDropped(sources);
-    if ('refusal' in dropped && dropped.refusal === 'tooLarge') openImport(sources);
-    else if ('refusal' in dropped)
-      store().tell({
-        tone: 'error',
-        key: 'refused',
-        params: { message: t(`manifest.${dropped.refusal}`, dropped.params) },
-      });
-    else {
-      const message = await openFile(name, dropped.manifest, 'objects');
-      if (message !== undefined) store().tell({ tone: 'error', key: 'refused', params: { message } });
-    }
-  };
   const handlers = {
     onDragOver: (event: DragEvent) => {
       if (!holdsFiles(event.dataTransfer)) return;
@@ -40,7 +19,7 @@ export function useFileDrop() {
       if (!holdsFiles(event.dataTransfer)) return;
       event.preventDefault();
       setOver(false);
-      void apply(sourcesOf(event.dataTransfer));
+      void openDropped(sourcesOf(event.dataTransfer));
     },
   };
   return { over, handlers };

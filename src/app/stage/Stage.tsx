@@ -38,10 +38,14 @@ import './nodes/pods.css';
 import './large-cluster/large-cluster.css';
 import './highlight.css';
 import { afterFirstPicture } from '../ui/first-picture.ts';
-import { lazy, lazyWithoutTexts } from '../ui/lazy.tsx';
+import { lazy } from '../ui/lazy.tsx';
 
-const MultiSelectBar = lazyWithoutTexts(() =>
-  afterFirstPicture().then(async () => (await import('./interactions/multi-select/MultiSelectBar.tsx')).MultiSelectBar),
+const MultiSelectBar = lazy(
+  () =>
+    afterFirstPicture().then(
+      async () => (await import('./interactions/multi-select/MultiSelectBar.tsx')).MultiSelectBar,
+    ),
+  { skipsText: true },
 );
 const StageMenu = lazy(() => import('./interactions/StageMenu.tsx').then((module) => module.StageMenu));
 const SubjectLayer = lazy(() => import('./subjects/SubjectLayer.tsx').then((module) => module.SubjectLayer));

@@ -6,24 +6,20 @@ type Mode = 'stage' | 'explore' | 'text' | 'platforms';
 /** Something that the side column can show. `drawer` holds the terminal and the other panels. */
 export type Pane = 'guide' | 'rail' | 'inspector' | 'drawer';
 
+/** The dialogs, as keys. Each feature adds its own in its descriptor. */
+export interface DialogNames {
+  keys: true;
+  palette: true;
+  topology: true;
+  sessions: true;
+  files: true;
+}
+export type DialogName = keyof DialogNames;
+
 /** What is open on the page. Unlike the settings, this isn't stored. */
 export interface PageState {
   readonly mode: Mode;
-  readonly dialog:
-    | 'keys'
-    | 'share'
-    | 'palette'
-    | 'topology'
-    | 'sessions'
-    | 'classCode'
-    | 'lessonEditor'
-    | 'files'
-    | 'import'
-    | 'handout'
-    | 'drill'
-    | 'homework'
-    | 'class'
-    | null;
+  readonly dialog: DialogName | null;
   /** What the `files` dialog copies to the terminal's home directory, or what the `import` dialog reads. */
   readonly droppedFiles: readonly (File | FileSystemEntry)[] | null;
   /** Any mode can be presented. */

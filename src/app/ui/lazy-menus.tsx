@@ -1,7 +1,7 @@
 import { cloneElement, useState, type ReactElement } from 'react';
 import { afterFirstPicture } from './first-picture.ts';
 import { Icon } from './Icon.tsx';
-import { lazy, lazyWithoutTexts } from './lazy.tsx';
+import { lazy } from './lazy.tsx';
 import type { MenuProps } from './Menu.tsx';
 import type { SelectProps } from './Select.tsx';
 
@@ -20,21 +20,27 @@ function usePending(): Pending {
 
 const placeholderProps = (onPointerDown: () => void) => ({ 'aria-hidden': true, tabIndex: -1, onPointerDown });
 
-const LazyMenu = lazyWithoutTexts<MenuProps & Pending>(
+const LazyMenu = lazy<MenuProps & Pending>(
   () => afterFirstPicture().then(async () => (await import('./Menu.tsx')).Menu),
-  ({ children, onEarlyPress }) => cloneElement(children as ReactElement, placeholderProps(onEarlyPress)),
+  {
+    skipsText: true,
+    Fallback: ({ children, onEarlyPress }) => cloneElement(children as ReactElement, placeholderProps(onEarlyPress)),
+  },
 );
 
-const LazySelect = lazyWithoutTexts<SelectProps & Pending>(
+const LazySelect = lazy<SelectProps & Pending>(
   () => afterFirstPicture().then(async () => (await import('./Select.tsx')).Select),
-  ({ value, options, placeholder, className = '', onEarlyPress }) => (
-    <button type="button" className={`button select ${className}`} {...placeholderProps(onEarlyPress)}>
-      <span>{options.find((option) => option.value === value)?.label ?? placeholder}</span>
-      <span>
-        <Icon name="chevronDown" size={12} />
-      </span>
-    </button>
-  ),
+  {
+    skipsText: true,
+    Fallback: ({ value, options, placeholder, className = '', onEarlyPress }) => (
+      <button type="button" className={`button select ${className}`} {...placeholderProps(onEarlyPress)}>
+        <span>{options.find((option) => option.value === value)?.label ?? placeholder}</span>
+        <span>
+          <Icon name="chevronDown" size={12} />
+        </span>
+      </button>
+    ),
+  },
 );
 
 export const Menu = (props: MenuProps) => <LazyMenu {...props} {...usePending()} />;

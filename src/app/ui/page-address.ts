@@ -1,11 +1,6 @@
-/** Reads a meta tag that the server added to the page. Returns undefined on a static host. */
-const told = (name: 'served' | 'outside'): string | undefined =>
-  document.querySelector(`meta[name="kubeglass-${name}"]`)?.getAttribute('content') ?? undefined;
+import { serverTag } from './server-tags.ts';
 
 const LOOPBACK = /^(localhost|127\.[\d.]+|\[::1\])$/;
-
-/** Whether a server is available to count votes. */
-export const isCounted = (): boolean => told('served') !== undefined;
 
 /** The page's URL for other people: no fragment, no credentials, and no `token` parameter. */
 export function pageAddress(): string {
@@ -22,7 +17,7 @@ export function pageAddress(): string {
 /** The page's URL for phones in the room. A loopback host name is replaced with the server's network address. */
 export function roomAddress(): string {
   const url = new URL(pageAddress());
-  const outside = told('outside');
+  const outside = serverTag('outside');
   if (outside !== undefined && LOOPBACK.test(url.hostname))
     url.hostname = outside.includes(':') ? `[${outside}]` : outside;
   return url.href;

@@ -1,13 +1,12 @@
 import { createContext, useContext, type ReactNode } from 'react';
-import type { Inline, Span } from '../../../features/lesson/logic/lesson.ts';
+import type { Inline, Span } from '../../../protocol/rich-text.ts';
 import { lazy } from '../../ui/lazy.tsx';
 import type { RichText } from './model.ts';
 import { ObjectName, withObjectNames } from './ObjectNames.tsx';
 
-const Glossed = lazy(
-  () => import('../glossary/Glossed.tsx').then((module) => module.Glossed),
-  ({ text }) => text,
-);
+const Glossed = lazy(() => import('../glossary/Glossed.tsx').then((module) => module.Glossed), {
+  Fallback: ({ text }) => text,
+});
 
 /** Whether glossary terms are buttons that open their definitions. */
 export const GlossaryContext = createContext(false);

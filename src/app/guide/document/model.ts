@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { Inline } from '../../../features/lesson/logic/lesson.ts';
+import type { Inline } from '../../../protocol/rich-text.ts';
 
 // Every source (status, lesson, story, slides, storm) describes what to show as a GuideDocument. All text in it is
 // already translated.

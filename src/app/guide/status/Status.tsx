@@ -1,9 +1,6 @@
-import { useStore } from 'zustand';
-import { FIRST_LESSON, TOUR } from '../../../features/lesson/logic/index.ts';
-import { givenBefore } from '../../../protocol/index.ts';
 import { formatDuration, translate, useLanguage, type Language } from '../../i18n/index.ts';
 import { watchFrom } from '../../stage/failures/watch-from.ts';
-import { setPage, store, useLocked, type StoryRef, canComparePlatforms } from '../../state/index.ts';
+import { store, useLocked, canComparePlatforms } from '../../state/index.ts';
 import { lazy } from '../../ui/lazy.tsx';
 import { DocumentView } from '../document/DocumentView.tsx';
 import { compact, paragraphs, type Action, type Block, type GuideDocument } from '../document/model.ts';
@@ -14,6 +11,10 @@ import { retryFrom } from './retry.ts';
 import { timelineOf } from './timeline.ts';
 import { useFacts } from './useFacts.ts';
 import { DEMO_NODE } from './usePullableNode.ts';
+import { arrange } from '../../registry/feature/arrange.ts';
+import { contributions, menuActions } from '../../registry/feature/index.ts';
+import type { MenuAction } from '../../registry/feature/feature.ts';
+import { isImported } from './imported.ts';
 
 const StandInOffer = lazy(() =>
   import('../../registry/stand-ins/StandInOffer.tsx').then((module) => module.StandInOffer),
@@ -22,11 +23,6 @@ const StandInOffer = lazy(() =>
 export interface StatusProps {
   readonly exploring: boolean;
   readonly presenting: boolean;
-  /** Opens a lesson by its ID, or closes the open one. */
-  readonly onLesson: (id: string | null) => void;
-  /** Opens the list of lessons. */
-  readonly onLearn: () => void;
-  readonly onShare: () => void;
   readonly onComparePlatforms: () => void;
 }
 
@@ -35,23 +31,29 @@ export function Status(props: StatusProps) {
   const language = useLanguage();
   const t = translate('status', language);
   const facts = useFacts(props.exploring);
-  const tourSeen = useStore(store().settings, (settings) => settings.tourSeen);
   const isLocked = useLocked();
   const headline = headlineOf(facts, language);
   const { topic, eyebrow, title, text } = headline;
   const { recovery, wait } = facts;
   const ending = topic === 'recovery' && recovery?.stage === 'settled' && !facts.isPast ? recovery : undefined;
+  const added = ending ? menuActions('ending', ending) : [];
   const isFailure = topic === 'recovery' || topic === 'outage';
   // The menu leads to panels that a presentation or an embedded page doesn't show.
   const hasMenu = topic !== 'loading' && !props.presenting && !store().options.embedded;
   const blocks = compact<Block>(
     ...paragraphs(topic === 'summary' ? withSystemPods(text, language) : text),
     ...promptOf(headline, facts, language),
-    ...(hasMenu && !isFailure ? drillOffer(language) : []),
+    ...(hasMenu && !isFailure ? contributions('statusBlocks').flatMap((blocksOf) => blocksOf()) : []),
     ...timelineOf(facts, language),
-    ending && { kind: 'actions', actions: endingActions(ending, props, language) },
+    ending && {
+      kind: 'actions',
+      actions: arrange(
+        endingActions(ending, props, language),
+        added.filter(({ isNext }) => !isNext),
+      ),
+    },
     ...(isFailure ? [] : standInBlocks(facts, language)),
-    !isFailure && hasMenu && menuOf(props, tourSeen, language),
+    !isFailure && hasMenu && menuOf(language),
     !isFailure && wait && { kind: 'note', text: waitText(wait, facts.nowUs, language) },
   );
   const document: GuideDocument = {
@@ -59,9 +61,7 @@ export function Status(props: StatusProps) {
     label: t('label'),
     eyebrow,
     step: { id: isFailure ? `${eyebrow} ${recovery?.stage}` : isImported() ? 'imported' : 'status', title, blocks },
-    next: ending
-      ? { label: t('ending.firstLesson'), run: () => props.onLesson(FIRST_LESSON) }
-      : skipAction(isLocked ? undefined : wait, language),
+    next: ending ? added.find(({ isNext }) => isNext) : skipAction(isLocked ? undefined : wait, language),
   };
   return <DocumentView document={document} />;
 }
@@ -103,8 +103,6 @@ function promptOf({ topic }: Headline, { setup }: StatusFacts, language: Languag
   return [command(setup.line), ...(setup.several ? [{ kind: 'note', text } as const, command(setup.several)] : [])];
 }
 
-const isImported = (): boolean => store().session.file.commands.some(({ command }) => command.type === 'import');
-
 /** The status counts only the user's pods, but an import's summary counted all of them. */
 function withSystemPods(text: string | undefined, language: Language): string | undefined {
   const keys = isImported() ? store().world.byResource.keys('pods') : [];
@@ -112,52 +110,21 @@ function withSystemPods(text: string | undefined, language: Language): string | 
   return count > 0 ? `${translate('status', language)('systemPods', { count })} ${text ?? ''}` : text;
 }
 
-/** After an import, the failure drill is the next thing to do. */
-function drillOffer(language: Language): Block[] {
+function endingActions(recovery: Recovery, props: StatusProps, language: Language): MenuAction[] {
   const t = translate('status', language);
-  if (!isImported()) return [];
-  const run = { label: t('drill.run'), primary: true, run: () => setPage({ dialog: 'drill' }) };
-  return [...paragraphs(t('drill.text')), { kind: 'actions', actions: [run] }];
-}
-
-function endingActions(recovery: Recovery, props: StatusProps, language: Language): Action[] {
-  const t = translate('status', language);
-  const { node, cause, startUs, evicted, failedRequests } = recovery;
-  const { storyPlayer, session } = store();
+  const { node, cause, startUs, failedRequests } = recovery;
+  const { session } = store();
   const canPowerOn = (cause === 'off' || cause === 'shutdown') && !store().playback.getState().isLocked;
   const canRetry = !!failedRequests && !session.isServed;
-  return compact<Action>(
-    canPowerOn && { label: t('ending.powerOn', { node }), run: fault('power-on', node) },
-    { label: t('ending.replay'), run: () => watchFrom(startUs) },
-    evicted > 0 && { label: t('ending.story'), run: () => storyPlayer.begin({ id: 'loss', about: `nodes/${node}` }) },
-    canRetry && { label: t('ending.retry'), run: () => void retryFrom(startUs, failedRequests) },
-    canComparePlatforms(store()) && { label: t('ending.compare'), run: props.onComparePlatforms },
-    { label: t('ending.share'), run: props.onShare },
+  return compact<MenuAction>(
+    canPowerOn && { id: 'powerOn', label: t('ending.powerOn', { node }), run: fault('power-on', node) },
+    { id: 'replay', label: t('ending.replay'), run: () => watchFrom(startUs) },
+    canRetry && { id: 'retry', label: t('ending.retry'), run: () => void retryFrom(startUs, failedRequests) },
+    canComparePlatforms(store()) && { id: 'compare', label: t('ending.compare'), run: props.onComparePlatforms },
   );
 }
 
-function menuOf({ onLesson, onLearn }: StatusProps, tourSeen: boolean, language: Language): Block {
-  const t = translate('status', language);
-  const { world, storyPlayer, session } = store();
-  const isDemo = givenBefore(session.file) > 0;
-  const actions = compact<Action>(
-    (isDemo || world.ownPods.count('') > 0) && {
-      label: t('menu.podStory'),
-      run: () => withNewestPod((story) => storyPlayer.begin(story)),
-      prefetch: () => withNewestPod((story) => storyPlayer.prefetch(story)),
-    },
-    !isDemo && !tourSeen && { label: t('menu.tour'), run: () => onLesson(TOUR) },
-    { label: t('menu.course'), run: () => onLesson(FIRST_LESSON) },
-    { label: t('menu.lessons'), run: onLearn },
-    { label: t('menu.yaml'), run: () => setPage({ dialog: 'import' }) },
-  );
-  return { kind: 'menu', label: t('menu.label'), actions };
-}
-
-/** Calls back with the story of how the user's newest running pod was created, if there is such a pod. */
-function withNewestPod(callback: (story: StoryRef) => void): void {
-  const { world } = store();
-  const created = (key: string): string => world.object(key)?.object.metadata.creationTimestamp ?? '';
-  const about = world.ownPods.keys('').reduce((newest, key) => (created(key) > created(newest) ? key : newest), '');
-  if (about !== '') callback({ id: 'birth', about });
+function menuOf(language: Language): Block | false {
+  const actions = arrange<MenuAction>([], menuActions('status'));
+  return actions.length > 0 && { kind: 'menu', label: translate('status', language)('menu.label'), actions };
 }

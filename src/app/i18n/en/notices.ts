@@ -66,6 +66,7 @@ export const notices = {
   'saved-session-broken':
     'The saved session could not be read: {{field}} {{problem}}. A new session was started, and you can download the old one.',
   'link-broken': 'This link cannot be opened here: {{field}} {{problem}}.',
+  'link-unsupported': "This version of Kubeglass can't open this kind of link.",
   'link-cut': 'This link is incomplete. Copy it again, or ask for the session file.',
   'link-unknown': {
     lesson: 'There is no lesson called “{{name}}”. Choose one under Learn.',
@@ -100,6 +101,7 @@ export const notices = {
   'download-slow': 'Downloading the code for this step. The simulation continues when it arrives.',
   'download-failed':
     "Part of the simulator couldn't be downloaded. Your work is kept. Check your connection and try again.",
+  'page-download-failed': "Part of the page couldn't be downloaded. Check your connection and reload the page.",
   'not-started': 'The new cluster could not be started: {{message}}. The current one is still running.',
   'wrong-fault-target': '“{{what}}” only works on {{needs}}.',
   'nothing-to-expose': 'A Service sends traffic to pods, so add a Deployment first.',

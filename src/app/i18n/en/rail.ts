@@ -2,9 +2,8 @@
 export const rail = {
   rail: 'Rail',
   close: 'Close {{tab}}',
-  tabs: { learn: 'Learn', build: 'Build', break: 'Break', explore: 'Explore', slides: 'Slides' },
+  tabs: { learn: 'Learn', build: 'Build', break: 'Break', explore: 'Explore' },
   exploreHint: 'Shows a graph of the objects in place of the stage.',
-  contents: { lessons: 'Lessons', challenges: 'Challenges', storm: 'Storm', stories: 'Stories' },
   buildHint: 'Click an item, or drag it onto the stage.',
   buildHintSheet: 'Tap an item to add it.',
   kinds: {
@@ -38,7 +37,6 @@ export const rail = {
   nothingToAsk: 'Traffic needs a Service with an address. Add one first.',
   copyLine: 'Copy the kubectl command for {{kind}}',
   copied: 'Copied',
-  drill: { run: 'Run failure drill', effect: 'Tries every node and zone' },
   breakHint: 'Drag a fault onto a target, or click it and choose one.',
   breakHintSheet: 'Tap a fault, then choose a target.',
   itNeeds: 'It needs {{needs}}.',

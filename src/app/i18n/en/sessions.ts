@@ -20,8 +20,6 @@ export const sessions = {
   slides_one: '{{count}} slide: “{{first}}”',
   slides_other: '{{count}} slides, starting with “{{first}}”',
   lastCommand: 'Last command:',
-  lesson: 'Lesson: {{title}}',
-  story: 'Story: {{title}}',
   backup: '{{name}} (backup)',
   earlierVersion: 'saved by an earlier version',
   import: 'Open a file',

@@ -11,15 +11,6 @@ export const status = {
   },
   menu: {
     label: 'Or start somewhere else',
-    podStory: 'How a pod is created, in nine steps',
-    tour: 'Take a quick tour',
-    course: 'Start the course',
-    lessons: 'All lessons',
-    yaml: 'Try your own YAML',
-  },
-  drill: {
-    text: 'What survives when a node or a zone fails? The drill tries each failure on a copy of this cluster.',
-    run: 'Run failure drill',
   },
   empty: {
     title: 'This cluster has no workloads running.',
@@ -173,13 +164,10 @@ export const status = {
     failed_other: '{{count}} requests failed.',
     lastTime_one: 'Last time, {{count}} failed.',
     lastTime_other: 'Last time, {{count}} failed.',
-    firstLesson: 'Start the first lesson',
     powerOn: 'Power on {{node}}',
     replay: 'Replay',
-    story: 'Watch it step by step',
     retry: 'Try to lose no requests',
     compare: 'Compare without Kubernetes',
-    share: 'Share this run',
   },
   retry: {
     title: 'Can you power off a node without failing a request?',

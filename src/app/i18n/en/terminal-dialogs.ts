@@ -1,4 +1,4 @@
-// The text of the terminal's editor and of the dialog that copies files. `loadBundle('terminalDialogs')` downloads it.
+// The text of the terminal's editor and of the dialog that copies files.
 export const textEditor = {
   title: 'Edit',
   titleWithFile: 'Edit {{file}}',
@@ -63,6 +63,5 @@ export const homeFiles = {
   applyQuestion: 'Apply a manifest now?',
   manifest: 'Manifest to apply',
   apply: 'Apply this file',
-  importApp: 'Import as an app',
   openTerminal: 'Open the terminal',
 } as const;

@@ -1,4 +1,5 @@
 export const timeline = {
+  slideNumber: 'Slide {{at}}',
   timeline: 'Timeline',
   play: 'Play',
   pause: 'Pause',

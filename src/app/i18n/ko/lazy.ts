@@ -1,25 +1,17 @@
 // The namespaces that only lazily loaded code needs. They download together, with the first lazy component.
 export { causes } from './causes.ts';
-export { clip } from '../../../features/share/text/ko/clip.ts';
 export { componentHelp } from './component-help.ts';
 export { fetch } from './fetch.ts';
 export { fields } from './fields.ts';
 export { glossary } from './glossary.ts';
 export { inside } from './inside.ts';
-export { lecture } from '../../../features/slides/text/ko/lecture.ts';
-export { lesson } from '../../../features/lesson/text/ko/lesson.ts';
 export { insideFields } from './inside-fields.ts';
 export { kinds } from './kinds.ts';
 export { metrics } from './metrics.ts';
-export { presenter } from '../../../features/slides/text/ko/presenter.ts';
-export { requestSteps } from '../../../features/story/text/ko/request-steps.ts';
 export { requests } from './requests.ts';
 export { search } from './search.ts';
-export { share } from '../../../features/share/text/ko/share.ts';
 export { standIns } from './stand-ins.ts';
-export { storm } from '../../../features/storm/text/ko/storm.ts';
 export { subjects } from './subjects.ts';
 export { terminalTabs } from './terminal-tabs.ts';
 export { textView } from './text-view.ts';
-export { storyQuestions, storySteps } from '../../../features/story/text/ko/story-steps.ts';
 export { versions } from './versions.ts';

@@ -67,6 +67,7 @@ export const notices: Translation<typeof english> = {
   'saved-session-broken':
     '저장된 세션을 읽지 못했습니다: {{field}} 값은 {{problem}}. 새 세션을 시작했으며, 이전 세션은 내려받을 수 있습니다.',
   'link-broken': '이 링크는 여기에서 열 수 없습니다: {{field}} 값은 {{problem}}.',
+  'link-unsupported': '이 버전의 Kubeglass에서는 열 수 없는 종류의 링크입니다.',
   'link-cut': '링크가 중간에 잘렸습니다. 다시 복사하거나 세션 파일을 받아서 여세요.',
   'link-unknown': {
     lesson: '“{{name}}” 레슨이 없습니다. 배우기에서 레슨을 고르세요.',
@@ -97,6 +98,7 @@ export const notices: Translation<typeof english> = {
   'download-slow': '이 작업에 필요한 코드를 내려받고 있습니다. 완료되면 시뮬레이션이 계속됩니다.',
   'download-failed':
     '시뮬레이터의 일부를 내려받지 못했습니다. 작업 내용은 그대로 있습니다. 네트워크 연결을 확인하고 다시 시도하세요.',
+  'page-download-failed': '페이지의 일부를 다운로드하지 못했습니다. 연결을 확인하고 페이지를 새로 고치세요.',
   'not-started': '새 클러스터를 시작하지 못했습니다: {{message}}. 현재 클러스터는 계속 실행됩니다.',
   'wrong-fault-target': '“{{what}}” 도구는 여기에 사용할 수 없습니다. 알맞은 대상: {{needs}}.',
   'nothing-to-expose': '서비스에는 트래픽을 받을 파드가 필요합니다. 먼저 디플로이먼트를 추가하세요.',

@@ -4,9 +4,8 @@ import type { rail as english } from '../en/rail.ts';
 export const rail: Translation<typeof english> = {
   rail: '도구 모음',
   close: '{{tab}} 닫기',
-  tabs: { learn: '배우기', build: '만들기', break: '장애', explore: '탐색', slides: '슬라이드' },
+  tabs: { learn: '배우기', build: '만들기', break: '장애', explore: '탐색' },
   exploreHint: '스테이지 대신 오브젝트 그래프를 표시합니다.',
-  contents: { lessons: '레슨', challenges: '도전 과제', storm: '폭풍', stories: '이야기' },
   buildHint: '클릭하거나 스테이지로 드래그하세요.',
   buildHintSheet: '누르면 추가합니다.',
   kinds: {
@@ -40,7 +39,6 @@ export const rail: Translation<typeof english> = {
   nothingToAsk: '트래픽을 보내려면 주소가 있는 서비스를 먼저 추가하세요.',
   copyLine: '{{kind}}의 kubectl 명령 복사',
   copied: '복사했습니다',
-  drill: { run: '장애 훈련 실행', effect: '모든 노드와 영역의 장애 시험' },
   breakHint: '대상으로 드래그하거나, 클릭한 뒤 대상을 선택하세요.',
   breakHintSheet: '누르고 대상을 고르세요.',
   itNeeds: '알맞은 대상: {{needs}}',

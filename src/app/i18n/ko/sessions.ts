@@ -22,8 +22,6 @@ export const sessions: Translation<typeof english> = {
   slides_one: '슬라이드 {{count}}장: “{{first}}”',
   slides_other: '슬라이드 {{count}}장, 첫 슬라이드: “{{first}}”',
   lastCommand: '마지막 명령:',
-  lesson: '레슨: {{title}}',
-  story: '이야기: {{title}}',
   backup: '{{name}} (백업)',
   earlierVersion: '이전 버전에서 저장됨',
   import: '파일 열기',

@@ -13,15 +13,6 @@ export const status: Translation<typeof english> = {
   },
   menu: {
     label: '다른 방법으로 시작하기',
-    podStory: '파드가 생성되는 9단계 보기',
-    tour: '빠르게 둘러보기',
-    course: '과정 시작하기',
-    lessons: '모든 레슨',
-    yaml: '내 YAML 실행해 보기',
-  },
-  drill: {
-    text: '노드나 영역에 장애가 나면 어떤 서비스가 계속 동작할까요? 장애 훈련은 클러스터 복사본에서 각 장애를 시험합니다.',
-    run: '장애 훈련 실행',
   },
   empty: {
     title: '실행 중인 워크로드가 없습니다.',
@@ -173,13 +164,10 @@ export const status: Translation<typeof english> = {
     failed_other: '요청 {{count}}건이 실패했습니다.',
     lastTime_one: '지난번에는 {{count}}건이 실패했습니다.',
     lastTime_other: '지난번에는 {{count}}건이 실패했습니다.',
-    firstLesson: '첫 레슨 시작',
     powerOn: '{{node}} 전원 켜기',
     replay: '다시 보기',
-    story: '단계별로 보기',
     retry: '요청 실패 없이 다시 도전',
     compare: '쿠버네티스가 없을 때와 비교',
-    share: '이 실행 공유',
   },
   retry: {
     title: '요청 실패 없이 노드를 끌 수 있을까요?',

@@ -63,6 +63,5 @@ export const homeFiles: Translation<typeof english.homeFiles> = {
   applyQuestion: '지금 매니페스트를 적용할까요?',
   manifest: '적용할 매니페스트',
   apply: '이 파일 적용',
-  importApp: '앱으로 가져오기',
   openTerminal: '터미널 열기',
 };

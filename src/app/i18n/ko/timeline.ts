@@ -2,6 +2,7 @@ import type { timeline as english } from '../en/timeline.ts';
 import type { Translation } from '../translation.ts';
 
 export const timeline: Translation<typeof english> = {
+  slideNumber: '슬라이드 {{at}}',
   timeline: '타임라인',
   play: '재생',
   pause: '일시 정지',

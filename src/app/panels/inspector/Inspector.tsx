@@ -8,10 +8,10 @@ import { Inside, MachineInside } from './Inside.tsx';
 import { Lineage } from './Lineage.tsx';
 import { Overview } from './Overview.tsx';
 import { StageKey } from './StageKey.tsx';
-import { TellStory } from '../../../features/story/page/TellStory.tsx';
 import { Why } from './Why.tsx';
 import './inspector.css';
 import { lazy } from '../../ui/lazy.tsx';
+import { Slot } from '../../registry/feature/Slot.tsx';
 
 /** Loaded lazily, because the editor is large and the inspector loads with the page. */
 const Yaml = lazy(() => import('./Yaml.tsx').then((module) => module.Yaml));
@@ -41,7 +41,7 @@ export function Inspector({ onClose }: { readonly onClose: () => void }) {
       </header>
       <div className="inspector__context">
         <Lineage target={target} />
-        <TellStory target={target} />
+        <Slot name="inspector" target={target} />
       </div>
       <Tabs
         className="inspector__tabs"

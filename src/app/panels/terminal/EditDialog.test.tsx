@@ -3,8 +3,8 @@ import { cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { afterEach, expect, test, vi } from 'vitest';
 import { openStore } from '../../../../tests/harness/component.ts';
-import { loadBundle } from '../../i18n/index.ts';
 import { EditDialog } from './EditDialog.tsx';
+import { terminalDialogTexts } from '../../i18n/index.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 // jsdom has no layout, and the block cursor asks for it.
@@ -14,7 +14,7 @@ afterEach(() => localStorage.clear());
 /** Runs `vi FILE` and types `kind: Pod` into the editor. */
 async function openEditor(file = 'b.yaml') {
   const { store, until } = await openStore();
-  await loadBundle('terminalDialogs');
+  await terminalDialogTexts.load();
   const find = (wanted: string) => store.transcript.getState().records.find(({ kind }) => kind === wanted);
   store.type(`vi ${file}\n`);
   await until(() => find('editor') !== undefined);

@@ -1,11 +1,11 @@
 import { useEffect } from 'react';
 import type { OutputRecord } from '../../../protocol/index.ts';
-import { loadBundle } from '../../i18n/index.ts';
+import { terminalDialogTexts } from '../../i18n/index.ts';
 import { lazy } from '../../ui/lazy.tsx';
 
-const EditDialog = lazy(() =>
-  Promise.all([import('./EditDialog.tsx'), loadBundle('terminalDialogs')]).then(([module]) => module.EditDialog),
-);
+const EditDialog = lazy(() => import('./EditDialog.tsx').then((module) => module.EditDialog), {
+  needs: [terminalDialogTexts],
+});
 
 function focusTerminal(): void {
   if (document.activeElement !== document.body) return;

@@ -9,8 +9,7 @@ import { Splitter } from '../../ui/Splitter.tsx';
 import { RailPanel } from '../rail/Rail.tsx';
 import type { Screen } from '../useScreen.ts';
 import { Drawer } from './Drawer.tsx';
-import { closePane, openRail, showGuide } from './panes.ts';
-import { enterLesson } from '../../../features/lesson/page/activity.ts';
+import { closePane, showGuide } from './panes.ts';
 import './column.css';
 
 const MIN_WIDTH = 280;
@@ -107,9 +106,6 @@ function ConnectedGuide() {
     <Guide
       presenting={presenting}
       exploring={mode === 'explore'}
-      onLesson={enterLesson}
-      onLearn={() => openRail('learn')}
-      onShare={() => setPage({ dialog: 'share' })}
       onComparePlatforms={() => setPage({ mode: 'platforms' })}
     />
   );

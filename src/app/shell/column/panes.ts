@@ -1,24 +1,18 @@
 import { useLayoutEffect } from 'react';
 import { useStore } from 'zustand';
-import { useSlide } from '../../../features/slides/page/useSlide.ts';
-import {
-  hasLesson,
-  pageState,
-  raisePane,
-  setPage,
-  store,
-  useCurrentActivity,
-  type Pane,
-  type Settings,
-} from '../../state/index.ts';
+import { hasLesson, pageState, raisePane, setPage, store, type Pane, type Settings } from '../../state/index.ts';
 import type { Screen } from '../useScreen.ts';
 import { visiblePanes, type PaneFacts } from './visible-panes.ts';
+import { contributions, useOpenSources } from '../../registry/feature/index.ts';
 
 const changeSettings = (changes: Partial<Settings>): void => store().settings.getState().change(changes);
 
+const isEditor = (railTab: Settings['railTab']): boolean =>
+  contributions('guide').some(({ editedIn }) => editedIn === railTab);
+
 export function openRail(railTab: Settings['railTab']): void {
   // A slide records what is selected, so its editor keeps the selection.
-  if (railTab !== 'slides') closePane('inspector');
+  if (!isEditor(railTab)) closePane('inspector');
   changeSettings({ railTab });
   raisePane('rail');
   if (pageState.getState().mode === 'explore') setPage({ mode: 'stage' });
@@ -52,7 +46,7 @@ function reveal(pane: 'guide' | 'drawer'): void {
 
 function startGuide(): void {
   // Previewing a slide may start a story.
-  if (store().settings.getState().railTab !== 'slides') closePane('rail');
+  if (!isEditor(store().settings.getState().railTab)) closePane('rail');
   reveal('guide');
 }
 
@@ -80,13 +74,9 @@ function followRequests(): (() => void)[] {
   ];
 }
 
-function useGuideContent(isEditingSlides: boolean): PaneFacts['guide'] {
-  const activity = useCurrentActivity();
-  const followsSlide = useStore(pageState, (state) => state.followsSlide);
-  const hasStory = useStore(store().storyPlayer.state, ({ story }) => story !== null);
-  const hasSlide = useSlide() !== undefined && !isEditingSlides;
-  if (hasStory || hasSlide) return 'story';
-  return hasLesson(activity) || followsSlide ? 'lesson' : 'status';
+function useGuideContent(railTab: Settings['railTab']): PaneFacts['guide'] {
+  const roles = useOpenSources().flatMap(({ role, editedIn }) => (editedIn === railTab ? [] : role));
+  return roles.includes('story') ? 'story' : roles.includes('lesson') ? 'lesson' : 'status';
 }
 
 /** The panes that the column shows now. */
@@ -99,7 +89,7 @@ export function usePanes({ isPhone, isShort }: Screen): readonly Pane[] {
   const settings = useStore(store().settings);
   const hasSelection = useStore(store().selection, ({ selected }) => selected !== null);
   const railTab = presenting ? '' : settings.railTab;
-  const guide = useGuideContent(railTab === 'slides');
+  const guide = useGuideContent(railTab);
   const isOpen = {
     guide: true,
     rail: railTab !== '',

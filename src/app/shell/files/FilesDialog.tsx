@@ -1,11 +1,11 @@
 import { type ChangeEvent, useRef, useState } from 'react';
 import { useTexts } from '../../i18n/index.ts';
-import { pageState, setPage, store } from '../../state/index.ts';
+import { setPage, store } from '../../state/index.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { Button } from '../../ui/index.ts';
-import { openImport } from '../../../features/import/page/open.ts';
 import { copyToHome } from './drop-target.ts';
 import { LIMITS, type Report, useCopy } from './useCopy.ts';
+import { Slot } from '../../registry/feature/Slot.tsx';
 import './files.css';
 
 const close = (): void => setPage({ dialog: null });
@@ -116,7 +116,7 @@ function ApplyOne({ paths }: { readonly paths: readonly string[] }) {
       <Button title={applyLine(path)} onClick={() => showTerminal(applyLine(path))}>
         {t('apply')}
       </Button>
-      <Button onClick={() => openImport(pageState.getState().droppedFiles ?? [])}>{t('importApp')}</Button>
+      <Slot name="copiedFiles" />
     </fieldset>
   );
 }

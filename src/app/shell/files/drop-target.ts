@@ -1,12 +1,22 @@
-import { pageState, setPage } from '../../state/index.ts';
+import { hasLesson, pageState, setPage, store } from '../../state/index.ts';
 import { type FileSource, isFolder, sourcesOf } from '../../ui/dropped-files.ts';
-import { isGuided, openImport } from '../../../features/import/page/open.ts';
+import { contributions } from '../../registry/feature/index.ts';
 
 /** Opens the dialog that copies files to the terminal's home directory, and starts the copy. */
 export const copyToHome = (droppedFiles: readonly FileSource[]): void => setPage({ dialog: 'files', droppedFiles });
 
-/** Opens a folder or several files in the import dialog, or copies them if they're for the cluster that is open. */
-export const openFiles = (sources: readonly FileSource[]): void => (isGuided() ? copyToHome : openImport)(sources);
+/** In a lesson, a class, a presentation or an embedded page, files are meant for the cluster that is open. */
+export function isGuided(): boolean {
+  const { activity, isInClass, options } = store();
+  return hasLesson(activity.current) || pageState.getState().presenting || isInClass || options.embedded === true;
+}
+
+/** Passes files that can't be applied as they are to the feature that opens them. Without one, copies them. */
+export const openSources = (sources: readonly FileSource[]): void =>
+  (contributions('files').find((handlers) => handlers.openSources)?.openSources ?? copyToHome)(sources);
+
+/** Opens a folder or several files, or copies them if they're for the cluster that is open. */
+export const openFiles = (sources: readonly FileSource[]): void => (isGuided() ? copyToHome : openSources)(sources);
 
 /**
  * Takes anything that is dropped on the terminal or the copy dialog, and a folder anywhere but the Manifest panel.

@@ -2,6 +2,9 @@ import { sourceUrlOf } from '../../../protocol/fetch.ts';
 import { readScenarioText } from '../../../protocol/scenario-text.ts';
 import { MAX_FILE_BYTES, type SessionFile } from '../../../protocol/index.ts';
 import { store } from '../../state/index.ts';
+import { lazyModule } from '../../ui/lazy.tsx';
+
+const remoteFile = lazyModule(() => import('./remote-file.tsx'));
 
 /** With `dismissed`, the user has declined or has already seen an error. */
 type Problem = 'elsewhere' | 'missing' | 'broken' | 'dismissed';
@@ -28,7 +31,7 @@ export async function fetchLinkedFile(name: string, isAllowed = false): Promise<
 
 async function fetchRemoteFile(url: string | undefined, isAllowed: boolean): Promise<Response | Problem> {
   if (url === undefined) return 'elsewhere';
-  const { askAndFetch, fetchText } = await import('./remote-file.tsx');
+  const { askAndFetch, fetchText } = await remoteFile.load();
   const result = isAllowed ? await fetchText(url) : { text: await askAndFetch(url) };
   return 'text' in result && result.text !== undefined ? new Response(result.text) : 'dismissed';
 }

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { createRoot } from 'react-dom/client';
 import { FETCH_TIMEOUT_MS, MAX_FETCH_BYTES } from '../../../protocol/fetch.ts';
-import { loadTexts, useTexts } from '../../i18n/index.ts';
+import { useTexts } from '../../i18n/index.ts';
 import type { FetchResult } from '../../panels/fetch/fetch-text.ts';
 import { FetchDialog } from '../../panels/fetch/FetchDialog.tsx';
 import { Dialog } from '../../ui/Dialog.tsx';
@@ -44,7 +44,6 @@ type Problem = Exclude<Extract<FetchResult, { problem: string }>['problem'], 'de
  * seen an error. The dialog has its own root, because a link is opened before the page is rendered.
  */
 export async function askAndFetch(url: string): Promise<string | undefined> {
-  await loadTexts();
   const root = createRoot(document.createElement('div'));
   const text = await new Promise<string | undefined>((resolve) =>
     root.render(<RemoteFile url={url} onDone={resolve} />),

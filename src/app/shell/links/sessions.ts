@@ -1,40 +1,30 @@
-import { isDay, stormOf } from '../../../features/storm/logic/draw.ts';
-import type { SessionFile } from '../../../protocol/index.ts';
-import { findEntry } from '../../../features/lesson/page/course/catalog.ts';
-import { loadLesson } from '../../../features/lesson/page/course/load.ts';
-import { store } from '../../state/index.ts';
-import { dayOf } from '../../../features/storm/page/StormCard.tsx';
-import { readyStories } from '../../../features/story/page/ready.ts';
-import { sessionNamed as clusterNamed } from '../cluster-editor/named.ts';
-import { decoded, OWN_LESSON } from '../../state/session/link-request.ts';
-import { sessionAt } from './file.ts';
+import type { SessionFile, Topology } from '../../../protocol/index.ts';
+import type { LinkRoute } from '../../registry/feature/feature.ts';
+import { contributions } from '../../registry/feature/index.ts';
+import type { Asked } from '../../state/session/link-request.ts';
+import { lazyAction } from '../../ui/lazy.tsx';
 
-const named: Readonly<Record<string, (name: string) => SessionFile | undefined>> = {
-  start: (name) => clusterNamed(`#start=${name}`),
-  storm: (name) => {
-    const day = name === 'today' ? dayOf(new Date()) : name;
-    return isDay(day) ? stormOf(day) : undefined;
-  },
-  story: (name) => readyStories.find(({ id }) => id === name)?.session,
-};
+const clusterOf = lazyAction(() => import('./cluster.ts').then((module) => module.clusterOf), { skipsText: true });
+const showTime = lazyAction(() => import('./arrival.ts').then((module) => module.showTime), { skipsText: true });
+
+const routeOf = (link: Asked): LinkRoute | undefined => contributions('links').findLast(({ matches }) => matches(link));
 
 /**
- * Returns the session for `#start=ha`, `#lesson=pod-dies`, `#story=birth`, `#open=monday.json` or `#md=…`. If there
- * is none, shows a notice and returns undefined.
+ * Returns the session that a link names, such as `#start=ha` or `#lesson=pod-dies`. If there is none, shows a notice
+ * and returns undefined. Also returns undefined for a link that contains its session, which the store reads itself.
  */
 export async function sessionOf(opens: string): Promise<SessionFile | undefined> {
-  const [, what = '', written = ''] = /^#(\w+)=(.*)$/.exec(opens) ?? [];
-  const name = decoded(written);
-  if (what === 'step') return (await import('../../../features/slides/page/figure-link.ts')).figureIn(written);
-  if (OWN_LESSON.test(opens)) {
-    const { lessonAt, lessonInLink } = await import('../../../features/lesson/page/own-lesson-link.ts');
-    return what === 'md' ? lessonInLink(name) : lessonAt(name);
-  }
-  if (what === 'slides') return (await import('../../../features/slides/page/present-lesson.ts')).deckNamed(name);
-  if (what === 'homework' || what === 'handin')
-    return void import('../../../features/homework/page/link.ts').then(({ openHomeworkLink }) => openHomeworkLink(opens));
-  if (what === 'open') return sessionAt(name);
-  const session = what === 'lesson' ? findEntry(name) && (await loadLesson(name))?.session : named[what]?.(name);
-  if (!session) store().tell({ tone: 'error', key: `link-unknown.${what}`, params: { name } });
-  return session;
+  if (opens === '' || /^#[sz]=/.test(opens)) return undefined;
+  return (routeOf({ opens })?.sessionOf ?? clusterOf)(opens);
+}
+
+export async function admitsSession(session: SessionFile): Promise<boolean> {
+  for (const admits of contributions('admitsSession')) if (!(await admits(session))) return false;
+  return true;
+}
+
+/** Handles the rest of a link once its session has loaded. `before` is the cluster that was open until then. */
+export async function arrive(link: Asked, before: Topology | null): Promise<void> {
+  const hasChosenTime = await routeOf(link)?.arrive?.(link, before);
+  if (link.at !== undefined && !(hasChosenTime && typeof link.at === 'number')) await showTime(link, before);
 }

@@ -1,13 +1,16 @@
 import { render, screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
-import { expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import { openStore } from '../../../../tests/harness/component.ts';
 import { loadTexts } from '../../i18n/index.ts';
 import { store } from '../../state/index.ts';
 import type { PageActions } from './choice.ts';
 import { Palette } from './Palette.tsx';
+import { contributedCode } from '../../registry/feature/index.ts';
 
 const actions = { panels: [] } as unknown as PageActions;
+
+beforeAll(() => contributedCode('palette').load());
 
 test('an empty result says what to try, and Enter starts the lesson that an English term finds in Korean', async () => {
   await openStore({ language: 'ko' });

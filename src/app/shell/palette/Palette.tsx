@@ -9,7 +9,7 @@ import { actionChoices } from './actions.ts';
 import type { Choice, PageActions } from './choice.ts';
 import { takeLetters } from './early-letters.ts';
 import { createFinder } from './find.ts';
-import { learningChoices, lectureChoice, ownLessonChoices, withTranslations } from './learning-choices.ts';
+import { learningChoices, withFeatureChoices, withTranslations } from './learning-choices.ts';
 import { buildChoices, faultChoices, selectedChoices, thingChoices } from './object-choices.ts';
 import './palette.css';
 
@@ -122,9 +122,7 @@ function useSections(actions: PageActions, query: string, onTerm: (word: string)
   const all = useMemo(() => {
     const choicesIn = (wanted: Language): Choice[] => [
       ...learningChoices(wanted, onTerm),
-      ...actionChoices(translate('palette', wanted), actions),
-      ...ownLessonChoices(wanted),
-      lectureChoice(wanted),
+      ...withFeatureChoices(actionChoices(translate('palette', wanted), actions), wanted),
       ...buildChoices(translate('palette', wanted), translate('rail', wanted)),
     ];
     const selected = selectedChoices(translate('stage', language));

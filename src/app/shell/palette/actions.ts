@@ -1,17 +1,15 @@
 import type { ClockCommand } from '../../../protocol/index.ts';
 import type { useTexts } from '../../i18n/index.ts';
 import { setPage, store, type Settings, canComparePlatforms } from '../../state/index.ts';
-import type { Choice, PageActions } from './choice.ts';
+import { action, type Choice, type PageActions } from './choice.ts';
 
 type Translate = ReturnType<typeof useTexts<'palette'>>['t'];
 
 const SPEEDS = [0.1, 1, 10, 100, 1_000] as const;
-const FOR_TEACHER = /^action (present|notes|slides)$/;
 
 /** Returns the page actions that need no target. */
 export function actionChoices(t: Translate, actions: PageActions): Choice[] {
-  if (!store().playback.getState().isLocked) return [...timeChoices(t), ...pageChoices(t, actions)];
-  return pageChoices(t, actions).filter(({ id }) => !FOR_TEACHER.test(id));
+  return [...(store().playback.getState().isLocked ? [] : timeChoices(t)), ...pageChoices(t, actions)];
 }
 
 function timeChoices(t: Translate): Choice[] {
@@ -37,17 +35,6 @@ function timeChoices(t: Translate): Choice[] {
   ];
 }
 
-const ownAppChoices = (t: Translate): Choice[] => [
-  action('import', t('actions.importApp'), () => setPage({ dialog: 'import' }), [
-    'import',
-    'helm',
-    'kustomize',
-    'dump',
-    'own yaml',
-  ]),
-  action('drill', t('actions.drill'), () => setPage({ dialog: 'drill' }), ['drill', 'outage', 'resilience']),
-];
-
 function pageChoices(t: Translate, actions: PageActions): Choice[] {
   const change = (changes: Partial<Settings>) => () => store().settings.getState().change(changes);
   const { inspectorOpen, language } = store().settings.getState();
@@ -67,25 +54,12 @@ function pageChoices(t: Translate, actions: PageActions): Choice[] {
     action('explore', t('actions.explore'), () => actions.explore(true), ['graph', 'objects', 'explore']),
     action('stage', t('actions.stage'), () => actions.explore(false), ['stage']),
     {
-      ...action('present', t('actions.present'), actions.present, ['presenter', 'full screen', 'present']),
-      shortcut: 'F',
-    },
-    {
       ...action('text', t('actions.text'), actions.text, ['text', 'screen reader', 'list', 'accessibility']),
       shortcut: 'T',
     },
     ...(canComparePlatforms(store())
       ? [action('ways', t('actions.ways'), actions.ways, ['compare', 'compose', 'docker', 'ansible', 'script', 'why'])]
       : []),
-    action('notes', t('actions.notes'), actions.notes, ['notes', 'presenter', 'second window']),
-    action('slides', t('actions.slides'), () => actions.rail('slides'), [
-      'slides',
-      'talk',
-      'bookmarks',
-      'teach',
-      'deck',
-    ]),
-    action('tour', t('actions.tour'), actions.tour, ['tour', 'help', 'learn']),
     action('cluster', t('actions.cluster'), actions.cluster, [
       'cluster',
       'topology',
@@ -95,9 +69,7 @@ function pageChoices(t: Translate, actions: PageActions): Choice[] {
       'new',
     ]),
     action('sessions', t('actions.sessions'), actions.sessions, ['sessions', 'saved', 'open', 'file']),
-    ...ownAppChoices(t),
     action('files', t('actions.files'), () => setPage({ dialog: 'files' }), ['upload', 'folder', 'directory', 'home']),
-    action('share', t('actions.share'), actions.share, ['share', 'link']),
     {
       ...action('language', t('actions.language'), change({ language: language === 'ko' ? 'en' : 'ko' }), [
         'language',
@@ -113,11 +85,3 @@ function pageChoices(t: Translate, actions: PageActions): Choice[] {
     { ...action('keys', t('actions.keys'), actions.keyMap, ['keyboard', 'shortcuts', 'help']), shortcut: '?' },
   ];
 }
-
-const action = (id: string, label: string, run: () => void, words: readonly string[]): Choice => ({
-  id: `action ${id}`,
-  group: 'action',
-  label,
-  words,
-  run,
-});

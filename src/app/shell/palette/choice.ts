@@ -27,19 +27,23 @@ export interface Choice {
 export interface PageActions {
   readonly palette: () => void;
   readonly keyMap: () => void;
-  readonly share: () => void;
   readonly explore: (exploring: boolean) => void;
   /** Toggles between the text view and the stage. */
   readonly text: () => void;
   /** Opens the comparison with Docker Compose and a deployment script. */
   readonly ways: () => void;
-  readonly present: () => void;
-  /** Opens the presenter window. */
-  readonly notes: () => void;
-  readonly rail: (tab: 'learn' | 'build' | 'break' | 'slides') => void;
-  readonly tour: () => void;
+  readonly rail: (tab: 'build' | 'break') => void;
   /** Opens the cluster editor. */
   readonly cluster: () => void;
   readonly sessions: () => void;
   readonly panels: readonly { readonly id: string; readonly title: string; readonly open: () => void }[];
 }
+
+/** An entry in the palette's list of actions. */
+export const action = (id: string, label: string, run: () => void, words: readonly string[]): Choice => ({
+  id: `action ${id}`,
+  group: 'action',
+  label,
+  words,
+  run,
+});

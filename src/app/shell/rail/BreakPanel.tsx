@@ -11,19 +11,16 @@ import {
   type FaultAction,
   type FaultTool,
 } from '../../registry/faults/index.ts';
-import { setPage, store, useLocked } from '../../state/index.ts';
+import { store, useLocked } from '../../state/index.ts';
 import { Button, Icon } from '../../ui/index.ts';
-import { lazy } from '../../ui/lazy.tsx';
 import { DragPreview } from './DragPreview.tsx';
 import type { RailPanelProps } from './Rail.tsx';
 import { targetsAt, useDragOnto, type Judgement } from './useDragOnto.ts';
-
-const PrivateFaults = lazy(() =>
-  import('../../../features/classroom/page/PrivateFaults.tsx').then((module) => module.PrivateFaults),
-);
+import { Slot } from '../../registry/feature/Slot.tsx';
 
 /** Lists faults. The user drags one onto a target, or selects it and then picks a target with the keyboard. */
-export const BreakPanel = (props: RailPanelProps) => (useLocked() ? <PrivateFaults /> : <Faults {...props} />);
+export const BreakPanel = (props: RailPanelProps) =>
+  useLocked() ? <Slot name="lockedBreakPanel" /> : <Faults {...props} />;
 
 function Faults({ sheet }: RailPanelProps) {
   const { t } = useTexts('rail');
@@ -68,7 +65,7 @@ function Faults({ sheet }: RailPanelProps) {
     );
   return (
     <>
-      <DrillButton />
+      <Slot name="breakPanel" />
       <p className="rail__hint">{sheet ? t('breakHintSheet') : t('breakHint')}</p>
       <ul className="rail__items" ref={list}>
         {faultTools().map((breakage) => (
@@ -93,19 +90,6 @@ function Faults({ sheet }: RailPanelProps) {
       </ul>
       {draggedItem && <DragPreview {...draggedItem} />}
     </>
-  );
-}
-
-function DrillButton() {
-  const { t } = useTexts('rail');
-  return (
-    <p className="rail__hint rail__drill">
-      <Button aria-description={t('drill.effect')} onClick={() => setPage({ dialog: 'drill' })}>
-        <Icon name="list" />
-        {t('drill.run')}
-      </Button>
-      <span data-text={t('drill.effect')} />
-    </p>
   );
 }
 

@@ -1,20 +1,19 @@
 import { useState } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
-import { store, useLocked, voidsStorm } from '../../state/index.ts';
+import { store, voidsStorm } from '../../state/index.ts';
 import { copyText, Icon, IconButton } from '../../ui/index.ts';
 import { DragPreview } from './DragPreview.tsx';
 import { iconOf, runBuildAction, buildAction, offeredBuildActions, type BuildActionId } from './build-actions.ts';
 import type { RailPanelProps } from './Rail.tsx';
 import { targetsAt, useDragOnto, type Judgement } from './useDragOnto.ts';
+import { Slot } from '../../registry/feature/Slot.tsx';
 
 /** Lists what can be added to the cluster, by dragging onto the stage or by clicking. */
 export function BuildPanel({ sheet }: RailPanelProps) {
   const { t } = useTexts('rail');
   const { draggedItem, grab, wasDragged } = useDragOnto();
   const inStorm = useStore(store().playback, voidsStorm('traffic'));
-  const isLocked = useLocked();
-  const { t: tClass } = useTexts('classroom');
   const nothing = (id: BuildActionId): void =>
     store().tell({ tone: 'info', key: id === 'service' ? 'nothing-to-expose' : 'nothing-to-ask', params: {} });
   const put = (id: BuildActionId, at?: Element): void => {
@@ -34,7 +33,7 @@ export function BuildPanel({ sheet }: RailPanelProps) {
   return (
     <>
       <p className="rail__hint">{sheet ? t('buildHintSheet') : t('buildHint')}</p>
-      {isLocked && <p className="rail__hint">{tClass('build')}</p>}
+      <Slot name="buildPanel" />
       <ul className="rail__items">
         {offeredBuildActions(inStorm).map((id) => (
           <li key={id} className="rail__row">

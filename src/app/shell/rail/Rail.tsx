@@ -5,15 +5,17 @@ import { useTexts } from '../../i18n/index.ts';
 import { pageState, setPage, store, type Settings } from '../../state/index.ts';
 import { Icon, IconButton } from '../../ui/index.ts';
 import { lazy } from '../../ui/lazy.tsx';
-import { showLesson } from '../../../features/lesson/page/activity.ts';
+import { contributions } from '../../registry/feature/index.ts';
+import { slotCode } from '../../registry/feature/Slot.tsx';
 import './rail.css';
 
-const LearnPanel = lazy(() => import('./LearnPanel.tsx').then((module) => module.LearnPanel));
+const LearnPanel = lazy(() => import('./LearnPanel.tsx').then((module) => module.LearnPanel), {
+  needs: [slotCode('learnPanel')],
+});
 const BuildPanel = lazy(() => import('./BuildPanel.tsx').then((module) => module.BuildPanel));
-const BreakPanel = lazy(() => import('./BreakPanel.tsx').then((module) => module.BreakPanel));
-const SlidesPanel = lazy(() =>
-  import('../../../features/slides/page/SlidesPanel.tsx').then((module) => module.SlidesPanel),
-);
+const BreakPanel = lazy(() => import('./BreakPanel.tsx').then((module) => module.BreakPanel), {
+  needs: [slotCode('breakPanel')],
+});
 
 const TABS = ['learn', 'build', 'break', 'explore'] as const;
 const PANEL_ID = 'rail-panel';
@@ -36,9 +38,10 @@ export function Rail({ isShown, onOpen }: RailProps) {
   const { t } = useTexts('rail');
   const railTab = useStore(store().settings, (settings) => settings.railTab);
   const isExploring = useStore(pageState, ({ mode }) => mode === 'explore');
-  const hasSlides = useStore(store().playback, (state) => state.ownBookmarks.length > 0) || railTab === 'slides';
+  const added = contributions('railTab').filter((tab) => tab.useIsListed() || tab.id === railTab);
+  const tabs = [...TABS.map((id) => ({ id, label: () => t(`tabs.${id}`) })), ...added];
   const current = isExploring ? 'explore' : isShown ? railTab : '';
-  const select = (event: SyntheticEvent, id: (typeof TABS)[number] | 'slides'): void => {
+  const select = (event: SyntheticEvent, id: 'explore' | Settings['railTab']): void => {
     event.preventDefault();
     if (id !== 'explore' && id !== current) {
       onOpen(id);
@@ -55,7 +58,7 @@ export function Rail({ isShown, onOpen }: RailProps) {
     <Tabs.Root asChild activationMode="manual" value={current}>
       <nav className="rail" aria-label={t('rail')}>
         <Tabs.List className="tabs__list" aria-label={t('rail')}>
-          {[...TABS, ...(hasSlides ? (['slides'] as const) : [])].map((id) => (
+          {tabs.map(({ id, label }) => (
             <Tabs.Trigger
               key={id}
               value={id}
@@ -65,7 +68,7 @@ export function Rail({ isShown, onOpen }: RailProps) {
               aria-description={id === 'explore' ? t('exploreHint') : undefined}
               onClick={(event) => select(event, id)}
             >
-              {t(`tabs.${id}`)}
+              {label()}
             </Tabs.Trigger>
           ))}
         </Tabs.List>
@@ -79,6 +82,8 @@ export function RailPanel({ isSheet }: { readonly isSheet: boolean }) {
   const { t } = useTexts('rail');
   const tab = useStore(store().settings, (settings) => settings.railTab);
   if (tab === '') return null;
+  const added = contributions('railTab').find(({ id }) => id === tab);
+  const name = tab === 'build' || tab === 'break' ? t(`tabs.${tab}`) : added?.label();
   const sheet = isSheet ? { close: closeRail } : undefined;
   const close = (): void => {
     closeRail();
@@ -87,16 +92,14 @@ export function RailPanel({ isSheet }: { readonly isSheet: boolean }) {
   return (
     <div key={tab} id={PANEL_ID} className="rail__panel" role="tabpanel" aria-labelledby={`rail-${tab}`} tabIndex={-1}>
       {tab !== 'learn' && (
-        <IconButton label={t('close', { tab: t(`tabs.${tab}`) })} className="rail__close" onClick={close}>
+        <IconButton label={t('close', { tab: name ?? '' })} className="rail__close" onClick={close}>
           <Icon name="close" />
         </IconButton>
       )}
-      {tab === 'learn' && (
-        <LearnPanel onLesson={(lesson) => (closeRail(), showLesson(lesson))} sheet={{ close: closeRail }} />
-      )}
+      {tab === 'learn' && <LearnPanel onDone={closeRail} />}
       {tab === 'build' && <BuildPanel sheet={sheet} />}
       {tab === 'break' && <BreakPanel sheet={sheet} />}
-      {tab === 'slides' && <SlidesPanel onPresent={() => setPage({ presenting: true })} />}
+      {added && <added.View />}
     </div>
   );
 }

@@ -4,20 +4,19 @@ import { useTexts } from '../../i18n/index.ts';
 import { fileText } from '../../panels/manifest/file-text.ts';
 import { pageState } from '../../state/index.ts';
 import { Button } from '../../ui/Button.tsx';
-import { openImport } from '../../../features/import/page/open.ts';
-import { useOpenFile } from '../useOpenFile.ts';
+import { openSources } from '../files/drop-target.ts';
+import { openFile } from '../files/open-file.ts';
 
 /** Imports a session, scenario or manifest file from a file picker or a drop, and shows any errors. */
 export function ImportFile({ onOpened }: { readonly onOpened: () => void }) {
   const { t } = useTexts('sessions');
   const { t: tPanels } = useTexts('panels');
-  const openFile = useOpenFile();
   const input = useRef<HTMLInputElement>(null);
   const [over, setOver] = useState(false);
   const [problem, setProblem] = useState<string>();
   const open = async (file: File | undefined): Promise<void> => {
     if (!file) return;
-    if (/\.gz$/i.test(file.name)) return openImport([file]);
+    if (/\.gz$/i.test(file.name)) return openSources([file]);
     if (file.size > MAX_FILE_BYTES) return setProblem(t('large', { file: file.name, limit: '48 MiB' }));
     const read = await fileText(file);
     if ('line' in read) return setProblem(tPanels('manifest.otherEncoding', { file: file.name, line: read.line }));

@@ -1,12 +1,11 @@
 import { useEffect, useState } from 'react';
 import { givenBefore, type SessionFile } from '../../../protocol/index.ts';
 import { parseSessionFile } from '../../../protocol/session-file.ts';
-import { catalog } from '../../../features/lesson/page/course/catalog.ts';
 import { useLanguage, useTexts } from '../../i18n/index.ts';
 import type { SavedSession } from '../../state/session/index.ts';
 import { store, wordsOf } from '../../state/index.ts';
-import { readyStories } from '../../../features/story/page/ready.ts';
 import { useClusterName } from '../cluster-editor/cluster-name.ts';
+import { contributions } from '../../registry/feature/index.ts';
 
 /** What tells a saved session apart from others on the same kind of cluster. */
 export interface Summary {
@@ -21,19 +20,18 @@ export interface Summary {
 /** Summarizes a session. Until it has been read, or if it is damaged, the summary has only what the list knows. */
 export function useSummary(entry: SavedSession): Summary {
   const { t } = useTexts('sessions');
-  const { t: tStories } = useTexts('stories');
   const language = useLanguage();
   const clusterName = useClusterName()(entry.name);
   const session = useSavedSession(entry.id);
-  const lesson = catalog.find(({ seed }) => seed === session?.seed);
-  const story = readyStories.find((one) => one.session.seed === session?.seed);
-  const guidedTitle = lesson
-    ? t('lesson', { title: lesson.title[language] })
-    : story && t('story', { title: tStories(`titles.${story.id}`) });
-  const name = entry.named ? entry.name : (guidedTitle ?? clusterName);
+  const described =
+    session &&
+    contributions('describeSession')
+      .map((module) => module.current()?.(session, language))
+      .find(Boolean);
+  const name = entry.named ? entry.name : (described?.title ?? clusterName);
   const title = entry.origin?.kind === 'backup' ? t('backup', { name }) : name;
   if (!session) return { title, commands: entry.commands, slides: [] };
-  const prepared = entry.origin?.kind === 'lesson' ? entry.origin.commands : story?.session.commands.length;
+  const prepared = entry.origin?.kind === 'lesson' ? entry.origin.commands : described?.preparedCommands;
   const commands = session.commands.slice(prepared ?? givenBefore(session));
   const last = commands.at(-1);
   return {

@@ -97,9 +97,7 @@ function Bookmarks({ onClose }: { readonly onClose: () => void }) {
   const hiddenAfterUs = useHiddenAfter();
   const all = useStore(store().playback, (state) => state.bookmarks).filter(({ atUs }) => atUs <= hiddenAfterUs);
   const { at, shown } = useStore(store().deck.state);
-  const { t: tSlides } = useTexts('slides');
-  const titleOf = (name: string, index: number) =>
-    shown && index > at ? tSlides('numbered', { at: index + 1 }) : name;
+  const titleOf = (name: string, index: number) => (shown && index > at ? t('slideNumber', { at: index + 1 }) : name);
   const textOf = useBookmarkText();
   const go = (us: number): void => (store().seek(us), onClose());
   if (own.length + all.length === 0) return <p className="moments__empty">{t('noBookmarks')}</p>;

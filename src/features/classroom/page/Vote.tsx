@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { LETTERS } from './poll/question-link.ts';
-import { sendAnswer } from './poll/poll.ts';
+import { sendAnswer } from './poll/answer.ts';
 import { keep, kept } from '../../../app/state/index.ts';
 import { askServer } from './server-request.ts';
 import { Button } from '../../../app/ui/index.ts';

@@ -1,11 +1,11 @@
 import type { DeckPosition } from '../../../protocol/index.ts';
 import type { SlideQuestion } from '../../../protocol/slide-audience.ts';
-import { showCounts } from './poll/poll.ts';
 import { pageState, type Store } from '../../../app/state/index.ts';
 import { markLent, textOf } from './served-deck.ts';
 import type { ServerFeed } from '../../../app/state/server-feed.ts';
 import type { ServerRequest } from './server-request.ts';
 import { pollIdOf, pollsOf } from './polls.ts';
+import { showCounts } from '../../slides/page/votes.ts';
 
 const COUNT_MS = 1_000;
 const NOWHERE: DeckPosition = { at: -1, open: true };

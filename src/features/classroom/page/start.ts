@@ -1,4 +1,3 @@
-import { loadBundle } from '../../../app/i18n/index.ts';
 import { setPage, type Store } from '../../../app/state/index.ts';
 import { keepServedWork } from './served-work.ts';
 import type { ServerFeed } from '../../../app/state/server-feed.ts';
@@ -6,18 +5,24 @@ import { askServer } from './server-request.ts';
 import { followSlides } from './follow.ts';
 import { applyRole, reportProgress, stayPresent } from './membership.ts';
 import { publishSlides } from './publish.ts';
+import { serverTag } from '../../../app/ui/server-tags.ts';
+import { classroomTexts } from '../text/index.ts';
 
-/** Starts everything that only a page from `kubeglass serve` does. */
+const started = new WeakSet<Store>();
+
+/** Starts everything that only a page from `kubeglass serve` does. A second call does nothing. */
 export async function startServed(store: Store, feed: ServerFeed): Promise<void> {
+  if (started.has(store)) return;
+  started.add(store);
   keepServedWork(store, feed, askServer);
   publishSlides(store, feed, askServer);
   applyRole(store, feed);
-  const hasClass = document.querySelector('meta[name="kubeglass-class"]') !== null;
+  const hasClass = serverTag('class') !== undefined;
   if (hasClass) {
     stayPresent(store, feed);
     reportProgress(store, feed, askServer);
   }
-  await loadBundle('classroom');
+  await classroomTexts.load();
   setPage({ hasClass });
   followSlides(store, feed);
 }

@@ -7,7 +7,6 @@ import { connectConcurrently, type TabOptions } from '../../../../tests/harness/
 import type { DrillPlan, DrillReply, DrillRequest, FailureOutcome, Finding } from '../logic/types.ts';
 import { shop, type SimulationCommand } from '../../../protocol/index.ts';
 import { findEntry } from '../../lesson/page/course/catalog.ts';
-import { loadBundle } from '../../../app/i18n/index.ts';
 import { pageState, setPage, useCurrentActivity, type Store } from '../../../app/state/index.ts';
 import { DrillDialog } from './DrillDialog.tsx';
 import { FailureBar } from './FailureBar.tsx';
@@ -15,6 +14,7 @@ import { LESSONS } from './merged-findings.ts';
 import { openDrill } from './open.ts';
 import { drill } from './page-drill.ts';
 import { showsFailure } from './visit.ts';
+import { drillTexts } from '../text/index.ts';
 
 const SHOP = 'default/shop';
 const scale: SimulationCommand = { type: 'kubectl', line: 'scale deployment shop --replicas=4' };
@@ -46,7 +46,7 @@ async function setUp(options: TabOptions = {}) {
   const workers: ManualWorker<DrillRequest, DrillReply>[] = [];
   const openWorker = () => workers[workers.push(new ManualWorker()) - 1] as unknown as Worker;
   const tab = await openStore({ first: shop, connect: connectConcurrently, openWorker, ...options });
-  await loadBundle('drill');
+  await drillTexts.load();
   onTestFinished(() => (drill.clear(), setPage({ dialog: null })));
   render(<Page />);
   await act(async () => openDrill());

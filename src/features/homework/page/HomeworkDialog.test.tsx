@@ -2,12 +2,12 @@ import { act, fireEvent, render, screen, waitFor } from '@testing-library/react'
 import { expect, test } from 'vitest';
 import { openStore } from '../../../../tests/harness/component.ts';
 import { webLesson } from '../../../../tests/harness/lessons.ts';
-import { loadBundle } from '../../../app/i18n/index.ts';
 import { pageState } from '../../../app/state/index.ts';
 import { lessonLink } from '../../lesson/page/editor/link.ts';
 import { HomeworkDialog } from './HomeworkDialog.tsx';
 import { openHomeworkLink } from './link.ts';
 import { original } from './original.ts';
+import { homeworkTexts } from '../text/index.ts';
 
 const source = webLesson(['A'], ['B']);
 
@@ -21,7 +21,7 @@ const alerts = (text: string): Promise<unknown> =>
 
 test("only a valid lesson that the teacher chose becomes the original, and a student's doesn't", async () => {
   const { store } = await openStore();
-  await loadBundle('homework');
+  await homeworkTexts.load();
   render(<HomeworkDialog />);
   drop({ 'web.md': source.replace('startAtMs', 'startAt') });
   await alerts('web.md has a mistake on line 6.');

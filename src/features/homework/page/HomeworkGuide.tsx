@@ -4,7 +4,7 @@ import { findHomework } from './kept-homework.ts';
 import { activePlayer } from '../../lesson/page/active-player.ts';
 import type { Player } from '../../lesson/page/player.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
-import { store } from '../../../app/state/index.ts';
+import { store, useCurrentActivity } from '../../../app/state/index.ts';
 import { Button, Glyph } from '../../../app/ui/index.ts';
 import { lazy } from '../../../app/ui/lazy.tsx';
 import { openHomework } from './open.ts';
@@ -15,7 +15,9 @@ import './bar.css';
 const HandInReplay = lazy(() => import('./HandInReplay.tsx').then((module) => module.HandInReplay));
 
 /** What homework adds to the guide: the student's bar above the lesson, or the teacher's replay of a hand-in. */
-export function HomeworkGuide({ isReplay, hidden }: { readonly isReplay: boolean; readonly hidden: boolean }) {
+export function HomeworkGuide() {
+  const isReplay = useCurrentActivity().kind === 'hand-in';
+  const hidden = useStore(store().storyPlayer.state, ({ story }) => story !== null);
   const { player } = useStore(activePlayer);
   if (isReplay) return <HandInReplay hidden={hidden} />;
   return player ? <Bar key={player.lesson.key} player={player} /> : null;

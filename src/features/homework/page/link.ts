@@ -1,12 +1,12 @@
-import { loadBundle, loadTexts, translate } from '../../../app/i18n/index.ts';
+import { translate } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
 import { filesInLink } from '../../lesson/page/editor/link.ts';
-import { gradeText, openHomework } from './open.ts';
+import { openHomework } from './open.ts';
 import { readOriginal } from './original.ts';
+import { gradeText } from './teacher.ts';
 
 /** Opens `#homework=…`, which asks the student for their name, or `#handin=…`, which is added to the teacher's table. */
-export async function openHomeworkLink(hash: string): Promise<void> {
-  await Promise.all([loadTexts(), loadBundle('homework')]);
+export function openHomeworkLink(hash: string): void {
   if (hash.startsWith('#handin=')) return gradeText(translate('homework')('grade.link'), hash);
   const files = filesInLink(hash.slice('#homework='.length));
   const read = files && readOriginal(files);

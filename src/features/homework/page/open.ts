@@ -26,15 +26,3 @@ export function openHomework(view: HomeworkView): void {
 /** Opens the teacher's dialog at the tab that it showed last. */
 export const openTeacherDialog = (): void =>
   openHomework({ view: homeworkView.getState().view === 'grade' ? 'grade' : 'handOut' });
-
-/** Opens the teacher's dialog with this lesson, which must be valid. */
-export async function handOut(files: LessonFiles): Promise<void> {
-  (await import('./original.ts')).chooseOriginal(files);
-  openHomework({ view: 'handOut' });
-}
-
-/** Adds the hand-ins in a text to the teacher's table, and shows it. `source` says where the text is from. */
-export async function gradeText(source: string, text: string): Promise<void> {
-  (await import('./page-grader.ts')).grader.add(source, text);
-  openHomework({ view: 'grade' });
-}

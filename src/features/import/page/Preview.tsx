@@ -5,7 +5,6 @@ import { translate, useTexts } from '../../../app/i18n/index.ts';
 import { setPage, store } from '../../../app/state/index.ts';
 import { type FileSource, isFolder } from '../../../app/ui/dropped-files.ts';
 import { Button } from '../../../app/ui/index.ts';
-import { openDrill } from '../../drill/page/open.ts';
 import { whenLoaded } from '../../../app/state/waiting.ts';
 import { copyToHome } from '../../../app/shell/files/drop-target.ts';
 import { applyFile } from './apply.ts';
@@ -18,8 +17,18 @@ import { Refusal } from './Refusal.tsx';
 import { Summary } from './Summary.tsx';
 import { runTrial, type TrialRunner, trialRunner } from './trial-runner.ts';
 import { type Trial, useTrial } from './useTrial.ts';
+import { contributions } from '../../../app/registry/feature/index.ts';
 
-type Goal = 'open' | 'drill';
+declare module '../../../app/registry/feature/feature.ts' {
+  interface Feature {
+    /** A second button that imports. `run` is called as soon as the imported cluster starts loading. */
+    readonly afterImport?: { readonly label: () => string; readonly run: () => void };
+  }
+}
+
+/** What to do after the import. */
+type Goal = { readonly run?: () => void };
+const ONLY_OPEN: Goal = {};
 
 /** So that opening the dialog again for the same files shows the same summary. */
 const lastChoices = new WeakMap<readonly FileSource[], Choices>();
@@ -28,7 +37,7 @@ function openResult({ session }: Pick<ImportResult, 'session'>, goal: Goal): voi
   store().start(session);
   store().activity.endLesson();
   setPage({ dialog: null, mode: 'stage' });
-  if (goal === 'drill') openDrill();
+  goal.run?.();
 }
 
 /** Someone who didn't wait for the trial hasn't seen what it found. */
@@ -100,12 +109,14 @@ export function Preview({ runner, sources, onClose }: PreviewProps) {
         {failure?.code === 'crashed' && <Button onClick={() => change({})}>{t('tryAgain')}</Button>}
         {(summary || !failure) && (
           <>
-            <Button ref={primary} look="primary" disabled={isBlocked} onClick={confirm('open')}>
+            <Button ref={primary} look="primary" disabled={isBlocked} onClick={confirm(ONLY_OPEN)}>
               {t('import')}
             </Button>
-            <Button disabled={isBlocked} onClick={confirm('drill')}>
-              {t('importAndDrill')}
-            </Button>
+            {contributions('afterImport').map((next) => (
+              <Button key={next.label()} disabled={isBlocked} onClick={confirm(next)}>
+                {next.label()}
+              </Button>
+            ))}
           </>
         )}
         <Button onClick={onClose}>{t('cancel')}</Button>

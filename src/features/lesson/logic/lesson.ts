@@ -1,18 +1,10 @@
 import type { SessionFile } from '../../../protocol/index.ts';
 import type { Action, Condition, FrontMatter, StepBlock } from './schema.ts';
+import type { Inline, Span } from '../../../protocol/rich-text.ts';
 
 export type LessonLanguage = 'en' | 'ko';
 
-/** A run of text with one style. */
-export interface Span {
-  readonly text: string;
-  readonly code?: boolean;
-  readonly bold?: boolean;
-  readonly italic?: boolean;
-  /** An absolute `https:`, `http:` or `mailto:` URL, or `#lesson=ID`. */
-  readonly href?: string;
-}
-export type Inline = readonly Span[];
+export type { Inline, Span };
 
 export interface CodeBlock {
   readonly kind: 'code';

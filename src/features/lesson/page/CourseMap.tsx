@@ -7,20 +7,23 @@ import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
 import { whenNear } from '../../../app/ui/index.ts';
 import { CourseLinks } from './CourseLinks.tsx';
 import { progress, type Finish } from './progress.ts';
+import { showLesson } from './activity.ts';
+import { OpenLesson } from './view.ts';
 import './course-map.css';
 
 const chapters = [...new Set(course.map(({ chapter }) => chapter))];
 const challenges = catalog.filter(({ chapter }) => chapter === 'challenges');
 
 /** The list of lessons and challenges, with the user's progress. They can be taken in any order. */
-export function CourseMap({ onLesson }: { readonly onLesson: (id: string) => void }) {
+export function CourseMap({ onDone }: { readonly onDone: () => void }) {
+  const onLesson = (lesson: string): void => (onDone(), showLesson(lesson));
   const { t } = useTexts('lesson');
   const { finished } = useStore(progress());
   // Prepare the lesson that the user is most likely to open.
   useEffect(() => {
     const next = course.find(({ id }) => !progress().getState().finished[id]);
     if (next) prefetchLesson(next.id);
-    void import('./Lesson.tsx');
+    OpenLesson.prefetch();
   }, []);
   return (
     <section id="learn-lessons" tabIndex={-1} className="course" aria-label={t('course.label')}>

@@ -8,7 +8,7 @@ import { entryAfter, findEntry } from './course/catalog.ts';
 import { loadedLesson, loadLesson, prefetchLesson, textIn, type LoadedLesson } from './course/load.ts';
 import { progressKeyOf } from './course/own-lessons.ts';
 import { translate, useLanguage, useTexts, type Language } from '../../../app/i18n/index.ts';
-import { store } from '../../../app/state/index.ts';
+import { store, useCurrentActivity } from '../../../app/state/index.ts';
 import { DocumentView } from '../../../app/guide/document/DocumentView.tsx';
 import { compact, paragraphs, type Action, type Block, type GuideDocument } from '../../../app/guide/document/model.ts';
 import { useScene } from '../../story/page/useScene.ts';
@@ -20,6 +20,11 @@ import { saveProgress } from './progress.ts';
 import { sceneOf } from './scene.ts';
 import { usePublishedStep } from './usePublishedStep.ts';
 import { leaveActivity, stayInCluster } from '../../../app/state/activity-switch.ts';
+import { contributions } from '../../../app/registry/feature/index.ts';
+import type { GuideSourceProps } from '../../../app/registry/feature/feature.ts';
+import { enterLesson } from './activity.ts';
+import { openRail } from '../../../app/shell/column/panes.ts';
+import type { Assignment } from './contributions.ts';
 
 export interface LessonProps {
   /** The ID of a built-in lesson, or the key of an own one. */
@@ -28,6 +33,16 @@ export interface LessonProps {
   readonly hidden: boolean;
   readonly onLesson: (id: string | null) => void;
   readonly onLearn: () => void;
+}
+
+const showLessons = (): void => openRail('learn');
+
+/** The guide's source while a lesson is open. */
+export function OpenLesson({ hidden }: GuideSourceProps) {
+  const { kind, lesson: id } = useCurrentActivity();
+  // Any other activity with a lesson, such as the replay of a hand-in, has a view of its own.
+  if (kind !== 'lesson' && kind !== 'homework') return null;
+  return <Lesson key={id} id={id} hidden={hidden} onLesson={enterLesson} onLearn={showLessons} />;
 }
 
 /** Loads a lesson and plays it in the guide. */
@@ -48,7 +63,7 @@ export function Lesson(props: LessonProps) {
   }, [id]);
   useEffect(() => {
     if (!lesson || !isDeck(lesson)) return;
-    const present = import('../../slides/page/present-lesson.ts').then(({ presentLesson }) => presentLesson(lesson));
+    const present = Promise.resolve(contributions('presentLesson')[0]?.(lesson.key));
     void present.catch(() => false).then((isOpen) => isOpen || setHasFailed(true));
   }, [lesson]);
   if (lesson && !isDeck(lesson)) return <PlayedLesson {...props} lesson={lesson} />;
@@ -156,7 +171,7 @@ function endingOf(player: Player, text: GuideDocument['step'], { onLesson, onLea
   const t = translate('lesson', language);
   const next = entryAfter(player.lesson.key);
   const { right, of } = scoreOf(player);
-  if (player.lesson.student !== undefined) return homeworkEnding(text, language);
+  if (player.lesson.assignment) return assignmentEnding(player.lesson.assignment, text, language);
   return {
     step: {
       ...text,
@@ -171,10 +186,10 @@ function endingOf(player: Player, text: GuideDocument['step'], { onLesson, onLea
   } satisfies Partial<GuideDocument>;
 }
 
-function homeworkEnding(text: GuideDocument['step'], language: Language) {
-  const t = translate('homework', language);
+function assignmentEnding(assignment: Assignment, text: GuideDocument['step'], language: Language) {
+  const ending = assignment.ending(language);
   return {
-    step: { ...text, blocks: [...text.blocks, ...paragraphs(t('handIn.atEnd'))] },
-    next: { label: t('handIn.title'), run: () => activePlayer.getState().handIn?.() },
+    step: { ...text, blocks: [...text.blocks, ...paragraphs(ending.text)] },
+    next: { label: ending.label, run: () => activePlayer.getState().handIn?.() },
   } satisfies Partial<GuideDocument>;
 }

@@ -12,6 +12,7 @@ import { diagnosisOf, textAt } from './document.ts';
 import { FieldSlider } from './FieldSlider.tsx';
 import { performVisibly } from './perform.ts';
 import type { Player } from './player.ts';
+import { lazyAction } from '../../../app/ui/lazy.tsx';
 
 // What the learner can do at the step that is shown.
 
@@ -20,8 +21,13 @@ const valuesOf = ({ visits, state }: Player) => visits[state.getState().at]?.val
 const isSame = (one: LessonAction, other: LessonAction): boolean =>
   JSON.stringify(one).replaceAll('\\n"', '"') === JSON.stringify(other).replaceAll('\\n"', '"');
 
+const loadDraft = lazyAction(() =>
+  import('../../../app/panels/manifest/draft.ts').then((module) => () => module.draft),
+);
+
 export function editManifest(text: string): void {
-  void import('../../../app/panels/manifest/draft.ts').then(({ draft }) => {
+  void loadDraft().then((draft) => {
+    if (!draft) return;
     draft.replace(`${text}\n`, 'example');
     store().settings.getState().change({ drawerOpen: true, drawerPanel: 'manifest' });
   });

@@ -4,8 +4,8 @@ import { store } from '../../../app/state/index.ts';
 import type { LessonFiles } from './editor/drafts.ts';
 import { filesInLink } from './editor/link.ts';
 import { admit, refuse, textOf } from './editor/open.ts';
-import { startLessonOnArrival } from '../../../app/shell/links/arrival.ts';
 import { fetchLinkedFile, isIndexPage, refuseFile } from '../../../app/shell/links/file.ts';
+import { startLessonOnArrival } from './arrival.ts';
 
 /** The cluster of a valid lesson, which starts once that cluster has loaded. */
 async function sessionOf(files: LessonFiles): Promise<SessionFile | undefined> {

@@ -1,6 +1,5 @@
 import type { Visit } from '../logic/playthrough.ts';
 import { findEntry } from './course/catalog.ts';
-import { findHomework } from '../../homework/page/kept-homework.ts';
 import type { LoadedLesson } from './course/load.ts';
 import { keep, kept, type Store } from '../../../app/state/index.ts';
 import { enterLesson } from './activity.ts';
@@ -50,9 +49,12 @@ function readPlace(text: string): LessonPlace | undefined {
 export const keptPlace = (): LessonPlace | undefined => readPlace(kept(KEY, 'tab') ?? kept(KEY) ?? '');
 
 /** Where to continue a lesson: the stored position, if it may be used. Homework also has one after it was left. */
-export function placeIn({ key, session, revision }: LoadedLesson, usesStored: boolean): LessonPlace | undefined {
+export function placeIn(
+  { key, session, revision, assignment }: LoadedLesson,
+  usesStored: boolean,
+): LessonPlace | undefined {
   const place = usesStored ? keptPlace() : undefined;
-  const work = findHomework(key)?.work;
+  const work = assignment?.progress();
   if (!work || (place?.lesson === key && kept(KEY, 'tab') !== undefined)) return place;
   const visits = areVisits(work.visits) ? work.visits : [];
   return { lesson: key, seed: session.seed, revision, visits, answers: work.answers };

@@ -1,6 +1,9 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { store, kept } from '../../../app/state/index.ts';
+import { lazyAction } from '../../../app/ui/lazy.tsx';
+
+const resumeLesson = lazyAction(() => import('./place.ts').then((module) => module.resumeLesson), { skipsText: true });
 
 /** Whether a lesson was in progress. This runs on every visit, so it avoids loading the lessons. */
 const wasLearning = (): boolean =>
@@ -11,6 +14,6 @@ export function useKeptLesson(): void {
   const ready = useStore(store().playback, (playback) => playback.ready);
   useEffect(() => {
     if (!ready || !wasLearning()) return;
-    void import('./place.ts').then(({ resumeLesson }) => resumeLesson(store()));
+    void resumeLesson(store());
   }, [ready]);
 }

@@ -4,7 +4,7 @@ import { openStore } from '../../../../tests/harness/component.ts';
 import example from '../tests/example.md?raw';
 import { MAX_LESSON_BYTES } from '../logic/format/problems.ts';
 import { loadLesson } from './course/load.ts';
-import { loadBundle, translate } from '../../../app/i18n/index.ts';
+import { translate } from '../../../app/i18n/index.ts';
 import { pageState, setPage, store } from '../../../app/state/index.ts';
 import { originOfLink } from '../../../app/state/session/found.ts';
 import { packText } from '../../../protocol/packed-text.ts';
@@ -13,6 +13,7 @@ import { useLessonInput } from './useLessonInput.ts';
 import { drafts } from './editor/drafts.ts';
 import { filesInLink, lessonLink } from './editor/link.ts';
 import { openLessonFiles } from './editor/open.ts';
+import { editorTexts } from '../text/index.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 const patiently = { timeout: 30_000 };
@@ -43,7 +44,7 @@ function serve(files: Readonly<Record<string, string>>) {
 
 beforeEach(async () => {
   await openStore();
-  await loadBundle('editor');
+  await editorTexts.load();
   const reset = (): void => setPage({ dialog: null });
   reset();
   return reset;

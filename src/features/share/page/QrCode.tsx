@@ -1,5 +1,6 @@
 import { useMemo } from 'react';
 import { encode } from 'uqr';
+import './qr-code.css';
 
 /** A code with more modules on a side than this cannot be read off a projector. */
 const MOST_MODULES = 125;

@@ -9,6 +9,7 @@ import { ImportedValues } from '../../../app/export/imported-values.ts';
 import { LinkProblem } from './LinkProblem.tsx';
 import { QrCode } from './QrCode.tsx';
 import { type Included, useShareLink } from '../../../app/export/share-address.ts';
+import { lazyModule } from '../../../app/ui/lazy.tsx';
 import './export.css';
 
 /**
@@ -165,15 +166,18 @@ function Clip() {
 
 type What = 'session' | 'yaml' | 'png' | 'svg';
 
+const manifests = lazyModule(() => import('../../../app/export/manifests.ts'));
+const picture = lazyModule(() => import('../../../app/export/picture.ts'));
+
 async function take(what: What): Promise<void> {
   if (what === 'session') return saveFile('kubeglass-session.json', JSON.stringify(await store().session.signed()));
   if (what === 'yaml')
     return saveFile(
       'kubeglass-objects.yaml',
-      (await import('../../../app/export/manifests.ts')).manifestsOf(store().world.tables.objects) ||
+      (await manifests.load()).manifestsOf(store().world.tables.objects) ||
         '# No objects have been created in this cluster yet\n',
     );
-  const { pictureOfStage } = await import('../../../app/export/picture.ts');
+  const { pictureOfStage } = await picture.load();
   saveFile(`kubeglass.${what}`, await pictureOfStage(what));
 }
 

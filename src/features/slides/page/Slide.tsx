@@ -3,7 +3,6 @@ import { useStore } from 'zustand';
 import type { OwnBookmark } from '../../../protocol/index.ts';
 import { audienceSlide, isPrediction, type SlideQuestion } from '../../../protocol/slide-audience.ts';
 import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
-import { useCounts } from '../../classroom/page/poll/poll.ts';
 import { store, type Scene } from '../../../app/state/index.ts';
 import { DocumentView } from '../../../app/guide/document/DocumentView.tsx';
 import { compact, type Block, type GuideDocument } from '../../../app/guide/document/model.ts';
@@ -14,6 +13,7 @@ import { commandsOn, pressButton, pressNth } from './buttons.ts';
 import { figureDocument } from './figure.ts';
 import { useSlide } from './useSlide.ts';
 import { playerOf } from './deck-player.ts';
+import { useCounts } from './votes.ts';
 import './deck.css';
 
 const useVotes = (question: SlideQuestion | undefined) =>

@@ -17,7 +17,7 @@ const bookmarks: OwnBookmark[] = [
 async function openPanel() {
   const first = { ...freshSession('talk', workers({ count: 1, hollow: true })), playheadUs: 30 * S, bookmarks };
   const tab = await openStore({ first, connect: connectConcurrently });
-  render(<SlidesPanel onPresent={() => undefined} />);
+  render(<SlidesPanel />);
   void tab.store.deck.show(0);
   await tab.until(() => tab.store.deck.state.getState().shown);
   return tab;

@@ -11,9 +11,12 @@ import { insertSlides, MAX_SLIDES, moveSlide } from './edit.ts';
 import { LectureButton } from './LectureButton.tsx';
 import { ReadySlides } from './ReadySlides.tsx';
 import { SlideFields } from './SlideFields.tsx';
+import { lazyAction } from '../../../app/ui/lazy.tsx';
+import { present } from './actions.ts';
 import './deck.css';
 
-const deckFile = () => import('./deck-file.ts');
+const saveDeck = lazyAction(() => import('./deck-file.ts').then((module) => module.saveDeck));
+const editDeck = lazyAction(() => import('./deck-file.ts').then((module) => module.editDeck));
 
 /** Adds the current view after the slide that is shown, or else at the end. Resolves to its index, or to -1. */
 async function addSlide(language: Language): Promise<number> {
@@ -31,7 +34,7 @@ async function addSlide(language: Language): Promise<number> {
 }
 
 /** Lists a presentation's slides next to the stage. Selecting a slide shows it and opens it for editing. */
-export function SlidesPanel({ onPresent }: { readonly onPresent: () => void }) {
+export function SlidesPanel() {
   const { t } = useTexts('slides');
   const language = useLanguage();
   const { deck, playback } = store();
@@ -90,7 +93,7 @@ export function SlidesPanel({ onPresent }: { readonly onPresent: () => void }) {
         ))}
       </ol>
       {slides.length > 0 && (
-        <Button onClick={() => (edit(-1), void deck.show(0), onPresent())}>
+        <Button onClick={() => (edit(-1), void deck.show(0), present())}>
           <Icon name="present" />
           {t('present')}
         </Button>
@@ -106,10 +109,10 @@ function FileButtons() {
   const { t } = useTexts('slides');
   return (
     <>
-      <Button look="quiet" className="slides__ready" onClick={() => void deckFile().then(({ saveDeck }) => saveDeck())}>
+      <Button look="quiet" className="slides__ready" onClick={() => void saveDeck()}>
         {t('save')}
       </Button>
-      <Button look="quiet" className="slides__ready" onClick={() => void deckFile().then(({ editDeck }) => editDeck())}>
+      <Button look="quiet" className="slides__ready" onClick={() => void editDeck()}>
         {t('edit')}
       </Button>
       <Button look="quiet" className="slides__ready" onClick={() => setPage({ dialog: 'handout' })}>

@@ -49,7 +49,7 @@ function revealedBlocks(question: SlideQuestion, language: Language, votes?: rea
   );
 }
 
-/** What the guide shows for a slide. Call `loadTexts` first. */
+/** What the guide shows for a slide. It reads the page's lazy text. */
 export function slideContent(
   { name, text = '', question, revealed }: AudienceSlide,
   language: Language,

@@ -1,10 +1,14 @@
 import type { SessionFile } from '../../../protocol/index.ts';
 import { loadLesson } from '../../lesson/page/course/load.ts';
 import { figureOf } from './present-lesson.ts';
-import { loadTexts, translate } from '../../../app/i18n/index.ts';
+import { translate } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
 import { decoded, OWN_LESSON } from '../../../app/state/session/link-request.ts';
 import type { LessonFiles } from '../../lesson/page/editor/drafts.ts';
+import { ownLessonLinks } from '../../lesson/page/link.ts';
+import { lazyAction } from '../../../app/ui/lazy.tsx';
+
+const admit = lazyAction(() => import('../../lesson/page/editor/open.ts').then((module) => module.admit));
 
 /**
  * The session for what follows `#step=`, such as `3&lesson=pod-dies` or `3&open=lesson.md`. If there is none, shows a
@@ -19,10 +23,9 @@ export async function figureIn(written: string): Promise<SessionFile | undefined
     return figureOf(lesson, decoded(step), `#${opens}`);
   }
   async function openFiles(files: LessonFiles): Promise<SessionFile | undefined> {
-    const admitted = await (await import('../../lesson/page/editor/open.ts')).admit(files);
+    const admitted = await admit(files);
     return admitted && open(admitted.key);
   }
-  await loadTexts();
   if (what === 'lesson' || what === 'slides') return open(name);
   if (!OWN_LESSON.test(`#${opens}`))
     return void store().tell({
@@ -30,6 +33,6 @@ export async function figureIn(written: string): Promise<SessionFile | undefined
       key: 'refused',
       params: { message: translate('slides')('figure.noLesson') },
     });
-  const { lessonAt, lessonInLink } = await import('../../lesson/page/own-lesson-link.ts');
+  const { lessonAt, lessonInLink } = await ownLessonLinks.load();
   return what === 'md' ? lessonInLink(name, openFiles) : lessonAt(name, openFiles);
 }

@@ -2,8 +2,8 @@ import { createStore } from 'zustand/vanilla';
 import type { OwnBookmark, SessionFile } from '../../../protocol/index.ts';
 import { findEntry } from '../../lesson/page/course/catalog.ts';
 import { loadLesson, textIn, type LoadedLesson } from '../../lesson/page/course/load.ts';
-import { loadTexts, translate } from '../../../app/i18n/index.ts';
 import { startAndWait } from './deck-clusters.ts';
+import { translate } from '../../../app/i18n/index.ts';
 import { withClusters, withSharedClusters } from '../../../app/state/slide-clusters.ts';
 import { setPage, store, type Notice } from '../../../app/state/index.ts';
 import { insertSlides, MAX_SLIDES } from './edit.ts';
@@ -49,7 +49,6 @@ async function make({ title, make }: SlideSource): Promise<readonly OwnBookmark[
   making.getState()?.cancel();
   onProgress(0);
   try {
-    await loadTexts();
     const { slides, stuckAt } = await make({ language: settings.getState().language, signal, onProgress });
     if (signal.aborted || session.saved.present !== present) return [];
     if (stuckAt !== undefined) tell('error', translate('slides')('stuck', { title, step: stuckAt + 1 }));
@@ -83,7 +82,6 @@ async function openDeck(slides: readonly OwnBookmark[]): Promise<boolean> {
 
 /** Like `make`, with a notice that stays while it works. */
 async function makeWithNotice(source: SlideSource): Promise<readonly OwnBookmark[]> {
-  await loadTexts();
   const { notices } = store();
   const params = { message: translate('slides')('making', { title: source.title }) };
   const notice = notices.getState().tell({ tone: 'info', key: 'refused', params, stays: true });

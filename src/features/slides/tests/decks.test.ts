@@ -14,6 +14,7 @@ import { freshSession, workers, type OwnBookmark, type SessionFile } from '../..
 import { parseSessionFile } from '../../../protocol/session-file.ts';
 import { audienceSlide } from '../../../protocol/slide-audience.ts';
 import { connectConcurrently, openTab, type Tab } from '../../../../tests/harness/tab.ts';
+import '../../../../tests/harness/features.ts';
 
 const S = 1_000_000;
 const talk: SessionFile = {

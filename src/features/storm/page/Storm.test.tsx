@@ -32,7 +32,7 @@ async function open(session: SessionFile, playheadUs = END_US, connect: Connect 
 }
 
 function show(onLesson: (id: string | null) => void = ignore): HTMLElement {
-  const callbacks = { onLesson, onLearn: ignore, onShare: ignore, onComparePlatforms: ignore };
+  const callbacks = { onLesson, onComparePlatforms: ignore };
   render(<Storm presenting={false} exploring={false} {...callbacks} />);
   return screen.getByRole('region', { name: 'Storm' });
 }

@@ -18,6 +18,7 @@ import { shopImages } from './record.ts';
 import { StormResult } from './StormResult.tsx';
 import { Strip } from './Strip.tsx';
 import { formatCoins, useMinutes, usePhase } from './use-storm.ts';
+import { enterLesson } from '../../lesson/page/activity.ts';
 
 /** "Start the storm" skips to this long before it. */
 const LEAD_US = 5_000_000;
@@ -34,7 +35,7 @@ export function Storm(props: StatusProps) {
   if (closed && phase === 'before') setClosed(false);
   if (phase === 'before' || phase === 'during') return <RunningStorm started={phase === 'during'} />;
   if (phase === 'none' || closed || minutes.length === 0) return <Status {...props} />;
-  return <StormResult key={seed} minutes={minutes} onLesson={props.onLesson} onClose={() => setClosed(true)} />;
+  return <StormResult key={seed} minutes={minutes} onLesson={enterLesson} onClose={() => setClosed(true)} />;
 }
 
 function RunningStorm({ started }: { readonly started: boolean }) {

@@ -3,21 +3,16 @@ import { isDay, solution, stormOf } from '../logic/draw.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
 import { Button, whenNear } from '../../../app/ui/index.ts';
+import { dayOf } from './day.ts';
 import './storm.css';
 
-/** The local date, so that everyone gets the same storm on their December 22. */
-export function dayOf(date: Date): string {
-  const two = (number: number): string => String(number).padStart(2, '0');
-  return `${date.getFullYear()}-${two(date.getMonth() + 1)}-${two(date.getDate())}`;
-}
-
 /** Starts the storm of today or of any other day, from the Learn panel. */
-export function StormCard({ onBegin }: { readonly onBegin: (() => void) | undefined }) {
+export function StormCard({ onDone }: { readonly onDone: () => void }) {
   const { t } = useTexts('storm');
   const [day, setDay] = useState(() => dayOf(new Date()));
   const begin = (of: string, before?: readonly string[]): void => {
     store().start(stormOf(of, before));
-    onBegin?.();
+    onDone();
   };
   const yesterday = new Date(Date.now() - 86_400_000);
   return (

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react';
 import { translate, useLanguage, useTexts, type Language } from '../../../app/i18n/index.ts';
-import { store, type StoryRef } from '../../../app/state/index.ts';
+import { hasLesson, useCurrentActivity, store, type StoryRef } from '../../../app/state/index.ts';
 import { lazy } from '../../../app/ui/lazy.tsx';
 import { DocumentView } from '../../../app/guide/document/DocumentView.tsx';
 import {
@@ -16,6 +16,8 @@ import { sceneOf, textOf, type LoadedStory } from './build.ts';
 import { useAutoClose } from './useAutoClose.ts';
 import { useScene } from './useScene.ts';
 import { useStory } from './useStory.ts';
+import { useStore } from 'zustand';
+import { openRail } from '../../../app/shell/column/panes.ts';
 
 const Scores = lazy(() => import('./Scores.tsx').then((module) => module.Scores));
 
@@ -152,4 +154,12 @@ function detailsAction(story: LoadedStory, at: number, showScores: () => void, l
   if (spec.details !== 'object') return { label: t('request'), run: () => store().follow(message.id) };
   const select = (): void => store().selection.getState().select({ kind: 'object', key: story.ref.about }, 'yaml');
   return { label: t('object'), run: select };
+}
+
+/** The guide's source while a story is open. */
+export function OpenStory() {
+  const story = useStore(store().storyPlayer.state, (state) => state.story);
+  const inLesson = hasLesson(useCurrentActivity());
+  const onLearn = (): void => openRail('learn');
+  return story && <Story key={`${story.id} ${story.about}`} storyRef={story} inLesson={inLesson} onLearn={onLearn} />;
 }

@@ -1,6 +1,9 @@
 import { useEffect } from 'react';
-import { loadTexts } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
+import { lazyModule } from '../../../app/ui/lazy.tsx';
+import { OpenStory } from './view.ts';
+
+const prefetcher = lazyModule(() => import('./prefetch.ts'), { skipsText: true });
 
 /** Prefetches a story, its view and its text as soon as the user is likely to open it. */
 export function useStoryPrefetch(): void {
@@ -8,8 +11,12 @@ export function useStoryPrefetch(): void {
     () =>
       store().storyPlayer.state.subscribe(({ likely }, before) => {
         if (!likely || likely === before.likely) return;
-        void import('./prefetch.ts').then(({ prefetchStory }) => prefetchStory(likely));
-        void Promise.all([import('./Story.tsx'), loadTexts()]);
+        // Opening the story reports a failed download.
+        prefetcher.load().then(
+          ({ prefetchStory }) => prefetchStory(likely),
+          () => undefined,
+        );
+        OpenStory.prefetch();
       }),
     [],
   );

@@ -6,6 +6,7 @@ import { textOf } from '../page/build.ts';
 import { WorkerHost } from '../../../hosts/worker/worker-host.ts';
 import { shop, workers, type LoggedCommand, type SessionFile, type Topology } from '../../../protocol/index.ts';
 import { loadTexts } from '../../../app/i18n/index.ts';
+import '../../../../tests/harness/features.ts';
 
 await Promise.all([loadTexts('en'), loadTexts('ko')]);
 

@@ -7,6 +7,7 @@ import { loadStory } from '../page/load.ts';
 import { textOf, type LoadedStory } from '../page/build.ts';
 import { WorkerHost } from '../../../hosts/worker/worker-host.ts';
 import { loadTexts } from '../../../app/i18n/index.ts';
+import '../../../../tests/harness/features.ts';
 
 await Promise.all([loadTexts('en'), loadTexts('ko')]);
 

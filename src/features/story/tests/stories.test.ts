@@ -4,6 +4,7 @@ import { shop, type Answer } from '../../../protocol/index.ts';
 import { answerQuestion } from '../../../simulation/cluster/answers.ts';
 import { Run } from '../../../simulation/cluster/run.ts';
 import { loadTexts } from '../../../app/i18n/index.ts';
+import '../../../../tests/harness/features.ts';
 
 await Promise.all([loadTexts('en'), loadTexts('ko')]);
 

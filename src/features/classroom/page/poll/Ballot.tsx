@@ -3,7 +3,7 @@ import { useTexts } from '../../../../app/i18n/index.ts';
 import { keep, kept } from '../../../../app/state/local-storage.ts';
 import { Button } from '../../../../app/ui/index.ts';
 import { LETTERS, pollIn, type Question, questionIn } from './question-link.ts';
-import { randomId, sendAnswer } from './poll.ts';
+import { randomId, sendAnswer } from './answer.ts';
 import './ballot.css';
 
 const VOTER = 'kubeglass.voter';
@@ -13,11 +13,11 @@ const VOTER = 'kubeglass.voter';
  * that it can be held up and counted.
  */
 export function Ballot({ hash }: { readonly hash: string }) {
-  const { t } = useTexts('share');
+  const { t } = useTexts('poll');
   const question = questionIn(hash);
   return (
     <main className="ballot">
-      {question ? <Choosing question={question} poll={pollIn(hash)} /> : <h1>{t('poll.cut')}</h1>}
+      {question ? <Choosing question={question} poll={pollIn(hash)} /> : <h1>{t('cut')}</h1>}
     </main>
   );
 }
@@ -35,7 +35,7 @@ interface ChoosingProps {
 }
 
 function Choosing({ question: { text, choices }, poll }: ChoosingProps) {
-  const { t } = useTexts('share');
+  const { t } = useTexts('poll');
   const [own] = useState(voter);
   const [chosen, setChosen] = useState<number>();
   const [status, setStatus] = useState<'sending' | 'counted' | 'hold'>('hold');
@@ -57,8 +57,8 @@ function Choosing({ question: { text, choices }, poll }: ChoosingProps) {
       <section className={`ballot__card answer answer--${chosen + 1}`} aria-live="polite">
         <b className="ballot__letter">{LETTERS[chosen]}</b>
         <p>{choices[chosen]}</p>
-        <p role="status">{t(`poll.${status}`)}</p>
-        <Button onClick={() => setChosen(undefined)}>{t('poll.again')}</Button>
+        <p role="status">{t(`${status}`)}</p>
+        <Button onClick={() => setChosen(undefined)}>{t('again')}</Button>
       </section>
     );
   return (

@@ -1,14 +1,16 @@
 import { useEffect, useState } from 'react';
 import { useTexts } from '../../../../app/i18n/index.ts';
-import { store } from '../../../../app/state/index.ts';
+import { pageState, store } from '../../../../app/state/index.ts';
 import { Button, useKeyBindings } from '../../../../app/ui/index.ts';
 import { type Question, questionAddress } from './question-link.ts';
 import { LinkProblem } from '../../../share/page/LinkProblem.tsx';
-import { beginPoll, useCounts } from './poll.ts';
+import { beginPoll } from './poll.ts';
 import { QrCode } from '../../../share/page/QrCode.tsx';
 import { isOnlyHere, roomAddress } from '../../../../app/ui/page-address.ts';
 import { useShareLink } from '../../../../app/export/share-address.ts';
+import { useCounts } from '../../../slides/page/votes.ts';
 import '../../../share/page/export.css';
+import './class-code.css';
 
 /** Returns the current slide's question, or undefined if it has none or its answer is revealed. */
 function askedNow(): Question | undefined {
@@ -30,7 +32,7 @@ function SessionCode() {
 
 /** A link to the question and its choices only. */
 function QuestionCode({ question }: { readonly question: Question }) {
-  const { t } = useTexts('share');
+  const { t } = useTexts('poll');
   // Undefined while checking whether the server counts votes.
   const [poll, setPoll] = useState<{ readonly id: string | undefined } | undefined>();
   useEffect(() => {
@@ -39,8 +41,8 @@ function QuestionCode({ question }: { readonly question: Question }) {
   if (!poll) return null;
   const link = questionAddress(roomAddress(), question, poll.id);
   return (
-    <a href={link} target="_blank" rel="noreferrer" title={t('poll.open')}>
-      <QrCode text={link} label={t('poll.code')} tooLong={t('poll.tooLong')} />
+    <a href={link} target="_blank" rel="noreferrer" title={t('open')}>
+      <QrCode text={link} label={t('code')} tooLong={t('tooLong')} />
     </a>
   );
 }
@@ -50,16 +52,17 @@ function QuestionCode({ question }: { readonly question: Question }) {
  * Without one, it shares the session and the displayed time as of when the code was opened.
  */
 export function ClassCode({ onClose }: { readonly onClose: () => void }) {
-  const { t } = useTexts('share');
+  const { t } = useTexts('poll');
+  const { t: tShare } = useTexts('share');
   const [question] = useState(askedNow);
   useKeyBindings('overlay', { Escape: onClose });
   return (
-    <section className={question ? 'class-code class-code--question' : 'class-code'} aria-label={t('code')}>
+    <section className={question ? 'class-code class-code--question' : 'class-code'} aria-label={tShare('code')}>
       {question ? <QuestionCode question={question} /> : <SessionCode />}
       <div className="class-code__words">
         {question ? <Answers question={question} /> : <p>{t('classHint')}</p>}
         {isOnlyHere() && <p className="class-code__here">{t('onlyHere')}</p>}
-        <Button onClick={onClose}>{t('close')}</Button>
+        <Button onClick={onClose}>{tShare('close')}</Button>
       </div>
     </section>
   );
@@ -67,15 +70,19 @@ export function ClassCode({ onClose }: { readonly onClose: () => void }) {
 
 /** Shows how to answer and the number of answers so far. */
 function Answers({ question }: { readonly question: Question }) {
-  const { t } = useTexts('share');
+  const { t } = useTexts('poll');
   const counts = useCounts(question);
-  if (!counts) return <p>{t('poll.hint')}</p>;
+  if (!counts) return <p>{t('hint')}</p>;
   return (
     <>
-      <p>{t('poll.scan')}</p>
+      <p>{t('scan')}</p>
       <p className="class-code__count" role="status">
-        {t('poll.answers', { count: counts.reduce((sum, one) => sum + one, 0) })}
+        {t('answers', { count: counts.reduce((sum, one) => sum + one, 0) })}
       </p>
     </>
   );
 }
+
+/** In a class, `Classroom` shows the join code instead. */
+export const ClassCodeDialog = ({ onClose }: { readonly onClose: () => void }) =>
+  pageState.getState().hasClass ? null : <ClassCode onClose={onClose} />;

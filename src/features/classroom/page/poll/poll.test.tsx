@@ -1,6 +1,7 @@
 import { act, renderHook } from '@testing-library/react';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { beginPoll, useCounts } from './poll.ts';
+import { beginPoll } from './poll.ts';
+import { useCounts } from '../../../slides/page/votes.ts';
 
 test('an answer that arrives just before the reveal is counted, and then the polling stops', async () => {
   const served = Object.assign(document.createElement('meta'), { name: 'kubeglass-served', content: 'viewer' });

@@ -1,4 +1,4 @@
-/** Handing out, doing, handing in and grading homework. `loadBundle('homework')` downloads it. */
+/** Handing out, doing, handing in and grading homework. */
 export const homework = {
   title: 'Homework',
   close: 'Close',

@@ -133,7 +133,6 @@ export const importing = {
   noPods: 'These files start no pods.',
   newSession: 'Importing opens a new session and keeps your current work.',
   import: 'Import',
-  importAndDrill: 'Import and run failure drill',
   applyInstead: 'Apply to the current cluster instead',
   copyInstead: 'Copy to the terminal instead',
   tryAgain: 'Try again',

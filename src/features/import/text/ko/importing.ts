@@ -135,7 +135,6 @@ export const importing: Translation<typeof english> = {
   noPods: '이 파일로 시작되는 파드는 없습니다.',
   newSession: '새 세션으로 열리며, 지금 작업은 보관됩니다.',
   import: '가져오기',
-  importAndDrill: '가져온 뒤 장애 훈련 실행',
   applyInstead: '대신 현재 클러스터에 적용',
   copyInstead: '대신 터미널로 복사',
   tryAgain: '다시 시도',

@@ -2,8 +2,10 @@ import { lessonFor } from '../../logic/student.ts';
 import type { Lesson, LessonText } from '../../logic/lesson.ts';
 import { store, type Language } from '../../../../app/state/index.ts';
 import { findEntry, koreanPathOf } from './catalog.ts';
-import { findHomework } from '../../../homework/page/kept-homework.ts';
 import { findOwnLesson, type OwnLesson } from './own-lessons.ts';
+import { contributions } from '../../../../app/registry/feature/index.ts';
+import { lazyModule } from '../../../../app/ui/lazy.tsx';
+import type { Assignment } from '../contributions.ts';
 
 export interface LoadedLesson extends Lesson {
   /** The ID of a built-in lesson, or the key of an own one. */
@@ -11,6 +13,7 @@ export interface LoadedLesson extends Lesson {
   readonly translation: LessonText | undefined;
   /** The name of the student whose homework this is. */
   readonly student?: string | undefined;
+  readonly assignment?: Assignment | undefined;
 }
 
 /** The key of the lecture on the architecture. It's built in, but isn't part of the course. */
@@ -25,10 +28,18 @@ const loaded = new Map<string, LoadedLesson>();
 export const textIn = ({ text, translation }: LoadedLesson, language: Language): LessonText =>
   translation?.language === language ? translation : text;
 
+const reader = lazyModule(() => Promise.all([import('../../logic/read.ts'), import('../../logic/translate.ts')]), {
+  skipsText: true,
+});
+
+async function findAssignment(key: string): Promise<Assignment | undefined> {
+  return (await Promise.all(contributions('findAssignment').map((find) => find(key)))).find(Boolean);
+}
+
 /** The files of a lesson. Rejects if a download fails. */
-export async function sourcesOf(key: string): Promise<OwnLesson | undefined> {
+export async function sourcesOf(key: string): Promise<OwnLesson | Assignment | undefined> {
   const path = key === LECTURE ? '../../../../../lessons/lecture.md' : findEntry(key)?.path;
-  if (path === undefined) return findOwnLesson(key) ?? findHomework(key);
+  if (path === undefined) return findOwnLesson(key) ?? findAssignment(key);
   const [source, translation] = await Promise.all([files[path]!(), files[koreanPathOf(path)]?.()]);
   return { source, translation };
 }
@@ -36,19 +47,16 @@ export async function sourcesOf(key: string): Promise<OwnLesson | undefined> {
 /** Resolves to undefined if there is no valid lesson with this key. Rejects if a download fails. */
 export async function loadLesson(key: string): Promise<LoadedLesson | undefined> {
   if (loaded.has(key)) return loaded.get(key);
-  const [sources, { readLesson }, { readTranslation }] = await Promise.all([
-    sourcesOf(key),
-    import('../../logic/read.ts'),
-    import('../../logic/translate.ts'),
-  ]);
+  const [sources, [{ readLesson }, { readTranslation }]] = await Promise.all([sourcesOf(key), reader.load()]);
   if (!sources || loaded.has(key)) return loaded.get(key);
   const lesson = readLesson(sources.source);
   if (!lesson.ok) return undefined;
   const translation =
     sources.translation === undefined ? undefined : readTranslation(sources.translation, lesson.value);
-  const student = findHomework(key)?.work.name;
+  const assignment = 'student' in sources ? sources : undefined;
+  const student = assignment?.student;
   const own = student === undefined ? lesson.value : lessonFor(lesson.value, student);
-  loaded.set(key, { ...own, key, student, translation: translation?.ok ? translation.value : undefined });
+  loaded.set(key, { ...own, key, student, assignment, translation: translation?.ok ? translation.value : undefined });
   return loaded.get(key);
 }
 

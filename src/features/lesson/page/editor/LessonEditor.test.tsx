@@ -6,20 +6,22 @@ import type { Tab } from '../../../../../tests/harness/tab.ts';
 import example from '../../tests/example.md?raw';
 import { readLesson } from '../../logic/read.ts';
 import { shop, type SimulationCommand } from '../../../../protocol/index.ts';
-import { loadBundle, type Language } from '../../../../app/i18n/index.ts';
+import { type Language } from '../../../../app/i18n/index.ts';
 import { pageState, setPage, store, TERMINAL } from '../../../../app/state/index.ts';
 import { BackToEditor } from './BackToEditor.tsx';
 import { currentCluster, withCluster } from './current-cluster.ts';
 import { drafts } from './drafts.ts';
 import { LessonEditor } from './LessonEditor.tsx';
 import { cursor, jumpTo } from './Source.tsx';
+import { editorTexts } from '../../text/index.ts';
+import { enterLesson } from '../activity.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
 beforeAll(() => {
   // CodeMirror measures text, and jsdom has no layout.
   Range.prototype.getClientRects = () => [] as unknown as DOMRectList;
-  return loadBundle('editor');
+  return editorTexts.load();
 });
 afterEach(() => setPage({ dialog: null }));
 
@@ -69,8 +71,9 @@ test('Play starts the lesson, which then leads back to the editor', async () => 
   await userEvent.click(screen.getByRole('button', { name: 'Play' }));
   const { lesson } = store().activity.current;
   expect(lesson).toMatch(/^own:bakery@/);
-  expect(render(<BackToEditor lesson="own:other@1" />).container).toBeEmptyDOMElement();
-  render(<BackToEditor lesson={lesson!} />);
+  enterLesson('own:other@1');
+  expect(render(<BackToEditor />).container).toBeEmptyDOMElement();
+  act(() => enterLesson(lesson!));
   act(() => screen.getByText('Back to the editor').click());
   expect(pageState.getState().dialog).toBe('lessonEditor');
 });

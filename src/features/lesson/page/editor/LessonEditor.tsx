@@ -3,10 +3,8 @@ import { EditorView } from '@codemirror/view';
 import { useDeferredValue, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
-import { setPage } from '../../../../app/state/index.ts';
 import { Dialog } from '../../../../app/ui/Dialog.tsx';
 import { Button, Icon, IconButton, Tabs } from '../../../../app/ui/index.ts';
-import { handOut } from '../../../homework/page/open.ts';
 import { CopyLink, Download, StartActions } from './Actions.tsx';
 import { draftFiles, drafts, type FileName } from './drafts.ts';
 import { play, register } from './open.ts';
@@ -16,6 +14,7 @@ import { marksOf, Problems } from './Problems.tsx';
 import { readFiles } from './reading.ts';
 import { cursor, jumpTo, Source } from './Source.tsx';
 import { templateOf } from './template.ts';
+import { contributions } from '../../../../app/registry/feature/index.ts';
 import './lesson-editor.css';
 
 function playDraft(open = play): void {
@@ -25,11 +24,6 @@ function playDraft(open = play): void {
   const key = register(lesson!, files);
   markAsPlayed(key);
   open(key);
-}
-
-function present(key: string): void {
-  setPage({ dialog: null });
-  void import('../../../slides/page/present-lesson.ts').then(({ presentLesson }) => presentLesson(key));
 }
 
 /** In the text, where Tab indents, Escape closes the search or moves on to the next control. The dialog stays open. */
@@ -109,12 +103,11 @@ export function LessonEditor({ narrow, onClose }: LessonEditorProps) {
       <div className="lesson-editor__foot">
         <Download file={file} />
         <CopyLink version={files} disabled={isInvalid} />
-        <Button disabled={isInvalid} onClick={() => void handOut(draftFiles())}>
-          {t('handOut')}
-        </Button>
-        <Button disabled={isInvalid} onClick={() => playDraft(present)}>
-          {t('asSlides')}
-        </Button>
+        {contributions('lessonEditorAction').map(({ label, run }) => (
+          <Button key={label()} disabled={isInvalid} onClick={() => run({ files: draftFiles(), play: playDraft })}>
+            {label()}
+          </Button>
+        ))}
         <Button look="primary" disabled={isInvalid} onClick={() => playDraft()}>
           <Icon name="play" size={12} />
           {t('play')}

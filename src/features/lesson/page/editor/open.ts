@@ -3,17 +3,18 @@ import { MAX_LESSON_BYTES } from '../../logic/format/problems.ts';
 import type { Lesson } from '../../logic/lesson.ts';
 import { excessOf } from '../../../../protocol/index.ts';
 import { addOwnLesson } from '../course/own-lessons.ts';
-import { loadBundle, translate, type Translate } from '../../../../app/i18n/index.ts';
+import { translate, type Translate } from '../../../../app/i18n/index.ts';
 import { fileText } from '../../../../app/panels/manifest/file-text.ts';
 import { pageState, setPage, store } from '../../../../app/state/index.ts';
 import { replaceDrafts, type LessonFiles } from './drafts.ts';
 import { readFiles } from './reading.ts';
 import { showLesson } from '../activity.ts';
+import { editorTexts } from '../../text/index.ts';
 
 type Refusal = 'tooLarge' | 'encoding' | 'unreadable' | 'several' | 'onlyTranslation' | 'link';
 
 async function texts(): Promise<Translate<'lessonEditor'>> {
-  await loadBundle('editor');
+  await editorTexts.load();
   return translate('lessonEditor');
 }
 

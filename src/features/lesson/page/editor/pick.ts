@@ -1,4 +1,7 @@
 import { setPage } from '../../../../app/state/index.ts';
+import { lazyAction } from '../../../../app/ui/lazy.tsx';
+
+export const openLessonFiles = lazyAction(() => import('./open.ts').then((module) => module.openLessonFiles));
 
 export const openLessonEditor = (): void => setPage({ dialog: 'lessonEditor' });
 
@@ -6,7 +9,7 @@ export const openLessonEditor = (): void => setPage({ dialog: 'lessonEditor' });
 export function pickLesson(use?: (key: string) => void): void {
   const input = Object.assign(document.createElement('input'), { type: 'file', accept: '.md', multiple: true });
   input.addEventListener('change', () => {
-    void import('./open.ts').then(({ openLessonFiles }) => openLessonFiles([...(input.files ?? [])], use));
+    void openLessonFiles([...(input.files ?? [])], use);
   });
   input.click();
 }

@@ -1,4 +1,4 @@
-/** The lesson editor, and messages about opening a lesson file. It is a download of its own: see `loadBundle`. */
+/** The lesson editor, and messages about opening a lesson file. */
 export const lessonEditor = {
   title: 'Write a lesson',
   tabs: { source: 'Lesson', translation: 'Translation', preview: 'Preview' },
@@ -6,10 +6,8 @@ export const lessonEditor = {
   open: 'Open…',
   close: 'Close',
   download: 'Download',
-  handOut: 'Hand out',
   copyLink: 'Copy link',
   copied: 'Link copied',
-  asSlides: 'Open as slides',
   play: 'Play',
   cluster: {
     label: 'Start from the current cluster',

@@ -1,5 +1,7 @@
 /** The text around lessons. Each lesson has its own text in `lessons/`. */
 export const lesson = {
+  contents: { lessons: 'Lessons', challenges: 'Challenges' },
+  session: 'Lesson: {{title}}',
   label: 'Lesson',
   loading: 'Setting up the cluster…',
   failed: {
@@ -62,9 +64,6 @@ export const lesson = {
     score: 'Completed, {{right}} of {{of}} correct',
     glossary: 'Glossary',
     open: 'Open a lesson',
-    homework: 'Homework',
-    handOut: 'Hand out homework',
-    grade: 'Grade homework',
     write: 'Write a lesson',
     backToEditor: 'Back to the editor',
     save: 'Save progress',

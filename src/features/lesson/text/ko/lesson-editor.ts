@@ -8,10 +8,8 @@ export const lessonEditor: Translation<typeof english> = {
   open: '열기…',
   close: '닫기',
   download: '내려받기',
-  handOut: '숙제로 배포',
   copyLink: '링크 복사',
   copied: '복사 완료',
-  asSlides: '슬라이드로 열기',
   play: '레슨 실행',
   cluster: {
     label: '현재 클러스터에서 시작',

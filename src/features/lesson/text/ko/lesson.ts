@@ -2,6 +2,8 @@ import type { lesson as english } from '../en/lesson.ts';
 import type { Translation } from '../../../../app/i18n/translation.ts';
 
 export const lesson: Translation<typeof english> = {
+  contents: { lessons: '레슨', challenges: '도전 과제' },
+  session: '레슨: {{title}}',
   label: '레슨',
   loading: '클러스터를 준비하고 있습니다…',
   failed: {
@@ -64,9 +66,6 @@ export const lesson: Translation<typeof english> = {
     score: '완료, {{of}}문제 중 {{right}}문제 정답',
     glossary: '용어집',
     open: '레슨 열기',
-    homework: '숙제',
-    handOut: '숙제 배포',
-    grade: '숙제 채점',
     write: '레슨 작성',
     backToEditor: '편집기로 돌아가기',
     save: '진도 저장',

@@ -4,6 +4,9 @@ import { formatVirtual, useLanguage, useTexts } from '../../../../app/i18n/index
 import { store, viewUs, type StoryRef } from '../../../../app/state/index.ts';
 import { Button, saveFile } from '../../../../app/ui/index.ts';
 import { defaultRange, parseRange, type RangeError, type TimeRange } from './range.ts';
+import { lazyModule } from '../../../../app/ui/lazy.tsx';
+
+const recorder = lazyModule(() => import('./record.ts'));
 
 const FILE_NAME = 'kubeglass.gif';
 
@@ -27,7 +30,7 @@ function useRecording() {
     setResult(undefined);
     setProgress({ frame: 0, total: 1 });
     try {
-      const { recordClip } = await import('./record.ts');
+      const { recordClip } = await recorder.load();
       const onProgress = (frame: number, total: number): void => setProgress({ frame, total });
       const gif = await recordClip(source, { language, signal, onProgress });
       saveFile(FILE_NAME, gif);

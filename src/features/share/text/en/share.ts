@@ -31,26 +31,9 @@ export const share = {
     withheld: 'This session contains Secrets, so sharing it requires the server’s token. Ask the presenter for a link.',
     seeWarning: 'This session contains Secrets. See the warning above.',
   },
-  classHint: 'Everyone who opens this gets their own copy of the cluster, as it is now.',
   teacherOnly: 'Only your teacher can share this session, because it contains everyone’s commands.',
   fileLink:
     'This link works only on this computer, because Kubeglass is running from a file. For other people, download the session and send that file.',
-  onlyHere:
-    "Phones can't open this page, because its address only works on this computer. Host it where your audience can reach it, or run kubeglass --host 0.0.0.0 --token WORD.",
-  poll: {
-    code: 'QR code for the question',
-    open: 'Preview the phone view',
-    tooLong: 'This question is too long for a QR code. Shorten it, or click here to open it.',
-    hint: 'Scan the code, choose an answer and hold up your phone to show its letter and color.',
-    scan: 'Scan the code and choose an answer.',
-    answers_one: '{{count}} answer',
-    answers_other: '{{count}} answers',
-    counted: 'Your answer was counted. Watch the main screen.',
-    sending: 'Sending your answer…',
-    hold: 'Hold up your phone so your answer can be counted.',
-    again: 'Choose another answer',
-    cut: 'This link is incomplete. Scan the code again.',
-  },
   take: 'Save as a file',
   files: { session: 'Session', yaml: 'Objects as YAML', png: 'Image (PNG)', svg: 'Vector image (SVG)' },
   hints: {

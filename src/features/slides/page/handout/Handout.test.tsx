@@ -2,8 +2,8 @@ import { render, screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { openStore } from '../../../../../tests/harness/component.ts';
 import type { OwnBookmark } from '../../../../protocol/index.ts';
-import { loadBundle } from '../../../../app/i18n/index.ts';
 import { Handout, type HandoutOptions } from './Handout.tsx';
+import { handoutTexts } from '../../text/index.ts';
 
 const slides: OwnBookmark[] = [
   { atUs: 0, name: 'Pods <b>', text: 'A pod runs **containers**.', notes: 'Ask who has used Docker.' },
@@ -20,7 +20,7 @@ const slides: OwnBookmark[] = [
 ];
 
 async function print(options: HandoutOptions): Promise<HTMLElement> {
-  await Promise.all([openStore(), loadBundle('handout')]);
+  await Promise.all([openStore(), handoutTexts.load()]);
   return render(<Handout slides={slides} pictures={['a', 'b', 'c', 'd']} {...options} />).container;
 }
 

@@ -16,7 +16,7 @@ test('opening the notes before full screen has begun does not stop the presentat
   await openStore();
   setPage({ presenting: true });
   onTestFinished(() => setPage({ presenting: false }));
-  render(<Present panes={['guide']} onNotes={() => {}} />);
+  render(<Present panes={['guide']} />);
   await userEvent.click(screen.getByRole('button', { name: 'Notes in a second window' }));
   setFullScreen(document.documentElement);
   // The new window ends full screen.
@@ -32,7 +32,7 @@ test('opening the notes before full screen has begun does not stop the presentat
 test('the lecture is offered until there is something else to present', async () => {
   await openStore();
   await loadTexts();
-  render(<Present panes={['guide']} onNotes={() => {}} />);
+  render(<Present panes={['guide']} />);
   const offer = screen.getByRole('button', { name: 'Open the 45-minute lecture' });
   act(() => enterLesson('pod-dies'));
   expect(offer).not.toBeInTheDocument();

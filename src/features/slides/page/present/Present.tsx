@@ -19,6 +19,8 @@ import { usePresenterKeys } from './usePresenterKeys.ts';
 import { useStillness } from './useStillness.ts';
 import { ColumnToggle } from '../../../../app/shell/column/ColumnToggle.tsx';
 import { closePane } from '../../../../app/shell/column/panes.ts';
+import { findDialog } from '../../../../app/registry/feature/index.ts';
+import { openNotes } from '../notes.ts';
 import './present.css';
 
 const leave = (): void => setPage({ presenting: false });
@@ -33,7 +35,7 @@ function closeTopmost(panes: readonly Pane[]): void {
 }
 
 /** The bar below the stage during a presentation: the clock, the pointers and the way out. */
-export function Present({ panes, onNotes }: { readonly panes: readonly Pane[]; readonly onNotes: () => void }) {
+export function Present({ panes }: { readonly panes: readonly Pane[] }) {
   const { t } = useTexts('present');
   const { t: tTimeline } = useTexts('timeline');
   const [look, setLook] = useState<PointerLook | null>(null);
@@ -44,7 +46,7 @@ export function Present({ panes, onNotes }: { readonly panes: readonly Pane[]; r
   useStillness();
   useMinText();
   // Another window ends the full screen, not the presentation.
-  const openNotes = (): void => (stayOnce(), onNotes());
+  const showNotes = (): void => (stayOnce(), openNotes());
   const us = useStore(store().playback, viewUs);
   return (
     <>
@@ -67,10 +69,12 @@ export function Present({ panes, onNotes }: { readonly panes: readonly Pane[]; r
         <IconButton label={`${t('laser')} (L)`} aria-pressed={look === 'laser'} onClick={() => toggle('laser')}>
           <Icon name="laser" size={20} />
         </IconButton>
-        <IconButton label={`${t('code')} (Q)`} onClick={toggleCode}>
-          <Icon name="code" size={20} />
-        </IconButton>
-        <IconButton label={t('notes')} onClick={openNotes}>
+        {findDialog('classCode') && (
+          <IconButton label={`${t('code')} (Q)`} onClick={toggleCode}>
+            <Icon name="code" size={20} />
+          </IconButton>
+        )}
+        <IconButton label={t('notes')} onClick={showNotes}>
           <Icon name="notes" size={20} />
         </IconButton>
         <IconButton label={`${t('stop')} (Esc)`} onClick={leave}>

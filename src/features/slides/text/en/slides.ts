@@ -1,5 +1,6 @@
 /** Slides: moments that somebody wants to show, and what belongs to each. */
 export const slides = {
+  fromEditor: 'Open as slides',
   title: 'Slides',
   hint: 'Go to the moment you want to show, select what to highlight, and add a slide.',
   figure: {
@@ -37,7 +38,6 @@ export const slides = {
   revealHere: 'Answer on the next click',
   revealOn: 'Answer on slide {{at}}',
   hidden: 'Hidden until the answer is shown',
-  numbered: 'Slide {{at}}',
   solution: 'Solution',
   name: 'Slide title',
   notes: 'Your notes',

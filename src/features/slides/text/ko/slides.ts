@@ -2,6 +2,7 @@ import type { Translation } from '../../../../app/i18n/translation.ts';
 import type { slides as english } from '../en/slides.ts';
 
 export const slides: Translation<typeof english> = {
+  fromEditor: '슬라이드로 열기',
   title: '슬라이드',
   hint: '보여 주고 싶은 순간으로 가서 중요한 것을 선택한 다음 추가하세요.',
   figure: {
@@ -39,7 +40,6 @@ export const slides: Translation<typeof english> = {
   revealHere: '다음 클릭에 정답 공개',
   revealOn: '슬라이드 {{at}}에서 정답 공개',
   hidden: '정답 공개 전까지 숨김',
-  numbered: '슬라이드 {{at}}',
   solution: '풀이',
   name: '슬라이드 제목',
   notes: '발표자 노트',

@@ -1,5 +1,6 @@
 /** The storm of the day. */
 export const storm = {
+  contents: 'Storm',
   label: 'Storm',
   title: 'Storm of the day',
   card: {

@@ -2,6 +2,7 @@ import type { storm as english } from '../en/storm.ts';
 import type { Translation } from '../../../../app/i18n/translation.ts';
 
 export const storm: Translation<typeof english> = {
+  contents: '폭풍',
   label: '폭풍',
   title: '오늘의 폭풍',
   card: {

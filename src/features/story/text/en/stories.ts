@@ -1,5 +1,7 @@
 /** The titles of stories and the text around them. */
 export const stories = {
+  contents: 'Stories',
+  session: 'Story: {{title}}',
   story: 'Story',
   tell: 'Tell its story',
   watch: 'Stories',

@@ -2,6 +2,8 @@ import type { stories as english } from '../en/stories.ts';
 import type { Translation } from '../../../../app/i18n/translation.ts';
 
 export const stories: Translation<typeof english> = {
+  contents: '이야기',
+  session: '이야기: {{title}}',
   story: '이야기',
   tell: '이야기 보기',
   watch: '이야기',

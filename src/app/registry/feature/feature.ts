@@ -1,0 +1,154 @@
+import type { ComponentType } from 'react';
+import type { SessionFile } from '../../../protocol/index.ts';
+import type { Block } from '../../guide/document/model.ts';
+import type { Recovery } from '../../guide/status/recovery.ts';
+import type { StatusProps } from '../../guide/status/Status.tsx';
+import type { Language, PageTexts } from '../../i18n/index.ts';
+import type { Choice } from '../../shell/palette/choice.ts';
+import type { DialogName, Pane, Settings, StoreOptions, Target } from '../../state/index.ts';
+import type { Asked } from '../../state/session/link-request.ts';
+import type { FileSource } from '../../ui/dropped-files.ts';
+import type { IconName } from '../../ui/index.ts';
+import type { LazyModule, Loadable } from '../../ui/lazy.tsx';
+import type { Placed } from './arrange.ts';
+
+/**
+ * What a feature adds to the page. A descriptor is part of the first download, so it loads its views and its logic
+ * with `ui/lazy.tsx`. A feature can accept contributions from those that depend on it by adding fields to this type.
+ */
+export interface Feature {
+  readonly texts?: PageTexts;
+  /** A hook that runs for as long as the page is open, for listeners, keys and work at startup. */
+  readonly useStartup?: () => void;
+  /** `setPage({ dialog })` opens one. The feature adds its names to `DialogNames`. */
+  readonly dialogs?: Partial<Record<DialogName, Dialog>>;
+  readonly slots?: { readonly [Name in keyof SlotProps]?: SlotView<SlotProps[Name]> };
+  readonly guide?: GuideSource;
+  readonly railTab?: RailTab;
+  readonly menus?: Menus;
+  /** What the status offers below its headline, when it also shows its menu. */
+  readonly statusBlocks?: () => Block[];
+  /** Entries for the command palette, which asks for both languages. */
+  readonly palette?: LazyModule<(language: Language) => (Choice & Placed)[]>;
+  readonly links?: LinkRoute;
+  /** Whether a link's session may be opened. If not, it tells the user why. */
+  readonly admitsSession?: (session: SessionFile) => boolean | Promise<boolean>;
+  /** Recognizes the feature's own sessions in the list of saved sessions. */
+  readonly describeSession?: LazyModule<(session: SessionFile, language: Language) => SessionDescription | undefined>;
+  readonly files?: FileHandlers;
+  readonly loadSlidePlayer?: StoreOptions['loadSlidePlayer'];
+}
+
+export interface DialogProps {
+  readonly narrow: boolean;
+  readonly onClose: () => void;
+}
+
+export interface Dialog {
+  readonly View: ComponentType<DialogProps>;
+  /** While it's open, the dialog handles everything that is dropped on the page or pasted. */
+  readonly takesFiles?: boolean;
+}
+
+/** The places where a feature can add a view, and the props that the view gets. */
+export interface SlotProps {
+  readonly belowTopBar: object;
+  readonly aboveStage: object;
+  readonly overStage: object;
+  readonly belowStage: { readonly panes: readonly Pane[] };
+  readonly aboveGuide: object;
+  /** A section of the Learn panel. `onDone` closes the panel. */
+  readonly learnPanel: { readonly onDone: () => void };
+  /** Above the items of the Build panel. */
+  readonly buildPanel: object;
+  /** Above the faults of the Break panel. */
+  readonly breakPanel: object;
+  /** In place of the faults, for a user who may not inject them. */
+  readonly lockedBreakPanel: object;
+  readonly inspector: { readonly target: Target };
+  /** Beside the button that applies the files that were copied to the terminal. */
+  readonly copiedFiles: object;
+}
+
+export interface SlotView<Props> extends Placed {
+  readonly View: ComponentType<Props> & Loadable;
+  /** Keeps the view from loading until it's needed. */
+  readonly useIsShown?: () => boolean;
+}
+
+export interface GuideSourceProps extends StatusProps {
+  /** Another source is shown instead. Only for a source that `keepsPlace`. */
+  readonly hidden: boolean;
+}
+
+/** Replaces the status in the guide. If several are open, the first in the registry is shown. */
+export interface GuideSource {
+  readonly View: ComponentType<GuideSourceProps>;
+  readonly useIsOpen: () => boolean;
+  /** Decides how the guide shares the side column. A `story` also moves through the past by itself. */
+  readonly role: 'story' | 'lesson' | 'status';
+  /** Stays mounted while another source is shown. */
+  readonly keepsPlace?: boolean;
+  /** The rail's tab that edits this source. That tab stays open beside it, and keeps the selection. */
+  readonly editedIn?: Settings['railTab'];
+}
+
+export interface RailTab {
+  readonly id: Settings['railTab'];
+  readonly label: () => string;
+  /** An open tab is always listed. */
+  readonly useIsListed: () => boolean;
+  readonly View: ComponentType;
+}
+
+export interface MenuAction extends Placed {
+  readonly id: string;
+  readonly label: string;
+  readonly run: () => void;
+  /** The key that the feature has bound to the same action. */
+  readonly shortcut?: string;
+  /** Called when the pointer or the focus reaches the action in the status. */
+  readonly prefetch?: () => void;
+}
+
+type Actions<Extra = unknown> = readonly ((MenuAction & Extra) | false)[];
+
+/** Each function is called whenever its menu renders. Only `learn` may read the page's lazy text. */
+export interface Menus {
+  readonly topBar?: () => Actions<{ readonly icon: IconName }>;
+  readonly more?: () => Actions;
+  readonly scenario?: () => Actions;
+  /** The list at the end of the status. */
+  readonly status?: () => Actions;
+  /** What the status offers after a node's failure has been handled. `isNext` makes an action the main button. */
+  readonly ending?: (recovery: Recovery) => Actions<{ readonly isNext?: boolean }>;
+  /** The buttons at the top of the Learn panel. */
+  readonly learn?: () => Actions<{ readonly opensDialog?: boolean }>;
+}
+
+export interface LinkRoute {
+  /** If several routes match a link, the last in the registry gets it. */
+  readonly matches: (link: Asked) => boolean;
+  /** Returns the session for `opens`, such as `#lesson=pod-dies`. If there is none, it tells the user why. */
+  readonly sessionOf: (opens: string) => Promise<SessionFile | undefined>;
+  /**
+   * Called as soon as the link is opened, to act on it once its session has loaded. Resolves to true if it has chosen
+   * the time to show, in which case the link's `at` is ignored. `before` is the cluster that was open.
+   */
+  readonly arrive?: (link: Asked, before: SessionFile['topology'] | null) => Promise<boolean | void>;
+}
+
+export interface SessionDescription {
+  readonly title: string;
+  /** How many commands prepared the cluster, if the session doesn't say. */
+  readonly preparedCommands?: number;
+}
+
+export interface FileHandlers {
+  /** Is offered the text of a single file before the page parses it. Resolves to false if the file isn't its own. */
+  readonly openText?: (name: string, text: string) => false | Promise<boolean | void>;
+  /** Opens a manifest, which the page would otherwise apply. */
+  readonly openManifest?: (name: string, text: string) => Promise<void>;
+  /** Opens a folder, several files, or one that is compressed or too large, which the page would otherwise copy. */
+  readonly openSources?: (sources: readonly FileSource[]) => void;
+}

@@ -1,0 +1,44 @@
+import { useStore } from 'zustand';
+import { terminalDialogTexts } from '../i18n/index.ts';
+import { contributedCode, findDialog } from '../registry/feature/index.ts';
+import { slotCode } from '../registry/feature/Slot.tsx';
+import { pageState, setPage } from '../state/index.ts';
+import { lazy } from '../ui/lazy.tsx';
+import { saveFile } from '../ui/save-file.ts';
+import type { PageActions } from './palette/choice.ts';
+
+const KeyMap = lazy(() => import('./KeyMap.tsx').then((module) => module.KeyMap));
+const Palette = lazy(() => import('./palette/Palette.tsx').then((module) => module.Palette), {
+  needs: [contributedCode('palette')],
+});
+const TopologyDialog = lazy(() =>
+  import('./cluster-editor/TopologyDialog.tsx').then((module) => module.TopologyDialog),
+);
+const SessionsDialog = lazy(() => import('./sessions/SessionsDialog.tsx').then((module) => module.SessionsDialog), {
+  needs: [contributedCode('describeSession')],
+});
+const FilesDialog = lazy(() => import('./files/FilesDialog.tsx').then((module) => module.FilesDialog), {
+  needs: [terminalDialogTexts, slotCode('copiedFiles')],
+});
+
+const close = (): void => setPage({ dialog: null });
+
+export function OpenDialog({ actions, isNarrow }: { readonly actions: PageActions; readonly isNarrow: boolean }) {
+  const name = useStore(pageState, (state) => state.dialog);
+  switch (name) {
+    case 'keys':
+      return <KeyMap onClose={close} />;
+    case 'topology':
+      return <TopologyDialog narrow={isNarrow} onClose={close} onSave={saveFile} />;
+    case 'sessions':
+      return <SessionsDialog onClose={close} />;
+    case 'palette':
+      return <Palette actions={actions} onClose={close} />;
+    case 'files':
+      return <FilesDialog />;
+    default: {
+      const dialog = findDialog(name);
+      return dialog ? <dialog.View narrow={isNarrow} onClose={close} /> : null;
+    }
+  }
+}

@@ -1,0 +1,33 @@
+import { store } from '../../state/index.ts';
+import { translate } from '../../i18n/index.ts';
+import { contentOf, readScenarioText } from '../../../protocol/scenario-text.ts';
+import { applyManifest } from './apply-manifest.ts';
+import { contributions } from '../../registry/feature/index.ts';
+
+/** The type to assume for a file whose content is ambiguous. */
+type Usual = 'cluster' | 'objects';
+
+/**
+ * Starts a session or scenario file, opens a manifest, or passes the file to a feature. Resolves to an error message on
+ * failure. An unrecognized file is treated as `usual`, so that the matching parser reports the error.
+ */
+export async function openFile(file: string, text: string, usual: Usual): Promise<string | undefined> {
+  const [t, tNotices] = [translate('sessions'), translate('notices')];
+  const handlers = contributions('files');
+  for (const { openText } of handlers) if (openText && (await openText(file, text)) !== false) return undefined;
+  const openManifest = handlers.find((one) => one.openManifest)?.openManifest ?? applyManifest;
+  const content = contentOf(text);
+  if (content === 'nothing') return t('empty', { file });
+  if (content === 'objects' || (content === 'unknown' && usual === 'objects'))
+    return void (await openManifest(file, text));
+  const seed = String(Math.floor(Math.random() * 1e9));
+  const { session, refusal, broken = '', unknown } = readScenarioText(text, { seed });
+  if (refusal) {
+    const problem = tNotices(`problem.${refusal.code}`, { limit: refusal.limit ?? '' });
+    return t('refused', { file, field: refusal.field, problem });
+  }
+  if (!session) return t('broken', { file, message: broken });
+  store().start(session);
+  if (unknown) store().showSessionNotice({ about: 'unknown-fields', fields: unknown.map(({ field }) => field) });
+  return undefined;
+}

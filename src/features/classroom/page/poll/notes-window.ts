@@ -1,0 +1,6 @@
+import type { NotesWindow } from '../../../../app/registry/feature/notes-window.ts';
+import { pollTexts } from '../../text/index.ts';
+import { Ballot } from './Ballot.tsx';
+import { asksClass } from './question-link.ts';
+
+export const notesWindow: NotesWindow = { matches: asksClass, texts: pollTexts, View: Ballot };

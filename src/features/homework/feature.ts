@@ -1,0 +1,48 @@
+import { translate } from '../../app/i18n/index.ts';
+import type { Feature } from '../../app/registry/feature/feature.ts';
+import { useCurrentActivity } from '../../app/state/index.ts';
+import { lazy, lazyAction, lazyModule } from '../../app/ui/lazy.tsx';
+import { openTeacherDialog } from './page/open.ts';
+import { homeworkTexts, texts } from './text/index.ts';
+
+declare module '../../app/state/page-state.ts' {
+  interface DialogNames {
+    homework: true;
+  }
+}
+
+const withText = { needs: [homeworkTexts] };
+const gradeText = lazyAction(() => import('./page/teacher.ts').then((module) => module.gradeText), withText);
+const handOut = lazyAction(() => import('./page/teacher.ts').then((module) => module.handOut), withText);
+const openLink = lazyAction(() => import('./page/link.ts').then((module) => module.openHomeworkLink), withText);
+const assignments = lazyModule(() => import('./page/assignment.ts').then((module) => module.findAssignment), withText);
+
+export const homeworkFeature: Feature = {
+  texts,
+  dialogs: {
+    homework: {
+      View: lazy(() => import('./page/HomeworkDialog.tsx').then((module) => module.HomeworkDialog), withText),
+      takesFiles: true,
+    },
+  },
+  slots: {
+    aboveGuide: {
+      View: lazy(() => import('./page/HomeworkGuide.tsx').then((module) => module.HomeworkGuide), withText),
+      useIsShown: () => ['homework', 'hand-in'].includes(useCurrentActivity().kind),
+    },
+  },
+  menus: {
+    learn: () => [
+      { id: 'homework', label: translate('homeworkMenu')('homework'), run: openTeacherDialog, opensDialog: true },
+    ],
+  },
+  palette: lazyModule(() => import('./page/palette.ts').then((module) => module.homeworkChoices)),
+  links: {
+    matches: ({ opens }) => /^#(homework|handin)=/.test(opens),
+    // These links open a dialog over the user's own session.
+    sessionOf: (opens) => Promise.resolve(void openLink(opens)),
+  },
+  files: { openText: (name, text) => /^\s*\{\s*"kubeglass":\s*"hand-in"/.test(text) && gradeText(name, text) },
+  findAssignment: async (key) => (key.startsWith('homework:') ? (await assignments.load())(key) : undefined),
+  lessonEditorAction: { label: () => translate('homeworkMenu')('fromEditor'), run: ({ files }) => void handOut(files) },
+};

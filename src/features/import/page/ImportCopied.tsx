@@ -1,0 +1,10 @@
+import { useTexts } from '../../../app/i18n/index.ts';
+import { pageState } from '../../../app/state/index.ts';
+import { Button } from '../../../app/ui/index.ts';
+import { openImport } from './open.ts';
+
+/** Imports the files that were just copied to the terminal. */
+export function ImportCopied() {
+  const { t } = useTexts('importMenu');
+  return <Button onClick={() => openImport(pageState.getState().droppedFiles ?? [])}>{t('copiedFiles')}</Button>;
+}

@@ -1,0 +1,46 @@
+import { useStore } from 'zustand';
+import type { Feature } from '../../app/registry/feature/feature.ts';
+import { hasLesson, store, useCurrentActivity } from '../../app/state/index.ts';
+import { lazy, lazyAction, lazyModule } from '../../app/ui/lazy.tsx';
+import { OWN_LESSON } from '../../app/state/session/link-request.ts';
+import { lessonMenus } from './page/menus.ts';
+import { useLessonStartup } from './page/useLessonStartup.ts';
+import { OpenLesson } from './page/view.ts';
+import { editorTexts, texts } from './text/index.ts';
+
+declare module '../../app/state/page-state.ts' {
+  interface DialogNames {
+    lessonEditor: true;
+  }
+}
+
+export const lessonFeature: Feature = {
+  texts,
+  useStartup: useLessonStartup,
+  dialogs: {
+    lessonEditor: {
+      View: lazy(() => import('./page/editor/LessonEditor.tsx').then((module) => module.LessonEditor), {
+        needs: [editorTexts],
+      }),
+    },
+  },
+  guide: { View: OpenLesson, useIsOpen: () => hasLesson(useCurrentActivity()), role: 'lesson', keepsPlace: true },
+  slots: {
+    aboveGuide: {
+      View: lazy(() => import('./page/editor/BackToEditor.tsx').then((module) => module.BackToEditor)),
+      useIsShown: () => useStore(store().activity.state, (activity) => activity.kind === 'lesson' && activity.isOwn),
+    },
+    learnPanel: {
+      before: 'stories',
+      View: lazy(() => import('./page/CourseMap.tsx').then((module) => module.CourseMap)),
+    },
+  },
+  menus: lessonMenus,
+  palette: lazyModule(() => import('./page/listings.ts').then((module) => module.lessonChoices)),
+  describeSession: lazyModule(() => import('./page/listings.ts').then((module) => module.describeLesson)),
+  links: {
+    matches: ({ opens }) => opens.startsWith('#lesson=') || OWN_LESSON.test(opens),
+    sessionOf: lazyAction(() => import('./page/link.ts').then((module) => module.lessonSession), { skipsText: true }),
+    arrive: lazyAction(() => import('./page/link.ts').then((module) => module.startLinkedLesson), { skipsText: true }),
+  },
+};

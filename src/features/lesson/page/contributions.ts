@@ -1,0 +1,31 @@
+// What other features can add to lessons, in their descriptors.
+import type { Language } from '../../../app/i18n/index.ts';
+import type { Visit } from '../logic/playthrough.ts';
+import type { OwnLesson } from './course/own-lessons.ts';
+import type { LessonFiles } from './editor/drafts.ts';
+
+declare module '../../../app/registry/feature/feature.ts' {
+  interface Feature {
+    /** Is asked for every key that isn't a built-in or own lesson's. Rejects if a download fails. */
+    readonly findAssignment?: (key: string) => Promise<Assignment | undefined>;
+    /** A button in the lesson editor, for a draft without mistakes. */
+    readonly lessonEditorAction?: { readonly label: () => string; readonly run: (draft: Draft) => void };
+    /** Opens a lesson file that is written as a deck. Resolves to true if it did. */
+    readonly presentLesson?: (key: string) => Promise<boolean | undefined>;
+  }
+}
+
+/** A lesson that one student works on, in a cluster of their own. */
+export interface Assignment extends OwnLesson {
+  readonly student: string;
+  /** How far the student has come, even if they have left the lesson since. */
+  readonly progress: () => { visits: readonly Visit[]; answers: Readonly<Record<string, number>> } | undefined;
+  /** What the last step adds, and the label of its button. */
+  readonly ending: (language: Language) => { readonly text: string; readonly label: string };
+}
+
+interface Draft {
+  readonly files: LessonFiles;
+  /** Remembers the draft as an own lesson, and passes on its key. */
+  readonly play: (open: (key: string) => void) => void;
+}

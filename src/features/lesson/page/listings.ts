@@ -1,0 +1,33 @@
+// The lessons in the command palette and in the list of saved sessions.
+import type { SessionFile } from '../../../protocol/index.ts';
+import { translate, type Language } from '../../../app/i18n/index.ts';
+import type { SessionDescription } from '../../../app/registry/feature/feature.ts';
+import type { Placed } from '../../../app/registry/feature/arrange.ts';
+import { action, type Choice } from '../../../app/shell/palette/choice.ts';
+import { showLesson } from './activity.ts';
+import { catalog } from './course/catalog.ts';
+import { openLessonEditor, pickLesson } from './editor/pick.ts';
+import { startTour } from './menus.ts';
+
+export function lessonChoices(language: Language): (Choice & Placed)[] {
+  const t = translate('lesson', language);
+  const tour = action('tour', translate('lessonMenu', language)('tour'), startTour, ['tour', 'help', 'learn']);
+  return [
+    ...catalog.map((lesson): Choice => ({
+      id: `lesson ${lesson.id}`,
+      group: lesson.chapter === 'challenges' ? 'challenge' : 'lesson',
+      label: lesson.title[language],
+      description: lesson.summary[language],
+      words: lesson.keywords,
+      run: () => showLesson(lesson.id),
+    })),
+    { ...tour, before: 'action cluster' },
+    action('open-lesson', t('course.open'), () => pickLesson(), ['markdown', 'file', 'import']),
+    action('write-lesson', t('course.write'), openLessonEditor, ['markdown', 'editor', 'author', 'exercise']),
+  ];
+}
+
+export function describeLesson(session: SessionFile, language: Language): SessionDescription | undefined {
+  const lesson = catalog.find(({ seed }) => seed === session.seed);
+  return lesson && { title: translate('lesson', language)('session', { title: lesson.title[language] }) };
+}

@@ -1,0 +1,8 @@
+/** Where the first screen offers lessons. */
+export const lessonMenu = {
+  quickTour: 'Take a quick tour',
+  tour: 'Take the tour',
+  course: 'Start the course',
+  lessons: 'All lessons',
+  firstLesson: 'Start the first lesson',
+} as const;

@@ -1,0 +1,28 @@
+import { translate } from '../../app/i18n/index.ts';
+import type { Feature } from '../../app/registry/feature/feature.ts';
+import { lazy, lazyModule } from '../../app/ui/lazy.tsx';
+import { openShareDialog } from './page/open.ts';
+import { texts } from './text/index.ts';
+
+declare module '../../app/state/page-state.ts' {
+  interface DialogNames {
+    share: true;
+  }
+}
+
+const shareAction = (label: 'share' | 'ending') => ({
+  id: 'share',
+  label: translate('shareMenu')(label),
+  run: openShareDialog,
+});
+
+export const shareFeature: Feature = {
+  texts,
+  dialogs: { share: { View: lazy(() => import('./page/ShareDialog.tsx').then((module) => module.ShareDialog)) } },
+  menus: {
+    topBar: () => [{ ...shareAction('share'), icon: 'share' }],
+    more: () => [{ ...shareAction('share'), before: 'cluster' }],
+    ending: () => [shareAction('ending')],
+  },
+  palette: lazyModule(() => import('./page/palette.ts').then((module) => module.shareChoices)),
+};

@@ -1,0 +1,11 @@
+import { translate, type Language } from '../../../app/i18n/index.ts';
+import type { Placed } from '../../../app/registry/feature/arrange.ts';
+import { action, type Choice } from '../../../app/shell/palette/choice.ts';
+import { openShareDialog } from './open.ts';
+
+export const shareChoices = (language: Language): (Choice & Placed)[] => [
+  {
+    ...action('share', translate('shareMenu', language)('palette'), openShareDialog, ['share', 'link']),
+    before: 'action language',
+  },
+];

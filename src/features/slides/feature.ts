@@ -1,0 +1,75 @@
+import { useStore } from 'zustand';
+import { translate } from '../../app/i18n/index.ts';
+import type { Feature } from '../../app/registry/feature/feature.ts';
+import { pageState, setPage, store } from '../../app/state/index.ts';
+import { lazy, lazyAction, lazyModule } from '../../app/ui/lazy.tsx';
+import { presenterActions, presentLesson } from './page/actions.ts';
+import { useSlide } from './page/useSlide.ts';
+import { useSlidesStartup } from './page/useSlidesStartup.ts';
+import { handoutTexts, texts } from './text/index.ts';
+import { loadSlidePlayer } from './page/load-player.ts';
+
+declare module '../../app/state/page-state.ts' {
+  interface DialogNames {
+    handout: true;
+    /** A QR code for the audience. Presenting offers it if another feature has this dialog. */
+    classCode: true;
+  }
+}
+
+const useHasSlide = (): boolean => useSlide() !== undefined;
+
+export const slidesFeature: Feature = {
+  texts,
+  useStartup: useSlidesStartup,
+  dialogs: {
+    handout: {
+      View: lazy(() => import('./page/handout/HandoutDialog.tsx').then((module) => module.HandoutDialog), {
+        needs: [handoutTexts],
+      }),
+    },
+  },
+  guide: {
+    View: lazy(() => import('./page/Slide.tsx').then((module) => module.Slide)),
+    useIsOpen: useHasSlide,
+    role: 'story',
+    editedIn: 'slides',
+  },
+  slots: {
+    overStage: {
+      View: lazy(() => import('./page/Slide.tsx').then((module) => module.SlideCover)),
+      useIsShown: useHasSlide,
+    },
+    belowStage: {
+      View: lazy(() => import('./page/present/Present.tsx').then((module) => module.Present)),
+      useIsShown: () => useStore(pageState, (state) => state.presenting),
+    },
+  },
+  railTab: {
+    id: 'slides',
+    label: () => translate('slidesMenu')('tab'),
+    useIsListed: () => useStore(store().playback, (state) => state.ownBookmarks.length > 0),
+    View: lazy(() => import('./page/SlidesPanel.tsx').then((module) => module.SlidesPanel)),
+  },
+  menus: {
+    topBar: () =>
+      presenterActions()
+        .slice(0, 1)
+        .map((present) => ({ ...present, icon: 'present' })),
+    more: () => presenterActions().map((action) => ({ ...action, before: 'cluster' })),
+  },
+  palette: lazyModule(() => import('./page/palette.ts').then((module) => module.slidesChoices)),
+  links: {
+    matches: ({ opens, slide }) => slide !== undefined || /^#(slides|step)=/.test(opens),
+    sessionOf: lazyAction(() => import('./page/link.ts').then((module) => module.slidesSession)),
+    arrive: lazyAction(() => import('./page/arrival.ts').then((module) => module.showSlideOnArrival), {
+      skipsText: true,
+    }),
+  },
+  loadSlidePlayer,
+  presentLesson,
+  lessonEditorAction: {
+    label: () => translate('slides')('fromEditor'),
+    run: ({ play }) => play((key) => (setPage({ dialog: null }), void presentLesson(key))),
+  },
+};

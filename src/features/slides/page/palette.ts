@@ -1,0 +1,24 @@
+import { translate, type Language } from '../../../app/i18n/index.ts';
+import type { Placed } from '../../../app/registry/feature/arrange.ts';
+import { action, type Choice } from '../../../app/shell/palette/choice.ts';
+import { LECTURE } from '../../lesson/page/course/load.ts';
+import { presenterActions, presentLesson } from './actions.ts';
+
+const ENTRIES = [
+  { id: 'present', before: 'action text', words: ['presenter', 'full screen', 'present'] },
+  { id: 'notes', before: 'action tour', words: ['notes', 'presenter', 'second window'] },
+  { id: 'slides', before: 'action tour', words: ['slides', 'talk', 'bookmarks', 'teach', 'deck'] },
+];
+
+export function slidesChoices(language: Language): (Choice & Placed)[] {
+  const t = translate('lecture', language);
+  const actions = presenterActions(language);
+  const lecture = action('lecture', t('open'), () => void presentLesson(LECTURE), ['teach', 'class', 'slides', 'deck']);
+  return [
+    ...ENTRIES.flatMap(({ id, before, words }) => {
+      const found = actions.find((one) => one.id === id);
+      return found ? { ...action(id, found.label, found.run, words), shortcut: found.shortcut, before } : [];
+    }),
+    { ...lecture, description: t('about') },
+  ];
+}

@@ -1,0 +1,9 @@
+import { createElement } from 'react';
+import type { NotesWindow } from '../../../../app/registry/feature/notes-window.ts';
+import { texts } from '../../text/index.ts';
+import { Notes } from './Notes.tsx';
+
+export const notesWindow: NotesWindow = {
+  texts: texts.lazy,
+  View: ({ hash, applyTheme }) => createElement(Notes, { id: hash.slice(1), applyTheme }),
+};

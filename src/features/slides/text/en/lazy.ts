@@ -1,0 +1,4 @@
+export { lecture } from './lecture.ts';
+export { present } from './present.ts';
+export { presenter } from './presenter.ts';
+export { slides } from './slides.ts';

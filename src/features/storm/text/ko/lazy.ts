@@ -1,0 +1,1 @@
+export { storm } from './storm.ts';

@@ -1,0 +1,36 @@
+import { useTexts } from '../../../app/i18n/index.ts';
+import { store } from '../../../app/state/index.ts';
+import { Icon, whenNear } from '../../../app/ui/index.ts';
+import { readyStories } from './ready.ts';
+import { startReadyStory } from './start-ready.ts';
+
+/** The stories in the Learn panel. */
+export function Stories({ onDone }: { readonly onDone: () => void }) {
+  const { t } = useTexts('stories');
+  return (
+    <>
+      <h2 id="learn-stories" className="rail__heading" tabIndex={-1}>
+        {t('watch')}
+      </h2>
+      {readyStories.map((story) => (
+        <section key={story.id} aria-label={t(`titles.${story.id}`)}>
+          <button
+            type="button"
+            className="rail__item rail__item--story"
+            onClick={() => {
+              startReadyStory(story);
+              onDone();
+            }}
+            {...whenNear(() => store().prefetch(story.session))}
+          >
+            <Icon name="play" />
+            <span className="rail__words">
+              {t(`titles.${story.id}`)}
+              <small>{t(`ready.${story.id}`)}</small>
+            </span>
+          </button>
+        </section>
+      ))}
+    </>
+  );
+}

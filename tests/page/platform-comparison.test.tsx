@@ -1,0 +1,103 @@
+import { render, screen, within } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import { openStore } from '../harness/component.ts';
+import { stormOf } from '../../src/features/storm/logic/draw.ts';
+import { shop, type SessionFile, type SimulationCommand } from '../../src/protocol/index.ts';
+import { Status } from '../../src/app/guide/status/Status.tsx';
+import { translate } from '../../src/app/i18n/index.ts';
+import { actionChoices } from '../../src/app/shell/palette/actions.ts';
+import type { PageActions } from '../../src/app/shell/palette/choice.ts';
+import { comparedFailure } from '../../src/app/state/comparable.ts';
+import { canComparePlatforms } from '../../src/app/state/index.ts';
+import { PlatformComparison } from '../../src/app/views/compare/platforms/PlatformComparison.tsx';
+
+const S = 1_000_000;
+const ignore = (): void => {};
+const kubectl = (line: string): SimulationCommand => ({ type: 'kubectl', line: `kubectl ${line}` });
+const traffic = (requestsPerSecond: number): SimulationCommand => ({
+  type: 'traffic',
+  service: 'shop',
+  requestsPerSecond,
+});
+const fault = (type: 'power-off' | 'power-on' | 'shutdown' | 'freeze', target = 'node-2'): SimulationCommand => ({
+  type: 'fault',
+  fault: type,
+  target,
+});
+const powerOff = fault('power-off');
+
+/** Opens the demo shop after these commands, which run 30 seconds apart. */
+async function open(commands: readonly SimulationCommand[], waitSeconds = 30, session: SessionFile = shop) {
+  const { store, until } = await openStore();
+  const entries = commands.map((command, index) => ({ atUs: (50 + 30 * index) * S, command }));
+  const playheadUs = (entries.at(-1)?.atUs ?? 20 * S) + waitSeconds * S;
+  store.session.start({ ...session, commands: [...session.commands, ...entries], playheadUs }, { paused: true });
+  await until(() => store.playback.getState().nowUs >= playheadUs && store.world.ownPods.count('') > 0);
+  return store;
+}
+
+const isInPalette = (): boolean =>
+  actionChoices(translate('palette'), { panels: [] } as unknown as PageActions).some(({ id }) => id === 'action ways');
+
+test.for<[string, readonly SimulationCommand[]]>([
+  ['nothing has happened', []],
+  ['a node lost power', [powerOff]],
+  ['the node came back', [powerOff, fault('power-on')]],
+  ['the user only looked', [powerOff, kubectl('get pods')]],
+  ['the shop was changed before the failure', [kubectl('scale deployment shop --replicas=6'), traffic(20), powerOff]],
+])('the comparison is offered when %s', async ([, commands]) => {
+  const store = await open(commands);
+  expect(comparedFailure(store)).toMatchObject({ machine: 'node-2' });
+  expect([canComparePlatforms(store), isInPalette()]).toEqual([true, true]);
+});
+
+test.for<[string, readonly SimulationCommand[], string]>([
+  ['there is no traffic', [traffic(0)], 'noTraffic'],
+  ['a node was shut down gracefully', [fault('shutdown')], 'otherFault'],
+  ['a link is cut', [{ type: 'fault', fault: 'cut', target: 'node-2', peer: 'kube-apiserver' }], 'otherFault'],
+  ['a kubelet is frozen', [fault('freeze', 'node-2/kubelet')], 'otherFault'],
+  ['two nodes are off', [powerOff, fault('power-off', 'node-1')], 'otherFault'],
+  ['the control plane is off', [fault('power-off', 'control-plane')], 'otherFault'],
+  ['the node was drained first', [kubectl('drain node-2 --ignore-daemonsets'), powerOff], 'idleNode'],
+  ['the shop was scaled afterward', [powerOff, kubectl('scale deployment shop --replicas=6')], 'changed'],
+  ['the traffic changed afterward', [powerOff, traffic(24)], 'changed'],
+  ['the shop was already failing', [kubectl('scale deployment shop --replicas=0'), powerOff], 'unhealthy'],
+  ['an HPA sets the replicas', [kubectl('autoscale deployment shop --min=3 --max=5')], 'autoscaling'],
+])("the comparison isn't offered when %s", async ([, commands, reason]) => {
+  const store = await open(commands);
+  expect(comparedFailure(store)).toBe(reason);
+  expect([canComparePlatforms(store), isInPalette()]).toEqual([false, false]);
+});
+
+test("the comparison isn't offered when the failure overloads the other pods", async () => {
+  const session = stormOf('2026-12-22');
+  const { storm: _, ...topology } = session.topology;
+  const store = await open([traffic(26), powerOff], 150, { ...session, topology });
+  expect(comparedFailure(store)).toBe('overloaded');
+});
+
+test('in a storm, the open comparison says why it shows nothing, and offers no power button', async () => {
+  await open([], 30, stormOf('2026-12-22'));
+  render(<PlatformComparison onClose={ignore} />);
+  expect(screen.getByRole('status')).toHaveTextContent('A storm has several failures');
+  expect(screen.getAllByRole('button').map((button) => button.textContent)).toEqual(['Back to the stage']);
+});
+
+test('the machine that is offered has a replica under Kubernetes and under the script', async () => {
+  await open([kubectl('scale deployment shop --replicas=1')], 90);
+  render(<PlatformComparison onClose={ignore} />);
+  const [machine] = /node-\d/.exec(screen.getByRole('button', { name: /^Power off/ }).textContent)!;
+  for (const name of ['A deploy script', 'Kubernetes'])
+    expect(within(screen.getByRole('article', { name })).getByText(machine).parentElement).toHaveTextContent('shop');
+});
+
+test.for([
+  ['power-off', 1],
+  ['shutdown', 0],
+] as const)('the ending after %s has %i buttons that open the comparison', async ([type, count]) => {
+  await open([fault(type)], 370);
+  const callbacks = { onComparePlatforms: ignore };
+  render(<Status presenting={false} exploring={false} {...callbacks} />);
+  expect(screen.getByRole('button', { name: 'Share this run' })).toBeInTheDocument();
+  expect(screen.queryAllByRole('button', { name: 'Compare without Kubernetes' })).toHaveLength(count);
+});
