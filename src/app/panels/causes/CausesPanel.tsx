@@ -1,4 +1,4 @@
-import { useCallback, useEffect, useState, type KeyboardEvent } from 'react';
+import { useCallback, useEffect, useRef, useState, type KeyboardEvent } from 'react';
 import { useStore } from 'zustand';
 import type { Answer } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
@@ -22,8 +22,7 @@ export function CausesPanel() {
   const at = useStore(store().trail, (trail) => trail.at);
   const story = useStory(span);
   const follow = useCallback((id: number) => store().follow(id), []);
-  // Clear the highlights on the stage when the panel closes.
-  useEffect(() => () => store().follow(null), []);
+  useStopFollowingOnClose();
   if (span === null) {
     return (
       <div className="causes causes--empty">
@@ -129,4 +128,16 @@ function Export({ story }: { readonly story?: Story | undefined }) {
       </Button>
     </Menu>
   );
+}
+
+/** Clears the highlights on the stage when the panel closes, but not when Strict Mode mounts it a second time. */
+function useStopFollowingOnClose(): void {
+  const isOpen = useRef(false);
+  useEffect(() => {
+    isOpen.current = true;
+    return () => {
+      isOpen.current = false;
+      queueMicrotask(() => isOpen.current || store().follow(null));
+    };
+  }, []);
 }
