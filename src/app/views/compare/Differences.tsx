@@ -18,7 +18,7 @@ export function Differences({ differences }: { readonly differences: readonly Di
       </p>
       <ul className="differences__list" tabIndex={0} aria-label={t('differences')}>
         {differences?.slice(0, SHOWN).map((difference) => (
-          <Line key={difference.target} difference={difference} />
+          <Line key={`${difference.target} ${difference.facts[0]?.name}`} difference={difference} />
         ))}
       </ul>
     </section>
