@@ -48,12 +48,11 @@ export class Draft {
       keep: (text) => this.addEarlier(text),
     };
     this.stored = new StoredWork(key, this.kind);
-    const text = this.stored.read();
-    // Ignore a text that exceeds the editor's limits, or the panel could never open again.
-    this.state = createStore<DraftState>()(() => ({
-      text: text === undefined || excessOf(text) ? initial : text,
-      earlier: this.readEarlier(),
-    }));
+    this.state = createStore<DraftState>()(() => {
+      const text = this.stored.read();
+      // Ignore a text that exceeds the editor's limits, or the panel could never open again.
+      return { text: text === undefined || excessOf(text) ? initial : text, earlier: this.readEarlier() };
+    });
   }
 
   get text(): string {

@@ -77,7 +77,9 @@ class OneTimeResizeObserver {
   }
 }
 
-/** The stage and the graphs fill the window, their nodes have their inline size, and everything else has none. */
+const FULL_SIZE = '.stage, .react-flow, .react-flow__renderer, .requests__scroll';
+
+/** The stage, the graphs and virtual lists fill the window, graph nodes have their inline size, and everything else has none. */
 function replaceLayout(size: Size): void {
   for (const [side, names] of [
     ['width', ['clientWidth', 'offsetWidth']],
@@ -87,7 +89,7 @@ function replaceLayout(size: Size): void {
       replace(HTMLElement.prototype, name, {
         get(this: HTMLElement) {
           if (this.classList.contains('react-flow__node')) return Number.parseFloat(this.style[side]) || 1;
-          return this.matches('.stage, .react-flow, .react-flow__renderer') ? size[side] : 0;
+          return this.matches(FULL_SIZE) ? size[side] : 0;
         },
       });
   const matches = (query: string): boolean => {
@@ -107,16 +109,24 @@ function replaceLayout(size: Size): void {
   });
   replaceValues(Element.prototype, { scrollTo() {}, hasPointerCapture: () => false, setPointerCapture() {} });
   replaceValues(Range.prototype, { getClientRects: () => [], getBoundingClientRect: () => new DOMRect() });
-  replaceValues(document, { elementFromPoint: () => null });
+  replaceValues(document, { elementFromPoint: () => null, adoptedStyleSheets: [] });
+}
+
+class BlankImage {
+  readonly data: Uint8ClampedArray;
+
+  constructor(width: number, height: number) {
+    this.data = new Uint8ClampedArray(4 * width * height);
+  }
 }
 
 /** Accepts every drawing call and draws nothing. */
 function blankDrawing(): object {
-  const results: Record<string | symbol, unknown> = {
-    measureText: { width: 0 },
-    getImageData: { data: new Uint8ClampedArray(4) },
+  const readers = {
+    measureText: () => ({ width: 0 }),
+    getImageData: (_x: number, _y: number, width: number, height: number) => new BlankImage(width, height),
   };
-  return new Proxy({}, { get: (own, name): unknown => Reflect.get(own, name) ?? (() => results[name]) });
+  return new Proxy(readers, { get: (own, name): unknown => Reflect.get(own, name) ?? (() => {}) });
 }
 
 /** React Flow starts a drag on `mousedown` and needs the event's `view`, which user-event leaves out. */
@@ -139,6 +149,7 @@ export async function installBrowserApis(size: Size, locale: string): Promise<vo
     Worker: InProcessWorker,
     ...Object.fromEntries(Object.entries(fakeIndexedDb).filter(([name]) => name.startsWith('IDB'))),
     indexedDB: new fakeIndexedDb.IDBFactory(),
+    ImageData: BlankImage,
     Path2D: function Path2D() {
       return blankDrawing();
     },

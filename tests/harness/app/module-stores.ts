@@ -6,11 +6,12 @@ const resets = ((globalThis as { moduleStoreResets?: (() => void)[] }).moduleSto
 /** A stack frame without a function name, which is how the top level of a module appears. */
 const TOP_LEVEL_FRAME = /^\s*at [^\s(]+:\d+:\d+$/;
 
-/** Wraps zustand so that it remembers the stores that modules create at their top level. */
+/** Wraps zustand so that it remembers the stores that modules create at their top level, also through `new`. */
 export function trackModuleStores(zustand: typeof Zustand): object {
   const createStore = () => (initializer: Zustand.StateCreator<unknown>) => {
     const store = zustand.createStore(initializer);
-    if (TOP_LEVEL_FRAME.test(new Error('caller').stack!.split('\n')[2]))
+    const callers = new Error('callers').stack!.split('\n').slice(2);
+    if (TOP_LEVEL_FRAME.test(callers.find((frame) => !frame.includes('at new ')) ?? ''))
       resets.push(() => store.setState(initializer(store.setState, store.getState, store), true));
     return store;
   };
