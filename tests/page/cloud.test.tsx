@@ -1,0 +1,52 @@
+import { screen } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import { openApp } from '../harness/app.tsx';
+import { click, find, inspector as findInspector, press, shows } from '../harness/app/find.ts';
+import { alertWith, card, select } from '../harness/app/select.ts';
+import { bigDeployment } from '../harness/scenario-manifests.ts';
+
+test('with the cloud quota used up, the page explains why a pod is Pending, and a higher quota brings a node', async () => {
+  const app = await openApp({ hash: '#start=cloud' });
+  await app.command({ type: 'speed', speed: 10 });
+  await click('tab', 'Break');
+  await press(/^Use up the quota/);
+  await press('machines');
+  await shows('quota reached', await card('cloud'));
+  await app.command({ type: 'apply', manifest: bigDeployment });
+  await app.advanceBy(40_000);
+  await shows('scale-up failed', await card('cluster-autoscaler'));
+  await shows(/The cloud request for big-.* will be retried in 4 min/);
+
+  await press(/^big-/, await select('.pending'));
+  const inspector = await findInspector();
+  await shows("It doesn't fit on any node", inspector);
+  await click('tab', 'Why', inspector);
+  await shows(/The cluster autoscaler couldn't add a node for big-.*Quota 'INSTANCES' exceeded\. Limit: 4/, inspector);
+
+  await click('tab', 'Build');
+  await press('Node');
+  await alertWith("Quota 'INSTANCES' exceeded");
+  expect(screen.queryByRole('group', { name: 'node-4' })).toBeNull();
+
+  await app.user.dblClick(await card('cloud'));
+  await shows('4 of 4', await findInspector());
+  await press('Raise quota: Machines', await findInspector());
+  await shows('4 of 8', await findInspector());
+  await press('Node');
+  await app.advanceBy(60_000);
+  await find('button', /^big-/, await card('node-4'));
+});
+
+test('a cloud outage is reported, and a node that joins during it says what it is waiting for', async () => {
+  const app = await openApp({ hash: '#start=cloud' });
+  await app.command({ type: 'fault', fault: 'stop', target: 'outside/cloud' });
+  await shows("New nodes and load balancers can't be created.", await find('status', 'Caption'));
+  await app.command({ type: 'fault', fault: 'add-node', target: 'node-4' });
+  await app.advanceBy(20_000);
+  await app.user.click(await card('node-4'));
+  const inspector = await findInspector();
+  await shows("gets no pods: it can't be initialized while the cloud isn't responding", inspector);
+  await app.command({ type: 'fault', fault: 'start', target: 'outside/cloud' });
+  await app.advanceBy(60_000);
+  await shows("It's healthy and runs 0 pods.", inspector);
+});

@@ -1,0 +1,80 @@
+import { fireEvent, screen, waitFor } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import { encodeShareLink } from '../../src/app/state/session/share-link.ts';
+import { workers } from '../../src/protocol/index.ts';
+import { openApp, phone } from '../harness/app.tsx';
+import { find, press, region, shows } from '../harness/app/find.ts';
+import { card } from '../harness/app/select.ts';
+
+test('skip a wait, undo the fault, compare the two futures and redo', async () => {
+  const app = await openApp();
+  await app.command({ type: 'speed', speed: 20 });
+  await app.command({ type: 'kubectl', line: 'create deployment web --image=nginx --replicas=3' });
+  const faultMs = Math.ceil((await app.state()).nowMs) + 30_000;
+  await app.advanceTo(faultMs);
+  await app.command({ type: 'fault', fault: 'power-off', target: 'node-1' });
+  await app.advanceTo(faultMs + 70_000);
+  await press(/Skip the wait/);
+  await screen.findByText(/^Skipped .*web-/);
+  expect((await app.state()).nowMs).toBeGreaterThan(faultMs + 340_000);
+  await app.command({ type: 'pause' });
+
+  await app.user.keyboard('{Control>}z{/Control}');
+  await shows('Undone.');
+  expect(screen.queryByRole('group', { name: 'node-1 (powered off)' })).toBeNull();
+  expect((await app.state()).nowMs).toBe(faultMs);
+
+  await press('Bookmarks and futures');
+  await press(/^Compare/);
+  const other = await region('The other future');
+  await find('group', 'node-1', other);
+  await app.advanceTo(faultMs + 60_000);
+  const differences = await region('Differences');
+  await find('button', /nodes\/node-1\s*power\s*on \| off/, differences);
+  // Both futures follow the same playhead.
+  await app.command({ type: 'seek', virtualTimeMs: faultMs - 1_000 });
+  await shows('No difference at this moment.', differences);
+  await press('Stop comparing');
+  await waitFor(() => expect(other).not.toBeInTheDocument());
+
+  await press(/^Redo/);
+  await card('node-1 (powered off)');
+  expect((await app.state()).nowMs).toBeGreaterThan(faultMs + 340_000);
+});
+
+test('on a phone, the futures of a large cluster are shown one at a time, with their differences as text', async () => {
+  const hash = encodeShareLink({
+    version: 1,
+    naming: 'asked',
+    seed: 'large',
+    topology: workers({ count: 100, hollow: true }),
+    commands: [{ atUs: 31_000_000, command: { type: 'fault', fault: 'power-off', target: 'node-7' } }],
+    playheadUs: 32_000_000,
+  });
+  const app = await openApp({ hash, size: phone });
+  await region('Legend');
+  await app.advanceTo(100_000);
+  await press(/^Undo/);
+  await shows('Undone.');
+  await app.advanceTo(95_000);
+  await press('Bookmarks and futures');
+  await press(/^Compare/);
+  const row = /nodes\/node-7\s*power\s*on \| off\s*status\s*Ready \| Unknown/;
+  await find('button', row, await region('Differences'));
+  await region('The other future');
+  await press('This future');
+  await waitFor(() => expect(screen.queryByRole('region', { name: 'The other future' })).toBeNull());
+  await press('Stop comparing');
+});
+
+test('B adds a named bookmark that is on the timeline, survives a reload and can be deleted', async () => {
+  const app = await openApp({ size: phone });
+  await app.user.keyboard('b');
+  fireEvent.change(await find('textbox', 'Bookmark name'), { target: { value: 'all is well' } });
+  await app.user.keyboard('{Enter}');
+  await screen.findAllByRole('button', { name: /: all is well$/ });
+  await app.reload();
+  await press('Bookmarks and futures');
+  await press('Delete: all is well');
+  await waitFor(() => expect(screen.queryAllByRole('button', { name: /all is well/ })).toEqual([]));
+});
