@@ -7,8 +7,8 @@ import { PublicNames } from './names.ts';
 const WAY_US = 20_000;
 
 /**
- * Simulates the Internet for programs in containers. It's created lazily, on the first packet to it. Differs: nothing
- * is fetched from the real Internet. Public domain names resolve, and every web server returns a placeholder page that
+ * Simulates the Internet for programs in containers. It's created lazily, on the first packet to it. Differs: pods
+ * can't reach the real Internet. Public domain names resolve, and every web server returns a placeholder page that
  * names the site.
  */
 export function connectInternet(engine: Engine, machine: Machine): void {

@@ -13,7 +13,7 @@ const BUFFER = 8_192;
 /**
  * Runs a script. Returns the exit code, or the unsupported feature that it needs. Differs: the Python interpreter runs
  * only what short scripts need. It has no classes or threads, about a dozen modules, and the flask and redis packages.
- * A program that needs more is simulated: it completes in a Job or an init container, and acts as a server elsewhere.
+ * A program that needs more says so and fails, unless it's a server, which a placeholder replaces.
  */
 export function* runPython(
   { io, out, err, variables, folder }: ProgramCall,

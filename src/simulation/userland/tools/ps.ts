@@ -58,9 +58,9 @@ const USER_FORMAT = 'user,pid,%cpu,%mem,vsz,rss,tty,stat,start_time,bsdtime,args
 const OPTIONS = 'a u x e A f w o p C sort no-headers'.split(' ');
 
 /**
- * `ps` as BusyBox prints it, or as procps does, with `aux`, `-ef`, `-o`, `-p`, `-C` and `--sort`.
+ * Prints BusyBox's `ps`, or in a GNU image procps's, which supports `aux`, `-ef`, `-o`, `-p`, `-C` and `--sort`.
  * Differs: `ps` always includes the processes of all users and terminals. It prints `-` for values that aren't
- * simulated: virtual memory size, and the usage of single processes inside a container.
+ * simulated: virtual memory size, and the CPU and memory use of single processes inside a container.
  */
 export function ps({ words, out, err, world }: ToolCall): number {
   const all = world.processes();
