@@ -5,6 +5,7 @@ import { isLoaded, when, whenLoaded } from '../../src/app/state/waiting.ts';
 import { ownSession, showFailure } from '../../src/features/drill/page/visit.ts';
 import { openReplay } from '../../src/features/homework/page/replay.ts';
 import { startHomework } from '../../src/features/homework/page/work.ts';
+import '../harness/features.ts';
 import { Student } from '../../src/features/homework/tests/student.ts';
 import { enterLesson } from '../../src/features/lesson/page/activity.ts';
 import { loadLesson } from '../../src/features/lesson/page/course/load.ts';

@@ -24,10 +24,6 @@ export interface PageState {
   readonly droppedFiles: readonly (File | FileSystemEntry)[] | null;
   /** Any mode can be presented. */
   readonly presenting: boolean;
-  /** Whether the server runs a class. */
-  readonly hasClass: boolean;
-  /** Whether the guide shows the slide that someone else is presenting through the server. */
-  readonly followsSlide: boolean;
   /** All panes, open or not, starting with the one that was asked for last. */
   readonly paneOrder: readonly Pane[];
   /** The pane that is expanded to the full height. */
@@ -39,8 +35,6 @@ export const pageState = createStore<PageState>()(() => ({
   dialog: null,
   droppedFiles: null,
   presenting: false,
-  hasClass: false,
-  followsSlide: false,
   paneOrder: ['drawer', 'rail', 'inspector', 'guide'],
   maximized: null,
 }));

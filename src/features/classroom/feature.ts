@@ -1,9 +1,10 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { Feature } from '../../app/registry/feature/feature.ts';
-import { pageState, store, useLocked } from '../../app/state/index.ts';
+import { store, useLocked } from '../../app/state/index.ts';
 import { lazy, lazyAction } from '../../app/ui/lazy.tsx';
 import { classroomTexts, pollTexts } from './text/index.ts';
+import { classroomState } from './page/state.ts';
 
 declare module '../../app/state/page-state.ts' {
   interface DialogNames {
@@ -35,13 +36,13 @@ export const classroomFeature: Feature = {
   },
   guide: {
     View: lazy(() => import('./page/FollowedSlide.tsx').then((module) => module.FollowedSlide), withText),
-    useIsOpen: () => useStore(pageState, (state) => state.followsSlide),
+    useIsOpen: () => useStore(classroomState, (state) => state.followsSlide),
     role: 'lesson',
   },
   slots: {
     belowTopBar: {
       View: lazy(() => import('./page/Classroom.tsx').then((module) => module.Classroom), withText),
-      useIsShown: () => useStore(pageState, (state) => state.hasClass),
+      useIsShown: () => useStore(classroomState, (state) => state.hasClass),
     },
     buildPanel: {
       View: lazy(() => import('./page/StudentHints.tsx').then((module) => module.BuildHint), withText),

@@ -42,9 +42,6 @@ export function Column({ panes, screen }: ColumnProps) {
     '--sheet-height': pixels(sheetHeight),
     '--lower-height': pixels(hasDrawer ? settings.drawerHeight : settings.inspectorHeight),
   } as CSSProperties;
-  const closeButton = (pane: 'rail' | 'inspector'): ReactNode => (
-    <Button onClick={() => closePane(pane)}>{t('close')}</Button>
-  );
   const splitterOf = (pane: Pane): ReactNode => pane === panes[1] && <PaneSplitter isDrawer={hasDrawer} />;
   return (
     <div className={`column ${isCollapsed ? 'column--collapsed' : ''}`} style={style} data-panes={panes.join(' ')}>
@@ -60,7 +57,7 @@ export function Column({ panes, screen }: ColumnProps) {
         )}
         {!panes.includes('guide') && (!isCollapsed || isStacked) && <GuideLink isCollapsed={isCollapsed} />}
         <div className="column__pane column__guide" hidden={!panes.includes('guide')} tabIndex={-1}>
-          <ErrorBoundary part="guide" resetKey={hasLesson}>
+          <ErrorBoundary part="guide" resetKey={inLesson}>
             <ConnectedGuide />
           </ErrorBoundary>
         </div>
@@ -68,7 +65,7 @@ export function Column({ panes, screen }: ColumnProps) {
       {panes.includes('rail') && (
         <section className={paneClass('rail', panes)} aria-label={t('railPanel')}>
           {splitterOf('rail')}
-          <ErrorBoundary part="panel" actions={closeButton('rail')}>
+          <ErrorBoundary part="panel" actions={<CloseButton pane="rail" />}>
             <RailPanel isSheet={isStacked} />
           </ErrorBoundary>
         </section>
@@ -76,7 +73,7 @@ export function Column({ panes, screen }: ColumnProps) {
       {panes.includes('inspector') && (
         <aside className={paneClass('inspector', panes)} aria-label={t('inspector')}>
           {splitterOf('inspector')}
-          <ErrorBoundary part="panel" actions={closeButton('inspector')}>
+          <ErrorBoundary part="panel" actions={<CloseButton pane="inspector" />}>
             <Inspector onClose={() => closePane('inspector')} />
           </ErrorBoundary>
         </aside>
@@ -99,6 +96,10 @@ export function Column({ panes, screen }: ColumnProps) {
 
 const paneClass = (pane: Pane, panes: readonly Pane[]): string =>
   `column__pane ${pane === panes[1] ? 'column__pane--lower' : ''}`;
+
+function CloseButton({ pane }: { readonly pane: 'rail' | 'inspector' }) {
+  return <Button onClick={() => closePane(pane)}>{useTexts('shell').t('close')}</Button>;
+}
 
 function ConnectedGuide() {
   const { presenting, mode } = useStore(pageState);

@@ -1,7 +1,8 @@
 import { showGuide } from '../../../app/shell/column/panes.ts';
-import { hasLesson, setPage, type Store } from '../../../app/state/index.ts';
+import { hasLesson, type Store } from '../../../app/state/index.ts';
 import type { ServerFeed } from '../../../app/state/server-feed.ts';
 import { pollsOf } from './polls.ts';
+import { classroomState } from './state.ts';
 
 /** Shows the presenter's slide to students and read-only viewers while they view the shared cluster. */
 export function followSlides(store: Store, feed: ServerFeed): void {
@@ -13,7 +14,7 @@ export function followSlides(store: Store, feed: ServerFeed): void {
     const key = slide ? `${deck!.at} ${deck!.open}` : '';
     if (key === followed) return;
     followed = key;
-    setPage({ followsSlide: slide !== undefined });
+    classroomState.setState({ followsSlide: slide !== undefined });
     if (!slide || hasLesson(store.activity.current)) return;
     // A student who is using the terminal or another panel is interrupted only by a question.
     if (!store.settings.getState().drawerOpen || pollsOf(deck!).asked) showGuide();

@@ -1,4 +1,4 @@
-import { setPage, type Store } from '../../../app/state/index.ts';
+import type { Store } from '../../../app/state/index.ts';
 import { keepServedWork } from './served-work.ts';
 import type { ServerFeed } from '../../../app/state/server-feed.ts';
 import { askServer } from './server-request.ts';
@@ -7,6 +7,7 @@ import { applyRole, reportProgress, stayPresent } from './membership.ts';
 import { publishSlides } from './publish.ts';
 import { serverTag } from '../../../app/ui/server-tags.ts';
 import { classroomTexts } from '../text/index.ts';
+import { classroomState } from './state.ts';
 
 const started = new WeakSet<Store>();
 
@@ -23,6 +24,6 @@ export async function startServed(store: Store, feed: ServerFeed): Promise<void>
     reportProgress(store, feed, askServer);
   }
   await classroomTexts.load();
-  setPage({ hasClass });
+  classroomState.setState({ hasClass });
   followSlides(store, feed);
 }

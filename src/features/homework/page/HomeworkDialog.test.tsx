@@ -37,9 +37,9 @@ test("only a valid lesson that the teacher chose becomes the original, and a stu
   ]);
 
   const hash = lessonLink({ source: edited, translation: '' }, '#homework=');
-  await openHomeworkLink(hash.slice(0, -20));
+  openHomeworkLink(hash.slice(0, -20));
   expect(store.notices.getState().notices.at(-1)!.params['message']).toMatch(/incomplete or damaged/);
-  await act(() => openHomeworkLink(hash));
+  act(() => openHomeworkLink(hash));
   expect(pageState.getState().dialog).toBe('homework');
   fireEvent.change(await screen.findByLabelText('Your name'), { target: { value: ' \u202e ' } });
   fireEvent.click(screen.getByRole('button', { name: 'Start' }));

@@ -1,4 +1,6 @@
 import type { StoreOptions } from '../../../app/state/index.ts';
+import { lazyModule } from '../../../app/ui/lazy.tsx';
 
-export const loadSlidePlayer: StoreOptions['loadSlidePlayer'] = async (store) =>
-  (await import('./deck-player.ts')).playerOf(store);
+const playerOf = lazyModule(() => import('./deck-player.ts').then((module) => module.playerOf), { skipsText: true });
+
+export const loadSlidePlayer: StoreOptions['loadSlidePlayer'] = async (store) => (await playerOf.load())(store);

@@ -3,6 +3,7 @@ import { store } from '../../../app/state/index.ts';
 import { Icon, whenNear } from '../../../app/ui/index.ts';
 import { readyStories } from './ready.ts';
 import { startReadyStory } from './start-ready.ts';
+import './stories.css';
 
 /** The stories in the Learn panel. */
 export function Stories({ onDone }: { readonly onDone: () => void }) {

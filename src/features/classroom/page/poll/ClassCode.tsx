@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useTexts } from '../../../../app/i18n/index.ts';
-import { pageState, store } from '../../../../app/state/index.ts';
+import { store } from '../../../../app/state/index.ts';
 import { Button, useKeyBindings } from '../../../../app/ui/index.ts';
 import { type Question, questionAddress } from './question-link.ts';
 import { LinkProblem } from '../../../share/page/LinkProblem.tsx';
@@ -9,6 +9,7 @@ import { QrCode } from '../../../share/page/QrCode.tsx';
 import { isOnlyHere, roomAddress } from '../../../../app/ui/page-address.ts';
 import { useShareLink } from '../../../../app/export/share-address.ts';
 import { useCounts } from '../../../slides/page/votes.ts';
+import { classroomState } from '../state.ts';
 import '../../../share/page/export.css';
 import './class-code.css';
 
@@ -85,4 +86,4 @@ function Answers({ question }: { readonly question: Question }) {
 
 /** In a class, `Classroom` shows the join code instead. */
 export const ClassCodeDialog = ({ onClose }: { readonly onClose: () => void }) =>
-  pageState.getState().hasClass ? null : <ClassCode onClose={onClose} />;
+  classroomState.getState().hasClass ? null : <ClassCode onClose={onClose} />;

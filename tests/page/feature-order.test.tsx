@@ -1,0 +1,55 @@
+// Features place their own entries, so no one file shows the order that the user sees.
+import { screen, within } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import { openApp } from '../harness/app.tsx';
+
+const textsOf = (elements: readonly HTMLElement[]): string[] => elements.map(({ textContent }) => textContent);
+
+test("the features' entries have their places in the menus, the palette and the Learn panel", async () => {
+  const app = await openApp({ hash: '#start=shop' });
+  const status = screen.getByRole('region', { name: 'Cluster status' });
+  expect(textsOf(within(status).getAllByRole('button')).slice(-4)).toEqual([
+    'How a pod is created, in nine steps',
+    'Start the course',
+    'All lessons',
+    'Try your own YAML',
+  ]);
+
+  await app.user.click(await screen.findByRole('button', { name: 'More' }));
+  expect(textsOf(await screen.findAllByRole('menuitem')).slice(0, 10)).toEqual([
+    'Command paletteCtrl K',
+    'Share',
+    'PresentF',
+    'Make slides',
+    'Presenter notes',
+    'Build a cluster …',
+    'Sessions …',
+    'The stage as textT',
+    'Take the tour',
+    'Show the legend',
+  ]);
+  await app.user.keyboard('{Escape}');
+
+  await app.user.click(screen.getByRole('tab', { name: 'Learn' }));
+  const learn = screen.getByRole('tabpanel', { name: 'Learn' });
+  expect(textsOf(await within(learn).findAllByRole('button')).slice(0, 5)).toEqual([
+    'Lessons',
+    'Challenges',
+    'Storm',
+    'Stories',
+    'Homework',
+  ]);
+  expect([...learn.querySelectorAll('[id^="learn-"]')].map(({ id }) => id)).toEqual([
+    'learn-lessons',
+    'learn-challenges',
+    'learn-storm',
+    'learn-stories',
+  ]);
+
+  await app.user.click(screen.getByRole('button', { name: 'Command palette' }));
+  const options = await screen.findAllByRole('option');
+  expect(options.map(({ dataset }) => dataset['value']!.replace('actions action ', '')).join(' ')).toContain(
+    'stage present text notes slides tour cluster sessions import drill files share language theme-light theme-dark ' +
+      'theme-system keys open-lesson write-lesson homework-handOut homework-grade lecture',
+  );
+});
