@@ -14,6 +14,7 @@ import { ParTable } from './ParTable.tsx';
 import { recordOf } from './record.ts';
 import { Storm } from './Storm.tsx';
 import { formatCoins } from './use-storm.ts';
+import { store } from '../../../app/state/index.ts';
 
 /** On this day node-2 is off from 696 s to 962 s and node-3 from 949 s to 1,077 s. The spike starts at 801 s. */
 const DAY = '2026-12-22';
@@ -31,9 +32,8 @@ async function open(session: SessionFile, playheadUs = END_US, connect: Connect 
   return store;
 }
 
-function show(onLesson: (id: string | null) => void = ignore): HTMLElement {
-  const callbacks = { onLesson, onComparePlatforms: ignore };
-  render(<Storm presenting={false} exploring={false} {...callbacks} />);
+function show(): HTMLElement {
+  render(<Storm presenting={false} exploring={false} onComparePlatforms={ignore} />);
   return screen.getByRole('region', { name: 'Storm' });
 }
 
@@ -44,14 +44,13 @@ const withCommand = (session: SessionFile, entry: LoggedCommand): SessionFile =>
 
 test('the result has the par of its day, the cause of the worst minute and a lesson', SLOW, async () => {
   await open(stormOf(DAY, ['kubectl scale deployment shop --replicas=3']));
-  const onLesson = vi.fn<(id: string | null) => void>();
-  const result = show(onLesson);
+  const result = show();
   expect(within(result).getByRole('progressbar', { name: /^Running the same storm/ })).toBeInTheDocument();
   expect(result).toHaveTextContent(
     /Minute \d was the worst, with \d+ failed requests\. .* keep up with the traffic spike/,
   );
   await userEvent.click(within(result).getByRole('button', { name: 'Learn about scaling' }));
-  expect(onLesson).toHaveBeenCalledExactlyOnceWith('scale-out');
+  expect(store().activity.current.lesson).toBe('scale-out');
   const shown = async (name: string) => (await within(result).findByText(name, {}, SLOW)).nextSibling!.textContent;
   expect(await shown('Unprepared')).toBe(formatCoins(scoreOf(played(stormOf(DAY)))));
   expect(await shown('Good score')).toBe(formatCoins(scoreOf(played(stormOf(DAY, solution)))));

@@ -1,12 +1,12 @@
 import { render, screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { changeLanguage } from '../../../../app/i18n/index.ts';
 import { Ballot } from './Ballot.tsx';
 import { questionAddress } from './question-link.ts';
+import { pollTexts } from '../../text/index.ts';
 
 test('a rate-limited answer is sent again until it is counted', async () => {
-  await changeLanguage('en');
+  await pollTexts.load();
   const fetch = vi.spyOn(globalThis, 'fetch');
   onTestFinished(() => fetch.mockRestore());
   fetch.mockResolvedValueOnce(new Response('{}', { status: 429 })).mockResolvedValueOnce(new Response('{}'));
