@@ -7,6 +7,7 @@ import { MAX_FUTURES } from '../../src/protocol/excess.ts';
 import { freshSession, shop } from '../../src/protocol/index.ts';
 import { FakeBrowser, FakePage, fakeStorage, turns } from '../harness/fake-browser.ts';
 import { builtInLesson } from '../harness/lessons.ts';
+import { deleteSlide } from '../../src/app/state/delete-slide.ts';
 
 const nodeDies = builtInLesson('node-dies');
 const podDies = builtInLesson('pod-dies');
@@ -142,7 +143,7 @@ describe('within a session', () => {
   test('deleting a slide can be undone', async () => {
     const page = await new FakeBrowser().open();
     for (const name of ['one', 'two', 'three']) page.addSlide(name);
-    page.store.deck.forget(1);
+    deleteSlide(page.store, 1);
     noticeOf(page, 'slide-deleted')!.action!.run();
     expect(slidesOf(page)).toEqual(['one', 'two', 'three']);
   });

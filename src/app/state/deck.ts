@@ -46,28 +46,6 @@ export class Deck {
     return index;
   }
 
-  forget(index: number): void {
-    const slides = withClusters(this.slides);
-    const slide = slides[index];
-    if (!slide) return;
-    this.put(slides.toSpliced(index, 1));
-    this.state.setState(({ at, shown }) => ({ at: at < index ? at : at - 1, shown: shown && at !== index }));
-    const { saved } = this.store.session;
-    const { present } = saved;
-    const kept = { ...slide, cluster: slide.cluster ?? this.cluster() };
-    const { branch } = this.store.playback.getState();
-    const run = (): void => {
-      const restored = this.store.playback.getState().branch === branch ? slide : kept;
-      if (saved.present === present) this.put(withClusters(this.slides).toSpliced(index, 0, restored));
-    };
-    this.store.tell({
-      tone: 'info',
-      key: 'slide-deleted',
-      params: { name: slide.name },
-      action: { label: 'undo', run },
-    });
-  }
-
   /** Sets the slides, given as `withClusters` returns them. A slide without a cluster shows `open`. */
   put(slides: readonly OwnBookmark[], open = this.cluster()): void {
     const isMixed = slides.some(({ cluster }) => cluster);

@@ -10,6 +10,7 @@ import {
 } from '../../protocol/index.ts';
 import { freshSession, memorySessions, type HostListener, type SavedSessions } from './session/index.ts';
 import { Store } from './store.ts';
+import { deleteSlide } from './delete-slide.ts';
 
 /** A passive host. The test sends its messages. */
 class FakeHost {
@@ -353,7 +354,7 @@ describe('undo and redo', () => {
     one.host().reset(10);
     one.store.deck.add({ atUs: 7, name: 'before the storm' });
     one.store.deck.add({ atUs: 9, name: 'later' });
-    one.store.deck.forget(1);
+    deleteSlide(one.store, 1);
     one.host().say({ type: 'logged', entry: blue });
     const undone = one.store.futures.undo();
     await settle();

@@ -6,6 +6,7 @@ import { Dialog } from '../../ui/Dialog.tsx';
 import { Button, Icon, IconButton } from '../../ui/index.ts';
 import { useBookmarkText } from './useBookmarkText.ts';
 import { useHiddenAfter } from './useHiddenAfter.ts';
+import { deleteSlide } from '../../state/delete-slide.ts';
 import './moments.css';
 
 /** The maximum number of automatic bookmarks shown. The newest are kept. */
@@ -111,7 +112,7 @@ function Bookmarks({ onClose }: { readonly onClose: () => void }) {
               <time>{formatVirtual(atUs)}</time>
               {titleOf(name, index)}
             </button>
-            <IconButton label={`${t('forget')}: ${titleOf(name, index)}`} onClick={() => store().deck.forget(index)}>
+            <IconButton label={`${t('forget')}: ${titleOf(name, index)}`} onClick={() => deleteSlide(store(), index)}>
               <Icon name="trash" />
             </IconButton>
           </li>

@@ -13,6 +13,7 @@ import { ReadySlides } from './ReadySlides.tsx';
 import { SlideFields } from './SlideFields.tsx';
 import { lazyAction } from '../../../app/ui/lazy.tsx';
 import { present } from './actions.ts';
+import { deleteSlide } from '../../../app/state/delete-slide.ts';
 import './deck.css';
 
 const saveDeck = lazyAction(() => import('./deck-file.ts').then((module) => module.saveDeck));
@@ -86,7 +87,7 @@ export function SlidesPanel() {
                 slides={slides}
                 isNew={isNew}
                 onMove={move}
-                onDelete={() => (deck.forget(index), edit(-1))}
+                onDelete={() => (deleteSlide(store(), index), edit(-1))}
               />
             )}
           </li>
