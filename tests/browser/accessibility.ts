@@ -9,11 +9,12 @@ const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.mi
 export async function findings(page: Page): Promise<string[]> {
   await page.evaluate(axe);
   // Halfway through a fade, text has less contrast than it ends up with.
-  await page.evaluate(async () => {
+  await page.evaluate(() => {
     const short = document
       .getAnimations()
       .filter((one) => one.playState === 'running' && Number(one.effect?.getComputedTiming().endTime) < 1_000);
-    await Promise.allSettled(short.map((one) => one.finished));
+    // Waiting for `finished` can take forever after a change of theme.
+    for (const animation of short) animation.finish();
   });
   const results = await page.evaluate(() =>
     (globalThis as unknown as { axe: { run(): Promise<AxeResults> } }).axe.run(),

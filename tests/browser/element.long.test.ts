@@ -2,6 +2,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { LessonProgress } from '../../src/embed/stage.ts';
 import { coursePage } from './course-page.ts';
 import { Kubeglass } from './page.ts';
+import { command } from './steps.ts';
 
 let kubeglass: Kubeglass;
 beforeAll(async () => {
@@ -9,7 +10,7 @@ beforeAll(async () => {
 });
 afterAll(() => kubeglass.close());
 
-test('an element tells the page of a reader who plays a lesson to its end, and one out of sight has not begun', async () => {
+test("the element reports a lesson's progress to its page, and starts only when it comes into view", async () => {
   const { origin } = new URL(kubeglass.address);
   const port = await coursePage(
     origin,
@@ -33,8 +34,11 @@ ${'<p>Text</p>'.repeat(200)}<kubeglass-stage story="birth" lang="ko" title="Seco
   const lesson = stage.getByRole('region', { name: 'Lesson' });
   await lesson.getByRole('button', { name: 'Apply' }).waitFor({ timeout: 90_000 });
   expect(page.frames().filter((frame) => frame.url().includes('lang=ko'))).toEqual([]);
-  for (const name of ['Apply', 'Next', 'Power off: node-2', 'Next', 'Power on: node-2'])
+  const frame = page.frames().find((one) => one.url().includes('embed=1'))!;
+  for (const name of ['Apply', 'Next', 'Power off: node-2', 'Next', 'Power on: node-2']) {
     await lesson.getByRole('button', { name, exact: true }).click({ timeout: 90_000 });
+    await command(frame, { type: 'speed', speed: 200 });
+  }
   await expect.poll(async () => (await heard()).at(-1)?.finished).toBe(true);
   const steps = await heard();
   expect(steps.map(({ done }) => done)).toEqual(steps.map((_, index) => index));
@@ -43,7 +47,7 @@ ${'<p>Text</p>'.repeat(200)}<kubeglass-stage story="birth" lang="ko" title="Seco
   await page.evaluate(() => scrollTo(0, document.body.scrollHeight));
   const second = page.frameLocator('iframe[title="Second"]');
   await second.getByRole('region', { name: '이야기' }).waitFor({ timeout: 90_000 });
-  // Another wish is another stage, in the same place.
+  // Changing the attributes loads another stage in the same element.
   await page.evaluate(() =>
     Object.assign(document.querySelectorAll('kubeglass-stage')[1]!, { story: '', start: 'one' }),
   );

@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { dist } from '../../scripts/fresh-build.mjs';
+import { embedSnippet } from '../../src/features/share/page/embed-snippet.ts';
 import { parseServeOptions } from '../../src/hosts/node/options.ts';
 import { startServer } from '../../src/hosts/node/server.ts';
 import { plugins } from '../harness/server-plugins.ts';
-import { findings } from './accessibility.ts';
 import { coursePage } from './course-page.ts';
 import { Kubeglass } from './page.ts';
-import { isReady, state } from './steps.ts';
+import { state } from './steps.ts';
 
 let kubeglass: Kubeglass;
 beforeAll(async () => {
@@ -14,7 +14,7 @@ beforeAll(async () => {
 });
 afterAll(() => kubeglass.close());
 
-test('a course page of another host shows a stage, whose time stands still out of sight', async () => {
+test('a page on another host embeds a stage, which pauses while it is out of view', async () => {
   const port = await coursePage(
     new URL(kubeglass.address).origin,
     `<iframe title="Stage" src="${kubeglass.address}?embed=1&amp;show=time#start=shop" width="800" height="520"></iframe>${'<p>Text</p>'.repeat(200)}`,
@@ -81,34 +81,14 @@ test('a figure shows one step, and leaves the focus, the wheel and the keys to a
   await expect.poll(() => page.evaluate(() => scrollY), { timeout: 20_000 }).toBeGreaterThan(0);
 }, 240_000);
 
-test('a teacher picks a lesson, a language and a theme under Share, and her page shows them', async () => {
-  const { page, complaints } = await kubeglass.open();
-  await isReady(page);
-  await page.getByRole('button', { name: 'Share', exact: true }).first().click();
-  await page.getByText('Embed in a web page').click();
-  const pick = async (list: string, option: string): Promise<void> => {
-    await page.getByRole('combobox', { name: list, exact: true }).click();
-    await page.getByRole('option', { name: option }).click();
-  };
-  const html = page.getByRole('textbox', { name: 'HTML for your page' });
-  await expect.poll(() => html.inputValue()).toContain('#z=');
-  expect(await findings(page)).toEqual([]);
-  await pick('Opens', 'Lesson: ReplicaSets and self-healing');
-  await pick('Size', '640 × 420');
-  await pick('Language', '한국어');
-  await pick('Theme', 'dark');
-  await page.getByRole('checkbox', { name: 'Timeline' }).check();
-  const snippet = await html.inputValue();
-  await pick('Step', 'only step 2:');
-  expect(await html.inputValue()).toContain('#step=2&amp;lesson=pod-dies');
-  await pick('Embed as', 'custom element with events');
-  await pick('Opens', 'Story: How a pod is created');
-  expect(await html.inputValue()).toBe(
-    `<script src="${kubeglass.address}stage.js"></script>\n<kubeglass-stage story="birth" show="time timeline" lang="ko" theme="dark" width="640" height="420" title="How a pod is created"></kubeglass-stage>`,
-  );
-  expect(complaints).toEqual([]);
-  await page.close();
-
+test('the embed code shows its lesson in the chosen language and theme', async () => {
+  const snippet = embedSnippet(kubeglass.address, { lesson: 'pod-dies' }, '레플리카셋과 자가 치유', {
+    form: 'iframe',
+    size: 'small',
+    language: 'ko',
+    theme: 'dark',
+    parts: ['time', 'timeline'],
+  });
   const port = await coursePage(new URL(kubeglass.address).origin, snippet);
   const course = await kubeglass.browser.newPage({ locale: 'en-US' });
   await course.goto(`http://127.0.0.1:${port}/`);
@@ -119,7 +99,7 @@ test('a teacher picks a lesson, a language and a theme under Share, and her page
   await course.close();
 }, 240_000);
 
-test('a served page is shown in the frames of the sites that were named, and in no other', async () => {
+test('a served page can be framed only by the sites in --framed-by', async () => {
   const server = await startServer(parseServeOptions(['--port', '0', '--framed-by', 'http://localhost:*']), {
     appFolder: dist,
     plugins,

@@ -4,26 +4,6 @@ import { Finger, middleOf, settled, type Spot } from './finger.ts';
 import { Kubeglass, phone } from './page.ts';
 import { advanceTo, command, isReady, nodesAre, state } from './steps.ts';
 
-/*
- * Everything that hands can do on the page, and which file does it as a person. `here` is this one.
- *
- * | gesture                                | mouse                  | finger               | keys                       |
- * | -------------------------------------- | ---------------------- | -------------------- | -------------------------- |
- * | look inside a component                | double click: here     | tap: here            | Enter: inside              |
- * | everything that can be done to it      | right click: here      | rest on it: here     | Shift F10: here            |
- * | node off the rack, and back            | drag: main-job, here   | rest, drag: here     | P: main-job                |
- * | pod out of its node                    | drag: here             | rest, drag: here     | Delete: main-job           |
- * | several nodes or pods at once          | Shift, frame: many     | menu, then tap: here | Shift Enter: many          |
- * | move and zoom the stage                | drag, wheel: here      | swipe, pinch: here   | arrows walk: here          |
- * | build: rail, file                      | drag, drop: rail, here | tap: here            | Enter: rail                |
- * | break                                  | drag: rail             | tap, tap: rail       | Enter, Enter: rail         |
- * | stop a message, follow it, drop it     | hover, drag: messages  | tap, drag: messages  | M, Enter: messages         |
- * | play, step, next event, skip a wait    | click: futures         | tap: here            | Space . , W: here          |
- * | look back, to the present              | drag: here             | drag: here           | arrows: main-job, here     |
- * | mark a moment; undo, redo              | click: futures         | tap: here            | B, Ctrl Z: futures         |
- * | from zone to node to pod in a fleet    | wheel, drag: fleet     |                      | arrows: fleet              |
- */
-
 let kubeglass: Kubeglass;
 beforeAll(async () => {
   kubeglass = await Kubeglass.launch();
@@ -32,7 +12,7 @@ afterAll(() => kubeglass.close());
 
 const node = (page: Page, name: string): Locator => page.getByRole('group', { name, exact: true });
 const pods = (page: Page): Locator => page.getByRole('button', { name: /^web-/ });
-/** What the page says was just done. */
+/** The notice that shows a command line. */
 const told = (page: Page, line: string): Locator => page.locator('.notice__code', { hasText: line });
 const below = ({ x, y }: Spot, by: number): Spot => ({ x, y: y + by });
 
@@ -42,6 +22,7 @@ async function withPods(page: Page): Promise<void> {
   await command(page, { type: 'speed', speed: 20 });
   await command(page, { type: 'kubectl', line: 'create deployment web --image=nginx --replicas=3' });
   await advanceTo(page, 60_000);
+  await command(page, { type: 'speed', speed: 1 });
   await command(page, { type: 'play' });
 }
 
@@ -115,6 +96,31 @@ test('with a mouse', async () => {
   // A scenario or a session is no manifest: it begins.
   await drop('two.yaml', 'nodes: 2\nhollow: true\n');
   await nodesAre(page, 3);
+  expect(complaints).toEqual([]);
+});
+
+test('in the demo shop, a node is dragged over a translucent tray and dropped on the Users bar', async () => {
+  const { page, complaints } = await kubeglass.open({ first: true, reducedMotion: true }, '#start=shop');
+  await isReady(page);
+  await command(page, { type: 'pause' });
+  const inspector = page.getByRole('complementary', { name: 'Inspector' });
+  await node(page, 'node-3').hover({ position: { x: 30, y: 14 } });
+  await page.mouse.down();
+  const { x, y } = (await page.getByRole('group', { name: 'Users' }).getByRole('slider').boundingBox())!;
+  await page.mouse.move(x + 100, y + 10, { steps: 8 });
+  const tray = page.getByRole('region', { name: 'Power-off tray' });
+  expect(await tray.evaluate((element) => getComputedStyle(element).backgroundColor)).toMatch(/[,/] 0(\.\d+)?\)$/);
+  await page.mouse.up();
+  await node(page, 'node-3 (powered off)').waitFor();
+  expect(await page.locator('.users__chosen').count()).toBe(0);
+  expect(await inspector.count()).toBe(0);
+
+  // The inspector takes no room from the stage.
+  const stage = page.getByRole('region', { name: 'Stage' });
+  const before = await stage.boundingBox();
+  await node(page, 'node-1').getByText('node-1', { exact: true }).dblclick();
+  await inspector.getByRole('tab', { name: 'Inside', selected: true }).waitFor();
+  expect(await stage.boundingBox()).toEqual(before);
   expect(complaints).toEqual([]);
 });
 
@@ -234,5 +240,20 @@ test('with the keyboard', async () => {
   expect((await state(page)).playheadMs).not.toBeNull();
   await page.keyboard.press('End');
   await expect.poll(async () => (await state(page)).playheadMs).toBeNull();
+
+  await command(page, { type: 'pause' });
+  await body.press('?');
+  const keyMap = page.getByRole('dialog', { name: 'Keyboard' });
+  await keyMap.waitFor();
+  await page.keyboard.press('Escape');
+  await keyMap.waitFor({ state: 'detached' });
+  // In the editor, ? and Space are text.
+  await page.getByRole('tab', { name: 'Manifest' }).click();
+  const editor = page.getByRole('textbox', { name: 'Manifest' });
+  await editor.click();
+  await page.keyboard.type('? ');
+  expect(await editor.textContent()).toContain('? ');
+  expect(await keyMap.count()).toBe(0);
+  expect(await page.getByRole('button', { name: 'Play' }).count()).toBe(1);
   expect(complaints).toEqual([]);
 });

@@ -15,6 +15,8 @@ export interface View {
   readonly first?: boolean;
   /** Lets the page keep itself for times without a network; elsewhere that would only cost time. */
   readonly offline?: boolean;
+  /** Runs before the page loads, for example to add routes. */
+  readonly before?: (page: Page) => Promise<unknown>;
 }
 
 export const desktop = { width: 1440, height: 900 };
@@ -84,6 +86,7 @@ export class Kubeglass {
     if (view.first !== true) await context.addInitScript(opensWorkbench);
     const page = await context.newPage();
     const complaints = listenTo(page, new URL(this.address).host);
+    await view.before?.(page);
     await page.goto(this.address + hash);
     return { page, context, complaints };
   }

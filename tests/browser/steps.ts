@@ -55,7 +55,7 @@ export const nodesAre = async (page: Page, nodes: number): Promise<void> =>
 export const state = (page: Page | Frame): Promise<State> => page.evaluate(() => kubeglass.state());
 
 export const command = (
-  page: Page,
+  page: Page | Frame,
   what: object,
 ): Promise<{ exitCode: number; stdout: string; stderr: string } | undefined> =>
   page.evaluate((value) => kubeglass.command(value), what);

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { linkTo, topologyOf } from '../../scripts/session-link.mjs';
 import { messageCanvas } from './message-canvas.ts';
 import { Kubeglass } from './page.ts';
-import { advanceTo, command, nodesAre } from './steps.ts';
+import { advanceTo, command, isReady, nodesAre } from './steps.ts';
 
 let kubeglass: Kubeglass;
 beforeAll(async () => {
@@ -10,7 +10,7 @@ beforeAll(async () => {
 });
 afterAll(() => kubeglass.close());
 
-test('among many pods a worker draws the messages, and the page does while the stage is moved', async () => {
+test('with many pods a worker draws the messages, except while the stage is being moved', async () => {
   const session = {
     seed: 'crowd',
     topology: topologyOf(6, { cpu: '8', memory: '32Gi' }),
@@ -46,4 +46,23 @@ test('among many pods a worker draws the messages, and the page does while the s
   expect(moving).toContain('page');
   await expect.poll(by, { timeout: 20_000 }).toBe('worker');
   expect(complaints).toEqual([]);
+});
+
+test('wires that carry only heartbeats stay uncolored', async () => {
+  const { page } = await kubeglass.open({ reducedMotion: true });
+  await isReady(page);
+  await advanceTo(page, 100_000);
+  await command(page, { type: 'speed', speed: 20 });
+  await command(page, { type: 'play' });
+  const inked = (): Promise<number> =>
+    page.locator('canvas.tokens').evaluate((canvas: HTMLCanvasElement) => {
+      const { data } = canvas.getContext('2d')!.getImageData(0, 0, canvas.width, canvas.height);
+      return data.reduce((sum, value, index) => sum + Number(index % 4 === 3 && value > 60), 0);
+    });
+  await page.waitForTimeout(2_500);
+  // A few heartbeats may be in flight.
+  for (let look = 0; look < 5; look++) {
+    expect(await inked()).toBeLessThan(3_000);
+    await page.waitForTimeout(150);
+  }
 });

@@ -36,7 +36,7 @@ async function zoomIn(page: Page, name: string, width: number): Promise<void> {
   }
 }
 
-/** Opens the page on two hundred nodes that run nine hundred pods, with the clock at rest. */
+/** Opens the page on two hundred nodes that run nine hundred pods, with the clock paused. */
 async function open(view: Partial<View> = {}): Promise<Awaited<ReturnType<Kubeglass['open']>>> {
   const visit = await kubeglass.open(view, link);
   const legend = visit.page.getByRole('region', { name: 'Legend' });
@@ -46,9 +46,8 @@ async function open(view: Partial<View> = {}): Promise<Awaited<ReturnType<Kubegl
   return visit;
 }
 
-test('two hundred nodes: from far to near, a pod is chosen, a node goes off the rack and is NotReady', async () => {
-  const { page, complaints } = await open();
-  // Far out a handful of elements stands for all.
+async function dragNodeToTray(page: Page): Promise<void> {
+  // When zoomed out, only a few nodes are elements.
   expect(await page.locator('.react-flow__node-fleet-cell').count()).toBeLessThan(12);
   await expect.poll(() => node(page, 'zone-a').textContent()).toContain('67 nodes');
 
@@ -81,11 +80,9 @@ test('two hundred nodes: from far to near, a pod is chosen, a node goes off the 
   expect((await answer)?.stdout).toMatch(/^node-1 +NotReady/);
   await expect.poll(() => node(page, 'node-1').textContent()).toContain('powered off');
   await expect.poll(() => node(page, 'zone-a').textContent()).toContain('66 of them Ready');
-  expect(complaints).toEqual([]);
-});
+}
 
-test('the keyboard walks from zone to node to pod and back, and a frame picks nodes that are switched off together', async () => {
-  const { page, complaints } = await open();
+async function moveWithKeyboard(page: Page): Promise<void> {
   const focused = () =>
     page.evaluate(() =>
       (
@@ -105,7 +102,9 @@ test('the keyboard walks from zone to node to pod and back, and a frame picks no
   expect(await press('Shift+ArrowUp')).toBe('node-5');
   expect(await press('Shift+ArrowUp')).toBe('zone-b');
   expect(await findings(page)).toEqual([]);
+}
 
+async function powerOffInFrame(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Fit the stage' }).click();
   await page.waitForTimeout(300);
   const from = await middle(page, 'node-1');
@@ -119,10 +118,20 @@ test('the keyboard walks from zone to node to pod and back, and a frame picks no
   await picked.getByRole('button', { name: 'Power off' }).click();
   await page.getByRole('group', { name: 'node-1 (powered off)' }).waitFor();
   await page.getByRole('group', { name: 'node-7 (powered off)' }).waitFor();
-  expect(complaints).toEqual([]);
-});
+}
 
-test('with fingers, on a phone: a swipe moves the view, two fingers go nearer, and one that rests takes a node off the rack', async () => {
+test('zoom to a pod, drag a node to the tray, move with the keyboard, and power off the nodes in a frame', async () => {
+  const { page, complaints } = await open();
+  await dragNodeToTray(page);
+  await command(page, { type: 'fault', fault: 'power-on', target: 'node-1' });
+  await page.getByRole('group', { name: 'node-1 (powered off)' }).waitFor({ state: 'detached' });
+  await page.getByRole('complementary', { name: 'Inspector' }).getByRole('button', { name: 'Close' }).click();
+  await moveWithKeyboard(page);
+  await powerOffInFrame(page);
+  expect(complaints).toEqual([]);
+}, 180_000);
+
+test('with fingers, on a phone: swipe, pinch, and hold a node to drag it to the tray', async () => {
   const { page, complaints } = await open({ size: phone, touch: true });
   const finger = await Finger.on(page);
   const home = await middle(page, 'zone-a');

@@ -1,3 +1,4 @@
+import type { Route } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Kubeglass } from './page.ts';
 import { namespaces, reloadAfter } from './reloads.ts';
@@ -9,21 +10,24 @@ beforeAll(async () => {
 });
 afterAll(() => kubeglass.close());
 
-test('a page loaded anew right after a command has lost nothing', async () => {
-  const { page, complaints } = await kubeglass.open();
+test('a reload right after a command loses nothing, even if the command validator loads slowly', async () => {
+  const validator = /assets\/commands-[^/]*\.js$/;
+  let delayed = 0;
+  const delay = async (route: Route): Promise<void> => {
+    // Only the first load is slow.
+    if (delayed++ === 0) await new Promise((resolve) => setTimeout(resolve, 1_500));
+    await route.continue().catch(() => undefined);
+  };
+  const { page, complaints } = await kubeglass.open({ before: (blank) => blank.route(validator, delay) });
   await isReady(page);
-  const made: string[] = [];
-  for (const afterMs of [0, 100, 500]) {
-    made.push(`after-${afterMs}`);
-    await reloadAfter(page, `create namespace after-${afterMs}`, afterMs);
-  }
-  expect(await namespaces(page)).toEqual(made.toSorted());
+  expect(delayed).toBeGreaterThan(0);
+  for (const afterMs of [0, 100, 500]) await reloadAfter(page, `create namespace after-${afterMs}`, afterMs);
+  expect(await namespaces(page)).toEqual(['after-0', 'after-100', 'after-500']);
   expect(complaints).toEqual([]);
 });
 
-test('with a database that another tab keeps for itself, the page starts, says that it cannot save, and still loses nothing', async () => {
-  const { page: other, context } = await kubeglass.open();
-  await other.goto(`${kubeglass.address}favicon.svg`);
+test('if another tab blocks the database, the page starts, says that it cannot save, and still loses nothing', async () => {
+  const { page: other, context } = await kubeglass.open({}, 'favicon.svg');
   await other.evaluate(async () => {
     const finished = <T>(request: IDBRequest<T>): Promise<T> =>
       new Promise((resolve, reject) => {
@@ -31,7 +35,7 @@ test('with a database that another tab keeps for itself, the page starts, says t
         request.onerror = () => reject(new Error(request.error?.message));
       });
     await finished(indexedDB.deleteDatabase('kubeglass'));
-    // An older version, which does not make room for the present one.
+    // An open connection to an older version blocks the upgrade.
     Object.assign(globalThis, { kept: await finished(indexedDB.open('kubeglass', 1)) });
   });
   const page = await context.newPage();
@@ -42,9 +46,10 @@ test('with a database that another tab keeps for itself, the page starts, says t
   expect(await namespaces(page)).toEqual(['kept']);
 });
 
-test('two tabs keep a session each, and each finds its own again', async () => {
+test('each of two tabs reloads its own session', async () => {
   const { page: one, context } = await kubeglass.open();
   await isReady(one);
+  await command(one, { type: 'speed', speed: 10 });
   await command(one, { type: 'kubectl', line: 'create namespace common' });
   const two = await context.newPage();
   await two.goto(kubeglass.address);
@@ -54,19 +59,4 @@ test('two tabs keep a session each, and each finds its own again', async () => {
   await reloadAfter(one, 'create namespace one-more', 0);
   expect(await namespaces(one)).toEqual(['common', 'one', 'one-more']);
   expect(await namespaces(two)).toEqual(['common', 'two']);
-});
-
-test('a command is there after a reload in the same task, also when its checks come late', async () => {
-  const { page } = await kubeglass.open();
-  let delayed = 0;
-  await page.route(/assets\/commands-[^/]*\.js$/, async (route) => {
-    delayed++;
-    await new Promise((resolve) => setTimeout(resolve, 1_500));
-    await route.continue().catch(() => undefined);
-  });
-  await page.reload();
-  await isReady(page);
-  await reloadAfter(page, 'create namespace made', 0);
-  expect(await namespaces(page)).toEqual(['made']);
-  expect(delayed).toBeGreaterThan(0);
 });
