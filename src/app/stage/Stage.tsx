@@ -145,7 +145,7 @@ function Graph({ routes, viewport, watching }: SizedProps & { readonly routes: R
           nodes={shown}
           nodeTypes={nodeTypes}
           defaultViewport={fit.view}
-          onNodeDragStart={drag.move}
+          onNodeDragStart={drag.start}
           onNodeDrag={drag.move}
           onNodeDragStop={drag.stop}
           onMove={fit.onMove}

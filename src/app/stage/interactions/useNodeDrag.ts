@@ -1,6 +1,7 @@
 import type { Node, OnNodeDrag, XYPosition } from '@xyflow/react';
-import { useCallback, useMemo, useRef, useState, type MouseEvent } from 'react';
+import { useCallback, useEffect, useMemo, useRef, useState, type MouseEvent } from 'react';
 import { store, voidsStorm } from '../../state/index.ts';
+import { bindKeys } from '../../ui/index.ts';
 import { fault, isPowered } from './actions.ts';
 import type { Spot } from './drag.ts';
 import { isOver } from './useDraggedNodes.ts';
@@ -14,16 +15,37 @@ interface Drag {
   readonly overTray: boolean;
 }
 
-/** Dragging a node away, or into the tray, powers it off. Dropping a node that is off outside the tray powers it on. */
+/**
+ * Dragging a node away, or into the tray, powers it off. Dropping a node that is off outside the tray powers it on.
+ * Escape cancels the drag.
+ */
 export function useNodeDrag(graph: Node[]) {
   const tray = useRef<HTMLElement>(null);
   const [drag, setDrag] = useState<Drag>();
-  const move: OnNodeDrag = useCallback(
-    (event, { id, position }) => setDrag({ id, position, overTray: isOver(tray.current, spotOf(event)) }),
-    [],
+  const dragging = drag !== undefined;
+  // React Flow reports the rest of a canceled drag too.
+  const isCanceled = useRef(false);
+  useEffect(() => {
+    if (!dragging) return undefined;
+    const cancel = (): void => {
+      isCanceled.current = true;
+      setDrag(undefined);
+    };
+    return bindKeys('overlay', { Escape: cancel });
+  }, [dragging]);
+  const move: OnNodeDrag = useCallback((event, { id, position }) => {
+    if (!isCanceled.current) setDrag({ id, position, overTray: isOver(tray.current, spotOf(event)) });
+  }, []);
+  const start: OnNodeDrag = useCallback(
+    (...args) => {
+      isCanceled.current = false;
+      move(...args);
+    },
+    [move],
   );
   const stop: OnNodeDrag = useCallback(
     (event, { id, position, data }) => {
+      if (isCanceled.current) return;
       const inTray = isOver(tray.current, spotOf(event));
       setDrag(undefined);
       const home = graph.find((node) => node.id === id)?.position ?? position;
@@ -42,7 +64,7 @@ export function useNodeDrag(graph: Node[]) {
         : graph,
     [graph, drag],
   );
-  return { tray, nodes, dragging: drag !== undefined, over: drag?.overTray === true, move, stop };
+  return { tray, nodes, dragging, over: drag?.overTray === true, start, move, stop };
 }
 
 /** The pointer position of a mouse or touch event. */
