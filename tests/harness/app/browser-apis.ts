@@ -132,7 +132,7 @@ function blankDrawing(): object {
 /** React Flow starts a drag on `mousedown` and needs the event's `view`, which user-event leaves out. */
 function preventDrags(): void {
   const stop = (event: MouseEvent): void => {
-    if (event.target instanceof Element && event.target.closest('.react-flow')) event.stopPropagation();
+    if (!event.view && event.target instanceof Element && event.target.closest('.react-flow')) event.stopPropagation();
   };
   addEventListener('mousedown', stop, true);
   onTestFinished(() => removeEventListener('mousedown', stop, true));

@@ -1,0 +1,112 @@
+import { fireEvent } from '@testing-library/react';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { openApp, type App } from '../../../../tests/harness/app.tsx';
+import { card } from '../../../../tests/harness/app/select.ts';
+import { find } from '../../../../tests/harness/app/find.ts';
+import { store } from '../../state/index.ts';
+
+interface Point {
+  readonly clientX: number;
+  readonly clientY: number;
+}
+
+/** jsdom has no layout, so the tray is given a place at the bottom of the window. */
+const TRAY = new DOMRect(500, 800, 400, 80);
+const IN_TRAY: Point = { clientX: 700, clientY: 840 };
+const above = (pixels: number): Point => ({ clientX: IN_TRAY.clientX, clientY: IN_TRAY.clientY - pixels });
+
+async function openStage(): Promise<App> {
+  const app = await openApp();
+  const spy = vi.spyOn(Element.prototype, 'getBoundingClientRect').mockImplementation(function (this: Element) {
+    return this.matches('.tray') ? TRAY : new DOMRect(0, 0, innerWidth, innerHeight);
+  });
+  onTestFinished(() => spy.mockRestore());
+  return app;
+}
+
+/** React Flow listens for mouse events on the event's `view`, and the tray listens for pointer events. */
+function send(element: Element, phase: 'down' | 'move' | 'up', at: Point): void {
+  fireEvent(element, new PointerEvent(`pointer${phase}`, { ...at, bubbles: true, pointerType: 'mouse' }));
+  const event = new MouseEvent(`mouse${phase}`, { ...at, bubbles: true, cancelable: true });
+  fireEvent(element, Object.defineProperty(event, 'view', { value: document.defaultView }));
+}
+
+/** Presses an element and moves the pointer. Returns a function that releases it. */
+function pull(element: Element, from: Point, to: Point): () => void {
+  send(element, 'down', from);
+  send(element, 'move', { ...from, clientX: from.clientX + 7 });
+  send(element, 'move', to);
+  return () => send(element, 'up', to);
+}
+
+const node = (name: string): HTMLElement => document.querySelector(`[role=group][aria-label="${name}"]`)!;
+const tray = (): HTMLElement | null => document.querySelector('[aria-label="Power-off tray"]');
+
+/** The faults that have reached the simulation. */
+async function faults(app: App): Promise<string[]> {
+  await app.wait(200);
+  return store().session.file.commands.flatMap(({ command }) =>
+    command.type === 'fault' ? [`${command.fault} ${String(command.target)}`] : [],
+  );
+}
+
+test('dragging a node into the tray powers it off, and dragging it out powers it on', async () => {
+  const app = await openStage();
+  expect(tray()).toBeNull();
+  // The drag is too short to count anywhere but in the tray.
+  const release = pull(node('node-2'), above(80), IN_TRAY);
+  expect(tray()).toHaveClass('tray--over');
+  expect(await faults(app)).toEqual([]);
+  release();
+  expect(await faults(app)).toEqual(['power-off node-2']);
+
+  pull(await find('group', 'node-2 (powered off)', tray()!), IN_TRAY, above(300))();
+  expect(await faults(app)).toEqual(['power-off node-2', 'power-on node-2']);
+  expect(tray()).toBeNull();
+});
+
+test('outside the tray, a short drag changes nothing and a long one powers the node off', async () => {
+  const app = await openStage();
+  const release = pull(node('node-1'), above(500), above(450));
+  expect(tray()).not.toHaveClass('tray--over');
+  release();
+  expect(await faults(app)).toEqual([]);
+  expect(tray()).toBeNull();
+
+  pull(node('node-1'), above(500), above(200))();
+  expect(await faults(app)).toEqual(['power-off node-1']);
+});
+
+test('a node that is put back where it was stays on', async () => {
+  const app = await openStage();
+  const card = node('node-3');
+  pull(card, above(500), IN_TRAY);
+  send(card, 'move', above(500));
+  send(card, 'up', above(500));
+  expect(await faults(app)).toEqual([]);
+});
+
+test('Escape cancels a drag into the tray, but not the next drag', async () => {
+  const app = await openStage();
+  const release = pull(node('node-3'), above(500), IN_TRAY);
+  await app.user.keyboard('{Escape}');
+  expect(tray()).toBeNull();
+  release();
+  expect(await faults(app)).toEqual([]);
+
+  pull(node('node-3'), above(500), IN_TRAY)();
+  expect(await faults(app)).toEqual(['power-off node-3']);
+});
+
+test('a node stays off if it is dropped inside the tray, or if its drag is canceled', async () => {
+  const app = await openStage();
+  await app.command({ type: 'fault', fault: 'power-off', target: 'node-2' });
+  const off = await card('node-2 (powered off)');
+  pull(off, IN_TRAY, above(20))();
+  for (const cancel of [() => app.user.keyboard('{Escape}'), () => fireEvent.pointerCancel(off)]) {
+    const release = pull(off, IN_TRAY, above(300));
+    await cancel();
+    release();
+  }
+  expect(await faults(app)).toEqual(['power-off node-2']);
+});
