@@ -1,8 +1,9 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { nginxDeployment } from '../harness/manifests.ts';
 import { findings } from './accessibility.ts';
-import { Kubeglass } from './page.ts';
+import { desktop, Kubeglass, phone } from './page.ts';
 import { advanceTo, applyManifest, command, isReady, podsOf, state } from './steps.ts';
+import { switchView } from './switch-view.ts';
 
 let kubeglass: Kubeglass;
 beforeAll(async () => {
@@ -10,7 +11,7 @@ beforeAll(async () => {
 });
 afterAll(() => kubeglass.close());
 
-test('apply in the page, drag a node off the rack with the mouse, see it heal, look back, fork', async () => {
+test('apply a manifest, drag a node into the tray, see its pod replaced, rewind and branch', async () => {
   const { page, complaints } = await kubeglass.open();
   await isReady(page);
   await applyManifest(page);
@@ -23,7 +24,7 @@ test('apply in the page, drag a node off the rack with the mouse, see it heal, l
   }
   const lost = await podsOf(page, 'node-2').first().getAttribute('aria-label');
 
-  // Pick the node up by its head; the tray appears while it is in the hand.
+  // The tray appears once the node is being dragged.
   await page.getByRole('button', { name: /Close the panel/ }).click();
   const bay = page.getByRole('group', { name: 'node-2', exact: true });
   const box = (await bay.boundingBox())!;
@@ -49,7 +50,7 @@ test('apply in the page, drag a node off the rack with the mouse, see it heal, l
   const healthy = (await podsOf(page, 'node-1').count()) + (await podsOf(page, 'node-3').count());
   expect(healthy).toBe(3);
 
-  // Look back with the keyboard, to before the node was lost.
+  // Rewind with the keyboard, to before the node was lost.
   const slider = page.getByRole('slider', { name: 'Timeline' });
   await slider.focus();
   await page.keyboard.press('Home');
@@ -58,7 +59,7 @@ test('apply in the page, drag a node off the rack with the mouse, see it heal, l
   for (const node of ['node-1', 'node-2', 'node-3']) expect(await podsOf(page, node).count(), node).toBe(1);
   expect(await page.getByRole('timer', { name: 'Virtual time' }).textContent()).toBe('00:00:59.000');
 
-  // Acting in the past makes another future.
+  // A command in the past starts a new branch.
   const { branch } = await state(page);
   await command(page, { type: 'kubectl', line: 'scale deployment nginx-deployment --replicas=1' });
   await page.getByText(/A new future begins/).waitFor();
@@ -72,85 +73,34 @@ test('apply in the page, drag a node off the rack with the mouse, see it heal, l
   expect(complaints).toEqual([]);
 }, 120_000);
 
-test('the same with the keyboard alone: power off, inspect, power on, delete a pod', async () => {
+const VIEWS = [
+  { theme: 'light', language: 'en', size: desktop },
+  { theme: 'dark', language: 'ko', size: desktop },
+  { theme: 'light', language: 'ko', size: phone },
+  { theme: 'dark', language: 'en', size: phone },
+] as const;
+
+/** Runs in the page. */
+const fitsWindow = (): boolean =>
+  document.documentElement.scrollWidth <= innerWidth && document.documentElement.scrollHeight <= innerHeight + 1;
+
+test('a failed node and its inspector pass axe in both themes and languages, on a desktop and a phone', async () => {
   const { page, complaints } = await kubeglass.open();
   await isReady(page);
   await command(page, { type: 'apply', manifest: nginxDeployment() });
   await advanceTo(page, 60_000);
-  const bay = page.getByRole('group', { name: 'node-3', exact: true });
-  await bay.focus();
-  await page.keyboard.press('Enter');
-  await page.getByRole('complementary', { name: 'Inspector' }).getByRole('heading', { name: 'node-3' }).waitFor();
-  await bay.focus();
-  await page.keyboard.press('p');
-  await page.getByRole('group', { name: 'node-3 (powered off)' }).waitFor();
-  await advanceTo(page, 130_000);
-  await page.getByRole('tab', { name: 'Why' }).click();
-  await page
-    .getByText(/node-3 has sent no heartbeat for 50 s/)
-    .first()
-    .waitFor();
-  await bay.focus();
-  await page.keyboard.press('p');
+  await command(page, { type: 'fault', fault: 'power-off', target: 'node-2' });
   await advanceTo(page, 150_000);
-  expect(await page.getByRole('group', { name: 'node-3 (powered off)' }).count()).toBe(0);
-
-  const pod = podsOf(page, 'node-1').first();
-  const name = await pod.getAttribute('aria-label');
-  await pod.focus();
-  await page.keyboard.press('Delete');
-  await command(page, { type: 'speed', speed: 60 });
-  await command(page, { type: 'play' });
-  await page.getByRole('button', { name: name!, exact: true }).waitFor({ state: 'detached' });
+  for (const view of VIEWS) {
+    await switchView(page, view);
+    expect(await findings(page), JSON.stringify(view)).toEqual([]);
+  }
+  await page.getByRole('group', { name: 'node-2', exact: true }).press('Enter');
+  for (const view of VIEWS.toReversed()) {
+    await switchView(page, view);
+    await page.getByRole('heading', { name: 'node-2', exact: true }).waitFor();
+    expect(await findings(page), JSON.stringify(view)).toEqual([]);
+    expect(await page.evaluate(fitsWindow), JSON.stringify(view)).toBe(true);
+  }
   expect(complaints).toEqual([]);
 }, 120_000);
-
-test('errors of a manifest stand at their line and change nothing', async () => {
-  const { page } = await kubeglass.open();
-  await isReady(page);
-  await page.getByRole('tab', { name: 'Manifest' }).click();
-  const editor = page.getByRole('textbox', { name: 'Manifest' });
-  await editor.click();
-  await page.keyboard.press('Control+A');
-  await page.keyboard.insertText(
-    'apiVersion: v1\nkind: Pod\nmetadata:\n  name: Bad_Name\nspec:\n  containers:\n  - name: web\n    image: nginx\n',
-  );
-  await command(page, { type: 'speed', speed: 10 });
-  await page.getByRole('button', { name: 'Apply', exact: true }).click();
-  const alert = page.getByRole('alert').filter({ hasText: 'Bad_Name' });
-  await alert.waitFor();
-  expect(await alert.textContent()).toMatch(/line 4/);
-  expect((await state(page)).pods).toBe(0);
-}, 60_000);
-
-test.each([
-  ['light', 'en', 1440, 900],
-  ['dark', 'ko', 1440, 900],
-  ['light', 'ko', 390, 844],
-  ['dark', 'en', 390, 844],
-] as const)(
-  'axe finds nothing: %s, %s, %i × %i',
-  async (theme, language, width, height) => {
-    const { page, complaints } = await kubeglass.open({ theme, language, size: { width, height } });
-    await isReady(page);
-    await command(page, { type: 'apply', manifest: nginxDeployment() });
-    await advanceTo(page, 60_000);
-    await command(page, { type: 'fault', fault: 'power-off', target: 'node-2' });
-    await advanceTo(page, 150_000);
-    expect(await findings(page)).toEqual([]);
-    await page.getByRole('group', { name: 'node-2', exact: true }).focus();
-    await page.keyboard.press('Enter');
-    await page.getByRole('heading', { name: 'node-2' }).waitFor();
-    expect(await findings(page)).toEqual([]);
-    // No scroll bar at the page's edge, whatever the width.
-    expect(
-      await page.evaluate(
-        () =>
-          document.documentElement.scrollWidth <= innerWidth &&
-          document.documentElement.scrollHeight <= innerHeight + 1,
-      ),
-    ).toBe(true);
-    expect(complaints).toEqual([]);
-  },
-  120_000,
-);

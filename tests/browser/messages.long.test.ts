@@ -5,6 +5,7 @@ import { findings } from './accessibility.ts';
 import { Finger, type Spot } from './finger.ts';
 import { Kubeglass, phone } from './page.ts';
 import { advanceTo, command, isReady, state } from './steps.ts';
+import { switchView } from './switch-view.ts';
 
 let kubeglass: Kubeglass;
 beforeAll(async () => {
@@ -12,7 +13,7 @@ beforeAll(async () => {
 });
 afterAll(() => kubeglass.close());
 
-/** Runs something and stops the clock while its first request is on its way. */
+/** Runs a command and pauses while its first request is in flight. */
 async function requestUnderWay(page: Page): Promise<void> {
   await command(page, { type: 'pause' });
   await page.evaluate(
@@ -27,7 +28,7 @@ async function requestUnderWay(page: Page): Promise<void> {
 
 const card = (page: Page) => page.locator('.token-card');
 
-test('with the keyboard: M catches a message and says what it is; its causes go back to the keystroke; it can be dropped', async () => {
+test('M catches a message, which can be traced to its command, exported and dropped', async () => {
   const { page, complaints } = await kubeglass.open();
   await isReady(page);
   await requestUnderWay(page);
@@ -50,7 +51,7 @@ test('with the keyboard: M catches a message and says what it is; its causes go 
   await page.locator('body').press('m');
   await page.getByRole('button', { name: 'Drop it' }).click();
   await page.getByText(/^fault drop \d+ # create namespaces$/).waitFor();
-  // After the last one on the wires time goes on until there is another.
+  // After the last message in flight, Next runs the clock until there is another.
   await page.locator('body').press('m');
   const told = await card(page).textContent();
   await page.getByRole('button', { name: 'Next', exact: true }).click();
@@ -58,7 +59,7 @@ test('with the keyboard: M catches a message and says what it is; its causes go 
   expect(complaints).toEqual([]);
 }, 60_000);
 
-/** Lets go of the message that was caught, and answers where it is. */
+/** Releases the caught message and returns its position. */
 async function letGoOf(page: Page): Promise<Spot> {
   const held = await card(page).evaluate((element: HTMLElement) => ({
     x: parseFloat(element.style.left),
@@ -69,7 +70,7 @@ async function letGoOf(page: Page): Promise<Spot> {
   return { x: x + held.x, y: y + held.y };
 }
 
-test('with the mouse: dragged off its wire a message is dropped, put back it is not; a kind can be hidden', async () => {
+test('the mouse drops a message by dragging it off its wire, but not with a short drag, and a kind can be hidden', async () => {
   const { page, complaints } = await kubeglass.open();
   await isReady(page);
   await requestUnderWay(page);
@@ -109,11 +110,11 @@ test('with the mouse: dragged off its wire a message is dropped, put back it is 
   expect(complaints).toEqual([]);
 }, 60_000);
 
-test('with a finger: a tap holds it, a drag off its wire drops it', async () => {
+test('on a phone, a tap catches a message, a drag drops it, and the legend catches one too', async () => {
   const { page, complaints } = await kubeglass.open({ size: phone, touch: true });
   await isReady(page);
   await requestUnderWay(page);
-  // On its wire: a finger on a card means the card.
+  // Move the message onto its wire, because a tap on a component would select the component.
   await advanceTo(page, (await state(page)).nowMs + 0.05);
   await page.locator('body').press('m');
   const at = await letGoOf(page);
@@ -125,12 +126,8 @@ test('with a finger: a tap holds it, a drag off its wire drops it', async () => 
   await page.getByText('Release here to drop the message').waitFor();
   await finger.lift();
   await page.getByText(/^fault drop \d+/).waitFor();
-  expect(complaints).toEqual([]);
-}, 60_000);
 
-test('on a phone: the legend unfolds and catches one; the card has the same buttons', async () => {
-  const { page, complaints } = await kubeglass.open({ size: phone, touch: true, theme: 'dark', language: 'ko' });
-  await isReady(page);
+  await switchView(page, { theme: 'dark', language: 'ko' });
   await page.getByRole('button', { name: '메시지', exact: true }).tap();
   await page.getByRole('button', { name: '메시지 잡기' }).tap();
   await page.getByRole('button', { name: '폐기' }).waitFor();

@@ -22,12 +22,12 @@ let visited: Kubeglass;
 beforeAll(async () => void (visited = await Kubeglass.launch()));
 afterAll(() => visited.close());
 
-test('who comes back with the browser of the first release finds session, mark, draft, look and notes', async () => {
+test('a user of the first release finds their session, bookmark, draft, settings and notes', async () => {
   const { page, context, complaints } = await visited.open({}, 'favicon.svg');
   const database = jsonOf<Database>('indexeddb.json');
   await page.evaluate(fillStorage, { database, local: jsonOf<Readonly<Record<string, string>>>('localstorage.json') });
   await page.goto(visited.address);
-  // The picture that was there before is no page, and complains.
+  // The icon that was opened first isn't a page, and it logs errors.
   const before = complaints.length;
   const seed = 'released-67de7cb';
   await page.evaluate(

@@ -12,19 +12,31 @@ import { parseServeOptions } from '../../src/hosts/node/options.ts';
 import { type RunningServer, startServer } from '../../src/hosts/node/server.ts';
 import { plugins } from '../harness/server-plugins.ts';
 import { sharedBrowser } from './shared-browser.ts';
+import { nodesAre } from './steps.ts';
 
 const kubectlThere = spawnSync('kubectl', ['version', '--client']).status === 0;
+
+interface Visit {
+  readonly page: Page;
+  readonly complaints: readonly string[];
+}
 
 const folder = mkdtempSync(join(tmpdir(), 'kubeglass-served-'));
 const crashes: unknown[] = [];
 let server: RunningServer;
 let browser: Browser;
+/** Two pages of the served cluster, which the tests share. */
+let one: Visit;
+let two: Visit;
 
 beforeAll(async () => {
   [server, browser] = await Promise.all([serve(0), sharedBrowser()]);
+  [one, two] = await Promise.all([visit(), visit()]);
+  await Promise.all([one, two].map(({ page }) => nodesAre(page, 3)));
 });
 
 afterAll(async () => {
+  await Promise.all([one, two].map(({ page }) => page.context().close()));
   await server.close();
   rmSync(folder, { recursive: true });
   expect(crashes).toEqual([]);
@@ -40,7 +52,7 @@ async function serve(port: number): Promise<RunningServer> {
   return started;
 }
 
-/** The server is in this process: it must not be kept waiting. */
+/** Asynchronous, because the server runs in this process. */
 async function kubectl(...args: string[]): Promise<string> {
   return (
     await promisify(execFile)('kubectl', args, {
@@ -50,15 +62,18 @@ async function kubectl(...args: string[]): Promise<string> {
   ).stdout;
 }
 
-async function visit(address = `${server.url}/`): Promise<{ page: Page; complaints: string[] }> {
-  const context = await browser.newContext({ viewport: { width: 1280, height: 800 }, locale: 'en-US' });
-  onTestFinished(() => context.close());
+async function visit(address = `${server.url}/`): Promise<Visit> {
+  const context = await browser.newContext({
+    viewport: { width: 1280, height: 800 },
+    locale: 'en-US',
+    reducedMotion: 'reduce',
+  });
   const page = await context.newPage();
   const complaints: string[] = [];
   page.on('console', (message) => void (message.type() === 'error' && complaints.push(message.text())));
   page.on('pageerror', (error) => complaints.push(error.message));
   await page.goto(address);
-  await expect.poll(() => page.evaluate(() => 'kubeglass' in window)).toBe(true);
+  await page.waitForFunction(() => 'kubeglass' in window);
   return { page, complaints };
 }
 
@@ -97,8 +112,6 @@ const ask = async (path: string, body?: object): Promise<any> =>
 
 describe('one served cluster', () => {
   test.skipIf(!kubectlThere)("a kubectl in a terminal and two pages see each other's work", async () => {
-    const [one, two] = await Promise.all([visit(), visit()]);
-    await Promise.all([one, two].map(({ page }) => when(page, (state) => state.nodes === 3)));
     await kubectl('create', 'deployment', 'web', '--image=nginx', '--replicas=3');
     await Promise.all([one, two].map(({ page }) => when(page, (state) => state.pods === 3)));
     await command(one.page, { type: 'kubectl', line: 'scale deployment web --replicas=5' });
@@ -108,9 +121,7 @@ describe('one served cluster', () => {
     expect([...one.complaints, ...two.complaints]).toEqual([]);
   });
 
-  test("faults and the clock of one page are everybody's", async () => {
-    const [one, two] = await Promise.all([visit(), visit()]);
-    await Promise.all([one, two].map(({ page }) => when(page, (state) => state.nodes === 3)));
+  test("one page's faults and clock commands reach the others", async () => {
     await command(one.page, { type: 'fault', fault: 'power-off', target: 'node-2' });
     await ask('/kubeglass/v1/clock', { advanceMs: 60_000 });
     const node = await ask('/api/v1/nodes/node-2');
@@ -127,9 +138,7 @@ describe('one served cluster', () => {
     expect([...one.complaints, ...two.complaints]).toEqual([]);
   });
 
-  test('what anybody did can be undone and done again, by any page', async () => {
-    const [one, two] = await Promise.all([visit(), visit()]);
-    await Promise.all([one, two].map(({ page }) => when(page, (state) => state.nodes === 3)));
+  test("a page can undo and redo another client's change", async () => {
     await ask('/api/v1/namespaces', { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'blue' } });
     const isThere = async (): Promise<boolean> => (await ask('/api/v1/namespaces/blue')).kind === 'Namespace';
     await one.page.getByRole('button', { name: 'Undo' }).click();
@@ -141,43 +150,42 @@ describe('one served cluster', () => {
     expect([...one.complaints, ...two.complaints]).toEqual([]);
   });
 
-  test('looking back in one page leaves the others and the clock alone', async () => {
-    const [one, two] = await Promise.all([visit(), visit()]);
+  test('rewinding one page leaves the others and the clock alone', async () => {
     const { virtualTimeMs } = await when(one.page, (state) => state.nodes === 3);
     await command(one.page, { type: 'seek', virtualTimeMs: 20_000 });
     await when(one.page, (state) => state.virtualTimeMs === 20_000);
     expect((await ask('/kubeglass/v1/state')).paused).toBe(false);
     const later = await when(two.page, (state) => state.ready && state.nodes === 3);
     expect(later.virtualTimeMs).toBeGreaterThanOrEqual(virtualTimeMs);
+    await command(one.page, { type: 'seek', virtualTimeMs: 1e9 });
   });
 
-  test('its share link leads another page, which stands alone, to the same state', async () => {
+  test('its share link reaches the same state in a page without the server', async () => {
     await ask('/kubeglass/v1/clock', { paused: true });
     const { virtualTimeMs } = await ask('/kubeglass/v1/state');
-    const { page: served } = await visit();
-    await when(served, (state) => state.nodes === 3);
+    const served = two.page;
     await served.getByRole('button', { name: 'Share', exact: true }).first().click();
     const link = served.locator('.share-link');
     await expect.poll(() => link.inputValue(), { timeout: 30_000 }).toContain('#z=');
     const hash = new URL(await link.inputValue()).hash;
     const alone = await serveFolder(dist);
     const { page } = await visit(`http://127.0.0.1:${alone.port}/${hash}`);
+    onTestFinished(() => page.context().close());
     // A link plays when it opens, so both clusters are advanced to the same later time.
-    await when(page, (one) => one.ready);
+    await when(page, (now) => now.ready);
     await command(page, { type: 'pause' });
-    const paused = await when(page, (one) => one.paused);
+    const paused = await when(page, (now) => now.paused);
     await ask('/kubeglass/v1/clock', { advanceMs: Math.ceil(paused.virtualTimeMs - virtualTimeMs) + 1_000 });
     const later = await ask('/kubeglass/v1/state');
     await command(page, { type: 'advance', toUs: Math.round(later.virtualTimeMs * 1_000) });
-    const state = await when(page, (one) => one.virtualTimeMs >= later.virtualTimeMs);
+    const state = await when(page, (now) => now.virtualTimeMs >= later.virtualTimeMs);
     expect(state).toMatchObject({ virtualTimeMs: later.virtualTimeMs, stateHash: later.stateHash });
     await alone.close();
     await ask('/kubeglass/v1/clock', { paused: false });
   });
 
-  test('a lost connection is told, and the page comes back by itself', async () => {
-    const { page } = await visit();
-    await when(page, (state) => state.nodes === 3);
+  test('a lost connection is reported, and the page reconnects by itself', async () => {
+    const { page } = one;
     // The code that shows notices loads after the first render, from the server that is about to stop.
     await page.getByRole('region', { name: 'Notices' }).waitFor({ state: 'attached' });
     const { port } = server;

@@ -9,16 +9,14 @@ beforeAll(async () => {
 });
 afterAll(() => kubeglass.close());
 
-test('the built page opens under a sub-path, complains of nothing and asks no other host', async () => {
+test('the page opens under a sub-path without errors or other hosts, passes axe and refuses inline scripts', async () => {
   const { page, complaints } = await kubeglass.open();
   await page.getByRole('main').waitFor();
   expect(await page.title()).toMatch(/Kubeglass/);
   await page.waitForLoadState('networkidle');
   expect(complaints).toEqual([]);
-});
+  expect(await findings(page)).toEqual([]);
 
-test('inline scripts are refused by the policy', async () => {
-  const { page, complaints } = await kubeglass.open();
   await page.evaluate(() => {
     const script = document.createElement('script');
     script.textContent = 'window.wasHere = true';
@@ -26,10 +24,4 @@ test('inline scripts are refused by the policy', async () => {
   });
   expect(await page.evaluate(() => 'wasHere' in window)).toBe(false);
   expect(complaints.join('\n')).toMatch(/Content Security Policy/);
-});
-
-test('axe finds nothing on the first view', async () => {
-  const { page } = await kubeglass.open();
-  await page.getByRole('main').waitFor();
-  expect(await findings(page)).toEqual([]);
 });

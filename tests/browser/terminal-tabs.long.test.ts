@@ -10,7 +10,7 @@ beforeAll(async () => {
 afterAll(() => kubeglass.close());
 
 test('forward a port in a second tab, open it in the browser, and keep the tab across reload and undo', async () => {
-  const { page, complaints } = await kubeglass.open();
+  const { page, complaints } = await kubeglass.open({ reducedMotion: true });
   const tab = (name: string) => page.getByRole('tab', { name });
   const enter = async (line: string): Promise<void> => {
     await page.locator('.shells__content:not([hidden]) .xterm.focus .xterm-rows', { hasText: '~ $' }).waitFor();

@@ -31,3 +31,16 @@ test('a command that blocks the worker is removed, and the original session can 
   expect((await command(page, typed('cat file')))!.stdout).toBe('kept\n');
   expect(complaints).toEqual([]);
 });
+
+test.each([
+  ['throws', "throw new Error('lost on purpose')"],
+  ['closes silently', 'self.close()'],
+])('a worker that %s is replaced by one that replays the session', async (_, code) => {
+  const { page } = await kubeglass.open({ reducedMotion: true });
+  await isReady(page);
+  await command(page, { type: 'kubectl', line: 'create namespace kept' });
+  await page.workers()[0]!.evaluate(`void setTimeout(() => { ${code}; })`);
+  await page.getByText(/was restored from its log. Nothing was lost/).waitFor();
+  const kept = await command(page, { type: 'kubectl', line: 'get namespace kept -o name' });
+  expect(kept?.stdout).toBe('namespace/kept\n');
+});

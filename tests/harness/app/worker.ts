@@ -1,16 +1,19 @@
 import { arrange, type LayoutRequest } from '../../../src/app/views/explore/arrange.ts';
 import { WorkerHost } from '../../../src/hosts/worker/worker-host.ts';
 import type { Foresight, ViewerMessage } from '../../../src/protocol/index.ts';
+import { answerJob, type JobFile, type JobRequest } from '../../../src/session/jobs/job.ts';
 import '../../../src/simulation/cluster/preload.ts';
 
+const jobs = import.meta.glob<JobFile>('../../../src/features/*/logic/*.job.ts');
 const running = new Set<InProcessWorker>();
 
-/** Replaces `Worker` for the simulation and the graph layout. It works only during `runWorkers`. */
+/** Replaces `Worker` for the simulation, its jobs and the graph layout. It works only during `runWorkers`. */
 export class InProcessWorker {
   onmessage: ((event: { data: unknown }) => void) | null = null;
   private readonly isLayout: boolean;
   private readonly inbox: unknown[] = [];
   private readonly outbox: unknown[] = [];
+  private isTerminated = false;
   private host: WorkerHost | undefined;
   private nextTurn: { readonly run: () => void; readonly delayMs: number } | undefined;
   /** Each reading of the clock costs 1 ms, so that a turn ends after the same work on every machine. */
@@ -22,10 +25,13 @@ export class InProcessWorker {
   }
 
   postMessage(message: unknown): void {
+    // The page's spare worker is kept in a module, so it outlives the page that opened it.
+    if (!this.isTerminated) running.add(this);
     this.inbox.push(structuredClone(message));
   }
 
   terminate(): void {
+    this.isTerminated = true;
     running.delete(this);
   }
 
@@ -48,6 +54,8 @@ export class InProcessWorker {
     if (this.isLayout) {
       const request = message as LayoutRequest;
       this.outbox.push({ number: request.number, places: arrange(request) });
+    } else if ((message as JobRequest).type === 'job') {
+      void answerJob(jobs, message as JobRequest, (reply) => void this.outbox.push(structuredClone(reply)));
     } else if ((message as ViewerMessage | Foresight).type !== 'foresee') {
       this.host ??= new WorkerHost({
         post: (reply) => void this.outbox.push(structuredClone(reply)),

@@ -14,7 +14,7 @@ beforeAll(async () => {
 });
 afterAll(() => kubeglass.close());
 
-test('telephones answer a slide, and the wall counts them while the question can be read', async () => {
+test('phones answer a slide, and the projected page counts the answers beside the question', async () => {
   const server = await startServer(parseServeOptions(['--port', '0', '--token', token]), {
     appFolder: dist,
     plugins,
@@ -23,7 +23,11 @@ test('telephones answer a slide, and the wall counts them while the question can
     },
   });
   onTestFinished(() => server.close());
-  const page = await kubeglass.browser.newPage({ locale: 'en-US', viewport: { width: 1024, height: 768 } });
+  const page = await kubeglass.browser.newPage({
+    locale: 'en-US',
+    reducedMotion: 'reduce',
+    viewport: { width: 1024, height: 768 },
+  });
   await page.goto(`${server.url}/?token=${encodeURIComponent(token)}`);
   await page.getByRole('group', { name: 'node-1', exact: true }).waitFor({ timeout: 90_000 });
   // The token has left the address bar, and a reload keeps the right to start a poll.
@@ -41,16 +45,16 @@ test('telephones answer a slide, and the wall counts them while the question can
   await code.getByText('0 answers').waitFor();
   const address = (await code.getByRole('link').getAttribute('href'))!;
 
-  // Whoever has no token may only watch, and answer.
+  // Without the token, a visitor can only watch and answer.
   for (const answer of ['The node controller', 'The scheduler', 'The node controller']) {
     const context = await kubeglass.browser.newContext({ viewport: phone, locale: 'en-US' });
-    const telephone = await context.newPage();
-    await telephone.goto(address);
-    // Who thinks again has one answer all the same.
-    await telephone.getByRole('button', { name: 'The scheduler' }).click();
-    await telephone.getByRole('button', { name: 'Choose another answer' }).click();
-    await telephone.getByRole('button', { name: answer }).click();
-    await telephone.getByText('Your answer was counted.').waitFor();
+    const student = await context.newPage();
+    await student.goto(address);
+    // A changed answer counts only once.
+    await student.getByRole('button', { name: 'The scheduler' }).click();
+    await student.getByRole('button', { name: 'Choose another answer' }).click();
+    await student.getByRole('button', { name: answer }).click();
+    await student.getByText('Your answer was counted.').waitFor();
     await context.close();
   }
   await code.getByText('3 answers').waitFor();
@@ -60,7 +64,7 @@ test('telephones answer a slide, and the wall counts them while the question can
   await choices.filter({ hasText: 'The scheduler' }).getByText('1', { exact: true }).waitFor();
   await choices.filter({ hasText: 'The node controller' }).getByText('2', { exact: true }).waitFor();
   const [question, card] = [await choices.last().boundingBox(), await code.boundingBox()];
-  // The code stands beside the question, not over it.
+  // The QR code is beside the question, not over it.
   expect(question!.x + question!.width).toBeLessThanOrEqual(card!.x);
   expect(await findings(page)).toEqual([]);
   await page.close();

@@ -12,7 +12,7 @@ const dump = fileURLToPath(new URL('../../../../../tests/fixtures/six-nodes/full
 const view = { first: true, reducedMotion: true, size: { width: 1280, height: 720 } };
 const readEnv = { type: 'kubectl', line: 'get pods -A -o jsonpath={..env[*].value}' } as const;
 
-test('a dump opens as a legible copy, and its link has no environment values', async () => {
+test('a compressed dump opens as a legible copy with its environment values', async () => {
   const { page, complaints } = await kubeglass.open(view, '');
   await isReady(page);
   await page.getByRole('button', { name: 'Try your own YAML' }).click();
@@ -29,15 +29,5 @@ test('a dump opens as a legible copy, and its link has no environment values', a
   const hiddenHeight = await stage.locator('.desired-state').evaluate((list) => list.scrollHeight - list.clientHeight);
   expect(hiddenHeight).toBe(0);
   expect((await command(page, readEnv))!.stdout).toMatch(/^(?!.*hidden-)./);
-
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
-  const field = page.getByRole('textbox', { name: 'Share' });
-  await expect.poll(() => field.inputValue(), { timeout: 20_000 }).not.toBe('');
-  const { hash } = new URL(await field.inputValue());
-  await page.close();
-  const linked = await kubeglass.open(view, hash);
-  await nodesAre(linked.page, 6);
-  expect((await command(linked.page, readEnv))!.stdout).toMatch(/^(hidden-\d+ ?)+$/);
-  expect(await linked.page.locator('.notice').allTextContents()).toEqual([]);
-  expect([...complaints, ...linked.complaints]).toEqual([]);
+  expect(complaints).toEqual([]);
 });

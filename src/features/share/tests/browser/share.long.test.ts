@@ -1,66 +1,90 @@
 import { readFileSync } from 'node:fs';
-import type { Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { findings } from '../../../../../tests/browser/accessibility.ts';
 import { Kubeglass } from '../../../../../tests/browser/page.ts';
-import { applyManifest, command, isReady } from '../../../../../tests/browser/steps.ts';
+import { advanceTo, command, isReady, state } from '../../../../../tests/browser/steps.ts';
 
-let kubeglass: Kubeglass;
+declare const kubeglass: { command(command: object): Promise<unknown> };
+
+let app: Kubeglass;
 beforeAll(async () => {
-  kubeglass = await Kubeglass.launch();
+  app = await Kubeglass.launch();
 });
-afterAll(() => kubeglass.close());
+afterAll(() => app.close());
 
-async function saved(page: Page, button: string): Promise<Buffer> {
-  const [download] = await Promise.all([
-    page.waitForEvent('download'),
-    page.getByRole('button', { name: button, exact: true }).click(),
-  ]);
-  return readFileSync(await download.path());
+async function download(button: Locator): Promise<Buffer> {
+  const [file] = await Promise.all([button.page().waitForEvent('download', { timeout: 90_000 }), button.click()]);
+  return readFileSync(await file.path());
 }
 
-test('a session can be taken along: as a link, a code, a file, its objects as YAML, and pictures', async () => {
-  const { page, complaints } = await kubeglass.open({ reducedMotion: true });
+/** Decodes a GIF in the browser. `stages` has a checksum of each frame's upper half, which has no caption. */
+const decode = (page: Page, gif: Buffer) =>
+  page.evaluate(async (base64) => {
+    const data = Uint8Array.from(atob(base64), (char) => char.charCodeAt(0));
+    const decoder = new ImageDecoder({ data, type: 'image/gif' });
+    await Promise.all([decoder.tracks.ready, decoder.completed]);
+    const { frameCount, repetitionCount } = decoder.tracks.selectedTrack!;
+    const stages: number[] = [];
+    for (let frameIndex = 0; frameIndex < frameCount; frameIndex++) {
+      const { image } = await decoder.decode({ frameIndex });
+      const pixels = new Uint32Array(image.allocationSize() / 4);
+      await image.copyTo(pixels);
+      stages.push(pixels.subarray(0, pixels.length / 2).reduce((sum, pixel) => (sum * 31 + pixel) | 0, 0));
+      image.close();
+    }
+    return { loops: repetitionCount === Infinity, stages };
+  }, gif.toString('base64'));
+
+test('the stage is shared as a link, a PNG, a plain SVG and a looping GIF, and canceling restores the clock', async () => {
+  const { page, complaints } = await app.open({ reducedMotion: true }, '#start=shop');
   await isReady(page);
-  await applyManifest(page);
-  await command(page, { type: 'advance', toUs: 60_000_000 });
+  await command(page, { type: 'pause' });
+  await advanceTo(page, (await state(page)).nowMs + 2_000);
+  await page.evaluate(() => void kubeglass.command({ type: 'kubectl', line: 'scale deployment/shop --replicas=4' }));
+  await advanceTo(page, (await state(page)).nowMs + 5_000);
+  const pods = page.getByRole('region', { name: 'Stage' }).locator('button.pod[aria-label^="shop-"]');
+  await expect.poll(() => pods.count()).toBe(4);
+  const names = await pods.evaluateAll((all) => all.map((pod) => pod.ariaLabel!.slice(-5)));
   await page.getByRole('button', { name: 'Share', exact: true }).first().click();
-  const dialog = page.getByRole('dialog', { name: 'Share this session' });
+  const dialog = page.getByRole('dialog');
   await dialog.getByRole('img', { name: 'QR code for the link' }).waitFor();
-  expect(await dialog.getByRole('textbox', { name: 'Share' }).inputValue()).toContain('#z=');
   expect(await findings(page)).toEqual([]);
 
-  const session = JSON.parse((await saved(page, 'Session')).toString()) as { commands: unknown[] };
-  expect(session.commands).toHaveLength(1);
-  const yaml = (await saved(page, 'Objects as YAML')).toString();
-  expect(yaml).toMatch(
-    /^apiVersion: apps\/v1\nkind: Deployment\nmetadata:\n {2}labels:\n {4}app: nginx\n {2}name: nginx-deployment/,
-  );
-  expect(yaml).not.toMatch(/status:|resourceVersion|kind: Pod\b/);
-  const png = await saved(page, 'Image (PNG)');
+  const png = await download(dialog.getByRole('button', { name: 'Image (PNG)' }));
   expect(png.subarray(1, 4).toString()).toBe('PNG');
-  // As wide as two pixels for each of the stage, and not of one colour.
+  // The image has twice the stage's width, and it isn't blank.
   expect([png.readUInt32BE(16) > 1_500, png.length > 50_000]).toEqual([true, true]);
-  const svg = (await saved(page, 'Vector image (SVG)')).toString();
-  expect(svg).toMatch(/^<svg[^]*kube-apiserver/);
-  expect(complaints).toEqual([]);
-});
 
-test.each([
-  [
-    'breaks',
-    () => {
-      throw new Error('lost on purpose');
-    },
-  ],
-  ['ends without a word', () => self.close()],
-])('a worker that %s is replaced by one that replays the session, and that is said', async (_, end) => {
-  const { page } = await kubeglass.open({ reducedMotion: true });
-  await isReady(page);
-  await command(page, { type: 'kubectl', line: 'create namespace kept' });
-  const [worker] = page.workers();
-  await worker!.evaluate(`void setTimeout(${String(end)})`);
-  await page.getByText(/was restored from its log. Nothing was lost/).waitFor();
-  const kept = await command(page, { type: 'kubectl', line: 'get namespace kept -o name' });
-  expect(kept?.stdout).toBe('namespace/kept\n');
+  const svg = (await download(dialog.getByRole('button', { name: /SVG/ }))).toString();
+  expect(svg).toMatch(/^<svg[^]*kube-apiserver/);
+  const parsed = await page.evaluate((text) => {
+    const root = new DOMParser().parseFromString(text, 'image/svg+xml');
+    const texts = [...root.querySelectorAll('text')].map((element) => element.textContent);
+    return { invalid: root.querySelectorAll('parsererror, foreignObject, style').length, text: texts.join(' ') };
+  }, svg);
+  expect(parsed.invalid).toBe(0);
+  for (const name of ['node-1', 'node-2', 'node-3', ...names]) expect(parsed.text).toContain(name);
+
+  await dialog.getByText('Record a clip').click();
+  const [to, record] = [dialog.getByLabel('To', { exact: true }), dialog.getByRole('button', { name: 'Record' })];
+  const end = await to.inputValue();
+  await to.fill('99:00:00');
+  await record.click();
+  await dialog.getByRole('alert').getByText('The simulation has only reached').waitFor();
+  expect(await findings(page)).toEqual([]);
+  await to.fill(end);
+  const { loops, stages } = await decode(page, await download(record));
+  expect(loops).toBe(true);
+  expect(new Set(stages).size).toBeGreaterThan(3);
+  expect(await state(page)).toMatchObject({ paused: true, playheadMs: null });
+
+  await command(page, { type: 'play' });
+  await expect.poll(() => state(page)).toMatchObject({ paused: false });
+  await record.click();
+  await expect.poll(() => state(page)).toMatchObject({ paused: true, playheadMs: expect.any(Number) as number });
+  await dialog.getByRole('button', { name: 'Cancel' }).click();
+  await dialog.getByText('Recording canceled.').waitFor();
+  await expect.poll(() => state(page)).toMatchObject({ paused: false, playheadMs: null });
+  expect(complaints).toEqual([]);
 });

@@ -1,7 +1,6 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Kubeglass } from '../../../../../tests/browser/page.ts';
-import { advanceTo, command, isReady, state } from '../../../../../tests/browser/steps.ts';
 import { textUnder } from '../../../../../tests/browser/text-sizes.ts';
 
 let kubeglass: Kubeglass;
@@ -84,34 +83,3 @@ test('the lecture is given with a clicker alone, in text that the back row can r
   await slide(page, count - 1).waitFor();
   expect(complaints).toEqual([]);
 }, 480_000);
-
-test('a deck prints as a handout with light pictures, also from the dark theme', async () => {
-  const { page, complaints } = await kubeglass.open({ first: true, reducedMotion: true, theme: 'dark' }, '#start=shop');
-  await isReady(page);
-  await command(page, { type: 'pause' });
-  await page.evaluate(() => void (window.print = () => void (document.title = 'printed')));
-  await page.getByRole('button', { name: 'More' }).click();
-  await page.getByRole('menuitem', { name: 'Make slides' }).click();
-  await page.getByRole('button', { name: 'Add the current view' }).click();
-  await page.getByRole('textbox', { name: 'Slide title' }).fill('Before');
-  await command(page, { type: 'fault', fault: 'power-off', target: 'node-2' });
-  await advanceTo(page, (await state(page)).nowMs + 70_000);
-  await page.getByRole('button', { name: 'Add the current view' }).click();
-  await slide(page, 2).waitFor({ state: 'attached' });
-  await page.getByRole('button', { name: 'Print a handout' }).click();
-  await page.getByRole('button', { name: 'Print', exact: true }).click();
-  await page.waitForFunction(() => document.title === 'printed');
-
-  await page.emulateMedia({ media: 'print' });
-  expect(await page.getByRole('dialog').isVisible()).toBe(false);
-  expect(await page.locator('.handout h2').first().isVisible()).toBe(true);
-  const pictures = await page
-    .locator('.handout img')
-    .evaluateAll((images: HTMLImageElement[]) => images.map(({ src }) => decodeURIComponent(src)));
-  expect(pictures.map((svg) => svg.includes('NotReady'))).toEqual([false, true]);
-  for (const svg of pictures) expect(svg).toMatch(/<\/defs><rect [^>]*fill="(#fff|rgb\(255, ?255, ?255)/);
-  await page.emulateMedia({ media: 'screen' });
-  await page.getByRole('button', { name: 'Close', exact: true }).click();
-  await page.locator('html[data-theme="dark"]').waitFor();
-  expect(complaints).toEqual([]);
-});

@@ -1,9 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { linkTo } from '../../../../../scripts/session-link.mjs';
-import { stormOf } from '../../logic/draw.ts';
 import { findings } from '../../../../../tests/browser/accessibility.ts';
 import { Kubeglass } from '../../../../../tests/browser/page.ts';
-import { advanceTo, command, isReady } from '../../../../../tests/browser/steps.ts';
+import { advanceTo, isReady } from '../../../../../tests/browser/steps.ts';
 
 let kubeglass: Kubeglass;
 beforeAll(async () => {
@@ -11,13 +9,21 @@ beforeAll(async () => {
 });
 afterAll(() => kubeglass.close());
 
-test('the storm of a day: prepared, held out, and its result copied with a link that replays it', async () => {
+test("a day's storm is prepared and played, and its result is copied", async () => {
   const { page, context, complaints } = await kubeglass.open({ reducedMotion: true }, '#storm=2026-12-22');
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await isReady(page);
   await page.getByText('The storm starts in 10 minutes.').first().waitFor();
+  // The Storm button scrolls past the lessons to the storm's card.
+  await page.getByRole('tab', { name: 'Learn' }).click();
+  await page.getByRole('button', { name: 'Storm', exact: true }).click();
+  const card = page.getByRole('region', { name: 'Storm of the day' });
+  await expect.poll(async () => (await card.boundingBox())!.y).toBeLessThan(600);
+  await page.getByRole('tab', { name: 'Learn' }).click();
+
   await page.getByRole('button', { name: 'Prepare the shop' }).click();
-  for (let copies = 2; copies < 10; copies++) await page.getByRole('slider', { name: 'Replicas' }).press('ArrowRight');
+  for (let replicas = 2; replicas < 10; replicas++)
+    await page.getByRole('slider', { name: 'Replicas' }).press('ArrowRight');
   await page.getByRole('checkbox', { name: /^Spread the replicas/ }).check();
   await page.getByText('8.5 coins per minute').waitFor();
   expect(await findings(page)).toEqual([]);
@@ -35,39 +41,9 @@ test('the storm of a day: prepared, held out, and its result copied with a link 
   const copied = await page.evaluate(() => navigator.clipboard.readText());
   expect(copied).toMatch(/^Kubeglass · storm 2026-12-22\n(🟩|🟨|🟧|🟥){10} \d+ coins\nhttp:\S+#\S+$/u);
 
-  // Whoever gets the link sees the same end.
+  // The copied link replays the storm to the same result.
   const coins = (await result.getByRole('heading').textContent())!;
-  const other = await context.newPage();
-  await other.goto(copied.split('\n')[2]!);
-  await other.getByRole('heading', { name: coins }).waitFor({ timeout: 120_000 });
-  expect(complaints).toEqual([]);
-}, 300_000);
-
-test('a link with milder weather than its day has is refused in a sentence, and does not run', async () => {
-  const session = stormOf('2026-12-22');
-  const topology = { ...session.topology, storm: { ...session.topology.storm!, events: [] } };
-  const { page, complaints } = await kubeglass.open({ first: true }, linkTo({ ...session, topology }));
-  await page.getByRole('alert').getByText("its nodes or failures don't match that day's storm").waitFor();
-  await page.getByText('What happens when a server dies?').waitFor();
-  // The true one is a press away, though twenty lessons stand before it.
-  await page.getByRole('tab', { name: 'Learn' }).click();
-  await page.getByRole('button', { name: 'Storm', exact: true }).click();
-  const card = page.getByRole('region', { name: 'Storm of the day' });
-  await expect.poll(async () => (await card.boundingBox())!.y, { timeout: 20_000 }).toBeLessThan(600);
-  expect(complaints).toEqual([]);
-});
-
-test('a challenge accepts a real fix that is not its solution, but not a fake one', async () => {
-  const { page, complaints } = await kubeglass.open({ reducedMotion: true }, '#lesson=lost-label');
-  const lesson = page.getByRole('region', { name: 'Lesson' });
-  await lesson.getByRole('button', { name: 'Open the terminal' }).waitFor({ timeout: 60_000 });
-  await command(page, { type: 'speed', speed: 10 });
-  await command(page, { type: 'kubectl', line: 'kubectl run extra --image=nginx:1.27 --labels=app=store' });
-  await lesson.getByRole('status').filter({ hasText: 'both pods of the Deployment' }).waitFor({ timeout: 60_000 });
-  await command(page, {
-    type: 'kubectl',
-    line: `kubectl patch service shop -p '{"spec":{"selector":{"app":"shop"}}}'`,
-  });
-  await lesson.getByRole('heading').filter({ hasText: 'Why did the requests fail?' }).waitFor({ timeout: 60_000 });
+  const other = await kubeglass.open({ reducedMotion: true }, new URL(copied.split('\n')[2]!).hash);
+  await other.page.getByRole('heading', { name: coins }).waitFor({ timeout: 120_000 });
   expect(complaints).toEqual([]);
 }, 300_000);

@@ -1,0 +1,137 @@
+import { fireEvent, screen, waitFor, within } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import { openApp, type App } from '../../../../tests/harness/app.tsx';
+import { click, find, press, region, shows } from '../../../../tests/harness/app/find.ts';
+import { download } from '../../../../tests/harness/app/download.ts';
+import { lessonFrom } from '../../../../tests/harness/lessons.ts';
+import example from '../../lesson/tests/example.md?raw';
+import { clickInLesson, pressInLesson, says } from '../../lesson/tests/lesson-page.ts';
+import type { HandIn } from '../logic/hand-in.ts';
+import { lessonFor } from '../../lesson/logic/student.ts';
+
+const NAME = '=김민수 <b>';
+const WARNING = "“power-off” isn't allowed";
+
+const linkIn = async (field: string): Promise<string> =>
+  new URL(((await find('textbox', field)) as HTMLInputElement).value).hash;
+
+async function drop(texts: Readonly<Record<string, string>>): Promise<void> {
+  const files = Object.entries(texts).map(([name, text]) => new File([text], name));
+  fireEvent.drop(await screen.findByRole('dialog'), { dataTransfer: { files, types: ['Files'] } });
+}
+
+/** Opens a link as someone else would, with empty local storage. */
+async function openElsewhere(app: App, hash: string): Promise<void> {
+  app.close();
+  localStorage.clear();
+  sessionStorage.clear();
+  await app.load(hash);
+}
+
+async function handOut(): Promise<{ readonly link: string; readonly original: string }> {
+  await click('tab', 'Learn');
+  await press('Homework');
+  await drop({ 'example.md': example });
+  return { link: await linkIn('Homework link'), original: await download('Download the original') };
+}
+
+async function start(name: string): Promise<void> {
+  const dialog = await screen.findByRole('dialog');
+  fireEvent.change(await within(dialog).findByRole('textbox'), { target: { value: name } });
+  await press('Start', dialog);
+  await shows(`Homework: ${name}`);
+  await says('Get the pods running');
+}
+
+async function fixImage(app: App): Promise<void> {
+  await app.command({ type: 'kubectl', line: 'set image deployment/bakery web=nginx:1.27' });
+  await app.command({ type: 'speed', speed: 20 });
+  await says('Will customers get an answer now?');
+}
+
+const warningIsGone = (): Promise<void> => waitFor(() => void expect(document.body).not.toHaveTextContent(WARNING));
+
+/** Two students share a browser. One stops early and sends a link, and the other finishes and sends a file. */
+async function doHomework(app: App, link: string): Promise<{ readonly file: string; readonly partial: string }> {
+  await openElsewhere(app, link);
+  await start(NAME);
+  await pressInLesson('Hint');
+  await app.command({ type: 'fault', fault: 'power-off', target: 'node-3' });
+  await shows(WARNING);
+  await press('Undo it');
+  await warningIsGone();
+  await fixImage(app);
+
+  location.hash = link;
+  await start('Bo');
+  await app.command({ type: 'fault', fault: 'power-off', target: 'node-1' });
+  await app.command({ type: 'kubectl', line: 'get pods' });
+  await press('Rewind to step 1');
+  await warningIsGone();
+  await app.command({ type: 'kubectl', line: 'get pods' });
+  await fixImage(app);
+  await press('Hand in');
+  await shows('Bo: 1 of 3 steps passed.');
+  const partial = await linkIn('Hand-in link');
+
+  location.hash = link;
+  await press(`Continue as ${NAME}`);
+  await shows(`Homework: ${NAME}`);
+  await clickInLesson('radio', 'No');
+  await pressInLesson('Check');
+  await pressInLesson('Next');
+  await says('Connect the Service to the pods');
+  await app.command({ type: 'kubectl', line: 'set selector service bakery app=bakery' });
+  await app.command({ type: 'speed', speed: 20 });
+  await pressInLesson('Hand in');
+  return { file: await download('Download file'), partial };
+}
+
+/** The cells of the row for a file, separated by tabs. */
+const rowOf = (source: string): string =>
+  [...screen.getByText(source).closest('tr')!.cells].map((cell) => cell.textContent).join('\t');
+
+async function replay(): Promise<void> {
+  await press(NAME);
+  const steps = await region('Replay');
+  const hasEndpoints = (count: RegExp): Promise<void> =>
+    waitFor(() => expect(screen.getByLabelText('Service bakery').getAttribute('aria-description')).toMatch(count));
+  await find('button', /kubectl set selector/, steps);
+  await hasEndpoints(/^0 of/);
+  await press(/End of the lesson/, steps);
+  await hasEndpoints(/^2 of 2/);
+  await press('Back to the table');
+}
+
+test('homework goes from hand-out to CSV, with honest, partial, copied, tampered and damaged hand-ins', async () => {
+  const app = await openApp();
+  const { link, original } = await handOut();
+  const { file, partial } = await doHomework(app, link);
+  const honest = JSON.parse(file) as HandIn;
+  const forged = (name: string, changes: Partial<HandIn> = {}): string =>
+    JSON.stringify({ ...honest, name, seed: lessonFor(lessonFrom(original), name).session.seed, ...changes });
+
+  await openElsewhere(app, partial);
+  await shows('Choose the original lesson above');
+  await drop({
+    'bakery.md': original,
+    'honest.json': file,
+    'copied.json': forged('Copy'),
+    'tampered.json': forged('Tamper', { commands: [] }),
+    'damaged.json': file.slice(0, -40),
+  });
+  await shows('Graded 4 of 5');
+  expect(rowOf('honest.json')).toMatch(
+    /^=김민수 <b>\s*honest.json\s+3 of 3\s+1 of 1\s+1\s.*Complete\s*Same commands as Copy\.\s*$/s,
+  );
+  expect(rowOf('Link')).toMatch(/^Bo\s*Link\s+1 of 3.*Stopped at step 2: Will customers get an answer now\?\s*$/s);
+  expect(rowOf('copied.json')).toContain(`Same commands as ${NAME}`);
+  expect(rowOf('tampered.json')).toMatch(/0 of 3.*The replay doesn't confirm step 1/s);
+  expect(rowOf('damaged.json')).toContain('damaged or cut off');
+  await replay();
+
+  const csv = await download('Download CSV');
+  expect(csv).toMatch(/^\uFEFF/);
+  expect(csv.trim().split('\r\n')).toHaveLength(6);
+  expect(csv).toMatch(/^"?'=김민수 <b>"?,3,/m);
+});

@@ -1,0 +1,131 @@
+import { fireEvent, screen, waitFor, within } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import { openApp, type App } from '../../../../tests/harness/app.tsx';
+import { select } from '../../../../tests/harness/app/select.ts';
+import { click, find, press, region, shows } from '../../../../tests/harness/app/find.ts';
+import { store } from '../../../app/state/index.ts';
+import example from './example.md?raw';
+import { clickInLesson, lesson, lessonShows, pressInLesson, says, skipTo } from './lesson-page.ts';
+
+/** Starts the lesson about a node failure from the course, predicts wrongly, and powers the node off. */
+async function powerOffNode(): Promise<App> {
+  const app = await openApp({ first: true, hash: '' });
+  await click('tab', 'Learn');
+  await press(/^When a node fails/, await region('Course'));
+  await clickInLesson('radio', 'Immediately');
+  await pressInLesson('Check');
+  await says('Power off node-2');
+  await pressInLesson('Power off: node-2');
+  await skipTo('The heartbeats stop');
+  return app;
+}
+
+test('a wrong prediction is refuted, Back shows the earlier step, and Undo returns to the task', async () => {
+  await powerOffNode();
+  await pressInLesson('Next');
+  await skipTo('node-2 is marked NotReady');
+  await pressInLesson('Back');
+  await says('The heartbeats stop');
+  await pressInLesson('Next');
+  await says('node-2 is marked NotReady');
+  await pressInLesson('Next');
+  await skipTo('the pod is replaced');
+  await lessonShows('You predicted: Immediately');
+
+  await press(/^Undo/);
+  await says('Power off node-2');
+});
+
+test('a learner who prevents what the lesson waits for gets a diagnosis and a way back', async () => {
+  const app = await powerOffNode();
+  await app.command({ type: 'fault', fault: 'power-on', target: 'node-2' });
+  await pressInLesson('Next');
+  await says("The lesson can't continue yet");
+  await lessonShows(/has power again/);
+  await pressInLesson('Rewind to the start of this step');
+  await says('The heartbeats stop');
+  await pressInLesson('Next');
+  await skipTo('node-2 is marked NotReady');
+});
+
+test('pressing Next while a message is still in transit continues the lesson', async () => {
+  const app = await openApp({ first: true, hash: '#lesson=the-house' });
+  await says('A cluster has two parts');
+  await pressInLesson('Next');
+  await app.user.click(await select('[aria-label=Lesson] [type=radio]'));
+  await pressInLesson('Check');
+  await pressInLesson('Run');
+  for (const title of ['API server receives', 'etcd stores', 'creates a pod', 'scheduler picks', 'kubelet starts']) {
+    await says(title);
+    await pressInLesson('Next');
+  }
+  await says('kube-proxy routes traffic');
+});
+
+test("a challenge accepts a real fix that isn't its solution, but not a fake one", async () => {
+  const app = await openApp({ hash: '#lesson=lost-label' });
+  await lessonShows('Open the terminal');
+  await app.command({ type: 'speed', speed: 10 });
+  await app.command({ type: 'kubectl', line: 'kubectl run extra --image=nginx:1.27 --labels=app=store' });
+  await waitFor(() => expect(within(lesson()).getByRole('status')).toHaveTextContent('both pods of the Deployment'));
+  await app.command({ type: 'kubectl', line: `kubectl patch service shop -p '{"spec":{"selector":{"app":"shop"}}}'` });
+  await says('Why did the requests fail?');
+});
+
+test('the example lesson, saved on Windows, is dropped on the page and solved', async () => {
+  const app = await openApp();
+  const files = [new File([`\uFEFF${example.replaceAll('\n', '\r\n')}`], 'bakery.md')];
+  fireEvent.drop(screen.getAllByRole('banner')[0]!, { dataTransfer: { files, types: ['Files'] } });
+  await says('Get the pods running');
+  await app.command({ type: 'kubectl', line: 'set image deployment/bakery web=nginx:1.27' });
+  await app.command({ type: 'speed', speed: 20 });
+  await says('Will customers get an answer now?');
+  await clickInLesson('radio', 'No');
+  await pressInLesson('Check');
+  await pressInLesson('Next');
+  await says('Connect the Service to the pods');
+  await app.command({ type: 'kubectl', line: 'set selector service bakery app=bakery' });
+  await app.command({ type: 'speed', speed: 20 });
+  await lessonShows('Lesson complete, with 1 of 1 correct');
+});
+
+test('the tour is offered until it has been taken, and then stays in the course', async () => {
+  const app = await openApp();
+  await press(/^Take a quick tour/, await region('Cluster status'));
+  await says('Create a Deployment');
+  await pressInLesson('Apply');
+  await skipTo('The pods are running');
+  await pressInLesson('Next');
+  await pressInLesson('Power off: node-2');
+  await skipTo('a replacement is running');
+  // The grace period and the toleration really pass.
+  expect((await app.state()).virtualTimeMs).toBeGreaterThan(350_000);
+  await pressInLesson('Next');
+  await pressInLesson('Power on: node-2');
+  await pressInLesson('Keep using this cluster');
+  await app.advanceBy(20_000);
+  await find('button', /^Start the course/);
+  expect(await region('Cluster status')).not.toHaveTextContent('Take a quick tour');
+  await click('tab', 'Learn');
+  await find('button', 'New here? Take a quick tour', await region('Course'));
+});
+
+test("leaving a lesson returns to the user's cluster, which is the only saved session", async () => {
+  const app = await openApp();
+  await app.command({ type: 'kubectl', line: 'create namespace mine' });
+  location.hash = '#lesson=pod-dies';
+  await find('group', 'Prediction');
+  await press('Leave the lesson');
+  await find('button', 'Scenario: Three workers');
+  await app.advanceBy(1_000);
+  expect(
+    store()
+      .world.byResource.keys('namespaces')
+      .filter((key) => !/\/(default|kube-.*)$/.test(key)),
+  ).toEqual(['namespaces/mine']);
+  await press(/^Scenario/);
+  await click('menuitem', 'Sessions …');
+  const sessions = await find('dialog', 'Sessions');
+  await shows('Last command:', sessions);
+  expect(within(sessions).getAllByRole('listitem')).toHaveLength(1);
+});

@@ -1,0 +1,24 @@
+import { screen, within } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import { openApp } from '../harness/app.tsx';
+import { click, find, inspector, press, region, shows } from '../harness/app/find.ts';
+
+test("a NetworkPolicy says that it isn't enforced, and blocks users once the network enforces it", async () => {
+  const app = await openApp({ first: true, hash: '' });
+  await click('tab', 'Build');
+  await press('NetworkPolicy');
+  await find('heading', 'access-shop', await inspector());
+  await shows("It isn't enforced.", await inspector());
+
+  await press('Restart with “policy”', await inspector());
+  expect(await screen.findAllByTitle(/was blocked/)).not.toEqual([]);
+  expect(document.querySelector('.pod__stopped')!.getAttribute('title')).toMatch(
+    /^Traffic from 198\.51\.100\.\d+ to port 80 of shop-.* was blocked: no NetworkPolicy \(access-shop\) allows this ingress\.$/,
+  );
+
+  await app.user.click(within(await region('Stage')).getAllByRole('button', { name: /^shop-/ })[0]!);
+  await find('heading', 'Allowed ingress', await inspector());
+  await shows('None.', await inspector());
+  await press('Inspect access-shop', await inspector());
+  await shows('It is enforced for 3 pods.', await inspector());
+});

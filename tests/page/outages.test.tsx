@@ -1,0 +1,81 @@
+import { screen, waitFor, within } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import { openApp } from '../harness/app.tsx';
+import { card } from '../harness/app/select.ts';
+import { captionShows, click, find, press, region, shows } from '../harness/app/find.ts';
+
+test('a stopped scheduler shows its actual state, what Kubernetes believes, and which pods wait', async () => {
+  const app = await openApp({ first: true, hash: '' });
+  // Auto tempo would race through the wait that is checked here.
+  await app.command({ type: 'speed', speed: 1 });
+  await app.command({ type: 'fault', fault: 'stop', target: 'control-plane/kube-scheduler' });
+  await captionShows("New pods won't be scheduled.");
+  const scheduler = await card('kube-scheduler');
+  await shows(/^Really\s*stopped$/, await find('group', 'Really', scheduler));
+  await shows(/^Believed\s*still the leader$/, await find('group', 'Kubernetes believes', scheduler));
+  expect(within(scheduler).getByRole('progressbar')).toHaveAttribute('aria-valuemax', '15');
+
+  await app.command({ type: 'kubectl', line: 'kubectl scale deployment/shop --replicas=5' });
+  await captionShows('2 pods are Pending because no scheduler is active.');
+  await press('Skip the wait');
+  await shows('no leader', scheduler);
+  expect(within(scheduler).queryByRole('progressbar')).toBeNull();
+
+  await app.command({ type: 'fault', fault: 'start', target: 'control-plane/kube-scheduler' });
+  await shows('old Lease still valid', scheduler);
+  await app.advanceBy(20_000);
+  expect(within(scheduler).queryByRole('group', { name: 'Really' })).toBeNull();
+});
+
+test("another of three schedulers takes over when the leader's Lease expires, and the caption names it", async () => {
+  const app = await openApp();
+  await press(/^Scenario/);
+  await click('menuitem', /^HA 3\+3 zones/);
+  const leader = await waitFor(() => {
+    const schedulers = screen.getAllByLabelText(/\/kube-scheduler$/);
+    return schedulers.find((scheduler) => within(scheduler).queryByLabelText('leader'))!.getAttribute('aria-label')!;
+  });
+  expect((await app.state()).nodes).toBe(9);
+  await app.command({ type: 'fault', fault: 'stop', target: leader });
+  await captionShows(/Lease is still valid. When it expires, control-plane\S* can take over/);
+  await press('Skip the wait');
+  await captionShows(/The kube-scheduler on control-plane\S* is now the leader/);
+});
+
+test('the caption explains why a pod fits on no node', async () => {
+  const app = await openApp({ first: true, hash: '' });
+  await app.command({ type: 'speed', speed: 1 });
+  const spec = { containers: [{ name: 'big', image: 'nginx', resources: { requests: { cpu: '64' } } }] };
+  const manifest = JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'big' }, spec });
+  await app.command({ type: 'apply', manifest });
+  await captionShows('big is Pending because no node can run it.');
+  await within(document.querySelector<HTMLElement>('[aria-label=Caption]')!).findByText(
+    /^There isn't enough CPU on 3 nodes\./,
+  );
+});
+
+test('after a recovery the user can try again, and the ending compares the two runs', async () => {
+  const app = await openApp({ first: true, hash: '' });
+  const caption = (text: RegExp) =>
+    waitFor(() => within(document.querySelector<HTMLElement>('[aria-label=Caption]')!).getByText(text));
+  const powerOffAndWait = async (): Promise<void> => {
+    await app.command({ type: 'fault', fault: 'power-off', target: 'node-2' });
+    await app.advanceBy(420_000);
+  };
+  await powerOffAndWait();
+  await caption(/^The replacements were Ready after [56] minutes.* \d+ requests failed\.$/);
+  const ending = await region('Cluster status');
+  await shows(/The scheduler picks node-[13]/, ending);
+  await find('button', /Replay/, ending);
+  await press('Try to lose no requests', ending);
+  await caption(/^Last time, \d+ requests failed/);
+
+  await app.command({ type: 'speed', speed: 60 });
+  await app.command({ type: 'kubectl', line: 'drain node-2 --ignore-daemonsets --delete-emptydir-data' });
+  await app.advanceBy(40_000);
+  await powerOffAndWait();
+  await caption(/^No requests failed\. Last time, \d+ failed\.$/);
+  await app.command({ type: 'fault', fault: 'power-on', target: 'node-2' });
+  await app.advanceBy(15_000);
+  await captionShows('node-2 is Ready again.');
+});

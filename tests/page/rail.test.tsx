@@ -1,0 +1,59 @@
+import { screen, waitFor, within } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import { openApp, type App } from '../harness/app.tsx';
+import { card } from '../harness/app/select.ts';
+import { click, find, isRemoved, press, shows } from '../harness/app/find.ts';
+
+async function pressEnterOn(app: App, name: string): Promise<void> {
+  // The panel takes the focus in the frame after it opens.
+  await app.wait(50);
+  (await find('button', name, await find('tabpanel', /^(Build|Break)$/))).focus();
+  await app.user.keyboard('{Enter}');
+}
+
+test('Build creates objects and shows the kubectl command for each', async () => {
+  const app = await openApp();
+  await app.command({ type: 'speed', speed: 20 });
+  await click('tab', 'Build');
+  await pressEnterOn(app, 'Service');
+  await shows('add a Deployment first');
+  await pressEnterOn(app, 'Deployment');
+  await screen.findByText('kubectl create deployment web --image=nginx:1.27 --replicas=3');
+  await pressEnterOn(app, 'Service');
+  await screen.findByText('kubectl expose deployment web --port=80');
+  const panel = await find('tabpanel', 'Build');
+  await press('StatefulSet', panel);
+  await app.advanceTo(90_000);
+  await app.command({ type: 'play' });
+  const result = await app.command({ type: 'kubectl', line: 'get deployments,services,statefulsets -o name' });
+  expect(result?.stdout).toBe('deployment.apps/web\nservice/kubernetes\nservice/web\nstatefulset.apps/db\n');
+  expect((await app.state()).pods).toBe(5);
+
+  // Selecting the open tab closes it.
+  await click('tab', 'Build');
+  await isRemoved(panel);
+});
+
+test('the keyboard picks a fault and then its target, and Escape goes back', async () => {
+  const app = await openApp();
+  await app.command({ type: 'speed', speed: 20 });
+  (await find('tab', 'Build')).focus();
+  await app.user.keyboard('{ArrowRight}');
+  await waitFor(() => expect(screen.getByRole('tab', { name: 'Break' })).toHaveFocus());
+  await app.user.keyboard('{Enter}');
+  await pressEnterOn(app, 'Repair');
+  await shows('Nothing is broken.');
+  await app.user.keyboard('{Escape}');
+  await waitFor(() => expect(document.activeElement).toHaveAccessibleName('Repair'));
+
+  await pressEnterOn(app, 'Freeze');
+  const targets = await find('list', 'Targets of “Freeze”');
+  expect(within(targets).queryByRole('button', { name: /users\/kubectl/ })).toBeNull();
+  await pressEnterOn(app, 'control-plane/kube-scheduler');
+  const scheduler = await card('kube-scheduler');
+  await shows('frozen', await find('group', 'Really', scheduler));
+  await pressEnterOn(app, 'Repair');
+  await waitFor(() => expect(document.activeElement).toHaveAccessibleName('Unfreeze: control-plane/kube-scheduler'));
+  await app.user.keyboard('{Enter}');
+  await waitFor(() => expect(scheduler).not.toHaveTextContent('frozen'));
+});
