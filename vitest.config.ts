@@ -2,6 +2,11 @@ import { defineConfig } from 'vitest/config';
 import { lessonCatalog } from './scripts/lesson-catalog-plugin.ts';
 import { nodeTests, plugins } from './tests/harness/vitest-options.ts';
 
+const inJsdom = { environment: 'jsdom', testTimeout: 60_000, setupFiles: ['tests/harness/component-setup.ts'] };
+
+/** The tests that open the whole page with `openApp`. */
+const wholePage = ['tests/page/*.test.tsx', 'src/**/*-page.test.tsx'];
+
 /** Tests that need no browser. Browser tests and seed sweeps have their own configuration. */
 export default defineConfig({
   plugins: [...plugins, lessonCatalog],
@@ -17,14 +22,10 @@ export default defineConfig({
       },
       {
         extends: true,
-        test: {
-          name: 'component',
-          include: ['{src,tests}/**/*.test.tsx'],
-          environment: 'jsdom',
-          testTimeout: 60_000,
-          setupFiles: ['tests/harness/component-setup.ts'],
-        },
+        test: { ...inJsdom, name: 'component', include: ['{src,tests}/**/*.test.tsx'], exclude: wholePage },
       },
+      // The page keeps state in its modules, as it may until a reload, so each of these files gets a fresh process.
+      { extends: true, test: { ...inJsdom, name: 'page', include: wholePage, isolate: true, testTimeout: 180_000 } },
       {
         extends: true,
         test: {

@@ -10,7 +10,7 @@ const format = (...files: string[]): Stage =>
 const build = scriptStage('build', '--eval', "import('./scripts/fresh-build.mjs').then((m) => m.ensureBuilt())");
 const playLessons = (...paths: string[]): Stage =>
   scriptStage('lessons', 'bin/kubeglass.mjs', 'lesson', 'check', ...paths);
-const project = (name: string): Stage => vitestStage(name, '--project', name);
+const project = (name: string, ...filters: string[]): Stage => vitestStage(name, '--project', name, ...filters);
 const exclusive = (stage: Stage): Stage => ({ ...stage, exclusive: true });
 
 /** Compares a real kubectl with the built-in one. The script lists its failures itself and reports only counts. */
@@ -36,7 +36,7 @@ function check(since: string | undefined): Stage[] {
   const tests = affectedTests(changed, current);
   const lessons = affectedLessons(changed, current);
   console.log(`${changed.length} changed files reach ${tests.length} test files and ${lessons.length} lesson files.`);
-  const projects = ['unit', 'component', 'integration'].map((name) => `--project=${name}`);
+  const projects = ['unit', 'component', 'page', 'integration'].map((name) => `--project=${name}`);
   return [
     vitestStage('tests', ...projects, ...(tests.length > MAX_LISTED_FILES ? [] : tests)),
     typecheck,
@@ -53,6 +53,7 @@ export const suites: Readonly<Record<string, (since: string | undefined) => read
     project('integration'),
     project('component'),
     project('unit'),
+    project('page', 'src/app/'),
     playLessons('lessons'),
     typecheck,
     lint(),
@@ -62,6 +63,7 @@ export const suites: Readonly<Record<string, (since: string | undefined) => read
   ],
   sweeps: () => [
     vitestStage('seeds', '--config', 'tests/invariants/vitest.config.ts'),
+    project('page', 'tests/page/', 'src/features/'),
     project('long'),
     format('.'),
     exclusive(kubectl),

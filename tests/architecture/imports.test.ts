@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { clusterFolders, featureDependencies, objection, packageObjection, roomOf } from './import-table.ts';
 import { importsOf, isTest, read, sourceFiles } from './sources.ts';
 
-const testPackages = ['vitest', 'fast-check', 'node:', '@testing-library/', 'fake-indexeddb'];
+const testPackages = ['vitest', 'fast-check', 'node:', '@testing-library/', 'fake-indexeddb', '@xyflow/react'];
 
 function complaintsOf(file: string): string[] {
   // A feature's integration tests, like those in tests/, may import anything.

@@ -7,7 +7,9 @@ import { lazy } from '../../../app/ui/lazy.tsx';
 import { saveFile } from '../../../app/ui/save-file.ts';
 import { saveProgress, progress, progressText, readProgress } from './progress.ts';
 
-const GlossaryDialog = lazy(() => import('../../../app/guide/glossary/GlossaryDialog.tsx').then((module) => module.GlossaryDialog));
+const GlossaryDialog = lazy(() =>
+  import('../../../app/guide/glossary/GlossaryDialog.tsx').then((module) => module.GlossaryDialog),
+);
 
 const MAX_FILE_BYTES = 200_000;
 

@@ -15,7 +15,7 @@ declare module '../../../app/state/activity.ts' {
 }
 
 /** Interprets a lesson's key. Keys are stored in the browser, so their prefixes can't change. */
-export const lessonActivity = (lesson: string): Activity =>
+const lessonActivity = (lesson: string): Activity =>
   lesson.startsWith('homework:')
     ? { kind: 'homework', lesson }
     : { kind: 'lesson', lesson, isOwn: lesson.startsWith('own:') };

@@ -1,5 +1,6 @@
 import { render, screen } from '@testing-library/react';
-import { expect, test, vi } from 'vitest';
+import { ReactFlowProvider } from '@xyflow/react';
+import { expect, test } from 'vitest';
 import { openStore } from '../../../../tests/harness/component.ts';
 import { stormOf } from '../logic/draw.ts';
 import { Explain } from '../../../app/panels/inspector/Explain.tsx';
@@ -12,9 +13,6 @@ import { DesiredState } from '../../../app/stage/desired-state/DesiredState.tsx'
 import { picked } from '../../../app/stage/interactions/multi-select/picked.ts';
 import { MultiSelectBar } from '../../../app/stage/interactions/multi-select/MultiSelectBar.tsx';
 import { Tray } from '../../../app/stage/interactions/Tray.tsx';
-
-// The tray asks React Flow only for the width of the stage.
-vi.mock('@xyflow/react', () => ({ useStore: (select: (state: object) => unknown) => select({ width: 1_000 }) }));
 
 const S = 1_000_000;
 const node = { kind: 'object', key: 'nodes/node-1' } as const;
@@ -38,7 +36,9 @@ async function offersAt(seconds: number, seed?: string) {
   picked.setState({ keys: [node.key] });
   render(
     <>
-      <Tray open={false} over={false} ref={null} />
+      <ReactFlowProvider initialWidth={1_000} initialHeight={600}>
+        <Tray open={false} over={false} ref={null} />
+      </ReactFlowProvider>
       <MultiSelectBar />
       <Explain target={node} />
       <TrafficInside actor="users/traffic" />

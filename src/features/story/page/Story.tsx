@@ -28,7 +28,7 @@ interface StoryProps {
 }
 
 /** Plays a story in the guide: one step for each message, which the stage shows on its way. */
-export function Story(props: StoryProps) {
+function Story(props: StoryProps) {
   const language = useLanguage();
   const { t } = useTexts('stories');
   const story = useStory(props.storyRef);
