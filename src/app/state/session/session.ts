@@ -27,8 +27,8 @@ import { Signing, withArrival } from './signing.ts';
 export class Session {
   readonly saved: SavedSessions;
   next: Next | undefined;
-  /** Called just before this page tells the server to replace the shared cluster. */
-  onReplaceServed: ((next: SessionFile) => void) | undefined;
+  /** Called when this page is about to replace the shared cluster. `proceed` tells the server to do it. */
+  onReplaceServed = (_next: SessionFile, proceed: () => void): void => proceed();
   /** Whether the user is a student of the server's class, and so can't replace the shared cluster. */
   isStudent = false;
   private port: HostPort | undefined;
@@ -143,7 +143,7 @@ export class Session {
   /** Starts another session. The current one is paused until the new one is ready, so `cancel` can return to it. */
   start(session: SessionFile, options: StartOptions = {}): void {
     if (this.attached && !this.isStudent && !this.connection.opensPrivately(session, options))
-      return (this.onReplaceServed?.(session), this.port?.post({ type: 'start', session }));
+      return this.onReplaceServed(session, () => this.port?.post({ type: 'start', session }));
     this.requests++;
     this.forgetNext();
     if (!this.hasWorld || options.immediate) return (this.leaveFor(session, options), this.load(session, options));

@@ -55,9 +55,10 @@ class ServedWork {
 
   start(): void {
     const { session, playback } = this.store;
-    session.onReplaceServed = (next) => {
+    session.onReplaceServed = (next, proceed) => {
       this.requested = next;
-      this.backUpServed('shared-kept');
+      // Otherwise the server may start the next session before it has sent this one.
+      void this.backUpServed('shared-kept').finally(proceed);
     };
     // Every reset brings a new topology object, and sets the slides after it. A microtask runs when it is complete.
     playback.subscribe((state, before) => {
@@ -166,11 +167,11 @@ class ServedWork {
   }
 
   private backUpSlides(bookmarks: Slides): void {
-    if (bookmarks.length > 0) this.backUpServed('slides-kept', { bookmarks });
+    if (bookmarks.length > 0) void this.backUpServed('slides-kept', { bookmarks });
   }
 
-  /** Adds the shared session to this browser's saved sessions. The server answers before it starts another one. */
-  private backUpServed(key: 'slides-kept' | 'shared-kept', changes: Partial<SessionFile> = {}): void {
+  /** Adds the shared session to this browser's saved sessions. */
+  private async backUpServed(key: 'slides-kept' | 'shared-kept', changes: Partial<SessionFile> = {}): Promise<void> {
     const { store } = this;
     const keep = (session: SessionFile): void =>
       backUp(
@@ -183,7 +184,7 @@ class ServedWork {
       beforeReplacing({ ...session, ...changes }, { isWork: hasWork, keep });
     // If the connection is lost first, at least the slides are kept.
     const { file } = store.session;
-    void store.session
+    await store.session
       .whole()
       .catch(() => file)
       .then(backUpIfWork);
