@@ -2,6 +2,7 @@ import { render, screen } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { openStore } from '../../../../tests/harness/component.ts';
 import { shop, type SessionFile } from '../../../protocol/index.ts';
+import { contributions } from '../../registry/feature/index.ts';
 import { memorySessions } from '../../state/session/index.ts';
 import { SessionsDialog } from './SessionsDialog.tsx';
 import { builtInLesson } from '../../../../tests/harness/lessons.ts';
@@ -27,6 +28,8 @@ test('sessions on the same kind of cluster can be told apart', async () => {
   }
   await saved.backUp(after(shop, 'get services'));
   saved.leave();
+  // The page downloads these together with the dialog.
+  await Promise.all(contributions('describeSession').map((module) => module.load()));
   render(<SessionsDialog onClose={() => undefined} />);
   const rowWith = async (text: string) => (await screen.findByText(text)).closest('li');
   expect(await rowWith('kubectl get nodes')).toHaveTextContent(/^A small shop.* 1 command /);
