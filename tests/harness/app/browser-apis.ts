@@ -8,6 +8,9 @@ export interface Size {
   readonly height: number;
 }
 
+// These stay after a test, because its last save may still be on its way.
+Object.assign(globalThis, Object.fromEntries(Object.entries(fakeIndexedDb).filter(([name]) => name.startsWith('IDB'))));
+
 const frameCallbacks = new Map<number, FrameRequestCallback>();
 let lastFrameId = 0;
 
@@ -147,7 +150,6 @@ export async function installBrowserApis(size: Size, locale: string): Promise<vo
   replaceValues(navigator, { languages: [locale] });
   replaceValues(globalThis, {
     Worker: InProcessWorker,
-    ...Object.fromEntries(Object.entries(fakeIndexedDb).filter(([name]) => name.startsWith('IDB'))),
     indexedDB: new fakeIndexedDb.IDBFactory(),
     ImageData: BlankImage,
     Path2D: function Path2D() {
