@@ -33,3 +33,16 @@ test('a narrow card drops the namespace before it cuts the name, unless two Serv
   expect(label('storefront', 190)).toBe('storefront');
   expect(label('search', 190)).toBe('search.tickets');
 });
+
+test("a pod that fails its readiness probe isn't counted as a ready endpoint", async () => {
+  const { kubectl, wait } = openCluster(await openStore());
+  await loadTexts();
+  const unready = { name: 'b', image: 'nginx', readinessProbe: { tcpSocket: { port: 81 } } };
+  await kubectl('run a --image=nginx --labels=app=web');
+  await kubectl(
+    `run b --image=nginx --labels=app=web --overrides='${JSON.stringify({ spec: { containers: [unready] } })}'`,
+  );
+  await kubectl('create service clusterip web --tcp=80');
+  await wait(30);
+  expect(card('web')).toHaveTextContent(/\D1 endpoint$/);
+});
