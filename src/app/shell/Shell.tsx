@@ -35,7 +35,7 @@ function useNoticesNeeded(): boolean {
 
 const embed = embedIn(location.search);
 
-/** The page's frame: the top bar, the side column, the main view and the time bar. */
+/** The page's frame: the top bar, the column, the main view with the drawer under it, and the time bar. */
 export function Shell() {
   const { t } = useTexts('shell');
   const { presenting, maximized } = useStore(pageState);
@@ -51,10 +51,14 @@ export function Shell() {
   usePageDrop();
   useFeatureStartup();
   const isTyping = screen.hasKeyboard && !embed && panes.includes('drawer');
-  const isCovered = screen.isStacked && (isTyping || maximized === panes[0]);
+  const isCovered = screen.isDocked
+    ? maximized === 'drawer' && panes.includes('drawer')
+    : screen.isStacked && (isTyping || maximized === panes[0]);
   const classes = [
     'shell',
     presenting ? 'shell--present' : embedClass(embed),
+    screen.isDocked && 'shell--docked',
+    screen.isWide && !presenting && !embed && 'shell--wide',
     screen.isStacked && 'shell--stacked',
     isCovered && 'shell--covered',
     isTyping && 'shell--typing',

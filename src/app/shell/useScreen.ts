@@ -7,6 +7,10 @@ export interface Screen {
   readonly isShort: boolean;
   /** A phone with its keyboard up. */
   readonly hasKeyboard: boolean;
+  /** The drawer is docked under the stage instead of sharing the column. */
+  readonly isDocked: boolean;
+  /** The time bar has room for the closed drawer's tabs. */
+  readonly isWide: boolean;
   /** The column is a sheet below the stage. */
   readonly isStacked: boolean;
   /** The height left above an on-screen keyboard that covers the page without resizing it, as on iOS; otherwise 0. */
@@ -48,6 +52,7 @@ function watchKeyboard(listener: () => void): () => void {
 export function useScreen(): Screen {
   const isPhone = useBreakpoint('phone');
   const isNarrow = useBreakpoint('narrow');
+  const isMedium = useBreakpoint('medium');
   const isShort = useBreakpoint('short');
   const isShrunk = useBreakpoint('keyboard');
   const height = useSyncExternalStore(watchKeyboard, () => heightAboveKeyboard);
@@ -56,6 +61,8 @@ export function useScreen(): Screen {
     isNarrow,
     isShort: isShort || (isPhone && height > 0),
     hasKeyboard: isPhone && (isShrunk || height > 0),
+    isDocked: !isNarrow && !isShort,
+    isWide: !isMedium && !isShort,
     isStacked: isPhone || (isNarrow && !isShort),
     heightAboveKeyboard: height,
   };

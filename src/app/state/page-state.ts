@@ -3,7 +3,7 @@ import { createStore } from 'zustand/vanilla';
 /** What the main area shows: the stage, the object graph, the stage as text, or the comparison of platforms. */
 type Mode = 'stage' | 'explore' | 'text' | 'platforms';
 
-/** Something that the side column can show. `drawer` holds the terminal and the other panels. */
+/** A part of the page around the stage. `drawer` holds the terminal and the other panels. */
 export type Pane = 'guide' | 'rail' | 'inspector' | 'drawer';
 
 /** The dialogs, as keys. Each feature adds its own in its descriptor. */

@@ -15,7 +15,7 @@ export interface Settings {
   readonly instruments: boolean;
   /** Id of the panel that is open in the drawer. */
   readonly drawerPanel: string;
-  /** The height of the drawer below another pane. Sizes are in CSS pixels, and 0 means the default. */
+  /** The height of the drawer. Sizes are in CSS pixels, and 0 means the default. */
   readonly drawerHeight: number;
   /** The height of the inspector or the rail's panel below another pane. */
   readonly inspectorHeight: number;

@@ -1,6 +1,6 @@
 /**
  * The only window sizes that the page responds to. CSS repeats these queries, and a test checks that it uses no others.
- * Anything inside the side column or the stage should use a container query instead.
+ * Anything inside the column, a panel or the stage should use a container query instead.
  */
 export const breakpoints = {
   /** A phone in portrait. */
@@ -14,3 +14,7 @@ export const breakpoints = {
   /** A phone in portrait is this short only while the keyboard is open. */
   keyboard: '(max-height: 440px)',
 } as const;
+
+/** Whether the window has room for the terminal and the other panels under the stage. If not, they share the column. */
+export const hasRoomUnderStage = (): boolean =>
+  !matchMedia(breakpoints.narrow).matches && !matchMedia(breakpoints.short).matches;

@@ -1,5 +1,6 @@
 import { BROWSER, type OutputRecord } from '../../../protocol/index.ts';
 import { raisePane, store } from '../../state/index.ts';
+import { hasRoomUnderStage } from '../../ui/breakpoints.ts';
 import { newTab, openTabs, recordsOf, runningCommand, selectTab } from './tabs.ts';
 
 /** The browser's requests are commands of a terminal that the page doesn't show, so they're in the log. */
@@ -7,7 +8,9 @@ const LAUNCHER = 'browser';
 
 /** Shows the Browser tab and loads an address in it. */
 export function openInBrowser(address: string): void {
-  store().settings.getState().change({ drawerOpen: true, drawerPanel: 'terminal', columnCollapsed: false });
+  const { change } = store().settings.getState();
+  change({ drawerOpen: true, drawerPanel: 'terminal' });
+  if (!hasRoomUnderStage()) change({ columnCollapsed: false });
   raisePane('drawer');
   selectTab(BROWSER);
   const url = address.trim().replace(/['\p{Cc}]/gu, (one) => (one === "'" ? '%27' : encodeURIComponent(one)));

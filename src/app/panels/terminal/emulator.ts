@@ -73,7 +73,7 @@ export class Emulator {
       theme: colours(),
       fontFamily: family,
       fontSize: size,
-      lineHeight: 1.25,
+      lineHeight: 1.2,
       cursorBlink: false,
       cursorStyle: 'bar',
       cursorWidth: 2,

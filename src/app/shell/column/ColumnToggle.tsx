@@ -4,7 +4,7 @@ import { store } from '../../state/index.ts';
 import { Icon, IconButton } from '../../ui/index.ts';
 import { closePane } from './panes.ts';
 
-/** Collapses the side column, or brings it back. */
+/** Collapses the left column, or brings it back. */
 export function ColumnToggle() {
   const { t } = useTexts('shell');
   const isCollapsed = useStore(store().settings, (settings) => settings.columnCollapsed);
@@ -15,7 +15,7 @@ export function ColumnToggle() {
   };
   return (
     <IconButton
-      label={t(isCollapsed ? 'showColumn' : 'hideColumn')}
+      label={t(isCollapsed ? 'showGuide' : 'hideGuide')}
       className="column-toggle"
       aria-expanded={!isCollapsed}
       onClick={toggle}

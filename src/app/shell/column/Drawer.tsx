@@ -8,7 +8,6 @@ import { ErrorBoundary } from '../../ui/index.ts';
 import { openPanel } from './panes.ts';
 
 interface DrawerProps {
-  readonly className: string;
   /** An open drawer that another pane covers stays mounted, so a half-typed command isn't lost. */
   readonly isShown: boolean;
   readonly splitter: ReactNode;
@@ -21,17 +20,19 @@ const focusTerminalOnRelease = (): void =>
   window.addEventListener('pointerup', () => store().offerLine(), { once: true });
 
 /** The terminal and the other panels. When it's closed, only its tabs are shown, and no panel is loaded. */
-export function Drawer({ className, isShown, splitter, children }: DrawerProps) {
+export function Drawer({ isShown, splitter, children }: DrawerProps) {
   const { t } = useTexts('shell');
   const { t: tPanels } = useTexts('panels');
-  const { drawerOpen, drawerPanel } = useStore(store().settings);
+  const { drawerOpen, drawerPanel, instruments } = useStore(store().settings);
+  const isBrowsing = useStore(store().transcript, (transcript) => transcript.isBrowsing);
   const current = panels.find((panel) => panel.id === drawerPanel) ?? panels[0]!;
   return (
     <Tabs.Root asChild activationMode="manual" value={isShown ? current.id : ''} onValueChange={openPanel}>
       <section
-        className={`drawer ${isShown ? 'drawer--open' : ''} ${className}`}
+        className={`drawer ${isShown ? 'drawer--open' : instruments ? 'drawer--beside-lanes' : ''}`}
         aria-label={t('drawer')}
         data-panel={current.id}
+        data-size={current.id === 'terminal' && !isBrowsing ? 'low' : 'tall'}
       >
         {splitter}
         <div className="tabs__bar">

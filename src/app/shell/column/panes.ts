@@ -1,6 +1,7 @@
 import { useLayoutEffect } from 'react';
 import { useStore } from 'zustand';
 import { hasLesson, pageState, raisePane, setPage, store, type Pane, type Settings } from '../../state/index.ts';
+import { hasRoomUnderStage } from '../../ui/breakpoints.ts';
 import type { Screen } from '../useScreen.ts';
 import { visiblePanes, type PaneFacts } from './visible-panes.ts';
 import { contributions, useOpenSources } from '../../registry/feature/index.ts';
@@ -41,6 +42,7 @@ export function showGuide(): void {
 
 function reveal(pane: 'guide' | 'drawer'): void {
   raisePane(pane);
+  if (pane === 'drawer' && hasRoomUnderStage()) return;
   if (store().settings.getState().columnCollapsed) changeSettings({ columnCollapsed: false });
 }
 
@@ -79,8 +81,15 @@ function useGuideContent(railTab: Settings['railTab']): PaneFacts['guide'] {
   return roles.includes('story') ? 'story' : roles.includes('lesson') ? 'lesson' : 'status';
 }
 
-/** The panes that the column shows now. */
-export function usePanes({ isPhone, isShort }: Screen): readonly Pane[] {
+function roomOn({ isDocked, isPhone, isShort }: Screen): PaneFacts['room'] {
+  if (isDocked) return 'docked';
+  // An embedded page is short, but it has no bars that take up its height.
+  if (isShort && (isPhone || !store().options.embedded)) return 'one';
+  return isPhone ? 'phone' : 'two';
+}
+
+/** The panes that are on the screen now. */
+export function usePanes(screen: Screen): readonly Pane[] {
   useLayoutEffect(() => {
     const stops = followRequests();
     return () => stops.forEach((stop) => stop());
@@ -101,8 +110,7 @@ export function usePanes({ isPhone, isShort }: Screen): readonly Pane[] {
     guide: presenting && guide === 'status' ? 'story' : guide,
     isLearnOpen: railTab === 'learn',
     maximized,
-    // An embedded page is short, but it has no bars that take up its height.
-    room: isShort && (isPhone || !store().options.embedded) ? 'one' : isPhone ? 'phone' : 'two',
+    room: roomOn(screen),
     isCollapsed: settings.columnCollapsed,
   });
 }

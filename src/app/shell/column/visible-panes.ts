@@ -8,26 +8,30 @@ export interface PaneFacts {
   /** The rail shows the list of lessons, which takes the guide's place. */
   readonly isLearnOpen: boolean;
   readonly maximized: Pane | null;
-  /** `phone` has room for a lesson and its terminal, but for no other pair. */
-  readonly room: 'one' | 'phone' | 'two';
+  /**
+   * `docked`: the drawer is under the stage, and the column has room for two other panes. Otherwise all panes share the
+   * column, where `phone` has room for a lesson and its terminal, but for no other pair.
+   */
+  readonly room: 'one' | 'phone' | 'two' | 'docked';
   readonly isCollapsed: boolean;
 }
 
 const TOP_TO_BOTTOM: readonly Pane[] = ['guide', 'rail', 'inspector', 'drawer'];
 
-function choose({ open, guide, isLearnOpen, maximized, room, isCollapsed }: PaneFacts): readonly Pane[] {
+function columnPanes({ open, guide, isLearnOpen, maximized, room, isCollapsed }: PaneFacts): readonly Pane[] {
   const tools = open.filter((pane) => pane !== 'guide');
   // These float over the stage, so that opening them doesn't resize it.
   if (isCollapsed) return tools.filter((pane) => pane !== 'drawer').slice(0, 1);
   if (maximized !== null && open.includes(maximized)) return [maximized];
   if (room === 'phone' && guide === 'lesson' && tools[0] === 'drawer') return ['guide', 'drawer'];
-  if (room !== 'two') return open.slice(0, 1);
+  if (room === 'one' || room === 'phone') return open.slice(0, 1);
   if (isLearnOpen) return tools.slice(0, 2);
   return (guide === 'status' ? [...tools, 'guide' as const] : ['guide' as const, ...tools]).slice(0, 2);
 }
 
-/** The one or two panes that the column shows, from top to bottom. A running lesson or story keeps its place. */
+/** The panes on the screen, from top to bottom. A running lesson or story keeps its place. */
 export function visiblePanes(facts: PaneFacts): readonly Pane[] {
-  const chosen = choose(facts);
+  const docked: readonly Pane[] = facts.room === 'docked' && facts.open.includes('drawer') ? ['drawer'] : [];
+  const chosen = [...columnPanes({ ...facts, open: facts.open.filter((pane) => !docked.includes(pane)) }), ...docked];
   return TOP_TO_BOTTOM.filter((pane) => chosen.includes(pane));
 }
