@@ -120,7 +120,7 @@ export const panels = {
     bar: 'The bar shows resource requests, and the thin line shows actual usage.',
     messages: 'Messages between components',
     message: {
-      request: 'a request; the letter is its verb: Get, List, Create, Update, Patch or Delete',
+      request: 'a request, such as one to read or create an object',
       response: 'the response to a request',
       watch: 'a watch event: an object has changed',
       heartbeat: 'a heartbeat: a Lease is renewed',

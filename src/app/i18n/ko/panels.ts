@@ -124,7 +124,7 @@ export const panels: Translation<typeof english> = {
     messages: '컴포넌트 간 메시지',
     message: {
       request:
-        '요청. 글자는 동사입니다: Get(조회), List(목록), Create(생성), Update(수정), Patch(일부 수정), Delete(삭제)',
+        '요청: 오브젝트 조회, 생성 등',
       response: '요청에 대한 응답',
       watch: '워치 이벤트: 오브젝트 변경 알림',
       heartbeat: '하트비트: Lease 갱신',

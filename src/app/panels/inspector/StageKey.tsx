@@ -1,7 +1,7 @@
 import type { CSSProperties } from 'react';
 import { useStore } from 'zustand';
 import { wordsOf } from '../../registry/components/index.ts';
-import { letterOf, messageKinds, MessageShape } from '../../registry/components/message-symbols.tsx';
+import { messageKinds, MessageShape } from '../../registry/components/message-symbols.tsx';
 import { useIntroduced } from '../../registry/components/use-introduced.ts';
 import { useLanguage, useTexts } from '../../i18n/index.ts';
 import { store } from '../../state/index.ts';
@@ -53,7 +53,7 @@ export function StageKey({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-/** The legend for message markers: a shape and a letter for each kind. */
+/** The legend for message markers: a shape and a color for each kind. */
 function Messages() {
   const { t } = useTexts('panels');
   return (
@@ -65,7 +65,7 @@ function Messages() {
             key={kind}
             sign={
               <i style={{ '--kind': `var(--message-${kind})` } as CSSProperties}>
-                <MessageShape kind={kind} letter={letterOf({ kind, method: 'get' })} />
+                <MessageShape kind={kind} />
               </i>
             }
             text={t(`key.message.${kind}`)}

@@ -1,6 +1,6 @@
-import type { MessageKind, MessageRecord } from '../../../protocol/index.ts';
+import type { MessageKind } from '../../../protocol/index.ts';
 
-/** The message kinds in legend order. Each has a color, a shape and a letter. */
+/** The message kinds in legend order. Each has a color and a shape. */
 export const messageKinds: readonly MessageKind[] = [
   'request',
   'response',
@@ -10,14 +10,6 @@ export const messageKinds: readonly MessageKind[] = [
   'cri',
   'packet',
 ];
-
-/** The letter on a message marker: the initial of a request's verb, or else a symbol or initial for its kind. */
-export function letterOf({ kind, method }: Pick<MessageRecord, 'kind' | 'method'>): string {
-  if (kind === 'heartbeat') return '♥';
-  if (kind === 'response') return '✓';
-  if (kind === 'request') return (/[a-z]/i.exec(method.replace(/^etcd /, ''))?.[0] ?? '?').toUpperCase();
-  return kind[0]!;
-}
 
 /** The current theme's color for each message kind, for drawing on a canvas. */
 export function messageColours(element: Element): Readonly<Record<MessageKind, string>> {
@@ -37,23 +29,11 @@ const shapes: Readonly<Record<MessageKind, string>> = {
   packet: 'M6 .6 11.4 10H.6Z',
 };
 
-/** The marker shape of a message kind, optionally with a letter. */
-export function MessageShape({ kind, letter }: { readonly kind: MessageKind; readonly letter?: string }) {
-  const size = letter === undefined ? 12 : 20;
+/** The marker shape of a message kind. */
+export function MessageShape({ kind }: { readonly kind: MessageKind }) {
   return (
-    <svg
-      className={`messages__shape messages__shape--${kind}`}
-      width={size}
-      height={size}
-      viewBox="0 0 12 12"
-      aria-hidden="true"
-    >
+    <svg className={`messages__shape messages__shape--${kind}`} width={12} height={12} viewBox="0 0 12 12" aria-hidden="true">
       <path d={shapes[kind]} />
-      {letter !== undefined && (
-        <text x="6" y="8.2">
-          {letter}
-        </text>
-      )}
     </svg>
   );
 }

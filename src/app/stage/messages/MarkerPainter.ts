@@ -1,5 +1,4 @@
 import type { LinkRate, MessageRecord, SpanRecord } from '../../../protocol/index.ts';
-import { letterOf } from '../../registry/components/message-symbols.tsx';
 import { viewUs, type Store, type Scene } from '../../state/index.ts';
 import type { Layout, Point } from '../layout/layout.ts';
 import { pointAlong, type Route, type Routes } from '../layout/route.ts';
@@ -250,7 +249,6 @@ export class MarkerPainter {
     if (this.caught?.message.id === message.id) this.sketch.ring(message.kind, at, RADIUS + 5, 2);
     this.sketch.marker(
       message.kind,
-      letterOf(message),
       at,
       scale,
       message.kind === 'heartbeat' && scale === 1 ? 0.55 : 1,
@@ -268,7 +266,7 @@ export class MarkerPainter {
   /** Draws a fading marker that travels the whole route in `STREAK_MS`. */
   private drawStreak({ message, route, startMs }: Streak, nowMs: number): void {
     const share = (nowMs - startMs) / STREAK_MS;
-    this.sketch.marker(message.kind, letterOf(message), pointAlong(route, share), 0.8, 0.9 * (1 - share * share));
+    this.sketch.marker(message.kind, pointAlong(route, share), 0.8, 0.9 * (1 - share * share));
   }
 
   /** The marker nearest to a point on the stage, if it is within `reach`. */

@@ -70,7 +70,7 @@ function drawLamp(pen: Pen, colour: string, next: () => number): void {
 }
 
 function drawMarker(pen: Pen, sprites: Sprites, kind: MessageKind, next: () => number): void {
-  const sprite = sprites.get(kind, String.fromCodePoint(next()));
+  const sprite = sprites.get(kind);
   const [x, y, size] = [next(), next(), sprites.size * next()];
   pen.globalAlpha = next();
   pen.drawImage(sprite, x - size / 2, y - size / 2, size, size);

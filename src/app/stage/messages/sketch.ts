@@ -51,8 +51,8 @@ export class Sketch {
   }
 
   /** `scale`: 1 is the usual size. */
-  marker(kind: MessageKind, letter: string, { x, y }: Point, scale: number, alpha: number): void {
-    this.marks.push(Mark.marker, this.kinds.indexOf(kind), letter.codePointAt(0)!, x, y, scale, alpha);
+  marker(kind: MessageKind, { x, y }: Point, scale: number, alpha: number): void {
+    this.marks.push(Mark.marker, this.kinds.indexOf(kind), x, y, scale, alpha);
   }
 }
 

@@ -6,7 +6,7 @@ export type Canvas = HTMLCanvasElement | OffscreenCanvas;
 export type Pen = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D;
 
 /** The radius of a message marker, in stage pixels. */
-export const RADIUS = 9;
+export const RADIUS = 7;
 const MARGIN = 2;
 
 /** Shapes of radius 1 around the origin. They distinguish the message kinds without relying on color. */
@@ -29,9 +29,9 @@ function polygon(path: Pen, corners: number, radius: number, turn: number): void
   path.closePath();
 }
 
-/** Caches a marker image for each kind and letter, at one scale. */
+/** Caches a marker image for each kind, at one scale. */
 export class Sprites {
-  private readonly drawn = new Map<string, Canvas>();
+  private readonly drawn = new Map<MessageKind, Canvas>();
   private readonly palette: Palette;
   private readonly scale: number;
 
@@ -54,14 +54,13 @@ export class Sprites {
     return 2 * (RADIUS + MARGIN) + 2;
   }
 
-  get(kind: MessageKind, letter: string): Canvas {
-    const key = kind + letter;
-    let sprite = this.drawn.get(key);
-    if (!sprite) this.drawn.set(key, (sprite = this.draw(kind, letter)));
+  get(kind: MessageKind): Canvas {
+    let sprite = this.drawn.get(kind);
+    if (!sprite) this.drawn.set(kind, (sprite = this.draw(kind)));
     return sprite;
   }
 
-  private draw(kind: MessageKind, letter: string): Canvas {
+  private draw(kind: MessageKind): Canvas {
     const canvas = typeof document === 'undefined' ? new OffscreenCanvas(0, 0) : document.createElement('canvas');
     canvas.width = canvas.height = Math.ceil(this.size * this.scale);
     const context = canvas.getContext('2d') as Pen;
@@ -78,11 +77,6 @@ export class Sprites {
     context.lineWidth = outlined ? 2 : 1.5;
     context.strokeStyle = outlined ? this.palette[kind] : this.palette.paper;
     context.stroke();
-    context.fillStyle = outlined ? this.palette[kind] : this.palette.paper;
-    context.font = '700 12px system-ui, sans-serif';
-    context.textAlign = 'center';
-    context.textBaseline = 'middle';
-    context.fillText(letter, 0, 0.8);
     return canvas;
   }
 }
