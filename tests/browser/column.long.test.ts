@@ -26,7 +26,7 @@ async function inspectNode(page: Page): Promise<void> {
   await page.getByRole('complementary', { name: 'Inspector' }).getByRole('heading', { name: 'node-1' }).waitFor();
 }
 
-test('the column can be resized, widened and collapsed, and a reload remembers it', async () => {
+test('the column can be resized and collapsed, and a reload remembers it', async () => {
   const { page, complaints } = await open(1280, 720);
   await command(page, { type: 'pause' });
   const { width } = await stageBox(page);
@@ -40,25 +40,48 @@ test('the column can be resized, widened and collapsed, and a reload remembers i
   await page.mouse.up();
   await stageWidth(page).toBe(width + 76);
 
-  await openTab(page, 'Terminal');
-  await press(page, 'Widen the panel');
-  await press(page, 'Use the full height');
-  await stageWidth(page).toBeLessThan(480);
-  await terminalRows(page).toBeGreaterThan(20);
-  await press(page, 'Close the panel');
-  await stageWidth(page).toBe(width + 76);
-
-  await press(page, 'Hide the guide and panels');
+  await press(page, 'Hide the guide');
   await page.reload();
   await isReady(page);
   await inspectNode(page);
   await stageWidth(page).toBe(1280);
-  await press(page, 'Show the guide and panels');
+  await press(page, 'Show the guide');
   await stageWidth(page).toBe(width + 76);
   expect(complaints).toEqual([]);
 });
 
-test('at 1280×720 no panel resizes the stage, and a lesson and a half-typed command outlast them', async () => {
+test('the terminal opens under the stage, wide enough for kubectl, and can be resized, maximized and closed', async () => {
+  const { page, complaints } = await open(1280, 720);
+  await command(page, { type: 'speed', speed: 20 });
+  const boxOf = async (selector: string) => (await page.locator(selector).boundingBox())!;
+  const mainHeight = () => expect.poll(async () => (await boxOf('main')).height);
+  const [closed, guide, timeBar] = [await boxOf('main'), await boxOf('.guide'), await boxOf('.time-bar')];
+  const tab = page.getByRole('tab', { name: 'Terminal' });
+  expect((await tab.boundingBox())!.y).toBeGreaterThan(timeBar.y);
+
+  await tab.click();
+  await page.locator('.xterm.focus .xterm-rows', { hasText: '~ $' }).waitFor();
+  await page.keyboard.type(`echo ${'x'.repeat(100)}\n`);
+  await page.locator('.xterm-rows > div', { hasText: /^x{100}\s*$/ }).waitFor();
+  await terminalRows(page).toBeGreaterThanOrEqual(7);
+  const opened = await boxOf('main');
+  expect(await boxOf('.drawer')).toMatchObject({ x: opened.x, y: opened.y + opened.height, width: opened.width });
+  expect(await boxOf('.guide')).toEqual(guide);
+
+  await page.getByRole('separator', { name: 'Height of the panel' }).press('ArrowUp');
+  await mainHeight().toBeCloseTo(opened.height - 24, 0);
+  await press(page, 'Use the full height');
+  await terminalRows(page).toBeGreaterThan(20);
+  expect(await boxOf('.guide')).toEqual(guide);
+  await press(page, 'Hide the guide');
+  await expect.poll(async () => (await boxOf('.drawer')).width).toBe(1280);
+  await press(page, 'Close the panel');
+  await mainHeight().toBe(closed.height);
+  expect(await tab.evaluate((element) => element === document.activeElement)).toBe(true);
+  expect(complaints).toEqual([]);
+});
+
+test('at 1280×720 a lesson, the inspector and the terminal are all in view, and Learn leaves the terminal alone', async () => {
   const { page, complaints } = await open(1280, 720, '#lesson=pod-dies');
   const lesson = page.getByRole('region', { name: 'Lesson' });
   // Until its first step, a lesson may still replace the cluster, and the terminal with it.
@@ -70,12 +93,12 @@ test('at 1280×720 no panel resizes the stage, and a lesson and a half-typed com
   const typed = page.locator('.xterm-rows').getByText(/echo unfinished/);
   await typed.waitFor();
   const box = await stageBox(page);
-  expect(box.width).toBeGreaterThanOrEqual(800);
-  expect(box.height).toBeGreaterThanOrEqual(610);
+  expect(box.width).toBeGreaterThanOrEqual(925);
+  expect((await page.getByRole('main').boundingBox())!.height).toBeGreaterThanOrEqual(450);
 
   await inspectNode(page);
   expect(await stageBox(page)).toEqual(box);
-  expect(await lesson.isVisible()).toBe(true);
+  expect([await lesson.isVisible(), await typed.isVisible()]).toEqual([true, true]);
   expect(await findings(page)).toEqual([]);
   await openTab(page, 'Learn');
   await lesson.waitFor({ state: 'hidden' });
@@ -122,7 +145,7 @@ test('at 200% zoom the stage keeps most of the height, and can have the full wid
   const { width, height } = await stageBox(page);
   expect(width).toBeGreaterThanOrEqual(340);
   expect(height).toBeGreaterThanOrEqual(270);
-  await press(page, 'Hide the guide and panels');
+  await press(page, 'Hide the guide');
   await stageWidth(page).toBe(640);
   expect(complaints).toEqual([]);
 });

@@ -85,7 +85,7 @@ export interface GuideSourceProps extends StatusProps {
 export interface GuideSource {
   readonly View: ComponentType<GuideSourceProps>;
   readonly useIsOpen: () => boolean;
-  /** Decides how the guide shares the side column. A `story` also moves through the past by itself. */
+  /** Decides how the guide shares the left column. A `story` also moves through the past by itself. */
   readonly role: 'story' | 'lesson' | 'status';
   /** Stays mounted while another source is shown. */
   readonly keepsPlace?: boolean;
