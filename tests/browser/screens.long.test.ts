@@ -26,7 +26,13 @@ const outOfReach = (page: Page): Promise<string[]> =>
   );
 
 const tablet = { width: 820, height: 1180 };
-const SIZES = [{ width: 1200, height: 720 }, { width: 1024, height: 768 }, tablet, { width: 844, height: 390 }, { width: 390, height: 664 }];
+const SIZES = [
+  { width: 1200, height: 720 },
+  { width: 1024, height: 768 },
+  tablet,
+  { width: 844, height: 390 },
+  { width: 390, height: 664 },
+];
 const touchScreen = { size: phone, touch: true, first: true, reducedMotion: true };
 
 async function dragsNodeByItsHandle(page: Page): Promise<void> {

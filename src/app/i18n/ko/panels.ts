@@ -123,8 +123,7 @@ export const panels: Translation<typeof english> = {
     bar: '막대는 리소스 요청을, 가는 선은 실제 사용량을 나타냅니다.',
     messages: '컴포넌트 간 메시지',
     message: {
-      request:
-        '요청: 오브젝트 조회, 생성 등',
+      request: '요청: 오브젝트 조회, 생성 등',
       response: '요청에 대한 응답',
       watch: '워치 이벤트: 오브젝트 변경 알림',
       heartbeat: '하트비트: Lease 갱신',

@@ -32,7 +32,13 @@ const shapes: Readonly<Record<MessageKind, string>> = {
 /** The marker shape of a message kind. */
 export function MessageShape({ kind }: { readonly kind: MessageKind }) {
   return (
-    <svg className={`messages__shape messages__shape--${kind}`} width={12} height={12} viewBox="0 0 12 12" aria-hidden="true">
+    <svg
+      className={`messages__shape messages__shape--${kind}`}
+      width={12}
+      height={12}
+      viewBox="0 0 12 12"
+      aria-hidden="true"
+    >
       <path d={shapes[kind]} />
     </svg>
   );

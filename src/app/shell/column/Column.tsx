@@ -137,7 +137,11 @@ function PaneSplitter({ setting }: { readonly setting: 'drawerHeight' | 'inspect
       edge="top"
       min={MIN_PANE_HEIGHT}
       max={innerHeight - 2 * MIN_PANE_HEIGHT}
-      onResize={(height) => store().settings.getState().change({ [setting]: height })}
+      onResize={(height) =>
+        store()
+          .settings.getState()
+          .change({ [setting]: height })
+      }
     />
   );
 }

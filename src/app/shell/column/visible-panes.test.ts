@@ -12,8 +12,16 @@ const usual: PaneFacts = {
 
 test.each<[string, Partial<PaneFacts>, string]>([
   ['a docked drawer takes no room in the column', { room: 'docked', guide: 'lesson' }, 'guide inspector drawer'],
-  ['a docked drawer outlasts a collapsed column', { room: 'docked', isCollapsed: true, open: ['drawer', 'guide'] }, 'drawer'],
-  ['a maximized docked drawer leaves the column alone', { room: 'docked', maximized: 'drawer' }, 'guide inspector drawer'],
+  [
+    'a docked drawer outlasts a collapsed column',
+    { room: 'docked', isCollapsed: true, open: ['drawer', 'guide'] },
+    'drawer',
+  ],
+  [
+    'a maximized docked drawer leaves the column alone',
+    { room: 'docked', maximized: 'drawer' },
+    'guide inspector drawer',
+  ],
   ['one panel opens below the guide', { open: ['drawer', 'guide'] }, 'guide drawer'],
   ['two panels replace the status', {}, 'inspector drawer'],
   ['a lesson stays, above the newest panel', { guide: 'lesson' }, 'guide inspector'],

@@ -247,12 +247,7 @@ export class MarkerPainter {
 
   private drawMarker({ message, at }: DrawnMarker, scale = 1): void {
     if (this.caught?.message.id === message.id) this.sketch.ring(message.kind, at, RADIUS + 5, 2);
-    this.sketch.marker(
-      message.kind,
-      at,
-      scale,
-      message.kind === 'heartbeat' && scale === 1 ? 0.55 : 1,
-    );
+    this.sketch.marker(message.kind, at, scale, message.kind === 'heartbeat' && scale === 1 ? 0.55 : 1);
   }
 
   /** Draws a marker's route: strong for the part that it has traveled, and faint for the rest. */
