@@ -155,6 +155,16 @@ export const importTable: readonly Room[] = [
   },
   { room: 'app/views/explore', mayImport: view, packages: [...ui, '@xyflow', '@dagrejs/dagre'] },
   {
+    room: 'app/views/drawing',
+    mayImport: [...view, 'app/registry/components', 'app/stage'],
+    packages: [...ui, ...charts],
+  },
+  ...['app', 'capacity', 'network', 'history', 'control-plane', 'node', 'pod'].map((name) => ({
+    room: `app/views/${name}`,
+    mayImport: [...view, 'app/registry/**', 'app/stage/**', 'app/views/drawing', 'yaml'],
+    packages: [...ui, ...charts],
+  })),
+  {
     room: 'app/shell/rail',
     mayImport: [...view, 'app/stage', 'app/guide/**', 'app'],
     packages: ui,

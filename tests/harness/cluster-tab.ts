@@ -1,4 +1,4 @@
-import type { SimulationCommand } from '../../src/protocol/index.ts';
+import type { CommandResult, SimulationCommand } from '../../src/protocol/index.ts';
 import type { Tab } from './tab.ts';
 
 export interface ClusterTab {
@@ -6,6 +6,8 @@ export interface ClusterTab {
   readonly kubectl: (line: string) => Promise<string>;
   /** Applies a manifest. Rejects if that fails. */
   readonly apply: (manifest: string) => Promise<void>;
+  /** Runs any command, such as a fault, and resolves to its result. */
+  readonly run: (command: SimulationCommand) => Promise<CommandResult>;
   /** Lets virtual seconds pass. */
   readonly wait: (seconds: number) => Promise<void>;
 }
@@ -25,6 +27,7 @@ export function openCluster({ store, until }: Tab): ClusterTab {
     return result;
   };
   return {
+    run,
     wait,
     kubectl: async (line) => (await run({ type: 'kubectl', line })).stdout,
     apply: async (manifest) => {

@@ -4,3 +4,4 @@ export { changeLanguage, loadTexts, messagesOf, translate, useLanguage, useTexts
 export type { Language, Translate } from './texts.ts';
 export { fillIn, whyExactly, whyText, type WhyParams } from './why.ts';
 export { withParticles } from './particles.ts';
+export type { TextBundle } from './texts.ts';

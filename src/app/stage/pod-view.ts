@@ -51,6 +51,10 @@ function makeView(record: ObjectRecord): PodView {
   };
 }
 
+/** A pod's accessible description, which starts with its phase. */
+export const describePod = ({ phase, status, ready }: PodView): string =>
+  status !== phase ? `${phase}, ${status}` : phase === 'Running' && !ready ? `${phase}, not ready` : phase;
+
 /** An image reference without its registry, path and digest. `tag` starts with its colon, or is empty. */
 export interface ShortImage {
   readonly name: string;

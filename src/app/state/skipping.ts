@@ -1,7 +1,8 @@
 import type { Notice } from './notices.ts';
+import type { Store } from './store.ts';
 
 /** A wait that is being skipped. */
-export interface Skipping {
+interface Skipping {
   readonly fromUs: number;
   readonly wait: readonly [number, string, string];
   /** Whether the clock resumes after the skip. */
@@ -16,7 +17,39 @@ export const isWorthSkipping = (nowUs: number, untilUs: number | undefined): boo
   untilUs !== undefined && untilUs - nowUs >= LEAST_US;
 
 /** Builds the notice that describes a skipped wait. */
-export function skipNotice({ fromUs, wait: [, what, about] }: Skipping, nowUs: number): Omit<Notice, 'id'> {
+function skipNotice({ fromUs, wait: [, what, about] }: Skipping, nowUs: number): Omit<Notice, 'id'> {
   const name = about.slice(about.lastIndexOf('/') + 1);
   return { tone: 'info', key: `skipped.${what}`, params: { span: nowUs - fromUs, name } };
+}
+
+/** Jumps the clock to the end of a wait, and reports the jump when the host gets there. */
+export class Skipper {
+  private readonly store: Store;
+  private skipping: Skipping | undefined;
+
+  constructor(store: Store) {
+    this.store = store;
+  }
+
+  /** Without `wait`, skips the next upcoming one, or else goes to the next event. `plays` resumes the clock afterward. */
+  start(wait: Skipping['wait'] | undefined, plays: boolean): void {
+    const { upcoming, nowUs } = this.store.playback.getState();
+    const next = wait ?? upcoming[0];
+    if (!next) return this.store.clock({ type: 'next' });
+    // Stop 1 µs early so that the user sees the event happen.
+    this.store.clock({ type: 'advance', toUs: Math.max(nowUs, next[0] - 1) });
+    this.skipping = { fromUs: nowUs, wait: next, plays };
+  }
+
+  cancel(): void {
+    this.skipping = undefined;
+  }
+
+  arrive(nowUs: number): void {
+    const { skipping, store } = this;
+    if (!skipping || nowUs < skipping.wait[0] - 1) return;
+    this.cancel();
+    store.tell(skipNotice(skipping, nowUs));
+    if (skipping.plays) store.session.clock({ type: 'play' });
+  }
 }

@@ -38,7 +38,8 @@ import { createSelection, type SelectionStore } from './selection.ts';
 import { notifySessionEvent } from './session-notices.ts';
 import { createSettings } from './settings.ts';
 import { isEmptySide } from './sides.ts';
-import { type Skipping, skipNotice } from './skipping.ts';
+import { Skipper } from './skipping.ts';
+import { createStageView } from './stage-view.ts';
 import { Tallies } from './tallies.ts';
 import { createTranscript, takeOutput, truncateOutput } from './transcripts.ts';
 import { StoryPlayer } from './story-player.ts';
@@ -68,6 +69,7 @@ export class Store {
   readonly futures = new Futures(this);
   readonly trail = createTrail();
   readonly highlight = createHighlight();
+  readonly view: ReturnType<typeof createStageView>;
   /** Plays back recorded history without running the simulation. */
   readonly replay: Replay;
   readonly storyPlayer = new StoryPlayer(this);
@@ -79,7 +81,7 @@ export class Store {
   /** True if rewinding paused the clock, which then resumes on returning to the present. */
   private pausedToLook = false;
   private readonly looks = new Looks((keys) => this.session.look(keys));
-  private skipping: Skipping | undefined;
+  private readonly skipper = new Skipper(this);
   readonly options: StoreOptions;
 
   constructor(options: StoreOptions) {
@@ -87,6 +89,7 @@ export class Store {
     this.options = options;
     this.replay = new Replay(this, options.nextFrame);
     this.selection = options.beside?.selection ?? createSelection((target, view) => isEmptySide(this, target, view));
+    this.view = options.beside?.view ?? createStageView();
     this.settings = options.beside?.settings ?? createSettings(options.storage, options.languages, options.wishes);
     this.session.follow({
       replaced: () => this.playback.setState({ ghosts: [] }),
@@ -198,7 +201,7 @@ export class Store {
   /** Controls the clock. Any command that advances time returns to the present first. */
   clock(command: ClockCommand): void {
     if (this.isForTeacher('clock')) return;
-    this.skipping = undefined;
+    this.skipper.cancel();
     if (command.type === 'pause') this.pausedToLook = false;
     else if (command.type !== 'speed') this.toPresent();
     else if (typeof command.speed === 'number') this.playback.setState({ fixedSpeed: command.speed });
@@ -248,24 +251,10 @@ export class Store {
   /** Skips to the end of `wait` or the next upcoming wait and shows a notice. Without one, goes to the next event. */
   skip(wait?: readonly [number, string, string]): void {
     if (this.isForTeacher('clock')) return;
-    const { upcoming, nowUs, clock } = this.playback.getState();
-    const next = wait ?? upcoming[0];
-    if (!next) return this.clock({ type: 'next' });
-    const plays = !clock.paused || this.pausedToLook;
-    // Stop 1 µs early so that the user sees the event happen.
-    this.clock({ type: 'advance', toUs: Math.max(nowUs, next[0] - 1) });
-    this.skipping = { fromUs: nowUs, wait: next, plays };
+    this.skipper.start(wait, !this.playback.getState().clock.paused || this.pausedToLook);
   }
 
-  private arrive(nowUs: number): void {
-    const { skipping } = this;
-    if (!skipping || nowUs < skipping.wait[0] - 1) return;
-    this.skipping = undefined;
-    this.tell(skipNotice(skipping, nowUs));
-    if (skipping.plays) this.session.clock({ type: 'play' });
-  }
-
-  /** Creates a store with its own host for comparing another branch. It shares the settings and the selection. */
+  /** Creates a store with its own host for comparing another branch. It shares the settings, view and selection. */
   sibling(): Store {
     return new Store({ ...this.options, attach: undefined, saved: memorySessions(), beside: this });
   }
@@ -274,7 +263,7 @@ export class Store {
     if (!keepsPast) this.pausedToLook = false;
     if (keepsPast) this.keepUntil(atUs);
     else this.forgetAll();
-    this.skipping = undefined;
+    this.skipper.cancel();
     this.playback.setState((state) => ({
       branch,
       seed,
@@ -379,7 +368,7 @@ export class Store {
     });
     // Update messages after the clock, so that subscribers can tell delivered messages from those in flight.
     this.messages.take(frame.messages, frame.fates, frame.rates);
-    this.arrive(frame.nowUs);
+    this.skipper.arrive(frame.nowUs);
     // React renders the changes in a microtask that was queued before this one.
     queueMicrotask(() => this.onFrame?.(performance.now() - startMs));
   }

@@ -15,4 +15,5 @@ export { status } from './status.ts';
 export { timeline } from './timeline.ts';
 export { terminal } from './terminal.ts';
 export { topology } from './topology.ts';
+export { views } from './views.ts';
 export { why } from './why.ts';

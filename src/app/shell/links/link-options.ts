@@ -1,4 +1,6 @@
+import { isViewName } from '../../../protocol/views.ts';
 import type { Settings } from '../../state/index.ts';
+import type { StageViewState } from '../../state/stage-view.ts';
 
 type LinkOptions = Partial<Pick<Settings, 'language' | 'theme'>>;
 
@@ -10,6 +12,13 @@ export function linkOptionsIn(search: string): LinkOptions {
     ...(language === 'ko' || language === 'en' ? { language } : {}),
     ...(theme === 'dark' || theme === 'light' ? { theme } : {}),
   };
+}
+
+/** Parses the view from a link, such as `?view=history&subject=deployment/shop`. Undefined for an unknown view. */
+export function viewIn(search: string): StageViewState | undefined {
+  const wanted = new URLSearchParams(search);
+  const name = wanted.get('view');
+  return isViewName(name) ? { name, subject: wanted.get('subject') ?? undefined } : undefined;
 }
 
 /** Removes the link options that the user has since overridden from the query string. */

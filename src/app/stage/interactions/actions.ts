@@ -1,4 +1,5 @@
 import type { FaultType } from '../../../protocol/index.ts';
+import type { ViewName } from '../../../protocol/views.ts';
 import { namespaceFlag, store, splitObjectKey, type Target, type View } from '../../state/index.ts';
 
 /** Runs a fault and shows the equivalent script command in a notice. */
@@ -55,6 +56,20 @@ export function inspect(target: Target): void {
   const processes = machine === undefined ? [target.key] : world.actorsByMachine.keys(machine);
   const hasInside = processes.some((key) => world.get('actors', key)?.inspection != null);
   open(target, hasInside ? 'inside' : undefined);
+}
+
+/** The closer look that shows the inside of a target, if there is one. */
+export function closerLookOf({ kind, key }: Target): ViewName | undefined {
+  if (kind === 'object') return key.startsWith('pods/') ? 'pod' : key.startsWith('nodes/') ? 'node' : undefined;
+  if (/\/(kube-apiserver|etcd)$/.test(key)) return 'control-plane';
+  return /\/(kubelet|containerd|crio|dockerd)$/.test(key) ? 'node' : undefined;
+}
+
+/** Opens a target in the inspector, and in its closer look if it has one. */
+export function lookCloser(target: Target): void {
+  const name = closerLookOf(target);
+  inspect(target);
+  if (name) store().view.setState({ name, subject: target.key });
 }
 
 /** Opens a target in the inspector, on its overview. */

@@ -1,16 +1,21 @@
-import type { Translate } from '../../i18n/index.ts';
+import { translate, type Translate } from '../../i18n/index.ts';
 import { faultMenuItems } from '../../registry/faults/index.ts';
 import { store, splitObjectKey, type Target } from '../../state/index.ts';
 import type { MenuItem } from '../../ui/index.ts';
-import { deleteObject, inspect, kubectl, machineOf } from './actions.ts';
+import { closerLookOf, deleteObject, inspect, kubectl, lookCloser, machineOf } from './actions.ts';
 import { isPickable, togglePicked } from './multi-select/picked.ts';
 
 /** The context menu of a target. Everything that a gesture can do has an item here. */
 export function menuItems(target: Target, t: Translate<'stage'>): readonly MenuItem[] {
   const head: MenuItem[] = [
     { kind: 'label', id: 'name', label: target.kind === 'actor' ? target.key : splitObjectKey(target.key).name },
-    { id: 'inspect', label: t('menu.inspect'), shortcut: 'Enter', onSelect: () => inspect(target) },
+    { id: 'inspect', label: t('menu.inspect'), shortcut: 'Space', onSelect: () => inspect(target) },
   ];
+  const look = closerLookOf(target);
+  if (look) {
+    const label = translate('views')('open', { figure: translate('views')(`figure.${look}`) });
+    head.push({ id: 'look', label, shortcut: 'Enter', onSelect: () => lookCloser(target) });
+  }
   if (target.kind === 'object' && isPickable(target.key))
     head.push({ id: 'pick', label: t('many.pick'), shortcut: 'Shift ⏎', onSelect: () => togglePicked(target.key) });
   return [...head, ...section('faults', faultMenuItems(target)), ...section('kubectl', kubectlItems(target, t))];

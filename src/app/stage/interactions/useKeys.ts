@@ -1,6 +1,6 @@
 import { useCallback, type KeyboardEvent } from 'react';
 import { keyOf } from '../../ui/index.ts';
-import { deleteObject, inspect, machineOf, togglePower } from './actions.ts';
+import { deleteObject, inspect, lookCloser, machineOf, togglePower } from './actions.ts';
 import { isOwnButton, targetAt } from './targets.ts';
 
 const arrows: Readonly<Record<string, readonly [number, number]>> = {
@@ -10,7 +10,7 @@ const arrows: Readonly<Record<string, readonly [number, number]>> = {
   ArrowDown: [0, 1],
 };
 
-/** Handles keys on the stage: Enter inspects, P toggles power, Delete deletes, and the arrow keys move the focus. */
+/** Handles keys on the stage: Enter looks closer, Space inspects, P toggles power, Delete deletes and arrows move. */
 export function useKeys(): (event: KeyboardEvent<HTMLElement>) => void {
   return useCallback((event) => {
     const found = targetAt(event.target);
@@ -25,6 +25,8 @@ function act(key: string, { target, element }: NonNullable<ReturnType<typeof tar
   const machine = machineOf(target);
   switch (key) {
     case 'Enter':
+      lookCloser(target);
+      return true;
     case ' ':
       inspect(target);
       return true;
@@ -37,7 +39,7 @@ function act(key: string, { target, element }: NonNullable<ReturnType<typeof tar
       if (target.kind !== 'object' || !target.key.startsWith('pods/')) return false;
       deleteObject(target.key);
       // The element is about to be removed, so move the focus to its card.
-      element.closest<HTMLElement>('.react-flow__node')?.focus();
+      element.closest<HTMLElement>('.react-flow__node, .stage')?.focus();
       return true;
     default:
       return false;

@@ -6,7 +6,7 @@ import { refersTo, type Cell } from '../../state/index.ts';
 import { classNames } from '../class-names.ts';
 import { useWorkloadStyle, versionOf } from '../workload-colors.ts';
 import { targetAttribute } from '../interactions/targets.ts';
-import { belongsTo, podView } from '../pod-view.ts';
+import { belongsTo, describePod, podView } from '../pod-view.ts';
 import { NewBadge, PodFace, type Translate } from './PodFace.tsx';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import type { Tone } from '../../ui/index.ts';
@@ -91,7 +91,7 @@ export const PodButton = memo(function PodButton(props: PodButtonProps) {
         style={color}
         tabIndex={first ? 0 : -1}
         aria-label={view.name}
-        aria-description={descriptionOf(view.phase, view.status, view.ready) + standIn}
+        aria-description={describePod(view) + standIn}
         title={`${view.name} · ${view.status}${standIn}${mark ? ` · ${mark.text}` : ''}`}
         onPointerDown={(event) => onGrab(event, podKey)}
         {...targetAttribute({ kind: 'object', key: podKey })}
@@ -138,9 +138,6 @@ function motionFor(state: PodState, before: PodState | undefined): Motion | unde
   if (before === undefined) return state === 'wait' ? 'enter' : undefined;
   return state === 'bad' ? 'fail' : state === 'ok' ? 'settle' : undefined;
 }
-
-const descriptionOf = (phase: string, status: string, ready: boolean): string =>
-  status !== phase ? `${phase}, ${status}` : phase === 'Running' && !ready ? `${phase}, not ready` : phase;
 
 /** Keeps the last record after it is deleted, so that the pod can fade out. */
 function lasting<T>(cell: Cell<T | undefined>): Cell<T | undefined> {

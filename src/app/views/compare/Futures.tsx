@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { formatVirtual, useTexts } from '../../i18n/index.ts';
-import { Stage } from '../../stage/Stage.tsx';
+import { Stage } from '../frame/Stage.tsx';
 import { AppStoreContext } from '../../registry/components/use-app-store.ts';
 import { store, viewUs, type GhostLane, type Store } from '../../state/index.ts';
 import { Button, Icon, IconButton } from '../../ui/index.ts';

@@ -1,6 +1,6 @@
 import { ReactFlow, ReactFlowProvider, useStore as useFlow } from '@xyflow/react';
 import '@xyflow/react/dist/base.css';
-import { useMemo, useRef, useState, type DOMAttributes, type MouseEvent, type PointerEvent } from 'react';
+import { useMemo, useRef, useState, type DOMAttributes, type PointerEvent } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../i18n/index.ts';
 import { useAppStore } from '../registry/components/use-app-store.ts';
@@ -9,13 +9,12 @@ import { AMONG_NODES, mostZoom } from './large-cluster/levels.ts';
 import { useLargeCluster } from './large-cluster/useLargeCluster.ts';
 import { classNames } from './class-names.ts';
 import type { Routes } from './layout/route.ts';
-import { presentedTextSize, viewportOf, type Viewport } from './layout/viewport.ts';
+import { viewportOf, type Viewport } from './layout/viewport.ts';
 import { graphOf, nodeTypes } from './graph.ts';
-import { inspect } from './interactions/actions.ts';
 import { InteractionsContext } from './interactions/interactions-context.ts';
 import { NodesGhost } from './interactions/NodesGhost.tsx';
 import { PodGhost } from './interactions/PodGhost.tsx';
-import { isOwnButton, targetAt } from './interactions/targets.ts';
+import { pointerHandlers } from './interactions/pointer-handlers.ts';
 import { Tray } from './interactions/Tray.tsx';
 import { useContextMenu } from './interactions/useContextMenu.ts';
 import { useTouch } from './interactions/useTouch.ts';
@@ -53,36 +52,27 @@ const LargeClusterOverlay = lazy(() =>
   import('./large-cluster/LargeClusterOverlay.tsx').then((module) => module.LargeClusterOverlay),
 );
 
-export interface StageProps {
-  /** Magnifies the stage for a projector. */
-  readonly large?: boolean;
-  /** Makes the stage read-only and gives it this accessible name. */
-  readonly onlooker?: string;
+interface ClusterViewProps {
+  /** The smallest text while presenting, in CSS pixels. */
+  readonly minText: number | undefined;
+  readonly isReadOnly: boolean;
 }
 
 /** The cluster as a live graph. It fills its parent and lays itself out for that size. */
-export function Stage({ large = false, onlooker }: StageProps) {
-  const { t } = useTexts('stage');
-  const section = useRef<HTMLElement>(null);
-  const size = useStageSize(section);
+export function ClusterView({ minText, isReadOnly }: ClusterViewProps) {
+  const element = useRef<HTMLDivElement>(null);
+  const size = useStageSize(element);
   const [subjects] = useState(createSubjects);
   const panelHeight = useStore(subjects, (state) => state.panelHeight);
   const hasSubjects = useStore(useAppStore().highlight, ({ shown }) => shown.length > 0);
-  const minText = large ? presentedTextSize({ width: innerWidth, height: innerHeight }) : undefined;
   const viewport = useMemo(() => size && viewportOf(size, minText, panelHeight), [size, minText, panelHeight]);
   return (
-    <section
-      ref={section}
-      {...(onlooker === undefined ? { id: 'stage' } : {})}
-      className="stage"
-      aria-label={onlooker ?? t('stage')}
-      tabIndex={-1}
-    >
+    <div ref={element} className="cluster-view">
       <SubjectsContext value={subjects}>
-        {viewport && <SizedStage viewport={viewport} watching={onlooker !== undefined} />}
+        {viewport && <SizedStage viewport={viewport} watching={isReadOnly} />}
         {viewport && hasSubjects && <SubjectLayer zoom={viewport.zoom} size={viewport.size} />}
       </SubjectsContext>
-    </section>
+    </div>
   );
 }
 
@@ -136,8 +126,7 @@ function Graph({ routes, viewport, watching }: SizedProps & { readonly routes: R
       <div
         className={className}
         style={{ bottom: viewport.panel }}
-        onClick={select}
-        onDoubleClick={lookInside}
+        {...pointerHandlers}
         {...(watching ? {} : { onKeyDown, ...mergeHandlers([touch, large?.handlers, handlers]) })}
       >
         {large && <LargeClusterOverlay ground={large.ground} view={large.view} />}
@@ -189,16 +178,4 @@ function mergeHandlers(all: readonly (DOMAttributes<HTMLElement> | undefined)[])
   const onPointerDownCapture = (event: PointerEvent<HTMLElement>): void =>
     all.forEach((handlers) => handlers?.onPointerDownCapture?.(event));
   return Object.assign({}, ...all, { onPointerDownCapture }) as DOMAttributes<HTMLElement>;
-}
-
-function select(event: MouseEvent): void {
-  if (isOwnButton(event.target)) return;
-  const found = targetAt(event.target) ?? targetAt(document.elementFromPoint(event.clientX, event.clientY));
-  if (found) store().selection.getState().select(found.target);
-}
-
-function lookInside(event: MouseEvent): void {
-  if (isOwnButton(event.target)) return;
-  const found = targetAt(event.target);
-  if (found) inspect(found.target);
 }

@@ -1,0 +1,26 @@
+export const views = {
+  tabs: 'View',
+  name: {
+    cluster: 'Cluster',
+    app: 'App',
+    capacity: 'Capacity',
+    network: 'Network',
+    history: 'History',
+    'control-plane': 'Control plane',
+    node: 'Node',
+    pod: 'Pod',
+  },
+  figure: {
+    cluster: 'Cluster view',
+    app: 'App view',
+    capacity: 'Capacity view',
+    network: 'Network view',
+    history: 'History view',
+    'control-plane': 'Control plane view',
+    node: 'Node view',
+    pod: 'Pod view',
+  },
+  open: 'Open the {{figure}}',
+  toCluster: 'Show the whole cluster',
+  noPower: 'No power',
+};

@@ -1,0 +1,29 @@
+import type { views as en } from '../en/views.ts';
+import type { Translation } from '../translation.ts';
+
+export const views: Translation<typeof en> = {
+  tabs: '보기',
+  name: {
+    cluster: '클러스터',
+    app: '앱',
+    capacity: '용량',
+    network: '네트워크',
+    history: '이력',
+    'control-plane': '컨트롤 플레인',
+    node: '노드',
+    pod: '파드',
+  },
+  figure: {
+    cluster: '클러스터 보기',
+    app: '앱 보기',
+    capacity: '용량 보기',
+    network: '네트워크 보기',
+    history: '이력 보기',
+    'control-plane': '컨트롤 플레인 보기',
+    node: '노드 보기',
+    pod: '파드 보기',
+  },
+  open: '{{figure}} 열기',
+  toCluster: '클러스터 전체 보기',
+  noPower: '전원 꺼짐',
+};

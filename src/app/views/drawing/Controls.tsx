@@ -1,0 +1,41 @@
+import { createContext, useContext, type ReactNode } from 'react';
+import { createPortal } from 'react-dom';
+import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { Select, type SelectOption } from '../../ui/index.ts';
+import type { Room } from './model.ts';
+
+export interface ViewProps {
+  readonly room: Room;
+}
+
+/** The place for a view's controls, beside the tabs. Null on a stage that is only watched. */
+export const ControlsContext = createContext<HTMLElement | null>(null);
+
+/** Puts a view's controls beside the tabs. About 400 px fit there on a laptop, and more wrap to a row of their own. */
+export function Controls({ children }: { readonly children: ReactNode }) {
+  const place = useContext(ControlsContext);
+  return place && createPortal(children, place);
+}
+
+interface SubjectSelectProps {
+  readonly label: string;
+  readonly value: string;
+  /** The values are object keys. */
+  readonly options: readonly SelectOption[];
+}
+
+/** Chooses what the view is about. */
+export function SubjectSelect(props: SubjectSelectProps) {
+  const { view } = useAppStore();
+  return <Select {...props} className="view-bar__subject" onChange={(subject) => view.setState({ subject })} />;
+}
+
+/** Replaces a picture that would be empty. Say what is missing, and offer the action that supplies it as `children`. */
+export function EmptyView({ text, children }: { readonly text: string; readonly children?: ReactNode }) {
+  return (
+    <div className="empty-view">
+      <p>{text}</p>
+      {children}
+    </div>
+  );
+}

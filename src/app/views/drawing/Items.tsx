@@ -1,0 +1,147 @@
+import { useContext, type CSSProperties, type ReactNode } from 'react';
+import { useStore } from 'zustand';
+import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { classNames } from '../../stage/class-names.ts';
+import { targetAttribute } from '../../stage/interactions/targets.ts';
+import { useHover } from '../../stage/useHover.ts';
+import { ColorsContext, cssColor, useWorkloadStyle, type Colors } from '../../stage/workload-colors.ts';
+import { sizeOf } from './measure.ts';
+import type { Item, LineItem, Paint, PodItem, Point, Rect, ShapeItem, Style, TextItem, ThingItem } from './model.ts';
+import { arrowPath, linePath, outlinePaths } from './outlines.ts';
+
+const WORKLOAD = 'workload:';
+const STROKE_WIDTH = 1.5;
+
+/** An item, and the corner of the element that contains it. */
+interface Placed<T> {
+  readonly item: T;
+  readonly origin: Point;
+}
+
+function cssPaint(paint: Paint | undefined, colors: Colors): string | undefined {
+  if (paint === undefined) return undefined;
+  return paint.startsWith(WORKLOAD) ? cssColor(colors.get(paint.slice(WORKLOAD.length))) : `var(--${paint})`;
+}
+
+const place = ({ x, y, width, height }: Rect, origin: Point): CSSProperties => ({
+  left: x - origin.x,
+  top: y - origin.y,
+  width,
+  height,
+});
+
+const svgStyle = ({ fill, stroke, strokeWidth, dashed, opacity }: Style, colors: Colors): CSSProperties => ({
+  fill: cssPaint(fill, colors) ?? 'none',
+  stroke: cssPaint(stroke, colors),
+  strokeWidth: strokeWidth ?? STROKE_WIDTH,
+  strokeDasharray: dashed ? '5 4' : undefined,
+  opacity,
+});
+
+/** Renders a drawing's items. Pods and things are keyed by identity, so that they keep the focus and move smoothly. */
+export function Items({ items, origin }: { readonly items: readonly Item[]; readonly origin: Point }): ReactNode {
+  const colors = useContext(ColorsContext);
+  const counts = new Map<string, number>();
+  return items.map((item) => {
+    const name = item.kind === 'pod' ? item.key : item.kind === 'thing' ? (item.target?.key ?? item.name) : item.kind;
+    counts.set(name, (counts.get(name) ?? 0) + 1);
+    const key = `${name} ${counts.get(name)}`;
+    switch (item.kind) {
+      case 'shape':
+        return shape(key, { item, origin }, colors);
+      case 'line':
+        return line(key, { item, origin }, colors);
+      case 'text':
+        return text(key, { item, origin }, colors);
+      case 'icon':
+        return <item.icon key={key} style={{ ...place(item, origin), color: cssPaint(item.paint, colors) }} />;
+      case 'thing':
+        return <Thing key={key} item={item} origin={origin} />;
+      case 'pod':
+        return <Pod key={key} item={item} origin={origin} />;
+    }
+  });
+}
+
+function shape(key: string, { item, origin }: Placed<ShapeItem>, colors: Colors): ReactNode {
+  const path = outlinePaths[item.outline]?.(item.width, item.height);
+  if (path !== undefined)
+    return (
+      <svg key={key} style={place(item, origin)} aria-hidden="true">
+        <path d={path} style={svgStyle(item, colors)} />
+      </svg>
+    );
+  const { fill, stroke, strokeWidth = STROKE_WIDTH, dashed, opacity, radius = 10 } = item;
+  const style: CSSProperties = {
+    ...place(item, origin),
+    background: cssPaint(fill, colors),
+    border: stroke && `${strokeWidth}px ${dashed ? 'dashed' : 'solid'} ${cssPaint(stroke, colors)}`,
+    borderRadius: item.outline === 'pill' ? item.height : radius,
+    opacity,
+  };
+  return <i key={key} style={style} />;
+}
+
+function line(key: string, { item, origin }: Placed<LineItem>, colors: Colors): ReactNode {
+  return (
+    <svg key={key} style={place({ x: 0, y: 0, width: 1, height: 1 }, origin)} aria-hidden="true">
+      <path d={linePath(item)} className={item.flows ? 'picture__flow' : undefined} style={svgStyle(item, colors)} />
+      {item.arrow && <path d={arrowPath(item)} style={{ fill: cssPaint(item.stroke, colors) }} />}
+    </svg>
+  );
+}
+
+function text(key: string, { item, origin }: Placed<TextItem>, colors: Colors): ReactNode {
+  const style: CSSProperties = {
+    ...place(item, origin),
+    color: cssPaint(item.paint, colors),
+    font: `${item.bold ? 600 : 400} ${sizeOf(item)}px/${item.height}px var(--font-${item.mono ? 'mono' : 'sans'})`,
+    textDecoration: item.struck ? 'line-through' : undefined,
+  };
+  return (
+    <span key={key} style={style} aria-hidden="true">
+      {item.text}
+    </span>
+  );
+}
+
+const useIsSelected = (key: string | undefined): boolean =>
+  useStore(useAppStore().selection, ({ selected }) => key !== undefined && selected?.key === key);
+
+function Thing({ item, origin }: Placed<ThingItem>) {
+  const { name, description, target, onPress, isPressed } = item;
+  const shared = {
+    className: classNames('picture__thing', useIsSelected(target?.key) && 'is-selected'),
+    style: place(item, origin),
+    'aria-label': name,
+    'aria-description': description,
+    children: <Items items={item.children} origin={item} />,
+  };
+  if (onPress) return <button type="button" aria-pressed={isPressed} onClick={onPress} {...shared} />;
+  return <div role="group" tabIndex={0} {...(target && targetAttribute(target))} {...shared} />;
+}
+
+function Pod({ item, origin }: Placed<PodItem>) {
+  const { key, state } = item;
+  const isLinked = useStore(useAppStore().highlight, ({ hovered }) => hovered === key);
+  const className = classNames(
+    `drawn-pod drawn-pod--${state}`,
+    item.isOpen && 'drawn-pod--open',
+    useIsSelected(key) && 'is-selected',
+    isLinked && 'is-linked',
+  );
+  return (
+    <button
+      type="button"
+      className={className}
+      style={{ ...place(item, origin), ...useWorkloadStyle(item.version) }}
+      tabIndex={0}
+      aria-label={item.name}
+      aria-description={item.description}
+      {...useHover(key)}
+      {...targetAttribute({ kind: 'object', key })}
+    >
+      <Items items={item.children} origin={item} />
+    </button>
+  );
+}

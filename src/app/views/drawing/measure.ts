@@ -1,0 +1,35 @@
+import type { Font, Measure } from './model.ts';
+
+const DEFAULT_SIZE = 13;
+const MAX_CACHED = 5_000;
+
+export const sizeOf = (font: Font): number => font.size ?? DEFAULT_SIZE;
+
+/** The height of a line of text, in pixels. */
+export const lineHeight = (font: Font = {}): number => sizeOf(font) + 4;
+
+/** A generous width for text whose font isn't available, as in Node.js. CJK characters and emoji are square. */
+export const estimateWidth: Measure = (text, font) => {
+  const narrow = font.mono ? 0.61 : font.bold ? 0.6 : 0.56;
+  return Math.ceil([...text].reduce((sum, letter) => sum + (letter < '\u1100' ? narrow : 1), 0) * sizeOf(font));
+};
+
+/** Measures text in the page's fonts. Where there is no canvas to measure with, it estimates. */
+export function createMeasure(): Measure {
+  const context = typeof OffscreenCanvas === 'undefined' ? null : new OffscreenCanvas(1, 1).getContext('2d');
+  if (!context) return estimateWidth;
+  const style = getComputedStyle(document.documentElement);
+  const [sans, mono] = [style.getPropertyValue('--font-sans'), style.getPropertyValue('--font-mono')];
+  const widths = new Map<string, number>();
+  return (text, font) => {
+    const face = `${font.bold ? 600 : 400} ${sizeOf(font)}px`;
+    const id = `${face}${font.mono ? 'm' : 's'}${text}`;
+    let width = widths.get(id);
+    if (width === undefined) {
+      if (widths.size >= MAX_CACHED) widths.clear();
+      context.font = `${face} ${font.mono ? mono : sans}`;
+      widths.set(id, (width = Math.ceil(context.measureText(text).width)));
+    }
+    return width;
+  };
+}

@@ -1,0 +1,137 @@
+// A view lays a cluster out as a `Drawing`, which is plain data, and `Picture` renders it. Coordinates are CSS pixels
+// at zoom 1, from the view's top left corner.
+import type { LucideIcon } from 'lucide-react';
+import type { Point, Rect } from '../../stage/layout/geometry.ts';
+import type { Target } from '../../state/index.ts';
+import type { Tone } from '../../ui/index.ts';
+
+export type { Point, Rect };
+
+/** A color token from tokens.css, or the color of a workload's version (`versionOf`). Tones are only for states. */
+export type Paint =
+  | Tone
+  | `${Tone}-${'fill' | 'soft'}`
+  | `ink${'' | '-soft' | '-faint'}`
+  | `accent${'' | '-soft' | '-edge'}`
+  | `edge${'' | '-strong'}`
+  | `${'' | 'on-'}machine`
+  | 'on-accent'
+  | 'ground'
+  | 'card'
+  | 'well'
+  | 'wire'
+  | `workload:${string}`;
+
+export interface Font {
+  /** Default: 13. */
+  readonly size?: 12 | 13 | 15 | 18;
+  readonly bold?: boolean;
+  /** For whatever Kubernetes would print. */
+  readonly mono?: boolean;
+}
+
+/** The width of a line of text. */
+export type Measure = (text: string, font: Font) => number;
+
+/** The space that a view has. A drawing is never wider. If it is taller, it scrolls. */
+export interface Room {
+  readonly width: number;
+  readonly height: number;
+  readonly measure: Measure;
+}
+
+export interface Style {
+  readonly fill?: Paint;
+  readonly stroke?: Paint;
+  /** Default: 1.5. */
+  readonly strokeWidth?: number;
+  readonly dashed?: boolean;
+  readonly opacity?: number;
+}
+
+/**
+ * A `document` is an API object that only describes something, such as an Ingress or a ConfigMap. A dashed `pill` is a
+ * Service, a `disk` is a disk or etcd, a `folder` is a volume, and a `pointer` is a load balancer.
+ */
+export type Outline = 'box' | 'pill' | 'document' | 'disk' | 'folder' | 'pointer';
+
+export interface ShapeItem extends Rect, Style {
+  readonly kind: 'shape';
+  readonly outline: Outline;
+  /** For a box. Default: 10. */
+  readonly radius?: number;
+}
+
+export interface LineStyle extends Style {
+  /** Joins the points with S-curves that leave and arrive along this axis. */
+  readonly curve?: 'x' | 'y';
+  readonly arrow?: boolean;
+  /** Moves its dashes toward its end while the clock runs. */
+  readonly flows?: boolean;
+  /** A chart's axis, cursor or grid line, which connects nothing and may cross pods. */
+  readonly isGuide?: boolean;
+}
+
+/** With `fill`, the points enclose an area. */
+export interface LineItem extends LineStyle {
+  readonly kind: 'line';
+  readonly points: readonly Point[];
+}
+
+export interface TextItem extends Rect, Font {
+  readonly kind: 'text';
+  readonly text: string;
+  readonly paint?: Paint;
+  readonly struck?: boolean;
+}
+
+export interface IconItem extends Rect {
+  readonly kind: 'icon';
+  readonly icon: LucideIcon;
+  readonly paint?: Paint;
+}
+
+/** Something that takes the focus, and explains itself on hover and focus. With `onPress` it is a button. */
+export interface Thing extends Rect {
+  /** Its accessible name, such as "Service shop". */
+  readonly name: string;
+  readonly description?: string;
+  /** What a click selects, and what its context menu acts on. */
+  readonly target?: Target;
+  readonly onPress?: () => void;
+  /** For a button that toggles. */
+  readonly isPressed?: boolean;
+}
+
+export interface ThingItem extends Thing {
+  readonly kind: 'thing';
+  readonly children: readonly Item[];
+}
+
+/** How a pod is filled. `dead`: its node has no power. `gone`: it has been deleted. */
+export type PodState = Tone | 'unreachable' | 'dead' | 'gone';
+
+export interface PodItem extends Rect {
+  readonly kind: 'pod';
+  readonly key: string;
+  readonly name: string;
+  readonly version: string;
+  readonly state: PodState;
+  /** The STATUS column of `kubectl get pods`. */
+  readonly status: string;
+  readonly description: string;
+  /** Draws only its outline, for a pod with things inside it. */
+  readonly isOpen: boolean;
+  readonly children: readonly Item[];
+}
+
+export type Item = ShapeItem | LineItem | TextItem | IconItem | ThingItem | PodItem;
+
+export interface Drawing {
+  readonly width: number;
+  readonly height: number;
+  /** From back to front. */
+  readonly items: readonly Item[];
+  /** The drawing's text equivalent, as sentences. */
+  readonly sentences: readonly string[];
+}

@@ -1,0 +1,43 @@
+import { useMemo } from 'react';
+import { useStore } from 'zustand';
+import type { Topology } from '../../../protocol/index.ts';
+import { useLanguage } from '../../i18n/index.ts';
+import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { viewUs, type PlaybackState, type Store } from '../../state/index.ts';
+import { keysNamed } from '../../state/stage-view.ts';
+import { useThrottled } from '../../ui/index.ts';
+
+/** The cluster at the time being viewed. The records of marks, messages and tallies may go on past `atUs`. */
+export interface Snapshot extends Pick<Store, 'world' | 'marks' | 'messages' | 'tallies' | 'largeCluster'> {
+  readonly topology: Topology | null;
+  readonly atUs: number;
+  /**
+   * The object keys and actor IDs that the view is asked to be about, most important first. They can be of any kind, so
+   * a view takes the first that it can use, and picks its own if there is none.
+   */
+  readonly subjects: readonly string[];
+}
+
+export function snapshotOf({ world, marks, messages, tallies, largeCluster, ...store }: Store): Snapshot {
+  const playback = store.playback.getState();
+  const { subject } = store.view.getState();
+  const subjects = keysNamed(world, [...(subject ? [subject] : []), ...store.highlight.getState().shown]);
+  const { topology } = playback;
+  return { world, marks, messages, tallies, largeCluster, topology, atUs: viewUs(playback), subjects };
+}
+
+const REDRAW_MS = 80;
+const whole = (state: PlaybackState): PlaybackState => state;
+
+/** A snapshot that is replaced when the subject, the language or the cluster changes, the last at most every 80 ms. */
+export function useSnapshot(): Snapshot {
+  const store = useAppStore();
+  const playback = useThrottled(store.playback, whole, REDRAW_MS);
+  const view = useStore(store.view);
+  const shown = useStore(store.highlight, (state) => state.shown);
+  const language = useLanguage();
+  return useMemo(
+    () => ({ ...snapshotOf(store), inputs: [playback, view, shown, language] }),
+    [store, playback, view, shown, language],
+  );
+}

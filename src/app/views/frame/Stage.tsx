@@ -1,0 +1,88 @@
+import { Tabs } from 'radix-ui';
+import { useRef, useState, type KeyboardEvent } from 'react';
+import { useStore } from 'zustand';
+import { mainViews, type ViewName } from '../../../protocol/views.ts';
+import { useTexts } from '../../i18n/index.ts';
+import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { ClusterView } from '../../stage/ClusterView.tsx';
+import { presentedTextSize } from '../../stage/layout/viewport.ts';
+import { lazy } from '../../ui/lazy.tsx';
+import { ControlsContext } from '../drawing/Controls.tsx';
+import { useViewChanges } from './useViewChanges.ts';
+import './frame.css';
+
+const DrawnView = lazy(() => import('./DrawnView.tsx').then((module) => module.DrawnView));
+const Miniature = lazy(() => import('./Miniature.tsx').then((module) => module.Miniature));
+
+export interface StageProps {
+  /** Magnifies the stage for a projector. */
+  readonly large?: boolean;
+  /** Makes the stage read-only and gives it this accessible name. It shows the same view as the page's stage. */
+  readonly onlooker?: string;
+}
+
+const tabOf = (name: ViewName): ViewName => mainViews.find((tab) => tab === name) ?? 'cluster';
+
+/** One live cluster, in the view that its tabs select. It fills its parent. Only the current view is mounted. */
+export function Stage({ large = false, onlooker }: StageProps) {
+  const { t } = useTexts('views');
+  const label = useTexts('stage').t('stage');
+  const { view, selection } = useAppStore();
+  const name = useStore(view, (state) => state.name);
+  const section = useRef<HTMLDivElement>(null);
+  const [controls, setControls] = useState<HTMLElement | null>(null);
+  useViewChanges(section);
+  const isReadOnly = onlooker !== undefined;
+  const minText = large ? presentedTextSize({ width: innerWidth, height: innerHeight }) : undefined;
+  const isCloserLook = name !== tabOf(name);
+  // The next view is about the same thing as this one, or else about what is selected.
+  const open = (next: string): void =>
+    view.setState(({ subject }) => ({
+      name: next as ViewName,
+      subject: next === 'cluster' ? undefined : (subject ?? selection.getState().selected?.key),
+    }));
+  const leaveOnEscape = ({ key, defaultPrevented, target }: KeyboardEvent): void => {
+    if (key === 'Escape' && isCloserLook && !defaultPrevented && section.current?.contains(target as Node))
+      open('cluster');
+  };
+  return (
+    <Tabs.Root asChild value={tabOf(name)} onValueChange={open} ref={section}>
+      <section
+        {...(isReadOnly ? {} : { id: 'stage' })}
+        className="stage"
+        aria-label={onlooker ?? label}
+        tabIndex={-1}
+        onKeyDown={leaveOnEscape}
+      >
+        <div className="view-bar" style={{ fontSize: minText }} inert={isReadOnly}>
+          <Tabs.List className="view-bar__tabs" aria-label={t('tabs')}>
+            {mainViews.map((tab) => (
+              <Tabs.Trigger
+                key={tab}
+                value={tab}
+                onClick={() => tab === 'cluster' && open(tab)}
+                onPointerEnter={DrawnView.prefetch}
+              >
+                {t(`name.${tab}`)}
+              </Tabs.Trigger>
+            ))}
+          </Tabs.List>
+          {isCloserLook && <strong className="view-bar__look">{t(`name.${name}`)}</strong>}
+          <div className="view-bar__controls" ref={setControls} />
+          {name !== 'cluster' && <Miniature />}
+        </div>
+        <Tabs.Content value={tabOf(name)} className="stage__view" tabIndex={-1}>
+          <figure aria-label={t(`figure.${name}`)}>
+            {name === 'cluster' ? (
+              <ClusterView minText={minText} isReadOnly={isReadOnly} />
+            ) : (
+              <ControlsContext value={isReadOnly ? null : controls}>
+                <DrawnView key={name} name={name} minText={minText} isReadOnly={isReadOnly} />
+              </ControlsContext>
+            )}
+          </figure>
+        </Tabs.Content>
+      </section>
+    </Tabs.Root>
+  );
+}

@@ -1,0 +1,44 @@
+import { animate } from 'framer-motion/dom/mini';
+import { podPlaces, type PodPlace } from './pod-places.ts';
+
+const GLIDE_SECONDS = 0.45;
+/** How long the pods wait in their old places for the next view to load and draw its own. */
+const WAIT_MS = 700;
+
+const nextFrame = (): Promise<number> => new Promise(requestAnimationFrame);
+
+/** The pods' places in the new view, once they are the same in two frames. */
+async function settledPlaces(stage: HTMLElement, old: ReadonlyMap<string, PodPlace>) {
+  const endMs = performance.now() + WAIT_MS;
+  let before = '';
+  while ((await nextFrame()) < endMs) {
+    const places = [...podPlaces(stage)].filter(([key, { element }]) => old.get(key)?.element !== element);
+    const now = JSON.stringify(places.map(([, { box }]) => box));
+    const isDrawn = places.length > 0 || stage.querySelector('.picture, .empty-view') !== null;
+    if (isDrawn && now === before) return new Map(places);
+    before = now;
+  }
+  return new Map<string, PodPlace>();
+}
+
+/** Moves a copy of each pod from its place in the previous view to its place in the current one. */
+export async function glidePods(stage: HTMLElement, from: ReadonlyMap<string, PodPlace>): Promise<void> {
+  stage.querySelector('.stage__gliding')?.remove();
+  const layer = Object.assign(document.createElement('div'), { className: 'stage__gliding' });
+  const copies = [...from].map(([key, { box, color }]) => {
+    const copy = layer.appendChild(document.createElement('i'));
+    Object.assign(copy.style, box, { background: color });
+    return { key, copy };
+  });
+  stage.append(layer);
+  const to = await settledPlaces(stage, from);
+  if (!layer.isConnected) return;
+  for (const { key, copy } of copies) {
+    const place = to.get(key);
+    if (place) {
+      animate(copy, { ...place.box, opacity: [1, 1, 0.4] }, { duration: GLIDE_SECONDS, ease: 'easeInOut' });
+      place.element.animate({ opacity: [0, 0, 0, 1] }, GLIDE_SECONDS * 1_000);
+    } else copy.remove();
+  }
+  setTimeout(() => layer.remove(), GLIDE_SECONDS * 1_000);
+}

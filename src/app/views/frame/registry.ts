@@ -1,0 +1,6 @@
+import type { ComponentType } from 'react';
+import type { ViewName } from '../../../protocol/views.ts';
+import type { ViewProps } from '../drawing/Controls.tsx';
+
+/** The views that are drawn from a `Drawing`. Each loads with its text when it is first shown. */
+export const drawnViews: Partial<Record<ViewName, ComponentType<ViewProps>>> = {};

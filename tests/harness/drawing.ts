@@ -1,0 +1,80 @@
+import { estimateWidth, sizeOf } from '../../src/app/views/drawing/measure.ts';
+import type { Drawing, Item, LineItem, Point, Rect, Room } from '../../src/app/views/drawing/model.ts';
+import { controlPoints } from '../../src/app/views/drawing/outlines.ts';
+
+/** The room that a view has on the screens that Kubeglass is made for. */
+export const rooms = {
+  laptopWithTerminal: { width: 900, height: 400, measure: estimateWidth },
+  desktop: { width: 1040, height: 730, measure: estimateWidth },
+  phone: { width: 378, height: 240, measure: estimateWidth },
+  projector: { width: 700, height: 480, measure: estimateWidth },
+} satisfies Record<string, Room>;
+
+const flatten = (items: readonly Item[]): Item[] =>
+  items.flatMap((item) => ('children' in item ? [item, ...flatten(item.children)] : [item]));
+
+/** A drawing's items of one kind, at any depth. */
+export const itemsOf = <Kind extends Item['kind']>({ items }: Pick<Drawing, 'items'>, kind: Kind) =>
+  flatten(items).filter((item): item is Extract<Item, { kind: Kind }> => item.kind === kind);
+
+export const textsOf = (drawing: Drawing): string[] => itemsOf(drawing, 'text').map(({ text }) => text);
+
+/** Allows for rounding, in pixels. */
+const SLACK = 1;
+
+const overlap = (a: Rect, b: Rect): boolean =>
+  Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x) > SLACK &&
+  Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y) > SLACK;
+
+const contains = (outer: Rect, { x, y, width = 0, height = 0 }: Point & Partial<Rect>, margin = SLACK): boolean =>
+  x >= outer.x - margin &&
+  y >= outer.y - margin &&
+  x + width <= outer.x + outer.width + margin &&
+  y + height <= outer.y + outer.height + margin;
+
+/** Points along a line, about 4 px apart. */
+function pointsAlong({ points, curve }: LineItem): Point[] {
+  return points.slice(1).flatMap((to, at) => {
+    const from = points[at]!;
+    const [first, second] = curve ? controlPoints(from, to, curve) : [from, to];
+    const count = Math.ceil(Math.hypot(to.x - from.x, to.y - from.y) / 3);
+    return Array.from({ length: count }, (_, step) => {
+      const [t, u] = [step / count, 1 - step / count];
+      const along = (axis: 'x' | 'y') =>
+        u ** 3 * from[axis] + 3 * u * u * t * first[axis] + 3 * u * t * t * second[axis] + t ** 3 * to[axis];
+      return { x: along('x'), y: along('y') };
+    });
+  });
+}
+
+const pairs = <T>(all: readonly T[]): [T, T][] => all.flatMap((a, at) => all.slice(at + 1).map((b): [T, T] => [a, b]));
+
+/** Describes everything that makes a drawing hard to read. Empty for a good one. */
+export function defectsOf(drawing: Drawing): string[] {
+  const [texts, pods] = [itemsOf(drawing, 'text'), itemsOf(drawing, 'pod')];
+  const page = { x: 0, y: 0, width: drawing.width, height: drawing.height };
+  const labelOf = (item: Item) => ('text' in item ? `"${item.text}"` : 'name' in item ? item.name : item.kind);
+  const defects: string[] = drawing.sentences.length === 0 ? ['There is no text equivalent.'] : [];
+  for (const item of flatten(drawing.items)) {
+    const boxes: readonly (Point & Partial<Rect>)[] = item.kind === 'line' ? item.points : [item];
+    if (!boxes.every((box) => contains(page, box))) defects.push(`${labelOf(item)} is clipped.`);
+    if (item.kind !== 'line' && (item.width < 0 || item.height < 0)) defects.push(`${labelOf(item)} is inside out.`);
+    if (item.kind !== 'pod' && item.kind !== 'thing') continue;
+    for (const text of itemsOf({ items: item.children }, 'text'))
+      if (!contains(item, text)) defects.push(`${labelOf(text)} sticks out of ${item.name}.`);
+  }
+  for (const text of texts) if (sizeOf(text) < 12) defects.push(`${labelOf(text)} is under 12 px.`);
+  for (const text of [...textsOf(drawing), ...drawing.sentences])
+    if (/undefined|NaN|\{\{|\[object/.test(text)) defects.push(`"${text}" has a missing value.`);
+  for (const [a, b] of [...pairs<Item & Rect>(texts), ...pairs<Item & Rect>(pods)])
+    if (overlap(a, b)) defects.push(`${labelOf(a)} overlaps ${labelOf(b)}.`);
+  const closed = pods.filter(({ isOpen }) => !isOpen);
+  for (const line of itemsOf(drawing, 'line').filter(({ isGuide }) => !isGuide)) {
+    const along = pointsAlong(line);
+    const endsAt = (pod: Rect) => [line.points[0]!, line.points.at(-1)!].some((end) => contains(pod, end, 4));
+    for (const pod of closed)
+      if (!endsAt(pod) && along.some((point) => contains(pod, point, -SLACK)))
+        defects.push(`A line passes behind ${pod.name}.`);
+  }
+  return defects;
+}

@@ -1,0 +1,88 @@
+import fc from 'fast-check';
+import { freshSession } from '../../src/protocol/fresh-session.ts';
+import { workers, type Topology } from '../../src/protocol/topology.ts';
+import { openCluster, type ClusterTab } from './cluster-tab.ts';
+import { openTab, type Tab } from './tab.ts';
+import { createAppStore } from '../../src/app/state/index.ts';
+
+export type TestCluster = Tab & ClusterTab;
+
+/** Opens a settled cluster as the page's store, with its clock paused. */
+export async function startCluster(topology?: Topology, seed = '1'): Promise<TestCluster> {
+  const tab = await openTab({ first: freshSession(seed, topology) }, createAppStore);
+  return { ...tab, ...openCluster(tab) };
+}
+
+const WORDS = ['api', 'checkout', 'recommendation', 'inventory', 'gateway', 'primary', 'replica', 'notifications'];
+
+const workload = fc.record({
+  words: fc.array(fc.constantFrom(...WORDS), { minLength: 1, maxLength: 2 }),
+  kind: fc.constantFrom('Deployment', 'Deployment', 'Deployment', 'StatefulSet', 'Job'),
+  replicas: fc.constantFrom(0, 1, 1, 2, 2, 3, 7),
+  cpu: fc.constantFrom('0', '50m', '250m', '500m', '1', '9'),
+  trouble: fc.constantFrom('none', 'none', 'none', 'none', 'image', 'crash'),
+  hasService: fc.boolean(),
+  hasConfig: fc.boolean(),
+  namespace: fc.constantFrom('default', 'default', 'default', 'a-namespace-with-a-long-name'),
+});
+type Workload = typeof workload extends fc.Arbitrary<infer Value> ? Value : never;
+
+function objectsOf(name: string, { kind, replicas, cpu, trouble, hasService, hasConfig, namespace }: Workload) {
+  const [metadata, labels] = [{ name, namespace }, { app: name }];
+  const container = {
+    name: 'main',
+    image: trouble === 'image' ? 'nginx:no-such-tag' : kind === 'Job' || trouble === 'crash' ? 'busybox' : 'nginx',
+    ...(trouble === 'crash' && { command: ['sh', '-c', 'exit 1'] }),
+    resources: { requests: { cpu, memory: '64Mi' } },
+    readinessProbe: { tcpSocket: { port: 80 } },
+    ...(hasConfig && { envFrom: [{ configMapRef: { name } }] }),
+    ...(kind === 'StatefulSet' && { volumeMounts: [{ name: 'data', mountPath: '/data' }] }),
+  };
+  const template = {
+    metadata: { labels },
+    spec: { containers: [container], ...(kind === 'Job' && { restartPolicy: 'Never' }) },
+  };
+  const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+  const spec = {
+    template,
+    ...(kind !== 'Job' && { replicas, selector: { matchLabels: labels } }),
+    ...(kind === 'StatefulSet' && {
+      serviceName: name,
+      volumeClaimTemplates: [{ metadata: { name: 'data' }, spec: claim }],
+    }),
+  };
+  return [
+    ...(hasConfig ? [{ apiVersion: 'v1', kind: 'ConfigMap', metadata, data: { COLOR: 'blue' } }] : []),
+    { apiVersion: kind === 'Job' ? 'batch/v1' : 'apps/v1', kind, metadata, spec },
+    ...(hasService
+      ? [{ apiVersion: 'v1', kind: 'Service', metadata, spec: { selector: labels, ports: [{ port: 80 }] } }]
+      : []),
+  ];
+}
+
+/** Builds a cluster with long names, workloads in trouble and up to two faults. The same seed gives the same cluster. */
+export async function randomCluster(seed: number, nodes: number, workloads: number): Promise<TestCluster> {
+  const plan = fc.record({
+    workloads: fc.array(workload, { minLength: workloads, maxLength: workloads }),
+    prefix: fc.constantFrom('', 'bookshop-production-'),
+    nodePrefix: fc.constantFrom('', 'gke-production-default-pool-'),
+    zones: fc.constantFrom(['zone-a'], ['zone-a', 'zone-b'], ['europe-west1-b', 'europe-west1-c', 'europe-west1-d']),
+    faults: fc.array(fc.tuple(fc.constantFrom('power-off', 'fill-memory'), fc.nat(nodes - 1)), { maxLength: 2 }),
+    seconds: fc.constantFrom(5, 70),
+  });
+  const { prefix, nodePrefix, zones, faults, seconds, ...rest } = fc.sample(plan, {
+    seed,
+    numRuns: 1,
+    unbiased: true,
+  })[0]!;
+  const usual = workers({ count: nodes, zones, storage: true, metrics: true, dns: true });
+  const topology = { ...usual, nodes: usual.nodes.map((node) => ({ ...node, name: nodePrefix + node.name })) };
+  const cluster = await startCluster(topology, String(seed));
+  await cluster.kubectl('kubectl create namespace a-namespace-with-a-long-name');
+  const objects = rest.workloads.flatMap((one, at) => objectsOf(`${prefix}${one.words.join('-')}-${at}`, one));
+  await cluster.apply(JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objects }));
+  await cluster.wait(30);
+  for (const [fault, at] of faults) await cluster.run({ type: 'fault', fault, target: topology.nodes[at]!.name });
+  await cluster.wait(seconds);
+  return cluster;
+}

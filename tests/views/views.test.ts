@@ -1,0 +1,68 @@
+// Every view, on random clusters, in every room and both languages.
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { changeLanguage, type TextBundle } from '../../src/app/i18n/index.ts';
+import type { Drawing, Room } from '../../src/app/views/drawing/model.ts';
+import { snapshotOf, type Snapshot } from '../../src/app/views/drawing/snapshot.ts';
+import { defectsOf, itemsOf, rooms } from '../harness/drawing.ts';
+import { randomCluster, type TestCluster } from '../harness/random-cluster.ts';
+
+/** What a `*.view.ts` file in this folder exports. `draw` returns undefined for the view's empty state. */
+export interface ViewUnderTest {
+  readonly texts: TextBundle;
+  readonly draw: (snapshot: Snapshot, room: Room) => Drawing | undefined;
+  /** Checks what only this view draws against kubectl. */
+  readonly check?: (drawing: Drawing, cluster: TestCluster) => Promise<void>;
+}
+
+const views = Object.entries(import.meta.glob<ViewUnderTest>('./*.view.ts', { eager: true }));
+
+describe.each([
+  { seed: 1, nodes: 1, workloads: 1 },
+  { seed: 2, nodes: 3, workloads: 4 },
+  { seed: 3, nodes: 2, workloads: 13 },
+  { seed: 4, nodes: 7, workloads: 8 },
+  { seed: 5, nodes: 12, workloads: 30 },
+])('$nodes nodes and $workloads workloads', ({ seed, nodes, workloads }) => {
+  let cluster: TestCluster;
+  let statuses: Map<string, string>;
+  beforeAll(async () => {
+    cluster = await randomCluster(seed, nodes, workloads);
+    const rows = (await cluster.kubectl('kubectl get pods -A --no-headers')).trim().split('\n');
+    statuses = new Map(
+      rows.map((row) => row.split(/\s+/)).map(([space, name, , status]) => [`pods/${space}/${name}`, status!]),
+    );
+  });
+  afterAll(async () => {
+    cluster.close();
+    await changeLanguage('en');
+  });
+
+  /** No subject, and then the first and last of each kind. */
+  function subjects(): string[][] {
+    const keys = ['pods', 'nodes', 'deployments', 'statefulsets', 'jobs', 'services'].flatMap((resource) => {
+      const all = cluster.store.world.byResource.keys(resource);
+      return [...all.slice(0, 1), ...all.slice(-1)];
+    });
+    return [[], ...[...new Set(keys)].map((key) => [key])];
+  }
+
+  test.for(views)('%s is legible and agrees with kubectl', async ([, { texts, draw, check }]) => {
+    await texts.load();
+    const drawings: Drawing[] = [];
+    for (const language of ['ko', 'en'] as const) {
+      await changeLanguage(language);
+      for (const [screen, room] of Object.entries(rooms))
+        for (const keys of subjects()) {
+          const drawing = draw({ ...snapshotOf(cluster.store), subjects: keys }, room);
+          if (!drawing) continue;
+          drawings.push(drawing);
+          expect(defectsOf(drawing), `${language}, ${screen}, about ${keys[0]}`).toEqual([]);
+          for (const { key, status, state } of itemsOf(drawing, 'pod'))
+            expect([key, state === 'gone' ? undefined : status]).toEqual([key, statuses.get(key)]);
+        }
+    }
+    expect(drawings).not.toEqual([]);
+    const english = draw(snapshotOf(cluster.store), rooms.desktop);
+    if (english) await check?.(english, cluster);
+  });
+});
