@@ -16,6 +16,8 @@ export interface Scenario {
 export interface Session {
   readonly version: 1;
   readonly seed: string;
+  /** The revision of the simulation's rules that the session replays under. */
+  readonly revision?: number;
   readonly topology: object;
   readonly commands: readonly { readonly atUs: number; readonly command: object }[];
   /** The virtual time since the cluster started, in microseconds. */

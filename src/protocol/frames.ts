@@ -147,6 +147,7 @@ export type HostMessage =
       readonly topology: Topology;
       readonly seed: string;
       readonly naming: Naming;
+      readonly revision: number;
       readonly log: readonly LoggedCommand[];
       readonly readOnly?: boolean;
       readonly astrayUs?: number;

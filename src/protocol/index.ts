@@ -19,6 +19,7 @@ export { Excess, excess, excessOf, MAX_FILE_BYTES, MAX_GIVEN, newestThatFit, typ
 export * from './fleet.ts';
 export * from './frames.ts';
 export { freshSession } from './fresh-session.ts';
+export { CURRENT_REVISION } from './revision.ts';
 export { describeCommand, type Hang, HangPolicy, type HangReport } from './hang.ts';
 export type * from './insides/index.ts';
 export { Messages } from './messages.ts';

@@ -3,8 +3,10 @@ import { visibleCommand } from './commands.ts';
 import { SETTLED_US } from './fresh-session.ts';
 import { groupsOf } from './node-groups.ts';
 import { nodeGroups, nodesOf, zones } from './node-groups-file.ts';
+import { CURRENT_REVISION } from './revision.ts';
 import { type Checked, instantMs, list, only, refused, take, type Taken, text, whole, written } from './schema.ts';
 import { naming, parseSessionFile, type SessionFile } from './session-file.ts';
+import { revision } from './slide-file.ts';
 import { controlPlane, parts, topology } from './topology-file.ts';
 import { MAX_NODES, type Topology, workers } from './topology.ts';
 import { quantity } from './workload-file.ts';
@@ -32,6 +34,7 @@ const scenario = only({
   pods: z.optional(whole(0, 10_000)),
   ...z.partial(z.omit(parts, { name: true, region: true, controlPlane: true, nodes: true, storm: true })).shape,
   naming: z._default(naming, 'asked'),
+  revision: z._default(revision, CURRENT_REVISION),
   /** Applied when the cluster has settled. */
   manifests: z.optional(text(5_000_000)),
   commands: z._default(list(timedCommand, 10_000), []),
@@ -60,6 +63,7 @@ export function parseScenario(value: unknown, { seed = 'kubeglass' }: ScenarioOp
     version: 1,
     seed: read.value.seed ?? seed,
     naming: read.value.naming,
+    revision: read.value.revision,
     topology: cluster.value,
     commands,
     playheadUs: Math.max(SETTLED_US, commands.at(-1)?.atUs ?? 0),
@@ -73,7 +77,8 @@ const commandsOf = ({ manifests, commands }: Scenario): SessionFile['commands'] 
 ];
 
 /** Expands a scenario into a full topology, which is then validated separately. */
-function clusterOf({ seed: _, naming: __, manifests: ___, commands: ____, ...given }: Scenario): Topology {
+function clusterOf(fields: Scenario): Topology {
+  const { seed: _, naming: __, revision: ___, manifests: ____, commands: _____, ...given } = fields;
   const { name, region, nodes, zones: among, cpu, memory, pods, controlPlane: control, ...settings } = given;
   const listed = typeof nodes === 'number' ? undefined : nodesOf(nodes, among);
   const usual = workers({

@@ -62,7 +62,7 @@ test('the engine signs with the version of the package', () => {
 });
 
 test('a session says how its names are made; one without that was made when they were drawn', () => {
-  const { naming, ...released } = freshSession();
+  const { naming, revision: _, ...released } = freshSession();
   expect(naming).toBe('asked');
   expect(parseSessionFile(released)).toMatchObject({ ok: true, value: { naming: 'drawn' } });
   expect(parseSessionFile({ ...released, naming: 'counted' })).toEqual({

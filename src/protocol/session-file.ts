@@ -1,7 +1,8 @@
 import * as z from 'zod/mini';
 import { MAX_FUTURES } from './excess.ts';
+import { withRevision } from './revision.ts';
 import { type Checked, instant, list, refused, take, type Taken, text } from './schema.ts';
-import { commandLog as log, ownBookmark } from './slide-file.ts';
+import { commandLog as log, ownBookmark, revision } from './slide-file.ts';
 import { topology } from './topology-file.ts';
 
 /** One entry of the command log. It runs after all events that are due at `atUs`. */
@@ -37,24 +38,30 @@ const version = z.pipe(
   z.literal(1),
 );
 
-export const sessionFile = z.object({
+const sessionFields = z.object({
   version,
   seed: text(),
   /** Files without this field were saved when only `drawn` existed. */
   naming: z._default(naming, 'drawn'),
+  /** The revision of the simulation's rules that the session replays under. Releases up to 0.3.0 didn't write it. */
+  revision: z.optional(revision),
   topology,
   commands: log,
   /** The virtual time at which the session was saved. */
   playheadUs: instant,
   /** The user's bookmarks, in display order. They don't affect the run. */
   bookmarks: z.optional(list(ownBookmark, 500)),
-  /** Abandoned branches. Each can be replayed, because it has the same seed, naming and topology. */
+  /** Abandoned branches. Each can be replayed, because it has the same seed, naming, revision and topology. */
   futures: z.optional(list(future, MAX_FUTURES)),
   /** The program that saved the file. Early versions wrote neither this nor `arrivesAt`. */
   engine: z.optional(engine),
   /** The state that the run had reached when it was saved. Another engine may reach a different state. */
   arrivesAt: z.optional(arrival),
 });
+export const sessionFile = z.pipe(
+  sessionFields,
+  z.transform((fields: z.output<typeof sessionFields>) => withRevision(fields)),
+);
 /** Everything that a run depends on, so replaying it gives the same run. A share link contains this, compressed. */
 export type SessionFile = Taken<typeof sessionFile>;
 

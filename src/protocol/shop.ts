@@ -1,3 +1,4 @@
+import { CURRENT_REVISION } from './revision.ts';
 import type { LoggedCommand, SessionFile } from './session-file.ts';
 import { PREPARATION_US } from './storm.ts';
 import { workers } from './topology.ts';
@@ -72,6 +73,7 @@ const before: readonly LoggedCommand[] = [
 export const shop: SessionFile = {
   version: 1,
   naming: 'asked',
+  revision: CURRENT_REVISION,
   seed: 'shop',
   topology: workers({ count: 3, storage: true, metrics: true, name: 'A small shop' }),
   commands: before,

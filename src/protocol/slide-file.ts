@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import { simulationCommand } from './commands.ts';
+import { withRevision } from './revision.ts';
 import { instant, list, refused, type Taken, text, whole } from './schema.ts';
 import { MAX_CHOICES, MAX_NAME, MAX_NOTES } from './slide.ts';
 import { topology } from './topology-file.ts';
@@ -28,13 +29,21 @@ export const commandLog = list(loggedCommand, 1_000_000).check(
   }),
 );
 
-const cluster = z.object({
+/** A revision of the simulation's rules. A later one than this build knows runs under the current rules. */
+export const revision = whole(1, 1_000_000);
+
+const clusterFields = z.object({
   seed: text(),
   naming: z.enum(['asked', 'drawn']),
+  revision: z.optional(revision),
   topology,
   commands: commandLog,
   playheadUs: instant,
 });
+const cluster = z.pipe(
+  clusterFields,
+  z.transform((fields: z.output<typeof clusterFields>) => withRevision(fields)),
+);
 /** The run that a slide shows a moment of, recorded up to `playheadUs`. The fields are those of a session file. */
 export type SlideCluster = Taken<typeof cluster>;
 

@@ -2,6 +2,7 @@ import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { encodeShareLink } from '../../src/app/state/session/share-link.ts';
 import { defaultTopology, workers, type LoggedCommand, type Topology } from '../../src/protocol/index.ts';
+import { CURRENT_REVISION } from '../../src/protocol/revision.ts';
 import { nginxDeployment } from '../harness/manifests.ts';
 import { desktop, Kubeglass, phone, type View } from './page.ts';
 import {
@@ -34,6 +35,7 @@ async function openPaused(view: Partial<View>, topology: Topology, commands: Log
   const link = encodeShareLink({
     version: 1,
     naming: 'asked',
+    revision: CURRENT_REVISION,
     seed: 'pictures',
     topology,
     commands,

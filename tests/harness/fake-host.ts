@@ -39,11 +39,21 @@ export class FakeHost implements HostPort {
     for (const message of this.inbox.splice(0)) this.handle(message);
     if (!this.replay || !this.session || !finishesReplay) return;
     const { log, toUs, keepsPast } = this.replay;
-    const { seed, naming, topology } = this.session;
+    const { seed, naming, revision, topology } = this.session;
     this.replay = undefined;
     this.log = log.filter(({ atUs }) => atUs <= toUs);
     this.nowUs = toUs;
-    this.send({ type: 'reset', branch: ++this.branch, keepsPast, atUs: toUs, seed, naming, topology, log: this.log });
+    this.send({
+      type: 'reset',
+      branch: ++this.branch,
+      keepsPast,
+      atUs: toUs,
+      seed,
+      naming,
+      revision,
+      topology,
+      log: this.log,
+    });
     this.sendFrame();
   }
 

@@ -2,6 +2,7 @@ import { fireEvent, screen, waitFor } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { encodeShareLink } from '../../src/app/state/session/share-link.ts';
 import { workers } from '../../src/protocol/index.ts';
+import { CURRENT_REVISION } from '../../src/protocol/revision.ts';
 import { openApp, phone } from '../harness/app.tsx';
 import { find, press, region, shows } from '../harness/app/find.ts';
 import { card } from '../harness/app/select.ts';
@@ -48,6 +49,7 @@ test('on a phone, the futures of a large cluster are shown one at a time, with t
   const hash = encodeShareLink({
     version: 1,
     naming: 'asked',
+    revision: CURRENT_REVISION,
     seed: 'large',
     topology: workers({ count: 100, hollow: true }),
     commands: [{ atUs: 31_000_000, command: { type: 'fault', fault: 'power-off', target: 'node-7' } }],

@@ -62,6 +62,12 @@ test.each([
   expect(shell('cat mine.txt; kubectl get configmap mine -o name')).toBe('안녕 mine\nconfigmap/mine\n');
 });
 
+test.each(['postgres', 'nfs'])('the data that the user stored in the %s session is still there', (name) => {
+  const { probes, seen } = jsonOf<Record<'probes' | 'seen', string[]>>(`data-inside/${name}.seen.json`);
+  const { shell } = openRun(accepted(parseSessionFile(jsonOf(`data-inside/${name}.json`))));
+  expect(probes.map(shell)).toEqual(seen);
+});
+
 test('a session from 0.1.0 causes a warning only if it replays to a different state', async () => {
   const original = { ...jsonOf<SessionFile>('deck-session.json'), playheadUs: 20_000_000, bookmarks: [] };
   const session = { ...original, commands: original.commands.slice(0, 4), arrivesAt: undefined };

@@ -39,7 +39,10 @@ function forAudience(session: SessionFile, included: Included): SessionFile {
 }
 
 /** The session without anything that happens after the slide at `at`. */
-function upToSlide({ version, seed, naming, topology, commands, bookmarks }: SessionFile, at: number): SessionFile {
+function upToSlide(
+  { version, seed, naming, revision, topology, commands, bookmarks }: SessionFile,
+  at: number,
+): SessionFile {
   const slides = withClusters(bookmarks!).slice(0, at + 1);
   const cut = <Run extends SlideCluster>(run: Run, untilUs: number): Run => ({
     ...run,
@@ -48,7 +51,7 @@ function upToSlide({ version, seed, naming, topology, commands, bookmarks }: Ses
   });
   const { cluster, atUs } = slides[at]!;
   const untilUs = Math.max(atUs, ...slides.map((slide) => (slide.cluster === cluster ? slide.atUs : 0)));
-  const last = cut(cluster ?? { seed, naming, topology, commands, playheadUs: 0 }, untilUs);
+  const last = cut(cluster ?? { seed, naming, revision, topology, commands, playheadUs: 0 }, untilUs);
   const kept = slides.map((slide) => (cluster && slide.cluster === cluster ? { ...slide, cluster: last } : slide));
   return { version, ...last, bookmarks: withSharedClusters(kept) };
 }

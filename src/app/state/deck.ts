@@ -56,8 +56,8 @@ export class Deck {
 
   /** The open cluster, as a slide stores it. A served cluster's log has to be given. */
   cluster(commands: SessionFile['commands'] = this.store.session.file.commands): SlideCluster {
-    const { seed, naming, topology, playheadUs } = this.store.session.file;
-    return { seed, naming, topology, commands, playheadUs };
+    const { seed, naming, revision, topology, playheadUs } = this.store.session.file;
+    return { seed, naming, revision, topology, commands, playheadUs };
   }
 
   /** Call this before the log changes from `fromUs` on. Slides that depend on that part get their own copy of it. */

@@ -187,10 +187,10 @@ export class Futures {
     beforeReplacing(ghost, {
       isWork: ({ commands }) => !remaining.includes(commands) && !remaining.some((log) => isPartOf(commands, log)),
       keep: ({ commands, toUs }) => {
-        const { version, seed, naming, topology } = file;
+        const { version, seed, naming, revision, topology } = file;
         const playheadUs = Math.max(toUs, commands.at(-1)!.atUs);
         this.backedUp.set(saved.present, [...backedUp, commands]);
-        backUp(this.store, { version, seed, naming, topology, commands, playheadUs }, 'future-kept');
+        backUp(this.store, { version, seed, naming, revision, topology, commands, playheadUs }, 'future-kept');
       },
     });
   }

@@ -28,7 +28,17 @@ class FakeHost {
   }
 
   reset(atUs: number, branch = 1, keepsPast = false, log: SessionFile['commands'] = []): void {
-    this.say({ type: 'reset', branch, keepsPast, atUs, topology: defaultTopology, seed: '1', naming: 'asked', log });
+    this.say({
+      type: 'reset',
+      branch,
+      keepsPast,
+      atUs,
+      topology: defaultTopology,
+      seed: '1',
+      naming: 'asked',
+      revision: 3,
+      log,
+    });
   }
 
   frame(nowUs: number, changes: readonly WireChange[] = [], branch = 1, tallies: readonly TallyRecord[] = []): void {

@@ -6,6 +6,7 @@ import {
   type SessionFile,
   type ViewerMessage,
 } from '../../protocol/index.ts';
+import { CURRENT_REVISION } from '../../protocol/revision.ts';
 import { kubectlModule } from '../../simulation/cluster/kubectl/lazy.ts';
 import { schemaAnswersModule } from '../../simulation/cluster/queries/lazy.ts';
 import { terminalsModule } from '../../simulation/cluster/terminal/lazy.ts';
@@ -15,6 +16,7 @@ import { WorkerHost } from './worker-host.ts';
 const session: SessionFile = {
   version: 1,
   naming: 'asked',
+  revision: CURRENT_REVISION,
   seed: 'one',
   topology: defaultTopology,
   commands: [],

@@ -205,6 +205,7 @@ export class WorkerHost {
         topology: session.topology,
         seed: session.seed,
         naming: session.naming,
+        revision: session.revision,
         log: [...run.log],
         ...(run.astrayUs === undefined ? {} : { astrayUs: run.astrayUs }),
       });

@@ -1,5 +1,6 @@
 import type { SimulationCommand } from '../../protocol/commands.ts';
 import type { OutputRecord } from '../../protocol/records.ts';
+import { CURRENT_REVISION } from '../../protocol/revision.ts';
 import type { Naming } from '../../protocol/session-file.ts';
 import type { NodeSpec, Topology } from '../../protocol/topology.ts';
 import { canonicalJson } from '../apimachinery/equality.ts';
@@ -8,6 +9,7 @@ import type { KubeObject } from '../apimachinery/meta.ts';
 import { CommitFollower, type CommitListener, EtcdDisk, type MvccStore } from '../components/etcd/index.ts';
 import type { KeyValue } from '../contracts/etcd.ts';
 import { type Actor, Engine } from '../engine/index.ts';
+import { leniencyOf } from './assembly/revisions.ts';
 import { ApiCalls } from './commands/api-calls.ts';
 import { assemble, type Assembly } from './assembly/assembly.ts';
 import { restoreModule } from './restore/lazy.ts';
@@ -25,6 +27,8 @@ export interface ClusterOptions {
   readonly seed: string;
   /** Defaults to `asked`. */
   readonly naming?: Naming;
+  /** The revision of the simulation's rules. Defaults to the current one. */
+  readonly revision?: number;
   readonly topology: Topology;
   /** Freezes shared objects, so that a mutation throws. For tests and development. */
   readonly freeze?: boolean;
@@ -62,10 +66,10 @@ export class Cluster {
   private restored = 0;
 
   private constructor(options: ClusterOptions) {
-    const { seed, naming, topology, freeze, traceCapacity } = options;
+    const { seed, naming, revision = CURRENT_REVISION, topology, freeze, traceCapacity } = options;
     this.topology = topology;
     this.engine = new Engine({ seed, naming, freeze, traceCapacity, network: networkSettings(topology.timings) });
-    this.assembly = assemble(this.engine, topology);
+    this.assembly = assemble(this.engine, topology, leniencyOf(revision));
     this.calls = new ApiCalls(this.assembly);
     this.origins = new Origins(this.engine);
     this.supervisor = new Supervisor(this.engine, topology.hollow ?? false, this.assembly.kubeadmComponents);

@@ -1,4 +1,5 @@
 import type { ApiCommand, SimulationCommand } from '../../protocol/commands.ts';
+import { CURRENT_REVISION } from '../../protocol/revision.ts';
 import type { Arrival, LoggedCommand, Naming, SessionFile } from '../../protocol/session-file.ts';
 import { SETTLED_US } from '../../protocol/fresh-session.ts';
 import { thisEngine } from '../../protocol/engine.ts';
@@ -42,16 +43,18 @@ export class Run {
   private calls = 0;
   private sampledUs = 0;
   readonly naming: Naming;
+  readonly revision: number;
   private readonly seed: string;
 
   constructor(
-    session: Pick<SessionFile, 'seed' | 'topology' | 'arrivesAt'> & Partial<Pick<SessionFile, 'naming'>>,
+    session: Pick<SessionFile, 'seed' | 'topology' | 'arrivesAt'> & Partial<Pick<SessionFile, 'naming' | 'revision'>>,
     { observe = true, ...options }: Pick<ClusterOptions, 'freeze'> & { readonly observe?: boolean } = {},
   ) {
-    const { seed, naming = 'asked', topology, arrivesAt } = session;
+    const { seed, naming = 'asked', revision = CURRENT_REVISION, topology, arrivesAt } = session;
     this.seed = seed;
     this.naming = naming;
-    this.cluster = Cluster.create({ seed, naming, topology, ...options });
+    this.revision = revision;
+    this.cluster = Cluster.create({ seed, naming, revision, topology, ...options });
     this.checkpoints = new Checkpoints(this.cluster);
     this.arrivesAt = arrivesAt;
     this.ownObserver = observe ? new Observer(this.cluster) : undefined;
@@ -146,6 +149,7 @@ export class Run {
       version: 1,
       seed: this.seed,
       naming: this.naming,
+      revision: this.revision,
       topology,
       commands: [...this.log],
       playheadUs: nowUs,

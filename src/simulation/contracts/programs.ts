@@ -1,3 +1,4 @@
+import type { ProgramLeniency } from './leniency.ts';
 import type { NfsReply } from './nfs.ts';
 
 /** The program that a container runtime starts. */
@@ -18,6 +19,7 @@ export interface ProgramSpec {
   readonly workingDir?: string;
   /** True if the pod waits for it to exit: an init container, or a container whose restart policy isn't Always. */
   readonly isTask?: boolean;
+  readonly leniency?: ProgramLeniency;
 }
 
 /** What a program can yield: a sleep in µs, or anything that the engine can wait on. */

@@ -30,11 +30,12 @@ function Enforce() {
   const { session } = store();
   if (session.isServed) return null;
   const again = (): void => {
-    const { version, seed, naming, topology, commands, playheadUs } = session.file;
+    const { version, seed, naming, revision, topology, commands, playheadUs } = session.file;
     store().start({
       version,
       seed,
       naming,
+      revision,
       topology: { ...topology, networkPlugin: 'policy' },
       commands,
       playheadUs,

@@ -27,12 +27,13 @@ export function notesOf({ bookmarks, futures }: SessionFile): Pick<SessionFile, 
 }
 
 /** The session that a host is running after a reset. */
-export function afterReset(before: SessionFile, { seed, naming, topology, log, atUs }: Reset): SessionFile {
+export function afterReset(before: SessionFile, { seed, naming, revision, topology, log, atUs }: Reset): SessionFile {
   return {
     ...notesOf(before),
     version: 1,
     seed,
     naming,
+    revision,
     topology,
     commands: log,
     playheadUs: atUs,

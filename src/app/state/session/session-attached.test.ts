@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { defaultTopology, freshSession, type HostMessage, type ViewerMessage } from '../../../protocol/index.ts';
+import { CURRENT_REVISION } from '../../../protocol/revision.ts';
 import type { HostListener } from './host-port.ts';
 import { memorySessions } from './session-storage.ts';
 import type { SessionNotice } from './listener.ts';
@@ -11,6 +12,7 @@ afterEach(() => void vi.useRealTimers());
 const reset = (readOnly = false): HostMessage => ({
   type: 'reset',
   naming: 'asked',
+  revision: CURRENT_REVISION,
   branch: 1,
   keepsPast: false,
   atUs: 0,

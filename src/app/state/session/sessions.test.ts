@@ -6,6 +6,7 @@ import {
   type ViewerMessage,
   workers,
 } from '../../../protocol/index.ts';
+import { CURRENT_REVISION } from '../../../protocol/revision.ts';
 import { memorySessions } from './session-storage.ts';
 import type { HostListener } from './host-port.ts';
 import { Session } from './session.ts';
@@ -42,6 +43,7 @@ async function opened() {
     hosts[index]!.listener.message({
       type: 'reset',
       naming: 'asked',
+      revision: CURRENT_REVISION,
       branch: 1,
       keepsPast: false,
       atUs: 5,

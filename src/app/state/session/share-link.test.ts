@@ -8,11 +8,13 @@ import {
   workers,
   type SessionFile,
 } from '../../../protocol/index.ts';
+import { CURRENT_REVISION } from '../../../protocol/revision.ts';
 import { decodeShareLink, encodeShareLink, shareLink } from './share-link.ts';
 
 const session: SessionFile = {
   version: 1,
   naming: 'asked',
+  revision: CURRENT_REVISION,
   seed: 'x',
   topology: workers({ count: 5 }),
   commands: [

@@ -40,8 +40,8 @@ async function opened(found?: unknown) {
   await session.open('');
   const say = (message: HostMessage): void => hosts.at(-1)!.message(message);
   const ready = (more: { readonly astrayUs?: number } = {}): void => {
-    const { seed, naming, topology, commands: log, playheadUs: atUs } = done;
-    say({ type: 'reset', branch: 1, keepsPast: false, atUs, topology, seed, naming, log, ...more });
+    const { seed, naming, revision, topology, commands: log, playheadUs: atUs } = done;
+    say({ type: 'reset', branch: 1, keepsPast: false, atUs, topology, seed, naming, revision, log, ...more });
   };
   const frames = (count: number): void => {
     const nothing = {

@@ -10,9 +10,9 @@ export function useSibling(ghost: GhostLane): Store {
   const { commands, toUs } = ghost;
   useEffect(() => {
     const { playback, session } = store();
-    const { seed, naming, topology } = session.file;
+    const { seed, naming, revision, topology } = session.file;
     const playheadUs = Math.max(toUs, playback.getState().nowUs);
-    other.session.start({ version: 1, seed, naming, topology, commands, playheadUs }, { paused: true });
+    other.session.start({ version: 1, seed, naming, revision, topology, commands, playheadUs }, { paused: true });
     const follow = (): void => keepUp(other, viewUs(playback.getState()));
     const unfollow = [playback.subscribe(follow), other.playback.subscribe(follow)];
     return () => {

@@ -3,7 +3,7 @@ import { thisEngine } from '../../../protocol/engine.ts';
 import type { LoggedCommand, SessionFile } from '../../../protocol/index.ts';
 import { packText, unpackText } from '../../../protocol/packed-text.ts';
 import { instant, list, meets, take, text, whole, type Taken } from '../../../protocol/schema.ts';
-import { sessionFile } from '../../../protocol/session-file.ts';
+import { commandLog } from '../../../protocol/slide-file.ts';
 import type { Lesson } from '../../lesson/logic/lesson.ts';
 import type { Visit } from '../../lesson/logic/playthrough.ts';
 import type { HandInProblem } from './result.ts';
@@ -44,7 +44,7 @@ const handIn = z.object({
   hints: countByStep,
   steps: list(stepRecord, 1_000),
   endUs: instant,
-  commands: sessionFile.shape.commands,
+  commands: commandLog,
 });
 /** What a student hands in. None of it is trusted: only a replay from the original lesson decides what passes. */
 export type HandIn = Taken<typeof handIn>;

@@ -37,6 +37,8 @@ export function readLesson(source: string): Parsed<Lesson> {
     );
     const { summary = opening, allow, forbid } = front!;
     const rules = allow || forbid ? [{ allow, forbid }] : [];
+    // Hand-ins and saved places name the lesson by its hash, which must not change when Kubeglass is updated.
+    const { revision: _, ...cluster } = session!;
     return {
       id,
       minutes,
@@ -46,7 +48,7 @@ export function readLesson(source: string): Parsed<Lesson> {
       steps,
       text: { language, title, summary, steps: texts },
       revision: revisionOf(
-        JSON.stringify([session, steps, ...rules], (name, value: unknown) => (PROSE.has(name) ? 0 : value)),
+        JSON.stringify([cluster, steps, ...rules], (name, value: unknown) => (PROSE.has(name) ? 0 : value)),
       ),
     };
   });

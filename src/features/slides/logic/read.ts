@@ -2,9 +2,10 @@ import { MAX_CHOICES, MAX_NAME, MAX_NOTES, parseScenario } from '../../../protoc
 import type { OwnBookmark, SessionFile, SlideCluster } from '../../../protocol/index.ts';
 import type { Lesson, Step, StepText } from '../../lesson/logic/lesson.ts';
 
-export const clusterOf = ({ seed, naming, topology, commands, playheadUs }: SessionFile): SlideCluster => ({
+export const clusterOf = ({ seed, naming, revision, topology, commands, playheadUs }: SessionFile): SlideCluster => ({
   seed,
   naming,
+  revision,
   topology,
   commands,
   playheadUs,

@@ -16,6 +16,7 @@ type Log = readonly LoggedCommand[];
 const hasSameStart = (one: SlideCluster, other: SlideCluster): boolean =>
   one.seed === other.seed &&
   one.naming === other.naming &&
+  one.revision === other.revision &&
   (one.topology === other.topology || JSON.stringify(one.topology) === JSON.stringify(other.topology));
 
 /** Whether `log` has the cluster's commands, and no others before the end of its recording. */

@@ -5,6 +5,7 @@ import {
   type Topology,
   type WorkersOptions,
 } from '../../../protocol/index.ts';
+import { CURRENT_REVISION } from '../../../protocol/revision.ts';
 
 /** Every kubelet has started, so that new pods find all machines. */
 const UP_US = 7_000_000;
@@ -29,6 +30,7 @@ export function prepared(seed: string, { cluster = {}, before = [], playheadUs =
   return {
     version: 1,
     naming: 'asked',
+    revision: CURRENT_REVISION,
     seed,
     topology,
     commands: before.map((one, index) => {

@@ -174,7 +174,7 @@ async function ask(session: Session, asked: Asked): Promise<History & { readonly
 }
 
 async function replayed(store: Store, asked: Asked, untilUs: number, signal: AbortSignal): Promise<History> {
-  const { seed, naming, topology, commands } = store.session.file;
+  const { seed, naming, revision, topology, commands } = store.session.file;
   const playheadUs = Math.min(untilUs, store.playback.getState().nowUs);
   const again = store.sibling();
   try {
@@ -183,7 +183,15 @@ async function replayed(store: Store, asked: Asked, untilUs: number, signal: Abo
       signal.addEventListener('abort', () => reject(signal.reason as Error));
     });
     again.session.start(
-      { version: 1, seed, naming, topology, commands: commands.filter(({ atUs }) => atUs <= playheadUs), playheadUs },
+      {
+        version: 1,
+        seed,
+        naming,
+        revision,
+        topology,
+        commands: commands.filter(({ atUs }) => atUs <= playheadUs),
+        playheadUs,
+      },
       { paused: true },
     );
     await ready;

@@ -1,6 +1,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { memorySessions } from '../../../app/state/session/index.ts';
 import { Store } from '../../../app/state/store.ts';
+import { CURRENT_REVISION } from '../../../protocol/revision.ts';
 import { loadStory } from '../page/load.ts';
 import { textOf } from '../page/build.ts';
 import { WorkerHost } from '../../../hosts/worker/worker-host.ts';
@@ -87,6 +88,7 @@ async function story(line: string, { topology, manifest, first }: Case = {}): Pr
     version: 1,
     seed: 'follow',
     naming: 'asked',
+    revision: CURRENT_REVISION,
     topology: { ...workers({ count: 3, dns: true }), ...topology },
     commands: [...(first ? [{ atUs: 0, command: first }] : []), ...commands, typed],
     playheadUs: 110 * S,

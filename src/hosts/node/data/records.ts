@@ -1,5 +1,6 @@
 /** The records of a data directory's journal. docs/FORMATS.md describes the format. */
 import type { LoggedCommand, SessionFile } from '../../../protocol/index.ts';
+import { withRevision } from '../../../protocol/revision.ts';
 import type { Speed } from '../options.ts';
 
 const FORMAT_VERSION = 1;
@@ -49,7 +50,7 @@ export function restore(records: readonly JournalRecord[]): Saved {
     else if (record.version !== FORMAT_VERSION)
       throw new Error('was written by a newer version of Kubeglass. Update Kubeglass, or choose another directory');
   }
-  return { session: session && { ...session, commands, playheadUs }, clock, values };
+  return { session: session && withRevision({ ...session, commands, playheadUs }), clock, values };
 }
 
 /** The shortest journal for that state. */

@@ -94,6 +94,7 @@ export class Viewer implements ConnectedPage {
       topology,
       seed: serverHost.seed,
       naming: serverHost.run.naming,
+      revision: serverHost.run.revision,
       log: [],
       ...(readOnly ? { readOnly } : {}),
       ...(astrayUs === undefined ? {} : { astrayUs }),

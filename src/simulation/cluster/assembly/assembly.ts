@@ -14,7 +14,7 @@ import { loadBalancerProgram } from '../../outside/load-balancer/program.ts';
 import { imageRegistryProgram } from '../../outside/registry/program.ts';
 import { storageProgram } from '../../outside/storage/program.ts';
 import { trafficProgram, type Visits } from '../../outside/traffic/program.ts';
-import { programsOf } from '../../userland/first-release.ts';
+import { lenientPrograms } from '../../userland/lenient-programs.ts';
 import { KubeadmComponents } from '../configuration/kubeadm-components.ts';
 import { usersProgram } from '../kubectl/add-ons.ts';
 import { inspectStandIns, type StandIns } from '../policies/stand-ins.ts';
@@ -29,6 +29,7 @@ import {
   etcdOptions,
 } from './control-plane.ts';
 import { clusterCidrOf, type Connect, nodePrograms, type NodeDependencies, usesRoutes } from './node-programs.ts';
+import type { Leniency } from './revisions.ts';
 import { stackedEtcd } from './stacked-etcd.ts';
 import { regionLabel, zoneLabel, zonesOf } from './zone-labels.ts';
 
@@ -64,6 +65,7 @@ export interface Assembly {
   readonly ownImages: Set<string>;
   readonly standIns: StandIns;
   readonly students: Students;
+  readonly leniency: Leniency;
   /** Set only with bare machines. */
   readonly kubeadmComponents: KubeadmComponents | undefined;
   /** Set only with bare machines. */
@@ -88,19 +90,24 @@ export type Add = (
 ) => readonly Actor[];
 
 /** Builds the machines and actors without starting them. */
-export function assemble(engine: Engine, topology: Topology, clusterCidr = clusterCidrOf(topology)): Assembly {
+export function assemble(
+  engine: Engine,
+  topology: Topology,
+  leniency: Leniency,
+  clusterCidr = clusterCidrOf(topology),
+): Assembly {
   const hosts = new Map<string, Host>();
   const actors = new Map<string, Actor>();
   const provider = providerOf(engine, topology, clusterCidr);
   const visits = trafficOf(provider);
-  const containers = containersOf(engine, topology);
+  const containers = containersOf(engine, topology, leniency);
   const add = addingTo(engine, hosts, actors, visits, containers.kubeadmComponents);
   const balancer = topology.bare || (topology.controlPlane.replicas ?? 1) > 1 ? new LoadBalancer() : undefined;
   const apiEndpoints = containers.kubeadmComponents && new ApiEndpoints(hosts, containers.kubeadmComponents, balancer!);
   const connect: Connect = (client) => (apiEndpoints ?? balancer)?.connect(client) ?? (() => apiservers[0]);
   // The controller manager doesn't allocate pod CIDRs to hollow nodes, so their runtimes get them from here.
   const networks = topology.hollow ? new CidrSet(clusterCidr, NODE_MASK_SIZE) : undefined;
-  const images = { ownImages: new Set<string>(), standIns: containers.standIns };
+  const images = { ownImages: new Set<string>(), standIns: containers.standIns, leniency };
   const { registry, storage, cloud } = addOutside(add, topology, connect, balancer, images, provider);
   const kubelet = (node: string) => hosts.get(node)?.actors.find(({ component }) => component === 'kubelet');
   const podCidr = () => networks?.allocate();
@@ -214,11 +221,13 @@ const trafficOf = (provider: Provider | undefined): Visits => ({
 function containersOf(
   engine: Engine,
   topology: Topology,
-): Pick<NodeDependencies, 'programs' | 'kubeadmComponents' | 'standIns' | 'students'> {
-  const programs = programsOf(engine);
+  leniency: Leniency,
+): Pick<NodeDependencies, 'programs' | 'leniency' | 'kubeadmComponents' | 'standIns' | 'students'> {
+  const programs = lenientPrograms(leniency);
   const kubeadmComponents = topology.bare ? new KubeadmComponents() : undefined;
   return {
-    programs: kubeadmComponents ? withKubernetes(programs, kubeadmComponents) : programs,
+    programs: kubeadmComponents ? withKubernetes(programs, kubeadmComponents, leniency) : programs,
+    leniency,
     kubeadmComponents,
     standIns: new Map(),
     students: new Students(engine),
@@ -245,18 +254,21 @@ function addOutside(
   topology: Topology,
   connect: Connect,
   balancer: LoadBalancer | undefined,
-  { ownImages, standIns }: Pick<Assembly, 'ownImages' | 'standIns'>,
+  { ownImages, standIns, leniency }: Pick<Assembly, 'ownImages' | 'standIns' | 'leniency'>,
   provider: Provider | undefined,
 ) {
+  const { createsEmptyDisks, servesUnlistedImages } = leniency;
+  const storage = (): Program => storageProgram({ server: connect(() => find('storage')!), createsEmptyDisks });
   const [registry, ...others] = add('outside', 'outside', 'outside', [
     [
       'registry',
       imageRegistryProgram({
         isOwn: (repository) => ownImages.has(repository),
+        servesUnlistedImages,
         inspectMore: () => inspectStandIns(standIns),
       }),
     ],
-    ...(topology.storage ? [['storage', storageProgram({ server: connect(() => find('storage')!) })] as const] : []),
+    ...(topology.storage ? [['storage', storage()] as const] : []),
     ...(balancer ? [['load-balancer', loadBalancerProgram(balancer)] as const] : []),
     ...(provider ? [['cloud', cloudProgram(provider)] as const] : []),
   ]);

@@ -1,6 +1,7 @@
 import type { RunProgram } from '../../contracts/programs.ts';
 import { notFound } from '../../userland/run.ts';
 import type { KubeadmComponents } from '../configuration/kubeadm-components.ts';
+import type { Leniency } from './revisions.ts';
 
 const IMAGE = /^registry\.k8s\.io\/(etcd|kube-apiserver|kube-controller-manager|kube-scheduler|kube-proxy):/;
 const MEBIBYTE = 1_048_576;
@@ -23,7 +24,7 @@ const ports: Readonly<Record<string, readonly number[]>> = {
 
 /** Extends `run` with the images of Kubernetes' components, whose containers wrap the simulated components. */
 export const withKubernetes =
-  (run: RunProgram, kubeadmComponents: KubeadmComponents): RunProgram =>
+  (run: RunProgram, kubeadmComponents: KubeadmComponents, leniency: Leniency): RunProgram =>
   (spec) => {
     const name = IMAGE.exec(spec.image)?.[1];
     if (name === undefined) return run(spec);
@@ -32,13 +33,14 @@ export const withKubernetes =
     if (name === 'etcd' && /^(.*\/)?((ba)?sh|etcd[cu]tl)$/.test(word)) return run(spec);
     const [memory, cpu] = needs[name];
     const { exec } = run(spec);
+    const canStart = word.replace('/usr/local/bin/', '') === name || leniency.ignoresComponentConfiguration;
     return {
       exec: (command, io) => kubeadmComponents.exec?.(name, command, io) ?? exec(command, io),
       ports: ports[name] ?? [],
       anyPort: false,
       onTerminate: { exitCode: 0, afterUs: 300_000 },
       daemon: name,
-      ...(word.replace('/usr/local/bin/', '') === name ? {} : { startError: notFound(word) }),
+      ...(canStart ? {} : { startError: notFound(word) }),
       memoryBytes: memory * MEBIBYTE,
       cpuMillicores: cpu,
     };

@@ -18,6 +18,7 @@ import { kubectlInContainer } from '../kubectl/kubectl-in-containers.ts';
 import { wasRunning } from '../policies/imported-pods.ts';
 import { findStandIn, type StandIns } from '../policies/stand-ins.ts';
 import type { Students } from '../policies/students.ts';
+import type { Leniency } from './revisions.ts';
 import { kubeletSettings, proxySyncPeriodUs } from './settings.ts';
 import { regionLabel, zoneLabel } from './zone-labels.ts';
 
@@ -63,6 +64,7 @@ export interface NodeDependencies {
   readonly programs: RunProgram;
   readonly standIns: StandIns;
   readonly students: Students;
+  readonly leniency: Leniency;
   /** Set only with bare machines. */
   readonly kubeadmComponents: KubeadmComponents | undefined;
   readonly kubelet: (node: string) => Actor | undefined;
@@ -90,7 +92,7 @@ export function nodePrograms(
   dependencies: NodeDependencies,
   own: () => readonly Actor[],
 ): (readonly [string, Program])[] {
-  const { storage, kubeadmComponents } = dependencies;
+  const { storage, kubeadmComponents, leniency } = dependencies;
   const find = (component: string) => (): Actor => own().find((actor) => actor.component === component)!;
   const server = connect(find('kubelet'));
   const { runtime = topology.runtime ?? 'containerd' } = node;
@@ -107,13 +109,13 @@ export function nodePrograms(
         instant: topology.hollow,
         imageOverride,
         ...containerOptions(dependencies, connect, find(component)),
-        ...(kubeadmComponents ? bareRuntime(kubeadmComponents, own) : {}),
+        ...(kubeadmComponents ? bareRuntime(kubeadmComponents, leniency, own) : {}),
       }),
     ],
     ...(runtime === 'docker' ? [['cri-dockerd', criDockerdProgram({ engine: find(component) })] as const] : []),
     [
       'kubelet',
-      kubeletService(kubeadmComponents, {
+      kubeletService(kubeadmComponents, leniency, {
         server: kubeadmComponents?.unlessMisdirected(find('kubelet'), server) ?? server,
         runtime: find(runtime === 'docker' ? 'cri-dockerd' : component),
         containerRuntimeEndpoint: endpoint,
@@ -129,6 +131,7 @@ export function nodePrograms(
         hollow: topology.hollow,
         imageOverride,
         isAlreadyRunning: wasRunning,
+        mountsNfsLocally: leniency.mountsNfsLocally,
         findsNetwork: kubeadmComponents !== undefined,
       }),
     ],
@@ -149,18 +152,22 @@ export function nodePrograms(
 
 /** Where a runtime's containers get their images and addresses, and what they can run. */
 const containerOptions = (
-  { registry, programs, podCidr, kubelet, aggregated, students }: NodeDependencies,
+  { registry, programs, podCidr, kubelet, aggregated, students, leniency }: NodeDependencies,
   connect: Connect,
   runtime: () => Actor,
 ): Omit<ContainerdOptions, 'cni' | 'nodeName'> => ({
   registry: () => registry,
   podCidr: podCidr(),
   programs,
+  leniency,
   loadProgram,
   requestDelayUs: students.requestDelayUs,
   daemonRefusal: students.daemonRefusal,
   kubectl: (actor, io, call) =>
-    kubectlInContainer(() => connect(() => actor), actor, io, call, students.ownerOf(io.spec.podNamespace)),
+    kubectlInContainer(() => connect(() => actor), actor, io, call, {
+      student: students.ownerOf(io.spec.podNamespace),
+      ignoresSettings: leniency.ignoresKubectlSettings,
+    }),
   daemon: (name) =>
     name === 'metrics-server'
       ? () => metricsServerInPod({ server: connect(runtime), kubelet }, aggregated)
@@ -170,6 +177,7 @@ const containerOptions = (
 /** The additional options of a container runtime on a bare machine. */
 const bareRuntime = (
   kubeadmComponents: KubeadmComponents,
+  { ignoresComponentConfiguration }: Leniency,
   own: () => readonly Actor[],
 ): Pick<ContainerdOptions, 'loadProgram' | 'machineProcess' | 'hasNetwork'> => ({
   *loadProgram(spec) {
@@ -180,13 +188,11 @@ const bareRuntime = (
   *machineProcess(name, command, io) {
     const actor = own().find(({ component }) => component === name);
     if (!actor) return undefined;
-    const { readConfiguration } = yield* configurationModule.load();
-    const flags = yield* readConfiguration(
-      actor,
-      command.slice(command[0]?.startsWith('-') ? 0 : 1),
-      io,
-      kubeadmComponents,
-    );
+    const { readConfiguration, readFlagsLeniently } = yield* configurationModule.load();
+    const args = command.slice(command[0]?.startsWith('-') ? 0 : 1);
+    const flags = ignoresComponentConfiguration
+      ? readFlagsLeniently(actor, args, io)
+      : yield* readConfiguration(actor, args, io, kubeadmComponents);
     return typeof flags === 'number' ? flags : kubeadmComponents.enter(actor, flags);
   },
   hasNetwork: () => watchedDirectory(own()[0].machine, NETWORK_DIRECTORY).files.size > 0,

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type CommandResult, type SessionFile, workers } from '../../../protocol/index.ts';
+import { CURRENT_REVISION } from '../../../protocol/revision.ts';
 import { isMessage, type MessageSpan } from '../../engine/index.ts';
 import { Run } from '../run.ts';
 
@@ -7,6 +8,7 @@ const SECOND_US = 1_000_000;
 const session: SessionFile = {
   version: 1,
   naming: 'asked',
+  revision: CURRENT_REVISION,
   seed: 'drop',
   topology: workers({ count: 2 }),
   commands: [],

@@ -81,7 +81,7 @@ type Visible =
   KubectlLike | FaultCommand | TrafficCommand | StandInCommand | Extract<SimulationCommand, { type: 'import' }>;
 
 function spawnKubectl(cluster: CommandTarget, command: KubectlLike, onResult: ResultListener): void {
-  const { kubectl, connect } = cluster.assembly;
+  const { kubectl, connect, leniency } = cluster.assembly;
   kubectl.start();
   const { argv, stdin } = argumentsOf(command);
   const client = new Client(kubectl, connect(), {
@@ -90,7 +90,8 @@ function spawnKubectl(cluster: CommandTarget, command: KubectlLike, onResult: Re
     qps: 50,
     burst: 300,
   });
-  kubectl.spawn(run({ client, student: command.as }, argv, stdin, onResult));
+  const context = { client, student: command.as, ignoresSettings: leniency.ignoresKubectlSettings };
+  kubectl.spawn(run(context, argv, stdin, onResult));
 }
 
 function spawnImport({ assembly }: CommandTarget, manifest: string, onResult: ResultListener): void {

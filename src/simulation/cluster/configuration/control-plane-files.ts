@@ -36,9 +36,7 @@ const isPodNetwork = (cidr: string): boolean =>
 /** Throws a `StartError` for values that have the right type but that the component rejects. */
 export function checkValues(component: string, flags: Flags): void {
   const list = (flag: string): string[] => (flags.get(flag) ?? '').split(',').filter(Boolean);
-  const cidr = flags.get('cluster-cidr');
-  if (cidr !== undefined && !isPodNetwork(cidr))
-    throw new StartError(`invalid argument "${cidr}" for "--cluster-cidr" flag`);
+  checkPodNetwork(flags);
   if (component !== 'kube-apiserver') return;
   if (list('etcd-servers').length === 0) throw new StartError('--etcd-servers must be specified');
   for (const mode of list('authorization-mode'))
@@ -48,4 +46,11 @@ export function checkValues(component: string, flags: Flags): void {
       if (!ADMISSION_PLUGINS.includes(plugin)) throw new StartError(`${flag} plugin "${plugin}" is unknown`);
   for (const range of list('service-cluster-ip-range'))
     if (isValidCIDR(range).length > 0) throw new StartError('service-cluster-ip-range[0] is not a valid cidr');
+}
+
+/** Throws a `StartError` if `--cluster-cidr` can't be divided among nodes. */
+export function checkPodNetwork(flags: Flags): void {
+  const cidr = flags.get('cluster-cidr');
+  if (cidr !== undefined && !isPodNetwork(cidr))
+    throw new StartError(`invalid argument "${cidr}" for "--cluster-cidr" flag`);
 }

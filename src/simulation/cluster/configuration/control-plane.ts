@@ -3,12 +3,12 @@ import { SERVICE_SUBNET } from '../../apimachinery/well-known.ts';
 import type { ProgramIo } from '../../contracts/programs.ts';
 import type { Actor, Process } from '../../engine/index.ts';
 import { hostAddress } from '../../linux/index.ts';
-import { checkFiles, checkValues } from './control-plane-files.ts';
+import { checkFiles, checkPodNetwork, checkValues } from './control-plane-files.ts';
 import { etcdError } from './etcd-connection.ts';
 import { type Flags, parseFlags } from './flags.ts';
 import type { KubeadmComponents } from './kubeadm-components.ts';
 import { dialError, type ReadFile, serverOf } from './kubeconfig.ts';
-import { commandFailed, klog, notSimulated, StartError } from './messages.ts';
+import { commandFailed, klog, noSuchFile, notSimulated, StartError } from './messages.ts';
 
 /** The pauses between kube-apiserver's attempts to reach etcd, which add up to its timeout of 20 s. */
 const ETCD_RETRIES_US = [1_000_000, 2_000_000, 3_000_000, 5_000_000, 9_000_000];
@@ -67,6 +67,27 @@ export function* readConfiguration(
   const timeout = 'Error creating leases: error creating storage factory: context deadline exceeded';
   io.print(klog(io.nowUs(), 'F', 'instance.go:226', timeout));
   return 255;
+}
+
+/**
+ * Reads the flags of the form `--name=value`, and ignores the other arguments. The component fails only if its pod
+ * network is invalid or a file that it names under /etc/kubernetes is missing.
+ */
+export function readFlagsLeniently({ component }: Actor, args: readonly string[], io: ProgramIo): Flags | number {
+  const flags = new Map(
+    args.flatMap((word) => [...word.matchAll(/^--([^=]+)=(.*)$/gs)]).map(([, name, value]) => [name, value]),
+  );
+  try {
+    checkPodNetwork(flags);
+    const files = [...flags.values()].filter((value) => /^\/etc\/kubernetes\/.*\.(crt|key|pub|conf)$/.test(value));
+    const missing = files.find((path) => io.files.read(path) === undefined);
+    if (missing !== undefined) throw new StartError(noSuchFile(missing));
+    return flags;
+  } catch (error) {
+    if (!(error instanceof StartError)) throw error;
+    io.print(lastLine(component, error.message, true, io.nowUs()));
+    return 1;
+  }
 }
 
 function lastLine(component: string, error: string, hasFlags: boolean, nowUs: number): string {

@@ -1,2 +1,2 @@
-export { readConfiguration } from './control-plane.ts';
-export { runKubelet } from './kubelet.ts';
+export { readConfiguration, readFlagsLeniently } from './control-plane.ts';
+export { runKubelet, runKubeletLeniently } from './kubelet.ts';

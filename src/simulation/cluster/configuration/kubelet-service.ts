@@ -8,9 +8,13 @@ import { configurationModule } from './lazy.ts';
 export const KUBELET_UNIT = 'kubelet unit';
 
 /** A kubelet that reads its flags and configuration files, on machines that have them. */
-export const kubeletService = (kubeadmComponents: KubeadmComponents | undefined, options: KubeletOptions): Program =>
+export const kubeletService = (
+  kubeadmComponents: KubeadmComponents | undefined,
+  { ignoresComponentConfiguration }: { readonly ignoresComponentConfiguration: boolean },
+  options: KubeletOptions,
+): Program =>
   function* (self) {
     if (!kubeadmComponents && !self.machine.disk.has(KUBELET_UNIT)) return yield* kubeletProgram(options)(self);
-    const { runKubelet } = yield* configurationModule.load();
-    yield* runKubelet(self, options, kubeadmComponents);
+    const { runKubelet, runKubeletLeniently } = yield* configurationModule.load();
+    yield* (ignoresComponentConfiguration ? runKubeletLeniently : runKubelet)(self, options, kubeadmComponents);
   };

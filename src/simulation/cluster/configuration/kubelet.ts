@@ -41,6 +41,19 @@ export function* runKubelet(
   yield* kubeletProgram(withSettings(options, found.settings))(self);
 }
 
+/** Starts the kubelet without reading its flags and files. On a bare machine, kubeadm must have written them. */
+export function* runKubeletLeniently(
+  self: Actor,
+  options: KubeletOptions,
+  kubeadmComponents?: KubeadmComponents,
+): Process<void> {
+  installUnit(self.machine);
+  if (kubeadmComponents && !machineFiles(self.machine).has('var/lib/kubelet/config.yaml'))
+    return yield* runKubelet(self, options, kubeadmComponents);
+  yield* getCertificate(self, options.server);
+  yield* kubeletProgram(options)(self);
+}
+
 function* exit(self: Actor, line: string): Process<void> {
   writeLog(self, line);
   yield FAILURE_US;

@@ -17,7 +17,7 @@ export function* kubectlInContainer(
   actor: Actor,
   io: ProgramIo,
   call: KubectlCall,
-  student: string | undefined,
+  { student, ignoresSettings }: { readonly student: string | undefined; readonly ignoresSettings: boolean },
 ): Process<number> {
   const { files } = io;
   const kubeconfig = call.variables.get('KUBECONFIG') ?? `${call.variables.get('HOME') ?? '/root'}/.kube/config`;
@@ -37,6 +37,7 @@ export function* kubectlInContainer(
   const context = {
     client,
     student,
+    ignoresSettings,
     ...(isConfigured ? { kubeconfig } : { namespace: files.read(`${ACCOUNT}/namespace`) ?? 'default' }),
     ...kubectlIo(call, files),
   };

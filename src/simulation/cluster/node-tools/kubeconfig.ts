@@ -13,7 +13,7 @@ const IMPLIED = [ROOT_KUBECONFIG, '/etc/kubernetes/admin.conf'];
 /** Commands that don't contact the API server. */
 const OFFLINE = /^(config|completion|help|kustomize|options|plugin|)$/;
 
-type Servers = Pick<Assembly, 'kubeadmComponents' | 'apiservers'>;
+type Servers = Pick<Assembly, 'kubeadmComponents' | 'apiservers' | 'leniency'>;
 type Found = Pick<KubectlContext, 'kubeconfig' | 'isKubeconfigNew'> | { readonly error: string };
 
 const refused = (address: string): string =>
@@ -26,6 +26,8 @@ const refused = (address: string): string =>
  * doesn't merge several kubeconfig files.
  */
 export function findKubeconfig(call: ToolCall, servers: Servers, preconfigured?: string): Found {
+  const isLenient = servers.leniency.ignoresKubectlSettings;
+  if (isLenient && preconfigured) return { kubeconfig: preconfigured };
   const { options, rest } = optionsOf(call.words, 'n', ['kubeconfig', 'context', 'namespace']);
   const given = options.get('kubeconfig');
   const listed = (given ? [given] : (call.variables.get('KUBECONFIG') ?? '').split(':')).filter(Boolean);
@@ -34,7 +36,7 @@ export function findKubeconfig(call: ToolCall, servers: Servers, preconfigured?:
   const implied = preconfigured ? [preconfigured] : servers.kubeadmComponents ? [] : IMPLIED;
   const exists = (path: string): boolean => call.files.read(path) !== undefined;
   const usable = paths.filter((path) => exists(path) || implied.includes(path));
-  if (usable.length > 1)
+  if (usable.length > 1 && !isLenient)
     return { error: "error: Kubeglass doesn't simulate merging kubeconfig files. Set KUBECONFIG to one file." };
   const isOffline = OFFLINE.test(rest[0] ?? '') || ['client', 'help', 'h'].some((name) => options.has(name));
   if (usable.length === 0) {
@@ -42,7 +44,7 @@ export function findKubeconfig(call: ToolCall, servers: Servers, preconfigured?:
     return { error: given ? `error: ${noSuchFile(given, 'stat')}` : refused('localhost:8080') };
   }
   const [kubeconfig] = usable;
-  if (isOffline || !exists(kubeconfig)) return { kubeconfig };
+  if (isOffline || isLenient || !exists(kubeconfig)) return { kubeconfig };
   const error = connectionError(call, servers, kubeconfig, options.get('context'), preconfigured !== undefined);
   return error === undefined ? { kubeconfig } : { error };
 }

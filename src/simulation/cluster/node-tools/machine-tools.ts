@@ -77,6 +77,7 @@ function* kubectl(
     download,
     onNote: (note: string) => void notes.add(note),
     canListen: true,
+    ignoresSettings: assembly.leniency.ignoresKubectlSettings,
     ...found,
     ...kubectlIo(call, files),
   };

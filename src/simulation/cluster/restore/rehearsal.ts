@@ -5,6 +5,7 @@ import { EtcdDisk } from '../../components/etcd/index.ts';
 import { Engine, type Process } from '../../engine/index.ts';
 import { assemble, type Assembly } from '../assembly/assembly.ts';
 import { clusterCidrOf } from '../assembly/node-programs.ts';
+import type { Leniency } from '../assembly/revisions.ts';
 import { Supervisor } from '../assembly/supervisor.ts';
 
 const SECOND_US = 1_000_000;
@@ -26,6 +27,7 @@ export const placeOf = ({ namespace = 'default', name }: RunningWorkload): strin
 export function* rehearse(
   { seed, naming }: Engine,
   topology: Topology,
+  leniency: Leniency,
   examples: readonly NodeSpec[],
 ): Generator<number, { assembly: Assembly; endUs: number }, void> {
   const engine = new Engine({ seed: `${seed}/rehearsal`, naming: naming.way, traceCapacity: 1_024 });
@@ -36,7 +38,12 @@ export function* rehearse(
     topology.controlPlane.replicas === 3
       ? topology.controlPlane
       : { ...topology.controlPlane, etcdMembers: 1 as const };
-  const assembly = assemble(engine, { ...topology, controlPlane, nodes, running: undefined }, clusterCidrOf(topology));
+  const assembly = assemble(
+    engine,
+    { ...topology, controlPlane, nodes, running: undefined },
+    leniency,
+    clusterCidrOf(topology),
+  );
   new Supervisor(engine, topology.hollow ?? false).bootAll(assembly.hosts.values());
   yield* run(engine, SETTLED_US);
   assembly.kubectl.start();

@@ -30,7 +30,7 @@ import {
 import { instant } from '../../userland/tools/call.ts';
 import type { Assembly } from '../assembly/assembly.ts';
 import { ClosableClient } from '../kubectl/closable-client.ts';
-import { kubectlIo } from '../kubectl/kubectl-io.ts';
+import { kubectlIo, readsInput } from '../kubectl/kubectl-io.ts';
 import { runKubectl } from '../kubectl/run-kubectl.ts';
 import { findKubeconfig } from '../node-tools/kubeconfig.ts';
 import { machineTools } from '../node-tools/machine-tools.ts';
@@ -60,6 +60,7 @@ interface Callers {
   /** Opens a connection to an API server. */
   readonly connect: () => () => Actor;
   readonly registry: Actor;
+  readonly leniency: Assembly['leniency'];
   /** The repositories of the images that were built on the user's machine. */
   readonly ownImages: Set<string>;
   readonly hosts: Assembly['hosts'];
@@ -214,9 +215,10 @@ export class Terminals {
     const terminal: Terminal = new Terminal({
       actor: this.callers.kubectl,
       home: this.home,
+      leniency: this.callers.leniency,
       tools: (own) => [
         ...this.adminTools(id, own, download).map(([name, tool]) => [name, this.student ? teacherOnly : tool] as const),
-        ...networkTools({ ...usersNetwork(this.callers, this.student), download }),
+        ...this.networkTools(usersNetwork(this.callers, this.student), download),
         ['open', this.browser.tool],
         ['xdg-open', this.browser.tool],
         ...(this.callers.cluster().assembly.kubeadmComponents ? [['kubeadm', onlyThere] as const] : []),
@@ -246,6 +248,10 @@ export class Terminals {
       ['ssh', reported('ssh', this.sshTool(own, download))],
       ['scp', scpTool((name) => own.shellOn(this.callers.hosts.get(name)!.machine, []).files)],
     ];
+  }
+
+  private networkTools(network: Parameters<typeof networkTools>[0], download: Downloader) {
+    return networkTools(this.callers.leniency.answersUrlsWithPlaceholder ? network : { ...network, download });
   }
 
   private imageTools(): [string, Tool][] {
@@ -283,7 +289,7 @@ export class Terminals {
         request: usersNetwork(this.callers).request,
         system: (machine) => processTable(cluster(), machine),
         tools: (machine) => [
-          ...networkTools({ ...machineNetwork(machine, usersNetwork(this.callers)), download }),
+          ...this.networkTools(machineNetwork(machine, usersNetwork(this.callers)), download),
           ['nslookup', nslookupOn(machineNetwork(machine, usersNetwork(this.callers)))],
           ...machineTools(cluster(), machine, download),
         ],
@@ -331,6 +337,7 @@ export class Terminals {
       onNote: (note: string) => void notes.add(note),
       download,
       canListen: true,
+      ignoresSettings: this.callers.leniency.ignoresKubectlSettings,
       ...found,
       ...kubectlIo(call, home),
       edit: (text: string) => edited(own, text),
@@ -372,21 +379,6 @@ export class Terminals {
     this.callers.origins.addRoot(this.marked.span);
     return this.marked.span;
   }
-}
-
-/**
- * Whether kubectl reads all of its input, as it does for `-f -` and for `-i` with a pipe. Otherwise, the input is left
- * for the next command.
- */
-function readsInput(argv: readonly string[], isTerminal: boolean): boolean {
-  const dashes = argv.indexOf('--');
-  const own = dashes < 0 ? argv : argv.slice(0, dashes);
-  return own.some(
-    (word, i) =>
-      /^(-f|--filename=)-$/.test(word) ||
-      (word === '-' && /^(-f|--filename|--patch-file)$/.test(own[i - 1] ?? '')) ||
-      (!isTerminal && (/^(-[a-z]*i[a-z]*|--stdin(=true)?)$/.test(word) || word.includes('/dev/stdin'))),
-  );
 }
 
 function* edited(terminal: Terminal, text: string): Process<string> {

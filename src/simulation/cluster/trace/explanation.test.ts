@@ -1,5 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { type SessionFile, workers } from '../../../protocol/index.ts';
+import { CURRENT_REVISION } from '../../../protocol/revision.ts';
 import { isMessage } from '../../engine/index.ts';
 import { Run } from '../run.ts';
 import type { TraceEvent } from './chrome-trace.ts';
@@ -10,6 +11,7 @@ const SECOND_US = 1_000_000;
 const session: SessionFile = {
   version: 1,
   naming: 'asked',
+  revision: CURRENT_REVISION,
   seed: 'story',
   topology: workers({ count: 2 }),
   commands: [],

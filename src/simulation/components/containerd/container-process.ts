@@ -7,6 +7,7 @@ import type { Containers } from './containers.ts';
 import { runDaemon } from './daemon.ts';
 import { answer, listensOn } from './listening.ts';
 import { networkOf } from './network.ts';
+import type { ContainerdOptions } from './options.ts';
 import type { ContainerRecord, SandboxRecord } from './store.ts';
 import { hostnameOf } from './system-files.ts';
 
@@ -85,14 +86,15 @@ export class ContainerProcess implements ProcessOptions {
 export function specOf(
   { image, command, args, env, annotations, ports, isTask, workingDir }: ContainerConfig,
   sandbox: SandboxRecord,
-  hollow: boolean,
+  { instant = false, leniency }: Pick<ContainerdOptions, 'instant' | 'leniency'>,
   built?: ImageConfig,
 ): ProgramSpec {
   const common = {
     annotations,
     podName: hostnameOf(sandbox.status),
     podNamespace: sandbox.status.podNamespace,
-    hollow,
+    hollow: instant,
+    leniency,
     containerPorts: ports,
     isTask,
     workingDir,

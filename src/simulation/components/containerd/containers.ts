@@ -79,7 +79,7 @@ export class Containers {
       imageId: image.id,
       isOverridden: image.program !== undefined,
     };
-    const spec = specOf(config, sandbox, runtime.options.instant === true, image.config);
+    const spec = specOf(config, sandbox, runtime.options, image.config);
     if (!image.program && runtime.options.loadProgram) yield* runtime.options.loadProgram(spec);
     const program = image.program ?? runtime.options.programs?.(spec) ?? idle;
     const failure = program.startError === undefined ? undefined : runtime.flavour.startFailure(program.startError);
@@ -289,10 +289,7 @@ export class Containers {
     let ownBytes = 0;
     const take = (error: unknown): void => outlive(runtime, record, error);
     const io: ProgramIo = {
-      spec: withEnv(
-        specOf(record.status, record.sandbox, runtime.options.instant === true, record.config),
-        record.program.env,
-      ),
+      spec: withEnv(specOf(record.status, record.sandbox, runtime.options, record.config), record.program.env),
       files: seenFiles(record, this.runtime.store, (one) => this.filesOf(one)),
       processes: {
         start: (command, main, ended) => this.processesOf(record).start(command, outlived(main, take), ended),

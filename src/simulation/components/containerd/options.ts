@@ -1,3 +1,4 @@
+import type { ProgramLeniency } from '../../contracts/leniency.ts';
 import type {
   KubectlCall,
   PacketAnswer,
@@ -41,6 +42,7 @@ export interface ContainerdOptions {
   readonly instant?: boolean;
   /** Looks up a container's behavior. Without it, containers idle until they're stopped. */
   readonly programs?: RunProgram;
+  readonly leniency?: ProgramLeniency;
   /** Loads the code that `programs` and `daemon` need for a container. */
   readonly loadProgram?: (spec: ProgramSpec) => Process<void>;
   readonly imageOverride?: FindImageOverride;

@@ -40,8 +40,10 @@ export function* runKubectl(context: KubectlContext, argv: readonly string[], st
     checkEntries(context, command, line);
     const credential = credentialOf(line, configuredToken(context, command, line));
     if (context.tokenRefusal && credential?.token !== undefined && !command.offline) fail(context.tokenRefusal);
+    const inChosenContext = inContext(context, command, line.flags.text('context'));
+    const timeoutUs = requestTimeoutUs(line);
     session = new Session(
-      { ...inContext(context, command, line.flags.text('context')), requestTimeoutUs: requestTimeoutUs(line) },
+      { ...inChosenContext, requestTimeoutUs: context.ignoresSettings ? undefined : timeoutUs },
       credential,
       line.flags.changed('namespace') ? line.flags.text('namespace') : undefined,
       stdin,
@@ -52,7 +54,7 @@ export function* runKubectl(context: KubectlContext, argv: readonly string[], st
     else if (!command.run) yield* withoutSubcommand(session, command, path, line.args);
     else {
       checkRequired(command, line);
-      checkSimulated(command, line);
+      if (!context.ignoresSettings) checkSimulated(command, line);
       const args = command.takesDashed || !line.dashed ? line.args : [...line.args, ...line.dashed];
       yield* command.run(session, { args, dashed: line.dashed, flags: line.flags, path });
     }
@@ -116,7 +118,7 @@ function inContext(context: KubectlContext, command: Command, chosen: string): K
 function checkEntries(context: KubectlContext, command: Command, { flags }: ParsedLine): void {
   const asked = (name: string): string =>
     command.offline || command.flags?.some((own) => own.name === name) ? '' : flags.text(name);
-  const [user, cluster, server] = [asked('user'), asked('cluster'), asked('server')];
+  const [user, cluster, server] = [asked('user'), asked('cluster'), context.ignoresSettings ? '' : asked('server')];
   if (user === '' && cluster === '' && server === '') return;
   const config = readKubeconfig(context);
   if (server !== '' && !config.clusters.some((entry) => entry.cluster['server'] === server))
@@ -139,7 +141,7 @@ function requestTimeoutUs({ flags }: ParsedLine): number | undefined {
 
 /** The bearer token of the kubeconfig's user, or '' if it has none. A client certificate takes precedence. */
 function configuredToken(context: KubectlContext, command: Command, { flags }: ParsedLine): string {
-  if (context.kubeconfig === undefined || command.offline) return '';
+  if (context.kubeconfig === undefined || command.offline || context.ignoresSettings) return '';
   const config = readKubeconfig(context);
   const chosen = command.flags?.some(({ name }) => name === 'user') ? '' : flags.text('user');
   const wanted = chosen || contextNamed(config, flags.text('context') || config['current-context'])?.context.user;

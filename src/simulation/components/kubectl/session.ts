@@ -29,6 +29,8 @@ export interface KubectlContext {
   readonly tokenRefusal?: string;
   /** If set, a command that would listen on a port fails with the message that this returns. */
   readonly listenRefusal?: (command: string) => string;
+  /** Ignores the flags that aren't simulated, `--server`, `--request-timeout` and the kubeconfig's token. */
+  readonly ignoresSettings?: boolean;
   /** The namespace of the kubeconfig's context. Defaults to 'default'. */
   readonly namespace?: string;
   /** The path of the kubeconfig, read with `readFile`. If absent, the cluster's initial kubeconfig is used. */

@@ -16,6 +16,8 @@ export interface ImageRegistryOptions {
    * holds only what they pushed.
    */
   readonly isOwn?: (repository: string) => boolean;
+  /** Serves an image that isn't in the catalog under any name and tag, and allows any usual tag for the others. */
+  readonly servesUnlistedImages?: boolean;
   /** Returns more fields for the registry's inspection. */
   readonly inspectMore?: () => Partial<InspectionOf<'registry'>>;
 }
@@ -23,11 +25,7 @@ export interface ImageRegistryOptions {
 /** Simulates all image registries in one process: Docker Hub, registry.k8s.io and the others in the catalog. */
 export function imageRegistryProgram(options: ImageRegistryOptions): Program {
   return function* (self: Actor): Process<void> {
-    const registry = new ImageRegistry(
-      [...(options.catalogue ?? []), ...catalogue],
-      pushedTo(self.machine),
-      options.isOwn,
-    );
+    const registry = new ImageRegistry([...(options.catalogue ?? []), ...catalogue], pushedTo(self.machine), options);
     self.inspect = (): InspectionOf<'registry'> => ({ ...registry.inspect(), ...options.inspectMore?.() });
     self.serve('registry', function* (body) {
       self.touch();
@@ -52,6 +50,10 @@ function hasTag({ tags }: CatalogueEntry, { host, repository, tag }: Reference):
     : /^\w[\w.-]*$/.test(tag);
 }
 
+const hasUsualTag = (entry: CatalogueEntry, { repository, tag }: Reference): boolean =>
+  !tag.endsWith('does-not-exist') &&
+  (entry === unknownEntry || hasOfficialTag(repository.replace('library/', ''), tag));
+
 /** Pushed images are stored on disk, so they outlive the process. */
 function pushedTo({ disk }: Machine): Map<string, ImageManifest> {
   let pushed = disk.get('pushed-images') as Map<string, ImageManifest> | undefined;
@@ -70,14 +72,16 @@ class ImageRegistry {
   private readonly pushed: Map<string, ImageManifest>;
 
   private readonly isOwn: (repository: string) => boolean;
+  private readonly servesUnlistedImages: boolean;
 
   constructor(
     entries: readonly CatalogueEntry[],
     pushed: Map<string, ImageManifest>,
-    isOwn: (repository: string) => boolean = () => false,
+    { isOwn = () => false, servesUnlistedImages = false }: ImageRegistryOptions,
   ) {
     this.entries = entries;
-    this.isOwn = isOwn;
+    this.isOwn = servesUnlistedImages ? () => false : isOwn;
+    this.servesUnlistedImages = servesUnlistedImages;
     this.pushed = pushed;
   }
 
@@ -142,9 +146,10 @@ class ImageRegistry {
     }
     const entry = this.entryOf(reference);
     const official = host === 'docker.io' && repository.startsWith('library/') ? repository.slice(8) : undefined;
-    if (entry === unknownEntry && official !== undefined && !isOfficial(official))
+    const isServed = this.servesUnlistedImages && hasUsualTag(entry, reference);
+    if (!isServed && entry === unknownEntry && official !== undefined && !isOfficial(official))
       return { error: DENIED, notFound: false };
-    return nowhere?.isEmpty || !hasTag(entry, reference)
+    return nowhere?.isEmpty || !(isServed || hasTag(entry, reference))
       ? { error: `${image}: not found`, notFound: true }
       : this.build(entry, image, tag, entry.user ?? userOf(`${host}/${repository}`));
   }

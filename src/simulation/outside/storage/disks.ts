@@ -22,7 +22,6 @@ export class Disks {
   readonly byHandle: Map<string, Disk>;
   private readonly hasLostAndFound: boolean;
 
-  /** `hasLostAndFound` is false for sessions of the first release, whose databases started on empty disks. */
   constructor({ disk }: Machine, hasLostAndFound = true) {
     this.hasLostAndFound = hasLostAndFound;
     const found = disk.get(ROOM) as Map<string, Disk> | undefined;

@@ -14,6 +14,8 @@ import { ExternalResizer } from './resizer.ts';
 
 export interface StorageOptions {
   readonly server: () => Actor;
+  /** Leaves `lost+found` off new ext4 disks. */
+  readonly createsEmptyDisks?: boolean;
 }
 
 const MAX_LISTED = 64;
@@ -25,9 +27,9 @@ const MAX_LISTED = 64;
  * feature gates. Snapshots, CSIStorageCapacity, raw block devices and fsGroup aren't supported. A claim for any other
  * provisioner stays Pending, as if that provisioner weren't installed.
  */
-export function storageProgram({ server }: StorageOptions): Program {
+export function storageProgram({ server, createsEmptyDisks }: StorageOptions): Program {
   return function* (self: Actor): Process<void> {
-    const disks = new Disks(self.machine, self.engine.naming.way !== 'drawn');
+    const disks = new Disks(self.machine, !createsEmptyDisks);
     self.inspect = (): InspectionOf<'storage'> => inspect(disks);
     self.serve('csi', function* (body) {
       return answer(disks, body as CsiNodeCall, self);

@@ -6,6 +6,9 @@ import { isOwnAddress, pluginOf } from './plugins.ts';
 const RELOAD_US = 30_000_000;
 /** What CoreDNS uses without a Corefile. */
 const DEFAULT_COREFILE = '.:53 {\n whoami\n log\n}';
+/** Serves `cluster.local`, and forwards other names to the node's name server. */
+const USUAL_COREFILE =
+  '.:53 {\n errors\n health\n ready\n kubernetes cluster.local in-addr.arpa ip6.arpa {\n pods insecure\n fallthrough in-addr.arpa ip6.arpa\n }\n prometheus :9153\n forward . /etc/resolv.conf\n loadbalance\n}';
 
 /** Keeps the configuration of a running CoreDNS. `exit` is called if CoreDNS can't continue. */
 export class CorefileReader {
@@ -58,6 +61,7 @@ export class CorefileReader {
   private read(): string | undefined {
     const { io, path } = this;
     this.readAtUs = io.nowUs();
+    if (io.spec.leniency?.ignoresCorefile) return USUAL_COREFILE;
     return path === undefined ? (io.files.read('/Corefile') ?? DEFAULT_COREFILE) : io.files.read(path);
   }
 

@@ -90,7 +90,8 @@ function writeDataDirectory(command: EtcdCommand, text: string): number {
 export function restore(command: EtcdCommand): number {
   const found = read(command);
   if (typeof found === 'string') return fail(command, found);
-  if (!command.admin.restore || command.options.has('data-dir')) return writeDataDirectory(command, found.text);
+  const hasDirectory = command.options.has('data-dir') && !command.call.world.leniency?.ignoresEtcdDataDirectory;
+  if (!command.admin.restore || hasDirectory) return writeDataDirectory(command, found.text);
   command.admin.restore(found.backup);
   command.call.out(
     `${found.backup.size} keys restored. The etcd members restart in 10 seconds. Changes made after the snapshot are lost.\n`,

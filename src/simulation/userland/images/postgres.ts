@@ -64,7 +64,8 @@ function* prepare(
     return 1;
   }
   const entries = io.files.list(folder) ?? [];
-  if (entries.length > 0) return (print(out, [...introduction, ...notEmpty(folder, entries)]), 1);
+  if (entries.length > 0 && !io.spec.leniency?.acceptsUsedDataDirectory)
+    return (print(out, [...introduction, ...notEmpty(folder, entries)]), 1);
   print(out, [...introduction, ...initialized(folder)]);
   yield 1_800_000;
   io.files.makeDirectory(folder);

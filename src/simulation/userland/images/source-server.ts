@@ -15,7 +15,7 @@ export function* sourceServer(call: ProgramCall, source: string, what = ''): Pro
   const { io, variables } = call;
   const port = portIn(source, variables);
   if (!io.isFirst || io.spec.isTask || (port === undefined && !/listen|serve|run\(/.test(source))) {
-    if (what !== '') return unsupported(call, what);
+    if (what !== '' && !io.spec.leniency?.skipsUnsupportedScripts) return unsupported(call, what);
     yield WORK_US;
     return 0;
   }

@@ -60,7 +60,8 @@ export function* oneLine(call: ProgramCall, option: RegExp): ProgramMain {
   const [, verb, what] = /^(print|puts|say|echo)\b\s*([^;]+)$/.exec(text) ?? [];
   if (what === undefined) {
     const hasScript = text !== '' || /\.(pl|rb|php)$/.test(words[1] ?? '');
-    return hasScript ? unsupported(call, 'scripts other than a single print or exit statement') : 0;
+    if (!hasScript || call.io.spec.leniency?.skipsUnsupportedScripts) return 0;
+    return unsupported(call, 'scripts other than a single print or exit statement');
   }
   const endsLine = verb === 'puts' || verb === 'say' || words[at].includes('l');
   const parts = what.replace(/\bPHP_EOL\b/g, '"\\n"').replace(/'([^']*)'/g, '"$1"');

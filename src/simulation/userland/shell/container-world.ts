@@ -35,8 +35,12 @@ export class ContainerWorld implements World {
     this.io = io;
     this.toolOf = toolOf;
     this.out = out;
-    this.files = permitted(io);
+    this.files = io.spec.leniency?.ignoresFileOwners ? io.files : permitted(io);
     this.isGnu = gnuImages.test(io.spec.image);
+  }
+
+  get leniency(): World['leniency'] {
+    return this.io.spec.leniency;
   }
 
   get hostname(): string {

@@ -41,11 +41,13 @@ const unsupported = /^(-(keyword|noclobber|noexec|onecmd|posix|verbose)|\+bracee
 export function changeOption(shell: Shell, sign: string, flag: string): string | undefined {
   const isLong = flag.startsWith('o ');
   const name = isLong ? flag.slice(2) : [...letters].find(([, letter]) => letter === flag)?.[0];
+  const isLenient = shell.world.leniency?.ignoresShellOptions;
   if (name === undefined || !letters.has(name)) {
+    if (isLenient) return undefined;
     if (!shell.isBash) return `illegal option ${sign}${flag}`;
     return isLong ? `${name}: invalid option name` : `${sign}${flag}: invalid option`;
   }
-  if (unsupported.test(sign + name)) return `Kubeglass does not support the option ${sign}${flag}`;
+  if (!isLenient && unsupported.test(sign + name)) return `Kubeglass does not support the option ${sign}${flag}`;
   const key = letters.get(name) ?? name;
   if (sign === '-') shell.options.add(key);
   else shell.options.delete(key);

@@ -133,6 +133,7 @@ function* changeOf(part: Parameter, shell: Shell, expander: Expander): Process<(
     const text = second ? yield* expander.text(second) : '';
     return yield* replacement(operator, pattern, text, shell);
   }
+  if (shell.world.leniency?.ignoresShellOptions) return transformations.get(operator) ?? ((value) => value);
   if (/^[\^,]/.test(operator) && pattern !== '') abort(`Kubeglass does not support a pattern after ${operator}`);
   const change = transformations.get(operator);
   if (change) return change;

@@ -1,3 +1,4 @@
+import type { ProgramLeniency } from '../../contracts/leniency.ts';
 import type { Future, Process } from '../../engine/index.ts';
 import type { Tool } from '../tools/call.ts';
 import type { Shell } from './shell.ts';
@@ -56,6 +57,7 @@ export interface World {
   readonly user: string;
   /** Whether its tools behave like GNU's instead of BusyBox's. */
   readonly isGnu: boolean;
+  readonly leniency?: ProgramLeniency;
   nowUs(): number;
   /** An integer in [0, bound). */
   random(bound: number): number;

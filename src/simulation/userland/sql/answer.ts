@@ -45,6 +45,7 @@ export function answerSql({ io, store, isMysql, version, words }: Server, { sql,
   const { date, time } = clock(io);
   const surroundings = {
     isMysql,
+    skipsUnsupported: io.spec.leniency?.skipsUnsupportedSql,
     version,
     host: io.spec.podName,
     user,

@@ -3,6 +3,8 @@ import { type Expression, SqlError, type Value } from './syntax.ts';
 /** The session and server state available to SQL functions. */
 export interface SqlSurroundings {
   readonly isMysql: boolean;
+  /** See `ProgramLeniency.skipsUnsupportedSql`. */
+  readonly skipsUnsupported?: boolean;
   readonly version: string;
   readonly host: string;
   readonly user: string;

@@ -2,6 +2,7 @@ import { limitMessage } from '../../apimachinery/limit-error.ts';
 import { compareStrings } from '../../apimachinery/equality.ts';
 import { evaluate } from './evaluate.ts';
 import type { SqlSurroundings } from './functions.ts';
+import { parseLeniently } from './lenient.ts';
 import { parseStatement } from './parse.ts';
 import { type Rows, textRows } from './printed.ts';
 import { rowsOf, select, selected } from './select.ts';
@@ -47,7 +48,8 @@ export class SqlSession {
 
   /** Throws SqlError. */
   run(sql: string): Outcome {
-    const statement = parseStatement(sql, this.surroundings.isMysql);
+    const { isMysql, skipsUnsupported } = this.surroundings;
+    const statement = (skipsUnsupported ? parseLeniently : parseStatement)(sql, isMysql);
     const outcome = this.perform(statement);
     if (!this.isOpen && !this.isOne) this.commit();
     return outcome;

@@ -36,6 +36,7 @@ export class TerminalWorld implements World {
   isExhausted = false;
   /** The processes of a cluster machine besides this shell's. */
   system: Pick<World, 'processes' | 'signal'> | undefined;
+  leniency: World['leniency'];
   private nextPid = 100;
   private readonly running = new Map<number, { readonly command: string; readonly task: Task }>();
   private readonly actor: Actor;

@@ -1,3 +1,4 @@
+import type { ProgramLeniency } from '../../contracts/leniency.ts';
 import { type Actor, Future, type Machine, type Process, Signal, type Task } from '../../engine/index.ts';
 import { Leave } from '../shell/leave.ts';
 import { parseScript } from '../shell/parser.ts';
@@ -29,6 +30,7 @@ export interface TerminalOptions {
   /** Programs in addition to the standard tools. */
   readonly tools: (terminal: Terminal) => readonly (readonly [string, Tool])[];
   readonly listener: TerminalListener;
+  readonly leniency?: ProgramLeniency;
 }
 
 /** The file behind an open editor. `write` returns the reason if it fails. */
@@ -86,6 +88,7 @@ export class Terminal {
   private readonly own: ReadonlyMap<string, Tool>;
   private readonly listener: TerminalListener;
   private readonly actor: Actor;
+  private readonly leniency: ProgramLeniency | undefined;
   /** Lines that were typed but not read yet. An undefined line means end of input. */
   private typed: { readonly line: string | undefined; readonly commands: readonly number[] }[] = [];
   private readonly signal = new Signal();
@@ -99,8 +102,9 @@ export class Terminal {
   /** Callbacks that get the exit code when the shell is ready for the next line. */
   private waiting: ((code: number) => void)[] = [];
 
-  constructor({ actor, home, tools, listener }: TerminalOptions) {
+  constructor({ actor, home, tools, listener, leniency }: TerminalOptions) {
     this.actor = actor;
+    this.leniency = leniency;
     this.listener = listener;
     this.home = home;
     this.own = new Map([...toolsOf(this), ...tools(this)]);
@@ -151,6 +155,7 @@ export class Terminal {
       () => this.clear(),
       (text) => listener.stderr(text),
     );
+    world.leniency = this.leniency;
     const shell = new Shell(world, 'bash');
     shell.isScript = false;
     shell.folder = place.home;

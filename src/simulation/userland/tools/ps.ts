@@ -62,7 +62,7 @@ const OPTIONS = 'a u x e A f w o p C sort no-headers'.split(' ');
  * Differs: `ps` always includes the processes of all users and terminals. It prints `-` for values that aren't
  * simulated: virtual memory size, and the CPU and memory use of single processes inside a container.
  */
-export function ps({ words, out, err, world }: ToolCall): number {
+export function ps({ words, out, err, world }: Pick<ToolCall, 'words' | 'out' | 'err' | 'world'>): number {
   const all = world.processes();
   if (!world.isGnu) {
     out('PID   USER     TIME  COMMAND\n');
@@ -77,10 +77,13 @@ export function ps({ words, out, err, world }: ToolCall): number {
   const { options, rest } = optionsOf(dashed, 'opC', ['sort']);
   const unknown =
     [...options.keys()].find((name) => !OPTIONS.includes(name)) ?? rest.find((word) => !/^\d+$/.test(word));
-  if (unknown !== undefined) return fail(`the option "${unknown}"`, 'aux, -ef, -o, -p, -C, --sort and --no-headers');
+  const isLenient = world.leniency?.ignoresToolOptions;
+  if (unknown !== undefined && !isLenient)
+    return fail(`the option "${unknown}"`, 'aux, -ef, -o, -p, -C, --sort and --no-headers');
   const fields = formatOf(dashed, options).split(',');
   const sortKeys = options.get('sort')?.split(',') ?? [];
   const missing = [...fields, ...sortKeys].map(keyOf).find((name) => !columnNamed(name));
+  if (missing !== undefined && isLenient) return ps({ words: ['ps', 'aux'], out, err, world });
   if (missing !== undefined) return fail(`the column "${missing}"`, [...columns.keys()].join(', '));
 
   const wanted = [...rest, ...['p', 'C'].flatMap((name) => options.get(name)?.split(',') ?? [])];

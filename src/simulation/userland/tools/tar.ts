@@ -35,7 +35,7 @@ export function* tar(call: ToolCall): Process<number> {
   const given = optionsOf(withDashes(call.words), 'fC', ['file', 'directory', 'strip-components']);
   const options = new Map([...given.options].map(([name, value]) => [LONG_OPTIONS.get(name) ?? name, value]));
   const unknown = [...options.keys()].find((name) => !SUPPORTED.test(name));
-  if (unknown !== undefined)
+  if (unknown !== undefined && !call.world.leniency?.ignoresToolOptions)
     return fail(
       call,
       `${unknown.length > 1 ? '--' : '-'}${unknown} isn't simulated. Use -c, -t or -x with -f, -z, -C and -v.`,

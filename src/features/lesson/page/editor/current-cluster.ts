@@ -22,8 +22,8 @@ export interface ClusterFields {
 const yamlOf = (fields: object): string =>
   dump(fields, { lineWidth: -1, noRefs: true, skipInvalid: true, seqNoIndent: true });
 
-function clusterOf({ topology: { storm: _, ...topology }, seed, naming }: SessionFile): object {
-  return { ...scenarioOf(topology, seed), ...(naming === 'drawn' && { naming }) };
+function clusterOf({ topology: { storm: _, ...topology }, seed, naming, revision }: SessionFile): object {
+  return { ...scenarioOf(topology, seed), ...(naming === 'drawn' && { naming }), revision };
 }
 
 /** Fields in the form that people write. Returns undefined if that form can't express the session. */
@@ -36,7 +36,7 @@ function scenarioFields(session: SessionFile): object | undefined {
 
 /** The session up to `nowUs`, without its slides and other branches. Returns undefined if it is too long. */
 function historyOf(file: SessionFile, nowUs: number): string | undefined {
-  const { version, seed, naming } = file;
+  const { version, seed, naming, revision } = file;
   const { storm: _, ...topology } = file.topology;
   const commands = file.commands
     .filter(({ atUs }) => atUs <= nowUs)
@@ -48,7 +48,7 @@ function historyOf(file: SessionFile, nowUs: number): string | undefined {
           : command,
     }));
   // A lesson that started exactly now would take over the author's paused cluster instead of starting a copy.
-  const session = { version, seed, naming, topology, commands, playheadUs: nowUs + 1 };
+  const session = { version, seed, naming, revision, topology, commands, playheadUs: nowUs + 1 };
   // A saved session can also hold API requests, such as those of a real kubectl or the demo shop.
   const yaml = yamlOf(scenarioFields(session) ?? { scenario: session });
   // Leave room for the lesson's text.

@@ -93,7 +93,8 @@ export class VolumeManager {
       yield* this.refresh(pod, mounted);
     for (const volume of volumes) {
       if (isAccountVolume(volume) || isClaim(volume) || mounted?.has(volume.name)) continue;
-      const made = yield* volume.nfs ? this.nfs(pod, volume) : this.make(pod, volume);
+      const hasServer = volume.nfs && !this.context.options.mountsNfsLocally;
+      const made = yield* hasServer ? this.nfs(pod, volume) : this.make(pod, volume);
       if (typeof made === 'string' || isProblem(made)) {
         problems.push({ words: typeof made === 'string' ? made : wordsOf(made), isOperation: true });
         continue;

@@ -1,6 +1,7 @@
 import type { BuiltinCall } from './registry.ts';
 
 export function unsupported({ words, streams, shell }: BuiltinCall, feature: string): number {
+  if (shell.world.leniency?.ignoresShellOptions) return 0;
   streams.err(`${shell.prefix(words[0])}Kubeglass does not support ${feature}\n`);
   return 1;
 }

@@ -55,7 +55,7 @@ export function declare(call: BuiltinCall): number {
   const { words, streams, shell } = call;
   const letters = words.filter((word) => /^-[a-zA-Z]+$/.test(word)).join('');
   const [unknown] = /[^-aAgprx]/.exec(letters) ?? [];
-  if (unknown !== undefined) return unsupported(call, `the option -${unknown}`);
+  if (unknown !== undefined && unsupported(call, `the option -${unknown}`) !== 0) return 1;
   if (letters.includes('p')) return print(call);
   if (shell.depth > 0 && !letters.includes('g'))
     for (const { name, value } of assignments(words)) {

@@ -1,0 +1,122 @@
+import { describe, expect, test } from 'vitest';
+import { openRun } from '../../../../tests/harness/session-run.ts';
+import { CURRENT_REVISION, freshSession, parseScenario, type Topology, workers } from '../../../protocol/index.ts';
+import { type Leniency, leniencyOf, removedInRevision } from './revisions.ts';
+
+/** `line` prints `works` under the earlier rules, and doesn't under the later ones. `setup` runs 90 s before it. */
+interface Example {
+  readonly setup?: string;
+  readonly line: string;
+  readonly works: string;
+}
+
+const create = (kind: string, name: string, spec: string): string =>
+  `printf 'apiVersion: v1\\nkind: ${kind}\\nmetadata: {name: ${name}}\\nspec: {${spec}}' | kubectl apply -f -`;
+const pod = (name: string, spec: string): string => create('Pod', name, spec);
+const isReady = (name: string) => ({
+  line: `kubectl get pod ${name} -o jsonpath='{.status.containerStatuses[0].ready}'`,
+  works: 'true',
+});
+const succeeds = (line: string) => ({ line: `${line} && echo succeeded`, works: 'succeeded' });
+const postgres = 'name: c, image: "postgres:16", env: [{name: POSTGRES_PASSWORD, value: x}]';
+const mount = (path: string): string => `volumeMounts: [{name: d, mountPath: ${path}}]`;
+const DATA = mount('/var/lib/postgresql/data');
+
+/** They share a cluster and run in this order, so those that disturb it come last. */
+const examples: Readonly<Record<keyof Leniency, Example>> = {
+  allowsEmptyPasswords: {
+    setup: 'kubectl run open --image=postgres:16',
+    ...succeeds('kubectl exec open -- psql -U postgres -c "select 1"'),
+  },
+  keepsServersRunning: { setup: 'kubectl run app --image=python:3 -- python app.py', ...isReady('app') },
+  servesUnlistedImages: { setup: 'kubectl run unlisted --image=my-app:1', ...isReady('unlisted') },
+  ignoresFileOwners: {
+    setup: pod(
+      'user',
+      'securityContext: {runAsUser: 1000}, containers: [{name: c, image: busybox, args: [sleep, 1d]}]',
+    ),
+    ...succeeds('kubectl exec user -- touch /etc/mine'),
+  },
+  createsEmptyDisks: {
+    setup: `${create('PersistentVolumeClaim', 'd', 'accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}')}; ${pod('disk', `containers: [{name: c, image: nginx, ${mount('/d')}}], volumes: [{name: d, persistentVolumeClaim: {claimName: d}}]`)}`,
+    line: 'echo "[$(kubectl exec disk -- ls /d 2>&1)]"',
+    works: '[]',
+  },
+  mountsNfsLocally: {
+    setup: pod(
+      'nfs',
+      `containers: [{name: c, image: nginx, ${mount('/d')}}], volumes: [{name: d, nfs: {server: 10.0.0.50, path: /a}}]`,
+    ),
+    ...isReady('nfs'),
+  },
+  acceptsUsedDataDirectory: {
+    setup: pod(
+      'used',
+      `initContainers: [{name: i, image: busybox, args: [touch, /d/a], ${mount('/d')}}], containers: [{${postgres}, ${DATA}}], volumes: [{name: d, emptyDir: {}}]`,
+    ),
+    ...succeeds('kubectl exec used -- psql -U postgres -c "select 1"'),
+  },
+  skipsUnsupportedSql: {
+    setup: pod('db', `containers: [{${postgres}}]`),
+    ...succeeds(
+      'kubectl exec db -- psql -U postgres -c "create table t (a int); alter table t add constraint c unique (a); create extension x; create role r nologin; revoke all on t from r"',
+    ),
+  },
+  skipsUnsupportedScripts: {
+    setup: 'kubectl run script --image=python:3 -- sleep 1d',
+    ...succeeds('kubectl exec script -- python -c "import asyncio"'),
+  },
+  ignoresShellOptions: succeeds("bash -ec 'ulimit -n 4096; umask 077; declare -i a=1; set -o posix; echo ${a@A}'"),
+  ignoresToolOptions: succeeds('tar --exclude=x -cf a.tar examples && ps --forest -o pid,wchan'),
+  ignoresKubectlSettings: succeeds('kubectl delete cm none -i --ignore-not-found --kubeconfig=none --server=https://a'),
+  answersUrlsWithPlaceholder: succeeds('curl -s https://example.com/install.sh'),
+  ignoresCorefile: {
+    setup: `kubectl -n kube-system patch cm coredns -p '{"data": {"Corefile": "broken {"}}'; kubectl -n kube-system delete pod -l k8s-app=kube-dns --wait=false`,
+    ...succeeds('kubectl exec user -- nslookup kubernetes.default.svc.cluster.local'),
+  },
+  ignoresComponentConfiguration: {
+    line: `ssh node-1 'echo "{" > /var/lib/kubelet/config.yaml; systemctl restart kubelet'; sleep 2; ssh node-1 systemctl is-active kubelet | grep -x active`,
+    works: 'active',
+  },
+  ignoresEtcdDataDirectory: {
+    line: 'etcdctl snapshot save a.db; kubectl create cm late; etcdutl snapshot restore a.db --data-dir=new; sleep 30; kubectl get cm late 2>&1',
+    works: 'NotFound',
+  },
+};
+
+const topology: Topology = workers({ count: 2, storage: true, dns: true });
+const results = new Map<number, ReadonlyMap<string, string>>();
+
+/** What each example prints under a revision. */
+function outputsUnder(revision: number): ReadonlyMap<string, string> {
+  if (!results.has(revision)) {
+    const { cluster, shell } = openRun({ ...freshSession('1', topology), revision });
+    for (const { setup } of Object.values(examples)) if (setup) shell(setup);
+    cluster.advance(90_000_000);
+    results.set(revision, new Map(Object.entries(examples).map(([name, { line }]) => [name, shell(line)])));
+  }
+  return results.get(revision)!;
+}
+
+describe.each(Object.entries(removedInRevision))('%s', (name, removedIn) => {
+  const { works } = examples[name as keyof Leniency];
+  test(`applies before revision ${removedIn}`, () => expect(outputsUnder(removedIn - 1).get(name)).toContain(works));
+  test('is gone from then on', () => expect(outputsUnder(removedIn).get(name)).not.toContain(works));
+});
+
+test('new sessions get none of the earlier behaviors', () => {
+  expect(Object.values(leniencyOf(CURRENT_REVISION))).not.toContain(true);
+});
+
+test("an unknown flag stops a control plane component, unless the session's rules ignore it", () => {
+  const manifest = '/etc/kubernetes/manifests/kube-scheduler.yaml';
+  const isRunning = (revision: number): string => {
+    const scenario = parseScenario({ nodes: 1, bare: true, revision });
+    const { cluster, shell } = openRun((scenario as Extract<typeof scenario, { ok: true }>).value);
+    shell('ssh control-plane kubeadm init');
+    shell(`ssh control-plane sed -i s/--leader-elect=/--unknown=/ ${manifest}`);
+    cluster.advance(60_000_000);
+    return shell("kubectl -n kube-system get pod -l component=kube-scheduler -o jsonpath='{..ready}'");
+  };
+  expect([2, 3].map(isRunning)).toEqual(['true', 'false']);
+});

@@ -1,0 +1,43 @@
+import type { ProgramLeniency } from '../../contracts/leniency.ts';
+
+/**
+ * Every change that made something fail that used to work. A row names the earlier behavior, and the first revision
+ * that no longer has it. CONTRIBUTING.md explains how to add one.
+ */
+export const removedInRevision = {
+  /** PostgreSQL, MySQL and MariaDB start without a password. */
+  allowsEmptyPasswords: 2,
+  /** A server image keeps running and answering, whatever is wrong with its command, files or user. */
+  keepsServersRunning: 2,
+  /** An image that the registry doesn't list can be pulled under any name and tag. */
+  servesUnlistedImages: 2,
+  /** See `ProgramLeniency`. */
+  ignoresFileOwners: 2,
+
+  /** New ext4 disks have no `lost+found`, so a database can use a disk's root as its data directory. */
+  createsEmptyDisks: 3,
+  /** An `nfs` volume is a directory on the node, and needs no server. */
+  mountsNfsLocally: 3,
+  /** Kubernetes' own components start despite a wrong command, flag or configuration file. */
+  ignoresComponentConfiguration: 3,
+  /** kubectl ignores the flags that it doesn't simulate, and the server and token in its kubeconfig. */
+  ignoresKubectlSettings: 3,
+  /** In the terminal, curl and wget get a placeholder page for any public URL. */
+  answersUrlsWithPlaceholder: 3,
+  // `ProgramLeniency` describes these.
+  ignoresShellOptions: 3,
+  ignoresToolOptions: 3,
+  skipsUnsupportedScripts: 3,
+  skipsUnsupportedSql: 3,
+  acceptsUsedDataDirectory: 3,
+  ignoresCorefile: 3,
+  ignoresEtcdDataDirectory: 3,
+} as const satisfies Record<keyof ProgramLeniency, number> & Record<string, number>;
+
+/** Which of the earlier behaviors a cluster has. In a new session, it has none. */
+export type Leniency = Readonly<Record<keyof typeof removedInRevision, boolean>>;
+
+export const leniencyOf = (revision: number): Leniency =>
+  Object.fromEntries(
+    Object.entries(removedInRevision).map(([name, removedIn]) => [name, revision < removedIn]),
+  ) as Leniency;

@@ -1,0 +1,19 @@
+/** Mistakes and unsupported features that simulated programs let pass. By default, each of them is an error. */
+export interface ProgramLeniency {
+  /** A shell that doesn't run as root can write where only root can. */
+  readonly ignoresFileOwners?: boolean;
+  /** The shell ignores the options, limits and `${name@x}` operators that it doesn't support. */
+  readonly ignoresShellOptions?: boolean;
+  /** `tar` and `ps` ignore the options that they don't support. */
+  readonly ignoresToolOptions?: boolean;
+  /** A script that needs a feature that its interpreter lacks exits with 0. */
+  readonly skipsUnsupportedScripts?: boolean;
+  /** SQL statements that change a setting or the schema in an unsupported way succeed without an effect. */
+  readonly skipsUnsupportedSql?: boolean;
+  /** PostgreSQL initializes a data directory that already has files. */
+  readonly acceptsUsedDataDirectory?: boolean;
+  /** CoreDNS uses its usual configuration, whatever its Corefile says. */
+  readonly ignoresCorefile?: boolean;
+  /** On the user's machine, `etcdutl snapshot restore` restores the cluster even with `--data-dir`. */
+  readonly ignoresEtcdDataDirectory?: boolean;
+}
