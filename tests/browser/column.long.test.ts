@@ -138,6 +138,17 @@ test('on a phone the guide is a sheet, and the terminal shows six lines above th
   expect(complaints).toEqual([]);
 });
 
+test("on a phone the sheet grows to show a question's choices, and gives the room back afterward", async () => {
+  const { page } = await open(390, 664, '#lesson=pod-dies');
+  const choice = page.getByRole('group', { name: 'Prediction' }).getByRole('listitem').last();
+  const [last, body] = [(await choice.boundingBox())!, (await page.locator('.guide__body').boundingBox())!];
+  expect(last.y + last.height).toBeLessThanOrEqual(body.y + body.height);
+  const { height } = await stageBox(page);
+  await choice.tap();
+  await press(page, 'Check');
+  await expect.poll(async () => (await stageBox(page)).height).toBeGreaterThan(height);
+});
+
 test('at 200% zoom the stage keeps most of the height, and can have the full width', async () => {
   const { page, complaints } = await open(640, 360);
   await openTab(page, 'Terminal');

@@ -51,7 +51,11 @@ export function Column({ panes, screen }: ColumnProps) {
   const isLower = (pane: Pane): boolean => pane === inColumn[1];
   const classOf = (pane: Pane): string => `column__pane ${isLower(pane) ? 'column__pane--lower' : ''}`;
   return (
-    <div className={`column ${isCollapsed ? 'column--collapsed' : ''}`} style={style} data-panes={inColumn.join(' ')}>
+    <div
+      className={`column ${isCollapsed ? 'column--collapsed' : ''} ${inLesson ? 'column--in-lesson' : ''}`}
+      style={style}
+      data-panes={inColumn.join(' ')}
+    >
       <div className="column__panes">
         <section className="column__frame" aria-label={t('column')}>
           {!isCollapsed && (
