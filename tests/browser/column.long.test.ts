@@ -36,9 +36,9 @@ test('the column can be resized and collapsed, and a reload remembers it', async
   const { x } = (await splitter.boundingBox())!;
   await page.mouse.move(x + 4, 200);
   await page.mouse.down();
-  await page.mouse.move(x - 96, 200);
+  await page.mouse.move(x - 76, 200);
   await page.mouse.up();
-  await stageWidth(page).toBe(width + 76);
+  await stageWidth(page).toBe(width + 56);
 
   await press(page, 'Hide the guide');
   await page.reload();
@@ -46,7 +46,7 @@ test('the column can be resized and collapsed, and a reload remembers it', async
   await inspectNode(page);
   await stageWidth(page).toBe(1280);
   await press(page, 'Show the guide');
-  await stageWidth(page).toBe(width + 76);
+  await stageWidth(page).toBe(width + 56);
   expect(complaints).toEqual([]);
 });
 
