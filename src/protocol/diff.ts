@@ -23,6 +23,7 @@ export const emptyTables = (): MutableTables => ({
   actors: new Map(),
   machines: new Map(),
   links: new Map(),
+  readings: new Map(),
 });
 
 /** Applies a change and returns it with the previous record. */

@@ -1,5 +1,5 @@
 import type { KubeObject } from '../simulation/apimachinery/meta.ts';
-import type { InspectionOf, Inspections } from './insides/index.ts';
+import type { InspectionOf, Inspections, Reading } from './insides/index.ts';
 
 /** CPU in millicores and memory in bytes. */
 export interface Amounts {
@@ -105,10 +105,11 @@ export interface Tables {
   readonly actors: ReadonlyMap<string, ActorRecord>;
   readonly machines: ReadonlyMap<string, MachineRecord>;
   readonly links: ReadonlyMap<string, LinkRecord>;
+  readonly readings: ReadonlyMap<string, Reading>;
 }
 
 export type TableName = keyof Tables;
-export type TableRecord = ObjectRecord | ActorRecord | MachineRecord | LinkRecord;
+export type TableRecord = ObjectRecord | ActorRecord | MachineRecord | LinkRecord | Reading;
 
 export type MessageKind = 'request' | 'response' | 'watch' | 'heartbeat' | 'raft' | 'cri' | 'packet';
 export type MessageFate = 'flying' | 'delivered' | 'held' | 'lost';

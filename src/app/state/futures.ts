@@ -205,7 +205,7 @@ export class Futures {
     const counts = new Array<number>(GHOST_BUCKETS).fill(0);
     const widthUs = Math.max(1, (toUs - fromUs) / GHOST_BUCKETS);
     for (const { atUs, table, key } of this.store.world.between(fromUs, toUs))
-      if (table !== 'actors' && !QUIET.test(key))
+      if (table !== 'actors' && table !== 'readings' && !QUIET.test(key))
         counts[Math.min(GHOST_BUCKETS - 1, Math.floor((atUs - fromUs) / widthUs))]!++;
     return counts;
   }

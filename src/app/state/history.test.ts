@@ -11,7 +11,7 @@ import { History } from './history.ts';
 import { bytesOf } from './weight.ts';
 import { World } from './world.ts';
 
-const tables: readonly TableName[] = ['objects', 'actors', 'machines', 'links'];
+const tables: readonly TableName[] = ['objects', 'actors', 'machines', 'links', 'readings'];
 
 function recordFor(table: TableName, key: string, value: number): TableRecord {
   switch (table) {
@@ -35,6 +35,8 @@ function recordFor(table: TableName, key: string, value: number): TableRecord {
       };
     case 'links':
       return { a: key, b: 'x', cut: value % 2 === 0, extraUs: value };
+    case 'readings':
+      return { type: 'schedule', about: key, uid: 'uid', part: 'schedule', dueUs: [value] };
   }
 }
 

@@ -14,7 +14,13 @@ export type OnPut = (table: TableName, key: string, from: TableRecord | null, to
 /** The net result of a series of changes: the final value of each record. */
 type Outcome = Readonly<Record<TableName, Map<string, TableRecord | null>>>;
 
-const nothingYet = (): Outcome => ({ objects: new Map(), actors: new Map(), machines: new Map(), links: new Map() });
+const nothingYet = (): Outcome => ({
+  objects: new Map(),
+  actors: new Map(),
+  machines: new Map(),
+  links: new Map(),
+  readings: new Map(),
+});
 
 /** Above this size, as estimated by `bytesOf`, the oldest tenth of the history is dropped and can't be rewound to. */
 export const REMEMBERED_BYTES = 256 * 1_048_576;

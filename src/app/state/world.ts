@@ -4,6 +4,7 @@ import {
   type LinkRecord,
   type MachineRecord,
   type ObjectRecord,
+  type Reading,
   type TableName,
   type TableRecord,
   type Tables,
@@ -20,6 +21,7 @@ interface RecordOf {
   actors: ActorRecord;
   machines: MachineRecord;
   links: LinkRecord;
+  readings: Reading;
 }
 
 const MANY: ReadonlySet<string> = new Set(['pods', 'nodes', 'leases', 'endpointslices', 'events', 'csinodes']);
@@ -199,6 +201,7 @@ export class World {
       actors: of(this.actorsByMachine),
       machines: of(this.machinesByRole, this.poweredOff, this.nodesByZone),
       links: of(this.linkFaults),
+      readings: [],
     };
   }
 

@@ -197,6 +197,11 @@ export class Actor {
     this.engine.onTouch?.(this);
   }
 
+  /** Offers observers a `Reading`. Unlike `why`, it leaves no trace in the simulation, and `read` may not be called. */
+  report(read: () => object): void {
+    this.engine.onReport?.(this, read);
+  }
+
   /** Records an explanation under the current span. Captions and the Why tab are built from these. */
   why(key: string, about: string, params?: Readonly<Record<string, string | number | boolean>>): void {
     this.engine.trace.mark(this.engine.span, 'why', this.id, key, about, this.engine.nowUs, params);

@@ -51,6 +51,8 @@ export class Engine {
   readonly freeze: boolean;
   /** Called when an actor's visible state may have changed. Observers must not touch the simulation. */
   onTouch: ((actor: Actor) => void) | undefined;
+  /** Called when an actor has a measurement for observers. `read` builds it. */
+  onReport: ((actor: Actor, read: () => object) => void) | undefined;
   /** For a watchdog: called every 32 events. */
   onEvents: (() => void) | undefined;
   /** For a watchdog: called before a task resumes, and when it adopts another cause. */

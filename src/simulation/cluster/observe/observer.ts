@@ -9,6 +9,7 @@ import type {
   MarkRecord,
   ObjectRecord,
   OutputRecord,
+  Reading,
   TableRecord,
   TallyRecord,
   WireChange,
@@ -37,6 +38,7 @@ import { MessageBuffer } from './message-buffer.ts';
 import { isBuiltIn, recordOf } from './object-record.ts';
 import type { ObservedCluster } from './observed-cluster.ts';
 import { PendingWork } from './pending-work.ts';
+import { Readings } from './readings.ts';
 import { Relevance } from './relevance.ts';
 import { Waits } from './waits.ts';
 
@@ -73,6 +75,10 @@ export class Observer {
   private readonly keys = new Keys();
   private readonly changes = new Changes();
   private readonly messages: MessageBuffer;
+  private readonly readings = new Readings(
+    (key) => this.cluster.object(key),
+    (key, reading) => this.change(this.cluster.nowUs, 'readings', key, reading, 0),
+  );
   private marks: MarkRecord[] = [];
   private bookmarks: Bookmark[] = [];
   private output: OutputRecord[] = [];
@@ -98,6 +104,8 @@ export class Observer {
       );
     cluster.engine.trace.onSpan = (span) => this.onSpan(span);
     cluster.engine.onTouch = (actor) => this.onTouch(actor);
+    cluster.engine.onReport = (actor, read) =>
+      this.largeCluster?.sends(actor) !== false && this.readings.add(read() as Reading);
     cluster.onFault = () => this.readFaults();
     cluster.onOutput = (record) => this.onOutput(record);
     cluster.assembly.visits.onSecond = (tally) => this.onTally(tally);
@@ -175,6 +183,7 @@ export class Observer {
     this.unhook();
     this.cluster.engine.trace.onSpan = undefined;
     this.cluster.engine.onTouch = undefined;
+    this.cluster.engine.onReport = undefined;
     this.cluster.onFault = undefined;
     this.cluster.onOutput = undefined;
     this.cluster.assembly.visits.onSecond = undefined;
@@ -206,6 +215,7 @@ export class Observer {
     if (found.resource === 'secrets') this.secrets.add(found.key.slice('secrets/'.length));
     this.writing = span;
     const object = event.type === 'put' ? (event.kv.value as KubeObject) : null;
+    if (!object) this.readings.forget(found.key);
     this.waits.onCommit(found.key, object ?? undefined, nowUs);
     this.pendingWork.onCommit(found.resource, found.key, object, event.kv.version === 1, nowUs);
     if (this.largeCluster) return this.largeCluster.onWrite(found.key, found.resource, object);

@@ -15,6 +15,7 @@ import { ContainerLog } from './log.ts';
 import { ContainerProcesses } from './processes.ts';
 import { lastWordsOf } from './last-words.ts';
 import { missingCommand } from './missing-command.ts';
+import { memoryOf, reportContainer } from './reading.ts';
 import type { Runtime } from './runtime.ts';
 import { socketsOf } from './sockets.ts';
 import { Stdin } from './stdin.ts';
@@ -189,10 +190,12 @@ export class Containers {
 
   /** Crashes or hangs the named container of a pod, or all of its containers if `name` is undefined. */
   break(podUid: string, name: string | undefined, how: number | 'hang'): void {
-    for (const { process, status } of [...this.runtime.store.pod(podUid).containers]) {
+    for (const record of [...this.runtime.store.pod(podUid).containers]) {
+      const { process, status } = record;
       if (!process?.running || (name !== undefined && status.name !== name)) continue;
       if (how === 'hang') process.hangs = true;
       else this.runtime.kernel.crash(process, how);
+      if (how === 'hang') reportContainer(this.runtime, record);
       process.notifyWatchers();
     }
   }
@@ -217,6 +220,7 @@ export class Containers {
       ...end,
       message: text,
     };
+    reportContainer(runtime, record);
     runtime.emit('CONTAINER_STOPPED_EVENT', record.status, record.sandbox.status);
     return { error: text };
   }
@@ -227,6 +231,7 @@ export class Containers {
     const process = runtime.kernel.start(new ContainerProcess(this, record), status.startedAtUs);
     if (status.memoryLimitBytes > 0 && program.memoryBytes > status.memoryLimitBytes)
       runtime.kernel.actor.spawn(this.outgrow(process));
+    reportContainer(runtime, record);
     return process;
   }
 
@@ -272,7 +277,9 @@ export class Containers {
   /** OOM-kills all processes of a container that exceeds its memory limit, whichever one used the memory. */
   private weigh(record: ContainerRecord): void {
     const { status, process, program } = record;
-    if (process) this.runtime.kernel.growMemory(process, memoryOf(record) - program.memoryBytes);
+    const grownBytes = memoryOf(record) - program.memoryBytes;
+    if (process?.running && grownBytes !== process.grownBytes) reportContainer(this.runtime, record);
+    if (process) this.runtime.kernel.growMemory(process, grownBytes);
     if (process?.running && status.memoryLimitBytes > 0 && memoryOf(record) > status.memoryLimitBytes)
       this.runtime.kernel.oomKill(process);
   }
@@ -384,11 +391,8 @@ export class Containers {
     record.status = { ...record.status, state: 'CONTAINER_EXITED', exitCode, reason, finishedAtUs: process.exitedAtUs };
     const message = lastWordsOf(record);
     if (message !== '') record.status = { ...record.status, message };
+    reportContainer(this.runtime, record);
     this.runtime.kernel.reap(process);
     this.runtime.emit('CONTAINER_STOPPED_EVENT', record.status, record.sandbox.status);
   }
 }
-
-/** Returns the memory used by a container's processes and its memory-backed volumes. */
-const memoryOf = ({ program, grownBytes, files }: ContainerRecord): number =>
-  program.memoryBytes + grownBytes + (files?.memoryBytes ?? 0);

@@ -11,6 +11,7 @@ import type { LinuxProcess } from '../../linux/index.ts';
 import { askDaemon } from './daemon.ts';
 import { networkOf } from './network.ts';
 import { outlive } from './outlive.ts';
+import { reportContainer } from './reading.ts';
 import type { Runtime } from './runtime.ts';
 import { socketsOf } from './sockets.ts';
 import type { ContainerRecord } from './store.ts';
@@ -40,6 +41,7 @@ export function listen(runtime: Runtime, record: ContainerRecord, server: Listen
   const namespace = network === '' ? kernel.host : kernel.namespaces.get(network);
   if (server.ports.some((port) => namespace?.listener(port) && !isFree(runtime, record, port))) return false;
   record.listeners = [...(record.listeners ?? []), server];
+  reportContainer(runtime, record);
   return () => {
     record.listeners = record.listeners?.filter((one) => one !== server);
   };

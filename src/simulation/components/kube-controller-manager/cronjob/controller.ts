@@ -1,5 +1,6 @@
 import type { CronJob, CronJobStatus, Job } from 'kubernetes-types/batch/v1.d.ts';
 import type { ObjectReference } from 'kubernetes-types/core/v1.d.ts';
+import type { ScheduleReading } from '../../../../protocol/insides/readings.ts';
 import { deepEqual } from '../../../apimachinery/equality.ts';
 import { httpTime } from '../../../apimachinery/http-time.ts';
 import { objectKey, type Typed } from '../../../apimachinery/meta.ts';
@@ -179,6 +180,10 @@ export class CronJobController {
       return { status };
     }
     this.queue.addAfter(key, nextUs - this.context.nowUs + DELTA_US);
+    this.context.self.report((): ScheduleReading => {
+      const dueUs = [nextUs, schedule.nextUs(nextUs)].filter((us) => us !== undefined);
+      return { type: 'schedule', about: `cronjobs/${key}`, uid: cron.metadata.uid!, part: 'schedule', dueUs };
+    });
     const { dueUs, missed } = this.mostRecent(cron, schedule, true);
     if (missed > MANY_MISSED)
       this.recorder.event(

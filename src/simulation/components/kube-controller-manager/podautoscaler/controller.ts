@@ -22,6 +22,7 @@ import { textOf } from '../failures.ts';
 import type { PodObject } from '../pod-state.ts';
 import { defaultScaleDown, defaultScaleUp, type Limited, limitPlainly, limitReplicas, type Stamped } from './limits.ts';
 import { isUnknown, measure, type Unknown, type Wish } from './measure.ts';
+import { readingOf } from './reading.ts';
 import { StatusDraft } from './status-draft.ts';
 
 type AutoscalerObject = Typed<HorizontalPodAutoscaler>;
@@ -154,6 +155,8 @@ export class HorizontalController {
       return found.problem;
     }
     const limited = this.limit(key, autoscaler, current, found.best.replicas);
+    const { recommendations } = this.memoryOf(key, current);
+    this.context.self.report(() => readingOf(autoscaler, current, found.best, limited, recommendations));
     draft.set(
       'AbleToScale',
       'True',

@@ -21,6 +21,7 @@ export interface Wish {
   /** The metric's name in events. */
   readonly name: string;
   readonly status: MetricStatus;
+  readonly math: Proposal['math'];
 }
 
 /** A metric failure: the reason and message of its event, and the wrapped message used elsewhere. */
@@ -63,6 +64,7 @@ export function* measure(
       return unknown('FailedGetResourceMetric', found, `failed to get ${name} resource metric value`);
     return {
       replicas: found.proposal.replicas,
+      math: found.proposal.math,
       name: found.name,
       status: { type: spec.type, resource: { name, current: currentOf(found.proposal) } } as MetricStatus,
     };
@@ -75,6 +77,7 @@ export function* measure(
     const called = found.name.replace(' resource utilization', ' container resource utilization');
     return {
       replicas: found.proposal.replicas,
+      math: found.proposal.math,
       name: called,
       status: {
         type: spec.type,

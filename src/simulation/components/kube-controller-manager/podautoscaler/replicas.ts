@@ -1,3 +1,4 @@
+import type { AutoscalerMath } from '../../../../protocol/insides/readings.ts';
 import { timeToUs } from '../../../apimachinery/time.ts';
 import { podCondition, type PodObject } from '../pod-state.ts';
 
@@ -17,6 +18,7 @@ export interface Proposal {
   /** These cover only the pods that were measured. */
   readonly percent: number | undefined;
   readonly average: number;
+  readonly math: AutoscalerMath;
 }
 
 interface Groups {
@@ -86,7 +88,11 @@ export function proposeReplicas(
   const first = ratioOf(measured, requests, target);
   if (!first) return 'nothing requested';
   const { ratio } = first;
-  const proposal = { percent: first.percent, average: first.average };
+  const value = first.percent ?? first.average;
+  const [unit, goal] =
+    target.kind === 'average' ? (['amount', target.amount] as const) : (['percent', target.percent] as const);
+  const math = { resource, unit, pods: groups.ready, measured: value, value, target: goal };
+  const proposal = { percent: first.percent, average: first.average, math };
   const countsUnready = groups.unready.size > 0 && ratio > 1;
   if (!countsUnready && groups.missing.size === 0)
     return { ...proposal, replicas: isNear(ratio) ? current : Math.ceil(ratio * groups.ready) };
@@ -102,7 +108,8 @@ export function proposeReplicas(
     else if (ratio > 1) measured.set(name, 0);
   }
   if (countsUnready) for (const name of groups.unready) measured.set(name, 0);
-  const again = ratioOf(measured, requests, target)!.ratio;
+  const { ratio: again, percent, average } = ratioOf(measured, requests, target)!;
+  proposal.math = { ...math, pods: measured.size, value: percent ?? average };
   if (isNear(again) || (ratio < 1 && again > 1) || (ratio > 1 && again < 1)) return { ...proposal, replicas: current };
   const replicas = Math.ceil(again * measured.size);
   const wrongWay = (again < 1 && replicas > current) || (again > 1 && replicas < current);

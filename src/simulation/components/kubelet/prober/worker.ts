@@ -5,6 +5,7 @@ import { kernelOf, type LinuxProcess } from '../../../linux/index.ts';
 import type { KubeletContext, PodObject } from '../context.ts';
 import type { Prober } from './prober.ts';
 import type { ProbeInspection, ProbeResult, ProbeType } from '../../../../protocol/insides/kubelet.ts';
+import type { ProbeReading } from '../../../../protocol/insides/readings.ts';
 import type { Results } from './results.ts';
 
 /**
@@ -156,7 +157,7 @@ export class ProbeWorker {
       this.probe,
       override,
     );
-    this.count(ok ? 'success' : 'failure');
+    this.count(pod, ok ? 'success' : 'failure');
     return true;
   }
 
@@ -185,9 +186,19 @@ export class ProbeWorker {
     return container.started ? this.type !== 'startup' : this.type === 'startup';
   }
 
-  private count(result: ProbeResult): void {
+  private count(pod: PodObject, result: ProbeResult): void {
     this.run = this.last === result ? this.run + 1 : 1;
     this.last = result;
+    this.host.context.self.report((): ProbeReading => ({
+      type: 'probe',
+      about: `pods/${pod.metadata.namespace}/${pod.metadata.name}`,
+      uid: this.podUid,
+      part: `${this.spec.name}/${this.type}`,
+      container: this.spec.name,
+      probe: this.type,
+      passed: result === 'success',
+      inARow: this.run,
+    }));
     if (this.run < (result === 'failure' ? (this.probe.failureThreshold ?? 3) : (this.probe.successThreshold ?? 1)))
       return;
     this.set(result);

@@ -1,0 +1,67 @@
+// Measurements that components make and no API object stores. The `readings` table has the latest of each, keyed by
+// `about/part`, until the object that it is about is deleted.
+import type { ProbeType } from './kubelet.ts';
+
+interface Subject {
+  /** The key of the object that it is about, and that object's UID on its node or in the API. */
+  readonly about: string;
+  readonly uid: string;
+  /** Tells the readings of one object apart. */
+  readonly part: string;
+}
+
+/** A container's main process. It's reported when it starts, hangs or exits, and when its memory use changes. */
+export interface ContainerReading extends Subject {
+  readonly type: 'container';
+  readonly container: string;
+  /** The number of restarts before this run. */
+  readonly attempt: number;
+  readonly startedAtUs: number;
+  readonly hangs: boolean;
+  /** Above the container's limit, this is what it tried to use. */
+  readonly memoryBytes: number;
+  readonly ports: readonly number[];
+  readonly exit?: { readonly code: number; readonly reason: string };
+}
+
+/** One run of a probe. */
+export interface ProbeReading extends Subject {
+  readonly type: 'probe';
+  readonly container: string;
+  readonly probe: ProbeType;
+  readonly passed: boolean;
+  /** How many runs in a row had this result. */
+  readonly inARow: number;
+}
+
+/** One calculation of the HPA controller, for the metric that asks for the most replicas. */
+export interface AutoscalerReading extends Subject, AutoscalerMath {
+  readonly type: 'autoscaler';
+  readonly current: number;
+  /** The formula's result. `replicas` is what remains of it after stabilization and limits. */
+  readonly recommended: number;
+  readonly replicas: number;
+  /** The reason of the ScalingLimited condition, such as `TooManyReplicas`. */
+  readonly limit: string;
+  /** The scale-down stabilization window that keeps the current replicas, if one does. */
+  readonly window?: { readonly fromUs: number; readonly toUs: number };
+}
+
+/** The HPA's formula is `ceil(pods × value ÷ target)`. Amounts are in thousandths of a core or of a byte. */
+export interface AutoscalerMath {
+  readonly resource: string;
+  readonly unit: 'percent' | 'amount';
+  readonly pods: number;
+  /** The average of the measured pods. `value` also includes what is assumed for pods without metrics. */
+  readonly measured: number;
+  readonly value: number;
+  readonly target: number;
+}
+
+/** The next times at which a CronJob is due. */
+export interface ScheduleReading extends Subject {
+  readonly type: 'schedule';
+  readonly dueUs: readonly number[];
+}
+
+export type Reading = ContainerReading | ProbeReading | AutoscalerReading | ScheduleReading;

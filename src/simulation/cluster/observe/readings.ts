@@ -1,0 +1,34 @@
+import type { Reading } from '../../../protocol/insides/readings.ts';
+import type { KubeObject } from '../../apimachinery/meta.ts';
+
+/** A static pod has one UID on its node and another in the API. */
+const MIRROR = 'kubernetes.io/config.mirror';
+
+/** Keeps the `readings` table in step with the objects that the readings are about. */
+export class Readings {
+  /** The keys in the table, by the key of their object. */
+  private readonly keys = new Map<string, Set<string>>();
+  private readonly find: (key: string) => KubeObject | undefined;
+  private readonly send: (key: string, reading: Reading | null) => void;
+
+  constructor(find: Readings['find'], send: Readings['send']) {
+    this.find = find;
+    this.send = send;
+  }
+
+  /** Ignores a reading about an object that has been deleted or replaced, as a pod on an unreachable node can be. */
+  add(reading: Reading): void {
+    const { about, uid, part } = reading;
+    const metadata = this.find(about)?.metadata;
+    if (metadata?.uid !== uid && metadata?.annotations?.[MIRROR] !== uid) return;
+    const key = `${about}/${part}`;
+    this.keys.set(about, (this.keys.get(about) ?? new Set<string>()).add(key));
+    this.send(key, reading);
+  }
+
+  /** Call this when an object is deleted. */
+  forget(about: string): void {
+    for (const key of this.keys.get(about) ?? []) this.send(key, null);
+    this.keys.delete(about);
+  }
+}

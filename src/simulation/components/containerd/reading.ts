@@ -1,0 +1,27 @@
+import type { ContainerReading } from '../../../protocol/insides/readings.ts';
+import type { Runtime } from './runtime.ts';
+import type { ContainerRecord } from './store.ts';
+
+/** Returns the memory used by a container's processes and its memory-backed volumes. */
+export const memoryOf = ({ program, grownBytes, files }: ContainerRecord): number =>
+  program.memoryBytes + grownBytes + (files?.memoryBytes ?? 0);
+
+/** Reports the state of a container's main process to observers. */
+export function reportContainer({ self }: Runtime, record: ContainerRecord): void {
+  self.report((): ContainerReading => {
+    const { status, sandbox, program, process, listeners = [] } = record;
+    return {
+      type: 'container',
+      about: `pods/${sandbox.status.podNamespace}/${sandbox.status.podName}`,
+      uid: status.podUid,
+      part: status.name,
+      container: status.name,
+      attempt: status.attempt,
+      startedAtUs: status.startedAtUs,
+      hangs: process?.hangs === true,
+      memoryBytes: memoryOf(record),
+      ports: [...new Set([...program.ports, ...listeners.flatMap(({ ports }) => ports)])],
+      ...(status.state === 'CONTAINER_EXITED' && { exit: { code: status.exitCode, reason: status.reason } }),
+    };
+  });
+}
