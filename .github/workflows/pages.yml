@@ -1,4 +1,5 @@
-# Publishes dist/ once the tests pass. In the repository's settings, set Pages > Source to "GitHub Actions".
+# Publishes dist/ once the tests pass. A fork skips the tests.
+# In the repository's settings, set Pages > Source to "GitHub Actions".
 name: Pages
 
 on:
@@ -14,32 +15,36 @@ concurrency:
 
 jobs:
   test:
+    if: ${{ !github.event.repository.fork && vars.KUBEGLASS_SKIP_TESTS != 'true' }}
     uses: ./.github/workflows/test.yml
 
   build:
     needs: test
+    # Without a status function, a skipped job also skips every job that follows it.
+    if: ${{ !cancelled() && (needs.test.result == 'success' || needs.test.result == 'skipped') }}
     runs-on: ubuntu-latest
     permissions:
       contents: read
       pages: read
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
         with:
           node-version: 20
           cache: npm
       - run: npm ci
       - id: pages
-        uses: actions/configure-pages@v5
+        uses: actions/configure-pages@v6
       - run: npm run build
         env:
           KUBEGLASS_SITE_URL: ${{ vars.KUBEGLASS_SITE_URL || steps.pages.outputs.base_url }}
-      - uses: actions/upload-pages-artifact@v3
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: dist
 
   deploy:
     needs: build
+    if: ${{ !cancelled() && needs.build.result == 'success' }}
     runs-on: ubuntu-latest
     permissions:
       pages: write
@@ -49,4 +54,4 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - id: deployment
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

@@ -17,19 +17,19 @@ jobs:
       options: --init --shm-size=2g
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
       - name: Let the tests read the repository
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: azure/setup-kubectl@v4
+      - uses: azure/setup-kubectl@v5
         with:
           version: v1.32.3
-      - uses: azure/setup-helm@v4
+      - uses: azure/setup-helm@v5
         with:
           version: v3.17.3
       - run: .ci/run
       - name: Keep the screenshots that differ
         if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: screenshots
           path: tests/browser/artifacts
