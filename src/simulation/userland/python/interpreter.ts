@@ -32,6 +32,12 @@ class Leave {
 const STATEMENTS_PER_MS = 500;
 const RESTLESS = 500_000;
 const DEEPEST = 200;
+/**
+ * A call takes about as much real time as a hundred statements in a loop. Calls that are nested deeper than this yield
+ * more often, without taking virtual time, so that recursion doesn't block the host.
+ */
+const RECURSION_DEPTH = 10;
+const DEEP_CALLS_PER_YIELD = 5;
 
 type Scope = Map<string, Value>;
 
@@ -41,6 +47,7 @@ export class Interpreter {
   line = 1;
   private statements = 0;
   private depth = 0;
+  private deepCalls = 0;
   private readonly allocations = new Allocations();
   private readonly lent = new WeakMap<Scope, ReadonlySet<string>>();
   private readonly globals: Scope;
@@ -200,8 +207,9 @@ export class Interpreter {
           throw new PythonError('TypeError', `${name}() missing 1 required positional argument: '${parameter}'`);
         own.set(parameter, given);
       }
-      if (++this.depth > DEEPEST) throw new PythonError('RecursionError', 'maximum recursion depth exceeded');
+      if (this.depth >= DEEPEST) throw new PythonError('RecursionError', 'maximum recursion depth exceeded');
       try {
+        if (++this.depth > RECURSION_DEPTH && ++this.deepCalls % DEEP_CALLS_PER_YIELD === 0) yield 0;
         yield* this.block(body, own);
         return null;
       } catch (leave) {

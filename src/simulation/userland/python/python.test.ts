@@ -119,6 +119,14 @@ test('takes time for what never rests, and knows where its Python ends', () => {
   expect(run('import asyncio').code).toEqual({ what: 'the module asyncio' });
 });
 
+test('deep recursion yields every few calls, so that a host can stop between them', () => {
+  const script = 'def f(n):\n  print(end=".", flush=True)\n  return n if n < 2 else f(n - 1) + f(n - 2)\nf(50)';
+  const { text, code } = run(script);
+  // `run` stops after 3,000 yields.
+  expect(code).toBe(-1);
+  expect(text.length / 3_000).toBeLessThan(10);
+});
+
 test('keeps what it prints until there is enough, as without a terminal', () => {
   expect(run('import time\nprint("waiting")\nwhile True: time.sleep(60)').text).toBe('');
   expect(run('import time\nprint("waiting", flush=True)\nwhile True: time.sleep(60)').text).toBe('waiting\n');
