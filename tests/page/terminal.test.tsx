@@ -1,6 +1,6 @@
 import { EditorView } from '@codemirror/view';
-import { screen, within } from '@testing-library/react';
-import { expect, test } from 'vitest';
+import { fireEvent, screen, within } from '@testing-library/react';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { openApp, type App } from '../harness/app.tsx';
 import { find, press, region, shows } from '../harness/app/find.ts';
 import { openTerminal, pressKey, prompted, terminalShows, terminalText, typeKeys } from '../harness/app/terminal.ts';
@@ -21,6 +21,29 @@ test('the terminal runs pipes and reports unknown commands, and output without a
   expect(terminalText()).not.toMatch(/\$ +~ \$/);
   await typeKeys('clear\n');
   await terminalShows(/^\s*~ \$\s*$/);
+});
+
+test('without storage, the terminal works and takes Korean text and emoji that arrive without a key press', async () => {
+  const spies = (['getItem', 'setItem'] as const).map((method) =>
+    vi.spyOn(Storage.prototype, method).mockImplementation(() => {
+      throw new DOMException('Access is denied.', 'SecurityError');
+    }),
+  );
+  onTestFinished(() => spies.forEach((spy) => spy.mockRestore()));
+  const insert = (data: string) =>
+    fireEvent.input(document.querySelector('.xterm textarea')!, { inputType: 'insertText', data });
+  await openAtPrompt();
+  await typeKeys('echo ');
+  insert('안녕😀🎉');
+  pressKey('Backspace');
+  await typeKeys('!; cat\n');
+  await terminalShows(/\n안녕😀!\s*\n/);
+  // A running command gets its input without the line editor.
+  insert('한글🎉');
+  pressKey('Backspace');
+  pressKey('Backspace');
+  await typeKeys('.\n');
+  await terminalShows(/\n한\.\s*\n한\.\s*\n/);
 });
 
 test('a here-document is typed ahead, and the history is browsed and searched', async () => {

@@ -3,7 +3,7 @@ import { expect } from 'vitest';
 import type { App } from '../app.tsx';
 
 /** xterm reads the deprecated `keyCode`, which user-event doesn't set. */
-const KEY_CODES: Readonly<Record<string, number>> = { Tab: 9, Enter: 13, Escape: 27, ArrowUp: 38 };
+const KEY_CODES: Readonly<Record<string, number>> = { Backspace: 8, Tab: 9, Enter: 13, Escape: 27, ArrowUp: 38 };
 const ANY_CHARACTER = 48;
 
 const input = (): HTMLElement => document.querySelector('.xterm textarea')!;

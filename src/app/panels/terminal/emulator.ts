@@ -1,13 +1,14 @@
 import { FitAddon } from '@xterm/addon-fit';
 import { Terminal } from '@xterm/xterm';
-import { Readline } from 'xterm-readline';
 import '@xterm/xterm/css/xterm.css';
 import type { OutputRecord } from '../../../protocol/index.ts';
 import { store } from '../../state/index.ts';
 import { commandLines } from '../../ui/index.ts';
 import { addressLinks } from './address-links.ts';
 import { colours, font } from './colours.ts';
+import { onInsertedText } from './inserted-text.ts';
 import { KeyGate } from './key-gate.ts';
+import { createLineEditor } from './line-editor.ts';
 import { tableWidth } from './table-width.ts';
 import { Keyboard } from './keyboard.ts';
 import { objectLinks } from './object-links.ts';
@@ -48,7 +49,7 @@ export class Emulator {
   private readonly events: EmulatorEvents;
   private readonly keyboard: Keyboard;
   private readonly gate: KeyGate;
-  private readline = new Readline();
+  private readline = createLineEditor();
   private records: readonly OutputRecord[] = [];
   private epoch = -1;
   private reading = false;
@@ -85,6 +86,7 @@ export class Emulator {
     withNonce(() => this.terminal.open(place));
     this.terminal.textarea?.setAttribute('aria-label', label);
     commandLines.set(this.terminal.textarea!, this);
+    onInsertedText(this.terminal.textarea!, (text) => this.terminal.input(text));
     place.addEventListener('paste', refuseExcess, true);
     this.terminal.registerLinkProvider(addressLinks(this.terminal));
     this.terminal.registerLinkProvider(objectLinks(this.terminal));
@@ -291,7 +293,7 @@ export class Emulator {
   /** Creates a new line editor, because the old one may still be waiting for a line that will never be submitted. */
   private attach(): void {
     this.readline.dispose();
-    this.readline = new Readline();
+    this.readline = createLineEditor();
     this.reading = false;
     this.readline.activate(this.gate.connect());
     this.readline.setCtrlCHandler(() => this.events.onInput(INTERRUPT));

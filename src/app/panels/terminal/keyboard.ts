@@ -4,6 +4,11 @@ import type { Emulator } from './emulator.ts';
 const END = '\u0004';
 const QUIT = '\u001c';
 const BACKSPACE = '\u007f';
+/** Characters that take two columns. */
+const WIDE = /[\p{Script=Hangul}\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}]/u;
+
+/** The sequence that erases text before the cursor. */
+const erasing = (text: string): string => [...text].map((one) => '\b \b'.repeat(WIDE.test(one) ? 2 : 1)).join('');
 
 /** Key handling that the line editor lacks: completion, history search, word keys and input for running commands. */
 export class Keyboard {
@@ -48,8 +53,9 @@ export class Keyboard {
       return typed + data;
     }
     if (data === BACKSPACE) {
-      if (this.pending !== '') terminal.write('\b \b');
-      this.pending = this.pending.slice(0, -1);
+      const characters = [...this.pending];
+      terminal.write(erasing(characters.pop() ?? ''));
+      this.pending = characters.join('');
       return undefined;
     }
     if (data.startsWith('\u001b') || data === '\u0003' || data === '\u000c') {
@@ -68,7 +74,7 @@ export class Keyboard {
   /** Returns and clears the input left over from a finished command, which belongs on the next line. */
   takePending(): string {
     const typed = this.pending;
-    this.emulator.terminal.write('\b \b'.repeat(typed.length));
+    this.emulator.terminal.write(erasing(typed));
     this.pending = '';
     return typed;
   }
