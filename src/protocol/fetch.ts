@@ -31,3 +31,6 @@ export function sourceUrlOf(url: string): string | undefined {
   const file = GITHUB_FILE.exec(secure);
   return file ? `https://raw.githubusercontent.com/${file[1]}/${file[2]}` : secure;
 }
+
+/** The HTTP status of a rate limit. A class that shares one IP address can reach it with a correct URL. */
+export const TOO_MANY_REQUESTS = 429;

@@ -80,6 +80,7 @@ export const notices = {
   'link-file': {
     elsewhere: "{{name}} isn't a public web address. Download the file and drop it on this page.",
     missing: "The file {{name}} wasn't found. Ask the link's author to check its address.",
+    busy: "The file {{name}} wasn't opened, because its host is limiting requests. Try again in a few minutes.",
     broken: "The file {{name}} isn't a valid session. Ask the link's author for another copy.",
   },
   'crashed.replayed':

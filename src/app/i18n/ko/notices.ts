@@ -80,6 +80,7 @@ export const notices: Translation<typeof english> = {
   'link-file': {
     elsewhere: '{{name}}은(는) 공개 웹 주소가 아닙니다. 파일을 내려받아 이 페이지에 끌어다 놓으세요.',
     missing: '{{name}} 파일을 찾을 수 없습니다. 링크를 만든 분에게 주소를 확인해 달라고 요청하세요.',
+    busy: '호스트가 요청을 제한하고 있어 {{name}} 파일을 열지 못했습니다. 몇 분 뒤에 다시 시도하세요.',
     broken: '{{name}} 파일에서 세션을 읽을 수 없습니다. 링크를 만든 분에게 새 파일을 받으세요.',
   },
   'crashed.replayed': '시뮬레이션에 내부 오류가 발생해 기록에서 복원했습니다. 손실된 작업은 없습니다. ({{message}})',

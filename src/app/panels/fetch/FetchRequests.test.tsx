@@ -11,6 +11,7 @@ afterEach(() => void vi.unstubAllGlobals());
 async function openTerminal() {
   const fetch = vi.fn(async (url: string, { signal }: RequestInit) => {
     if (url.endsWith('/slow')) await new Promise((_, reject) => signal!.addEventListener('abort', reject));
+    if (url.endsWith('/busy')) return new Response('', { status: 429 });
     return url.endsWith('/missing') ? new Response('', { status: 404 }) : new Response(CONFIG);
   });
   vi.stubGlobal('fetch', fetch);
@@ -51,7 +52,8 @@ test('asks once for each host, on nodes too, and explains a failure', async () =
   expect(await run('kubectl apply -f https://one.example.com/missing')).toMatch(/404 Not Found.*\n.*Check the URL/);
   expect(await run('curl -sO https://one.example.com/missing; echo $?; ls missing')).toMatch(/404\n.*\n22\nls:/);
   expect(await run('curl https://two.example.com/a.yaml', 'Cancel')).toContain('was canceled');
-  expect(fetch).toHaveBeenCalledTimes(6);
+  expect(await run('kubectl apply -f https://one.example.com/busy')).toMatch(/429.*\n.*Try again in a few minutes/);
+  expect(fetch).toHaveBeenCalledTimes(7);
 });
 
 test('replays use the logged text, and undo removes a line together with its file', async () => {

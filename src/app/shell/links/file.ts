@@ -1,4 +1,4 @@
-import { sourceUrlOf } from '../../../protocol/fetch.ts';
+import { sourceUrlOf, TOO_MANY_REQUESTS } from '../../../protocol/fetch.ts';
 import { readScenarioText } from '../../../protocol/scenario-text.ts';
 import { MAX_FILE_BYTES, type SessionFile } from '../../../protocol/index.ts';
 import { store } from '../../state/index.ts';
@@ -7,7 +7,7 @@ import { lazyModule } from '../../ui/lazy.tsx';
 const remoteFile = lazyModule(() => import('./remote-file.tsx'));
 
 /** With `dismissed`, the user has declined or has already seen an error. */
-type Problem = 'elsewhere' | 'missing' | 'broken' | 'dismissed';
+type Problem = 'elsewhere' | 'missing' | 'busy' | 'broken' | 'dismissed';
 
 export const refuseFile = (problem: Problem, name: string): undefined =>
   problem === 'dismissed'
@@ -26,6 +26,7 @@ export async function fetchLinkedFile(name: string, isAllowed = false): Promise<
   const url = URL.canParse(name, here) ? new URL(name, here) : undefined;
   if (url?.origin !== location.origin) return fetchRemoteFile(url && sourceUrlOf(url.href), isAllowed);
   const response = await fetch(url).catch(() => undefined);
+  if (response?.status === TOO_MANY_REQUESTS) return 'busy';
   return response?.ok ? response : 'missing';
 }
 

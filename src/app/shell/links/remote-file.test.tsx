@@ -38,3 +38,15 @@ test('a link to another host is fetched only after the user allows it, every tim
   expect(await declined).toBeUndefined();
   expect(fetch).toHaveBeenCalledTimes(2);
 });
+
+test('a rate limit says to try later, on this host and on another', async () => {
+  const { store } = await openStore();
+  await Promise.all([loadTexts(), import('./remote-file.tsx')]);
+  vi.stubGlobal('fetch', async () => new Response('', { status: 429 }));
+  expect(await (await openLink('#open=monday.json')).session).toBeUndefined();
+  expect(store.notices.getState().notices.map(({ key }) => key)).toEqual(['link-file.busy']);
+  await openLink('#open=https://files.invalid/monday.json');
+  await press('Allow and fetch');
+  await screen.findByText(/files.invalid is limiting requests .* Try again in a few minutes/);
+  await press('Close');
+});

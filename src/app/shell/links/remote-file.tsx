@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { createRoot } from 'react-dom/client';
-import { FETCH_TIMEOUT_MS, MAX_FETCH_BYTES } from '../../../protocol/fetch.ts';
+import { FETCH_TIMEOUT_MS, MAX_FETCH_BYTES, TOO_MANY_REQUESTS } from '../../../protocol/fetch.ts';
 import { useTexts } from '../../i18n/index.ts';
 import type { FetchResult } from '../../panels/fetch/fetch-text.ts';
 import { FetchDialog } from '../../panels/fetch/FetchDialog.tsx';
@@ -25,7 +25,8 @@ function RemoteFile({ url, onDone }: RemoteFileProps) {
   };
   if (!failure) return <FetchDialog url={url} source="link" onDone={finish} />;
   const limits = { megabytes: MAX_FETCH_BYTES / 1_048_576, seconds: FETCH_TIMEOUT_MS / 1_000 };
-  const text = t(`problems.${failure.problem}`, { host: new URL(url).host, status: failure.status ?? 0, ...limits });
+  const problem = failure.status === TOO_MANY_REQUESTS ? 'busy' : failure.problem;
+  const text = t(`problems.${problem}`, { host: new URL(url).host, status: failure.status ?? 0, ...limits });
   return (
     <Dialog open onClose={() => onDone(undefined)} className="fetch-dialog" title={t('failed')} text={text}>
       <code className="fetch-dialog__url">{url}</code>

@@ -1,5 +1,5 @@
 import type { FetchedCommand, FetchProblem } from '../../../protocol/commands.ts';
-import { FETCH_TIMEOUT_MS, isLoopback, MAX_FETCH_BYTES, sourceUrlOf } from '../../../protocol/fetch.ts';
+import { FETCH_TIMEOUT_MS, isLoopback, MAX_FETCH_BYTES, sourceUrlOf, TOO_MANY_REQUESTS } from '../../../protocol/fetch.ts';
 import type { Topology } from '../../../protocol/topology.ts';
 import type { Download } from '../../contracts/downloads.ts';
 import { Future, type Process } from '../../engine/index.ts';
@@ -10,13 +10,16 @@ const INSTEAD = 'Download the file yourself and drop it on the terminal, or past
 const NOT_PUBLIC =
   'Kubeglass fetches only URLs with a public host name and no password. For a server in the cluster, run: curl URL | kubectl apply -f -';
 
-const explanations: Readonly<Record<FetchProblem, (host: string) => string>> = {
+const explanations: Readonly<Record<FetchProblem, (host: string, status?: number) => string>> = {
   declined: (host) => `Fetching from ${host} was canceled. To fetch the file, run the command again and allow it.`,
   blocked: (host) =>
     `The browser couldn't read from ${host}. Either the host can't be reached, or it doesn't let other sites read its files (CORS).\n${INSTEAD}`,
   redirect: (host) =>
     `${host} redirects to another address, which you haven't allowed. Open the URL in a browser tab, and use the address that it ends at.`,
-  status: (host) => `${host} didn't return the file. Check the URL, and that the file is public.`,
+  status: (host, status) =>
+    status === TOO_MANY_REQUESTS
+      ? `${host} is limiting requests from your network. Try again in a few minutes.`
+      : `${host} didn't return the file. Check the URL, and that the file is public.`,
   large: () =>
     `The file is larger than ${MAX_FETCH_BYTES / 1_048_576} MB. Copy the part that you need into a file with vi.`,
   binary: () => "The file isn't UTF-8 text. Kubeglass can't fetch archives or programs, so use the URL of a text file.",
@@ -57,7 +60,7 @@ export class Fetches {
       return { error: "Only commands that you type in the page's terminal can fetch a URL. Use a local file instead." };
     const { text, problem = 'blocked', status } = yield* this.ask(source);
     if (text !== undefined) return { text };
-    return { error: explanations[problem](host), ...(status === undefined ? {} : { status }) };
+    return { error: explanations[problem](host, status), ...(status === undefined ? {} : { status }) };
   }
 
   private *ask(url: string): Process<FetchedCommand> {
