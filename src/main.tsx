@@ -22,7 +22,8 @@ import {
   workerPort,
   type Connect,
 } from './app/state/session/index.ts';
-import { createAppStore } from './app/state/index.ts';
+import { warnAboutEviction } from './app/state/eviction.ts';
+import { createAppStore, keep, kept } from './app/state/index.ts';
 import { createServerFeed, withServerFeed } from './app/state/server-feed.ts';
 import { expectFirstPicture } from './app/ui/first-picture.ts';
 import { styleNonce } from './app/ui/style-nonce.ts';
@@ -37,15 +38,6 @@ registerFeatures(features);
 
 // Where Radix's scroll lock looks for the nonce of the styles that it adds.
 Object.assign(globalThis, { __webpack_nonce__: styleNonce });
-
-/** Accessing `localStorage` throws if the browser blocks storage. */
-function storage(): Storage | undefined {
-  try {
-    return localStorage;
-  } catch {
-    return undefined;
-  }
-}
 
 /** Set if the page should show the server's cluster. */
 const served = serverTag('served');
@@ -79,7 +71,7 @@ const store = createAppStore({
   first: shop,
   givenBefore,
   nextFrame,
-  storage: storage(),
+  storage: { getItem: (key) => kept(key) ?? null, setItem: keep },
   languages: navigator.languages,
   wishes: { ...embedSettings(embed), ...linkOptionsIn(location.search) },
 });
@@ -94,6 +86,7 @@ const stopWaiting = store.playback.subscribe(({ ready }) => {
   nextFrame(() => afterFrame(pictured));
 });
 openScripting(store);
+warnAboutEviction(store);
 onFailedDownload(() =>
   store.tell({ tone: 'error', key: 'page-download-failed', params: {}, reloads: () => location.reload() }),
 );

@@ -4,15 +4,24 @@ import { changeLanguage } from './i18n/index.ts';
 import { Shell } from './shell/Shell.tsx';
 import { setPage, store } from './state/index.ts';
 import { applyTheme } from './theme.ts';
+import { AboveDialogsContext } from './ui/above-dialogs.ts';
 import { ErrorBoundary } from './ui/index.ts';
+import { lazy } from './ui/lazy.tsx';
+
+const StorageWarnings = lazy(() => import('./shell/Notices.tsx').then((module) => module.StorageWarnings), {
+  skipsText: true,
+});
 
 export function App() {
   const { theme, language, motion } = useStore(store().settings);
   useEffect(() => applyTheme(theme, motion), [theme, motion]);
   useEffect(() => void changeLanguage(language), [language]);
+  const hasWarnings = useStore(store().notices, ({ notices }) => notices.some(({ unsaved }) => unsaved));
   return (
     <ErrorBoundary part="page" onRetry={() => setPage({ dialog: null })}>
-      <Shell />
+      <AboveDialogsContext value={hasWarnings && <StorageWarnings />}>
+        <Shell />
+      </AboveDialogsContext>
     </ErrorBoundary>
   );
 }

@@ -5,6 +5,9 @@ import { textsOf } from './excess.ts';
 const SECRET_TEXT =
   /\bkind\\*["']?\s*:\s*\\*["']?Secret\b|\bstringData\b|\bsecretGenerator\b|\b(?:create|patch)\s+(?:-\S+\s+(?:[^\s-]\S*\s+)?){0,4}secrets?\b/;
 
+/** Whether a text may hold a Secret's values. */
+export const mentionsSecret = (text: string): boolean => SECRET_TEXT.test(text);
+
 const READ_VERBS: readonly string[] = ['get', 'list', 'watch', 'delete', 'deletecollection'];
 
 /**

@@ -28,7 +28,26 @@ test('with storage blocked, everything works except saving', async () => {
   await command(page, { type: 'speed', speed: 10 });
   await applyManifest(page);
   await page.getByText('deployment.apps/nginx-deployment created').waitFor();
+  await page.getByRole('tab', { name: 'Terminal' }).click();
+  await page.getByRole('textbox', { name: 'Terminal' }).focus();
+  await page.keyboard.type('echo a');
+  // As from an emoji picker, and then from a Korean input method.
+  await page.keyboard.insertText('😀');
+  const input = await page.context().newCDPSession(page);
+  for (const text of ['ㅎ', '하', '한'])
+    await input.send('Input.imeSetComposition', { text, selectionStart: 1, selectionEnd: 1 });
+  await input.send('Input.insertText', { text: '한' });
+  await page.locator('.xterm-rows').getByText('한').waitFor();
+  await page.keyboard.type('b | tr ab AB\n');
+  await expect.poll(() => page.locator('.xterm-rows').innerText()).toContain('A😀한B');
   await command(page, { type: 'pause' });
+
+  // The warning that the session isn't saved can be closed while a dialog is open.
+  await page.getByRole('button', { name: 'Share', exact: true }).first().click();
+  const dialog = page.getByRole('dialog', { name: 'Share this session' });
+  await dialog.getByRole('alert').getByRole('button', { name: 'Close' }).click();
+  await page.getByRole('alert').waitFor({ state: 'detached' });
+  await dialog.getByRole('button', { name: 'Close' }).click();
   await page.getByRole('button', { name: 'Theme' }).click();
   await page.getByRole('button', { name: 'Present', exact: true }).first().click();
   const [notes] = await Promise.all([page.waitForEvent('popup'), page.getByRole('button', { name: /notes/i }).click()]);

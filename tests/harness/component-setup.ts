@@ -3,6 +3,7 @@ import '@testing-library/jest-dom/vitest';
 import { cleanup } from '@testing-library/react';
 import { afterEach, beforeEach, vi } from 'vitest';
 import { changeLanguage, loadTexts } from '../../src/app/i18n/index.ts';
+import { unsavedWork } from '../../src/app/state/stored-work.ts';
 import './features.ts';
 
 vi.mock('zustand/vanilla', async (original) =>
@@ -29,4 +30,5 @@ afterEach(() => {
   cleanup();
   localStorage.clear();
   sessionStorage.clear();
+  unsavedWork.setState({}, true);
 });

@@ -24,6 +24,7 @@ test('the terminal runs pipes and reports unknown commands, and output without a
 });
 
 test('without storage, the terminal works and takes Korean text and emoji that arrive without a key press', async () => {
+  const app = await openApp();
   const spies = (['getItem', 'setItem'] as const).map((method) =>
     vi.spyOn(Storage.prototype, method).mockImplementation(() => {
       throw new DOMException('Access is denied.', 'SecurityError');
@@ -32,7 +33,7 @@ test('without storage, the terminal works and takes Korean text and emoji that a
   onTestFinished(() => spies.forEach((spy) => spy.mockRestore()));
   const insert = (data: string) =>
     fireEvent.input(document.querySelector('.xterm textarea')!, { inputType: 'insertText', data });
-  await openAtPrompt();
+  await openTerminal(app);
   await typeKeys('echo ');
   insert('안녕😀🎉');
   pressKey('Backspace');

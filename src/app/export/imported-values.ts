@@ -3,12 +3,13 @@ import { splitDocuments, toYaml, tryYaml } from '../../yaml/index.ts';
 
 type Fields = Record<string, unknown>;
 type Log = { readonly commands: readonly LoggedCommand[] };
+export type Logs = Pick<SessionFile, 'commands' | 'futures' | 'bookmarks'>;
 /** Gets a value and a key that says where it's used. Returns what replaces it. */
 type Replace = (key: string, value: string) => string;
 
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
-const isFields = (value: unknown): value is Fields => typeof value === 'object' && value !== null;
+export const isFields = (value: unknown): value is Fields => typeof value === 'object' && value !== null;
 const fieldsOf = (value: unknown): Fields => (isFields(value) ? value : {});
 
 /** Every map and list in a value, including the value itself. */
@@ -20,7 +21,7 @@ function nested(value: unknown, found: Fields[] = []): Fields[] {
 }
 
 /** A session file can hold any text where JSON belongs. */
-function parse(json: string): unknown {
+export function parse(json: string): unknown {
   try {
     return JSON.parse(json);
   } catch {
@@ -28,13 +29,14 @@ function parse(json: string): unknown {
   }
 }
 
-function keyOf(object: Fields, name?: unknown): string {
+/** An object's `namespace/name`. */
+export function keyOf(object: Fields, name?: unknown): string {
   const metadata = fieldsOf(object['metadata']);
   return [metadata['namespace'] ?? 'default', name ?? metadata['name']].join('/');
 }
 
 /** A link also contains undone commands, as other history branches, and the clusters of slides. */
-export const logsOf = ({ commands, futures = [], bookmarks = [] }: SessionFile): Log[] => [
+export const logsOf = ({ commands, futures = [], bookmarks = [] }: Logs): Log[] => [
   { commands },
   ...futures,
   ...bookmarks.flatMap(({ cluster }) => cluster ?? []),
@@ -51,13 +53,18 @@ export class ImportedValues {
   /** The manifest of each import, without the values. */
   private readonly manifests = new Map<string, string>();
 
-  constructor(session: SessionFile) {
+  constructor(session: Logs) {
     for (const { command } of logsOf(session).flatMap(({ commands }) => commands))
       if (command.type === 'import' && !this.manifests.has(command.manifest)) this.read(command.manifest);
   }
 
   get hasValues(): boolean {
     return this.placeholders.size > 0;
+  }
+
+  /** Whether any value is more than a placeholder from an earlier link. */
+  get hasOriginalValues(): boolean {
+    return [...this.placeholders.keys()].some((use) => !/=hidden-\d+$/.test(use));
   }
 
   /** The session with placeholders for the values. It has no state hash, because its objects differ. */

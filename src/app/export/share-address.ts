@@ -1,13 +1,13 @@
 import { useEffect, useState } from 'react';
 import type { SessionFile, SlideCluster } from '../../protocol/index.ts';
-import { mayContainSecret } from '../../protocol/secret-commands.ts';
 import { isAnswerHidden } from '../../protocol/slide-audience.ts';
 import { withClusters, withSharedClusters } from '../state/slide-clusters.ts';
 import { writtenInstant } from '../state/session/link-request.ts';
 import { Interrupted } from '../state/session/index.ts';
 import { store, isPast } from '../state/index.ts';
 import { pageAddress } from '../ui/page-address.ts';
-import { ImportedValues, logsOf } from './imported-values.ts';
+import { ImportedValues } from './imported-values.ts';
+import { secretsIn } from './private-data.ts';
 
 /** What the sender has agreed to put in a link. Everything is off by default. */
 export interface Included {
@@ -54,18 +54,6 @@ function upToSlide(
   const last = cut(cluster ?? { seed, naming, revision, topology, commands, playheadUs: 0 }, untilUs);
   const kept = slides.map((slide) => (cluster && slide.cluster === cluster ? { ...slide, cluster: last } : slide));
   return { version, ...last, bookmarks: withSharedClusters(kept) };
-}
-
-/** Whether a command may hold a Secret's values. An import has only placeholders. */
-const mentionsSecrets = (session: SessionFile): boolean =>
-  logsOf(session).some(({ commands }) =>
-    commands.some(({ command }) => command.type !== 'import' && mayContainSecret(command)),
-  );
-
-/** Which of the stored Secrets to warn about, or undefined if the session has no Secret values. */
-export function secretsIn(session: SessionFile, stored: readonly string[], imported: ImportedValues) {
-  const names = stored.filter((name) => !imported.secrets.has(name));
-  return mentionsSecrets(session) ? stored : names.length > 0 ? names : undefined;
 }
 
 /** A link that replays the session and then shows the current slide, or the time `atUs` (null for the present). */

@@ -1,11 +1,11 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
+import { exportFile } from '../export/exports.ts';
 import { formatSpan, formatVirtual, useTexts } from '../i18n/index.ts';
 import { store, usersIn, type Notice } from '../state/index.ts';
 import { Button, IconButton } from '../ui/Button.tsx';
 import { copyText } from '../ui/copy-text.ts';
 import { Icon } from '../ui/Icon.tsx';
-import { saveFile } from '../ui/save-file.ts';
 import { NoticeText } from './NoticeText.tsx';
 import { useNoticeEscape } from './useNoticeEscape.ts';
 import './notices.css';
@@ -26,11 +26,28 @@ export function Notices({ presenting }: { readonly presenting: boolean }) {
   return (
     <section className="notices" aria-label={t('notices')}>
       {notices.map((notice) => (
-        <div key={notice.id}>
+        <div key={notice.id} data-unsaved={notice.unsaved && ''}>
           <NoticeCard notice={notice} presenting={presenting} />
         </div>
       ))}
     </section>
+  );
+}
+
+/** Moves an element to the top layer, where a dialog doesn't clip it. */
+function raise(element: HTMLElement | null): void {
+  if (!element?.showPopover) return;
+  element.popover = 'manual';
+  element.showPopover();
+}
+
+/** The notices about work that isn't being saved, for a dialog to show above itself. */
+export function StorageWarnings() {
+  const notices = useStore(store().notices, (state) => state.notices);
+  return (
+    <div className="storage-warnings" ref={raise}>
+      {notices.map((notice) => notice.unsaved && <NoticeCard key={notice.id} notice={notice} presenting={false} />)}
+    </div>
   );
 }
 
@@ -74,7 +91,7 @@ function NoticeCard({ notice, presenting }: { readonly notice: Notice; readonly 
       {download && (
         <Button
           onClick={() =>
-            saveFile(download.name, typeof download.content === 'string' ? download.content : download.content())
+            void exportFile(download.name, typeof download.content === 'string' ? download.content : download.content())
           }
         >
           {t('download')}

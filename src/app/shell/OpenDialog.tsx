@@ -1,10 +1,10 @@
 import { useStore } from 'zustand';
+import { exportFile } from '../export/exports.ts';
 import { terminalDialogTexts } from '../i18n/index.ts';
 import { contributedCode, findDialog } from '../registry/feature/index.ts';
 import { slotCode } from '../registry/feature/Slot.tsx';
 import { pageState, setPage } from '../state/index.ts';
 import { lazy } from '../ui/lazy.tsx';
-import { saveFile } from '../ui/save-file.ts';
 import type { PageActions } from './palette/choice.ts';
 
 const KeyMap = lazy(() => import('./KeyMap.tsx').then((module) => module.KeyMap));
@@ -29,7 +29,7 @@ export function OpenDialog({ actions, isNarrow }: { readonly actions: PageAction
     case 'keys':
       return <KeyMap onClose={close} />;
     case 'topology':
-      return <TopologyDialog narrow={isNarrow} onClose={close} onSave={saveFile} />;
+      return <TopologyDialog narrow={isNarrow} onClose={close} onSave={(file, text) => void exportFile(file, text)} />;
     case 'sessions':
       return <SessionsDialog onClose={close} />;
     case 'palette':

@@ -1,6 +1,7 @@
 import type { SessionFile } from '../../protocol/index.ts';
 import type { Store } from './store.ts';
 import type { Notice } from './notices.ts';
+import { StorageWarning } from './storage-warning.ts';
 
 /** Adds a session to the list of saved sessions and tells the user. If saving fails, offers it as a download. */
 export function backUp(
@@ -12,6 +13,6 @@ export function backUp(
   const download = { name: 'kubeglass-backup.json', content: () => JSON.stringify(session) };
   store.session.saved.backUp(session).then(
     () => store.tell({ tone: 'info', key, params: {}, action }),
-    () => store.tell({ tone: 'error', key: 'backup-failed', params: {}, download }),
+    () => new StorageWarning((notice) => store.tell(notice)).report(true, { key: 'backup-failed', download }),
   );
 }

@@ -6,7 +6,7 @@ import type { Notice } from './notices.ts';
 function setUp() {
   const browser = new FakeBrowser();
   const told: Omit<Notice, 'id'>[] = [];
-  return { browser, told, open: () => new Draft('draft', 'initial', (notice) => void told.push(notice)) };
+  return { browser, told, open: () => new Draft('kubeglass.manifest', 'initial', (notice) => void told.push(notice)) };
 }
 
 const textsOf = (draft: Draft): string[] => [draft.text, ...draft.state.getState().earlier.map(({ text }) => text)];

@@ -3,7 +3,9 @@ import { excessOf } from '../../protocol/index.ts';
 import { beforeReplacing, type WorkKind } from './session/index.ts';
 import { keep, kept } from './local-storage.ts';
 import type { Notice } from './notices.ts';
-import { StoredWork } from './stored-work.ts';
+import type { DraftKey, WorkKey } from './storage-keys.ts';
+import { StorageWarning } from './storage-warning.ts';
+import { StoredWork, unsavedWork, workKeys, workText, writeWork } from './stored-work.ts';
 
 /** In characters. Longer texts would use up the five million or so that a browser gives a site. */
 const MAX_STORED = 1_000_000;
@@ -11,7 +13,7 @@ const MAX_STORED = 1_000_000;
 /** A text that was replaced in the editor. */
 export interface EarlierDraft {
   /** Its key in localStorage. */
-  readonly id: string;
+  readonly id: WorkKey;
   /** Wall-clock time. */
   readonly savedAtMs: number;
   readonly text: string;
@@ -26,28 +28,28 @@ export interface DraftState {
 /** The text of an editor. It survives a reload, and whatever replaces it first moves it to a list of earlier drafts. */
 export class Draft {
   readonly state: StoreApi<DraftState>;
-  private readonly key: string;
+  private readonly key: DraftKey;
   private readonly fileName: string;
   private readonly stored: StoredWork;
   private readonly tell: (notice: Omit<Notice, 'id'>) => void;
   private readonly kind: WorkKind<string>;
   /** The text that the user didn't write: the initial one, or the example that this page opened last. */
   private example: string;
-  /** Earlier drafts that didn't fit in localStorage. */
-  private unsaved: readonly EarlierDraft[] = [];
+  private readonly warning: StorageWarning;
   private hasFailed = false;
 
   /** `key` is the localStorage key of the text, and the prefix of the other keys. */
-  constructor(key: string, initial: string, tell: (notice: Omit<Notice, 'id'>) => void, fileName = 'draft.yaml') {
+  constructor(key: DraftKey, initial: string, tell: (notice: Omit<Notice, 'id'>) => void, fileName = 'draft.yaml') {
     this.key = key;
     this.fileName = fileName;
     this.tell = tell;
+    this.warning = new StorageWarning(tell);
     this.example = initial;
     this.kind = {
       isWork: (text) => text.trim() !== '' && ![initial, this.example, kept(`${key}.example`)].includes(text),
       keep: (text) => this.addEarlier(text),
     };
-    this.stored = new StoredWork(key, this.kind);
+    this.stored = new StoredWork(key, this.kind, MAX_STORED);
     this.state = createStore<DraftState>()(() => {
       const text = this.stored.read();
       // Ignore a text that exceeds the editor's limits, or the panel could never open again.
@@ -94,8 +96,7 @@ export class Draft {
     this.state.setState({ text });
     // It leaves the list only once it is stored as the editor's text.
     if (!this.store()) return;
-    for (const draft of this.readEarlier()) if (draft.text === text) keep(draft.id, undefined);
-    this.unsaved = this.unsaved.filter((draft) => draft.text !== text);
+    for (const draft of this.readEarlier()) if (draft.text === text) writeWork(draft.id, undefined);
     this.refresh();
   }
 
@@ -104,44 +105,41 @@ export class Draft {
     this.state.setState({ earlier: this.readEarlier() });
   }
 
-  private store(): boolean {
-    const { text } = this;
-    const isStored = text.length <= MAX_STORED && this.stored.write(() => text);
-    if (!isStored && !this.hasFailed && this.isWork) this.offerDownload(() => this.text);
-    this.hasFailed = !isStored;
-    return isStored;
+  /** Adds a text to the earlier drafts, unless it is one already. */
+  addEarlier(text: string): void {
+    if (!this.readEarlier().some((draft) => draft.text === text)) writeWork(newEarlierKey(this.key), text, MAX_STORED);
+    this.refresh();
+    this.warn();
   }
 
-  private addEarlier(text: string): void {
-    if (!this.readEarlier().some((draft) => draft.text === text)) {
-      const savedAtMs = Date.now();
-      // A key of its own, so that two tabs never rewrite the same list.
-      const id = `${this.key}.earlier.${savedAtMs}.${Math.random().toString(36).slice(2, 8)}`;
-      if (text.length > MAX_STORED || !keep(id, text)) {
-        this.unsaved = [...this.unsaved, { id, savedAtMs, text }];
-        this.offerDownload(() => text);
-      }
-    }
-    this.refresh();
+  private store(): boolean {
+    const isStored = this.stored.write(() => this.text) === 'stored';
+    this.hasFailed = !isStored;
+    if (isStored) for (const { id, text } of this.unsavedEarlier()) writeWork(id, text, MAX_STORED);
+    this.warn();
+    return isStored;
   }
 
   private readEarlier(): readonly EarlierDraft[] {
     const prefix = `${this.key}.earlier.`;
-    const stored = storedKeys()
+    return workKeys()
       .filter((id) => id.startsWith(prefix))
-      .map((id) => ({ id, savedAtMs: parseInt(id.slice(prefix.length), 10), text: kept(id) ?? '' }));
-    return [...stored, ...this.unsaved].sort((a, b) => b.savedAtMs - a.savedAtMs);
+      .map((id) => ({ id, savedAtMs: parseInt(id.slice(prefix.length), 10), text: workText(id) ?? '' }))
+      .sort((a, b) => b.savedAtMs - a.savedAtMs);
   }
 
-  private offerDownload(content: () => string): void {
-    this.tell({ tone: 'error', key: 'draft-not-saved', params: {}, download: { name: this.fileName, content } });
+  private unsavedEarlier(): readonly EarlierDraft[] {
+    return this.state.getState().earlier.filter(({ id }) => id in unsavedWork.getState());
+  }
+
+  private warn(): void {
+    const unsaved = (): string | undefined =>
+      this.hasFailed && this.isWork ? this.text : this.unsavedEarlier()[0]?.text;
+    const download = { name: this.fileName, content: () => unsaved() ?? this.text };
+    this.warning.report(unsaved() !== undefined, { key: 'draft-not-saved', download });
   }
 }
 
-function storedKeys(): readonly string[] {
-  try {
-    return Object.keys(localStorage);
-  } catch {
-    return [];
-  }
-}
+/** Each earlier draft has a key of its own, so that two tabs never rewrite the same list. */
+export const newEarlierKey = (key: DraftKey): WorkKey =>
+  `${key}.earlier.${Date.now()}.${Math.random().toString(36).slice(2, 8)}`;

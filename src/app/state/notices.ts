@@ -16,9 +16,11 @@ export interface Notice {
   readonly reloads?: () => void;
   /** A button, such as one that brings back what was replaced. `label` is a key of the `notices` texts. */
   readonly action?: {
-    readonly label: 'undo' | 'goBack' | 'open' | 'tryAgain' | 'import' | 'details';
+    readonly label: 'undo' | 'goBack' | 'open' | 'tryAgain' | 'import' | 'details' | 'backUp';
     readonly run: () => void;
   };
+  /** Makes this a storage warning, which is also shown above dialogs. It closes when the signal aborts. */
+  readonly unsaved?: AbortSignal;
   /** Shows a button that starts the clock. */
   readonly plays?: boolean;
   /** A file that can be saved, such as a session that could not be read. */
@@ -31,12 +33,15 @@ export interface NoticesState {
   dismiss(id: number): void;
 }
 
-/** The maximum number of visible notices. The oldest are removed first. */
+/** The maximum number of visible notices. The oldest are removed first, except for storage warnings. */
 const SHOWN = 4;
 
 /** Whether two notices have the same content. A repeated notice replaces the earlier one. */
 const says = (a: Omit<Notice, 'id'>, b: Omit<Notice, 'id'>): boolean =>
-  a.key === b.key && a.code === b.code && JSON.stringify(a.params) === JSON.stringify(b.params);
+  a.key === b.key &&
+  a.code === b.code &&
+  a.download?.name === b.download?.name &&
+  JSON.stringify(a.params) === JSON.stringify(b.params);
 
 export const createNotices = () => {
   let nextId = 1;
@@ -45,7 +50,9 @@ export const createNotices = () => {
     tell: (notice) => {
       const id = nextId++;
       const others = get().notices.filter((shown) => !says(shown, notice));
-      set({ notices: [...others, { ...notice, id }].slice(-SHOWN) });
+      const all = [...others, { ...notice, id }];
+      set({ notices: all.filter(({ unsaved }, index) => unsaved !== undefined || index >= all.length - SHOWN) });
+      notice.unsaved?.addEventListener('abort', () => get().dismiss(id));
       return id;
     },
     dismiss: (id) => set({ notices: get().notices.filter((notice) => notice.id !== id) }),

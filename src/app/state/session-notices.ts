@@ -38,8 +38,10 @@ export function notifySessionEvent(notice: SessionNotice, session: Session, tell
         stays: true,
         action: { label: 'tryAgain', run: notice.retry },
       });
-    case 'not-saved':
-      return tell({ tone: 'error', key: 'not-saved', params: { message: notice.message }, ...download(session) });
+    case 'not-saved': {
+      const { message, until } = notice;
+      return tell({ tone: 'error', key: 'not-saved', params: { message }, unsaved: until, ...download(session) });
+    }
     case 'not-started':
       return tell({ tone: 'error', key: 'not-started', params: { message: notice.message } });
     case 'disconnected':

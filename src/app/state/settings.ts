@@ -37,8 +37,8 @@ export interface SettingsState extends Settings {
 
 /** The subset of `localStorage` that settings use. Its methods may throw. */
 export interface KeyValueStorage {
-  getItem(key: string): string | null;
-  setItem(key: string, value: string): void;
+  getItem(key: typeof KEY): string | null;
+  setItem(key: typeof KEY, value: string): void;
 }
 
 const KEY = 'kubeglass.settings';
@@ -99,11 +99,13 @@ export function createSettings(
     ...wishes,
     change: (changes) => set(changes),
   }));
-  store.subscribe(({ change: _, ...settings }) => {
+  store.subscribe(({ change: _, ...settings }, before) => {
     const own = Object.entries(settings).filter(([name, value]) => value !== wishes[name as keyof Settings]);
+    const changed = own.filter(([name, value]) => value !== before[name as keyof Settings]);
     try {
-      // Preserve fields that a newer version of Kubeglass stored.
-      storage?.setItem(KEY, JSON.stringify({ ...stored(storage), ...Object.fromEntries(own) }));
+      // Preserve what another tab or a newer version of Kubeglass stored.
+      const next = { ...Object.fromEntries(own), ...stored(storage), ...Object.fromEntries(changed) };
+      storage?.setItem(KEY, JSON.stringify(next));
     } catch {
       // If storage is full or blocked, the settings still apply but aren't saved.
     }

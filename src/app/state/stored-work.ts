@@ -1,31 +1,69 @@
-import { beforeReplacing, requestPersistentStorage, type WorkKind } from './session/index.ts';
-import { keep, kept } from './local-storage.ts';
+// The presenter window imports this file, so it must not import the store.
+import { createStore } from 'zustand/vanilla';
+import { kept, storedKeys, writeItem } from './local-storage.ts';
+import { requestPersistentStorage } from './session/persistence.ts';
+import type { WorkKind } from './session/user-work.ts';
+import { isWorkKey, type WorkKey } from './storage-keys.ts';
+
+/** The texts that storage refused, by key. They last until the page closes. */
+export const unsavedWork = createStore<Readonly<Record<string, string>>>()(() => ({}));
+
+/** A text as this page last wrote it, even if storage refused it. */
+export const workText = (key: WorkKey): string | undefined => unsavedWork.getState()[key] ?? kept(key);
+
+/** The keys of all work in this browser, sorted. */
+export const workKeys = (): WorkKey[] =>
+  [...new Set([...storedKeys(), ...Object.keys(unsavedWork.getState())])].filter(isWorkKey).sort();
+
+/**
+ * Stores a text, or removes it if `text` is undefined, without checking for other tabs. Returns false if it is longer
+ * than `maxLength`, or if storage is full or blocked.
+ */
+export function writeWork(key: WorkKey, text: string | undefined, maxLength = Infinity): boolean {
+  const isStored = (text?.length ?? 0) <= maxLength && writeItem(key, text);
+  const { [key]: _, ...others } = unsavedWork.getState();
+  unsavedWork.setState(isStored || text === undefined ? others : { ...others, [key]: text }, true);
+  return isStored;
+}
+
+/**
+ * What to do with a text that another tab stored. Either `keep` receives it before this page overwrites it, or it
+ * stays in place for as long as it `isAhead` of this page's text.
+ */
+type Guard = WorkKind<string> | { isAhead(stored: string, text: string): boolean };
+
+/** `behind`: another tab's text is ahead, so nothing was written. */
+type Outcome = 'stored' | 'failed' | 'behind';
 
 /** A text in localStorage that holds a user's work, and that other tabs write too. */
 export class StoredWork {
-  private readonly key: string;
-  private readonly kind: WorkKind<string>;
+  private readonly key: WorkKey;
+  private readonly guard: Guard;
+  private readonly maxLength: number | undefined;
   /** What this page last read or wrote. */
   private seen: string | undefined;
 
-  /** `kind` receives what another tab wrote, before this page overwrites it. */
-  constructor(key: string, kind: WorkKind<string>) {
+  constructor(key: WorkKey, guard: Guard, maxLength?: number) {
     this.key = key;
-    this.kind = kind;
+    this.guard = guard;
+    this.maxLength = maxLength;
   }
 
   read(): string | undefined {
     return (this.seen = kept(this.key));
   }
 
-  /** Stores what `next` returns after another tab's text was kept. False if storage is full or blocked. */
-  write(next: () => string): boolean {
-    const stored = kept(this.key);
-    if (stored !== this.seen) beforeReplacing(stored, this.kind);
+  /** Stores what `next` returns after another tab's text was kept. If that fails, show a `StorageWarning`. */
+  write(next: () => string): Outcome {
+    const { key, guard } = this;
+    const stored = kept(key);
+    const other = stored === this.seen ? undefined : stored;
+    if (other !== undefined && 'keep' in guard && guard.isWork(other)) guard.keep(other);
     const text = next();
-    const isStored = keep(this.key, text);
+    if (other !== undefined && 'isAhead' in guard && guard.isAhead(other, text)) return 'behind';
+    const isStored = writeWork(key, text, this.maxLength);
     this.seen = isStored ? text : stored;
-    if (this.kind.isWork(text)) requestPersistentStorage();
-    return isStored;
+    if (isStored && ('isAhead' in guard || guard.isWork(text))) requestPersistentStorage();
+    return isStored ? 'stored' : 'failed';
   }
 }

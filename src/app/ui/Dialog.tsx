@@ -1,5 +1,6 @@
 import { Dialog as Radix } from 'radix-ui';
 import type { ReactNode } from 'react';
+import { AboveDialogs } from './above-dialogs.ts';
 
 export interface DialogProps {
   readonly open: boolean;
@@ -27,6 +28,7 @@ export function Dialog({ open, onClose, onEscape, title, text, children, wide = 
           <Radix.Title className="dialog__title">{title}</Radix.Title>
           {text !== undefined && <Radix.Description className="dialog__text">{text}</Radix.Description>}
           {children}
+          <AboveDialogs />
         </Radix.Content>
       </Radix.Portal>
     </Radix.Root>

@@ -7,7 +7,6 @@ export { Glyph, glyphShapes, Sign, StatusDot, type Tone } from './Glyph.tsx';
 export { Icon, type IconName } from './Icon.tsx';
 export type { MenuItem, MenuProps } from './Menu.tsx';
 export { Menu, MenuAt, Select } from './lazy-menus.tsx';
-export { saveFile } from './save-file.ts';
 export { formOf } from './form-of.ts';
 export { keyOf } from './key-of.ts';
 export { bindKeys, useKeyBindings } from './keys.ts';

@@ -5,7 +5,7 @@ const types: Readonly<Record<string, string>> = {
   png: 'image/png',
 };
 
-/** Downloads a string or a Blob as a file. */
+/** Downloads a string or a Blob as a file. Only `exportFile` calls this, after checking the content. */
 export function saveFile(name: string, content: string | Blob): void {
   const type = types[name.slice(name.lastIndexOf('.') + 1)] ?? 'text/plain';
   const url = URL.createObjectURL(typeof content === 'string' ? new Blob([content], { type }) : content);

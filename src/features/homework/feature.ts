@@ -42,6 +42,7 @@ export const homeworkFeature: Feature = {
     // These links open a dialog over the user's own session.
     sessionOf: (opens) => Promise.resolve(void openLink(opens)),
   },
+  mergeWork: lazyModule(() => import('./page/kept-homework.ts').then((module) => module.mergeHomework)),
   files: { openText: (name, text) => /^\s*\{\s*"kubeglass":\s*"hand-in"/.test(text) && gradeText(name, text) },
   findAssignment: async (key) => (key.startsWith('homework:') ? (await assignments.load())(key) : undefined),
   lessonEditorAction: { label: () => translate('homeworkMenu')('fromEditor'), run: ({ files }) => void handOut(files) },

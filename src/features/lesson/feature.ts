@@ -38,6 +38,7 @@ export const lessonFeature: Feature = {
   menus: lessonMenus,
   palette: lazyModule(() => import('./page/listings.ts').then((module) => module.lessonChoices)),
   describeSession: lazyModule(() => import('./page/listings.ts').then((module) => module.describeLesson)),
+  mergeWork: lazyModule(() => import('./page/progress.ts').then((module) => module.mergeProgress)),
   links: {
     matches: ({ opens }) => opens.startsWith('#lesson=') || OWN_LESSON.test(opens),
     sessionOf: lazyAction(() => import('./page/link.ts').then((module) => module.lessonSession), { skipsText: true }),

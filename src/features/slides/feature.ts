@@ -66,6 +66,7 @@ export const slidesFeature: Feature = {
       skipsText: true,
     }),
   },
+  mergeWork: lazyModule(() => import('./page/presenter/saved-notes.ts').then((module) => module.mergeNotes)),
   loadSlidePlayer,
   presentLesson,
   lessonEditorAction: {

@@ -1,4 +1,5 @@
 // The namespaces that only lazily loaded code needs. They download together, with the first lazy component.
+export { backup } from './backup.ts';
 export { causes } from './causes.ts';
 export { componentHelp } from './component-help.ts';
 export { fetch } from './fetch.ts';
@@ -8,6 +9,7 @@ export { inside } from './inside.ts';
 export { insideFields } from './inside-fields.ts';
 export { kinds } from './kinds.ts';
 export { metrics } from './metrics.ts';
+export { privateData } from './private-data.ts';
 export { requests } from './requests.ts';
 export { search } from './search.ts';
 export { standIns } from './stand-ins.ts';

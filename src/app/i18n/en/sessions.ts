@@ -1,7 +1,7 @@
 /** The list of saved sessions. */
 export const sessions = {
   title: 'Sessions',
-  text: 'Your work is saved automatically, in this browser only. It stays here until you delete it.',
+  text: 'Your work is saved automatically, in this browser only.',
   present: 'open now',
   open: 'Open',
   rename: 'Rename',

@@ -3,7 +3,7 @@ import type { sessions as english } from '../en/sessions.ts';
 
 export const sessions: Translation<typeof english> = {
   title: '세션',
-  text: '작업은 이 브라우저에만 자동으로 저장되며, 삭제하기 전까지 남아 있습니다.',
+  text: '작업은 이 브라우저에만 자동으로 저장됩니다.',
   present: '지금 열려 있음',
   open: '열기',
   rename: '이름 바꾸기',

@@ -1,9 +1,10 @@
 import { useCallback, useEffect, useRef, useState, type KeyboardEvent } from 'react';
 import { useStore } from 'zustand';
+import { exportFile } from '../../export/exports.ts';
 import type { Answer } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { store, seenUs } from '../../state/index.ts';
-import { Button, Icon, IconButton, Menu, saveFile } from '../../ui/index.ts';
+import { Button, Icon, IconButton, Menu } from '../../ui/index.ts';
 import { Spans } from './Spans.tsx';
 import { Stations } from './Stations.tsx';
 import { Steps } from './Steps.tsx';
@@ -105,7 +106,7 @@ function Export({ story }: { readonly story?: Story | undefined }) {
   const { t } = useTexts('causes');
   const save = async (fromUs: number, toUs: number): Promise<void> => {
     const { json } = await store().session.ask({ about: 'trace', fromUs, toUs });
-    saveFile('kubeglass-trace.json', json);
+    await exportFile('kubeglass-trace.json', json);
   };
   const { nowUs } = store().playback.getState();
   const works = story?.works ?? [];

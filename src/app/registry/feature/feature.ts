@@ -35,6 +35,11 @@ export interface Feature {
   readonly admitsSession?: (session: SessionFile) => boolean | Promise<boolean>;
   /** Recognizes the feature's own sessions in the list of saved sessions. */
   readonly describeSession?: LazyModule<(session: SessionFile, language: Language) => SessionDescription | undefined>;
+  /**
+   * Combines a stored text with a different one from a backup file, and returns the text to store. Returns undefined
+   * if the key isn't the feature's, or if the texts can't be combined.
+   */
+  readonly mergeWork?: LazyModule<(key: string, stored: string, restored: string) => string | undefined>;
   readonly files?: FileHandlers;
   readonly loadSlidePlayer?: StoreOptions['loadSlidePlayer'];
 }

@@ -8,7 +8,12 @@ import { store } from '../../state/index.ts';
 import { change, read, type Path } from './scenario-text.ts';
 
 /** The text of the cluster editor. It outlives the dialog. */
-export const scenarioDraft = new Draft('kubeglass.scenario', '', (notice) => store().tell(notice));
+export const scenarioDraft = new Draft(
+  'kubeglass.scenario',
+  '',
+  (notice) => store().tell(notice),
+  'kubeglass-cluster.yaml',
+);
 
 const write = (text: string): void => scenarioDraft.edit(text);
 const set = (path: Path, value: unknown): void => write(change(scenarioDraft.text, path, value));

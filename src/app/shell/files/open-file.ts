@@ -3,16 +3,20 @@ import { translate } from '../../i18n/index.ts';
 import { contentOf, readScenarioText } from '../../../protocol/scenario-text.ts';
 import { applyManifest } from './apply-manifest.ts';
 import { contributions } from '../../registry/feature/index.ts';
+import { lazyAction } from '../../ui/lazy.tsx';
+
+const openBackup = lazyAction(() => import('../sessions/backup-actions.ts').then((module) => module.openBackup));
 
 /** The type to assume for a file whose content is ambiguous. */
 type Usual = 'cluster' | 'objects';
 
 /**
- * Starts a session or scenario file, opens a manifest, or passes the file to a feature. Resolves to an error message on
- * failure. An unrecognized file is treated as `usual`, so that the matching parser reports the error.
+ * Starts a session or scenario file, opens a manifest, restores a backup, or passes the file to a feature. Resolves to
+ * an error message on failure. An unrecognized file is treated as `usual`, so that the matching parser reports it.
  */
 export async function openFile(file: string, text: string, usual: Usual): Promise<string | undefined> {
   const [t, tNotices] = [translate('sessions'), translate('notices')];
+  if (/^\s*\{\s*"kubeglass":\s*"backup"/.test(text)) return void (await openBackup(file, text));
   const handlers = contributions('files');
   for (const { openText } of handlers) if (openText && (await openText(file, text)) !== false) return undefined;
   const openManifest = handlers.find((one) => one.openManifest)?.openManifest ?? applyManifest;

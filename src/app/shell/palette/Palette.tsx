@@ -4,6 +4,7 @@ import { useEffect, useMemo, useState } from 'react';
 import { GlossaryDialog } from '../../guide/glossary/GlossaryDialog.tsx';
 import { messagesOf, translate, useLanguage, useTexts, type Language } from '../../i18n/index.ts';
 import { store, RECENT } from '../../state/index.ts';
+import { AboveDialogs } from '../../ui/above-dialogs.ts';
 import { Icon } from '../../ui/index.ts';
 import { actionChoices } from './actions.ts';
 import type { Choice, PageActions } from './choice.ts';
@@ -84,6 +85,7 @@ function SearchDialog({ actions, onClose, onTerm }: PaletteProps & { readonly on
               ))}
             </Command.List>
           </Command>
+          <AboveDialogs />
         </Dialog.Content>
       </Dialog.Portal>
     </Dialog.Root>

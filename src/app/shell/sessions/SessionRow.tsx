@@ -1,10 +1,10 @@
 import { useState } from 'react';
+import { exportFile } from '../../export/exports.ts';
 import type { SavedSession } from '../../state/session/index.ts';
 import { formatVirtual, useLanguage, useTexts } from '../../i18n/index.ts';
 import { store } from '../../state/index.ts';
 import { Button, IconButton } from '../../ui/Button.tsx';
 import { Icon } from '../../ui/Icon.tsx';
-import { saveFile } from '../../ui/save-file.ts';
 import { useSummary, type Summary } from './useSummary.ts';
 
 interface SessionRowProps {
@@ -29,7 +29,7 @@ export function SessionRow({ session, present, onOpen, onChanged }: SessionRowPr
   };
   const download = async (): Promise<void> => {
     const whole = await saved.peek(id);
-    saveFile(`${name.replace(/[^\p{L}\p{N}]+/gu, '-')}.kubeglass.json`, JSON.stringify(whole));
+    await exportFile(`${name.replace(/[^\p{L}\p{N}]+/gu, '-')}.kubeglass.json`, JSON.stringify(whole));
   };
   return (
     <li className="sessions__row" aria-current={present ? 'true' : undefined}>

@@ -3,6 +3,7 @@ import type { SavedSession } from '../../state/session/index.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { store } from '../../state/index.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
+import { BackupSection } from './BackupSection.tsx';
 import { ImportFile } from './ImportFile.tsx';
 import { SessionRow } from './SessionRow.tsx';
 import './sessions.css';
@@ -35,6 +36,7 @@ export function SessionsDialog({ onClose }: { readonly onClose: () => void }) {
         ))}
       </ul>
       <ImportFile onOpened={onClose} />
+      <BackupSection onRestored={() => void refresh()} />
     </Dialog>
   );
 }

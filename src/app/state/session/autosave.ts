@@ -1,4 +1,5 @@
 import type { SessionFile } from '../../../protocol/index.ts';
+import type { SessionNotice } from './listener.ts';
 import type { SavedSessions } from './saved-sessions.ts';
 import type { Origin } from './user-work.ts';
 
@@ -9,12 +10,12 @@ export class Autosave {
   private timer: ReturnType<typeof setTimeout> | undefined;
   private writing: Promise<void> | undefined;
   private following: Promise<void> | undefined;
-  private hasFailed = false;
+  private failure: AbortController | undefined;
   private readonly saved: SavedSessions;
   private readonly present: () => SessionFile;
-  private readonly onFailure: (message: string) => void;
+  private readonly onFailure: (notice: SessionNotice) => void;
 
-  constructor(saved: SavedSessions, present: () => SessionFile, onFailure: (message: string) => void) {
+  constructor(saved: SavedSessions, present: () => SessionFile, onFailure: (notice: SessionNotice) => void) {
     this.saved = saved;
     this.present = present;
     this.onFailure = onFailure;
@@ -53,10 +54,13 @@ export class Autosave {
     this.timer = undefined;
     try {
       await this.saved.save(this.present());
-      this.hasFailed = false;
+      this.failure?.abort();
+      this.failure = undefined;
     } catch (error) {
-      if (!this.hasFailed) this.onFailure(error instanceof Error ? error.message || error.name : String(error));
-      this.hasFailed = true;
+      if (this.failure) return;
+      this.failure = new AbortController();
+      const message = error instanceof Error ? error.message || error.name : String(error);
+      this.onFailure({ about: 'not-saved', message, until: this.failure.signal });
     }
   }
 }

@@ -6,7 +6,7 @@ export { socketPort } from './socket-port.ts';
 export { browserSessions, memorySessions } from './session-storage.ts';
 export type { SavedSessions } from './saved-sessions.ts';
 export type { SavedSession } from './session-entry.ts';
-export { beforeReplacing, requestPersistentStorage, type Origin, type WorkKind } from './user-work.ts';
+export { beforeReplacing, type Origin, type WorkKind } from './user-work.ts';
 export type { Progress, Reset, SessionListener, SessionNotice, StartOptions, PageSurroundings } from './listener.ts';
 export { Interrupted } from './replies.ts';
 export { Session } from './session.ts';

@@ -33,7 +33,8 @@ export type SessionNotice =
   | ({ readonly about: 'hung' } & HangReport)
   /** The worker is waiting for part of its code. `retry` continues the same session in a new worker. */
   | { readonly about: 'download-slow' | 'download-failed'; readonly retry: () => void }
-  | { readonly about: 'not-saved'; readonly message: string }
+  /** `until` aborts when a later save succeeds. */
+  | { readonly about: 'not-saved'; readonly message: string; readonly until: AbortSignal }
   /** Another session failed to start. The current one is still open. */
   | { readonly about: 'not-started'; readonly message: string }
   /** The connection status of a served cluster. */

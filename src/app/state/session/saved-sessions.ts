@@ -21,6 +21,8 @@ export interface SavedSessions {
   leave(place?: string, origin?: Origin): string | undefined;
   /** Adds a session to the list as a backup, without opening it. */
   backUp(session: SessionFile): Promise<void>;
+  /** Adds a session from a backup file to the list, under a new ID. Rejects if it is damaged or can't be stored. */
+  restore(session: unknown, about: RestoredEntry): Promise<void>;
   /** Makes the open lesson's cluster the user's own, starting with the next save. */
   adopt(): void;
   /** The id of the last session in this tab that was not a lesson's or a story's. */
@@ -40,6 +42,9 @@ export interface SavedSessions {
   /** The last session that was set aside, or undefined. */
   aside(): Promise<unknown>;
 }
+
+/** What a backup file says about a session. */
+type RestoredEntry = Pick<SavedSession, 'name' | 'named' | 'origin' | 'savedAtMs'>;
 
 /** Two key-value stores: `sessions` has the full sessions, and `about` has their list entries. */
 export interface SessionDatabase {
@@ -160,6 +165,16 @@ export class SessionRepository implements SavedSessions {
     this.backups.put(about, session);
     await this.write(about, session, false);
     this.backups.remove(id);
+  }
+
+  async restore(session: unknown, restored: RestoredEntry): Promise<void> {
+    const id = this.options.freshId();
+    const about = entryOf(id, Math.min(restored.savedAtMs, this.options.nowMs()), session as SessionFile, restored);
+    this.options.onWork?.();
+    await this.sessionDatabase.put([
+      ['sessions', id, session],
+      ['about', id, about],
+    ]);
   }
 
   private describe(id: string, session: SessionFile): SavedSession {

@@ -6,7 +6,7 @@ import {
   type SavedSessions,
   type TabMemory,
 } from './saved-sessions.ts';
-import { requestPersistentStorage } from './user-work.ts';
+import { requestPersistentStorage } from './persistence.ts';
 
 /** The timeout for a storage operation. Another tab can block the database indefinitely. */
 const PATIENCE_MS = 10_000;

@@ -57,8 +57,8 @@ export class Session {
   constructor(world: PageSurroundings) {
     this.world = world;
     this.saved = world.saved;
-    const notSaved = (message: string): void => this.listener?.notice({ about: 'not-saved', message });
-    this.keeper = new Autosave(world.saved, () => this.file, notSaved);
+    const tell = (notice: SessionNotice): void => this.listener?.notice(notice);
+    this.keeper = new Autosave(world.saved, () => this.file, tell);
   }
 
   /** Sets the listener. Call this before `open`. */

@@ -37,17 +37,3 @@ export function hasWork(session: SessionFile, origin?: Origin): boolean {
   if (bookmarks.length > 0 || futures.length > 0) return true;
   return origin ? !isGuided(origin) || commands.length > origin.commands : commands.length > givenBefore(session);
 }
-
-const asked = new WeakSet<StorageManager>();
-
-/**
- * Asks the browser not to evict this site's data when the disk fills up. Call it whenever work is saved. It asks once
- * per page and never in a frame, because some browsers show a prompt.
- */
-export function requestPersistentStorage(): void {
-  // Missing on pages that are served over plain HTTP.
-  const storage = globalThis.navigator?.storage as StorageManager | undefined;
-  if (!storage?.persist || asked.has(storage) || globalThis.top !== globalThis.self) return;
-  asked.add(storage);
-  storage.persist().catch(() => undefined);
-}

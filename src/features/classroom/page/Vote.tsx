@@ -6,7 +6,7 @@ import { keep, kept } from '../../../app/state/index.ts';
 import { askServer } from './server-request.ts';
 import { Button } from '../../../app/ui/index.ts';
 
-const keyOf = (poll: string, student: string): string => `kubeglass.answer.${student}.${poll}`;
+const keyOf = (poll: string, student: string) => `kubeglass.answer.${student}.${poll}` as const;
 
 /** The index of the choice that the server counted for this student. It survives a reload. */
 export const answerOf = (poll: string, student: string): string | undefined => kept(keyOf(poll, student), 'tab');

@@ -8,6 +8,7 @@ import { isLent, markLent, textOf } from './served-deck.ts';
 import type { ServerFeed } from '../../../app/state/server-feed.ts';
 import type { ServerRequest } from './server-request.ts';
 import type { Store } from '../../../app/state/store.ts';
+import { StorageWarning } from '../../../app/state/storage-warning.ts';
 import { StoredWork } from '../../../app/state/stored-work.ts';
 
 type Slides = readonly OwnBookmark[];
@@ -33,6 +34,7 @@ class ServedWork {
     isWork: (text) => slidesIn(text).length > 0 && !this.heard.includes(textOf(slidesIn(text))),
     keep: (text) => this.backUpSlides(slidesIn(text)),
   });
+  private readonly warning = new StorageWarning((notice) => this.store.tell(notice));
   /** The slides that were last stored or restored. Undefined while the page doesn't show the shared cluster. */
   private slides: Slides | undefined;
   /** The session that this page has told the server to start. */
@@ -114,8 +116,8 @@ class ServedWork {
 
   private keepInBrowser(): void {
     const slides = (this.slides = this.store.deck.slides);
-    this.unstored = this.stored.write(() => JSON.stringify(slides)) ? undefined : slides;
-    if (this.unstored && !this.mayWrite) this.store.tell({ tone: 'error', key: 'slides-not-saved', params: {} });
+    this.unstored = this.stored.write(() => JSON.stringify(slides)) === 'stored' ? undefined : slides;
+    this.warning.report(this.unstored !== undefined && !this.mayWrite, { key: 'slides-not-saved' });
   }
 
   /** Handles the server's deck. If it conflicts with this page's, the one that loses is saved in Sessions. */

@@ -1,8 +1,9 @@
 import { useState, type FormEvent } from 'react';
 import { useStore } from 'zustand';
+import { exportFile } from '../../../app/export/exports.ts';
 import { csvOf } from '../logic/report.ts';
 import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
-import { Button, Icon, saveFile } from '../../../app/ui/index.ts';
+import { Button, Icon } from '../../../app/ui/index.ts';
 import { FileButton } from '../../../app/ui/FileButton.tsx';
 import { canRetry, isWaiting, type Entry } from './grader.ts';
 import { original } from './original.ts';
@@ -65,7 +66,7 @@ function Toolbar({ entries, onClear }: { readonly entries: readonly Entry[]; rea
   const done = entries.filter((entry) => !isWaiting(entry)).length;
   const graded = entries.filter(({ grade }) => grade).length;
   const phase = !lesson ? 'noLesson' : done === total ? 'done' : isCanceled ? 'canceled' : 'running';
-  const download = (): void => saveFile(`${lesson!.id}-grades.csv`, csvOf(lesson!, byName(entries), language));
+  const download = (): void => void exportFile(`${lesson!.id}-grades.csv`, csvOf(lesson!, byName(entries), language));
   return (
     <div className="homework__row">
       <p role="status">

@@ -1,9 +1,10 @@
 import { useMemo, useState } from 'react';
+import { exportFile } from '../../../app/export/exports.ts';
 import { handInLink, handInOf, handInText, type Work } from '../logic/hand-in.ts';
 import { passedSteps, type Violation } from '../logic/means.ts';
 import type { Lesson } from '../../lesson/logic/lesson.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
-import { Button, Icon, saveFile } from '../../../app/ui/index.ts';
+import { Button, Icon } from '../../../app/ui/index.ts';
 import { pageAddress } from '../../../app/ui/page-address.ts';
 import { CopyLink, LONG_LINK } from './CopyLink.tsx';
 import { Frame } from './Frame.tsx';
@@ -20,6 +21,8 @@ export function HandIn({ lesson, work, violation }: HandInProps) {
   const { t } = useTexts('homework');
   const handIn = useMemo(() => handInOf(lesson, work), [lesson, work]);
   const link = useMemo(() => pageAddress() + handInLink(handIn), [handIn]);
+  // Without the seed, so that Secrets that the lesson itself created don't count.
+  const commands = useMemo(() => JSON.stringify(handIn.commands), [handIn]);
   const [isSaved, setSaved] = useState(false);
   const file = `${lesson.id}-${work.name.replace(/[^\p{L}\p{M}\p{N}]+/gu, '-')}.json`;
   const total = lesson.steps.length - 1;
@@ -32,7 +35,7 @@ export function HandIn({ lesson, work, violation }: HandInProps) {
       {violation && <p className="homework__error">{violationText(violation)}</p>}
       <p>{t('handIn.send')}</p>
       <div className="homework__row">
-        <Button look="primary" onClick={() => (saveFile(file, handInText(handIn)), setSaved(true))}>
+        <Button look="primary" onClick={() => void exportFile(file, handInText(handIn), [commands]).then(setSaved)}>
           <Icon name="download" />
           {t('handIn.download')}
         </Button>
@@ -40,7 +43,11 @@ export function HandIn({ lesson, work, violation }: HandInProps) {
           {isSaved && t('handIn.downloaded', { file })}
         </p>
       </div>
-      {link.length > LONG_LINK ? <p>{t('handIn.tooLong')}</p> : <CopyLink link={link} label={t('handIn.link')} />}
+      {link.length > LONG_LINK ? (
+        <p>{t('handIn.tooLong')}</p>
+      ) : (
+        <CopyLink link={link} content={commands} label={t('handIn.link')} />
+      )}
       <p className="homework__note">{t('handIn.contents')}</p>
     </Frame>
   );

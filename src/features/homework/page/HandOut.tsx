@@ -1,8 +1,9 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
+import { exportFile } from '../../../app/export/exports.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
-import { Button, Icon, saveFile } from '../../../app/ui/index.ts';
-import { lessonLink } from '../../lesson/page/editor/link.ts';
+import { Button, Icon } from '../../../app/ui/index.ts';
+import { lessonLink, linkedText } from '../../lesson/page/editor/link.ts';
 import { isOnlyHere, roomAddress } from '../../../app/ui/page-address.ts';
 import { CopyLink, LONG_LINK } from './CopyLink.tsx';
 import { original, type Original } from './original.ts';
@@ -21,12 +22,12 @@ function Steps({ files, lesson }: Original) {
   return (
     <>
       <p>{t('handOut.send')}</p>
-      <CopyLink link={link} label={t('handOut.link')} primary />
+      <CopyLink link={link} content={linkedText(files)} label={t('handOut.link')} primary />
       {isLocal && <p className="homework__note">{t('handOut.onlyHere')}</p>}
       {link.length > LONG_LINK && <p className="homework__note">{t('handOut.long')}</p>}
       <p>{t('handOut.keep')}</p>
       <div className="homework__row">
-        <Button onClick={() => saveFile(`${lesson.id}.md`, files.source)}>
+        <Button onClick={() => void exportFile(`${lesson.id}.md`, files.source)}>
           <Icon name="download" />
           {t('handOut.download')}
         </Button>

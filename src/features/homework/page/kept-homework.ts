@@ -1,6 +1,6 @@
 import type { Work } from '../logic/hand-in.ts';
 import type { Lesson } from '../../lesson/logic/lesson.ts';
-import { keep, kept } from '../../../app/state/index.ts';
+import { StoredWork, workKeys, workText } from '../../../app/state/stored-work.ts';
 import type { OwnLesson } from '../../lesson/page/course/own-lessons.ts';
 
 /** A lesson that a student has started as homework. The browser keeps it after they leave the lesson. */
@@ -8,30 +8,19 @@ export interface Homework extends OwnLesson {
   readonly work: Work;
 }
 
-const STORAGE_PREFIX = 'kubeglass.';
-
-/** What couldn't be stored, because storage is full or blocked. */
-const unstored = new Map<string, string>();
+const PREFIX = 'homework:';
 
 /** The key that opens a student's homework: `enterLesson(key)`. */
-export const homeworkKey = ({ id, revision }: Lesson, name: string): string => `homework:${id}@${revision}/${name}`;
+export const homeworkKey = ({ id, revision }: Lesson, name: string): string => `${PREFIX}${id}@${revision}/${name}`;
 
-/** Returns false if the homework will be lost when the page closes. */
-export function saveHomework(key: string, homework: Homework): boolean {
-  const text = JSON.stringify(homework);
-  const isStored = keep(STORAGE_PREFIX + key, text);
-  if (isStored) unstored.delete(key);
-  else unstored.set(key, text);
-  return isStored;
-}
+const storageKey = (key: string) => `kubeglass.${PREFIX}${key.slice(PREFIX.length)}` as const;
 
-/** Returns undefined if there is no homework with this key, or if it is damaged. */
-export function findHomework(key: string): Homework | undefined {
+function readHomework(text = ''): Homework | undefined {
   try {
-    const homework = JSON.parse(unstored.get(key) ?? kept(STORAGE_PREFIX + key) ?? '') as Homework;
+    const homework = JSON.parse(text) as Homework;
     const { name, commands, visits, answers, hints, nowUs, seconds } = homework.work;
     const isWhole =
-      [homework.source, name].every((text) => typeof text === 'string') &&
+      [homework.source, name].every((field) => typeof field === 'string') &&
       [commands, visits].every(Array.isArray) &&
       [answers, hints].every((counts) => counts instanceof Object) &&
       [nowUs, seconds].every(Number.isFinite);
@@ -41,17 +30,29 @@ export function findHomework(key: string): Homework | undefined {
   }
 }
 
-function storedKeys(): string[] {
-  try {
-    return Object.keys(localStorage).map((key) => key.slice(STORAGE_PREFIX.length));
-  } catch {
-    return [];
-  }
+/** Whether one stored homework is further along than another: by steps, then by answers, and then by commands. */
+function isAhead(oneText: string, otherText: string): boolean {
+  const [one, other] = [readHomework(oneText)?.work, readHomework(otherText)?.work];
+  if (!one || !other) return one !== undefined;
+  const answers = Object.keys(one.answers).length - Object.keys(other.answers).length;
+  return (one.visits.length - other.visits.length || answers || one.commands.length - other.commands.length) > 0;
 }
+
+/** Where a tab saves homework. It never overwrites what another tab has taken further. */
+export const storedHomework = (key: string): StoredWork => new StoredWork(storageKey(key), { isAhead });
+
+/** Chooses between stored homework and a backup's. Returns undefined for other work. */
+export function mergeHomework(key: string, stored: string, restored: string): string | undefined {
+  if (!key.startsWith(storageKey(PREFIX))) return undefined;
+  return isAhead(restored, stored) ? restored : stored;
+}
+
+/** Returns undefined if there is no homework with this key, or if it is damaged. */
+export const findHomework = (key: string): Homework | undefined =>
+  key.startsWith(PREFIX) ? readHomework(workText(storageKey(key))) : undefined;
 
 /** The work that anyone has started on this lesson in this browser, sorted by name. */
 export const startedWork = (lesson: Lesson): Work[] =>
-  [...new Set([...storedKeys(), ...unstored.keys()])]
-    .filter((key) => key.startsWith(homeworkKey(lesson, '')))
-    .sort()
-    .flatMap((key) => findHomework(key)?.work ?? []);
+  workKeys()
+    .filter((key) => key.startsWith(storageKey(homeworkKey(lesson, ''))))
+    .flatMap((key) => readHomework(workText(key))?.work ?? []);

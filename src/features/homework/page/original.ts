@@ -1,7 +1,10 @@
 import { createStore } from 'zustand/vanilla';
 import type { LoadedLesson } from '../../lesson/page/course/load.ts';
-import { keep, kept } from '../../../app/state/index.ts';
-import type { LessonFiles } from '../../lesson/page/editor/drafts.ts';
+import { translate } from '../../../app/i18n/index.ts';
+import { store } from '../../../app/state/index.ts';
+import { StorageWarning } from '../../../app/state/storage-warning.ts';
+import { StoredWork } from '../../../app/state/stored-work.ts';
+import { drafts, type LessonFiles } from '../../lesson/page/editor/drafts.ts';
 import { readFiles, type FileProblem } from '../../lesson/page/editor/reading.ts';
 
 /** The lesson that the teacher hands out and grades with. It never comes from a hand-in or a homework link. */
@@ -10,31 +13,42 @@ export interface Original {
   readonly lesson: LoadedLesson;
 }
 
-const KEY = 'kubeglass.homework.original';
-
 /** Returns the first problem if the lesson or its translation has mistakes. */
 export function readOriginal(files: LessonFiles): Original | FileProblem {
   const { lesson, translated, problems } = readFiles(files);
   return problems[0] ?? { files, lesson: { ...lesson!, key: lesson!.id, translation: translated } };
 }
 
-function storedOriginal(): Original | undefined {
+function originalIn(text = ''): Original | undefined {
   try {
-    const read = readOriginal(JSON.parse(kept(KEY) ?? '') as LessonFiles);
+    const read = readOriginal(JSON.parse(text) as LessonFiles);
     return 'lesson' in read ? read : undefined;
   } catch {
     return undefined;
   }
 }
 
+/** An original that was chosen in another tab moves to the lesson editor's earlier drafts. */
+const stored = new StoredWork('kubeglass.homework.original', {
+  isWork: (text) => originalIn(text) !== undefined,
+  keep: (text) => {
+    const { source, translation } = originalIn(text)!.files;
+    drafts.source.addEarlier(source);
+    if (translation.trim() !== '') drafts.translation.addEarlier(translation);
+  },
+});
+const warning = new StorageWarning((notice) => store().tell(notice));
+
 /** The teacher's latest choice. The browser remembers it, because grading happens days after handing out. */
-export const original = createStore<Original | undefined>()(storedOriginal);
+export const original = createStore<Original | undefined>()(() => originalIn(stored.read()));
 
 /** Makes a lesson the original, or returns its first problem and changes nothing. */
 export function chooseOriginal({ source, translation }: LessonFiles): FileProblem | undefined {
   const read = readOriginal({ source, translation });
   if (!('lesson' in read)) return read;
-  keep(KEY, JSON.stringify(read.files));
+  const hasFailed = stored.write(() => JSON.stringify(read.files)) === 'failed';
+  const params = { message: translate('homework')('lesson.notSaved') };
+  warning.report(hasFailed, { key: 'refused', params, download: { name: `${read.lesson.id}.md`, content: source } });
   original.setState(read, true);
   return undefined;
 }

@@ -2,13 +2,15 @@ import type { Work } from '../logic/hand-in.ts';
 import { lessonFor } from '../../lesson/logic/student.ts';
 import type { Lesson } from '../../lesson/logic/lesson.ts';
 import { parseSessionFile } from '../../../protocol/session-file.ts';
-import { findHomework, homeworkKey, saveHomework, type Homework } from './kept-homework.ts';
+import { findHomework, homeworkKey, storedHomework, type Homework } from './kept-homework.ts';
 import type { Player } from '../../lesson/page/player.ts';
 import { translate } from '../../../app/i18n/index.ts';
 import { setPage, store, type Notice } from '../../../app/state/index.ts';
 import { commonPastUs } from '../../../app/state/futures.ts';
 import { beforeReplacing } from '../../../app/state/session/index.ts';
 import type { LessonFiles } from '../../lesson/page/editor/drafts.ts';
+import { StorageWarning } from '../../../app/state/storage-warning.ts';
+import type { StoredWork } from '../../../app/state/stored-work.ts';
 import { enterActivity } from '../../../app/state/activity-switch.ts';
 
 /** Time spent is counted, and the clock's position saved, this often. */
@@ -29,10 +31,19 @@ export function startHomework(lesson: Lesson, { source, translation }: LessonFil
   openWork(key, lessonFor(lesson, name), { ...homework, work: findHomework(key)?.work ?? empty });
 }
 
-function openWork(key: string, { session }: Lesson, homework: Homework): void {
+/** For homework that was just read from storage, and so can't be out of date. */
+function currentStorage(key: string): StoredWork {
+  const stored = storedHomework(key);
+  stored.read();
+  return stored;
+}
+
+function openWork(key: string, { session }: Lesson, homework: Homework, stored = currentStorage(key)): void {
   const { commands, nowUs, visits } = homework.work;
   const saved = visits.length > 0 ? parseSessionFile({ ...session, commands, playheadUs: nowUs }) : undefined;
-  saveHomework(key, saved?.ok ? homework : { ...homework, work: { ...homework.work, visits: [], answers: {} } });
+  const opened = saved?.ok ? homework : { ...homework, work: { ...homework.work, visits: [], answers: {} } };
+  // If this fails, the recorder's first save warns the student.
+  stored.write(() => JSON.stringify(opened));
   opening = key;
   store().activity.endLesson();
   setPage({ mode: 'stage' });
@@ -44,11 +55,15 @@ function openWork(key: string, { session }: Lesson, homework: Homework): void {
 export class WorkRecorder {
   private readonly player: Player;
   private homework: Homework;
-  private hasWarned = false;
+  /** It hasn't read the stored work, because a reloaded tab continues its own cluster, which may be behind. */
+  private readonly stored: StoredWork;
+  private readonly warning = new StorageWarning((notice) => store().tell(notice));
+  private isBehind = false;
 
   constructor(player: Player, homework: Homework) {
     this.player = player;
     this.homework = homework;
+    this.stored = storedHomework(player.lesson.key);
   }
 
   /** Returns a function that stops recording. */
@@ -88,19 +103,28 @@ export class WorkRecorder {
     const { commands, playheadUs } = session.file;
     const current = { ...work, commands, nowUs: Math.max(nowUs, playheadUs), visits, answers, hints };
     this.homework = { ...this.homework, work: current };
-    if (!saveHomework(lesson.key, this.homework) && !this.hasWarned) {
-      this.hasWarned = true;
-      tell(translate('homework')('work.notSaved'), { tone: 'error' });
-    }
+    this.write();
     return current;
   }
 
   /** Call this when the student leaves the lesson. */
   offerReturn(): void {
-    const { lesson } = this.player;
     if (opening !== undefined) return;
-    const run = (): void => openWork(lesson.key, lesson, findHomework(lesson.key) ?? this.homework);
-    tell(translate('homework')('work.left'), { action: { label: 'goBack', run } });
+    tell(translate('homework')('work.left'), { action: { label: 'goBack', run: () => this.openStored() } });
+  }
+
+  private openStored(): void {
+    const { lesson } = this.player;
+    openWork(lesson.key, lesson, findHomework(lesson.key) ?? this.homework);
+  }
+
+  private write(): void {
+    const t = translate('homework');
+    const outcome = this.stored.write(() => JSON.stringify(this.homework));
+    this.warning.report(outcome === 'failed', { key: 'refused', params: { message: t('work.notSaved') } });
+    if (outcome === 'behind' && !this.isBehind && opening === undefined)
+      tell(t('work.behind'), { tone: 'error', action: { label: 'open', run: () => this.openStored() } });
+    this.isBehind = outcome === 'behind';
   }
 
   private tick(seconds: number): void {
@@ -120,7 +144,7 @@ export class WorkRecorder {
       keep: (homework) => {
         const run = (): void => {
           const { hints, seconds } = this.homework.work;
-          openWork(lesson.key, lesson, { ...homework, work: { ...homework.work, hints, seconds } });
+          openWork(lesson.key, lesson, { ...homework, work: { ...homework.work, hints, seconds } }, this.stored);
         };
         tell(translate('homework')('work.startedOver'), { action: { label: 'undo', run }, stays: true });
       },

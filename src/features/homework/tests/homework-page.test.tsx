@@ -6,6 +6,7 @@ import { download } from '../../../../tests/harness/app/download.ts';
 import { lessonFrom } from '../../../../tests/harness/lessons.ts';
 import example from '../../lesson/tests/example.md?raw';
 import { clickInLesson, pressInLesson, says } from '../../lesson/tests/lesson-page.ts';
+import { lessonLink } from '../../lesson/page/editor/link.ts';
 import type { HandIn } from '../logic/hand-in.ts';
 import { lessonFor } from '../../lesson/logic/student.ts';
 
@@ -134,4 +135,29 @@ test('homework goes from hand-out to CSV, with honest, partial, copied, tampered
   expect(csv).toMatch(/^\uFEFF/);
   expect(csv.trim().split('\r\n')).toHaveLength(6);
   expect(csv).toMatch(/^"?'=김민수 <b>"?,3,/m);
+});
+
+test('a stale tab leaves homework that is further along, also after a reload, and offers to open it', async () => {
+  const app = await openApp({ hash: lessonLink({ source: example, translation: '' }, '#homework=') });
+  await start('Bo');
+  const key = Object.keys(localStorage).find((name) => name.startsWith('kubeglass.homework:'))!;
+  await fixImage(app);
+  const further = localStorage.getItem(key)!;
+  await press('Start over');
+  await says('Get the pods running');
+
+  // Another tab saves.
+  localStorage.setItem(key, further);
+  await app.command({ type: 'kubectl', line: 'get pods' });
+  await shows('further along in another tab');
+  // Closing the page unmounts the lesson, which forgets its position. A browser's reload doesn't.
+  const place = sessionStorage.getItem('kubeglass.lesson')!;
+  dispatchEvent(new Event('pagehide'));
+  app.close();
+  sessionStorage.setItem('kubeglass.lesson', place);
+  await app.load('');
+  await shows('further along in another tab');
+  expect(localStorage.getItem(key)).toBe(further);
+  await press('Open', await region('Notices'));
+  await says('Will customers get an answer now?');
 });

@@ -1,11 +1,11 @@
 import { useRef, useState } from 'react';
 import { useStore } from 'zustand';
+import { exportFile } from '../../../app/export/exports.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { openLessonEditor, pickLesson } from './editor/pick.ts';
 import { store } from '../../../app/state/index.ts';
 import { lazy } from '../../../app/ui/lazy.tsx';
-import { saveFile } from '../../../app/ui/save-file.ts';
-import { saveProgress, progress, progressText, readProgress } from './progress.ts';
+import { saveProgress, progress, PROGRESS_FILE, progressText, readProgress } from './progress.ts';
 
 const GlossaryDialog = lazy(() =>
   import('../../../app/guide/glossary/GlossaryDialog.tsx').then((module) => module.GlossaryDialog),
@@ -38,7 +38,7 @@ export function CourseLinks() {
         {t('course.write')}
       </button>
       {Object.keys(state.finished).length > 0 && (
-        <button type="button" className="link" onClick={() => saveFile('kubeglass-lessons.json', progressText(state))}>
+        <button type="button" className="link" onClick={() => void exportFile(PROGRESS_FILE, progressText(state))}>
           {t('course.save')}
         </button>
       )}

@@ -1,5 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { keep } from '../../../app/state/index.ts';
+import { keep, store } from '../../../app/state/index.ts';
+import { StorageWarning } from '../../../app/state/storage-warning.ts';
 import { StoredWork } from '../../../app/state/stored-work.ts';
 
 /** How many of a lesson's predictions and questions were answered correctly. */
@@ -14,6 +15,7 @@ export interface Progress {
 }
 
 const KEY = 'kubeglass.lessons';
+export const PROGRESS_FILE = 'kubeglass-lessons.json';
 const MOST_LESSONS = 500;
 
 const isCount = (value: unknown): value is number => Number.isInteger(value) && (value as number) >= 0;
@@ -48,10 +50,18 @@ function joined(one: Progress, other: Progress): Progress {
   return { finished };
 }
 
+/** Merges a backup's progress into the stored one. Returns undefined for other work, and for unreadable progress. */
+export function mergeProgress(key: string, stored: string, restored: string): string | undefined {
+  const [one, other] = key === KEY ? [stored, restored].map(readProgress) : [];
+  return one && other && progressText(joined(one, other));
+}
+
 /** The lessons that the user has finished. Progress from other tabs is merged, never overwritten. */
 export class SavedProgress {
   readonly state: StoreApi<Progress> = createStore<Progress>()(() => ({ finished: {} }));
   private readonly stored = new StoredWork(KEY, { isWork: (text) => text !== '', keep: (text) => this.merge(text) });
+  // An embedded lesson often has no storage, and its reader doesn't expect it to save anything.
+  private readonly warning = new StorageWarning((notice) => void (store().options.embedded || store().tell(notice)));
 
   constructor() {
     this.refresh();
@@ -65,7 +75,9 @@ export class SavedProgress {
 
   add(more: Progress): void {
     this.state.setState((before) => joined(before, more));
-    this.stored.write(() => progressText(this.state.getState()));
+    const content = (): string => progressText(this.state.getState());
+    const download = { name: PROGRESS_FILE, content };
+    this.warning.report(this.stored.write(content) === 'failed', { key: 'progress-not-saved', download });
   }
 
   private merge(text: string): void {

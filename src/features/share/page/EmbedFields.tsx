@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { CheckedLink } from '../../../app/export/CheckedLink.tsx';
 import type { StageAsks } from '../../../embed/stage.ts';
 import { catalog, type CatalogEntry } from '../../lesson/page/course/catalog.ts';
 import { formatVirtual, useLanguage, useTexts } from '../../../app/i18n/index.ts';
@@ -76,10 +77,12 @@ export function EmbedFields({ seenUs, included }: EmbedFieldsProps) {
       {begins === undefined && shared.status !== 'loading' ? (
         <p role="status">{t(shared.status === 'too-long' ? 'tooLong' : 'secrets.seeWarning')}</p>
       ) : (
-        <Snippet
-          form={wishes.form}
-          text={begins ? embedSnippet(pageAddress(), begins, ready?.title[language] ?? 'Kubeglass', wishes) : ''}
-        />
+        <CheckedLink text={ready?.text ?? ''}>
+          <Snippet
+            form={wishes.form}
+            text={begins ? embedSnippet(pageAddress(), begins, ready?.title[language] ?? 'Kubeglass', wishes) : ''}
+          />
+        </CheckedLink>
       )}
     </>
   );
@@ -93,6 +96,8 @@ interface ReadyOne {
   readonly begins: Partial<StageAsks>;
   /** The key of the lesson, if it is one. */
   readonly lesson?: string;
+  /** The lesson file that the link contains, if any. */
+  readonly text?: string;
 }
 
 /** Lists what can be embedded besides this session: the open lesson file, the course's lessons, and the stories. */
@@ -102,11 +107,12 @@ function useReadyOnes(): ReadyOne[] {
   const own = useLanguage();
   const [file] = useState(openLessonFile);
   return [
-    ...(file ? [file] : []).map(({ key, link, title }) => ({
+    ...(file ? [file] : []).map(({ key, link, text, title }) => ({
       value: `lesson ${key}`,
       label: t('embed.lesson', { name: title[own] }),
       title,
       begins: { link },
+      text,
       lesson: key,
     })),
     ...catalog.map(({ id, title }) => ({

@@ -1,8 +1,9 @@
 import { useState } from 'react';
+import { exportFile } from '../../../app/export/exports.ts';
 import { formatVirtual, useTexts } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
 import { Dialog } from '../../../app/ui/Dialog.tsx';
-import { Button, copyText, Icon, saveFile } from '../../../app/ui/index.ts';
+import { Button, copyText, Icon } from '../../../app/ui/index.ts';
 import { ClipFields } from './clip/ClipFields.tsx';
 import { EmbedFields } from './EmbedFields.tsx';
 import { ImportedValues } from '../../../app/export/imported-values.ts';
@@ -169,16 +170,18 @@ type What = 'session' | 'yaml' | 'png' | 'svg';
 const manifests = lazyModule(() => import('../../../app/export/manifests.ts'));
 const picture = lazyModule(() => import('../../../app/export/picture.ts'));
 
-async function take(what: What): Promise<void> {
-  if (what === 'session') return saveFile('kubeglass-session.json', JSON.stringify(await store().session.signed()));
+async function take(what: What): Promise<boolean> {
+  if (what === 'session') return exportFile('kubeglass-session.json', JSON.stringify(await store().session.signed()));
   if (what === 'yaml')
-    return saveFile(
+    return exportFile(
       'kubeglass-objects.yaml',
       (await manifests.load()).manifestsOf(store().world.tables.objects) ||
         '# No objects have been created in this cluster yet\n',
     );
-  const { pictureOfStage } = await picture.load();
-  saveFile(`kubeglass.${what}`, await pictureOfStage(what));
+  const { pictureOfStage, stageElement } = await picture.load();
+  // The stage shows the latest command line.
+  const shown = stageElement().textContent;
+  return exportFile(`kubeglass.${what}`, await pictureOfStage(what), [shown]);
 }
 
 /** The files that can be made of a session. `withheld`: this viewer can't download the session itself. */

@@ -4,15 +4,21 @@ import { loadedLesson, loadLesson, textIn, type LoadedLesson } from '../../lesso
 import { findOwnLesson } from '../../lesson/page/course/own-lessons.ts';
 import type { Language } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
-import { lessonLink } from '../../lesson/page/editor/link.ts';
+import { lessonLink, linkedText } from '../../lesson/page/editor/link.ts';
 
 /** The lesson file that is being played, if any, and a link that contains it. */
 export function openLessonFile() {
   const key = store().activity.current.lesson ?? '';
   const [files, lesson] = [findOwnLesson(key), loadedLesson(key)];
   if (!files || !lesson) return undefined;
-  const link = lessonLink({ source: files.source, translation: files.translation ?? '' }).slice(1);
-  return { key, link, title: { en: textIn(lesson, 'en').title, ko: textIn(lesson, 'ko').title } };
+  const linked = { source: files.source, translation: files.translation ?? '' };
+  const link = lessonLink(linked).slice(1);
+  return {
+    key,
+    link,
+    text: linkedText(linked),
+    title: { en: textIn(lesson, 'en').title, ko: textIn(lesson, 'ko').title },
+  };
 }
 
 /** The titles of a lesson's steps. There are none until it has loaded, or if it can't be. */

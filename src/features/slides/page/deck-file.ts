@@ -1,10 +1,10 @@
+import { exportFile } from '../../../app/export/exports.ts';
 import { deckFile } from '../logic/write.ts';
 import { MAX_LESSON_BYTES } from '../../lesson/logic/format/problems.ts';
 import { translate } from '../../../app/i18n/index.ts';
 import { replaceDrafts } from '../../lesson/page/editor/drafts.ts';
 import { openCluster } from './deck-clusters.ts';
 import { setPage, store } from '../../../app/state/index.ts';
-import { saveFile } from '../../../app/ui/index.ts';
 
 /** The deck as a lesson file. Resolves to undefined after telling the user that it is too large for one. */
 async function source(): Promise<string | undefined> {
@@ -17,7 +17,7 @@ async function source(): Promise<string | undefined> {
 
 export async function saveDeck(): Promise<void> {
   const text = await source();
-  if (text !== undefined) saveFile(`${/^id: '?([a-z0-9-]+)/m.exec(text)![1]}.md`, text);
+  if (text !== undefined) await exportFile(`${/^id: '?([a-z0-9-]+)/m.exec(text)![1]}.md`, text);
 }
 
 /** Opens the deck in the lesson editor. What was there moves to its drafts. */

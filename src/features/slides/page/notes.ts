@@ -1,4 +1,4 @@
-import { pageState, setPage } from '../../../app/state/index.ts';
+import { keep, kept, pageState, setPage } from '../../../app/state/index.ts';
 import { isSingleFile } from '../../../app/ui/single-file.ts';
 import { lazyAction } from '../../../app/ui/lazy.tsx';
 
@@ -27,24 +27,10 @@ export function reconnectNotes(): void {
 /** Opens the presenter window and connects to it. Call it from a user gesture. */
 export function openNotes(): void {
   const id = connected || remembered() || Math.random().toString(36).slice(2);
-  remember(id);
+  keep(KEY, id, 'tab');
   const page = isSingleFile() ? '?notes' : './notes.html';
   window.open(`${page}#${id}`, `kubeglass-notes-${id}`, 'popup,width=560,height=820');
   connect(id);
 }
 
-function remember(id: string): void {
-  try {
-    sessionStorage.setItem(KEY, id);
-  } catch {
-    // If storage is blocked, the presenter window just won't reconnect after a reload.
-  }
-}
-
-function remembered(): string {
-  try {
-    return sessionStorage.getItem(KEY) ?? '';
-  } catch {
-    return '';
-  }
-}
+const remembered = (): string => kept(KEY, 'tab') ?? '';

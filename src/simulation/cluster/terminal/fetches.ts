@@ -1,5 +1,11 @@
 import type { FetchedCommand, FetchProblem } from '../../../protocol/commands.ts';
-import { FETCH_TIMEOUT_MS, isLoopback, MAX_FETCH_BYTES, sourceUrlOf, TOO_MANY_REQUESTS } from '../../../protocol/fetch.ts';
+import {
+  FETCH_TIMEOUT_MS,
+  isLoopback,
+  MAX_FETCH_BYTES,
+  sourceUrlOf,
+  TOO_MANY_REQUESTS,
+} from '../../../protocol/fetch.ts';
 import type { Topology } from '../../../protocol/topology.ts';
 import type { Download } from '../../contracts/downloads.ts';
 import { Future, type Process } from '../../engine/index.ts';

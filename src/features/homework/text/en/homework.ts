@@ -15,6 +15,7 @@ export const homework = {
     invalid: '{{file}} has a mistake on line {{line}}. Fix it under Learn > Write a lesson, and then open it again.',
     onlyTranslation: 'This is a translation. Open it together with the original lesson.',
     several: 'There are several lesson files, so none was used. Select Open a lesson file and choose your original.',
+    notSaved: "This browser couldn't save the original lesson. Keep its file, because you need it for grading.",
     notReplaced:
       "{{file}} differs from the lesson above, so it wasn't used. If it is your original, select Open a lesson file.",
   },
@@ -43,6 +44,8 @@ export const homework = {
     of: 'Homework: {{name}}',
     left: 'Your homework is saved. To continue later, open its link again in this browser.',
     startedOver: 'Your homework started over.',
+    behind:
+      "This homework is further along in another tab, so your changes here aren't saved to it. Open it to continue from there.",
     notSaved: "Your homework can't be saved in this browser. Hand it in before you close or reload this page.",
   },
   means: {

@@ -17,6 +17,7 @@ export const homework: Translation<typeof english> = {
     invalid: '{{file}}의 {{line}}번째 줄에 오류가 있습니다. 레슨 편집기에서 수정한 뒤 다시 여세요.',
     onlyTranslation: '번역 파일입니다. 원본 레슨과 함께 여세요.',
     several: '레슨 파일이 여러 개여서 사용하지 않았습니다. 레슨 파일 열기에서 원본을 선택하세요.',
+    notSaved: '원본 레슨을 이 브라우저에 저장하지 못했습니다. 채점할 때 필요하므로 파일을 보관하세요.',
     notReplaced: '{{file}} 파일은 위의 레슨과 달라서 사용하지 않았습니다. 원본이 맞다면 레슨 파일 열기에서 선택하세요.',
   },
   handOut: {
@@ -44,6 +45,8 @@ export const homework: Translation<typeof english> = {
     of: '숙제: {{name}}',
     left: '숙제를 저장했습니다. 나중에 계속하려면 이 브라우저에서 숙제 링크를 다시 여세요.',
     startedOver: '숙제를 처음부터 다시 시작했습니다.',
+    behind:
+      '다른 탭에서 이 숙제를 더 많이 진행해 이 탭의 변경 사항은 숙제에 저장되지 않습니다. 이어서 하려면 열기를 선택하세요.',
     notSaved: '이 브라우저에 숙제를 저장할 수 없습니다. 페이지를 닫거나 새로 고치기 전에 제출하세요.',
   },
   means: {

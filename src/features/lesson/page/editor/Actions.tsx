@@ -1,13 +1,14 @@
 import { useState } from 'react';
+import { exportFile, exportLink } from '../../../../app/export/exports.ts';
 import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
 import { EarlierDrafts } from '../../../../app/panels/EarlierDrafts.tsx';
 import { store } from '../../../../app/state/index.ts';
 import { Interrupted } from '../../../../app/state/session/index.ts';
-import { Button, copyText, saveFile } from '../../../../app/ui/index.ts';
+import { Button } from '../../../../app/ui/index.ts';
 import { pageAddress } from '../../../../app/ui/page-address.ts';
 import { currentCluster, withCluster } from './current-cluster.ts';
 import { draftFiles, drafts, replaceDrafts, type FileName } from './drafts.ts';
-import { lessonLink } from './link.ts';
+import { lessonLink, linkedText } from './link.ts';
 import { pickLesson } from './pick.ts';
 import { jumpTo } from './Source.tsx';
 import { templateOf } from './template.ts';
@@ -53,7 +54,7 @@ export function Download({ file }: { readonly file: FileName }) {
   const { t } = useTexts('lessonEditor');
   const download = (): void => {
     const id = /^id: *['"]?([a-z0-9-]+)/m.exec(drafts.source.text)?.[1] ?? 'lesson';
-    saveFile(file === 'source' ? `${id}.md` : `${id}.ko.md`, drafts[file].text);
+    void exportFile(file === 'source' ? `${id}.md` : `${id}.ko.md`, drafts[file].text);
   };
   return <Button onClick={download}>{t('download')}</Button>;
 }
@@ -63,7 +64,8 @@ export function CopyLink({ version, disabled }: { readonly version: object; read
   const { t } = useTexts('lessonEditor');
   const [copied, setCopied] = useState<object>();
   const copy = async (): Promise<void> => {
-    if (await copyText(pageAddress() + lessonLink(draftFiles()))) setCopied(version);
+    const files = draftFiles();
+    if (await exportLink(pageAddress() + lessonLink(files), [linkedText(files)])) setCopied(version);
   };
   return (
     <Button disabled={disabled} onClick={() => void copy()}>

@@ -5,7 +5,7 @@ import { scenarioOf, type SessionFile } from '../../../../protocol/index.ts';
 import { isPageTerminal, TERMINAL, viewUs, type Store } from '../../../../app/state/index.ts';
 import { manifestsOf } from '../../../../app/export/manifests.ts';
 import { ImportedValues } from '../../../../app/export/imported-values.ts';
-import { secretsIn } from '../../../../app/export/share-address.ts';
+import { secretsIn } from '../../../../app/export/private-data.ts';
 
 /** The range of the front matter's `startAtMs`. */
 const [MIN_START_MS, MAX_START_MS] = [1_000, 3_600_000];

@@ -13,6 +13,9 @@ export function lessonLink({ source, translation }: LessonFiles, prefix: string 
   return prefix + packText(files.map((text) => text.replaceAll(SEPARATOR, '\uFFFD')).join(SEPARATOR));
 }
 
+/** What a lesson's link contains, for the check for Secrets and imported values. */
+export const linkedText = ({ source, translation }: LessonFiles): string => `${source}\n${translation}`;
+
 /** The lesson in the value of `#md=`. Returns undefined if it is damaged, or larger than two files can be. */
 export function filesInLink(code: string): LessonFiles | undefined {
   const [source, translation = ''] = unpackText(code, 2 * MAX_LESSON_BYTES + 1)?.split(SEPARATOR, 2) ?? [];

@@ -1,8 +1,9 @@
 import { useEffect, useId, useRef, useState, type SyntheticEvent } from 'react';
+import { exportFile } from '../../../../app/export/exports.ts';
 import { lastChange } from '../../../../app/guide/status/facts.ts';
 import { formatVirtual, useLanguage, useTexts } from '../../../../app/i18n/index.ts';
-import { store, viewUs, type StoryRef } from '../../../../app/state/index.ts';
-import { Button, saveFile } from '../../../../app/ui/index.ts';
+import { store, viewUs, wordsOf, type StoryRef } from '../../../../app/state/index.ts';
+import { Button } from '../../../../app/ui/index.ts';
 import { defaultRange, parseRange, type RangeError, type TimeRange } from './range.ts';
 import { lazyModule } from '../../../../app/ui/lazy.tsx';
 
@@ -16,6 +17,10 @@ function initialFields(): Record<RangeError['field'], string> {
   const { fromUs, toUs } = defaultRange(history, lastChange(store(), history.toUs)?.atUs);
   return { from: formatVirtual(fromUs), to: formatVirtual(toUs) };
 }
+
+/** The command lines that the stage may show in a clip. */
+const linesUpTo = (toUs: number): string[] =>
+  store().session.file.commands.flatMap(({ atUs, command }) => (atUs <= toUs ? wordsOf(command) : []));
 
 /** Runs one recording at a time. Unmounting cancels it. */
 function useRecording() {
@@ -33,8 +38,9 @@ function useRecording() {
       const { recordClip } = await recorder.load();
       const onProgress = (frame: number, total: number): void => setProgress({ frame, total });
       const gif = await recordClip(source, { language, signal, onProgress });
-      saveFile(FILE_NAME, gif);
-      setResult({ text: t('saved', { name: FILE_NAME, size: Math.ceil(gif.size / 1_000) }) });
+      const isSaved = await exportFile(FILE_NAME, gif, linesUpTo('toUs' in source ? source.toUs : Infinity));
+      const size = Math.ceil(gif.size / 1_000);
+      setResult({ text: isSaved ? t('saved', { name: FILE_NAME, size }) : t('canceled') });
     } catch (error) {
       const message = error instanceof Error ? error.message : String(error);
       setResult(signal.aborted ? { text: t('canceled') } : { text: t('errors.failed', { message }), failed: true });

@@ -2,11 +2,11 @@ import { useCallback, useEffect, useRef, useState } from 'react';
 import { changeLanguage, formatVirtual, useTexts } from '../../../../app/i18n/index.ts';
 import { Button, Icon, IconButton, Select } from '../../../../app/ui/index.ts';
 import { channelOf, SPEEDS, type NotesWord, type StageWord } from './channel.ts';
+import { OwnNotes } from './OwnNotes.tsx';
 import './notes.css';
 
 /** After this long without a message, the main window is considered closed or busy. */
 const SILENCE_MS = 4_000;
-const KEY = 'kubeglass.notes';
 
 /** The presenter window, which the audience doesn't see. */
 export function Notes({
@@ -36,7 +36,7 @@ export function Notes({
       {stage?.slide && <Slide slide={stage.slide} />}
       {stage?.lesson && <Lesson lesson={stage.lesson} />}
       {stage && <Happened happened={stage.happened} />}
-      <Own />
+      <OwnNotes />
     </main>
   );
 }
@@ -189,46 +189,6 @@ function Happened({ happened }: Pick<StageWord, 'happened'>) {
           </li>
         ))}
       </ol>
-    </section>
-  );
-}
-
-/**
- * The presenter's own notes, saved in this browser. Uses localStorage directly, because importing the store's helpers
- * would load the whole page.
- */
-function Own() {
-  const { t } = useTexts('presenter');
-  const [text, setText] = useState(() => {
-    try {
-      return localStorage.getItem(KEY) ?? '';
-    } catch {
-      return '';
-    }
-  });
-  // Without this, typing here would overwrite what was typed in another presenter window.
-  useEffect(() => {
-    const follow = ({ key, newValue }: StorageEvent): void => void (key === KEY && setText(newValue ?? ''));
-    addEventListener('storage', follow);
-    return () => removeEventListener('storage', follow);
-  }, []);
-  const write = (next: string): void => {
-    setText(next);
-    try {
-      localStorage.setItem(KEY, next);
-    } catch {
-      // Without storage, the notes last until the window closes.
-    }
-  };
-  return (
-    <section className="notes__part notes__own">
-      <h2>{t('own')}</h2>
-      <textarea
-        aria-label={t('own')}
-        placeholder={t('ownHint')}
-        value={text}
-        onChange={(event) => write(event.target.value)}
-      />
     </section>
   );
 }

@@ -15,5 +15,6 @@ export const presenter = {
   happened: 'What just happened',
   nothing: 'Nothing has happened except routine heartbeats.',
   own: 'Your notes',
+  ownNotSaved: 'This browser couldn’t save your notes. Copy them before you close this window.',
   ownHint: 'Write your talking points here. They stay in this browser.',
 } as const;

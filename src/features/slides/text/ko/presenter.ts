@@ -17,5 +17,6 @@ export const presenter: Translation<typeof english> = {
   happened: '방금 일어난 일',
   nothing: '하트비트만 오갑니다.',
   own: '내 노트',
+  ownNotSaved: '노트를 이 브라우저에 저장하지 못했습니다. 창을 닫기 전에 복사해 두세요.',
   ownHint: '말하고 싶은 것을 적으세요. 이 브라우저에만 남습니다.',
 };

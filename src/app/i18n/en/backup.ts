@@ -1,0 +1,21 @@
+/** The file that backs up all the work in this browser. */
+export const backup = {
+  title: 'Backup',
+  evictable:
+    'This browser hasn’t granted persistent storage, so it can delete your work. Safari does that after seven days without a visit.',
+  persistent: 'This browser has granted persistent storage, so your work stays until you clear the site’s data.',
+  contents: 'A backup is one file with your sessions, slides, drafts, notes, lesson progress and homework.',
+  download: 'Back up everything',
+  restore: 'Restore a backup',
+  reload: 'Reload',
+  restored_one: 'Added 1 item to the work in this browser. Reload the page to see it everywhere.',
+  restored_other: 'Added {{count}} items to the work in this browser. Reload the page to see them everywhere.',
+  differs_one: '1 item was skipped, because this browser has a different version of it.',
+  differs_other: '{{count}} items were skipped, because this browser has different versions of them.',
+  failed_one: '1 item is damaged or couldn’t be saved. Keep the file, free up storage and try again.',
+  failed_other: '{{count}} items are damaged or couldn’t be saved. Keep the file, free up storage and try again.',
+  nothingNew: 'This browser already has everything in the backup.',
+  invalid: '{{file}} is damaged or isn’t a backup. Choose a file that you saved with “Back up everything”.',
+  newer: '{{file}} requires a newer version of Kubeglass. Reload this page to update.',
+  error: 'Something went wrong: {{message}}',
+} as const;

@@ -1,0 +1,112 @@
+/** One file with all the work in this browser. docs/FORMATS.md describes it. */
+import * as z from 'zod/mini';
+import { contributions } from '../../registry/feature/index.ts';
+import { newEarlierKey } from '../../state/draft.ts';
+import { keep, kept } from '../../state/local-storage.ts';
+import type { SavedSessions } from '../../state/session/index.ts';
+import { isDraftKey, isWorkKey, type WorkKey } from '../../state/storage-keys.ts';
+import { workKeys, workText, writeWork } from '../../state/stored-work.ts';
+
+const VERSION = 1;
+const PREFERENCE_KEYS = ['kubeglass.settings', 'kubeglass.viKeys'] as const;
+
+const savedSession = z.object({
+  name: z.string(),
+  named: z.optional(z.boolean()),
+  origin: z.optional(z.object({ kind: z.enum(['lesson', 'story', 'custom', 'backup']), commands: z.number() })),
+  savedAtMs: z.number(),
+  // Opening a session validates it. One from a newer version is restored for that version to open.
+  session: z.record(z.string(), z.unknown()),
+});
+
+const backupFile = z.object({
+  kubeglass: z.literal('backup'),
+  version: z.number(),
+  sessions: z.array(z.unknown()),
+  items: z.record(z.string(), z.string()),
+});
+export type Backup = z.infer<typeof backupFile>;
+
+/** Whether a draft holds only an example, or nothing. */
+const isExample = (key: WorkKey, text: string): boolean =>
+  isDraftKey(key) && (text.trim() === '' || text === kept(`${key}.example`));
+
+/** Collects all work, including what storage has refused since the page opened. Rejects if a session can't be read. */
+export async function createBackup(saved: SavedSessions): Promise<Backup> {
+  const entries = (await saved.list()).filter(({ disposable }) => !disposable);
+  const sessions = await Promise.all(
+    entries.map(async ({ id, name, named, origin, savedAtMs }) => {
+      return { name, named, origin, savedAtMs, session: await saved.peek(id) };
+    }),
+  );
+  const items: Backup['items'] = {};
+  for (const key of workKeys()) if (!isExample(key, workText(key) ?? '')) items[key] = workText(key) ?? '';
+  for (const key of PREFERENCE_KEYS) if (kept(key) !== undefined) items[key] = kept(key)!;
+  return { kubeglass: 'backup', version: VERSION, sessions, items };
+}
+
+/** Reads a backup file, or says why it can't. */
+export function readBackup(text: string): Backup | 'invalid' | 'newer' {
+  try {
+    const data = JSON.parse(text) as Partial<Backup>;
+    if (data.kubeglass === 'backup' && data.version! > VERSION) return 'newer';
+    return backupFile.parse(data);
+  } catch {
+    return 'invalid';
+  }
+}
+
+/** `present`: the browser already has it. `differs`: the browser has another version, which stays. */
+type Outcome = 'restored' | 'present' | 'differs' | 'failed';
+export type RestoreCounts = Record<Outcome, number>;
+
+/** Adds a backup's work to what this browser has. Restoring the same backup again changes nothing. */
+export async function restoreBackup({ sessions, items }: Backup, saved: SavedSessions): Promise<RestoreCounts> {
+  const counts: RestoreCounts = { restored: 0, present: 0, differs: 0, failed: 0 };
+  const mergers = await Promise.all(contributions('mergeWork').map((module) => module.load()));
+  const present = await savedContents(saved);
+  for (const entry of sessions) counts[await restoreSession(entry, saved, present)]++;
+  for (const [key, text] of Object.entries(items)) {
+    if (!isWorkKey(key)) continue;
+    const merge = (stored: string) => mergers.map((one) => one(key, stored, text)).find((one) => one !== undefined);
+    counts[restoreItem(key, text, merge)]++;
+  }
+  for (const key of PREFERENCE_KEYS) if (kept(key) === undefined) keep(key, items[key]);
+  return counts;
+}
+
+/** A session apart from its clock, which runs by itself. */
+function contentOf(session: unknown): string {
+  const { seed, topology, commands, bookmarks = [], futures = [] } = (session ?? {}) as Record<string, unknown>;
+  return JSON.stringify([seed, topology, commands, bookmarks, futures]);
+}
+
+async function savedContents(saved: SavedSessions): Promise<Set<string>> {
+  const entries = (await saved.list().catch(() => [])).filter(({ disposable }) => !disposable);
+  return new Set(await Promise.all(entries.map(({ id }) => saved.peek(id).then(contentOf, () => ''))));
+}
+
+async function restoreSession(entry: unknown, saved: SavedSessions, present: ReadonlySet<string>): Promise<Outcome> {
+  try {
+    const { session, ...about } = savedSession.parse(entry);
+    if (present.has(contentOf(session))) return 'present';
+    await saved.restore(session, about);
+    return 'restored';
+  } catch {
+    return 'failed';
+  }
+}
+
+function restoreItem(key: WorkKey, text: string, merge: (stored: string) => string | undefined): Outcome {
+  const write = (to: WorkKey, next: string): Outcome => (writeWork(to, next) ? 'restored' : 'failed');
+  const stored = kept(key);
+  if (stored === undefined) return write(key, text);
+  if (stored === text) return 'present';
+  if (isDraftKey(key)) {
+    const isEarlier = workKeys().some((other) => other.startsWith(`${key}.earlier.`) && kept(other) === text);
+    return isEarlier ? 'present' : write(newEarlierKey(key), text);
+  }
+  const merged = merge(stored);
+  if (merged === undefined) return 'differs';
+  return merged === stored ? 'present' : write(key, merged);
+}

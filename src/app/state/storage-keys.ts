@@ -1,0 +1,50 @@
+/** Every key in Web Storage, apart from those of saved sessions. A `*` stands for any text. Keys never change. */
+
+/** The texts of the editors. See `Draft`. */
+export const DRAFT_KEYS = [
+  'kubeglass.manifest',
+  'kubeglass.scenario',
+  'kubeglass.lesson-source',
+  'kubeglass.lesson-translation',
+] as const;
+
+/** What a user made. It is written through `StoredWork`, and is part of a backup. */
+export const WORK_KEYS = [
+  ...DRAFT_KEYS,
+  'kubeglass.lessons',
+  'kubeglass.notes',
+  'kubeglass.homework:*',
+  'kubeglass.homework.original',
+  'kubeglass.served-slides',
+] as const;
+
+type Matching<Pattern> = Pattern extends `${infer Prefix}*` ? `${Prefix}${string}` : Pattern;
+
+export type DraftKey = (typeof DRAFT_KEYS)[number];
+/** An earlier draft has a key of its own, which is written once. */
+export type WorkKey = Matching<(typeof WORK_KEYS)[number]> | `${DraftKey}.earlier.${string}`;
+
+/** What isn't work, or can't be overwritten by another tab. It is written with `keep`. */
+export type StateKey =
+  // Preferences, and the terminal's history. A tab writes only what it changed.
+  | 'kubeglass.settings'
+  | 'kubeglass.viKeys'
+  | 'history'
+  // Each tab has its own value in sessionStorage.
+  | 'kubeglass.lesson'
+  | 'kubeglass.lesson.own'
+  | 'kubeglass.lesson-source.played'
+  | 'kubeglass.notes-window'
+  | `kubeglass.answer.${string}`
+  // Kubeglass's own records.
+  | `${DraftKey}.example`
+  | 'kubeglass.lessons.unreadable'
+  | 'kubeglass.lent-slides'
+  | 'kubeglass.voter'
+  | 'kubeglass.eviction-notice';
+
+export const isDraftKey = (key: string): key is DraftKey => DRAFT_KEYS.some((draft) => draft === key);
+
+export const isWorkKey = (key: string): key is WorkKey =>
+  WORK_KEYS.some((pattern) => (pattern.endsWith('*') ? key.startsWith(pattern.slice(0, -1)) : key === pattern)) ||
+  DRAFT_KEYS.some((draft) => key.startsWith(`${draft}.earlier.`));

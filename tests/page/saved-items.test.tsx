@@ -1,0 +1,227 @@
+// Every kind of saved work, with the checks that each has to pass. A new key in WORK_KEYS doesn't compile without a case.
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { draft as manifestDraft } from '../../src/app/panels/manifest/draft.ts';
+import { createLineEditor } from '../../src/app/panels/terminal/line-editor.ts';
+import { scenarioDraft } from '../../src/app/shell/cluster-editor/useScenario.ts';
+import { createBackup, readBackup, restoreBackup, type Backup } from '../../src/app/shell/sessions/backup-file.ts';
+import type { Draft } from '../../src/app/state/draft.ts';
+import { store } from '../../src/app/state/index.ts';
+import { createServerFeed } from '../../src/app/state/server-feed.ts';
+import { memorySessions } from '../../src/app/state/session/index.ts';
+import { createSettings } from '../../src/app/state/settings.ts';
+import type { WORK_KEYS } from '../../src/app/state/storage-keys.ts';
+import { keepServedWork } from '../../src/features/classroom/page/served-work.ts';
+import { homeworkKey } from '../../src/features/homework/page/kept-homework.ts';
+import { chooseOriginal } from '../../src/features/homework/page/original.ts';
+import { WorkRecorder } from '../../src/features/homework/page/work.ts';
+import { homeworkTexts } from '../../src/features/homework/text/index.ts';
+import { lessonFor } from '../../src/features/lesson/logic/student.ts';
+import { drafts } from '../../src/features/lesson/page/editor/drafts.ts';
+import { Player } from '../../src/features/lesson/page/player.ts';
+import { progressText, SavedProgress } from '../../src/features/lesson/page/progress.ts';
+import { SavedNotes } from '../../src/features/slides/page/presenter/saved-notes.ts';
+import { shop } from '../../src/protocol/index.ts';
+import { openStore } from '../harness/component.ts';
+import { lessonFrom, webLesson } from '../harness/lessons.ts';
+import type { Tab } from '../harness/tab.ts';
+
+interface Editor {
+  /** Saves work that contains this word. */
+  save(word: string): unknown;
+  /** Whether the user sees a storage warning, if it isn't a notice. */
+  isWarning?(): boolean;
+}
+
+interface SavedItem {
+  readonly key?: string;
+  /** What another tab stores. It contains `THEIRS`. */
+  readonly theirs: string;
+  open(tab: Tab): Editor | Promise<Editor>;
+}
+
+const THEIRS = 'from-another-tab';
+
+const draftItem = (draft: Draft): SavedItem => ({
+  theirs: THEIRS,
+  open: () => {
+    onTestFinished(() => draft.edit(''));
+    return { save: (word) => draft.edit(word) };
+  },
+});
+
+const source = webLesson(['Read'], ['Read on'], ['End']);
+const filesWith = (word: string) => ({ source: `${source}\n${word}\n`, translation: '' });
+const homework = lessonFor(lessonFrom(source), 'Ada');
+const lesson = { ...homework, key: homeworkKey(homework, 'Ada') };
+const work = { name: 'Ada', commands: [], nowUs: 0, visits: [], answers: {}, hints: {}, seconds: 0 };
+
+const items: Record<(typeof WORK_KEYS)[number], SavedItem> = {
+  'kubeglass.manifest': draftItem(manifestDraft),
+  'kubeglass.scenario': draftItem(scenarioDraft),
+  'kubeglass.lesson-source': draftItem(drafts.source),
+  'kubeglass.lesson-translation': draftItem(drafts.translation),
+  'kubeglass.lessons': {
+    theirs: progressText({ finished: { [THEIRS]: { right: 1, of: 1 } } }),
+    open: () => {
+      const progress = new SavedProgress();
+      return { save: (word) => progress.add({ finished: { [word]: { right: 1, of: 1 } } }) };
+    },
+  },
+  'kubeglass.notes': {
+    theirs: THEIRS,
+    open: () => {
+      const notes = new SavedNotes();
+      return {
+        save: (word) => notes.edit(notes.state.getState().text + word),
+        isWarning: () => notes.state.getState().hasFailed,
+      };
+    },
+  },
+  'kubeglass.homework:*': {
+    key: `kubeglass.${lesson.key}`,
+    theirs: JSON.stringify({ source: THEIRS, work: { ...work, visits: [{ us: 1 }, { us: 2 }] } }),
+    open: async (tab) => {
+      const player = new Player(tab.store, lesson);
+      onTestFinished(player.begin());
+      await tab.until(() => player.state.getState().at === 0);
+      const recorder = new WorkRecorder(player, { source, work });
+      return { save: (word) => (player.state.setState({ answers: { [word]: 0 } }), recorder.save()) };
+    },
+  },
+  'kubeglass.homework.original': {
+    theirs: JSON.stringify(filesWith(THEIRS)),
+    open: () => ({ save: (word) => chooseOriginal(filesWith(word)) }),
+  },
+  'kubeglass.served-slides': {
+    theirs: JSON.stringify([{ atUs: 1, name: THEIRS }]),
+    open: ({ store }) => {
+      vi.spyOn(store.session, 'isServed', 'get').mockReturnValue(true);
+      // A viewer who may not write keeps slides only in the browser, and sends no requests.
+      keepServedWork(store, createServerFeed(), vi.fn());
+      return { save: (name) => store.deck.add({ atUs: 1, name }) };
+    },
+  },
+};
+
+async function open(item: SavedItem): Promise<Editor> {
+  await homeworkTexts.load();
+  return item.open(await openStore());
+}
+
+/** Returns a function that frees the storage again. */
+function fillStorage(): () => void {
+  const setItem = vi.spyOn(Storage.prototype, 'setItem').mockImplementation(() => {
+    throw new DOMException('The quota has been exceeded.', 'QuotaExceededError');
+  });
+  onTestFinished(() => setItem.mockRestore());
+  return () => setItem.mockRestore();
+}
+
+const warnings = () =>
+  store()
+    .notices.getState()
+    .notices.filter(({ unsaved }) => unsaved);
+const backUp = async (saved = store().session.saved): Promise<string> => JSON.stringify(await createBackup(saved));
+
+describe.each(Object.entries(items))('%s', (name, item) => {
+  test('survives a stale tab, a full storage and a restore', async () => {
+    const editor = await open(item);
+    const isWarning = (): boolean => editor.isWarning?.() ?? warnings().length > 0;
+    await editor.save('first-word');
+    expect([localStorage.getItem(item.key ?? name), isWarning()]).toEqual([
+      expect.stringContaining('first-word'),
+      false,
+    ]);
+
+    const free = fillStorage();
+    await editor.save('unsaved-word');
+    expect([await backUp(), isWarning()]).toEqual([expect.stringContaining('unsaved-word'), true]);
+    free();
+    await editor.save('saved-word');
+    expect(isWarning()).toBe(false);
+
+    const backup = readBackup(await backUp()) as Backup;
+    const stored = localStorage.getItem(item.key ?? name);
+    localStorage.clear();
+    await restoreBackup(backup, memorySessions());
+    expect(localStorage.getItem(item.key ?? name)).toBe(stored);
+
+    localStorage.setItem(item.key ?? name, item.theirs);
+    await editor.save('stale-word');
+    await editor.save('another-stale-word');
+    await vi.waitFor(async () => expect(await backUp()).toContain(THEIRS));
+
+    localStorage.clear();
+    localStorage.setItem(item.key ?? name, item.theirs);
+    await restoreBackup(backup, memorySessions());
+    expect(await backUp(memorySessions())).toContain(THEIRS);
+  });
+});
+
+// tests/integration/saved-work.test.ts checks that two tabs never write to the same session.
+describe('sessions', () => {
+  test('a storage warning outlasts other notices, and closes when saving works again', async () => {
+    const { store } = await openStore();
+    const save = vi.spyOn(store.session.saved, 'save').mockRejectedValue(new Error('full'));
+    await store.session.saveNow();
+    for (const code of 'abcde') store.tell({ tone: 'done', key: 'done', params: {}, code });
+    expect(warnings().map(({ key }) => key)).toEqual(['not-saved']);
+    save.mockRestore();
+    await store.session.saveNow();
+    expect(warnings()).toEqual([]);
+  });
+
+  test('a restore adds sessions once, with their names, beside those that are there', async () => {
+    const [old, current] = [memorySessions(), memorySessions()];
+    await old.save({ ...shop, bookmarks: [{ atUs: 1, name: 'Old slide' }] });
+    await old.rename(old.present, 'Monday');
+    await current.save({ ...shop, bookmarks: [{ atUs: 1, name: 'New slide' }] });
+    const backup = readBackup(await backUp(old)) as Backup;
+    const damaged = { ...backup, sessions: [...backup.sessions, { name: 'Damaged', savedAtMs: 1, session: {} }] };
+    expect(await restoreBackup(damaged, current)).toMatchObject({ restored: 1, failed: 1 });
+    expect(await restoreBackup(backup, current)).toMatchObject({ restored: 0, present: 1 });
+    expect((await current.list()).map(({ name }) => name).sort()).toEqual(['Monday', shop.topology.name].sort());
+    expect(await backUp(current)).toMatch(/^(?=.*Old slide)(?=.*New slide)/);
+  });
+});
+
+test('a restore merges drafts, notes and progress, takes homework that is further along, and ignores other keys', async () => {
+  const homeworkItem = items['kubeglass.homework:*'];
+  const mine = {
+    'kubeglass.manifest': 'mine',
+    'kubeglass.notes': 'mine',
+    'kubeglass.lessons': progressText({ finished: { mine: { right: 1, of: 1 } } }),
+    [homeworkItem.key!]: JSON.stringify({ source, work }),
+    'kubeglass.served-slides': '[]',
+  };
+  for (const [key, text] of Object.entries(mine)) localStorage.setItem(key, text);
+  const theirs = Object.entries(items).flatMap(([name, { key = name, theirs }]) =>
+    key in mine ? [[key, theirs]] : [],
+  );
+  const backup: Backup = {
+    kubeglass: 'backup',
+    version: 1,
+    sessions: [],
+    items: { ...Object.fromEntries(theirs), other: 'x' },
+  };
+  expect(await restoreBackup(backup, memorySessions())).toEqual({ restored: 4, present: 0, differs: 1, failed: 0 });
+  expect(await restoreBackup(backup, memorySessions())).toEqual({ restored: 0, present: 4, differs: 1, failed: 0 });
+  expect((await backUp(memorySessions())).split(THEIRS)).toHaveLength(5);
+  expect(localStorage.getItem('other')).toBeNull();
+  expect(['{"kubeglass":"backup","version":2}', '{"kubeglass":"backup"', 'null'].map(readBackup)).toEqual([
+    'newer',
+    'invalid',
+    'invalid',
+  ]);
+});
+
+test('a stale tab changes only its own settings, and adds to the terminal history', () => {
+  const [one, two] = [createSettings(localStorage), createSettings(localStorage)];
+  one.getState().change({ theme: 'dark' });
+  two.getState().change({ tourSeen: true });
+  expect(createSettings(localStorage).getState()).toMatchObject({ theme: 'dark', tourSeen: true });
+
+  const editors = [createLineEditor(), createLineEditor()];
+  editors.forEach((editor, index) => editor.appendHistory(`line ${index}`));
+  expect(localStorage.getItem('history')).toBe('["line 1","line 0"]');
+});
