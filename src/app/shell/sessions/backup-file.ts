@@ -77,8 +77,8 @@ export async function restoreBackup({ sessions, items }: Backup, saved: SavedSes
 
 /** A session apart from its clock, which runs by itself. */
 function contentOf(session: unknown): string {
-  const { seed, topology, commands, bookmarks = [], futures = [] } = (session ?? {}) as Record<string, unknown>;
-  return JSON.stringify([seed, topology, commands, bookmarks, futures]);
+  const fields = Object.entries({ ...(session as object), playheadUs: undefined, arrivesAt: undefined });
+  return JSON.stringify(Object.fromEntries(fields.sort(([a], [b]) => (a < b ? -1 : 1))));
 }
 
 async function savedContents(saved: SavedSessions): Promise<Set<string>> {
