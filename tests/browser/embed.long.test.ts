@@ -51,6 +51,14 @@ test('a figure shows one step, and leaves the focus, the wheel and the keys to a
   );
   const page = await kubeglass.browser.newPage({ locale: 'en-US', viewport: { width: 900, height: 400 } });
   onTestFinished(() => page.close());
+  // Many browsers block storage in a frame from another site.
+  await page.addInitScript(() => {
+    const get = (): never => {
+      throw new DOMException('Access is denied for this document.', 'SecurityError');
+    };
+    if (parent !== window)
+      for (const name of ['localStorage', 'sessionStorage', 'indexedDB']) Object.defineProperty(window, name, { get });
+  });
   await page.goto(`http://127.0.0.1:${port}/`);
   const stage = page.frameLocator('iframe');
   const figure = stage.getByRole('region', { name: 'Figure' });

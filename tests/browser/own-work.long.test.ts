@@ -35,7 +35,7 @@ test('canceling the start of a large cluster leaves the current one as it was', 
   await page.getByRole('button', { name: /^Scenario/ }).click();
   await page.getByRole('menuitem', { name: 'Sessions …' }).click();
   await page
-    .locator('input[type=file]')
+    .locator('.sessions__import input[type=file]')
     .setInputFiles({ name: 'large.yaml', mimeType: 'text/yaml', buffer: Buffer.from('nodes: 1000\nhollow: true') });
   await page.getByRole('progressbar', { name: 'Preparing the cluster' }).waitFor();
   await page.getByRole('button', { name: 'Cancel' }).click();

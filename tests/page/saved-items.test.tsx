@@ -1,11 +1,13 @@
 // Every kind of saved work, with the checks that each has to pass. A new key in WORK_KEYS doesn't compile without a case.
+import { act, screen, within } from '@testing-library/react';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { draft as manifestDraft } from '../../src/app/panels/manifest/draft.ts';
 import { createLineEditor } from '../../src/app/panels/terminal/line-editor.ts';
 import { scenarioDraft } from '../../src/app/shell/cluster-editor/useScenario.ts';
+import { openDropped } from '../../src/app/shell/files/open-dropped.ts';
 import { createBackup, readBackup, restoreBackup, type Backup } from '../../src/app/shell/sessions/backup-file.ts';
 import type { Draft } from '../../src/app/state/draft.ts';
-import { store } from '../../src/app/state/index.ts';
+import { setPage, store } from '../../src/app/state/index.ts';
 import { createServerFeed } from '../../src/app/state/server-feed.ts';
 import { memorySessions } from '../../src/app/state/session/index.ts';
 import { createSettings } from '../../src/app/state/settings.ts';
@@ -21,6 +23,8 @@ import { Player } from '../../src/features/lesson/page/player.ts';
 import { progressText, SavedProgress } from '../../src/features/lesson/page/progress.ts';
 import { SavedNotes } from '../../src/features/slides/page/presenter/saved-notes.ts';
 import { shop } from '../../src/protocol/index.ts';
+import { openApp } from '../harness/app.tsx';
+import { press, shows } from '../harness/app/find.ts';
 import { openStore } from '../harness/component.ts';
 import { lessonFrom, webLesson } from '../harness/lessons.ts';
 import type { Tab } from '../harness/tab.ts';
@@ -213,6 +217,22 @@ test('a restore merges drafts, notes and progress, takes homework that is furthe
     'invalid',
     'invalid',
   ]);
+});
+
+test('a storage warning can be closed inside an open dialog, and dropping a backup on the page restores it', async () => {
+  const app = await openApp();
+  act(() => setPage({ dialog: 'keys' }));
+  const dialog = await screen.findByRole('dialog');
+  const free = fillStorage();
+  act(() => manifestDraft.edit('unsaved'));
+  await press('Close', await within(dialog).findByRole('alert'));
+  expect([warnings(), dialog.isConnected]).toEqual([[], true]);
+
+  free();
+  const backup = await app.finish(backUp());
+  act(() => manifestDraft.edit(''));
+  await app.finish(openDropped([new File([backup], 'backup.json')]));
+  await shows('Added 1 item');
 });
 
 test('a stale tab changes only its own settings, and adds to the terminal history', () => {
