@@ -161,7 +161,10 @@ export const importTable: readonly Room[] = [
   },
   ...['app', 'capacity', 'network', 'history', 'control-plane', 'node', 'pod'].map((name) => ({
     room: `app/views/${name}`,
-    mayImport: [...view, 'app/registry/**', 'app/stage/**', 'app/views/drawing', 'yaml'],
+    // The Capacity view runs the scheduler's plugins on the objects that the page has.
+    mayImport: [...view, 'app/registry/**', 'app/stage/**', 'app/views/drawing', 'yaml'].concat(
+      name === 'capacity' ? ['simulation/cluster'] : [],
+    ),
     packages: [...ui, ...charts],
   })),
   {

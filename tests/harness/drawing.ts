@@ -17,7 +17,7 @@ const flatten = (items: readonly Item[]): Item[] =>
 export const itemsOf = <Kind extends Item['kind']>({ items }: Pick<Drawing, 'items'>, kind: Kind) =>
   flatten(items).filter((item): item is Extract<Item, { kind: Kind }> => item.kind === kind);
 
-export const textsOf = (drawing: Drawing): string[] => itemsOf(drawing, 'text').map(({ text }) => text);
+export const textsOf = (drawing: Pick<Drawing, 'items'>): string[] => itemsOf(drawing, 'text').map(({ text }) => text);
 
 /** Allows for rounding, in pixels. */
 const SLACK = 1;

@@ -1,4 +1,5 @@
 // Every view, on random clusters, in every room and both languages.
+import { readdirSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { changeLanguage, type TextBundle } from '../../src/app/i18n/index.ts';
 import type { Drawing, Room } from '../../src/app/views/drawing/model.ts';
@@ -14,7 +15,10 @@ export interface ViewUnderTest {
   readonly check?: (drawing: Drawing, cluster: TestCluster) => Promise<void>;
 }
 
-const views = Object.entries(import.meta.glob<ViewUnderTest>('./*.view.ts', { eager: true }));
+const files = readdirSync(import.meta.dirname).filter((name) => name.endsWith('.view.ts'));
+const views = await Promise.all(
+  files.map(async (file) => [file, (await import(`${import.meta.dirname}/${file}`)) as ViewUnderTest] as const),
+);
 
 describe.each([
   { seed: 1, nodes: 1, workloads: 1 },

@@ -22,5 +22,6 @@ export const views = {
   },
   open: 'Open the {{figure}}',
   toCluster: 'Show the whole cluster',
+  prefix: 'Names start with “{{prefix}}”',
   noPower: 'No power',
 };

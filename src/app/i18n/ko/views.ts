@@ -25,5 +25,6 @@ export const views: Translation<typeof en> = {
   },
   open: '{{figure}} 열기',
   toCluster: '클러스터 전체 보기',
+  prefix: '이름 앞의 “{{prefix}}” 생략',
   noPower: '전원 꺼짐',
 };

@@ -1,7 +1,8 @@
 import { useStore } from 'zustand';
 import { formatSpan, useTexts } from '../../i18n/index.ts';
 import { store, requestsOf } from '../../state/index.ts';
-import { type Bounds, boundsOf, cpuText, memoryText } from './amounts.ts';
+import { cpuText, memoryText } from '../../ui/amounts.ts';
+import { type Bounds, boundsOf } from './amounts.ts';
 import { Chart } from './Chart.tsx';
 import { type Scrape, type Second, type Size, within } from './samples.ts';
 

@@ -1,5 +1,5 @@
 import { formatSpan, useTexts } from '../../i18n/index.ts';
-import { cpuText, memoryText } from './amounts.ts';
+import { cpuText, memoryText } from '../../ui/amounts.ts';
 import type { Names } from './MetricsPanel.tsx';
 import type { Samples } from './samples.ts';
 import { boundsAt } from './Tiles.tsx';

@@ -28,6 +28,8 @@ export interface PodOptions {
   readonly label?: string;
   /** The second line, if there is room for one. Default: its status if it isn't Ready, or else its name's suffix. */
   readonly detail?: string;
+  /** Follows its phase in its description. */
+  readonly note?: string;
   /** Overrides the state that the world gives it, such as `gone` for a pod that has been deleted. */
   readonly state?: PodState;
   /** Draws only its outline, for a pod with things inside it. */
@@ -53,8 +55,9 @@ export function drawPod(sheet: Sheet, world: World, record: ObjectRecord, box: R
     sheet.text(label, { x: x + 25, y: top, bold: true, maxWidth: width - 30 });
     if (hasDetail) sheet.text(detail, { x: x + 7, y: top + 17, size: 12, mono: true, maxWidth: width - 12 });
   };
+  const description = describePod(view) + (options.note ? `, ${options.note}` : '');
   const facts = { key: podKey(record), name: view.name, version: versionOf(record), status: view.status };
-  sheet.pod({ x, y, width, height, ...facts, state, isOpen, description: describePod(view) }, options.draw ?? face);
+  sheet.pod({ x, y, width, height, ...facts, state, isOpen, description }, options.draw ?? face);
 }
 
 /**

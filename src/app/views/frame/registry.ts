@@ -1,6 +1,12 @@
 import type { ComponentType } from 'react';
 import type { ViewName } from '../../../protocol/views.ts';
+import { lazy } from '../../ui/lazy.tsx';
+import { capacityTexts } from '../capacity/text/index.ts';
 import type { ViewProps } from '../drawing/Controls.tsx';
 
 /** The views that are drawn from a `Drawing`. Each loads with its text when it is first shown. */
-export const drawnViews: Partial<Record<ViewName, ComponentType<ViewProps>>> = {};
+export const drawnViews: Partial<Record<ViewName, ComponentType<ViewProps>>> = {
+  capacity: lazy(() => import('../capacity/CapacityView.tsx').then((module) => module.CapacityView), {
+    needs: [capacityTexts],
+  }),
+};

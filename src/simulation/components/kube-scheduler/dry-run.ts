@@ -1,4 +1,5 @@
 import type { Node, Pod } from 'kubernetes-types/core/v1.d.ts';
+import type { SchedulingDecision } from '../../../protocol/insides/kube-scheduler.ts';
 import { type KubeObject, objectKey, type Typed } from '../../apimachinery/meta.ts';
 import { RandomStream } from '../../engine/index.ts';
 import { Cache } from './cache/cache.ts';
@@ -59,6 +60,7 @@ export class DryRun {
   private readonly cache = new Cache();
   private readonly frameworks: ReadonlyMap<string, Framework>;
   private readonly algorithm: Algorithm;
+  private readonly log: DecisionLog;
 
   /** `pods` are the pods that have a node. */
   constructor({ nodes, listers, config, nowUs }: DryRunCluster, pods: readonly Typed<Pod>[]) {
@@ -68,7 +70,8 @@ export class DryRun {
     const chance = () => (bound: number) => random.int(bound);
     const base = { snapshot: this.cache, listers, nominator: new NominatedPods(), chance, nowUs: () => nowUs };
     this.frameworks = frameworksOf(config, base);
-    this.algorithm = new Algorithm(this.cache, chance, new DecisionLog(base.nowUs));
+    this.log = new DecisionLog(base.nowUs);
+    this.algorithm = new Algorithm(this.cache, chance, this.log);
   }
 
   /** Finds a node for a pod without changing anything. */
@@ -83,6 +86,15 @@ export class DryRun {
     return nominatedNode
       ? { node: nominatedNode, victims: victims.map((one) => one.pod) }
       : { message: diagnosis.message() };
+  }
+
+  /** Like `find`, with each node's verdict and scores. Undefined if the scheduler wouldn't look at any node. */
+  explain(pod: Typed<Pod>): SchedulingDecision | undefined {
+    const { attempts } = this.log;
+    const placement = this.find(pod);
+    const [decision] = this.log.attempts > attempts ? this.log.latest(1) : [];
+    if (decision?.outcome !== 'unschedulable' || placement.node === undefined) return decision;
+    return { ...decision, nominatedNode: placement.node, victims: placement.victims.map(objectKey) };
   }
 
   /** Finds a node for a pod and assigns it there, removing any preempted pods. */

@@ -1,0 +1,119 @@
+import { useMemo, useState } from 'react';
+import { useTexts } from '../../i18n/index.ts';
+import { kubectl } from '../../stage/interactions/actions.ts';
+import { ownersOf, shortPodName } from '../../stage/pod-view.ts';
+import { store } from '../../state/index.ts';
+import { Button, Select, Slider } from '../../ui/index.ts';
+import { Controls, EmptyView, SubjectSelect, type ViewProps } from '../drawing/Controls.tsx';
+import { podKey } from '../drawing/parts.ts';
+import { Picture } from '../drawing/Picture.tsx';
+import { useSnapshot, type Snapshot } from '../drawing/snapshot.ts';
+import { candidateOf, candidatesOf, recordsOf } from './candidate.ts';
+import { readCapacity, type Capacity, type Choices, type Subject } from './facts.ts';
+import { layOutLargeCluster } from './large-cluster.ts';
+import { layOutCapacity } from './layout.ts';
+import { resizeCommand } from './resize.ts';
+import { allocatableOf, amountText, GPU, requestOf, resources, stepOf, type Resource } from './resources.ts';
+import './capacity.css';
+
+const MAX_OPTIONS = 100;
+
+/** Why this node, or why none: nodes as bins, and pods as large as their requests. */
+export function CapacityView({ room }: ViewProps) {
+  const { t } = useTexts('capacity');
+  const snapshot = useSnapshot();
+  const { world, largeCluster } = snapshot;
+  const [chosen, setChosen] = useState<Choices & { readonly of?: string | undefined }>({});
+  const pod = candidateOf(snapshot)?.pod;
+  const key = pod && podKey(pod);
+  // A trial belongs to one pod.
+  const trial = chosen.of === key ? chosen.trial : undefined;
+  const facts = useMemo(
+    () => readCapacity(snapshot, { resource: chosen.resource, trial }),
+    [snapshot, chosen.resource, trial],
+  );
+  const { resource, subject } = facts;
+  const drawing = useMemo(() => {
+    if (largeCluster.exists)
+      return layOutLargeCluster(largeCluster, facts.resource === 'memory' ? 'memory' : 'cpu', room);
+    return facts.bins.length > 0 ? layOutCapacity(world, facts, room) : undefined;
+  }, [world, largeCluster, facts, room]);
+  if (!drawing) return <EmptyView text={t('noNodes')} />;
+  const hasGpus = resource === GPU || recordsOf(world, 'nodes').some((node) => allocatableOf(node, GPU) > 0);
+  const options = resources
+    .filter((one) => one !== GPU || (hasGpus && !largeCluster.exists))
+    .map((value) => ({ value, label: t(`resource.${value === GPU ? 'gpu' : value}`) }));
+  return (
+    <>
+      <Controls>
+        <Select
+          label={t('resourceLabel')}
+          value={resource}
+          options={options}
+          onChange={(next) => setChosen({ resource: next as Resource })}
+        />
+        {!largeCluster.exists && subject && (
+          <Resize
+            snapshot={snapshot}
+            facts={facts}
+            subject={subject}
+            onTry={(amount) => setChosen({ resource, trial: amount, of: key })}
+          />
+        )}
+        {!largeCluster.exists && !subject && (
+          <Button onClick={() => kubectl('kubectl create deployment report --image=nginx')}>{t('create')}</Button>
+        )}
+      </Controls>
+      <Picture drawing={drawing} />
+    </>
+  );
+}
+
+interface ResizeProps {
+  readonly snapshot: Snapshot;
+  readonly facts: Capacity;
+  readonly subject: Subject;
+  /** With undefined, returns to the pod's real request. */
+  readonly onTry: (amount: number | undefined) => void;
+}
+
+/** Chooses a pod, and tries another request for it before anything in the cluster changes. */
+function Resize({ snapshot, facts: { resource, bins }, subject: { pod, request, isTrial }, onTry }: ResizeProps) {
+  const { t } = useTexts('capacity');
+  const step = stepOf(resource);
+  const real = requestOf(pod, resource);
+  const max = Math.ceil(Math.max(real, 1.25 * Math.max(...bins.map(({ allocatable }) => allocatable))) / step) * step;
+  const pods = [...new Set([pod, ...candidatesOf(snapshot.world).slice(0, MAX_OPTIONS)])];
+  const options = pods.map((one) => ({ value: podKey(one), label: shortPodName(one.object.metadata.name ?? '') }));
+  const command = isTrial ? resizeCommand(pod, resource, request) : undefined;
+  const apply = (): void => {
+    const [namespace, kind, name] = ownersOf(pod)?.root.split('/') ?? [];
+    void store().actAndNotify(command!, command!.line);
+    // Follow the replacement.
+    store().view.setState({ subject: kind ? `${kind.toLowerCase()}s/${namespace}/${name}` : podKey(pod) });
+    onTry(undefined);
+  };
+  return (
+    <>
+      <SubjectSelect label={t('pod')} value={podKey(pod)} options={options} />
+      <Slider
+        className="capacity__slider"
+        label={t('request')}
+        value={request}
+        min={0}
+        max={max}
+        step={step}
+        valueText={amountText(request, resource)}
+        onChange={(amount) => onTry(amount === real ? undefined : amount)}
+      />
+      <Button
+        look={command ? 'primary' : 'plain'}
+        disabled={!command}
+        title={command?.line ?? t(isTrial ? 'immutable' : 'slide')}
+        onClick={apply}
+      >
+        {t('apply')}
+      </Button>
+    </>
+  );
+}

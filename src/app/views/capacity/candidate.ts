@@ -1,0 +1,100 @@
+import { nodeNameOf, type ObjectRecord, type SchedulingDecision } from '../../../protocol/index.ts';
+import { DryRun, staticListers, type DryRunCluster, type PodObject } from '../../../simulation/cluster/objects.ts';
+import { belongsTo } from '../../stage/pod-view.ts';
+import { controllerOf, type World } from '../../state/index.ts';
+import { isOwnPod } from '../../state/objects.ts';
+import { podKey } from '../drawing/parts.ts';
+import type { Snapshot } from '../drawing/snapshot.ts';
+import { containerRequest, containersOf, GPU, quantityText, requestOf, type Resource } from './resources.ts';
+
+/** How long the scheduler's choice for a new pod stays on the picture. */
+const RECENT_US = 20_000_000;
+
+export const recordsOf = (world: World, resource: string): ObjectRecord[] =>
+  world.byResource.keys(resource).map((key) => world.object(key)!);
+
+/** Whether the scheduler counts this pod's requests. */
+export const isActive = ({ object }: ObjectRecord): boolean => !/^(Succeeded|Failed)$/.test(object['status']?.phase);
+
+/** The user's pods that can be the view's subject: those without a node first, and then the newest. */
+export function candidatesOf(world: World): ObjectRecord[] {
+  const rank = (pod: ObjectRecord): string => `${nodeNameOf(pod) ? 0 : 1}${pod.object.metadata.creationTimestamp}`;
+  return recordsOf(world, 'pods')
+    .filter((pod) => isOwnPod(pod) && isActive(pod) && !pod.object.metadata.deletionTimestamp)
+    .filter((pod) => controllerOf(pod)?.kind !== 'Node')
+    .sort((a, b) => (rank(a) > rank(b) ? -1 : rank(a) < rank(b) ? 1 : 0));
+}
+
+export interface Candidate {
+  readonly pod: ObjectRecord;
+  /** Whether to show where it fits without being asked: it is the subject, has no node, or has just got one. */
+  readonly isInQuestion: boolean;
+}
+
+export function candidateOf({ world, marks, subjects, atUs }: Snapshot): Candidate | undefined {
+  const all = candidatesOf(world);
+  const named = subjects.flatMap((key) => {
+    const found = all.filter((pod) => (key.startsWith('pods/') ? podKey(pod) === key : belongsTo(pod, key)));
+    return found.slice(0, 1);
+  });
+  const pod = named.find((one) => !nodeNameOf(one)) ?? named[0] ?? all[0];
+  if (!pod) return undefined;
+  const isNew = marks
+    .about(podKey(pod))
+    .some(
+      (mark) => mark.method.startsWith('kube-scheduler.bound') && mark.atUs <= atUs && atUs - mark.atUs < RECENT_US,
+    );
+  return { pod, isInQuestion: named.length > 0 || !nodeNameOf(pod) || isNew };
+}
+
+/** The request that a pod's first container needs for the whole pod to request `total`. */
+export function firstRequest(pod: ObjectRecord, resource: Resource, total: number): number {
+  const others = requestOf(pod, resource) - containerRequest(containersOf(pod)[0]!, resource);
+  return Math.max(0, total - others);
+}
+
+/** A pod's spec without its node, and with the total request changed if `total` is given. */
+export function resizedSpec(pod: ObjectRecord, resource: Resource, total: number | undefined): object {
+  const { nodeName: _, ...spec } = pod.object['spec'];
+  if (total === undefined) return spec;
+  const [first, ...rest] = containersOf(pod);
+  const amount = { [resource]: quantityText(firstRequest(pod, resource, total), resource) };
+  const { requests, limits } = first!.resources ?? {};
+  // The request for an extended resource must equal its limit.
+  const resources = { requests: { ...requests, ...amount }, limits: { ...limits, ...(resource === GPU && amount) } };
+  return { ...spec, containers: [{ ...first, resources }, ...rest] };
+}
+
+const INPUTS = ['nodes', 'pods', 'persistentvolumes', 'persistentvolumeclaims', 'storageclasses', 'services'];
+const last = new WeakMap<World, { readonly inputs: readonly unknown[]; readonly decision?: SchedulingDecision }>();
+
+/**
+ * Asks the scheduler's own plugins where a pod would go if it were created at the time being viewed. The answer is
+ * kept until an object that they read changes.
+ */
+export function decide(
+  { world, topology, atUs }: Snapshot,
+  pod: ObjectRecord,
+  resource: Resource,
+  total: number | undefined,
+): SchedulingDecision | undefined {
+  const inputs = [pod, resource, total, ...INPUTS.flatMap((input) => recordsOf(world, input))];
+  const known = last.get(world);
+  if (known?.inputs.length === inputs.length && inputs.every((input, at) => input === known.inputs[at]))
+    return known.decision;
+  const objectsOf = (name: string) => recordsOf(world, name).map(({ object }) => object);
+  const others = recordsOf(world, 'pods').filter((other) => other !== pod && nodeNameOf(other) && isActive(other));
+  const cluster = {
+    nodes: objectsOf('nodes') as DryRunCluster['nodes'],
+    listers: staticListers(objectsOf),
+    config: topology?.kubeScheduler ?? {},
+    nowUs: atUs,
+  };
+  const placed = others.map(({ object }) => object as PodObject);
+  const decision = new DryRun(cluster, placed).explain({
+    ...pod.object,
+    spec: resizedSpec(pod, resource, total),
+  } as PodObject);
+  last.set(world, { inputs, ...(decision && { decision }) });
+  return decision;
+}

@@ -1,0 +1,256 @@
+import { ArrowUp, Ban, Magnet, Tag, Trash2 } from 'lucide-react';
+import { translate } from '../../i18n/index.ts';
+import { nameParts } from '../../stage/pod-view.ts';
+import type { World } from '../../state/index.ts';
+import type { Rect } from '../drawing/model.ts';
+import { BADGE_HEIGHT, drawBadge, drawNodeHeader, drawPod, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
+import type { Sheet } from '../drawing/sheet.ts';
+import type { Bin, Block, Capacity } from './facts.ts';
+import { amountText, limitOf } from './resources.ts';
+import type { Verdict } from './verdict.ts';
+
+/** What all the bins of a picture share. */
+export interface Scene {
+  readonly sheet: Sheet;
+  readonly world: World;
+  readonly facts: Capacity;
+  /** Pixels per unit of the resource. */
+  readonly scale: number;
+  /** The short name of a workload, or of a node. */
+  readonly labelOf: (name: string) => string;
+}
+
+/** The least height at which a block has a label. Lower ones share a shelf, with their areas still to scale. */
+const LABELED = 20;
+const INSET = 4;
+export const LID_HEIGHT = 20;
+export const CHIP_ROW = 28;
+export const LINE = 16;
+
+const relationIcons = { attracts: Magnet, repels: Ban, victim: Trash2 };
+
+export function drawBlock({ sheet, world, facts, labelOf }: Scene, block: Block, box: Rect): void {
+  const t = translate('capacity');
+  const { pod, request, used, relation } = block;
+  const text = (amount: number): string => amountText(amount, facts.resource);
+  const { x, y, width, height } = box;
+  const label = labelOf(nameParts(pod).workload);
+  const draw = (): void => {
+    const top = y + Math.min(5, (height - 17) / 2);
+    const amount = sheet.text(text(request), { x: x + width - 6, y: top, align: 'end', bold: true });
+    if (relation) sheet.icon(relationIcons[relation], { x: x + 5, y: top + 1.5 }, 14);
+    const left = relation ? 23 : 7;
+    sheet.text(label, { x: x + left, y: top, bold: true, maxWidth: width - amount.width - left - 10 });
+    if (used === undefined || height < 52) return;
+    sheet.text(t('using', { used: text(used) }), { x: x + 7, y: y + height - 29, size: 12, maxWidth: width - 14 });
+    const bar = { x: x + 7, y: y + height - 11, width: width - 14, height: 5 };
+    sheet.shape('pill', bar, { fill: 'card', opacity: 0.35 });
+    sheet.shape('pill', { ...bar, width: bar.width * Math.min(1, used / request) }, { fill: 'card' });
+  };
+  const mark = (): void => sheet.icon(relationIcons[relation!], { x: x + width / 2 - 7, y: y + height / 2 - 7 }, 14);
+  const limit = limitOf(pod, facts.resource);
+  const note = [
+    request > 0 ? t('requests', { request: text(request) }) : t('noRequest'),
+    limit !== undefined && t('limit', { limit: text(limit) }),
+    used !== undefined && t('using', { used: text(used) }),
+    relation && t(`relation.${relation}`),
+  ];
+  const face =
+    height >= LABELED - 2 && width >= 80 ? draw : relation && Math.min(width, height) >= 14 ? mark : undefined;
+  drawPod(sheet, world, pod, box, { label, note: note.filter(Boolean).join(', '), ...(face && { draw: face }) });
+}
+
+/** Stacks the blocks from `floor` up, and stops at `ceiling`. */
+function drawStack(scene: Scene, blocks: readonly Block[], { x, y: ceiling, width, height: room }: Rect): void {
+  const shelves: Block[][] = [];
+  const heightOf = (shelf: readonly Block[]): number => scene.scale * shelf.reduce((sum, one) => sum + one.request, 0);
+  for (const block of blocks.filter(({ request }) => request > 0)) {
+    const shelf = shelves.at(-1);
+    if (shelf && heightOf(shelf) < LABELED && heightOf([block]) < LABELED) shelf.push(block);
+    else shelves.push([block]);
+  }
+  let floor = ceiling + room;
+  for (const shelf of shelves) {
+    const height = Math.min(heightOf(shelf), floor - ceiling);
+    let left = x;
+    for (const block of shelf) {
+      const share = (width * heightOf([block])) / heightOf(shelf);
+      const gap = (length: number): number => (length > 6 ? 1 : 0);
+      const box = {
+        x: left,
+        y: floor - height,
+        width: share - (shelf.length > 1 ? gap(share) : 0),
+        height: height - gap(height),
+      };
+      drawBlock(scene, block, box);
+      left += share;
+    }
+    floor -= height;
+  }
+}
+
+/** The subject as it would sit on this node's pods. It sticks out of a node that is too full. */
+function drawGhost({ sheet, facts, scale, labelOf }: Scene, verdict: Verdict, space: Rect): void {
+  const { request, pod } = facts.subject!;
+  const height = Math.min(space.height, Math.max(4, request * scale));
+  const box = { ...space, y: space.y + space.height - height, height };
+  const tone = verdict.fits ? 'ok' : 'bad';
+  if (request === 0) return;
+  sheet.shape('box', box, { fill: `${tone}-soft`, stroke: tone, strokeWidth: 2, dashed: true, radius: 8 });
+  if (height < LABELED) return;
+  const isCut = request * scale > height + 1;
+  if (isCut) sheet.icon(ArrowUp, { x: box.x + 4, y: box.y + 3 }, 14, tone);
+  const label = `${labelOf(nameParts(pod).workload)}?`;
+  const y = verdict.fits ? box.y + height / 2 - 8 : box.y + 2;
+  sheet.text(label, {
+    x: box.x + box.width / 2,
+    y,
+    align: 'center',
+    bold: true,
+    paint: tone,
+    maxWidth: box.width - 40,
+  });
+}
+
+/** A taint closes the node like a lid, which a pod that tolerates it lifts. */
+function drawLid({ sheet }: Scene, { taints }: Bin, isOpen: boolean, box: Rect): void {
+  const t = translate('capacity');
+  const name = t('taint', { taint: taints.join(', ') });
+  sheet.thing({ ...box, name, description: t(isOpen ? 'tolerated' : 'taintHelp') }, () => {
+    sheet.shape('box', box, { fill: isOpen ? 'card' : 'wait-soft', stroke: 'wait', dashed: isOpen, radius: 5 });
+    const options = {
+      size: 12,
+      mono: true,
+      bold: true,
+      paint: 'wait',
+      struck: isOpen,
+      maxWidth: box.width - 8,
+    } as const;
+    const whole = taints[0] + (taints.length > 1 ? ` +${taints.length - 1}` : '');
+    const text = sheet.widthOf(whole, options) <= options.maxWidth ? whole : whole.replace(/:\w+/, '');
+    sheet.text(text, { x: box.x + box.width / 2, y: box.y + 2, align: 'center', ...options });
+  });
+}
+
+/** Pods without a request take no room, so they sit under the node. */
+function drawUnsized(scene: Scene, blocks: readonly Block[], { x, y, width }: Rect): void {
+  const places = Math.floor((width + 2) / 26);
+  const shown = blocks.length > places ? blocks.slice(0, places - 1) : blocks;
+  shown.forEach((block, at) => drawBlock(scene, block, { x: x + at * 26, y: y + 3, width: 24, height: 24 }));
+  const rest = blocks.length - shown.length;
+  const text = rest > 0 ? `+${rest}` : translate('capacity')('noRequest');
+  const left = shown.length * 26 + 1;
+  if (rest > 0 || (shown.length > 0 && scene.sheet.widthOf(text, { size: 12 }) <= width - left))
+    scene.sheet.text(text, { x: x + left, y: y + 7, size: 12, paint: 'ink-soft' });
+}
+
+function drawVerdict({ sheet }: Scene, name: string, verdict: Verdict, box: Rect): void {
+  const { x, y, width, height } = box;
+  const t = translate('capacity');
+  sheet.thing({ ...box, name: t('verdictOf', { name }), description: `${verdict.headline}. ${verdict.detail}` }, () => {
+    drawBadge(sheet, verdict.headline, verdict.tone, { x: x + width / 2, y, align: 'center', maxWidth: width });
+    const rows = Math.floor((height - BADGE_HEIGHT) / LINE);
+    const top = (row: number): number => y + height - (rows - row) * LINE;
+    const small = { size: 12, maxWidth: width } as const;
+    const lines = verdict.reason === '' ? [] : sheet.wrap(verdict.reason, width, small);
+    [...lines.slice(0, rows - 1), lines.slice(rows - 1).join(' ')].forEach((line, row) =>
+      sheet.text(line, { x: x + width / 2, y: top(row), align: 'center', paint: verdict.tone, ...small }),
+    );
+    verdict.parts.slice(0, rows).forEach(({ label, points, share }, row) => {
+      const bar = { x, y: top(row) + 1, width, height: LINE - 2 };
+      sheet.shape('box', bar, { fill: 'card', radius: 3 });
+      sheet.shape('box', { ...bar, width: width * Math.min(1, share) }, { fill: 'accent-soft', radius: 3 });
+      const number = sheet.text(String(points), { x: x + width - 3, y: top(row), align: 'end', size: 12, bold: true });
+      sheet.text(label, { x: x + 3, y: top(row), size: 12, maxWidth: width - number.width - 10 });
+    });
+  });
+}
+
+/** The heights of the rows under the name bars, which are the same for all nodes so that their floors line up. */
+export interface Rows {
+  readonly labels: number;
+  readonly unsized: number;
+  readonly verdict: number;
+}
+
+export const heightUnderFloor = ({ labels, unsized, verdict }: Rows): number =>
+  NODE_HEADER_HEIGHT + labels + unsized + verdict;
+
+/** Draws a node as a bin that stands on its name bar, with the subject's fate above and below it. */
+export function drawBin(scene: Scene, bin: Bin, verdict: Verdict | undefined, rows: Rows, column: Rect): void {
+  const { sheet, world, facts, scale, labelOf } = scene;
+  const t = translate('capacity');
+  const { x, y, width } = column;
+  const floor = y + column.height - heightUnderFloor(rows);
+  const rim = floor - bin.allocatable * scale;
+  const [requested, allocatable] = [bin.requested, bin.allocatable].map((amount) => amountText(amount, facts.resource));
+  const inside = { x: x + INSET, y, width: width - 2 * INSET, height: floor - y };
+  const level = Math.max(y, floor - bin.requested * scale);
+  sheet.shape('box', { x, y: rim, width, height: floor - rim + 8 }, { fill: 'card', radius: 0 });
+  const walls = [rim, floor + 8, floor + 8, rim].map((wallY, at) => ({ x: at < 2 ? x + 1 : x + width - 1, y: wallY }));
+  sheet.line(walls, { stroke: 'ink-soft', strokeWidth: 2, isGuide: true });
+  drawStack(scene, bin.blocks, inside);
+  const isElsewhere = !bin.blocks.some(({ pod }) => pod === facts.subject?.pod);
+  const hasGhost = verdict && isElsewhere && (verdict.fits || verdict.isFull);
+  const hasLid = bin.taints.length > 0;
+  if (hasGhost)
+    drawGhost(scene, verdict, {
+      ...inside,
+      y: y + (hasLid ? LID_HEIGHT : 0),
+      height: Math.max(0, level - y - (hasLid ? LID_HEIGHT : 0)),
+    });
+  const free = t('free', { free: amountText(Math.max(0, bin.allocatable - bin.requested), facts.resource) });
+  const gap = level - rim - (hasGhost ? facts.subject!.request * scale : 0);
+  if (gap >= 24)
+    sheet.text(free, {
+      x: x + width / 2,
+      y: rim + 4,
+      align: 'center',
+      size: 12,
+      paint: 'ink-soft',
+      maxWidth: width - 8,
+    });
+  const ends = [x - 3, x + width + 3].map((endX) => ({ x: endX, y: rim }));
+  sheet.line(
+    ends,
+    verdict?.isFull
+      ? { stroke: 'bad', strokeWidth: 3, isGuide: true }
+      : { stroke: 'ink-soft', dashed: true, isGuide: true },
+  );
+  const isOpen = verdict?.tolerates === true;
+  const isOverfull = level < rim || verdict?.isFull === true;
+  if (hasLid)
+    drawLid(scene, bin, isOpen, {
+      x: x - 3,
+      y: isOverfull ? y : rim - LID_HEIGHT,
+      width: width + 6,
+      height: LID_HEIGHT,
+    });
+  drawNodeHeader(sheet, world, bin.name, { x, y: floor, width }, { label: labelOf(bin.name) });
+  let top = floor + NODE_HEADER_HEIGHT;
+  if (bin.labels.length > 0) {
+    sheet.icon(Tag, { x, y: top + 4 }, 12, 'ink-soft');
+    sheet.text(bin.labels.join(' '), { x: x + 15, y: top + 2, size: 12, mono: true, maxWidth: width - 15 });
+  }
+  top += rows.labels;
+  if (rows.unsized > 0) drawUnsized(scene, unsizedOf(bin, facts), { x, y: top, width, height: CHIP_ROW });
+  if (verdict)
+    drawVerdict(scene, bin.name, verdict, {
+      x: x - 3,
+      y: top + rows.unsized + 4,
+      width: width + 6,
+      height: rows.verdict - 4,
+    });
+  const pods = bin.blocks.map(
+    ({ pod, request }) => `${pod.object.metadata.name} (${amountText(request, facts.resource)})`,
+  );
+  sheet.say(t('say.node', { name: bin.name, requested, allocatable, pods: pods.join(', ') || t('say.noPods') }));
+  if (hasLid) sheet.say(t('taint', { taint: bin.taints.join(', ') }));
+  if (verdict) sheet.say(`${t('verdictOf', { name: bin.name })}: ${verdict.headline}. ${verdict.detail}`);
+}
+
+/** The pods that request none of the resource, with those that matter to the subject first. */
+export function unsizedOf({ blocks }: Bin, { subject }: Capacity): Block[] {
+  const rank = ({ pod, relation }: Block): number => (pod === subject?.pod ? 2 : relation ? 1 : 0);
+  return blocks.filter(({ request }) => request === 0).sort((a, b) => rank(b) - rank(a));
+}

@@ -1,0 +1,110 @@
+import { Ban, Key, Magnet, Spline, Tag, type LucideIcon } from 'lucide-react';
+import { nodeNameOf, type ObjectRecord } from '../../../protocol/index.ts';
+import { translate } from '../../i18n/index.ts';
+import { nameParts, podView } from '../../stage/pod-view.ts';
+import type { Rect } from '../drawing/model.ts';
+import { drawPod } from '../drawing/parts.ts';
+import { LINE, type Scene } from './draw-bin.ts';
+import { termsOf, type Subject } from './facts.ts';
+import { amountText } from './resources.ts';
+
+type Fields = Readonly<Partial<Record<string, string>>>;
+
+const pairs = (labels: object = {}): string[] => Object.entries(labels).map(([key, value]) => `${key}=${value}`);
+const lastPart = (key = ''): string => key.slice(key.lastIndexOf('/') + 1);
+
+/** The rules in a pod's spec that steer it toward or away from nodes. */
+function rulesOf(pod: ObjectRecord): (readonly [LucideIcon, string])[] {
+  const t = translate('capacity');
+  const { tolerations = [], nodeSelector, affinity, topologySpreadConstraints = [] } = pod.object['spec'];
+  const selected = (kind: 'podAffinity' | 'podAntiAffinity'): string[] =>
+    termsOf(pod, kind).map(({ labelSelector }) => pairs(labelSelector?.matchLabels).join(',') || t('rule.selected'));
+  return [
+    ...(tolerations as Fields[])
+      .filter(({ key }) => !key?.startsWith('node.kubernetes.io/'))
+      .map(({ key = '*' }) => [Key, t('rule.tolerates', { what: lastPart(key) })] as const),
+    ...pairs(nodeSelector).map((what) => [Tag, t('rule.needs', { what: lastPart(what) })] as const),
+    ...(affinity?.nodeAffinity ? [[Tag, t('score.NodeAffinity')] as const] : []),
+    ...selected('podAffinity').map((what) => [Magnet, t('rule.near', { what })] as const),
+    ...selected('podAntiAffinity').map((what) => [Ban, t('rule.away', { what })] as const),
+    ...(topologySpreadConstraints as Fields[]).map(
+      ({ topologyKey }) => [Spline, t('rule.spread', { what: lastPart(topologyKey) })] as const,
+    ),
+  ];
+}
+
+function headingOf({ isLifted, isTrial }: Subject): string {
+  return translate('capacity')(isTrial ? 'trying' : isLifted ? 'waiting' : 'again');
+}
+
+/** The subject, at the same scale as the blocks in the nodes. A pod that has a node is drawn there, so this is a copy. */
+function drawSubject({ sheet, world, facts, labelOf }: Scene, subject: Subject, box: Rect): void {
+  const { pod, request, isLifted, isTrial } = subject;
+  const t = translate('capacity');
+  const label = labelOf(nameParts(pod).workload);
+  const size = request > 0 ? t('requests', { request: amountText(request, facts.resource) }) : t('noRequest');
+  const { x, y, width, height } = box;
+  const draw = (): void => {
+    sheet.text(label, { x: x + 8, y: y + 4, bold: true, maxWidth: width - 16 });
+    sheet.text(size, { x: x + 8, y: y + 21, size: 12, maxWidth: width - 16 });
+    if (height >= 58 && !nodeNameOf(pod))
+      sheet.text(podView(pod).status, {
+        x: x + 8,
+        y: y + 37,
+        size: 12,
+        bold: true,
+        paint: 'wait',
+        maxWidth: width - 16,
+      });
+  };
+  if (isLifted) return drawPod(sheet, world, pod, box, { note: size, draw, ...(isTrial && { state: 'wait' }) });
+  sheet.shape('box', box, { fill: 'card', stroke: 'ink-soft', dashed: true, radius: 8 });
+  draw();
+}
+
+/** Why a pod without a node isn't getting one, if the nodes' verdicts don't say. */
+function obstacleOf({ pod, decision }: Subject): string {
+  if (nodeNameOf(pod)) return '';
+  if (pod.object['spec'].schedulingGates?.length > 0) return translate('capacity')('gated');
+  return decision ? decision.message : translate('capacity')('noScheduler');
+}
+
+/**
+ * Draws the subject with its rules, and the other pods that wait. In a column, the subject stands on the box's bottom
+ * edge, level with the nodes' floors. In a strip, as on a phone, its rules are beside it. Returns the lowest y.
+ */
+export function drawQueue(scene: Scene, subject: Subject, box: Rect, isStrip: boolean): number {
+  const { sheet, world, facts, scale } = scene;
+  const t = translate('capacity');
+  const small = { size: 12, paint: 'ink-soft' } as const;
+  const x = isStrip ? box.x + 128 : box.x;
+  const width = box.x + box.width - x;
+  let y = box.y + sheet.paragraph(headingOf(subject), { x, y: box.y, maxWidth: width, bold: true, ...small });
+  const lines = [...rulesOf(subject.pod).slice(0, 3), [Ban, obstacleOf(subject)] as const].filter(([, text]) => text);
+  for (const [icon, text] of lines) {
+    sheet.icon(icon, { x, y: y + 4 }, 12, 'ink-soft');
+    y += 2 + sheet.paragraph(text, { x: x + 16, y: y + 2, maxWidth: width - 16, size: 12 });
+  }
+  const least = 42;
+  const height = isStrip ? least : Math.max(least, Math.min(subject.request * scale, box.y + box.height - y - 6));
+  const top = isStrip ? box.y : Math.max(y + 6, box.y + box.height - height);
+  drawSubject(scene, subject, { x: box.x, y: top, width: isStrip ? 120 : width, height });
+  const { name } = subject.pod.object.metadata;
+  const request = amountText(subject.request, facts.resource);
+  sheet.say(
+    [headingOf(subject), `${name}, ${t('requests', { request })}`, ...lines.map(([, text]) => text)].join('. '),
+  );
+  y = Math.max(y, top + height) + 4;
+  if (facts.waiting.length === 0) return y;
+  y += sheet.paragraph(t('alsoWaiting', { count: facts.waiting.length }), {
+    x: box.x,
+    y,
+    maxWidth: box.width,
+    ...small,
+  });
+  facts.waiting
+    .slice(0, Math.floor((box.width + 2) / 26))
+    .forEach((pod, at) => drawPod(sheet, world, pod, { x: box.x + at * 26, y: y + 2, width: 24, height: 24 }));
+  sheet.say(t('alsoWaiting', { count: facts.waiting.length }));
+  return y + LINE + 14;
+}

@@ -1,0 +1,151 @@
+import { conditionOf, nodeNameOf, type ObjectRecord, type SchedulingDecision } from '../../../protocol/index.ts';
+import { matches, type Selector, type World } from '../../state/index.ts';
+import type { Snapshot } from '../drawing/snapshot.ts';
+import { candidateOf, candidatesOf, decide, isActive, recordsOf } from './candidate.ts';
+import { allocatableOf, GPU, requestOf, resources, usageOf, type Resource } from './resources.ts';
+
+/** What the user has set. Both default to what the subject suggests. */
+export interface Choices {
+  readonly resource?: Resource | undefined;
+  /** A total request to try for the subject, in the resource's unit. */
+  readonly trial?: number | undefined;
+}
+
+export interface Block {
+  readonly pod: ObjectRecord;
+  readonly request: number;
+  readonly used: number | undefined;
+  /** Whether the subject's pod affinity or anti-affinity selects it, or the subject would preempt it. */
+  readonly relation: 'attracts' | 'repels' | 'victim' | undefined;
+}
+
+export interface Bin {
+  readonly name: string;
+  readonly zone: string;
+  readonly allocatable: number;
+  /** From bottom to top. */
+  readonly blocks: readonly Block[];
+  readonly requested: number;
+  readonly taints: readonly string[];
+  /** The labels that the subject's rules ask about, as `key=value`. */
+  readonly labels: readonly string[];
+}
+
+export interface Subject {
+  readonly pod: ObjectRecord;
+  readonly request: number;
+  /** Whether it is drawn outside the nodes, because it has none or another size is being tried. */
+  readonly isLifted: boolean;
+  readonly isTrial: boolean;
+  /** Undefined while nobody is asking where it fits. */
+  readonly decision: SchedulingDecision | undefined;
+}
+
+export interface Capacity {
+  readonly resource: Resource;
+  readonly bins: readonly Bin[];
+  readonly subject: Subject | undefined;
+  /** The other pods that have no node. */
+  readonly waiting: readonly ObjectRecord[];
+}
+
+interface Term {
+  readonly labelSelector?: Selector;
+  readonly podAffinityTerm?: Term;
+}
+
+/** The terms of a pod's affinity of one kind, required and preferred. */
+export function termsOf({ object }: ObjectRecord, kind: 'podAffinity' | 'podAntiAffinity'): Term[] {
+  const lists: Term[][] = Object.values(object['spec']?.affinity?.[kind] ?? {});
+  return lists.flat().map((term) => term.podAffinityTerm ?? term);
+}
+
+function relationOf(pod: ObjectRecord, { pod: subject, decision }: Subject): Block['relation'] {
+  const { namespace, name, labels = {} } = pod.object.metadata;
+  if (!decision || pod === subject) return undefined;
+  if (decision.victims.includes(`${namespace}/${name}`)) return 'victim';
+  const selects = ({ labelSelector }: Term): boolean =>
+    namespace === subject.object.metadata.namespace && labelSelector !== undefined && matches(labelSelector, labels);
+  if (termsOf(subject, 'podAntiAffinity').some(selects)) return 'repels';
+  return termsOf(subject, 'podAffinity').some(selects) ? 'attracts' : undefined;
+}
+
+/** The keys of the node labels in a pod's node selector and node affinity. */
+function labelKeysOf({ object: { spec } }: ObjectRecord): string[] {
+  const inAffinity = JSON.stringify(spec?.affinity?.nodeAffinity ?? {}).matchAll(/"key":"([^"]+)"/g);
+  return [...new Set([...Object.keys(spec?.nodeSelector ?? {}), ...[...inAffinity].map(([, key]) => key!)])];
+}
+
+function binOf(
+  world: World,
+  node: ObjectRecord,
+  { resource, subject }: Pick<Capacity, 'resource' | 'subject'>,
+  usage: ReadonlyMap<string, number>,
+): Bin {
+  const { name = '', labels = {} } = node.object.metadata;
+  const rank = (pod: ObjectRecord): string =>
+    pod === subject?.pod ? 'z' : (pod.object.metadata.creationTimestamp ?? '');
+  const blocks = world.podsByNode
+    .keys(name)
+    .map((key) => world.object(key)!)
+    .filter((pod) => isActive(pod) && !(pod === subject?.pod && subject.isLifted))
+    .sort((a, b) => (rank(a) < rank(b) ? -1 : rank(a) > rank(b) ? 1 : 0))
+    .map((pod) => ({
+      pod,
+      request: requestOf(pod, resource),
+      used: usage.get(`${pod.object.metadata.namespace}/${pod.object.metadata.name}`),
+      relation: subject && relationOf(pod, subject),
+    }));
+  const taints: readonly Readonly<Record<string, string>>[] = node.object['spec']?.taints ?? [];
+  const asked = subject?.decision ? labelKeysOf(subject.pod).filter((key) => key in labels) : [];
+  return {
+    name,
+    zone: labels['topology.kubernetes.io/zone'] ?? '',
+    allocatable: allocatableOf(node, resource),
+    blocks,
+    requested: blocks.reduce((sum, { request }) => sum + request, 0),
+    taints: taints.map(
+      ({ key = '', value, effect }) => `${key.replace('node.kubernetes.io/', '')}${value ? `=${value}` : ''}:${effect}`,
+    ),
+    labels: asked.map((key) => `${key.slice(key.lastIndexOf('/') + 1)}=${labels[key]}`),
+  };
+}
+
+/** The resource that the scheduler found too little of, or else one that the pod requests. */
+function resourceFor(pod: ObjectRecord | undefined): Resource {
+  if (!pod) return 'cpu';
+  const { message = '' } = (conditionOf(pod, 'PodScheduled') ?? {}) as { readonly message?: string };
+  const lacking = resources.find((resource) => message.includes(`Insufficient ${resource}`));
+  return lacking ?? ([GPU, 'cpu', 'memory'] as const).find((resource) => requestOf(pod, resource) > 0) ?? 'cpu';
+}
+
+/** A control plane node that only keeps the user's pods out is left out, as long as there are other nodes. */
+function shownNodes(world: World): ObjectRecord[] {
+  const all = recordsOf(world, 'nodes');
+  const isReserved = ({ object: { metadata, spec } }: ObjectRecord): boolean =>
+    JSON.stringify(spec?.taints ?? []).includes('node-role.kubernetes.io/control-plane') &&
+    !world.podsByNode.keys(metadata.name ?? '').some((key) => !key.startsWith('pods/kube-'));
+  const workers = all.filter((node) => !isReserved(node));
+  return workers.length > 0 ? workers : all;
+}
+
+export function readCapacity(snapshot: Snapshot, choices: Choices = {}): Capacity {
+  const { world } = snapshot;
+  const candidate = candidateOf(snapshot);
+  const { resource = resourceFor(candidate?.pod), trial } = choices;
+  const isTrial = trial !== undefined;
+  const subject = candidate && {
+    pod: candidate.pod,
+    request: trial ?? requestOf(candidate.pod, resource),
+    isLifted: isTrial || !nodeNameOf(candidate.pod),
+    isTrial,
+    decision: isTrial || candidate.isInQuestion ? decide(snapshot, candidate.pod, resource, trial) : undefined,
+  };
+  const usage = usageOf(world, resource);
+  const order = new Intl.Collator('en', { numeric: true });
+  const bins = shownNodes(world)
+    .map((node) => binOf(world, node, { resource, subject }, usage))
+    .sort((a, b) => order.compare(a.zone, b.zone) || order.compare(a.name, b.name));
+  const waiting = candidatesOf(world).filter((pod) => !nodeNameOf(pod) && pod !== subject?.pod);
+  return { resource, bins, subject, waiting };
+}

@@ -1,0 +1,147 @@
+import { translate } from '../../i18n/index.ts';
+import { nameParts } from '../../stage/pod-view.ts';
+import { sharedPrefix, shortNames } from '../../stage/short-names.ts';
+import type { World } from '../../state/index.ts';
+import type { Drawing, Rect, Room } from '../drawing/model.ts';
+import { BADGE_HEIGHT } from '../drawing/parts.ts';
+import { Sheet } from '../drawing/sheet.ts';
+import { CHIP_ROW, drawBin, heightUnderFloor, LID_HEIGHT, LINE, unsizedOf, type Rows, type Scene } from './draw-bin.ts';
+import { drawQueue } from './draw-queue.ts';
+import type { Bin, Capacity } from './facts.ts';
+import { amountText, GPU, tickStep } from './resources.ts';
+import { verdictOf } from './verdict.ts';
+
+const QUEUE_WIDTH = 136;
+const AXIS_WIDTH = 40;
+const [LEAST_PITCH, MOST_WIDTH] = [116, 210];
+const ZONE_TITLE = 20;
+const PADDING = 8;
+/** The least height of the space in which the bins stand. */
+const LEAST_SPACE = 110;
+
+const chunks = <T>(all: readonly T[], size: number): T[][] =>
+  Array.from({ length: Math.ceil(all.length / size) }, (_, at) => all.slice(at * size, (at + 1) * size));
+
+/** Short names for the workloads and the nodes, and the note that says which prefix they leave out. */
+function labelsOf(sheet: Sheet, { bins, subject }: Capacity, binWidth: number) {
+  const pods = [...bins.flatMap(({ blocks }) => blocks.map(({ pod }) => pod)), ...(subject ? [subject.pod] : [])];
+  const own = pods.filter(({ object }) => object.metadata.namespace !== 'kube-system');
+  const prefix = sharedPrefix(own.map((pod) => nameParts(pod).workload));
+  const nodes = bins.map(({ name }) => name);
+  const within = (width: number, mono: boolean) => (text: string) => sheet.widthOf(text, { bold: true, mono }) <= width;
+  const labels = new Map([
+    ...shortNames(
+      pods.map((pod) => nameParts(pod).workload),
+      within(binWidth - 60, false),
+      prefix,
+    ),
+    ...shortNames(nodes, within(binWidth - 28, true)),
+  ]);
+  return { prefix, labelOf: (name: string): string => labels.get(name) ?? name };
+}
+
+function drawZones({ sheet, facts }: Scene, row: readonly Bin[], pitch: number, area: Rect): void {
+  row.forEach(({ zone }, at) => {
+    if (row[at - 1]?.zone === zone) return;
+    const count = row.filter((bin) => bin.zone === zone).length;
+    const box = { ...area, x: area.x + at * pitch + 2, width: count * pitch - 4 };
+    sheet.shape('box', box, { fill: 'well', radius: 12 });
+    const small = { y: box.y + 3, size: 12, paint: 'ink-soft' } as const;
+    const title = sheet.text(zone, { x: box.x + PADDING, bold: true, maxWidth: box.width - 2 * PADDING, ...small });
+    const { subject } = facts;
+    if (!subject?.decision || !subject.pod.object['spec'].topologySpreadConstraints) return;
+    const { workload } = nameParts(subject.pod);
+    const pods = facts.bins.filter((bin) => bin.zone === zone).flatMap(({ blocks }) => blocks);
+    const siblings = translate('capacity')('siblings', {
+      count: pods.filter(({ pod }) => nameParts(pod).workload === workload).length,
+    });
+    if (sheet.widthOf(siblings, small) < box.width - title.width - 3 * PADDING)
+      sheet.text(siblings, { x: box.x + box.width - PADDING, align: 'end', ...small });
+  });
+}
+
+function drawAxis({ sheet, facts, scale }: Scene, most: number, right: number, floor: number): void {
+  const { resource } = facts;
+  let step = tickStep(most, resource);
+  while (step * scale < 20) step *= 2;
+  for (let amount = step; amount <= most * 1.05; amount += step)
+    sheet.text(amountText(amount, resource), {
+      x: right,
+      y: floor - amount * scale - 8,
+      align: 'end',
+      size: 12,
+      paint: 'ink-soft',
+      maxWidth: AXIS_WIDTH,
+    });
+  const unit = translate('capacity')(`unit.${resource === GPU ? 'gpu' : resource}`);
+  sheet.text(unit, {
+    x: right,
+    y: floor + 5,
+    align: 'end',
+    size: 12,
+    bold: true,
+    paint: 'ink-soft',
+    maxWidth: AXIS_WIDTH,
+  });
+}
+
+/** Draws the nodes as bins on one scale, in rows, with the pod in question before them. */
+export function layOutCapacity(world: World, facts: Capacity, room: Room): Drawing {
+  const sheet = new Sheet(room);
+  const { bins, subject } = facts;
+  const asked = subject && (subject.decision || subject.isLifted) ? subject : undefined;
+  const isNarrow = room.width < 560;
+  const left = isNarrow ? 0 : AXIS_WIDTH + 4 + (asked ? QUEUE_WIDTH : 0);
+  const rowCount = Math.ceil(bins.length / Math.floor((room.width - left) / LEAST_PITCH));
+  const rowsOfBins = chunks(bins, Math.ceil(bins.length / rowCount));
+  const pitch = (room.width - left) / rowsOfBins[0]!.length;
+  const width = Math.min(MOST_WIDTH, pitch - 2 * PADDING);
+  const verdicts = new Map(bins.map((bin) => [bin, verdictOf(facts, bin)]));
+  const lines = Math.max(
+    ...[...verdicts.values()].map(
+      (one) => one?.parts.length || (one?.reason ? sheet.wrap(one.reason, width + 6, { size: 12 }).length : 0),
+    ),
+  );
+  const rows: Rows = {
+    labels: bins.some(({ labels }) => labels.length > 0) ? LINE + 2 : 0,
+    unsized: bins.some((bin) => unsizedOf(bin, facts).length > 0) ? CHIP_ROW : 0,
+    // At least two lines, so that the floor stays where it is while the slider moves.
+    verdict: asked?.decision ? 6 + BADGE_HEIGHT + LINE * Math.min(room.height > 500 ? 3 : 2, Math.max(2, lines)) : 0,
+  };
+  const { prefix, labelOf } = labelsOf(sheet, facts, width);
+  const note = prefix && translate('views')('prefix', { prefix });
+  let top = note
+    ? sheet.text(note, { x: room.width, y: 0, align: 'end', size: 12, paint: 'ink-soft', maxWidth: room.width })
+        .height + 2
+    : 0;
+  if (asked && isNarrow)
+    top = drawQueue(
+      { sheet, world, facts, scale: 0, labelOf },
+      asked,
+      { x: 0, y: top, width: room.width, height: 0 },
+      true,
+    );
+  const fixed = ZONE_TITLE + heightUnderFloor(rows) + 6;
+  const space = Math.max(LEAST_SPACE, (room.height - top) / Math.min(rowCount, 2) - fixed - 4);
+  const most = Math.max(1, ...bins.map(({ allocatable }) => allocatable));
+  // The room above the fullest node is for a lid, and for the part of a pod that doesn't fit.
+  const scale = (space - Math.max(LID_HEIGHT + 4, asked ? space * 0.2 : 0)) / most;
+  const scene = { sheet, world, facts, scale, labelOf };
+  if (asked && !isNarrow)
+    drawQueue(scene, asked, { x: 0, y: top + 3, width: QUEUE_WIDTH - 6, height: ZONE_TITLE + space - 3 }, false);
+  for (const row of rowsOfBins) {
+    drawZones(scene, row, pitch, { x: left, y: top, width: 0, height: space + fixed });
+    if (!isNarrow && most > 1) drawAxis(scene, most, left - 3, top + ZONE_TITLE + space);
+    row.forEach((bin, at) => {
+      const column = {
+        x: left + (at + 0.5) * pitch - width / 2,
+        y: top + ZONE_TITLE,
+        width,
+        height: space + heightUnderFloor(rows),
+      };
+      drawBin(scene, bin, verdicts.get(bin), rows, column);
+    });
+    top += space + fixed + 4;
+  }
+  return sheet.finish();
+}

@@ -1,0 +1,57 @@
+import { inspectionOf, type ObjectRecord } from '../../../protocol/index.ts';
+import { quantityOf, type World } from '../../state/index.ts';
+import { cpuText, memoryText } from '../../ui/amounts.ts';
+
+export const GPU = 'nvidia.com/gpu';
+export const resources = ['cpu', 'memory', GPU] as const;
+/** Amounts are in millicores, bytes and devices. */
+export type Resource = (typeof resources)[number];
+
+const MEBIBYTE = 2 ** 20;
+
+export interface Container {
+  readonly name: string;
+  readonly resources?: Partial<Record<'requests' | 'limits', Readonly<Record<string, string>>>>;
+}
+
+export const containersOf = ({ object }: ObjectRecord): readonly Container[] => object['spec']?.containers ?? [];
+
+export const containerRequest = ({ resources: asked }: Container, resource: Resource): number =>
+  Math.round(quantityOf(asked?.requests?.[resource] ?? '0') * (resource === 'cpu' ? 1_000 : 1));
+
+export function requestOf(pod: ObjectRecord, resource: Resource): number {
+  if (resource === GPU) return containersOf(pod).reduce((sum, one) => sum + containerRequest(one, GPU), 0);
+  return pod.pod?.requests[resource === 'cpu' ? 'cpuMillicores' : 'memoryBytes'] ?? 0;
+}
+
+export const limitOf = (pod: ObjectRecord, resource: Resource): number | undefined =>
+  resource === GPU ? undefined : pod.pod?.limits[resource === 'cpu' ? 'cpuMillicores' : 'memoryBytes'];
+
+export function allocatableOf({ object, node }: ObjectRecord, resource: Resource): number {
+  if (resource === GPU) return quantityOf(object['status']?.allocatable?.[GPU]);
+  return node?.allocatable[resource === 'cpu' ? 'cpuMillicores' : 'memoryBytes'] ?? 0;
+}
+
+/** What metrics-server last measured, by `namespace/name`. Empty without metrics-server, and for GPUs. */
+export function usageOf(world: World, resource: Resource): ReadonlyMap<string, number> {
+  const rows = [...world.tables.actors.values()].flatMap((actor) => inspectionOf(actor, 'metrics-server')?.pods ?? []);
+  return new Map(resource === GPU ? [] : rows.map(([pod, cpu, bytes]) => [pod, resource === 'cpu' ? cpu : bytes]));
+}
+
+/** A short amount for people: `250m`, `1.5`, `2Gi`. */
+export const amountText = (amount: number, resource: Resource): string =>
+  resource === 'cpu' ? cpuText(amount) : resource === 'memory' ? memoryText(amount) : String(amount);
+
+/** An exact Kubernetes quantity. */
+export const quantityText = (amount: number, resource: Resource): string =>
+  resource === 'cpu' ? `${amount}m` : resource === 'memory' ? `${Math.ceil(amount / MEBIBYTE)}Mi` : String(amount);
+
+/** The step of the slider that resizes a request. */
+export const stepOf = (resource: Resource): number =>
+  resource === 'cpu' ? 100 : resource === GPU ? 1 : 128 * MEBIBYTE;
+
+/** A round distance between the ticks of an axis that goes up to `most`, for at most four of them. */
+export function tickStep(most: number, resource: Resource): number {
+  const unit = resource === 'cpu' ? 1_000 : resource === GPU ? 1 : 1_024 * MEBIBYTE;
+  return unit * 2 ** Math.max(resource === GPU ? 0 : -2, Math.ceil(Math.log2(most / unit / 4)));
+}

@@ -1,0 +1,90 @@
+import { nodeNameOf } from '../../../protocol/index.ts';
+import { messagesOf, translate } from '../../i18n/index.ts';
+import type { Tone } from '../../ui/index.ts';
+import type { Bin, Capacity } from './facts.ts';
+import { amountText } from './resources.ts';
+
+export interface ScorePart {
+  readonly label: string;
+  readonly points: number;
+  /** Of the most that the plugin can give, in [0, 1]. */
+  readonly share: number;
+}
+
+/** What the scheduler makes of one node for the subject. */
+export interface Verdict {
+  readonly tone: Tone;
+  readonly headline: string;
+  /** Why it was filtered out, or '' if it fits. */
+  readonly reason: string;
+  /** The scheduler's own words, or the whole sum of the score. */
+  readonly detail: string;
+  readonly fits: boolean;
+  /** Whether it was filtered out for having too little of the resource that is drawn. */
+  readonly isFull: boolean;
+  /** Whether it got past the node's taints. */
+  readonly tolerates: boolean;
+  /** The parts of the score in which the nodes differ, the most decisive first. */
+  readonly parts: readonly ScorePart[];
+}
+
+/** What a plugin's filter or score means, in words. Undefined for a plugin that has none. */
+const wordsFor = (kind: 'filter' | 'score', plugin: string): string | undefined =>
+  (messagesOf('capacity')?.[kind] as Readonly<Record<string, string>> | undefined)?.[plugin];
+
+export function verdictOf({ subject, resource, bins }: Capacity, bin: Bin): Verdict | undefined {
+  const decision = subject?.decision;
+  const at = decision?.nodes.indexOf(bin.name) ?? -1;
+  if (!subject || !decision || at < 0) return undefined;
+  const t = translate('capacity');
+  const refusal = decision.verdicts[at];
+  if (refusal) {
+    const { plugin, reasons } = refusal;
+    const isFull = reasons.includes(`Insufficient ${resource}`);
+    const free = amountText(Math.max(0, bin.allocatable - bin.requested), resource);
+    const why = wordsFor('filter', plugin) ?? reasons.join(', ');
+    const isNominated = decision.nominatedNode === bin.name;
+    return {
+      tone: isNominated ? 'wait' : 'bad',
+      headline: t(isNominated ? 'preempts' : 'filtered'),
+      reason: isFull ? t('needs', { request: amountText(subject.request, resource), free }) : why,
+      detail: `${plugin}: ${reasons.join(', ')}`,
+      fits: false,
+      isFull,
+      tolerates: !/^(TaintToleration|NodeUnschedulable|NodeName)$/.test(plugin),
+      parts: [],
+    };
+  }
+  const spread = (values: readonly (number | null)[]): number => {
+    const known = values.filter((value) => value !== null);
+    return Math.max(...known) - Math.min(...known);
+  };
+  const all = decision.scores
+    .toSorted((a, b) => spread(b.weighted) - spread(a.weighted))
+    .map(({ plugin, weight, weighted }) => ({
+      label: wordsFor('score', plugin) ?? plugin,
+      points: weighted[at] ?? 0,
+      share: (weighted[at] ?? 0) / (100 * weight),
+      differs: spread(weighted) > 0,
+    }));
+  const total = decision.totals[at] ?? undefined;
+  const isBest = total === undefined || total === Math.max(...decision.totals.map((one) => one ?? 0));
+  const isHome = !subject.isLifted && nodeNameOf(subject.pod) === bin.name;
+  const place = isHome ? 'here' : !isBest ? 'fits' : decision.tied > 1 ? 'tied' : 'best';
+  return {
+    tone: isHome || (isBest && subject.isLifted) ? 'ok' : 'done',
+    headline:
+      total === undefined
+        ? t(isHome ? 'placed' : bins.length > 1 ? 'onlyFit' : 'fits')
+        : t(`total.${place}`, { total }),
+    reason: '',
+    detail:
+      total === undefined
+        ? t('notScored')
+        : `${all.map(({ label, points }) => `${label} ${points}`).join(' + ')} = ${total}`,
+    fits: true,
+    isFull: false,
+    tolerates: true,
+    parts: all.filter(({ differs }) => differs),
+  };
+}

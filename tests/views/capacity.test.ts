@@ -1,0 +1,76 @@
+import { afterAll, expect, test } from 'vitest';
+import { changeLanguage } from '../../src/app/i18n/index.ts';
+import { readCapacity, type Choices } from '../../src/app/views/capacity/facts.ts';
+import { layOutCapacity } from '../../src/app/views/capacity/layout.ts';
+import { resizeCommand } from '../../src/app/views/capacity/resize.ts';
+import { capacityTexts } from '../../src/app/views/capacity/text/index.ts';
+import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
+import { defectsOf, itemsOf, rooms, textsOf } from '../harness/drawing.ts';
+import { startCluster } from '../harness/random-cluster.ts';
+
+await changeLanguage('en');
+await capacityTexts.load();
+const { store, apply, kubectl, run, wait, close } = await startCluster();
+afterAll(close);
+
+const pod = (name: string, cpu: string, more = '') =>
+  `{apiVersion: v1, kind: Pod, metadata: {name: ${name}}, spec: {${more} containers: [{name: a, image: nginx, resources: {requests: {cpu: '${cpu}'}}}]}}`;
+
+function draw(subject: string, choices?: Choices) {
+  const facts = readCapacity({ ...snapshotOf(store), subjects: [subject] }, choices);
+  for (const room of Object.values(rooms)) expect(defectsOf(layOutCapacity(store.world, facts, room))).toEqual([]);
+  return layOutCapacity(store.world, facts, rooms.desktop);
+}
+
+const results = (subject: string, choices?: Choices) =>
+  itemsOf(draw(subject, choices), 'thing')
+    .filter(({ name }) => name.startsWith('Result'))
+    .map(({ children }) => textsOf({ items: children }).join(' | '));
+
+await kubectl('kubectl taint node node-3 gpu=true:NoSchedule');
+await apply(`---\n${pod('archive', '3', 'nodeName: node-1,')}\n---\n${pod('small', '500m', 'nodeName: node-2,')}`);
+await apply(`---\n${pod('report', '3600m')}`);
+await wait(10);
+const pendingUs = store.playback.getState().nowUs;
+const REPORT = 'pods/default/report';
+const whilePending = [
+  "Doesn't fit | Needs 3.6, only 1 free",
+  "Doesn't fit | Needs 3.6, only 3.5 free",
+  "Doesn't fit | Taint not tolerated",
+];
+
+test('a request for 3 CPUs is six times as tall as one for 0.5', () => {
+  const heights = Object.fromEntries(itemsOf(draw(REPORT), 'pod').map(({ name, height }) => [name, height + 1]));
+  expect(heights['archive']! / heights['small']!).toBeCloseTo(6);
+});
+
+test('each node says why a Pending pod stays out', () => {
+  expect(results(REPORT)).toEqual(whilePending);
+  expect(textsOf(draw(REPORT))).toContain('gpu=true:NoSchedule');
+});
+
+test('a trial predicts the node that the scheduler then picks, and explains the scores', async () => {
+  expect(results(REPORT, { trial: 2_000 })[1]).toBe('Only fit');
+  const [first, second] = results(REPORT, { trial: 900 });
+  expect(first).toMatch(/^Score \d+ \|.* Resource fit/);
+  expect(second).toMatch(/^Best: \d+ \|/);
+  expect(await run(resizeCommand(store.world.object(REPORT)!, 'cpu', 900)!)).toMatchObject({ exitCode: 0 });
+  await wait(5);
+  expect(await kubectl('kubectl get pod report -o jsonpath={.spec.nodeName}')).toBe('node-2');
+  expect(results(REPORT)[1]).toMatch(/^Here: /);
+});
+
+test('the past shows the results of its own time', () => {
+  store.seek(pendingUs);
+  expect(results(REPORT)).toEqual(whilePending);
+  store.toPresent();
+});
+
+test("a Deployment's pod is resized through its template", async () => {
+  await kubectl('kubectl create deployment web --image=nginx');
+  await wait(2);
+  const { subject } = readCapacity({ ...snapshotOf(store), subjects: ['deployments/default/web'] });
+  expect(resizeCommand(subject!.pod, 'memory', 2 ** 30)?.line).toBe(
+    'kubectl set resources deployment/web --requests=memory=1024Mi',
+  );
+});

@@ -1,0 +1,19 @@
+import { expect } from 'vitest';
+import { readCapacity } from '../../src/app/views/capacity/facts.ts';
+import { layOutCapacity } from '../../src/app/views/capacity/layout.ts';
+import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
+import { quantityOf } from '../../src/app/state/index.ts';
+import type { ViewUnderTest } from './views.test.ts';
+
+export { capacityTexts as texts } from '../../src/app/views/capacity/text/index.ts';
+
+export const draw: ViewUnderTest['draw'] = (snapshot, room) =>
+  layOutCapacity(snapshot.world, readCapacity(snapshot), room);
+
+/** Each bin is as full as `kubectl describe node` says. */
+export const check: ViewUnderTest['check'] = async (_, { store, kubectl }) => {
+  for (const { name, requested } of readCapacity(snapshotOf(store), { resource: 'cpu' }).bins) {
+    const [, cpu] = /Allocated resources:.*?cpu\s+(\S+)/s.exec(await kubectl(`kubectl describe node ${name}`))!;
+    expect([name, requested]).toEqual([name, Math.round(quantityOf(cpu) * 1_000)]);
+  }
+};
