@@ -70,7 +70,7 @@ export const importTable: readonly Room[] = [
     typesOnly: shown,
     packages: [...types, 'acorn', '@gabrielbryk/jq-ts'],
   },
-  { room: 'simulation/cluster', mayImport: ['simulation/**', 'protocol', 'yaml'], packages: types },
+  { room: 'simulation/cluster', mayImport: ['simulation/**', 'protocol', ...shown, 'yaml'], packages: types },
   { room: 'protocol/insides', mayImport: [], typesOnly: ['simulation/contracts'], packages: [] },
   {
     room: 'protocol',

@@ -3,7 +3,7 @@ import { importsOf, isTest, read, sourceFiles } from './sources.ts';
 
 const pageFiles = sourceFiles().filter((file) => /^(app|features\/\w+\/(page|text))\//.test(file) && !isTest(file));
 
-const TEXT_FILE = /^(app\/i18n|features\/\w+\/text)\/(en|ko)\//;
+const TEXT_FILE = /^(app\/i18n|features\/\w+\/text|app\/views\/[\w-]+\/text)\/(en|ko)(\/|\.ts$)/;
 
 const allowed = [
   // Korean grammar and units, not text.
@@ -27,5 +27,5 @@ test('only the declarations of bundles import text files, so that a page downloa
   const importers = pageFiles
     .filter((file) => !TEXT_FILE.test(file))
     .filter((file) => importsOf(file).some(({ target = '', typeOnly }) => !typeOnly && TEXT_FILE.test(target)));
-  expect(importers.filter((file) => !/^features\/\w+\/text\/index\.ts$/.test(file))).toEqual(['app/i18n/texts.ts']);
+  expect(importers.filter((file) => !/\/text\/index\.ts$/.test(file))).toEqual(['app/i18n/texts.ts']);
 });

@@ -5,10 +5,16 @@ import { lessonAt, lessonPaths } from '../harness/lessons.ts';
 const namespacesIn = (files: Record<string, object>): object => Object.assign({}, ...Object.values(files)) as object;
 
 const english = namespacesIn(
-  import.meta.glob<object>(['../../src/app/i18n/en/*.ts', '../../src/features/*/text/en/*.ts'], { eager: true }),
+  import.meta.glob<object>(
+    ['../../src/app/i18n/en/*.ts', '../../src/features/*/text/en/*.ts', '../../src/app/views/*/text/en.ts'],
+    { eager: true },
+  ),
 );
 const korean = namespacesIn(
-  import.meta.glob<object>(['../../src/app/i18n/ko/*.ts', '../../src/features/*/text/ko/*.ts'], { eager: true }),
+  import.meta.glob<object>(
+    ['../../src/app/i18n/ko/*.ts', '../../src/features/*/text/ko/*.ts', '../../src/app/views/*/text/ko.ts'],
+    { eager: true },
+  ),
 );
 
 const HANGUL = /[가-힣]/;

@@ -183,7 +183,6 @@ export function drawBin(scene: Scene, bin: Bin, verdict: Verdict | undefined, ro
   const { x, y, width } = column;
   const floor = y + column.height - heightUnderFloor(rows);
   const rim = floor - bin.allocatable * scale;
-  const [requested, allocatable] = [bin.requested, bin.allocatable].map((amount) => amountText(amount, facts.resource));
   const inside = { x: x + INSET, y, width: width - 2 * INSET, height: floor - y };
   const level = Math.max(y, floor - bin.requested * scale);
   sheet.shape('box', { x, y: rim, width, height: floor - rim + 8 }, { fill: 'card', radius: 0 });
@@ -241,11 +240,17 @@ export function drawBin(scene: Scene, bin: Bin, verdict: Verdict | undefined, ro
       width: width + 6,
       height: rows.verdict - 4,
     });
+  describeBin(scene, bin, verdict);
+}
+
+function describeBin({ sheet, facts }: Scene, bin: Bin, verdict: Verdict | undefined): void {
+  const t = translate('capacity');
+  const [requested, allocatable] = [bin.requested, bin.allocatable].map((amount) => amountText(amount, facts.resource));
   const pods = bin.blocks.map(
     ({ pod, request }) => `${pod.object.metadata.name} (${amountText(request, facts.resource)})`,
   );
   sheet.say(t('say.node', { name: bin.name, requested, allocatable, pods: pods.join(', ') || t('say.noPods') }));
-  if (hasLid) sheet.say(t('taint', { taint: bin.taints.join(', ') }));
+  if (bin.taints.length > 0) sheet.say(t('taint', { taint: bin.taints.join(', ') }));
   if (verdict) sheet.say(`${t('verdictOf', { name: bin.name })}: ${verdict.headline}. ${verdict.detail}`);
 }
 
