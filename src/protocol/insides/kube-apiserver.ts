@@ -11,6 +11,53 @@ export interface KubeApiserverInspection {
   readonly watchers: number;
   /** Resources with their number of objects and watches; those without either are left out. */
   readonly resources: readonly { readonly resource: string; readonly objects: number; readonly watchers: number }[];
+  /** The open watches by component: how many resources it watches, and the first few of them. */
+  readonly clients: readonly {
+    readonly component: string;
+    readonly count: number;
+    readonly first: readonly string[];
+  }[];
+  /** kubectl's latest refused request, latest write and latest request, without duplicates. */
+  readonly recentRequests: readonly RequestReport[];
+}
+
+/** `mutating` and `validating` are the two phases of admission control. */
+export type RequestStage = 'authentication' | 'authorization' | 'mutating' | 'validation' | 'validating';
+
+/** A binding that applies to a user, and its role. */
+export interface GrantReport {
+  readonly binding: { readonly kind: string; readonly name: string };
+  readonly role: { readonly kind: string; readonly name: string };
+  /** The role's first rules, such as `get, list: pods`. Absent if the role doesn't exist. */
+  readonly rules?: readonly string[];
+}
+
+/** How far a request got in the server. `atUs` is when it arrived. */
+export interface RequestReport {
+  readonly atUs: number;
+  readonly verb: string;
+  readonly resource: string;
+  readonly subresource: string;
+  readonly namespace: string;
+  readonly name: string;
+  readonly isDryRun: boolean;
+  /** Empty until the request is authenticated. */
+  readonly user: string;
+  /** Whether the user is in `system:masters`, which bypasses RBAC. */
+  readonly isSuperuser: boolean;
+  /** The grant that allowed the request, or else the user's own grants, none of which did. */
+  readonly grants: readonly GrantReport[];
+  readonly passed: readonly RequestStage[];
+  /** The admission plugins that changed the object. */
+  readonly mutatedBy: readonly string[];
+  /** The HTTP status. Absent until the server responds. */
+  readonly code?: number;
+  /** The reason and the message of a failure. */
+  readonly reason?: string;
+  readonly message?: string;
+  readonly refusedAt?: RequestStage;
+  /** The admission plugin that refused the request. */
+  readonly plugin?: string;
 }
 
 /**

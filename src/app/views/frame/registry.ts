@@ -2,6 +2,7 @@ import type { ComponentType } from 'react';
 import type { ViewName } from '../../../protocol/views.ts';
 import { lazy } from '../../ui/lazy.tsx';
 import { capacityTexts } from '../capacity/text/index.ts';
+import { controlPlaneTexts } from '../control-plane/text/index.ts';
 import type { ViewProps } from '../drawing/Controls.tsx';
 
 /** The views that are drawn from a `Drawing`. Each loads with its text when it is first shown. */
@@ -9,4 +10,8 @@ export const drawnViews: Partial<Record<ViewName, ComponentType<ViewProps>>> = {
   capacity: lazy(() => import('../capacity/CapacityView.tsx').then((module) => module.CapacityView), {
     needs: [capacityTexts],
   }),
+  'control-plane': lazy(
+    () => import('../control-plane/ControlPlaneView.tsx').then((module) => module.ControlPlaneView),
+    { needs: [controlPlaneTexts] },
+  ),
 };

@@ -26,6 +26,7 @@ export function admissionRequest(
     attempt: 0,
     dryRun: scope.dryRun,
     warned: scope,
+    notes: scope.notes,
   };
 }
 

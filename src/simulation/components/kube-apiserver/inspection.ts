@@ -44,5 +44,24 @@ export function inspectionOf(server: ApiServer): KubeApiserverInspection {
     waiting: server.reading.waiting + server.writing.waiting,
     watchers: resources.reduce((sum, { watchers }) => sum + watchers, 0),
     resources,
+    clients: clientsOf(server),
+    recentRequests: server.recent.reports(),
   };
+}
+
+const NAMED_RESOURCES = 2;
+
+function clientsOf({ resources }: ApiServer): KubeApiserverInspection['clients'] {
+  const watched = new Map<string, string[]>();
+  for (const { kind, cacher } of resources.all())
+    for (const component of cacher.watchers.byClient.keys()) {
+      const list = watched.get(component) ?? watched.set(component, []).get(component)!;
+      if (kind.resource === 'pods') list.unshift(kind.resource);
+      else list.push(kind.resource);
+    }
+  return [...watched].map(([component, all]) => ({
+    component,
+    count: all.length,
+    first: all.slice(0, NAMED_RESOURCES),
+  }));
 }

@@ -2,6 +2,7 @@ import type { KubeObject } from '../../apimachinery/meta.ts';
 import type { ApiQuery, ApiRequest, ApiResponse } from '../../apimachinery/request.ts';
 import { isStatusFailure, notFound, type Status } from '../../apimachinery/status.ts';
 import type { CallContext, MessageKind } from '../../engine/index.ts';
+import type { AdmissionNotes } from './admission/plugin.ts';
 import type { ApiResource } from './api-resource.ts';
 import type { Conversion } from './event-conversion.ts';
 import type { UserInfo } from './authentication.ts';
@@ -23,6 +24,8 @@ export class Scope {
   readonly subresource: string;
   /** Why the request was authorized. */
   verdict: AccessVerdict | undefined;
+  /** Set for a request that the page follows. */
+  notes: AdmissionNotes | undefined;
   /** The warnings collected for the response. */
   warnings: readonly string[] = NO_WARNINGS;
   /** Set if the client's version differs from the storage version. */

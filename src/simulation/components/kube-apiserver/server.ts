@@ -26,6 +26,7 @@ import type { KubeApiserverOptions } from './options.ts';
 import type { Allocator } from './registry/allocation.ts';
 import { ServiceAllocator } from './registry/service-allocator.ts';
 import { attributesOf, authorizeRequest } from './request-attributes.ts';
+import { RecentRequests, type RequestProgress } from './request-report.ts';
 import { inVersion, respond, Scope } from './scope.ts';
 import { Passage, type Station } from './stations.ts';
 import { EtcdClient } from './storage/etcd-client.ts';
@@ -42,6 +43,7 @@ export class ApiServer {
   readonly admission: AdmissionChain;
   readonly allocators: ReadonlyMap<string, Allocator>;
   readonly counts = new RequestCounts();
+  readonly recent = new RecentRequests();
   readonly reading: Seats;
   readonly writing: Seats;
   readonly strategyContext: StrategyContext;
@@ -77,8 +79,24 @@ export class ApiServer {
     this.allocators = this.makeAllocators();
   }
 
+  handle(request: ApiRequest, context: CallContext): Process<ApiResponse<unknown>> {
+    const progress = this.recent.begin(request, this.clock.nowUs);
+    return progress ? this.follow(progress, context) : this.process(request, context);
+  }
+
+  private *follow(progress: RequestProgress, context: CallContext): Process<ApiResponse<unknown>> {
+    this.self.touch();
+    const response = yield* this.process(progress.request, context, progress);
+    this.recent.finish(progress, response, this.access);
+    return response;
+  }
+
   /** Handles one request: takes an in-flight seat, runs the request stages, and writes the audit log. */
-  *handle(request: ApiRequest, context: CallContext): Process<ApiResponse<unknown>> {
+  private *process(
+    request: ApiRequest,
+    context: CallContext,
+    progress?: RequestProgress,
+  ): Process<ApiResponse<unknown>> {
     const startUs = this.clock.nowUs;
     // Loopback requests skip the queue, because the requests that hold the seats may be waiting for them.
     const seats =
@@ -98,15 +116,18 @@ export class ApiServer {
     yield isRead(request) ? passage.readUs : passage.writeUs;
     if (!this.access.open && request.user !== SELF.user) yield* this.access.waitUntilOpen();
     const user = this.access.identify(request);
+    if (progress && !isStatusFailure(user)) progress.user = user;
     const other = this.options.aggregated?.get(request.group);
     if (other !== undefined && !isStatusFailure(user)) {
       const response = yield* passOn(this, other(), request, user, context);
+      if (progress) progress.isAuthorized = response.code !== 403;
       seats?.stand();
       return this.account(request, context, response, startUs, passage, undefined, user);
     }
     if (!isRead(request) && needsValidationModules(request.group))
       for (const module of validationModules) yield* module.load();
     const scope = isStatusFailure(user) ? user : this.admitToApi(request, user, context);
+    if (progress && !isStatusFailure(scope)) this.track(progress, scope);
     const response = isStatusFailure(scope)
       ? respond(scope)
       : inVersion(scope, showManagers(request, yield* recoverPanic(scope, route(this, scope))));
@@ -130,6 +151,12 @@ export class ApiServer {
   details(topic: string): RequestLog | undefined {
     const match = /^requests\/(\d+)$/.exec(topic);
     return match === null ? undefined : requestLog(this.audit, Number(match[1]));
+  }
+
+  private track(progress: RequestProgress, scope: Scope): void {
+    progress.isAuthorized = true;
+    scope.notes = progress.admission;
+    this.self.touch();
   }
 
   /** Authorizes the request and resolves its resource. */

@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import type { ObjectRecord } from '../../../../protocol/index.ts';
 import { useTexts } from '../../../i18n/index.ts';
+import { etcdKeyOf } from '../../../state/etcd-key.ts';
 import type { PlaybackState } from '../../../state/index.ts';
 import { useThrottled } from '../../../ui/index.ts';
 import type { InsideProps } from '../descriptor.ts';
@@ -9,22 +9,6 @@ import { useInspection } from '../use-inspection.ts';
 import { Rest } from './Holdings.tsx';
 
 const MAX_KEYS = 50;
-/** The resources that aren't stored under their own names. */
-const PREFIXES: Readonly<Partial<Record<string, string>>> = {
-  nodes: 'minions',
-  services: 'services/specs',
-  endpoints: 'services/endpoints',
-  ingresses: 'ingress',
-  replicationcontrollers: 'controllers',
-  customresourcedefinitions: 'apiextensions.k8s.io/customresourcedefinitions',
-};
-
-/** A custom resource is stored under its group. */
-function etcdKeyOf(key: string, { resource, object }: ObjectRecord, definitions: readonly string[]): string {
-  const group = object.apiVersion.split('/')[0]!;
-  const isCustom = definitions.includes(`customresourcedefinitions/${resource}.${group}`);
-  return `/registry/${isCustom ? `${group}/${resource}` : (PREFIXES[resource] ?? resource)}${key.slice(key.indexOf('/'))}`;
-}
 
 const momentOf = ({ branch, revision, playheadUs }: PlaybackState): string => `${branch} ${revision} ${playheadUs}`;
 
@@ -35,10 +19,9 @@ export function EtcdInside({ actor }: InsideProps) {
   const inspection = useInspection(actor, 'etcd');
   const [filter, setFilter] = useState('');
   useThrottled(playback, momentOf, 500);
-  const definitions = world.byResource.keys('customresourcedefinitions');
   const rank = (key: string): number => (/^(leases|events)\//.test(key) ? 2 : key.includes('/default/') ? 0 : 1);
   const rows = [...world.tables.objects]
-    .map(([key, record]) => ({ key, record, rank: rank(key), path: etcdKeyOf(key, record, definitions) }))
+    .map(([key, record]) => ({ key, record, rank: rank(key), path: etcdKeyOf(world, key, record) }))
     .filter(({ path }) => path.includes(filter.trim().toLowerCase()))
     .sort((a, b) => a.rank - b.rank || (a.path < b.path ? -1 : 1));
   return (

@@ -24,9 +24,10 @@ export class AdmissionChain {
         yield verdict.postponeUs;
         verdict = plugin.admit!({ ...asked, attempt });
       }
-      if (isStatusFailure(verdict)) return verdict;
-      asked = about(asked, verdict);
+      if (isStatusFailure(verdict)) return refused(asked, 'mutating', plugin, verdict);
+      asked = about(asked, plugin, verdict);
     }
+    if (asked.notes) asked.notes.passedMutating = true;
     return asked.object;
   }
 
@@ -35,18 +36,21 @@ export class AdmissionChain {
     let asked: AdmissionRequest = { ...request, attempt: Infinity };
     for (const plugin of this.mutating) {
       const verdict = plugin.admit!(asked);
-      if (isStatusFailure(verdict)) return verdict;
-      asked = about(asked, verdict as KubeObject | undefined);
+      if (isStatusFailure(verdict)) return refused(asked, 'mutating', plugin, verdict);
+      asked = about(asked, plugin, verdict as KubeObject | undefined);
     }
+    if (asked.notes) asked.notes.passedMutating = true;
     return asked.object;
   }
 
   /** Returns the first rejection from a validating plugin. */
   validate(request: AdmissionRequest): Status | undefined {
+    if (request.notes) request.notes.passedValidation = true;
     for (const plugin of this.validating) {
       const refusal = plugin.validate!(request);
-      if (refusal !== undefined) return refusal;
+      if (refusal !== undefined) return refused(request, 'validating', plugin, refusal);
     }
+    if (request.notes) request.notes.passedValidating = true;
     return undefined;
   }
 
@@ -54,12 +58,35 @@ export class AdmissionChain {
   settle(request: AdmissionRequest): Process<Status | undefined> | undefined {
     for (const plugin of this.settling) {
       const process = plugin.settle!(request);
-      if (process !== undefined) return process;
+      if (process !== undefined) return request.notes ? noted(request, plugin, process) : process;
     }
     return undefined;
   }
 }
 
 /** Returns the request with a plugin's mutated object. The request is reused in the common case of no change. */
-const about = (request: AdmissionRequest, object: KubeObject | undefined): AdmissionRequest =>
-  object === request.object ? request : { ...request, object };
+function about(request: AdmissionRequest, { name }: AdmissionPlugin, object: KubeObject | undefined): AdmissionRequest {
+  if (object === request.object) return request;
+  if (request.notes?.mutatedBy.includes(name) === false) request.notes.mutatedBy.push(name);
+  return { ...request, object };
+}
+
+/** Notes which plugin refused a request, and returns its refusal. */
+function refused(
+  { notes }: AdmissionRequest,
+  stage: 'mutating' | 'validating',
+  { name }: AdmissionPlugin,
+  refusal: Status,
+): Status {
+  if (notes) notes.refusal = { stage, plugin: name };
+  return refusal;
+}
+
+function* noted(
+  request: AdmissionRequest,
+  plugin: AdmissionPlugin,
+  check: Process<Status | undefined>,
+): Process<Status | undefined> {
+  const refusal = yield* check;
+  return refusal && refused(request, 'validating', plugin, refusal);
+}

@@ -27,6 +27,18 @@ export interface AdmissionRequest {
   readonly dryRun?: boolean;
   /** Where the client's warnings are collected. */
   readonly warned?: Warned;
+  /** Set for a request that the page follows. */
+  readonly notes?: AdmissionNotes;
+}
+
+/** What admission control did with a request. Nothing in the simulation reads it. */
+export interface AdmissionNotes {
+  readonly mutatedBy: string[];
+  passedMutating?: true;
+  /** The validating plugins run only for a valid object. */
+  passedValidation?: true;
+  passedValidating?: true;
+  refusal?: { readonly stage: 'mutating' | 'validating'; readonly plugin: string };
 }
 
 /** Collects warnings for the client. */

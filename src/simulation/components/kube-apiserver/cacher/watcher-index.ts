@@ -34,6 +34,8 @@ class Buckets {
  * staging/src/k8s.io/apiserver/pkg/storage/cacher/cacher.go, indexedWatchers.
  */
 export class WatcherIndex {
+  /** The number of watchers by their client's component. */
+  readonly byClient = new Map<string, number>();
   private readonly everything = new Set<CacheWatcher>();
   private readonly byNamespace = new Buckets();
   private readonly byName = new Buckets();
@@ -56,6 +58,7 @@ export class WatcherIndex {
   add(watcher: CacheWatcher): void {
     const { selection } = watcher;
     this.watchers.add(watcher);
+    this.count(watcher, 1);
     if (selection.indexedValue !== undefined) this.byField.add(selection.indexedValue, watcher);
     else if (selection.name !== undefined) this.byName.add(selection.name, watcher);
     else if (selection.namespace !== '') this.byNamespace.add(selection.namespace, watcher);
@@ -64,7 +67,7 @@ export class WatcherIndex {
 
   delete(watcher: CacheWatcher): void {
     const { selection } = watcher;
-    this.watchers.delete(watcher);
+    if (this.watchers.delete(watcher)) this.count(watcher, -1);
     if (selection.indexedValue !== undefined) this.byField.delete(selection.indexedValue, watcher);
     else if (selection.name !== undefined) this.byName.delete(selection.name, watcher);
     else if (selection.namespace !== '') this.byNamespace.delete(selection.namespace, watcher);
@@ -78,6 +81,12 @@ export class WatcherIndex {
     if (!this.byName.empty) this.byName.handle(name, event);
     if (!this.byNamespace.empty) this.byNamespace.handle(namespace, event);
     for (const watcher of this.everything) watcher.handle(event);
+  }
+
+  private count({ stream: { client } }: CacheWatcher, change: number): void {
+    const count = (this.byClient.get(client.component) ?? 0) + change;
+    if (count === 0) this.byClient.delete(client.component);
+    else this.byClient.set(client.component, count);
   }
 
   private handleByField(event: CacheEvent): void {

@@ -1,0 +1,231 @@
+import { Trash2 } from 'lucide-react';
+import { translate } from '../../i18n/index.ts';
+import { shortNames } from '../../stage/short-names.ts';
+import type { Rect } from '../drawing/model.ts';
+import type { Sheet } from '../drawing/sheet.ts';
+import { isUp, type Etcd } from './members.ts';
+import { isCompacted, type KeyHistory, type Version } from './revisions.ts';
+import { fieldsOf, labelerOf } from './values.ts';
+
+export const KEY_ROW = 26;
+/** The height of the disk's lid with the column headings, and of its base with the note. */
+export const DISK_TOP = 44;
+export const DISK_BOTTOM = 30;
+const COLUMN = 58;
+const MAX_COLUMN = 96;
+const REGISTRY = '/registry/';
+
+/** The keys to draw, the first of which is the subject, and the version whose value is shown. */
+export interface Keys {
+  readonly histories: readonly KeyHistory[];
+  readonly selected: Version | undefined;
+  readonly onSelect: (version: Version) => void;
+}
+
+/** Draws etcd's outline with its name and revision on the lid. */
+export function drawDisk(sheet: Sheet, { members, store, quorum }: Etcd, box: Rect): void {
+  const t = translate('controlPlaneView');
+  const summary = store ? t('etcd.summary', { revision: store.revision, keys: store.keys }) : t('etcd.down');
+  const isDown = quorum === 'lost';
+  sheet.shape('disk', box, { fill: 'card', stroke: isDown ? 'bad-fill' : 'ink-soft', dashed: isDown });
+  const target = { kind: 'actor', key: `${(members.find(isUp) ?? members[0])?.machine}/etcd` } as const;
+  const isSmall = box.width < 300;
+  const lid = { ...box, height: isSmall ? box.height : 20 };
+  sheet.thing({ ...lid, name: 'etcd', description: summary, ...(members.length > 0 && { target }) }, () => {
+    const note = { size: 12, paint: store ? 'ink-soft' : 'bad' } as const;
+    const x = box.x + box.width / 2 - (isSmall ? 0 : sheet.widthOf(summary, note) / 2 + 4);
+    const name = sheet.text('etcd', { x, y: box.y + 1.5, align: 'center', mono: true, bold: true });
+    if (isSmall) sheet.paragraph(summary, { x, y: box.y + 34, align: 'center', maxWidth: box.width - 16, ...note });
+    else sheet.text(summary, { x: name.x + name.width + 8, y: box.y + 2, ...note });
+  });
+  sheet.say(`etcd: ${summary}`);
+}
+
+/** The revisions that get a column: the selected one, the subject's latest, each key's latest, and then the newest. */
+function columnsOf({ histories, selected }: Keys, count: number): number[] {
+  const ranked = [
+    ...(selected ? [selected] : []),
+    ...(histories[0]?.versions.slice(-3).reverse() ?? []),
+    ...histories.flatMap(({ versions }) => versions.slice(-1)),
+    ...histories.flatMap(({ versions }) => versions.slice(-count).reverse()),
+  ];
+  return [...new Set(ranked.map(({ revision }) => revision))].slice(0, count).sort((a, b) => a - b);
+}
+
+interface Grid extends Rect {
+  readonly columns: readonly number[];
+  readonly step: number;
+  readonly compactRevision: number;
+}
+
+const centerOf = ({ x, columns, step }: Grid, revision: number): number => x + (columns.indexOf(revision) + 0.5) * step;
+
+function drawVersion(
+  sheet: Sheet,
+  cell: Rect,
+  label: string | undefined,
+  look: 'current' | 'old' | 'compacted' | 'deleted',
+) {
+  const [x, y] = [cell.x + cell.width / 2, cell.y + cell.height / 2];
+  const hasLabel = Boolean(label) && (look === 'current' || look === 'old');
+  const font = { size: 12, mono: true } as const;
+  const width = hasLabel ? Math.min(cell.width, sheet.widthOf(label!, font) + 12) : look === 'deleted' ? 20 : 12;
+  const height = hasLabel || look === 'deleted' ? 20 : 12;
+  const box = { x: x - width / 2, y: y - height / 2, width, height };
+  const stroke = look === 'compacted' || look === 'deleted' ? 'ink-soft' : 'accent';
+  sheet.shape('box', box, {
+    fill: look === 'current' ? 'accent' : 'card',
+    stroke,
+    dashed: look === 'compacted',
+    radius: 6,
+  });
+  if (look === 'deleted') sheet.icon(Trash2, { x: x - 6, y: y - 6 }, 12, 'ink-soft');
+  const paint = look === 'current' ? 'on-accent' : 'accent';
+  if (hasLabel) sheet.text(label!, { x, y: y - 8, align: 'center', maxWidth: width - 2, paint, ...font });
+}
+
+function drawRow(sheet: Sheet, keys: Keys, history: KeyHistory, grid: Grid, y: number): void {
+  const t = translate('controlPlaneView');
+  const { versions, path } = history;
+  const labelOf = labelerOf(history);
+  const xOf = ({ revision }: Version): number =>
+    grid.columns.includes(revision)
+      ? centerOf(grid, revision)
+      : grid.x + grid.columns.filter((one) => one < revision).length * grid.step;
+  const last = versions.at(-1)!;
+  const ends = [xOf(versions[0]!), last.record ? grid.x + grid.width : xOf(last)];
+  sheet.line(
+    ends.map((x) => ({ x, y: y + KEY_ROW / 2 })),
+    { stroke: 'accent-edge', isGuide: true },
+  );
+  const drawn = versions.filter(({ revision }) => grid.columns.includes(revision));
+  for (const version of drawn) {
+    const isGone = isCompacted(history, version, grid.compactRevision);
+    const look = !version.record ? 'deleted' : isGone ? 'compacted' : version === last ? 'current' : 'old';
+    const description = !version.record ? t('etcd.deleted') : isGone ? t('etcd.gone') : (labelOf(version) ?? '');
+    const cell = { x: xOf(version) - grid.step / 2 + 1, y: y + 1, width: grid.step - 2, height: KEY_ROW - 2 };
+    const name = t('etcd.version', { key: path, revision: version.revision });
+    const press = { isPressed: version === keys.selected, onPress: () => keys.onSelect(version) };
+    sheet.thing({ ...cell, name, description, ...press }, () => drawVersion(sheet, cell, labelOf(version), look));
+  }
+  sheet.say(
+    t('etcd.key', {
+      key: path,
+      revisions: versions
+        .slice(-5)
+        .map(({ revision }) => revision)
+        .join(', '),
+    }),
+  );
+}
+
+function drawColumns(sheet: Sheet, grid: Grid, selected: Version | undefined): void {
+  const compacted = grid.columns.filter((revision) => revision < grid.compactRevision).length;
+  if (compacted > 0) sheet.shape('box', { ...grid, width: compacted * grid.step }, { fill: 'well', radius: 6 });
+  for (const revision of grid.columns) {
+    const x = centerOf(grid, revision);
+    const bold = revision === selected?.revision;
+    if (bold)
+      sheet.shape('box', { ...grid, x: x - grid.step / 2, width: grid.step }, { fill: 'accent-soft', radius: 6 });
+    const font = { size: 12, mono: true, bold, paint: bold ? 'ink' : 'ink-soft' } as const;
+    sheet.text(String(revision), { x, y: grid.y + 2, align: 'center', maxWidth: grid.step, ...font });
+  }
+}
+
+/** Draws etcd with a row for each key and a column for each revision. */
+export function drawKeys(sheet: Sheet, etcd: Etcd, keys: Keys, box: Rect): void {
+  const t = translate('controlPlaneView');
+  drawDisk(sheet, etcd, box);
+  const paths = keys.histories.map(({ path }) => path.slice(REGISTRY.length));
+  const font = { size: 12, mono: true } as const;
+  const longest = Math.max(130, ...paths.map((path) => sheet.widthOf(path, { ...font, bold: true })));
+  const nameWidth = Math.min(longest, box.width * 0.46);
+  const names = shortNames(paths, (text) => sheet.widthOf(text, { ...font, bold: true }) <= nameWidth);
+  const area = {
+    x: box.x + nameWidth + 18,
+    y: box.y + 24,
+    width: box.width - nameWidth - 28,
+    height: 22 + paths.length * KEY_ROW,
+  };
+  const columns = columnsOf(keys, Math.floor(area.width / COLUMN));
+  const compactRevision = etcd.store?.compactRevision ?? 0;
+  const grid = {
+    ...area,
+    columns,
+    step: Math.min(MAX_COLUMN, area.width / Math.max(1, columns.length)),
+    compactRevision,
+  };
+  drawColumns(sheet, grid, keys.selected);
+  const soft = { x: box.x + 10, size: 12, paint: 'ink-soft' } as const;
+  sheet.text(t('etcd.keyColumn'), { ...soft, y: area.y + 2, maxWidth: nameWidth });
+  keys.histories.forEach((history, at) => {
+    const y = box.y + DISK_TOP + at * KEY_ROW;
+    const exists = history.versions.at(-1)!.record !== null;
+    const label = { x: box.x + 6, y, width: nameWidth + 8, height: KEY_ROW, name: history.path };
+    sheet.thing({ ...label, ...(exists && { target: { kind: 'object', key: history.key } }) }, () => {
+      const bold = history.key === keys.selected?.key;
+      sheet.text(names.get(paths[at]!)!, {
+        x: box.x + 10,
+        y: y + 5,
+        ...font,
+        bold,
+        struck: !exists,
+        paint: bold ? 'ink' : 'ink-soft',
+      });
+    });
+    drawRow(sheet, keys, history, grid, y);
+  });
+  const note =
+    compactRevision > 0
+      ? t('etcd.compactedUpTo', { revision: compactRevision })
+      : t(paths.length > 0 ? 'etcd.hint' : 'etcd.none');
+  sheet.text(note, {
+    ...soft,
+    x: box.x + box.width / 2,
+    align: 'center',
+    y: box.y + box.height - 24,
+    maxWidth: box.width - 24,
+  });
+  sheet.say(note);
+}
+
+/** Draws the selected version's value as a document, with the fields that its write changed first. */
+export function drawValue(sheet: Sheet, etcd: Etcd, { histories, selected }: Keys, box: Rect): void {
+  const t = translate('controlPlaneView');
+  const history = histories.find(({ key }) => key === selected?.key);
+  if (!history || !selected) return;
+  const title = t('etcd.value', { revision: selected.revision });
+  const compactRevision = etcd.store?.compactRevision ?? 0;
+  const gone = !selected.record
+    ? t('etcd.deleted')
+    : isCompacted(history, selected, compactRevision)
+      ? t('etcd.gone')
+      : '';
+  const previous = history.versions[history.versions.indexOf(selected) - 1];
+  const hasPrevious = previous !== undefined && !isCompacted(history, previous, compactRevision);
+  const fields = gone ? [] : fieldsOf(history, selected);
+  const lines = fields
+    .flatMap(({ path, value = t('etcd.removed'), before, isChanged }) => [
+      {
+        text: `${path.replace(/\..*\.(?=[^.]+$)/, (middle) => (path.length > 26 && !path.startsWith('data.') ? '…' : middle))}: ${value}`,
+        isChanged,
+      },
+      ...(isChanged && hasPrevious && before !== undefined
+        ? [{ text: `  ${t('etcd.was', { value: before })}`, isOld: true }]
+        : []),
+    ])
+    .slice(0, Math.floor((box.height - 32) / 17));
+  const description = gone || lines.map(({ text }) => text.trim()).join(', ');
+  sheet.thing({ ...box, name: title, description }, () => {
+    sheet.shape('document', box, { fill: 'card', stroke: gone ? 'ink-soft' : 'accent', dashed: gone !== '' });
+    const at = { x: box.x + 10, maxWidth: box.width - 20, size: 12 } as const;
+    sheet.text(title, { ...at, y: box.y + 6, bold: true });
+    if (gone) sheet.paragraph(gone, { ...at, y: box.y + 28, paint: 'ink-soft' });
+    lines.forEach((line, index) => {
+      const bold = 'isChanged' in line && line.isChanged;
+      const paint = bold ? 'accent' : 'isOld' in line ? 'ink-soft' : 'ink';
+      sheet.text(line.text, { ...at, y: box.y + 27 + index * 17, mono: true, bold, paint });
+    });
+  });
+  sheet.say(`${title}: ${description}`);
+}

@@ -1,0 +1,112 @@
+import { User } from 'lucide-react';
+import type { GrantReport, RequestReport } from '../../../protocol/index.ts';
+import { translate } from '../../i18n/index.ts';
+import type { Rect } from '../drawing/model.ts';
+import { drawBadge } from '../drawing/parts.ts';
+import { Sheet } from '../drawing/sheet.ts';
+import { hasFailed } from './request.ts';
+
+const GRANT_HEIGHT = 56;
+const ARROW = 18;
+const MAX_LINES = 6;
+
+/** Draws a binding or a role as a document. Without a kind, it's the empty place where one is missing. */
+function drawDocument(sheet: Sheet, box: Rect, [kind, name, rules]: readonly [string, string, string?]): void {
+  sheet.thing({ ...box, name: `${kind} ${name}`.trim(), description: rules ?? '' }, () => {
+    sheet.shape('document', box, kind ? { fill: 'card', stroke: 'ink-soft' } : { stroke: 'bad-fill', dashed: true });
+    const text = { x: box.x + 7, maxWidth: box.width - 16, size: 12 } as const;
+    sheet.text(kind, { ...text, y: box.y + 2, paint: 'ink-soft' });
+    sheet.text(name, { ...text, y: box.y + 17, bold: true, mono: kind !== '', paint: kind ? 'ink' : 'bad' });
+    sheet.text(rules ?? '', { ...text, y: box.y + 33, mono: true });
+  });
+}
+
+/** Draws user → binding → role. Returns its height. */
+function drawChain(sheet: Sheet, { user, grants }: RequestReport, { x, y, width }: Omit<Rect, 'height'>): number {
+  const t = translate('controlPlaneView');
+  const userWidth = Math.min(110, width * 0.2);
+  const rest = Math.min(420, width - userWidth - 2 * ARROW);
+  sheet.thing({ x, y, width: userWidth, height: 52, name: `${t('rbac.user')} ${user}` }, () => {
+    sheet.icon(User, { x: x + userWidth / 2 - 14, y: y + 2 }, 28, 'accent');
+    const name = user.slice(user.lastIndexOf(':') + 1);
+    sheet.text(name, { x: x + userWidth / 2, y: y + 33, align: 'center', maxWidth: userWidth, size: 12, bold: true });
+  });
+  const rows: readonly (GrantReport | undefined)[] = grants.length > 0 ? grants : [undefined];
+  rows.forEach((grant, at) => {
+    const binding = { x: x + userWidth + ARROW, y: y + at * GRANT_HEIGHT, width: rest * 0.45, height: 51 };
+    const role = { ...binding, x: binding.x + binding.width + ARROW, width: rest * 0.55 };
+    const style = { stroke: grant ? 'accent' : 'bad-fill', dashed: !grant, arrow: true } as const;
+    sheet.line(
+      [
+        { x: x + userWidth - 6, y: y + 24 },
+        { x: binding.x - 1, y: binding.y + 24 },
+      ],
+      style,
+    );
+    sheet.line(
+      [
+        { x: role.x - ARROW, y: role.y + 24 },
+        { x: role.x - 1, y: role.y + 24 },
+      ],
+      style,
+    );
+    drawDocument(sheet, binding, grant ? [grant.binding.kind, grant.binding.name] : ['', t('rbac.noBinding')]);
+    const rules = grant?.rules?.join('; ') ?? t('rbac.missing');
+    drawDocument(sheet, role, grant ? [grant.role.kind, grant.role.name, rules] : ['', t('rbac.noRole')]);
+    sheet.say(
+      grant
+        ? `${t('rbac.chain', { user, binding: grant.binding.name, role: grant.role.name })} ${rules}`
+        : t('rbac.noBinding'),
+    );
+  });
+  return rows.length * GRANT_HEIGHT;
+}
+
+function drawMessage(sheet: Sheet, report: RequestReport, { x, y, width }: Omit<Rect, 'height'>): number {
+  const t = translate('controlPlaneView');
+  const isToken = report.refusedAt === 'authentication';
+  const message = isToken ? t('refusal.token') : (report.message ?? '');
+  const font = { size: 12, mono: !isToken } as const;
+  const all = sheet.wrap(message, width, font);
+  const lines = all.length > MAX_LINES ? [...all.slice(0, MAX_LINES - 1), all.slice(MAX_LINES - 1).join(' ')] : all;
+  lines.forEach((line, at) => sheet.text(line, { x, y: y + at * 16, maxWidth: width, ...font }));
+  sheet.say(message);
+  return lines.length * 16;
+}
+
+/** Whether there is more to say about a request than its stages do: why it failed, or which role allowed it. */
+export const hasReason = (report: RequestReport | undefined): report is RequestReport =>
+  hasFailed(report) || (report?.grants.length ?? 0) > 0;
+
+/** Draws why a request failed or was authorized, on a card. Returns the card's bottom. */
+export function drawReason(sheet: Sheet, report: RequestReport, card: Omit<Rect, 'height'>): number {
+  const t = translate('controlPlaneView');
+  const { refusedAt, plugin, verb, resource, subresource, namespace } = report;
+  const inner = { x: card.x + 12, y: card.y + 6, width: card.width - 24 };
+  const drawContent = (on: Sheet): number => {
+    let { y } = inner;
+    if (hasFailed(report)) {
+      const stage = refusedAt && t(`stage.${refusedAt}`) + (plugin ? ` (${plugin})` : '');
+      const title = stage ? t('refusal.by', { stage }) : t('refusal.failed');
+      y += on.paragraph(title, { x: inner.x, y, maxWidth: inner.width, size: 15, bold: true, paint: 'bad' }) + 4;
+      on.say(title);
+    }
+    const isDenied = refusedAt === 'authorization' && report.user !== '';
+    if (!isDenied && hasFailed(report)) return y + drawMessage(on, report, { ...inner, y });
+    y += drawChain(on, report, { ...inner, y: y + 2 }) + 3;
+    const action = `${verb} ${resource}${subresource && `/${subresource}`}${namespace && ` (${namespace})`}`;
+    const verdict = t(isDenied ? 'rbac.denies' : 'rbac.allows', { action });
+    drawBadge(on, verdict, isDenied ? 'bad' : 'ok', { x: inner.x, y, maxWidth: inner.width });
+    on.say(verdict);
+    return y + 20;
+  };
+  // The card is behind its content, so a first pass on another sheet measures that.
+  const bottom = drawContent(new Sheet(sheet.room)) + 8;
+  sheet.shape(
+    'box',
+    { ...card, height: bottom - card.y },
+    { fill: 'card', stroke: hasFailed(report) ? 'bad-fill' : 'edge' },
+  );
+  drawContent(sheet);
+  return bottom;
+}

@@ -1,0 +1,210 @@
+import { ArrowUpDown, Bell, Eye } from 'lucide-react';
+import type { MessageRecord } from '../../../protocol/index.ts';
+import { translate } from '../../i18n/index.ts';
+import type { Rect } from '../drawing/model.ts';
+import type { Sheet } from '../drawing/sheet.ts';
+import type { Snapshot } from '../drawing/snapshot.ts';
+import type { Version } from './revisions.ts';
+import { componentOf, isWatchEvent, notificationsOf, watchersOf, type Watcher } from './watches.ts';
+
+const CARD = 42;
+const KUBECTL = 'users/kubectl';
+const WINDOW_SECONDS = 60;
+const SECOND_US = 1_000_000;
+
+function watchedText({ count, first }: Watcher): string {
+  const t = translate('controlPlaneView');
+  const resources = first.join(', ');
+  return count > first.length
+    ? t('watch.more', { resources, more: count - first.length })
+    : t('watch.resources', { resources });
+}
+
+/** A component's name, with its machine if only one kubelet was notified, or with the number of its processes. */
+function nameOf(component: string, events: readonly MessageRecord[]): string {
+  const receivers = [...new Set(events.map(({ to }) => to))];
+  if (receivers.length > 1) return `${component} ×${receivers.length}`;
+  return component === 'kubelet' && receivers[0] ? `kubelet (${receivers[0].split('/')[0]})` : component;
+}
+
+/** Draws who watches, on wires from the API server at `wireTop`, and who was notified of a write. */
+export function drawWatchers(
+  sheet: Sheet,
+  snapshot: Snapshot,
+  version: Version | undefined,
+  box: Rect,
+  wireTop: number,
+) {
+  const t = translate('controlPlaneView');
+  const sent = version && notificationsOf(snapshot, version);
+  const all = watchersOf(snapshot).map((one) => ({
+    ...one,
+    events: sent?.filter(({ to }) => componentOf(to) === one.component) ?? [],
+  }));
+  const room = Math.max(2, Math.floor((box.height - 14) / CARD));
+  const fitting = new Set(
+    [...all.filter(({ events }) => events.length > 0), ...all]
+      .filter((one, at, list) => list.indexOf(one) === at)
+      .slice(0, room),
+  );
+  const more = all.length - fitting.size;
+  const title =
+    all.length === 0 ? t('watch.none') : `${t('watch.title')}${more > 0 ? ` (${fitting.size}/${all.length})` : ''}`;
+  sheet.text(title, { x: box.x + 2, y: box.y, size: 12, bold: true, paint: 'ink-soft', maxWidth: box.width - 16 });
+  const wireX = box.x + box.width - 6;
+  const shown = all.filter((one) => fitting.has(one));
+  const cards = shown.map((_, at) => ({
+    x: box.x,
+    y: box.y + 18 + at * CARD,
+    width: box.width - 20,
+    height: CARD - 4,
+  }));
+  for (const isNotified of [false, true])
+    cards.forEach(({ x, y, width }, at) => {
+      if (shown[at]!.events.length > 0 !== isNotified) return;
+      const points = [
+        { x: wireX, y: wireTop },
+        { x: wireX, y: y + 19 },
+        { x: x + width, y: y + 19 },
+      ];
+      sheet.line(points, isNotified ? { stroke: 'accent', strokeWidth: 2.5, arrow: true } : { stroke: 'accent-edge' });
+    });
+  shown.forEach((watcher, at) => {
+    const [card, event] = [cards[at]!, watcher.events[0]];
+    const name = nameOf(watcher.component, watcher.events);
+    const news = event && t('watch.notified', { type: event.method.split(' ')[0]!, revision: version!.revision });
+    const description = [watchedText(watcher), news ?? (sent && t('watch.notNotified'))].filter(Boolean).join('. ');
+    sheet.thing({ ...card, name, description }, () => {
+      sheet.shape('box', card, { fill: 'card', stroke: news ? 'accent' : 'edge', radius: 8 });
+      sheet.icon(news ? Bell : Eye, { x: card.x + 6, y: card.y + 11 }, 16, news ? 'accent' : 'ink-soft');
+      const text = { x: card.x + 27, size: 12, maxWidth: card.width - 30 } as const;
+      sheet.text(name, { ...text, y: card.y + 3, mono: true, bold: true });
+      sheet.text(news ?? watchedText(watcher), {
+        ...text,
+        y: card.y + 19,
+        bold: Boolean(news),
+        paint: news ? 'accent' : 'ink-soft',
+      });
+    });
+    sheet.say(`${name}: ${description}`);
+  });
+}
+
+interface Lane {
+  readonly name: string;
+  readonly note: string;
+  readonly total: string;
+  readonly isPolling?: true;
+  /** The times of its requests or events. */
+  readonly times: readonly number[];
+  /** When its watch was open, within the window. */
+  readonly open?: readonly [number, number] | undefined;
+}
+
+function lanesOf(snapshot: Snapshot, fromUs: number): Lane[] {
+  const t = translate('controlPlaneView');
+  const recent = snapshot.messages.between(fromUs, snapshot.atUs);
+  const events = recent.filter(isWatchEvent);
+  const asked = recent.filter(({ from, kind }) => from === KUBECTL && kind === 'request');
+  const polls = asked.filter(({ method }) => /^(get|list) /.test(method)).map(({ sentUs }) => sentUs);
+  const watchers = watchersOf(snapshot);
+  const laneOf = (component: string, watcher: Watcher | undefined, sinceUs: number): Lane => {
+    const times = events.filter(({ to }) => componentOf(to) === component).map(({ sentUs }) => sentUs);
+    const untilUs = watcher ? snapshot.atUs : times.at(-1);
+    const note = watcher ? watchedText(watcher) : t('watch.closed');
+    const total = t('watch.events', { count: times.length });
+    return {
+      name: component,
+      note,
+      total,
+      times,
+      open: untilUs === undefined ? undefined : [Math.min(sinceUs, untilUs), untilUs],
+    };
+  };
+  const sinceUs = asked.find(({ method }) => method.startsWith('watch '))?.sentUs ?? fromUs;
+  return [
+    {
+      name: t('watch.polling'),
+      note: t('watch.asks'),
+      total: t('watch.polls', { count: polls.length }),
+      isPolling: true,
+      times: polls,
+    },
+    {
+      ...laneOf(
+        'kubectl',
+        watchers.find(({ component }) => component === 'kubectl'),
+        sinceUs,
+      ),
+      name: t('watch.watching'),
+    },
+    ...watchers.filter(({ component }) => component !== 'kubectl').map((one) => laneOf(one.component, one, fromUs)),
+  ];
+}
+
+function drawLane(sheet: Sheet, lane: Lane, box: Rect, axis: Rect, xOf: (us: number) => number): void {
+  const isStacked = axis.x < box.x + 20;
+  const y = box.y + (isStacked ? 30 : box.height / 2);
+  sheet.thing({ ...box, name: lane.name, description: `${lane.note}. ${lane.total}` }, () => {
+    sheet.shape('box', box, { fill: 'card', radius: 8 });
+    const label = { x: box.x + 8, size: 12, maxWidth: isStacked ? box.width - 120 : axis.x - box.x - 14 } as const;
+    sheet.text(lane.name, { ...label, y: box.y + 3, mono: true, bold: true });
+    if (!isStacked) sheet.text(lane.note, { ...label, y: box.y + 19, paint: 'ink-soft' });
+    sheet.text(lane.total, {
+      x: box.x + box.width - 8,
+      y: isStacked ? box.y + 3 : y - 8,
+      align: 'end',
+      size: 12,
+      bold: true,
+    });
+    sheet.line(
+      [
+        { x: axis.x, y },
+        { x: axis.x + axis.width, y },
+      ],
+      { stroke: 'edge', isGuide: true },
+    );
+    if (lane.open)
+      sheet.line(
+        lane.open.map((us) => ({ x: xOf(us), y })),
+        { stroke: 'accent-edge', strokeWidth: 6 },
+      );
+    for (const x of new Set(lane.times.map((us) => Math.round(xOf(us) / 3) * 3)))
+      if (lane.isPolling) sheet.icon(ArrowUpDown, { x: x - 7, y: y - 7 }, 14, 'ink');
+      else
+        sheet.shape(
+          'pill',
+          { x: x - 5, y: y - 5, width: 10, height: 10 },
+          { fill: 'accent', stroke: 'card', strokeWidth: 1 },
+        );
+  });
+  sheet.say(`${lane.name}: ${lane.note}. ${lane.total}`);
+}
+
+function drawLegend(sheet: Sheet, y: number): void {
+  const t = translate('controlPlaneView');
+  let x = 4;
+  for (const what of sheet.room.width < 460 ? (['poll', 'event'] as const) : (['poll', 'open', 'event'] as const)) {
+    if (what === 'poll') sheet.icon(ArrowUpDown, { x, y: y + 1 }, 14, 'ink');
+    else if (what === 'open')
+      sheet.shape('box', { x, y: y + 5, width: 14, height: 6 }, { fill: 'accent-edge', radius: 0 });
+    else sheet.shape('pill', { x: x + 2, y: y + 3, width: 10, height: 10 }, { fill: 'accent' });
+    x += sheet.text(t(`watch.legend.${what}`), { x: x + 18, y, size: 12, paint: 'ink-soft' }).width + 34;
+  }
+}
+
+/** Draws the last minute of polling and of each watch, side by side on one time axis. */
+export function drawWatchTimeline(sheet: Sheet, snapshot: Snapshot, top: number): void {
+  const t = translate('controlPlaneView');
+  const { width, height } = sheet.room;
+  const fromUs = snapshot.atUs - WINDOW_SECONDS * SECOND_US;
+  const left = width < 620 ? 12 : 210;
+  const axis = { x: left, y: top, width: width - left - (width < 620 ? 12 : 110), height: 16 };
+  const xOf = (us: number): number => axis.x + ((us - fromUs) / (snapshot.atUs - fromUs)) * axis.width;
+  const soft = { y: top, size: 12, paint: 'ink-soft' } as const;
+  sheet.text(t('watch.recent', { seconds: WINDOW_SECONDS }), { ...soft, x: axis.x });
+  sheet.text(t('watch.now'), { ...soft, x: axis.x + axis.width, align: 'end' });
+  const lanes = lanesOf(snapshot, fromUs).slice(0, Math.max(4, Math.floor((height - top - 38) / 44)));
+  lanes.forEach((lane, at) => drawLane(sheet, lane, { x: 0, y: top + 18 + at * 44, width, height: 40 }, axis, xOf));
+  drawLegend(sheet, top + 20 + lanes.length * 44);
+}

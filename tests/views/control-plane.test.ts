@@ -1,0 +1,108 @@
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { changeLanguage } from '../../src/app/i18n/index.ts';
+import { drawControlPlane, type Options } from '../../src/app/views/control-plane/draw.ts';
+import { controlPlaneTexts } from '../../src/app/views/control-plane/text/index.ts';
+import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
+import { workers, type Topology } from '../../src/protocol/topology.ts';
+import { defectsOf, itemsOf, rooms } from '../harness/drawing.ts';
+import { startCluster, type TestCluster } from '../harness/random-cluster.ts';
+
+await changeLanguage('en');
+await controlPlaneTexts.load();
+let cluster: TestCluster;
+
+function withCluster(topology: Topology): void {
+  beforeAll(async () => void (cluster = await startCluster(topology)));
+  afterAll(() => cluster.close());
+}
+
+/** Checks the drawing in every room, and returns the text equivalent of the largest. */
+function look(options: Options = {}): string {
+  const snapshot = snapshotOf(cluster.store);
+  for (const room of Object.values(rooms)) expect(defectsOf(drawControlPlane(snapshot, room, options)!)).toEqual([]);
+  return drawControlPlane(snapshot, rooms.desktop, options)!.sentences.join('\n');
+}
+
+describe('one member', () => {
+  withCluster(workers({ count: 1 }));
+  const run = 'kubectl run web --image=nginx:1.27';
+
+  test.for([
+    ['', `${run} --token=wrong`, /Authentication: Refused\nAuthorization: Not reached/],
+    ['', `${run} --as=alice`, /Authentication: alice\nAuthorization: Refused[^]*No binding/],
+    ['', `${run} --port=99999`, /Validation: Refused\nValidating admission: Not reached[^]*containerPort/],
+    ['', `${run} -n nowhere`, /Mutating admission: NamespaceLifecycle\nValidation: Not reached/],
+    [
+      'kubectl label namespace default pod-security.kubernetes.io/enforce=baseline',
+      `${run} --privileged`,
+      /Validation: Valid\nValidating admission: PodSecurity[^]*privileged/,
+    ],
+    [
+      'kubectl create quota none --hard=services=0',
+      'kubectl create service clusterip a --tcp=80',
+      /admission: ResourceQuota/,
+    ],
+  ] as const)('stops at the stage that refuses it: %s %s', async ([setup, line, expected]) => {
+    if (setup) await cluster.kubectl(setup);
+    await cluster.wait(1);
+    await cluster.kubectl(line);
+    expect(look()).toMatch(expected);
+    expect(look()).toContain('etcd: Nothing stored');
+  });
+
+  test('follows a user through a binding to a role', async () => {
+    await cluster.kubectl('kubectl create role reader --verb=get,list --resource=pods');
+    await cluster.kubectl('kubectl create rolebinding readers --role=reader --user=alice');
+    await cluster.kubectl('kubectl get pods --as=alice');
+    expect(look()).toMatch(
+      /Validation: Not needed[^]*alice is bound by readers to reader. get, list: pods\nAllows list pods/,
+    );
+    await cluster.kubectl(`${run} --as=alice`);
+    expect(look()).toMatch(/bound by readers to reader.*\nNothing allows create pods/);
+  });
+
+  test('says who was notified of a write', async () => {
+    await cluster.kubectl(run);
+    await cluster.wait(1);
+    expect(look()).toMatch(/Changed by ServiceAccount[^]*kube-scheduler: .*ADDED, revision/);
+    expect(look()).toMatch(/kube-proxy: .*Not notified/);
+    await cluster.kubectl('kubectl get pods');
+    expect(look({ focus: 'watch' })).toMatch(/kubelet: Watches pods.* [1-9]\d* events?/);
+  });
+
+  test('masks a Secret', async () => {
+    await cluster.kubectl('kubectl create secret generic db --from-literal=password=hunter2');
+    expect(look()).toContain('data.password: ••••');
+    const drawing = drawControlPlane(snapshotOf(cluster.store), rooms.desktop);
+    expect(JSON.stringify(drawing)).not.toMatch(/hunter2|aHVudGVyMg/);
+  });
+
+  test('keeps an old value until it is compacted', async () => {
+    const key = 'configmaps/default/theme';
+    await cluster.kubectl('kubectl create configmap theme --from-literal=color=blue');
+    const selected = { key, revision: Number(cluster.store.world.object(key)!.object.metadata.resourceVersion) };
+    const beforeUs = snapshotOf(cluster.store).atUs;
+    await cluster.kubectl(`kubectl patch configmap theme -p '{"data":{"color":"pink"}}'`);
+    expect(look({ focus: 'keys' })).toContain('data.color: pink, was blue');
+    expect(look({ focus: 'keys', selected })).toContain('data.color: blue');
+    const past = drawControlPlane({ ...snapshotOf(cluster.store), atUs: beforeUs }, rooms.desktop, { focus: 'keys' })!;
+    expect(itemsOf(past, 'text').filter(({ text }) => text.includes('pink'))).toEqual([]);
+    await cluster.wait(620);
+    expect(look({ focus: 'keys', selected })).toContain('This value was compacted');
+    expect(look({ focus: 'keys' })).not.toContain('blue');
+  });
+});
+
+describe('three members', () => {
+  withCluster(workers({ count: 1, replicas: 3 }));
+
+  test('shows the leaders, and loses the quorum with the second member', async () => {
+    expect(look().match(/^(etcd-\d|.*kube-scheduler|.*manager): Leader/gm)).toHaveLength(3);
+    await cluster.run({ type: 'fault', fault: 'stop', target: 'etcd-1/etcd' });
+    await cluster.wait(5);
+    expect(look({ onToggle: () => {} })).toContain('etcd accepts writes. 2 of 3');
+    await cluster.run({ type: 'fault', fault: 'power-off', target: 'etcd-2' });
+    await cluster.wait(5);
+    expect(look()).toMatch(/Quorum lost[^]*etcd-1: Stopped\netcd-2: No power\netcd-3: No leader/);
+  });
+});
