@@ -35,8 +35,10 @@ export interface StudentAction {
   readonly student: string;
   readonly atUs: number;
   readonly via: 'page' | 'api';
-  /** Such as `kubectl get pods` or `create deployments/web`, cut to 200 characters. */
+  /** Such as `kubectl get pods` or `create deployments/web`, cut to one line, with secret values hidden. */
   readonly text: string;
+  /** The student wasn't allowed to do this, or a part of it. */
+  readonly refused?: boolean;
 }
 
 /** What one client may know about the class. A guest hasn't joined, or was removed, and can only watch. */

@@ -21,6 +21,8 @@ export class Line {
   number = 0;
   /** Called for each event. */
   onEvent: (() => void) | undefined;
+  /** Called with the response, before the client gets it. */
+  onAnswer: ((answer: ApiAnswer) => void) | undefined;
   /** An exec or attach, which has a channel for errors. */
   isInteractive = false;
   readonly user: string;
@@ -51,6 +53,7 @@ export class Line {
     if (this.answered || this.ended) return;
     this.answered = true;
     this.ended = !streams;
+    this.onAnswer?.(answer);
     this.sink.onAnswer(answer);
   }
 

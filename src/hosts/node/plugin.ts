@@ -4,6 +4,7 @@ import type { Hono } from 'hono';
 import type {
   Answer,
   ClassMessage,
+  CommandResult,
   HangReport,
   HostMessage,
   OutputRecord,
@@ -79,6 +80,8 @@ export interface Seat {
   ownOutput(records: readonly OutputRecord[]): readonly OutputRecord[];
   /** Returns the command to run for a read-only page, or the reason why it's refused. */
   admit(command: SimulationCommand): SimulationCommand | string;
+  /** Called when a command that `admit` returned has finished. */
+  onResult(command: SimulationCommand, result: CommandResult): void;
   /** Answers a read-only page. */
   answer(run: Run, question: Question): Answer;
 }

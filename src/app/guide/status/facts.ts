@@ -38,6 +38,8 @@ export interface StatusFacts {
   /** The failing images for which a stand-in can be offered. */
   readonly imageProblems?: readonly ImageProblem[];
   readonly hasStandIns?: boolean;
+  /** The pods that replace those of a failed node aren't listed by name. */
+  readonly hidesPodNames?: boolean;
   /** A wait that can be skipped. */
   readonly wait?: Wait | undefined;
 }
@@ -105,7 +107,9 @@ const MAX_EXAMINED_PODS = 200;
 function standInFacts(store: Store): Pick<StatusFacts, 'imageProblems' | 'hasStandIns'> {
   const { world } = store;
   const running = world.ownPods.keys('').slice(-MAX_EXAMINED_PODS);
-  const keys = [...running, ...world.pendingPods.keys('').slice(-MAX_EXAMINED_PODS)];
+  const keys = [...running, ...world.pendingPods.keys('').slice(-MAX_EXAMINED_PODS)].filter(
+    (key) => !store.isInClass || !key.startsWith('pods/student-'),
+  );
   return {
     imageProblems: allowsStandIns(store) ? imageProblemsOf(store, keys) : [],
     hasStandIns: !store.largeCluster.exists && running.some((key) => runsStandIn(world.object(key)!)),

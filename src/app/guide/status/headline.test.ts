@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { MarkRecord } from '../../../protocol/index.ts';
 import { loadTexts } from '../../i18n/index.ts';
+import { forClass } from './class-facts.ts';
 import type { StatusFacts } from './facts.ts';
 import { headlineOf } from './headline.ts';
 import type { Recovery } from './recovery.ts';
@@ -189,4 +190,15 @@ test('the steps of an outage say when the wait ends', () => {
     'current now Waiting for the Lease to expire.',
     'upcoming 0:13 There will be no leader until you fix the failure.',
   ]);
+});
+
+test("a class's status doesn't show what other students wrote", () => {
+  const title = (news: MarkRecord, own = 'default') => headlineOf(forClass({ ...base, news }, own), 'en').title;
+  const pending = mark('why', 'kube-scheduler.failed', 'pods/student-ana/rude', { message: '' });
+  expect(title(pending)).not.toContain('rude');
+  expect(title(pending, 'student-ana')).toContain('rude');
+  expect(title(mark('command', 'kubectl run rude --image=nginx'))).not.toContain('rude');
+  expect(title(mark('fault', 'power-off', 'node-1'))).toContain('node-1');
+  const facts = forClass({ ...base, ...failure(replacing), wait: [0, 'eviction', 'pods/student-ana/rude'] }, 'default');
+  expect(JSON.stringify([facts.wait, timelineOf(facts, 'en')])).not.toMatch(/rude|shop-m3x8q/);
 });

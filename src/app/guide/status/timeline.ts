@@ -16,7 +16,7 @@ const listOf = (names: readonly string[]): string =>
   names.slice(0, MAX_NAMES).join(', ') + (names.length > MAX_NAMES ? ', …' : '');
 
 /** The steps of the failure that the headline is about: what has happened, and the one thing that comes next. */
-export function timelineOf({ outage, recovery }: StatusFacts, language: Language): Block[] {
+export function timelineOf({ outage, recovery, hidesPodNames }: StatusFacts, language: Language): Block[] {
   const t = translate('status', language);
   const label = t('timeline.label');
   if (outage) return [{ kind: 'timeline', label, entries: outageEntries(outage, language) }];
@@ -25,7 +25,8 @@ export function timelineOf({ outage, recovery }: StatusFacts, language: Language
   const names = listOf(replacements.map(({ name }) => name));
   return compact<Block>(
     { kind: 'timeline', label, entries: recoveryEntries(recovery, language) },
-    replacements.length > 0 && { kind: 'note', text: t('timeline.newPods', { names, count: replacements.length }) },
+    replacements.length > 0 &&
+      !hidesPodNames && { kind: 'note', text: t('timeline.newPods', { names, count: replacements.length }) },
   );
 }
 

@@ -2,8 +2,9 @@ import { useMemo } from 'react';
 import type { MarkRecord } from '../../../protocol/index.ts';
 import { useBareStep } from '../../registry/components/use-bare-step.ts';
 import { useGravest, useSpare } from '../../stage/failures/useOutage.ts';
-import { isNews, store, viewUs, type PlaybackState } from '../../state/index.ts';
+import { currentNamespace, isNews, store, viewUs, type PlaybackState } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
+import { forClass } from './class-facts.ts';
 import { readFacts, type StatusFacts } from './facts.ts';
 
 const REFRESH_MS = 250;
@@ -31,5 +32,9 @@ export function useFacts(exploring: boolean): StatusFacts {
     () => ({ exploring, news, outage, failure, standby, setup }),
     [exploring, news, outage, failure, standby, setup],
   );
-  return useMemo(() => (void tick, readFacts(store(), watched)), [tick, watched]);
+  return useMemo(() => {
+    void tick;
+    const facts = readFacts(store(), watched);
+    return store().isInClass ? forClass(facts, currentNamespace()) : facts;
+  }, [tick, watched]);
 }

@@ -71,11 +71,12 @@ function Activity({ view: { students, actions }, selected, onShowAll }: Activity
         <p className="class-view__empty">{t('activity.empty')}</p>
       ) : (
         <ol className="class-view__activity" aria-label={t('activity.title')} tabIndex={0}>
-          {shown.map(({ seq, student, atUs, via, text }) => (
+          {shown.map(({ seq, student, atUs, via, text, refused }) => (
             <li key={seq}>
               <time>{formatVirtual(atUs).slice(0, -4)}</time>
               <bdi>{names.get(student) ?? student}</bdi>
               <span>
+                {refused && <b className="class-view__refused">{t('activity.refused')} </b>}
                 <code>{text}</code> {via === 'api' && t('activity.api')}
               </span>
             </li>

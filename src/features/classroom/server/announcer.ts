@@ -39,12 +39,12 @@ export class Announcer {
     if (seat?.student !== undefined) this.sendRosterSoon();
   }
 
-  private changed({ slides, position, removed, students, code }: Partial<ClassState>): void {
+  private changed({ slides, position, removed, students, code, actions }: Partial<ClassState>): void {
     if (slides ?? position) {
       const [whole, shown] = [deckView(this.store.state, true), deckView(this.store.state, false)];
       for (const page of this.pages.keys()) page.send({ type: 'deck', view: page.readOnly ? shown : whole });
     }
-    if (students ?? code) this.sendRosterSoon();
+    if (students ?? code ?? actions) this.sendRosterSoon();
     if (!removed) return;
     for (const [page, seat] of this.pages) {
       if (seat?.member.role !== 'student' || seat.student !== undefined) continue;

@@ -1,4 +1,4 @@
-import { failure, type Status } from '../../../simulation/cluster/api.ts';
+import { failure, isStatusFailure, type Status } from '../../../simulation/cluster/api.ts';
 import type { Line, LineLimits } from '../../../hosts/node/line.ts';
 import type { ServerHost } from '../../../hosts/node/server-host.ts';
 import { TOO_FAST } from './allowance.ts';
@@ -24,8 +24,11 @@ export function studentApiLimits(serverHost: ServerHost, classroom: Classroom): 
       const problem = lines.size >= MAX_OPEN_REQUESTS ? TOO_FAST : allowance.log(request);
       if (problem !== undefined) return failure(429, 'TooManyRequests', problem, {});
       lines.add(line);
-      if ('verb' in request && !READS.includes(request.verb))
-        classroom.record(line.user, { type: 'api', call: 0, request });
+      if ('verb' in request && !READS.includes(request.verb)) {
+        const finish = classroom.record(line.user, { type: 'api', call: 0, request });
+        // The answer comes in the middle of a simulation step, where no other command can start.
+        line.onAnswer = ({ body }) => queueMicrotask(() => finish(isStatusFailure(body) ? (body.message ?? '') : ''));
+      }
       return undefined;
     },
     admitInput: (line, data) => allowanceOf(line.user).log({ type: 'input', call: line.number, data }),

@@ -1,6 +1,5 @@
 import {
   type ClassView,
-  describeCommand,
   type HangReport,
   type JoinProblem,
   type LessonProgress,
@@ -11,8 +10,9 @@ import { equal } from '../../../hosts/node/auth/equal.ts';
 import type { ServerHost } from '../../../hosts/node/server-host.ts';
 import { clientOf } from './vote-limit.ts';
 import { Allowance } from './allowance.ts';
+import { actionText, isRefusal, projectable } from './action-text.ts';
 import { Budget } from '../../../hosts/node/budget.ts';
-import { CLASS_MANIFEST, studentManifest } from './manifests.ts';
+import { CLASS_MANIFEST, roleBindingManifest, studentManifest } from './manifests.ts';
 import { cleanName, idFor, isSameName } from './names.ts';
 import { type ClassStore, newCode, newKey, type StudentRecord } from './state.ts';
 
@@ -115,9 +115,31 @@ export class Classroom {
     }
   }
 
-  record(id: string, command: SimulationCommand): void {
-    const text = describeCommand(command);
-    if (text.trim() === '') return;
+  /** Adds a command to the activity list before it runs. Call the returned function with its error output. */
+  record(id: string, command: SimulationCommand): (errors: string) => void {
+    const isInput = command.type === 'terminal' && this.serverHost.run.cluster.terminals.of(id).isReading(command.terminal);
+    const text = actionText(command, isInput);
+    const seq = text === '' ? undefined : this.addAction(id, command, text);
+    return (errors) => {
+      const { actions } = this.store.state;
+      if (seq !== undefined && isRefusal(errors))
+        this.store.update({ actions: actions.map((one) => (one.seq === seq ? { ...one, refused: true } : one)) });
+      if (this.find(id)) this.restoreAccess(id);
+    };
+  }
+
+  /** A student administers their namespace, so they can delete or edit the RoleBinding that lets them in. */
+  private restoreAccess(id: string): void {
+    const { cluster } = this.serverHost.run;
+    const key = bindingKey(id);
+    const subjects = (cluster.object(key)?.['subjects'] ?? []) as readonly { kind: string; name: string }[];
+    if (subjects.some(({ kind, name }) => kind === 'User' && name === id)) return;
+    // Without a quota, the namespace is being created or deleted, and `setUp` is responsible for it.
+    if (this.has(`resourcequotas/${id}/student`) && !this.applying.has(key)) void this.create(key, roleBindingManifest(id));
+  }
+
+  /** Returns the action's `seq`. */
+  private addAction(id: string, command: SimulationCommand, text: string): number {
     const { actions } = this.store.state;
     const via = command.type === 'api' ? 'api' : 'page';
     const action = {
@@ -131,6 +153,7 @@ export class Classroom {
       actions: [...actions.slice(1 - KEPT_ACTIONS), action],
       students: this.changed(id, (student) => ({ ...student, actions: student.actions + 1 })),
     });
+    return action.seq;
   }
 
   setProgress(id: string, progress: LessonProgress | undefined): void {
@@ -142,7 +165,9 @@ export class Classroom {
     if (member.role === 'teacher') {
       const isConnected = (id: string): boolean => (this.students.get(id)?.pages ?? 0) > 0;
       const roster = students.map(({ key: _, ...student }) => ({ ...student, connected: isConnected(student.id) }));
-      return { role: 'teacher', code, students: roster, actions };
+      // An earlier version saved its actions with their secret values.
+      const shown = actions.map((action) => ({ ...action, text: projectable(action.text) }));
+      return { role: 'teacher', code, students: roster, actions: shown };
     }
     const student = member.role === 'student' ? this.find(member.id) : undefined;
     return student ? { role: 'student', student: { id: student.id, name: student.name } } : { role: 'guest' };
@@ -157,7 +182,10 @@ export class Classroom {
   }
 
   private apply(key: string, manifest: string): Promise<unknown> | undefined {
-    if (this.applying.has(key) || this.has(key)) return this.applying.get(key);
+    return this.applying.has(key) || this.has(key) ? this.applying.get(key) : this.create(key, manifest);
+  }
+
+  private create(key: string, manifest: string): Promise<unknown> {
     const applied = this.serverHost.execute({ type: 'apply', manifest }).then(({ exitCode, stderr }) => {
       this.applying.delete(key);
       if (exitCode !== 0) console.error(`serve: --class: ${key} wasn't created: ${stderr.trim().split('\n')[0]}`);

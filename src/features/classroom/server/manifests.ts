@@ -54,6 +54,10 @@ subjects:
 - {apiGroup: ${RBAC}, kind: User, name: ${id}}
 `;
 
+/** Gives a student their namespace. */
+export const roleBindingManifest = (id: string): string =>
+  binding('RoleBinding', `{name: student, namespace: ${id}}`, 'admin', id);
+
 /** A student's objects. The RoleBinding comes last, so that the limits exist before the student has access. */
 export const studentManifest = (id: string): string => `apiVersion: v1
 kind: Namespace
@@ -102,4 +106,4 @@ spec:
   scopes: [CrossNamespacePodAffinity]
 ---
 ${binding('ClusterRoleBinding', `{name: ${id}}`, STUDENT_ROLE, id)}---
-${binding('RoleBinding', `{name: student, namespace: ${id}}`, 'admin', id)}`;
+${roleBindingManifest(id)}`;

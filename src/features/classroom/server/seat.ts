@@ -1,5 +1,6 @@
 import {
   type Answer,
+  type CommandResult,
   excessOf,
   type OutputRecord,
   type Question,
@@ -15,6 +16,7 @@ import { type Allowance, MAX_STUDENT_BYTES, TOO_FAST } from './allowance.ts';
 import type { Classroom, Member } from './classroom.ts';
 
 const MAX_TERMINALS = 16;
+const TEACHER_ONLY = 'only the teacher can do this in a class, because it affects the whole cluster';
 
 /** One page's place in a class: what it may see and do. */
 export class ClassSeat implements Seat {
@@ -22,6 +24,7 @@ export class ClassSeat implements Seat {
   /** Undefined for the teacher, who has no limits. */
   readonly allowance: Allowance | undefined;
   private readonly classroom: Classroom;
+  private readonly running = new WeakMap<SimulationCommand, (errors: string) => void>();
 
   constructor(classroom: Classroom, member: Member) {
     this.classroom = classroom;
@@ -62,7 +65,8 @@ export class ClassSeat implements Seat {
       case 'api':
       case 'input':
       case 'hang-up':
-        return 'only the teacher can do this in a class, because it affects the whole cluster';
+        if (allowance.commands.take()) this.classroom.record(as, command)(TEACHER_ONLY);
+        return TEACHER_ONLY;
       case 'apply':
       case 'delete-manifest':
       case 'kubectl':
@@ -72,10 +76,14 @@ export class ClassSeat implements Seat {
       case 'write-files': {
         const own = { ...command, as };
         const problem = this.problemWith(own, allowance);
-        if (problem === undefined && own.type !== 'fetched') this.classroom.record(as, own);
+        if (problem === undefined && own.type !== 'fetched') this.running.set(own, this.classroom.record(as, own));
         return problem ?? own;
       }
     }
+  }
+
+  onResult(command: SimulationCommand, { stderr }: CommandResult): void {
+    this.running.get(command)?.(stderr);
   }
 
   /** Answers a student or a guest. They never get the log, which has everyone's terminal input. */

@@ -45,6 +45,47 @@ test('the teacher sees who is connected, what they did and how far they are', as
   expect(ana.text).not.toContain(store.state.code);
 });
 
+test('the class view hides secret values, and marks what was refused', async () => {
+  const before = store.state.actions.length;
+  await ana.type('kubectl create secret generic db --from-literal=p=hunter2');
+  for (const line of ['cat > file <<EOF', 'hunter2', 'EOF', 'kubectl delete node node-1']) await ana.type(line);
+  await ana.run({ type: 'fault', fault: 'power-off', target: 'node-1' });
+  await ana.request('DELETE', '/api/v1/namespaces/default');
+  const shown = () => teacher.all('class').flatMap(({ view }) => (view.role === 'teacher' ? [view.actions] : []));
+  await eventually(() =>
+    expect(
+      shown()
+        .at(-1)!
+        .slice(before)
+        .map(({ text, refused }) => (refused ? `refused: ${text}` : text)),
+    ).toEqual([
+      'kubectl create secret generic db --from-literal=p=•••',
+      'cat > file <<EOF',
+      '•••',
+      '•••',
+      'refused: kubectl delete node node-1',
+      'refused: fault power-off node-1',
+      'refused: delete namespaces/default',
+    ]),
+  );
+  expect(JSON.stringify(shown())).not.toContain('hunter2');
+});
+
+test.each([
+  ['deletes', () => ana.type('kubectl delete rolebinding student')],
+  ['empties', () => ana.type('kubectl patch rolebinding student -p \'{"subjects": []}\' --type=merge')],
+  [
+    'uses the API to delete',
+    () => ana.request('DELETE', '/apis/rbac.authorization.k8s.io/v1/namespaces/student-ana/rolebindings/student'),
+  ],
+])('a student who %s their RoleBinding gets it back', async (_, lockOut) => {
+  const path = '/apis/rbac.authorization.k8s.io/v1/namespaces/student-ana/rolebindings/student';
+  const version = async () => (await ana.request('GET', path)).body.metadata?.resourceVersion;
+  const before = await version();
+  await lockOut();
+  await eventually(async () => expect(Number(await version())).toBeGreaterThan(Number(before)));
+});
+
 test('poll results are hidden until revealed, and a student has one vote', async () => {
   await teacher.request('PUT', 'polls/q', { choices: 2 });
   for (const voter of ['a', 'b']) await ana.request('PUT', `polls/q/answers/${voter}`, { choice: 1 });

@@ -133,7 +133,10 @@ export class Viewers {
   private command(viewer: Viewer, id: number, command: SimulationCommand): void {
     const admitted = viewer.readOnly ? (viewer.seat?.admit(command) ?? READ_ONLY) : command;
     if (typeof admitted === 'string') return this.answer(viewer, id, admitted);
-    void this.serverHost.execute(admitted).then((result) => viewer.send({ type: 'result', id, result }));
+    void this.serverHost.execute(admitted).then((result) => {
+      viewer.seat?.onResult(admitted, result);
+      viewer.send({ type: 'result', id, result });
+    });
   }
 
   private answer(viewer: Viewer, id: number, stderr: string): void {

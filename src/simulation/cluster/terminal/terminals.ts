@@ -141,6 +141,12 @@ export class Terminals {
     return [...this.terminals.values()].some(({ busy }) => busy);
   }
 
+  /** Whether a terminal's next line goes to a running or unfinished command, instead of being a new one. */
+  isReading(id: string): boolean {
+    const terminal = this.terminals.get(id);
+    return terminal !== undefined && (terminal.busy || terminal.isContinued);
+  }
+
   get home(): Home {
     return (this.files ??= newHome());
   }

@@ -195,6 +195,11 @@ export class Terminal {
     return this.before.length === 0 ? `${shown} $ ` : `${user}@${hostname}:${shown}# `;
   }
 
+  /** Whether the next line continues a command, such as a here-document. */
+  get isContinued(): boolean {
+    return this.begun !== '';
+  }
+
   /** Whether a foreground command is running. */
   get busy(): boolean {
     return this.job !== undefined;

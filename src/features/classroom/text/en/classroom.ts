@@ -83,6 +83,7 @@ export const classroom = {
     title: 'Recent activity',
     empty: "Students' commands in the shared cluster appear here.",
     all: 'Show everyone',
+    refused: 'Refused:',
     api: '(with their kubeconfig)',
   },
 } as const;

@@ -86,6 +86,7 @@ export const classroom: Translation<typeof english> = {
     title: '최근 활동',
     empty: '학생이 공유 클러스터에서 실행한 명령이 여기에 표시됩니다.',
     all: '모든 학생 보기',
+    refused: '거부됨:',
     api: '(kubeconfig 사용)',
   },
 };
