@@ -4,7 +4,7 @@ import { parseArgs } from 'node:util';
 import type { Command, CommandContext } from '../../../hosts/node/command.ts';
 import { problemMessage } from '../../lesson/logic/format/problems.ts';
 import { csvOf } from '../logic/report.ts';
-import type { Row } from '../logic/result.ts';
+import { isUnconfirmed, type Row } from '../logic/result.ts';
 import { cleanName } from '../../lesson/logic/student.ts';
 import type { Lesson, LessonLanguage } from '../../lesson/logic/lesson.ts';
 import { readLesson } from '../../lesson/logic/read.ts';
@@ -94,7 +94,7 @@ export const command: Command = async (argv, context) => {
   }
   const { lesson, language, csv } = job;
   const rows = await rowsOf(job, context);
-  const failed = rows.filter(({ problem }) => problem).length;
+  const failed = rows.filter(({ grade }) => !grade || isUnconfirmed(grade)).length;
   console.log(`${tableOf(lesson, rows, language).join('\n')}\n\n${rows.length - failed} graded, ${failed} not graded`);
   if (rows.some(({ problem }) => problem?.reason === 'timeout'))
     console.log('To allow more time, use --timeout SECONDS.');

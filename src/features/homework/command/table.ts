@@ -1,5 +1,5 @@
 import { remarksOf } from '../logic/report.ts';
-import type { Row, Score } from '../logic/result.ts';
+import { isUnconfirmed, type Row, type Score } from '../logic/result.ts';
 import { cleanName } from '../../lesson/logic/student.ts';
 import type { Lesson, LessonLanguage } from '../../lesson/logic/lesson.ts';
 
@@ -14,7 +14,7 @@ const scoreText = ({ passed, total }: Score): string => (total === 0 ? '-' : `${
 function cellsOf({ name, source, grade }: Row): string[] {
   const results = grade
     ? [
-        ...[grade.steps, grade.tasks, grade.answers].map(scoreText),
+        ...[grade.steps, grade.tasks, grade.answers].map((score) => (isUnconfirmed(grade) ? '?' : scoreText(score))),
         grade.hints,
         grade.solutions,
         Math.round(grade.seconds / 60),

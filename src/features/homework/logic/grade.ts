@@ -1,11 +1,10 @@
 import { SETUP_TERMINAL } from '../../lesson/logic/actions.ts';
-import type { HandIn } from './hand-in.ts';
+import { type HandIn, lessonOf } from './hand-in.ts';
 import { firstViolation, ownCommands, passedSteps, type Violation } from './means.ts';
 import type { Grade, HandInProblem, Note, Row, Score } from './result.ts';
-import { lessonFor } from '../../lesson/logic/student.ts';
 import { isTask, type Lesson, type Step } from '../../lesson/logic/lesson.ts';
 import { thisEngine } from '../../../protocol/engine.ts';
-import type { LoggedCommand } from '../../../protocol/index.ts';
+import { CURRENT_REVISION, type LoggedCommand } from '../../../protocol/index.ts';
 import { Replay } from './replay.ts';
 
 /**
@@ -13,11 +12,11 @@ import { Replay } from './replay.ts';
  * loaded. Never throws, but a hand-in can make it run forever: call it in a worker that can be stopped.
  */
 export function gradeHandIn(original: Lesson, handIn: HandIn): Pick<Row, 'grade' | 'problem'> {
-  const lesson = lessonFor(original, handIn.name);
+  const lesson = lessonOf(original, handIn);
   const problem = mismatchOf(lesson, handIn);
   if (problem) return { problem };
   try {
-    return { grade: { ...replayed(lesson, handIn), ...reported(lesson, handIn) } };
+    return { grade: { ...confirmed(lesson, handIn), ...reported(lesson, handIn) } };
   } catch (error) {
     return { problem: { reason: 'crashed', detail: String((error as Error).message).slice(0, 200) } };
   }
@@ -34,11 +33,28 @@ const isSetup = ({ command }: LoggedCommand): boolean => 'terminal' in command &
 const countOf = (counts: HandIn['hints'], { id }: Step): number | undefined =>
   Object.hasOwn(counts, id) ? counts[id] : undefined;
 
-function replayed(lesson: Lesson, handIn: HandIn): Omit<Grade, 'hints' | 'solutions' | 'seconds'> {
-  const replay = new Replay(lesson, handIn.commands);
+type Replayed = Omit<Grade, 'hints' | 'solutions' | 'seconds'>;
+
+const isMismatch = ({ reason }: Note): boolean => reason === 'notReproduced' || reason === 'setupChanged';
+
+/** Replays the hand-in at its recorded times, and if that doesn't confirm it, again with patience. */
+function confirmed(lesson: Lesson, handIn: HandIn): Replayed {
+  const exact = replayed(lesson, handIn, false);
+  const patient = exact.notes.some(isMismatch) ? replayed(lesson, handIn, true) : exact;
+  const best = patient.steps.passed > exact.steps.passed ? patient : exact;
+  if (handIn.simulationRevision === CURRENT_REVISION && handIn.engine === thisEngine.version) return best;
+  // With another simulation, honest work can start in a different cluster and end differently.
+  const differs = best.notes.some(isMismatch);
+  const isDisallowed = best.notes.some(({ reason }) => reason === 'notAllowed');
+  if (!differs || isDisallowed) return { ...best, notes: best.notes.filter(({ reason }) => reason !== 'otherCluster') };
+  return { ...best, notes: [{ reason: 'unconfirmed', step: best.steps.passed }] };
+}
+
+function replayed(lesson: Lesson, handIn: HandIn, isPatient: boolean): Replayed {
+  const replay = new Replay(lesson, handIn.commands, { isPatient });
   replay.play(handIn.steps);
   const { visits } = replay.playthrough;
-  const log = [...lesson.session.commands, ...handIn.commands.slice(0, replay.executed)];
+  const log = [...lesson.session.commands, ...replay.log];
   const violation = firstViolation(lesson, visits, log, replay.cluster);
   const forgedUs = ownCommands(lesson, visits, log).find(isSetup)?.atUs;
   const forgery: Violation | undefined =
@@ -61,6 +77,10 @@ function replayed(lesson: Lesson, handIn: HandIn): Omit<Grade, 'hints' | 'soluti
     visits.length > 0 && visits[0]!.fingerprint !== handIn.fingerprint && { reason: 'otherCluster' },
     handIn.engine !== thisEngine.version && { reason: 'otherVersion', detail: handIn.engine },
   ];
+  // Copies are found by the recorded times, which a patient replay changes.
+  const own = new Set(
+    ownCommands(lesson, visits, [...log, ...handIn.commands.slice(replay.log.length)]).map(({ command }) => command),
+  );
   const score = (counts: (step: Step) => boolean, passes: (step: Step, at: number) => boolean): Score => ({
     passed: lesson.steps.filter((step, at) => counts(step) && passes(step, at)).length,
     total: lesson.steps.filter(counts).length,
@@ -73,9 +93,7 @@ function replayed(lesson: Lesson, handIn: HandIn): Omit<Grade, 'hints' | 'soluti
       (step, at) => at <= passed && step.choices![countOf(handIn.answers, step) ?? -1]?.correct === true,
     ),
     notes: notes.filter((note) => !!note),
-    commands: ownCommands(lesson, visits, [...lesson.session.commands, ...handIn.commands]).filter(
-      (one) => !isSetup(one),
-    ),
+    commands: handIn.commands.filter((one) => own.has(one.command) && !isSetup(one)),
   };
 }
 

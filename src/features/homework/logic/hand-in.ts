@@ -2,8 +2,9 @@ import * as z from 'zod/mini';
 import { thisEngine } from '../../../protocol/engine.ts';
 import type { LoggedCommand, SessionFile } from '../../../protocol/index.ts';
 import { packText, unpackText } from '../../../protocol/packed-text.ts';
+import { LAST_UNRECORDED_REVISION } from '../../../protocol/revision.ts';
 import { instant, list, meets, take, text, whole, type Taken } from '../../../protocol/schema.ts';
-import { commandLog } from '../../../protocol/slide-file.ts';
+import { commandLog, revision as simulationRevision } from '../../../protocol/slide-file.ts';
 import type { Lesson } from '../../lesson/logic/lesson.ts';
 import type { Visit } from '../../lesson/logic/playthrough.ts';
 import type { HandInProblem } from './result.ts';
@@ -39,6 +40,7 @@ const handIn = z.object({
   seed: text(),
   fingerprint: text(),
   engine: text(40),
+  simulationRevision: z._default(simulationRevision, LAST_UNRECORDED_REVISION),
   seconds: whole(0, 1_000_000_000),
   answers: countByStep,
   hints: countByStep,
@@ -56,6 +58,8 @@ export interface Work {
   readonly commands: readonly LoggedCommand[];
   /** The present, in virtual µs. */
   readonly nowUs: number;
+  /** The revision of the rules that the commands ran under. Version 0.3.0 didn't save it. */
+  readonly simulationRevision?: number | undefined;
   readonly visits: readonly Visit[];
   /** The index of the submitted choice, by step ID. */
   readonly answers: Readonly<Record<string, number>>;
@@ -63,6 +67,21 @@ export interface Work {
   readonly hints: Readonly<Record<string, number>>;
   /** The real time spent. */
   readonly seconds: number;
+}
+
+/**
+ * The rules that work replays under: those it was done with. A student can't get rules from before homework existed,
+ * or later ones than the lesson has.
+ */
+export const revisionFor = (
+  { revision }: SessionFile,
+  { simulationRevision = 0 }: Pick<Work, 'simulationRevision'>,
+): number => Math.min(revision, Math.max(simulationRevision, LAST_UNRECORDED_REVISION));
+
+/** The original lesson with the cluster that a hand-in was made in. */
+export function lessonOf(original: Lesson, value: HandIn): Lesson {
+  const lesson = lessonFor(original, value.name);
+  return { ...lesson, session: { ...lesson.session, revision: revisionFor(lesson.session, value) } };
 }
 
 /** The hand-in for work on a lesson that `lessonFor` returned. */
@@ -77,6 +96,7 @@ export function handInOf({ id, revision, session }: Lesson, work: Work): HandIn 
     seed: session.seed,
     fingerprint: visits[0]?.fingerprint ?? '',
     engine: thisEngine.version,
+    simulationRevision: revisionFor(session, work),
     seconds: Math.round(seconds),
     answers,
     hints,
@@ -87,8 +107,9 @@ export function handInOf({ id, revision, session }: Lesson, work: Work): HandIn 
 }
 
 /** The session that replays a hand-in in the original lesson's cluster. */
-export function replayOf(original: Lesson, { name, commands, endUs }: HandIn): SessionFile {
-  const { session } = lessonFor(original, name);
+export function replayOf(original: Lesson, value: HandIn): SessionFile {
+  const { commands, endUs } = value;
+  const { session } = lessonOf(original, value);
   return { ...session, commands: [...session.commands, ...commands], playheadUs: Math.max(endUs, session.playheadUs) };
 }
 

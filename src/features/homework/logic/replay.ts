@@ -12,6 +12,10 @@ const GRACE_US = 100;
 /** How often the replay evaluates a task on its own, and how often it collects the cluster's records otherwise. */
 const AUDIT_US = 1_000_000;
 const SLICE_US = 10_000_000;
+/** How often a patient replay evaluates the lesson, and how long it waits beyond a recorded time. */
+const POLL_US = 500_000;
+const PATIENCE_US = 300_000_000;
+const SHORT_WAIT_US = 10_000_000;
 
 const hasDuration = ({ for: duration, any = [], all = [], not }: Test): boolean =>
   duration !== undefined || [...any, ...all, ...(not ? [not] : [])].some(hasDuration);
@@ -25,21 +29,37 @@ function dependsOnFrames(steps: readonly Step[], at: number): boolean {
 /**
  * Replays a student's commands in a lesson's cluster, and evaluates the lesson at the times at which their page did.
  * Those times only say when to look: whether a step is reached or passed is decided here.
+ *
+ * A patient replay is for a simulation whose timing has changed. It evaluates the lesson all along. If a step takes
+ * longer than it did, the replay waits for it, as the student would have, and their later commands move back.
  */
 export class Replay {
   readonly cluster: LessonCluster;
   readonly playthrough: Playthrough;
   readonly notes: Note[] = [];
-  /** How many of the commands were carried out. */
-  executed = 0;
+  /** The commands that were carried out, at the times at which they were. */
+  readonly log: LoggedCommand[] = [];
+  private readonly isPatient: boolean;
+  /** How far the replay has fallen behind the recorded times by waiting. */
+  private delayUs = 0;
   private readonly commands: readonly LoggedCommand[];
   /** Evaluates the current task every second, to find failures that the recorded times leave out. */
   private audit: Playthrough | undefined;
 
-  constructor(lesson: Lesson, commands: readonly LoggedCommand[]) {
+  constructor(lesson: Lesson, commands: readonly LoggedCommand[], { isPatient = false } = {}) {
+    this.isPatient = isPatient;
     this.cluster = new LessonCluster(lesson.session);
     this.playthrough = new Playthrough(lesson);
     this.commands = commands;
+  }
+
+  private get executed(): number {
+    return this.log.length;
+  }
+
+  /** The present, on the clock of the recorded times. */
+  private get recordedUs(): number {
+    return this.cluster.nowUs - this.delayUs;
   }
 
   /** Follows the steps as far as they can be reproduced. If that is all of them, runs the remaining commands too. */
@@ -71,6 +91,10 @@ export class Replay {
       playthrough.index > index || (isSetUp() && playthrough.approach(cluster).state === 'reached');
     this.runTo(previous?.leftUs ?? 0);
     playthrough.leave(cluster.nowUs);
+    if (this.isPatient && index >= 0) {
+      if (!this.attempt(this.recordedUs, isSetUp, 0) && !this.eventually(reachedUs, isSetUp)) return 'setupChanged';
+      return this.eventually(reachedUs, isReached) ? undefined : 'notReproduced';
+    }
     const leftUs = cluster.nowUs;
     for (const us of previous?.timersUs ?? []) if (us >= leftUs && us < reachedUs) this.attempt(us, isReached, 0);
     if (!this.attempt(reachedUs, isReached, GRACE_US)) return isSetUp() ? 'notReproduced' : 'setupChanged';
@@ -88,10 +112,11 @@ export class Replay {
       playthrough.leave(cluster.nowUs);
       return true;
     }
-    const audit = (this.audit = dependsOnFrames(lesson.steps, index) ? new Playthrough(lesson, visits) : undefined);
-    const isDone = (): boolean => (audit?.judge(cluster), playthrough.judge(cluster).isDone);
     // The next step's setup must not be what completes the task.
     const setup = setupAfter(lesson, visits, index);
+    if (this.isPatient) return this.eventually(passedUs, () => playthrough.judge(cluster).isDone, setup);
+    const audit = (this.audit = dependsOnFrames(lesson.steps, index) ? new Playthrough(lesson, visits) : undefined);
+    const isDone = (): boolean => (audit?.judge(cluster), playthrough.judge(cluster).isDone);
     for (const us of timersUs) if (us < passedUs) this.attempt(us, () => (isDone(), false), 0, setup);
     const hasPassed = this.attempt(passedUs, isDone, GRACE_US, setup);
     if (hasPassed && audit && audit.visits.at(-1)!.passedUs === undefined)
@@ -113,31 +138,66 @@ export class Replay {
     const { cluster } = this;
     this.runTo(us);
     while (!holds()) {
-      const next = this.commands[this.executed];
-      if (next && next.atUs <= cluster.nowUs && !stopAt.some((one) => isSameCommand(one, next.command))) this.execute();
+      const { next } = this;
+      if (next && next.atUs <= this.recordedUs && !stopAt.some((one) => isSameCommand(one, next.command)))
+        this.execute();
       else {
-        const restUs = Math.min(graceUs, (next?.atUs ?? Infinity) - cluster.nowUs);
+        const restUs = Math.min(graceUs, (next?.atUs ?? Infinity) - this.recordedUs);
         return restUs > 0 && (cluster.advance(restUs), holds());
       }
     }
     return true;
   }
 
-  /** Runs to a time, with the commands before it. Does nothing if it has passed. */
+  /**
+   * Returns whether something holds at any time from now until `PATIENCE_US` after the recorded time `us`. A command
+   * of that very µs may have come after it held, so it runs only if a short wait doesn't help.
+   */
+  private eventually(us: number, holds: () => boolean, stopAt: readonly SimulationCommand[] = []): boolean {
+    while (!holds()) {
+      const { next } = this;
+      const dueUs = Math.min(us, next?.atUs ?? Infinity) - this.recordedUs;
+      if (dueUs > 0) this.cluster.advance(Math.min(POLL_US, dueUs));
+      else if (next && next.atUs < us && !stopAt.some((one) => isSameCommand(one, next.command))) this.execute();
+      else
+        return (
+          this.waitFor(holds, SHORT_WAIT_US) || this.attempt(us, holds, 0, stopAt) || this.waitFor(holds, PATIENCE_US)
+        );
+    }
+    return true;
+  }
+
+  /** Lets time pass without running commands. */
+  private waitFor(holds: () => boolean, limitUs: number): boolean {
+    for (let waitedUs = 0; waitedUs < limitUs; waitedUs += POLL_US) {
+      this.cluster.advance(POLL_US);
+      this.delayUs += POLL_US;
+      if (holds()) return true;
+    }
+    return false;
+  }
+
+  private get next(): LoggedCommand | undefined {
+    return this.commands[this.executed];
+  }
+
+  /** Runs to a recorded time, with the commands before it. Does nothing if it has passed. */
   private runTo(us: number): void {
     const { cluster } = this;
-    while (cluster.nowUs < us) {
-      const nextUs = this.commands[this.executed]?.atUs ?? Infinity;
-      if (nextUs <= cluster.nowUs) this.execute();
+    while (this.recordedUs < us) {
+      const nextUs = this.next?.atUs ?? Infinity;
+      if (nextUs <= this.recordedUs) this.execute();
       else {
-        cluster.advance(Math.min(Math.min(us, nextUs) - cluster.nowUs, this.audit ? AUDIT_US : SLICE_US));
+        cluster.advance(Math.min(Math.min(us, nextUs) - this.recordedUs, this.audit ? AUDIT_US : SLICE_US));
         this.audit?.judge(cluster);
       }
     }
   }
 
   private execute(): void {
-    this.cluster.execute(this.commands[this.executed++]!.command);
+    const { command, atUs } = this.next!;
+    this.log.push({ atUs: atUs + this.delayUs, command });
+    this.cluster.execute(command);
   }
 }
 

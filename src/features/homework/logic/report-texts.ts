@@ -46,6 +46,8 @@ const en: ReportTexts = {
         : `In step ${step}, the student used "${means}", which the lesson doesn't allow.`,
     notReproduced: (step) => `The replay doesn't confirm step ${step}.`,
     setupChanged: (step) => `The setup commands at step ${step} aren't those of the original lesson.`,
+    unconfirmed: (step) =>
+      `Not graded: this hand-in is from another version of the simulation, and the replay can't confirm it from step ${step} on. The work may be correct. Review the commands, or grade it with the student's version of Kubeglass.`,
     otherCluster: () => 'This work began in a different cluster. The name or the scenario may have been edited.',
     otherVersion: (_, version) => `Made with Kubeglass ${version}, so the replay may differ.`,
     unseenFailure: (step) => `A condition of step ${step} failed between two of the page's checks.`,
@@ -88,6 +90,8 @@ const ko: ReportTexts = {
         : `${step}단계에서 레슨이 허용하지 않는 방법("${means}")을 사용했습니다.`,
     notReproduced: (step) => `재실행에서 ${step}단계가 확인되지 않습니다.`,
     setupChanged: (step) => `${step}단계의 준비 명령이 원본 레슨과 다릅니다.`,
+    unconfirmed: (step) =>
+      `채점하지 않았습니다. 다른 버전의 시뮬레이션에서 만든 제출물이며, ${step}단계부터는 재실행으로 확인할 수 없습니다. 올바른 풀이일 수 있으니 명령을 직접 검토하거나 학생이 사용한 버전의 Kubeglass로 채점하세요.`,
     otherCluster: () => '다른 클러스터에서 시작한 작업입니다. 이름이나 시나리오가 수정되었을 수 있습니다.',
     otherVersion: (_, version) => `Kubeglass ${version} 버전에서 만든 제출물이므로 재실행 결과가 다를 수 있습니다.`,
     unseenFailure: (step) => `페이지가 확인하지 않은 사이에 ${step}단계의 조건이 깨진 적이 있습니다.`,

@@ -1,7 +1,7 @@
 import type { Lesson, LessonLanguage } from '../../lesson/logic/lesson.ts';
 import { findCopies } from './copies.ts';
 import { reportTexts } from './report-texts.ts';
-import type { Row } from './result.ts';
+import { isUnconfirmed, type Row } from './result.ts';
 import { cleanName } from '../../lesson/logic/student.ts';
 
 /** For each row, the sentences that tell the teacher why it wasn't graded or what to look at. Steps count from 1. */
@@ -36,7 +36,10 @@ export function csvOf(original: Lesson, rows: readonly Row[], language: LessonLa
   const remarks = remarksOf(original, rows, language);
   const lines = rows.map(({ name, source, grade }, index) => [
     name,
-    ...[grade?.steps, grade?.tasks, grade?.answers].flatMap((score) => [score?.passed, score?.total]),
+    ...[grade?.steps, grade?.tasks, grade?.answers].flatMap((score) => [
+      grade && isUnconfirmed(grade) ? undefined : score?.passed,
+      score?.total,
+    ]),
     grade?.hints,
     grade?.solutions,
     grade && Math.round(grade.seconds / 6) / 10,

@@ -32,13 +32,16 @@ export interface Note {
    * - `notAllowed`: the student used means that the lesson doesn't allow. `detail` names them.
    * - `notReproduced`: the hand-in says that the step was passed, but the replay doesn't pass it.
    * - `setupChanged`: the log lacks the step's setup, or has setup commands that the original doesn't.
+   * - `unconfirmed`: like those two, but the hand-in is from another revision or version of the simulation, so the work
+   *   may be right. The hand-in has no score.
    *
    * These don't change the count:
    * - `otherCluster`: the student's cluster didn't start as the original's does under their name.
    * - `otherVersion`: `detail` is the student's version of Kubeglass.
    * - `unseenFailure`: a condition of `step` failed between two of the evaluations that the hand-in records.
    */
-  readonly reason: 'notAllowed' | 'notReproduced' | 'setupChanged' | 'otherCluster' | 'otherVersion' | 'unseenFailure';
+  readonly reason:
+    'notAllowed' | 'notReproduced' | 'setupChanged' | 'unconfirmed' | 'otherCluster' | 'otherVersion' | 'unseenFailure';
   /** The index of the step. */
   readonly step?: number | undefined;
   readonly detail?: string | undefined;
@@ -65,6 +68,9 @@ export interface Grade {
   /** The student's own commands, without the lesson's setup. */
   readonly commands: readonly LoggedCommand[];
 }
+
+/** Whether the replay could neither confirm nor refute a hand-in. Its counts must not be shown as a score. */
+export const isUnconfirmed = ({ notes }: Grade): boolean => notes.some(({ reason }) => reason === 'unconfirmed');
 
 /** One row of the teacher's table. It has either a grade or a problem. */
 export interface Row {

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useRef, type MouseEvent } from 'react';
-import type { Grade, Score } from '../logic/result.ts';
+import { type Grade, isUnconfirmed, type Score } from '../logic/result.ts';
 import { type LoadedLesson } from '../../lesson/page/course/load.ts';
 import { formatSpan, useLanguage, useTexts } from '../../../app/i18n/index.ts';
 import { Glyph } from '../../../app/ui/index.ts';
@@ -88,7 +88,8 @@ function Name({ entry, lesson }: { readonly entry: Entry; readonly lesson: Loade
 function Value({ column, grade }: { readonly column: (typeof COLUMNS)[number]; readonly grade: Grade }) {
   const { t } = useTexts('homework');
   const scoreOf = ({ passed, total }: Score): string => t('table.score', { passed, total });
-  if (column === 'steps' || column === 'answers') return scoreOf(grade[column]);
+  if (column === 'steps' || column === 'answers')
+    return isUnconfirmed(grade) ? t('table.unconfirmed') : scoreOf(grade[column]);
   if (column === 'time') return formatSpan(grade.seconds * 1_000_000);
   return (
     <>

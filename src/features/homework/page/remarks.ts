@@ -1,5 +1,5 @@
 import { remarksOf as sentencesOf } from '../logic/report.ts';
-import type { Note, Row } from '../logic/result.ts';
+import { isUnconfirmed, type Note, type Row } from '../logic/result.ts';
 import { plainText, type LessonText } from '../../lesson/logic/lesson.ts';
 import { textIn, type LoadedLesson } from '../../lesson/page/course/load.ts';
 import { translate, type Language } from '../../../app/i18n/index.ts';
@@ -23,6 +23,7 @@ function outcomeOf({ grade, problem }: Row, lesson: LoadedLesson, language: Lang
   const t = translate('homework', language);
   if (problem || grade?.notes.some(isFailure)) return [];
   if (!grade) return [{ tone: 'done', text: t('table.waiting') }];
+  if (isUnconfirmed(grade)) return [];
   const { passed, total } = grade.steps;
   if (passed === total) return [{ tone: 'ok', text: t('table.complete') }];
   const title = stepTitle(textIn(lesson, language), passed);

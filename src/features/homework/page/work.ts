@@ -1,4 +1,4 @@
-import type { Work } from '../logic/hand-in.ts';
+import { revisionFor, type Work } from '../logic/hand-in.ts';
 import { lessonFor } from '../../lesson/logic/student.ts';
 import type { Lesson } from '../../lesson/logic/lesson.ts';
 import { parseSessionFile } from '../../../protocol/session-file.ts';
@@ -40,7 +40,8 @@ function currentStorage(key: string): StoredWork {
 
 function openWork(key: string, { session }: Lesson, homework: Homework, stored = currentStorage(key)): void {
   const { commands, nowUs, visits } = homework.work;
-  const saved = visits.length > 0 ? parseSessionFile({ ...session, commands, playheadUs: nowUs }) : undefined;
+  const revision = revisionFor(session, homework.work);
+  const saved = visits.length > 0 ? parseSessionFile({ ...session, revision, commands, playheadUs: nowUs }) : undefined;
   const opened = saved?.ok ? homework : { ...homework, work: { ...homework.work, visits: [], answers: {} } };
   // If this fails, the recorder's first save warns the student.
   stored.write(() => JSON.stringify(opened));
@@ -100,8 +101,16 @@ export class WorkRecorder {
     if (at < 0 || left || progress || seed !== lesson.session.seed || nowUs < visits.at(-1)!.us) return work;
     // A hint that was read stays read after a rewind.
     const hints = opened > (work.hints[step!.id] ?? 0) ? { ...work.hints, [step!.id]: opened } : work.hints;
-    const { commands, playheadUs } = session.file;
-    const current = { ...work, commands, nowUs: Math.max(nowUs, playheadUs), visits, answers, hints };
+    const { commands, playheadUs, revision: simulationRevision } = session.file;
+    const current = {
+      ...work,
+      simulationRevision,
+      commands,
+      nowUs: Math.max(nowUs, playheadUs),
+      visits,
+      answers,
+      hints,
+    };
     this.homework = { ...this.homework, work: current };
     this.write();
     return current;

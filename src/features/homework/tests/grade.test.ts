@@ -5,6 +5,8 @@ import { isAllowed } from '../logic/means.ts';
 import { csvOf } from '../logic/report.ts';
 import type { Row } from '../logic/result.ts';
 import { lessonFor } from '../../lesson/logic/student.ts';
+import type { Lesson } from '../../lesson/logic/lesson.ts';
+import { CURRENT_REVISION } from '../../../protocol/index.ts';
 import type { Action } from '../../lesson/logic/schema.ts';
 import { packText } from '../../../protocol/packed-text.ts';
 import { lessonFrom, webLesson } from '../../../../tests/harness/lessons.ts';
@@ -93,8 +95,11 @@ describe('tampering', () => {
   });
 
   test("a `for` condition can't be cut short", () => {
-    const steps = honest.steps.with(2, { ...honest.steps[2]!, passedUs: honest.steps[2]!.passedUs! - 3_000_000 });
-    expect(outcome({ ...honest, steps })).toEqual([2, 'notReproduced']);
+    const last = honest.commands.at(-1)!;
+    const input = 'kubectl scale deploy web --replicas=3; sleep 4; kubectl scale deploy web --replicas=1\n';
+    const commands = honest.commands.with(-1, { ...last, command: { type: 'terminal', terminal: 'page', input } });
+    const steps = honest.steps.with(2, { ...honest.steps[2]!, passedUs: last.atUs + 3_900_000 });
+    expect(outcome({ ...honest, commands, steps })).toEqual([2, 'notReproduced']);
   });
 
   test('a permanent condition that was broken between evaluations gets a note', () => {
@@ -107,6 +112,41 @@ describe('tampering', () => {
   test("a command before the lesson's start fails the tasks", () => {
     const early = { atUs: 5_000_000, command: { type: 'kubectl', line: 'get pods' } } as const;
     expect(outcome({ ...honest, commands: [early, ...honest.commands] })).toEqual([1, 'past']);
+  });
+});
+
+describe('after an update', () => {
+  /** The same lesson in a simulation whose network is slower or faster, so that everything takes another time. */
+  const withLatency = (ms: number): typeof lesson => {
+    const timings = { sameZoneLatencyMs: ms, crossZoneLatencyMs: ms };
+    return { ...lesson, session: { ...lesson.session, topology: { ...lesson.session.topology, timings } } };
+  };
+  const prompt = (original: Lesson) => new Student(original, 'Ada', 16_000).solve().handIn();
+
+  test('work passes if the simulation has become slower or faster', () => {
+    expect(graded(withLatency(50), prompt(lesson)).grade!.steps.passed).toBe(3);
+    expect(graded(lesson, prompt(withLatency(50))).grade!.steps.passed).toBe(3);
+  });
+
+  test("waiting doesn't excuse means that aren't allowed", () => {
+    const student = new Student(lesson, 'Eve', 16_000).solve(2);
+    student.perform('etcdctl version');
+    expect(outcome(student.solve().handIn(), withLatency(50)).slice(0, 2)).toEqual([2, 'etcdctl']);
+  });
+
+  test("work from another revision that can't be confirmed gets no score", () => {
+    const other = { ...honest, commands: honest.commands.slice(0, -1), simulationRevision: CURRENT_REVISION + 1 };
+    expect(outcome(other)).toEqual([2, 'unconfirmed']);
+    expect(csvOf(lesson, [graded(lesson, other)], 'en')).toContain('"Ada",,3,,2,,1,2,1,5,"Not graded: this hand-in is');
+    expect(outcome({ ...other, simulationRevision: CURRENT_REVISION })).toEqual([2, 'notReproduced']);
+  });
+
+  test("work replays under its own rules, but a student can't ask for those from before homework", () => {
+    const later = { ...lesson, session: { ...lesson.session, revision: 9 } };
+    const revisions = [1, 5, 12].map(
+      (simulationRevision) => replayOf(later, { ...honest, simulationRevision }).revision,
+    );
+    expect(revisions).toEqual([3, 5, 9]);
   });
 });
 

@@ -31,9 +31,10 @@ export class Student extends Learner {
   handIn(work: Partial<Work> = {}): HandIn {
     const { name, cluster, playthrough } = this;
     const { lesson, visits } = playthrough;
-    const { commands } = cluster.session;
+    const { commands, revision: simulationRevision } = cluster.session;
     return handInOf(lesson, {
       name,
+      simulationRevision,
       commands,
       nowUs: cluster.nowUs,
       visits,

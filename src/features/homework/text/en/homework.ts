@@ -105,6 +105,7 @@ export const homework = {
     solutions: 'Solutions: {{number}}',
     replay: 'Open the replay',
     waiting: 'Not graded yet',
+    unconfirmed: 'Unconfirmed',
     complete: 'Complete',
     stopped: 'Stopped at step {{step}}: {{title}}',
   },

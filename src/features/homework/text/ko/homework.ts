@@ -106,6 +106,7 @@ export const homework: Translation<typeof english> = {
     solutions: '열어 본 풀이: {{number}}',
     replay: '리플레이 열기',
     waiting: '채점 전',
+    unconfirmed: '확인 불가',
     complete: '완료',
     stopped: '{{step}}단계에서 중단: {{title}}',
   },
