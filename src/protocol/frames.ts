@@ -1,5 +1,6 @@
 import type { CommandResult, ManifestProblem } from './commands.ts';
 import type { WireChange } from './diff.ts';
+import type { Divergence } from './differences.ts';
 import type { FleetBlock } from './fleet.ts';
 import type { Hang, HangReport } from './hang.ts';
 import type { DetailsOf, TallyRecord } from './insides/index.ts';
@@ -151,6 +152,7 @@ export type HostMessage =
       readonly log: readonly LoggedCommand[];
       readonly readOnly?: boolean;
       readonly astrayUs?: number;
+      readonly divergence?: Divergence;
     }
   | Frame
   | { readonly type: 'result'; readonly id: number; readonly result: CommandResult }

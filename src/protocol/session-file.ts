@@ -16,8 +16,11 @@ const engine = z.object({ name: text(), version: text() });
 /** The program that created a session, such as `kubeglass` `0.1.0`. */
 export type Engine = Taken<typeof engine>;
 
-const arrival = z.object({ atUs: instant, stateHash: text() });
-/** A hash of all cluster objects at one time, after all events due by then. It's the `stateHash` of a `hash` answer. */
+const arrival = z.object({ atUs: instant, stateHash: text(), objects: z.optional(z.record(text(600), text(80))) });
+/**
+ * The cluster at one time, after all events due by then: the `stateHash` of a `hash` answer, and a `Summary` of its
+ * main objects. Releases up to 0.3.0 wrote no summary.
+ */
 export type Arrival = Taken<typeof arrival>;
 
 export const naming = z.enum(['asked', 'drawn']);

@@ -1,4 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
+import { loadTexts } from '../../src/app/i18n/index.ts';
+import { divergenceText } from '../../src/app/shell/divergence-text.ts';
 import { questionIn } from '../../src/features/classroom/page/poll/question-link.ts';
 import { readProgress } from '../../src/features/lesson/page/progress.ts';
 import { arrive, sessionOf } from '../../src/app/shell/links/sessions.ts';
@@ -12,12 +14,12 @@ import { startServer } from '../../src/hosts/node/server.ts';
 import { plugins } from '../harness/server-plugins.ts';
 import { catalog } from '../../src/features/lesson/page/course/catalog.ts';
 import { foulOf } from '../../src/features/storm/logic/rules.ts';
-import { type Checked, parseSessionFile, type SessionFile, stormDayOf } from '../../src/protocol/index.ts';
+import { CURRENT_REVISION, parseSessionFile, type SessionFile, stormDayOf } from '../../src/protocol/index.ts';
 import { readScenarioText } from '../../src/protocol/scenario-text.ts';
 import '../harness/features.ts';
 import { openRun } from '../harness/session-run.ts';
 import { openTab, type TabOptions } from '../harness/tab.ts';
-import { type Route, samplesOf } from './artefacts.ts';
+import { accepted, type Route, samplesOf } from './artefacts.ts';
 
 const { released, textOf, jsonOf } = samplesOf('3823ad8');
 type LinkName = 'present' | 'at' | 'slide' | 'ask' | 'start' | 'lesson' | 'story' | 'storm' | 'lessons';
@@ -30,12 +32,6 @@ const SLIDES = [
   { name: 'Four <b>machines</b> 네 대', notes: 'Say <i>why</i> 왜' },
   { name: QUESTION, choices: CHOICES, right: 1, covered: true },
 ];
-
-/** Fails if the session is refused or has unknown fields. */
-function accepted(checked: Checked<SessionFile>): SessionFile {
-  expect(checked).toEqual({ ok: true, value: expect.anything() as unknown });
-  return (checked as Extract<typeof checked, { ok: true }>).value;
-}
 
 async function open(options: TabOptions) {
   const tab = await openTab(options, createAppStore);
@@ -68,12 +64,32 @@ test.each(['postgres', 'nfs'])('the data that the user stored in the %s session 
   expect(probes.map(shell)).toEqual(seen);
 });
 
+test('updating a copy keeps the original, and names what the current rules break', async () => {
+  const { store, until } = await open({ saved: memorySessions(jsonOf<SessionFile>('data-inside/postgres.json')) });
+  const notice = (wanted: string) => store.notices.getState().notices.findLast(({ key }) => key === wanted);
+  const original = store.session.saved.present;
+  await until(() => notice('earlier-rules') !== undefined);
+  notice('earlier-rules')!.action!.run();
+  await until(() => store.session.file.revision === CURRENT_REVISION && notice('earlier-rules') === undefined);
+  await loadTexts('en');
+  expect(divergenceText(notice('astray')!.divergence!)).toBe('deployment/db was 1/1 and is now 0/1.');
+  expect(store.session.saved.present).not.toBe(original);
+  expect(await store.session.saved.peek(original)).toMatchObject({ revision: 2 });
+});
+
+test("the offer to update doesn't stay on top of a slide", async () => {
+  const { store, until } = await openLink(links.slide);
+  await until(() => store.deck.state.getState().shown);
+  expect(store.session.file.revision).toBeLessThan(CURRENT_REVISION);
+  expect(store.notices.getState().notices.map(({ key }) => key)).not.toContain('earlier-rules');
+});
+
 test('a session from 0.1.0 causes a warning only if it replays to a different state', async () => {
   const original = { ...jsonOf<SessionFile>('deck-session.json'), playheadUs: 20_000_000, bookmarks: [] };
   const session = { ...original, commands: original.commands.slice(0, 4), arrivesAt: undefined };
   const warnings = async (saved: SessionFile) => {
     const { store } = await open({ saved: memorySessions(saved) });
-    return store.notices.getState().notices.filter(({ key }) => key !== 'restored');
+    return store.notices.getState().notices.filter(({ key }) => !['restored', 'earlier-rules'].includes(key));
   };
   const { store, until } = await open({ saved: memorySessions(session) });
   let signed: SessionFile | undefined;

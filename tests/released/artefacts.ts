@@ -1,14 +1,22 @@
 import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
+import { expect } from 'vitest';
+import type { Checked, SessionFile } from '../../src/protocol/index.ts';
 
 /** Reads the samples that a release produced. `released` returns a sample's path. */
-export function samplesOf(commit: '67de7cb' | '3823ad8') {
-  const released = (name: string): string => fileURLToPath(new URL(`${commit}/${name}`, import.meta.url));
+export function samplesOf(commit: '67de7cb' | '3823ad8' | 'f19bb757') {
+  const released = (name: string): string => join(import.meta.dirname, commit, name);
   const textOf = (name: string): string => readFileSync(released(name), 'utf8');
   return { released, textOf, jsonOf: <T = unknown>(name: string): T => JSON.parse(textOf(name)) as T };
 }
 
 export const { released, textOf, jsonOf } = samplesOf('67de7cb');
+
+/** Fails if the session is refused or has unknown fields. */
+export function accepted(checked: Checked<SessionFile>): SessionFile {
+  expect(checked).toEqual({ ok: true, value: expect.anything() as unknown });
+  return (checked as Extract<typeof checked, { ok: true }>).value;
+}
 
 /** A request in routes.json, with values (`answer`) and field names (`fields`) that the response must have. */
 export interface Route {

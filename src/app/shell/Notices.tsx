@@ -7,6 +7,7 @@ import { Button, IconButton } from '../ui/Button.tsx';
 import { copyText } from '../ui/copy-text.ts';
 import { Icon } from '../ui/Icon.tsx';
 import { NoticeText } from './NoticeText.tsx';
+import { divergenceText } from './divergence-text.ts';
 import { useNoticeEscape } from './useNoticeEscape.ts';
 import './notices.css';
 
@@ -122,9 +123,10 @@ function Code({ code }: { readonly code: string }) {
   );
 }
 
-function useNoticeText({ key, params }: Notice): string {
+function useNoticeText({ key, params, divergence }: Notice): string {
   const { t, i18n } = useTexts('notices');
   const blanks = {
+    details: divergence ? divergenceText(divergence) : '',
     ...params,
     time: typeof params['us'] === 'number' ? formatVirtual(params['us']) : '',
     span: typeof params['span'] === 'number' ? formatSpan(params['span']) : '',

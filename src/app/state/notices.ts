@@ -1,4 +1,5 @@
 import { createStore } from 'zustand/vanilla';
+import type { Divergence } from '../../protocol/differences.ts';
 import type { CommandResult, SimulationCommand } from '../../protocol/index.ts';
 
 /** A one-time notification. `key` is a key of the `notices` texts. `code` is a copyable command line or fault. */
@@ -10,13 +11,15 @@ export interface Notice {
   readonly code?: string;
   /** The command that this error is about, and its output. */
   readonly failed?: { readonly command: SimulationCommand; readonly result: CommandResult };
+  /** How a replay differs from the saved session. The text gets it as `details`. */
+  readonly divergence?: Divergence | undefined;
   /** Stays visible until the user dismisses it. */
   readonly stays?: boolean;
   /** Shows a reload button that calls this function. */
   readonly reloads?: () => void;
   /** A button, such as one that brings back what was replaced. `label` is a key of the `notices` texts. */
   readonly action?: {
-    readonly label: 'undo' | 'goBack' | 'open' | 'tryAgain' | 'import' | 'details' | 'backUp';
+    readonly label: 'undo' | 'goBack' | 'open' | 'tryAgain' | 'import' | 'details' | 'backUp' | 'updateCopy';
     readonly run: () => void;
   };
   /** Makes this a storage warning, which is also shown above dialogs. It closes when the signal aborts. */

@@ -1,11 +1,15 @@
 import type { HangReport } from '../../protocol/index.ts';
+import { offerUpdate } from './update-offer.ts';
 import type { Session, SessionNotice } from './session/index.ts';
 import type { Notice } from './notices.ts';
+import type { Store } from './store.ts';
 
 type Tell = (notice: Omit<Notice, 'id'>) => void;
 
 /** Converts a session event to a notice for the user. */
-export function notifySessionEvent(notice: SessionNotice, session: Session, tell: Tell): void {
+export function notifySessionEvent(notice: SessionNotice, store: Store): void {
+  const { session } = store;
+  const tell: Tell = (told) => store.tell(told);
   switch (notice.about) {
     case 'restored':
       return tell({ tone: 'info', key: 'restored', params: { us: notice.atUs } });
@@ -14,9 +18,12 @@ export function notifySessionEvent(notice: SessionNotice, session: Session, tell
       return tell({ tone: 'info', key: 'session-kept', params: {}, action: { label: 'goBack', run } });
     }
     case 'astray': {
-      const maker = notice.engine ? ` (${notice.engine.name} ${notice.engine.version})` : '';
-      return tell({ tone: 'info', key: 'astray', params: { us: notice.atUs, maker }, stays: true });
+      const { atUs: us, engine, divergence } = notice;
+      const maker = engine ? ` (${engine.name} ${engine.version})` : '';
+      return tell({ tone: 'info', key: 'astray', params: { us, maker }, divergence, stays: true });
     }
+    case 'earlier-rules':
+      return offerUpdate(store);
     case 'unknown-fields':
       return tell({ tone: 'info', key: 'unknown-fields', params: { fields: notice.fields.join(', ') }, stays: true });
     case 'crashed':

@@ -379,7 +379,7 @@ export class Store {
 
   showSessionNotice(notice: SessionNotice): void {
     if (notice.about === 'connected') this.forget('disconnected');
-    notifySessionEvent(notice, this.session, (told) => this.tell(told));
+    notifySessionEvent(notice, this);
   }
 
   private forget(key: string): void {

@@ -3,6 +3,7 @@ import { createServer as createTlsServer } from 'node:https';
 import type { Duplex } from 'node:stream';
 import { getRequestListener, type HttpBindings } from '@hono/node-server';
 import { Hono } from 'hono';
+import { differenceLines } from '../../protocol/differences.ts';
 import { forbidden, internalError, type Status } from '../../simulation/cluster/api.ts';
 import { bare, isLoopback, outsideAddress, outsideNames, urlOf } from './address.ts';
 import { knock } from './api/handler.ts';
@@ -61,11 +62,12 @@ const PROBE_MS = 30_000;
 export async function startServer(options: ServeOptions, surroundings: ServerSurroundings): Promise<RunningServer> {
   const serverHost = await ServerHost.start(options.session, options.speed, surroundings.onCrash);
   surroundings.onHost?.(serverHost);
-  const { astrayUs } = serverHost.run;
+  const { astrayUs, divergence } = serverHost.run;
   if (astrayUs !== undefined)
     console.error(
       `serve: --scenario: at ${astrayUs / 1e6} s this session differs from the one that was saved, because the simulation has changed`,
     );
+  for (const line of divergence ? differenceLines(divergence) : []) console.error(`  ${line}`);
   const streams = new StreamHandler(serverHost);
   const pki = options.tls === true ? await makePki(namesOf(options.host), surroundings.authority) : undefined;
   const { plugins = [], storage } = surroundings;

@@ -207,7 +207,7 @@ export class WorkerHost {
         naming: session.naming,
         revision: session.revision,
         log: [...run.log],
-        ...(run.astrayUs === undefined ? {} : { astrayUs: run.astrayUs }),
+        ...(run.astrayUs === undefined ? {} : { astrayUs: run.astrayUs, divergence: run.divergence }),
       });
     });
   }

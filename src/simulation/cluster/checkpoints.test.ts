@@ -34,6 +34,11 @@ test('who comes to something else knows at which instant', () => {
     ...session,
     commands: [{ ...session.commands[0]!, command: { type: 'kubectl', line: 'get pods' } as const }],
   };
-  expect(opened(other).astrayUs).toBe(arrivesAt!.atUs);
+  const replay = opened(other);
+  expect(replay.astrayUs).toBe(arrivesAt!.atUs);
+  expect(replay.divergence).toEqual({
+    hasSummary: true,
+    differences: [{ key: 'deployments/default/web', saved: expect.stringMatching(/^\d\/2$/) as unknown }],
+  });
   expect(opened(other, arrivesAt!.atUs - 1).astrayUs).toBe(undefined);
 });

@@ -1,5 +1,7 @@
+import type { Divergence } from '../../protocol/differences.ts';
 import type { Arrival } from '../../protocol/session-file.ts';
 import type { Cluster } from './cluster.ts';
+import { divergenceFrom, summaryOf } from './summary.ts';
 
 /**
  * Computes and checks checkpoints. A checkpoint is the state hash at the latest time that is fully past, when no more
@@ -27,17 +29,21 @@ export class Checkpoints {
   last(): Arrival | undefined {
     const { nowUs, store } = this.cluster;
     if (nowUs === 0) return undefined;
+    const revision = this.writtenUs === nowUs ? this.before : store.revision;
     return {
       atUs: nowUs - 1,
-      stateHash: this.cluster.stateHash(this.writtenUs === nowUs ? this.before : store.revision),
+      stateHash: this.cluster.stateHash(revision),
+      objects: summaryOf((resource) => this.cluster.objects(resource, revision)),
     };
   }
 
   /**
-   * Runs to the checkpoint's time and returns whether the state matches. All earlier commands must have been executed.
+   * Runs to the checkpoint's time and returns how the state differs, or undefined if it matches. All earlier commands
+   * must have been executed.
    */
-  isMet({ atUs, stateHash }: Arrival): boolean {
+  compare({ atUs, stateHash, objects }: Arrival): Divergence | undefined {
     this.cluster.runUntil(atUs);
-    return this.cluster.stateHash() === stateHash;
+    if (this.cluster.stateHash() === stateHash) return undefined;
+    return divergenceFrom(objects, (resource) => this.cluster.objects(resource));
   }
 }

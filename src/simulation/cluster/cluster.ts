@@ -174,13 +174,13 @@ export class Cluster {
   }
 
   /** Returns the objects that etcd has of one resource, or of all, ordered by key. For tests, exports and snapshots. */
-  objects(resource?: string): KubeObject[] {
+  objects(resource?: string, revision?: number): KubeObject[] {
     const prefix =
       resource === undefined
         ? '/registry/'
         : (this.keys.toEtcd(`${resource}/`) ?? this.learned().toEtcd(`${resource}/`));
     if (prefix === undefined) return [];
-    return readBelow(this.store, prefix)
+    return readBelow(this.store, prefix, revision)
       .filter((kv) => resource === undefined || this.keys.resourceOf(kv.key) === resource)
       .map((kv) => kv.value as KubeObject);
   }

@@ -1,4 +1,5 @@
 import type { ApiCommand, SimulationCommand } from '../../protocol/commands.ts';
+import type { Divergence } from '../../protocol/differences.ts';
 import { CURRENT_REVISION } from '../../protocol/revision.ts';
 import type { Arrival, LoggedCommand, Naming, SessionFile } from '../../protocol/session-file.ts';
 import { SETTLED_US } from '../../protocol/fresh-session.ts';
@@ -34,6 +35,8 @@ export class Run {
   readonly log: LoggedCommand[] = [];
   /** The time of the saved checkpoint that this replay didn't match, or undefined if there was no mismatch. */
   astrayUs: number | undefined;
+  /** How the replay differed at `astrayUs`. */
+  divergence: Divergence | undefined;
   /** For a watchdog: called before and after each command is executed. */
   onCommand: ((command: SimulationCommand) => void) | undefined;
   onCommandDone: (() => void) | undefined;
@@ -127,7 +130,8 @@ export class Run {
       );
       rest = rest.filter((entry) => entry.atUs > arrivesAt.atUs);
       while (!cluster.runUntil(arrivesAt.atUs)) yield this.done(toUs);
-      if (!this.checkpoints.isMet(arrivesAt)) this.astrayUs = arrivesAt.atUs;
+      this.divergence = this.checkpoints.compare(arrivesAt);
+      if (this.divergence) this.astrayUs = arrivesAt.atUs;
     }
     yield* this.carryOut(rest, toUs, toUs);
   }

@@ -64,7 +64,20 @@ export const notices = {
   details: 'Details',
   tryAgain: 'Try again',
   astray:
-    'At {{time}}, this session differs from the one that was saved{{maker}}, because the simulation has changed. Names and times may be different.',
+    'At {{time}}, this session differs from the one that was saved{{maker}}, because the simulation has changed. {{details}}',
+  difference: {
+    changed: '{{name}} was {{saved}} and is now {{replayed}}.',
+    missing: '{{name}} is missing.',
+    new: '{{name}} is new.',
+    status: '{{name}} is {{replayed}}.',
+    more: 'Other objects: {{number}}.',
+    none: 'Your workloads and nodes have the same status, but details such as times or addresses differ.',
+    unknown: "The saved session doesn't list its objects. Nothing is failing now, but check any data that you stored.",
+    unhealthy: "The saved session doesn't list its objects, so check these:",
+  },
+  'earlier-rules':
+    'This session runs under the rules of the earlier Kubeglass that made it. The current rules are closer to Kubernetes, so some of its commands may fail under them.',
+  updateCopy: 'Update a copy',
   'unknown-fields':
     "This version of Kubeglass doesn't support {{fields}} and ignores it. The session may come from a newer version.",
   'saved-session-broken':

@@ -65,7 +65,20 @@ export const notices: Translation<typeof english> = {
   import: '대신 가져오기',
   details: '자세히',
   tryAgain: '다시 시도',
-  astray: '시뮬레이션이 달라져 {{time}} 시점의 상태가 저장 당시{{maker}}와 다릅니다. 이름과 시각이 다를 수 있습니다.',
+  astray: '시뮬레이션이 달라져 {{time}} 시점의 상태가 저장 당시{{maker}}와 다릅니다. {{details}}',
+  difference: {
+    changed: '{{name}}: {{saved}} → {{replayed}}.',
+    missing: '{{name}}: 없어졌습니다.',
+    new: '{{name}}: 새로 생겼습니다.',
+    status: '{{name}}: {{replayed}}.',
+    more: '그 밖의 오브젝트: {{number}}개.',
+    none: '워크로드와 노드의 상태는 같지만 시각이나 주소 같은 세부 사항이 다릅니다.',
+    unknown: '저장된 세션에 오브젝트 목록이 없습니다. 지금 실패한 오브젝트는 없지만, 저장해 둔 데이터를 확인하세요.',
+    unhealthy: '저장된 세션에 오브젝트 목록이 없으므로 다음 오브젝트를 확인하세요.',
+  },
+  'earlier-rules':
+    '이 세션은 만들 당시 Kubeglass의 규칙으로 실행됩니다. 현재 규칙은 쿠버네티스에 더 가까우므로, 업데이트하면 일부 명령이 실패할 수 있습니다.',
+  updateCopy: '사본 업데이트',
   'unknown-fields':
     '이 버전의 Kubeglass가 지원하지 않는 항목은 무시합니다: {{fields}}. 더 최신 버전에서 만든 세션일 수 있습니다.',
   'saved-session-broken':

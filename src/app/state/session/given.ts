@@ -1,5 +1,11 @@
-import { thisEngine, type LoggedCommand, type SessionFile, type SimulationCommand } from '../../../protocol/index.ts';
-import type { Reset } from './listener.ts';
+import {
+  CURRENT_REVISION,
+  thisEngine,
+  type LoggedCommand,
+  type SessionFile,
+  type SimulationCommand,
+} from '../../../protocol/index.ts';
+import type { Reset, SessionNotice } from './listener.ts';
 
 /** Appends entries to a session's log, and moves the playhead so that a replay reaches the last one. */
 export function withCommands(session: SessionFile, entries: readonly LoggedCommand[]): SessionFile {
@@ -39,4 +45,16 @@ export function afterReset(before: SessionFile, { seed, naming, revision, topolo
     playheadUs: atUs,
     engine: thisEngine,
   };
+}
+
+/** What to tell the user after a reset. `isOpening` is true for the first reset of a session in this browser. */
+export function noticesOf(
+  { astrayUs: atUs, divergence, revision }: Reset,
+  { engine }: SessionFile,
+  isOpening: boolean,
+): SessionNotice[] {
+  return [
+    ...(atUs === undefined ? [] : [{ about: 'astray', atUs, engine, divergence } as const]),
+    ...(isOpening && revision < CURRENT_REVISION ? [{ about: 'earlier-rules' } as const] : []),
+  ];
 }

@@ -1,3 +1,4 @@
+import type { Divergence } from '../../../protocol/differences.ts';
 import type {
   Engine,
   Frame,
@@ -20,7 +21,9 @@ export type SessionNotice =
   /** The user's cluster was replaced by another one, and is saved under this ID. */
   | { readonly about: 'kept'; readonly id: string }
   /** The replayed state at `atUs` differs from the saved one. `engine` is the version that saved it. */
-  | { readonly about: 'astray'; readonly atUs: number; readonly engine?: Engine }
+  | { readonly about: 'astray'; readonly atUs: number; readonly engine?: Engine; readonly divergence?: Divergence }
+  /** The session that was opened runs under the rules of an earlier revision. */
+  | { readonly about: 'earlier-rules' }
   /** The session has unknown fields, which are ignored. */
   | { readonly about: 'unknown-fields'; readonly fields: readonly string[] }
   | { readonly about: 'saved-session-broken'; readonly refusal: Refusal }

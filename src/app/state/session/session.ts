@@ -16,7 +16,7 @@ import { Connection } from './connection.ts';
 import { Crashes } from './crashes.ts';
 import type { HostPort } from './host-port.ts';
 import { accepted, foundInLink, foundLast, foundSaved, originOfLink, standsAlone, type Found } from './found.ts';
-import { afterReset, notesOf, withCommands, withGiven } from './given.ts';
+import { afterReset, notesOf, noticesOf, withCommands, withGiven } from './given.ts';
 import { Autosave } from './autosave.ts';
 import type { Next, Reset, SessionListener, SessionNotice, StartOptions, PageSurroundings } from './listener.ts';
 import { Replies } from './replies.ts';
@@ -325,13 +325,13 @@ export class Session {
 
   private reset(message: Reset): void {
     if (this.hasWorld) this.replies.interrupt('the timeline changed before the reply arrived');
+    const notices = noticesOf(message, this.current, !this.hasWorld && !this.attached);
     this.hasWorld = true;
     this.branchNumber = message.branch;
-    const { engine, commands: left } = this.current;
+    const { commands: left } = this.current;
     this.current = afterReset(this.current, message);
     this.listener?.reset(message);
-    const { astrayUs: atUs } = message;
-    if (atUs !== undefined) this.listener?.notice({ about: 'astray', atUs, ...(engine ? { engine } : {}) });
+    for (const notice of notices) this.listener?.notice(notice);
     if (this.attached) this.connection.there(message.readOnly === true);
     if (this.playsAfterReset) this.clock({ type: 'play' });
     for (const said of this.early.splice(0)) this.say(said);

@@ -2,6 +2,7 @@ import type { IncomingMessage } from 'node:http';
 import type { HttpBindings } from '@hono/node-server';
 import { type Context, Hono } from 'hono';
 import { bodyLimit } from 'hono/body-limit';
+import { differenceLines } from '../../../protocol/differences.ts';
 import { spansBetween, traceBetween } from '../../../simulation/cluster/trace/spans.ts';
 import { unknownFields } from '../../../protocol/index.ts';
 import { hasSecrets, isRestricted, SESSION_HAS_SECRETS } from '../auth/secret-access.ts';
@@ -89,8 +90,8 @@ async function start(serverHost: ServerHost, hooks: readonly ServerHooks[], c: C
   const { session, ...unknown } = order;
   for (const one of hooks) one.onSession?.(session);
   const warnings = await serverHost.restart(session);
-  const { astrayUs } = serverHost.run;
-  const astray = astrayUs === undefined ? {} : { arrivesElsewhereAtMs: astrayUs / 1000 };
+  const { astrayUs, divergence } = serverHost.run;
+  const astray = divergence && { arrivesElsewhereAtMs: astrayUs! / 1000, differences: differenceLines(divergence) };
   return c.json({
     virtualTimeMs: serverHost.nowUs / 1000,
     ...unknown,

@@ -84,7 +84,7 @@ export class Viewer implements ConnectedPage {
   private tellReset(keepsPast: boolean): void {
     const { serverHost } = this;
     const readOnly = this.readOnly && !this.seat?.mayRunCommands;
-    const { astrayUs } = serverHost.run;
+    const { astrayUs, divergence } = serverHost.run;
     const { topology, nowUs } = serverHost.run.cluster;
     this.wire.send({
       type: 'reset',
@@ -97,7 +97,7 @@ export class Viewer implements ConnectedPage {
       revision: serverHost.run.revision,
       log: [],
       ...(readOnly ? { readOnly } : {}),
-      ...(astrayUs === undefined ? {} : { astrayUs }),
+      ...(astrayUs === undefined ? {} : { astrayUs, divergence }),
     });
   }
 }
