@@ -1,19 +1,22 @@
-import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
-import { expect, test } from 'vitest';
+import { copyFileSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { Person } from '../../src/features/classroom/tests/served-class.ts';
+import { DataDirectory } from '../../src/hosts/node/data/data-directory.ts';
 import { LogFile } from '../../src/hosts/node/data/log-file.ts';
 import { type JournalRecord, restore } from '../../src/hosts/node/data/records.ts';
-import { parseSessionFile, type SessionFile } from '../../src/protocol/index.ts';
+import { parseServeOptions } from '../../src/hosts/node/options.ts';
+import { startServer } from '../../src/hosts/node/server.ts';
+import { parseSessionFile } from '../../src/protocol/index.ts';
+import { plugins } from '../harness/server-plugins.ts';
 import { openRun } from '../harness/session-run.ts';
+import { accepted, type Route, samplesOf } from './artefacts.ts';
 
-const pathOf = (name: string): string => fileURLToPath(new URL(`f19bb757/${name}`, import.meta.url));
+const { released, jsonOf } = samplesOf('f19bb757');
 
-function savedSession(): SessionFile | undefined {
-  const parsed = parseSessionFile(JSON.parse(readFileSync(pathOf('class-session.json'), 'utf8')));
-  return parsed.ok ? parsed.value : undefined;
-}
-
-const journalSession = () => restore(new LogFile<JournalRecord>(pathOf('class-journal.txt')).read()).session;
+const savedSession = () => accepted(parseSessionFile(jsonOf('class-session.json')));
+const journalSession = () => restore(new LogFile<JournalRecord>(released('class-journal.txt')).read()).session;
 
 test.each([
   ['session', savedSession],
@@ -31,4 +34,63 @@ test.each([
     '',
   ]);
   expect(logOf('curl')).toContain('system:serviceaccount:student-ana:default');
+});
+
+const TOKEN = 'made-up-token';
+const STUDENT_KEY = 'UvxKDZYSrdfyBUhDREEjNLN1';
+
+/** Continues a copy of the journal, because the server writes to its directory. */
+async function continueClass(): Promise<Record<'guest' | 'teacher' | 'student', () => Person>> {
+  const folder = mkdtempSync(join(tmpdir(), 'kubeglass-released-'));
+  copyFileSync(released('data/journal'), join(folder, 'journal'));
+  const flags = ['--port', '0', '--headless', '--class', '--token', TOKEN, '--data', folder];
+  const data = new DataDirectory(folder, parseServeOptions(flags));
+  const onCrash = (error: unknown): never => expect.fail(String(error));
+  const server = await startServer(data.options, { plugins, onCrash, ...data.surroundings });
+  data.record(server, onCrash);
+  onTestFinished(async () => {
+    await server.close();
+    data.close();
+    rmSync(folder, { recursive: true });
+  });
+  return {
+    guest: () => new Person(server.url),
+    teacher: () => new Person(server.url, { authorization: `Bearer ${TOKEN}` }),
+    student: () => new Person(server.url, { cookie: `kubeglass-student-${server.port}=${STUDENT_KEY}` }),
+  };
+}
+
+test('--data continues the class with its students, their work and keys, the slide and every route', async () => {
+  const people = await continueClass();
+  const teacher = people.teacher();
+  const get = async (path: string, person = teacher) => (await person.request('GET', path)).body;
+  const state = await get('state');
+  expect(state).toMatchObject({ paused: true, nodes: 3, pods: 2 });
+  expect(Math.floor(state.virtualTimeMs / 1_000)).toBe(79);
+  expect(await get('class')).toMatchObject({
+    code: '86SH54',
+    students: [{ id: 'student-ana', name: 'Ana' }, { name: '민수 <b>' }],
+  });
+  expect((await get('deck')).slides).toMatchObject([{ name: 'Today <b>1</b>', notes: 'Only mine' }]);
+  await teacher.request('POST', 'clock', { paused: false });
+  expect((await get('/api/v1/namespaces/default/configmaps/board')).data).toEqual({ topic: '수업' });
+
+  // The address in a kubeconfig that a student downloaded from the release.
+  const own = (path: string) => get(`key/${STUDENT_KEY}${path}`, people.guest());
+  expect((await own('/apis/apps/v1/namespaces/student-ana/deployments/web')).status.readyReplicas).toBe(2);
+  expect((await own('/api/v1/namespaces/student-ana/secrets/mine')).data).toEqual({ p: btoa('made-up-value') });
+  expect((await own('/api/v1/namespaces/student-b/secrets')).code).toBe(403);
+
+  type ClassRoute = Route & { readonly as: keyof typeof people; readonly status?: number };
+  for (const { as, method, path, body, status = 200, answer = {}, fields = [] } of jsonOf<ClassRoute[]>(
+    'routes.json',
+  )) {
+    // The static files need a built page, so a browser test covers them.
+    if (!path.startsWith('/kubeglass/')) continue;
+    const response = await people[as]().request(method, path, body);
+    const label = `${as} ${method} ${path}`;
+    expect(response.status, label).toBe(status);
+    expect(response.body ?? {}, label).toMatchObject(answer);
+    expect(Object.keys(response.body ?? {}), label).toEqual(expect.arrayContaining([...fields]));
+  }
 });
