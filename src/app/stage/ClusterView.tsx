@@ -1,6 +1,7 @@
 import { ReactFlow, ReactFlowProvider, useStore as useFlow } from '@xyflow/react';
 import '@xyflow/react/dist/base.css';
 import { useMemo, useRef, useState, type DOMAttributes, type PointerEvent } from 'react';
+import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
 import { useTexts } from '../i18n/index.ts';
 import { useAppStore } from '../registry/components/use-app-store.ts';
@@ -25,6 +26,8 @@ import { usePodDrag } from './interactions/usePodDrag.ts';
 import { MessageLayer } from './messages/MessageLayer.tsx';
 import { useHighlighted } from './useHighlighted.ts';
 import { useFit } from './useFit.ts';
+import { FoldContext, useFold } from './useFold.ts';
+import { NamesContext, useNames } from './useNames.ts';
 import { useLayout } from './useLayout.ts';
 import { useStageSize } from './useStageSize.ts';
 import { StageContexts } from './StageContexts.tsx';
@@ -33,6 +36,7 @@ import { ViewButtons } from './ViewButtons.tsx';
 import './stage.css';
 import './cards.css';
 import './nodes/nodes.css';
+import './nodes/failure-status.css';
 import './nodes/pods.css';
 import './large-cluster/large-cluster.css';
 import './highlight.css';
@@ -56,10 +60,12 @@ interface ClusterViewProps {
   /** The smallest text while presenting, in CSS pixels. */
   readonly minText: number | undefined;
   readonly isReadOnly: boolean;
+  /** The space beside the view's tabs. */
+  readonly bar: HTMLElement | null;
 }
 
 /** The cluster as a live graph. It fills its parent and lays itself out for that size. */
-export function ClusterView({ minText, isReadOnly }: ClusterViewProps) {
+export function ClusterView({ minText, isReadOnly, bar }: ClusterViewProps) {
   const element = useRef<HTMLDivElement>(null);
   const size = useStageSize(element);
   const [subjects] = useState(createSubjects);
@@ -69,7 +75,7 @@ export function ClusterView({ minText, isReadOnly }: ClusterViewProps) {
   return (
     <div ref={element} className="cluster-view">
       <SubjectsContext value={subjects}>
-        {viewport && <SizedStage viewport={viewport} watching={isReadOnly} />}
+        {viewport && <SizedStage viewport={viewport} watching={isReadOnly} bar={bar} />}
         {viewport && hasSubjects && <SubjectLayer zoom={viewport.zoom} size={viewport.size} />}
       </SubjectsContext>
     </div>
@@ -81,14 +87,27 @@ interface SizedProps {
   readonly watching: boolean;
 }
 
-function SizedStage(props: SizedProps) {
-  const routes = useLayout(props.viewport.size);
+function SizedStage({ bar, ...props }: SizedProps & Pick<ClusterViewProps, 'bar'>) {
+  const { t } = useTexts('stage');
+  const names = useNames();
+  const [fold, setFold] = useFold(names.count);
+  const routes = useLayout(props.viewport.size, fold, names.prefix);
   if (!routes) return null;
+  const note = (
+    <span className="shared-prefix">
+      {t('prefix')} <code>{names.prefix}</code>
+    </span>
+  );
   return (
     <ReactFlowProvider>
-      <StageContexts layout={routes.layout}>
-        <Graph routes={routes} {...props} />
-      </StageContexts>
+      {bar && names.prefix !== '' && createPortal(note, bar)}
+      <NamesContext value={names}>
+        <FoldContext value={setFold}>
+          <StageContexts layout={routes.layout}>
+            <Graph routes={routes} {...props} />
+          </StageContexts>
+        </FoldContext>
+      </NamesContext>
     </ReactFlowProvider>
   );
 }

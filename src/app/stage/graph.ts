@@ -6,9 +6,11 @@ import { LabelsNode } from './components/LabelsNode.tsx';
 import { MachineCard } from './components/MachineCard.tsx';
 import { OutsideNode } from './components/OutsideNode.tsx';
 import { WiresNode } from './components/WiresNode.tsx';
+import { ZoneNode } from './components/ZoneNode.tsx';
 import { wrapperAttributes } from './interactions/targets.ts';
 import { LazyGridZone, LazyNodeCell } from './large-cluster/cells.tsx';
 import { parseCardId } from './layout/control-plane.ts';
+import { bottomOf } from './layout/geometry.ts';
 import type { Layout, Rect } from './layout/layout.ts';
 import { NodeCard } from './nodes/NodeCard.tsx';
 import { PendingNode } from './nodes/PendingNode.tsx';
@@ -24,6 +26,7 @@ export const nodeTypes: NodeTypes = {
   wires: WiresNode,
   labels: LabelsNode,
   requests: RequestsNode,
+  zone: ZoneNode,
   worker: NodeCard,
   'fleet-cell': LazyNodeCell,
   'fleet-zone': LazyGridZone,
@@ -70,26 +73,38 @@ function entryLabel(key: string): string {
 }
 
 /** A machine can be dragged wherever the graph allows dragging. Its description lists its keys. */
-function machine(id: string, type: string, rect: Rect, name: string, keys: string): Node {
-  const { draggable: _, ...node } = group(id, type, rect, name, { kind: 'object', key: `nodes/${name}` }, { name });
+function machine(id: string, type: string, rect: Rect, name: string, keys: string, label = name): Node {
+  const target = { kind: 'object', key: `nodes/${name}` } as const;
+  const { draggable: _, ...node } = group(id, type, rect, name, target, { name, label });
   const hints = { 'aria-description': keys, 'aria-keyshortcuts': 'Enter P Shift+F10' };
   return { ...node, domAttributes: { ...node.domAttributes, ...hints } };
 }
 
 /** The graph nodes of a layout, in reading order. `keys` describes a machine's keyboard shortcuts to screen readers. */
 export function graphOf(layout: Layout, keys: string): Node[] {
-  const { frame, cards, servers, nodes, services, moreServices, entries, users, outside } = layout;
+  const { frame, cards, servers, zones, nodes, services, moreServices, entries, users, outside } = layout;
   const machines = [...cards].filter(([id]) => parseCardId(id).process === 'control-plane');
-  const kubectl = 'users/kubectl';
+  const [kubectl, client] = ['users/kubectl', cards.get('kubectl')];
   return [
-    group('kubectl', 'component', cards.get('kubectl')!, 'kubectl', actor(kubectl), { actor: kubectl }),
-    decoration('frame', 'control-plane', frame, { layout }),
+    ...(client ? [group('kubectl', 'component', client, 'kubectl', actor(kubectl), { actor: kubectl })] : []),
+    decoration('frame', 'control-plane', { ...frame, y: 0, height: bottomOf(frame) }, { layout }),
+    // The frames are behind the wires.
+    ...zones.map((zone) => ({ ...decoration(`zone ${zone.name}`, 'zone', zone, { zone }), zIndex: -1 })),
     decoration('wires', 'wires', ORIGIN, { layout }),
     ...machines.map(([id, rect]) => machine(id, 'machine', rect, servers[parseCardId(id).index]!.machine, keys)),
     decoration('pending', 'pending', layout.pending, {}),
-    ...[...nodes].map(([name, rect]) => machine(`worker ${name}`, 'worker', rect, name, keys)),
+    ...[...nodes].map(([name, rect]) =>
+      machine(`worker ${name}`, 'worker', rect, name, keys, layout.nodeLabels.get(name)),
+    ),
     ...[...services].map(([key, rect]) =>
-      group(key, 'service', rect, `Service ${key.slice(key.lastIndexOf('/') + 1)}`, { kind: 'object', key }),
+      group(
+        key,
+        'service',
+        rect,
+        `Service ${key.slice(key.lastIndexOf('/') + 1)}`,
+        { kind: 'object', key },
+        { label: layout.serviceLabels.get(key), isAlone: services.size === 1 },
+      ),
     ),
     ...(moreServices ? [decoration('more', 'more-services', moreServices.rect, { keys: moreServices.keys })] : []),
     ...[...entries].map(([key, rect]) =>

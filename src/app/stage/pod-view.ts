@@ -76,26 +76,6 @@ export function nameParts(record: ObjectRecord): { readonly workload: string; re
   return { workload: stem.endsWith(hash) ? stem.slice(0, -hash.length) : stem, suffix: name.slice(dash + 1) };
 }
 
-/** Shortens a name to `most` characters, keeping its start and its distinguishing suffix. */
-export function shortName(name: string, most: number): string {
-  if (name.length <= most) return name;
-  const dash = name.lastIndexOf('-');
-  const tail = dash > 0 && name.length - dash <= 6 ? name.slice(dash + 1) : name.slice(-5);
-  return `${name.slice(0, Math.max(2, most - tail.length - 1))}…${tail}`;
-}
-
-/** Abbreviations for STATUS values that don't fit on a card. */
-const shortWords: Readonly<Record<string, string>> = {
-  ContainerCreating: 'Creating',
-  PodInitializing: 'Initializing',
-  CrashLoopBackOff: 'CrashLoop',
-  ImagePullBackOff: 'PullBackOff',
-  InvalidImageName: 'BadImage',
-  CreateContainerConfigError: 'ConfigError',
-};
-
-export const shortStatus = (status: string): string => shortWords[status] ?? status;
-
 /** The owner at the top of a pod's chain, as `namespace/kind/name`: a Deployment rather than its ReplicaSet. */
 export function ownersOf(record: ObjectRecord): { readonly root: string } | undefined {
   const next = controllerOf(record);

@@ -6,7 +6,7 @@ import { isStill, nodeNameOf, type World } from '../state/index.ts';
 import { bottomOf, clamp, type Rect } from './layout/geometry.ts';
 import type { Layout } from './layout/layout.ts';
 import { placeOf } from './layout/route.ts';
-import type { Viewport } from './layout/viewport.ts';
+import { TOP_MARGIN, type Viewport } from './layout/viewport.ts';
 import { useSubjects } from './subjects/subjects.ts';
 
 /** Drag threshold, in screen pixels. */
@@ -29,7 +29,7 @@ interface Fit {
 /** The default view: the content at the viewport's zoom, scrolled down by `scroll` stage pixels if it overflows. */
 function defaultView({ height }: Layout, { zoom, margin, size }: Viewport, scroll = 0): FlowViewport {
   const y = height <= size.height ? (size.height - height) / 2 : -scroll;
-  return { x: margin, y: Math.round(margin + y * zoom), zoom };
+  return { x: margin, y: Math.round(TOP_MARGIN + y * zoom), zoom };
 }
 
 /** Keeps the default view until the user pans or zooms, and scrolls to whatever the guide or the selection is about. */

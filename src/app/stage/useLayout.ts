@@ -1,29 +1,60 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
-import { inspectionOf } from '../../protocol/index.ts';
+import { inspectionOf, MOST_WHOLE_NODES } from '../../protocol/index.ts';
 import { componentsAt } from '../registry/components/index.ts';
 import { useAppStore } from '../registry/components/use-app-store.ts';
-import { refersTo } from '../state/index.ts';
+import { refersTo, type PlaybackState } from '../state/index.ts';
+import { useThrottled } from '../ui/index.ts';
 import { isExternalEtcd, type ControlPlaneInput } from './layout/control-plane.ts';
-import { isCompact, layoutStage, type Size } from './layout/layout.ts';
+import { isCompact, isTight, layoutStage, type Fold, type Size } from './layout/layout.ts';
 import { Routes } from './layout/route.ts';
 import type { TrafficInput } from './layout/traffic.ts';
 import { useSubjects } from './subjects/subjects.ts';
+import { troubledServices } from './traffic/endpoints.ts';
 import { useEntries } from './traffic/entries.ts';
 
 /** The stage's layout with the routes of its messages. Undefined until the cluster has a control plane machine. */
-export function useLayout(size: Size): Routes | undefined {
-  const { world } = useAppStore();
+export function useLayout(size: Size, fold: Fold, prefix: string): Routes | undefined {
+  const { world, highlight } = useAppStore();
   const names = useStore(world.machinesByRole.cell('worker'));
   const controlPlane = useControlPlane();
-  const traffic = useTraffic(isCompact(size), controlPlane.detailed);
+  const traffic = useTraffic(isCompact(size), isTight(size), controlPlane.detailed);
   const bodyHeight = useSubjects((subjects) => subjects.bodyHeight);
+  const urgent = useUrgent(traffic.services);
+  const namesZones = useStore(highlight, ({ shown }) => shown.some((name) => /^zone\b/.test(name)));
+  const [first = '', second] = controlPlane.controlPlanes;
+  const runsPods = useStore(world.podsByNode.cell(first), (keys) => keys.length > 0 && first !== '' && !second);
   return useMemo(() => {
     if (controlPlane.controlPlanes.length === 0) return undefined;
-    const workers = names.map((name) => ({ name, zone: world.get('machines', name)?.zone ?? '' }));
-    return new Routes(layoutStage({ size, workers, bodyHeight, ...controlPlane, ...traffic }));
-  }, [world, size, names, bodyHeight, controlPlane, traffic]);
+    // A control plane machine that runs the user's pods gets a whole card, in place of its name bar.
+    const hasCard = runsPods && names.length < MOST_WHOLE_NODES;
+    const all = hasCard ? [first, ...names] : names;
+    const workers = all.map((name) => ({ name, zone: world.get('machines', name)?.zone ?? '' }));
+    const machineCards = controlPlane.machineCards && !hasCard;
+    const input = { size, workers, bodyHeight, fold, prefix, urgent, namesZones };
+    return new Routes(layoutStage({ ...input, ...controlPlane, machineCards, ...traffic }));
+  }, [world, size, names, first, runsPods, bodyHeight, fold, prefix, urgent, namesZones, controlPlane, traffic]);
+}
+
+/** Every stage has room for this many Services. */
+const ALWAYS_SHOWN = 4;
+
+/** The Services that must have a card: the ones that the guide names or that are in trouble. */
+function useUrgent(services: readonly string[]): readonly string[] {
+  const { world, playback, highlight } = useAppStore();
+  const shown = useStore(highlight, (state) => state.shown);
+  const read = useMemo(() => {
+    const named = services.filter((key) => shown.some((name) => name.includes('/') && refersTo(name, key)));
+    let [revision, found] = [-1, ''];
+    return (state: PlaybackState): string => {
+      if (services.length > ALWAYS_SHOWN && state.revision !== revision)
+        [revision, found] = [state.revision, [...named, ...troubledServices(world, services)].join()];
+      return found;
+    };
+  }, [world, services, shown]);
+  const joined = useThrottled(playback, read, 500);
+  return useMemo(() => joined.split(',').filter((key) => services.includes(key)), [joined, services]);
 }
 
 function useControlPlane(): ControlPlaneInput {
@@ -53,8 +84,8 @@ function useControlPlane(): ControlPlaneInput {
 /** The Services that the cluster creates for itself. */
 const SYSTEM_SERVICE = /^services\/(kube-system\/|default\/kubernetes$)/;
 
-/** Storage appears with the first claim, and on a phone the registry is left out, unless details are on or the guide names them. */
-function useTraffic(compact: boolean, detailed: boolean): TrafficInput {
+/** Storage appears with the first claim, and the registry only if there is room, unless details are on or the guide names them. */
+function useTraffic(compact: boolean, tight: boolean, detailed: boolean): TrafficInput {
   const { world, session, highlight } = useAppStore();
   const services = useStore(
     world.byResource.cell('services'),
@@ -67,20 +98,23 @@ function useTraffic(compact: boolean, detailed: boolean): TrafficInput {
     useShallow(({ shown }) => shown.filter((name) => actors.includes(`outside/${name}`))),
   );
   const hasClaims = useStore(world.byResource.cell('persistentvolumeclaims'), (keys) => keys.length > 0);
-  const users = useStore(
+  const used = useStore(
     world.cell('actors', 'users/traffic'),
-    (actor) => (inspectionOf(actor, 'traffic')?.streams.length ?? 0) > 0,
+    useShallow((actor) => (inspectionOf(actor, 'traffic')?.streams ?? []).map(({ service }) => `services/${service}`)),
   );
   return useMemo(() => {
-    const isRelevant = (id: string): boolean => (id === 'storage' ? hasClaims : id !== 'registry' || !compact);
+    const users = used.length > 0;
+    const hasRoom = !tight || (users && !compact);
+    const isRelevant = (id: string): boolean => (id === 'storage' ? hasClaims : id !== 'registry' || hasRoom);
     return {
       services,
       entries: entries.map(({ key, rules }) => ({ key, service: rules[0]?.service ?? '' })),
       users,
+      used,
       expectsUsers: session.file.commands.some(({ command }) => command.type === 'traffic'),
       outside: componentsAt('outside', 'outside', actors).filter(
         ({ id }) => detailed || named.includes(id) || isRelevant(id),
       ),
     };
-  }, [session, services, entries, users, actors, hasClaims, compact, detailed, named]);
+  }, [session, services, entries, used, actors, hasClaims, compact, tight, detailed, named]);
 }

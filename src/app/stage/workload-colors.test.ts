@@ -1,4 +1,5 @@
 import fc from 'fast-check';
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { assignColors, WORKLOAD_COLORS, type Colors } from './workload-colors.ts';
 
@@ -21,4 +22,17 @@ test("a new version doesn't get the color of the one it has just replaced, and a
   const v2 = assignColors(v1, ['v2'], ['v1']);
   expect([v2.get('v1'), v2.get('v2')]).toEqual([0, 1]);
   expect(assignColors(v2, ['v1', 'v2'], ['v2'])).toBe(v2);
+});
+
+test('no workload color is red, amber or green, in either theme', () => {
+  const tokens = readFileSync('src/app/ui/tokens.css', 'utf8');
+  const colors = [...tokens.matchAll(/--owner-\d: #(..)(..)(..)/g)];
+  expect(colors).toHaveLength(2 * WORKLOAD_COLORS);
+  for (const [token, ...channels] of colors) {
+    const [red = 0, green = 0, blue = 0] = channels.map((hex) => Number.parseInt(hex, 16));
+    const hue = (Math.atan2(Math.sqrt(3) * (green - blue), 2 * red - green - blue) * 180) / Math.PI + 360;
+    // From cyan through blue and violet to magenta.
+    expect(hue % 360, token).toBeGreaterThan(185);
+    expect(hue % 360, token).toBeLessThan(325);
+  }
 });

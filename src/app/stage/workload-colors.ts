@@ -1,6 +1,6 @@
 import { createContext, useContext, useMemo, type CSSProperties } from 'react';
 import { useStore } from 'zustand';
-import type { ObjectRecord } from '../../protocol/index.ts';
+import type { ObjectRecord, WireChange } from '../../protocol/index.ts';
 import { controllerOf, type World } from '../state/index.ts';
 
 /** The number of `--owner-N` colors in tokens.css. */
@@ -50,21 +50,57 @@ export function assignColors(before: Colors, live: readonly string[], alreadyLiv
   return after;
 }
 
-/** The versions that have pods outside kube-system, oldest first. */
-function liveVersions(world: World): string[] {
-  const pods = world.byResource.keys('pods').filter((key) => !key.startsWith('pods/kube-system/'));
-  const first = new Map<string, string>();
-  for (const key of pods) {
-    const pod = world.object(key)!;
-    const [version, created = ''] = [versionOf(pod), pod.object.metadata.creationTimestamp];
-    if (!first.has(version) || created < first.get(version)!) first.set(version, created);
+const isOwnPod = (key: string): boolean => key.startsWith('pods/') && !key.startsWith('pods/kube-system/');
+
+/** The version of each pod outside kube-system by its key, oldest first. */
+function versionsIn(world: World): Map<string, string> {
+  const pods = world.byResource.keys('pods').filter(isOwnPod);
+  const createdOf = (key: string): string => world.object(key)!.object.metadata.creationTimestamp ?? '';
+  const order = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
+  const sorted = pods.sort((a, b) => order(createdOf(a), createdOf(b)) || order(a, b));
+  return new Map(sorted.map((key) => [key, versionOf(world.object(key)!)]));
+}
+
+const distinct = (versions: ReadonlyMap<string, string>): string[] => [...new Set(versions.values())];
+
+/** The colors after a world's history up to the change `last`. */
+interface Replay {
+  last: WireChange | undefined;
+  readonly versions: Map<string, string>;
+  colors: Colors;
+}
+
+/**
+ * Assigns colors in the order in which the history created the versions, going on from `before` if the history still
+ * includes it. That makes them independent of the moments that the page has shown, and so the same after a reload.
+ */
+function replay(world: World, before: Replay | undefined): Replay {
+  const recent = before?.last ? world.between(before.last.atUs - 1, Infinity) : [];
+  const next = before?.last ? recent.indexOf(before.last) + 1 : 0;
+  const state = next > 0 ? before! : startReplay(world);
+  for (const change of next > 0 ? recent.slice(next) : world.between(-1, Infinity)) {
+    const { table, key, after } = change;
+    state.last = change;
+    if (table !== 'objects' || !isOwnPod(key) || (after !== null && state.versions.has(key))) continue;
+    if (after === null) state.versions.delete(key);
+    else {
+      const [live, version] = [distinct(state.versions), versionOf(after as ObjectRecord)];
+      state.versions.set(key, version);
+      if (!live.includes(version)) state.colors = assignColors(state.colors, [...live, version], live);
+    }
   }
-  return [...first].sort(([, a], [, b]) => (a < b ? -1 : a > b ? 1 : 0)).map(([version]) => version);
+  return state;
+}
+
+/** If the oldest history has been dropped, the pods that exist now stand in for it. */
+function startReplay(world: World): Replay {
+  const versions = world.earliestUs > 0 ? versionsIn(world) : new Map<string, string>();
+  return { last: undefined, versions, colors: assignColors(new Map(), distinct(versions), []) };
 }
 
 const assigned = new WeakMap<
   World,
-  { readonly pods: readonly string[]; readonly live: readonly string[]; readonly colors: Colors }
+  { readonly pods: readonly string[]; readonly replayed: Replay; readonly colors: Colors }
 >();
 
 /** The colors for the moment that a world shows. The result changes only when a version needs a color. */
@@ -72,9 +108,10 @@ export function useAssignedColors(world: World): Colors {
   return useStore(world.byResource.cell('pods'), (pods) => {
     const known = assigned.get(world);
     if (known?.pods === pods) return known.colors;
-    const live = liveVersions(world);
-    const colors = assignColors(known?.colors ?? new Map(), live, known?.live ?? []);
-    assigned.set(world, { pods, live, colors });
+    const replayed = replay(world, known?.replayed);
+    // A large cluster's pods aren't in the history, and in the past two versions can have had other colors.
+    const colors = assignColors(replayed.colors, distinct(versionsIn(world)), []);
+    assigned.set(world, { pods, replayed, colors });
     return colors;
   });
 }

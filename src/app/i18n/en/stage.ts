@@ -3,7 +3,15 @@ export const stage = {
   apiserver: 'Handles all API calls',
   balancer: 'Load balancer',
   balancerUp: '{{up}} of {{of}} API servers healthy',
+  balancerNoQuorum: "{{up}} of {{of}} API servers are up, but etcd can't answer",
   controlPlane: 'Control plane',
+  fold: {
+    open: 'Show the components',
+    close: 'Fold the control plane',
+    keys: 'Press Enter to open the Control plane view, and Space to fold or unfold.',
+  },
+  zone: { name: 'Zone {{name}}', powerOff: 'Power off {{name}}', powerOn: 'Power on {{name}}' },
+  prefix: 'Shared prefix:',
   workers: 'Worker nodes',
   stations: {
     authentication: 'authn',
@@ -61,6 +69,10 @@ export const stage = {
   },
   cpu: 'CPU',
   memory: 'Memory',
+  bar: {
+    cpu: { long: 'CPU requested', short: 'CPU req.', shortest: 'CPU' },
+    memory: { long: 'Memory requested', short: 'Mem. req.', shortest: 'Mem.' },
+  },
   requested: '{{percent}}% requested',
   used: '{{percent}}% used',
   lease: {
@@ -86,8 +98,6 @@ export const stage = {
     endpoints: '{{ready}} of {{total}} endpoints ready',
     answers_one: '{{count}} endpoint',
     answers_other: '{{count}} endpoints',
-    answersShort_one: '{{count}} pod',
-    answersShort_other: '{{count}} pods',
     dead: '{{count}} endpoints, but only {{answer}} can respond',
     deadShort: '{{answer}} of {{count}} respond',
     more: '+ {{count}} more Services',

@@ -6,7 +6,15 @@ export const stage: Translation<typeof english> = {
   apiserver: '모든 API 호출 처리',
   balancer: '로드 밸런서',
   balancerUp: 'API 서버 {{of}}대 중 {{up}}대 정상',
+  balancerNoQuorum: 'API 서버 {{of}}대 중 {{up}}대 실행 중, etcd 응답 불가',
   controlPlane: '컨트롤 플레인',
+  fold: {
+    open: '컴포넌트 펼치기',
+    close: '컨트롤 플레인 접기',
+    keys: '컨트롤 플레인 보기를 열려면 Enter를, 접거나 펼치려면 Space를 누르세요.',
+  },
+  zone: { name: '영역 {{name}}', powerOff: '{{name}} 전원 끄기', powerOn: '{{name}} 전원 켜기' },
+  prefix: '공통 접두사:',
   workers: '워커 노드',
   stations: {
     authentication: '인증',
@@ -64,6 +72,10 @@ export const stage: Translation<typeof english> = {
   },
   cpu: 'CPU',
   memory: '메모리',
+  bar: {
+    cpu: { long: 'CPU 요청', short: 'CPU 요청', shortest: 'CPU' },
+    memory: { long: '메모리 요청', short: '메모리 요청', shortest: '메모리' },
+  },
   requested: '{{percent}}% 요청됨',
   used: '{{percent}}% 사용',
   lease: {
@@ -89,8 +101,6 @@ export const stage: Translation<typeof english> = {
     endpoints: '엔드포인트 {{total}}개 중 {{ready}}개 준비됨',
     answers_one: '엔드포인트 {{count}}개',
     answers_other: '엔드포인트 {{count}}개',
-    answersShort_one: '파드 {{count}}개',
-    answersShort_other: '파드 {{count}}개',
     dead: '엔드포인트 {{count}}개 중 {{answer}}개만 응답 가능',
     deadShort: '{{count}}개 중 {{answer}}개 응답',
     more: '서비스 {{count}}개 더',

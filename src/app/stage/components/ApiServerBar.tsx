@@ -1,6 +1,5 @@
 import { memo, useRef } from 'react';
 import { useStore } from 'zustand';
-import type { MarkRecord } from '../../../protocol/index.ts';
 import { useLanguage, useTexts } from '../../i18n/index.ts';
 import { wordsOf } from '../../registry/components/index.ts';
 import { kubeApiserver } from '../../registry/components/kube-apiserver.ts';
@@ -10,7 +9,7 @@ import { viewUs } from '../../state/index.ts';
 import { formOf } from '../../ui/index.ts';
 import { OpenWatches } from '../attachments/OpenWatches.tsx';
 import { classNames } from '../class-names.ts';
-import { refusingStage } from '../decisions/activity.ts';
+import { Refusal, REFUSAL_SUBJECTS } from '../decisions/Refusal.tsx';
 import { useDecision } from '../decisions/useActivity.ts';
 import { ComponentFailureStatus } from '../failures/ComponentFailureStatus.tsx';
 import { useOutage } from '../failures/useOutage.ts';
@@ -35,7 +34,7 @@ export const ApiServerBar = memo(function ApiServerBar({ server, replicated }: A
   const outage = useOutage(actor);
   const failure = !replicated && rect.width >= 560 ? outage : undefined;
   const mark = useDecision('refusal');
-  const showsCause = useShowsCause(/^(kube-apiserver|pdb|poddisruptionbudget)/);
+  const showsCause = useShowsCause(REFUSAL_SUBJECTS);
   const refusal = showsCause && mark?.actor === actor && state === 'running' && !failure ? mark : undefined;
   const running = state === 'running' && !failure && !refusal;
   return (
@@ -59,20 +58,6 @@ export const ApiServerBar = memo(function ApiServerBar({ server, replicated }: A
     </div>
   );
 });
-
-const TOO_MANY_REQUESTS = 429;
-
-/** Names the stage that refused the user's request. */
-function Refusal({ mark }: { readonly mark: MarkRecord }) {
-  const { t } = useTexts('mechanism');
-  const stage = refusingStage(mark);
-  const { code = stage === 'authentication' ? 401 : 403, message = '' } = mark.params;
-  return (
-    <span className="api-server__refusal" title={String(message)}>
-      ✕ {t(`refused.${code === TOO_MANY_REQUESTS ? 'tooMany' : stage}`)} ({code})
-    </span>
-  );
-}
 
 function Counters({ actor }: { readonly actor: string }) {
   const { t } = useTexts('stage');

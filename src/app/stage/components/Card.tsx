@@ -7,6 +7,7 @@ export interface CardProps {
   /** The key of the actor or object that the card shows. */
   readonly subject: string;
   readonly title: string;
+  readonly icon?: ReactNode;
   readonly aside?: ReactNode;
   readonly state?: ShownState;
   /** Whether the children explain the state. The single word is then kept only for screen readers. */
@@ -33,6 +34,7 @@ export function Card({ subject, title, aside, state = 'running', explainsState, 
       style={{ width, height }}
     >
       <div className="card__head">
+        {rest.icon}
         <b className={width >= 140 ? 'card__title mono' : 'card__title'}>{title}</b>
         {state === 'running' ? (
           aside

@@ -1,9 +1,11 @@
 import type { Node, NodeProps } from '@xyflow/react';
+import { Database } from 'lucide-react';
 import { memo, type ComponentType } from 'react';
 import { useStore } from 'zustand';
 import { useLanguage } from '../../i18n/index.ts';
 import { componentOf, wordsOf } from '../../registry/components/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { classNames } from '../class-names.ts';
 import { ComponentFailureStatus } from '../failures/ComponentFailureStatus.tsx';
 import { useOutage } from '../failures/useOutage.ts';
 import type { BodyProps } from '../decisions/body.tsx';
@@ -27,6 +29,11 @@ export interface ComponentCardProps {
 /** The width of a character in a card's title, in pixels. */
 const CHARACTER_WIDTH = 7.5;
 
+/** The height of a card that has room for its name and a failure's status. */
+const THREE_LINES = 50;
+/** A low card of this width has etcd's name beside the desired state, which then gets the whole height. */
+const BESIDE_WIDTH = 150;
+
 /** The components whose cards show their decisions. */
 const bodies: Readonly<Partial<Record<string, ComponentType<BodyProps>>>> = {
   'kube-scheduler': SchedulerBody,
@@ -42,12 +49,13 @@ export const ComponentCard = memo(function ComponentCard({ actor, width, height,
   const leads = useLeads(actor);
   const detailed = useStore(useAppStore().settings, ({ instruments }) => instruments);
   const outage = useOutage(actor);
-  const failure = !replicated && height >= ROOMY ? outage : undefined;
+  const failure = !replicated && height >= THREE_LINES ? outage : undefined;
   const elected = replicated ? leads : undefined;
   const Body = state === 'running' ? bodies[id] : undefined;
   const sharesHead = useHasPending(id === 'kube-scheduler' && !replicated && height < PENDING_MIN_CARD);
   const isStore = id === 'etcd';
-  const bodyHeight = height < TWO_LINES ? 0 : height - (height < ROOMY ? 19 : 31);
+  const isBeside = isStore && !failure && state === 'running' && height < 80 && width >= BESIDE_WIDTH;
+  const bodyHeight = isBeside ? height - 2 : height < TWO_LINES ? 0 : height - (height < ROOMY ? 19 : 31);
   const hasText = height >= TWO_LINES || width >= 200;
   return (
     <Card
@@ -57,20 +65,24 @@ export const ComponentCard = memo(function ComponentCard({ actor, width, height,
       explainsState={failure !== undefined}
       width={width}
       height={height}
-      className={elected === undefined ? undefined : elected ? 'card--leader' : 'card--standby'}
+      icon={isStore && <Database size={isBeside ? 20 : 14} aria-hidden="true" />}
+      className={classNames(
+        elected !== undefined && (elected ? 'card--leader' : 'card--standby'),
+        isBeside && 'card--beside',
+      )}
       aside={
         elected ? (
           <Crown />
         ) : (
           <>
-            {isStore && <EtcdWrite role={role} narrow={width < 310} />}
-            {detailed && Aside && width >= 300 && <Aside actor={actor} />}
+            {isStore && !isBeside && <EtcdWrite role={role} narrow={width < 310} />}
+            {detailed && Aside && !isBeside && width >= 300 && <Aside actor={actor} />}
           </>
         )
       }
     >
       {failure && <ComponentFailureStatus outage={failure} />}
-      {!failure && isStore && <DesiredState width={width} height={bodyHeight} />}
+      {!failure && isStore && <DesiredState width={isBeside ? width - 46 : width} height={bodyHeight} />}
       {!failure &&
         !isStore &&
         hasText &&

@@ -1,14 +1,21 @@
 import type { Node, NodeProps } from '@xyflow/react';
-import { memo, type ReactNode } from 'react';
+import { ChevronDown, ChevronRight } from 'lucide-react';
+import { memo, useContext, type CSSProperties, type KeyboardEvent, type MouseEvent, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { useInspection } from '../../registry/components/use-inspection.ts';
 import { classNames } from '../class-names.ts';
+import { LatestDecision } from '../decisions/LatestDecision.tsx';
+import { useIsEtcdDown } from '../failures/useOutage.ts';
+import { lookCloser } from '../interactions/actions.ts';
+import { useInteractions } from '../interactions/interactions-context.ts';
 import { targetAttribute } from '../interactions/targets.ts';
 import { actorOf, isEtcd, isExternalEtcd, parseCardId } from '../layout/control-plane.ts';
+import { rightOf } from '../layout/geometry.ts';
 import type { Layout, Rect } from '../layout/layout.ts';
 import { useSubjects } from '../subjects/subjects.ts';
+import { FoldContext } from '../useFold.ts';
 import { ApiServerBar } from './ApiServerBar.tsx';
 import { DesiredState } from '../desired-state/DesiredState.tsx';
 import { Card } from './Card.tsx';
@@ -18,22 +25,87 @@ import { useIsHighlighted, useSelected } from './useActor.ts';
 
 const BALANCER = 'outside/load-balancer';
 
-/** The control plane's frame with its components. */
+/** The control plane: a frame with its components, or one bar with its latest decision. */
 export const ControlPlaneNode = memo(function ControlPlaneNode({
   data: { layout },
 }: NodeProps<Node<{ readonly layout: Layout }>>) {
   const { t } = useTexts('stage');
-  const { frame, cards, servers, balancer, desiredState } = layout;
+  const { folded, frame, title, servers, machines, pending } = layout;
+  const setFold = useContext(FoldContext);
+  const { readOnly } = useInteractions();
+  const named = useStore(useAppStore().highlight, ({ shown }) => shown.includes('control-plane'));
+  const openView = (): void => {
+    if (!readOnly) lookCloser({ kind: 'actor', key: `${servers[0]!.machine}/kube-apiserver` });
+  };
+  const toggle = ({ detail }: MouseEvent): void => {
+    setFold(folded ? 'open' : 'folded');
+    if (detail === 1) onSecondClick(openView);
+  };
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.target !== event.currentTarget || (event.key !== 'Enter' && event.key !== ' ')) return;
+    event.preventDefault();
+    if (event.key === 'Enter') openView();
+    else setFold(folded ? 'open' : 'folded');
+  };
+  const Chevron = folded ? ChevronRight : ChevronDown;
+  return (
+    <div
+      className={classNames('control-plane', folded && 'control-plane--folded')}
+      role="group"
+      aria-label={t('controlPlane')}
+      aria-description={t('fold.keys')}
+      tabIndex={0}
+      onKeyDown={onKeyDown}
+    >
+      <div
+        className={classNames('control-plane__frame', named && 'is-named')}
+        style={place(frame)}
+        {...(folded ? { onClick: toggle } : { onDoubleClick: openView })}
+      >
+        {folded && <LatestDecision left={rightOf(title)} pendingWidth={pending.width} />}
+      </div>
+      {machines.map((rect) => (
+        <div key={rect.x} className="control-plane__machine" style={place(rect)} />
+      ))}
+      <button
+        type="button"
+        className="control-plane__title"
+        style={place(title)}
+        aria-expanded={!folded}
+        title={t(folded ? 'fold.open' : 'fold.close')}
+        onClick={toggle}
+      >
+        {t('controlPlane')}
+        <Chevron size={14} aria-hidden="true" />
+      </button>
+      {/* What the user is working with must not fold away. */}
+      <div onClickCapture={() => setFold('open')}>{!folded && <Components layout={layout} />}</div>
+    </div>
+  );
+});
+
+const place = ({ x, y, width, height }: Rect): CSSProperties => ({ left: x, top: y, width, height });
+
+/** Runs `action` if the next click completes a double-click. The first one has changed what is under the pointer. */
+function onSecondClick(action: () => void): void {
+  const listener = (event: globalThis.MouseEvent): void => {
+    if (event.detail !== 2) return;
+    event.stopPropagation();
+    action();
+  };
+  addEventListener('click', listener, { capture: true, once: true });
+}
+
+function Components({ layout: { cards, servers, balancer, desiredState } }: { readonly layout: Layout }) {
   const replicated = servers.length > 1;
   const inside = [...cards].filter(([id]) => !['kubectl', 'control-plane'].includes(parseCardId(id).process));
-  const named = useStore(useAppStore().highlight, ({ shown }) => shown.includes('control-plane'));
   return (
-    <div className={classNames('control-plane', named && 'is-named')} role="group" aria-label={t('controlPlane')}>
+    <>
       {inside.map(([id, rect]) => {
         const actor = actorOf(id, servers);
         const View = isExternalEtcd(id) || (replicated && isEtcd(id)) ? EtcdMemberCard : ComponentCard;
         return (
-          <Actor key={id} id={actor} label={replicated && !isExternalEtcd(id) ? actor : id} rect={rect} frame={frame}>
+          <Actor key={id} id={actor} label={replicated && !isExternalEtcd(id) ? actor : id} rect={rect}>
             <View actor={actor} width={rect.width} height={rect.height} replicated={replicated} />
           </Actor>
         );
@@ -41,31 +113,30 @@ export const ControlPlaneNode = memo(function ControlPlaneNode({
       {servers.map((server) => {
         const actor = `${server.machine}/kube-apiserver`;
         return (
-          <Actor key={actor} id={actor} label={replicated ? actor : 'kube-apiserver'} rect={server.rect} frame={frame}>
+          <Actor key={actor} id={actor} label={replicated ? actor : 'kube-apiserver'} rect={server.rect}>
             <ApiServerBar server={server} replicated={replicated} />
           </Actor>
         );
       })}
-      {desiredState && <DesiredStateCard rect={desiredState} frame={frame} />}
+      {desiredState && <DesiredStateCard rect={desiredState} />}
       {balancer && (
-        <Actor id={BALANCER} label="load-balancer" rect={balancer} frame={frame}>
+        <Actor id={BALANCER} label="load-balancer" rect={balancer}>
           <LoadBalancer />
         </Actor>
       )}
-    </div>
+    </>
   );
-});
+}
 
 interface ActorProps {
   readonly id: string;
   readonly label: string;
   readonly rect: Rect;
-  readonly frame: Rect;
   readonly children: ReactNode;
 }
 
 /** Positions a component in the frame as a focusable group. It fades while a guide step is about something else. */
-function Actor({ id, label, rect: { x, y, width, height }, frame, children }: ActorProps) {
+function Actor({ id, label, rect, children }: ActorProps) {
   const faded = useStore(
     useAppStore().storyPlayer.state,
     ({ scene }) => scene !== null && !scene.subjects.includes(id),
@@ -75,7 +146,7 @@ function Actor({ id, label, rect: { x, y, width, height }, frame, children }: Ac
   return (
     <div
       className={classNames('control-plane__actor', named ? 'is-named' : faded && !involved && 'is-faded')}
-      style={{ left: x - frame.x, top: y - frame.y, width, height }}
+      style={place(rect)}
       role="group"
       aria-label={label}
       tabIndex={0}
@@ -87,15 +158,10 @@ function Actor({ id, label, rect: { x, y, width, height }, frame, children }: Ac
 }
 
 /** Lists the desired state when etcd has several members, which all store it. */
-function DesiredStateCard({ rect: { x, y, width, height }, frame }: Pick<ActorProps, 'rect' | 'frame'>) {
+function DesiredStateCard({ rect: { x, y, width, height } }: Pick<ActorProps, 'rect'>) {
   const { t } = useTexts('mechanism');
   return (
-    <div
-      className="control-plane__actor"
-      style={{ left: x - frame.x, top: y - frame.y }}
-      role="group"
-      aria-label={t('desiredState')}
-    >
+    <div className="control-plane__actor" style={{ left: x, top: y }} role="group" aria-label={t('desiredState')}>
       <Card subject="" title={t('desiredStateInEtcd')} width={width} height={height} className="card--list">
         <DesiredState width={width} height={height - 31} />
       </Card>
@@ -107,10 +173,13 @@ function LoadBalancer() {
   const { t } = useTexts('stage');
   const { servers = [] } = useInspection(BALANCER, 'load-balancer') ?? {};
   const up = servers.filter((server) => server.up).length;
+  const isEtcdDown = useIsEtcdDown();
   return (
     <div className={classNames('balancer', useSelected(BALANCER) && 'is-selected')}>
       <span>{t('balancer')}</span>
-      <b className={up < servers.length ? 'tone--bad' : undefined}>{t('balancerUp', { up, of: servers.length })}</b>
+      <b className={up < servers.length || isEtcdDown ? 'tone--bad' : undefined}>
+        {t(isEtcdDown ? 'balancerNoQuorum' : 'balancerUp', { up, of: servers.length })}
+      </b>
     </div>
   );
 }

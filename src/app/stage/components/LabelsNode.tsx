@@ -11,13 +11,13 @@ const LINE = 18;
 /** With more nodes, labels would hide each other. */
 const MAX_LABELED = 12;
 /** The width of the "Worker nodes" label, in pixels. */
-const WORKERS_WIDTH = 96;
+export const WORKERS_WIDTH = 88;
 
-/** The headings of the stage's areas, and the zone names above the nodes. */
+/** The heading of the worker nodes, and the labels above them. */
 export const LabelsNode = memo(function LabelsNode({ data: { layout } }: NodeProps<Node<{ readonly layout: Layout }>>) {
   const { t } = useTexts('stage');
-  const { title, lane, zones, wires, nodes, grid } = layout;
-  // The scheduler's verdicts take the place of the headings.
+  const { lane, zones, wires, nodes, grid } = layout;
+  // The scheduler's verdicts take the place of the heading.
   const headings = useContext(VerdictsContext) === undefined;
   const top = bottomOf(lane) - LINE - 1;
   // The heading gives way to the first node's wire, which can carry a label of its own.
@@ -27,14 +27,12 @@ export const LabelsNode = memo(function LabelsNode({ data: { layout } }: NodePro
       .filter((wire) => wire.length === 2)
       .map(([start]) => start!.x),
   );
+  const firstRow = Math.min(...[...nodes.values()].map(({ y }) => y));
   // An embed has no legend, so there the heading moves behind a wire that is in its way.
   const isBehindWire = firstWire <= WORKERS_WIDTH + 12;
   const hasHeading = !isBehindWire || (store().options.embedded === true && zones.length === 0 && nodes.size <= 3);
   return (
     <>
-      <span className="stage-label" style={{ left: 4, top: bottomOf(title) - LINE }} aria-hidden="true">
-        {t('controlPlane')}
-      </span>
       {headings && !grid && hasHeading && (
         <span
           className={isBehindWire ? 'stage-label stage-label--moved' : 'stage-label'}
@@ -45,17 +43,11 @@ export const LabelsNode = memo(function LabelsNode({ data: { layout } }: NodePro
       )}
       {nodes.size <= MAX_LABELED &&
         [...nodes].map(([name, rect]) => (
-          <NodeLabel key={name} node={name} rect={rect.y === bottomOf(lane) ? rect : { ...rect, y: rect.y + 6 }} />
-        ))}
-      {headings &&
-        zones.map(({ name, x, width }) => (
-          <span
+          <NodeLabel
             key={name}
-            className="stage-label stage-label--zone"
-            style={{ left: x + width / 2 + 4, width: width / 2 - 8, top }}
-          >
-            {name}
-          </span>
+            node={name}
+            rect={{ ...rect, y: rect.y === firstRow ? bottomOf(lane) - 1 : rect.y + 4 }}
+          />
         ))}
     </>
   );

@@ -4,12 +4,12 @@ import { useStore } from 'zustand';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { classNames } from '../class-names.ts';
 import { isLost, nodeView } from '../node-view.ts';
-import { LeaseRing } from '../nodes/LeaseRing.tsx';
-import { Card } from './Card.tsx';
+import { NodeHeader } from '../nodes/NodeHeader.tsx';
+import { useSelected } from './useActor.ts';
 
 type MachineNode = Node<{ readonly name: string; readonly width: number; readonly height: number }>;
 
-/** A control plane machine, which is a Node too. */
+/** The name bar of a control plane machine, which is a Node too. The control plane draws the outline under it. */
 export const MachineCard = memo(function MachineCard({ data: { name, width, height } }: NodeProps<MachineNode>) {
   const store = useAppStore();
   // A large cluster sends a node's Lease only on request.
@@ -19,14 +19,18 @@ export const MachineCard = memo(function MachineCard({ data: { name, width, heig
   }, [store, name]);
   const machine = useStore(store.world.cell('machines', name));
   const view = nodeView(useStore(store.world.cell('objects', `nodes/${name}`)));
+  const selected = useSelected(`nodes/${name}`);
+  const off = machine?.powered === false;
   return (
-    <Card
-      subject={`nodes/${name}`}
-      title={name}
-      width={width}
-      height={height}
-      className={classNames('card--machine', isLost(machine, view) && 'card--lost')}
-      aside={width >= 160 && <LeaseRing node={name} />}
-    />
+    <div
+      className={classNames(
+        `machine-card tone--${view.tone}`,
+        isLost(machine, view) && 'machine-card--lost',
+        selected && 'is-selected',
+      )}
+      style={{ width, height }}
+    >
+      <NodeHeader name={name} label={name} view={view} off={off} rect={{ x: 0, y: 0, width, height }} />
+    </div>
   );
 });

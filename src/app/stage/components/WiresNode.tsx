@@ -16,8 +16,8 @@ export const pathOf = (points: readonly Point[]): string =>
 /** The connections between the API server and its clients. */
 export const WiresNode = memo(function WiresNode({ data: { layout } }: NodeProps<Node<{ readonly layout: Layout }>>) {
   const { wires, cards, outside, nodes, servers, lane } = layout;
-  // The scheduler's verdicts use the same space as the labels, and on a phone so do zone names.
-  const labeled = useContext(VerdictsContext) === undefined && !(layout.compact && layout.zones.length > 0);
+  // The scheduler's verdicts use the same space as the labels.
+  const labeled = useContext(VerdictsContext) === undefined;
   return (
     <svg className="wires" width={1} height={1} aria-hidden="true">
       {[...wires].map(([id, points]) => (

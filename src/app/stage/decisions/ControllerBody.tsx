@@ -46,14 +46,19 @@ export function ControllerBody({ role, height }: BodyProps) {
       {!mark && <Role role={height >= 32 ? role : t('shortRole.controllers')} lines={height >= 32 ? 2 : 1} />}
       {mark && free >= 96 && <Role role={role} lines={free >= 112 ? 2 : 1} />}
       {mark && (
-        <Decision mark={mark} current={current && !matches} lines={linesIn(free)} {...textOf(mark, world, language)} />
+        <Decision
+          mark={mark}
+          current={current && !matches}
+          lines={linesIn(free)}
+          {...controllerText(mark, world, language)}
+        />
       )}
       {showsStatus && <p className="card__status tone--ok">✓ {t('everythingMatches')}</p>}
     </>
   );
 }
 
-function textOf(mark: MarkRecord, world: World, language: Language): DecisionText {
+export function controllerText(mark: MarkRecord, world: World, language: Language): DecisionText {
   const [controller = '', decision = ''] = mark.method.split('.');
   const all = messagesOf('mechanism', language)!.controller as Readonly<Record<string, ControllerTexts>>;
   const { finding, action } = all[controller]![decision] as Omit<DecisionText, 'title'>;

@@ -5,7 +5,8 @@ import { useAppStore } from '../../registry/components/use-app-store.ts';
 import type { Rect } from '../layout/layout.ts';
 import { nodeRegions } from '../layout/node-card.ts';
 import { useKubeletText } from './useKubeletText.ts';
-import { VerdictsContext, type Verdict } from './useVerdicts.ts';
+import { VerdictsContext } from './useVerdicts.ts';
+import type { Verdict } from './verdicts.ts';
 
 /** The filter plugins that have a text under `mechanism.filter`. */
 const FILTERS = [
@@ -18,8 +19,19 @@ const FILTERS = [
   'VolumeBinding',
 ] as const;
 
+/** The score plugins that have a text under `mechanism.chosenFor`. */
+const SCORES = [
+  'NodeResourcesFit',
+  'NodeResourcesBalancedAllocation',
+  'PodTopologySpread',
+  'ImageLocality',
+  'NodeAffinity',
+  'InterPodAffinity',
+  'TaintToleration',
+] as const;
+
 /** A card of this width has room for a whole phrase above it. */
-const ROOMY_WIDTH = 170;
+const ROOMY_WIDTH = 190;
 
 /** A label above a node: the scheduler's verdict, or else what the kubelet is doing if the card can't show that. */
 export function NodeLabel({ node, rect }: { readonly node: string; readonly rect: Rect }) {
@@ -36,12 +48,16 @@ export function NodeLabel({ node, rect }: { readonly node: string; readonly rect
   const tone = verdict ? (verdict.fits ? (verdict.chosen ? 'ok' : 'done') : 'bad') : activity?.bad ? 'bad' : 'wait';
   return (
     <div className="node-label" style={{ left: rect.x - 3, top: rect.y - 19, width: rect.width + 6 }}>
-      <span className={`tone--${tone}`} title={verdict?.fits === false ? verdict.reasons.join(', ') : undefined}>
+      <span className={`tone--${tone}`} title={verdict && detailsOf(verdict)}>
         {text ?? activity?.text}
       </span>
     </div>
   );
 }
+
+/** The scheduler's own reasons for filtering a node out, or the parts of its score. */
+const detailsOf = (verdict: Verdict): string =>
+  verdict.fits ? verdict.parts.map(([plugin, score]) => `${plugin}: +${score}`).join('\n') : verdict.reasons.join(', ');
 
 function useVerdictText(verdict: Verdict | undefined, roomy: boolean): string | undefined {
   const { t } = useTexts('mechanism');
@@ -49,10 +65,12 @@ function useVerdictText(verdict: Verdict | undefined, roomy: boolean): string | 
   if (!verdict.fits) {
     const filter = FILTERS.find((name) => name === verdict.plugin);
     // For resources, the scheduler's own words are short and are what `kubectl describe pod` shows.
-    const reason = filter ? t(`filter.${filter}`) : (verdict.reasons[0] ?? verdict.plugin);
+    const isAnti = verdict.reasons.some((text) => text.includes('anti-affinity'));
+    const reason = filter ? t(`filter.${isAnti ? 'antiAffinity' : filter}`) : (verdict.reasons[0] ?? verdict.plugin);
     return `✕ ${roomy ? t('filtered', { reason }) : reason}`;
   }
-  if (verdict.score === null) return `✓ ${t('onlyFit')}`;
-  const score = t('score', { score: verdict.score });
-  return verdict.chosen ? `✓ ${roomy ? t('chosen', { score }) : score}` : score;
+  if (verdict.parts.length === 0) return `✓ ${t('onlyFit')}`;
+  if (!verdict.chosen) return t('fits');
+  const reason = verdict.decisive === undefined ? 'tie' : SCORES.find((name) => name === verdict.decisive);
+  return `✓ ${roomy && reason ? t(`chosenFor.${reason}`) : t('chosen')}`;
 }

@@ -18,8 +18,8 @@ export function SchedulerBody({ role, height }: BodyProps) {
   const mark = useDecision('scheduler');
   const waiting = useStore(world.podsByNode.cell(''), (keys) => keys.length > 0);
   const hasActed = useStore(playback, ({ done }) => done > 0);
-  const current = useIsCurrent(mark) || (waiting && mark?.method === 'kube-scheduler.failed');
-  const text = useDecisionText(mark);
+  const current = useIsCurrent(mark);
+  const text = useSchedulerText(mark);
   const free = waiting && height + HEAD >= PENDING_MIN_CARD ? height - PENDING_HEIGHT : height;
   if (!mark || !text || !(current || hasActed))
     return (
@@ -36,7 +36,7 @@ export function SchedulerBody({ role, height }: BodyProps) {
   );
 }
 
-function useDecisionText(mark: MarkRecord | undefined): DecisionText | undefined {
+export function useSchedulerText(mark: MarkRecord | undefined): DecisionText | undefined {
   const { t } = useTexts('mechanism');
   const workers = useStore(useAppStore().world.machinesByRole.cell('worker'), (names) => names.length);
   if (!mark) return undefined;

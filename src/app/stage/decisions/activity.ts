@@ -1,5 +1,5 @@
 import type { MarkRecord } from '../../../protocol/index.ts';
-import type { Marks } from '../../state/index.ts';
+import { isReady, nodeNameOf, type Marks, type World } from '../../state/index.ts';
 import { placeOf } from '../layout/route.ts';
 
 const SECOND_US = 1_000_000;
@@ -54,6 +54,27 @@ const KUBELET =
 export function isCurrent({ atUs, params }: MarkRecord, nowUs: number): boolean {
   const waitUs = typeof params['seconds'] === 'number' ? params['seconds'] * SECOND_US : 0;
   return nowUs - atUs < Math.max(CURRENT_US, waitUs);
+}
+
+/** Whether what a decision says about the present or the future is still so. One about the past always is. */
+export function holds({ method, about, params, atUs }: MarkRecord, world: World, nowUs: number): boolean {
+  const record = world.object(about);
+  const isThere = record !== undefined && record.object.metadata.deletionTimestamp === undefined;
+  switch (method) {
+    case 'kube-scheduler.failed':
+      return isThere && !nodeNameOf(record);
+    case 'tainteviction.scheduled':
+    case 'tainteviction.cancelled':
+      return isThere;
+    case 'attachdetach.multi-attach':
+    case 'nodelifecycle.unknown':
+      return isThere && !isReady(record);
+    case 'job.backoff':
+      return isThere && nowUs < atUs + Number(params['seconds']) * SECOND_US;
+    default:
+      // A kubelet does nothing more for a pod that is gone.
+      return !method.startsWith('kubelet.') || record !== undefined;
+  }
 }
 
 /**

@@ -4,7 +4,7 @@ import type { MarkRecord } from '../../../protocol/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { viewUs, type PlaybackState, type Store } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
-import { activityAt, isCurrent, type Activity } from './activity.ts';
+import { activityAt, holds, isCurrent, type Activity } from './activity.ts';
 
 const REFRESH_MS = 120;
 /** While nothing is recorded, decisions are searched again after this much virtual time, because they expire. */
@@ -25,13 +25,14 @@ function activityOf(store: Store, state: PlaybackState): Activity {
   return activity;
 }
 
-/** The latest decision of the controller manager, the scheduler or the API server, or of the kubelet on a node. */
+/** The latest decision of the controller manager, the scheduler or the API server, or of the kubelet on a node, if it still holds. */
 export function useDecision(of: 'controller' | 'scheduler' | 'refusal' | 'kubelet', node = ''): MarkRecord | undefined {
   const store = useAppStore();
   const read = useCallback(
     (state: PlaybackState) => {
       const activity = activityOf(store, state);
-      return of === 'kubelet' ? activity.kubelets.get(node) : activity[of];
+      const mark = of === 'kubelet' ? activity.kubelets.get(node) : activity[of];
+      return mark && holds(mark, store.world, viewUs(state)) ? mark : undefined;
     },
     [store, of, node],
   );
@@ -41,5 +42,7 @@ export function useDecision(of: 'controller' | 'scheduler' | 'refusal' | 'kubele
 /** Whether a decision is still in effect at the moment that is shown. */
 export function useIsCurrent(mark: MarkRecord | undefined): boolean {
   const { playback } = useAppStore();
-  return useStore(playback, (state) => mark !== undefined && isCurrent(mark, viewUs(state)));
+  // `useDecision` returns a failure to schedule only while the pod waits.
+  const lasts = mark?.method === 'kube-scheduler.failed';
+  return useStore(playback, (state) => lasts || (mark !== undefined && isCurrent(mark, viewUs(state))));
 }

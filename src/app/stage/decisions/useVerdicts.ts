@@ -5,11 +5,7 @@ import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { detailsOf, isReady, nodeNameOf, type Store } from '../../state/index.ts';
 import { useShowsCause } from '../components/useActor.ts';
 import { useDecision, useIsCurrent } from './useActivity.ts';
-
-/** What the scheduler made of one node: it was filtered out by a plugin, or it fits and has a score. */
-export type Verdict =
-  | { readonly fits: false; readonly plugin: string; readonly reasons: readonly string[] }
-  | { readonly fits: true; readonly score: number | null; readonly chosen: boolean };
+import { verdictsOf, type Verdict } from './verdicts.ts';
 
 export interface Verdicts {
   readonly byNode: ReadonlyMap<string, Verdict>;
@@ -67,17 +63,5 @@ export function useVerdicts(): Verdicts | undefined {
   return useMemo(
     () => (decision ? { byNode: verdictsOf(decision), pending: requests } : undefined),
     [decision, requests],
-  );
-}
-
-function verdictsOf({ nodes, verdicts, totals, chosen }: SchedulingDecision): Map<string, Verdict> {
-  return new Map(
-    nodes.map((node, index): [string, Verdict] => {
-      const refusal = verdicts[index];
-      return [
-        node,
-        refusal ? { fits: false, ...refusal } : { fits: true, score: totals[index] ?? null, chosen: node === chosen },
-      ];
-    }),
   );
 }

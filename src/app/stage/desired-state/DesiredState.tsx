@@ -14,6 +14,7 @@ import './desired-state.css';
 /** The height of a line, and the smallest height that a list of a few lines is squeezed to, in pixels. */
 const LINE = 23;
 const NARROW_LINE = 19;
+const DENSE_LINE = 16;
 const NARROW_WIDTH = 240;
 const MAX_WORKLOADS = 30;
 /** From this many, workloads that don't all fit share lines. A selected one still gets a line with its controls. */
@@ -23,6 +24,7 @@ const MANY_WORKLOADS = 7;
 export const DesiredState = memo(function DesiredState({ width, height }: Size) {
   const { t } = useTexts('mechanism');
   const shown = useStore(useAppStore().highlight, (state) => state.shown);
+  const { view } = useAppStore();
   const workloads = useWorkloads();
   const isNamed = (key = ''): boolean => shown.some((name) => refersTo(name, key));
   const selected = useStore(useAppStore().selection, (state) => state.selected?.key);
@@ -45,6 +47,8 @@ export const DesiredState = memo(function DesiredState({ width, height }: Size) 
         narrow && 'desired-state--narrow',
         isDense && 'desired-state--dense',
       )}
+      // No line is cut in half.
+      style={isDense && !workloads.some(isFocused) ? { maxHeight: height - (height % DENSE_LINE) } : undefined}
     >
       {rows.slice(0, MAX_WORKLOADS).map(({ workload, expanded }, index) => (
         <WorkloadRows
@@ -54,12 +58,19 @@ export const DesiredState = memo(function DesiredState({ width, height }: Size) 
           isBrief={isDense && !isFocused(workload)}
           attachments={attached[workload.key]}
           narrow={narrow}
+          nameWidth={Math.max(50, width - (narrow ? 100 : 180))}
           // On a phone, only one line has room for buttons that a finger can hit. A second line can need that room.
           controls={!narrow || (index === 0 && (lines > 1 || !(attached[workload.key] ?? workload.autoscaler)))}
         />
       ))}
       {rows.length > MAX_WORKLOADS && (
-        <p className="desired-state__note">{t('moreWorkloads', { count: rows.length - MAX_WORKLOADS })}</p>
+        <button
+          type="button"
+          className="desired-state__more"
+          onClick={() => view.setState({ name: 'app', subject: undefined })}
+        >
+          {t('moreWorkloads', { count: rows.length - MAX_WORKLOADS })}
+        </button>
       )}
     </div>
   );

@@ -1,4 +1,4 @@
-import { memo, type ReactNode } from 'react';
+import { memo, useContext, type ReactNode } from 'react';
 import { useTexts } from '../../i18n/index.ts';
 import { AttachmentRow } from '../attachments/AttachmentRow.tsx';
 import type { AttachmentLine } from '../attachments/useAttachments.ts';
@@ -7,6 +7,7 @@ import { useIsHighlighted, useSelected } from '../components/useActor.ts';
 import { useInteractions } from '../interactions/interactions-context.ts';
 import { targetAttribute } from '../interactions/targets.ts';
 import { useHover } from '../useHover.ts';
+import { NamesContext } from '../useNames.ts';
 import { ImageField, imageText } from './ImageField.tsx';
 import { ScaleButtons } from './ScaleButtons.tsx';
 import { Slots } from './Slots.tsx';
@@ -20,6 +21,8 @@ interface WorkloadRowsProps {
   readonly isBrief?: boolean;
   readonly attachments?: readonly AttachmentLine[] | undefined;
   readonly narrow: boolean;
+  /** The room for its name, in pixels. */
+  readonly nameWidth: number;
   /** Whether there is room for the scale buttons. */
   readonly controls: boolean;
 }
@@ -30,7 +33,16 @@ const UPDATABLE = new Set(['Deployment', 'StatefulSet', 'DaemonSet']);
 
 /** A workload with its pod slots and its controls. */
 export const WorkloadRows = memo(
-  function WorkloadRows({ workload, expanded, isBrief = false, attachments, narrow, controls }: WorkloadRowsProps) {
+  function WorkloadRows({
+    workload,
+    expanded,
+    isBrief = false,
+    attachments,
+    narrow,
+    nameWidth,
+    controls,
+  }: WorkloadRowsProps) {
+    const { labelOf } = useContext(NamesContext);
     const { t } = useTexts('mechanism');
     const { readOnly } = useInteractions();
     const { key, kind, name, namespace, desired, ready, sets, autoscaler, container } = workload;
@@ -50,7 +62,7 @@ export const WorkloadRows = memo(
         <Line subject={key}>
           {!narrow && <span className="workload__kind">{kind}</span>}
           <b className="workload__name" title={`${kind} ${namespace}/${name}`}>
-            {name}
+            {labelOf(name, nameWidth)}
           </b>
           {namespace !== 'default' && !(narrow && name.startsWith(namespace)) && (
             <span className="workload__namespace">{namespace}</span>

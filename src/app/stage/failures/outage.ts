@@ -189,7 +189,7 @@ function unled(
     const waits = Number.isFinite(untilUs) ? during(untilUs - durationUs, untilUs, nowUs) : {};
     return {
       ...whatIs(world, component, restarted),
-      believed: 'former',
+      believed: nowUs < (Number.isFinite(untilUs) ? untilUs : endsUs) ? 'former' : 'nobody',
       next: nowUs < untilUs ? 'former' : 'taking',
       ...waits,
     };

@@ -27,6 +27,16 @@ export const useOutage = (actor: string): Outage | undefined =>
 const isSpare = ({ next }: Outage): boolean => next === 'spare';
 const isMissed = (outage: Outage): boolean => !isSpare(outage);
 
+const isAny = (): boolean => true;
+
+/** Whether any control plane process has failed. */
+export const useHasOutage = (): boolean => useFound(isAny) !== undefined;
+
+const isWithoutQuorum = (outage: Outage): boolean => outage.component === 'etcd' && isMissed(outage);
+
+/** Whether too few etcd members are left for it to answer. */
+export const useIsEtcdDown = (): boolean => useFound(isWithoutQuorum) !== undefined;
+
 /** An outage of a control plane instance whose work another instance is doing. */
 export const useSpare = (): Outage | undefined => useFound(isSpare);
 

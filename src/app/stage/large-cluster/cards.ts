@@ -1,7 +1,8 @@
 import { podCodes } from '../../../protocol/index.ts';
 import { parseTime, viewUs, type Store } from '../../state/index.ts';
 import { daemonsOf } from '../layout/route.ts';
-import { podView, shortName, shortStatus, stripeOfFamily } from '../pod-view.ts';
+import { podView, shortPodName, stripeOfFamily } from '../pod-view.ts';
+import { shorten } from '../short-names.ts';
 import { visitCells, type Camera, type Scene } from './camera.ts';
 import { isLostState, moodOf, toneOfCode, toneOfMood, type NodeMood } from './colours.ts';
 import { lettersOn, type CellLook } from './levels.ts';
@@ -27,7 +28,7 @@ const codeWords: Readonly<Record<number, string>> = {
 
 /** When space is tight, keep the end of a name, which is the part that differs. */
 const nameFor = (name: string, most: number): string =>
-  most < 10 ? name.slice(-Math.min(most, 5)) : shortName(name, most);
+  most < 10 ? name.slice(-Math.min(most, 5)) : shorten(shortPodName(name), (text) => text.length <= most, 1 - 6 / most);
 
 /** The label for each node state. */
 export type MoodWords = Readonly<Record<NodeMood, string>>;
@@ -177,7 +178,7 @@ export class Cards {
         context.fillStyle = css[lost ? 'lost' : toneOfCode[code]!]!;
         context.font = `600 ${10.5 * letters}px ${css['font-sans']}`;
         context.fillText(
-          shortStatus(record ? podView(record).status : codeWords[code]!),
+          record ? podView(record).status : codeWords[code]!,
           x + 13 + 10 * letters,
           y + 31 * letters,
           look.podWidth - 30,

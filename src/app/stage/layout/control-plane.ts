@@ -32,8 +32,10 @@ export interface ApiServer {
 }
 
 export interface ControlPlane {
+  /** Whether it is only one bar, without cards. */
+  readonly folded: boolean;
   readonly frame: Rect;
-  /** The space for the frame's label, above it. */
+  /** The button that names the frame and folds it: a tab above it, or the left end of the folded bar. */
   readonly title: Rect;
   readonly cards: ReadonlyMap<CardId, Rect>;
   /** The points of each card's wire, from the API server to the card. */
@@ -41,6 +43,8 @@ export interface ControlPlane {
   /** Where the desired state is listed if no single etcd card can hold it. */
   readonly desiredState?: Rect;
   readonly servers: readonly ApiServer[];
+  /** The outline of each machine that has a name bar, around the components that run on it. */
+  readonly machines: readonly Rect[];
   /** The load balancer in front of several API servers. */
   readonly balancer?: Rect;
   /** What the nodes' wires end on: the load balancer, or else the API server. */
@@ -57,11 +61,12 @@ export function parseCardId(id: CardId): { readonly process: string; readonly in
 }
 
 /** The height of a card that has one line. */
-export const ROW = 26;
+export const ROW = 24;
 export const ROW_GAP = 4;
 /** The width of the space that a vertical wire runs in. */
 export const WIRE_LANE = 10;
 const TITLE_WIDTH = 122;
+const FOLDED_HEIGHT = 30;
 const STAGE_WIDTH = 76;
 /** The request stages need room for the API server's name on their left and its counters on their right. */
 const MIN_WIDTH_FOR_STAGES = 700;
@@ -72,20 +77,24 @@ export function cardHeights(
   compact: boolean,
 ): { readonly min: number; readonly max: number } {
   const stacked = compact ? components.length : components.length - 2;
-  const min = Math.max(compact ? 56 : 84, etcd.length > 0 ? 96 : 0, stacked * (ROW + ROW_GAP) - ROW_GAP);
-  return { min, max: Math.max(min, compact ? 104 : 184) };
+  const min = Math.max(52, etcd.length > 0 ? 96 : 0, stacked * (ROW + ROW_GAP) - ROW_GAP);
+  return { min, max: Math.max(min, compact ? 104 : 150) };
 }
 
 /** The row above the frame: its label on the left and kubectl, which is outside the cluster, on the right. */
 export function headerOf(width: number, machine: boolean): { title: Rect; machine: Rect; kubectl: Rect } {
   const title = { x: 0, y: 0, width: TITLE_WIDTH, height: ROW };
   const rest = { ...title, x: TITLE_WIDTH, width: width - TITLE_WIDTH };
-  const [left, right] = splitColumns(rest, width < 560 ? [3, 2] : [2, 3], 6);
-  const kubectlWidth = Math.min(machine ? right!.width : rest.width, 560);
+  const [left, right] = splitColumns(
+    { ...rest, x: rest.x + 4, width: rest.width - 4 },
+    width < 560 ? [3, 2] : [2, 3],
+    6,
+  );
+  const kubectlWidth = Math.min(machine ? right!.width : rest.width - 6, 460);
   return {
     title,
     machine: { ...left!, width: Math.min(left!.width, 230) },
-    kubectl: { ...title, x: width - kubectlWidth, width: kubectlWidth },
+    kubectl: { x: width - kubectlWidth, y: 0, width: kubectlWidth, height: ROW - 3 },
   };
 }
 
@@ -119,14 +128,15 @@ export function layoutControlPlane(
   width: number,
   cardHeight: number,
   compact: boolean,
+  tight: boolean,
 ): ControlPlane {
-  const [padding, wireLength, barHeight] = compact ? [4, 8, ROW] : [8, 14, 36];
+  const [padding, wireLength, barHeight] = tight ? [5, 7, 26] : [8, 12, 32];
   const header = headerOf(width, input.machineCards);
-  const top = ROW + ROW_GAP;
+  const top = ROW;
   const row = { x: padding, y: top + padding, width: width - 2 * padding - WIRE_LANE, height: cardHeight };
   const bar = { x: padding, y: bottomOf(row) + wireLength, width: width - 2 * padding, height: barHeight };
   const stacks = (compact ? [input.components] : stacksOf(input.components)).filter((ids) => ids.length > 0);
-  const weights = compact ? stacks.map(() => 4) : stacks.map((_, index) => [21, 30, 18][index]!);
+  const weights = compact ? stacks.map(() => 4) : stacks.map((_, index) => [22, 28, 18][index]!);
   const columns = splitColumns(row, [...weights, compact ? 5 : 43], WIRE_LANE);
   const etcd = layoutEtcd(input.etcd, columns.at(-1)!, bar, compact);
   const cards = [
@@ -137,13 +147,32 @@ export function layoutControlPlane(
   ];
   const stages = input.detailed && !compact && width >= MIN_WIDTH_FOR_STAGES ? stagesIn(bar) : [];
   const store = { x: centerOf(stages.at(-1) ?? columns.at(-1)!).x, y: bar.y };
+  const frame = { x: 0, y: top, width, height: bottomOf(bar) + padding - top };
   return {
-    frame: { x: 0, y: top, width, height: bottomOf(bar) + padding - top },
+    folded: false,
+    frame,
+    machines: input.machineCards ? [frame] : [],
     title: header.title,
     cards: new Map(cards.map(({ id, rect }) => [id, rect])),
     cardWires: new Map(cards.map(({ id, wire }) => [id, wire])),
     ...(etcd.desiredState && { desiredState: etcd.desiredState }),
     servers: [{ machine: input.controlPlanes[0]!, rect: bar, store, stages }],
+    bar,
+  };
+}
+
+/** Lays out the control plane as one bar. The nodes' wires end on it. */
+export function layoutFolded({ controlPlanes }: ControlPlaneInput, width: number): ControlPlane {
+  const bar = { x: 0, y: 0, width, height: FOLDED_HEIGHT };
+  const store = { x: centerOf(bar).x, y: bottomOf(bar) };
+  return {
+    folded: true,
+    frame: bar,
+    title: { ...bar, width: TITLE_WIDTH },
+    cards: new Map(),
+    cardWires: new Map(),
+    servers: controlPlanes.map((machine) => ({ machine, rect: bar, store, stages: [] })),
+    machines: [],
     bar,
   };
 }
@@ -162,11 +191,11 @@ function layoutEtcd(members: readonly string[], column: Rect, bar: Rect, compact
   };
 }
 
-/** The machine's card is above the frame. Its wire runs down on the right of the first column. */
+/** The machine's name bar is on top of the frame. Its wire runs down on the right of the first column. */
 function machineCard(rect: Rect, firstColumn: Rect, bar: Rect) {
   const x = rightOf(firstColumn) + WIRE_LANE / 2;
   const inside = Math.min(rightOf(rect) - 12, Math.max(rect.x + 12, x));
-  const y = bottomOf(rect) + ROW_GAP + 2;
+  const y = bottomOf(rect) + 3;
   const wire = [
     { x, y: bar.y },
     { x, y },
@@ -178,7 +207,7 @@ function machineCard(rect: Rect, firstColumn: Rect, bar: Rect) {
 
 function stagesIn(bar: Rect): Rect[] {
   const width = requestStages.length * (STAGE_WIDTH + 12) - 12;
-  const row = { x: rightOf(bar) - 160 - width, y: bar.y + 8, width, height: 22 };
+  const row = { x: rightOf(bar) - 160 - width, y: bottomOf(bar) - 22, width, height: 18 };
   return splitColumns(row, equal(requestStages.length), 12);
 }
 

@@ -1,20 +1,24 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { graphOf } from '../graph.ts';
-import { gridFor } from '../nodes/slots.ts';
+import { gridFor, lineStart, placeAt } from '../nodes/slots.ts';
+import { namesOf } from '../useNames.ts';
 import { bottomOf, rightOf } from './geometry.ts';
 import { layoutStage, type Layout, type LayoutInput, type Point, type Rect } from './layout.ts';
-import { nodeRegions } from './node-card.ts';
+import { MONO_WIDTH, textWidth } from './names.ts';
+import { NAME_INSET, nodeRegions } from './node-card.ts';
 import { pointAlong, Routes } from './route.ts';
+import { BESIDE_SERVICE_NAME } from './traffic.ts';
 import { presentedTextSize, viewportOf } from './viewport.ts';
 
 const numbered = (prefix: string, count: number) => Array.from({ length: count }, (_, at) => `${prefix}${at + 1}`);
-const workers = (count: number, zones = 3) =>
-  numbered('node-', count).map((name, at) => ({ name, zone: `zone-${'abc'[at % zones]}` }));
+const workers = (count: number, zones = 3, prefix = '') =>
+  numbered(`${prefix}node-`, count).map((name, at) => ({ name, zone: `${prefix}zone-${'abc'[at % zones]}` }));
 const planes = (count: number) => ['control-plane', ...numbered('control-plane-', count).slice(1)];
 
-/** The stage at 1280×720 with the terminal open, and on a phone with the guide open. */
-const LAPTOP = viewportOf({ width: 816, height: 618 }, undefined).size;
+/** The view at 1280×720 without and with the terminal, and on a phone with the guide open. */
+const LAPTOP = viewportOf({ width: 928, height: 584 }, undefined).size;
+const DOCKED = viewportOf({ width: 928, height: 411 }, undefined).size;
 const PHONE = viewportOf({ width: 390, height: 344 }, undefined).size;
 const COMPONENTS = ['kube-scheduler', 'kube-controller-manager'];
 const OUTSIDE = [{ id: 'registry' }, { id: 'storage', wired: true }, { id: 'cloud' }];
@@ -48,7 +52,8 @@ const segments = (points: readonly Point[]): Rect[] =>
 const boxesOf = (layout: Layout): Rect[] =>
   [
     ...layout.cards.values(),
-    ...layout.servers.map(({ rect }) => rect),
+    ...(layout.folded ? [layout.pending] : layout.servers.map(({ rect }) => rect)),
+    ...layout.zones.map(({ label }) => label),
     ...layout.nodes.values(),
     ...layout.services.values(),
     ...layout.entries.values(),
@@ -60,10 +65,19 @@ const boxesOf = (layout: Layout): Rect[] =>
     layout.users,
   ].filter((rect) => rect !== undefined);
 
+const anyPrefix = fc.constantFrom('', '', 'gke-production-default-pool-');
+
 const anyStage = fc
   .record({
     size: fc.record({ width: fc.integer({ min: 320, max: 1400 }), height: fc.integer({ min: 100, max: 900 }) }),
-    workers: fc.tuple(fc.integer({ min: 0, max: 60 }), fc.integer({ min: 1, max: 3 })).map((of) => workers(...of)),
+    workers: fc
+      .tuple(
+        fc.oneof(fc.integer({ min: 1, max: 12 }), fc.integer({ min: 0, max: 60 })),
+        fc.integer({ min: 1, max: 3 }),
+        anyPrefix,
+      )
+      .map((of) => workers(...of)),
+    fold: fc.constantFrom('open', 'open', 'folded', 'auto'),
     controlPlanes: fc.constantFrom(1, 1, 2, 3, 5).map(planes),
     machineCards: fc.boolean(),
     components: fc
@@ -71,7 +85,9 @@ const anyStage = fc
       .map((count) => [...COMPONENTS, ...numbered('extra-', 3)].slice(0, count)),
     etcd: fc.constantFrom(0, 0, 3, 5).map((count) => numbered('etcd-', count)),
     detailed: fc.boolean(),
-    services: fc.integer({ min: 0, max: 20 }).map((count) => numbered('services/default/web-', count)),
+    services: fc
+      .tuple(fc.integer({ min: 0, max: 30 }), anyPrefix)
+      .map(([count, prefix]) => numbered(`services/default/${prefix}web-`, count)),
     entries: fc
       .integer({ min: 0, max: 9 })
       .map((count) =>
@@ -97,7 +113,12 @@ describe('any cluster in any size', () => {
 
   test('no wire crosses a card', () =>
     holds(({ layout }) => {
-      const cards = [...layout.cards.values(), ...layout.nodes.values(), ...layout.services.values()];
+      const cards = [
+        ...layout.cards.values(),
+        ...layout.nodes.values(),
+        ...layout.services.values(),
+        ...layout.zones.map(({ label }) => label),
+      ];
       const crosses = (points: readonly Point[]) =>
         segments(points).some((line) => cards.some((card) => overlap(line, card)));
       expect([...layout.wires].filter(([, points]) => crosses(points)).map(([id]) => id)).toEqual([]);
@@ -109,6 +130,79 @@ describe('any cluster in any size', () => {
       for (const { width, height } of layout.nodes.values()) expect([width >= 70, height >= 48]).toEqual([true, true]);
       expect([...layout.services.keys(), ...(layout.moreServices?.keys ?? [])]).toEqual(input.services);
     }));
+
+  test('names fit, and no two are shortened to the same text', () =>
+    holds(({ layout: { nodes, nodeLabels, services, serviceLabels, zones } }) => {
+      for (const labels of [
+        [...nodeLabels.values()],
+        [...serviceLabels.values()],
+        zones.map(({ label }) => label.text),
+      ])
+        expect(new Set(labels).size).toBe(labels.length);
+      const cut = [
+        ...[...nodes].filter(([name, { width }]) => NAME_INSET + nodeLabels.get(name)!.length * MONO_WIDTH > width),
+        ...[...services].filter(([key, { width }]) => textWidth(serviceLabels.get(key)!) + BESIDE_SERVICE_NAME > width),
+      ];
+      expect(cut).toEqual([]);
+    }));
+
+  test('a Service in trouble or in use always has a card', () =>
+    holds(({ input }) => {
+      const [urgent, used] = [input.services!.slice(-2), input.services!.slice(-3, -2)];
+      const { services } = stage({ ...input, urgent, used });
+      expect([...services.keys()]).toEqual(expect.arrayContaining([...urgent, ...used]));
+    }));
+
+  test("a zone's frame holds its own nodes and no others", () =>
+    holds(({ input, layout: { zones, nodes, width } }) => {
+      for (const zone of zones) {
+        const inside = [...nodes].filter(([, rect]) => overlap(rect, zone)).map(([name]) => name);
+        expect(inside).toEqual(input.workers!.filter((one) => one.zone === zone.name).map(({ name }) => name));
+        expect([zone.x >= 0, rightOf(zone) <= width]).toEqual([true, true]);
+      }
+    }));
+
+  test("no message or message label covers a node's name", () =>
+    holds(({ layout }) => {
+      const routes = new Routes(layout);
+      expect(boxesOf(layout).filter((box) => overlap(box, layout.lane))).toEqual([]);
+      for (const [name, { x, y }] of layout.nodes) {
+        const width = layout.nodeLabels.get(name)!.length * MONO_WIDTH;
+        // With the radius of a marker on both sides.
+        const text = { x: x + NAME_INSET - 7, y: y + 1, width: width + 14, height: 22 };
+        const ways = [routes.between(API, `${name}/kubelet`), routes.between(`${name}/kubelet`, `${name}/containerd`)];
+        expect(ways.flatMap((way) => segments(way!.points)).filter((line) => overlap(line, text))).toEqual([]);
+      }
+    }));
+
+  test("no line to a Service passes behind another pod, wherever a node's pods are", () => {
+    const taken = fc.uniqueArray(fc.nat(40), { minLength: 1, maxLength: 20 });
+    const property = fc.property(anyStage, taken, ({ layout }, slots) => {
+      const [card = { width: 200, height: 200 }] = layout.nodes.values();
+      const grid = gridFor(Math.max(...slots) + 1, nodeRegions(card).pods);
+      const pods = slots.map((slot) => ({ ...placeAt(grid, slot), width: grid.width, height: grid.height }));
+      const lines = slots.map((slot) => lineStart(grid, slot, slots));
+      const behind = lines.filter(({ x, y }) =>
+        pods.some((pod) => overlap({ x: x - 1, y, width: 2, height: 999 }, pod)),
+      );
+      expect(behind).toEqual([]);
+    });
+    fc.assert(property, { seed: 24, numRuns: 200 });
+  });
+
+  test('the names of up to 30 workloads fit on their pods, and stay distinct', () => {
+    const word = fc.constantFrom('api', 'notification', 'storage', 'primary', 'replica', 'worker', 'v2');
+    const name = fc.array(word, { minLength: 1, maxLength: 4 }).map((words) => words.join('-'));
+    const names = fc.uniqueArray(name, { minLength: 1, maxLength: 30 });
+    const property = fc.property(anyPrefix, names, fc.integer({ min: 46, max: 140 }), (prefix, ends, width) => {
+      const all = ends.map((end) => prefix + end);
+      const { labelOf } = namesOf(all);
+      const labels = all.map((one) => labelOf(one, width));
+      expect(new Set(labels).size).toBe(all.length);
+      expect(labels.filter((label) => textWidth(label) > width)).toEqual([]);
+    });
+    fc.assert(property, { seed: 24 });
+  });
 
   test('entries are between the Services and the users', () =>
     holds(({ input, layout }) => {
@@ -122,7 +216,7 @@ describe('any cluster in any size', () => {
   test('every component and node has a route to its API server', () =>
     holds(({ input, layout }) => {
       const routes = new Routes(layout);
-      for (const machine of input.controlPlanes!)
+      for (const machine of layout.folded ? [] : input.controlPlanes!)
         for (const client of [...input.components!.map((id) => `${machine}/${id}`), 'users/kubectl']) {
           const server = layout.servers.find((one) => one.machine === machine)!;
           const isDirect = layout.servers.length === 1 && server.stages.length === 0;
@@ -146,18 +240,35 @@ describe('reflow', () => {
     expect(viewportOf(size, screen && presentedTextSize(screen)).zoom * 12).toBeGreaterThanOrEqual(px),
   );
 
-  test.each([LAPTOP, PHONE])('the shop fits into %o, with three named pods and a failure status per node', (size) => {
-    const layout = stage({ size });
-    expect(layout.height).toBeLessThanOrEqual(size.height);
-    const { pods, footer } = nodeRegions(layout.nodes.get('node-2')!);
-    expect(['large', 'card', 'tile']).toContain(gridFor(3, pods).size);
-    expect(footer).toBeDefined();
-  });
+  test.each([LAPTOP, DOCKED, PHONE])(
+    'the shop fits into %o, with three named pods and a failure status per node',
+    (size) => {
+      const layout = stage({ size });
+      expect(layout.height).toBeLessThanOrEqual(size.height);
+      const { pods, footer } = nodeRegions(layout.nodes.get('node-2')!);
+      expect(['large', 'card', 'tile']).toContain(gridFor(3, pods).size);
+      expect(footer).toBeDefined();
+    },
+  );
 
   test('on a laptop, 40 pods on 6 nodes keep their names', () => {
     const layout = stage({ workers: workers(6), outside: OUTSIDE.slice(0, 1) });
     expect(layout.height).toBeLessThanOrEqual(LAPTOP.height);
     expect(gridFor(7, nodeRegions(layout.nodes.get('node-1')!).pods).size).toBe('tile');
+  });
+
+  test.each([3, 6])(
+    'above the terminal, %d nodes fit under an open control plane and keep their components',
+    (count) => {
+      const { folded, height, nodes } = stage({ size: DOCKED, workers: workers(count), fold: 'auto' });
+      expect([folded, height <= DOCKED.height]).toEqual([false, true]);
+      expect(nodeRegions(nodes.get('node-1')!).daemons).toBeDefined();
+    },
+  );
+
+  test('the control plane folds by itself only if the nodes need its room', () => {
+    const folds = (size: LayoutInput['size']) => stage({ size, controlPlanes: planes(3), fold: 'auto' }).folded;
+    expect([folds(LAPTOP), folds(DOCKED)]).toEqual([false, true]);
   });
 
   test('rewinding to before the users and their Service moves no node', () => {

@@ -1,12 +1,21 @@
 import { MOST_WHOLE_NODES } from '../../../protocol/index.ts';
-import { cardHeights, layoutControlPlane, type ControlPlane, type ControlPlaneInput } from './control-plane.ts';
+import {
+  cardHeights,
+  layoutControlPlane,
+  layoutFolded,
+  type ControlPlane,
+  type ControlPlaneInput,
+} from './control-plane.ts';
 import { layoutControlPlanes } from './control-planes.ts';
 import { bottomOf, clamp, rightOf, type Rect, type Size } from './geometry.ts';
+import { WITH_DAEMONS, WITH_FOOTER_HEIGHT } from './node-card.ts';
 import { layoutTraffic, type Traffic, type TrafficInput } from './traffic.ts';
 import { wiresOf, type Wire } from './wires.ts';
 import { layoutWorkers, preferredHeight, type Worker, type Workers } from './workers.ts';
 
 export type { Point, Rect, Size } from './geometry.ts';
+
+export type Fold = 'open' | 'folded' | 'auto';
 
 export interface LayoutInput extends ControlPlaneInput, TrafficInput {
   /** The space to fill. The result is taller only if the content doesn't fit at its smallest readable size. */
@@ -14,6 +23,10 @@ export interface LayoutInput extends ControlPlaneInput, TrafficInput {
   readonly workers: readonly Worker[];
   /** The height that each node's card must have for its pods and notes. */
   readonly bodyHeight?: number;
+  /** Whether zones get frames even if each has only one node. They do anyway with `detailed`. */
+  readonly namesZones?: boolean;
+  /** `auto` folds the control plane if the nodes need its room. The default is `open`. */
+  readonly fold?: Fold;
 }
 
 /** The position of everything on the stage. It doesn't depend on pods, so nothing moves when they come and go. */
@@ -22,14 +35,16 @@ export interface Layout extends Size, ControlPlane, Workers, Traffic {
   readonly compact: boolean;
   /** Where the pods without a node are drawn. */
   readonly pending: Rect;
-  /** The band between the control plane and the worker nodes. */
+  /** The band between the control plane and the worker nodes. No name is in it, so labels can go there. */
   readonly lane: Rect;
   /** The y coordinate at which packets travel between nodes. */
   readonly networkY: number;
   readonly wires: ReadonlyMap<string, Wire>;
 }
 
-export const isCompact = ({ width, height }: Size): boolean => width < 560 || height < 420;
+export const isCompact = ({ width, height }: Size): boolean => width < 560 || height < 300;
+/** Whether there is so little room that gaps and bars get their smallest sizes. */
+export const isTight = (size: Size): boolean => isCompact(size) || size.height < 480;
 
 /** The height of the strip for pending pods at the bottom of the scheduler's card. */
 export const PENDING_HEIGHT = 26;
@@ -38,22 +53,32 @@ export const PENDING_MIN_CARD = 104;
 
 /** Lays out the control plane, the worker nodes and the traffic from top to bottom, in the given size. */
 export function layoutStage(input: LayoutInput): Layout {
+  const layout = arrange(input, input.fold === 'folded');
+  if (input.fold !== 'auto') return layout;
+  // On a phone, a card needs room for a failure's status. Elsewhere it should keep its components too.
+  const least = layout.compact ? WITH_FOOTER_HEIGHT : WITH_DAEMONS.height;
+  const isCramped = [...layout.nodes.values()].some(({ height }) => height < least);
+  return isCramped || layout.height > input.size.height ? arrange(input, true) : layout;
+}
+
+function arrange(input: LayoutInput, folded: boolean): Layout {
   const { width, height } = input.size;
   const compact = isCompact(input.size);
-  const [laneHeight, networkGap] = compact ? [20, 10] : [34, 18];
-  const trafficHeight = layoutTraffic(input, width, 0, compact).bottom;
+  const tight = isTight(input.size);
+  const [laneHeight, networkGap] = tight ? [22, compact ? 10 : 14] : [30, 18];
+  const trafficHeight = layoutTraffic(input, width, 0, compact, tight).bottom;
   const below = laneHeight + networkGap + trafficHeight;
-  const controlPlane = controlPlaneOf(input, compact, height - below);
+  const controlPlane = folded ? layoutFolded(input, width) : controlPlaneOf(input, height - below);
   const lane = { x: 0, y: bottomOf(controlPlane.frame), width, height: laneHeight };
   const area = { x: 0, y: bottomOf(lane), width, height: height - lane.y - below };
   const { bottom: workersBottom, ...workers } = layoutWorkers(
     input.workers,
     area,
-    compact,
-    input.detailed,
+    tight,
+    input.detailed || input.namesZones === true,
     input.bodyHeight,
   );
-  const { bottom, ...traffic } = layoutTraffic(input, width, workersBottom + networkGap, compact);
+  const { bottom, ...traffic } = layoutTraffic(input, width, workersBottom + networkGap, compact, tight);
   return {
     width: controlPlane.frame.width,
     height: bottom,
@@ -69,26 +94,29 @@ export function layoutStage(input: LayoutInput): Layout {
 }
 
 /** Gives the cards the height that the worker nodes can spare. `height` is what the two share. */
-function controlPlaneOf(input: LayoutInput, compact: boolean, height: number): ControlPlane {
+function controlPlaneOf(input: LayoutInput, height: number): ControlPlane {
   const { width } = input.size;
-  if (input.controlPlanes.length > 1) return layoutControlPlanes(input, width, compact);
+  const [compact, tight] = [isCompact(input.size), isTight(input.size)];
+  if (input.controlPlanes.length > 1) return layoutControlPlanes(input, width, tight);
   const { min, max } = cardHeights(input, compact);
-  const smallest = bottomOf(layoutControlPlane(input, width, min, compact).frame);
+  const smallest = bottomOf(layoutControlPlane(input, width, min, compact, tight).frame);
   const count = input.workers.length;
   const wanted = count > MOST_WHOLE_NODES ? Infinity : preferredHeight(count, width, compact, input.bodyHeight);
   const spare = height - smallest - wanted;
-  // The first 48 px make room for a decision and two workloads. Beyond that, the nodes get two thirds.
-  const extra = Math.min(spare, 48) + Math.max(0, spare - 48) / 3;
-  return layoutControlPlane(input, width, Math.floor(clamp(min + extra, min, max)), compact);
+  // The first 52 px make room for a whole decision and three workloads. Beyond that, the nodes get two thirds.
+  const extra = Math.min(spare, 52) + Math.max(0, spare - 52) / 3;
+  return layoutControlPlane(input, width, Math.floor(clamp(min + extra, min, max)), compact, tight);
 }
 
 /** The width of the scheduler's short name, with the card's padding. */
 const SCHEDULER_NAME = 80;
 
-/** Pending pods wait in the scheduler's card: at its bottom, or beside its name. With several schedulers, above the frame. */
-function pendingOf({ cards, servers, title }: ControlPlane, lane: Rect): Rect {
+/** Pending pods wait in the scheduler's card: at its bottom, or beside its name. With several schedulers, or none drawn, beside the title. */
+function pendingOf({ folded, frame, cards, servers, title }: ControlPlane, lane: Rect): Rect {
+  if (folded) return { x: rightOf(title), y: 3, width: Math.min(330, Math.round(frame.width * 0.3)), height: 24 };
   const card = cards.get('kube-scheduler');
-  if (servers.length > 1) return { ...title, x: rightOf(title), width: cards.get('kubectl')!.x - rightOf(title) - 6 };
+  if (servers.length > 1)
+    return { ...title, x: rightOf(title) + 4, width: cards.get('kubectl')!.x - rightOf(title) - 10 };
   if (!card) return { ...lane, height: Math.min(PENDING_HEIGHT, lane.height) };
   if (card.height < PENDING_MIN_CARD)
     return { x: card.x + SCHEDULER_NAME, y: card.y, width: Math.max(24, card.width - SCHEDULER_NAME - 2), height: 20 };

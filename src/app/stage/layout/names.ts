@@ -1,3 +1,5 @@
+import { shortNames, type Fits } from '../short-names.ts';
+
 /** Compares names as people number them: node-2 before node-10. */
 export function compareNames(a: string, b: string): number {
   const [left, right] = [/^(.*?)(\d*)$/.exec(a)!, /^(.*?)(\d*)$/.exec(b)!];
@@ -7,8 +9,31 @@ export function compareNames(a: string, b: string): number {
 
 const hostOf = (name: string): string => name.replace(/\.[a-z].*/, '');
 
-/** A node's name without its domain, unless another node has the same host name: `ip-10-0-1-7.ec2.internal`. */
-export function shortNodeName(name: string, nodes: readonly { readonly name: string }[]): string {
-  const host = hostOf(name);
-  return host === name || nodes.some((other) => other.name !== name && hostOf(other.name) === host) ? name : host;
+/** The width of a character of 12 px monospace text, in pixels. */
+export const MONO_WIDTH = 7.3;
+
+/** A generous estimate of the width of 12 px bold text, in pixels. The layout runs without a font to measure with. */
+export const textWidth = (text: string): number =>
+  [...text].reduce((sum, letter) => sum + (/[-.:fijlrt]/.test(letter) ? 4.7 : /[mwMW…]/.test(letter) ? 11.4 : 7.4), 0);
+
+export const fitsIn =
+  (width: number): Fits =>
+  (text) =>
+    textWidth(text) <= width;
+
+/** The labels of nodes, at most `length` characters long. Domains are left out, unless host names repeat. */
+export function nodeLabels(names: readonly string[], length: number): ReadonlyMap<string, string> {
+  const shown = new Set(names.map(hostOf)).size === names.length ? names.map(hostOf) : names;
+  const short = shortNames(shown, (text) => text.length <= length);
+  return new Map(names.map((name, index) => [name, short.get(shown[index]!)!]));
+}
+
+/** The labels of Services by key, without `prefix`. Those that share a name also show their namespaces. */
+export function serviceLabels(keys: readonly string[], width: number, prefix: string): ReadonlyMap<string, string> {
+  const parts = keys.map((key) => key.split('/').slice(1));
+  const names = parts.map(([namespace, name]) =>
+    parts.some(([other, same]) => same === name && other !== namespace) ? `${name}.${namespace}` : name!,
+  );
+  const short = shortNames(names, fitsIn(width), prefix);
+  return new Map(keys.map((key, index) => [key, short.get(names[index]!)!]));
 }

@@ -2,31 +2,43 @@ import { bottomOf, type Point, type Rect, type Size } from './geometry.ts';
 
 /** The regions of a node's card, relative to its corner. A region is left out if the card is too small for it. */
 export interface NodeRegions {
-  /** The name and status. */
+  /** The dark bar with the name and status. */
   readonly header: Rect;
   /** The kubelet and the container runtime, facing the control plane. */
   readonly daemons?: Rect;
   readonly pods: Rect;
-  /** The capacity bars, and under them kube-proxy, facing the traffic. A failure's status replaces both. */
+  /** The request bars and kube-proxy, which faces the traffic. A failure's status replaces both. */
   readonly footer?: Rect;
 }
 
+/** The smallest card that shows its components. */
+export const WITH_DAEMONS = { width: 116, height: 124 };
+/** A lower card has no room for a failure's status or for the request bars. */
+export const WITH_FOOTER_HEIGHT = 100;
+const STATUS_HEIGHT = 35;
+/** The height of a footer that has kube-proxy on a row of its own. */
+export const TWO_ROW_FOOTER = 40;
+/** Where a node's name starts, after its status sign. */
+export const NAME_INSET = 22;
+
 /** `hasStatus`: whether the footer must hold two lines of text, even if that takes space from the pods. */
 export function nodeRegions({ width, height }: Size, hasStatus = false): NodeRegions {
-  const roomy = width >= 176 && height >= 170;
-  const padding = roomy ? 8 : 5;
+  const padding = width >= 176 ? 7 : 4;
+  // The card's border is 1 px wide.
   const row = (y: number, rowHeight: number): Rect => ({
     x: padding,
     y,
-    width: width - 2 * padding,
+    width: width - 2 * padding - 2,
     height: rowHeight,
   });
-  const header = row(roomy ? 5 : 2, 22);
-  const daemons = roomy ? row(bottomOf(header) + 2, 24) : undefined;
-  const footerHeight = roomy ? 44 : height < 100 ? 0 : hasStatus || height >= 150 ? 35 : 16;
-  const footer = footerHeight > 0 ? row(height - footerHeight - padding + 1, footerHeight) : undefined;
-  const top = daemons ? bottomOf(daemons) + 6 : bottomOf(header) + 1;
-  const pods = row(top, (footer ? footer.y - 3 : height - padding) - top);
+  const header = { x: -1, y: -1, width, height: height >= 100 ? 25 : 21 };
+  const hasDaemons = width >= WITH_DAEMONS.width && height >= WITH_DAEMONS.height;
+  const daemons = hasDaemons ? row(bottomOf(header) + 4, 20) : undefined;
+  const usual = !hasDaemons ? 16 : height >= 196 ? TWO_ROW_FOOTER : 20;
+  const footerHeight = height < WITH_FOOTER_HEIGHT ? 0 : Math.max(usual, hasStatus ? STATUS_HEIGHT : 0);
+  const footer = footerHeight > 0 ? row(height - footerHeight - 6, footerHeight) : undefined;
+  const top = bottomOf(daemons ?? header) + (height >= 150 ? 6 : 3);
+  const pods = row(top, (footer ? footer.y - 3 : height - 5) - top);
   return { header, pods, ...(daemons && { daemons }), ...(footer && { footer }) };
 }
 
@@ -38,6 +50,7 @@ export function portOf(node: Rect, component: string): Point {
   const at = (share: number, y: number): Point => ({ x: Math.round(node.x + node.width * share), y });
   if (NETWORKING.has(component))
     return at(component === 'kube-proxy' || component === 'linux' ? 0.7 : 0.85, bottomOf(node));
-  const y = node.y + (nodeRegions(node).daemons?.y ?? 0);
+  const { header, daemons } = nodeRegions(node);
+  const y = node.y + (daemons ? daemons.y : bottomOf(header) + 4);
   return at(component === 'kubelet' ? 0.42 : component === 'cri-dockerd' ? 0.55 : component === 'cni' ? 0.92 : 0.6, y);
 }

@@ -2,7 +2,8 @@ import type { MachineRecord } from '../../../protocol/index.ts';
 import { isExternalEtcd, isEtcd, type ApiServer } from './control-plane.ts';
 import { bottomOf, centerOf, rightOf, type Point, type Rect } from './geometry.ts';
 import type { Layout } from './layout.ts';
-import { portOf } from './node-card.ts';
+import { MONO_WIDTH } from './names.ts';
+import { NAME_INSET, nodeRegions, portOf } from './node-card.ts';
 import type { GridZone } from './node-grid.ts';
 
 /** The path of a message: its points, and the distance from the start to each. */
@@ -23,6 +24,9 @@ export const daemonsOf = (machine: MachineRecord | undefined): readonly string[]
 /** Processes that every machine can run. On a control plane machine, the machine's card stands for them. */
 const MACHINE_PROCESSES =
   /^(kubelet|kube-proxy|linux|coredns|containerd|crio|dockerd|cri-dockerd|cni|ingress-nginx|nginx-gateway|webhook-certgen)$/;
+
+/** The radius of a message marker, in stage pixels. */
+const MARKER_RADIUS = 7;
 
 /** Splits an actor ID into its machine and component. */
 export function placeOf(actor: string): { readonly machine: string; readonly component: string } {
@@ -83,16 +87,25 @@ export class Routes {
     const [exit, end] = [wire[0]!, wire.at(-1)!];
     // A request runs along the top of the stages, from the first to the last.
     const x = passesStages && stages[0] && !isEtcd(anchor.wire!) ? stages[0].x - 8 : store.x;
-    const inNode = anchor.node
-      ? [
-          { x: end.x, y: Math.min(anchor.at.y, end.y + 29) },
-          { x: anchor.at.x, y: Math.min(anchor.at.y, end.y + 29) },
-          anchor.at,
-        ]
-      : [];
+    const inNode =
+      anchor.node && this.passesName(anchor.wire!, end)
+        ? [
+            { x: end.x, y: Math.min(anchor.at.y, end.y + 28) },
+            { x: anchor.at.x, y: Math.min(anchor.at.y, end.y + 28) },
+            anchor.at,
+          ]
+        : [];
     // Ending under etcd's card would look like a message to etcd, so the path ends where the wire meets the bar.
-    if (stages.length === 0 && this.layout.servers.length === 1) return [...wire, ...inNode];
+    if (this.layout.folded || (stages.length === 0 && this.layout.servers.length === 1)) return [...wire, ...inNode];
     return [store, { x, y: store.y }, { x, y: exit.y }, ...wire, ...inNode];
+  }
+
+  /** Whether a message can go on from the end of a node's wire to its components without covering its name. */
+  private passesName(node: string, end: Point): boolean {
+    const { nodes, nodeLabels } = this.layout;
+    const card = nodes.get(node)!;
+    const nameEnd = card.x + NAME_INSET + nodeLabels.get(node)!.length * MONO_WIDTH;
+    return end.x > nameEnd + MARKER_RADIUS && nodeRegions(card).daemons !== undefined;
   }
 
   /** Between two processes of a node, between two etcd members, or over the network under the nodes. */
@@ -111,13 +124,22 @@ export class Routes {
   }
 
   /** From an anchor to the network under the nodes, without crossing a card. */
-  private toNetwork({ at, node }: Anchor): Point[] {
+  private toNetwork({ at, node, wire }: Anchor): Point[] {
     const { networkY: y, bar, nodes, gap } = this.layout;
     const via = (x: number): Point[] => [
       { x, y: at.y },
       { x, y },
     ];
     if (at.y < bottomOf(bar)) return via(-4);
+    if (wire !== undefined && this.layout.outside.has(wire) && this.layout.services.size > 0) {
+      // Around the Services, as its wire does.
+      const [x, above] = [this.layout.width + 4, at.y - 3];
+      return [
+        { x: at.x, y: above },
+        { x, y: above },
+        { x, y },
+      ];
+    }
     if (!node) return via(at.x);
     const hasNodeBelow = [...nodes.values()].some((other) => other.x === node.x && other.y > node.y);
     return via(at.y === bottomOf(node) && !hasNodeBelow ? at.x : rightOf(node) + gap / 2);
@@ -129,15 +151,16 @@ export class Routes {
     const zone = this.zones.get(machine);
     if (zone) return { at: wires.get(`zone ${zone.name}`)!.at(-1)!, wire: `zone ${zone.name}` };
     const node = nodes.get(machine);
-    if (node) return { at: portOf(node, component), wire: machine, node };
+    const index = servers.findIndex((server) => server.machine === machine);
+    const onMachine = index >= 0 && MACHINE_PROCESSES.test(component);
+    // A control plane machine has a card among the nodes while it runs one of the user's pods.
+    if (node && (index < 0 || onMachine)) return { at: portOf(node, component), wire: machine, node };
     // A cloud's load balancers are drawn as part of the cloud.
     const system = outside.get(machine === 'outside' ? component : machine);
     if (system) return { at: { x: rightOf(system) - 20, y: system.y }, wire: component };
     // Requests from the terminal leave from the users' machine too.
     if (component === 'traffic' || (machine === 'users' && component === 'linux'))
       return users && { at: usersPort(users, services) };
-    const index = servers.findIndex((server) => server.machine === machine);
-    const onMachine = index >= 0 && MACHINE_PROCESSES.test(component);
     const process = isExternalEtcd(machine) ? machine : onMachine ? 'control-plane' : component;
     const id = index > 0 ? `${process}:${index}` : process;
     return cards.has(id) ? { at: wires.get(id)!.at(-1)!, wire: id } : undefined;

@@ -1,8 +1,15 @@
 import { bottomOf, equal, splitColumns, type Rect } from './geometry.ts';
+import { serviceLabels } from './names.ts';
 
 export interface TrafficInput {
   /** The keys of the user's Services, in the order in which they are shown. */
   readonly services: readonly string[];
+  /** The Services that come first if not all get a card: those in trouble, and those that the guide names. */
+  readonly urgent?: readonly string[];
+  /** The Services that users send requests to. If not all get a card, these take the last ones, next to the users. */
+  readonly used?: readonly string[];
+  /** The start that most names share, which labels leave out. */
+  readonly prefix?: string;
   /** Ingresses, Gateways and load balancers, with the Service that each leads to first. Only one row is shown. */
   readonly entries?: readonly { readonly key: string; readonly service: string }[];
   /** Whether users send requests at the moment that is shown. */
@@ -16,6 +23,8 @@ export interface TrafficInput {
 /** What is under the worker nodes. */
 export interface Traffic {
   readonly services: ReadonlyMap<string, Rect>;
+  /** The name on each Service's card. No two are the same. */
+  readonly serviceLabels: ReadonlyMap<string, string>;
   /** A list for the Services that have no card. */
   readonly moreServices?: { readonly rect: Rect; readonly keys: readonly string[] };
   readonly entries: ReadonlyMap<string, Rect>;
@@ -24,6 +33,8 @@ export interface Traffic {
 }
 
 const MAX_SERVICE_ROWS = 2;
+/** What a Service's card needs beside its name, for its padding and its number of endpoints. */
+export const BESIDE_SERVICE_NAME = 46;
 
 /** Lays out the Services, under them the entries, and then the users and whatever else is outside the cluster, from `top` down. */
 export function layoutTraffic(
@@ -31,8 +42,17 @@ export function layoutTraffic(
   width: number,
   top: number,
   compact: boolean,
+  tight: boolean,
 ): Traffic & { readonly bottom: number } {
-  const [serviceHeight, usersHeight, gap] = compact ? [26, 30, 6] : [34, 42, 10];
+  const rows = layoutRows(input, width, top, compact, tight);
+  const narrowest = Math.min(width, ...[...rows.services.values()].map((rect) => rect.width));
+  return { ...rows, serviceLabels: serviceLabels(input.services, narrowest - BESIDE_SERVICE_NAME, input.prefix ?? '') };
+}
+
+type Rows = Omit<Traffic, 'serviceLabels'> & { readonly bottom: number };
+
+function layoutRows(input: TrafficInput, width: number, top: number, compact: boolean, tight: boolean): Rows {
+  const [serviceHeight, usersHeight, gap] = tight ? [26, 30, 6] : [32, 38, 10];
   let y = top;
   const nextRow = (height: number): Rect => {
     y += height + gap;
@@ -41,7 +61,7 @@ export function layoutTraffic(
   const hasUsers = input.users || input.expectsUsers;
   if (compact && hasUsers && input.services.length <= 1 && input.outside.length === 0 && !input.entries?.length)
     return singleRow(input, nextRow(usersHeight), gap);
-  const perRow = Math.max(1, Math.floor(width / (compact ? 120 : 170)));
+  const perRow = Math.max(1, Math.floor(width / (compact ? 120 : 145)));
   const cells = Math.min(input.services.length, perRow * MAX_SERVICE_ROWS);
   const rowCount = Math.ceil(cells / perRow);
   const rects = Array.from({ length: rowCount }, () => nextRow(serviceHeight)).flatMap((row) =>
@@ -49,18 +69,19 @@ export function layoutTraffic(
   );
   if (rowCount === 0 && hasUsers) nextRow(serviceHeight);
   const shown = cells < input.services.length ? cells - 1 : cells;
-  const hidden = input.services.slice(shown);
-  const services = new Map(input.services.slice(0, shown).map((key, index) => [key, rects[index]!]));
+  const ordered = shown < input.services.length ? byImportance(input, shown) : input.services;
+  const hidden = ordered.slice(shown);
+  const services = new Map(ordered.slice(0, shown).map((key, index) => [key, rects[index]!]));
   const leftOf = (service: string): number => services.get(service)?.x ?? width;
   const entries = (input.entries ?? []).slice(0, perRow).sort((a, b) => leftOf(a.service) - leftOf(b.service));
-  const entryRects = entries.length > 0 ? splitColumns(nextRow(compact ? 24 : 28), equal(entries.length), gap) : [];
+  const entryRects = entries.length > 0 ? splitColumns(nextRow(tight ? 24 : 28), equal(entries.length), gap) : [];
 
-  const outsideWidth = Math.min(compact ? 84 : 132, (width + gap) / Math.max(1, input.outside.length) - gap);
+  const outsideWidth = Math.min(tight ? 84 : 132, (width + gap) / Math.max(1, input.outside.length) - gap);
   const usersWidth = width - input.outside.length * (outsideWidth + gap);
   const sharesRow = usersWidth >= 270;
   const usersRow = hasUsers ? nextRow(usersHeight) : undefined;
   const outsideRow =
-    usersRow && sharesRow ? usersRow : input.outside.length > 0 ? nextRow(compact ? serviceHeight : 38) : undefined;
+    usersRow && sharesRow ? usersRow : input.outside.length > 0 ? nextRow(tight ? serviceHeight : 38) : undefined;
   const outside = input.outside.map(({ id }, index): [string, Rect] => [
     id,
     { ...outsideRow!, x: Math.round(usersWidth + gap + index * (outsideWidth + gap)), width: Math.floor(outsideWidth) },
@@ -75,8 +96,15 @@ export function layoutTraffic(
   };
 }
 
+/** Orders the Services so that the first `shown` are those that most need a card. */
+function byImportance({ services, urgent = [], used = [] }: TrafficInput, shown: number): string[] {
+  const kept = services.filter((key) => used.includes(key)).slice(0, Math.ceil(shown / 4));
+  const others = [...new Set([...urgent, ...services])].filter((key) => !kept.includes(key));
+  return others.toSpliced(shown - kept.length, 0, ...kept);
+}
+
 /** On a phone, one Service and its users share a row. */
-function singleRow({ services, users }: TrafficInput, row: Rect, gap: number): Traffic & { readonly bottom: number } {
+function singleRow({ services, users }: TrafficInput, row: Rect, gap: number): Rows {
   const [service, rest] = splitColumns(row, [2, 3], gap);
   return {
     services: new Map(services.map((key) => [key, service!])),

@@ -4,7 +4,7 @@ import type { Size } from './geometry.ts';
 export interface Viewport {
   /** CSS pixels per stage pixel. It is never below 1, so text keeps at least the size that the style sheet gives it. */
   readonly zoom: number;
-  /** The space around the content, in CSS pixels. */
+  /** The space on the left and right of the content, in CSS pixels. */
   readonly margin: number;
   /** The height of the strip at the bottom for the power-off tray and the view buttons, in CSS pixels. */
   readonly toolbar: number;
@@ -17,6 +17,9 @@ export interface Viewport {
 /** Sizes up to which the stage is drawn at zoom 1. A larger stage is magnified, more so for a projector. */
 const NATURAL = { width: 1060, height: 790 };
 const PRESENTED = { width: 720, height: 560 };
+
+/** The space between the view's tabs and the content, in CSS pixels. */
+export const TOP_MARGIN = 3;
 
 /** The size of the stage's smallest text at zoom 1, in CSS pixels. */
 const STAGE_TEXT = 12;
@@ -34,11 +37,11 @@ export function viewportOf({ width, height }: Size, minText: number | undefined,
   const least = Math.ceil((100 * (minText ?? STAGE_TEXT)) / STAGE_TEXT) / 100;
   const zoom = Math.max(least, Math.min(width / base.width, height / base.height, minText ? 3 : 1.5));
   const margin = width < 560 ? 6 : 10;
-  const toolbar = height < 170 ? 0 : width < 560 ? 28 : 32;
+  const toolbar = height < 170 ? 0 : width < 560 || height < 480 ? 28 : 32;
   const panel = Math.ceil(panelHeight * zoom);
   const size = {
     width: Math.max(280, Math.floor((width - 2 * margin) / zoom)),
-    height: Math.floor((height - panel - toolbar - 1.5 * margin) / zoom),
+    height: Math.floor((height - panel - toolbar - TOP_MARGIN - 2) / zoom),
   };
   return { zoom, margin, toolbar, panel, size };
 }

@@ -10,24 +10,28 @@ export type Wire = readonly Point[];
 /** All wires, by the ID of the card, node, zone or outside system that they lead to. */
 export function wiresOf(
   { bar, cardWires, frame }: ControlPlane,
-  { nodes, gap, grid }: Workers,
+  { nodes, gap, grid, zones }: Workers,
   { outside }: Traffic,
   input: TrafficInput,
 ): ReadonlyMap<string, Wire> {
   const firstRow = Math.min(...[...nodes.values()].map(({ y }) => y));
   const wired = input.outside.filter((system) => system.wired === true);
+  const labelEnds = new Map(zones.map(({ nodes: [first], label }) => [first, rightOf(label)]));
   return new Map([
     ...cardWires,
-    ...[...nodes].map(([name, rect]): [string, Wire] => [name, nodeWire(bar, rect, rect.y === firstRow, gap)]),
+    ...[...nodes].map(([name, rect]): [string, Wire] => [
+      name,
+      nodeWire(bar, rect, rect.y === firstRow, gap, labelEnds.get(name)),
+    ]),
     ...zoneWires(grid, bar),
     ...wired.map(({ id }): [string, Wire] => [id, outsideWire(bar, outside.get(id)!, rightOf(frame) + 4)]),
   ]);
 }
 
-/** Straight down to the first row. To a lower row, down the gap on the left of its column. */
-function nodeWire(bar: Rect, node: Rect, inFirstRow: boolean, gap: number): Wire {
+/** Straight down to the first row, past a zone's name that ends at `labelEnd`. To a lower row, down the gap on the left of its column. */
+function nodeWire(bar: Rect, node: Rect, inFirstRow: boolean, gap: number, labelEnd = 0): Wire {
   const top = bottomOf(bar);
-  const { x } = centerOf(node);
+  const x = Math.max(centerOf(node).x, labelEnd + 8);
   if (inFirstRow)
     return [
       { x, y: top },

@@ -1,7 +1,8 @@
 import { MOST_WHOLE_NODES } from '../../../protocol/index.ts';
+import { shortNames } from '../short-names.ts';
 import { bottomOf, clamp, equal, rightOf, splitColumns, type Rect } from './geometry.ts';
-import { compareNames } from './names.ts';
-import { nodeRegions } from './node-card.ts';
+import { compareNames, fitsIn, MONO_WIDTH, nodeLabels, textWidth } from './names.ts';
+import { NAME_INSET, nodeRegions } from './node-card.ts';
 import { moved, nodeGrid, type NodeGrid } from './node-grid.ts';
 
 export interface Worker {
@@ -9,13 +10,23 @@ export interface Worker {
   readonly zone: string;
 }
 
+/** The frame around the nodes of a zone. */
+export interface Zone extends Rect {
+  readonly name: string;
+  readonly nodes: readonly string[];
+  /** As much of its name as fits, and the rectangle that this takes. */
+  readonly label: Rect & { readonly text: string };
+}
+
 export interface Workers {
   /** The card of each worker node. Empty in a large cluster. */
   readonly nodes: ReadonlyMap<string, Rect>;
+  /** The text in each card's name bar. No two are the same. */
+  readonly nodeLabels: ReadonlyMap<string, string>;
   /** The space between two cards. */
   readonly gap: number;
-  /** The horizontal extent of each zone, if the nodes are grouped by zone. */
-  readonly zones: readonly { readonly name: string; readonly x: number; readonly width: number }[];
+  /** Empty unless the nodes are grouped by zone. */
+  readonly zones: readonly Zone[];
   /** Replaces the cards in a large cluster. */
   readonly grid?: NodeGrid;
 }
@@ -28,6 +39,10 @@ const MIN = { width: 72, height: 48 };
 const NAMED_WIDTH = 104;
 const MAX = { width: 460, height: 280 };
 const MIN_GRID_HEIGHT = 220;
+/** The space that a zone's frame takes above its nodes, and on their other sides. */
+const ZONE = { head: 24, padding: 4 };
+/** A zone's name leaves room for the first node's wire and for the power button. */
+const BESIDE_ZONE_NAME = 48;
 
 const gapFor = (count: number, compact: boolean): number => (compact || count > 12 ? 8 : 12);
 const columnsIn = (width: number, cardWidth: number, gap: number): number =>
@@ -46,7 +61,7 @@ export function preferredHeight(count: number, width: number, compact: boolean, 
   const rows = Math.ceil(count / columnsIn(width, NAMED_WIDTH, gap));
   const cardWidth = (width + gap) / Math.max(1, Math.ceil(count / Math.max(1, rows))) - gap;
   if (rows > 1) return rows * (heightWithBody(cardWidth, 110, bodyHeight) + gap);
-  return heightWithBody(cardWidth, compact ? 110 : count > 4 ? 220 : 196, bodyHeight);
+  return heightWithBody(cardWidth, compact ? 114 : count > 4 ? 276 : 200, bodyHeight);
 }
 
 /** Arranges the worker nodes in `area`. `bottom` is below the area if they don't fit. */
@@ -54,7 +69,7 @@ export function layoutWorkers(
   workers: readonly Worker[],
   area: Rect,
   compact: boolean,
-  detailed: boolean,
+  namesZones: boolean,
   bodyHeight = 0,
 ): Workers & { readonly bottom: number } {
   const zones = byZone(workers);
@@ -62,35 +77,60 @@ export function layoutWorkers(
   if (workers.length > MOST_WHOLE_NODES) {
     const grid = nodeGrid(zones, { ...area, height: Math.max(MIN_GRID_HEIGHT, area.height) }, area.width < 560);
     const origin = { x: Math.round((area.width - grid.width) / 2), y: area.y };
-    return { nodes: new Map(), gap, zones: [], grid: moved(grid, origin), bottom: area.y + Math.ceil(grid.height) };
+    const bottom = area.y + Math.ceil(grid.height);
+    return { nodes: new Map(), nodeLabels: new Map(), gap, zones: [], grid: moved(grid, origin), bottom };
   }
   // With one node per zone, the zones add nothing to a first look at the cluster.
-  const matters = detailed || zones.length < workers.length;
-  const grouped = matters && zones.length > 1 && zones.length <= columnsIn(area.width, NAMED_WIDTH, gap);
+  const matters = namesZones || zones.length < workers.length;
+  const grouped =
+    matters && zones.length > 1 && zones.length <= columnsIn(area.width, NAMED_WIDTH + 2 * ZONE.padding, gap);
   const groups: Zones = grouped ? zones : [['', workers.map(({ name }) => name).sort(compareNames)]];
+  const { head, padding } = grouped ? ZONE : { head: 0, padding: 0 };
+  const inner = { x: 0, y: area.y + head, width: area.width - 2 * padding * groups.length };
+  const nodes = placeNodes(groups, { ...inner, height: area.height - head - padding }, gap, padding, bodyHeight);
+  const narrowest = Math.min(MAX.width, ...[...nodes.values()].map(({ width }) => width));
+  // A wide card also has its status and a countdown in the name bar.
+  const nameWidth = narrowest - NAME_INSET - (narrowest >= 220 ? 100 : 4);
+  const bottom = Math.max(area.y + MIN.height, ...[...nodes.values()].map(bottomOf)) + padding;
+  return {
+    nodes,
+    nodeLabels: nodeLabels([...nodes.keys()], Math.floor(nameWidth / MONO_WIDTH)),
+    gap,
+    zones: grouped ? framesOf(zones, nodes, narrowest, area.y, bottom) : [],
+    bottom,
+  };
+}
+
+/** Gives each group its own columns. `padding` is added on both sides of each group, outside the area's width. */
+function placeNodes(groups: Zones, area: Rect, gap: number, padding: number, bodyHeight: number): Map<string, Rect> {
   const { rows, height: fitting } = bestRows(groups, area, gap);
   const counts = groups.map(([, names]) => Math.ceil(names.length / rows));
   const total = counts.reduce((sum, count) => sum + count, 0);
   const width = Math.min(area.width, total * (MAX.width + gap) - gap);
   const height = heightWithBody((width + gap) / Math.max(1, total) - gap, fitting, bodyHeight);
   const columns = splitColumns({ ...area, x: Math.round((area.width - width) / 2), width, height }, equal(total), gap);
-  const blocks = groups.map(([zone, names], index) => ({ zone, names, own: columns.splice(0, counts[index]) }));
-  const nodes = new Map(
-    blocks.flatMap(({ names, own }) =>
-      names.map((name, index): [string, Rect] => [
-        name,
-        { ...own[index % own.length]!, y: area.y + Math.floor(index / own.length) * (height + gap) },
-      ]),
-    ),
+  return new Map(
+    groups.flatMap(([, names], group) => {
+      const own = columns.splice(0, counts[group]);
+      return names.map((name, index): [string, Rect] => {
+        const column = own[index % own.length]!;
+        const y = area.y + Math.floor(index / own.length) * (height + gap);
+        return [name, { ...column, x: column.x + (2 * group + 1) * padding, y }];
+      });
+    }),
   );
-  return {
-    nodes,
-    gap,
-    zones: grouped
-      ? blocks.map(({ zone, own }) => ({ name: zone, x: own[0]!.x, width: rightOf(own.at(-1)!) - own[0]!.x }))
-      : [],
-    bottom: Math.max(area.y + MIN.height, ...[...nodes.values()].map(bottomOf)),
-  };
+}
+
+function framesOf(zones: Zones, cards: Workers['nodes'], cardWidth: number, y: number, bottom: number): Zone[] {
+  const names = zones.map(([name]) => name);
+  const labels = shortNames(names, fitsIn(cardWidth - BESIDE_ZONE_NAME));
+  return zones.map(([name, nodes]) => {
+    const own = nodes.map((node) => cards.get(node)!);
+    const x = own[0]!.x - ZONE.padding;
+    const text = labels.get(name)!;
+    const label = { text, x: x + 9, y: y + 4, width: Math.ceil(textWidth(text)), height: 16 };
+    return { name, nodes, label, x, y, width: Math.max(...own.map(rightOf)) + ZONE.padding - x, height: bottom - y };
+  });
 }
 
 /** One row if pod names fit in it. Otherwise the number of rows that gives the most useful cards. */

@@ -59,7 +59,7 @@ export class MarkerPainter {
   private streaks: Streak[] = [];
   private sketch!: Sketch;
   private routes: Routes;
-  private layout: Layout;
+  layout: Layout;
   drawn: DrawnMarker[] = [];
   /** The marker that the user caught. It stays in place until it is released. */
   caught: DrawnMarker | null = null;

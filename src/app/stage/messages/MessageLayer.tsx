@@ -54,7 +54,7 @@ export function MessageLayer({ routes, watching = false }: { readonly routes: Ro
         palette: colours,
         marks: own.draw({ x, y, zoom }, colours, nowMs),
       };
-      placeLabel(label.current!, own.caught ? undefined : own.labeled, { x, y, zoom }, width);
+      placeLabel(label.current!, own.caught ? undefined : own.labeled, { x, y, zoom }, width, own.layout);
       canvasHost.show(picture, isCrowded(store.world) && !own.caught);
     });
     return () => {

@@ -1,17 +1,23 @@
 import { translate } from '../../i18n/index.ts';
-import { clamp } from '../layout/geometry.ts';
+import { WORKERS_WIDTH } from '../components/LabelsNode.tsx';
+import { centerOf, clamp } from '../layout/geometry.ts';
+import type { Layout } from '../layout/layout.ts';
 import type { DrawnMarker } from './MarkerPainter.ts';
 import { labelOf } from './message-label.ts';
 import type { Viewport } from './sketch.ts';
 
 const widths = new WeakMap<HTMLElement, number>();
 
-/** Puts a label on a marker, or empties it. It is called in every frame, so it updates the DOM directly. */
+/**
+ * Puts a marker's label in the lane above the nodes, where it covers no name, or empties it. It is called in every frame,
+ * so it updates the DOM directly.
+ */
 export function placeLabel(
   label: HTMLElement,
   marker: DrawnMarker | undefined,
   { x, y, zoom }: Viewport,
   stageWidth: number,
+  { lane, compact }: Layout,
 ): void {
   const text = marker ? labelOf(marker.message, translate('mechanism')) : '';
   if (label.textContent !== text) {
@@ -20,6 +26,13 @@ export function placeLabel(
   }
   if (!marker) return;
   const half = ((widths.get(label) ?? 0) * zoom) / 2;
-  const left = clamp(x + marker.at.x * zoom, half + 2, stageWidth - half - 2);
-  label.style.transform = `translate(${left}px, ${y + marker.at.y * zoom}px) translate(-50%, -50%) scale(${zoom})`;
+  const start = compact ? 2 : Math.max(2, x + (WORKERS_WIDTH + 4) * zoom);
+  // Beside the marker, which passes through the lane.
+  const beside = x + marker.at.x * zoom + half + 12 * zoom;
+  const left = clamp(
+    beside + half > stageWidth ? beside - 2 * half - 24 * zoom : beside,
+    start + half,
+    stageWidth - half - 2,
+  );
+  label.style.transform = `translate(${left}px, ${y + centerOf(lane).y * zoom}px) translate(-50%, -50%) scale(${zoom})`;
 }

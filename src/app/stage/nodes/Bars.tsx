@@ -22,8 +22,9 @@ function useUsed(node: string): Amounts | undefined {
 
 interface BarsProps {
   readonly node: string;
-  /** Both bars side by side, one above the other, or only the fuller one. */
-  readonly arrangement: 'row' | 'column' | 'fullest';
+  readonly width: number;
+  /** Both bars side by side, or only the fuller one. */
+  readonly count: 1 | 2;
 }
 
 interface BarProps {
@@ -42,7 +43,7 @@ interface BarProps {
 const shareOf = (amount: number, whole: number): number => (whole > 0 ? amount / whole : 0);
 
 /** A node's CPU and memory. Each bar is made of its pods' requests, in their colors. */
-export const Bars = memo(function Bars({ node, arrangement }: BarsProps) {
+export const Bars = memo(function Bars({ node, width, count }: BarsProps) {
   const { t } = useTexts('stage');
   const { world } = useAppStore();
   const colors = useContext(ColorsContext);
@@ -54,13 +55,15 @@ export const Bars = memo(function Bars({ node, arrangement }: BarsProps) {
   const pods = keys
     .map((key) => world.object(key)!)
     .map((pod) => ({ color: cssColor(colors.get(versionOf(pod))), requests: requestsOf([pod]), pod }));
+  const each = width / count;
+  const length = each >= 134 ? 'long' : each >= 96 ? 'short' : 'shortest';
   const bars = (['cpuMillicores', 'memoryBytes'] as const).map((resource): BarProps => {
     const segments = pods.map(({ color, requests }) => ({
       color,
       share: shareOf(requests[resource], allocatable[resource]),
     }));
     return {
-      label: t(resource === 'cpuMillicores' ? 'cpu' : 'memory'),
+      label: t(`bar.${resource === 'cpuMillicores' ? 'cpu' : 'memory'}.${length}`),
       segments: segments.filter(({ share }) => share > 0),
       requested: segments.reduce((sum, { share }) => sum + share, 0),
       pending: shareOf(pending?.[resource] ?? 0, allocatable[resource]),
@@ -70,10 +73,10 @@ export const Bars = memo(function Bars({ node, arrangement }: BarsProps) {
   const [fullest] = bars.toSorted((a, b) => b.requested + b.pending - a.requested - a.pending);
   const gpus = Number(record?.object['status']?.allocatable?.[GPU] ?? 0);
   // There is room for two bars, or for one. GPUs come first where a node has any.
-  const room = (arrangement === 'fullest' ? 1 : 2) - (gpus > 0 ? 1 : 0);
+  const room = count - (gpus > 0 ? 1 : 0);
   const shown = room === 2 ? bars : [fullest!].slice(0, room);
   return (
-    <div className={arrangement === 'row' ? 'bars' : 'bars bars--stacked'}>
+    <div className="bars">
       {shown.map((bar) => (
         <Bar key={bar.label} {...bar} />
       ))}

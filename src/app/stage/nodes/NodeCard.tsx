@@ -1,36 +1,38 @@
 import type { Node, NodeProps } from '@xyflow/react';
 import { memo, type CSSProperties } from 'react';
 import { useStore } from 'zustand';
-import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { Glyph } from '../../ui/index.ts';
 import { classNames } from '../class-names.ts';
 import { useIsHighlighted, useSelected } from '../components/useActor.ts';
-import { Countdown } from '../failures/Countdown.tsx';
 import { NodeFailureStatus } from '../failures/NodeFailureStatus.tsx';
 import type { NodeFailure } from '../failures/node-failure.ts';
 import { useNodeFailure } from '../failures/useNodeFailure.ts';
 import { useInteractions } from '../interactions/interactions-context.ts';
 import type { Rect } from '../layout/layout.ts';
-import { shortNodeName } from '../layout/names.ts';
-import { nodeRegions } from '../layout/node-card.ts';
+import { nodeRegions, TWO_ROW_FOOTER } from '../layout/node-card.ts';
 import { isLost, nodeView, type NodeView } from '../node-view.ts';
 import { useSubjects } from '../subjects/subjects.ts';
 import { Bars } from './Bars.tsx';
 import { DaemonBadge, KubeletBadge } from './DaemonBadge.tsx';
-import { LeaseRing } from './LeaseRing.tsx';
+import { NodeHeader } from './NodeHeader.tsx';
 import { PodField } from './PodField.tsx';
 import { PullHint, usePullHint } from './PullHint.tsx';
 
-type WorkerNode = Node<{ readonly name: string; readonly width: number; readonly height: number }>;
+type WorkerNode = Node<{
+  readonly name: string;
+  readonly label: string;
+  readonly width: number;
+  readonly height: number;
+}>;
 
 const MARKS_HEIGHT = 20;
-const PROXY_HEIGHT = 25;
+const PROXY_HEIGHT = 20;
 
 const place = ({ x, y, width, height }: Rect): CSSProperties => ({ left: x, top: y, width, height });
 
 /** A worker node: the kubelet and runtime at the top, pods in the middle, and kube-proxy at the bottom. */
-export const NodeCard = memo(function NodeCard({ data: { name, width, height }, dragging }: NodeProps<WorkerNode>) {
+export const NodeCard = memo(function NodeCard({ data, dragging }: NodeProps<WorkerNode>) {
+  const { name, label, width, height } = data;
   const { world, highlight } = useAppStore();
   const machine = useStore(world.cell('machines', name));
   const view = nodeView(useStore(world.cell('objects', `nodes/${name}`)));
@@ -49,11 +51,11 @@ export const NodeCard = memo(function NodeCard({ data: { name, width, height }, 
   const spare = hasUsage && footer ? footer.height - (daemons ? PROXY_HEIGHT : 0) : 0;
   const podsLost = off ? 'dead' : lost && 'unreachable';
   const depth = height - pods.y - 1;
-  const marks = pods.height >= 60 && !NodeBody ? marksOf(view) : [];
+  const marks = pods.height >= 56 && !NodeBody ? marksOf(view, pods.width) : [];
   const podsHeight = pods.height - (marks.length > 0 ? MARKS_HEIGHT : 0);
   const className = classNames(
     `node-card tone--${view.tone}`,
-    !daemons && 'node-card--small',
+    (!daemons || width < 176) && 'node-card--small',
     off && 'node-card--off',
     lost && 'node-card--lost',
     dragging && 'node-card--dragged',
@@ -64,7 +66,7 @@ export const NodeCard = memo(function NodeCard({ data: { name, width, height }, 
   );
   return (
     <div className={className} style={{ width, height }}>
-      <NodeHeader name={name} view={view} off={off} failure={failure} rect={header} />
+      <NodeHeader name={name} label={label} view={view} off={off} failure={failure} rect={header} />
       {daemons && (
         <div className="node-card__daemons" style={place(daemons)}>
           <KubeletBadge machine={name} />
@@ -92,7 +94,7 @@ export const NodeCard = memo(function NodeCard({ data: { name, width, height }, 
           failure={failure}
           hinted={hinted}
           hasBars={!hasUsage}
-          roomy={daemons !== undefined}
+          hasProxy={daemons !== undefined}
           rect={footer}
         />
       )}
@@ -100,59 +102,30 @@ export const NodeCard = memo(function NodeCard({ data: { name, width, height }, 
   );
 });
 
-interface FooterProps extends Pick<HeaderProps, 'name' | 'failure' | 'rect'> {
+interface FooterProps {
+  readonly name: string;
+  readonly failure: NodeFailure | undefined;
   readonly hinted: boolean;
   readonly hasBars: boolean;
-  readonly roomy: boolean;
-}
-
-function NodeFooter({ name, failure, hinted, hasBars, roomy, rect }: FooterProps) {
-  return (
-    <div className="node-card__footer" style={place(rect)}>
-      {failure && <NodeFailureStatus failure={failure} brief={rect.width < 200} />}
-      {hinted && <PullHint node={name} />}
-      {!failure && !hinted && hasBars && (
-        <Bars node={name} arrangement={roomy ? 'row' : rect.height > 30 ? 'column' : 'fullest'} />
-      )}
-      {!failure && !hinted && roomy && <DaemonBadge machine={name} component="kube-proxy" />}
-    </div>
-  );
-}
-
-/** A long name is cut in the middle, because its last characters tell it from its siblings. */
-const TAIL = 4;
-
-interface HeaderProps {
-  readonly name: string;
-  readonly view: NodeView;
-  readonly off: boolean;
-  readonly failure: NodeFailure | undefined;
+  readonly hasProxy: boolean;
   readonly rect: Rect;
 }
 
-function NodeHeader({ name, view, off, failure, rect }: HeaderProps) {
-  const { t } = useTexts('stage');
-  const { topology, settings } = useAppStore();
-  const isBare = useStore(topology, (cluster) => cluster?.bare === true);
-  const label = useStore(topology, (cluster) => shortNodeName(name, cluster?.nodes ?? []));
-  const detailed = useStore(settings, ({ instruments }) => instruments);
-  // `kubectl get nodes` prints NotReady for both values of the condition, False and Unknown.
-  const joining = off || isBare ? t('noNode') : t('booting');
-  const status = view.status === 'joining' ? joining : view.status === 'Ready' ? t('ready') : t('notReady');
-  const countdown = failure?.untilUs !== undefined && rect.width >= 100 && (
-    <Countdown fromUs={failure.fromUs} untilUs={failure.untilUs} />
-  );
+/** The width of kube-proxy beside the bars, with its gap, and the width that two bars need. */
+const [PROXY_WIDTH, TWO_BARS] = [76, 250];
+
+function NodeFooter({ name, failure, hinted, hasBars, hasProxy, rect }: FooterProps) {
+  const isRow = hasProxy && rect.height < TWO_ROW_FOOTER;
+  const barsWidth = rect.width - (isRow ? PROXY_WIDTH : 0);
+  const isUsual = !failure && !hinted;
   return (
-    <div className="node-card__header" style={place(rect)}>
-      <b className="node-card__name mono" title={name}>
-        <span>{label.slice(0, -TAIL)}</span>
-        {label.slice(-TAIL)}
-      </b>
-      <span className="node-card__status" title={status}>
-        <Glyph tone={view.tone} />
-        <span className={rect.width < (countdown ? 180 : 136) ? 'visually-hidden' : undefined}>{status}</span>
-      </span>
-      {countdown || (!failure && detailed && rect.width >= 170 && <LeaseRing node={name} />)}
+    <div className={classNames('node-card__footer', isRow && isUsual && 'node-card__footer--row')} style={place(rect)}>
+      {failure && <NodeFailureStatus failure={failure} brief={rect.width < 200} />}
+      {hinted && <PullHint node={name} />}
+      {isUsual && hasBars && barsWidth >= 56 && (
+        <Bars node={name} width={barsWidth} count={barsWidth >= TWO_BARS ? 2 : 1} />
+      )}
+      {isUsual && hasProxy && <DaemonBadge machine={name} component="kube-proxy" />}
     </div>
   );
 }
@@ -162,13 +135,19 @@ interface Mark {
   readonly title: string;
 }
 
+/** The taints that only repeat a node's status. */
+const STATUS_TAINT = /^node\.kubernetes\.io\/(unreachable|not-ready)$/;
+const MIN_WIDTH_FOR_STATUS_TAINT = 220;
+
 /** What keeps pods off a node: a cordon, resource pressure and taints. */
-const marksOf = ({ cordoned, pressures, taints }: NodeView): readonly Mark[] => [
+const marksOf = ({ cordoned, pressures, taints }: NodeView, width: number): readonly Mark[] => [
   ...[...(cordoned ? ['SchedulingDisabled'] : []), ...pressures].map((text) => ({ text, title: text })),
-  ...taints.map(({ key, effects }) => ({
-    text: `${key.slice(key.lastIndexOf('/') + 1)}:${effects}`,
-    title: `${key}:${effects}`,
-  })),
+  ...taints
+    .filter(({ key }) => width >= MIN_WIDTH_FOR_STATUS_TAINT || !STATUS_TAINT.test(key))
+    .map(({ key, effects }) => ({
+      text: `${key.slice(key.lastIndexOf('/') + 1)}:${effects}`,
+      title: `${key}:${effects}`,
+    })),
 ];
 
 function Marks({ marks, rect }: { readonly marks: readonly Mark[]; readonly rect: Rect }) {

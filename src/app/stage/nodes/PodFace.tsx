@@ -1,3 +1,5 @@
+import { Box, X } from 'lucide-react';
+import { useContext } from 'react';
 import { useStore } from 'zustand';
 import type { ObjectRecord } from '../../../protocol/index.ts';
 import type { useTexts } from '../../i18n/index.ts';
@@ -7,7 +9,9 @@ import { controllerOf, parseTime, viewUs } from '../../state/index.ts';
 import { Sign } from '../../ui/index.ts';
 import { PodMarkBadge } from '../attachments/PodMarkBadge.tsx';
 import { classNames } from '../class-names.ts';
-import { nameParts, podView, shortStatus, type PodView } from '../pod-view.ts';
+import { textWidth } from '../layout/names.ts';
+import { nameParts, podView, type PodView } from '../pod-view.ts';
+import { NamesContext } from '../useNames.ts';
 import type { PodSize } from './slots.ts';
 
 /** Passed down as a prop, because a hook in each of hundreds of pods is measurably slower. */
@@ -27,12 +31,10 @@ interface FaceProps {
   readonly t: Translate;
 }
 
-/** The heights at which a large pod has four and five lines. */
+/** The height at which a large pod has four lines. */
 const FOUR_LINES = 70;
-const FIVE_LINES = 84;
-/** A longer name is set in smaller type, and wraps if there is room. */
-const SHORT_NAME = 8;
-const ONE_LINE_NAME = 10;
+/** The widths of a pod's border and padding, of its icon with its gap, and of its suffix or a counter. */
+const [PADDING, ICON_WIDTH, SUFFIX_WIDTH, COUNTER_WIDTH] = [12, 16, 40, 28];
 /** The pixels that a tile needs for each character of its name and namespace, with their padding. */
 const CHARACTER_WIDTH = 8;
 
@@ -47,81 +49,117 @@ function namespaceMark({ object: { metadata } }: ObjectRecord, room: number): Po
 }
 
 /** As much of a pod's name, version and status as its size allows. The text is generated content, set by `data-text`. */
-export function PodFace({ podKey, record, size, width, height, isMixed, lost, mark: given, t }: FaceProps) {
+export function PodFace(props: FaceProps) {
+  const { record, size, width, height, isMixed } = props;
+  const { labelOf } = useContext(NamesContext);
   const view = podView(record);
-  const sign = view.tone === 'ok' ? null : <Sign tone={view.tone} />;
-  if (size === 'dot') return height >= 18 && view.tone === 'bad' ? sign : null;
-  const { workload, suffix } = nameParts(record);
-  if (size === 'suffix' && isMixed) return <span className="pod__workload" data-text={workload} />;
+  if (size === 'dot') return height >= 18 && view.tone === 'bad' ? <Sign tone={view.tone} /> : null;
+  const { workload } = nameParts(record);
+  if (size === 'suffix' && isMixed) return <span className="pod__workload" data-text={labelOf(workload, width)} />;
   if (size === 'suffix') return <b className="pod__suffix" data-text={view.name.slice(-5)} />;
-  const mark = given ?? namespaceMark(record, size === 'tile' ? width / CHARACTER_WIDTH - workload.length : Infinity);
-  const extra = (lost || view.restarts > 0) && <Counters podKey={podKey} restarts={view.restarts} lost={lost} t={t} />;
-  const wraps = workload.length > ONE_LINE_NAME && height >= FOUR_LINES;
-  const hasImageLine = size === 'large' && height >= (wraps ? FIVE_LINES : FOUR_LINES);
-  const status = statusText(view, hasImageLine || lost, t);
-  const badge = mark && <PodMarkBadge mark={mark} small={!hasImageLine || lost || view.restarts > 0} />;
-  // Without a line of its own, a mark with a word takes the place of the suffix.
-  const id = (hasImageLine ||
-    size === 'card' ||
-    (lost && size === 'large') ||
-    !mark ||
-    (mark.icon && (mark.short ?? '').length <= 1)) && <span className="pod__suffix" data-text={suffix} />;
-  if (size !== 'large')
-    return (
-      <>
-        <span className="pod__line">
-          <b className="pod__name" data-text={workload} />
-          {id}
-          {size === 'tile' && (badge || sign)}
-        </span>
-        {size === 'card' && (
-          <span className="pod__line pod__status">
-            {/* The fill already says that it is Ready, and a mark's text needs the room. */}
-            {(lost || !(view.ready && mark && !mark.icon)) && <span className="pod__word" data-text={status} />}
-            {extra}
-            {!lost && badge}
-          </span>
-        )}
-      </>
-    );
+  const Face = size === 'tile' ? TileFace : size === 'card' ? CardFace : LargeFace;
+  return <Face {...props} label={labelOf(workload, width - PADDING)} />;
+}
+
+type LabeledProps = FaceProps & { readonly label: string };
+
+/** The pod's icon and its workload's name. The icon gives way to a long name. */
+function Title({ label, width, record }: Pick<LabeledProps, 'label' | 'width' | 'record'>) {
+  const Icon = podView(record).tone === 'bad' ? X : Box;
   return (
     <>
-      <b
-        className={classNames(
-          'pod__name',
-          workload.length > SHORT_NAME && 'pod__name--long',
-          wraps && 'pod__name--wraps',
-        )}
-        data-text={workload}
-      />
+      {textWidth(label) + PADDING + ICON_WIDTH <= width && <Icon size={13} aria-hidden="true" />}
+      <b className="pod__name" data-text={label} />
+    </>
+  );
+}
+
+function TileFace({ record, label, width, mark: given }: LabeledProps) {
+  const { suffix } = nameParts(record);
+  const mark = given ?? namespaceMark(record, width / CHARACTER_WIDTH - label.length - 2);
+  // The suffix tells a pod from its siblings, so it matters more than the icon.
+  const hasSuffix = !mark && suffix !== '' && textWidth(label) + PADDING + SUFFIX_WIDTH <= width;
+  return (
+    <span className="pod__line">
+      <Title label={label} record={record} width={width - (hasSuffix ? SUFFIX_WIDTH : mark ? COUNTER_WIDTH : 0)} />
+      {hasSuffix && <span className="pod__suffix" data-text={suffix} />}
+      {mark && <PodMarkBadge mark={mark} small />}
+    </span>
+  );
+}
+
+/** Two lines. The second has the status, unless the fill already says that the pod is Ready. */
+function CardFace({ podKey, record, label, width, lost, mark: given, t }: LabeledProps) {
+  const view = podView(record);
+  const hasCounters = lost || view.restarts > 0;
+  const isWell = view.ready && view.status === 'Running' && !lost;
+  const mark = given ?? namespaceMark(record, width / CHARACTER_WIDTH - 6);
+  return (
+    <>
       <span className="pod__line">
-        {id}
-        {!hasImageLine && !lost && badge}
-        {!hasImageLine && extra}
+        <Title label={label} record={record} width={width - (hasCounters ? COUNTER_WIDTH : 0)} />
+        {hasCounters && <Counters podKey={podKey} restarts={view.restarts} lost={lost} t={t} />}
       </span>
-      {hasImageLine && (
+      <span className="pod__line">
+        {!isWell && <span className="pod__word pod__status" data-text={statusText(view, t)} />}
+        {isWell && (!mark || mark.icon || !given) && (
+          <span className="pod__suffix" data-text={nameParts(record).suffix} />
+        )}
+        {mark && !lost && (isWell || mark.icon) && <PodMarkBadge mark={mark} small />}
+      </span>
+    </>
+  );
+}
+
+/** Three or four lines: the name, the suffix, the image and the status. A long status takes the line above it too. */
+function LargeFace({ podKey, record, label, width, height, lost, mark: given, t }: LabeledProps) {
+  const view = podView(record);
+  const status = statusText(view, t);
+  const wraps = textWidth(status) * 0.88 > width - PADDING;
+  const lines = (height >= FOUR_LINES ? 4 : 3) - (wraps ? 1 : 0);
+  const mark = given ?? namespaceMark(record, Infinity);
+  const counters = (lost || view.restarts > 0) && (
+    <Counters podKey={podKey} restarts={view.restarts} lost={lost} t={t} />
+  );
+  // Without a line of its own, a mark with a word takes the place of the suffix.
+  const inlineMark = lines === 3 && !counters && mark;
+  const hasSuffix = !inlineMark || (mark.icon && (mark.short ?? '').length <= 1);
+  return (
+    <>
+      <span className="pod__line">
+        <Title label={label} record={record} width={width - (lines === 2 && counters ? COUNTER_WIDTH : 0)} />
+        {lines === 2 && counters}
+      </span>
+      {lines >= 3 && (
         <span className="pod__line">
-          {badge}
-          {!mark && !lost && view.restarts === 0 && (
+          {hasSuffix && <span className="pod__suffix" data-text={nameParts(record).suffix} />}
+          {inlineMark && <PodMarkBadge mark={mark} small />}
+          {counters}
+        </span>
+      )}
+      {lines === 4 && (
+        <span className="pod__line">
+          {mark ? (
+            <PodMarkBadge mark={mark} small={false} />
+          ) : (
             <span className="pod__image">
               <span className="pod__word" data-text={view.isStandIn ? t('pod.standIn') : view.image.name} />
               {!view.isStandIn && <span data-text={view.image.tag} />}
             </span>
           )}
-          {extra}
         </span>
       )}
-      <span className="pod__word pod__status" data-text={status} />
+      <span
+        className={classNames('pod__word pod__status', wraps && 'pod__status--wraps')}
+        data-text={wraps ? status.replace(/(?<=[a-z:])(?=[A-Z])/g, '\u200b') : status}
+      />
     </>
   );
 }
 
-/** The fill shows that a pod is Ready, so a stand-in can say what it is here unless `keepsStatus` is set. */
-function statusText({ status, ready, isStandIn }: PodView, keepsStatus: boolean, t: Translate): string {
-  if (status !== 'Running') return shortStatus(status);
-  if (!ready) return t('pod.notReady');
-  return isStandIn && !keepsStatus ? t('pod.standIn') : status;
-}
+/** The STATUS column of `kubectl get pods`. For a pod that runs but isn't Ready, that alone would mislead. */
+const statusText = ({ status, ready }: PodView, t: Translate): string =>
+  status === 'Running' && !ready ? t('pod.notReady') : status;
 
 function Counters({
   podKey,
@@ -131,7 +169,9 @@ function Counters({
 }: Pick<FaceProps, 'podKey' | 'lost' | 't'> & { readonly restarts: number }) {
   return (
     <>
-      {restarts > 0 && <span title={t('pod.restarts', { count: restarts })} data-text={`↻${restarts}`} />}
+      {restarts > 0 && (
+        <span className="pod__restarts" title={t('pod.restarts', { count: restarts })} data-text={`↻${restarts}`} />
+      )}
       {lost && <EvictionCountdown podKey={podKey} t={t} />}
     </>
   );

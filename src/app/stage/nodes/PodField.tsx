@@ -7,7 +7,7 @@ import { AttachmentsContext } from '../attachments/useAttachments.ts';
 import { nameParts } from '../pod-view.ts';
 import { EndpointStubs } from '../traffic/EndpointStubs.tsx';
 import { PodButton, type Lost } from './PodButton.tsx';
-import { placeAt, type Grid, type Occupancy } from './slots.ts';
+import { lineStart, placeAt, type Occupancy } from './slots.ts';
 import { useGrid } from './useGrid.ts';
 import { usePodSlots } from './usePodSlots.ts';
 
@@ -31,7 +31,10 @@ export const PodField = memo(function PodField({ node, width, height, lost, dept
   const { grid, ref } = useGrid(placesOf(occupancy), { width, height });
   const { marks } = useContext(AttachmentsContext);
   const { slots } = occupancy;
-  const startOf = useCallback((pod: string) => lineStart(grid, slots.get(pod)), [grid, slots]);
+  const startOf = useCallback(
+    (pod: string) => (slots.has(pod) ? lineStart(grid, slots.get(pod)!, slots.values()) : undefined),
+    [grid, slots],
+  );
   const isMixed = grid.size === 'suffix' && new Set(keys.map((key) => workloadOf(world.object(key)))).size > 1;
   const shown = [...occupancy.keys, ...occupancy.leaving.keys()];
   return (
@@ -63,14 +66,6 @@ export const PodField = memo(function PodField({ node, width, height, lost, dept
 });
 
 const workloadOf = (pod: ObjectRecord | undefined): string | undefined => pod && nameParts(pod).workload;
-
-/** Where the line to a Service leaves the pod in a slot. Pods in one column start their lines side by side. */
-function lineStart(grid: Grid, slot: number | undefined) {
-  if (slot === undefined) return undefined;
-  const { x, y } = placeAt(grid, slot);
-  const shift = (Math.floor(slot / grid.columns) * 6) % Math.max(1, grid.width / 2 - 4);
-  return { x: Math.round(x + grid.width / 2 + shift), y: y + grid.height };
-}
 
 /** One more than the highest slot in use. */
 const placesOf = ({ slots }: Occupancy): number => Math.max(0, ...slots.values()) + 1;

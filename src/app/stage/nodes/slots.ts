@@ -56,13 +56,16 @@ const sizes: readonly {
   /** Fewer columns would leave room for so few pods that the size would change all the time. */
   readonly minColumns?: number;
 }[] = [
-  { size: 'large', width: 92, maxWidth: 110, height: 84, gap: 7, minColumns: 3 },
-  { size: 'large', width: 74, maxWidth: 100, height: 72, gap: 5, minColumns: 2 },
-  { size: 'large', width: 74, maxWidth: 100, height: 56, gap: 5, minColumns: 2 },
-  { size: 'card', width: 94, maxWidth: 150, height: 35, gap: 4 },
-  { size: 'tile', width: 92, maxWidth: 150, height: 24, gap: 3 },
-  { size: 'tile', width: 92, maxWidth: 150, height: 19, gap: 2 },
-  { size: 'suffix', width: 46, maxWidth: 70, height: 19, gap: 2 },
+  { size: 'large', width: 112, maxWidth: 136, height: 72, gap: 6, minColumns: 2 },
+  { size: 'large', width: 76, maxWidth: 136, height: 72, gap: 5, minColumns: 2 },
+  { size: 'large', width: 112, maxWidth: 136, height: 54, gap: 5, minColumns: 2 },
+  { size: 'large', width: 76, maxWidth: 136, height: 54, gap: 5, minColumns: 2 },
+  { size: 'card', width: 108, maxWidth: 150, height: 35, gap: 3 },
+  { size: 'tile', width: 120, maxWidth: 150, height: 24, gap: 3 },
+  { size: 'tile', width: 120, maxWidth: 150, height: 19, gap: 2 },
+  { size: 'tile', width: 84, maxWidth: 150, height: 24, gap: 3 },
+  { size: 'tile', width: 84, maxWidth: 150, height: 19, gap: 2 },
+  { size: 'suffix', width: 44, maxWidth: 70, height: 19, gap: 2 },
   { size: 'dot', width: 18, maxWidth: 18, height: 18, gap: 3 },
   { size: 'dot', width: 12, maxWidth: 12, height: 12, gap: 2 },
   { size: 'dot', width: 7, maxWidth: 7, height: 7, gap: 2 },
@@ -79,14 +82,17 @@ export interface Grid {
   readonly columns: number;
   readonly width: number;
   readonly height: number;
+  /** The space between two rows, and between two columns. Lines to Services run in the latter. */
   readonly gap: number;
+  readonly gutter: number;
 }
 
 /** The largest pod size at which `places` pods fit in a field. If even dots don't fit, they overflow. */
 export function gridFor(places: number, field: Field): Grid {
   const grids = sizes.map(({ size, width, maxWidth, height, gap, minColumns = 1 }) => {
-    const columns = Math.max(1, Math.floor((field.width + gap) / (width + gap)));
-    const stretched = Math.min(maxWidth, Math.floor((field.width + gap) / columns) - gap);
+    const gutter = size === 'dot' ? gap : size === 'suffix' ? 4 : 6;
+    const columns = Math.max(1, Math.floor((field.width + gutter) / (width + gutter)));
+    const stretched = Math.min(maxWidth, Math.floor((field.width + gutter) / columns) - gutter);
     return {
       field,
       size,
@@ -94,6 +100,7 @@ export function gridFor(places: number, field: Field): Grid {
       width: stretched,
       height,
       gap,
+      gutter,
       rows: stretched < width || columns < minColumns ? 0 : Math.floor((field.height + gap) / (height + gap)),
     };
   });
@@ -121,15 +128,32 @@ const isSame = (a: Grid, b: Grid): boolean =>
 
 /** The top left corner of a slot in the field. */
 export const placeAt = (
-  { columns, width, height, gap }: Grid,
+  { columns, width, height, gap, gutter }: Grid,
   slot: number,
 ): { readonly x: number; readonly y: number } => ({
-  x: (slot % columns) * (width + gap),
+  x: (slot % columns) * (width + gutter),
   y: Math.floor(slot / columns) * (height + gap),
 });
 
 /** The inverse of `placeAt`. */
 export const slotAt = (
-  { columns, width, height, gap }: Grid,
+  { columns, width, height, gap, gutter }: Grid,
   { x, y }: { readonly x: number; readonly y: number },
-): number => Math.round(y / (height + gap)) * columns + Math.round(x / (width + gap));
+): number => Math.round(y / (height + gap)) * columns + Math.round(x / (width + gutter));
+
+/**
+ * Where the line to a Service starts, which runs straight down from there. That is the bottom of its pod, or the gutter
+ * on the pod's right if one of the `taken` slots is under it.
+ */
+export function lineStart(grid: Grid, slot: number, taken: Iterable<number>): LineStart {
+  const { x, y } = placeAt(grid, slot);
+  const isBlocked = [...taken].some((other) => other > slot && (other - slot) % grid.columns === 0);
+  if (!isBlocked) return { x: Math.round(x + grid.width / 2), y: y + grid.height };
+  return { x: x + grid.width + grid.gutter / 2, y: y + Math.round(grid.height / 2), isBeside: true };
+}
+
+export interface LineStart {
+  readonly x: number;
+  readonly y: number;
+  readonly isBeside?: boolean;
+}

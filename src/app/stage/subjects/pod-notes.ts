@@ -1,5 +1,4 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
-import { shortStatus } from '../pod-view.ts';
 import type { Context } from './context.ts';
 import { metricsOf } from './node-notes.ts';
 import type { Note } from './subjects.ts';
@@ -32,7 +31,7 @@ function stateOf({ t }: Context, status: ContainerStatus | undefined, needsReady
       : { text: t('container.notReady'), tone: 'wait' };
   const reason = waiting?.reason ?? 'PodInitializing';
   if (/^(PodInitializing|ContainerCreating)$/.test(reason)) return { text: t('container.waiting'), tone: 'wait' };
-  return { text: shortStatus(reason), tone: 'bad' };
+  return { text: reason, tone: 'bad' };
 }
 
 /** A pod's init containers, sidecars and containers, in the order in which they start. */

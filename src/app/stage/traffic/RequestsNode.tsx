@@ -50,8 +50,7 @@ export const RequestsNode = memo(function RequestsNode({
       }),
     ),
   ];
-  const firstRow = Math.min(...[...layout.services.values()].map(({ y }) => y));
-  const drawn = lines ? [...endpoints, ...detached].filter(({ line }) => line[0]!.y === firstRow) : [];
+  const drawn = lines ? [...endpoints, ...detached].filter(({ backend }) => backend.hasLine) : [];
   const failures = [
     ...requests.filter(({ version }) => version === undefined).map(({ points }) => points.at(-1)!),
     ...endpoints.filter(({ backend }) => backend.dead).map(({ line }) => line.at(-1)!),

@@ -7,31 +7,27 @@ import { splitObjectKey } from '../../state/index.ts';
 import { classNames } from '../class-names.ts';
 import { useIsHighlighted, useSelected } from '../components/useActor.ts';
 import { explain } from '../interactions/actions.ts';
+import { textWidth } from '../layout/names.ts';
+import { BESIDE_SERVICE_NAME } from '../layout/traffic.ts';
+import { useHover } from '../useHover.ts';
 import { useEndpoints } from './endpoints.ts';
 import { useDescription } from './useDescription.ts';
 import './traffic.css';
 
-/** What a card needs for its status, for that and the word Service, and for each character of its name, in pixels. */
-const [STATUS_WIDTH, KIND_WIDTH, CHARACTER_WIDTH] = [108, 178, 7.5];
+/** The widths of the word Service, and of the number of endpoints with its word, in pixels. */
+const [KIND_WIDTH, STATUS_WIDTH] = [50, 70];
+const MIN_WIDTH_FOR_WORD = 180;
 
 const displayName = (key: string): string => {
   const { namespace, name } = splitObjectKey(key);
   return namespace === 'default' ? name : `${name}.${namespace}`;
 };
 
-/** The longest label that fits. The namespace is left out only if no other Service has the same name. */
-function labelOf(key: string, keys: readonly string[], width: number): string {
-  const [full, { name }] = [displayName(key), splitObjectKey(key)];
-  const short = keys.some((other) => other !== key && other.endsWith(`/${name}`)) ? full : name;
-  const fitting = [full, short].find(({ length }) => width >= KIND_WIDTH + CHARACTER_WIDTH * length);
-  return fitting === undefined ? short : `Service ${fitting}`;
-}
-
-/** A Service. Its border is dashed because it is not a machine: its rules are on every node. */
+/** A Service. It is a dashed pill, because it is not a machine: its rules are on every node. */
 export const ServiceNode = memo(function ServiceNode({
   id: key,
-  data: { width },
-}: NodeProps<Node<{ readonly width: number }>>) {
+  data: { width, label, isAlone },
+}: NodeProps<Node<{ readonly width: number; readonly label: string; readonly isAlone: boolean }>>) {
   const { t } = useTexts('stage');
   const selected = useSelected(key);
   const highlighted = useIsHighlighted(key);
@@ -42,29 +38,35 @@ export const ServiceNode = memo(function ServiceNode({
   const alias = useStore(useAppStore().world.cell('objects', key), (record) =>
     record?.object['spec']?.type === 'ExternalName' ? String(record.object['spec'].externalName) : undefined,
   );
-  const { ready, total, dead } = useEndpoints(key);
+  const { ready, total, expected, dead } = useEndpoints(key);
   const element = useDescription<HTMLDivElement>(
     alias === undefined ? t('service.endpoints', { ready, total }) : t('service.alias', { name: alias }),
   );
-  const label = useStore(useAppStore().world.byResource.cell('services'), (keys) => labelOf(key, keys, width));
-  const hasRoom = width >= Math.max(160, STATUS_WIDTH + CHARACTER_WIDTH * label.length);
+  const free = width - BESIDE_SERVICE_NAME - textWidth(label);
   const wide = width >= 620;
-  const status =
-    dead > 0
-      ? t(wide ? 'service.dead' : 'service.deadShort', { count: ready, answer: ready - dead })
-      : t(hasRoom ? 'service.answers' : 'service.answersShort', { count: ready });
+  const { namespace } = splitObjectKey(key);
+  const hasNamespace = namespace !== 'default' && !label.includes('.') && free >= 200 + textWidth(namespace);
+  const deadStatus = t(wide ? 'service.dead' : 'service.deadShort', { count: ready, answer: ready - dead });
+  const status = dead > 0 ? deadStatus : t('service.answers', { count: ready });
+  // Narrow cards all show a fraction, whatever their names, so that they can be compared.
+  const hasWord = (isAlone || width >= MIN_WIDTH_FOR_WORD) && free >= STATUS_WIDTH;
+  const count = hasWord ? status : `${ready - dead}/${expected}`;
   return (
     <div
       ref={element}
+      title={`Service ${displayName(key)}: ${alias ?? status}`}
+      {...useHover(key)}
       className={classNames(
         'service',
         alias === undefined && (dead > 0 || ready === 0) && 'service--bad',
+        dead === 0 && ready > 0 && ready < expected && !hasWord && 'service--degraded',
         selected && 'is-selected',
         highlighted && 'is-highlighted',
       )}
     >
-      <b className="service__name mono" title={`Service ${displayName(key)}`}>
-        {label}
+      <b className="service__name">
+        {free >= KIND_WIDTH + STATUS_WIDTH && 'Service '}
+        {hasNamespace ? `${label}.${namespace}` : label}
       </b>
       {wide && typeof address === 'string' && (
         <span className="service__role">
@@ -72,7 +74,7 @@ export const ServiceNode = memo(function ServiceNode({
         </span>
       )}
       {wide && alias !== undefined && <span className="service__role">{t('service.alias', { name: alias })}</span>}
-      <b className="service__endpoints">{alias === undefined ? status : 'CNAME'}</b>
+      <b className="service__endpoints">{alias !== undefined ? 'CNAME' : count}</b>
     </div>
   );
 });

@@ -1,4 +1,5 @@
 import type { Node, NodeProps } from '@xyflow/react';
+import { Users } from 'lucide-react';
 import { memo } from 'react';
 import { useInspection } from '../../registry/components/use-inspection.ts';
 import { useTexts } from '../../i18n/index.ts';
@@ -38,6 +39,7 @@ export const UsersNode = memo(function UsersNode({ data: { width } }: NodeProps<
         : t(`fortune.${outcomes}`);
   return (
     <div ref={element} className={selected ? 'users is-selected' : 'users'}>
+      {width >= 320 && <Users size={22} aria-hidden="true" />}
       {(well || width >= 320) && <b>{t('users')}</b>}
       <span className={well ? (width < 320 ? 'visually-hidden' : 'users__status') : 'users__status users__trouble'}>
         {words}

@@ -1,8 +1,10 @@
 import { createContext, useMemo } from 'react';
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { useStore } from 'zustand';
+import { useShallow } from 'zustand/react/shallow';
+import { inspectionOf } from '../../../protocol/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
-import type { World } from '../../state/index.ts';
+import { isHighlighted, type World } from '../../state/index.ts';
 import { useRevision } from '../desired-state/useWorkloads.ts';
 import type { Layout, Point } from '../layout/layout.ts';
 import { versionOf } from '../workload-colors.ts';
@@ -19,10 +21,15 @@ export interface Backend {
   readonly version: string;
   /** Whether its node has no power, so that it can't respond. */
   readonly dead: boolean;
+  /** Whether a line from its Service is drawn. Requests travel to it either way. */
+  readonly hasLine?: boolean;
 }
 
 /** With more endpoints, lines would hide the pods. */
 const MAX_BACKENDS = 24;
+
+/** With more Services, only those that are pointed at, selected, named by the guide or in use get lines. */
+const MAX_LINED_SERVICES = 3;
 
 /** The ready endpoints of the given Services. Empty if there are too many to draw. */
 export function backendsOf(world: World, services: readonly string[]): Backend[] {
@@ -40,10 +47,30 @@ export function backendsOf(world: World, services: readonly string[]): Backend[]
 
 /** The backends of the Services on the stage. The same array is returned until one of them changes. */
 export function useBackends(layout: Layout): readonly Backend[] {
-  const { world } = useAppStore();
+  const { world, highlight, selection } = useAppStore();
+  const keys = [...layout.services.keys()];
+  const pointed = useStore(
+    highlight,
+    useShallow((state) => keys.filter((key) => isHighlighted(state, key))),
+  );
+  const selected = useStore(selection, (state) => keys.find((key) => key === state.selected?.key));
   useRevision();
   useStore(world.poweredOff.cell(''));
-  const json = JSON.stringify(layout.grid ? [] : backendsOf(world, [...layout.services.keys()]));
+  const { streams = [] } = inspectionOf(world.get('actors', 'users/traffic'), 'traffic') ?? {};
+  const isUsed = (key: string): boolean => streams.some(({ service }) => key === `services/${service}`);
+  const wanted = keys.filter(
+    (key) => keys.length <= MAX_LINED_SERVICES || key === selected || pointed.includes(key) || isUsed(key),
+  );
+  // A line from the second row would cross the first.
+  const isInFirstRow = (key: string): boolean => layout.services.get(key)!.y === layout.services.get(keys[0]!)!.y;
+  const all = layout.grid ? [] : backendsOf(world, keys);
+  const backends = all.length > 0 || layout.grid || wanted.length === keys.length ? all : backendsOf(world, wanted);
+  const json = JSON.stringify(
+    backends.map((backend) => ({
+      ...backend,
+      hasLine: wanted.includes(backend.service) && isInFirstRow(backend.service),
+    })),
+  );
   return useMemo(() => JSON.parse(json) as Backend[], [json]);
 }
 

@@ -7,7 +7,7 @@ import { useRevision } from '../desired-state/useWorkloads.ts';
 interface SliceEndpoint {
   readonly addresses?: readonly string[];
   readonly nodeName?: string;
-  readonly conditions?: { readonly ready?: boolean };
+  readonly conditions?: { readonly ready?: boolean; readonly terminating?: boolean };
   readonly targetRef?: { readonly namespace?: string; readonly name?: string };
 }
 
@@ -18,6 +18,8 @@ export interface Endpoint {
   readonly node: string;
   /** Whether it gets requests. */
   readonly ready: boolean;
+  /** Whether its pod is being deleted, so that it is no longer expected to become ready. */
+  readonly terminating: boolean;
   /** Whether its node has no power. */
   readonly dead: boolean;
 }
@@ -48,15 +50,31 @@ export function endpointsOf(world: World, service: string): Endpoint[] {
   for (const { addresses: [ip = ''] = [], nodeName: node = '', conditions, targetRef } of listed) {
     const pod = targetRef ? `pods/${targetRef.namespace}/${targetRef.name}` : ip;
     const dead = world.get('machines', node)?.powered === false;
-    if (!byPod.has(pod)) byPod.set(pod, { pod, ip, node, ready: conditions?.ready !== false, dead });
+    const { ready = true, terminating = false } = conditions ?? {};
+    if (!byPod.has(pod)) byPod.set(pod, { pod, ip, node, ready, terminating, dead });
   }
   return [...byPod.values()];
 }
 
-/** How many endpoints a Service has, how many are ready, and how many of those can't respond. */
+const isUnready = ({ ready, terminating }: Endpoint): boolean => !ready && !terminating;
+
+/** The Services that have no ready endpoint or one that can't respond, and after them those with an unready one. */
+export function troubledServices(world: World, services: readonly string[]): string[] {
+  const all = services
+    .filter((key) => world.object(key)?.object['spec']?.type !== 'ExternalName')
+    .map((key) => ({ key, endpoints: endpointsOf(world, key) }));
+  const failing = all.filter(
+    ({ endpoints }) => !endpoints.some(({ ready }) => ready) || endpoints.some(({ ready, dead }) => ready && dead),
+  );
+  const degraded = all.filter(({ endpoints }) => endpoints.some(isUnready));
+  return [...new Set([...failing, ...degraded])].map(({ key }) => key);
+}
+
+/** How many endpoints a Service has, how many are ready or ought to be, and how many ready ones can't respond. */
 export function useEndpoints(service: string): {
   readonly total: number;
   readonly ready: number;
+  readonly expected: number;
   readonly dead: number;
 } {
   const { world } = useAppStore();
@@ -64,5 +82,6 @@ export function useEndpoints(service: string): {
   useStore(world.poweredOff.cell(''));
   const all = endpointsOf(world, service);
   const ready = all.filter((endpoint) => endpoint.ready);
-  return { total: all.length, ready: ready.length, dead: ready.filter(({ dead }) => dead).length };
+  const expected = ready.length + all.filter(isUnready).length;
+  return { total: all.length, ready: ready.length, expected, dead: ready.filter(({ dead }) => dead).length };
 }

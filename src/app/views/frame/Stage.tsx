@@ -74,7 +74,7 @@ export function Stage({ large = false, onlooker }: StageProps) {
         <Tabs.Content value={tabOf(name)} className="stage__view" tabIndex={-1}>
           <figure aria-label={t(`figure.${name}`)}>
             {name === 'cluster' ? (
-              <ClusterView minText={minText} isReadOnly={isReadOnly} />
+              <ClusterView minText={minText} isReadOnly={isReadOnly} bar={controls} />
             ) : (
               <ControlsContext value={isReadOnly ? null : controls}>
                 <DrawnView key={name} name={name} minText={minText} isReadOnly={isReadOnly} />

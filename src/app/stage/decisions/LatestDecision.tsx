@@ -1,0 +1,58 @@
+import { useContext } from 'react';
+import { useStore } from 'zustand';
+import { useLanguage, useTexts } from '../../i18n/index.ts';
+import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { classNames } from '../class-names.ts';
+import { useShowsCause } from '../components/useActor.ts';
+import { useWaiting } from '../large-cluster/useWaiting.ts';
+import { NamesContext } from '../useNames.ts';
+import { controllerText } from './ControllerBody.tsx';
+import { Refusal, REFUSAL_SUBJECTS } from './Refusal.tsx';
+import { useSchedulerText } from './SchedulerBody.tsx';
+import { useDecision, useIsCurrent } from './useActivity.ts';
+
+interface LatestDecisionProps {
+  /** Where the text can start, and how much of that space the pending pods take if there are any, in pixels. */
+  readonly left: number;
+  readonly pendingWidth: number;
+}
+
+/** The newest decision of the controllers, the scheduler or the API server, for the folded control plane. */
+export function LatestDecision({ left, pendingWidth }: LatestDecisionProps) {
+  const { t } = useTexts('mechanism');
+  const language = useLanguage();
+  const { world } = useAppStore();
+  const { prefix } = useContext(NamesContext);
+  const [controller, scheduler, refusal] = [
+    useDecision('controller'),
+    useDecision('scheduler'),
+    useDecision('refusal'),
+  ];
+  const isSchedulers = scheduler !== undefined && scheduler.atUs >= (controller?.atUs ?? 0);
+  const current = useIsCurrent(isSchedulers ? scheduler : controller);
+  const scheduled = useSchedulerText(scheduler);
+  const showsRefusal = useShowsCause(REFUSAL_SUBJECTS);
+  const waiting = useStore(world.podsByNode.cell(''), (keys) => keys.length) + useWaiting();
+  const text = isSchedulers ? scheduled : controller && controllerText(controller, world, language);
+  const who = isSchedulers ? t('scheduler.about', { name: text?.title ?? '' }) : text?.title;
+  return (
+    <p
+      className={classNames('latest-decision', current && 'latest-decision--current')}
+      style={{ left: left + (waiting > 0 ? pendingWidth : 0) }}
+      title={text && `${who}: ${text.finding} → ${text.action}`}
+    >
+      {refusal && showsRefusal ? (
+        <Refusal mark={refusal} />
+      ) : (
+        text && (
+          <>
+            <span className="latest-decision__cause">
+              {`${who}${current ? `: ${text.finding}` : ''}`.replace(prefix, '')}
+            </span>
+            <b>→ {text.action.replace(prefix, '')}</b>
+          </>
+        )
+      )}
+    </p>
+  );
+}

@@ -1,0 +1,68 @@
+import { createContext, useMemo } from 'react';
+import { useStore } from 'zustand';
+import { createStore, type StoreApi } from 'zustand/vanilla';
+import { resourceOfKind } from '../../protocol/stage-subjects.ts';
+import { useAppStore } from '../registry/components/use-app-store.ts';
+import type { World } from '../state/index.ts';
+import { useHasOutage } from './failures/useOutage.ts';
+import type { Fold } from './layout/layout.ts';
+
+/** The resources that are listed in etcd's card. */
+const LISTED =
+  /^(deployments|replicasets|statefulsets|daemonsets|jobs|cronjobs|horizontalpodautoscalers|poddisruptionbudgets)$/;
+const COMPONENT =
+  /^(control-plane|kubectl|watch|leader|etcd|kube-(apiserver|scheduler|controller-manager)|cloud-controller-manager|cluster-autoscaler|metrics-server|load-balancer)$/;
+
+/** With this many, etcd's card can't list them with their slots, and their pods need the room. */
+const MANY_WORKLOADS = 10;
+
+/** Whether a name in a step's `show`, an object key or an actor ID is of something that the control plane draws. */
+export function isInControlPlane(name: string): boolean {
+  const [first = '', second = '', third] = name.split('/');
+  const resource = resourceOfKind(first) ?? (third === undefined ? undefined : first);
+  if (resource !== undefined && resource !== 'nodes') return LISTED.test(resource);
+  return COMPONENT.test(first) || COMPONENT.test(second.replace(/(-\d+|\*)$/, ''));
+}
+
+/** What the user chose, and the `situation` in which that holds. */
+interface Choice {
+  readonly situation?: string;
+  readonly fold?: Fold;
+}
+
+/** By world, so that a choice outlasts a visit to another view. */
+const choices = new WeakMap<World, StoreApi<Choice>>();
+
+function choiceOf(world: World): StoreApi<Choice> {
+  if (!choices.has(world))
+    choices.set(
+      world,
+      createStore<Choice>()(() => ({})),
+    );
+  return choices.get(world)!;
+}
+
+/** Opens or folds the control plane until the guide's step or the subject changes. */
+export const FoldContext = createContext<(fold: Fold) => void>(() => undefined);
+
+/**
+ * The control plane is open while it is the subject, and folded while the guide's step is about something else. In free
+ * play it is open at first. After the user's first action, it folds if the nodes need its room, as they do with
+ * many `workloads`.
+ */
+export function useFold(workloads: number): readonly [Fold, (fold: Fold) => void] {
+  const { world, highlight, selection, storyPlayer, playback, topology } = useAppStore();
+  const shown = useStore(highlight, (state) => state.shown);
+  const isSelected = useStore(selection, ({ selected }) => isInControlPlane(selected?.key ?? ''));
+  const isTold = useStore(storyPlayer.state, ({ story, scene }) => story !== null || scene !== null);
+  const isBeingBuilt = useStore(topology, (cluster) => cluster?.bare === true);
+  const isBroken = useHasOutage();
+  const isFresh = useStore(playback, ({ done }) => done === 0);
+  const seed = useStore(playback, (state) => state.seed);
+  const isSubject = isSelected || isTold || isBeingBuilt || isBroken || shown.some(isInControlPlane);
+  const situation = `${seed} ${isSubject} ${shown.join()}`;
+  const chosen = useStore(choiceOf(world), (choice) => (choice.situation === situation ? choice.fold : undefined));
+  const isInTheWay = shown.length > 0 || workloads >= MANY_WORKLOADS;
+  const fold = chosen ?? (isSubject ? 'open' : isInTheWay ? 'folded' : isFresh ? 'open' : 'auto');
+  return useMemo(() => [fold, (next) => choiceOf(world).setState({ situation, fold: next })], [fold, world, situation]);
+}

@@ -1,0 +1,56 @@
+import { createContext, useMemo } from 'react';
+import { useStore } from 'zustand';
+import { useAppStore } from '../registry/components/use-app-store.ts';
+import type { World } from '../state/index.ts';
+import { fitsIn } from './layout/names.ts';
+import { nameParts } from './pod-view.ts';
+import { sharedPrefix, shorten, shortNames } from './short-names.ts';
+
+/** How the Cluster view shortens the names of workloads. */
+export interface Names {
+  /** The start that most workloads and Services share. It is shown once, and labels leave it out. */
+  readonly prefix: string;
+  /** The number of the user's workloads. */
+  readonly count: number;
+  /** The label of a workload in a space `width` pixels wide. No two workloads get the same one. */
+  readonly labelOf: (name: string, width: number) => string;
+}
+
+export function namesOf(workloads: readonly string[], services: readonly string[] = []): Names {
+  const prefix = sharedPrefix([...workloads, ...services]);
+  const byWidth = new Map<number, ReadonlyMap<string, string>>();
+  const labelOf = (name: string, width: number): string => {
+    if (!byWidth.has(width)) byWidth.set(width, shortNames(workloads, fitsIn(width), prefix));
+    return byWidth.get(width)!.get(name) ?? shorten(name, fitsIn(width));
+  };
+  return { prefix, count: new Set(workloads).size, labelOf };
+}
+
+export const NamesContext = createContext(namesOf([]));
+
+const SYSTEM = /^[a-z]+\/(kube-(system|flannel)\/|default\/kubernetes$)/;
+
+const nameOf = (key: string): string => key.slice(key.lastIndexOf('/') + 1);
+
+/** The sorted names of the user's objects of one resource, as one string. A pod has the name of its workload. */
+function useJoined(world: World, resource: string): string {
+  return useStore(world.byResource.cell(resource), (keys) => {
+    const own = keys.filter((key) => !SYSTEM.test(key));
+    const names = own.map((key) => (resource === 'pods' ? nameParts(world.object(key)!).workload : nameOf(key)));
+    return [...new Set(names)].sort().join(' ');
+  });
+}
+
+/** The names at the moment that is shown. The same value is returned until one comes or goes. */
+export function useNames(): Names {
+  const { world } = useAppStore();
+  const workloads = [
+    useJoined(world, 'pods'),
+    useJoined(world, 'deployments'),
+    useJoined(world, 'statefulsets'),
+    useJoined(world, 'daemonsets'),
+    useJoined(world, 'jobs'),
+  ].join(' ');
+  const services = useJoined(world, 'services');
+  return useMemo(() => namesOf(workloads.match(/\S+/g) ?? [], services.match(/\S+/g) ?? []), [workloads, services]);
+}
