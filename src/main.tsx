@@ -10,7 +10,7 @@ import { changeLanguage } from './app/i18n/index.ts';
 import { afterFrame, beforeFrame, nextFrame } from './app/ui/frames.ts';
 import { askedBy } from './app/state/session/link-request.ts';
 import { embedIn, embedSettings } from './app/shell/links/embed.ts';
-import { linkOptionsIn, withoutLinkOptions, viewIn } from './app/shell/links/link-options.ts';
+import { linkOptionsIn, showLinkedView, withoutLinkOptions } from './app/shell/links/link-options.ts';
 import { givenBefore, shop } from './protocol/index.ts';
 import { openScripting } from './app/scripting.ts';
 import {
@@ -75,7 +75,7 @@ const store = createAppStore({
   languages: navigator.languages,
   wishes: { ...embedSettings(embed), ...linkOptionsIn(location.search) },
 });
-store.view.setState(viewIn(location.search) ?? {});
+showLinkedView(store);
 const { theme, motion, language } = store.settings.getState();
 applyTheme(theme, motion);
 const texts = changeLanguage(language);

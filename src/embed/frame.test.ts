@@ -21,3 +21,12 @@ test.each([
 ])('%j opens %s', (asks, hash) => {
   expect(hashOf(asks)).toBe(hash);
 });
+
+test.each([
+  [{ view: 'history', subject: 'deployment/shop' }, '&view=history&subject=deployment%2Fshop'],
+  [{ link: 'https://a.example/?lang=ko&view=pod&subject=web#z=abc' }, '&view=pod&subject=web'],
+  [{ link: 'https://a.example/?view=pod&subject=web#z=abc', view: 'app' }, '&view=app'],
+  [{ view: '', subject: '', link: '' }, ''],
+])('%j asks for the view %s', (asks, query) => {
+  expect(new URL(frameAddress(page, asks)).search).toBe(`?embed=1${query}`);
+});

@@ -10,6 +10,8 @@ export const asks = [
   'at',
   'slide',
   'step',
+  'view',
+  'subject',
   'lang',
   'theme',
   'show',
@@ -22,11 +24,15 @@ export type FrameWord =
   | { readonly kubeglass: 'lesson'; readonly detail: LessonProgress };
 
 /** The address that shows a stage within another page. `page`: that of Kubeglass, with anything behind it. */
-export function frameAddress(page: string, { show, lang, theme, ...opens }: Partial<StageAsks>): string {
+export function frameAddress(page: string, { show, lang, theme, view, subject, ...opens }: Partial<StageAsks>): string {
+  // A whole share link names its own view.
+  const named = new URLSearchParams(view ? { view } : (/^[^#?]*\?([^#]*)#/s.exec(opens.link ?? '')?.[1] ?? ''));
+  const stage = Object.entries({ view: named.get('view'), subject: subject || named.get('subject') });
   const shown = show?.split(/[\s,]+/).filter(Boolean) ?? [];
   const looks = [
     'embed=1',
     ...(shown.length > 0 ? [`show=${shown.map(encodeURIComponent).join(',')}`] : []),
+    ...stage.flatMap(([name, value]) => (value ? `${name}=${encodeURIComponent(value)}` : [])),
     ...(lang ? [`lang=${encodeURIComponent(lang)}`] : []),
     ...(theme ? [`theme=${encodeURIComponent(theme)}`] : []),
   ];

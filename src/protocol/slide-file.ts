@@ -4,6 +4,7 @@ import { withRevision } from './revision.ts';
 import { instant, list, refused, type Taken, text, whole } from './schema.ts';
 import { MAX_CHOICES, MAX_NAME, MAX_NOTES } from './slide.ts';
 import { topology } from './topology-file.ts';
+import { viewNames } from './views.ts';
 
 const key = text(600);
 const word = text(40);
@@ -15,6 +16,13 @@ export type SlideTarget = Taken<typeof target>;
 export const story = z.object({ id: word, about: key, step: z.optional(whole(0, 1_000)) });
 /** An object's story. With `step`, counted from 0, only that sentence is shown. */
 export type SlideStory = Taken<typeof story>;
+
+export const stageView = {
+  /** The view of the stage. If absent, the Cluster view. */
+  view: z.optional(z.enum(viewNames)),
+  /** What that view is about: an object's key, a process's ID, or a name as in `show`. */
+  subject: z.optional(key),
+};
 
 const isTempo = (value: unknown): boolean =>
   value === 'auto' || (typeof value === 'number' && value >= 0.01 && value <= 10_000);
@@ -56,6 +64,7 @@ export const ownBookmark = z
     text: z.optional(text(MAX_NOTES)),
     /** What the stage highlights, as in a lesson step. */
     show: z.optional(list(text(), 50)),
+    ...stageView,
     /** The cluster of this slide and the following ones. Slides before the first `cluster` show the session's own. */
     cluster: z.optional(cluster),
     /** Speaker notes, in Markdown. */

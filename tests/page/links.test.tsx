@@ -65,6 +65,7 @@ test.each([
   ['#start=moon', 'There is no cluster called “moon”.'],
   ['#open=ftp://files.invalid/a.json', "isn't a public web address"],
   ['#open=monday.txt', "The file monday.txt wasn't found"],
+  ['?view=nodes', 'There is no view called “nodes”. Set “view” to one of these: cluster, app, capacity'],
   ['#at=noon', 'Use minutes and seconds'],
   ['#s=zZz', 'This link is incomplete. Copy it again'],
 ])("a link that can't be opened (%s) says what to do, and the default cluster starts", async (hash, sentence) => {

@@ -58,6 +58,15 @@ test('the link and the embed code have no token, notes or answers until the send
   expect(store.session.file.bookmarks).toEqual([{ ...slide, right: 1, notes: 'Exam question' }]);
 });
 
+test('the link and the embed code name the current view, and not the one that the page opened in', async () => {
+  history.replaceState(null, '', '/?view=app&subject=old&lang=en');
+  const { store } = await openStore();
+  store.view.setState({ name: 'capacity', subject: 'pods/default/web' });
+  render(<ShareDialog onClose={close} />);
+  expect(new URL(await qrText()).search).toBe('?lang=en&view=capacity&subject=pods/default/web');
+  expect(await embedCode()).toContain('?embed=1&amp;show=time&amp;view=capacity&amp;subject=pods%2Fdefault%2Fweb#z=');
+});
+
 test('the class QR code has no token, notes or answers', async () => {
   history.replaceState(null, '', '/?token=chalkboard');
   const { store } = await openStore();

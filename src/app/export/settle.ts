@@ -1,3 +1,5 @@
+import type { ViewName } from '../../protocol/views.ts';
+import { pageState, setPage, store } from '../state/index.ts';
 import { nextFrame } from '../ui/frames.ts';
 import { stageElement } from './picture.ts';
 
@@ -5,14 +7,38 @@ import { stageElement } from './picture.ts';
 const SETTLE_MS = 350;
 const SETTLE_FRAMES = 10;
 
-/** Waits until the stage has caught up with the time that is shown, and ends its animations. Throws if aborted. */
-export async function settleStage(signal: AbortSignal): Promise<void> {
+/** Whether the current view's code is still downloading. */
+const isLoading = (): boolean => document.querySelector('.stage figure:empty, .drawn-view__content:empty') !== null;
+
+async function waitForPaint(signal: AbortSignal): Promise<void> {
   const settled = new Promise((resolve) => setTimeout(resolve, SETTLE_MS));
   const paint = () => new Promise<void>((resolve) => nextFrame(resolve));
   for (let count = 0; count < SETTLE_FRAMES && !signal.aborted; count++) await paint();
   await settled;
   await paint();
   signal.throwIfAborted();
+}
+
+/** Waits until the stage has caught up with the view and the time, and ends its animations. Throws if aborted. */
+export async function settleStage(signal: AbortSignal): Promise<void> {
+  await waitForPaint(signal);
+  while (isLoading()) await waitForPaint(signal);
   for (const animation of stageElement().getAnimations({ subtree: true }))
     if (animation.effect?.getComputedTiming().endTime !== Infinity) animation.finish();
+}
+
+/** Shows a view of the stage while `capture` runs, even in text mode. The Explore view is captured as it is. */
+export async function withStage<T>(name: ViewName, signal: AbortSignal, capture: () => Promise<T>): Promise<T> {
+  const { view } = store();
+  const [{ mode }, before] = [pageState.getState(), view.getState()];
+  if (mode === 'explore' || (mode === 'stage' && name === before.name && !isLoading())) return capture();
+  try {
+    setPage({ mode: 'stage' });
+    view.setState({ name });
+    await settleStage(signal);
+    return await capture();
+  } finally {
+    view.setState(before);
+    setPage({ mode });
+  }
 }

@@ -5,7 +5,8 @@ import { withClusters, withSharedClusters } from '../state/slide-clusters.ts';
 import { writtenInstant } from '../state/session/link-request.ts';
 import { Interrupted } from '../state/session/index.ts';
 import { store, isPast } from '../state/index.ts';
-import { pageAddress } from '../ui/page-address.ts';
+import { viewFields } from '../state/stage-view.ts';
+import { pageAddress, withView } from '../ui/page-address.ts';
 import { ImportedValues } from './imported-values.ts';
 import { secretsIn } from './private-data.ts';
 
@@ -56,7 +57,7 @@ function upToSlide(
   return { version, ...last, bookmarks: withSharedClusters(kept) };
 }
 
-/** A link that replays the session and then shows the current slide, or the time `atUs` (null for the present). */
+/** A link that replays the session and then shows the current slide, or this view at `atUs` (null for the present). */
 async function shareLinkAt(atUs: number | null, included: Included): Promise<ShareLink> {
   const [{ shareLink }, session] = await Promise.all([
     import('../state/session/share-link.ts'),
@@ -78,8 +79,9 @@ async function shareLinkAt(atUs: number | null, included: Included): Promise<Sha
     return { status: 'ready', address: pageAddress() + link.replace('#', '#slide=1&') };
   // Link to the current slide, unless the user is viewing the past and chose to share the present.
   const isSlide = shown && (atUs !== null || !isPast(store().playback.getState()));
-  const asks = isSlide ? `#slide=${at + 1}&` : atUs === null ? '#' : `#at=${writtenInstant(atUs)}&`;
-  return { status: 'ready', address: pageAddress() + link.replace('#', asks) };
+  if (isSlide) return { status: 'ready', address: pageAddress() + link.replace('#', `#slide=${at + 1}&`) };
+  const page = withView(pageAddress(), viewFields(store().view.getState()));
+  return { status: 'ready', address: page + link.replace('#', atUs === null ? '#' : `#at=${writtenInstant(atUs)}&`) };
 }
 
 /** Builds the share link. A link that was built with other options is never returned, not even for one render. */

@@ -3,6 +3,7 @@ import { usePullableNode } from '../guide/status/usePullableNode.ts';
 import { useTexts } from '../i18n/index.ts';
 import { PullHintContext } from '../stage/nodes/PullHint.tsx';
 import { isPast, pageState, setPage, store } from '../state/index.ts';
+import { CLUSTER_VIEW } from '../state/stage-view.ts';
 import { Button, ErrorBoundary } from '../ui/index.ts';
 import { lazy } from '../ui/lazy.tsx';
 import { Stage } from '../views/frame/Stage.tsx';
@@ -21,11 +22,18 @@ const StageText = lazy(() => import('../views/text/StageText.tsx').then((module)
 
 const showStage = (): void => setPage({ mode: 'stage' });
 
+/** The way out of a view that failed. A drawn view takes its tabs with it, and would fail as text too. */
+function leaveFailedView(isDrawn: boolean): void {
+  store().view.setState(CLUSTER_VIEW);
+  setPage({ mode: pageState.getState().mode === 'stage' && !isDrawn ? 'text' : 'stage' });
+}
+
 /** The main area of the page: the stage, or the view that replaces it. Manifests can be dropped on it. */
 export function MainView({ isNarrow }: { readonly isNarrow: boolean }) {
   const { t } = useTexts('shell');
   const files = useFileDrop();
   const mode = useStore(pageState, (state) => state.mode);
+  const view = useStore(store().view, ({ name }) => name);
   const hasStory = useStore(store().storyPlayer.state, ({ story }) => story !== null);
   const hasScene = useStore(store().storyPlayer.state, ({ scene }) => scene !== null);
   const isNarrated = useOpenSources().some(({ role }) => role === 'story');
@@ -37,10 +45,10 @@ export function MainView({ isNarrow }: { readonly isNarrow: boolean }) {
       <div className={`shell__view ${isRewound ? 'shell__view--past' : ''}`}>
         <ErrorBoundary
           part="stage"
-          resetKey={mode}
+          resetKey={`${mode} ${view}`}
           actions={
-            <Button onClick={() => setPage({ mode: mode === 'stage' ? 'text' : 'stage' })}>
-              {t(mode === 'stage' ? 'asText' : 'failedPart.toStage')}
+            <Button onClick={() => leaveFailedView(view !== 'cluster')}>
+              {t(mode === 'stage' && view === 'cluster' ? 'asText' : 'failedPart.toStage')}
             </Button>
           }
         >

@@ -12,7 +12,14 @@ export interface StageViewState {
   readonly subject?: string | undefined;
 }
 
-export const createStageView = () => createStore<StageViewState>()(() => ({ name: 'cluster' }));
+/** The default view. Stories, traces and the drag gesture are drawn only there. */
+export const CLUSTER_VIEW: StageViewState = { name: 'cluster', subject: undefined };
+
+export const createStageView = () => createStore<StageViewState>()(() => CLUSTER_VIEW);
+
+/** A view as the fields of a link, an embed or a slide. The default view has none. */
+export const viewFields = ({ name, subject }: StageViewState): { view?: ViewName; subject?: string } =>
+  name === 'cluster' ? {} : { view: name, ...(subject ? { subject } : {}) };
 
 /** The object keys and actor IDs that these names refer to now, in the names' order. */
 export function keysNamed({ tables }: World, names: readonly string[]): string[] {

@@ -39,7 +39,7 @@ import { notifySessionEvent } from './session-notices.ts';
 import { createSettings } from './settings.ts';
 import { isEmptySide } from './sides.ts';
 import { Skipper } from './skipping.ts';
-import { createStageView } from './stage-view.ts';
+import { CLUSTER_VIEW, createStageView } from './stage-view.ts';
 import { Tallies } from './tallies.ts';
 import { createTranscript, takeOutput, truncateOutput } from './transcripts.ts';
 import { StoryPlayer } from './story-player.ts';
@@ -297,7 +297,9 @@ export class Store {
    */
   follow(span: number | null, onward = false): void {
     this.trail.setState({ span, onward, steps: [], at: -1 });
-    if (span !== null) this.settings.getState().change({ drawerOpen: true, drawerPanel: 'causes' });
+    if (span === null) return;
+    this.view.setState(CLUSTER_VIEW);
+    this.settings.getState().change({ drawerOpen: true, drawerPanel: 'causes' });
   }
 
   /** Pauses the clock, unless the cluster is shared. The returned function resumes it and returns whether it did. */

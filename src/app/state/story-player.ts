@@ -2,6 +2,7 @@ import { createStore } from 'zustand/vanilla';
 import type { MessageRecord } from '../../protocol/index.ts';
 import type { Store } from './store.ts';
 import type { Target, View } from './selection.ts';
+import { CLUSTER_VIEW, type StageViewState } from './stage-view.ts';
 
 /** A story and the key of the object it is about. `step` selects a single step, for use on a slide. */
 export interface StoryRef {
@@ -33,9 +34,10 @@ interface ToldPlace {
   readonly playheadUs: number | null;
   readonly selected: Target | null;
   readonly view: View;
+  readonly stage: StageViewState;
 }
 
-/** Tracks the current story, and the time and selection to restore after it. */
+/** Tracks the current story, and the time, selection and view to restore after it. */
 export class StoryPlayer {
   readonly state = createStore<StoryPlayerState>()(() => ({ story: null, scene: null, likely: null }));
   private readonly store: Store;
@@ -48,7 +50,8 @@ export class StoryPlayer {
   begin(story: StoryRef): void {
     const { playback, selection } = this.store;
     const { selected, view } = selection.getState();
-    this.before ??= { playheadUs: playback.getState().playheadUs, selected, view };
+    this.before ??= { playheadUs: playback.getState().playheadUs, selected, view, stage: this.store.view.getState() };
+    this.store.view.setState(CLUSTER_VIEW);
     this.store.replay.pause();
     selection.getState().select(null);
     this.state.setState({ story, scene: null });
@@ -63,7 +66,7 @@ export class StoryPlayer {
     this.state.setState({ scene });
   }
 
-  /** Ends the story and restores the previous time and selection. */
+  /** Ends the story and restores the previous time, selection and view. */
   leave(): void {
     const { before, store } = this;
     this.over();
@@ -71,6 +74,7 @@ export class StoryPlayer {
     if (before.playheadUs === null) store.toPresent();
     else store.seek(before.playheadUs);
     store.selection.getState().select(before.selected, before.view);
+    store.view.setState(before.stage, true);
   }
 
   /** Ends the story without restoring anything, for example when the clock resumes or a new branch starts. */

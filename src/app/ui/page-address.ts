@@ -2,16 +2,29 @@ import { serverTag } from './server-tags.ts';
 
 const LOOPBACK = /^(localhost|127\.[\d.]+|\[::1\])$/;
 
-/** The page's URL for other people: no fragment, no credentials, and no `token` parameter. */
+/** The pairs of a query as they are written, without those that have one of these names. */
+const pairsWithout = (search: string, names: readonly string[]): string[] =>
+  search
+    .slice(1)
+    .split('&')
+    .filter((pair) => pair !== '' && !names.some((name) => new URLSearchParams(pair).has(name)));
+
+/** Replaces the `view` and `subject` parameters of a URL. */
+export function withView(address: string, fields: { readonly view?: string; readonly subject?: string }): string {
+  const url = new URL(address);
+  const added = Object.entries(fields).map(
+    ([name, value]) => `${name}=${encodeURIComponent(value).replaceAll('%2F', '/')}`,
+  );
+  url.search = [...pairsWithout(url.search, ['view', 'subject']), ...added].join('&');
+  return url.href;
+}
+
+/** The page's URL for other people: no fragment, no credentials, no `token`, and not the view that it opened in. */
 export function pageAddress(): string {
   const url = new URL(location.href);
   url.username = url.password = url.hash = '';
-  url.search = location.search
-    .slice(1)
-    .split('&')
-    .filter((pair) => !new URLSearchParams(pair).has('token'))
-    .join('&');
-  return url.href;
+  url.search = pairsWithout(location.search, ['token']).join('&');
+  return withView(url.href, {});
 }
 
 /** The page's URL for phones in the room. A loopback host name is replaced with the server's network address. */

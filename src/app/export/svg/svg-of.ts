@@ -3,7 +3,8 @@ import { Drawing, escapeXml, tag, type Box } from './markup.ts';
 import { drawText, fontOf, joinTextRuns, withGeneratedContent } from './text.ts';
 
 /** Controls that are of no use in a picture. */
-const CONTROLS = '.view-buttons, .messages, .react-flow__attribution, .tray, .menu__anchor, .to-present';
+const CONTROLS =
+  '.view-buttons, .messages, .react-flow__attribution, .tray, .menu__anchor, .to-present, .picture__tip, .stage__gliding';
 const GEOMETRY = ['d', 'points', 'x', 'y', 'x1', 'y1', 'x2', 'y2', 'cx', 'cy', 'r', 'rx', 'ry', 'width', 'height'];
 
 interface Layer {
@@ -84,7 +85,7 @@ function drawElement(element: Element, outer: Place): string {
   const place: Place = {
     ...outer,
     toLocal: degrees ? new DOMMatrix().rotate(-degrees).multiply(outer.toLocal) : outer.toLocal,
-    scale: outer.scale * Math.hypot(a, b) * (parseFloat(style.scale) || 1),
+    scale: outer.scale * Math.hypot(a, b) * (parseFloat(style.scale) || 1) * (parseFloat(style.zoom) || 1),
     ...(isContext ? { layers: [], clips: [] } : {}),
   };
   const rects = style.visibility === 'visible' ? [...element.getClientRects()] : [];

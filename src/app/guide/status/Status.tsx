@@ -1,6 +1,7 @@
 import { formatDuration, translate, useLanguage, type Language } from '../../i18n/index.ts';
 import { watchFrom } from '../../stage/failures/watch-from.ts';
 import { store, useLocked, canComparePlatforms } from '../../state/index.ts';
+import { CLUSTER_VIEW } from '../../state/stage-view.ts';
 import { lazy } from '../../ui/lazy.tsx';
 import { DocumentView } from '../document/DocumentView.tsx';
 import { compact, paragraphs, type Action, type Block, type GuideDocument } from '../document/model.ts';
@@ -95,7 +96,11 @@ function promptOf({ topic }: Headline, { setup }: StatusFacts, language: Languag
   const command = (line: string): Block => ({ kind: 'command', line, run: () => store().offerLine(line, true) });
   const values = { node: DEMO_NODE };
   if (topic === 'opening') {
-    const powerOff = { label: t('opening.powerOff', values), primary: true, run: fault('power-off', DEMO_NODE) };
+    const run = (): void => {
+      store().view.setState(CLUSTER_VIEW);
+      fault('power-off', DEMO_NODE)();
+    };
+    const powerOff = { label: t('opening.powerOff', values), primary: true, run };
     return [...paragraphs(t('opening.prompt', values)), { kind: 'actions', actions: [powerOff] }];
   }
   if (!setup || (topic !== 'setup' && topic !== 'news')) return [];

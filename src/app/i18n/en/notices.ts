@@ -88,6 +88,7 @@ export const notices = {
   'link-unknown': {
     lesson: 'There is no lesson called “{{name}}”. Choose one under Learn.',
     storm: "“{{name}}” isn't a valid date. Use the format 2026-12-22, or choose a day under Learn.",
+    view: 'There is no view called “{{name}}”. Set “view” to one of these: {{names}}.',
     story: 'There is no story called “{{name}}”. Choose one under Learn.',
     start: 'There is no cluster called “{{name}}”. Choose one from the menu at the top.',
   },

@@ -89,6 +89,7 @@ export const notices: Translation<typeof english> = {
   'link-unknown': {
     lesson: '“{{name}}” 레슨이 없습니다. 배우기에서 레슨을 고르세요.',
     storm: '“{{name}}”은(는) 올바른 날짜가 아닙니다. 2026-12-22 형식으로 입력하거나 배우기에서 선택하세요.',
+    view: '“{{name}}” 보기는 없습니다. “view”에 다음 중 하나를 쓰세요: {{names}}',
     story: '“{{name}}” 이야기가 없습니다. 배우기에서 이야기를 고르세요.',
     start: '“{{name}}” 클러스터가 없습니다. 위쪽 메뉴에서 클러스터를 고르세요.',
   },

@@ -1,10 +1,14 @@
 import { shop } from '../../../protocol/index.ts';
 import { store } from '../../state/index.ts';
 import { freshSession } from '../../state/session/index.ts';
+import { CLUSTER_VIEW } from '../../state/stage-view.ts';
 import { presetOf, type PresetId } from './presets.ts';
 
 export const randomSeed = (): string => String(Math.floor(Math.random() * 1e9));
 
 /** Replaces the current cluster with a preset. */
-export const startPreset = (id: PresetId | 'shop'): void =>
+export function startPreset(id: PresetId | 'shop'): void {
+  // The demo shop's opening asks the user to drag a node.
+  if (id === 'shop') store().view.setState(CLUSTER_VIEW);
   store().start(id === 'shop' ? { ...shop, seed: randomSeed() } : freshSession(randomSeed(), presetOf(id)));
+}

@@ -1,6 +1,6 @@
-import { isViewName } from '../../../protocol/views.ts';
-import type { Settings } from '../../state/index.ts';
-import type { StageViewState } from '../../state/stage-view.ts';
+import { isViewName, viewNames } from '../../../protocol/views.ts';
+import type { Settings, Store } from '../../state/index.ts';
+import { withView } from '../../ui/page-address.ts';
 
 type LinkOptions = Partial<Pick<Settings, 'language' | 'theme'>>;
 
@@ -14,11 +14,21 @@ export function linkOptionsIn(search: string): LinkOptions {
   };
 }
 
-/** Parses the view from a link, such as `?view=history&subject=deployment/shop`. Undefined for an unknown view. */
-export function viewIn(search: string): StageViewState | undefined {
-  const wanted = new URLSearchParams(search);
+/** Shows the view that the page's URL names, such as `?view=history&subject=deployment/shop`. */
+export function showLinkedView(store: Store): void {
+  const wanted = new URLSearchParams(location.search);
   const name = wanted.get('view');
-  return isViewName(name) ? { name, subject: wanted.get('subject') ?? undefined } : undefined;
+  if (!name) return;
+  if (!isViewName(name))
+    return store.tell({ tone: 'error', key: 'link-unknown.view', params: { name, names: viewNames.join(', ') } });
+  store.view.setState({ name, subject: wanted.get('subject') || undefined });
+  // An embed starts over when it's reloaded.
+  if (store.options.embedded) return;
+  // After the view changes, a reload shouldn't return to the link's.
+  const stop = store.view.subscribe(() => {
+    stop();
+    history.replaceState(null, '', withView(location.href, {}));
+  });
 }
 
 /** Removes the link options that the user has since overridden from the query string. */

@@ -1,6 +1,7 @@
 import type { ClockCommand } from '../../../protocol/index.ts';
-import type { useTexts } from '../../i18n/index.ts';
-import { setPage, store, type Settings, canComparePlatforms } from '../../state/index.ts';
+import { viewNames, type ViewName } from '../../../protocol/views.ts';
+import { translate, type useTexts } from '../../i18n/index.ts';
+import { pageState, setPage, store, type Settings, canComparePlatforms } from '../../state/index.ts';
 import { action, type Choice, type PageActions } from './choice.ts';
 
 type Translate = ReturnType<typeof useTexts<'palette'>>['t'];
@@ -9,7 +10,27 @@ const SPEEDS = [0.1, 1, 10, 100, 1_000] as const;
 
 /** Returns the page actions that need no target. */
 export function actionChoices(t: Translate, actions: PageActions): Choice[] {
-  return [...(store().playback.getState().isLocked ? [] : timeChoices(t)), ...pageChoices(t, actions)];
+  return [
+    ...(store().playback.getState().isLocked ? [] : timeChoices(t)),
+    ...pageChoices(t, actions),
+    ...viewChoices(),
+  ];
+}
+
+function viewChoices(): Choice[] {
+  const t = translate('views', store().settings.getState().language);
+  return viewNames.map((name) => {
+    const figure = t(`figure.${name}`);
+    return { ...action(`view-${name}`, t('open', { figure }), () => showView(name), ['view', name]), alias: figure };
+  });
+}
+
+/** Opens a view about what is selected, or else about the current view's subject. Text mode stays on. */
+function showView(name: ViewName): void {
+  const { view, selection } = store();
+  const subject = selection.getState().selected?.key ?? view.getState().subject;
+  view.setState({ name, subject: name === 'cluster' ? undefined : subject });
+  if (pageState.getState().mode !== 'text') setPage({ mode: 'stage' });
 }
 
 function timeChoices(t: Translate): Choice[] {

@@ -1,9 +1,10 @@
-import { useState, type SyntheticEvent } from 'react';
+import { useContext, useState, type SyntheticEvent } from 'react';
 import { useStore } from 'zustand';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { classNames } from '../../stage/class-names.ts';
 import { Items } from './Items.tsx';
 import type { Drawing } from './model.ts';
+import { AsTextContext } from './snapshot.ts';
 import './picture.css';
 
 const CORNER = { x: 0, y: 0 };
@@ -15,6 +16,8 @@ export function Picture({ drawing }: { readonly drawing: Drawing }) {
   const explain = ({ target }: SyntheticEvent): void =>
     setExplained((target as Element).closest<HTMLElement>('.picture [aria-label]'));
   const forget = (): void => setExplained(null);
+  const sentences = drawing.sentences.map((sentence, at) => <li key={at}>{sentence}</li>);
+  if (useContext(AsTextContext)) return <ul>{sentences}</ul>;
   return (
     <>
       <div
@@ -29,11 +32,7 @@ export function Picture({ drawing }: { readonly drawing: Drawing }) {
         <Items items={drawing.items} origin={CORNER} />
         {explained?.isConnected && <Tip of={explained} width={drawing.width} />}
       </div>
-      <ul className="picture-text visually-hidden">
-        {drawing.sentences.map((sentence, at) => (
-          <li key={at}>{sentence}</li>
-        ))}
-      </ul>
+      <ul className="picture-text visually-hidden">{sentences}</ul>
     </>
   );
 }

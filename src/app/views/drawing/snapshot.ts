@@ -1,4 +1,4 @@
-import { useMemo } from 'react';
+import { createContext, useContext, useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { Topology } from '../../../protocol/index.ts';
 import { useLanguage } from '../../i18n/index.ts';
@@ -26,13 +26,18 @@ export function snapshotOf({ world, marks, messages, tallies, largeCluster, ...s
   return { world, marks, messages, tallies, largeCluster, topology, atUs: viewUs(playback), subjects };
 }
 
+/** Whether the view is shown as its text equivalent instead of a picture. */
+export const AsTextContext = createContext(false);
+
 const REDRAW_MS = 80;
+/** Slow enough that the text doesn't change under a screen reader all the time. */
+export const TEXT_REFRESH_MS = 1_000;
 const whole = (state: PlaybackState): PlaybackState => state;
 
 /** A snapshot that is replaced when the subject, the language or the cluster changes, the last at most every 80 ms. */
 export function useSnapshot(): Snapshot {
   const store = useAppStore();
-  const playback = useThrottled(store.playback, whole, REDRAW_MS);
+  const playback = useThrottled(store.playback, whole, useContext(AsTextContext) ? TEXT_REFRESH_MS : REDRAW_MS);
   const view = useStore(store.view);
   const shown = useStore(store.highlight, (state) => state.shown);
   const language = useLanguage();

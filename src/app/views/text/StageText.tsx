@@ -1,4 +1,5 @@
 import { useEffect, useReducer } from 'react';
+import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import type { Cause } from '../../stage/failures/node-failure.ts';
 import { outagesOf, type Outage } from '../../stage/failures/outage.ts';
@@ -7,20 +8,37 @@ import { nodeView } from '../../stage/node-view.ts';
 import { podView } from '../../stage/pod-view.ts';
 import { store, splitObjectKey, viewUs, type Target } from '../../state/index.ts';
 import { Button, StatusDot } from '../../ui/index.ts';
+import { TEXT_REFRESH_MS } from '../drawing/snapshot.ts';
+import { ViewSelect } from '../frame/ViewSelect.tsx';
 import { causeOf, componentState, nodeState, podState } from './actual-state.ts';
+import { DrawnViewText } from './DrawnViewText.tsx';
 import { LargeClusterText } from './LargeClusterText.tsx';
 import './text.css';
 
-/** Slow enough that the text doesn't change under a screen reader all the time. */
-const REFRESH_MS = 1_000;
 const MAX_PODS = 100;
 
-/** The stage as headings and lists, for screen readers and large type. */
+/** The stage's current view as headings and lists, for screen readers and large type. */
 export function StageText({ onClose }: { readonly onClose: () => void }) {
+  const { t } = useTexts('textView');
+  const { view } = store();
+  const name = useStore(view, (state) => state.name);
+  return (
+    <section id="stage" className="stage-text" aria-label={t('title')} tabIndex={-1}>
+      <header>
+        <h2>{t('title')}</h2>
+        <ViewSelect value={name} onChange={(next) => view.setState({ name: next })} />
+        <Button onClick={onClose}>{t('close')}</Button>
+      </header>
+      {name === 'cluster' ? <ClusterText /> : <DrawnViewText key={name} name={name} />}
+    </section>
+  );
+}
+
+function ClusterText() {
   const { t } = useTexts('textView');
   const [, refresh] = useReducer((count: number) => count + 1, 0);
   useEffect(() => {
-    const timer = setInterval(refresh, REFRESH_MS);
+    const timer = setInterval(refresh, TEXT_REFRESH_MS);
     return () => clearInterval(timer);
   }, []);
   const { world, largeCluster, playback } = store();
@@ -34,11 +52,7 @@ export function StageText({ onClose }: { readonly onClose: () => void }) {
     zones.set(zone, [...(zones.get(zone) ?? []), name]);
   }
   return (
-    <section id="stage" className="stage-text" aria-label={t('title')} tabIndex={-1}>
-      <header>
-        <h2>{t('title')}</h2>
-        <Button onClick={onClose}>{t('close')}</Button>
-      </header>
+    <>
       {controlPlane.map((name) => (
         <Machine key={name} name={name} level="h3" outages={outages} />
       ))}
@@ -53,7 +67,7 @@ export function StageText({ onClose }: { readonly onClose: () => void }) {
       ))}
       {unscheduled.length > 0 && <h3>{t('unscheduled')}</h3>}
       <Pods title={t('unscheduled')} keys={unscheduled} />
-    </section>
+    </>
   );
 }
 

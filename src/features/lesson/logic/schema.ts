@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { fault, faultTypes, traffic } from '../../../protocol/commands.ts';
 import { decimal, instant, only, text, whole, type Taken } from '../../../protocol/schema.ts';
-import { story, target } from '../../../protocol/slide-file.ts';
+import { stageView, story, target } from '../../../protocol/slide-file.ts';
 import { MAX_NAME, MAX_NOTES } from '../../../protocol/slide.ts';
 
 // The fields of a lesson file. docs/LESSON-FORMAT.md describes each one.
@@ -132,6 +132,7 @@ const choiceText = { text: scalar, why: optional(prose) };
 const slide = only({
   atUs: instant,
   scenario: optional(z.record(z.string(), z.unknown())),
+  ...stageView,
   selected: optional(target),
   panel: optional(text(40)),
   tempo: optional(z.union([z.literal('auto'), decimal(0.01, 10_000)])),

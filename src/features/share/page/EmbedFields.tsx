@@ -15,6 +15,9 @@ import {
   type FrameOptions,
 } from './embed-snippet.ts';
 import { openLessonFile, useStepTitles } from './embed-lessons.ts';
+import { ViewOption } from './ViewOption.tsx';
+import { store } from '../../../app/state/index.ts';
+import { viewFields } from '../../../app/state/stage-view.ts';
 import { pageAddress } from '../../../app/ui/page-address.ts';
 import { type Included, useShareLink } from '../../../app/export/share-address.ts';
 
@@ -47,9 +50,13 @@ export function EmbedFields({ seenUs, included }: EmbedFieldsProps) {
     value: String(index + 1),
     label: t('embed.oneStep', { number: index + 1, name }),
   }));
+  const [view, setView] = useState(() => store().view.getState());
+  const link = shared.status === 'ready' ? new URL(shared.address).hash.slice(1) : undefined;
+  // Lessons, stories and slides choose their own views.
+  const hasView = !ready && !link?.startsWith('slide=');
   const begins =
     (ready && { ...ready.begins, step: step === ALL_STEPS ? '' : step }) ??
-    (shared.status === 'ready' ? { link: new URL(shared.address).hash.slice(1) } : undefined);
+    (link === undefined ? undefined : { link, ...(hasView ? viewFields(view) : {}) });
   return (
     <>
       <div className="share__options">
@@ -71,6 +78,7 @@ export function EmbedFields({ seenUs, included }: EmbedFieldsProps) {
             options={[{ value: ALL_STEPS, label: t('embed.allSteps') }, ...steps]}
           />
         )}
+        {hasView && <ViewOption value={view.name} onChange={(name) => setView({ ...view, name })} />}
         <Looks wishes={wishes} onChange={change} />
       </div>
       <Parts chosen={wishes.parts} onChange={(parts) => change({ parts })} />

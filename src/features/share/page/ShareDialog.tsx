@@ -167,8 +167,12 @@ function Clip() {
 
 type What = 'session' | 'yaml' | 'png' | 'svg';
 
+/** How long to wait for a view that is still downloading. */
+const PICTURE_MS = 60_000;
+
 const manifests = lazyModule(() => import('../../../app/export/manifests.ts'));
 const picture = lazyModule(() => import('../../../app/export/picture.ts'));
+const settle = lazyModule(() => import('../../../app/export/settle.ts'));
 
 async function take(what: What): Promise<boolean> {
   if (what === 'session') return exportFile('kubeglass-session.json', JSON.stringify(await store().session.signed()));
@@ -178,10 +182,11 @@ async function take(what: What): Promise<boolean> {
       (await manifests.load()).manifestsOf(store().world.tables.objects) ||
         '# No objects have been created in this cluster yet\n',
     );
-  const { pictureOfStage, stageElement } = await picture.load();
+  const [{ pictureOfStage, stageElement }, { withStage }] = await Promise.all([picture.load(), settle.load()]);
   // The stage shows the latest command line.
-  const shown = stageElement().textContent;
-  return exportFile(`kubeglass.${what}`, await pictureOfStage(what), [shown]);
+  const capture = async () => ({ shown: stageElement().textContent, file: await pictureOfStage(what) });
+  const { shown, file } = await withStage(store().view.getState().name, AbortSignal.timeout(PICTURE_MS), capture);
+  return exportFile(`kubeglass.${what}`, file, [shown]);
 }
 
 /** The files that can be made of a session. `withheld`: this viewer can't download the session itself. */

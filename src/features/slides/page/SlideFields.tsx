@@ -6,6 +6,8 @@ import { isStageSubject } from '../../../protocol/stage-subjects.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
 import { Icon, IconButton, Select } from '../../../app/ui/index.ts';
+import { viewFields } from '../../../app/state/stage-view.ts';
+import { ViewSelect } from '../../../app/views/frame/ViewSelect.tsx';
 import { currentView } from './current-view.ts';
 import { changeSlide, retakeSlide, setReveal, type SlideChanges } from './edit.ts';
 
@@ -71,6 +73,7 @@ export function SlideFields({ index, slides, isNew, onMove, onDelete }: SlideFie
         onChange={(event) => change({ notes: event.target.value })}
       />
       <QuestionFields index={index} slides={slides} />
+      {!slide.story && <StageView index={index} slides={slides} />}
       <Subjects slide={slide} onChange={(show) => change({ show })} />
       <Tempo slide={slide} onChange={(tempo) => change({ tempo })} />
       <label className="slides__check">
@@ -148,6 +151,17 @@ function QuestionFields({ index, slides }: FieldProps) {
       )}
     </>
   );
+}
+
+/** Chooses the slide's view, and previews it on the stage. */
+function StageView({ index, slides }: FieldProps) {
+  const { view = 'cluster', subject } = slides[index]!;
+  const choose = (name: typeof view): void => {
+    const next = { name, subject: name === 'cluster' ? undefined : subject };
+    changeSlide(store(), index, { view: undefined, subject: undefined, ...viewFields(next) });
+    store().view.setState(next);
+  };
+  return <ViewSelect value={view} onChange={choose} />;
 }
 
 /** The stage subjects, separated by commas or spaces. Only valid ones are stored. */

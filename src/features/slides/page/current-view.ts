@@ -1,13 +1,14 @@
 import type { OwnBookmark } from '../../../protocol/index.ts';
 import { formatVirtual, whyText, type Language } from '../../../app/i18n/index.ts';
 import { store, isNews, isPast, viewUs } from '../../../app/state/index.ts';
+import { viewFields } from '../../../app/state/stage-view.ts';
 
 /** Events older than this aren't used as slide names. */
 const NEWS_US = 20_000_000;
 
 /**
- * Captures the current view as a slide: the time, the selection, the open panel, the story, and the speed if the user
- * chose one.
+ * Captures the current view as a slide: the time, the stage's view, the selection, the open panel, the story, and the
+ * speed if the user chose one.
  */
 export function currentView(): Omit<OwnBookmark, 'name'> {
   const { playback, selection, settings, storyPlayer, replay } = store();
@@ -20,7 +21,7 @@ export function currentView(): Omit<OwnBookmark, 'name'> {
     atUs: Math.round(viewUs(state)),
     ...(selected ? { selected: { ...selected, view } } : {}),
     ...(drawerOpen ? { panel: drawerPanel } : {}),
-    ...(story ? { story: { id: story.id, about: story.about } } : {}),
+    ...(story ? { story: { id: story.id, about: story.about } } : viewFields(store().view.getState())),
     ...(runs && state.clock.mode === 'fixed' ? { tempo: state.fixedSpeed } : {}),
   };
 }

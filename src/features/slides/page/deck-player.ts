@@ -145,7 +145,7 @@ class DeckPlayer implements SlidePlayer {
       this.store.clock({ type: 'pause' });
   }
 
-  private turnTo({ atUs, selected, panel, story }: OwnBookmark): void {
+  private turnTo({ atUs, view = 'cluster', subject, selected, panel, story }: OwnBookmark): void {
     const { store } = this;
     if (!story) store.storyPlayer.over();
     if (atUs < store.playback.getState().nowUs) store.seek(atUs);
@@ -153,6 +153,7 @@ class DeckPlayer implements SlidePlayer {
       store.toPresent();
       store.clock(atUs > store.playback.getState().nowUs ? { type: 'advance', toUs: atUs } : { type: 'pause' });
     }
+    store.view.setState({ name: view, subject });
     store.selection.getState().select(selected ? { kind: selected.kind, key: selected.key } : null, viewOf(selected));
     store.settings
       .getState()

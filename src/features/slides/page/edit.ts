@@ -51,7 +51,7 @@ export function changeSlide({ deck }: Store, index: number, changes: SlideChange
 /** Gives a slide another view, of the open cluster. */
 export function retakeSlide(store: Store, index: number, view: SlideChanges): Promise<void> {
   const before = { selected: undefined, panel: undefined, story: undefined, tempo: undefined, message: undefined };
-  const changes = { ...before, cluster: undefined, ...view };
+  const changes = { ...before, view: undefined, subject: undefined, cluster: undefined, ...view };
   return putWithOpenCluster(store, (slides) => slides.with(index, changed(slides[index]!, changes)));
 }
 

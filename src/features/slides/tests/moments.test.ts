@@ -3,6 +3,7 @@ import type { Connect } from '../../../app/state/session/index.ts';
 import { Store, viewUs } from '../../../app/state/index.ts';
 import { freshSession, type SessionFile, workers } from '../../../protocol/index.ts';
 import { openTab, type Tab } from '../../../../tests/harness/tab.ts';
+import { retakeSlide } from '../page/edit.ts';
 
 const S = 1_000_000;
 const lecture: SessionFile = {
@@ -77,4 +78,16 @@ test('a slide that shows the scheduler’s memory becomes the present, and later
   await finish(tab, tab.store.act({ type: 'kubectl', line: 'create namespace live' }));
   expect(await show(tab, 1)).toEqual([40]);
   expect(await show(tab, 2)).toEqual([50, 'later']);
+});
+
+test('a slide shows its view and subject, and a slide without one shows the Cluster view', async () => {
+  const tab = await openLecture();
+  const { view } = tab.store;
+  await retakeSlide(tab.store, 1, { view: 'node', subject: 'nodes/node-1' });
+  await show(tab, 1);
+  expect(view.getState()).toEqual({ name: 'node', subject: 'nodes/node-1' });
+  await show(tab, 0);
+  expect(view.getState()).toEqual({ name: 'cluster' });
+  await retakeSlide(tab.store, 1, {});
+  expect(tab.store.deck.slides[1]).toEqual(lecture.bookmarks![1]);
 });

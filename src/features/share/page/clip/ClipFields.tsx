@@ -2,7 +2,9 @@ import { useEffect, useId, useRef, useState, type SyntheticEvent } from 'react';
 import { exportFile } from '../../../../app/export/exports.ts';
 import { lastChange } from '../../../../app/guide/status/facts.ts';
 import { formatVirtual, useLanguage, useTexts } from '../../../../app/i18n/index.ts';
-import { store, viewUs, wordsOf, type StoryRef } from '../../../../app/state/index.ts';
+import { pageState, store, viewUs, wordsOf, type StoryRef } from '../../../../app/state/index.ts';
+import type { ViewName } from '../../../../protocol/views.ts';
+import { ViewOption } from '../ViewOption.tsx';
 import { Button } from '../../../../app/ui/index.ts';
 import { defaultRange, parseRange, type RangeError, type TimeRange } from './range.ts';
 import { lazyModule } from '../../../../app/ui/lazy.tsx';
@@ -30,14 +32,14 @@ function useRecording() {
   const [progress, setProgress] = useState<{ frame: number; total: number }>();
   const [result, setResult] = useState<{ text: string; failed?: boolean }>();
   useEffect(() => () => controller.current?.abort(), []);
-  const start = async (source: TimeRange | StoryRef): Promise<void> => {
+  const start = async (source: TimeRange | StoryRef, view: ViewName): Promise<void> => {
     const { signal } = (controller.current = new AbortController());
     setResult(undefined);
     setProgress({ frame: 0, total: 1 });
     try {
       const { recordClip } = await recorder.load();
       const onProgress = (frame: number, total: number): void => setProgress({ frame, total });
-      const gif = await recordClip(source, { language, signal, onProgress });
+      const gif = await recordClip(source, { view, language, signal, onProgress });
       const isSaved = await exportFile(FILE_NAME, gif, linesUpTo('toUs' in source ? source.toUs : Infinity));
       const size = Math.ceil(gif.size / 1_000);
       setResult({ text: isSaved ? t('saved', { name: FILE_NAME, size }) : t('canceled') });
@@ -56,6 +58,8 @@ export function ClipFields() {
   const errorId = useId();
   const [story] = useState(() => store().storyPlayer.state.getState().story);
   const [source, setSource] = useState(story ? 'story' : 'range');
+  const [view, setView] = useState(() => store().view.getState().name);
+  const hasViews = source === 'range' && pageState.getState().mode !== 'explore';
   const [fields, setFields] = useState(initialFields);
   const [invalid, setInvalid] = useState<{ field: string; text: string }>();
   const { progress, result, start, cancel, clear } = useRecording();
@@ -67,7 +71,7 @@ export function ClipFields() {
     const { earliestUs, nowUs } = store().playback.getState();
     const range = parseRange(fields.from, fields.to, { fromUs: earliestUs, toUs: nowUs });
     const chosen = story && source === 'story' ? story : range;
-    if (!('reason' in chosen)) return void start(chosen);
+    if (!('reason' in chosen)) return void start(chosen, source === 'story' ? 'cluster' : view);
     const values = { field: t(chosen.field), earliest: formatVirtual(earliestUs), now: formatVirtual(nowUs) };
     setInvalid({ field: chosen.field, text: t(`errors.${chosen.reason}`, values) });
   };
@@ -99,6 +103,7 @@ export function ClipFields() {
             />
           </label>
         ))}
+        {hasViews && <ViewOption value={view} onChange={setView} />}
         <Button type="submit">{t(progress ? 'cancel' : 'record')}</Button>
       </div>
       {progress && (

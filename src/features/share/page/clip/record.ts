@@ -1,10 +1,11 @@
+import type { ViewName } from '../../../../protocol/views.ts';
 import { captionOf } from '../../../../app/guide/status/caption.ts';
 import { sceneOf, textOf } from '../../../story/page/build.ts';
 import { loadStory } from '../../../story/page/load.ts';
 import { formatVirtual, translate, type Language } from '../../../../app/i18n/index.ts';
 import { store, type StoryRef } from '../../../../app/state/index.ts';
 import { imageOf, stageElement } from '../../../../app/export/picture.ts';
-import { settleStage } from '../../../../app/export/settle.ts';
+import { settleStage, withStage } from '../../../../app/export/settle.ts';
 import { FrameCanvas } from './frame-canvas.ts';
 import { durationMs, framesOfRange, framesOfStory, type Caption, type Frame } from './frames.ts';
 import { GifWriter } from './gif.ts';
@@ -13,13 +14,17 @@ import type { TimeRange } from './range.ts';
 const MAX_MEGABYTES = 15;
 
 interface RecordOptions {
+  readonly view: ViewName;
   readonly language: Language;
   readonly signal: AbortSignal;
   readonly onProgress: (frame: number, total: number) => void;
 }
 
-/** Records a time range or a story as a GIF, by showing each frame on the stage. Then puts the playhead back. */
-export async function recordClip(source: TimeRange | StoryRef, options: RecordOptions): Promise<Blob> {
+/** Records a time range or a story as a GIF, by showing each frame on the stage. Then restores the playhead and view. */
+export const recordClip = (source: TimeRange | StoryRef, options: RecordOptions): Promise<Blob> =>
+  withStage(options.view, options.signal, () => record(source, options));
+
+async function record(source: TimeRange | StoryRef, options: RecordOptions): Promise<Blob> {
   const { language, signal, onProgress } = options;
   const t = translate('clip', language);
   const frames = await framesOf(source, options);

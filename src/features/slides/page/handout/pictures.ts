@@ -37,8 +37,12 @@ export async function takePictures(signal: AbortSignal, onSlide: (index: number)
   }
 }
 
-/** The graph has a toolbar while it scrolls, and the panels under it can get the focus while they do. */
-const isCutOff = (): boolean => stageElement().querySelector('.stage__toolbar, .subject-panels[tabindex]') !== null;
+function isCutOff(): boolean {
+  const drawn = stageElement().querySelector('.drawn-view');
+  if (drawn) return drawn.scrollHeight > drawn.clientHeight;
+  // The graph has a toolbar while it scrolls, and the panels under it can get the focus while they do.
+  return stageElement().querySelector('.stage__toolbar, .subject-panels[tabindex]') !== null;
+}
 
 /** Shows a slide at its own moment, even if it plays from there. */
 async function showStill(index: number, signal: AbortSignal): Promise<void> {
@@ -64,10 +68,11 @@ async function showStill(index: number, signal: AbortSignal): Promise<void> {
   await settleStage(signal);
 }
 
-/** Returns a function that goes back to the slide that is shown now, or else to the time, the selection and the panel. */
+/** Returns a function that goes back to the slide that is shown now, or else to the time, view, selection and panel. */
 function saveView(): () => Promise<void> {
   const { deck, playback, selection, settings, storyPlayer } = store();
   const { mode, paneOrder } = pageState.getState();
+  const stageView = store().view.getState();
   const { at, shown } = deck.state.getState();
   const { playheadUs, clock } = playback.getState();
   const { selected, view } = selection.getState();
@@ -80,6 +85,7 @@ function saveView(): () => Promise<void> {
       deck.state.setState({ at });
       store().seek(playheadUs ?? Infinity);
       if (playheadUs === null && !clock.paused) store().clock({ type: 'play' });
+      store().view.setState(stageView, true);
       selection.getState().select(selected, view);
       settings.getState().change({ drawerOpen, drawerPanel });
     }

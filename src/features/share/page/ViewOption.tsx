@@ -1,0 +1,14 @@
+import type { ComponentProps } from 'react';
+import { useTexts } from '../../../app/i18n/index.ts';
+import { ViewSelect } from '../../../app/views/frame/ViewSelect.tsx';
+
+/** The choice of a view, with a visible label. */
+export function ViewOption(props: ComponentProps<typeof ViewSelect>) {
+  const { t } = useTexts('views');
+  return (
+    <div className="share__option">
+      <span aria-hidden>{t('tabs')}</span>
+      <ViewSelect {...props} />
+    </div>
+  );
+}
