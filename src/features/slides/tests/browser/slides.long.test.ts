@@ -103,7 +103,7 @@ test('slides are made, printed in light colors, shared, presented with their not
   await addSlide(page, 'The shop is open', 'Who has bought here?');
   await command(page, { type: 'fault', fault: 'power-off', target: 'node-2' });
   await advanceTo(page, (await state(page)).nowMs + 70_000);
-  await page.getByRole('group', { name: 'node-2', exact: true }).press('Enter');
+  await page.getByRole('group', { name: 'node-2', exact: true }).press('Space');
   await page.getByRole('complementary', { name: 'Inspector' }).waitFor();
   await addSlide(page, 'Who notices first?', 'Let them vote');
   await page.getByRole('textbox', { name: 'Answer choices' }).fill('The scheduler\n* The node controller');
