@@ -1,3 +1,4 @@
+import { useStore } from 'zustand';
 import { formatDuration, translate, useLanguage, type Language } from '../../i18n/index.ts';
 import { watchFrom } from '../../stage/failures/watch-from.ts';
 import { store, useLocked, canComparePlatforms } from '../../state/index.ts';
@@ -33,6 +34,7 @@ export function Status(props: StatusProps) {
   const t = translate('status', language);
   const facts = useFacts(props.exploring);
   const isLocked = useLocked();
+  const canDrag = useStore(store().view, ({ name }) => name === 'cluster');
   const headline = headlineOf(facts, language);
   const { topic, eyebrow, title, text } = headline;
   const { recovery, wait } = facts;
@@ -43,7 +45,7 @@ export function Status(props: StatusProps) {
   const hasMenu = topic !== 'loading' && !props.presenting && !store().options.embedded;
   const blocks = compact<Block>(
     ...paragraphs(topic === 'summary' ? withSystemPods(text, language) : text),
-    ...promptOf(headline, facts, language),
+    ...promptOf(headline, facts, canDrag, language),
     ...(hasMenu && !isFailure ? contributions('statusBlocks').flatMap((blocksOf) => blocksOf()) : []),
     ...timelineOf(facts, language),
     ending && {
@@ -91,7 +93,7 @@ const fault = (type: 'power-off' | 'power-on', target: string) => (): void =>
   void store().actAndNotify({ type: 'fault', fault: type, target }, `fault ${type} ${target}`);
 
 /** The one thing that the user is asked to do, if there is one. */
-function promptOf({ topic }: Headline, { setup }: StatusFacts, language: Language): Block[] {
+function promptOf({ topic }: Headline, { setup }: StatusFacts, canDrag: boolean, language: Language): Block[] {
   const t = translate('status', language);
   const command = (line: string): Block => ({ kind: 'command', line, run: () => store().offerLine(line, true) });
   const values = { node: DEMO_NODE };
@@ -101,7 +103,7 @@ function promptOf({ topic }: Headline, { setup }: StatusFacts, language: Languag
       fault('power-off', DEMO_NODE)();
     };
     const powerOff = { label: t('opening.powerOff', values), primary: true, run };
-    return [...paragraphs(t('opening.prompt', values)), { kind: 'actions', actions: [powerOff] }];
+    return [...(canDrag ? paragraphs(t('opening.prompt', values)) : []), { kind: 'actions', actions: [powerOff] }];
   }
   if (!setup || (topic !== 'setup' && topic !== 'news')) return [];
   const text = t(`setup.${setup.step === 'init' ? 'initHa' : 'joinControlPlane'}`);
