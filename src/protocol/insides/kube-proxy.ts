@@ -14,7 +14,13 @@ export interface KubeProxyInspection {
   readonly syncs: number;
   /** The number of Services that changed since the last sync. */
   readonly pending: number;
-  readonly list: readonly { readonly service: string; readonly clusterIP: string; readonly endpoints: number }[];
+  readonly list: readonly {
+    readonly service: string;
+    readonly clusterIP: string;
+    readonly endpoints: number;
+    /** The IP addresses of the first few ready endpoints. */
+    readonly addresses: readonly string[];
+  }[];
 }
 
 export interface KubeProxyDetails {

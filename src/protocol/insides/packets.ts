@@ -1,3 +1,5 @@
+import type { KubeProxyInspection } from './kube-proxy.ts';
+
 /**
  * Why the network plugin dropped a packet: these policies select `pod` in that direction, and none of them allows it.
  */
@@ -7,6 +9,41 @@ export interface PacketRefusal {
   readonly direction: 'ingress' | 'egress';
   /** Their names, sorted. */
   readonly policies: readonly string[];
+}
+
+/** The rules that a node had for one port of a Service when a packet matched them. */
+export interface ServiceRules {
+  /** `namespace/name`. */
+  readonly service: string;
+  readonly mode: KubeProxyInspection['mode'];
+  /** Whether the packet was for the node port instead of the cluster IP. */
+  readonly isNodePort: boolean;
+  /** Whether a `Local` traffic policy limits the endpoints to this node's. */
+  readonly isLocal: boolean;
+  /** The first 12 of the `count` endpoints, as `ip:port`. */
+  readonly endpoints: readonly string[];
+  readonly count: number;
+}
+
+/** A rule of an Ingress or an HTTPRoute, with one of its backends. */
+export interface RouteRule {
+  /** The key of the Ingress or the HTTPRoute, or '' for a default backend. */
+  readonly object: string;
+  /** '' matches any host. */
+  readonly host: string;
+  readonly path: string;
+  /** `namespace/name`, or '' if it has no backend. */
+  readonly service: string;
+}
+
+/** How an ingress controller or a Gateway routed a request. */
+export interface ProxyRoute {
+  readonly kind: 'Ingress' | 'Gateway';
+  /** Some of the `count` rules that it had loaded, including the one that matched. */
+  readonly rules: readonly RouteRule[];
+  readonly count: number;
+  /** An index into `rules`, or -1 if no rule matched. */
+  readonly matched: number;
 }
 
 /** How one machine's kernel handled a packet. Times are in virtual µs. */
@@ -25,11 +62,17 @@ export interface PacketHop {
   readonly asked: string;
   /** The outcome of the machine's Service rules. Absent if none matched the destination. */
   readonly rule?: 'chosen' | 'reject' | 'drop';
-  /** The `ip:port` that the rules chose. */
+  /** The `ip:port` that the rules, or a load balancer, chose. */
   readonly chosen?: string;
   /** Set if the source was rewritten to this machine's address. */
   readonly masquerade?: true;
+  readonly rules?: ServiceRules;
   readonly stopped?: PacketRefusal;
+  /** The NetworkPolicies that allowed it, for each pod on this machine that is isolated in that direction. */
+  readonly allowed?: readonly PacketRefusal[];
+  readonly route?: ProxyRoute;
+  /** The first few requests that the server on this machine made in order to respond, as a proxy does. */
+  readonly onward?: readonly FollowedRequest[];
   /** Set if the network between the machines has no route for it. */
   readonly isUnrouted?: true;
 }
@@ -42,6 +85,9 @@ export interface FollowedPacket {
   readonly asked: string;
   /** The HTTP path, or the DNS question: `A web.default.svc.cluster.local.` */
   readonly path: string;
+  /** The HTTP `Host` header and method, if the sender set them. */
+  readonly host?: string;
+  readonly method?: string;
   readonly askedUs: number;
   /** Absent until there is a response. */
   readonly tookUs?: number;
@@ -61,6 +107,10 @@ export interface FollowedRequest {
   readonly by: string;
   /** The `namespace/name` of the Service that end users requested. */
   readonly service?: string;
+  /** Set if it came from a command that a user ran, or from the browser. */
+  readonly isCommand?: true;
+  /** Set if a server made it in order to respond to another request. */
+  readonly isOnward?: true;
   readonly names: readonly FollowedPacket[];
   /** Absent if it only made DNS lookups, or if they failed. */
   readonly packet?: FollowedPacket;
@@ -68,8 +118,9 @@ export interface FollowedRequest {
 
 /**
  * Traced requests by topic, newest first. `packet/id` is one request, `pods/namespace/name` a pod's latest requests,
- * and `services/namespace/name` the latest requests of end users.
+ * and `services/namespace/name` the latest requests of end users. `recent/US` is a selection as it was at that virtual
+ * time: the latest commands, and one request for each stream of end users and for a few pods.
  */
 export interface TrafficDetails {
-  readonly [topic: `${'packet' | 'pods' | 'services'}/${string}`]: readonly FollowedRequest[];
+  readonly [topic: `${'packet' | 'pods' | 'services' | 'recent'}/${string}`]: readonly FollowedRequest[];
 }

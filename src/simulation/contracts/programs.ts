@@ -273,6 +273,8 @@ export interface PacketRequest extends RequestHeaders {
   readonly source?: string;
   /** True if the request uses TLS. */
   readonly secure?: boolean;
+  /** The record of its path, for observers. The last hop is the server's machine. */
+  readonly trail?: { readonly hops: readonly object[] };
 }
 
 /** The response to a packet. `secure` means TLS with a certificate from the cluster's own CA. */

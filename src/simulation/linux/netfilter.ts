@@ -1,4 +1,4 @@
-import type { PacketRefusal } from '../../protocol/insides/packets.ts';
+import type { PacketRefusal, ServiceRules } from '../../protocol/insides/packets.ts';
 
 /** A new connection, as the packet filter sees it. */
 export interface Flow {
@@ -41,9 +41,9 @@ export interface Passage {
 
 /**
  * Returns whether a connection is allowed. `isFirst` is false for a retransmission. `why` collects the reason for a
- * denial.
+ * denial, and `allowed` the policies that allow it.
  */
-export type Guard = (passage: Passage, isFirst: boolean, why?: PacketRefusal[]) => boolean;
+export type Guard = (passage: Passage, isFirst: boolean, why?: PacketRefusal[], allowed?: PacketRefusal[]) => boolean;
 
 /**
  * The tools that print a machine's tables: `iptables-save`, `nft list ruleset`, `ipvsadm -Ln`, `ipset list`, and `ip
@@ -63,6 +63,8 @@ export class Netfilter {
   private readonly translators = new Map<string, Translate>();
   /** The filter on the pods' interfaces, which outlives the process that set it. If undefined, everything passes. */
   guard: Guard | undefined;
+  /** Returns the Service rules that a connection matches, for observers. */
+  rulesFor: ((flow: Flow) => ServiceRules | undefined) | undefined;
 
   /** Replaces an owner's rules, both their printed form and their effect on packets. */
   restore(owner: string, tables: Tables, translate: Translate): void {

@@ -1,6 +1,6 @@
 import type { FollowedPacket, FollowedRequest } from '../../protocol/insides/packets.ts';
 import type { Engine, Process, Task } from '../engine/index.ts';
-import type { PacketTrail } from './packet-trail.ts';
+import { addOnward, type PacketTrail } from './packet-trail.ts';
 import { LOOPBACK, type Packet } from './routing.ts';
 
 type Written<T> = { -readonly [Key in keyof T]: T[Key] };
@@ -26,6 +26,8 @@ const MOST_KEPT = 400;
 /** How many requests are kept per sender, and how many senders. */
 const MOST_REQUESTS = 10;
 const MOST_ASKERS = 100;
+const MOST_COMMANDS = 100;
+const SSH = ':22';
 const DNS_PORT = 53;
 /** `A web.default.svc.cluster.local.` → `web`. */
 const firstLabel = ({ path }: Pick<FollowedPacket, 'path'>): string => /^\S+ ([^.]*)/.exec(path)?.[1] ?? '';
@@ -38,18 +40,29 @@ class PacketLog {
   /** Requests by sender, with the most recent sender last. */
   private readonly requests = new Map<string, Request[]>();
   private readonly kept: FollowedRequest[] = [];
+  private readonly commands: FollowedRequest[] = [];
   /** Each task's DNS lookups that no connection has used yet. */
   private readonly lookups = new WeakMap<Task, Request>();
 
   /** All retained requests, newest first. */
   get all(): readonly FollowedRequest[] {
-    return [...new Set([...[...this.requests.values()].flat(), ...this.kept])].sort((a, b) => b.id - a.id);
+    return [...new Set([...[...this.requests.values()].flat(), ...this.kept, ...this.commands])].sort(
+      (a, b) => b.id - a.id,
+    );
   }
 
   /** Keeps a request even after newer ones evict it. */
   keep(request: FollowedRequest): void {
     this.kept.push(request);
     if (this.kept.length > MOST_KEPT) this.kept.shift();
+  }
+
+  /** Marks a request as one that a user made, and keeps it for longer. */
+  addCommand(request: FollowedRequest): void {
+    if (request.isCommand || request.isOnward) return;
+    (request as Request).isCommand = true;
+    this.commands.push(request);
+    if (this.commands.length > MOST_COMMANDS) this.commands.shift();
   }
 
   /** Records a packet under its request. A DNS lookup is grouped with the connection that follows it. */
@@ -61,6 +74,8 @@ class PacketLog {
         ? firstLabel(open.names[0]!) === firstLabel(packet)
         : open.names.some(({ found = [] }) => found.includes(packet.asked.slice(0, packet.asked.indexOf(':')))));
     const request = joins ? open : this.begin(asker);
+    if (!joins && addOnward(task, request)) request.isOnward = true;
+    if ((asker.isCommand ?? asker.by !== 'users') && !packet.asked.endsWith(SSH)) this.addCommand(request);
     if (isName) request.names.push(packet);
     else request.packet = packet;
     if (task && isName) this.lookups.set(task, request);
@@ -93,13 +108,15 @@ export function packetLogOf(engine: Engine): PacketLog {
 export function* followed<Reply>(
   engine: Engine,
   asker: Asker,
-  packet: Packet & { readonly trail: PacketTrail },
+  packet: Packet & Pick<FollowedPacket, 'host' | 'method'> & { readonly trail: PacketTrail },
   send: Process<Reply>,
 ): Process<Reply> {
   if (LOOPBACK.test(packet.ip)) return yield* send;
-  const { ip, port, protocol, path = '', trail } = packet;
+  const { ip, port, protocol, path = '', host, method, trail } = packet;
   const askedUs = engine.nowUs;
   const sent: Written<FollowedPacket> = { protocol, asked: `${ip}:${port}`, path, askedUs, hops: trail.hops };
+  if (host !== undefined) sent.host = host;
+  if (method !== undefined) sent.method = method;
   const log = packetLogOf(engine);
   const request = log.add(asker, sent, port === DNS_PORT, engine.task);
   trail.request = request;

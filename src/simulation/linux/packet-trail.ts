@@ -1,5 +1,5 @@
-import type { FollowedRequest, PacketHop, PacketRefusal } from '../../protocol/insides/packets.ts';
-import type { Actor } from '../engine/index.ts';
+import type { FollowedRequest, PacketHop, PacketRefusal, ServiceRules } from '../../protocol/insides/packets.ts';
+import type { Actor, Process, Task } from '../engine/index.ts';
 import type { PacketVerdict } from './netfilter.ts';
 import type { Packet } from './routing.ts';
 
@@ -26,6 +26,19 @@ export interface PacketTrail {
   readonly hops: PacketHop[];
 }
 
+const MOST_ONWARD = 3;
+/** The hop whose packet each task is responding to. */
+const serving = new WeakMap<Task, Written<PacketHop> | undefined>();
+
+/** Records a request under the packet that `task` is responding to. Returns false if there is none. */
+export function addOnward(task: Task | null, request: FollowedRequest): boolean {
+  const hop = task && serving.get(task);
+  if (!hop) return false;
+  const { onward = [] } = hop;
+  if (onward.length < MOST_ONWARD) hop.onward = [...onward, request];
+  return true;
+}
+
 /** One machine's part of a trail, written while the packet is there. */
 export class HopWriter {
   private readonly hop: Written<PacketHop>;
@@ -44,7 +57,7 @@ export class HopWriter {
   }
 
   /** Records the result of the machine's rules. */
-  judged(verdict: PacketVerdict): void {
+  judged(verdict: PacketVerdict, rules: ServiceRules | undefined): void {
     const { trail, hop } = this;
     const chosen = typeof verdict === 'object' ? verdict : undefined;
     if (trail.rule === undefined) {
@@ -53,12 +66,27 @@ export class HopWriter {
     }
     if (verdict !== undefined) hop.rule = chosen ? 'chosen' : (verdict as 'reject' | 'drop');
     if (chosen) hop.chosen = `${chosen.ip}:${chosen.port}`;
+    if (rules) hop.rules = rules;
     if (chosen?.masquerade) hop.masquerade = true;
   }
 
   stopped(refusal: PacketRefusal | undefined): void {
     this.trail.stopped = true;
     if (refusal) this.hop.stopped = refusal;
+  }
+
+  allowed(policies: readonly PacketRefusal[]): void {
+    if (policies.length > 0) this.hop.allowed = policies;
+  }
+
+  /** Runs the server's response in `task`, so that the requests that it makes are recorded under this hop. */
+  *serve(task: Task | null, response: Process<unknown>): Process<unknown> {
+    if (!task) return yield* response;
+    const outer = serving.get(task);
+    serving.set(task, this.hop);
+    const reply = yield* response;
+    serving.set(task, outer);
+    return reply;
   }
 
   /** Records that the network between machines has no route to the destination. */

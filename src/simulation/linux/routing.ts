@@ -110,7 +110,7 @@ export class Routing {
       flow,
       turn === undefined ? (bound) => engine.random.stream(`${id}/nat`).int(bound) : (bound) => turn % bound,
     );
-    hop?.judged(verdict);
+    hop?.judged(verdict, verdict && kernel.netfilter.rulesFor?.(flow));
     if (verdict === 'reject') return REFUSED;
     if (loopback && verdict === undefined) return REFUSED;
     if (verdict === 'drop') return yield* silence(timeoutUs);
@@ -120,14 +120,17 @@ export class Routing {
     if (guard) {
       const passage = { source: packet.source ?? '', ip: target.ip, port: target.port, protocol: flow.protocol };
       const why: PacketRefusal[] = [];
-      if (!guard(passage, true, hop && why)) {
+      const allowed: PacketRefusal[] = [];
+      const passes = guard(passage, true, hop && why, hop && allowed);
+      hop?.allowed(allowed);
+      if (!passes) {
         hop?.stopped(why[0]);
         const isOpen = (): boolean => guard(passage, false);
         if (!(yield* isLetThroughLater(isOpen, flow.protocol, timeoutUs, sender))) return TIMEOUT;
       }
     }
-    if (kernel.at(target.ip)) return yield* kernel.serve(target);
-    return yield* this.cross(target, about, timeoutUs, sender, hop);
+    if (!kernel.at(target.ip)) return yield* this.cross(target, about, timeoutUs, sender, hop);
+    return yield* hop ? hop.serve(engine.task, kernel.serve(target)) : kernel.serve(target);
   }
 
   private *cross(packet: Packet, about: string, timeoutUs: number, sender?: Sender, hop?: HopWriter): Process<unknown> {

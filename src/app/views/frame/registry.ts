@@ -4,6 +4,7 @@ import { lazy } from '../../ui/lazy.tsx';
 import { capacityTexts } from '../capacity/text/index.ts';
 import { controlPlaneTexts } from '../control-plane/text/index.ts';
 import type { ViewProps } from '../drawing/Controls.tsx';
+import { networkTexts } from '../network/text/index.ts';
 
 /** The views that are drawn from a `Drawing`. Each loads with its text when it is first shown. */
 export const drawnViews: Partial<Record<ViewName, ComponentType<ViewProps>>> = {
@@ -14,4 +15,7 @@ export const drawnViews: Partial<Record<ViewName, ComponentType<ViewProps>>> = {
     () => import('../control-plane/ControlPlaneView.tsx').then((module) => module.ControlPlaneView),
     { needs: [controlPlaneTexts] },
   ),
+  network: lazy(() => import('../network/NetworkView.tsx').then((module) => module.NetworkView), {
+    needs: [networkTexts],
+  }),
 };

@@ -60,7 +60,9 @@ export function redactedAnswer(run: Run, question: Question): Answer {
       return { ...answer, live: '', found: 0 };
     case 'details':
       // Followed requests include their URLs.
-      return question.about === 'details' && /^(packet|pods)\//.test(question.topic) && /traffic$/.test(question.actor)
+      return question.about === 'details' &&
+        /^(packet|pods|recent)\//.test(question.topic) &&
+        /traffic$/.test(question.actor)
         ? { ...answer, details: [] }
         : answer;
     case 'trace':

@@ -119,12 +119,16 @@ export class Terminals {
   }
 
   /** Offers to follow a request, in the terminal whose command caused it. */
-  private offer({ id: request, by, packet }: FollowedRequest): void {
+  private offer(sent: FollowedRequest): void {
+    const { id: request, by, packet } = sent;
     if (by === 'users' || packet?.asked.endsWith(SSH)) return;
     if (this.openBrowser?.isRunning) return this.show(BROWSER, 'request', '', { request });
     const isFromPod = by.startsWith('pods/');
     if (isFromPod && !this.isBehind()) return;
-    const { task } = this.callers.kubectl.engine;
+    const { engine } = this.callers.kubectl;
+    const { task } = engine;
+    // The main program of `kubectl run -it` counts as a command too.
+    if (this.marked?.by.busy) packetLogOf(engine).addCommand(sent);
     const sender = isFromPod ? this.marked?.by : [...this.terminals.values()].find((one) => one.runs(task));
     for (const [id, terminal] of this.terminals)
       if (terminal.busy && (sender ?? terminal) === terminal) this.show(id, 'request', '', { request });

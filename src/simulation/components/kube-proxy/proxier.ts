@@ -14,6 +14,7 @@ import type { SchedulerName } from './ipvs/schedulers.ts';
 import { nftablesBackend } from './nftables/backend.ts';
 import { portsOf, readyEndpoints } from './service-ports.ts';
 import { userspaceBackend } from './userspace/backend.ts';
+import { matchedRules, readyAddresses } from './observed-rules.ts';
 
 export const SERVICE_INDEX = 'service';
 const SERVICE_NAME = 'kubernetes.io/service-name';
@@ -120,6 +121,7 @@ export class Proxier {
     this.syncs++;
     // This process's first sync replaces any rules that a previous process left.
     this.kernel.netfilter.restore(OWNER, this.backend.tables, this.backend.translate);
+    this.kernel.netfilter.rulesFor = (flow) => matchedRules(this.rules, this.mode, flow);
     this.self.why('kube-proxy.synced', `nodes/${this.rules.place.nodeName}`, {
       services: this.rules.synced.size,
       changed: count,
@@ -148,12 +150,13 @@ export class Proxier {
   inspect(): KubeProxyInspection {
     let endpoints = 0;
     let ports = 0;
-    const list: { service: string; clusterIP: string; endpoints: number }[] = [];
+    const list: KubeProxyInspection['list'][number][] = [];
     for (const [service, synced] of this.rules.synced) {
       const clusterIP = synced.service.spec?.clusterIP ?? '';
       let ready = 0;
       for (const slice of synced.slices) ready += readyEndpoints(slice);
-      if (list.length < MAX_LISTED) list.push({ service, clusterIP, endpoints: ready });
+      if (list.length < MAX_LISTED)
+        list.push({ service, clusterIP, endpoints: ready, addresses: readyAddresses(synced) });
       if (clusterIP === '' || clusterIP === 'None') continue;
       endpoints += ready;
       ports += synced.service.spec?.ports?.length ?? 0;

@@ -3,7 +3,7 @@ import { isInCidr } from '../../apimachinery/cidr.ts';
 import type { CloudBalancerSpec, CloudPort } from '../../contracts/cloud.ts';
 import type { PacketAnswer } from '../../contracts/programs.ts';
 import type { Process, Task } from '../../engine/index.ts';
-import type { Packet } from '../../linux/index.ts';
+import { hostAddress, type Packet } from '../../linux/index.ts';
 import type { BalancerNetwork } from './network.ts';
 
 /**
@@ -92,7 +92,10 @@ export class Balancer {
       yield SILENCE_US;
       return TIMEOUT;
     }
-    if (packet.trail) packet.trail.entered = node;
+    if (packet.trail) {
+      packet.trail.entered = node;
+      Object.assign(packet.trail.hops.at(-1) ?? {}, { chosen: `${hostAddress(node)}:${nodePort}` });
+    }
     const about = `services/${this.spec.service}`;
     return (yield* this.network.send(node, { ...packet, port: nodePort }, about, 'packet', SILENCE_US)) ?? TIMEOUT;
   }

@@ -3,6 +3,7 @@ import type { Actor, Machine, Process, Program } from '../../engine/index.ts';
 import type { TrafficMinute, TallyRecord } from '../../../protocol/insides/traffic.ts';
 import type { FollowedRequest } from '../../../protocol/insides/packets.ts';
 import { packetLogOf } from '../../linux/index.ts';
+import { recentRequests } from './recent.ts';
 import type { Gate } from './router.ts';
 import { RequestStream, type TrafficTarget } from './stream.ts';
 
@@ -89,6 +90,7 @@ export function trafficProgram(visits: Visits): Program {
 /** Returns the traced requests for a topic; see `TrafficDetails`. */
 function requestsOf(all: readonly FollowedRequest[], topic: string): readonly FollowedRequest[] {
   const key = topic.slice(topic.indexOf('/') + 1);
+  if (topic.startsWith('recent/')) return recentRequests(all, Number(key));
   if (topic.startsWith('packet/')) return all.filter(({ id }) => id === Number(key));
   return all.filter(({ by, service }) => (topic.startsWith('services/') ? service === key : by === topic));
 }

@@ -6,6 +6,8 @@ import { Upstreams } from '../reverse-proxy/upstreams.ts';
 import { locationFor, rewritten, serverFor } from './find.ts';
 import { accessLine, type Noted } from './log.ts';
 import { page, plainAtTls } from '../reverse-proxy/pages.ts';
+import { recordRoute } from '../reverse-proxy/record-route.ts';
+import { routeOf } from './route.ts';
 import type { Location, Server, Site, Upstream } from './site.ts';
 
 const HTTPS = 443;
@@ -65,6 +67,7 @@ export class Gate {
   private *route(server: Server, passing: Noted): Process<HttpAnswer> {
     const { packet, host } = passing;
     const location = locationFor(server, packet.path.split('?')[0]);
+    recordRoute(packet, routeOf(this.known().site, location));
     passing.upstream = location?.upstream?.name ?? '';
     return redirected(server, location, packet, host) ?? (yield* this.pass(location, passing));
   }

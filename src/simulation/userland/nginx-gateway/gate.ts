@@ -4,12 +4,14 @@ import { combined } from '../images/serve.ts';
 import { failOnLimit } from '../nginx/patterns.ts';
 import type { Endpoint } from '../reverse-proxy/endpoints.ts';
 import { page, plainAtTls } from '../reverse-proxy/pages.ts';
+import { recordRoute } from '../reverse-proxy/record-route.ts';
 import { Upstreams } from '../reverse-proxy/upstreams.ts';
 import type { Backend } from './backends.ts';
 import { redirected, rewritten } from './filters.ts';
 import { entryFor, hostFor } from './find.ts';
 import type { Entry, Plan } from './plan.ts';
 import { HEALTH } from './ports.ts';
+import { routeOf } from './route.ts';
 
 /** CPU time per request. */
 const REQUEST_CPU_US = 60;
@@ -63,12 +65,15 @@ export class Gate {
     const server = servers.get(port);
     const name = server && hostFor(server, host);
     const entry = name === undefined ? undefined : entryFor(server!.hosts.get(name)!, packet);
+    const record = (backend = 0): void => recordRoute(packet, routeOf(server, entry, backend));
+    record();
     if (!entry) return page(404);
     const sent = redirected(entry, packet, host);
     if (sent) return sent;
     const chosen = this.choose(entry.backends);
     const backend = entry.backends[chosen] as Backend | undefined;
     if (!backend) return page(500);
+    if (chosen > 0) record(chosen);
     onSent(entry, chosen, requests);
     if (backend.problem) return page(500);
     const asked = rewritten(entry, packet, host);

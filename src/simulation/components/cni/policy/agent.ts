@@ -91,20 +91,24 @@ export class PolicyAgent {
   /** Installs the filter once the informers have synced. Until then, the previous filter stays in effect. */
   private *stand(informers: SharedInformerFactory): Process<void> {
     yield* informers.waitForSync();
-    this.kernel.netfilter.guard = (passage, isFirst, why) => this.judge(passage, isFirst, why);
+    this.kernel.netfilter.guard = (passage, isFirst, why, allowed) => this.judge(passage, isFirst, why, allowed);
   }
 
-  private judge(passage: Passage, isFirst: boolean, why?: PacketRefusal[]): boolean {
+  private judge(passage: Passage, isFirst: boolean, why?: PacketRefusal[], allowed?: PacketRefusal[]): boolean {
     const { source, ip } = passage;
     const node = this.kernel.host.address;
     // Traffic from a pod to itself, and between a pod and its node, is always allowed.
     if (source === ip || source === '' || source === node || ip === node) return true;
     const [from, to] = [this.endOf(source), this.endOf(ip)];
     const door: Door = { port: passage.port, protocol: passage.protocol === 'udp' ? 'UDP' : 'TCP', target: to.pod };
-    return (
-      (this.kernel.namespaces.at(source) === undefined || this.passes('egress', from, to, door, isFirst, why)) &&
-      (this.kernel.namespaces.at(ip) === undefined || this.passes('ingress', to, from, door, isFirst, why))
-    );
+    const check = (direction: Direction, own: End, peer: End): boolean => {
+      if (this.kernel.namespaces.at(own.ip) === undefined) return true;
+      if (!this.passes(direction, own, peer, door, isFirst, why)) return false;
+      const policies = allowed ? this.enforcer.allowing(direction, own, peer, door) : [];
+      if (policies.length > 0) allowed!.push({ pod: objectKey(own.pod!), direction, policies: namesOf(policies) });
+      return true;
+    };
+    return check('egress', from, to) && check('ingress', to, from);
   }
 
   private passes(

@@ -61,6 +61,11 @@ export class Enforcer {
     return policies.length === 0 || letsThrough(policies, direction, peer, door) ? undefined : policies;
   }
 
+  /** Returns the policies that select a local pod and allow the peer. */
+  allowing(direction: Direction, own: End, peer: End, door: Door): readonly PolicyRules[] {
+    return own.pod ? this.known(own.pod)[direction].filter((policy) => policy.allows(direction, peer, door)) : [];
+  }
+
   /** Returns the cached policies for a local pod. */
   private known(pod: Typed<Pod>): Isolation {
     const key = objectKey(pod);

@@ -1,0 +1,128 @@
+import { useMemo, useState } from 'react';
+import { useStore } from 'zustand';
+import type { FollowedRequest } from '../../../protocol/index.ts';
+import { useLanguage, useTexts } from '../../i18n/index.ts';
+import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { store } from '../../state/index.ts';
+import { Button, Select } from '../../ui/index.ts';
+import { Controls, EmptyView, type ViewProps } from '../drawing/Controls.tsx';
+import { Picture } from '../drawing/Picture.tsx';
+import { useSnapshot, type Snapshot } from '../drawing/snapshot.ts';
+import { drawRequest } from './draw-request.ts';
+import { drawService } from './draw-service.ts';
+import { journeyOf, peersOf } from './journey.ts';
+import type { Journey } from './model.ts';
+import { outcomeOf, senderOf, titleOf } from './requests.ts';
+import { SendForm } from './SendForm.tsx';
+import { servicesOf, subjectService } from './services.ts';
+import { useFollowing } from './useFollowing.ts';
+
+const EXAMPLE = [
+  'kubectl create deployment hello --image=gcr.io/google-samples/hello-app:1.0 --replicas=2',
+  'kubectl expose deployment hello --type=NodePort --port=80 --target-port=8080',
+];
+
+async function createExample(): Promise<void> {
+  for (const line of EXAMPLE) await store().actAndNotify({ type: 'kubectl', line }, line);
+}
+
+/** Where a request goes and where it stops. Request IDs are reused in another session or branch, so it starts over there. */
+export function NetworkView({ room }: ViewProps) {
+  const epoch = useStore(useAppStore().transcript, (state) => state.epoch);
+  return <Network key={epoch} room={room} />;
+}
+
+function Network({ room }: ViewProps) {
+  const { t } = useTexts('networkView');
+  const snapshot = useSnapshot();
+  const { following, pin } = useFollowing(snapshot);
+  const [shown, setShown] = useState<{ service: string | undefined; about?: string }>({ service: undefined });
+  const about = snapshot.subjects.join(' ');
+  const service = subjectService(shown.about === about ? { ...snapshot, subjects: [] } : snapshot, shown.service);
+  if (service !== shown.service) setShown({ service });
+  if (!following) return null;
+  const { request, recent } = following;
+  const requests = request ? [request, ...recent.filter(({ id }) => id !== request.id)] : recent;
+  // The example of a stream changes several times a second, so the options are keyed by their text.
+  const byLabel = new Map<string, FollowedRequest>();
+  for (const one of requests) {
+    const label = t('option', { what: titleOf(one), who: senderOf(one), outcome: outcomeOf(one).label });
+    const id =
+      one.isCommand || one === request ? label : `${one.by} ${one.service} ${one.packet?.host} ${one.packet?.path}`;
+    if (!byLabel.has(id)) byLabel.set(id, one);
+  }
+  const options = [
+    ...[...byLabel].map(([value, one]) => ({
+      value,
+      label: t('option', {
+        what: one.service ? streamOf(one) : titleOf(one),
+        who: senderOf(one),
+        outcome: outcomeOf(one).label,
+      }),
+    })),
+    ...servicesOf(snapshot.world).map((value) => ({
+      value,
+      label: t('serviceOption', { name: value.replace(/^services\/(default\/)?/, '') }),
+    })),
+  ];
+  const choose = (value: string): void => {
+    pin(byLabel.get(value));
+    if (!byLabel.has(value)) setShown({ service: value, about });
+  };
+  const value = request ? options[0]!.value : service;
+  return (
+    <>
+      <Controls>
+        {value && (
+          <Select className="view-bar__subject" label={t('pick')} value={value} options={options} onChange={choose} />
+        )}
+        <SendForm world={snapshot.world} />
+      </Controls>
+      {request ? (
+        <RequestPicture request={request} recent={recent} snapshot={snapshot} room={room} />
+      ) : service ? (
+        <ServicePicture service={service} snapshot={snapshot} room={room} />
+      ) : (
+        <EmptyView text={t('empty')}>
+          <Button onClick={() => void createExample()}>{t('createExample')}</Button>
+        </EmptyView>
+      )}
+    </>
+  );
+}
+
+/** Names a stream of the users' traffic without the node address, which changes with each request. */
+const streamOf = ({ service = '', packet }: FollowedRequest): string =>
+  `GET ${packet?.host ?? service.replace(/^default\//, '')}${packet?.path ?? ''}`;
+
+interface PictureProps extends ViewProps {
+  readonly snapshot: Snapshot;
+}
+
+function ServicePicture({ service, snapshot, room }: PictureProps & { readonly service: string }) {
+  return <Picture drawing={useMemo(() => drawService(snapshot, service, room), [snapshot, service, room])} />;
+}
+
+/** A journey is worked out once for each request and language, because it has to look back through history. */
+const journeys = new WeakMap<FollowedRequest, { readonly language: string; readonly journey: Journey }>();
+
+function cachedJourney(request: FollowedRequest, snapshot: Snapshot, language: string): Journey {
+  if (journeys.get(request)?.language !== language)
+    journeys.set(request, { language, journey: journeyOf(request, snapshot) });
+  return journeys.get(request)!.journey;
+}
+
+interface RequestPictureProps extends PictureProps {
+  readonly request: FollowedRequest;
+  readonly recent: readonly FollowedRequest[];
+}
+
+function RequestPicture({ request, recent, snapshot, room }: RequestPictureProps) {
+  const language = useLanguage();
+  const [step, setStep] = useState<{ readonly id: number; readonly at: number | undefined }>();
+  const journey = cachedJourney(request, snapshot, language);
+  const at = step?.id === request.id && journey.steps[step.at ?? -1] ? step.at : undefined;
+  const go = (next: number | undefined): void => setStep({ id: request.id, at: next });
+  const peers = peersOf(journey, recent, snapshot);
+  return <Picture drawing={drawRequest(journey, peers, snapshot.world, room, { at, go })} />;
+}

@@ -1,0 +1,167 @@
+import { translate } from '../../i18n/index.ts';
+import type { World } from '../../state/index.ts';
+import type { Drawing, LineStyle, Point, Rect, Room } from '../drawing/model.ts';
+import { Sheet } from '../drawing/sheet.ts';
+import { drawMark, drawMetPod, drawNodeFrame, drawStation, inset } from './draw-station.ts';
+import { drawNumber, drawSteps, drawSummary, drawTitle, isNarrow, stepsHeight, type Stepper } from './draw-steps.ts';
+import { drawTable, trimmed } from './draw-table.ts';
+import type { Journey, Peer, Station, Table } from './model.ts';
+import { DNS_SERVER_WIDTH, MARGIN, placePath, type Placement } from './place-path.ts';
+import { proxyWarning } from './node-rules.ts';
+
+const TRAVELED: LineStyle = { stroke: 'accent', strokeWidth: 2.5, arrow: true };
+const AHEAD: LineStyle = { stroke: 'wire', dashed: true };
+const LOST: LineStyle = { stroke: 'bad-fill', strokeWidth: 3, dashed: true };
+/** From roomy to tight: the rows of a table, and the extra space around each part. */
+const DENSITIES = [
+  [6, 40],
+  [6, 24],
+  [4, 16],
+  [4, 8],
+  [4, 0],
+  [3, 0],
+] as const;
+
+const leftOf = ({ x, y, height }: Rect): Point => ({ x, y: y + height / 2 });
+const rightOf = ({ x, y, width, height }: Rect): Point => ({ x: x + width, y: y + height / 2 });
+
+/** A copy of the journey with at most `limit` rows in each table, and with each kube-proxy's present state. */
+function fitted(world: World, journey: Journey, peers: readonly Peer[], limit: number) {
+  const copies = new Map<Station | Table, Station | Table>();
+  const copy = <T extends Station | Table>(one: T): T => copies.get(one) as T;
+  for (const station of journey.stations) {
+    const { rules, node = '', tables } = station;
+    for (const table of tables) copies.set(table, trimmed(table, limit));
+    const own = rules && { rules: { ...trimmed(rules, limit), warning: proxyWarning(world, node) } };
+    copies.set(station, { ...station, ...own, tables: tables.map(copy) });
+  }
+  const steps = journey.steps.map((step) => ({ ...step, at: copy(step.at), station: copy(step.station) }));
+  return {
+    journey: { ...journey, stations: journey.stations.map(copy), steps, end: copy(journey.end) },
+    peers: peers.map((peer) => ({ ...peer, to: copy(peer.to) })),
+  };
+}
+
+function drawFrames(sheet: Sheet, world: World, { frames }: Placement): void {
+  frames.forEach(({ node, ...box }, at) => {
+    const isAgain = frames.slice(0, at).some((other) => other.node === node);
+    const label = isAgain ? translate('networkView')('sameNode', { node }) : node;
+    drawNodeFrame(sheet, world, node, label, box);
+  });
+}
+
+/** Connects the stations. The line is solid as far as `reached`. */
+function drawPath(
+  sheet: Sheet,
+  { stations, end, isLost }: Journey,
+  { boxes, rows }: Placement,
+  reached: Station,
+): void {
+  stations.slice(1).forEach((station, at) => {
+    const [from, to] = [rightOf(boxes.get(stations[at]!)!), leftOf(boxes.get(station)!)];
+    const row = rows.find((one) => one.stations.at(-1) === stations[at]);
+    const [right, left] = [sheet.room.width - MARGIN - 4, MARGIN];
+    const around = row
+      ? [
+          { x: right, y: from.y },
+          { x: right, y: row.bottom },
+          { x: left, y: row.bottom },
+          { x: left, y: to.y },
+        ]
+      : [];
+    const isStopped = station === end && (isLost || station.fence?.ingress === 'blocked');
+    sheet.line([from, ...around, to], at >= stations.indexOf(reached) ? AHEAD : isStopped ? LOST : TRAVELED);
+  });
+}
+
+/** Where a line from below meets a station. */
+function footOf(anchor: Rect, x: number): Point {
+  return { x: Math.max(anchor.x + 18, Math.min(anchor.x + anchor.width - 18, x)), y: anchor.y + anchor.height };
+}
+
+function drawTables(sheet: Sheet, world: World, station: Station, { boxes, linked }: Placement): void {
+  for (const table of station.tables) {
+    const whole = boxes.get(table)!;
+    const server = sheet.room.width > 536 ? table.server : undefined;
+    const box = server ? { ...whole, width: whole.width - DNS_SERVER_WIDTH - 16 } : whole;
+    const foot = footOf(boxes.get(station)!, box.x + box.width / 2);
+    const head = { x: Math.max(box.x + 30, Math.min(box.x + box.width - 30, foot.x)), y: box.y };
+    const style: LineStyle =
+      table.kind === 'names' ? { stroke: 'accent', strokeWidth: 2 } : { stroke: 'ink-soft', dashed: true };
+    if (linked.has(table)) sheet.line([foot, head], { ...style, curve: 'y' });
+    drawTable(sheet, table, box);
+    if (!server) continue;
+    const pod = { x: box.x + box.width + 16, y: box.y + 2, width: DNS_SERVER_WIDTH, height: 42 };
+    sheet.line([{ x: box.x + box.width, y: pod.y + 21 }, leftOf(pod)], style);
+    drawMetPod(sheet, world, server, pod, String(server.object['status']?.podIP));
+  }
+}
+
+function drawPeer(sheet: Sheet, world: World, peer: Peer, { boxes, linked }: Placement, index: number): void {
+  const [box, fence] = [boxes.get(peer)!, boxes.get(peer.to)!];
+  const tone = peer.isAllowed ? 'ok' : 'bad';
+  const verdict = translate('networkView')(peer.isAllowed ? 'policy.allowed' : 'policy.blocked');
+  const foot = { x: fence.x + 20 + index * 26, y: fence.y + fence.height };
+  const style: LineStyle = { stroke: `${tone}-fill`, strokeWidth: 2.5, dashed: !peer.isAllowed, curve: 'y' };
+  if (linked.has(peer)) sheet.line([{ x: box.x + box.width / 2, y: box.y }, foot], style);
+  drawMetPod(sheet, world, peer.pod, box, verdict);
+  drawMark(sheet, linked.has(peer) ? foot : rightOf(box), tone);
+  sheet.say(`${peer.pod.object.metadata.name} → ${peer.to.label}: ${verdict}.`);
+}
+
+/** Marks what each fence decided, and where the request ended. */
+function drawVerdicts(sheet: Sheet, { stations, steps, end, isLost }: Journey, { boxes }: Placement): void {
+  for (const station of stations) {
+    const box = boxes.get(station)!;
+    const { ingress, egress } = station.fence ?? {};
+    if (ingress) drawMark(sheet, leftOf(box), ingress === 'allowed' ? 'ok' : 'bad');
+    if (egress) drawMark(sheet, rightOf(box), egress === 'allowed' ? 'ok' : 'bad');
+    if (station !== end || ingress === 'blocked' || egress === 'blocked') continue;
+    const { x, y, width, height } = station.fence ? inset(box, 12) : box;
+    const corner = { x: x + width - 2, y: station.kind === 'port' ? y - 4 : y + height - 2 };
+    drawMark(sheet, isLost ? { x: box.x - 8, y: leftOf(box).y } : corner, steps.at(-1)?.tone ?? 'wait');
+  }
+}
+
+function drawNumbers(sheet: Sheet, { steps }: Journey, { boxes }: Placement, current: number | undefined): void {
+  steps.forEach(({ at: place }, at) => {
+    const { x, y } = boxes.get(place)!;
+    const before = steps.slice(0, at).filter((step) => step.at === place).length;
+    drawNumber(sheet, { x: x + 12 + before * 20, y: y - 6 }, at, at === current);
+  });
+}
+
+/** Draws a request's path with its numbered steps, as roomy as still fits without scrolling. */
+export function drawRequest(
+  whole: Journey,
+  others: readonly Peer[],
+  world: World,
+  room: Room,
+  stepper: Stepper,
+): Drawing {
+  const sheet = new Sheet(room);
+  const titleBottom = drawTitle(sheet, whole, stepper);
+  const top = isNarrow(sheet) ? drawSummary(sheet, whole, stepper, titleBottom) : titleBottom;
+  const layOut = ([limit, air]: readonly [number, number]) => {
+    const { journey, peers } = fitted(world, whole, others, limit);
+    const placement = placePath(sheet, journey.stations, peers, top + air / 2, air);
+    return { journey, peers, placement, air, stepsTop: placement.bottom + 8 + air / 2 };
+  };
+  const fits = (density: readonly [number, number]): boolean =>
+    layOut(density).stepsTop + stepsHeight(sheet, whole.steps, density[1]) <= room.height;
+  const { journey, peers, placement, air, stepsTop } = layOut(DENSITIES.find(fits) ?? DENSITIES.at(-1)!);
+  const current = journey.steps[stepper.at ?? -1];
+  drawFrames(sheet, world, placement);
+  drawPath(sheet, journey, placement, current?.station ?? journey.end);
+  if (current)
+    sheet.shape('box', inset(placement.boxes.get(current.at)!, -4), { stroke: 'accent', strokeWidth: 3, radius: 12 });
+  for (const station of journey.stations) {
+    drawStation(sheet, world, station, placement.boxes.get(station)!);
+    drawTables(sheet, world, station, placement);
+  }
+  peers.forEach((peer, index) => drawPeer(sheet, world, peer, placement, index));
+  drawVerdicts(sheet, journey, placement);
+  drawNumbers(sheet, journey, placement, stepper.at);
+  drawSteps(sheet, journey.steps, stepper, stepsTop, air);
+  return sheet.finish();
+}

@@ -1,0 +1,123 @@
+import {
+  Check,
+  CircleHelp,
+  Clock,
+  Globe,
+  Server,
+  Shield,
+  SquareTerminal,
+  Users,
+  X,
+  type LucideIcon,
+} from 'lucide-react';
+import type { ObjectRecord } from '../../../protocol/index.ts';
+import { translate } from '../../i18n/index.ts';
+import { nameParts } from '../../stage/pod-view.ts';
+import type { World } from '../../state/index.ts';
+import type { Tone } from '../../ui/index.ts';
+import type { Point, Rect } from '../drawing/model.ts';
+import { drawNodeHeader, drawPod } from '../drawing/parts.ts';
+import type { Sheet } from '../drawing/sheet.ts';
+import { drawTable, tableHeight } from './draw-table.ts';
+import type { Station } from './model.ts';
+import { nodeAddress } from './past.ts';
+import { keyOf } from './tables.ts';
+
+export type Size = Pick<Rect, 'width' | 'height'>;
+
+const RULES_WIDTH = 196;
+const POD_HEIGHT = 48;
+const FENCE = 12;
+const CODE = { size: 12, mono: true } as const;
+
+export const stationIcons: Partial<Record<Station['kind'], LucideIcon>> = {
+  users: Users,
+  terminal: SquareTerminal,
+  internet: Globe,
+  host: Server,
+  nobody: CircleHelp,
+};
+
+export const inset = ({ x, y, width, height }: Rect, by: number): Rect => ({
+  x: x + by,
+  y: y + by,
+  width: width - 2 * by,
+  height: height - 2 * by,
+});
+
+/** `podWidth` limits a pod, whose name is the part of a station that can be shortened. */
+export function stationSize(
+  sheet: Sheet,
+  { kind, label, address, rules, fence, pod }: Station,
+  podWidth: number,
+): Size {
+  const [name, code] = [sheet.widthOf(label, { size: 12, bold: true }), sheet.widthOf(address, CODE)];
+  if (rules) return { width: RULES_WIDTH, height: tableHeight(rules) };
+  if (kind === 'port') return { width: Math.max(60, name + 2), height: 28 };
+  if (kind === 'balancer') return { width: Math.max(name, code) + 24, height: 48 };
+  if (kind === 'users' || kind === 'terminal') return { width: Math.min(podWidth, Math.max(48, name + 4)), height: 52 };
+  const wanted = sheet.widthOf(pod ? nameParts(pod).workload : label, { bold: true }) + 34;
+  const margin = fence ? 2 * FENCE : 0;
+  return { width: Math.max(code + 16, Math.min(podWidth, wanted), 110) + margin, height: POD_HEIGHT + margin };
+}
+
+/** Draws a node with its address, or with its status if it isn't Ready. */
+export function drawNodeFrame(sheet: Sheet, world: World, node: string, label: string, box: Rect): void {
+  const record = world.object(`nodes/${node}`);
+  const isOff = world.get('machines', node)?.powered === false;
+  const address = !isOff && record?.node?.status === 'Ready' ? nodeAddress(record) : undefined;
+  sheet.shape('box', box, { fill: isOff ? 'bad-soft' : 'card', stroke: 'machine', radius: 8 });
+  drawNodeHeader(sheet, world, node, box, { label, ...(address ? { note: address } : {}) });
+}
+
+/** Draws a pod that a request met, in the state that it has now. */
+export function drawMetPod(sheet: Sheet, world: World, pod: ObjectRecord, box: Rect, detail: string): void {
+  const now = world.object(keyOf(pod));
+  const isThere = now?.object.metadata.uid === pod.object.metadata.uid;
+  drawPod(sheet, world, isThere ? now! : pod, box, { detail, ...(isThere ? {} : { state: 'gone' }) });
+}
+
+/** Draws the outline of the NetworkPolicies that isolate a pod. */
+export function drawFence(sheet: Sheet, box: Rect): void {
+  sheet.shape('box', box, { fill: 'well', stroke: 'ink', strokeWidth: 3, dashed: true, radius: 14 });
+  const corner = { x: box.x + box.width - 13, y: box.y - 7 };
+  sheet.shape('pill', { ...corner, width: 20, height: 20 }, { fill: 'ink' });
+  sheet.icon(Shield, { x: corner.x + 3, y: corner.y + 3 }, 14, 'card');
+}
+
+/** Draws a check mark, a cross or a clock in a circle. */
+export function drawMark(sheet: Sheet, { x, y }: Point, tone: Tone): void {
+  sheet.shape('pill', { x: x - 11, y: y - 11, width: 22, height: 22 }, { fill: tone, stroke: 'card', strokeWidth: 2 });
+  sheet.icon(tone === 'ok' ? Check : tone === 'bad' ? X : Clock, { x: x - 7, y: y - 7 }, 14, 'card');
+}
+
+export function drawStation(sheet: Sheet, world: World, station: Station, box: Rect): void {
+  const { kind, label, address, pod, rules, fence } = station;
+  if (rules) return drawTable(sheet, rules, box);
+  if (fence) drawFence(sheet, box);
+  const inner = fence ? inset(box, FENCE) : box;
+  if (pod) return drawMetPod(sheet, world, pod, inner, address);
+  const { x, y, width, height } = inner;
+  const center = { x: x + width / 2, align: 'center', maxWidth: width } as const;
+  const description = address || translate('networkView')('outside');
+  sheet.thing({ ...inner, height: height + (kind === 'port' ? 18 : 0), name: label, description }, () => {
+    const icon = stationIcons[kind] ?? Server;
+    if (kind === 'users' || kind === 'terminal') {
+      sheet.icon(icon, { x: center.x - 16, y: y + 2 }, 32);
+      sheet.text(label, { ...center, y: y + 35, size: 12, bold: true });
+    } else if (kind === 'port') {
+      sheet.shape('box', inner, { fill: 'accent', radius: 6 });
+      sheet.text(address, { ...center, y: y + 6, paint: 'on-accent', bold: true, ...CODE });
+      sheet.text(label, { ...center, y: y + height + 2, size: 12, paint: 'ink-soft' });
+    } else if (kind === 'balancer') {
+      sheet.shape('pointer', inner, { fill: 'card', stroke: 'machine', strokeWidth: 2 });
+      sheet.text(label, { x: x + 7, y: y + 7, size: 12, bold: true });
+      sheet.text(address, { x: x + 7, y: y + 25, ...CODE });
+    } else {
+      sheet.shape('box', inner, { fill: 'card', stroke: 'ink-soft', dashed: kind === 'nobody' });
+      sheet.icon(icon, { x: x + 7, y: y + 8 }, 14);
+      sheet.text(label, { x: x + 25, y: y + 6, bold: true, maxWidth: width - 30 });
+      sheet.text(address, { x: x + 7, y: y + 25, maxWidth: width - 12, ...CODE });
+    }
+  });
+}

@@ -1,0 +1,81 @@
+// The rules that each node has for a Service at the time being viewed.
+import {
+  inspectionOf,
+  type ActorRecord,
+  type Change,
+  type KubeProxyInspection,
+  type MachineRecord,
+} from '../../../protocol/index.ts';
+import { translate } from '../../i18n/index.ts';
+import type { Endpoint } from '../../stage/traffic/endpoints.ts';
+import { versionOf } from '../../stage/workload-colors.ts';
+import type { World } from '../../state/index.ts';
+import type { Snapshot } from '../drawing/snapshot.ts';
+import type { Row, Table } from './model.ts';
+import { nameOf } from './requests.ts';
+import { rulesTable } from './tables.ts';
+
+const lastRules = new WeakMap<ActorRecord, KubeProxyInspection | undefined>();
+
+function synced(record: unknown): KubeProxyInspection | undefined {
+  const inspection = inspectionOf((record ?? undefined) as ActorRecord | undefined, 'kube-proxy');
+  return inspection && inspection.lastSyncUs >= 0 ? inspection : undefined;
+}
+
+/** What kube-proxy last wrote to a node's kernel. The rules stay there until the machine loses power. */
+function rulesOn({ world, atUs }: Snapshot, node: string): KubeProxyInspection | undefined {
+  const actor = world.get('actors', `${node}/kube-proxy`);
+  if (!actor || world.get('machines', node)?.powered === false) return undefined;
+  if (synced(actor)) return synced(actor);
+  if (!lastRules.has(actor)) {
+    const last = (world.between(-1, atUs) as readonly Change[]).findLast(({ table, key, before, after }) =>
+      table === 'machines'
+        ? key === node && (after as MachineRecord | null)?.powered === false
+        : key === actor.id && synced(before),
+    );
+    lastRules.set(actor, last?.table === 'actors' ? synced(last.before) : undefined);
+  }
+  return lastRules.get(actor);
+}
+
+/** Says that a running node's kube-proxy isn't updating the rules. */
+export function proxyWarning(world: World, node: string): string | undefined {
+  const state = world.get('actors', `${node}/kube-proxy`)?.state ?? 'running';
+  const isOff = world.get('machines', node)?.powered === false;
+  return state === 'running' || isOff ? undefined : translate('networkView')(`rules.${state}`);
+}
+
+/** Compares a node's rules for a Service with the Service's ready endpoints. */
+export function nodeRules(snapshot: Snapshot, node: string, service: string, ready: readonly Endpoint[]): Table {
+  const t = translate('networkView');
+  const { world } = snapshot;
+  const rules = rulesOn(snapshot, node);
+  const own = rules?.list.find((one) => `services/${one.service}` === service);
+  const warning = proxyWarning(world, node);
+  const about = rules && { title: 'kube-proxy', note: t('rules.total', { mode: rules.mode, amount: rules.rules }) };
+  if (!rules || !own || own.clusterIP === 'None') {
+    const isUnlisted = rules && !own && rules.services > rules.list.length;
+    const text = isUnlisted ? t('more', { count: rules.services }) : t('ways.noRules');
+    return rulesTable(node, rules?.mode, { ...about, rows: [{ text }], warning });
+  }
+  const rows = own.addresses.toSorted().map((text): Row => {
+    const endpoint = ready.find(({ ip }) => ip === text);
+    if (!endpoint) return { text, note: t('rules.stale'), tone: 'bad', isStruck: true, isMarked: true };
+    const pod = world.object(endpoint.pod);
+    return { text, version: pod && versionOf(pod), ...(endpoint.dead && { note: t('rules.dead'), tone: 'bad' }) };
+  });
+  // In userspace mode, the rules lead to the kube-proxy process instead of the pods.
+  if (rules.mode === 'userspace' && warning)
+    return rulesTable(node, rules.mode, { ...about, rows: [{ text: t('rules.broken'), tone: 'bad' }], warning });
+  const omitted = own.endpoints - own.addresses.length;
+  const missing = omitted > 0 ? [] : ready.filter(({ ip }) => !own.addresses.includes(ip));
+  if (rows.length === 0) rows.push({ text: t('rules.noEndpoints'), tone: 'bad' });
+  rows.push(...missing.map(({ ip }): Row => ({ text: ip, note: t('rules.missing'), tone: 'bad' })));
+  return rulesTable(node, rules.mode, {
+    ...about,
+    heading: `${nameOf(service)} ${own.clusterIP}`,
+    rows,
+    omitted,
+    warning,
+  });
+}

@@ -1,0 +1,179 @@
+import { afterAll, expect, test } from 'vitest';
+import { changeLanguage } from '../../src/app/i18n/index.ts';
+import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
+import { drawService } from '../../src/app/views/network/draw-service.ts';
+import { commandFor, OUTSIDE, type Program } from '../../src/app/views/network/send.ts';
+import { suggestionsFor } from '../../src/app/views/network/services.ts';
+import { networkTexts } from '../../src/app/views/network/text/index.ts';
+import { workers } from '../../src/protocol/index.ts';
+import { defectsOf, itemsOf, rooms, textsOf } from '../harness/drawing.ts';
+import { drawFollowed, followNow } from '../harness/network-view.ts';
+import { startCluster } from '../harness/random-cluster.ts';
+
+await changeLanguage('en');
+await networkTexts.load();
+const topology = workers({ count: 3, dns: true, cloud: true, ingress: true, gateway: true });
+const cluster = await startCluster({ ...topology, networkPlugin: 'policy' });
+afterAll(() => cluster.close());
+const { store } = cluster;
+const { world } = store;
+const HELLO = '--image=gcr.io/google-samples/hello-app:1.0';
+const BLOG = 'pods/default/blog';
+for (const line of [
+  `run cart ${HELLO} --labels=app=cart --overrides='{"spec":{"nodeName":"node-3"}}'`,
+  'expose pod cart --port=80 --target-port=8080',
+  `create deployment shop ${HELLO} --replicas=2`,
+  'expose deployment shop --port=80 --target-port=8080',
+  'create service clusterip empty --tcp=80',
+  'create ingress store --class=nginx --rule=shop.example/cart*=cart:80 --rule=shop.example/empty*=empty:80',
+  ...['blog', 'till'].map(
+    (name) =>
+      `run ${name} --image=busybox:1.36 --labels=app=${name} --overrides='{"spec":{"nodeName":"node-1"}}' -- sleep 9999`,
+  ),
+])
+  await cluster.kubectl(`kubectl ${line}`);
+await cluster.wait(60);
+
+/** Checks the followed request's picture in every room and language, and returns its steps and text. */
+async function look() {
+  const following = await followNow(cluster);
+  for (const language of ['ko', 'en'] as const) {
+    await changeLanguage(language);
+    for (const [name, room] of Object.entries(rooms))
+      for (const step of [undefined, 0])
+        expect(defectsOf(drawFollowed(cluster, following, room, step)), name).toEqual([]);
+  }
+  const drawing = drawFollowed(cluster, following, rooms.desktop);
+  const steps = itemsOf(drawing, 'thing').filter(({ name }) => name.startsWith('Step '));
+  const pods = itemsOf(drawing, 'pod').map(({ name }) => name.split('-')[0]);
+  return { steps: steps.map(({ description }) => description), texts: textsOf(drawing), pods, drawing };
+}
+
+async function send(from: string, address: string, program: Program = 'wget') {
+  await cluster.run({ type: 'terminal', terminal: 'network', input: `${commandFor(world, from, program, address)}\n` });
+  return look();
+}
+
+test('suggests the addresses that exist, and rejects what is not an address', () => {
+  expect(suggestionsFor(world, undefined)[0]).toEqual({ address: 'shop.example/cart', label: 'Ingress store' });
+  expect(suggestionsFor(world, 'default').map(({ address }) => address)).toEqual(['cart', 'empty', 'shop']);
+  expect(commandFor(world, BLOG, 'wget', 'cart/a?b&c')).toBe("kubectl exec blog -- wget -qO- -T 5 'cart/a?b&c'");
+  for (const address of ['', 'a b', '-o', "a/'"]) expect(commandFor(world, OUTSIDE, 'curl', address)).toBeUndefined();
+});
+
+test('a request through an Ingress shows every hop', async () => {
+  const { steps, pods, texts } = await send(OUTSIDE, 'shop.example/cart');
+  expect(steps).toEqual([
+    expect.stringMatching(/^The load balancer picks node-/),
+    expect.stringContaining('on the node port of the Service ingress-nginx-controller'),
+    expect.stringContaining('rewrite the destination to the only endpoint'),
+    'The controller matches the rule shop.example/cart and opens a new connection to a pod of cart.',
+    expect.stringMatching(/^cart responds with 200/),
+  ]);
+  expect(pods).toEqual(['ingress', 'cart']);
+  expect(texts).toContain(`${await cluster.kubectl('kubectl get pod cart -o jsonpath={.status.podIP}')}:8080`);
+});
+
+test.for([
+  [
+    OUTSIDE,
+    'shop.example/missing',
+    'No Ingress rule matches shop.example/missing, so the controller itself responds with 404.',
+  ],
+  [OUTSIDE, 'shop.example/empty', 'but empty has no ready endpoints. The controller responds with 503.'],
+  [OUTSIDE, 'node-2:31999', 'Nothing in node-2 is listening on port 31999'],
+  [BLOG, 'empty', 'The rules on node-1 reject it, because the Service empty has no ready endpoints.'],
+  [BLOG, 'cart:81', 'because the Service cart has no port 81.'],
+  [BLOG, 'nowhere', 'The DNS server has no address for any of these names.'],
+  [BLOG, 'example.com', 'responds with 200'],
+] as const)('from %s to %s, the last step says where it ends', async ([from, address, ending]) => {
+  expect((await send(from, address)).steps.at(-1)).toContain(ending);
+});
+
+test('a Gateway shows the HTTPRoute that matched', async () => {
+  const apiVersion = 'gateway.networking.k8s.io/v1';
+  const listeners = [{ name: 'http', port: 80, protocol: 'HTTP' }];
+  const rules = [{ backendRefs: [{ name: 'shop', port: 80 }] }];
+  const items = [
+    { apiVersion, kind: 'Gateway', metadata: { name: 'public' }, spec: { gatewayClassName: 'nginx', listeners } },
+    {
+      apiVersion,
+      kind: 'HTTPRoute',
+      metadata: { name: 'shop' },
+      spec: { parentRefs: [{ name: 'public' }], hostnames: ['new.example'], rules },
+    },
+  ];
+  await cluster.apply(JSON.stringify({ apiVersion: 'v1', kind: 'List', items }));
+  await cluster.wait(10);
+  const { texts, pods } = await send(OUTSIDE, 'new.example/');
+  expect(texts).toEqual(expect.arrayContaining(['HTTPRoute shop', '→ shop', 'HTTP 200']));
+  expect(pods.at(-1)).toBe('shop');
+});
+
+test('a lookup shows each search name and the answer', async () => {
+  const { texts, pods } = await send(BLOG, 'cart', 'nslookup');
+  const ip = await cluster.kubectl('kubectl get service cart -o jsonpath={.spec.clusterIP}');
+  expect(texts).toEqual(expect.arrayContaining(['cart.default.svc.cluster.local', `→ ${ip}`, 'cart.cluster.local']));
+  expect(pods).toEqual(['blog', 'coredns']);
+});
+
+test('a NetworkPolicy blocks one pod and allows another, and the past still shows the open connection', async () => {
+  await send(BLOG, 'cart');
+  const beforeUs = snapshotOf(store).atUs;
+  const spec = {
+    podSelector: { matchLabels: { app: 'cart' } },
+    ingress: [{ from: [{ podSelector: { matchLabels: { app: 'till' } } }] }],
+  };
+  await cluster.apply(
+    JSON.stringify({
+      apiVersion: 'networking.k8s.io/v1',
+      kind: 'NetworkPolicy',
+      metadata: { name: 'till-only' },
+      spec,
+    }),
+  );
+  await cluster.wait(2);
+  expect((await send('pods/default/till', 'cart')).steps).toContain(
+    'The NetworkPolicy till-only allows connections from till.',
+  );
+  const { steps, texts, drawing } = await send(BLOG, 'cart');
+  expect(steps.at(-1)).toContain('till-only doesn’t allow blog to connect to cart');
+  expect(texts).toContain('Allows from app=till');
+  expect(drawing.sentences).toContain('till → cart: Allowed.');
+  store.seek(beforeUs);
+  expect((await look()).steps.at(-1)).toMatch(/^cart responds with 200/);
+  store.toPresent();
+  store.clock({ type: 'pause' });
+});
+
+test('a node without power is where the request stops', async () => {
+  await cluster.run({ type: 'fault', fault: 'power-off', target: 'node-3' });
+  const ip = await cluster.kubectl('kubectl get service cart -o jsonpath={.spec.clusterIP}');
+  expect((await send('pods/default/till', ip)).steps.at(-1)).toBe('node-3 has no power, so nothing responds.');
+  await cluster.run({ type: 'fault', fault: 'power-on', target: 'node-3' });
+  await cluster.wait(30);
+});
+
+test('the users’ traffic is held steady until it fails on a stale rule', async () => {
+  let following = await followNow(cluster);
+  await cluster.run({ type: 'traffic', service: 'default/shop', requestsPerSecond: 10 });
+  await cluster.wait(2);
+  following = await followNow(cluster, following);
+  const { request } = following;
+  expect(request?.by).toBe('users');
+  await cluster.run({ type: 'fault', fault: 'stop', target: 'node-1/kube-proxy' });
+  await cluster.wait(2);
+  following = await followNow(cluster, following);
+  expect(following.request).toBe(request);
+  await cluster.kubectl('kubectl delete pods -l app=shop');
+  await cluster.wait(15);
+  following = await followNow(cluster, following);
+  for (const room of Object.values(rooms)) expect(defectsOf(drawFollowed(cluster, following, room))).toEqual([]);
+  expect(drawFollowed(cluster, following, rooms.desktop).sentences.join(' ')).toContain(
+    'The rules on node-1 are stale',
+  );
+  const tables = itemsOf(drawService(snapshotOf(store), 'services/default/shop', rooms.desktop), 'thing');
+  expect(tables.filter(({ description }) => description?.includes('stale')).map(({ name }) => name)).toEqual([
+    'Rules on node-1',
+  ]);
+});
