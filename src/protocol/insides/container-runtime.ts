@@ -1,4 +1,5 @@
 import type { ContainerState } from '../../simulation/contracts/cri.ts';
+import type { ContainerContents } from './files.ts';
 
 export interface PullInspection {
   readonly image: string;
@@ -18,6 +19,8 @@ export interface ContainerInspection {
   readonly attempt: number;
   /** Kubeglass doesn't recognize its image, and guesses what it does. */
   readonly isUnknownImage?: true;
+  /** Set for a running container outside kube-system that has variables or volumes. */
+  readonly contents?: ContainerContents;
 }
 
 /** The shape of a node's process tree below PID 1. */

@@ -23,6 +23,7 @@ export type * from './cluster-autoscaler.ts';
 export type * from './cni.ts';
 export type * from './container-runtime.ts';
 export type * from './etcd.ts';
+export type * from './files.ts';
 export type * from './kube-apiserver.ts';
 export type * from './kube-controller-manager.ts';
 export type * from './kube-proxy.ts';

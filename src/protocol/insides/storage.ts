@@ -1,3 +1,5 @@
+import type { FileListing } from './files.ts';
+
 /** The storage backend's internal state, for the inspector. */
 export interface StorageInspection {
   readonly disks: number;
@@ -10,5 +12,7 @@ export interface StorageInspection {
     readonly attachedTo: string;
     readonly mountedOn: readonly string[];
     readonly files: number;
+    /** Absent for viewers who may not read Secrets. */
+    readonly contents?: FileListing;
   }[];
 }

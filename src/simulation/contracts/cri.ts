@@ -77,6 +77,8 @@ export interface ContainerConfig {
   readonly command: readonly string[];
   readonly args: readonly string[];
   readonly env: readonly { readonly name: string; readonly value: string }[];
+  /** How many of the first variables are from the container's spec. The others describe Services. Defaults to 0. */
+  readonly ownVariables?: number | undefined;
   /** 0 means none. */
   readonly memoryLimitBytes: number;
   readonly cpuLimitMillicores: number;

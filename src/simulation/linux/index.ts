@@ -28,3 +28,4 @@ export { Subdirectory } from './subdirectory.ts';
 export { KERNEL_VERSION } from './system-files.ts';
 export { GATEWAY } from './public-address.ts';
 export { processLog, writeLog } from './process-log.ts';
+export { excerptOf, listFiles } from './file-listing.ts';

@@ -14,6 +14,7 @@ export const storage: ComponentDescriptor = {
   place: 'outside',
   wired: true,
   unbreakable: true,
+  Inside: lazy(() => import('./inside/StorageInside.tsx').then((module) => module.StorageInside)),
 };
 
 export const traffic: ComponentDescriptor = {

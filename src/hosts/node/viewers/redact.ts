@@ -1,4 +1,5 @@
 import type {
+  ActorRecord,
   Answer,
   Bookmark,
   ObjectRecord,
@@ -7,6 +8,7 @@ import type {
   SpanRecord,
   WireChange,
 } from '../../../protocol/index.ts';
+import { inspectionOf } from '../../../protocol/records.ts';
 import { answerQuestion } from '../../../simulation/cluster/answers.ts';
 import type { Observation } from '../../../simulation/cluster/observe/observer.ts';
 import type { Run } from '../../../simulation/cluster/run.ts';
@@ -101,7 +103,17 @@ const redactBookmark = (bookmark: Bookmark): Bookmark =>
 const redactOutput = ({ terminal, atUs, kind }: OutputRecord): OutputRecord[] =>
   kind === 'typed' ? [{ terminal, atUs, kind: 'stderr', text: HIDDEN_COMMAND }] : [];
 
+/** Drops the variables and files of containers and disks. */
+function redactActor(record: ActorRecord): ActorRecord {
+  const without = <Holder extends { readonly contents?: object }>({ contents: _, ...rest }: Holder) => rest;
+  const runtime = inspectionOf(record, 'containerd', 'crio', 'dockerd');
+  if (runtime) return { ...record, inspection: { ...runtime, containers: runtime.containers.map(without) } };
+  const storage = inspectionOf(record, 'storage');
+  return storage ? { ...record, inspection: { ...storage, list: storage.list.map(without) } } : record;
+}
+
 function redactChange(change: WireChange): WireChange {
+  if (change.table === 'actors' && change.after) return { ...change, after: redactActor(change.after as ActorRecord) };
   if (change.table !== 'objects' || change.after === null || !change.key.startsWith('secrets/')) return change;
   const record = change.after as ObjectRecord;
   // Annotations go too: last-applied-configuration repeats the values.

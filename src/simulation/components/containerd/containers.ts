@@ -55,6 +55,7 @@ export class Containers {
       ports: config.ports,
       isTask: config.isTask,
       env: config.env,
+      ownVariables: config.ownVariables,
       memoryLimitBytes: config.memoryLimitBytes,
       cpuLimitMillicores: config.cpuLimitMillicores,
       oomScoreAdj: config.oomScoreAdj,
@@ -271,6 +272,7 @@ export class Containers {
       () => this.weigh(record),
       () => this.runtime.nowUs,
       () => identityIn(record, (path) => this.filesOf(record).read(path)),
+      () => this.runtime.self.touch(),
     ));
   }
 

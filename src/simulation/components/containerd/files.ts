@@ -32,6 +32,8 @@ export class ContainerFiles implements ProgramFiles {
   private readonly disk: Disk;
   /** Called when the size of a memory-backed volume changes. */
   private readonly onMemory: () => void;
+  /** Called when a volume's files are about to change. */
+  private readonly onVolume: () => void;
   private readonly nowUs: () => number;
   private readonly madeAtUs: number;
 
@@ -55,7 +57,9 @@ export class ContainerFiles implements ProgramFiles {
     onMemory: () => void,
     nowUs: () => number = () => 0,
     writer: () => FileOwner = () => ROOT,
+    onVolume: () => void = () => {},
   ) {
+    this.onVolume = onVolume;
     this.writer = writer;
     this.fsGroup = security?.fsGroup;
     this.mounts = mounts ?? NOTHING;
@@ -90,7 +94,7 @@ export class ContainerFiles implements ProgramFiles {
 
   write(path: string, content: string, append: boolean): string | undefined {
     if (path === '/dev/null') return undefined;
-    const { files, rest, readOnly } = this.place(path);
+    const { files, rest, readOnly } = this.placeToWrite(path);
     if (readOnly) return 'Read-only file system';
     if (!this.isDirectory(parent(path))) return 'nonexistent directory';
     if (files instanceof FileTree) {
@@ -137,7 +141,7 @@ export class ContainerFiles implements ProgramFiles {
   }
 
   remove(path: string): boolean {
-    const { files, rest, readOnly } = this.place(path);
+    const { files, rest, readOnly } = this.placeToWrite(path);
     if (readOnly) return false;
     const was = files === this.layer && !this.removed.has(path) && this.image?.has(path) === true;
     if (was) this.removed.add(path);
@@ -145,7 +149,7 @@ export class ContainerFiles implements ProgramFiles {
   }
 
   makeDirectory(path: string): string | undefined {
-    const { files, rest, readOnly } = this.place(path);
+    const { files, rest, readOnly } = this.placeToWrite(path);
     if (readOnly) return 'Read-only file system';
     // Store the directory in the volume so that other containers see it and it outlives this container.
     if (files !== this.layer && rest !== '' && !this.isDirectory(path)) {
@@ -157,7 +161,7 @@ export class ContainerFiles implements ProgramFiles {
   }
 
   removeDirectory(path: string): void {
-    const { files, rest, readOnly } = this.place(path);
+    const { files, rest, readOnly } = this.placeToWrite(path);
     if (readOnly) return;
     const below = rest === '' ? '' : `${rest}/`;
     for (const known of [...files.keys()]) if (known.startsWith(below)) files.delete(known);
@@ -225,6 +229,12 @@ export class ContainerFiles implements ProgramFiles {
     if (files === this.layer || rest === '') return false;
     for (const known of files.keys()) if (known.startsWith(`${rest}/`)) return true;
     return false;
+  }
+
+  private placeToWrite(path: string): ReturnType<ContainerFiles['place']> {
+    const place = this.place(path);
+    if (place.files !== this.layer && !place.readOnly) this.onVolume();
+    return place;
   }
 
   /** Resolves a path to a volume and the path within it, or to the container's writable layer. */

@@ -2,6 +2,7 @@ import type { InspectionOf } from '../../../protocol/insides/index.ts';
 import type { CriCall, RuntimeStatus } from '../../contracts/cri.ts';
 import type { Actor, CallContext, Process, Program } from '../../engine/index.ts';
 import { Containers } from './containers.ts';
+import { contentsOf } from './contents.ts';
 import { Images } from './images.ts';
 import type { ContainerRuntimeInspection, ContainerInspection } from '../../../protocol/insides/container-runtime.ts';
 import type { ContainerdOptions } from './options.ts';
@@ -143,11 +144,13 @@ class Containerd {
     const containers: ContainerInspection[] = [];
     let running = 0;
     let skip = store.containers.size - MAX_LISTED;
-    for (const { status, sandbox, program } of store.containers.values()) {
+    for (const record of store.containers.values()) {
+      const { status, sandbox, program } = record;
       if (status.state === 'CONTAINER_RUNNING') running++;
       if (skip-- > 0) continue;
       const { id, name, image, state, attempt } = status;
       const own = flavour.containerName(sandbox.status, name, attempt);
+      const contents = contentsOf(record);
       containers.push({
         id,
         name,
@@ -157,6 +160,7 @@ class Containerd {
         state,
         attempt,
         ...(program.isUnknownImage && { isUnknownImage: true }),
+        ...(contents && { contents }),
       });
     }
     const images = [...store.images.entries()].slice(-MAX_LISTED).map(([name, { sizeBytes }]) => ({ name, sizeBytes }));

@@ -2,6 +2,21 @@ import type { Machine } from '../../engine/index.ts';
 import type { CsiError } from '../../contracts/csi.ts';
 import type { Driver } from './drivers.ts';
 
+/** A disk's files. Containers write to them directly, so `onChange` is how the storage backend finds out. */
+class DiskFiles extends Map<string, string> {
+  onChange: (() => void) | undefined;
+
+  override set(name: string, text: string): this {
+    this.onChange?.();
+    return super.set(name, text);
+  }
+
+  override delete(name: string): boolean {
+    this.onChange?.();
+    return super.delete(name);
+  }
+}
+
 /** A volume as the storage backend sees it: identified by its handle, and independent of Kubernetes objects. */
 export interface Disk {
   readonly handle: string;
@@ -11,7 +26,7 @@ export interface Disk {
   bytes: number;
   /** The machine that it's attached to, for drivers that require attachment. */
   attachedTo: string | undefined;
-  files: Map<string, string>;
+  files: DiskFiles;
   readonly mountedOn: Set<string>;
 }
 
@@ -52,7 +67,7 @@ export class Disks {
       place,
       bytes,
       attachedTo: undefined,
-      files: new Map(this.hasLostAndFound && driver.fsType === 'ext4' ? [['lost+found/', '']] : []),
+      files: new DiskFiles(this.hasLostAndFound && driver.fsType === 'ext4' ? [['lost+found/', '']] : []),
       mountedOn: new Set(),
     };
     this.byHandle.set(handle, disk);
@@ -78,7 +93,7 @@ export class Disks {
     disk.attachedTo = undefined;
     disk.mountedOn.delete(node);
     // From now on, writes from a machine that still has it mounted are lost.
-    disk.files = new Map(disk.files);
+    disk.files = new DiskFiles(disk.files);
   }
 
   mount(driver: Driver, handle: string, node: string): Disk | CsiError {

@@ -3,6 +3,7 @@ import { compareStrings } from '../../apimachinery/equality.ts';
 import { install } from '../../client-go/index.ts';
 import { type CsiNodeCall, type CsiNodeInfo, isCsiError } from '../../contracts/csi.ts';
 import type { Actor, Process, Program } from '../../engine/index.ts';
+import { listFiles } from '../../linux/index.ts';
 import { ExternalAttacher } from './attacher.ts';
 import { StorageContext } from './context.ts';
 import { Disks } from './disks.ts';
@@ -55,7 +56,9 @@ function answer(disks: Disks, call: CsiNodeCall, self: Actor): unknown {
   const driver = driverOf(call.driver);
   if (!driver) return { error: `driver name ${call.driver} not found in the list of registered CSI drivers` };
   const disk = disks.mount(driver, call.handle, call.node);
-  return isCsiError(disk) ? disk : { files: disk.files };
+  if (isCsiError(disk)) return disk;
+  disk.files.onChange = () => self.touch();
+  return { files: disk.files };
 }
 
 function inspect({ byHandle }: Disks): StorageInspection {
@@ -70,6 +73,7 @@ function inspect({ byHandle }: Disks): StorageInspection {
       attachedTo,
       mountedOn: [...mountedOn].sort(compareStrings),
       files: files.size,
+      contents: listFiles(files),
     })),
   };
 }

@@ -66,6 +66,7 @@ export class Environment {
             ...services.list.filter(({ name }) => !variables.has(name)),
           ]
         : services.list,
+      ...(variables ? { ownVariables: variables.size } : {}),
       memoryLimitBytes: limits?.memory ? value(limits.memory) : 0,
       cpuLimitMillicores: limits?.cpu ? milliValue(limits.cpu) : 0,
       oomScoreAdj: oomScoreAdj(this.context, pod, spec),

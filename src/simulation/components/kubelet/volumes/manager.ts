@@ -176,6 +176,7 @@ export class VolumeManager {
     if (files.size === made.size && [...made].every(([path, text]) => files.get(path) === text)) return;
     files.clear();
     for (const [path, text] of made) files.set(path, text);
+    this.context.options.runtime().touch();
     this.context.self.why('kubelet.refreshed-volume', podAbout(pod), { volume });
   }
 
