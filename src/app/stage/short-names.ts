@@ -14,7 +14,7 @@ export function shorten(text: string, fits: Fits, head = 0.5): string {
 }
 
 /**
- * The longest prefix that ends in a dash and that most of the names share, as the objects of a Helm release do. It is
+ * The longest prefix that ends in a dash and that the most names share, as the objects of a Helm release do. It is
  * empty for fewer than three names, and if it would save too little to be worth explaining.
  */
 export function sharedPrefix(names: readonly string[]): string {
@@ -27,8 +27,8 @@ export function sharedPrefix(names: readonly string[]): string {
     }
   const isClear = (prefix: string): boolean => ![...all].some((name) => all.has(prefix + name));
   const shared = [...counts].filter(([prefix, count]) => count >= Math.max(3, 0.7 * all.size) && isClear(prefix));
-  const longest = shared.reduce((best, [prefix]) => (prefix.length > best.length ? prefix : best), '');
-  return longest.length < 5 ? '' : longest;
+  const useful = shared.filter(([prefix]) => prefix.length >= 5);
+  return useful.sort(([a, withA], [b, withB]) => withB - withA || b.length - a.length)[0]?.[0] ?? '';
 }
 
 /** Shortens a set of names to fit, without `prefix`, so that no two get the same text. Keyed by the full name. */

@@ -15,7 +15,7 @@ export const NODE_HEADER_HEIGHT = 26;
 
 export const podKey = ({ object: { metadata } }: ObjectRecord): string => `pods/${metadata.namespace}/${metadata.name}`;
 
-function stateOf(world: World, record: ObjectRecord): PodState {
+export function podStateOf(world: World, record: ObjectRecord): PodState {
   const node = nodeNameOf(record);
   const { tone, phase } = podView(record);
   if (phase === 'Succeeded' || phase === 'Failed') return tone;
@@ -42,7 +42,7 @@ export interface PodOptions {
 export function drawPod(sheet: Sheet, world: World, record: ObjectRecord, box: Rect, options: PodOptions = {}): void {
   const view = podView(record);
   const { workload, suffix } = nameParts(record);
-  const { state = stateOf(world, record), isOpen = false, label = workload } = options;
+  const { state = podStateOf(world, record), isOpen = false, label = workload } = options;
   const { detail = view.tone === 'ok' || view.status === 'Running' ? suffix : view.status } = options;
   const { x, y, width, height } = box;
   const face = (): void => {

@@ -1,6 +1,7 @@
 import type { ComponentType } from 'react';
 import type { ViewName } from '../../../protocol/views.ts';
 import { lazy } from '../../ui/lazy.tsx';
+import { appViewTexts } from '../app/text/index.ts';
 import { capacityTexts } from '../capacity/text/index.ts';
 import { controlPlaneTexts } from '../control-plane/text/index.ts';
 import type { ViewProps } from '../drawing/Controls.tsx';
@@ -8,6 +9,7 @@ import { networkTexts } from '../network/text/index.ts';
 
 /** The views that are drawn from a `Drawing`. Each loads with its text when it is first shown. */
 export const drawnViews: Partial<Record<ViewName, ComponentType<ViewProps>>> = {
+  app: lazy(() => import('../app/AppView.tsx').then((module) => module.AppView), { needs: [appViewTexts] }),
   capacity: lazy(() => import('../capacity/CapacityView.tsx').then((module) => module.CapacityView), {
     needs: [capacityTexts],
   }),

@@ -36,6 +36,7 @@ const lastChoices = new WeakMap<readonly FileSource[], Choices>();
 function openResult({ session }: Pick<ImportResult, 'session'>, goal: Goal): void {
   store().start(session);
   store().activity.endLesson();
+  store().view.setState({ name: 'app', subject: undefined });
   setPage({ dialog: null, mode: 'stage' });
   goal.run?.();
 }

@@ -30,7 +30,7 @@ test('a dump is drilled, an outage opens on the stage, and a change is tried and
   await zone.getByRole('button', { name: /Outage Doesn't recover/ }).click();
   await page.getByRole('region', { name: 'Failure drill' }).getByText('Zone east-1a loses power').waitFor(patiently);
   await page.getByRole('complementary', { name: 'Inspector' }).getByRole('heading', { name: 'checkout' }).waitFor();
-  await page.getByRole('group', { name: 'ip-10-0-1-11.east-1.compute.internal (powered off)' }).waitFor();
+  await button('Power on east-1a').waitFor();
   await button('Back to the report').click();
 
   await drill.getByRole('tab', { name: /Causes and fixes/ }).click();
@@ -44,6 +44,6 @@ test('a dump is drilled, an outage opens on the stage, and a change is tried and
   await drill.getByText(/^Your simulated cluster now has the change/).waitFor(patiently);
   await button('Close').click();
   await button('Run failure drill').waitFor();
-  expect(await page.getByRole('group', { name: /powered off/ }).count()).toBe(0);
+  await button('Power off east-1a').waitFor();
   expect(complaints).toEqual([]);
 }, 400_000);

@@ -1,0 +1,95 @@
+import { useMemo, useState } from 'react';
+import { useLanguage, useTexts } from '../../i18n/index.ts';
+import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { kubectl, strikeAll } from '../../stage/interactions/actions.ts';
+import { namespaceFlag, useLocked, type Store } from '../../state/index.ts';
+import { Button, Menu } from '../../ui/index.ts';
+import { Controls, EmptyView, type ViewProps } from '../drawing/Controls.tsx';
+import { Picture } from '../drawing/Picture.tsx';
+import { useSnapshot } from '../drawing/snapshot.ts';
+import type { AppActions } from './context.ts';
+import { drawApp } from './draw.ts';
+import { appFacts } from './facts.ts';
+import type { AppFacts, Row } from './model.ts';
+import { machinesIn, MAX_PLACES, zonesOf } from './places.ts';
+import { NARROW_WIDTH } from './plan.ts';
+
+/** A second click can come before etcd has the first one, so it counts from what was last asked for. */
+function createScaler(store: Store): NonNullable<AppActions['scale']> {
+  const requested = new Map<string, number>();
+  return ({ key, kind, name, namespace }: Row, step) => {
+    const current = requested.get(key) ?? Number(store.world.object(key)?.object['spec']?.replicas ?? 0);
+    const replicas = Math.max(0, current + step);
+    const line = `kubectl scale ${kind.toLowerCase()}/${name} --replicas=${replicas}${namespaceFlag(namespace)}`;
+    requested.set(key, replicas);
+    const forget = (): unknown => requested.get(key) === replicas && requested.delete(key);
+    void store.actAndNotify({ type: 'kubectl', line }, line).finally(forget);
+  };
+}
+
+const isZoneOff = ({ world }: Store, zone: string): boolean =>
+  world.nodesByZone.keys(zone).every((name) => !world.get('machines', name)!.powered);
+
+function switchZone(store: Store, zone: string): void {
+  const turnsOn = isZoneOff(store, zone);
+  const machines = machinesIn(store.world, zone).filter(
+    (name) => store.world.get('machines', name)!.powered !== turnsOn,
+  );
+  strikeAll(turnsOn ? 'power-on' : 'power-off', machines);
+}
+
+/** On a phone, the columns' headers do the same, so it appears only if some zones have no column. */
+function ZoneMenu({ room }: ViewProps) {
+  const { t } = useTexts('appView');
+  const store = useAppStore();
+  const items = [...zonesOf(store.world).keys()].map((zone) => ({
+    id: zone,
+    label: t(isZoneOff(store, zone) ? 'powerOn' : 'powerOff', { name: zone }),
+    onSelect: () => switchZone(store, zone),
+  }));
+  return (
+    items.length > (room.width < NARROW_WIDTH ? MAX_PLACES : 1) && (
+      <Menu items={items}>
+        <Button>{t('zonePower')}</Button>
+      </Menu>
+    )
+  );
+}
+
+/** What the user's application is made of, and what is affected. */
+export function AppView({ room }: ViewProps) {
+  const { t } = useTexts('appView');
+  const store = useAppStore();
+  const snapshot = useSnapshot();
+  const [isLocked, language] = [useLocked(), useLanguage()];
+  const [isUnfolded, setUnfolded] = useState(false);
+  const [scale] = useState(() => createScaler(store));
+  // Most snapshots change nothing that is drawn, and then the picture isn't laid out or rendered again.
+  const json = useMemo(() => JSON.stringify(appFacts(snapshot) ?? null), [snapshot]);
+  const drawn = useMemo(() => {
+    const facts = JSON.parse(json) as AppFacts | null;
+    const switchPower: AppActions['switchPower'] = ({ id }) => switchZone(store, id);
+    const actions = { scale, unfold: () => setUnfolded(true), ...(!isLocked && { switchPower }) };
+    const drawing = facts && drawApp(facts, store.world, room, actions, isUnfolded);
+    return drawing && { isAbridged: drawing.isAbridged, picture: <Picture drawing={drawing} />, language };
+  }, [json, store, room, scale, isLocked, isUnfolded, language]);
+  if (!drawn)
+    return (
+      <EmptyView text={t('empty')}>
+        <Button look="primary" onClick={() => kubectl('kubectl create deployment web --image=nginx:1.27 --replicas=3')}>
+          {t('create')}
+        </Button>
+      </EmptyView>
+    );
+  return (
+    <>
+      <Controls>
+        {!isLocked && <ZoneMenu room={room} />}
+        {(drawn.isAbridged || isUnfolded) && (
+          <Button onClick={() => setUnfolded(!isUnfolded)}>{t(isUnfolded ? 'showLess' : 'showAll')}</Button>
+        )}
+      </Controls>
+      {drawn.picture}
+    </>
+  );
+}

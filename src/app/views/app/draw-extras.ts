@@ -1,0 +1,70 @@
+import { Ban, Database, File, FileLock, Gauge, Shield, type LucideIcon } from 'lucide-react';
+import type { Paint, Rect } from '../drawing/model.ts';
+import { objectTarget, type Context } from './context.ts';
+import { describeDisk } from './draw-pods.ts';
+import type { Extra, Row } from './model.ts';
+
+/** An icon with a label. */
+interface Chip {
+  readonly key: string;
+  readonly name: string;
+  readonly description: string;
+  readonly icon: LucideIcon;
+  readonly label: string;
+  readonly paint: Paint;
+}
+
+const ICON = 20;
+
+function chipOf({ t }: Context, { key, kind, name, isMissing, spare, bounds }: Extra, prefix: string): Chip {
+  const chip = { key, name: `${kind} ${name}`, paint: 'ink-soft' } as const;
+  if (kind === 'HorizontalPodAutoscaler')
+    return { ...chip, icon: Gauge, label: `HPA ${bounds}`, description: t('autoscaler', { bounds }) };
+  if (kind === 'PodDisruptionBudget') {
+    const description = `${bounds}. ${t('budget.allows', { count: spare })}`;
+    const label = t('budget.spare', { spare });
+    return { ...chip, icon: Shield, label, description, paint: spare === 0 ? 'wait' : 'ink-soft' };
+  }
+  const icon = kind === 'Secret' ? FileLock : File;
+  const description = t(isMissing ? 'notFound' : 'openDocument');
+  return { ...chip, icon, label: name.replace(prefix, ''), description, paint: isMissing ? 'bad' : 'ink-soft' };
+}
+
+/** What explains a workload's trouble comes first. */
+export function chipsOf(context: Context, { key, cause, disks, extras }: Row, prefix: string): Chip[] {
+  const { t } = context;
+  const disk = disks.find(({ isStranded }) => isStranded);
+  const chips = extras.map((extra) => chipOf(context, extra, prefix));
+  if (disk) {
+    const [label, description] = [t('disk.in', { zone: disk.zone }), describeDisk(context, disk)];
+    return [{ key: disk.key, name: label, label, description, icon: Database, paint: 'bad' }, ...chips];
+  }
+  if (!cause) return chips;
+  const [label, description] = [t(`cause.${cause}`), t(`causeInFull.${cause}`)];
+  return [{ key, name: label, label, description, icon: Ban, paint: 'bad' }, ...chips];
+}
+
+/** Gives each chip a line while there are enough. The last line takes the rest, of which only the first has a label. */
+export function drawChips({ sheet }: Context, chips: readonly Chip[], box: Rect): void {
+  const lines = Math.max(1, Math.min(chips.length, Math.floor(box.height / ICON)));
+  const top = box.y + (box.height - lines * ICON) / 2;
+  const draw = (chip: Chip, x: number, y: number, most: number): number => {
+    const { name, description, key, icon, label, paint } = chip;
+    const font = { size: 12, bold: paint !== 'ink-soft', paint } as const;
+    const width = most < 56 ? ICON : Math.min(most, ICON + sheet.widthOf(label, font) + 4);
+    sheet.thing({ x, y, width, height: ICON, name, description, target: objectTarget(key) }, () => {
+      sheet.icon(icon, { x: x + 1, y: y + 2 }, 16, paint);
+      if (width > ICON) sheet.text(label, { x: x + ICON, y: y + 2, maxWidth: width - ICON, ...font });
+    });
+    return width;
+  };
+  chips.slice(0, lines - 1).forEach((chip, at) => draw(chip, box.x, top + at * ICON, box.width));
+  const last = chips.slice(lines - 1);
+  const y = top + (lines - 1) * ICON;
+  const kept = last[0]?.paint === 'bad' ? 0 : (last.length - 1) * ICON;
+  let x = box.x;
+  for (const [at, chip] of last.entries()) {
+    if (x + ICON > box.x + box.width) return;
+    x += draw(chip, x, y, at === 0 ? box.width - kept : ICON);
+  }
+}

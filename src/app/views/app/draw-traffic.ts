@@ -1,0 +1,85 @@
+import { Users as UsersIcon } from 'lucide-react';
+import { splitObjectKey } from '../../state/index.ts';
+import type { LineStyle, Rect } from '../drawing/model.ts';
+import { labelsFor, objectTarget, type Context } from './context.ts';
+import type { Router, Users } from './model.ts';
+import { ROUTER_HEIGHT, ROW_GAP, type PlannedNamespace } from './plan.ts';
+
+const USERS_HEIGHT = 78;
+
+export const describeUsers = ({ t }: Pick<Context, 't'>, { rate, failedLastMinute }: Users): string =>
+  t('usersDescription', { count: rate, failed: failedLastMinute });
+
+/** Connects two things that requests pass. The line is red if the Service at its end can't answer. */
+function connect({ sheet, namespaces }: Context, users: Users | undefined, from: Rect, to: Rect, key: string): void {
+  const service = namespaces
+    .flatMap(({ rows }) => rows.flatMap(({ row }) => row.services))
+    .find((one) => one.key === key);
+  const flows = users?.busy.includes(key) === true;
+  const stroke = service?.tone === 'bad' ? 'bad' : flows ? 'accent' : 'edge-strong';
+  const style: LineStyle = { stroke, strokeWidth: flows ? 2.5 : 1.5, curve: 'x', flows };
+  const ends = [
+    { x: from.x + from.width, y: from.y + from.height / 2 },
+    { x: to.x, y: to.y + to.height / 2 },
+  ];
+  sheet.line(ends, style);
+}
+
+function drawRouter({ sheet }: Context, { key, kind, name, routes }: Router, box: Rect, label: string): void {
+  const description = routes.map(({ match, service }) => `${match} → ${splitObjectKey(service).name}`).join(', ');
+  sheet.thing({ ...box, name: `${kind} ${name}`, description, target: objectTarget(key) }, () => {
+    const at = { x: box.x + 7, maxWidth: box.width - 12 };
+    sheet.shape('document', box, { fill: 'card', stroke: 'ink-soft' });
+    sheet.text(kind, { ...at, y: box.y + 5, size: 12, paint: 'ink-soft' });
+    sheet.text(label, { ...at, y: box.y + 21, bold: true });
+  });
+  sheet.say(`${kind} ${name}: ${description}`);
+}
+
+/** Draws each namespace's routers, with lines to the Services in `boxes`, and adds the routers to `boxes`. */
+export function drawRouters(
+  context: Context,
+  users: Users | undefined,
+  { namespace, bodyHeight }: PlannedNamespace,
+  top: number,
+  boxes: Map<string, Rect>,
+): void {
+  const { sheet, columns } = context;
+  const span = columns.isNarrow ? { x: columns.names.x, width: 200 } : columns.routers;
+  const names = namespace.routers.map(({ name }) => name);
+  const label = labelsFor(sheet, namespace, names, span.width - 12, { bold: true });
+  const pitch = ROUTER_HEIGHT + ROW_GAP;
+  let free = top;
+  namespace.routers.forEach((router, at) => {
+    const targets = [...new Set(router.routes.map(({ service }) => service))].filter((key) => boxes.has(key));
+    const middles = targets.map((key) => boxes.get(key)!.y + boxes.get(key)!.height / 2);
+    const wanted = middles.length > 0 ? (Math.min(...middles) + Math.max(...middles) - ROUTER_HEIGHT) / 2 : free;
+    const lowest = top + bodyHeight - (namespace.routers.length - at) * pitch;
+    const y = columns.isNarrow ? lowest : Math.max(free, Math.min(wanted, lowest, top + 160));
+    const box = { ...span, y, height: ROUTER_HEIGHT };
+    free = y + pitch;
+    if (!columns.isNarrow) for (const key of targets) connect(context, users, box, boxes.get(key)!, key);
+    drawRouter(context, router, box, label(router.name));
+    boxes.set(router.key, box);
+  });
+}
+
+/** Draws the users outside the namespaces, level with where their requests enter. */
+export function drawUsers(context: Context, users: Users, top: number, boxes: ReadonlyMap<string, Rect>): void {
+  const { sheet, t, columns } = context;
+  const entrances = users.entrances.filter((key) => boxes.has(key));
+  const first = boxes.get(entrances.find((key) => users.busy.includes(key)) ?? entrances[0] ?? '');
+  const y = Math.max(top, Math.min(first ? first.y + first.height / 2 - 14 : top, top + 220));
+  const box = { ...columns.users, y, height: USERS_HEIGHT };
+  const icon = { x: box.x + box.width / 2 - 14, y, width: 32, height: 28 };
+  for (const key of entrances) connect(context, users, icon, boxes.get(key)!, key);
+  const target = { kind: 'actor', key: 'users/traffic' } as const;
+  sheet.thing({ ...box, name: t('users'), description: describeUsers(context, users), target }, () => {
+    const at = { x: box.x + box.width / 2, align: 'center', maxWidth: box.width } as const;
+    sheet.icon(UsersIcon, icon, 28, 'ink');
+    sheet.text(t('users'), { ...at, y: y + 28, bold: true });
+    sheet.text(t('rate', { rate: users.rate }), { ...at, y: y + 45, size: 12, paint: 'ink-soft' });
+    const failing = t('failing', { percent: users.failingPercent });
+    if (users.failingPercent > 0) sheet.text(failing, { ...at, y: y + 61, size: 12, bold: true, paint: 'bad' });
+  });
+}

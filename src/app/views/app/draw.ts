@@ -1,0 +1,137 @@
+import { Power } from 'lucide-react';
+import { formatSpan, translate } from '../../i18n/index.ts';
+import { sharedPrefix, shortNames } from '../../stage/short-names.ts';
+import type { World } from '../../state/index.ts';
+import { lineHeight } from '../drawing/measure.ts';
+import type { Drawing, Rect, Room } from '../drawing/model.ts';
+import { Sheet } from '../drawing/sheet.ts';
+import { objectTarget, type AppActions, type Context } from './context.ts';
+import { bodyOffset, drawNamespace } from './draw-namespace.ts';
+import { describeUsers, drawRouters, drawUsers } from './draw-traffic.ts';
+import type { AppFacts, Health } from './model.ts';
+import { isOff, NO_NODE, type Place } from './places.ts';
+import { NAMESPACE_GAP, planOf, ROW_GAP } from './plan.ts';
+
+const HEADER_HEIGHT = 36;
+const HEADLINE = { size: 13, bold: true } as const;
+
+/** What has lost power, what Kubernetes knows about it, and what that does to the workloads. */
+function headlineOf({ places, namespaces, evictionSeconds }: AppFacts, t: Context['t']) {
+  const rows = namespaces.flatMap((one) => one.rows).filter(({ kind }) => kind !== 'Service');
+  const count = (health: Health): number => rows.filter((row) => row.health === health).length;
+  const hit = places.filter(({ off }) => off > 0);
+  const names = hit.map(({ members }) => members.join(', ')).join(', ');
+  const off = hit.reduce((sum, place) => sum + place.off, 0);
+  const outage = hit.every(isOff) ? t('headline.off', { names }) : t('headline.someOff', { count: off });
+  const knowledge = hit.some(({ unnoticed }) => unnoticed > 0)
+    ? t('headline.unnoticed')
+    : evictionSeconds !== undefined && t('headline.eviction', { time: formatSpan(evictionSeconds * 1_000_000) });
+  const parts = (['down', 'degraded', 'recovered'] as const).flatMap((health) =>
+    count(health) > 0 ? t(`headline.${health}`, { number: count(health) }) : [],
+  );
+  const total = t('workloads', { count: rows.length });
+  const sentences = [hit.length > 0 && outage, knowledge, parts.length > 0 ? `${total}: ${parts.join(', ')}.` : total];
+  const paint = count('down') > 0 ? 'bad' : count('degraded') > 0 || off > 0 ? 'wait' : 'ink-soft';
+  return { text: sentences.filter(Boolean).join(' '), paint } as const;
+}
+
+/** Draws a column's name. A zone's is the button that switches its power. */
+function drawPlaceHeader({ sheet, t, actions }: Context, place: Place, box: Rect, label: string): void {
+  const { id, kind, nodes, off, members } = place;
+  const count = kind === 'node' ? '' : t('nodes', { count: nodes });
+  const status = isOff(place) ? t('noPower') : off > 0 ? t('nodesOff', { off, nodes }) : count;
+  const switchPower = kind === 'zone' ? actions.switchPower : undefined;
+  const thing = switchPower
+    ? { name: t(isOff(place) ? 'powerOn' : 'powerOff', { name: id }), onPress: () => switchPower(place) }
+    : { name: members.join(', '), ...(kind === 'node' && { target: objectTarget(`nodes/${id}`) }) };
+  sheet.thing({ ...box, ...thing, description: status }, () => {
+    const paint = off > 0 ? 'bad' : 'ink';
+    const at = { x: box.x + box.width / 2, align: 'center', maxWidth: box.width - 2, size: 12 } as const;
+    const title = sheet.text(label, { ...at, y: box.y + (status === '' ? 10 : 2), bold: true, paint });
+    sheet.text(status, { ...at, y: box.y + 18, paint: off > 0 ? 'bad' : 'ink-soft' });
+    const hasRoom = box.width - title.width >= 36;
+    if (switchPower && hasRoom) sheet.icon(Power, { x: title.x + title.width + 3, y: title.y + 2 }, 12, paint);
+  });
+  sheet.say(`${members.join(', ')}: ${status || t('hasPower')}`);
+}
+
+function drawHeader(context: Context, places: readonly Place[], y: number): void {
+  const { sheet, t, columns, density } = context;
+  const font = { size: 12, bold: true } as const;
+  const ids = places.map(({ id }) => id);
+  const fits = (text: string): boolean => sheet.widthOf(text, font) <= (columns.places.get(ids[0]!)?.width ?? 0) - 6;
+  const labels = shortNames(ids, fits, ids.every(fits) ? '' : sharedPrefix(ids));
+  for (const [id, { x, width }] of columns.places) {
+    const box = { x: x + 2, y, width: width - 4, height: HEADER_HEIGHT };
+    const place = places.find((one) => one.id === id);
+    const label = place?.kind === 'others' ? t('otherZones', { count: place.members.length }) : labels.get(id)!;
+    const at = { x: x + width / 2, y: y + 10, align: 'center', maxWidth: width - 2 } as const;
+    if (place) drawPlaceHeader(context, place, box, label);
+    else sheet.text(t('noNode'), { ...at, ...font, paint: 'wait' });
+  }
+  if (density !== 'dense') return;
+  const caption = { y: y + HEADER_HEIGHT - 18, size: 12, paint: 'ink-soft' } as const;
+  const { services, names } = columns;
+  if (services.width > 0) sheet.text(t('columns.services'), { x: services.x + 8, ...caption });
+  sheet.text(t('columns.workloads'), { x: names.x + 8, maxWidth: names.width - 8, ...caption });
+}
+
+/** Shades each place's column behind a part of the picture. */
+function drawBands({ sheet, columns }: Context, places: readonly Place[], y: number, height: number): void {
+  for (const [id, { x, width }] of columns.places) {
+    const isDown = places.some((place) => place.id === id && isOff(place));
+    const fill = id === NO_NODE ? 'wait-soft' : isDown ? 'bad-soft' : 'card';
+    sheet.shape('box', { x: x + 2, y, width: width - 4, height }, { fill, opacity: isDown ? 1 : 0.7, radius: 8 });
+  }
+}
+
+export interface AppDrawing extends Drawing {
+  /** Whether unfolding would show more. */
+  readonly isAbridged: boolean;
+}
+
+export function drawApp(
+  facts: AppFacts,
+  world: World,
+  room: Room,
+  actions: AppActions,
+  isUnfolded = false,
+): AppDrawing {
+  const sheet = new Sheet(room);
+  const t = translate('appView');
+  const { places, users } = facts;
+  const { text, paint } = headlineOf(facts, t);
+  const headerTop = sheet.paragraph(text, { x: 4, y: 0, maxWidth: room.width - 8, paint, ...HEADLINE }) + 3;
+  const top = headerTop + HEADER_HEIGHT + 2;
+  const plan = planOf(facts, { width: room.width, height: room.height - top - 4 }, isUnfolded);
+  const context = { ...plan, sheet, world, t, actions };
+  sheet.say(text);
+  drawBands(context, places, headerTop, HEADER_HEIGHT);
+  drawHeader(context, places, headerTop);
+  const boxes = new Map<string, Rect>();
+  let y = top;
+  const bodies = plan.namespaces.map((planned) => {
+    const frame = { ...plan.columns.frame, y, height: planned.height };
+    const body = y + bodyOffset(planned.namespace);
+    const rowsHeight = planned.rows.reduce((sum, { height }) => sum + height + ROW_GAP, 0);
+    sheet.shape('box', frame, { fill: 'well', stroke: 'edge', strokeWidth: 1, radius: 12 });
+    if (rowsHeight > 0) drawBands(context, places, body - 3, rowsHeight + 2);
+    drawNamespace(context, planned, y, boxes);
+    y += planned.height + NAMESPACE_GAP;
+    return body;
+  });
+  plan.namespaces.forEach((planned, at) => drawRouters(context, users, planned, bodies[at]!, boxes));
+  if (users) {
+    const description = `${t('users')}: ${describeUsers(context, users)}`;
+    sheet.say(description);
+    if (!plan.columns.isNarrow) drawUsers(context, users, top, boxes);
+    else
+      sheet.paragraph(description, {
+        x: 4,
+        y: y - NAMESPACE_GAP + lineHeight() / 4,
+        maxWidth: room.width - 8,
+        size: 12,
+      });
+  }
+  return { ...sheet.finish(), isAbridged: plan.isAbridged };
+}

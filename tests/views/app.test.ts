@@ -1,0 +1,84 @@
+import { afterAll, expect, test } from 'vitest';
+import { changeLanguage } from '../../src/app/i18n/index.ts';
+import { drawApp } from '../../src/app/views/app/draw.ts';
+import { appFacts } from '../../src/app/views/app/facts.ts';
+import { appViewTexts } from '../../src/app/views/app/text/index.ts';
+import type { Drawing, Room } from '../../src/app/views/drawing/model.ts';
+import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
+import { workers } from '../../src/protocol/topology.ts';
+import { defectsOf, itemsOf, rooms, textsOf } from '../harness/drawing.ts';
+import { startCluster } from '../harness/random-cluster.ts';
+
+await changeLanguage('en');
+await appViewTexts.load();
+const zones = ['zone-a', 'zone-b'];
+const { store, apply, kubectl, run, wait, close } = await startCluster(workers({ count: 2, zones, storage: true }));
+afterAll(close);
+
+const PREFIX = 'bookshop-prod-';
+const CLAIM = '{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}';
+
+function workload(short: string, zone: string, kind = 'Deployment'): string {
+  const [name, labels] = [PREFIX + short, `{app: ${short}}`];
+  const term = `{matchExpressions: [{key: topology.kubernetes.io/zone, operator: In, values: [${zone}]}]}`;
+  const affinity = `{nodeAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100, preference: ${term}}]}}`;
+  return `---
+apiVersion: apps/v1
+kind: ${kind}
+metadata: {name: ${name}}
+spec:
+  selector: {matchLabels: ${labels}}
+  template: {metadata: {labels: ${labels}}, spec: {affinity: ${affinity}, containers: [{name: a, image: nginx}]}}
+  ${kind === 'StatefulSet' ? `volumeClaimTemplates: [${CLAIM}]` : ''}
+---
+{apiVersion: v1, kind: Service, metadata: {name: ${name}}, spec: {selector: ${labels}, ports: [{port: 80}]}}
+`;
+}
+
+function draw(room: Room = rooms.laptopWithTerminal, isUnfolded = false): Drawing {
+  const facts = appFacts(snapshotOf(store))!;
+  for (const any of Object.values(rooms)) expect(defectsOf(drawApp(facts, store.world, any, {}))).toEqual([]);
+  return drawApp(facts, store.world, room, {}, isUnfolded);
+}
+
+const namesOf = (drawing: Drawing, kinds: RegExp): string[] =>
+  itemsOf(drawing, 'thing').flatMap(({ name }) => (kinds.test(name) ? name.replace(PREFIX, '') : []));
+
+const others = Array.from({ length: 10 }, (_, at) => `storage-replica-${at}`);
+
+test('a cluster without workloads has nothing to draw', () => {
+  expect(appFacts(snapshotOf(store))).toBeUndefined();
+});
+
+test('a shared prefix is shown once, and every workload and Service can be reached', async () => {
+  const inZoneB = workload('web', 'zone-b') + workload('db', 'zone-b', 'StatefulSet');
+  await apply(others.map((name) => workload(name, 'zone-a')).join('') + inZoneB);
+  await wait(40);
+  expect(textsOf(draw()).filter((text) => text.includes(PREFIX))).toEqual([`Names start with “${PREFIX}”`]);
+  expect(namesOf(draw(), /^(Deployment|StatefulSet) /)).toHaveLength(12);
+  const services = itemsOf(draw(rooms.phone, true), 'thing').filter(({ name }) => name.startsWith('Service '));
+  expect(new Set(services.flatMap(({ children }) => textsOf({ items: children }))).size).toBe(12);
+});
+
+test('after a zone fails, its workloads come first, and only the one with a disk there stays down', async () => {
+  await run({ type: 'fault', fault: 'power-off', target: 'node-2' });
+  await wait(1);
+  expect(draw().sentences[0]).toBe("No power in zone-b. Kubernetes hasn't noticed yet. 12 workloads: 2 down.");
+  const first = namesOf(draw(), /^(Deployment|StatefulSet) /).slice(0, 2);
+  expect(first.sort()).toEqual(['Deployment web', 'StatefulSet db']);
+  await wait(380);
+  expect(draw().sentences[0]).toBe('No power in zone-b. 12 workloads: 1 down, 1 recovered.');
+  expect(textsOf(draw())).toEqual(expect.arrayContaining(['Disk in zone-b', "10 workloads aren't affected"]));
+});
+
+test('a namespace shows its quota, the pods that it rejects, and who may do what', async () => {
+  await kubectl('kubectl create namespace team');
+  await kubectl('kubectl create quota small -n team --hard=pods=1');
+  await kubectl('kubectl create role reader -n team --verb=get --resource=pods');
+  await kubectl('kubectl create rolebinding ann -n team --role=reader --user=ann');
+  await wait(2);
+  await kubectl('kubectl create deployment api -n team --image=nginx --replicas=2');
+  await wait(10);
+  const texts = ['pods 1/1', 'Exceeded quota', 'ann', 'reader', 'get: pods'];
+  expect(textsOf(draw(rooms.desktop))).toEqual(expect.arrayContaining(texts));
+});
