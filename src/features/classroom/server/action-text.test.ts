@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { actionText, projectable } from './action-text.ts';
+import { projectable } from '../../../hosts/node/viewers/projectable.ts';
+import { actionText } from './action-text.ts';
 
 const typed = (input: string): string => actionText({ type: 'terminal', terminal: 'page', input: `${input}\n` });
 

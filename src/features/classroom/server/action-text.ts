@@ -1,38 +1,6 @@
+import { HIDDEN, projectable } from '../../../hosts/node/viewers/projectable.ts';
 import { describeCommand, type SimulationCommand } from '../../../protocol/index.ts';
 import { mayContainSecret } from '../../../protocol/secret-commands.ts';
-
-const HIDDEN = '•••';
-
-/** A shell word, or its rest. A quote that isn't closed, as in a shortened line, runs to the end. */
-const VALUE = String.raw`(?:"[^"]*"?|'[^']*'?|[^\s"';|&])+`;
-const after = (prefix: string): RegExp => new RegExp(`(${prefix})${VALUE}`, 'gi');
-
-/** Where command lines carry credentials. Each pattern's first group stays, and the rest is hidden. */
-const secretValues: readonly RegExp[] = [
-  /(--(?:from-literal|env)[= ]\s*["'][^="']*=)[^"']*/g,
-  after(String.raw`--(?:from-literal|env)[= ]\s*[^\s="']*=`),
-  after(String.raw`--[\w-]*(?:password|passwd|token|secret|key|auth|user)[= ]\s*`),
-  after(String.raw`(?:password|passwd|pass|pwd|token|secret|key|credentials?)\w*\\?["']?(?:=|:\s*)`),
-  after(String.raw`\b(?:password|identified by)\s+(?=\\?["'])`),
-  /(\b(?:Bearer|Basic)\s+)[^\s"']+/g,
-  /(:\/\/[^\s:/@]*:)[^\s@]+(?=@)/g,
-  after(String.raw`\b(?:curl\b[^|;]*?\s-u|redis-cli\b[^|;]*?\s(?:-a|auth)|(?:mongo|docker login)[^|;]*?\s-p)\s*`),
-  after(String.raw`\b(?:mysql|mariadb)[^|;]*?\s-p`),
-  // Anything can be a patch of a Secret, or become one through a pipe, a file or a variable.
-  /(\bpatch\b.*\bsecrets?\b.*?\s(?:-p|--patch)[= ]?).*/g,
-  /(\b(?:echo|printf)\s).*?(?=\s*(?:\||>|$))/g,
-  after(String.raw`<<<\s*|(?:^|[;&]\s*|\bexport\s+|\bset env\b.*\s)\w+=`),
-];
-
-/** Hides the values in a command line that may be secret. Applying it again changes nothing. */
-const hideValues = (line: string): string =>
-  secretValues.reduce((text, pattern) => text.replace(pattern, `$1${HIDDEN}`), line);
-
-/** The first line of a description, without secret values. The other lines are a manifest or a file, so they're left out. */
-export function projectable(description: string): string {
-  const [first = '', ...rest] = description.trim().split('\n');
-  return hideValues(first) + (rest.length > 0 ? ' …' : '');
-}
 
 /**
  * What the class view shows of a command. It may be on a projector, so it has no manifests and no secret values.
@@ -43,7 +11,7 @@ export function actionText(command: SimulationCommand, isInput = false): string 
   if (description.trim() === '') return '';
   if (isInput) return HIDDEN;
   const text = projectable(description);
-  // A manifest in one line, such as JSON that is piped to kubectl.
+  // The description is shortened, and may end before its manifest says that it's a Secret.
   return mayContainSecret(command) ? text.replace(/\{.*/, HIDDEN) : text;
 }
 

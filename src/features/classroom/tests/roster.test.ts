@@ -69,6 +69,11 @@ test('the class view hides secret values, and marks what was refused', async () 
     ]),
   );
   expect(JSON.stringify(shown())).not.toContain('hunter2');
+  // The stage and the timeline show commands too.
+  const onStage = () => JSON.stringify(teacher.all('frame').map(({ marks, bookmarks }) => [marks, bookmarks]));
+  await eventually(() => expect(onStage()).toContain('delete node node-1'));
+  expect(onStage()).toContain('create secret generic db');
+  expect(onStage()).not.toContain('hunter2');
 });
 
 test.each([

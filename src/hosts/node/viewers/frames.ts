@@ -2,6 +2,7 @@ import { type Frame, type OutputRecord, plainColumns } from '../../../protocol/i
 import { hasSecrets } from '../auth/secret-access.ts';
 import type { ServerHost } from '../server-host.ts';
 import type { ChroniclePlace } from './chronicle.ts';
+import { withProjectableCommands } from './projectable.ts';
 import { redactObservation } from './redact.ts';
 
 /** A serialized frame without its sequence number, which differs for each viewer. */
@@ -75,12 +76,13 @@ export class Frames {
     const { more: _, ...passage } = chronicle.read(next);
     // A new viewer of a large cluster gets its full state.
     const fleet = place === undefined ? observer.wholeFleet() : passage.fleet;
+    const visible = redacted ? redactObservation(passage) : passage;
     const frame: Omit<Frame, 'type' | 'seq'> = {
       branch,
       nowUs: cluster.nowUs,
       revision: cluster.store?.revision ?? 0,
       clock,
-      ...(redacted ? redactObservation(passage) : passage),
+      ...(this.isClass ? withProjectableCommands(visible) : visible),
       ...(fleet ? { fleet } : {}),
       upcoming: observer.waits.upcoming(cluster.nowUs),
     };
