@@ -75,6 +75,10 @@ test('updating a copy keeps the original, and names what the current rules break
   expect(divergenceText(notice('astray')!.divergence!)).toBe('deployment/db was 1/1 and is now 0/1.');
   expect(store.session.saved.present).not.toBe(original);
   expect(await store.session.saved.peek(original)).toMatchObject({ revision: 2 });
+
+  notice('session-kept')!.action!.run();
+  await until(() => notice('earlier-rules') !== undefined);
+  expect(notice('astray')?.divergence?.hasSummary).not.toBe(true);
 });
 
 test("the offer to update doesn't stay on top of a slide", async () => {

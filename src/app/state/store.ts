@@ -92,7 +92,10 @@ export class Store {
     this.view = options.beside?.view ?? createStageView();
     this.settings = options.beside?.settings ?? createSettings(options.storage, options.languages, options.wishes);
     this.session.follow({
-      replaced: () => this.playback.setState({ ghosts: [] }),
+      replaced: () => {
+        this.playback.setState({ ghosts: [] });
+        this.forget('astray');
+      },
       loading: () => this.takeSession(),
       reset: (reset) => this.reset(reset),
       frame: (frame) => this.frame(frame),

@@ -76,7 +76,7 @@ export const notices = {
     unhealthy: "The saved session doesn't list its objects, so check these:",
   },
   'earlier-rules':
-    'This session runs under the rules of the earlier Kubeglass that made it. The current rules are closer to Kubernetes, so some of its commands may fail under them.',
+    'This session uses the rules of an earlier Kubeglass. The current rules are closer to Kubernetes, so some commands may fail in an updated copy.',
   updateCopy: 'Update a copy',
   'unknown-fields':
     "This version of Kubeglass doesn't support {{fields}} and ignores it. The session may come from a newer version.",
