@@ -1,3 +1,4 @@
+import type { HostRecord } from './insides/kubelet.ts';
 import type { KubeObject } from '../simulation/apimachinery/meta.ts';
 import type { InspectionOf, Inspections, Reading } from './insides/index.ts';
 
@@ -63,6 +64,8 @@ export interface ActorRecord {
   readonly inspection: InspectionOf<string> | null;
   /** When it exited, and when its supervisor will restart it. Absent if it's running or won't be restarted. */
   readonly restart?: { readonly fromUs: number; readonly atUs: number };
+  /** Only a kubelet has this. Unlike its inspection, it's there while the kubelet is down. */
+  readonly host?: HostRecord;
 }
 
 /**

@@ -32,7 +32,7 @@ async function check(page: Page, view: string, shown: Locator): Promise<void> {
 }
 
 async function openInside(page: Page, component: Locator, tab = 'Inside'): Promise<void> {
-  await component.press('Enter');
+  await component.press('Space');
   await openTab(page, tab);
 }
 
@@ -101,6 +101,15 @@ test('the Inside tab of each component, and Explore', async () => {
   await inspector(page).getByRole('button', { name: 'Close' }).click();
 
   await switchView(page, { size: desktop });
+  for (const [name, view] of [
+    ['kube-apiserver', 'Control plane view'],
+    ['node-1', 'Node view'],
+  ]) {
+    await card(page, name).press('Enter');
+    await check(page, view, page.getByRole('figure', { name: view }).locator('.picture'));
+    await inspector(page).getByRole('button', { name: 'Close' }).click();
+    await openTab(page, 'Cluster');
+  }
   // The graph opens at full size instead of shrinking to fit.
   await openTab(page, 'Explore');
   await expect.poll(async () => Math.round((await card(page, 'deployments web').boundingBox())!.width)).toBe(BOX.width);

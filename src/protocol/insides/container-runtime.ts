@@ -6,6 +6,8 @@ export interface PullInspection {
   readonly bytes: number;
   readonly totalBytes: number;
   readonly startedAtUs: number;
+  /** Empty until the registry has sent the manifest. */
+  readonly layers: readonly { readonly sizeBytes: number; readonly isPresent: boolean }[];
 }
 
 export interface ContainerInspection {
@@ -43,6 +45,8 @@ export interface ContainerRuntimeInspection {
   readonly images: readonly { readonly name: string; readonly sizeBytes: number }[];
   readonly pulls: readonly PullInspection[];
   readonly containers: readonly ContainerInspection[];
+  /** `ip` is empty on the host's network. */
+  readonly readySandboxes: readonly { readonly pod: string; readonly ip: string }[];
   readonly podCidr: string;
   readonly runtime: string;
   /** The directory in which images are stored. */

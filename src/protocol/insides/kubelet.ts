@@ -14,6 +14,47 @@ export interface KubeletInspection {
   readonly problem: string;
   readonly runtime: string;
   readonly list: readonly { readonly pod: string; readonly state: PodWorkerState; readonly phase: string }[];
+  /** The files in the static pod directory, as the kubelet last read them. */
+  readonly manifests: readonly ManifestInspection[];
+  /** The latest calls that start or stop one pod, oldest first. A pod with a call in progress takes precedence. */
+  readonly criCalls: readonly CriCallInspection[];
+}
+
+/** A static pod manifest has either a `pod`, as `namespace/name`, or an `error`. */
+export interface ManifestInspection {
+  readonly file: string;
+  readonly pod?: string;
+  readonly images?: readonly string[];
+  readonly error?: string;
+}
+
+export interface CriCallInspection {
+  readonly method: string;
+  /** `namespace/name`. */
+  readonly pod: string;
+  readonly result: 'pending' | 'done' | 'failed';
+}
+
+export interface ResourceUse {
+  readonly usedBytes: number;
+  readonly capacityBytes: number;
+  /** The kubelet evicts pods when more than this is used. */
+  readonly evictionBytes: number;
+}
+
+/** The state of the machine that a kubelet runs on. */
+export interface HostRecord {
+  /** The names of the files in /etc/kubernetes/manifests. */
+  readonly manifests: readonly string[];
+  /** Whether /var/lib/kubelet/config.yaml exists. */
+  readonly hasConfig: boolean;
+  /** Whether a network plugin is installed. */
+  readonly hasNetwork: boolean;
+  /** Absent without power. */
+  readonly memory?: ResourceUse;
+  readonly disk: ResourceUse;
+  /** The last line that the kubelet logged before it exited. */
+  readonly exitMessage?: string;
 }
 
 /**

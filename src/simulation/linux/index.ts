@@ -18,7 +18,13 @@ export { followed, packetLogOf } from './packet-log.ts';
 export { type PacketTrail } from './packet-trail.ts';
 export { methodOf, type Packet } from './routing.ts';
 export { hostAddress } from './host-address.ts';
-export { MANIFEST_DIRECTORY, NETWORK_DIRECTORY, WatchedDirectory, watchedDirectory } from './watched-directory.ts';
+export {
+  MANIFEST_DIRECTORY,
+  NETWORK_DIRECTORY,
+  peekDirectory,
+  WatchedDirectory,
+  watchedDirectory,
+} from './watched-directory.ts';
 export { capabilitiesOf, type CapabilityChange } from './capabilities.ts';
 export { identityOf } from './identity.ts';
 export { processStatus } from './process-status.ts';

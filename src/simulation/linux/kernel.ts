@@ -40,7 +40,8 @@ export class Kernel {
   onOutOfMemory: ((victim: LinuxProcess) => void) | undefined;
   /** True for the machine that represents the internet, which owns all public addresses. */
   isOutside = false;
-  private takenBytes = DAEMONS_BYTES;
+  /** The memory that the daemons and the processes use. */
+  takenBytes = DAEMONS_BYTES;
   private isReclaiming = false;
   private nextPid = 1000;
   /** The actor that processes run as; packets to pods of this machine are sent to it. */

@@ -39,8 +39,21 @@ export function watchedDirectory({ disk }: Machine, path: string): WatchedDirect
   return directory;
 }
 
+/** Lists a directory's files without creating or writing anything, so that an observer can call it. */
+export function peekDirectory({ disk }: Machine, path: string): string[] {
+  const directory = disk.get(keyOf(path)) as WatchedDirectory | undefined;
+  if (directory) return [...directory.files.keys()];
+  const below = `${path.slice(1)}/`;
+  const names: string[] = [];
+  for (const [file] of (disk.get(FILES) as ReadonlyMap<string, string> | undefined) ?? [])
+    if (file.startsWith(below) && file.length > below.length) names.push(file.slice(below.length));
+  return names;
+}
+
 /** Notifies a directory's watcher that a file was written or removed. `path` has no leading slash. */
-export function tellWatcher({ disk }: Machine, path: string, text: string | undefined): void {
+export function tellWatcher({ disk, actors }: Machine, path: string, text: string | undefined): void {
+  // The page gets a machine's files with its kubelet's record.
+  actors.find(({ component }) => component === 'kubelet')?.touch();
   const slash = path.lastIndexOf('/');
   const name = path.slice(slash + 1);
   const directory = disk.get(keyOf(`/${path.slice(0, slash)}`)) as WatchedDirectory | undefined;

@@ -124,13 +124,9 @@ export const inside = {
     },
   },
   runtime: {
-    pulls: 'Pulls in progress',
-    images: 'Images',
     containers: 'Containers',
     processes: 'Process tree',
-    noImages: 'No images have been pulled yet.',
     noContainers: 'No containers are running.',
-    progress: '{{done}} of {{total}}',
     attempt: 'start {{count}}',
   },
 };

@@ -126,13 +126,9 @@ export const inside: Translation<typeof english> = {
     },
   },
   runtime: {
-    pulls: '받는 중인 이미지',
-    images: '이미지',
     containers: '컨테이너',
     processes: '프로세스 트리',
-    noImages: '아직 받은 이미지가 없습니다.',
     noContainers: '실행 중인 컨테이너가 없습니다.',
-    progress: '{{total}} 중 {{done}}',
     attempt: '{{count}}번째 시작',
   },
 };

@@ -6,6 +6,7 @@ import { capacityTexts } from '../capacity/text/index.ts';
 import { controlPlaneTexts } from '../control-plane/text/index.ts';
 import type { ViewProps } from '../drawing/Controls.tsx';
 import { networkTexts } from '../network/text/index.ts';
+import { nodeTexts } from '../node/text/index.ts';
 
 /** The views that are drawn from a `Drawing`. Each loads with its text when it is first shown. */
 export const drawnViews: Partial<Record<ViewName, ComponentType<ViewProps>>> = {
@@ -20,4 +21,5 @@ export const drawnViews: Partial<Record<ViewName, ComponentType<ViewProps>>> = {
   network: lazy(() => import('../network/NetworkView.tsx').then((module) => module.NetworkView), {
     needs: [networkTexts],
   }),
+  node: lazy(() => import('../node/NodeView.tsx').then((module) => module.NodeView), { needs: [nodeTexts] }),
 };

@@ -1,11 +1,8 @@
-import type { KubeletOptions } from '../../components/kubelet/options.ts';
+import { KUBELET_UNIT, type KubeletOptions } from '../../components/kubelet/options.ts';
 import { kubeletProgram } from '../../components/kubelet/program.ts';
 import type { Program } from '../../engine/index.ts';
 import type { KubeadmComponents } from './kubeadm-components.ts';
 import { configurationModule } from './lazy.ts';
-
-/** Set on a machine's disk once the kubelet's unit and configuration exist there as files. */
-export const KUBELET_UNIT = 'kubelet unit';
 
 /** A kubelet that reads its flags and configuration files, on machines that have them. */
 export const kubeletService = (

@@ -1,6 +1,6 @@
+import { KUBELET_UNIT } from '../../components/kubelet/options.ts';
 import type { Machine } from '../../engine/index.ts';
 import { machineFiles } from '../../linux/index.ts';
-import { KUBELET_UNIT } from './kubelet-service.ts';
 
 export const KUBELET_BINARY = '/usr/bin/kubelet';
 /** The address in the kubelet's kubeconfig in clusters that kubeadm didn't create. */

@@ -1,9 +1,9 @@
 import { kubeletConfiguration } from '../../components/kubeadm/cluster-objects.ts';
 import { kubeconfig } from '../../components/kubeadm/kubeconfig.ts';
+import { KUBELET_UNIT } from '../../components/kubelet/options.ts';
 import type { Machine } from '../../engine/index.ts';
 import { encodeBase64 } from '../../kinds/base64.ts';
 import { machineFiles } from '../../linux/index.ts';
-import { KUBELET_UNIT } from './kubelet-service.ts';
 import { installUnit, PRESET_SERVER } from './kubelet-unit.ts';
 
 const authority = `-----BEGIN CERTIFICATE-----\n${encodeBase64('simulated certificate\nsubject: CN=kubernetes\n')}\n-----END CERTIFICATE-----\n`;

@@ -32,6 +32,7 @@ import { runtimeOf } from '../assembly/node-programs.ts';
 import { Changes } from './backlog.ts';
 import { bookmarkFor } from './bookmarks.ts';
 import { Highlights } from './highlights.ts';
+import { hostRecordOf } from './host-record.ts';
 import { Keys } from './keys.ts';
 import { LargeClusterObserver } from './large-cluster.ts';
 import { MessageBuffer } from './message-buffer.ts';
@@ -303,7 +304,14 @@ export class Observer {
     const restart = this.cluster.supervisor.restartOf(actor);
     const inspection = shownBy(actor);
     const record = { id, component, machine: machine.name, state, starts, inspection, ...(restart ? { restart } : {}) };
-    this.change(atUs, 'actors', id, record, 0);
+    const isBare = this.cluster.assembly.kubeadmComponents !== undefined;
+    this.change(
+      atUs,
+      'actors',
+      id,
+      component === 'kubelet' ? { ...record, host: hostRecordOf(actor, isBare) } : record,
+      0,
+    );
   }
 
   private readActors(): void {
@@ -320,6 +328,7 @@ export class Observer {
       const text = `${host.role} ${powered} ${filled.join()}`;
       if (this.machines.get(name) === text) continue;
       this.machines.set(name, text);
+      for (const actor of host.actors) if (actor.component === 'kubelet') this.touch(actor);
       if (host.role !== 'outside') this.largeCluster?.onPower(name, zone, powered);
       const record: MachineRecord = {
         name,

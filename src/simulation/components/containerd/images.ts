@@ -18,6 +18,7 @@ interface Pull {
   /** When the current layer's download started. */
   layerSinceUs: number;
   layerBytes: number;
+  layers: ImageManifest['layers'];
 }
 
 /**
@@ -72,6 +73,7 @@ export class Images {
       bytes: 0,
       layerSinceUs: 0,
       layerBytes: 0,
+      layers: [],
     };
     this.pulls.set(name, pull);
     this.runtime.self.touch();
@@ -87,7 +89,11 @@ export class Images {
     return [...this.pulls.values()].map((pull) => {
       const underWay = Math.floor(((this.runtime.nowUs - pull.layerSinceUs) * this.bandwidth) / 1_000_000);
       const arrived = pull.bytes + (underWay < pull.layerBytes ? underWay : pull.layerBytes);
-      return { image: pull.image, bytes: arrived, totalBytes: pull.totalBytes, startedAtUs: pull.startedAtUs };
+      const layers = pull.layers.map(({ digest, sizeBytes }) => ({
+        sizeBytes,
+        isPresent: this.runtime.store.layers.has(digest),
+      }));
+      return { image: pull.image, bytes: arrived, totalBytes: pull.totalBytes, startedAtUs: pull.startedAtUs, layers };
     });
   }
 
@@ -106,6 +112,8 @@ export class Images {
     if ('error' in manifest) return this.runtime.flavour.pullFailure(pull.image, manifest.error, manifest.notFound);
     const missing = manifest.layers.filter((layer) => !this.runtime.store.layers.has(layer.digest));
     for (const layer of missing) pull.totalBytes += layer.sizeBytes;
+    pull.layers = manifest.layers;
+    this.runtime.self.touch();
     for (const layer of missing) {
       const failure = yield* this.fetchLayer(pull, layer);
       if (failure) return failure;

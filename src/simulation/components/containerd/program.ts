@@ -172,6 +172,10 @@ class Containerd {
       images,
       pulls: this.images.inspectPulls(),
       containers,
+      readySandboxes: [...store.sandboxes.values()]
+        .filter(({ status }) => status.state === 'SANDBOX_READY')
+        .slice(-MAX_LISTED)
+        .map(({ status }) => ({ pod: `${status.podNamespace}/${status.podName}`, ip: status.ip })),
       podCidr: store.podCidr,
       runtime: flavour.runtimeName,
       imageStore: flavour.imageStore,

@@ -95,3 +95,6 @@ export const KUBELET_VERSION = 'v1.32.13';
 
 /** The reason for a pod that exceeded its activeDeadlineSeconds. */
 export const DEADLINE_EXCEEDED = 'DeadlineExceeded';
+
+/** Set on a machine's disk once the kubelet's unit and configuration exist there as files. */
+export const KUBELET_UNIT = 'kubelet unit';

@@ -176,5 +176,7 @@ function inspect(
     problem: runtime.problem() ?? '',
     runtime: runtime.runtimeVersion,
     list,
+    manifests: kubelet.statics?.manifests ?? [],
+    criCalls: kubelet.context.cri.inspect(),
   };
 }

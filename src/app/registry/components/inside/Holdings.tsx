@@ -14,20 +14,20 @@ export function Rest({ value }: { readonly value: object }) {
 
 /** Shows only the scalar fields, for the overview. */
 export function InsideSummary({ value }: { readonly value: unknown }) {
-  const entries = isRecord(value)
-    ? Object.entries(value).filter(([key, item]) => isScalar(item) && !DRAWN.has(key))
-    : [];
+  const entries = isRecord(value) ? Object.entries(value).filter(([, item]) => isScalar(item)) : [];
   return entries.length > 0 ? <Pairs entries={entries} /> : null;
 }
 
 const MAX_ITEMS = 60;
-/** The fields that the Control plane view and the Node view draw. */
-const DRAWN = new Set(['clients', 'recentRequests']);
+/** The lists that the Control plane view and the Node view draw. */
+const DRAWN = new Set(['clients', 'recentRequests', 'manifests', 'criCalls', 'readySandboxes', 'pulls', 'images']);
 
 /** A generic view of a component's state: scalar fields in two columns, then a section for each nested field. */
 export function Holdings({ value }: { readonly value: object }) {
   const nameOf = useFieldName();
-  const entries: readonly (readonly [string, unknown])[] = Object.entries(value).filter(([key]) => !DRAWN.has(key));
+  const entries: readonly (readonly [string, unknown])[] = Object.entries(value).filter(
+    ([key, item]) => !(DRAWN.has(key) && Array.isArray(item)),
+  );
   const list = entries.find(([key]) => key === 'list')?.[1];
   const plain = entries.filter(([key, item]) => isScalar(item) && key !== 'list');
   const nested = entries.filter(([key, item]) => !isScalar(item) && key !== 'list');

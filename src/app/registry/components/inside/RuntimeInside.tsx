@@ -1,24 +1,29 @@
 import type { ContainerRuntimeInspection } from '../../../../protocol/index.ts';
 import { useTexts } from '../../../i18n/index.ts';
-import { StatusDot, type Tone } from '../../../ui/index.ts';
+import { Button, StatusDot, type Tone } from '../../../ui/index.ts';
 import { Breakable } from '../../../ui/Breakable.tsx';
 import type { InsideProps } from '../descriptor.ts';
+import { useAppStore } from '../use-app-store.ts';
 import { useInspection } from '../use-inspection.ts';
 import { Rest } from './Holdings.tsx';
 
-const megabytes = (bytes: number): string => `${(bytes / 1_000_000).toFixed(1)} MB`;
 const toneOf = (state: string): Tone => (/running/i.test(state) ? 'ok' : /exit/i.test(state) ? 'done' : 'wait');
 
-type Contents = Pick<ContainerRuntimeInspection, 'images' | 'pulls' | 'containers' | 'processes'>;
+type Contents = Pick<ContainerRuntimeInspection, 'containers' | 'processes'>;
 
-/** Images, pulls with their progress, and containers of one runtime. */
+/** A runtime's containers, including those that have exited, and its processes. */
 export function RuntimeInside({ actor }: InsideProps) {
   const inspection = useInspection(actor, 'containerd', 'crio', 'dockerd');
+  const { t } = useTexts('views');
+  const { view } = useAppStore();
   if (!inspection) return null;
-  const { images, pulls, containers, processes, ...rest } = inspection;
+  const { containers, processes, ...rest } = inspection;
   return (
     <>
-      <Containers state={{ images, pulls, containers, processes }} />
+      <Button onClick={() => view.setState({ name: 'node', subject: actor })}>
+        {t('open', { figure: t('figure.node') })}
+      </Button>
+      <Containers state={{ containers, processes }} />
       <Rest value={rest} />
     </>
   );
@@ -26,23 +31,9 @@ export function RuntimeInside({ actor }: InsideProps) {
 
 function Containers({ state }: { readonly state: Contents }) {
   const { t } = useTexts('inside');
-  const { pulls, images, containers } = state;
+  const { containers } = state;
   return (
     <>
-      {pulls.length > 0 && (
-        <section className="inside__part">
-          <h3 className="facts__title">{t('runtime.pulls')}</h3>
-          {pulls.map(({ image, bytes, totalBytes }) => (
-            <div key={image} className="pull">
-              <Breakable text={image} />
-              <progress aria-label={image} value={bytes} max={Math.max(1, totalBytes)} />
-              <span className="soft">
-                {t('runtime.progress', { done: megabytes(bytes), total: megabytes(totalBytes) })}
-              </span>
-            </div>
-          ))}
-        </section>
-      )}
       <section className="inside__part">
         <h3 className="facts__title">{t('runtime.containers')}</h3>
         {containers.length === 0 && <p className="soft">{t('runtime.noContainers')}</p>}
@@ -63,17 +54,6 @@ function Containers({ state }: { readonly state: Contents }) {
         </ul>
       </section>
       <ProcessTree state={state} />
-      <section className="inside__part">
-        <h3 className="facts__title">{t('runtime.images')}</h3>
-        {images.length === 0 && <p className="soft">{t('runtime.noImages')}</p>}
-        <ul className="inside__items">
-          {images.map(({ name, sizeBytes }) => (
-            <li key={name}>
-              <Breakable text={name} /> <span className="soft">{megabytes(sizeBytes)}</span>
-            </li>
-          ))}
-        </ul>
-      </section>
     </>
   );
 }

@@ -1,3 +1,4 @@
+import type { ManifestInspection } from '../../../../protocol/insides/kubelet.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import { isFailure, type ResourceClient, resources, type SharedInformer } from '../../../client-go/index.ts';
 import type { Process } from '../../../engine/index.ts';
@@ -24,6 +25,8 @@ const RESYNC_US = 60_000_000;
  * static pod manifests are noticed immediately. The directory isn't polled every 20 s.
  */
 export class StaticPods {
+  /** What the directory held when it was last read. Only the inspection uses this. */
+  manifests: readonly ManifestInspection[] = [];
   private readonly pods = new Map<string, PodObject>();
   /** The UIDs of pods that are waiting for another pod with the same name to terminate. */
   private readonly waiting = new Set<string>();
@@ -139,15 +142,19 @@ export class StaticPods {
 
   private compare(): void {
     const found = new Map<string, PodObject>();
+    const manifests: ManifestInspection[] = [];
     const { self, options, nowUs } = this.context;
     for (const [file, content] of options.staticPodPath === '' ? [] : this.directory.files) {
       if (file.startsWith('.')) continue;
       const pod = staticPod(file, content, options.nodeName, nowUs);
+      manifests.push(inspectManifest(file, pod));
       const path = `${options.staticPodPath ?? MANIFEST_DIRECTORY}/${file}`;
       if (typeof pod === 'string')
         writeLog(self, `"Could not process manifest file" err=${JSON.stringify(pod)} path="${path}"`);
       else found.set(pod.metadata.uid!, this.pods.get(pod.metadata.uid!) ?? pod);
     }
+    this.manifests = manifests;
+    self.touch();
     for (const uid of [...this.pods.keys()]) if (!found.has(uid)) this.drop(uid);
     for (const [uid, pod] of found) if (!this.pods.has(uid)) this.take(uid, pod);
   }
@@ -178,4 +185,10 @@ export class StaticPods {
     while (taken()) yield RETRY_US;
     if (this.waiting.delete(uid)) this.runner.add(pod);
   }
+}
+
+function inspectManifest(file: string, pod: PodObject | string): ManifestInspection {
+  if (typeof pod === 'string') return { file, error: pod };
+  const { namespace, name } = pod.metadata;
+  return { file, pod: `${namespace}/${name}`, images: pod.spec!.containers.map(({ image }) => image ?? '') };
 }

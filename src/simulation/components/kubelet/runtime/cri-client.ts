@@ -1,7 +1,25 @@
-import type { CriCall, CriError } from '../../../contracts/cri.ts';
+import type { CriCallInspection } from '../../../../protocol/insides/kubelet.ts';
+import { type CriCall, type CriError, isCriError } from '../../../contracts/cri.ts';
 import { type Actor, isNetworkFailure, type Process } from '../../../engine/index.ts';
 
 const CALL_TIMEOUT_US = 120_000_000;
+/** The calls that start and stop pods. */
+const LIFECYCLE: ReadonlySet<string> = new Set([
+  'RunPodSandbox',
+  'PullImage',
+  'CreateContainer',
+  'StartContainer',
+  'StopContainer',
+  'StopPodSandbox',
+]);
+const KEPT_CALLS = 24;
+const SHOWN_CALLS = 4;
+
+interface RecentCall {
+  readonly method: string;
+  readonly about: string;
+  result: CriCallInspection['result'];
+}
 
 /**
  * Calls the container runtime over its socket. If the runtime is down, calls return a CriError with code Unavailable.
@@ -10,6 +28,7 @@ export class CriClient {
   private readonly self: Actor;
   private readonly runtime: () => Actor;
   private readonly socket: string;
+  private readonly recent: RecentCall[] = [];
 
   constructor(self: Actor, runtime: () => Actor, socket: string) {
     this.socket = socket;
@@ -18,6 +37,7 @@ export class CriClient {
   }
 
   *call<T>(body: CriCall, about = '', timeoutUs = CALL_TIMEOUT_US): Process<T | CriError> {
+    const noted = LIFECYCLE.has(body.method) ? this.note(body.method, about) : undefined;
     const reply = yield* this.self.engine.network.call<T | CriError>(
       this.self,
       this.runtime(),
@@ -26,12 +46,31 @@ export class CriClient {
       body,
       { kind: 'cri', about, timeoutUs },
     );
+    if (noted) {
+      noted.result = isNetworkFailure(reply) || isCriError(reply) ? 'failed' : 'done';
+      this.self.touch();
+    }
     if (!isNetworkFailure(reply)) return reply;
     if (reply.reason === 'timeout') return { error: 'context deadline exceeded', code: 'DeadlineExceeded' };
     return {
       error: `connection error: desc = "transport: Error while dialing: dial unix ${this.socket}: connect: connection refused"`,
       code: 'Unavailable',
     };
+  }
+
+  inspect(): CriCallInspection[] {
+    const subject = this.recent.find(({ result }) => result === 'pending') ?? this.recent.at(-1);
+    return this.recent
+      .filter(({ about }) => about === subject?.about)
+      .slice(-SHOWN_CALLS)
+      .map(({ method, about, result }) => ({ method, pod: about.slice('pods/'.length), result }));
+  }
+
+  private note(method: string, about: string): RecentCall {
+    const call: RecentCall = { method, about, result: 'pending' };
+    if (this.recent.push(call) > KEPT_CALLS) this.recent.shift();
+    this.self.touch();
+    return call;
   }
 }
 

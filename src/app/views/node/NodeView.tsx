@@ -1,0 +1,82 @@
+import { useEffect, useMemo, useState } from 'react';
+import { useStore } from 'zustand';
+import { useTexts } from '../../i18n/index.ts';
+import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { fault } from '../../stage/interactions/actions.ts';
+import { useLocked } from '../../state/index.ts';
+import { Button, Menu } from '../../ui/index.ts';
+import { Controls, EmptyView, SubjectSelect, type ViewProps } from '../drawing/Controls.tsx';
+import { Picture } from '../drawing/Picture.tsx';
+import { useSnapshot, type Snapshot } from '../drawing/snapshot.ts';
+import { machineActions, toggleOf } from './actions.ts';
+import { drawNode } from './draw.ts';
+import { readMachine, type Machine } from './machine.ts';
+import { chooseNode, machineNamed, nodeNames } from './subject.ts';
+
+const MAX_OPTIONS = 60;
+
+/** The machine to draw. A large cluster sends its processes and pods only while this asks for them. */
+function useMachineName(snapshot: Snapshot): string | undefined {
+  const store = useAppStore();
+  const subject = useStore(store.view, (state) => state.subject);
+  const [previous, setPrevious] = useState<string>();
+  const name = machineNamed(snapshot.world, subject) ?? chooseNode(snapshot, previous);
+  if (name !== previous) setPrevious(name);
+  useEffect(() => {
+    store.lookAt('node view', name ? [`nodes/${name}`] : []);
+    return () => store.lookAt('node view', []);
+  }, [store, name]);
+  return name;
+}
+
+function Actions({ machine }: { readonly machine: Machine }) {
+  const { t } = useTexts('nodeView');
+  if (!machine.isPowered) return <Button onClick={() => fault('power-on', machine.name)}>{t('action.powerOn')}</Button>;
+  const { label, onSelect } = toggleOf(machine.kubelet);
+  return (
+    <>
+      <Button onClick={onSelect}>{label}</Button>
+      <Menu items={machineActions(machine)}>
+        <Button>{t('action.menu')}</Button>
+      </Menu>
+    </>
+  );
+}
+
+/** One machine: its services, its files and images, its pods with their containers, and its heartbeats. */
+export function NodeView({ room }: ViewProps) {
+  const { t } = useTexts('nodeView');
+  const { view } = useAppStore();
+  const snapshot = useSnapshot();
+  const isLocked = useLocked();
+  const name = useMachineName(snapshot);
+  const drawing = useMemo(() => (name ? drawNode(snapshot, room, name) : undefined), [snapshot, room, name]);
+  const machine = name ? readMachine(snapshot, name) : undefined;
+  const nodes = nodeNames(snapshot.world);
+  const options = [...new Set([...nodes.slice(0, MAX_OPTIONS), ...(name ? [name] : [])])];
+  return (
+    <>
+      <Controls>
+        {name && (
+          <SubjectSelect
+            label={t('select')}
+            value={`nodes/${name}`}
+            options={options.map((label) => ({ value: `nodes/${label}`, label }))}
+          />
+        )}
+        {machine && !isLocked && <Actions machine={machine} />}
+      </Controls>
+      {drawing ? (
+        <Picture drawing={drawing} />
+      ) : name && nodes.includes(name) ? (
+        <EmptyView text={t('empty.waiting', { name })} />
+      ) : (
+        <EmptyView text={name ? t('empty.noKubelet', { name }) : t('empty.noNodes')}>
+          <Button onClick={() => view.setState({ name: 'control-plane', subject: undefined })}>
+            {t('empty.open')}
+          </Button>
+        </EmptyView>
+      )}
+    </>
+  );
+}

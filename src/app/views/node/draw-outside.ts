@@ -1,0 +1,167 @@
+// What a node talks to: the API server and the image registry.
+import { Copy, Heart, HeartCrack, X } from 'lucide-react';
+import { inspectionOf, type PullInspection } from '../../../protocol/index.ts';
+import { timingFields } from '../../../protocol/timings.ts';
+import { translate } from '../../i18n/index.ts';
+import { nodeView } from '../../stage/node-view.ts';
+import { shortImage } from '../../stage/pod-view.ts';
+import { parseTime } from '../../state/index.ts';
+import type { Rect } from '../drawing/model.ts';
+import { drawBadge } from '../drawing/parts.ts';
+import type { Scene } from './draw-pods.ts';
+import { isRunning, megabytes } from './machine.ts';
+import { isMirror } from './pods.ts';
+
+const MAX_MIRRORS = 4;
+const LAYER_STEP = 9;
+const MAX_LAYERS = 8;
+/** The kubelet renews its Lease four times in the Lease's duration, with a little jitter. */
+const LATE_SHARE = 0.3;
+
+interface Heartbeat {
+  readonly seconds: number;
+  readonly graceSeconds: number;
+  readonly isLate: boolean;
+}
+
+/** The age of the node's Lease. Undefined if it has none. */
+export function heartbeatOf({ snapshot: { world, atUs, topology }, machine }: Scene): Heartbeat | undefined {
+  const spec = world.object(`leases/kube-node-lease/${machine.name}`)?.object['spec'];
+  if (!spec?.renewTime) return undefined;
+  const seconds = Math.max(0, Math.floor((atUs - parseTime(spec.renewTime)) / 1_000_000));
+  const graceMs = topology?.timings?.nodeMonitorGracePeriodMs ?? timingFields.nodeMonitorGracePeriodMs.usual;
+  return { seconds, graceSeconds: graceMs / 1_000, isLate: seconds > spec.leaseDurationSeconds * LATE_SHARE };
+}
+
+/** Draws the time since the last heartbeat, and a bar with what is left of the grace period. */
+function drawHeartbeat({ sheet }: Scene, { seconds, graceSeconds, isLate }: Heartbeat, box: Rect): void {
+  const t = translate('nodeView');
+  const tone = seconds >= graceSeconds ? 'bad' : isLate ? 'wait' : 'ok';
+  const age = t('api.ago', { seconds });
+  const description = `${age}. ${t('api.grace', { seconds: graceSeconds })}`;
+  sheet.thing({ ...box, name: t('api.heartbeat'), description }, () => {
+    sheet.icon(isLate ? HeartCrack : Heart, { x: box.x, y: box.y + 1 }, 14, tone);
+    sheet.text(age, { x: box.x + 18, y: box.y, size: 12, bold: isLate, maxWidth: box.width - 18, paint: tone });
+    const bar = { ...box, y: box.y + 19, height: 6 };
+    sheet.shape('box', bar, { fill: 'card', radius: 3 });
+    const width = bar.width * Math.max(0, 1 - seconds / graceSeconds);
+    sheet.shape('box', { ...bar, width }, { fill: `${tone}-fill`, radius: 3 });
+  });
+  sheet.say(description);
+}
+
+function drawMirrors({ sheet, machine }: Scene, keys: readonly string[], area: Omit<Rect, 'height'>): void {
+  const t = translate('nodeView');
+  const title = t('api.mirrors', { amount: keys.length });
+  sheet.text(title, { ...area, size: 12, bold: true });
+  keys.slice(0, MAX_MIRRORS).forEach((key, at) => {
+    const name = key.split('/')[2]!;
+    const box = { ...area, y: area.y + 17 + at * 17, height: 17 };
+    const about = { name: t('api.mirror', { name }), description: t('api.aboutMirror') };
+    sheet.thing({ ...box, ...about, target: { kind: 'object', key } }, () => {
+      sheet.icon(Copy, { x: box.x, y: box.y + 2 }, 13, 'ink-soft');
+      sheet.text(name.replace(`-${machine.name}`, ''), { x: box.x + 17, y: box.y, size: 12, maxWidth: box.width - 17 });
+    });
+  });
+  sheet.say(`${title}: ${keys.map((key) => key.split('/')[2]).join(', ')}`);
+}
+
+/** Draws what the API server knows about the node: its status, its heartbeat and its mirror pods. Returns the bottom. */
+export function drawApiServer(scene: Scene, area: Omit<Rect, 'height'>): number {
+  const { sheet, snapshot, machine } = scene;
+  const { world } = snapshot;
+  const t = translate('nodeView');
+  const servers = world.machinesByRole
+    .keys('control-plane')
+    .flatMap((name) => world.get('actors', `${name}/kube-apiserver`) ?? []);
+  const server = servers.find(({ state }) => state === 'running');
+  const { tone, pressures } = nodeView(machine.node);
+  const conditions = server && machine.node ? [machine.node.node!.status.split(',')[0]!, ...pressures] : [];
+  const heartbeat = conditions.length > 0 ? heartbeatOf(scene) : undefined;
+  const mirrors = server
+    ? world.podsByNode
+        .keys(machine.name)
+        .filter((key) => isMirror(world.object(key)))
+        .sort()
+    : [];
+  const note = conditions.length > 0 ? '' : t(server ? 'api.notJoined' : servers.length > 0 ? 'api.down' : 'api.none');
+  const inner = { x: area.x + 9, width: area.width - 18 };
+  const beatY =
+    area.y + 27 + (note ? sheet.wrap(note, inner.width, { size: 12 }).length * 16 + 4 : conditions.length * 24);
+  const mirrorY = beatY + (heartbeat ? 32 : 0);
+  const height = mirrorY - area.y + 4 + (mirrors.length > 0 ? 17 * (1 + Math.min(MAX_MIRRORS, mirrors.length)) + 2 : 0);
+  const description = note || `Node ${machine.name}: ${conditions.join(', ')}`;
+  const target = server && ({ target: { kind: 'actor', key: server.id } } as const);
+  sheet.shape(
+    'box',
+    { ...area, height },
+    server ? { fill: 'accent-soft', stroke: 'accent' } : { stroke: 'ink-soft', dashed: true },
+  );
+  sheet.thing({ ...area, height: beatY - area.y, name: 'kube-apiserver', description, ...target }, () => {
+    const at = { x: inner.x, maxWidth: inner.width };
+    sheet.text('kube-apiserver', {
+      ...at,
+      y: area.y + 6,
+      mono: true,
+      bold: true,
+      paint: server ? 'accent' : 'ink-soft',
+    });
+    if (note) sheet.paragraph(note, { ...at, y: area.y + 27, size: 12 });
+    conditions.forEach((text, index) =>
+      drawBadge(sheet, index === 0 ? `Node ${text}` : text, index === 0 ? tone : 'bad', {
+        ...at,
+        y: area.y + 27 + index * 24,
+      }),
+    );
+  });
+  sheet.say(`kube-apiserver: ${description}`);
+  if (heartbeat) drawHeartbeat(scene, heartbeat, { ...inner, y: beatY, height: 28 });
+  if (mirrors.length > 0) drawMirrors(scene, mirrors, { ...inner, y: mirrorY });
+  return area.y + height;
+}
+
+/** The pull that the runtime has been working on the longest. */
+export const pullOf = ({ machine }: Scene): PullInspection | undefined =>
+  isRunning(machine, machine.runtime) ? machine.runtimeState?.pulls[0] : undefined;
+
+/** Draws the registry, with the layers of the image that is being pulled. Those on the node are filled. */
+export function drawRegistry(scene: Scene, area: Omit<Rect, 'height'>): Rect {
+  const { sheet, snapshot, machine } = scene;
+  const t = translate('nodeView');
+  const pull = pullOf(scene);
+  const last = inspectionOf(machine.kubelet, 'kubelet')?.criCalls.at(-1);
+  const hasFailed = !pull && last?.method === 'PullImage' && last.result === 'failed';
+  const layers = pull?.layers ?? [];
+  const count = { done: layers.filter(({ isPresent }) => isPresent).length, total: layers.length };
+  const lines = pull
+    ? [
+        Object.values(shortImage(pull.image)).join(''),
+        layers.length > 0 ? t('registry.layers', count) : t('registry.asking'),
+      ]
+    : [t(hasFailed ? 'registry.failed' : 'registry.idle')];
+  const stack = Math.min(MAX_LAYERS, layers.length) * LAYER_STEP;
+  const box = { ...area, height: 33 + stack + lines.length * 16 };
+  const description = [...lines, ...(pull?.totalBytes ? [megabytes(pull.totalBytes)] : [])].join(', ');
+  const id = [...snapshot.world.machinesByRole.keys('outside')]
+    .map((name) => `${name}/registry`)
+    .find((key) => snapshot.world.get('actors', key));
+  sheet.thing(
+    { ...box, name: t('registry.name'), description, ...(id && { target: { kind: 'actor', key: id } }) },
+    () => {
+      sheet.shape('box', box, { fill: 'card', stroke: hasFailed ? 'bad-fill' : pull ? 'accent' : 'edge-strong' });
+      const at = { x: box.x + 9, maxWidth: box.width - 18 };
+      sheet.text(t('registry.name'), { ...at, y: box.y + 6, bold: true });
+      if (hasFailed) sheet.icon(X, { x: box.x + box.width - 24, y: box.y + 7 }, 16, 'bad');
+      const largest = Math.max(1, ...layers.map(({ sizeBytes }) => sizeBytes));
+      layers.slice(0, MAX_LAYERS).forEach(({ sizeBytes, isPresent }, index) => {
+        const width = at.maxWidth * (0.25 + (0.75 * sizeBytes) / largest);
+        const layer = { x: at.x, y: box.y + 27 + stack - (index + 1) * LAYER_STEP, width, height: LAYER_STEP - 2 };
+        sheet.shape('box', layer, { fill: isPresent ? 'accent' : 'card', stroke: 'accent', strokeWidth: 1, radius: 2 });
+      });
+      const paint = hasFailed ? 'bad' : pull ? 'ink' : 'ink-soft';
+      lines.forEach((line, index) => sheet.text(line, { ...at, y: box.y + 27 + stack + index * 16, size: 12, paint }));
+    },
+  );
+  sheet.say(`${t('registry.name')}: ${description}`);
+  return box;
+}

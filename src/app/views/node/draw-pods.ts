@@ -1,0 +1,120 @@
+import { Box, Container, SquareDashed } from 'lucide-react';
+import { translate } from '../../i18n/index.ts';
+import { podView, shortPodName } from '../../stage/pod-view.ts';
+import { shortNames } from '../../stage/short-names.ts';
+import type { Paint, Rect } from '../drawing/model.ts';
+import { drawPod } from '../drawing/parts.ts';
+import type { Sheet } from '../drawing/sheet.ts';
+import type { Snapshot } from '../drawing/snapshot.ts';
+import type { Machine } from './machine.ts';
+import { isMirror, isUp, type LocalPod } from './pods.ts';
+
+export const POD_HEIGHT = 40;
+export const POD_STEP = 45;
+const MIN_POD_WIDTH = 205;
+const MAX_PODS = 24;
+const CHIP = 24;
+const SMALL = { size: 12 } as const;
+
+export interface Scene {
+  readonly sheet: Sheet;
+  readonly snapshot: Snapshot;
+  readonly machine: Machine;
+}
+
+/** A pod's status: what kubectl prints, unless the machine knows better. */
+function statusOf({ isPowered }: Machine, { record, ip, containers, pull }: LocalPod): string {
+  const t = translate('nodeView');
+  if (!isPowered) return translate('views')('noPower');
+  if (pull) return t('pod.pulling', { percent: Math.floor((100 * pull.bytes) / Math.max(1, pull.totalBytes)) });
+  const view = record && podView(record);
+  const isAlive = containers.some(isUp);
+  if (record?.object['status']?.reason === 'Evicted' && view!.status !== 'Evicted') return `Evicted (${view!.status})`;
+  if (view && (isAlive || view.tone !== 'ok')) return view.status;
+  return t(isAlive ? 'pod.running' : containers.length > 0 || ip === undefined ? 'pod.notRunning' : 'pod.starting');
+}
+
+/** Draws the sandbox and the containers at a pod's right end. Returns where they start. */
+function drawContainers({ sheet }: Scene, pod: LocalPod, box: Rect, room: number): number {
+  const chips = [
+    ...(pod.ip !== undefined
+      ? [{ name: translate('nodeView')('pod.sandboxChip'), icon: SquareDashed, isAlive: true }]
+      : []),
+    ...pod.containers.map((one) => ({ name: one.name, icon: Container, isAlive: isUp(one) })),
+  ].slice(0, Math.max(2, Math.floor(room / (CHIP + 3))));
+  const named = (name: string): number => CHIP + sheet.widthOf(name, SMALL) + 5;
+  const hasNames = chips.reduce((sum, { name }) => sum + named(name) + 3, 0) <= room;
+  let x = box.x + box.width - 4;
+  for (const { name, icon, isAlive } of chips.toReversed()) {
+    const width = hasNames ? named(name) : CHIP;
+    x -= width + 3;
+    const chip = { x, y: box.y + 8, width, height: CHIP };
+    sheet.shape('box', chip, { fill: 'card', stroke: isAlive ? 'ok-fill' : 'ink-soft', dashed: !isAlive, radius: 4 });
+    sheet.icon(icon, { x: x + 5, y: chip.y + 5 }, 14, isAlive ? 'ok' : 'ink-soft');
+    if (hasNames) sheet.text(name, { x: x + CHIP - 1, y: chip.y + 4, paint: 'ink', ...SMALL });
+  }
+  return x;
+}
+
+function describe(pod: LocalPod, status: string): string {
+  const t = translate('nodeView');
+  const containers = pod.containers.map((one) => `${one.name} (${t(isUp(one) ? 'pod.running' : 'pod.notRunning')})`);
+  return [
+    status,
+    pod.ip === undefined ? t('pod.noSandbox') : t('pod.sandbox', { ip: pod.ip || 'hostNetwork' }),
+    ...(containers.length > 0 ? [t('pod.containers', { names: containers.join(', ') })] : []),
+    ...(pod.record ? [] : [t('pod.notInApi')]),
+  ].join('. ');
+}
+
+/** Draws a pod with its containers. One that isn't in the API has no workload, so it's gray. */
+export function drawLocalPod(scene: Scene, pod: LocalPod, box: Rect, label: string): void {
+  const { sheet, snapshot, machine } = scene;
+  const t = translate('nodeView');
+  const status = statusOf(machine, pod);
+  const isStatic = pod.file !== undefined || isMirror(pod.record);
+  const isAlive = pod.containers.some(isUp);
+  const face = (paint?: Paint): void => {
+    const ink = paint && { paint };
+    const notes = [isStatic ? t('pod.static') : pod.record ? pod.ip : t('pod.notInApi')];
+    const detail = [status, ...notes].filter(Boolean).join(' · ');
+    const wanted = Math.max(sheet.widthOf(label, { bold: true }), sheet.widthOf(detail, SMALL));
+    const end = drawContainers(scene, pod, box, box.width - wanted - 40);
+    const text = { x: box.x + 26, maxWidth: end - box.x - 28, ...ink };
+    sheet.icon(Box, { x: box.x + 7, y: box.y + 5 }, 14, paint);
+    sheet.text(label, { ...text, y: box.y + 3, bold: true });
+    const line = { ...text, x: box.x + 8, y: box.y + 20, maxWidth: text.maxWidth + 18, ...SMALL };
+    sheet.text(sheet.widthOf(detail, SMALL) <= line.maxWidth ? detail : status.split(' (')[0]!, line);
+  };
+  sheet.say(`${pod.name}: ${describe(pod, status)}`);
+  if (pod.record) {
+    const isStale = machine.isPowered && !isAlive && podView(pod.record).tone === 'ok';
+    return drawPod(sheet, snapshot.world, pod.record, box, { draw: face, ...(isStale && { state: 'wait' }) });
+  }
+  sheet.thing({ ...box, name: pod.name, description: describe(pod, status) }, () => {
+    sheet.shape('box', box, { fill: isAlive ? 'done' : 'card', stroke: 'done', strokeWidth: 2 });
+    face(isAlive ? 'on-accent' : 'ink');
+  });
+}
+
+/** Draws pods in a grid, and counts those that it leaves out. Returns the bottom. */
+export function drawPodGrid(scene: Scene, pods: readonly LocalPod[], area: Omit<Rect, 'height'>): number {
+  const { sheet } = scene;
+  const columns = pods.length > 4 ? Math.max(1, Math.floor(area.width / MIN_POD_WIDTH)) : 1;
+  const width = (area.width + 5) / columns - 5;
+  const shown = pods.slice(0, MAX_PODS);
+  const labels = shortNames(
+    shown.map(({ name }) => shortPodName(name)),
+    (text) => sheet.widthOf(text, { bold: true }) <= width - 2 * CHIP - 40,
+  );
+  shown.forEach((pod, at) => {
+    const [x, y] = [area.x + (at % columns) * (width + 5), area.y + Math.floor(at / columns) * POD_STEP];
+    drawLocalPod(scene, pod, { x, y, width, height: POD_HEIGHT }, labels.get(shortPodName(pod.name))!);
+  });
+  const bottom = area.y + Math.ceil(shown.length / columns) * POD_STEP;
+  if (shown.length === pods.length) return bottom;
+  const more = translate('nodeView')('more', { amount: pods.length - shown.length });
+  sheet.text(more, { x: area.x + 4, y: bottom, paint: 'ink-soft', ...SMALL });
+  sheet.say(more);
+  return bottom + 20;
+}

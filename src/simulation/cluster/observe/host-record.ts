@@ -1,0 +1,34 @@
+import type { HostRecord, ResourceUse } from '../../../protocol/index.ts';
+import { type Starved, thresholds } from '../../components/kubelet/eviction/thresholds.ts';
+import { KUBELET_UNIT } from '../../components/kubelet/options.ts';
+import type { Actor } from '../../engine/index.ts';
+import {
+  diskOf,
+  MANIFEST_DIRECTORY,
+  NETWORK_DIRECTORY,
+  peekDirectory,
+  processLog,
+  runningKernel,
+} from '../../linux/index.ts';
+
+function useOf(resource: Starved, usedBytes: number, capacityBytes: number): ResourceUse {
+  const reserves = thresholds.filter((one) => one.resource === resource).map(({ quantity }) => quantity(capacityBytes));
+  return { usedBytes, capacityBytes, evictionBytes: capacityBytes - Math.max(...reserves) };
+}
+
+/** Reads a kubelet's machine without changing it. `isBare` means that the user sets it up with kubeadm. */
+export function hostRecordOf(kubelet: Actor, isBare: boolean): HostRecord {
+  const { machine, state, starts } = kubelet;
+  const [kernel, disk] = [runningKernel(machine), diskOf(machine)];
+  const line = state === 'stopped' && starts > 0 ? processLog(kubelet).lines.at(-1) : undefined;
+  // Other nodes come configured, and get their files at the first login.
+  const hasFiles = isBare || machine.disk.has(KUBELET_UNIT);
+  return {
+    manifests: peekDirectory(machine, MANIFEST_DIRECTORY).filter((file) => !/^\.|\//.test(file)),
+    hasConfig: !hasFiles || peekDirectory(machine, '/var/lib/kubelet').includes('config.yaml'),
+    hasNetwork: !isBare || peekDirectory(machine, NETWORK_DIRECTORY).length > 0,
+    ...(kernel && { memory: useOf('memory', kernel.takenBytes + kernel.ballastBytes, kernel.memoryBytes) }),
+    disk: useOf('ephemeral-storage', disk.usedBytes, disk.capacityBytes),
+    ...(line?.start === starts && { exitMessage: line.text }),
+  };
+}

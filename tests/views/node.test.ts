@@ -1,0 +1,97 @@
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { changeLanguage } from '../../src/app/i18n/index.ts';
+import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
+import { drawNode } from '../../src/app/views/node/draw.ts';
+import { chooseNode } from '../../src/app/views/node/subject.ts';
+import { nodeTexts } from '../../src/app/views/node/text/index.ts';
+import { workers, type Topology } from '../../src/protocol/topology.ts';
+import { defectsOf, rooms } from '../harness/drawing.ts';
+import { startCluster, type TestCluster } from '../harness/random-cluster.ts';
+
+await changeLanguage('en');
+await nodeTexts.load();
+let cluster: TestCluster;
+
+function withCluster(topology: Topology): void {
+  beforeAll(async () => void (cluster = await startCluster(topology)));
+  afterAll(() => cluster.close());
+}
+
+/** Checks the drawing in every room, and returns its text equivalent. */
+function look(name = 'node-1'): string {
+  const snapshot = snapshotOf(cluster.store);
+  for (const room of Object.values(rooms)) expect(defectsOf(drawNode(snapshot, room, name)!)).toEqual([]);
+  return drawNode(snapshot, rooms.desktop, name)!.sentences.join('\n');
+}
+
+/** Runs the cluster in steps of half a second until the drawing matches, and returns its text. */
+async function until(pattern: RegExp, name?: string): Promise<string> {
+  const text = (): string => drawNode(snapshotOf(cluster.store), rooms.desktop, name ?? 'node-1')!.sentences.join('\n');
+  for (let step = 0; step < 200 && !pattern.test(text()); step++) await cluster.wait(0.5);
+  expect(look(name)).toMatch(pattern);
+  return text();
+}
+
+describe('a worker', () => {
+  withCluster(workers({ count: 1 }));
+  const target = 'node-1';
+
+  test('follows a pull through the CRI calls, and shows one that fails', async () => {
+    await cluster.kubectl('kubectl run web --image=nginx:1.27');
+    const pulling = await until(/nginx:1.27, \d of \d layers/);
+    expect(pulling).toContain('RunPodSandbox (done), PullImage (in progress)');
+    expect(pulling).toMatch(/web: Pulling the image, \d+%. Sandbox: 10\./);
+    expect(await until(/web: Running/)).toMatch(/StartContainer \(done\)[^]*Images \(1\).*nginx:1.27/);
+    await cluster.kubectl('kubectl run typo --image=nginx:no-such-tag');
+    await until(/PullImage \(failed\)[^]*The last pull failed/);
+  });
+
+  test('keeps showing files and containers while the kubelet and the runtime are stopped', async () => {
+    const manifest =
+      'apiVersion: v1\nkind: Pod\nmetadata: {name: a}\nspec: {containers: [{name: a, image: "nginx:1.27"}]}';
+    await cluster.run({ type: 'fault', fault: 'stop', target: 'node-1/kubelet' });
+    await cluster.run({ type: 'fault', fault: 'write-manifest', target, file: 'a.yaml', manifest });
+    await cluster.run({ type: 'fault', fault: 'stop', target: 'node-1/containerd' });
+    await cluster.wait(60);
+    expect(look()).toMatch(
+      /a.yaml: Not read[^]*Containers: web \(Running\)[^]*node-1: NotReady\nHeartbeat [67]\d s ago/,
+    );
+    await cluster.run({ type: 'fault', fault: 'start', target: 'node-1/containerd' });
+    await cluster.run({ type: 'fault', fault: 'start', target: 'node-1/kubelet' });
+    await until(/a-node-1: Running[^]*Mirror pods \(1\): a-node-1/);
+  });
+
+  test('shows memory pressure and the pods that it evicts', async () => {
+    await cluster.run({ type: 'fault', fault: 'fill-memory', target, percent: 100 });
+    await until(/Memory: 99% used[^]*: Evicted[^]*MemoryPressure/);
+  });
+
+  test('has no containers without power', async () => {
+    await cluster.run({ type: 'fault', fault: 'power-off', target });
+    await cluster.wait(1);
+    expect(look()).toMatch(/kubelet: No power[^]*a.yaml/);
+    expect(look()).not.toContain('Containers:');
+  });
+});
+
+describe('bare machines', () => {
+  withCluster({ ...workers({ count: 1 }), bare: true });
+
+  test('shows the static pods before there is an API server, and their mirror pods after', async () => {
+    expect(await until(/Restart in/)).toMatch(/Not part of a cluster[^]*no configuration[^]*Doesn’t exist yet/);
+    await cluster.run({ type: 'terminal', terminal: 'main', input: 'ssh control-plane kubeadm init &\n' });
+    expect(await until(/etcd-control-plane: .*Not in the API/, 'control-plane')).toContain('Found 4 static pod');
+    expect(await until(/Mirror pods \(4\)/, 'control-plane')).toContain('NotReady: no network plugin');
+    expect(look()).toContain('Has no Node object');
+  });
+
+  test('turns to the machine that the user acts on, unless a pod is the subject', async () => {
+    expect(chooseNode(snapshotOf(cluster.store), 'node-1')).toBe('control-plane');
+    await cluster.run({ type: 'fault', fault: 'stop', target: 'node-1/kubelet' });
+    await cluster.wait(1);
+    const snapshot = snapshotOf(cluster.store);
+    expect(chooseNode(snapshot, 'control-plane')).toBe('node-1');
+    const subjects = ['node-1/kubelet', 'pods/kube-system/etcd-control-plane'];
+    expect(chooseNode({ ...snapshot, subjects })).toBe('control-plane');
+  });
+});
