@@ -34,7 +34,10 @@ export interface StageAsks {
   slide: string;
   /** Shows only this step of the lesson, as a figure: its number, counted from 1, or its `id`. */
   step: string;
-  /** `cluster` (the default), `app`, `capacity`, `network`, `history`, `control-plane`, `node` or `pod`. */
+  /**
+   * `cluster` (the default), `app`, `capacity`, `network`, `history`, `control-plane`, `node`, `pod`,
+   * `storage` or `config`.
+   */
   view: string;
   /** What the view is about, as kubectl names it: `deployment/shop`. Without it, the view picks a subject. */
   subject: string;

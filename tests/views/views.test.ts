@@ -2,6 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { changeLanguage, type TextBundle } from '../../src/app/i18n/index.ts';
+import { isOwnConfig } from '../../src/app/state/index.ts';
 import type { Drawing, Room } from '../../src/app/views/drawing/model.ts';
 import { snapshotOf, type Snapshot } from '../../src/app/views/drawing/snapshot.ts';
 import { defectsOf, itemsOf, rooms } from '../harness/drawing.ts';
@@ -11,6 +12,8 @@ import { randomCluster, type TestCluster } from '../harness/random-cluster.ts';
 export interface ViewUnderTest {
   readonly texts: TextBundle;
   readonly draw: (snapshot: Snapshot, room: Room) => Drawing | undefined;
+  /** A resource that the view is empty without. */
+  readonly needs?: string;
   /** Checks what only this view draws against kubectl. */
   readonly check?: (drawing: Drawing, cluster: TestCluster) => Promise<void>;
 }
@@ -50,7 +53,7 @@ describe.each([
     return [[], ...[...new Set(keys)].map((key) => [key])];
   }
 
-  test.for(views)('%s is legible and agrees with kubectl', async ([, { texts, draw, check }]) => {
+  test.for(views)('%s is legible and agrees with kubectl', async ([, { texts, draw, needs, check }]) => {
     await texts.load();
     const drawings: Drawing[] = [];
     for (const language of ['ko', 'en'] as const) {
@@ -65,7 +68,8 @@ describe.each([
             expect([key, state === 'gone' ? undefined : status]).toEqual([key, statuses.get(key)]);
         }
     }
-    expect(drawings).not.toEqual([]);
+    const isEmpty = needs !== undefined && !cluster.store.world.byResource.keys(needs).some(isOwnConfig);
+    expect(drawings.length === 0).toBe(isEmpty);
     const english = draw(snapshotOf(cluster.store), rooms.desktop);
     if (english) await check?.(english, cluster);
   });

@@ -42,3 +42,4 @@ export { pageState, raisePane, setPage, type DialogName, type PageState, type Pa
 export { useLocked } from './use-locked.ts';
 export { keep, kept } from './local-storage.ts';
 export { isHighlighted, refersTo } from './highlight.ts';
+export { dataViewOf, isOwnConfig } from './stage-view.ts';

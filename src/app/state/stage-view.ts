@@ -21,6 +21,16 @@ export const createStageView = () => createStore<StageViewState>()(() => CLUSTER
 export const viewFields = ({ name, subject }: StageViewState): { view?: ViewName; subject?: string } =>
   name === 'cluster' ? {} : { view: name, ...(subject ? { subject } : {}) };
 
+/** The closer look that draws a claim, a volume, a ConfigMap or a Secret. Undefined for any other key. */
+export function dataViewOf(key: string): 'storage' | 'config' | undefined {
+  if (/^persistentvolume(claim)?s\//.test(key)) return 'storage';
+  return /^(configmaps|secrets)\//.test(key) ? 'config' : undefined;
+}
+
+/** Whether a ConfigMap's or Secret's key names one of the user's, rather than one of the cluster or its add-ons. */
+export const isOwnConfig = (key: string): boolean =>
+  !/^\w+\/(kube-[\w-]+|ingress-nginx|nginx-gateway)\/|\/kube-root-ca\.crt$/.test(key);
+
 /** The object keys and actor IDs that these names refer to now, in the names' order. */
 export function keysNamed({ tables }: World, names: readonly string[]): string[] {
   const keysOf = (name: string): string[] =>

@@ -9,6 +9,8 @@ export const views = {
     'control-plane': 'Control plane',
     node: 'Node',
     pod: 'Pod',
+    storage: 'Storage',
+    config: 'Configuration',
   },
   figure: {
     cluster: 'Cluster view',
@@ -19,6 +21,8 @@ export const views = {
     'control-plane': 'Control plane view',
     node: 'Node view',
     pod: 'Pod view',
+    storage: 'Storage view',
+    config: 'Configuration view',
   },
   open: 'Open the {{figure}}',
   toCluster: 'Show the whole cluster',

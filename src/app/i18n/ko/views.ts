@@ -12,6 +12,8 @@ export const views: Translation<typeof en> = {
     'control-plane': '컨트롤 플레인',
     node: '노드',
     pod: '파드',
+    storage: '스토리지',
+    config: '설정',
   },
   figure: {
     cluster: '클러스터 보기',
@@ -22,6 +24,8 @@ export const views: Translation<typeof en> = {
     'control-plane': '컨트롤 플레인 보기',
     node: '노드 보기',
     pod: '파드 보기',
+    storage: '스토리지 보기',
+    config: '설정 보기',
   },
   open: '{{figure}} 열기',
   toCluster: '클러스터 전체 보기',

@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
-import { store, splitObjectKey, type Target, type View as Side } from '../../state/index.ts';
-import { Icon, IconButton, Tabs } from '../../ui/index.ts';
+import { dataViewOf, setPage, store, splitObjectKey, type Target, type View as Side } from '../../state/index.ts';
+import { Button, Icon, IconButton, Tabs } from '../../ui/index.ts';
 import { EventList } from '../EventList.tsx';
 import { RequestsAbout } from '../RequestsAbout.tsx';
 import { Inside, MachineInside } from './Inside.tsx';
@@ -41,6 +41,7 @@ export function Inspector({ onClose }: { readonly onClose: () => void }) {
       </header>
       <div className="inspector__context">
         <Lineage target={target} />
+        <OpenDataView target={target} />
         <Slot name="inspector" target={target} />
       </div>
       <Tabs
@@ -71,6 +72,18 @@ function View({ tab, target }: { readonly tab: Side; readonly target: Target }) 
     case 'inside':
       return target.kind === 'actor' ? <Inside actor={target.key} /> : <MachineInside name={target.key.slice(6)} />;
   }
+}
+
+/** Draws a claim, a volume, a ConfigMap or a Secret on the stage. */
+function OpenDataView({ target: { key } }: { readonly target: Target }) {
+  const { t } = useTexts('views');
+  const name = dataViewOf(key);
+  if (!name) return null;
+  const open = (): void => {
+    setPage({ mode: 'stage' });
+    store().view.setState({ name, subject: key });
+  };
+  return <Button onClick={open}>{t('open', { figure: t(`figure.${name}`) })}</Button>;
 }
 
 const nameOf = ({ key }: Target): string => key.slice(key.lastIndexOf('/') + 1);

@@ -1,6 +1,6 @@
 import type { FaultType } from '../../../protocol/index.ts';
 import type { ViewName } from '../../../protocol/views.ts';
-import { namespaceFlag, store, splitObjectKey, type Target, type View } from '../../state/index.ts';
+import { dataViewOf, namespaceFlag, store, splitObjectKey, type Target, type View } from '../../state/index.ts';
 
 /** Runs a fault and shows the equivalent script command in a notice. */
 export function fault(
@@ -60,7 +60,8 @@ export function inspect(target: Target): void {
 
 /** The closer look that shows the inside of a target, if there is one. */
 export function closerLookOf({ kind, key }: Target): ViewName | undefined {
-  if (kind === 'object') return key.startsWith('pods/') ? 'pod' : key.startsWith('nodes/') ? 'node' : undefined;
+  if (kind === 'object') return key.startsWith('pods/') ? 'pod' : key.startsWith('nodes/') ? 'node' : dataViewOf(key);
+  if (key === 'outside/storage') return 'storage';
   if (/\/(kube-apiserver|etcd)$/.test(key)) return 'control-plane';
   return /\/(kubelet|containerd|crio|dockerd)$/.test(key) ? 'node' : undefined;
 }

@@ -8,6 +8,7 @@ import { ClusterView } from '../../stage/ClusterView.tsx';
 import { presentedTextSize } from '../../stage/layout/viewport.ts';
 import { lazy } from '../../ui/lazy.tsx';
 import { ControlsContext } from '../drawing/Controls.tsx';
+import { DataButtons } from './DataButtons.tsx';
 import { useViewChanges } from './useViewChanges.ts';
 import './frame.css';
 
@@ -69,7 +70,7 @@ export function Stage({ large = false, onlooker }: StageProps) {
           </Tabs.List>
           {isCloserLook && <strong className="view-bar__look">{t(`name.${name}`)}</strong>}
           <div className="view-bar__controls" ref={setControls} />
-          {name !== 'cluster' && <Miniature />}
+          {name === 'cluster' ? !isReadOnly && <DataButtons /> : <Miniature />}
         </div>
         <Tabs.Content value={tabOf(name)} className="stage__view" tabIndex={-1}>
           <figure aria-label={t(`figure.${name}`)}>

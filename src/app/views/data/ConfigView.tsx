@@ -1,0 +1,79 @@
+import { useMemo, useState, type FormEvent } from 'react';
+import { useTexts } from '../../i18n/index.ts';
+import { kubectl } from '../../stage/interactions/actions.ts';
+import { Button, Select } from '../../ui/index.ts';
+import { Controls, EmptyView, type ViewProps } from '../drawing/Controls.tsx';
+import { Picture } from '../drawing/Picture.tsx';
+import { CONFIG_EXAMPLE, patchCommand, restartCommand } from './commands.ts';
+import { configFacts, configKeys, type ConfigFacts } from './config-facts.ts';
+import { ExampleButton, ObjectSelect } from './DataControls.tsx';
+import { drawConfig } from './draw-config.ts';
+import { useDataSnapshot } from './useDataSnapshot.ts';
+import './data.css';
+
+/** Sets one of a ConfigMap's keys. */
+function ValueForm({ facts }: { readonly facts: ConfigFacts }) {
+  const { t } = useTexts('dataView');
+  const names = facts.entries.map(({ name }) => name).sort();
+  const [chosen, setChosen] = useState<string>();
+  const [value, setValue] = useState('');
+  const name = chosen ?? names[0];
+  if (name === undefined) return null;
+  const label = t('config.newValue', { name });
+  const submit = (event: FormEvent): void => {
+    event.preventDefault();
+    kubectl(patchCommand(facts, name, value));
+    setValue('');
+  };
+  const options = names.map((one) => ({ value: one, label: one }));
+  return (
+    <form className="value-form" onSubmit={submit}>
+      {names.length > 1 && (
+        <Select
+          className="view-bar__subject"
+          label={t('config.key')}
+          value={name}
+          options={options}
+          onChange={setChosen}
+        />
+      )}
+      <input
+        aria-label={label}
+        placeholder={t('config.placeholder')}
+        autoCapitalize="off"
+        spellCheck={false}
+        value={value}
+        onChange={({ target }) => setValue(target.value)}
+      />
+      <Button type="submit" disabled={value === ''}>
+        {t('config.set')}
+      </Button>
+    </form>
+  );
+}
+
+/** A ConfigMap's or Secret's current values, beside the values that each pod holds. */
+export function ConfigView({ room }: ViewProps) {
+  const { t } = useTexts('dataView');
+  const snapshot = useDataSnapshot('config');
+  const { world } = snapshot;
+  const facts = useMemo(() => configFacts(snapshot), [snapshot]);
+  const drawing = useMemo(() => facts && drawConfig(facts, world, room), [facts, world, room]);
+  if (!facts || !drawing)
+    return (
+      <EmptyView text={t('config.empty')}>
+        <ExampleButton label={t('config.create')} manifest={CONFIG_EXAMPLE} />
+      </EmptyView>
+    );
+  const restart = restartCommand(world, facts);
+  return (
+    <>
+      <Controls>
+        <ObjectSelect label={t('config.subject')} value={facts.key} keys={configKeys(world)} />
+        {facts.kind === 'ConfigMap' && <ValueForm key={facts.key} facts={facts} />}
+        {restart && <Button onClick={() => kubectl(restart)}>{t('config.restart')}</Button>}
+      </Controls>
+      <Picture drawing={drawing} />
+    </>
+  );
+}

@@ -1,0 +1,37 @@
+import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { splitObjectKey } from '../../state/index.ts';
+import { Button } from '../../ui/index.ts';
+import { SubjectSelect } from '../drawing/Controls.tsx';
+
+const KINDS: Readonly<Record<string, string>> = {
+  persistentvolumeclaims: 'pvc',
+  persistentvolumes: 'pv',
+  configmaps: 'configmap',
+  secrets: 'secret',
+};
+
+function optionOf(key: string) {
+  const { resource, namespace, name } = splitObjectKey(key);
+  return { value: key, label: `${KINDS[resource]}/${name}${/^(default)?$/.test(namespace) ? '' : ` (${namespace})`}` };
+}
+
+interface ObjectSelectProps {
+  readonly label: string;
+  readonly value: string;
+  readonly keys: readonly string[];
+}
+
+/** Chooses the view's object, if there is a choice. */
+export function ObjectSelect({ label, value, keys }: ObjectSelectProps) {
+  const options = [...new Set([...keys, value])].map(optionOf);
+  return options.length > 1 && <SubjectSelect label={label} value={value} options={options} />;
+}
+
+export function ExampleButton({ label, manifest }: { readonly label: string; readonly manifest: string }) {
+  const store = useAppStore();
+  return (
+    <Button look="primary" onClick={() => void store.actAndNotify({ type: 'apply', manifest }, 'kubectl apply -f -')}>
+      {label}
+    </Button>
+  );
+}

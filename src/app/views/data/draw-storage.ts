@@ -1,0 +1,152 @@
+import { translate } from '../../i18n/index.ts';
+import type { World } from '../../state/index.ts';
+import type { Drawing, Paint, Point, Rect, Room } from '../drawing/model.ts';
+import { Sheet } from '../drawing/sheet.ts';
+import { drawNodes } from './draw-nodes.ts';
+import { clockTime, describeFiles, drawFiles, drawHeadline, objectTarget, SOFT } from './draw-parts.ts';
+import type { Cable, StorageFacts, Stored } from './storage-facts.ts';
+
+const DOCUMENT_HEIGHT = 76;
+
+const isOff = (world: World, node: string): boolean => world.get('machines', node)?.powered === false;
+
+function headlineOf(world: World, { claim, volume, cables, pods }: StorageFacts): [string, Paint] {
+  const t = translate('dataView');
+  const nodesWhere = (...states: Cable['state'][]): string[] =>
+    cables.filter(({ state }) => states.includes(state)).map(({ node }) => node);
+  const [holders, [from]] = [nodesWhere('attached', 'mounted'), nodesWhere('detached')];
+  const [node, name] = [holders.join(', '), claim?.name];
+  const waiting = pods.find((pod) => pod.deletedAtUs === undefined && pod.node !== '' && !holders.includes(pod.node));
+  if (claim && !claim.record) return [t('storage.noClaim', { name }), 'bad'];
+  if (volume?.isDeleted) return [t('storage.deleted'), 'bad'];
+  if (!claim || claim.isDeleted) return [t('storage.unclaimed'), 'ink'];
+  if (!volume?.record) return [t('storage.unbound', { name }), 'wait'];
+  if (holders.some((holder) => isOff(world, holder))) return [t('storage.stuck', { node }), 'bad'];
+  if (nodesWhere('detaching').length > 0) return [t('storage.detaching', { node: nodesWhere('detaching')[0] }), 'wait'];
+  if (nodesWhere('attaching').length > 0) return [t('storage.attaching', { node: nodesWhere('attaching')[0] }), 'wait'];
+  if (waiting && nodesWhere('attached').length > 0) return [t('storage.held', { node, to: waiting.node }), 'wait'];
+  if (node === '') return [t(volume.record.object['spec']?.csi ? 'storage.unused' : 'storage.bound', { name }), 'ink'];
+  if (nodesWhere('attached').length === 0) return [t('storage.mounted', { node }), 'ink'];
+  return [t(from === undefined ? 'storage.attached' : 'storage.moved', { node, from }), 'ink'];
+}
+
+function drawDocument(sheet: Sheet, kind: string, stored: Stored | undefined, detail: string, box: Rect): void {
+  const t = translate('dataView');
+  const object = stored?.isDeleted ? undefined : stored?.record?.object;
+  const phase = object?.metadata.deletionTimestamp ? 'Terminating' : String(object?.['status']?.phase ?? 'Pending');
+  const status = object ? phase : t(stored?.isDeleted ? 'deleted' : stored ? 'notFound' : 'none');
+  const paint = status === 'Bound' ? 'ok' : object ? 'wait' : stored ? 'bad' : 'ink-soft';
+  const [name, description] = [`${kind} ${stored?.name ?? ''}`.trim(), `${status}. ${object ? detail : ''}`.trim()];
+  sheet.thing({ ...box, name, description, ...(object && { target: objectTarget(stored!.key) }) }, () => {
+    const at = { x: box.x + 9, maxWidth: box.width - 16 };
+    sheet.shape('document', box, { ...(object && { fill: 'card' }), stroke: 'ink-soft', dashed: !object });
+    sheet.text(kind, { ...at, y: box.y + 5, ...SOFT });
+    sheet.text(stored?.name ?? '', { ...at, y: box.y + 21, bold: true });
+    sheet.text(status, { ...at, y: box.y + 39, size: 12, bold: true, paint });
+    if (object) sheet.text(detail, { ...at, y: box.y + 55, ...SOFT });
+  });
+  sheet.say(`${name}: ${description}`);
+}
+
+function drawDisk(sheet: Sheet, { volume, listing, zones }: StorageFacts, box: Rect): void {
+  const t = translate('dataView');
+  const exists = volume?.record !== undefined && !volume.isDeleted;
+  const size = String(volume?.record?.object['spec']?.capacity?.storage ?? '');
+  const title = exists
+    ? t(zones.length > 0 ? 'diskIn' : 'disk', { size, zone: zones.join(', ') })
+    : t(volume?.isDeleted ? 'deleted' : 'noDisk');
+  const files = !exists ? '' : listing ? describeFiles(listing) : t('filesUnknown');
+  const target = exists && { target: objectTarget(volume.key) };
+  sheet.thing({ ...box, name: t('diskName'), description: `${title}. ${files}`, ...target }, () => {
+    const style = exists
+      ? ({ fill: 'accent-soft', stroke: 'accent', strokeWidth: 2 } as const)
+      : ({ stroke: 'ink-soft', dashed: true } as const);
+    const at = { x: box.x + box.width / 2, align: 'center', maxWidth: box.width - 14 } as const;
+    sheet.shape('disk', box, style);
+    sheet.text(title, { ...at, y: box.y + 24, bold: true, paint: exists ? 'ink' : 'ink-soft' });
+    const inside = { x: box.x + 20, y: box.y + 45, width: box.width - 32, height: box.height - 52 };
+    if (exists && listing) drawFiles(sheet, listing, inside);
+    else sheet.paragraph(files, { ...at, y: inside.y, ...SOFT });
+  });
+  sheet.say(`${title}. ${files}`);
+}
+
+/** Draws the claim, the volume and the disk, and returns the disk's box. In a narrow room, the documents are stacked. */
+function drawBackend(sheet: Sheet, facts: StorageFacts, y: number, height: number): Rect {
+  const t = translate('dataView');
+  const { width } = sheet.room;
+  const isNarrow = width < 600;
+  const unit = isNarrow ? (width - 44) / 2 : Math.min(240, (width - 120) / 3);
+  const gap = isNarrow ? 20 : (width - 40 - 3 * unit) / 2;
+  const [left, middle] = [isNarrow ? 12 : 20, y + height / 2 + 8];
+  const document = (x: number, top: number): Rect => ({ x, y: top, width: unit, height: DOCUMENT_HEIGHT });
+  const volume = isNarrow ? document(left, y + 24) : document(left + unit + gap, middle - DOCUMENT_HEIGHT / 2);
+  const claim = document(left, isNarrow ? volume.y + DOCUMENT_HEIGHT + 16 : volume.y);
+  const disk = { x: volume.x + unit + gap, y: y + 8, width: unit, height: height - 16 };
+  sheet.shape('box', { x: 1, y, width: width - 2, height }, { fill: 'well', radius: 12 });
+  sheet.text(t('outside'), { x: left, y: y + 5, bold: true, maxWidth: disk.x - left - 8, ...SOFT });
+  const join = (from: Point, to: Point, isMade: boolean): void =>
+    sheet.line([from, to], { stroke: isMade ? 'accent' : 'edge-strong', strokeWidth: 2, dashed: !isMade, arrow: true });
+  const level = volume.y + DOCUMENT_HEIGHT / 2;
+  const hasVolume = facts.volume?.record !== undefined && !facts.volume.isDeleted;
+  const isBound = hasVolume && facts.claim?.isDeleted === false;
+  if (isNarrow) join({ x: left + unit / 2, y: claim.y }, { x: left + unit / 2, y: claim.y - 16 }, isBound);
+  else join({ x: left + unit, y: level }, { x: volume.x, y: level }, isBound);
+  join({ x: volume.x + unit, y: level }, { x: disk.x, y: level }, hasVolume);
+  const asked = facts.claim?.record?.object['spec'];
+  const request = [asked?.resources?.requests?.storage, ...(asked?.accessModes ?? [])].filter(Boolean).join(', ');
+  const policy = String(facts.volume?.record?.object['spec']?.persistentVolumeReclaimPolicy ?? 'Retain');
+  drawDocument(sheet, 'PersistentVolumeClaim', facts.claim, request, claim);
+  drawDocument(sheet, 'PersistentVolume', facts.volume, t('reclaim', { policy }), volume);
+  drawDisk(sheet, facts, disk);
+  return disk;
+}
+
+/** Draws a cable from each node to the disk. Each has a lane of its own, and its label is under its node. */
+function drawCables(
+  sheet: Sheet,
+  world: World,
+  cables: readonly Cable[],
+  plugs: ReadonlyMap<string, Point>,
+  top: number,
+  disk: Rect,
+): void {
+  const t = translate('dataView');
+  const drawn = cables
+    .filter(({ node }) => plugs.has(node))
+    .sort((a, b) => plugs.get(a.node)!.x - plugs.get(b.node)!.x);
+  drawn.forEach(({ node, state, atUs = 0 }, at) => {
+    const from = plugs.get(node)!;
+    const [least, most] = [disk.x + 40 + at * 14, disk.x + disk.width - 40 - (drawn.length - 1 - at) * 14];
+    const to = { x: Math.max(least, Math.min(most, from.x)), y: disk.y + 10 };
+    const lane = top + 26 + 5 * (from.x < to.x ? drawn.length - 1 - at : at);
+    const isLive = state === 'attached' || state === 'mounted';
+    const paint = state === 'detached' ? 'ink-soft' : isOff(world, node) ? 'bad' : isLive ? 'accent' : 'wait';
+    const points = [from, { x: from.x, y: lane }, { x: to.x, y: lane }, to];
+    sheet.line(points, { stroke: paint, strokeWidth: state === 'detached' ? 1.5 : 4, dashed: !isLive });
+    const label = t(`cable.${state}`, { time: clockTime(atUs) });
+    const isLeft = from.x + 8 + sheet.widthOf(label, { size: 12, bold: true }) > sheet.room.width;
+    const place = isLeft ? ({ x: from.x - 8, align: 'end' } as const) : { x: from.x + 8 };
+    sheet.text(label, { ...place, y: top + 4, size: 12, bold: true, paint, maxWidth: 130 });
+    sheet.say(`${node}: ${label}`);
+  });
+}
+
+/** Lays out a claim: the pods that use it on their nodes, and below them its volume and its disk with the files. */
+export function drawStorage(facts: StorageFacts, world: World, room: Room): Drawing {
+  const t = translate('dataView');
+  const sheet = new Sheet(room);
+  const top = drawHeadline(sheet, ...headlineOf(world, facts));
+  const gap = 48;
+  const free = room.height - top - gap - 2;
+  const backend = room.width < 600 ? 2 * DOCUMENT_HEIGHT + 48 : Math.max(124, Math.min(190, free * 0.4));
+  const { plugs, bottom, hiddenPods } = drawNodes(sheet, world, facts, top, Math.min(280, free - backend));
+  const disk = drawBackend(sheet, facts, bottom + gap, backend);
+  drawCables(sheet, world, facts.cables, plugs, bottom, disk);
+  const note = facts.isLarge ? t('large') : hiddenPods > 0 ? t('morePods', { count: hiddenPods }) : '';
+  if (note !== '') {
+    sheet.paragraph(note, { x: 4, y: bottom + gap + backend + 4, maxWidth: room.width - 8, ...SOFT });
+    sheet.say(note);
+  }
+  return sheet.finish();
+}

@@ -1,0 +1,124 @@
+import {
+  inspectionOf,
+  type ActorRecord,
+  type Change,
+  type ContainerContents,
+  type ObjectRecord,
+} from '../../../protocol/index.ts';
+import { controllerOf, nodeNameOf, parseTime, type World } from '../../state/index.ts';
+import { podKey } from '../drawing/parts.ts';
+import type { Ending } from './past.ts';
+
+const RUNTIMES = ['containerd', 'crio', 'dockerd'] as const;
+/** How long before its deletion a pod's containers are looked for. */
+const TERMINATION_US = 120_000_000;
+
+/** The variables and files of a pod's running containers, by the container's name. */
+export type Contents = ReadonlyMap<string, ContainerContents>;
+
+function contentsIn(runtime: ActorRecord | undefined, { object: { metadata } }: ObjectRecord): Contents {
+  const containers = inspectionOf(runtime, ...RUNTIMES)?.containers ?? [];
+  const id = `${metadata.namespace}/${metadata.name}`;
+  return new Map(containers.flatMap(({ pod, name, contents }) => (pod === id && contents ? [[name, contents]] : [])));
+}
+
+const runtimesOf = (pod: ObjectRecord): string[] => RUNTIMES.map((runtime) => `${nodeNameOf(pod)}/${runtime}`);
+
+const runtimeOf = (world: World, pod: ObjectRecord): ActorRecord | undefined =>
+  runtimesOf(pod)
+    .map((id) => world.get('actors', id))
+    .find(Boolean);
+
+export const contentsOf = (world: World, pod: ObjectRecord): Contents => contentsIn(runtimeOf(world, pod), pod);
+
+const lastContents = new WeakMap<Ending, Contents>();
+
+/** What a deleted pod's containers had when they last ran. */
+export function lastContentsOf(world: World, ending: Ending): Contents {
+  if (!lastContents.has(ending)) {
+    const ids = runtimesOf(ending.before);
+    // An actor's changes can be reported later than an object's, so the version at the deletion counts too.
+    const changes = (world.between(ending.atUs - TERMINATION_US, Infinity) as readonly Change[]).filter(
+      ({ table, key }) => table === 'actors' && ids.includes(key),
+    );
+    const next = changes.find(({ atUs }) => atUs > ending.atUs)?.before as ActorRecord | undefined;
+    const versions = [
+      ...changes.filter(({ atUs }) => atUs <= ending.atUs).map(({ before }) => before as ActorRecord | undefined),
+      next ?? runtimeOf(world, ending.before),
+    ].map((runtime) => contentsIn(runtime ?? undefined, ending.before));
+    lastContents.set(ending, versions.findLast(({ size }) => size > 0) ?? new Map());
+  }
+  return lastContents.get(ending)!;
+}
+
+export const userPods = (world: World): ObjectRecord[] =>
+  world.byResource.keys('pods').flatMap((key) => (key.startsWith('pods/kube-system/') ? [] : world.object(key)!));
+
+/** The key of the workload that a pod belongs to, or the pod's own key. */
+export function workloadOf(world: World, pod: ObjectRecord): string {
+  const keyOf = (record: ObjectRecord | undefined): string | undefined => {
+    const owner = record && controllerOf(record);
+    return owner && `${owner.kind.toLowerCase()}s/${pod.object.metadata.namespace}/${owner.name}`;
+  };
+  const owner = keyOf(pod);
+  return keyOf(world.object(owner ?? '')) ?? owner ?? podKey(pod);
+}
+
+/**
+ * Picks a view's subject from `keys`: one that is named in `subjects`, or else one that a named pod or workload uses,
+ * or else any. Among those, the first with the highest score wins.
+ */
+export function pickSubject(
+  world: World,
+  keys: readonly string[],
+  subjects: readonly string[],
+  { usedBy, score }: { readonly usedBy: (pod: ObjectRecord) => readonly string[]; score: (key: string) => number },
+): string | undefined {
+  const isNamed = (pod: ObjectRecord): boolean =>
+    [podKey(pod), workloadOf(world, pod)].some((key) => subjects.includes(key));
+  const named = keys.filter((key) => subjects.includes(key));
+  const used = named.length > 0 || subjects.length === 0 ? [] : userPods(world).filter(isNamed).flatMap(usedBy);
+  const pool = [named, keys.filter((key) => used.includes(key)), keys].find(({ length }) => length > 0) ?? [];
+  const scores = pool.map(score);
+  return pool[scores.indexOf(Math.max(...scores))];
+}
+
+interface Mount {
+  readonly name: string;
+  readonly mountPath: string;
+  readonly subPath?: string;
+  readonly subPathExpr?: string;
+}
+
+export interface Reference {
+  readonly name?: string;
+  readonly secretName?: string;
+  readonly key?: string;
+  readonly items?: readonly { readonly key: string; readonly path: string }[];
+}
+
+/** An object with a field such as `configMap`, `secretRef` or `secretKeyRef`. */
+export type Source = Readonly<Partial<Record<string, Reference>>>;
+
+export interface Container {
+  readonly name: string;
+  readonly env?: readonly { readonly name: string; readonly valueFrom?: Source }[];
+  readonly envFrom?: readonly (Source & { readonly prefix?: string })[];
+  readonly volumeMounts?: readonly Mount[];
+}
+
+type Volume = Source & {
+  readonly name: string;
+  readonly projected?: { readonly sources?: readonly Source[] };
+  readonly persistentVolumeClaim?: { readonly claimName: string };
+};
+
+export const volumesOf = ({ object }: ObjectRecord): readonly Volume[] => object['spec']?.volumes ?? [];
+
+/** Its containers and sidecars, which keep running. */
+export const containersOf = ({ object: { spec } }: ObjectRecord): readonly Container[] => [
+  ...(spec?.containers ?? []),
+  ...(spec?.initContainers ?? []).filter((one: { readonly restartPolicy?: string }) => one.restartPolicy === 'Always'),
+];
+
+export const createdUs = ({ object }: ObjectRecord): number => parseTime(object.metadata.creationTimestamp);

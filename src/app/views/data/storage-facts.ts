@@ -1,0 +1,185 @@
+import { inspectionOf, type FileListing, type ObjectRecord } from '../../../protocol/index.ts';
+import { volume as claims } from '../../registry/attachments/volume.ts';
+import { nodeNameOf, splitObjectKey, type World } from '../../state/index.ts';
+import { podKey } from '../drawing/parts.ts';
+import type { Snapshot } from '../drawing/snapshot.ts';
+import { endingsOf, type Ending } from './past.ts';
+import {
+  containersOf,
+  contentsOf,
+  createdUs,
+  lastContentsOf,
+  pickSubject,
+  userPods,
+  volumesOf,
+  type Contents,
+} from './pods.ts';
+
+/** How long a deleted pod and a detached disk's cable stay in the picture. */
+const RECENT_US = 600_000_000;
+const CLAIM = 'persistentvolumeclaims/';
+
+export interface Folder {
+  readonly path: string;
+  readonly kind: 'claim' | 'emptyDir';
+  /** Undefined while no container is running with it. */
+  readonly listing: FileListing | undefined;
+}
+
+export interface PodFacts {
+  readonly record: ObjectRecord;
+  readonly node: string;
+  readonly deletedAtUs: number | undefined;
+  /** The claim's folder is last. */
+  readonly folders: readonly Folder[];
+}
+
+/** An object now, or as it was when it was deleted. Without a record, it has never existed. */
+export interface Stored {
+  readonly key: string;
+  readonly name: string;
+  readonly record: ObjectRecord | undefined;
+  readonly isDeleted: boolean;
+}
+
+export interface Cable {
+  readonly node: string;
+  readonly state: 'attached' | 'mounted' | 'attaching' | 'detaching' | 'detached';
+  readonly atUs?: number;
+}
+
+export interface StorageFacts {
+  readonly key: string;
+  readonly claim: Stored | undefined;
+  readonly volume: Stored | undefined;
+  /** Undefined if the disk's files aren't recorded. */
+  readonly listing: FileListing | undefined;
+  /** The zones that the disk can be used in. Empty if it isn't confined. */
+  readonly zones: readonly string[];
+  readonly pods: readonly PodFacts[];
+  readonly cables: readonly Cable[];
+  readonly isLarge: boolean;
+}
+
+const volumeKeyOf = (claim: ObjectRecord | undefined): string | undefined =>
+  claim?.object['spec']?.volumeName && `persistentvolumes/${claim.object['spec'].volumeName}`;
+
+/** Every claim, including those that pods refer to in vain, and then the volumes that have no claim. */
+export function storageKeys(world: World): string[] {
+  const own = world.byResource.keys('persistentvolumeclaims');
+  const bound = new Set(own.map((key) => volumeKeyOf(world.object(key))));
+  const wanted = userPods(world).flatMap((pod) => claims.find(pod.object, world));
+  return [
+    ...new Set([...own, ...wanted]),
+    ...world.byResource.keys('persistentvolumes').filter((key) => !bound.has(key)),
+  ];
+}
+
+/** Prefers a claim in trouble, and then the one whose pod was deleted last. */
+function subjectOf({ world, subjects }: Snapshot, endings: readonly Ending[]): string | undefined {
+  const keys = storageKeys(world);
+  const usedBy = (pod: ObjectRecord): readonly string[] => claims.find(pod.object, world);
+  const scores = new Map(endings.flatMap(({ before, atUs }) => usedBy(before).map((key) => [key, atUs] as const)));
+  for (const pod of userPods(world))
+    for (const key of usedBy(pod))
+      if (!world.object(key) || world.get('machines', nodeNameOf(pod))?.powered === false) scores.set(key, Infinity);
+  const named = subjects.some((key) => key.startsWith(CLAIM))
+    ? subjects
+    : [...subjects, ...keys.filter((key) => subjects.includes(volumeKeyOf(world.object(key)) ?? ''))];
+  const picked = pickSubject(world, keys, named, { usedBy, score: (key) => scores.get(key) ?? 0 });
+  return picked ?? endings.findLast(({ key }) => key.startsWith(CLAIM))?.key;
+}
+
+function foldersOf(pod: ObjectRecord, claimName: string, contents: Contents): Folder[] {
+  const volumes = volumesOf(pod);
+  const chosen = [
+    ...volumes.filter((volume) => 'emptyDir' in volume).slice(0, 1),
+    ...volumes.filter(({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName === claimName).slice(0, 1),
+  ];
+  return chosen.flatMap((volume) =>
+    containersOf(pod)
+      .flatMap(({ name, volumeMounts = [] }) =>
+        volumeMounts
+          .filter((mount) => mount.name === volume.name)
+          .map(({ mountPath }): Folder => {
+            const listing = contents.get(name)?.mounts.find(({ path }) => path === mountPath);
+            return { path: mountPath, kind: 'emptyDir' in volume ? 'emptyDir' : 'claim', listing };
+          }),
+      )
+      .slice(0, 1),
+  );
+}
+
+/** The pods that use a claim, oldest first, after the last one that was deleted. */
+function podsOf({ world, atUs }: Snapshot, key: string, endings: readonly Ending[]): PodFacts[] {
+  const uses = (pod: ObjectRecord): boolean => pod.resource === 'pods' && claims.find(pod.object, world).includes(key);
+  const factsOf = (record: ObjectRecord, contents: Contents, deletedAtUs?: number): PodFacts => {
+    const folders = foldersOf(record, splitObjectKey(key).name, contents);
+    return { record, node: nodeNameOf(record), deletedAtUs, folders };
+  };
+  const live = userPods(world)
+    .filter(uses)
+    .sort((a, b) => createdUs(a) - createdUs(b));
+  const gone = endings.findLast(({ before }) => uses(before) && nodeNameOf(before) !== '');
+  // A StatefulSet's new pod has the old one's name, and a name can only be drawn once.
+  const isShown = gone && atUs - gone.atUs < RECENT_US && !live.some((pod) => podKey(pod) === gone.key);
+  return [
+    ...(isShown ? [factsOf(gone.before, lastContentsOf(world, gone), gone.atUs)] : []),
+    ...live.map((pod) => factsOf(pod, contentsOf(world, pod))),
+  ];
+}
+
+function cablesOf({ world, atUs }: Snapshot, volume: string, mountedOn: readonly string[], endings: readonly Ending[]) {
+  const isOwn = ({ resource, object }: ObjectRecord): boolean =>
+    resource === 'volumeattachments' && object['spec']?.source?.persistentVolumeName === volume;
+  const attachments = world.byResource.keys('volumeattachments').map((key) => world.object(key)!);
+  const last = endings.findLast(({ before }) => isOwn(before));
+  const cables: Cable[] = [
+    ...attachments.filter(isOwn).map(({ object: { metadata, spec, status } }): Cable => {
+      const state = metadata.deletionTimestamp ? 'detaching' : status?.attached ? 'attached' : 'attaching';
+      return { node: String(spec?.nodeName), state };
+    }),
+    ...mountedOn.map((node): Cable => ({ node, state: 'mounted' })),
+  ];
+  if (last && atUs - last.atUs < RECENT_US)
+    cables.push({ node: String(last.before.object['spec']?.nodeName), state: 'detached', atUs: last.atUs });
+  return cables.filter(({ node }, at) => cables.findIndex((cable) => cable.node === node) === at);
+}
+
+function zonesOf(volume: ObjectRecord | undefined): string[] {
+  const terms = (volume?.object['spec']?.nodeAffinity?.required?.nodeSelectorTerms ?? []) as readonly {
+    readonly matchExpressions?: readonly { readonly key: string; readonly values?: string[] }[];
+  }[];
+  return terms
+    .flatMap(({ matchExpressions = [] }) => matchExpressions)
+    .flatMap(({ key, values = [] }) => (key.endsWith('zone') ? values : []));
+}
+
+/** Returns undefined if the cluster has never had a claim or a volume. */
+export function storageFacts(snapshot: Snapshot): StorageFacts | undefined {
+  const { world } = snapshot;
+  const endings = endingsOf(snapshot);
+  const key = subjectOf(snapshot, endings);
+  if (key === undefined) return undefined;
+  const stored = (wanted: string): Stored => {
+    const record = world.object(wanted) ?? endings.findLast((ending) => ending.key === wanted)?.before;
+    return { key: wanted, name: splitObjectKey(wanted).name, record, isDeleted: record !== world.object(wanted) };
+  };
+  const claim = key.startsWith(CLAIM) ? stored(key) : undefined;
+  const volumeKey = claim ? volumeKeyOf(claim.record) : key;
+  const volume = volumeKey ? stored(volumeKey) : undefined;
+  const handle: unknown = volume?.record?.object['spec']?.csi?.volumeHandle;
+  const disk = inspectionOf(world.get('actors', 'outside/storage'), 'storage')?.list.find(
+    (one) => one.handle === handle,
+  );
+  return {
+    key,
+    claim,
+    volume,
+    listing: disk?.contents,
+    zones: zonesOf(volume?.record),
+    pods: claim ? podsOf(snapshot, key, endings) : [],
+    cables: volume && !volume.isDeleted ? cablesOf(snapshot, volume.name, disk?.mountedOn ?? [], endings) : [],
+    isLarge: snapshot.largeCluster.exists,
+  };
+}

@@ -1,0 +1,21 @@
+import { expect } from 'vitest';
+import { configFacts } from '../../src/app/views/data/config-facts.ts';
+import { drawConfig } from '../../src/app/views/data/draw-config.ts';
+import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
+import type { ViewUnderTest } from './views.test.ts';
+
+export { dataViewTexts as texts } from '../../src/app/views/data/text/index.ts';
+
+export const draw: ViewUnderTest['draw'] = (snapshot, room) => {
+  const facts = configFacts(snapshot);
+  return facts && drawConfig(facts, snapshot.world, room);
+};
+
+export const needs = 'configmaps';
+
+/** The ConfigMap has the value that kubectl prints. */
+export const check: ViewUnderTest['check'] = async ({ sentences }, { store, kubectl }) => {
+  const [, namespace, name] = configFacts(snapshotOf(store))!.key.split('/');
+  const value = await kubectl(`kubectl get configmap ${name} -n ${namespace} -o jsonpath={.data.COLOR}`);
+  expect(sentences).toContain(`COLOR: ${value}.`);
+};

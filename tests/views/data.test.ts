@@ -1,0 +1,99 @@
+import { afterAll, expect, test } from 'vitest';
+import { changeLanguage } from '../../src/app/i18n/index.ts';
+import * as commands from '../../src/app/views/data/commands.ts';
+import { configFacts } from '../../src/app/views/data/config-facts.ts';
+import { drawConfig } from '../../src/app/views/data/draw-config.ts';
+import { drawStorage } from '../../src/app/views/data/draw-storage.ts';
+import { storageFacts } from '../../src/app/views/data/storage-facts.ts';
+import { dataViewTexts } from '../../src/app/views/data/text/index.ts';
+import type { Drawing, Room } from '../../src/app/views/drawing/model.ts';
+import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
+import { workers } from '../../src/protocol/topology.ts';
+import { defectsOf, itemsOf, rooms, textsOf } from '../harness/drawing.ts';
+import { startCluster } from '../harness/random-cluster.ts';
+
+await changeLanguage('en');
+await dataViewTexts.load();
+const topology = workers({ count: 2, zones: ['zone-a'], storage: true });
+const { store, apply, kubectl, wait, close } = await startCluster(topology);
+afterAll(close);
+const { world } = store;
+
+function inEveryRoom(draw: (room: Room) => Drawing): Drawing {
+  for (const room of Object.values(rooms)) expect(defectsOf(draw(room))).toEqual([]);
+  return draw(rooms.laptopWithTerminal);
+}
+
+const claim = () => storageFacts(snapshotOf(store))!;
+const settings = () => configFacts(snapshotOf(store))!;
+const storage = () => inEveryRoom((room) => drawStorage(claim(), world, room));
+const config = () => inEveryRoom((room) => drawConfig(settings(), world, room));
+const filesIn = (drawing: Drawing) =>
+  itemsOf(drawing, 'text').flatMap(({ text, struck }) => (text.endsWith('.txt') ? `${struck ? '-' : ''}${text}` : []));
+const held = () =>
+  settings().readers.map(({ holdings }) => holdings.map((one) => `${one.name} ${one.value} ${one.state}`));
+
+test('a new cluster has nothing to draw', () => {
+  expect([claim(), settings()]).toEqual([undefined, undefined]);
+});
+
+test("a disk follows its pod with its files, and an emptyDir doesn't", async () => {
+  const withCache = commands.STORAGE_EXAMPLE.replace('volumeMounts: [', '$&{name: cache, mountPath: /cache}, ');
+  await apply(withCache.replace('volumes: [', '$&{name: cache, emptyDir: {}}, '));
+  await wait(20);
+  await kubectl(commands.writeCommand(claim())!);
+  await kubectl('kubectl exec deploy/notes -- touch /cache/draft.txt');
+  await wait(1);
+  const [from, beforeUs] = [claim().pods[0]!.node, store.playback.getState().nowUs];
+  const to = from === 'node-1' ? 'node-2' : 'node-1';
+  const before = storage();
+  expect(before.sentences[0]).toBe(`The disk is attached to ${from}.`);
+  expect(filesIn(before)).toEqual(['draft.txt', 'note-1.txt', 'note-1.txt']);
+  expect(before.height).toBe(rooms.laptopWithTerminal.height);
+
+  await kubectl(`kubectl cordon ${from}`);
+  await kubectl('kubectl delete pod -l app=notes --wait=false');
+  await wait(40);
+  expect(storage().sentences[0]).toBe(`The disk was detached from ${from} and attached to ${to}, with its files.`);
+  expect(filesIn(storage()).sort()).toEqual(['-draft.txt', 'note-1.txt', 'note-1.txt']);
+
+  world.seekTo(beforeUs);
+  const past = storageFacts({ ...snapshotOf(store), atUs: beforeUs })!;
+  expect(drawStorage(past, world, rooms.laptopWithTerminal).sentences).toEqual(before.sentences);
+  world.seekTo(Infinity);
+});
+
+test('deleting the claim deletes the disk', async () => {
+  await kubectl('kubectl delete deploy/notes pvc/data --wait=false');
+  await wait(40);
+  expect(storage().sentences[0]).toBe('The PersistentVolume was deleted.');
+  expect(textsOf(storage())).not.toContain('note-1.txt');
+});
+
+test('a changed ConfigMap reaches a file later, and a variable only after a restart', async () => {
+  await apply(commands.CONFIG_EXAMPLE);
+  await wait(10);
+  expect(held()).toEqual([['COLOR blue current', '/config/color blue current']]);
+  await kubectl(commands.patchCommand(settings(), 'color', "it's red"));
+  await wait(0.5);
+  expect(held()).toEqual([['COLOR blue old', '/config/color blue old']]);
+  await wait(95);
+  expect(held()).toEqual([['COLOR blue old', "/config/color it's red current"]]);
+  expect(await kubectl('kubectl exec deploy/site -- printenv COLOR')).toBe('blue\n');
+  expect(textsOf(config())).toContain('Old until the container restarts');
+  await kubectl(commands.restartCommand(world, settings())!);
+  await wait(15);
+  expect(config().sentences[0]).toBe('The ConfigMap theme changed, and every pod now has the new value.');
+});
+
+test("a Secret's values are hidden, even when a pod has an old one", async () => {
+  await kubectl('kubectl create secret generic db --from-literal=PASSWORD=first-pass');
+  await kubectl('kubectl set env deployment/site --from=secret/db');
+  await wait(15);
+  store.view.setState({ subject: 'secret' });
+  expect(held()).toEqual([['PASSWORD •••••• current']]);
+  await kubectl(`kubectl patch secret db -p '{"stringData":{"PASSWORD":"other-pass"}}'`);
+  await wait(1);
+  expect(held()).toEqual([['PASSWORD •••••• old']]);
+  expect(JSON.stringify(config())).not.toMatch(new RegExp(`-pass|${btoa('first-')}|${btoa('other-')}`));
+});
