@@ -5,6 +5,8 @@ export interface Condition {
   readonly type: string;
   readonly status: string;
   readonly lastTransitionTime?: string;
+  readonly reason?: string;
+  readonly message?: string;
 }
 
 export const conditionOf = ({ object }: ObjectRecord, type: string): Condition | undefined =>

@@ -165,7 +165,7 @@ export const importTable: readonly Room[] = [
     mayImport: [...view, 'app/registry/**', 'app/stage/**', 'app/views/drawing', 'yaml'].concat(
       name === 'capacity' ? ['simulation/cluster'] : [],
     ),
-    packages: [...ui, ...charts],
+    packages: [...ui, ...charts, ...types],
   })),
   {
     room: 'app/shell/rail',

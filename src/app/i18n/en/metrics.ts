@@ -12,6 +12,7 @@ export const metrics = {
   nothingFound: 'No node or pod matches that name.',
   users: 'Users',
   autoscalers: 'Autoscalers',
+  toHistory: 'Show its charts in the History view',
   nodes: 'Nodes',
   pods: 'Top pods',
   cpu: 'CPU',

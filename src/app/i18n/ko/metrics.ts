@@ -14,6 +14,7 @@ export const metrics: Translation<typeof en> = {
   nothingFound: '이름이 일치하는 노드나 파드가 없습니다.',
   users: '사용자',
   autoscalers: '오토스케일러',
+  toHistory: '이력 보기에서 그래프 확인',
   nodes: '노드',
   pods: '사용량 상위 파드',
   cpu: 'CPU',

@@ -8,8 +8,8 @@ export interface Point {
 
 export interface Line {
   readonly points: readonly Point[];
-  /** `use` is usage, drawn as a filled area. `want` is the desired value, and `bad` is failures. */
-  readonly look: 'use' | 'want' | 'bad';
+  /** `use` is usage, drawn as a filled area, and `bad` is failures. */
+  readonly look: 'use' | 'bad';
 }
 
 interface ChartProps {

@@ -13,8 +13,9 @@ import './metrics.css';
 const MINUTES = [5, 15, 60] as const;
 /** Only the pods with the highest usage are shown. Others can be found with the filter. */
 const MOST_PODS = 24;
+const AUTOSCALERS = 'horizontalpodautoscalers';
 
-/** Charts node and pod usage, autoscaler sizes and request outcomes up to the displayed time. */
+/** Charts node and pod usage and request outcomes up to the displayed time. */
 export function MetricsPanel() {
   const { t } = useTexts('metrics');
   const { samples, toUs } = useSamples();
@@ -69,14 +70,17 @@ export interface Names {
   readonly pods: readonly string[];
 }
 
-function namesAt({ scrapes, streams, autoscalers }: Samples, toUs: number, text: string): Names {
+function namesAt({ scrapes, streams }: Samples, toUs: number, text: string): Names {
   const last = scrapes.findLast(({ atUs }) => atUs <= toUs);
   const fits = (name: string): boolean => name.toLowerCase().includes(text.trim().toLowerCase());
   const begun = (lists: ReadonlyMap<string, readonly { readonly atUs: number }[]>): string[] =>
     [...lists].filter(([name, list]) => fits(name) && list[0]!.atUs <= toUs).map(([name]) => name);
   return {
     streams: begun(streams),
-    autoscalers: begun(autoscalers),
+    autoscalers: store()
+      .world.byResource.keys(AUTOSCALERS)
+      .map((key) => key.slice(AUTOSCALERS.length + 1))
+      .filter(fits),
     nodes: [...(last?.nodes.keys() ?? [])].filter(fits).sort(byNumber),
     pods: [...(last?.pods.keys() ?? [])].filter(fits).slice(0, MOST_PODS),
   };
@@ -96,7 +100,7 @@ function Charts({ samples, names, span }: { readonly samples: Samples; readonly 
       </Group>
       <Group title={t('autoscalers')}>
         {names.autoscalers.map((name) => (
-          <AutoscalerTile key={name} name={name} sizes={samples.autoscalers.get(name)!} {...span} />
+          <AutoscalerTile key={name} name={name} />
         ))}
       </Group>
       <Group title={t('nodes')}>

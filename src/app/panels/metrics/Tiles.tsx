@@ -4,7 +4,7 @@ import { store, requestsOf } from '../../state/index.ts';
 import { cpuText, memoryText } from '../../ui/amounts.ts';
 import { type Bounds, boundsOf } from './amounts.ts';
 import { Chart } from './Chart.tsx';
-import { type Scrape, type Second, type Size, within } from './samples.ts';
+import { type Scrape, type Second, within } from './samples.ts';
 
 /** The time window of the charts. */
 export interface Span {
@@ -91,45 +91,25 @@ function useBounds(kind: 'nodes' | 'pods', name: string): Bounds {
   return boundsAt(kind, name);
 }
 
-/** Charts an autoscaler's current and desired replicas. */
-export function AutoscalerTile({
-  name,
-  sizes,
-  fromUs,
-  toUs,
-}: Span & { readonly name: string; readonly sizes: readonly Size[] }) {
+/** An autoscaler's replica counts and metrics. Its name opens its charts in the History view. */
+export function AutoscalerTile({ name }: { readonly name: string }) {
   const { t } = useTexts('metrics');
   const record = useStore(store().world.cell('objects', `horizontalpodautoscalers/${name}`));
   if (!record) return null;
   const { spec = {}, status = {} } = record.object;
   const { currentReplicas: current = 0, desiredReplicas: desired = 0 } = status;
-  const shown = within(sizes, fromUs, toUs);
   const targets = targetTexts(spec.metrics ?? [], status.currentMetrics ?? []);
-  const words = `${t('replicas', { current, desired })}, ${targets.join(', ')}`;
   return (
     <li className="tile">
       <button
         type="button"
         className="link tile__name"
-        onClick={() =>
-          store()
-            .selection.getState()
-            .select({ kind: 'object', key: `horizontalpodautoscalers/${name}` })
-        }
+        title={t('toHistory')}
+        aria-description={t('replicas', { current, desired })}
+        onClick={() => store().view.setState({ name: 'history', subject: `horizontalpodautoscalers/${name}` })}
       >
         {name.replace(/^default\//, '')}
       </button>
-      <Chart
-        label={`${name}: ${words}`}
-        fromUs={fromUs}
-        toUs={toUs}
-        top={spec.minReplicas ?? 1}
-        lines={[
-          { look: 'use', points: shown.map(({ atUs, current: value }) => ({ atUs, value })) },
-          { look: 'want', points: shown.map(({ atUs, desired: value }) => ({ atUs, value })) },
-        ]}
-        levels={[{ value: spec.maxReplicas, look: 'limit' }]}
-      />
       <p className="tile__value">
         <b>{current === desired ? current : `${current} → ${desired}`}</b> <small>/ {spec.maxReplicas}</small>{' '}
         <span className="tile__end">{targets.join(' · ')}</span>

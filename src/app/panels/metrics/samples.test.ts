@@ -9,7 +9,7 @@ function actor(id: string, inspection: object, atUs: number): WireChange {
   return { atUs, table: 'actors', key: id, after, span: 0 };
 }
 
-test('reads scrapes once each, seconds of users, and sizes', () => {
+test('reads scrapes once each, and seconds of users', () => {
   const samples = new Samples();
   const scrape = { scrapedAtUs: 15, nodes: [['node-1', 40, 7]], pods: [['default/web', 3, 5]] };
   const last = { answered: 9, failed: 1, refused: 2, lost: 3, latencyUs: 50 };
@@ -19,18 +19,6 @@ test('reads scrapes once each, seconds of users, and sizes', () => {
       actor('control-plane/metrics-server', scrape, 16),
       actor('control-plane/metrics-server', scrape, 17),
       actor('users/traffic', { streams: [{ service: 'default/web', port: 80, last }] }, 20),
-      {
-        atUs: 21,
-        table: 'objects',
-        key: 'horizontalpodautoscalers/default/web',
-        after: {
-          resource: 'horizontalpodautoscalers',
-          cells: {},
-          object: { metadata: {}, status: { currentReplicas: 2, desiredReplicas: 4 } } as never,
-        },
-        span: 0,
-      },
-      { atUs: 22, table: 'objects', key: 'horizontalpodautoscalers/default/web', after: null, span: 0 },
     ],
     30,
   );
@@ -38,7 +26,6 @@ test('reads scrapes once each, seconds of users, and sizes', () => {
     { atUs: 15, nodes: new Map([['node-1', [40, 7]]]), pods: new Map([['default/web', [3, 5]]]) },
   ]);
   expect(samples.streams.get('default/web:80')).toEqual([{ atUs: 20, answered: 9, failed: 6, latencyUs: 50 }]);
-  expect(samples.autoscalers.get('default/web')).toEqual([{ atUs: 21, current: 2, desired: 4 }]);
   expect(samples.untilUs).toBe(30);
 });
 

@@ -1,11 +1,4 @@
-import {
-  type ActorRecord,
-  indexAfter,
-  inspectionOf,
-  type ObjectRecord,
-  type UsageRow,
-  type WireChange,
-} from '../../../protocol/index.ts';
+import { type ActorRecord, indexAfter, inspectionOf, type UsageRow, type WireChange } from '../../../protocol/index.ts';
 
 /** CPU and memory usage. */
 export type Used = readonly [millicores: number, bytes: number];
@@ -25,29 +18,17 @@ export interface Second {
   readonly latencyUs: number;
 }
 
-/** An autoscaler's replica counts at one point in time. */
-export interface Size {
-  readonly atUs: number;
-  readonly current: number;
-  readonly desired: number;
-}
-
-const AUTOSCALERS = 'horizontalpodautoscalers/';
-
 /** Metric samples, collected incrementally from world changes. All lists are sorted by time. */
 export class Samples {
   readonly scrapes: Scrape[] = [];
   readonly streams = new Map<string, Second[]>();
-  readonly autoscalers = new Map<string, Size[]>();
+
   /** The time up to which changes have been read. */
   untilUs = -1;
 
   take(changes: readonly WireChange[], untilUs: number): void {
-    for (const { table, key, after, atUs } of changes) {
-      if (after === null) continue;
-      if (table === 'actors') this.actor(after as ActorRecord, atUs);
-      else if (table === 'objects' && key.startsWith(AUTOSCALERS)) this.autoscaler(key, after as ObjectRecord, atUs);
-    }
+    for (const { table, after, atUs } of changes)
+      if (table === 'actors' && after) this.actor(after as ActorRecord, atUs);
     this.untilUs = untilUs;
   }
 
@@ -64,11 +45,6 @@ export class Samples {
       const { answered, failed, refused, lost, latencyUs } = last;
       add(this.streams, host ?? `${service}:${port}`, { atUs, answered, failed: failed + refused + lost, latencyUs });
     }
-  }
-
-  private autoscaler(key: string, { object }: ObjectRecord, atUs: number): void {
-    const { currentReplicas: current = 0, desiredReplicas: desired = 0 } = object['status'] ?? {};
-    add(this.autoscalers, key.slice(AUTOSCALERS.length), { atUs, current, desired });
   }
 }
 

@@ -8,6 +8,8 @@ import { dataViewTexts } from '../data/text/index.ts';
 import type { ViewProps } from '../drawing/Controls.tsx';
 import { networkTexts } from '../network/text/index.ts';
 import { nodeTexts } from '../node/text/index.ts';
+import { historyTexts } from '../history/text/index.ts';
+import { podTexts } from '../pod/text/index.ts';
 
 /** The views that are drawn from a `Drawing`. Each loads with its text when it is first shown. */
 export const drawnViews: Partial<Record<ViewName, ComponentType<ViewProps>>> = {
@@ -27,4 +29,8 @@ export const drawnViews: Partial<Record<ViewName, ComponentType<ViewProps>>> = {
     needs: [networkTexts],
   }),
   node: lazy(() => import('../node/NodeView.tsx').then((module) => module.NodeView), { needs: [nodeTexts] }),
+  history: lazy(() => import('../history/HistoryView.tsx').then((module) => module.HistoryView), {
+    needs: [historyTexts],
+  }),
+  pod: lazy(() => import('../pod/PodView.tsx').then((module) => module.PodView), { needs: [podTexts] }),
 };

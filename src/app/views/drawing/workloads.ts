@@ -1,0 +1,27 @@
+import type { ObjectRecord } from '../../../protocol/index.ts';
+import { matches, type World } from '../../state/index.ts';
+import { ownerKeyOf } from './recording.ts';
+
+export const objectsOf = (world: World, resource: string): ObjectRecord[] =>
+  world.byResource.keys(resource).map((key) => world.object(key)!);
+
+export const keyOf = ({ resource, object: { metadata } }: ObjectRecord): string =>
+  `${resource}/${metadata.namespace}/${metadata.name}`;
+
+/** An object's key, followed by those of its owners. */
+export function lineageOf(world: World, record: ObjectRecord): string[] {
+  const owner = world.object(ownerKeyOf(record) ?? '');
+  const root = owner && world.object(ownerKeyOf(owner) ?? '');
+  return [record, owner, root].flatMap((one) => (one ? [keyOf(one)] : []));
+}
+
+/** Whether a Service selects the pods that have this namespace and these labels. */
+export function selects({ object }: ObjectRecord, namespace: string | undefined, labels = {}): boolean {
+  const matchLabels = object['spec']?.selector;
+  return object.metadata.namespace === namespace && matchLabels !== undefined && matches({ matchLabels }, labels);
+}
+
+/** The key of the workload that an HPA scales. */
+export function scaledBy({ object: { metadata, spec } }: ObjectRecord): string {
+  return `${String(spec.scaleTargetRef.kind).toLowerCase()}s/${metadata.namespace}/${spec.scaleTargetRef.name}`;
+}

@@ -1,0 +1,92 @@
+import { ZoomOut } from 'lucide-react';
+import { useMemo, useState } from 'react';
+import { useStore } from 'zustand';
+import { formatNumber, useTexts } from '../../i18n/index.ts';
+import { kubectl } from '../../stage/interactions/actions.ts';
+import { store, useLocked, voidsStorm } from '../../state/index.ts';
+import { Button, Slider } from '../../ui/index.ts';
+import { Controls, EmptyView, SubjectSelect, type ViewProps } from '../drawing/Controls.tsx';
+import { Picture } from '../drawing/Picture.tsx';
+import { useSnapshot } from '../drawing/snapshot.ts';
+import { keyOf } from '../drawing/workloads.ts';
+import { actionsOf } from './actions.ts';
+import { readHistory, type Load } from './facts.ts';
+import { layOutHistory } from './layout.ts';
+import { workloadsOf } from './subject.ts';
+import './history.css';
+
+const MAX_OPTIONS = 200;
+const RATES = [0, 1, 2, 3, 4, 5, 6, 8, 10, 12, 15, 20, 30, 50, 100, 200, 500, 1_000];
+
+/** How a workload changed: its load, its replica counts and each pod's life on a time axis. */
+export function HistoryView({ room }: ViewProps) {
+  const { t } = useTexts('history');
+  const snapshot = useSnapshot();
+  const [isWhole, setWhole] = useState(false);
+  // The view stays on its workload until it is asked for another.
+  const [kept, setKept] = useState('');
+  const facts = useMemo(
+    () => readHistory({ ...snapshot, subjects: [...snapshot.subjects, kept] }, isWhole),
+    [snapshot, kept, isWhole],
+  );
+  const drawing = useMemo(() => {
+    const zoom = { icon: ZoomOut, name: t('whole'), isPressed: isWhole, onPress: () => setWhole(!isWhole) };
+    return facts && layOutHistory(snapshot.world, facts, room, [...actionsOf(facts), zoom]);
+  }, [snapshot.world, facts, room, isWhole, t]);
+  if (!facts || !drawing)
+    return (
+      <EmptyView text={t('empty')}>
+        <Button onClick={() => kubectl('kubectl create deployment web --image=nginx --replicas=3')}>
+          {t('create')}
+        </Button>
+      </EmptyView>
+    );
+  const key = keyOf(facts.workload);
+  if (key !== kept) setKept(key);
+  const options = [...new Set([...workloadsOf(snapshot.world).slice(0, MAX_OPTIONS), facts.workload])].map((one) => {
+    const { name, namespace } = one.object.metadata;
+    return { value: keyOf(one), label: `${one.object.kind} ${namespace === 'default' ? '' : `${namespace}/`}${name}` };
+  });
+  return (
+    <>
+      <Controls>
+        <SubjectSelect label={t('workload')} value={key} options={options} />
+        {facts.load && <LoadSlider key={facts.load.service} load={facts.load} />}
+      </Controls>
+      <Picture drawing={drawing} />
+    </>
+  );
+}
+
+function LoadSlider({ load: { service, stream } }: { readonly load: Load }) {
+  const { t } = useTexts('history');
+  const [dragged, setDragged] = useState<number>();
+  const isStorm = useStore(store().playback, voidsStorm('traffic'));
+  if (useLocked() || isStorm) return null;
+  const actual = stream?.requestsPerSecond ?? 0;
+  const rate = dragged ?? actual;
+  const rates = [...new Set([...RATES, actual])].sort((a, b) => a - b);
+  const send = (at: number): void => {
+    const { port, path, host } = stream ?? {};
+    const address = { ...(port && { port }), ...(path && path !== '/' && { path }), ...(host && { host }) };
+    const command = { type: 'traffic', service, ...address, requestsPerSecond: rates[at]! } as const;
+    void store()
+      .actAndNotify(command, `kubeglass.command(${JSON.stringify(command)})`)
+      .finally(() => setDragged(undefined));
+  };
+  const text = t('load.rate', { rate: formatNumber(rate) });
+  return (
+    <span className="history__load">
+      <Slider
+        label={t('load.title')}
+        value={rates.indexOf(rate)}
+        min={0}
+        max={rates.length - 1}
+        valueText={text}
+        onChange={(at) => setDragged(rates[at])}
+        onCommit={send}
+      />
+      <span aria-hidden="true">{text}</span>
+    </span>
+  );
+}

@@ -1,0 +1,33 @@
+import { Minus, Play, Plus, RefreshCw, Undo2, type LucideIcon } from 'lucide-react';
+import { translate } from '../../i18n/index.ts';
+import { kubectl } from '../../stage/interactions/actions.ts';
+import { namespaceFlag } from '../../state/index.ts';
+import type { Action } from './draw-header.ts';
+import type { History } from './facts.ts';
+
+/** The kubectl commands that change a workload. */
+export function actionsOf({ workload: { resource, object }, nowUs }: History): Action[] {
+  const t = translate('history');
+  const { name = '', namespace = '', annotations } = object.metadata;
+  const target = `${resource.slice(0, -1)}/${name}`;
+  const action = (icon: LucideIcon, label: 'up' | 'down' | 'restart' | 'undo' | 'run', words: string): Action => {
+    const line = `kubectl ${words}${namespaceFlag(namespace)}`;
+    return { icon, name: t(`action.${label}`, { name }), description: line, onPress: () => kubectl(line) };
+  };
+  if (resource === 'cronjobs')
+    return [
+      action(Play, 'run', `create job ${name.slice(0, 44)}-manual-${Math.floor(nowUs / 1_000)} --from=${target}`),
+    ];
+  const replicas: number | undefined = object['spec'].replicas;
+  const actions: Action[] = [];
+  if (replicas !== undefined)
+    actions.push(
+      action(Minus, 'down', `scale ${target} --replicas=${Math.max(0, replicas - 1)}`),
+      action(Plus, 'up', `scale ${target} --replicas=${replicas + 1}`),
+    );
+  if (/^(deployments|statefulsets|daemonsets)$/.test(resource))
+    actions.push(action(RefreshCw, 'restart', `rollout restart ${target}`));
+  if (Number(annotations?.['deployment.kubernetes.io/revision']) > 1 && resource === 'deployments')
+    actions.unshift(action(Undo2, 'undo', `rollout undo ${target}`));
+  return actions;
+}

@@ -1,0 +1,123 @@
+import { AlarmClock, AlarmClockOff } from 'lucide-react';
+import { formatNumber, translate } from '../../i18n/index.ts';
+import { clockText, secondsText, type Lane, type Sample, type TimeChart } from '../drawing/time-chart.ts';
+import { SECOND_US } from '../drawing/time-range.ts';
+import type { History, Load, Tick } from './facts.ts';
+import type { Lifeline, Span } from './lifelines.ts';
+
+/** Draws the users' requests per second, with the failed ones in red. */
+export function drawLoad(chart: TimeChart, { rates, failures }: Load, lane: Lane): void {
+  const t = translate('history');
+  const floor = lane.y + lane.height;
+  const most = Math.max(1, chart.peak(rates));
+  const yOf = (value: number): number => floor - Math.min(1, value / most) * (lane.height - 4);
+  const points = chart.steps(rates, yOf);
+  chart.level(floor);
+  chart.area(points, floor, { fill: 'ink-soft', opacity: 0.15 });
+  chart.guide(points, { stroke: 'ink-soft' });
+  const failing = failures.flatMap(({ atUs, failed }) => {
+    const [from, to, y] = [chart.x(atUs - SECOND_US), chart.x(atUs), Math.min(floor - 3, yOf(failed))];
+    return [floor, y, y, floor].map((at, corner) => ({ x: corner < 2 ? from : to, y: at }));
+  });
+  chart.guide(failing, { fill: 'bad-fill' });
+  const rate = rates.at(-1)?.value ?? 0;
+  for (const value of new Set([rate, most, ...rates.filter(({ atUs }) => chart.has(atUs)).map((one) => one.value)])) {
+    const y = Math.min(floor - 14, Math.max(lane.y, yOf(value) - 8));
+    if (value > 0) chart.label(formatNumber(value), { x: chart.left - 5, y, align: 'end', paint: 'ink-soft' });
+  }
+  const count = failures.reduce((sum, { failed }) => sum + failed, 0);
+  const text = count > 0 ? t('load.failed', { number: formatNumber(count) }) : t('load.noneFailed');
+  const look = { y: floor - 17, bold: count > 0, paint: count > 0 ? 'bad' : 'ink-soft' } as const;
+  if (!chart.label(text, { x: chart.right + 6, ...look }) && count > 0)
+    chart.label(text, { x: chart.right, align: 'end', ...look, y: lane.y - 17 });
+  chart.sheet.say(`${t('load.title')}: ${formatNumber(rate)}. ${text}`);
+}
+
+/** How many pods were in a matching span, over time. */
+function countOf(lifelines: readonly Lifeline[], counts: (span: Span) => boolean, nowUs: number): Sample[] {
+  const deltas = new Map<number, number>();
+  const add = (us: number, delta: number) => deltas.set(us, (deltas.get(us) ?? 0) + delta);
+  for (const { fromUs, toUs } of lifelines.flatMap(({ spans }) => spans.filter(counts))) {
+    add(fromUs, 1);
+    if (toUs < nowUs) add(toUs, -1);
+  }
+  let value = 0;
+  return [...deltas]
+    .filter(([, delta]) => delta !== 0)
+    .sort(([a], [b]) => a - b)
+    .map(([atUs, delta]) => ({ atUs, value: (value += delta) }));
+}
+
+/** The most pods and the fewest available ones that a Deployment's rolling update allows. */
+function boundsOf({ workload: { resource, object }, lifelines = [] }: History) {
+  const { replicas, strategy } = object['spec'];
+  const versions = new Set(lifelines.map(({ version }) => version));
+  if (resource !== 'deployments' || !strategy?.rollingUpdate || versions.size < 2) return undefined;
+  const podsOf = (amount: number | string): number =>
+    typeof amount === 'string' ? (parseFloat(amount) * replicas) / 100 : amount;
+  const surge = Math.ceil(podsOf(strategy.rollingUpdate.maxSurge));
+  const unavailable = Math.floor(podsOf(strategy.rollingUpdate.maxUnavailable)) || Number(surge === 0);
+  return { most: replicas + surge, least: Math.max(0, replicas - unavailable) };
+}
+
+/** Draws the Ready pods, stacked by version, against the desired count and a rolling update's bounds. */
+export function drawCounts(chart: TimeChart, facts: History, lane: Lane): void {
+  const t = translate('history');
+  const { lifelines, desired, ready, nowUs } = facts;
+  const floor = lane.y + lane.height;
+  const total = countOf(lifelines ?? [], ({ status }) => status !== 'Terminating', nowUs);
+  const bounds = boundsOf(facts);
+  const most = Math.max(1, bounds?.most ?? 0, ...[total, desired, ready].map((samples) => chart.peak(samples)));
+  const yOf = (value: number): number => floor - (value / most) * (lane.height - 8);
+  chart.level(floor);
+  chart.area(chart.steps(total, yOf), floor, { fill: 'card', stroke: 'ink-soft', strokeWidth: 1 });
+  if (!lifelines) chart.area(chart.steps(ready, yOf), floor, { fill: 'accent' });
+  const versions = [...new Set(lifelines?.map(({ version }) => version))];
+  // Each area includes the versions under it, and those are painted over it.
+  versions.toReversed().forEach((version, at) => {
+    const stacked = lifelines!.filter((one) => versions.indexOf(one.version) < versions.length - at);
+    const samples = countOf(stacked, ({ isReady }) => isReady, nowUs);
+    chart.area(chart.steps(samples, yOf), floor, { fill: `workload:${version}` });
+  });
+  chart.guide(chart.steps(desired, yOf), { stroke: 'ink', strokeWidth: 2, dashed: true });
+  const count = desired.at(-1)?.value ?? 0;
+  const levels = [{ value: count, text: t('counts.desired', { count }), shift: 0 }];
+  if (bounds) {
+    const apart = (value: number): number => Math.max(0, 16 - Math.abs(yOf(value) - yOf(count)));
+    levels.push(
+      { value: bounds.most, text: t('counts.most', { count: bounds.most }), shift: -apart(bounds.most) },
+      { value: bounds.least, text: t('counts.least', { count: bounds.least }), shift: apart(bounds.least) },
+    );
+    for (const value of [bounds.most, bounds.least]) chart.level(yOf(value), { stroke: 'ink', strokeWidth: 0.75 });
+  }
+  for (const { value, text, shift } of levels) {
+    const y = yOf(value) - 8;
+    chart.label(text, { x: chart.right + 6, y: y + shift, bold: shift === 0 && value === count });
+    chart.sheet.say(text);
+  }
+  for (const value of [count, most, ...levels.map((level) => level.value)])
+    chart.label(formatNumber(value), { x: chart.left - 5, y: yOf(value) - 8, align: 'end', paint: 'ink-soft' });
+}
+
+/** Draws an alarm clock for each time at which a CronJob was or will be due. */
+export function drawSchedule(chart: TimeChart, ticks: readonly Tick[], lane: Lane, bottom: number): void {
+  const t = translate('history');
+  const { sheet } = chart;
+  for (const { atUs, outcome } of ticks.toReversed()) {
+    const text = t(`schedule.${outcome}`, { time: secondsText(atUs - chart.nowUs) });
+    const name = `${clockText(atUs)}: ${text}`;
+    const box = { x: chart.x(atUs) - 9, y: lane.y + 2, width: 18, height: 18 };
+    if (atUs < chart.range.fromUs || !chart.claim(box)) continue;
+    const paint = outcome === 'skipped' ? 'wait' : outcome === 'due' ? 'ink-soft' : 'ink';
+    if (chart.has(atUs))
+      chart.upright(
+        atUs,
+        { y: box.y + 20, height: bottom - box.y - 20 },
+        { stroke: paint, strokeWidth: 1, dashed: true },
+      );
+    sheet.thing({ ...box, name }, () => sheet.icon(outcome === 'skipped' ? AlarmClockOff : AlarmClock, box, 18, paint));
+    if (!chart.label(text, { x: box.x + 23, y: box.y + 1, paint }) && outcome === 'due')
+      chart.label(text, { x: box.x - 5, y: box.y + 1, align: 'end', paint });
+    sheet.say(name);
+  }
+}

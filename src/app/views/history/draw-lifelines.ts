@@ -1,0 +1,152 @@
+import { translate } from '../../i18n/index.ts';
+import { nameParts, podView } from '../../stage/pod-view.ts';
+import { shortNames } from '../../stage/short-names.ts';
+import type { World } from '../../state/index.ts';
+import type { Paint, Rect, Style } from '../drawing/model.ts';
+import { drawPod } from '../drawing/parts.ts';
+import { ownerKeyOf } from '../drawing/recording.ts';
+import { clockText, secondsText, type Lane, type TimeChart } from '../drawing/time-chart.ts';
+import { SECOND_US } from '../drawing/time-range.ts';
+import type { History } from './facts.ts';
+import type { Lifeline, Span, Stage } from './lifelines.ts';
+
+const MAX_ROWS = 40;
+const MAX_SPOKEN_SPANS = 8;
+
+/** One row for each pod name, oldest first. If there are too many, the pods that exist and are in trouble stay. */
+export function rowsOf(lifelines: readonly Lifeline[]): { rows: Lifeline[][]; hidden: number } {
+  const byKey = new Map<string, Lifeline[]>();
+  for (const one of lifelines) byKey.set(one.key, [...(byKey.get(one.key) ?? []), one]);
+  const all = [...byKey.values()];
+  const rank = (row: Lifeline[]): number => (row.at(-1)!.isGone ? 0 : podView(row.at(-1)!.pod).ready ? 1 : 2);
+  const kept = new Set(all.toSorted((a, b) => rank(a) - rank(b)).slice(-MAX_ROWS));
+  return { rows: all.filter((row) => kept.has(row)), hidden: all.length - kept.size };
+}
+
+export function styleOf(stage: Stage, color: Paint): Style {
+  const styles: Record<Stage, Style> = {
+    ready: { fill: color },
+    starting: { fill: 'card', stroke: color },
+    failing: { fill: 'bad-soft', stroke: 'bad-fill' },
+    terminating: { fill: 'card', stroke: color, dashed: true },
+    noPower: { fill: 'well', stroke: 'done-fill', dashed: true },
+  };
+  return styles[stage];
+}
+
+function wordOf({ stage, status, isReady }: Span): string {
+  const t = translate('history');
+  if (stage === 'noPower')
+    return `${t('stage.noPower')} (${isReady ? 'Ready' : status === 'Running' ? t('notReady') : status})`;
+  return stage === 'ready' ? 'Ready' : status === 'Running' ? t('notReady') : status;
+}
+
+/** What a span's bar can say, from the longest text to the shortest. */
+function textsOf(span: Span, { pod, version }: Lifeline, { revisions, lifelines = [], workload }: History): string[] {
+  if (span.stage !== 'ready') return [wordOf(span)];
+  if (/jobs$/.test(workload.resource)) return ['Running'];
+  if (lifelines.every((one) => one.version === version)) return ['Ready'];
+  const { name, tag } = podView(pod).image;
+  const number = revisions.get(version);
+  if (number === undefined) return [name + tag];
+  const revision = translate('history')('revision', { number });
+  return [`${revision} · ${name}${tag}`, revision];
+}
+
+/** Draws how a pod finished and the back-off that followed, and returns them in words. */
+function drawEnding(chart: TimeChart, lifeline: Lifeline, facts: History, lane: Lane, isLast: boolean): string {
+  const t = translate('history');
+  const { result, endUs, pod, isGone } = lifeline;
+  const beside = { y: lane.y + lane.height / 2 - 8 };
+  const hasRoom = lane.height >= 15;
+  if (!result) {
+    if (!isGone) return '';
+    const text = t(pod.object.metadata.deletionTimestamp ? 'deleted' : 'left');
+    if (hasRoom && isLast) chart.label(text, { ...beside, x: chart.x(endUs) + 8, paint: 'ink-soft' });
+    return text;
+  }
+  const failures = facts.lifelines!.filter((one) => one.result?.isSuccess === false);
+  const backOff = facts.backOffs.find(
+    ({ job, fromUs }) =>
+      job === ownerKeyOf(pod) &&
+      failures.findLast((one) => one.endUs <= fromUs && ownerKeyOf(one.pod) === job) === lifeline,
+  );
+  const outcome = result.exit ? t('exited', { status: result.status, code: result.exit.code }) : result.status;
+  const box = backOff && chart.boxOf({ fromUs: endUs, toUs: backOff.toUs }, lane);
+  // The controller counts from `finishedAt`, and its mark rounds the rest up to a whole second.
+  const time =
+    backOff && secondsText(Math.floor((backOff.toUs - (result.exit?.atUs || backOff.fromUs)) / SECOND_US) * SECOND_US);
+  const wait = time && t('backOff', { time });
+  const isLabeled = box && chart.bar(box, { fill: 'wait-soft' }, [wait!, time!], 'wait', 10);
+  const x = chart.x(endUs);
+  chart.result(result.isSuccess, { x, y: beside.y + 8 }, Math.min(18, lane.height));
+  const texts = [wait && !isLabeled ? `${outcome} · ${wait}` : outcome, result.status];
+  const look = { ...beside, bold: true, paint: result.isSuccess ? 'ok' : 'bad' } as const;
+  const before = chart.x(lifeline.spans[0]?.fromUs ?? endUs) - 12;
+  const after = Math.max(x + 14, box ? box.x + box.width + 6 : 0);
+  const places = [
+    { x: before, align: 'end', maxWidth: before - chart.left },
+    { x: after, maxWidth: chart.x(facts.nowUs) > after ? chart.x(facts.nowUs) - after - 2 : Infinity },
+  ] as const;
+  // What follows a back-off is the next pod, so the reason for the back-off goes before it.
+  if (hasRoom)
+    texts.some((text) =>
+      (box ? places : places.toReversed()).some((place) => chart.label(text, { ...look, ...place })),
+    );
+  return [outcome, wait].filter(Boolean).join(', ');
+}
+
+function drawLifeline(chart: TimeChart, lifeline: Lifeline, facts: History, lane: Lane, isLast: boolean): string[] {
+  const { spans, version, endUs } = lifeline;
+  const restarts = spans.filter(
+    (span, at) => span.restarts > (spans[at - 1] ?? span).restarts && chart.has(span.fromUs),
+  );
+  const marks = restarts
+    .map(({ fromUs }): Rect => ({ x: chart.x(fromUs) - 8, y: lane.y + lane.height / 2 - 8, width: 16, height: 16 }))
+    .filter((box) => lane.height >= 15 && chart.claim(box));
+  for (const span of spans) {
+    const box = chart.boxOf(span, lane);
+    const paint = span.stage === 'ready' ? 'on-accent' : span.stage === 'failing' ? 'bad' : 'ink-soft';
+    if (box) chart.bar(box, styleOf(span.stage, `workload:${version}`), textsOf(span, lifeline, facts), paint);
+  }
+  for (const { x, y } of marks) chart.restart({ x: x + 8, y: y + 8 });
+  const ending = drawEnding(chart, lifeline, facts, lane, isLast);
+  const words = spans.slice(-MAX_SPOKEN_SPANS).map((span) => `${clockText(span.fromUs)} ${wordOf(span)}`);
+  return ending ? [...words, `${clockText(endUs)} ${ending}`] : words;
+}
+
+/** Draws each pod at the left, and its life on the time axis. */
+export function drawRows(
+  chart: TimeChart,
+  world: World,
+  facts: History,
+  rows: readonly Lifeline[][],
+  lane: Lane,
+): void {
+  const t = translate('history');
+  const { sheet } = chart;
+  const pitch = lane.height / rows.length;
+  const height = pitch - (pitch >= 24 ? 4 : 2);
+  const width = chart.left - 8;
+  const fits = (text: string): boolean => sheet.widthOf(text, { bold: true }) <= width - 30;
+  const pods = rows.map((row) => row.at(-1)!.pod);
+  const names = pods.map((pod) => Object.values(nameParts(pod)).filter(Boolean).join('-'));
+  const labels = names.every(fits) ? names : pods.map((pod, at) => nameParts(pod).suffix || names[at]!);
+  const short = shortNames(labels, fits);
+  rows.forEach((row, at) => {
+    // With an HPA, the pods pile up from the floor, like the charts above them.
+    const y = lane.y + pitch * (facts.autoscaler ? rows.length - 1 - at : at);
+    const { key, pod } = row.at(-1)!;
+    const current = world.object(key);
+    chart.claim({ x: 0, y, width, height });
+    const options = { label: short.get(labels[at]!)!, detail: '', ...(!current && ({ state: 'gone' } as const)) };
+    drawPod(sheet, world, current ?? pod, { x: 0, y, width, height }, options);
+    const words = row.flatMap((one) => drawLifeline(chart, one, facts, { y, height }, one === row.at(-1)));
+    const { name, restarts } = podView(pod);
+    const count = restarts > 0 ? t('restarts', { count: restarts }) : '';
+    if (count && height >= 15) chart.label(count, { x: chart.right + 6, y: y + height / 2 - 8, paint: 'bad' });
+    const description = [...words, count].filter(Boolean).join(', ');
+    sheet.thing({ x: chart.left, y, width: chart.right - chart.left, height, name: t('life', { name }), description });
+    sheet.say(`${name}: ${description}`);
+  });
+}

@@ -1,0 +1,208 @@
+import {
+  inspectionOf,
+  type ActorRecord,
+  type AutoscalerReading,
+  type ObjectRecord,
+  type ScheduleReading,
+  type TallyRecord,
+  type TrafficStreamInspection,
+} from '../../../protocol/index.ts';
+import { ownerKeyOf, recordingOf, type Recording } from '../drawing/recording.ts';
+import type { Snapshot } from '../drawing/snapshot.ts';
+import type { Period, Sample } from '../drawing/time-chart.ts';
+import { rangeAround, SECOND_US, type Moment, type TimeRange } from '../drawing/time-range.ts';
+import { keyOf, objectsOf, scaledBy } from '../drawing/workloads.ts';
+import { lifelineOf, type Lifeline } from './lifelines.ts';
+import { serves, subjectOf } from './subject.ts';
+
+export interface Calculation extends AutoscalerReading {
+  readonly atUs: number;
+}
+
+export interface Autoscaler {
+  readonly record: ObjectRecord;
+  readonly calculations: readonly Calculation[];
+  /** The periods in which the stabilization window held back a scale-down. The last may end in the future. */
+  readonly windows: readonly Period[];
+}
+
+export interface Load {
+  /** `namespace/name` of the Service to send requests to. */
+  readonly service: string;
+  readonly stream: TrafficStreamInspection | undefined;
+  /** Requests per second, to all Services that select the workload. */
+  readonly rates: readonly Sample[];
+  readonly failures: readonly TallyRecord[];
+}
+
+/** A time at which a CronJob was or will be due. */
+export interface Tick {
+  readonly atUs: number;
+  readonly outcome: 'started' | 'skipped' | 'due';
+}
+
+export interface History {
+  readonly workload: ObjectRecord;
+  readonly nowUs: number;
+  readonly range: TimeRange;
+  /** The pods in range. A large cluster has none, because the page doesn't receive them. */
+  readonly lifelines: readonly Lifeline[] | undefined;
+  /** Empty for a workload without a replica count. */
+  readonly desired: readonly Sample[];
+  readonly ready: readonly Sample[];
+  readonly load: Load | undefined;
+  readonly autoscaler: Autoscaler | undefined;
+  /** A Job's waits before it retries, by the key of the Job. */
+  readonly backOffs: readonly (Period & { readonly job: string })[];
+  readonly ticks: readonly Tick[];
+  /** Revision numbers by version, for a Deployment. */
+  readonly revisions: ReadonlyMap<string, string>;
+}
+
+const MAX_ENDED_PODS = 120;
+/** How far back a change looks for its cause: a moment for a command, and over five minutes for a timer. */
+const [NEAR_US, FAR_US] = [20 * SECOND_US, 400 * SECOND_US];
+const RUNS_IN_SIGHT = 5;
+
+const changesOnly = (samples: readonly Sample[]): Sample[] =>
+  samples.filter(({ value }, at) => value !== samples[at - 1]?.value);
+
+function autoscalerOf({ world, atUs: nowUs }: Snapshot, recording: Recording, key: string): Autoscaler | undefined {
+  const record = objectsOf(world, 'horizontalpodautoscalers').find((one) => scaledBy(one) === key);
+  if (!record) return undefined;
+  const calculations = recording
+    .versions<AutoscalerReading>('readings', `${keyOf(record)}/calculation`, nowUs)
+    .flatMap(({ atUs, record: reading }) => (reading ? [{ ...reading, atUs }] : []));
+  const windows: Period[] = [];
+  calculations.forEach(({ window }, at) => {
+    if (!window) return;
+    const toUs = Math.min(window.toUs, calculations[at + 1]?.atUs ?? Infinity);
+    const isSame = window.fromUs < (windows.at(-1)?.toUs ?? -1);
+    windows.push({ fromUs: isSame ? windows.pop()!.fromUs : window.fromUs, toUs });
+  });
+  return { record, calculations, windows };
+}
+
+function loadOf({ world, atUs: nowUs }: Snapshot, recording: Recording, workload: ObjectRecord) {
+  const services = objectsOf(world, 'services')
+    .filter((service) => service.object['spec'].clusterIP !== 'None' && serves(service, workload))
+    .map((service) => keyOf(service).slice('services/'.length));
+  const streamsOf = (actor: ActorRecord | null | undefined) =>
+    inspectionOf(actor ?? undefined, 'traffic')?.streams.filter(({ service }) => services.includes(service)) ?? [];
+  const versions = recording.versions<ActorRecord>('actors', 'traffic', nowUs);
+  const rates = versions.map(({ atUs, record }) => ({
+    atUs,
+    value: streamsOf(record).reduce((sum, { requestsPerSecond }) => sum + requestsPerSecond, 0),
+  }));
+  return { services, stream: streamsOf(versions.at(-1)?.record)[0], rates: changesOnly(rates) };
+}
+
+function backOffsOf({ marks, atUs: nowUs }: Snapshot, lifelines: readonly Lifeline[]): History['backOffs'] {
+  const jobs = new Set(lifelines.map(({ pod }) => ownerKeyOf(pod) ?? '').filter((key) => key.startsWith('jobs/')));
+  return [...jobs].flatMap((job) =>
+    marks
+      .about(job)
+      .filter(({ method, atUs }) => method === 'job.backoff' && atUs <= nowUs)
+      .filter(({ params }, at, all) => params['failures'] !== all[at - 1]?.params['failures'])
+      .map(({ atUs, params }) => ({ job, fromUs: atUs, toUs: atUs + Number(params['seconds']) * SECOND_US })),
+  );
+}
+
+function ticksOf({ world, marks, atUs: nowUs }: Snapshot, workload: ObjectRecord): Tick[] {
+  const key = keyOf(workload);
+  const past = marks
+    .about(key)
+    .filter(({ method, atUs }) => /^cronjob\.(started|skipped)$/.test(method) && atUs <= nowUs)
+    .map(({ method, atUs }): Tick => ({ atUs, outcome: method === 'cronjob.started' ? 'started' : 'skipped' }));
+  const schedule = world.get('readings', `${key}/schedule`) as ScheduleReading | undefined;
+  const dueUs = workload.object['spec'].suspend ? undefined : schedule?.dueUs.find((us) => us > nowUs);
+  return dueUs === undefined ? past : [...past, { atUs: dueUs, outcome: 'due' }];
+}
+
+function momentsOf({ spans, endUs, isGone, result }: Lifeline): Moment[] {
+  const changes = spans.map(({ fromUs, restarts }, at) => {
+    const isSudden = at === 0 || (spans[at - 1]!.stage === 'ready' && restarts === 0);
+    return { atUs: fromUs, reachUs: isSudden ? NEAR_US : FAR_US };
+  });
+  return isGone || result ? [...changes, { atUs: endUs, reachUs: FAR_US }] : changes;
+}
+
+type Parts = Pick<History, 'workload' | 'autoscaler' | 'backOffs' | 'ticks'> & { readonly moments: readonly Moment[] };
+
+function rangeOf({ world, atUs: nowUs }: Snapshot, parts: Parts, isWhole: boolean): TimeRange {
+  const { workload, autoscaler, backOffs, ticks } = parts;
+  const isCron = workload.resource === 'cronjobs';
+  const sinceUs = isWhole ? 0 : (ticks.at(-RUNS_IN_SIGHT - 1)?.atUs ?? 0);
+  const reachUs = isWhole || isCron || workload.resource === 'jobs' ? Infinity : autoscaler ? FAR_US : 0;
+  const moments = [...parts.moments, ...ticks.filter(({ atUs }) => atUs <= nowUs)]
+    .filter(({ atUs }) => atUs >= sinceUs)
+    .map((one) => ({ atUs: one.atUs, reachUs: Math.max(reachUs, 'reachUs' in one ? one.reachUs : 0) }));
+  const ends = [...backOffs, ...(autoscaler?.windows ?? [])].map(({ toUs }) => toUs);
+  return rangeAround(moments, {
+    nowUs,
+    earliestUs: world.earliestUs,
+    dueUs: Math.max(nowUs, ...ends, Math.min(ticks.at(-1)?.atUs ?? 0, nowUs + 3_600 * SECOND_US)),
+    leastUs: (autoscaler || isCron ? 180 : 15) * SECOND_US,
+    mostUs: isWhole || isCron ? Infinity : 1_800 * SECOND_US,
+    canCompress: !isWhole && !autoscaler && !isCron,
+  });
+}
+
+function revisionsOf(recording: Recording, lifelines: readonly Lifeline[], nowUs: number): Map<string, string> {
+  const owners = new Map(lifelines.map(({ version, pod }) => [version, ownerKeyOf(pod) ?? '']));
+  return new Map(
+    [...owners].flatMap(([version, owner]) => {
+      const last = recording.versions<ObjectRecord>('objects', owner, nowUs).findLast(({ record }) => record)?.record;
+      const revision = last?.object.metadata.annotations?.['deployment.kubernetes.io/revision'];
+      return revision === undefined ? [] : [[version, revision]];
+    }),
+  );
+}
+
+/** Reads a workload's latest episode, or all that is remembered of it. Undefined if there is no workload. */
+export function readHistory(snapshot: Snapshot, isWhole = false): History | undefined {
+  const workload = subjectOf(snapshot);
+  if (!workload) return undefined;
+  const { world, tallies, largeCluster, atUs: nowUs } = snapshot;
+  const [key, recording] = [keyOf(workload), recordingOf(world)];
+  const all = (largeCluster.exists ? [] : recording.lives(key, nowUs))
+    .filter(({ versions }, at, { length }) => versions.at(-1)!.record !== null || at >= length - MAX_ENDED_PODS)
+    .map((life) => lifelineOf(life, recording, nowUs));
+  const versions = /^(pods|jobs|cronjobs)$/.test(workload.resource)
+    ? []
+    : recording.versions<ObjectRecord>('objects', key, nowUs);
+  const series = (read: (object: ObjectRecord['object']) => number | undefined): Sample[] =>
+    changesOnly(versions.map(({ atUs, record }) => ({ atUs, value: (record && read(record.object)) ?? 0 })));
+  const desired = series(({ spec, status }) => spec.replicas ?? status?.desiredNumberScheduled);
+  const ready = series(({ status }) => status?.readyReplicas ?? status?.numberReady);
+  const { services, stream, rates } = loadOf(snapshot, recording, workload);
+  const moments = [
+    ...all.flatMap(momentsOf),
+    ...desired.map(({ atUs }) => ({ atUs, reachUs: NEAR_US })),
+    ...rates.filter(({ value }, at) => at > 0 || value > 0).map(({ atUs }) => ({ atUs, reachUs: 3 * NEAR_US })),
+    ...ready.map(({ atUs }) => ({ atUs, reachUs: largeCluster.exists ? FAR_US : NEAR_US })),
+  ];
+  const autoscaler = autoscalerOf(snapshot, recording, key);
+  const parts = { workload, autoscaler, backOffs: backOffsOf(snapshot, all), ticks: ticksOf(snapshot, workload) };
+  const range = rangeOf(snapshot, { ...parts, moments }, isWhole);
+  // Pods that started together are in the order in which they ended.
+  const startOf = ({ spans, endUs }: Lifeline): number =>
+    Math.floor(Math.max(range.fromUs, spans[0]?.fromUs ?? endUs) / SECOND_US);
+  const lifelines = all
+    .filter(({ endUs }) => endUs >= range.fromUs)
+    .sort((a, b) => startOf(a) - startOf(b) || (autoscaler ? b.endUs - a.endUs : a.endUs - b.endUs));
+  const failures = tallies
+    .between(range.fromUs, nowUs)
+    .filter((one) => one.failed > 0 && services.includes(one.service));
+  const service = stream?.service ?? services[0];
+  return {
+    ...parts,
+    nowUs,
+    range,
+    desired,
+    ready,
+    lifelines: largeCluster.exists ? undefined : lifelines,
+    load: service === undefined ? undefined : { service, stream, rates, failures },
+    revisions: revisionsOf(recording, lifelines, nowUs),
+  };
+}

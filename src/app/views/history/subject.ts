@@ -1,0 +1,49 @@
+import type { ObjectRecord } from '../../../protocol/index.ts';
+import { podView } from '../../stage/pod-view.ts';
+import type { World } from '../../state/index.ts';
+import { ownerKeyOf, recordingOf } from '../drawing/recording.ts';
+import type { Snapshot } from '../drawing/snapshot.ts';
+import { keyOf, lineageOf, objectsOf, scaledBy, selects } from '../drawing/workloads.ts';
+
+const RESOURCES = ['deployments', 'statefulsets', 'daemonsets', 'replicasets', 'cronjobs', 'jobs', 'pods'];
+
+const isSystem = ({ object }: ObjectRecord): boolean => object.metadata.namespace === 'kube-system';
+
+/** The workloads that nothing else owns, including bare pods, with the user's first. */
+export const workloadsOf = (world: World): ObjectRecord[] =>
+  RESOURCES.flatMap((resource) => objectsOf(world, resource))
+    .filter((record) => !ownerKeyOf(record) && !(record.resource === 'pods' && isSystem(record)))
+    .sort((a, b) => Number(isSystem(a)) - Number(isSystem(b)));
+
+function templateOf({ resource, object }: ObjectRecord) {
+  return resource === 'pods' ? object : (object['spec'].jobTemplate?.spec ?? object['spec']).template;
+}
+
+export const serves = (service: ObjectRecord, workload: ObjectRecord): boolean =>
+  selects(service, workload.object.metadata.namespace, templateOf(workload)?.metadata?.labels);
+
+function workloadFor(world: World, key: string): ObjectRecord | undefined {
+  const record = world.object(key);
+  if (!record || record.resource === 'jobs') return record;
+  if (record.resource === 'horizontalpodautoscalers') return world.object(scaledBy(record));
+  if (record.resource === 'services') return workloadsOf(world).find((workload) => serves(record, workload));
+  return RESOURCES.includes(record.resource) ? world.object(lineageOf(world, record).at(-1)!) : undefined;
+}
+
+/** The workload that the view is asked about, or else the user's one that is in trouble or changed last. */
+export function subjectOf({ world, subjects, atUs }: Snapshot): ObjectRecord | undefined {
+  for (const key of subjects) {
+    const workload = workloadFor(world, key);
+    if (workload) return workload;
+  }
+  const recording = recordingOf(world);
+  const rank = (workload: ObjectRecord): number => {
+    const latest = recording.lives(keyOf(workload), atUs).map(({ versions }) => versions.at(-1)!);
+    const isTroubled = latest.some(({ record }) => record && podView(record).tone === 'bad');
+    return latest.reduce((last, version) => Math.max(last, version.atUs), 0) + (isTroubled ? atUs : 0);
+  };
+  const ranked = workloadsOf(world).flatMap((workload) =>
+    isSystem(workload) ? [] : [{ workload, rank: rank(workload) }],
+  );
+  return ranked.sort((a, b) => b.rank - a.rank)[0]?.workload;
+}

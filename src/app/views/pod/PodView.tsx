@@ -1,0 +1,79 @@
+import { useEffect, useMemo, useState } from 'react';
+import { useStore } from 'zustand';
+import { useTexts } from '../../i18n/index.ts';
+import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { fault, kubectl } from '../../stage/interactions/actions.ts';
+import { shortPodName } from '../../stage/pod-view.ts';
+import { useLocked } from '../../state/index.ts';
+import { Button } from '../../ui/index.ts';
+import { Controls, EmptyView, SubjectSelect, type ViewProps } from '../drawing/Controls.tsx';
+import { Picture } from '../drawing/Picture.tsx';
+import { useSnapshot } from '../drawing/snapshot.ts';
+import { keyOf } from '../drawing/workloads.ts';
+import { readPod, type PodFacts } from './facts.ts';
+import { layOutPod } from './layout.ts';
+import { podsOf } from './subject.ts';
+
+const MAX_OPTIONS = 200;
+
+/** What happens inside a pod: its containers and volumes, and their probes, restarts and memory over time. */
+export function PodView({ room }: ViewProps) {
+  const { t } = useTexts('podView');
+  const store = useAppStore();
+  const snapshot = useSnapshot();
+  const [kept, setKept] = useState('');
+  const [container, setContainer] = useState<string>();
+  const facts = useMemo(() => readPod(snapshot, { kept, container }), [snapshot, kept, container]);
+  const drawing = useMemo(
+    () => facts && layOutPod(snapshot.world, facts, room, setContainer),
+    [snapshot.world, facts, room],
+  );
+  const asked = useStore(store.view, ({ subject }) => (subject?.startsWith('pods/') ? subject : kept));
+  useEffect(() => {
+    store.lookAt('pod view', asked === '' ? [] : [asked]);
+    return () => store.lookAt('pod view', []);
+  }, [store, asked]);
+  if (!facts || !drawing)
+    return snapshot.largeCluster.exists ? (
+      <EmptyView text={t('pickOne')}>
+        <Button onClick={() => store.view.setState({ name: 'cluster', subject: undefined })}>{t('toCluster')}</Button>
+      </EmptyView>
+    ) : (
+      <EmptyView text={t('empty')}>
+        <Button onClick={() => kubectl('kubectl run web --image=nginx')}>{t('create')}</Button>
+      </EmptyView>
+    );
+  const key = keyOf(facts.pod);
+  if (key !== kept) setKept(key);
+  const options = [...new Set([...podsOf(snapshot.world).slice(0, MAX_OPTIONS), facts.pod])].map((pod) => {
+    const { name = '', namespace } = pod.object.metadata;
+    return { value: keyOf(pod), label: `${namespace === 'default' ? '' : `${namespace}/`}${shortPodName(name)}` };
+  });
+  return (
+    <>
+      <Controls>
+        <SubjectSelect label={t('pod')} value={key} options={options} />
+        <Faults facts={facts} />
+      </Controls>
+      <Picture drawing={drawing} />
+    </>
+  );
+}
+
+function Faults({ facts: { pod, focus } }: { readonly facts: PodFacts }) {
+  const { t } = useTexts('podView');
+  if (useLocked()) return null;
+  const { name } = focus.spec;
+  const target = `${keyOf(pod).slice('pods/'.length)}/${name}`;
+  const state = focus.phase?.state;
+  return (['hang', 'crash'] as const).map((verb) => (
+    <Button
+      key={verb}
+      title={t(`${verb}Hint`, { name })}
+      disabled={state !== 'running' && (verb === 'hang' || state !== 'hanging')}
+      onClick={() => fault(`${verb}-container`, target)}
+    >
+      {t(verb)}
+    </Button>
+  ));
+}

@@ -1,0 +1,143 @@
+import { translate } from '../../i18n/index.ts';
+import type { Paint, Rect } from '../drawing/model.ts';
+import type { Sheet } from '../drawing/sheet.ts';
+import { containerCard, volumeCard, type Card } from './cards.ts';
+import type { ContainerFacts } from './containers.ts';
+import type { VolumeFacts } from './data.ts';
+import { measureCard } from './draw-card.ts';
+import type { PodFacts } from './facts.ts';
+
+const GAP = 10;
+const LEAST_WIDTH = 160;
+/** The room above a row of containers, for the localhost line and their ports. */
+const BUS = 20;
+const WIRE_PITCH = 8;
+const FOLDER_TAB = 7;
+
+type Part = { readonly card: Card } & ({ readonly container: ContainerFacts } | { readonly volume: VolumeFacts });
+
+const describe = ({ detail, state, rows }: Card): string =>
+  [detail, state?.text, ...rows.map(({ text, slots }) => (slots ? `${text} (✕ ${slots.filled}/${slots.count})` : text))]
+    .filter(Boolean)
+    .join('; ');
+
+/** Connects the containers of one row to localhost, each with the ports that it listens on. */
+function drawLocalhost(sheet: Sheet, row: readonly (readonly [ContainerFacts, Rect])[], area: Rect): void {
+  const y = row[0]![1].y - BUS + 2;
+  const last = row.at(-1)![1];
+  const label = sheet.text('localhost', {
+    x: last.x + last.width,
+    y: y - 4,
+    align: 'end',
+    size: 12,
+    mono: true,
+    bold: true,
+    paint: 'accent',
+  });
+  const style = { stroke: 'accent', strokeWidth: 2.5 } as const;
+  sheet.line(
+    [area.x - 5, label.x - 5].map((x) => ({ x, y })),
+    style,
+  );
+  for (const [{ last: reading, phase }, box] of row) {
+    const isAlive = reading && !reading.exit && phase && phase.state !== 'noPower';
+    sheet.line(
+      [y, box.y].map((at) => ({ x: box.x + 20, y: at })),
+      isAlive ? style : { stroke: 'wire', dashed: true },
+    );
+    const ports = isAlive ? reading.ports.map((port) => `:${port}`).join(' ') : '';
+    sheet.text(ports, { x: box.x + 26, y: y + 2, size: 12, mono: true, paint: 'accent', maxWidth: box.width - 100 });
+  }
+}
+
+/** Runs a wire under the cards from each volume to the containers that mount it. */
+function drawMounts(sheet: Sheet, boxes: ReadonlyMap<string, Rect>, volumes: readonly VolumeFacts[]): void {
+  volumes.forEach(({ name, mounts }, at) => {
+    const from = boxes.get(`volume ${name}`)!;
+    const bottom = from.y + from.height;
+    const [start, y] = [from.x + 24, bottom + WIRE_PITCH * (at + 1) + 2];
+    for (const { container } of mounts) {
+      const to = boxes.get(`container ${container}`)!;
+      const x = to.x + to.width - 24 - 14 * at;
+      sheet.line(
+        [
+          { x: start, y: bottom },
+          { x: start, y },
+          { x, y },
+          { x, y: bottom },
+        ],
+        { stroke: 'ink-soft' },
+      );
+      sheet.shape('pill', { x: x - 3.5, y: bottom - 3.5, width: 7, height: 7 }, { fill: 'ink-soft' });
+    }
+  });
+}
+
+/** Draws a pod's containers on their shared localhost, and its volumes with their files. Returns the bottom edge. */
+export function drawInside(sheet: Sheet, facts: PodFacts, area: Rect, onFocus?: (container: string) => void): number {
+  const t = translate('podView');
+  const { containers, volumes, focus } = facts;
+  const count = containers.length + volumes.length;
+  const rowCount = Math.ceil(count / Math.max(1, Math.floor((area.width + GAP) / (LEAST_WIDTH + GAP))));
+  const perRow = Math.ceil(count / rowCount);
+  const width = (area.width + GAP) / perRow - GAP;
+  const mountsOf = ({ mounts }: VolumeFacts) => mounts.map(({ container, path }) => `${container}: ${path}`);
+  const parts: Part[] = [
+    ...containers.map((container) => ({ container, card: containerCard(facts, container) })),
+    ...volumes.map((volume) => {
+      const card = volumeCard(volume);
+      // Wires would cross other cards, so several rows say in words who mounts a volume.
+      const mounts =
+        rowCount > 1 ? mountsOf(volume).map((text) => ({ text, mono: true, paint: 'ink-soft' }) as const) : [];
+      return { volume, card: { ...card, rows: [...card.rows, ...mounts] } };
+    }),
+  ];
+  const boxes = new Map<string, Rect>();
+  let { y } = area;
+  for (let first = 0; first < count; first += perRow) {
+    const row = parts.slice(first, first + perRow).map((part) => ({ part, ...measureCard(sheet, part.card, width) }));
+    const height = Math.max(...row.map((one) => one.height + ('volume' in one.part ? FOLDER_TAB : 0)));
+    const plugged: [ContainerFacts, Rect][] = [];
+    if (first < containers.length) y += BUS;
+    row.forEach(({ part, draw }, at) => {
+      const box = { x: area.x + at * (width + GAP), y, width, height };
+      const { card } = part;
+      const kind = 'volume' in part ? 'volume' : 'container';
+      const name = t(kind, { name: card.name });
+      const description = [describe(card), ...('volume' in part && rowCount === 1 ? mountsOf(part.volume) : [])].join(
+        '; ',
+      );
+      boxes.set(`${kind} ${card.name}`, box);
+      sheet.say(`${name}: ${description}`);
+      if ('volume' in part)
+        return sheet.thing({ ...box, name, description }, () => {
+          sheet.shape('folder', box, { fill: 'well', stroke: 'ink-soft' });
+          draw({ ...box, y: y + FOLDER_TAB });
+        });
+      plugged.push([part.container, box]);
+      const isPressed = containers.length > 1 && part.container === focus;
+      const press = containers.length > 1 && onFocus && { isPressed, onPress: () => onFocus(card.name) };
+      const { tone } = card.state!;
+      const stroke: Paint = tone === 'bad' ? 'bad-fill' : isPressed ? 'ink' : 'edge-strong';
+      sheet.thing({ ...box, name, description, ...press }, () => {
+        sheet.shape('box', box, {
+          fill: tone === 'bad' ? 'bad-soft' : tone === 'ok' ? 'well' : 'card',
+          stroke,
+          dashed: tone === 'wait' || tone === 'done',
+        });
+        draw(box);
+      });
+    });
+    if (plugged.length > 0) drawLocalhost(sheet, plugged, area);
+    y += height + 6;
+  }
+  const lowest = boxes.get(`container ${containers.at(-1)!.spec.name}`)!.y - BUS + 2;
+  if (lowest > area.y + 2)
+    sheet.line(
+      [area.y + 2, lowest].map((at) => ({ x: area.x - 5, y: at })),
+      { stroke: 'accent', strokeWidth: 2.5 },
+    );
+  if (rowCount > 1) return y;
+  drawMounts(sheet, boxes, volumes);
+  return y + WIRE_PITCH * volumes.length + (volumes.length > 0 ? 2 : 0);
+}

@@ -1,0 +1,267 @@
+import { translate } from '../../i18n/index.ts';
+import { shortNames } from '../../stage/short-names.ts';
+import { versionOf } from '../../stage/workload-colors.ts';
+import type { Rect } from '../drawing/model.ts';
+import type { Sheet } from '../drawing/sheet.ts';
+import { AXIS_HEIGHT, clockText, secondsText, TimeChart, type Lane, type Sample } from '../drawing/time-chart.ts';
+import { phaseTones } from './cards.ts';
+import type { ContainerFacts, Phase, ProbeFacts } from './containers.ts';
+import type { PodFacts } from './facts.ts';
+import { mebibytes } from './spec.ts';
+
+/** The row under a container's bars that says why each run ended. */
+const NOTES = 18;
+const GAP = 4;
+const MAX_SPOKEN = 12;
+
+interface Plan {
+  readonly title: string;
+  readonly least: number;
+  readonly most: number;
+  /** Returns what it drew, in words. */
+  readonly draw: (lane: Lane) => string[];
+}
+
+function phaseTexts({ state, delayUs = 0 }: Phase): string[] {
+  const t = translate('podView');
+  const time = secondsText(delayUs);
+  return state === 'backOff' ? [t('backOff', { time }), time] : [t(`phase.${state}`)];
+}
+
+/** Why each of a container's runs ended, from the longest text to the shortest. */
+function notesOf({ kills, exits, restarts, probes }: ContainerFacts) {
+  const t = translate('podView');
+  const ofKills = kills.map(({ atUs, cause }) => {
+    const probe = probes.find(({ type }) => type === cause);
+    if (!probe)
+      return { atUs, isBad: false, texts: [t(cause === 'deleted' ? 'kill.deleted' : 'kill.other'), 'SIGTERM'] };
+    const values = { count: probe.threshold, probe: probe.type };
+    return { atUs, isBad: true, texts: [t('kill.probe', values), t('kill.short', values)] };
+  });
+  const ofExits = exits
+    .filter(({ kill, code }) => !kill || code !== 0)
+    .map(({ atUs, code, reason }) => {
+      const texts = [t('exit', { reason, code }), reason];
+      return { atUs, isBad: code !== 0, texts: reason === 'OOMKilled' ? [t('oom', { code }), ...texts] : texts };
+    });
+  const ofRestarts = restarts.map(({ atUs, attempt }) => ({
+    atUs,
+    isBad: false,
+    texts: [t('restart', { number: attempt })],
+  }));
+  return [ofKills, ofExits, ofRestarts].flatMap((notes) => notes.toReversed());
+}
+
+function drawRuns(chart: TimeChart, container: ContainerFacts, whole: Lane, hasNotes: boolean): string[] {
+  const lane = { y: whole.y, height: whole.height - (hasNotes ? NOTES : 0) };
+  const phases = container.phases.filter(({ toUs }) => toUs >= chart.range.fromUs);
+  for (const phase of phases) {
+    const tone = phaseTones[phase.state];
+    const box = chart.boxOf(phase, lane);
+    if (box)
+      chart.bar(
+        box,
+        { fill: `${tone}-soft`, stroke: `${tone}-fill`, strokeWidth: 1, dashed: phase.state === 'backOff' },
+        phaseTexts(phase),
+        tone,
+        9,
+      );
+  }
+  const middle = lane.y + lane.height / 2;
+  for (const { atUs, code, kill } of container.exits)
+    if (chart.has(atUs) && (code !== 0 || !kill)) chart.result(code === 0, { x: chart.x(atUs), y: middle }, 14);
+  for (const { atUs } of container.restarts) {
+    // A restart that follows at once goes beside the exit.
+    const exit = container.exits.findLast((one) => one.atUs <= atUs && (one.code !== 0 || !one.kill));
+    const x = Math.max(chart.x(atUs), exit ? chart.x(exit.atUs) + 14 : 0);
+    if (chart.has(atUs) && x + 8 <= chart.sheet.room.width) chart.restart({ x, y: middle });
+  }
+  const notes = notesOf(container).filter(({ atUs }) => chart.has(atUs));
+  for (const { atUs, isBad, texts } of notes) {
+    const [x, y] = [chart.x(atUs), lane.y + lane.height];
+    const look = { y: y + 1, bold: true, paint: isBad ? 'bad' : 'ink-soft' } as const;
+    const isSaid = texts.some(
+      (text) =>
+        chart.label(text, { ...look, x: x - 7, align: 'end', maxWidth: x - chart.left }) ||
+        chart.label(text, { ...look, x: x + 7 }),
+    );
+    if (isSaid)
+      chart.guide(
+        [
+          { x, y: y + NOTES },
+          { x, y },
+        ],
+        { stroke: look.paint, arrow: true },
+      );
+  }
+  return [...phases.map((phase) => ({ atUs: phase.fromUs, texts: phaseTexts(phase) })), ...notes]
+    .sort((a, b) => a.atUs - b.atUs)
+    .map(({ atUs, texts }) => `${clockText(atUs)} ${texts[0]}`);
+}
+
+/** Draws a dot for each run of a probe that passed, and a cross for each that failed. */
+function drawBeats(chart: TimeChart, { beats, spec, type }: ProbeFacts, lane: Lane): string[] {
+  const shown = beats.filter(({ atUs }) => chart.has(atUs));
+  const y = lane.y + lane.height / 2;
+  const pitch = chart.x(chart.range.fromUs + (spec.periodSeconds ?? 10) * 1e6) - chart.left;
+  const size = Math.max(5, Math.min(type === 'readiness' ? 14 : 18, pitch - 1));
+  let lastX = -Infinity;
+  shown.forEach(({ atUs, passed }, at) => {
+    const x = chart.x(atUs);
+    if (x - lastX < 5 && passed === shown[at - 1]?.passed) return;
+    lastX = x;
+    const side = passed ? Math.min(8, size - 1) : size;
+    const box = { x: x - side / 2, y: y - side / 2, width: side, height: side };
+    if (passed) chart.sheet.shape('pill', box, { fill: 'ok-fill' });
+    else if (size >= 12) chart.result(false, { x, y }, size);
+    else
+      chart.sheet.shape('box', { ...box, y: y - 7, height: 14, width: Math.min(4, side) }, { fill: 'bad', radius: 1 });
+  });
+  const failed = shown.filter(({ passed }) => !passed).length;
+  return [translate('podView')('beats', { passed: shown.length - failed, failed })];
+}
+
+function drawReadiness(chart: TimeChart, { readiness, pod }: PodFacts, lane: Lane): string[] {
+  const t = translate('podView');
+  return readiness.flatMap((period) => {
+    const box = chart.boxOf(period, lane);
+    if (!box) return [];
+    const texts = period.isReady ? [t('ready'), 'Ready'] : [t('notReadyLong'), t('notReady')];
+    const color = `workload:${versionOf(pod)}` as const;
+    chart.bar(
+      box,
+      period.isReady ? { fill: color } : { fill: 'card', stroke: color },
+      texts,
+      period.isReady ? 'on-accent' : 'ink-soft',
+    );
+    return [`${clockText(period.fromUs)} ${texts[0]}`];
+  });
+}
+
+interface Use {
+  readonly samples: readonly Sample[];
+  /** 0 without one. */
+  readonly limit: number;
+  readonly format: (value: number) => string;
+  /** Marks the times at which the limit killed it. */
+  readonly killsUs?: readonly number[];
+  readonly note?: string;
+}
+
+function drawUse(
+  chart: TimeChart,
+  { samples, limit, format, killsUs = [], note }: Use,
+  lane: Lane,
+  endUs: number,
+): string[] {
+  const floor = lane.y + lane.height;
+  const most = limit || Math.max(1, 2 * chart.peak(samples));
+  const top = lane.y + (limit > 0 ? 18 : 4);
+  const yOf = (value: number): number => floor - Math.min(1, value / most) * (floor - top);
+  const points = chart.steps(samples, yOf, endUs);
+  chart.level(floor);
+  chart.area(points, floor, { fill: 'accent', opacity: 0.18 });
+  chart.guide(points, { stroke: 'accent', strokeWidth: 2 });
+  const words = [format(samples.at(-1)?.value ?? 0), note ?? ''];
+  if (limit > 0) {
+    const text = translate('podView')('limit', { limit: format(limit) });
+    words.push(text);
+    chart.level(top, { stroke: 'bad', dashed: true });
+    chart.label(text, { x: chart.left + 2, y: top - 17, bold: true, paint: 'bad' });
+    if (note) chart.label(note, { x: chart.right - 6, y: top - 17, align: 'end', bold: true, paint: 'wait' });
+  }
+  for (const atUs of killsUs) if (chart.has(atUs)) chart.result(false, { x: chart.x(atUs), y: top }, 14);
+  const end = points.at(-1);
+  if (end) chart.label(words[0]!, { x: end.x + 5, y: Math.min(floor - 16, end.y), paint: 'accent', bold: true });
+  return words.filter(Boolean);
+}
+
+function plansOf(chart: TimeChart, facts: PodFacts): { plans: Plan[]; optional: Plan[] } {
+  const t = translate('podView');
+  const { containers, focus, cpu, pod, endUs } = facts;
+  const fits = (text: string): boolean => chart.sheet.widthOf(text, { size: 12, bold: true }) <= chart.left - 8;
+  const short = shortNames(
+    containers.map(({ spec }) => spec.name),
+    fits,
+  );
+  const runs = [
+    ...containers.filter((one) => one !== focus || focus.probes.length === 0),
+    ...(focus.probes.length > 0 ? [focus] : []),
+  ].map((one): Plan => {
+    const notes = notesOf(one).some(({ atUs }) => chart.has(atUs)) ? NOTES : 0;
+    const title = t('container', { name: one.spec.name });
+    return {
+      title: fits(title) ? title : short.get(one.spec.name)!,
+      least: 18 + notes,
+      most: 32 + notes,
+      draw: (lane) => drawRuns(chart, one, lane, notes > 0),
+    };
+  });
+  const probes = focus.probes.map((probe): Plan => {
+    const title = t(`probe.${probe.type}`);
+    return {
+      title: fits(title) ? title : title.split(' ')[0]!,
+      least: 18,
+      most: 34,
+      draw: (lane) => drawBeats(chart, probe, lane),
+    };
+  });
+  const ready = { title: t('pod'), least: 18, most: 32, draw: (lane: Lane) => drawReadiness(chart, facts, lane) };
+  const chartOf = (title: string, use: Use): Plan => ({
+    title,
+    least: use.limit > 0 ? 56 : 30,
+    most: use.limit > 0 ? 170 : 44,
+    draw: (lane) => drawUse(chart, use, lane, endUs),
+  });
+  const killsUs = focus.exits.filter(({ reason }) => reason === 'OOMKilled').map(({ atUs }) => atUs);
+  const memory = chartOf(t('memory'), { samples: focus.memory, limit: focus.limitBytes, format: mebibytes, killsUs });
+  const limit = pod.pod?.limits.cpuMillicores ?? 0;
+  const isThrottled = (cpu.at(-1)?.value ?? 0) >= 0.97 * limit;
+  const format = (value: number): string => `${Math.round(value)}m`;
+  const cpus =
+    cpu.length > 0
+      ? [chartOf('CPU', { samples: cpu, limit, format, ...(isThrottled && { note: t('throttled') }) })]
+      : [];
+  const isMemoryKey = killsUs.length > 0 || (focus.limitBytes > 0 && chart.peak(focus.memory) > focus.limitBytes / 2);
+  return {
+    plans: [...runs, ...probes, ...(isMemoryKey ? [memory] : []), ...(isThrottled ? cpus : []), ready],
+    optional: [...(isMemoryKey || focus.memory.length === 0 ? [] : [memory]), ...(isThrottled ? [] : cpus)],
+  };
+}
+
+/** Draws each container's runs, and one container's probes and memory, on a time axis. Returns the bottom edge. */
+export function drawTimeline(sheet: Sheet, facts: PodFacts, area: Rect): number {
+  const t = translate('podView');
+  const isNarrow = area.width < 560;
+  const chart = new TimeChart(sheet, facts.range, facts.nowUs, isNarrow ? 74 : 128, area.width - (isNarrow ? 10 : 44));
+  const { plans, optional } = plansOf(chart, facts);
+  const spare = (): number => plans.reduce((rest, { least }) => rest - least - GAP, area.height - AXIS_HEIGHT);
+  for (const plan of optional) if (spare() >= plan.least + GAP) plans.push(plan);
+  const wanted = plans.reduce((sum, { least, most }) => sum + most - least + GAP, 0);
+  const share = Math.max(0, Math.min(1, spare() / wanted));
+  let y = area.y + AXIS_HEIGHT;
+  const lanes = plans.map((plan) => {
+    const lane = { y, height: plan.least + share * (plan.most - plan.least) };
+    y += lane.height + GAP * (1 + share);
+    return { plan, lane };
+  });
+  const whole = { y: area.y, height: y - area.y - GAP };
+  chart.axis(whole, t('now'));
+  for (const { plan, lane } of lanes) {
+    const inset = plan.least <= 36 ? 7 * share + 1 : lane.height / 2;
+    chart.label(plan.title, { x: 0, y: lane.y + inset, bold: true });
+  }
+  for (const { plan, lane } of lanes) {
+    const description = plan.draw(lane).slice(-MAX_SPOKEN).join(', ');
+    sheet.thing({
+      ...lane,
+      x: chart.left,
+      width: chart.right - chart.left,
+      name: t('overTime', { name: plan.title }),
+      description,
+    });
+    sheet.say(`${plan.title}: ${description}`);
+  }
+  chart.cursor(whole);
+  return whole.y + whole.height;
+}

@@ -1,0 +1,58 @@
+import type { ContainerReading, ObjectRecord } from '../../../protocol/index.ts';
+import { podView } from '../../stage/pod-view.ts';
+import type { World } from '../../state/index.ts';
+import { recordingOf } from '../drawing/recording.ts';
+import type { Snapshot } from '../drawing/snapshot.ts';
+import { SECOND_US } from '../drawing/time-range.ts';
+import { keyOf, lineageOf, objectsOf, scaledBy, selects } from '../drawing/workloads.ts';
+import { specsOf } from './spec.ts';
+
+/** How long the view stays on a pod that has been deleted. */
+const LINGER_US = 60 * SECOND_US;
+
+const isSystem = ({ object }: ObjectRecord): boolean => object.metadata.namespace === 'kube-system';
+
+/** All pods, with the user's first. */
+export const podsOf = (world: World): ObjectRecord[] =>
+  objectsOf(world, 'pods').sort((a, b) => Number(isSystem(a)) - Number(isSystem(b)));
+
+/** The pods that an object is, owns, scales, selects or is read by. */
+function podsFor(world: World, key: string): ObjectRecord[] {
+  const record = world.object(key);
+  if (!record || record.resource === 'pods') return record ? [record] : [];
+  const owner = record.resource === 'horizontalpodautoscalers' ? scaledBy(record) : key;
+  const { name, namespace } = record.object.metadata;
+  return podsOf(world).filter((pod) => {
+    const { metadata, spec } = pod.object;
+    if (record.resource === 'services') return selects(record, metadata.namespace, metadata.labels);
+    if (!/^(configmaps|secrets|persistentvolumeclaims)$/.test(record.resource))
+      return lineageOf(world, pod).includes(owner);
+    const references = [spec.volumes, specsOf(pod).map(({ env, envFrom }) => [env, envFrom])];
+    return metadata.namespace === namespace && JSON.stringify(references).includes(`ame":"${name}"`);
+  });
+}
+
+function isTroubled(world: World, pod: ObjectRecord): boolean {
+  const hangs = specsOf(pod).some(({ name }) => {
+    const reading = world.get('readings', `${keyOf(pod)}/${name}`) as ContainerReading | undefined;
+    return reading?.hangs && !reading.exit;
+  });
+  return hangs || podView(pod).tone === 'bad';
+}
+
+/**
+ * The pod that the view is asked about. Among several, it takes one in trouble, or else stays on the `kept` one, or
+ * else takes the newest.
+ */
+export function subjectOf({ world, subjects, atUs }: Snapshot, kept = ''): ObjectRecord | undefined {
+  let asked: ObjectRecord[] = [];
+  for (const key of subjects) if (asked.length === 0) asked = podsFor(world, key);
+  const versions = asked.length === 0 ? recordingOf(world).versions<ObjectRecord>('objects', kept, atUs) : [];
+  const last = versions.at(-1);
+  if (last && (last.record || atUs - last.atUs < LINGER_US)) return last.record ?? versions.at(-2)?.record ?? undefined;
+  const pods = asked.length > 0 ? asked : podsOf(world).filter((pod) => !isSystem(pod));
+  const rank = (pod: ObjectRecord): string =>
+    [isTroubled(world, pod), !pod.object.metadata.deletionTimestamp, keyOf(pod) === kept].map(Number).join('') +
+    pod.object.metadata.creationTimestamp;
+  return pods.map((pod) => ({ pod, rank: rank(pod) })).sort((a, b) => b.rank.localeCompare(a.rank))[0]?.pod;
+}

@@ -1,0 +1,85 @@
+import { afterAll, expect, test } from 'vitest';
+import { changeLanguage } from '../../src/app/i18n/index.ts';
+import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
+import { actionsOf } from '../../src/app/views/history/actions.ts';
+import { readHistory } from '../../src/app/views/history/facts.ts';
+import { layOutHistory } from '../../src/app/views/history/layout.ts';
+import { historyTexts } from '../../src/app/views/history/text/index.ts';
+import { workers } from '../../src/protocol/topology.ts';
+import { defectsOf, itemsOf, rooms, textsOf } from '../harness/drawing.ts';
+import { startCluster } from '../harness/random-cluster.ts';
+
+await changeLanguage('en');
+await historyTexts.load();
+const { store, apply, kubectl, run, wait, close } = await startCluster(workers({ count: 2, metrics: true }));
+afterAll(close);
+
+const read = (subject: string, atUs = store.playback.getState().nowUs) =>
+  readHistory({ ...snapshotOf(store), atUs, subjects: [subject] })!;
+
+function draw(subject: string, atUs?: number) {
+  const facts = read(subject, atUs);
+  const layOut = (room = rooms.desktop) => layOutHistory(store.world, facts, room, actionsOf(facts));
+  for (const room of Object.values(rooms)) expect(defectsOf(layOut(room))).toEqual([]);
+  return layOut();
+}
+
+test('an HPA shows its arithmetic, and the window that it waits for before it scales down', async () => {
+  await kubectl('kubectl create deployment shop --image=registry.k8s.io/hpa-example');
+  await kubectl('kubectl set resources deployment shop --requests=cpu=100m');
+  await kubectl('kubectl expose deployment shop --port=80');
+  await wait(45);
+  await run({ type: 'traffic', service: 'shop', requestsPerSecond: 5 });
+  await wait(45);
+  await kubectl('kubectl autoscale deployment shop --cpu-percent=50 --max=8');
+  await kubectl(`kubectl patch hpa shop -p '{"spec":{"behavior":{"scaleDown":{"stabilizationWindowSeconds":90}}}}'`);
+  await wait(60);
+  const HPA = 'horizontalpodautoscalers/default/shop';
+  expect(textsOf(draw(HPA))).toContainEqual(expect.stringMatching(/^1 pod × 12\d% ÷ 50% = 2\.\d+$/));
+  expect(textsOf(draw(HPA))).toContain('→ scale up to 3');
+  await run({ type: 'traffic', service: 'shop', requestsPerSecond: 0 });
+  await wait(60);
+  expect(textsOf(draw(HPA))).toContainEqual(expect.stringMatching(/^Scale-down waits .* more$/));
+  await wait(120);
+  expect(textsOf(draw(HPA))).toContain('→ scale down to 1');
+  await kubectl('kubectl delete hpa,deployment shop');
+});
+
+test('a rolling update shows both revisions and its bounds, and the past shows only what had happened', async () => {
+  const WEB = 'deployments/default/web';
+  await kubectl('kubectl create deployment web --image=nginx:1.27 --replicas=4');
+  await wait(45);
+  const beforeUs = store.playback.getState().nowUs;
+  await kubectl('kubectl set image deployment/web nginx=nginx:1.28');
+  await wait(20);
+  expect(textsOf(draw(WEB))).toEqual(
+    expect.arrayContaining(['Revision 2 · nginx:1.28', 'At most 5 pods', 'At least 3 ready', '4 of 4 ready']),
+  );
+  const states = itemsOf(draw(WEB), 'pod').map(({ state }) => state);
+  expect(states.join()).toBe('gone,gone,gone,gone,ok,ok,ok,ok');
+  expect(read(WEB, beforeUs).lifelines!.map(({ isGone }) => isGone)).toEqual([false, false, false, false]);
+  await wait(100);
+  expect(itemsOf(draw(WEB), 'pod')).toHaveLength(8);
+});
+
+test("a Job's back-off doubles until it reaches its limit", async () => {
+  const spec = `{restartPolicy: Never, containers: [{name: a, image: busybox, command: [sh, -c, 'sleep 3; exit 2']}]}`;
+  await apply(
+    `---\n{apiVersion: batch/v1, kind: Job, metadata: {name: report}, spec: {backoffLimit: 2, template: {spec: ${spec}}}}`,
+  );
+  await wait(55);
+  const drawing = draw('jobs/default/report');
+  expect(drawing.sentences.join().match(/Waits \d+ s/g)).toEqual(['Waits 10 s', 'Waits 20 s']);
+  expect(textsOf(drawing).filter((text) => text === 'Error, exit code 2')).toHaveLength(3);
+  expect(textsOf(drawing)).toContain('Failed: BackoffLimitExceeded');
+});
+
+test('a CronJob shows its runs and the next one, and every button has a command that works', async () => {
+  const BACKUP = 'cronjobs/default/backup';
+  await kubectl(`kubectl create cronjob backup --image=busybox --schedule='* * * * *' -- true`);
+  await wait(120);
+  expect(read(BACKUP).ticks.map(({ outcome }) => outcome)).toEqual(['started', 'started', 'due']);
+  expect(itemsOf(draw(BACKUP), 'pod')).toHaveLength(2);
+  for (const { description } of [BACKUP, 'deployments/default/web'].flatMap((key) => actionsOf(read(key))))
+    expect(await run({ type: 'kubectl', line: description! })).toMatchObject({ exitCode: 0 });
+});
