@@ -1,4 +1,4 @@
-import { useContext, useState, type SyntheticEvent } from 'react';
+import { useContext, useLayoutEffect, useState, type SyntheticEvent } from 'react';
 import { useStore } from 'zustand';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { classNames } from '../../stage/class-names.ts';
@@ -30,7 +30,7 @@ export function Picture({ drawing }: { readonly drawing: Drawing }) {
         onKeyDown={({ key }) => key === 'Escape' && forget()}
       >
         <Items items={drawing.items} origin={CORNER} />
-        {explained?.isConnected && <Tip of={explained} width={drawing.width} />}
+        {explained?.isConnected && <Tip of={explained} drawing={drawing} />}
       </div>
       <ul className="picture-text visually-hidden">{sentences}</ul>
     </>
@@ -41,7 +41,11 @@ const TIP_WIDTH = 280;
 const TIP_ROOM = 64;
 
 /** Shows an element's accessible name and description above it, or inside it if it is at the top. */
-function Tip({ of, width }: { readonly of: HTMLElement; readonly width: number }) {
+function Tip({ of, drawing }: { readonly of: HTMLElement; readonly drawing: Drawing }) {
+  const { width } = drawing;
+  // During a render, the element still has the previous drawing's description.
+  const [description, setDescription] = useState<string | null>(null);
+  useLayoutEffect(() => setDescription(of.getAttribute('aria-description')), [of, drawing]);
   let [left, top] = [0, 0];
   for (let at: HTMLElement | null = of; at && !at.matches('.picture'); at = at.parentElement)
     [left, top] = [left + at.offsetLeft, top + at.offsetTop];
@@ -56,7 +60,7 @@ function Tip({ of, width }: { readonly of: HTMLElement; readonly width: number }
   };
   return (
     <p className="picture__tip" style={style} aria-hidden="true">
-      <strong>{of.getAttribute('aria-label')}</strong> {of.getAttribute('aria-description')}
+      <strong>{of.getAttribute('aria-label')}</strong> {description}
     </p>
   );
 }
