@@ -2,11 +2,11 @@ import { Box, Container, SquareDashed } from 'lucide-react';
 import { translate } from '../../i18n/index.ts';
 import { podView, shortPodName } from '../../stage/pod-view.ts';
 import { shortNames } from '../../stage/short-names.ts';
-import type { Paint, Rect } from '../drawing/model.ts';
+import type { Paint, Point, Rect } from '../drawing/model.ts';
 import { drawPod } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
-import type { Machine } from './machine.ts';
+import { isRunning, type Machine } from './machine.ts';
 import { isMirror, isUp, type LocalPod } from './pods.ts';
 
 export const POD_HEIGHT = 40;
@@ -23,15 +23,17 @@ export interface Scene {
 }
 
 /** A pod's status: what kubectl prints, unless the machine knows better. */
-function statusOf({ isPowered }: Machine, { record, ip, containers, pull }: LocalPod): string {
+function statusOf(machine: Machine, { record, containers, pull }: LocalPod): string {
   const t = translate('nodeView');
-  if (!isPowered) return translate('views')('noPower');
+  if (!machine.isPowered) return translate('views')('noPower');
   if (pull) return t('pod.pulling', { percent: Math.floor((100 * pull.bytes) / Math.max(1, pull.totalBytes)) });
   const view = record && podView(record);
   const isAlive = containers.some(isUp);
   if (record?.object['status']?.reason === 'Evicted' && view!.status !== 'Evicted') return `Evicted (${view!.status})`;
+  if (view?.status === 'Running' && !view.ready && isAlive) return `Running (${t('pod.unready')})`;
   if (view && (isAlive || view.tone !== 'ok')) return view.status;
-  return t(isAlive ? 'pod.running' : containers.length > 0 || ip === undefined ? 'pod.notRunning' : 'pod.starting');
+  if (isAlive) return t('pod.running');
+  return t(containers.length === 0 && isRunning(machine, machine.kubelet) ? 'pod.starting' : 'pod.notRunning');
 }
 
 /** Draws the sandbox and the containers at a pod's right end. Returns where they start. */
@@ -95,6 +97,19 @@ export function drawLocalPod(scene: Scene, pod: LocalPod, box: Rect, label: stri
     sheet.shape('box', box, { fill: isAlive ? 'done' : 'card', stroke: 'done', strokeWidth: 2 });
     face(isAlive ? 'on-accent' : 'ink');
   });
+}
+
+/** Explains the icons in a pod, whose names don't always fit. Returns the bottom. */
+export function drawLegend({ sheet }: Scene, { x, y }: Point): number {
+  const t = translate('nodeView');
+  for (const [icon, key] of [
+    [SquareDashed, 'sandbox'],
+    [Container, 'container'],
+  ] as const) {
+    sheet.icon(icon, { x, y: y + 1 }, 14, 'ink-soft');
+    x += sheet.text(t(`legend.${key}`), { x: x + 18, y, paint: 'ink-soft', ...SMALL }).width + 32;
+  }
+  return y + 20;
 }
 
 /** Draws pods in a grid, and counts those that it leaves out. Returns the bottom. */

@@ -17,7 +17,7 @@ import {
   PATH,
 } from './draw-disk.ts';
 import { drawApiServer, drawRegistry, heartbeatOf, pullOf } from './draw-outside.ts';
-import { drawLocalPod, drawPodGrid, POD_HEIGHT, POD_STEP, type Scene } from './draw-pods.ts';
+import { drawLegend, drawLocalPod, drawPodGrid, POD_HEIGHT, POD_STEP, type Scene } from './draw-pods.ts';
 import { drawNetwork, drawServices, NETWORK_HEIGHT, SERVICE_HEIGHT } from './draw-services.ts';
 import { isRunning, readMachine } from './machine.ts';
 import { readPods, type Manifest } from './pods.ts';
@@ -95,7 +95,8 @@ function drawOthers(scene: Scene, { manifests, others }: Pods, column: Column): 
     sheet.say(note);
     return y + 6 + sheet.paragraph(note, { x: column.x, y, maxWidth: column.width, size: 12, paint: 'ink-soft' });
   }
-  if (manifests.length + others.length > 0) return drawPodGrid(scene, others, column);
+  if (manifests.length + others.length > 0)
+    return drawLegend(scene, { x: column.x + 4, y: drawPodGrid(scene, others, column) });
   const none = translate('nodeView')('pod.none');
   sheet.shape('box', { ...column, height: POD_HEIGHT }, { stroke: 'wire', dashed: true });
   const center = { x: column.x + column.width / 2, y: column.y + 12, align: 'center' } as const;

@@ -3,6 +3,8 @@ import { podView } from '../../stage/pod-view.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { imageName, isRunning, type Machine } from './machine.ts';
 
+const MAX_FAILED = 2;
+
 /** A pod as the API, the kubelet and the runtime know it. Any of them may not. */
 export interface LocalPod {
   /** `namespace/name`. */
@@ -73,14 +75,14 @@ export function readPods(snapshot: Snapshot, machine: Machine): { manifests: Man
       exists: host.manifests.includes(file),
     }))
     .filter(({ exists, pod }) => exists || pod?.ip !== undefined);
-  const rank = ({ id, record }: LocalPod): number =>
-    snapshot.subjects.includes(`pods/${id}`)
-      ? 0
-      : !record || podView(record).tone === 'bad'
-        ? 1
-        : id.startsWith('kube-')
-          ? 3
-          : 2;
+  // A ReplicaSet can leave dozens of evicted pods behind, which mustn't hide those that still run.
+  const surplus = new Set(pods.filter(({ record }) => record && podView(record).phase === 'Failed').slice(MAX_FAILED));
+  const rank = (pod: LocalPod): number => {
+    if (snapshot.subjects.includes(`pods/${pod.id}`)) return 0;
+    if (surplus.has(pod)) return 4;
+    if (!pod.record || podView(pod.record).tone === 'bad') return 1;
+    return pod.id.startsWith('kube-') ? 3 : 2;
+  };
   const others = pods.filter(({ file }) => file === undefined).sort((a, b) => rank(a) - rank(b));
   return { manifests, others };
 }
