@@ -11,6 +11,8 @@ interface Chip {
   readonly description: string;
   readonly icon: LucideIcon;
   readonly label: string;
+  /** Replaces a label that doesn't fit. */
+  readonly short?: string;
   readonly paint: Paint;
 }
 
@@ -23,7 +25,14 @@ function chipOf({ t }: Context, { key, kind, name, isMissing, spare, bounds }: E
   if (kind === 'PodDisruptionBudget') {
     const description = `${bounds}. ${t('budget.allows', { count: spare })}`;
     const label = t('budget.spare', { spare });
-    return { ...chip, icon: Shield, label, description, paint: spare === 0 ? 'wait' : 'ink-soft' };
+    return {
+      ...chip,
+      icon: Shield,
+      label,
+      short: `PDB: ${spare}`,
+      description,
+      paint: spare === 0 ? 'wait' : 'ink-soft',
+    };
   }
   const icon = kind === 'Secret' ? FileLock : File;
   const description = t(isMissing ? 'notFound' : 'openDocument');
@@ -49,8 +58,9 @@ export function drawChips({ sheet }: Context, chips: readonly Chip[], box: Rect)
   const lines = Math.max(1, Math.min(chips.length, Math.floor(box.height / ICON)));
   const top = box.y + (box.height - lines * ICON) / 2;
   const draw = (chip: Chip, x: number, y: number, most: number): number => {
-    const { name, description, key, icon, label, paint } = chip;
+    const { name, description, key, icon, short, paint } = chip;
     const font = { size: 12, bold: paint !== 'ink-soft', paint } as const;
+    const label = short && ICON + sheet.widthOf(chip.label, font) > most ? short : chip.label;
     const width = most < 56 ? ICON : Math.min(most, ICON + sheet.widthOf(label, font) + 4);
     sheet.thing({ x, y, width, height: ICON, name, description, target: objectTarget(key) }, () => {
       sheet.icon(icon, { x: x + 1, y: y + 2 }, 16, paint);

@@ -71,6 +71,7 @@ function drawName(context: Context, row: Row, { x, y, height }: Rect, label: str
     sheet.text(label, { x: x + 8, y: y + height / 2 - 8.5, bold: true, maxWidth });
     const at = { x: x + columns.names.width - 4, y: y + height / 2 - 8, align: 'end', maxWidth: 38 } as const;
     if (schedule === undefined) sheet.text(`${working}/${desired}`, { ...at, ...look });
+    else sheet.text('Cron', { ...at, ...look });
     return;
   }
   const status = working < ready ? t('working', { working, desired }) : describeRow(context, row);

@@ -1,6 +1,6 @@
 import { Users as UsersIcon } from 'lucide-react';
 import { splitObjectKey } from '../../state/index.ts';
-import type { LineStyle, Rect } from '../drawing/model.ts';
+import type { LineStyle, Point, Rect } from '../drawing/model.ts';
 import { labelsFor, objectTarget, type Context } from './context.ts';
 import type { Router, Users } from './model.ts';
 import { ROUTER_HEIGHT, ROW_GAP, type PlannedNamespace } from './plan.ts';
@@ -11,17 +11,21 @@ export const describeUsers = ({ t }: Pick<Context, 't'>, { rate, failedLastMinut
   t('usersDescription', { count: rate, failed: failedLastMinute });
 
 /** Connects two things that requests pass. The line is red if the Service at its end can't answer. */
-function connect({ sheet, namespaces }: Context, users: Users | undefined, from: Rect, to: Rect, key: string): void {
+function connect(
+  { sheet, namespaces }: Context,
+  users: Users | undefined,
+  from: Rect,
+  to: Rect,
+  key: string,
+  via: readonly Point[] = [],
+): void {
   const service = namespaces
     .flatMap(({ rows }) => rows.flatMap(({ row }) => row.services))
     .find((one) => one.key === key);
   const flows = users?.busy.includes(key) === true;
   const stroke = service?.tone === 'bad' ? 'bad' : flows ? 'accent' : 'edge-strong';
   const style: LineStyle = { stroke, strokeWidth: flows ? 2.5 : 1.5, curve: 'x', flows };
-  const ends = [
-    { x: from.x + from.width, y: from.y + from.height / 2 },
-    { x: to.x, y: to.y + to.height / 2 },
-  ];
+  const ends = [{ x: from.x + from.width, y: from.y + from.height / 2 }, ...via, { x: to.x, y: to.y + to.height / 2 }];
   sheet.line(ends, style);
 }
 
@@ -64,6 +68,17 @@ export function drawRouters(
   });
 }
 
+/** The points that take the users' line to a Service past the routers, instead of through them. */
+function detour({ columns: { routers: span } }: Context, key: string, boxes: ReadonlyMap<string, Rect>): Point[] {
+  const isService = (one: string): boolean => one.startsWith('services/');
+  if (span.width === 0 || !isService(key)) return [];
+  const level = boxes.get(key)!.y + boxes.get(key)!.height / 2;
+  const [, router] =
+    [...boxes].find(([one, { y, height }]) => !isService(one) && level >= y && level <= y + height) ?? [];
+  const y = router ? router.y + router.height + ROW_GAP / 2 : level;
+  return [span.x - 4, span.x + span.width].map((x) => ({ x, y }));
+}
+
 /** Draws the users outside the namespaces, level with where their requests enter. */
 export function drawUsers(context: Context, users: Users, top: number, boxes: ReadonlyMap<string, Rect>): void {
   const { sheet, t, columns } = context;
@@ -72,7 +87,7 @@ export function drawUsers(context: Context, users: Users, top: number, boxes: Re
   const y = Math.max(top, Math.min(first ? first.y + first.height / 2 - 14 : top, top + 220));
   const box = { ...columns.users, y, height: USERS_HEIGHT };
   const icon = { x: box.x + box.width / 2 - 14, y, width: 32, height: 28 };
-  for (const key of entrances) connect(context, users, icon, boxes.get(key)!, key);
+  for (const key of entrances) connect(context, users, icon, boxes.get(key)!, key, detour(context, key, boxes));
   const target = { kind: 'actor', key: 'users/traffic' } as const;
   sheet.thing({ ...box, name: t('users'), description: describeUsers(context, users), target }, () => {
     const at = { x: box.x + box.width / 2, align: 'center', maxWidth: box.width } as const;

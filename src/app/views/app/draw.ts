@@ -47,10 +47,16 @@ function drawPlaceHeader({ sheet, t, actions }: Context, place: Place, box: Rect
   sheet.thing({ ...box, ...thing, description: status }, () => {
     const paint = off > 0 ? 'bad' : 'ink';
     const at = { x: box.x + box.width / 2, align: 'center', maxWidth: box.width - 2, size: 12 } as const;
-    const title = sheet.text(label, { ...at, y: box.y + (status === '' ? 10 : 2), bold: true, paint });
+    const hasIcon = switchPower && sheet.widthOf(label, { size: 12, bold: true }) + 17 <= box.width;
+    const title = sheet.text(label, {
+      ...at,
+      x: at.x - (hasIcon ? 7 : 0),
+      y: box.y + (status === '' ? 10 : 2),
+      bold: true,
+      paint,
+    });
     sheet.text(status, { ...at, y: box.y + 18, paint: off > 0 ? 'bad' : 'ink-soft' });
-    const hasRoom = box.width - title.width >= 36;
-    if (switchPower && hasRoom) sheet.icon(Power, { x: title.x + title.width + 3, y: title.y + 2 }, 12, paint);
+    if (hasIcon) sheet.icon(Power, { x: title.x + title.width + 3, y: title.y + 2 }, 12, paint);
   });
   sheet.say(`${members.join(', ')}: ${status || t('hasPower')}`);
 }

@@ -51,9 +51,7 @@ function drawFolder(sheet: Sheet, { path, kind, listing }: Folder, box: Rect, is
   const stroke = isLost ? 'bad' : isOnDisk ? 'accent' : 'edge-strong';
   sheet.shape('folder', box, { fill, stroke, dashed: !isMounted });
   const at = { x: box.x + 8, maxWidth: box.width - 14 };
-  const caption = isLost
-    ? t('folder.lost')
-    : t(isOnDisk || kind === 'emptyDir' ? `folder.${kind}` : 'folder.unmounted');
+  const caption = isLost ? t('folder.lost') : t(isOnDisk || kind === 'emptyDir' ? `folder.${kind}` : 'folder.unused');
   sheet.text(path, { ...at, y: box.y + 10, mono: true, bold: true, paint: isMounted ? 'ink' : 'ink-soft' });
   sheet.text(caption, { ...at, y: box.y + 27, size: 12, paint: isLost ? 'bad' : 'ink-soft' });
   const files = { x: at.x, y: box.y + 46, width: at.maxWidth, height: box.height - 48 };
@@ -123,7 +121,9 @@ export function drawNodes(sheet: Sheet, world: World, facts: StorageFacts, y: nu
     });
   }
   const names = slots.map(({ node }) => node);
-  const labels = shortNames(names, (text) => sheet.widthOf(text, { bold: true, mono: true }) <= pitch - 44);
+  const hosts = new Set(names.map((name) => name.split('.')[0]));
+  const hostOf = (name: string): string => (hosts.size === new Set(names).size ? name.split('.')[0]! : name);
+  const labels = shortNames(names.map(hostOf), (text) => sheet.widthOf(text, { bold: true, mono: true }) <= pitch - 44);
   const top = y + ZONE_TITLE_HEIGHT;
   const plugs = new Map<string, Point>();
   for (const run of runsOf(names)) {
@@ -133,7 +133,7 @@ export function drawNodes(sheet: Sheet, world: World, facts: StorageFacts, y: nu
     ];
     if (node === '') continue;
     sheet.shape('box', box, { fill: 'card', stroke: 'machine', radius: 8 });
-    drawNodeHeader(sheet, world, node, box, { label: labels.get(node)! });
+    drawNodeHeader(sheet, world, node, box, { label: labels.get(hostOf(node))! });
     plugs.set(node, { x: box.x + box.width / 2, y: box.y + box.height });
     if (pod || facts.isLarge) continue;
     const text = t(facts.zones.length > 0 && !facts.zones.includes(zone) ? 'otherZone' : 'noPodHere');

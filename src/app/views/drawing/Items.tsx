@@ -127,6 +127,7 @@ function Pod({ item, origin }: Placed<PodItem>) {
   const className = classNames(
     `drawn-pod drawn-pod--${state}`,
     item.isOpen && 'drawn-pod--open',
+    item.isStandIn && 'drawn-pod--stand-in',
     useIsSelected(key) && 'is-selected',
     isLinked && 'is-linked',
   );

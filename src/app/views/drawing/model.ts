@@ -122,6 +122,8 @@ export interface PodItem extends Rect {
   readonly description: string;
   /** Draws only its outline, for a pod with things inside it. */
   readonly isOpen: boolean;
+  /** It runs a stand-in instead of its real program, and gets a corner mark. */
+  readonly isStandIn?: boolean;
   readonly children: readonly Item[];
 }
 

@@ -55,9 +55,11 @@ export function drawPod(sheet: Sheet, world: World, record: ObjectRecord, box: R
     sheet.text(label, { x: x + 25, y: top, bold: true, maxWidth: width - 30 });
     if (hasDetail) sheet.text(detail, { x: x + 7, y: top + 17, size: 12, mono: true, maxWidth: width - 12 });
   };
-  const description = describePod(view) + (options.note ? `, ${options.note}` : '');
+  const { isStandIn } = view;
+  const notes = [options.note, isStandIn && translate('stage')('pod.standIn')];
+  const description = [describePod(view), ...notes].filter(Boolean).join(', ');
   const facts = { key: podKey(record), name: view.name, version: versionOf(record), status: view.status };
-  sheet.pod({ x, y, width, height, ...facts, state, isOpen, description }, options.draw ?? face);
+  sheet.pod({ x, y, width, height, ...facts, state, isOpen, isStandIn, description }, options.draw ?? face);
 }
 
 /**

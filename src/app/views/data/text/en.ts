@@ -31,7 +31,7 @@ export const dataView = {
   folder: {
     claim: 'On the disk',
     emptyDir: 'emptyDir',
-    unmounted: 'Not mounted',
+    unused: 'Not in use',
     lost: 'emptyDir, deleted',
   },
   outside: 'Storage',

@@ -34,7 +34,7 @@ export const dataView: Translation<typeof en> = {
   folder: {
     claim: '디스크에 저장',
     emptyDir: 'emptyDir',
-    unmounted: '마운트 안 됨',
+    unused: '사용 중 아님',
     lost: 'emptyDir, 삭제됨',
   },
   outside: '스토리지',

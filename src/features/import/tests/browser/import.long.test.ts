@@ -25,7 +25,6 @@ test('a compressed dump opens as a legible copy with its environment values', as
   await page.getByText('2 more pods run in').waitFor();
   const app = page.getByRole('figure', { name: 'App view' });
   await app.getByRole('group', { name: 'Deployment storefront' }).waitFor();
-  await page.getByRole('button', { name: 'Show all' }).click();
   await app.getByRole('group', { name: 'Service checkout' }).waitFor();
   expect(await findings(page)).toEqual([]);
   await page.getByRole('tab', { name: 'Cluster' }).click();
