@@ -1,4 +1,5 @@
 /** The names that a lesson step's `show` can contain. */
+import type { ViewName } from './views.ts';
 
 /** Each resource that the stage can draw, with its singular and short names. */
 const RESOURCES: Readonly<Record<string, string>> = {
@@ -44,3 +45,21 @@ const OBJECT = /^([a-z]+)(?:(?:\/[a-z0-9][a-z0-9-]*)?\/(?:[a-z0-9][a-z0-9.-]*\*?
 /** Whether the stage knows this name: an object as kubectl names it, a component or a detail. */
 export const isStageSubject = (name: string): boolean =>
   COMPONENT.test(name) || DAEMON.test(name) || DETAIL.test(name) || resourceByKind.has(OBJECT.exec(name)?.[1] ?? '');
+
+/** The details and resources that only one view draws. */
+const OWN_VIEWS: readonly (readonly [RegExp, ViewName])[] = [
+  [/^(etcd\/keys|kube-apiserver\/stages|watch|leader)$/, 'control-plane'],
+  [/^cri$/, 'node'],
+  [/^(containers|qos)$/, 'pod'],
+  [/^(usage|affinity)$/, 'capacity'],
+  [/^(rules|networkpolicies|ingresses|gateways|httproutes)$/, 'network'],
+  [/^(horizontalpodautoscalers|jobs|cronjobs)$/, 'history'],
+  [/^(resourcequotas|poddisruptionbudgets)$/, 'app'],
+];
+
+/** The view for a `show` that comes without one: that of the first name which the Cluster view doesn't draw. */
+export function viewThatShows(names: readonly string[] = []): ViewName {
+  const viewsOf = (name: string): ViewName[] =>
+    OWN_VIEWS.filter(([drawn]) => drawn.test(resourceOfKind(name.split('/')[0]!) ?? name)).map(([, view]) => view);
+  return names.flatMap(viewsOf)[0] ?? 'cluster';
+}

@@ -60,8 +60,9 @@ export function drawBlock({ sheet, world, facts, labelOf }: Scene, block: Block,
   drawPod(sheet, world, pod, box, { label, note: note.filter(Boolean).join(', '), ...(face && { draw: face }) });
 }
 
-/** Stacks the blocks from `floor` up, and stops at `ceiling`. */
-function drawStack(scene: Scene, blocks: readonly Block[], { x, y: ceiling, width, height: room }: Rect): void {
+/** Stacks the blocks in a space. A top shelf that is too low for labels gets a caption, if `headroom` allows. */
+function drawStack(scene: Scene, blocks: readonly Block[], space: Rect, headroom: number): void {
+  const { x, y: ceiling, width, height: room } = space;
   const shelves: Block[][] = [];
   const heightOf = (shelf: readonly Block[]): number => scene.scale * shelf.reduce((sum, one) => sum + one.request, 0);
   for (const block of blocks.filter(({ request }) => request > 0)) {
@@ -87,6 +88,12 @@ function drawStack(scene: Scene, blocks: readonly Block[], { x, y: ceiling, widt
     }
     floor -= height;
   }
+  const top = shelves.at(-1);
+  if (!top || heightOf(top) >= LABELED - 1 || headroom < 3 * LINE) return;
+  const caption = top
+    .map(({ pod, request }) => `${scene.labelOf(nameParts(pod).workload)} ${amountText(request, scene.facts.resource)}`)
+    .join(', ');
+  scene.sheet.text(caption, { x: x + 3, y: floor - LINE - 2, size: 12, bold: true, maxWidth: width - 6 });
 }
 
 /** The subject as it would sit on this node's pods. It sticks out of a node that is too full. */
@@ -188,10 +195,10 @@ export function drawBin(scene: Scene, bin: Bin, verdict: Verdict | undefined, ro
   sheet.shape('box', { x, y: rim, width, height: floor - rim + 8 }, { fill: 'card', radius: 0 });
   const walls = [rim, floor + 8, floor + 8, rim].map((wallY, at) => ({ x: at < 2 ? x + 1 : x + width - 1, y: wallY }));
   sheet.line(walls, { stroke: 'ink-soft', strokeWidth: 2, isGuide: true });
-  drawStack(scene, bin.blocks, inside);
   const isElsewhere = !bin.blocks.some(({ pod }) => pod === facts.subject?.pod);
   const hasGhost = verdict && isElsewhere && (verdict.fits || verdict.isFull);
   const hasLid = bin.taints.length > 0;
+  drawStack(scene, bin.blocks, inside, hasGhost ? 0 : level - rim);
   if (hasGhost)
     drawGhost(scene, verdict, {
       ...inside,

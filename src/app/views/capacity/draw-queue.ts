@@ -85,7 +85,7 @@ export function drawQueue(scene: Scene, subject: Subject, box: Rect, isStrip: bo
     sheet.icon(icon, { x, y: y + 4 }, 12, 'ink-soft');
     y += 2 + sheet.paragraph(text, { x: x + 16, y: y + 2, maxWidth: width - 16, size: 12 });
   }
-  const least = 42;
+  const least = isStrip || nodeNameOf(subject.pod) ? 42 : 58;
   const height = isStrip ? least : Math.max(least, Math.min(subject.request * scale, box.y + box.height - y - 6));
   const top = isStrip ? box.y : Math.max(y + 6, box.y + box.height - height);
   drawSubject(scene, subject, { x: box.x, y: top, width: isStrip ? 120 : width, height });
