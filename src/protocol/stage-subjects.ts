@@ -50,8 +50,8 @@ export const isStageSubject = (name: string): boolean =>
 const OWN_VIEWS: readonly (readonly [RegExp, ViewName])[] = [
   [/^(etcd\/keys|kube-apiserver\/stages|watch|leader)$/, 'control-plane'],
   [/^cri$/, 'node'],
-  [/^(containers|qos)$/, 'pod'],
-  [/^(usage|affinity)$/, 'capacity'],
+  [/^(containers|qos|probe\/.*)$/, 'pod'],
+  [/^(usage|taint|toleration|nodeselector|affinity|gpu)$/, 'capacity'],
   [/^(rules|networkpolicies|ingresses|gateways|httproutes)$/, 'network'],
   [/^(horizontalpodautoscalers|jobs|cronjobs)$/, 'history'],
   [/^(resourcequotas|poddisruptionbudgets)$/, 'app'],

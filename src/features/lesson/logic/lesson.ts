@@ -1,3 +1,5 @@
+import { viewThatShows } from '../../../protocol/stage-subjects.ts';
+import type { ViewName } from '../../../protocol/views.ts';
 import type { SessionFile } from '../../../protocol/index.ts';
 import type { Action, Condition, FrontMatter, StepBlock } from './schema.ts';
 import type { Inline, Span } from '../../../protocol/rich-text.ts';
@@ -70,7 +72,7 @@ export interface Lesson extends Pick<FrontMatter, 'allow' | 'forbid'> {
   /** The last step is the ending. It is never a task or a question. */
   readonly steps: readonly Step[];
   readonly text: LessonText;
-  /** Changes when the cluster or the steps do, but not when only the prose does. */
+  /** Changes when the cluster or the steps do, but not when only the prose or the views do. */
   readonly revision: string;
 }
 
@@ -78,5 +80,11 @@ export interface Lesson extends Pick<FrontMatter, 'allow' | 'forbid'> {
 export const isDeck = ({ steps }: Lesson): boolean => steps[0]!.slide !== undefined;
 
 export const isTask = ({ check }: Step): boolean => check.length > 0;
+
+/** The view that a step opens. Messages and dragging a node are only drawn in the Cluster view. */
+export function viewOfStep({ view, show, message, solution }: Step): ViewName {
+  const pullsNode = solution.some((action) => typeof action === 'object' && 'fault' in action && action.fault === 'power-off');
+  return view ?? (message || pullsNode ? 'cluster' : viewThatShows(show));
+}
 
 export const plainText = (inline: Inline): string => inline.map(({ text }) => text).join('');

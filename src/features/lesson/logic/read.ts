@@ -35,20 +35,21 @@ export function readLesson(source: string): Parsed<Lesson> {
     const [opening = ''] = texts[0]!.blocks.flatMap((block) =>
       block.kind === 'paragraph' ? plainText(block.text) : [],
     );
-    const { summary = opening, allow, forbid } = front!;
+    const { summary = opening, allow, forbid, view } = front!;
     const rules = allow || forbid ? [{ allow, forbid }] : [];
     // Hand-ins and saved places name the lesson by its hash, which must not change when Kubeglass is updated.
     const { revision: _, ...cluster } = session!;
+    const played = steps.map((step) => ({ ...step, view: undefined, subject: undefined }));
     return {
       id,
       minutes,
       isChallenge: challenge,
       ...rules[0],
       session: session!,
-      steps,
+      steps: steps.map((step) => (view ? { view, ...step } : step)),
       text: { language, title, summary, steps: texts },
       revision: revisionOf(
-        JSON.stringify([cluster, steps, ...rules], (name, value: unknown) => (PROSE.has(name) ? 0 : value)),
+        JSON.stringify([cluster, played, ...rules], (name, value: unknown) => (PROSE.has(name) ? 0 : value)),
       ),
     };
   });

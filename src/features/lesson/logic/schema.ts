@@ -3,6 +3,7 @@ import { fault, faultTypes, traffic } from '../../../protocol/commands.ts';
 import { decimal, instant, only, text, whole, type Taken } from '../../../protocol/schema.ts';
 import { stageView, story, target } from '../../../protocol/slide-file.ts';
 import { MAX_NAME, MAX_NOTES } from '../../../protocol/slide.ts';
+import { viewNames } from '../../../protocol/views.ts';
 
 // The fields of a lesson file. docs/LESSON-FORMAT.md describes each one.
 
@@ -146,6 +147,8 @@ const slide = only({
 export const stepBlock = only({
   id: optional(id),
   show: optional(many(text())),
+  view: optional(z.enum(viewNames)),
+  subject: optional(text()),
   panel: optional(z.enum(['terminal', 'manifest', 'events', 'requests', 'metrics'])),
   setup: optional(actions),
   wait: optional(many(condition)),
@@ -181,6 +184,7 @@ export const frontMatter = only({
   language: optional(language),
   minutes: optional(whole(1, 600)),
   challenge: optional(z.boolean()),
+  view: optional(z.enum(viewNames)),
   ...meansFields,
   startAtMs: optional(whole(1_000, 3_600_000)),
   scenario: optional(z.record(z.string(), z.unknown())),

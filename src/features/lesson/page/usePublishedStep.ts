@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
-import { isTask } from '../logic/lesson.ts';
-import { fillAll } from '../logic/values.ts';
+import { isTask, viewOfStep } from '../logic/lesson.ts';
+import { fillAll, type Values } from '../logic/values.ts';
 import { textIn } from './course/load.ts';
 import type { Language } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
@@ -42,7 +42,16 @@ export function usePublishedStep(player: Player, at: number, language: Language)
     highlight.setState({ shown: fillAll(lesson.steps[at]?.show ?? [], values ?? {}) });
     return () => highlight.setState({ shown: [] });
   }, [lesson, at, values]);
+  useView(player, at, values);
   usePanel(player, at);
+}
+
+/** Opens the step's view. A learner who selects another one keeps it until the next step. */
+function useView({ lesson }: Player, at: number, values: Values | undefined): void {
+  const step = lesson.steps[Math.max(0, at)]!;
+  const subject = step.subject && fillAll(step.subject, values ?? {});
+  useEffect(() => store().view.setState({ name: viewOfStep(step), subject }), [step, subject]);
+  useEffect(() => () => store().view.setState({ name: 'cluster', subject: undefined }), []);
 }
 
 /** Opens the step's panel. A panel that was closed before the lesson closes again for a step that doesn't need one. */

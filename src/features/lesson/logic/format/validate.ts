@@ -100,6 +100,8 @@ function checkStructure(steps: readonly Step[], at: number, report: Report): voi
     report('setup', 'misplaced', 'sleep');
   for (const [index, name] of show.entries())
     if (!isStageSubject(name.replace(/\{\{\w+\}\}/g, 'x'))) report(`show[${index}]`, 'unknownSubject', name);
+  if (step.subject && !isStageSubject(step.subject.replace(/\{\{\w+\}\}/g, 'x')))
+    report('subject', 'unknownSubject', step.subject);
 }
 
 /** A slide shows a recorded moment, so nothing is performed or checked. Its question can be a poll without an answer. */
