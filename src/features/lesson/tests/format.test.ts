@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { MAX_LESSON_BYTES, problemMessage, type Parsed } from '../logic/format/problems.ts';
-import { plainText } from '../logic/lesson.ts';
+import { plainText, viewOfStep } from '../logic/lesson.ts';
 import { readLesson } from '../logic/read.ts';
 import { readTranslation } from '../logic/translate.ts';
 import { examplePath, lessonFrom, webLesson } from '../../../../tests/harness/lessons.ts';
@@ -89,6 +89,18 @@ test('the revision changes with the steps and the cluster, but not with the pros
   expect(revisionAfter('Requests still fail.', 'Still failing.')).toBe(revision);
   expect(revisionAfter("equals: '2'", "equals: '3'")).not.toBe(revision);
   expect(revisionAfter('nodes: 3', 'nodes: 2')).not.toBe(revision);
+});
+
+test('a view comes from the step, the lesson or `show`, and leaves the revision alone', () => {
+  const lessonWith = (front: string, first: string) => {
+    const pull = 'show: [toleration]\ncheck: [{fault: power-off}]\nsolution: [{fault: power-off, target: node-1}]';
+    const text = webLesson(['A', `show: [pod]${first}`], ['B', 'show: [pod, hpa/web, usage]'], ['C', pull], ['D']);
+    return lessonFrom(text.replace('kubeglass: 1', `kubeglass: 1${front}`));
+  };
+  const [plain, named] = [lessonWith('', ''), lessonWith('\nview: app', '\nview: pod\nsubject: pod/web-*')];
+  expect(plain.steps.map(viewOfStep)).toEqual(['cluster', 'history', 'cluster', 'cluster']);
+  expect(named.steps.map(viewOfStep)).toEqual(['pod', 'app', 'app', 'app']);
+  expect(named.revision).toBe(plain.revision);
 });
 
 test('a damaged file is read or refused, and never throws', () => {
