@@ -1,10 +1,9 @@
 import { ReactFlow, ReactFlowProvider, useStore as useFlow } from '@xyflow/react';
 import '@xyflow/react/dist/base.css';
-import { useMemo, useRef, useState, type DOMAttributes, type PointerEvent } from 'react';
+import { useMemo, useRef, type DOMAttributes, type PointerEvent } from 'react';
 import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
 import { useTexts } from '../i18n/index.ts';
-import { useAppStore } from '../registry/components/use-app-store.ts';
 import { store, useLocked, voidsStorm } from '../state/index.ts';
 import { AMONG_NODES, mostZoom } from './large-cluster/levels.ts';
 import { useLargeCluster } from './large-cluster/useLargeCluster.ts';
@@ -31,7 +30,7 @@ import { NamesContext, useNames } from './useNames.ts';
 import { useLayout } from './useLayout.ts';
 import { useStageSize } from './useStageSize.ts';
 import { StageContexts } from './StageContexts.tsx';
-import { createSubjects, SubjectsContext } from './subjects/subjects.ts';
+import { InvolvedContext, useInvolved } from './involved.ts';
 import { ViewButtons } from './ViewButtons.tsx';
 import './stage.css';
 import './cards.css';
@@ -51,7 +50,6 @@ const MultiSelectBar = lazy(
   { skipsText: true },
 );
 const StageMenu = lazy(() => import('./interactions/StageMenu.tsx').then((module) => module.StageMenu));
-const SubjectLayer = lazy(() => import('./subjects/SubjectLayer.tsx').then((module) => module.SubjectLayer));
 const LargeClusterOverlay = lazy(() =>
   import('./large-cluster/LargeClusterOverlay.tsx').then((module) => module.LargeClusterOverlay),
 );
@@ -68,16 +66,13 @@ interface ClusterViewProps {
 export function ClusterView({ minText, isReadOnly, bar }: ClusterViewProps) {
   const element = useRef<HTMLDivElement>(null);
   const size = useStageSize(element);
-  const [subjects] = useState(createSubjects);
-  const panelHeight = useStore(subjects, (state) => state.panelHeight);
-  const hasSubjects = useStore(useAppStore().highlight, ({ shown }) => shown.length > 0);
-  const viewport = useMemo(() => size && viewportOf(size, minText, panelHeight), [size, minText, panelHeight]);
+  const involved = useInvolved();
+  const viewport = useMemo(() => size && viewportOf(size, minText), [size, minText]);
   return (
     <div ref={element} className="cluster-view">
-      <SubjectsContext value={subjects}>
+      <InvolvedContext value={involved}>
         {viewport && <SizedStage viewport={viewport} watching={isReadOnly} bar={bar} />}
-        {viewport && hasSubjects && <SubjectLayer zoom={viewport.zoom} size={viewport.size} />}
-      </SubjectsContext>
+      </InvolvedContext>
     </div>
   );
 }
@@ -144,7 +139,6 @@ function Graph({ routes, viewport, watching }: SizedProps & { readonly routes: R
     <InteractionsContext value={interactions}>
       <div
         className={className}
-        style={{ bottom: viewport.panel }}
         {...pointerHandlers}
         {...(watching ? {} : { onKeyDown, ...mergeHandlers([touch, large?.handlers, handlers]) })}
       >

@@ -1,5 +1,5 @@
 import { useReactFlow, type OnMove, type Viewport as FlowViewport } from '@xyflow/react';
-import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { useCallback, useContext, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { useAppStore } from '../registry/components/use-app-store.ts';
 import { isStill, nodeNameOf, type World } from '../state/index.ts';
@@ -7,7 +7,7 @@ import { bottomOf, clamp, type Rect } from './layout/geometry.ts';
 import type { Layout } from './layout/layout.ts';
 import { placeOf } from './layout/route.ts';
 import { TOP_MARGIN, type Viewport } from './layout/viewport.ts';
-import { useSubjects } from './subjects/subjects.ts';
+import { InvolvedContext } from './involved.ts';
 
 /** Drag threshold, in screen pixels. */
 const DRAG_THRESHOLD = 8;
@@ -51,7 +51,7 @@ export function useFit(layout: Layout, viewport: Viewport): Fit {
     if (!moved.current) void setViewport({ x, y, zoom }, { duration: scrolled && !isStill() ? SCROLL_MS : 0 });
   }, [setViewport, x, y, zoom, scroll]);
   // A step with subjects of its own doesn't keep the position that the previous step left.
-  const isNamed = useSubjects(({ keys }) => keys.length > 0);
+  const isNamed = useContext(InvolvedContext).length > 0;
   useEffect(() => setScroll((before) => (isNamed ? home : clamp(before, home, top))), [top, home, isNamed]);
   const onMove: OnMove = useCallback(
     (event, view) => {
@@ -83,7 +83,7 @@ export function useFit(layout: Layout, viewport: Viewport): Fit {
 function useSubject(layout: Layout, height: number): Rect | undefined {
   const { world, storyPlayer, selection } = useAppStore();
   const highlighted = useStore(storyPlayer.state, ({ scene }) => scene?.subjects);
-  const named = useSubjects(({ keys }) => keys);
+  const named = useContext(InvolvedContext);
   const selected = useStore(selection, (state) => state.selected?.key);
   const off = useStore(world.poweredOff.cell(''));
   const keys = highlighted ?? (selected === undefined ? off.map((name) => `nodes/${name}`) : [selected]);

@@ -1,9 +1,9 @@
 import type { Node } from '@xyflow/react';
-import { useMemo } from 'react';
+import { useContext, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { useAppStore } from '../registry/components/use-app-store.ts';
 import { refersTo } from '../state/index.ts';
-import { useSubjects } from './subjects/subjects.ts';
+import { InvolvedContext } from './involved.ts';
 
 /** These cards draw their own outline. */
 const SELF_OUTLINED = /^(worker|service|entry)$/;
@@ -13,7 +13,7 @@ export function useHighlighted(all: Node[]): { readonly highlighting: boolean; r
   const { storyPlayer, highlight } = useAppStore();
   const scene = useStore(storyPlayer.state, (state) => state.scene);
   const shown = useStore(highlight, (state) => state.shown);
-  const keys = useSubjects((subjects) => subjects.keys);
+  const keys = useContext(InvolvedContext);
   const nodes = useMemo(() => {
     if (!scene && shown.length === 0) return all;
     return all.map((node) => {

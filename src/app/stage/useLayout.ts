@@ -10,7 +10,6 @@ import { isExternalEtcd, type ControlPlaneInput } from './layout/control-plane.t
 import { isCompact, isTight, layoutStage, type Fold, type Size } from './layout/layout.ts';
 import { Routes } from './layout/route.ts';
 import type { TrafficInput } from './layout/traffic.ts';
-import { useSubjects } from './subjects/subjects.ts';
 import { troubledServices } from './traffic/endpoints.ts';
 import { useEntries } from './traffic/entries.ts';
 
@@ -20,7 +19,6 @@ export function useLayout(size: Size, fold: Fold, prefix: string): Routes | unde
   const names = useStore(world.machinesByRole.cell('worker'));
   const controlPlane = useControlPlane();
   const traffic = useTraffic(isCompact(size), isTight(size), controlPlane.detailed);
-  const bodyHeight = useSubjects((subjects) => subjects.bodyHeight);
   const urgent = useUrgent(traffic.services);
   const namesZones = useStore(highlight, ({ shown }) => shown.some((name) => /^zone\b/.test(name)));
   const [first = '', second] = controlPlane.controlPlanes;
@@ -32,9 +30,9 @@ export function useLayout(size: Size, fold: Fold, prefix: string): Routes | unde
     const all = hasCard ? [first, ...names] : names;
     const workers = all.map((name) => ({ name, zone: world.get('machines', name)?.zone ?? '' }));
     const machineCards = controlPlane.machineCards && !hasCard;
-    const input = { size, workers, bodyHeight, fold, prefix, urgent, namesZones };
+    const input = { size, workers, fold, prefix, urgent, namesZones };
     return new Routes(layoutStage({ ...input, ...controlPlane, machineCards, ...traffic }));
-  }, [world, size, names, first, runsPods, bodyHeight, fold, prefix, urgent, namesZones, controlPlane, traffic]);
+  }, [world, size, names, first, runsPods, fold, prefix, urgent, namesZones, controlPlane, traffic]);
 }
 
 /** Every stage has room for this many Services. */

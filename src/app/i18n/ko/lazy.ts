@@ -13,7 +13,6 @@ export { privateData } from './private-data.ts';
 export { requests } from './requests.ts';
 export { search } from './search.ts';
 export { standIns } from './stand-ins.ts';
-export { subjects } from './subjects.ts';
 export { terminalTabs } from './terminal-tabs.ts';
 export { textView } from './text-view.ts';
 export { versions } from './versions.ts';

@@ -14,7 +14,7 @@ import { targetAttribute } from '../interactions/targets.ts';
 import { actorOf, isEtcd, isExternalEtcd, parseCardId } from '../layout/control-plane.ts';
 import { rightOf } from '../layout/geometry.ts';
 import type { Layout, Rect } from '../layout/layout.ts';
-import { useSubjects } from '../subjects/subjects.ts';
+import { InvolvedContext } from '../involved.ts';
 import { FoldContext } from '../useFold.ts';
 import { ApiServerBar } from './ApiServerBar.tsx';
 import { DesiredState } from '../desired-state/DesiredState.tsx';
@@ -142,7 +142,7 @@ function Actor({ id, label, rect, children }: ActorProps) {
     ({ scene }) => scene !== null && !scene.subjects.includes(id),
   );
   const named = useIsHighlighted(id);
-  const involved = useSubjects(({ keys }) => keys.includes(id));
+  const involved = useContext(InvolvedContext).includes(id);
   return (
     <div
       className={classNames('control-plane__actor', named ? 'is-named' : faded && !involved && 'is-faded')}

@@ -8,7 +8,6 @@ import { VerdictsContext } from '../decisions/useVerdicts.ts';
 import { actorOf, parseCardId } from '../layout/control-plane.ts';
 import type { Layout, Point } from '../layout/layout.ts';
 import { placeOf } from '../layout/route.ts';
-import { useSubjects } from '../subjects/subjects.ts';
 
 export const pathOf = (points: readonly Point[]): string =>
   points.map(({ x, y }, index) => `${index === 0 ? 'M' : 'L'}${x} ${y}`).join(' ');
@@ -50,17 +49,11 @@ function Wire({ points, client, server, labelY }: WireProps) {
   const { t } = useTexts('stage');
   const { fault, ms = 0 } = useWireFault(client, server);
   const dragged = useFlow((flow) => flow.nodeLookup.get(`worker ${client}`)?.dragging === true);
-  const watches = useSubjects(({ watchers }) => watchers.includes(client));
   const path = pathOf(points);
   return (
-    <g className={`wire wire--${dragged ? 'cut' : (fault ?? (watches ? 'watch' : 'whole'))}`} data-wire={client}>
+    <g className={`wire wire--${dragged ? 'cut' : (fault ?? 'whole')}`} data-wire={client}>
       <path d={path} />
       <path className="wire__reach" d={path} />
-      {watches && !fault && labelY !== undefined && (
-        <text x={points[0]!.x + 6} y={labelY}>
-          watch
-        </text>
-      )}
       {fault && labelY !== undefined && (
         <text x={points[0]!.x} y={labelY}>
           {fault === 'slow' ? t('slow', { ms }) : `✂ ${t(fault === 'off' ? 'noHeartbeat' : 'cut')}`}

@@ -21,8 +21,6 @@ export interface LayoutInput extends ControlPlaneInput, TrafficInput {
   /** The space to fill. The result is taller only if the content doesn't fit at its smallest readable size. */
   readonly size: Size;
   readonly workers: readonly Worker[];
-  /** The height that each node's card must have for its pods and notes. */
-  readonly bodyHeight?: number;
   /** Whether zones get frames even if each has only one node. They do anyway with `detailed`. */
   readonly namesZones?: boolean;
   /** `auto` folds the control plane if the nodes need its room. The default is `open`. */
@@ -76,7 +74,6 @@ function arrange(input: LayoutInput, folded: boolean): Layout {
     area,
     tight,
     input.detailed || input.namesZones === true,
-    input.bodyHeight,
   );
   const { bottom, ...traffic } = layoutTraffic(input, width, workersBottom + networkGap, compact, tight);
   return {
@@ -101,7 +98,7 @@ function controlPlaneOf(input: LayoutInput, height: number): ControlPlane {
   const { min, max } = cardHeights(input, compact);
   const smallest = bottomOf(layoutControlPlane(input, width, min, compact, tight).frame);
   const count = input.workers.length;
-  const wanted = count > MOST_WHOLE_NODES ? Infinity : preferredHeight(count, width, compact, input.bodyHeight);
+  const wanted = count > MOST_WHOLE_NODES ? Infinity : preferredHeight(count, width, compact);
   const spare = height - smallest - wanted;
   // The first 52 px make room for a whole decision and three workloads. Beyond that, the nodes get two thirds.
   const extra = Math.min(spare, 52) + Math.max(0, spare - 52) / 3;

@@ -8,8 +8,6 @@ export interface Viewport {
   readonly margin: number;
   /** The height of the strip at the bottom for the power-off tray and the view buttons, in CSS pixels. */
   readonly toolbar: number;
-  /** The height of the panels under the graph, in CSS pixels. */
-  readonly panel: number;
   /** What is left for the content, in stage pixels. */
   readonly size: Size;
 }
@@ -32,16 +30,15 @@ export const presentedTextSize = ({ width, height }: Size): number =>
   Math.max(STAGE_TEXT, Math.min(width / 64, Math.max(16, height / 54, Math.min(20, width / 96))));
 
 /** `minText` is the `presentedTextSize` while presenting. The layout then drops detail or scrolls to keep it. */
-export function viewportOf({ width, height }: Size, minText: number | undefined, panelHeight = 0): Viewport {
+export function viewportOf({ width, height }: Size, minText: number | undefined): Viewport {
   const base = minText ? PRESENTED : NATURAL;
   const least = Math.ceil((100 * (minText ?? STAGE_TEXT)) / STAGE_TEXT) / 100;
   const zoom = Math.max(least, Math.min(width / base.width, height / base.height, minText ? 3 : 1.5));
   const margin = width < 560 ? 6 : 10;
   const toolbar = height < 170 ? 0 : width < 560 || height < 480 ? 28 : 32;
-  const panel = Math.ceil(panelHeight * zoom);
   const size = {
     width: Math.max(280, Math.floor((width - 2 * margin) / zoom)),
-    height: Math.floor((height - panel - toolbar - TOP_MARGIN - 2) / zoom),
+    height: Math.floor((height - toolbar - TOP_MARGIN - 2) / zoom),
   };
-  return { zoom, margin, toolbar, panel, size };
+  return { zoom, margin, toolbar, size };
 }

@@ -2,7 +2,7 @@ import { MOST_WHOLE_NODES } from '../../../protocol/index.ts';
 import { shortNames } from '../short-names.ts';
 import { bottomOf, clamp, equal, rightOf, splitColumns, type Rect } from './geometry.ts';
 import { compareNames, fitsIn, MONO_WIDTH, nodeLabels, textWidth } from './names.ts';
-import { NAME_INSET, nodeRegions } from './node-card.ts';
+import { NAME_INSET } from './node-card.ts';
 import { moved, nodeGrid, type NodeGrid } from './node-grid.ts';
 
 export interface Worker {
@@ -48,20 +48,11 @@ const gapFor = (count: number, compact: boolean): number => (compact || count > 
 const columnsIn = (width: number, cardWidth: number, gap: number): number =>
   Math.max(1, Math.floor((width + gap) / (cardWidth + gap)));
 
-/** The smallest height, from `least` up, at which a card has `bodyHeight` for its pods and notes. */
-function heightWithBody(width: number, least: number, bodyHeight: number): number {
-  let height = least;
-  while (nodeRegions({ width, height }).pods.height < bodyHeight) height++;
-  return height;
-}
-
 /** The height in which `count` nodes can show the names of their pods. */
-export function preferredHeight(count: number, width: number, compact: boolean, bodyHeight = 0): number {
+export function preferredHeight(count: number, width: number, compact: boolean): number {
   const gap = gapFor(count, compact);
   const rows = Math.ceil(count / columnsIn(width, NAMED_WIDTH, gap));
-  const cardWidth = (width + gap) / Math.max(1, Math.ceil(count / Math.max(1, rows))) - gap;
-  if (rows > 1) return rows * (heightWithBody(cardWidth, 110, bodyHeight) + gap);
-  return heightWithBody(cardWidth, compact ? 114 : count > 4 ? 276 : 200, bodyHeight);
+  return rows > 1 ? rows * (110 + gap) : compact ? 114 : count > 4 ? 276 : 200;
 }
 
 /** Arranges the worker nodes in `area`. `bottom` is below the area if they don't fit. */
@@ -70,7 +61,6 @@ export function layoutWorkers(
   area: Rect,
   compact: boolean,
   namesZones: boolean,
-  bodyHeight = 0,
 ): Workers & { readonly bottom: number } {
   const zones = byZone(workers);
   const gap = gapFor(workers.length, compact);
@@ -87,7 +77,7 @@ export function layoutWorkers(
   const groups: Zones = grouped ? zones : [['', workers.map(({ name }) => name).sort(compareNames)]];
   const { head, padding } = grouped ? ZONE : { head: 0, padding: 0 };
   const inner = { x: 0, y: area.y + head, width: area.width - 2 * padding * groups.length };
-  const nodes = placeNodes(groups, { ...inner, height: area.height - head - padding }, gap, padding, bodyHeight);
+  const nodes = placeNodes(groups, { ...inner, height: area.height - head - padding }, gap, padding);
   const narrowest = Math.min(MAX.width, ...[...nodes.values()].map(({ width }) => width));
   // A wide card also has its status and a countdown in the name bar.
   const nameWidth = narrowest - NAME_INSET - (narrowest >= 220 ? 100 : 4);
@@ -102,12 +92,11 @@ export function layoutWorkers(
 }
 
 /** Gives each group its own columns. `padding` is added on both sides of each group, outside the area's width. */
-function placeNodes(groups: Zones, area: Rect, gap: number, padding: number, bodyHeight: number): Map<string, Rect> {
-  const { rows, height: fitting } = bestRows(groups, area, gap);
+function placeNodes(groups: Zones, area: Rect, gap: number, padding: number): Map<string, Rect> {
+  const { rows, height } = bestRows(groups, area, gap);
   const counts = groups.map(([, names]) => Math.ceil(names.length / rows));
   const total = counts.reduce((sum, count) => sum + count, 0);
   const width = Math.min(area.width, total * (MAX.width + gap) - gap);
-  const height = heightWithBody((width + gap) / Math.max(1, total) - gap, fitting, bodyHeight);
   const columns = splitColumns({ ...area, x: Math.round((area.width - width) / 2), width, height }, equal(total), gap);
   return new Map(
     groups.flatMap(([, names], group) => {

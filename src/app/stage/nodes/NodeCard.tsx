@@ -2,6 +2,7 @@ import type { Node, NodeProps } from '@xyflow/react';
 import { memo, type CSSProperties } from 'react';
 import { useStore } from 'zustand';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { refersTo } from '../../state/index.ts';
 import { classNames } from '../class-names.ts';
 import { useIsHighlighted, useSelected } from '../components/useActor.ts';
 import { NodeFailureStatus } from '../failures/NodeFailureStatus.tsx';
@@ -11,7 +12,6 @@ import { useInteractions } from '../interactions/interactions-context.ts';
 import type { Rect } from '../layout/layout.ts';
 import { nodeRegions, TWO_ROW_FOOTER } from '../layout/node-card.ts';
 import { isLost, nodeView, type NodeView } from '../node-view.ts';
-import { useSubjects } from '../subjects/subjects.ts';
 import { Bars } from './Bars.tsx';
 import { DaemonBadge, KubeletBadge } from './DaemonBadge.tsx';
 import { NodeHeader } from './NodeHeader.tsx';
@@ -26,7 +26,6 @@ type WorkerNode = Node<{
 }>;
 
 const MARKS_HEIGHT = 20;
-const PROXY_HEIGHT = 20;
 
 const place = ({ x, y, width, height }: Rect): CSSProperties => ({ left: x, top: y, width, height });
 
@@ -45,14 +44,16 @@ export const NodeCard = memo(function NodeCard({ data, dragging }: NodeProps<Wor
   const off = machine?.powered === false;
   const lost = isLost(machine, view) || failure !== undefined;
   const { header, daemons, pods, footer } = nodeRegions({ width, height }, hinted || failure !== undefined);
-  const NodeBody = useSubjects((subjects) => subjects.NodeBody);
-  // The node's body then draws requests and use, with labels.
-  const hasUsage = useStore(highlight, ({ shown }) => shown.includes('usage')) && NodeBody && !failure && !hinted;
-  const spare = hasUsage && footer ? footer.height - (daemons ? PROXY_HEIGHT : 0) : 0;
+  const runtime = machine?.runtime ?? 'containerd';
+  const shown = useStore(highlight, (state) => state.shown);
+  // A card that is too small for its daemons still shows those that the guide names.
+  const named = (daemons || pods.height < 2 * MARKS_HEIGHT ? [] : ['kubelet', runtime, 'kube-proxy']).filter((component) =>
+    shown.some((one) => refersTo(one, `${name}/${component}`)),
+  );
   const podsLost = off ? 'dead' : lost && 'unreachable';
   const depth = height - pods.y - 1;
-  const marks = pods.height >= 56 && !NodeBody ? marksOf(view, pods.width) : [];
-  const podsHeight = pods.height - (marks.length > 0 ? MARKS_HEIGHT : 0);
+  const marks = pods.height >= 56 && named.length === 0 ? marksOf(view, pods.width) : [];
+  const podsHeight = pods.height - (marks.length + named.length > 0 ? MARKS_HEIGHT : 0);
   const className = classNames(
     `node-card tone--${view.tone}`,
     (!daemons || width < 176) && 'node-card--small',
@@ -70,30 +71,25 @@ export const NodeCard = memo(function NodeCard({ data, dragging }: NodeProps<Wor
       {daemons && (
         <div className="node-card__daemons" style={place(daemons)}>
           <KubeletBadge machine={name} />
-          <DaemonBadge machine={name} component={machine?.runtime ?? 'containerd'} />
+          <DaemonBadge machine={name} component={runtime} />
         </div>
       )}
       <div className="node-card__pods" style={place({ ...pods, height: podsHeight })}>
-        {NodeBody ? (
-          <NodeBody
-            node={name}
-            rect={pods}
-            lost={podsLost}
-            depth={depth}
-            hasDaemons={daemons !== undefined}
-            spare={spare}
-          />
-        ) : (
-          <PodField node={name} width={pods.width} height={podsHeight} lost={podsLost} onGrab={grabPod} depth={depth} />
-        )}
+        <PodField node={name} width={pods.width} height={podsHeight} lost={podsLost} onGrab={grabPod} depth={depth} />
       </div>
+      {named.length > 0 && (
+        <div className="node-card__daemons" style={place({ ...pods, y: pods.y + podsHeight, height: MARKS_HEIGHT })}>
+          {named.map((component) => (
+            <DaemonBadge key={component} machine={name} component={component} />
+          ))}
+        </div>
+      )}
       {marks.length > 0 && <Marks marks={marks} rect={{ ...pods, y: pods.y + podsHeight + 2, height: 18 }} />}
       {footer && (
         <NodeFooter
           name={name}
           failure={failure}
           hinted={hinted}
-          hasBars={!hasUsage}
           hasProxy={daemons !== undefined}
           rect={footer}
         />
@@ -106,7 +102,6 @@ interface FooterProps {
   readonly name: string;
   readonly failure: NodeFailure | undefined;
   readonly hinted: boolean;
-  readonly hasBars: boolean;
   readonly hasProxy: boolean;
   readonly rect: Rect;
 }
@@ -114,7 +109,7 @@ interface FooterProps {
 /** The width of kube-proxy beside the bars, with its gap, and the width that two bars need. */
 const [PROXY_WIDTH, TWO_BARS] = [76, 250];
 
-function NodeFooter({ name, failure, hinted, hasBars, hasProxy, rect }: FooterProps) {
+function NodeFooter({ name, failure, hinted, hasProxy, rect }: FooterProps) {
   const isRow = hasProxy && rect.height < TWO_ROW_FOOTER;
   const barsWidth = rect.width - (isRow ? PROXY_WIDTH : 0);
   const isUsual = !failure && !hinted;
@@ -122,7 +117,7 @@ function NodeFooter({ name, failure, hinted, hasBars, hasProxy, rect }: FooterPr
     <div className={classNames('node-card__footer', isRow && isUsual && 'node-card__footer--row')} style={place(rect)}>
       {failure && <NodeFailureStatus failure={failure} brief={rect.width < 200} />}
       {hinted && <PullHint node={name} />}
-      {isUsual && hasBars && barsWidth >= 56 && (
+      {isUsual && barsWidth >= 56 && (
         <Bars node={name} width={barsWidth} count={barsWidth >= TWO_BARS ? 2 : 1} />
       )}
       {isUsual && hasProxy && <DaemonBadge machine={name} component="kube-proxy" />}

@@ -1,4 +1,4 @@
-import { memo, useMemo, useState, type CSSProperties, type PointerEvent, type ReactNode } from 'react';
+import { memo, useContext, useMemo, useState, type CSSProperties, type PointerEvent } from 'react';
 import { useStore } from 'zustand';
 import type { ObjectRecord } from '../../../protocol/index.ts';
 import type { PodMark } from '../../registry/attachments/index.ts';
@@ -11,7 +11,7 @@ import { NewBadge, PodFace, type Translate } from './PodFace.tsx';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import type { Tone } from '../../ui/index.ts';
 import { useMotion, type Motion } from '../motion.ts';
-import { useSubjects } from '../subjects/subjects.ts';
+import { InvolvedContext } from '../involved.ts';
 import { useHover } from '../useHover.ts';
 import { isCrowded } from './crowd.ts';
 import type { PodSize } from './slots.ts';
@@ -26,8 +26,7 @@ export interface PodButtonProps {
   readonly x: number;
   readonly y: number;
   readonly width: number;
-  /** Undefined if its content decides. */
-  readonly height: number | undefined;
+  readonly height: number;
   readonly lost: Lost;
   /** Whether its node has pods of several workloads. A small pod then shows its workload instead of its suffix. */
   readonly isMixed?: boolean;
@@ -38,8 +37,6 @@ export interface PodButtonProps {
   readonly mark: PodMark | undefined;
   readonly t: Translate;
   readonly onGrab: (event: PointerEvent<HTMLElement>, podKey: string) => void;
-  /** Extra lines under its status. */
-  readonly children?: ReactNode;
 }
 
 /** A pod on its node. Its color is its workload's, and its shape shows its state. */
@@ -101,13 +98,12 @@ export const PodButton = memo(function PodButton(props: PodButtonProps) {
           record={record}
           size={size}
           width={width}
-          height={height ?? 0}
+          height={height}
           isMixed={props.isMixed === true}
           lost={lost !== false}
           mark={mark}
           t={t}
         />
-        {props.children}
         {!still && (size === 'large' || size === 'card') && <NewBadge record={record} t={t} />}
       </button>
       {isSigned && <StoppedSign podKey={podKey} />}
@@ -119,7 +115,7 @@ export const PodButton = memo(function PodButton(props: PodButtonProps) {
 function useGuideClass(podKey: string): string {
   const { storyPlayer, highlight } = useAppStore();
   const named = useStore(highlight, ({ shown }) => shown.some((name) => refersTo(name, podKey)));
-  const involved = useSubjects(({ keys }) => keys.includes(podKey));
+  const involved = useContext(InvolvedContext).includes(podKey);
   return useStore(storyPlayer.state, ({ scene }) => {
     if (scene?.atPod === podKey) return 'pod--visited';
     if (named) return 'is-named';
