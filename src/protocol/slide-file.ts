@@ -18,7 +18,7 @@ export const story = z.object({ id: word, about: key, step: z.optional(whole(0, 
 export type SlideStory = Taken<typeof story>;
 
 export const stageView = {
-  /** The view of the stage. If absent, the Cluster view. */
+  /** The view of the stage. If absent, the one that draws what `show` names. */
   view: z.optional(z.enum(viewNames)),
   /** What that view is about: an object's key, a process's ID, or a name as in `show`. */
   subject: z.optional(key),

@@ -54,12 +54,21 @@ const OWN_VIEWS: readonly (readonly [RegExp, ViewName])[] = [
   [/^(usage|taint|toleration|nodeselector|affinity|gpu)$/, 'capacity'],
   [/^(rules|networkpolicies|ingresses|gateways|httproutes)$/, 'network'],
   [/^(horizontalpodautoscalers|jobs|cronjobs)$/, 'history'],
+  [/^persistentvolume(claim)?s$/, 'storage'],
+  [/^(configmaps|secrets)$/, 'config'],
   [/^(resourcequotas|poddisruptionbudgets)$/, 'app'],
 ];
 
-/** The view for a `show` that comes without one: that of the first name which the Cluster view doesn't draw. */
-export function viewThatShows(names: readonly string[] = []): ViewName {
+interface Scene {
+  readonly view?: ViewName | undefined;
+  readonly show?: readonly string[] | undefined;
+  /** Only the Cluster view draws messages. */
+  readonly message?: unknown;
+}
+
+/** The view of a step or slide. Without one, it is that of the first name which the Cluster view doesn't draw. */
+export function viewOfScene({ view: named, show = [], message }: Scene): ViewName {
   const viewsOf = (name: string): ViewName[] =>
     OWN_VIEWS.filter(([drawn]) => drawn.test(resourceOfKind(name.split('/')[0]!) ?? name)).map(([, view]) => view);
-  return names.flatMap(viewsOf)[0] ?? 'cluster';
+  return named ?? (message === undefined ? show.flatMap(viewsOf)[0] : undefined) ?? 'cluster';
 }

@@ -83,6 +83,7 @@ export const stage = {
   },
   now: {
     quota: 'quota reached',
+    cloud: 'VMs {{machines}} · LBs {{loadBalancers}}',
     refused: 'scale-up failed',
     'node-initialized': 'initialized {{name}}',
     'node-deleted': 'deleted {{name}}',

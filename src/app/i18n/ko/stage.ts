@@ -86,6 +86,7 @@ export const stage: Translation<typeof english> = {
   },
   now: {
     quota: '할당량 도달',
+    cloud: '머신 {{machines}} · LB {{loadBalancers}}',
     refused: '노드 추가 실패',
     'node-initialized': '{{name}} 초기화',
     'node-deleted': '{{name}} 삭제',

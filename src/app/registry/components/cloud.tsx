@@ -5,14 +5,14 @@ import { lazy } from '../../ui/lazy.tsx';
 import type { NowProps, ComponentDescriptor } from './descriptor.ts';
 import { useAppStore } from './use-app-store.ts';
 
-/** Shows a warning when the machine quota is used up. */
+/** What the cloud runs for the cluster, or a warning when the machine quota is used up. */
 function Now({ actor, role }: NowProps) {
   const { t } = useTexts('stage');
-  const isFull = useStore(useAppStore().world.cell('actors', actor), (record) => {
-    const cloud = inspectionOf(record, 'cloud');
-    return cloud !== undefined && cloud.machines >= cloud.machineQuota;
-  });
-  return isFull ? <b className="tone--wait">{t('now.quota')}</b> : role;
+  const state = inspectionOf(useStore(useAppStore().world.cell('actors', actor)), 'cloud');
+  if (!state) return role;
+  const { machines, machineQuota, loadBalancers } = state;
+  if (machines >= machineQuota) return <b className="tone--wait">{t('now.quota')}</b>;
+  return t('now.cloud', { machines, loadBalancers });
 }
 
 export const cloud: ComponentDescriptor = {

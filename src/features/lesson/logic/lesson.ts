@@ -1,4 +1,4 @@
-import { viewThatShows } from '../../../protocol/stage-subjects.ts';
+import { viewOfScene } from '../../../protocol/stage-subjects.ts';
 import type { ViewName } from '../../../protocol/views.ts';
 import type { SessionFile } from '../../../protocol/index.ts';
 import type { Action, Condition, FrontMatter, StepBlock } from './schema.ts';
@@ -81,10 +81,10 @@ export const isDeck = ({ steps }: Lesson): boolean => steps[0]!.slide !== undefi
 
 export const isTask = ({ check }: Step): boolean => check.length > 0;
 
-/** The view that a step opens. Messages and dragging a node are only drawn in the Cluster view. */
-export function viewOfStep({ view, show, message, solution }: Step): ViewName {
-  const pullsNode = solution.some((action) => typeof action === 'object' && 'fault' in action && action.fault === 'power-off');
-  return view ?? (message || pullsNode ? 'cluster' : viewThatShows(show));
+/** The view that a step opens. A node can only be dragged in the Cluster view. */
+export function viewOfStep(step: Step): ViewName {
+  const pullsNode = step.solution.some((action) => typeof action === 'object' && 'fault' in action && action.fault === 'power-off');
+  return pullsNode ? (step.view ?? 'cluster') : viewOfScene(step);
 }
 
 export const plainText = (inline: Inline): string => inline.map(({ text }) => text).join('');

@@ -3,7 +3,6 @@ import { fault, faultTypes, traffic } from '../../../protocol/commands.ts';
 import { decimal, instant, only, text, whole, type Taken } from '../../../protocol/schema.ts';
 import { stageView, story, target } from '../../../protocol/slide-file.ts';
 import { MAX_NAME, MAX_NOTES } from '../../../protocol/slide.ts';
-import { viewNames } from '../../../protocol/views.ts';
 
 // The fields of a lesson file. docs/LESSON-FORMAT.md describes each one.
 
@@ -133,7 +132,6 @@ const choiceText = { text: scalar, why: optional(prose) };
 const slide = only({
   atUs: instant,
   scenario: optional(z.record(z.string(), z.unknown())),
-  ...stageView,
   selected: optional(target),
   panel: optional(text(40)),
   tempo: optional(z.union([z.literal('auto'), decimal(0.01, 10_000)])),
@@ -147,8 +145,7 @@ const slide = only({
 export const stepBlock = only({
   id: optional(id),
   show: optional(many(text())),
-  view: optional(z.enum(viewNames)),
-  subject: optional(text()),
+  ...stageView,
   panel: optional(z.enum(['terminal', 'manifest', 'events', 'requests', 'metrics'])),
   setup: optional(actions),
   wait: optional(many(condition)),
@@ -184,7 +181,7 @@ export const frontMatter = only({
   language: optional(language),
   minutes: optional(whole(1, 600)),
   challenge: optional(z.boolean()),
-  view: optional(z.enum(viewNames)),
+  view: stageView.view,
   ...meansFields,
   startAtMs: optional(whole(1_000, 3_600_000)),
   scenario: optional(z.record(z.string(), z.unknown())),

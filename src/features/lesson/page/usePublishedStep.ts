@@ -4,6 +4,7 @@ import { fillAll, type Values } from '../logic/values.ts';
 import { textIn } from './course/load.ts';
 import type { Language } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
+import { CLUSTER_VIEW } from '../../../app/state/stage-view.ts';
 import { textAt } from './document.ts';
 import type { Player } from './player.ts';
 
@@ -51,7 +52,7 @@ function useView({ lesson }: Player, at: number, values: Values | undefined): vo
   const step = lesson.steps[Math.max(0, at)]!;
   const subject = step.subject && fillAll(step.subject, values ?? {});
   useEffect(() => store().view.setState({ name: viewOfStep(step), subject }), [step, subject]);
-  useEffect(() => () => store().view.setState({ name: 'cluster', subject: undefined }), []);
+  useEffect(() => () => store().view.setState(CLUSTER_VIEW), []);
 }
 
 /** Opens the step's panel. A panel that was closed before the lesson closes again for a step that doesn't need one. */

@@ -29,10 +29,12 @@ export function tidySlide(slide: OwnBookmark): OwnBookmark {
 }
 
 /** The fields that a step and a slide have in common, as they are written. */
-export function sharedFields({ id, show, panel, choices, predict, reveal }: Step) {
+export function sharedFields({ id, show, view, subject, panel, choices, predict, reveal }: Step) {
   const right = choices?.findIndex(({ correct }) => correct);
   return {
     show,
+    view,
+    subject,
     panel,
     choices: choices?.map(({ text }) => String(text)),
     right,

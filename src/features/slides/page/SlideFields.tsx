@@ -2,11 +2,10 @@ import { useEffect, useRef, useState, type KeyboardEvent } from 'react';
 import { blocksOf } from '../logic/markdown.ts';
 import type { Problem } from '../../lesson/logic/format/problems.ts';
 import { MAX_CHOICES, MAX_NAME, MAX_NOTES, type OwnBookmark } from '../../../protocol/index.ts';
-import { isStageSubject } from '../../../protocol/stage-subjects.ts';
+import { isStageSubject, viewOfScene } from '../../../protocol/stage-subjects.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
 import { Icon, IconButton, Select } from '../../../app/ui/index.ts';
-import { viewFields } from '../../../app/state/stage-view.ts';
 import { ViewSelect } from '../../../app/views/frame/ViewSelect.tsx';
 import { currentView } from './current-view.ts';
 import { changeSlide, retakeSlide, setReveal, type SlideChanges } from './edit.ts';
@@ -155,11 +154,12 @@ function QuestionFields({ index, slides }: FieldProps) {
 
 /** Chooses the slide's view, and previews it on the stage. */
 function StageView({ index, slides }: FieldProps) {
-  const { view = 'cluster', subject } = slides[index]!;
+  const slide = slides[index]!;
+  const view = viewOfScene(slide);
   const choose = (name: typeof view): void => {
-    const next = { name, subject: name === 'cluster' ? undefined : subject };
-    changeSlide(store(), index, { view: undefined, subject: undefined, ...viewFields(next) });
-    store().view.setState(next);
+    const subject = name === 'cluster' ? undefined : slide.subject;
+    changeSlide(store(), index, { view: name, subject });
+    store().view.setState({ name, subject });
   };
   return <ViewSelect value={view} onChange={choose} />;
 }

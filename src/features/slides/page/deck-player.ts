@@ -1,3 +1,4 @@
+import { viewOfScene } from '../../../protocol/stage-subjects.ts';
 import { indexAfter, type OwnBookmark } from '../../../protocol/index.ts';
 import { isPrediction } from '../../../protocol/slide-audience.ts';
 import { wordsOf } from '../../../app/state/command-words.ts';
@@ -145,7 +146,8 @@ class DeckPlayer implements SlidePlayer {
       this.store.clock({ type: 'pause' });
   }
 
-  private turnTo({ atUs, view = 'cluster', subject, selected, panel, story }: OwnBookmark): void {
+  private turnTo(slide: OwnBookmark): void {
+    const { atUs, subject, selected, panel, story } = slide;
     const { store } = this;
     if (!story) store.storyPlayer.over();
     if (atUs < store.playback.getState().nowUs) store.seek(atUs);
@@ -153,7 +155,7 @@ class DeckPlayer implements SlidePlayer {
       store.toPresent();
       store.clock(atUs > store.playback.getState().nowUs ? { type: 'advance', toUs: atUs } : { type: 'pause' });
     }
-    store.view.setState({ name: view, subject });
+    store.view.setState({ name: viewOfScene(slide), subject });
     store.selection.getState().select(selected ? { kind: selected.kind, key: selected.key } : null, viewOf(selected));
     store.settings
       .getState()

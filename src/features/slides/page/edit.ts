@@ -51,7 +51,9 @@ export function changeSlide({ deck }: Store, index: number, changes: SlideChange
 /** Gives a slide another view, of the open cluster. */
 export function retakeSlide(store: Store, index: number, view: SlideChanges): Promise<void> {
   const before = { selected: undefined, panel: undefined, story: undefined, tempo: undefined, message: undefined };
-  const changes = { ...before, view: undefined, subject: undefined, cluster: undefined, ...view };
+  // Without a view of its own, the slide would get one from its `show`.
+  const plain = store.deck.slides[index]?.show ? ('cluster' as const) : undefined;
+  const changes = { ...before, view: plain, subject: undefined, cluster: undefined, ...view };
   return putWithOpenCluster(store, (slides) => slides.with(index, changed(slides[index]!, changes)));
 }
 

@@ -1,7 +1,7 @@
 import { actionOf, describeAction } from '../../lesson/logic/actions.ts';
 import { markdownOf } from '../logic/markdown.ts';
 import { clusterOf, sharedFields, slidesInFile, tidySlide } from '../logic/read.ts';
-import { isTask, type CodeBlock, type Inline, type Step, type TextBlock } from '../../lesson/logic/lesson.ts';
+import { isTask, viewOfStep, type CodeBlock, type Inline, type Step, type TextBlock } from '../../lesson/logic/lesson.ts';
 import { Playthrough, type Visit } from '../../lesson/logic/playthrough.ts';
 import type { Action } from '../../lesson/logic/schema.ts';
 import { goToNextStep, perform, taskTimeoutUs, waitUntil } from '../../lesson/logic/script.ts';
@@ -95,6 +95,8 @@ function slideOf(lesson: LoadedLesson, at: number, visit: Visit, language: Langu
     text: markdownOf([...blocks, ...(isShown ? solution : [])]),
     notes: [withParticles(fill(text.step.notes ?? '', values)), ...hidden].join('\n\n').trim(),
     show: fillAll(shared.show, values),
+    view: viewOfStep(step),
+    subject: fillAll(shared.subject, values),
     panel: panelOf(lesson, at),
     choices: step.choices && text.step.choices.map((choice) => text.plain(choice.text)),
     why: line(text.step.choices[shared.right ?? -1]?.why),

@@ -40,8 +40,8 @@ export async function takePictures(signal: AbortSignal, onSlide: (index: number)
 function isCutOff(): boolean {
   const drawn = stageElement().querySelector('.drawn-view');
   if (drawn) return drawn.scrollHeight > drawn.clientHeight;
-  // The graph has a toolbar while it scrolls, and the panels under it can get the focus while they do.
-  return stageElement().querySelector('.stage__toolbar, .subject-panels[tabindex]') !== null;
+  // The graph has a toolbar while it scrolls.
+  return stageElement().querySelector('.stage__toolbar') !== null;
 }
 
 /** Shows a slide at its own moment, even if it plays from there. */
