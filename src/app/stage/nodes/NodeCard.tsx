@@ -47,8 +47,8 @@ export const NodeCard = memo(function NodeCard({ data, dragging }: NodeProps<Wor
   const runtime = machine?.runtime ?? 'containerd';
   const shown = useStore(highlight, (state) => state.shown);
   // A card that is too small for its daemons still shows those that the guide names.
-  const named = (daemons || pods.height < 2 * MARKS_HEIGHT ? [] : ['kubelet', runtime, 'kube-proxy']).filter((component) =>
-    shown.some((one) => refersTo(one, `${name}/${component}`)),
+  const named = (daemons || pods.height < 2 * MARKS_HEIGHT ? [] : ['kubelet', runtime, 'kube-proxy']).filter(
+    (component) => shown.some((one) => refersTo(one, `${name}/${component}`)),
   );
   const podsLost = off ? 'dead' : lost && 'unreachable';
   const depth = height - pods.y - 1;
@@ -86,13 +86,7 @@ export const NodeCard = memo(function NodeCard({ data, dragging }: NodeProps<Wor
       )}
       {marks.length > 0 && <Marks marks={marks} rect={{ ...pods, y: pods.y + podsHeight + 2, height: 18 }} />}
       {footer && (
-        <NodeFooter
-          name={name}
-          failure={failure}
-          hinted={hinted}
-          hasProxy={daemons !== undefined}
-          rect={footer}
-        />
+        <NodeFooter name={name} failure={failure} hinted={hinted} hasProxy={daemons !== undefined} rect={footer} />
       )}
     </div>
   );
@@ -117,9 +111,7 @@ function NodeFooter({ name, failure, hinted, hasProxy, rect }: FooterProps) {
     <div className={classNames('node-card__footer', isRow && isUsual && 'node-card__footer--row')} style={place(rect)}>
       {failure && <NodeFailureStatus failure={failure} brief={rect.width < 200} />}
       {hinted && <PullHint node={name} />}
-      {isUsual && barsWidth >= 56 && (
-        <Bars node={name} width={barsWidth} count={barsWidth >= TWO_BARS ? 2 : 1} />
-      )}
+      {isUsual && barsWidth >= 56 && <Bars node={name} width={barsWidth} count={barsWidth >= TWO_BARS ? 2 : 1} />}
       {isUsual && hasProxy && <DaemonBadge machine={name} component="kube-proxy" />}
     </div>
   );

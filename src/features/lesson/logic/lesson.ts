@@ -83,7 +83,9 @@ export const isTask = ({ check }: Step): boolean => check.length > 0;
 
 /** The view that a step opens. A node can only be dragged in the Cluster view. */
 export function viewOfStep(step: Step): ViewName {
-  const pullsNode = step.solution.some((action) => typeof action === 'object' && 'fault' in action && action.fault === 'power-off');
+  const pullsNode = step.solution.some(
+    (action) => typeof action === 'object' && 'fault' in action && action.fault === 'power-off',
+  );
   return pullsNode ? (step.view ?? 'cluster') : viewOfScene(step);
 }
 

@@ -21,7 +21,22 @@ function fitsInStep(text: string): boolean {
 const fitsInHeading = (name: string): boolean => /^\S(.*\S)?$/.test(name) && !/#$|\]\(|<\w+:/.test(name);
 
 function stepOf(slide: OwnBookmark, isFirst: boolean): string {
-  const { name, text = '', show, view, subject, notes, choices, right, why, predict, reveal, panel, cluster, ...moment } = slide;
+  const {
+    name,
+    text = '',
+    show,
+    view,
+    subject,
+    notes,
+    choices,
+    right,
+    why,
+    predict,
+    reveal,
+    panel,
+    cluster,
+    ...moment
+  } = slide;
   const body = text.trim();
   const isStepPanel = stepBlock.shape.panel.safeParse(panel).success;
   const fields = {

@@ -1,7 +1,14 @@
 import { actionOf, describeAction } from '../../lesson/logic/actions.ts';
 import { markdownOf } from '../logic/markdown.ts';
 import { clusterOf, sharedFields, slidesInFile, tidySlide } from '../logic/read.ts';
-import { isTask, viewOfStep, type CodeBlock, type Inline, type Step, type TextBlock } from '../../lesson/logic/lesson.ts';
+import {
+  isTask,
+  viewOfStep,
+  type CodeBlock,
+  type Inline,
+  type Step,
+  type TextBlock,
+} from '../../lesson/logic/lesson.ts';
 import { Playthrough, type Visit } from '../../lesson/logic/playthrough.ts';
 import type { Action } from '../../lesson/logic/schema.ts';
 import { goToNextStep, perform, taskTimeoutUs, waitUntil } from '../../lesson/logic/script.ts';
