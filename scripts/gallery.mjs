@@ -22,25 +22,21 @@ spec:
     metadata: {labels: {app: ${name}}}
     spec: {containers: [{name: app, image: "${image}"${more}}]}
 `;
-const urgent = `apiVersion: scheduling.k8s.io/v1
-kind: PriorityClass
-metadata: {name: urgent}
-value: 1000
----
+const service = (name) => `---
 apiVersion: v1
-kind: Pod
-metadata: {name: urgent}
-spec: {priorityClassName: urgent, containers: [{name: app, image: "nginx:1.27", resources: {requests: {cpu: "2"}}}]}
+kind: Service
+metadata: {name: ${name}}
+spec: {selector: {app: ${name}}, ports: [{port: 80}]}
 `;
+const requesting = (cpu) => `, resources: {requests: {cpu: "${cpu}"}}`;
 const at = (seconds, command) => ({ atUs: seconds * 1_000_000, command });
 const apply = (seconds, manifest) => at(seconds, { type: 'apply', manifest });
 
-/** One session per picture. `select` is the name of a group on the stage, or a CSS selector. */
+/** One session per picture. `view` is the view of the stage. */
 const scenes = [
   {
     name: 'node-death',
     atSeconds: 130,
-    select: 'node-2',
     commands: [
       apply(30, deployment('web', 6, 'nginx:1.27')),
       at(60, { type: 'fault', fault: 'power-off', target: 'node-2' }),
@@ -48,28 +44,24 @@ const scenes = [
   },
   {
     name: 'rollout',
-    atSeconds: 63,
-    select: 'kube-controller-manager',
-    inside: true,
-    open: 'deployment-controller',
+    atSeconds: 80,
+    view: 'history',
     commands: [apply(30, deployment('web', 8, 'nginx:1.26')), apply(60, deployment('web', 8, 'nginx:1.27'))],
   },
   {
-    name: 'preemption',
+    name: 'capacity',
     atSeconds: 66,
-    select: 'kube-scheduler',
-    inside: true,
+    view: 'capacity',
     commands: [
-      apply(30, deployment('batch', 3, 'nginx:1.27', ', resources: {requests: {cpu: "3500m"}}')),
-      apply(60, urgent),
+      apply(30, deployment('search', 3, 'nginx:1.27', requesting('1500m'))),
+      apply(40, deployment('web', 4, 'nginx:1.27', requesting('500m'))),
+      apply(60, deployment('report', 1, 'nginx:1.27', requesting('2500m'))),
     ],
   },
   {
     name: 'crash-loop',
     atSeconds: 100,
-    select: '[data-target="actor node-1/kubelet"]',
-    inside: true,
-    open: 'crashing',
+    view: 'pod',
     theme: 'dark',
     commands: [
       apply(30, deployment('crashing', 3, 'busybox:1.36', ', command: [sh, -c, "echo no configuration; exit 1"]')),
@@ -78,7 +70,7 @@ const scenes = [
   {
     name: 'memory-pressure',
     atSeconds: 95,
-    select: 'node-1',
+    view: 'node',
     theme: 'dark',
     commands: [
       apply(30, deployment('web', 6, 'nginx:1.27')),
@@ -86,21 +78,26 @@ const scenes = [
     ],
   },
   {
-    name: 'explore',
-    atSeconds: 70,
-    rail: '탐색',
+    name: 'app',
+    atSeconds: 100,
+    view: 'app',
     language: 'ko-KR',
     theme: 'dark',
-    commands: [apply(30, deployment('web', 4, 'nginx:1.26')), apply(60, deployment('web', 4, 'nginx:1.27'))],
+    commands: [
+      ...['web', 'cart', 'search'].map((name) => apply(30, deployment(name, 3, 'nginx:1.27') + service(name))),
+      apply(60, deployment('cart', 3, 'nginx:1.277')),
+    ],
   },
 ];
 
-async function open(address, { commands, atSeconds, theme = 'light', language = 'en-US' }) {
+async function open(address, { commands, atSeconds, view = 'cluster', theme = 'light', language = 'en-US' }) {
   const page = await (
     await browser.newContext({ viewport: { width: 1440, height: 900 }, colorScheme: theme, locale: language })
   ).newPage();
   const topology = topologyOf(3, { cpu: '4', memory: '8Gi' }, { storage: true, metrics: true });
-  await page.goto(address + linkTo({ seed: 'gallery', topology, commands, playheadUs: commands.at(-1).atUs }));
+  await page.goto(
+    `${address}?view=${view}` + linkTo({ seed: 'gallery', topology, commands, playheadUs: commands.at(-1).atUs }),
+  );
   await page.evaluate(() => globalThis.kubeglass.when((state) => state.ready));
   await page.evaluate(async (toUs) => {
     await globalThis.kubeglass.command({ type: 'pause' });
@@ -110,15 +107,8 @@ async function open(address, { commands, atSeconds, theme = 'light', language = 
   return page;
 }
 
-const group = (page, name) => page.getByRole('group', { name, exact: true }).first();
-
 async function still(address, scene) {
   const page = await open(address, scene);
-  if (scene.select)
-    await (scene.select.startsWith('[') ? page.locator(scene.select) : group(page, scene.select)).press('Enter');
-  if (scene.inside) await page.getByRole('tab', { name: 'Inside' }).click();
-  if (scene.open) await page.locator('.inside__fold summary').filter({ hasText: scene.open }).first().click();
-  if (scene.rail) await page.getByRole('tab', { name: scene.rail }).click();
   await page.waitForTimeout(1_000);
   await page.screenshot({ path: join(folder, `${scene.name}.png`) });
   await page.context().close();
