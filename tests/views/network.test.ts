@@ -3,7 +3,7 @@ import { changeLanguage } from '../../src/app/i18n/index.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
 import { drawService } from '../../src/app/views/network/draw-service.ts';
 import { commandFor, OUTSIDE, type Program } from '../../src/app/views/network/send.ts';
-import { suggestionsFor } from '../../src/app/views/network/services.ts';
+import { subjectService, suggestionsFor } from '../../src/app/views/network/services.ts';
 import { networkTexts } from '../../src/app/views/network/text/index.ts';
 import { workers } from '../../src/protocol/index.ts';
 import { defectsOf, itemsOf, rooms, textsOf } from '../harness/drawing.ts';
@@ -108,6 +108,8 @@ test('a Gateway shows the HTTPRoute that matched', async () => {
   const { texts, pods } = await send(OUTSIDE, 'new.example/');
   expect(texts).toEqual(expect.arrayContaining(['HTTPRoute shop', '→ shop', 'HTTP 200']));
   expect(pods.at(-1)).toBe('shop');
+  for (const key of ['httproutes/default/shop', 'gateways/default/public'])
+    expect(subjectService({ ...snapshotOf(store), subjects: [key] })).toBe('services/default/shop');
 });
 
 test('a lookup shows each search name and the answer', async () => {
@@ -115,6 +117,12 @@ test('a lookup shows each search name and the answer', async () => {
   const ip = await cluster.kubectl('kubectl get service cart -o jsonpath={.spec.clusterIP}');
   expect(texts).toEqual(expect.arrayContaining(['cart.default.svc.cluster.local', `→ ${ip}`, 'cart.cluster.local']));
   expect(pods).toEqual(['blog', 'coredns']);
+});
+
+test('CoreDNS forwards a name that is not in the cluster', async () => {
+  const { steps, texts } = await send(BLOG, 'nowhere');
+  expect(steps.at(-2)).toContain('has no record for nowhere, so it forwards the query');
+  expect(texts).toContain('Upstream DNS');
 });
 
 test('a NetworkPolicy blocks one pod and allows another, and the past still shows the open connection', async () => {
@@ -140,6 +148,8 @@ test('a NetworkPolicy blocks one pod and allows another, and the past still show
   expect(steps.at(-1)).toContain('till-only doesn’t allow blog to connect to cart');
   expect(texts).toContain('Allows from app=till');
   expect(drawing.sentences).toContain('till → cart: Allowed.');
+  const laptop = rooms.laptopWithTerminal;
+  expect(drawFollowed(cluster, await followNow(cluster), laptop).height).toBe(laptop.height);
   store.seek(beforeUs);
   expect((await look()).steps.at(-1)).toMatch(/^cart responds with 200/);
   store.toPresent();

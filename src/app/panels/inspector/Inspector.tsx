@@ -41,7 +41,7 @@ export function Inspector({ onClose }: { readonly onClose: () => void }) {
       </header>
       <div className="inspector__context">
         <Lineage target={target} />
-        <OpenDataView target={target} />
+        <OpenView target={target} />
         <Slot name="inspector" target={target} />
       </div>
       <Tabs
@@ -74,10 +74,12 @@ function View({ tab, target }: { readonly tab: Side; readonly target: Target }) 
   }
 }
 
-/** Draws a claim, a volume, a ConfigMap or a Secret on the stage. */
-function OpenDataView({ target: { key } }: { readonly target: Target }) {
+const NETWORKING = /^(services|ingresses|gateways|httproutes|networkpolicies)\/|^[^/]+\/kube-proxy$/;
+
+/** Opens the view that draws the target, for storage, configuration and networking. */
+function OpenView({ target: { key } }: { readonly target: Target }) {
   const { t } = useTexts('views');
-  const name = dataViewOf(key);
+  const name = NETWORKING.test(key) ? 'network' : dataViewOf(key);
   if (!name) return null;
   const open = (): void => {
     setPage({ mode: 'stage' });

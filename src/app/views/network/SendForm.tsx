@@ -4,7 +4,7 @@ import { useTexts } from '../../i18n/index.ts';
 import { kubectl } from '../../stage/interactions/actions.ts';
 import { splitObjectKey, store, type World } from '../../state/index.ts';
 import { Button, Select } from '../../ui/index.ts';
-import { commandFor, OUTSIDE, programFor, programs, type Program } from './send.ts';
+import { commandFor, failedOnTheWay, OUTSIDE, programFor, programs, type Program } from './send.ts';
 import { suggestionsFor, type Suggestion } from './services.ts';
 import './network.css';
 
@@ -29,6 +29,13 @@ async function send(line: string, isOutside: boolean): Promise<boolean> {
     ? ({ type: 'terminal', terminal: TERMINAL, input: `${line}\n` } as const)
     : ({ type: 'kubectl', line } as const);
   const result = await store().actAndNotify(command, line);
+  const { notices, dismiss } = store().notices.getState();
+  const error = result && notices.find(({ failed }) => failed?.result === result);
+  // The error would cover the picture, which says more about the same failure.
+  if (error && failedOnTheWay(line, result)) {
+    dismiss(error.id);
+    store().tell({ tone: 'done', key: 'done', params: {}, code: line });
+  }
   return !result?.stderr.includes('executable file not found');
 }
 
@@ -130,7 +137,7 @@ function Fields({ world, draft, onChange, onSend }: FieldsProps) {
       </div>
       {line ? <code>{line}</code> : <p className="soft">{t('send.invalid')}</p>}
       <Suggestions all={matching} onPick={(next) => onChange({ ...draft, address: next })} />
-      {(isMissing || pods.length === 0) && !world.object(CLIENT) && (
+      {(from !== OUTSIDE || pods.length === 0) && !world.object(CLIENT) && (
         <Button onClick={startClient}>{t('send.startClient')}</Button>
       )}
     </form>

@@ -79,10 +79,10 @@ function footOf(anchor: Rect, x: number): Point {
   return { x: Math.max(anchor.x + 18, Math.min(anchor.x + anchor.width - 18, x)), y: anchor.y + anchor.height };
 }
 
-function drawTables(sheet: Sheet, world: World, station: Station, { boxes, linked }: Placement): void {
+function drawTables(sheet: Sheet, world: World, station: Station, { boxes, linked, withServer }: Placement): void {
   for (const table of station.tables) {
     const whole = boxes.get(table)!;
-    const server = sheet.room.width > 536 ? table.server : undefined;
+    const server = withServer.has(table) ? table.server : undefined;
     const box = server ? { ...whole, width: whole.width - DNS_SERVER_WIDTH - 16 } : whole;
     const foot = footOf(boxes.get(station)!, box.x + box.width / 2);
     const head = { x: Math.max(box.x + 30, Math.min(box.x + box.width - 30, foot.x)), y: box.y };

@@ -149,17 +149,17 @@ function drawNode(
   const { node, label, rules, pods } = facts;
   drawNodeFrame(sheet, world, node, label, box);
   const top = box.y + NODE_HEADER_HEIGHT + 8;
-  const width = Math.min(210, box.width - 114);
-  drawTable(sheet, rules, { x: box.x + 6, y: top, width, height: tableHeight(rules) });
-  const x = box.x + width + 12;
+  const width = Math.min(210, box.width - 116);
+  drawTable(sheet, rules, { x: box.x + 4, y: top, width, height: tableHeight(rules) });
+  const x = box.x + width + 8;
   const slots = Math.floor((box.y + box.height - top - 2) / POD_PITCH);
   const shown = pods.length > slots ? pods.slice(0, Math.max(1, slots - 1)) : pods;
   shown.forEach((pod, at) => {
-    const place = { x, y: top + at * POD_PITCH, width: box.x + box.width - 6 - x, height: 48 };
+    const place = { x, y: top + at * POD_PITCH, width: box.x + box.width - 4 - x, height: 48 };
     const isFenced = fences.some((policy) => selects(policy, pod));
-    if (isFenced) drawFence(sheet, place);
+    if (isFenced) drawFence(sheet, inset(place, -2));
     const detail = String(pod.object['status']?.podIP ?? '');
-    drawPod(sheet, world, pod, inset(place, isFenced ? 5 : 1), { label: nameParts(pod).workload, detail });
+    drawPod(sheet, world, pod, inset(place, isFenced ? 2 : 1), { label: nameParts(pod).workload, detail });
     sheet.say(`${node}: ${pod.object.metadata.name}, ${detail}.`);
   });
   const more = translate('networkView')('more', { count: pods.length - shown.length });

@@ -52,7 +52,7 @@ export function nodeRules(snapshot: Snapshot, node: string, service: string, rea
   const rules = rulesOn(snapshot, node);
   const own = rules?.list.find((one) => `services/${one.service}` === service);
   const warning = proxyWarning(world, node);
-  const about = rules && { title: 'kube-proxy', note: t('rules.total', { mode: rules.mode, amount: rules.rules }) };
+  const about = rules && { title: 'kube-proxy', note: t('rules.total', { amount: rules.rules }) };
   if (!rules || !own || own.clusterIP === 'None') {
     const isUnlisted = rules && !own && rules.services > rules.list.length;
     const text = isUnlisted ? t('more', { count: rules.services }) : t('ways.noRules');

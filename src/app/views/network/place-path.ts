@@ -24,6 +24,8 @@ export interface Placement {
   readonly rows: { readonly stations: readonly Station[]; readonly bottom: number }[];
   /** What hangs directly under its station, so that a line can connect them. */
   readonly linked: Set<Table | Peer>;
+  /** The DNS lookups whose boxes include room for the server's pod. */
+  readonly withServer: Set<Table>;
   bottom: number;
 }
 
@@ -75,14 +77,22 @@ function hang(
   top: number,
 ): number {
   const room = sheet.room.width - 2 * MARGIN - INDENT;
-  const sizeOf = (table: Table): Size => {
-    const extra = table.server && room > 500 ? DNS_SERVER_WIDTH + MIN_GAP : 0;
-    return { width: Math.min(room, MAX_TABLE_WIDTH, tableWidth(sheet, table)) + extra, height: tableHeight(table) };
-  };
+  const sizeOf = (table: Table): Size => ({
+    width: Math.min(room, MAX_TABLE_WIDTH, tableWidth(sheet, table)),
+    height: tableHeight(table),
+  });
   const all = row.flatMap((station) => [
     ...peers.filter(({ to }) => to === station).map((item) => ({ item, station, ...PEER })),
     ...station.tables.map((item) => ({ item, station, ...sizeOf(item) })),
   ]);
+  // A DNS server is drawn beside its table only if everything still fits on one line.
+  let spare = all.reduce((rest, { width }) => rest - width - MIN_GAP, room + MIN_GAP);
+  for (const one of all) {
+    if (!('server' in one.item && one.item.server) || spare < DNS_SERVER_WIDTH + MIN_GAP) continue;
+    spare -= DNS_SERVER_WIDTH + MIN_GAP;
+    one.width += DNS_SERVER_WIDTH + MIN_GAP;
+    placement.withServer.add(one.item);
+  }
   let y = top;
   while (all.length > 0) {
     let total = -MIN_GAP;
@@ -116,7 +126,14 @@ export function placePath(
   const sizes = [220, 160].map(sized).find((one) => spread(stations, one, MIN_GAP).width <= width) ?? sized(130);
   const isWrapped = spread(stations, sizes, MIN_GAP).width > width;
   const room = width - (isWrapped ? INDENT : 0);
-  const placement: Placement = { boxes: new Map(), frames: [], rows: [], linked: new Set(), bottom: top };
+  const placement: Placement = {
+    boxes: new Map(),
+    frames: [],
+    rows: [],
+    linked: new Set(),
+    withServer: new Set(),
+    bottom: top,
+  };
   for (const [index, row] of breakIntoRows(stations, sizes, room).entries()) {
     const indent = index > 0 ? INDENT : 0;
     const spare = room - indent - spread(row, sizes, 0).width;

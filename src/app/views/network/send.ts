@@ -1,3 +1,4 @@
+import type { CommandResult } from '../../../protocol/index.ts';
 import { entriesOf } from '../../stage/traffic/entries.ts';
 import { namespaceFlag, splitObjectKey, type World } from '../../state/index.ts';
 import { outsideAddress } from './services.ts';
@@ -16,7 +17,7 @@ const quoted = (word: string): string => (/^[\w./:=-]+$/.test(word) ? word : `'$
 /** The HTTP client that a pod's image most likely has. */
 export function programFor(world: World, from: string): Program {
   const image = String(world.object(from)?.object['spec']?.containers?.[0]?.image ?? '');
-  return /busybox|alpine|hello-app/.test(image) ? 'wget' : 'curl';
+  return /busybox|alpine/.test(image) ? 'wget' : 'curl';
 }
 
 /** The address of the controller that serves a host of an Ingress or a Gateway. No DNS server knows such a host. */
@@ -41,4 +42,13 @@ export function commandFor(world: World, from: string, program: Program, address
   if (from === OUTSIDE) return lines.curl;
   const { name, namespace } = splitObjectKey(from);
   return `kubectl exec ${name}${namespaceFlag(namespace)} -- ${lines[program]}`;
+}
+
+/** curl's exit codes for a connection that failed and for a timeout. */
+const CONNECTION_FAILURES = new Set([7, 28]);
+
+/** Whether a command from `commandFor` failed after it sent a traced packet. Packets to localhost aren't traced. */
+export function failedOnTheWay(line: string, { exitCode, stderr }: CommandResult): boolean {
+  if (/[ /'](localhost|127\.)/.test(line)) return false;
+  return line.startsWith('curl') ? CONNECTION_FAILURES.has(exitCode) : stderr.includes('command terminated with');
 }

@@ -38,6 +38,10 @@ function serviceFor(world: World, key: string): string | undefined {
     return entriesOf(world)
       .find((entry) => entry.key === key)
       ?.rules.find(({ service }) => world.object(service))?.service;
+  if (resource === 'httproutes') {
+    const { name, namespace = object.metadata.namespace } = object['spec']?.rules?.[0]?.backendRefs?.[0] ?? {};
+    return [`services/${namespace}/${name}`].find((service) => world.object(service));
+  }
   const labels = resource === 'pods' ? object.metadata.labels : object['spec']?.template?.metadata?.labels;
   return servicesOf(world).find((service) => {
     const { spec, metadata } = world.object(service)!.object;

@@ -38,7 +38,7 @@ export const networkView = {
   rules: {
     title: 'kube-proxy rules',
     name: 'Rules on {{node}}',
-    total: '{{mode}}, {{amount}} rules',
+    total: '{{amount}} rules',
     broken: 'Connections fail',
     noEndpoints: 'No endpoints',
     none: 'No matching rule',

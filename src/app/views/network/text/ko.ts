@@ -40,7 +40,7 @@ export const networkView: Translation<typeof english> = {
   rules: {
     title: 'kube-proxy 규칙',
     name: '{{node}}의 규칙',
-    total: '{{mode}}, 규칙 {{amount}}개',
+    total: '규칙 {{amount}}개',
     broken: '연결 실패',
     noEndpoints: '엔드포인트 없음',
     none: '일치하는 규칙 없음',
