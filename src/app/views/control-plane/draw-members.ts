@@ -156,7 +156,7 @@ function drawMachine(sheet: Sheet, snapshot: Snapshot, etcd: Etcd, machine: stri
     sheet.thing(
       { ...row, name: component, description: status, target: { kind: 'actor', key: `${machine}/${component}` } },
       () => {
-        if (isLeader) sheet.shape('box', row, { fill: 'accent-soft', radius: 5 });
+        if (isLeader) sheet.shape('box', row, { stroke: 'accent', strokeWidth: 1, radius: 5 });
         const paint = isLeader && tone === 'ok' ? 'accent' : tone === 'done' ? 'ink-soft' : tone;
         sheet.icon(icon, { x: row.x + 5, y: row.y + 4 }, 14, paint);
         const right = sheet.text(status, {

@@ -200,7 +200,7 @@ export function drawServer(sheet: Sheet, request: LatestRequest, top: number, de
       ],
       { stroke: 'accent', strokeWidth: 3 },
     );
-  sheet.shape('box', box, isRunning ? { fill: 'accent-soft', stroke: 'accent' } : { stroke: 'bad-fill', dashed: true });
+  sheet.shape('box', box, isRunning ? { fill: 'card', stroke: 'accent' } : { stroke: 'bad-fill', dashed: true });
   drawTitle(sheet, request, box, detail);
   const area = { x: 4, y: box.y + TITLE_HEIGHT, width: width - 8, height: body };
   if (detail !== 'folded' && isNarrow) drawDown(sheet, request.report, area);

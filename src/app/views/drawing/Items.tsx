@@ -38,8 +38,15 @@ const svgStyle = ({ fill, stroke, strokeWidth, dashed, opacity }: Style, colors:
   opacity,
 });
 
+interface ItemsProps {
+  readonly items: readonly Item[];
+  readonly origin: Point;
+  /** A button's content isn't its label, so its text is generated content, as on the Cluster view's pods. */
+  readonly isInButton?: boolean;
+}
+
 /** Renders a drawing's items. Pods and things are keyed by identity, so that they keep the focus and move smoothly. */
-export function Items({ items, origin }: { readonly items: readonly Item[]; readonly origin: Point }): ReactNode {
+export function Items({ items, origin, isInButton = false }: ItemsProps): ReactNode {
   const colors = useContext(ColorsContext);
   const counts = new Map<string, number>();
   return items.map((item) => {
@@ -52,7 +59,7 @@ export function Items({ items, origin }: { readonly items: readonly Item[]; read
       case 'line':
         return line(key, { item, origin }, colors);
       case 'text':
-        return text(key, { item, origin }, colors);
+        return text(key, { item, origin }, colors, isInButton);
       case 'icon':
         return <item.icon key={key} style={{ ...place(item, origin), color: cssPaint(item.paint, colors) }} />;
       case 'thing':
@@ -91,7 +98,7 @@ function line(key: string, { item, origin }: Placed<LineItem>, colors: Colors): 
   );
 }
 
-function text(key: string, { item, origin }: Placed<TextItem>, colors: Colors): ReactNode {
+function text(key: string, { item, origin }: Placed<TextItem>, colors: Colors, isGenerated: boolean): ReactNode {
   const style: CSSProperties = {
     ...place(item, origin),
     color: cssPaint(item.paint, colors),
@@ -99,8 +106,8 @@ function text(key: string, { item, origin }: Placed<TextItem>, colors: Colors): 
     textDecoration: item.struck ? 'line-through' : undefined,
   };
   return (
-    <span key={key} style={style} aria-hidden="true">
-      {item.text}
+    <span key={key} style={style} aria-hidden="true" data-text={isGenerated ? item.text : undefined}>
+      {!isGenerated && item.text}
     </span>
   );
 }
@@ -115,7 +122,7 @@ function Thing({ item, origin }: Placed<ThingItem>) {
     style: place(item, origin),
     'aria-label': name,
     'aria-description': description,
-    children: <Items items={item.children} origin={item} />,
+    children: <Items items={item.children} origin={item} isInButton={onPress !== undefined} />,
   };
   if (onPress) return <button type="button" aria-pressed={isPressed} onClick={onPress} {...shared} />;
   return <div role="group" tabIndex={0} {...(target && targetAttribute(target))} {...shared} />;
@@ -142,7 +149,7 @@ function Pod({ item, origin }: Placed<PodItem>) {
       {...useHover(key)}
       {...targetAttribute({ kind: 'object', key })}
     >
-      <Items items={item.children} origin={item} />
+      <Items items={item.children} origin={item} isInButton />
     </button>
   );
 }

@@ -43,7 +43,7 @@ function drawHeartbeat({ sheet }: Scene, { seconds, graceSeconds, isLate }: Hear
     sheet.icon(isLate ? HeartCrack : Heart, { x: box.x, y: box.y + 1 }, 14, tone);
     sheet.text(age, { x: box.x + 18, y: box.y, size: 12, bold: isLate, maxWidth: box.width - 18, paint: tone });
     const bar = { ...box, y: box.y + 19, height: 6 };
-    sheet.shape('box', bar, { fill: 'card', radius: 3 });
+    sheet.shape('box', bar, { fill: 'well', radius: 3 });
     const width = bar.width * Math.max(0, 1 - seconds / graceSeconds);
     sheet.shape('box', { ...bar, width }, { fill: `${tone}-fill`, radius: 3 });
   });
@@ -95,7 +95,7 @@ export function drawApiServer(scene: Scene, area: Omit<Rect, 'height'>): number 
   sheet.shape(
     'box',
     { ...area, height },
-    server ? { fill: 'accent-soft', stroke: 'accent' } : { stroke: 'ink-soft', dashed: true },
+    server ? { fill: 'card', stroke: 'accent' } : { stroke: 'ink-soft', dashed: true },
   );
   sheet.thing({ ...area, height: beatY - area.y, name: 'kube-apiserver', description, ...target }, () => {
     const at = { x: inner.x, maxWidth: inner.width };
