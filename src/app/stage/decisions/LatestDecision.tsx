@@ -17,6 +17,9 @@ interface LatestDecisionProps {
   readonly pendingWidth: number;
 }
 
+/** What the bar says while no decision has been made. */
+const COMPONENTS = 'kube-apiserver · etcd · kube-scheduler · kube-controller-manager';
+
 /** The newest decision of the controllers, the scheduler or the API server, for the folded control plane. */
 export function LatestDecision({ left, pendingWidth }: LatestDecisionProps) {
   const { t } = useTexts('mechanism');
@@ -43,15 +46,15 @@ export function LatestDecision({ left, pendingWidth }: LatestDecisionProps) {
     >
       {refusal && showsRefusal ? (
         <Refusal mark={refusal} />
+      ) : text ? (
+        <>
+          <span className="latest-decision__cause">
+            {`${who}${current ? `: ${text.finding}` : ''}`.replace(prefix, '')}
+          </span>
+          <b>→ {text.action.replace(prefix, '')}</b>
+        </>
       ) : (
-        text && (
-          <>
-            <span className="latest-decision__cause">
-              {`${who}${current ? `: ${text.finding}` : ''}`.replace(prefix, '')}
-            </span>
-            <b>→ {text.action.replace(prefix, '')}</b>
-          </>
-        )
+        <span className="latest-decision__cause mono">{COMPONENTS}</span>
       )}
     </p>
   );

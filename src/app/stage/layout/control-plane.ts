@@ -130,7 +130,7 @@ export function layoutControlPlane(
   compact: boolean,
   tight: boolean,
 ): ControlPlane {
-  const [padding, wireLength, barHeight] = tight ? [5, 7, 26] : [8, 12, 32];
+  const [padding, wireLength, barHeight] = compact ? [4, 7, ROW] : tight ? [5, 7, 26] : [8, 12, 32];
   const header = headerOf(width, input.machineCards);
   const top = ROW;
   const row = { x: padding, y: top + padding, width: width - 2 * padding - WIRE_LANE, height: cardHeight };

@@ -251,6 +251,11 @@ describe('reflow', () => {
     },
   );
 
+  test('the opening fits on a short phone, with the control plane open', () => {
+    const { size } = viewportOf({ width: 390, height: 311 }, undefined);
+    expect(stage({ size }).height).toBeLessThanOrEqual(size.height);
+  });
+
   test('on a laptop, 40 pods on 6 nodes keep their names', () => {
     const layout = stage({ workers: workers(6), outside: OUTSIDE.slice(0, 1) });
     expect(layout.height).toBeLessThanOrEqual(LAPTOP.height);

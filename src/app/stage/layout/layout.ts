@@ -63,7 +63,7 @@ function arrange(input: LayoutInput, folded: boolean): Layout {
   const { width, height } = input.size;
   const compact = isCompact(input.size);
   const tight = isTight(input.size);
-  const [laneHeight, networkGap] = tight ? [22, compact ? 10 : 14] : [30, 18];
+  const [laneHeight, networkGap] = tight ? [22, compact ? 8 : 14] : [30, 18];
   const trafficHeight = layoutTraffic(input, width, 0, compact, tight).bottom;
   const below = laneHeight + networkGap + trafficHeight;
   const controlPlane = folded ? layoutFolded(input, width) : controlPlaneOf(input, height - below);

@@ -60,7 +60,7 @@ function layoutRows(input: TrafficInput, width: number, top: number, compact: bo
   };
   const hasUsers = input.users || input.expectsUsers;
   if (compact && hasUsers && input.services.length <= 1 && input.outside.length === 0 && !input.entries?.length)
-    return singleRow(input, nextRow(usersHeight), gap);
+    return singleRow(input, nextRow(serviceHeight), gap);
   const perRow = Math.max(1, Math.floor(width / (compact ? 120 : 145)));
   const cells = Math.min(input.services.length, perRow * MAX_SERVICE_ROWS);
   const rowCount = Math.ceil(cells / perRow);

@@ -130,7 +130,7 @@ function bestRows(groups: Zones, area: Rect, gap: number): { readonly rows: numb
     const columns = groups.reduce((sum, [, names]) => sum + Math.ceil(names.length / rows), 0);
     const width = (area.width + gap) / Math.max(1, columns) - gap;
     const fitting = Math.floor((area.height + gap) / rows - gap);
-    const minHeight = most * groups.length <= 9 ? 110 : MIN.height;
+    const minHeight = most * groups.length <= 9 ? 104 : MIN.height;
     const height = clamp(fitting, minHeight, MAX.height);
     if (rows === 1 && width >= NAMED_WIDTH) return { rows, height };
     const score =
