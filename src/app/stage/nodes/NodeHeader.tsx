@@ -43,10 +43,10 @@ export function NodeHeader({ name, label, view, off, failure, rect: { x, y, widt
   const whole = view.cordoned ? `${word},${t('cordoned')}` : word;
   const status = [whole, word].find((text) => textWidth(text) <= free);
   return (
-    <div className="node-card__header" style={{ left: x, top: y, width, height }} title={`${name}: ${whole}`}>
+    <div className="node-card__header" style={{ left: x, top: y, width, height }} title={whole}>
       {/* The name and the countdown matter more than the sign. */}
       {(!countdown || free >= 0) && (off ? <PowerOff size={12} aria-hidden="true" /> : <Glyph tone={view.tone} />)}
-      <b className="node-card__name mono">
+      <b className="node-card__name mono" title={name}>
         <span>{label.slice(0, -TAIL)}</span>
         {label.slice(-TAIL)}
       </b>
