@@ -6,7 +6,7 @@ import { useStore } from 'zustand';
 import { useTexts } from '../i18n/index.ts';
 import { store, useLocked, voidsStorm } from '../state/index.ts';
 import { AMONG_NODES, mostZoom } from './large-cluster/levels.ts';
-import { useLargeCluster } from './large-cluster/useLargeCluster.ts';
+import type { LargeClusterOnStage } from './large-cluster/useLargeCluster.ts';
 import { classNames } from './class-names.ts';
 import type { Routes } from './layout/route.ts';
 import { viewportOf, type Viewport } from './layout/viewport.ts';
@@ -123,7 +123,7 @@ function Graph({ routes, viewport, watching }: SizedProps & { readonly routes: R
   const drag = useNodeDrag(graph);
   const { draggedItem: taken, take } = useDraggedNodes(drag.tray);
   const over = drag.over || taken?.over === true;
-  const large = useLargeCluster(layout, take);
+  const [large, setLarge] = useState<LargeClusterOnStage>();
   const { fingers, handlers: touch } = useTouch(take);
   const zoomedIn = useFlow((state) => large !== undefined && state.transform[2] > AMONG_NODES);
   const { highlighting, nodes } = useHighlighted(drag.nodes);
@@ -142,7 +142,7 @@ function Graph({ routes, viewport, watching }: SizedProps & { readonly routes: R
         {...pointerHandlers}
         {...(watching ? {} : { onKeyDown, ...mergeHandlers([touch, large?.handlers, handlers]) })}
       >
-        {large && <LargeClusterOverlay ground={large.ground} view={large.view} />}
+        {layout.grid && <LargeClusterOverlay grid={layout.grid} take={take} onChange={setLarge} />}
         <ReactFlow
           nodes={shown}
           nodeTypes={nodeTypes}
@@ -162,7 +162,7 @@ function Graph({ routes, viewport, watching }: SizedProps & { readonly routes: R
         <ViewButtons onReset={fit.reset} onMore={fit.hasMoreBelow ? fit.scrollDown : undefined} />
         {!watching && <Tray ref={drag.tray} open={drag.dragging || taken !== null} over={over} />}
         {taken && <NodesGhost {...taken} />}
-        {!large && !watching && <MultiSelectBar />}
+        {!layout.grid && !watching && <MultiSelectBar />}
         {draggedItem && <PodGhost {...draggedItem} />}
         {menu && <StageMenu menu={menu} onClose={close} />}
       </div>

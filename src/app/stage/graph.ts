@@ -1,12 +1,12 @@
 import type { Node, NodeTypes } from '@xyflow/react';
 import { splitObjectKey, type Target } from '../state/index.ts';
+import { lazy } from '../ui/lazy.tsx';
 import { ComponentNode } from './components/ComponentCard.tsx';
 import { ControlPlaneNode } from './components/ControlPlaneNode.tsx';
 import { LabelsNode } from './components/LabelsNode.tsx';
 import { MachineCard } from './components/MachineCard.tsx';
 import { OutsideNode } from './components/OutsideNode.tsx';
 import { WiresNode } from './components/WiresNode.tsx';
-import { ZoneNode } from './components/ZoneNode.tsx';
 import { wrapperAttributes } from './interactions/targets.ts';
 import { LazyGridZone, LazyNodeCell } from './large-cluster/cells.tsx';
 import { parseCardId } from './layout/control-plane.ts';
@@ -26,7 +26,7 @@ export const nodeTypes: NodeTypes = {
   wires: WiresNode,
   labels: LabelsNode,
   requests: RequestsNode,
-  zone: ZoneNode,
+  zone: lazy(() => import('./components/ZoneNode.tsx').then((module) => module.ZoneNode), { skipsText: true }),
   worker: NodeCard,
   'fleet-cell': LazyNodeCell,
   'fleet-zone': LazyGridZone,

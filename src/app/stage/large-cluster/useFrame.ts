@@ -8,14 +8,11 @@ const toggled = (picked: ReadonlySet<string>, name: string | undefined): Readonl
   name === undefined ? picked : new Set([...picked, name].filter((other) => other !== name || !picked.has(name)));
 
 /** Shift+drag draws a rectangle that selects the nodes inside it. */
-export function useFrame(
-  ground: Ground | undefined,
-  view: LargeClusterViewStore,
-): (event: ReactPointerEvent<HTMLElement>) => void {
+export function useFrame(ground: Ground, view: LargeClusterViewStore): (event: ReactPointerEvent<HTMLElement>) => void {
   const { screenToFlowPosition } = useReactFlow();
   return useCallback(
     (event) => {
-      if (!ground || !event.shiftKey || event.button !== 0) return;
+      if (!event.shiftKey || event.button !== 0) return;
       const from = screenToFlowPosition({ x: event.clientX, y: event.clientY });
       startDrag(event, {
         move: ({ clientX, clientY }) => {

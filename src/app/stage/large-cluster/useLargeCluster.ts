@@ -10,7 +10,7 @@ import {
 } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
-import type { Layout } from '../layout/layout.ts';
+import type { NodeGrid } from '../layout/node-grid.ts';
 import { targetAt } from '../interactions/targets.ts';
 import type { TakeNodes } from '../interactions/useDraggedNodes.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
@@ -37,51 +37,26 @@ export interface LargeClusterOnStage {
   };
 }
 
-/** Returns undefined if the layout has node cards instead of a grid. */
-export function useLargeCluster({ grid: rack }: Layout, take: TakeNodes): LargeClusterOnStage | undefined {
+export function useLargeCluster(grid: NodeGrid, take: TakeNodes): LargeClusterOnStage {
   const own = useAppStore();
   const [view] = useState(createLargeClusterView);
-  const ground = useMemo(() => rack && new Ground(rack, own.largeCluster), [rack, own]);
+  const ground = useMemo(() => new Ground(grid, own.largeCluster), [grid, own]);
   const grab = useGrab(view, take);
-  const interactions = useGridInteractions(ground, view, take);
+  const handlers = useGridInteractions(ground, view, take);
   const selected = useStore(own.selection, (state) => state.selected);
+  const nodeOf = (key: string) => own.world.object(key)?.object['spec']?.nodeName as string | undefined;
   const names = useStore(
     view,
-    useShallow((state) =>
-      ground
-        ? attended(
-            ground,
-            state,
-            selected,
-            (key) => own.world.object(key)?.object['spec']?.nodeName as string | undefined,
-          )
-        : [],
-    ),
+    useShallow((state) => attended(ground, state, selected, nodeOf)),
   );
   const zoom = useStore(view, (state) => state.zoom);
   const picked = useStore(view, (state) => state.picked);
-  const zones = useMemo(() => (ground ? zoneNodes(ground) : []), [ground]);
-  const nodes = useMemo(
-    () =>
-      ground
-        ? [
-            ...zones,
-            ...cellNodes(
-              ground,
-              names,
-              zoom,
-              view,
-              grab,
-              (name) => picked.has(name) || selected?.key === `nodes/${name}`,
-            ),
-          ]
-        : [],
-    [ground, zones, names, zoom, view, grab, picked, selected],
-  );
-  return useMemo(
-    () => (ground ? { ground, view, nodes, handlers: interactions } : undefined),
-    [ground, view, nodes, interactions],
-  );
+  const zones = useMemo(() => zoneNodes(ground), [ground]);
+  const nodes = useMemo(() => {
+    const isHeld = (name: string): boolean => picked.has(name) || selected?.key === `nodes/${name}`;
+    return [...zones, ...cellNodes(ground, names, zoom, view, grab, isHeld)];
+  }, [ground, zones, names, zoom, view, grab, picked, selected]);
+  return useMemo(() => ({ ground, view, nodes, handlers }), [ground, view, nodes, handlers]);
 }
 
 /** Starts dragging the selected nodes. On an unselected node, a mouse drag pans, and a held touch drags that node. */
@@ -103,14 +78,14 @@ function useGrab(view: LargeClusterViewStore, take: TakeNodes): (event: PointerE
 }
 
 /** Returns a function that finds the node or pod under the pointer. */
-function useSpotUnder(ground: Ground | undefined): (event: MouseEvent<HTMLElement>) => Spot | null {
+function useSpotUnder(ground: Ground): (event: MouseEvent<HTMLElement>) => Spot | null {
   const { getViewport } = useReactFlow();
   return useCallback(
     (event: MouseEvent<HTMLElement>): Spot | null => {
       const { x, y, zoom } = getViewport();
       const { left, top } = event.currentTarget.getBoundingClientRect();
       const over = (event.target as Element).closest('.react-flow__pane, .react-flow__node-fleet-cell') !== null;
-      return ground && over
+      return over
         ? ground.at({ x: (event.clientX - left - x) / zoom, y: (event.clientY - top - y) / zoom }, zoom)
         : null;
     },
@@ -120,7 +95,7 @@ function useSpotUnder(ground: Ground | undefined): (event: MouseEvent<HTMLElemen
 
 /** The additional pointer and keyboard handlers for the node grid. */
 function useGridInteractions(
-  ground: Ground | undefined,
+  ground: Ground,
   view: LargeClusterViewStore,
   take: TakeNodes,
 ): LargeClusterOnStage['handlers'] {
@@ -174,10 +149,10 @@ function useGridInteractions(
       onFocus: ({ target, currentTarget }) => {
         const focused = target.matches(':focus-visible') ? spotOf(target) : null;
         if (!sameSpot(focused, view.getState().focused)) view.setState({ focused });
-        if (focused && ground) bringIntoView(ground, focused, currentTarget, getViewport(), setViewport);
+        if (focused) bringIntoView(ground, focused, currentTarget, getViewport(), setViewport);
       },
       onBlur: () => view.setState({ focused: null }),
-      onKeyDownCapture: (event) => void (ground && moveInGrid(event, ground, view)),
+      onKeyDownCapture: (event) => moveInGrid(event, ground, view),
     }),
     [point, tap, frame, view, ground, take, getViewport, setViewport],
   );

@@ -11,11 +11,13 @@ import { MarkerPicker, type Caught } from './MarkerPicker.ts';
 import { CanvasHost } from './canvas-host.ts';
 import { placeLabel } from './place-label.ts';
 import type { Palette } from './sketch.ts';
-import { MessageLegend } from './MessageLegend.tsx';
 import { MarkerPainter } from './MarkerPainter.ts';
 import './messages.css';
 import { lazy } from '../../ui/lazy.tsx';
 
+const MessageLegend = lazy(() => import('./MessageLegend.tsx').then((module) => module.MessageLegend), {
+  skipsText: true,
+});
 const MessageCard = lazy(() => import('./MessageCard.tsx').then((module) => module.MessageCard));
 
 /** Draws all messages on one canvas over the graph, and handles input on them. `watching` makes them read-only. */
