@@ -91,7 +91,7 @@ test('the timeline shows all of a longer future, and at 200% zoom the power-off 
 
   await switchView(page, { size: { width: 720, height: 450 } });
   const tray = (await page.getByRole('region', { name: 'Power-off tray' }).boundingBox())!;
-  for (const name of ['kube-apiserver', 'node-1', 'node-2', 'node-3']) {
+  for (const name of ['Control plane', 'node-1', 'node-2', 'node-3']) {
     const { y, height } = (await page.getByRole('group', { name, exact: true }).boundingBox())!;
     expect(y + height, name).toBeLessThanOrEqual(tray.y);
   }

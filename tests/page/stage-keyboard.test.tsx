@@ -18,7 +18,7 @@ test('the keyboard inspects a node, powers it off and on, and deletes a pod', as
   const app = await openNginx();
   const node = await card('node-3');
   const pressOn = (element: HTMLElement, key: string): Promise<void> => (element.focus(), app.user.keyboard(key));
-  await pressOn(node, '{Enter}');
+  await pressOn(node, ' ');
   await find('heading', 'node-3', await inspector());
   await pressOn(node, 'p');
   const off = await card('node-3 (powered off)');
