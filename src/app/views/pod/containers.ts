@@ -54,6 +54,8 @@ export interface ContainerFacts {
   readonly phases: readonly Phase[];
   /** The phase that it is in now, if any. */
   readonly phase: Phase | undefined;
+  /** The time before its first run. Undefined if that run is no longer remembered. */
+  readonly waiting: Period | undefined;
   readonly exits: readonly Exit[];
   /** The start of each run but the first. */
   readonly restarts: readonly Timed<ContainerReading>[];
@@ -179,12 +181,18 @@ export function containerOf(snapshot: Snapshot, pod: ObjectRecord, spec: Contain
     ),
     ...outages.map(({ atUs }) => ({ atUs, value: 0 })),
   ].sort((a, b) => a.atUs - b.atUs);
+  const isFirst = readings[0]?.attempt === 0 || pod.object['status']?.phase === 'Pending';
+  const waiting =
+    isFirst && spec.role !== 'ephemeral'
+      ? { fromUs: life.fromUs, toUs: readings[0]?.startedAtUs || (readings[0]?.atUs ?? life.toUs) }
+      : undefined;
   const probes = probesOf(snapshot, pod, spec, last && !last.exit ? last.startedAtUs : Infinity);
   return {
     spec,
     last,
     phases,
     phase,
+    waiting,
     exits,
     restarts,
     kills,

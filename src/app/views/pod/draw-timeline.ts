@@ -54,32 +54,33 @@ function notesOf({ kills, exits, restarts, probes }: ContainerFacts) {
 
 function drawRuns(chart: TimeChart, container: ContainerFacts, whole: Lane, hasNotes: boolean): string[] {
   const lane = { y: whole.y, height: whole.height - (hasNotes ? NOTES : 0) };
+  const waiting = container.waiting && chart.boxOf(container.waiting, lane);
+  if (waiting) chart.bar(waiting, { stroke: 'edge-strong', strokeWidth: 1, dashed: true }, ['Waiting'], 'ink-soft');
   const phases = container.phases.filter(({ toUs }) => toUs >= chart.range.fromUs);
+  const y = lane.y + lane.height / 2;
+  const claim = (x: number): boolean => chart.claim({ x: x - 5, y: y - 8, width: 10, height: 16 });
+  const exits = container.exits.filter(({ atUs, code, kill }) => chart.has(atUs) && (code !== 0 || !kill));
+  const exitXs = exits.map(({ atUs }) => chart.x(atUs));
+  exitXs.forEach(claim);
+  // A restart that follows an exit at once goes beside it, unless that run is too short for it.
+  const restartXs = container.restarts.flatMap(({ atUs }) => {
+    const before = exits.findLastIndex((exit) => exit.atUs <= atUs);
+    const x = Math.max(chart.x(atUs), (exitXs[before] ?? -Infinity) + 15);
+    return chart.has(atUs) && x + 15 <= (exitXs[before + 1] ?? Infinity) && claim(x) ? [x] : [];
+  });
   for (const phase of phases) {
     const tone = phaseTones[phase.state];
     const box = chart.boxOf(phase, lane);
+    const dashed = phase.state === 'backOff';
     if (box)
-      chart.bar(
-        box,
-        { fill: `${tone}-soft`, stroke: `${tone}-fill`, strokeWidth: 1, dashed: phase.state === 'backOff' },
-        phaseTexts(phase),
-        tone,
-        9,
-      );
+      chart.bar(box, { fill: `${tone}-soft`, stroke: `${tone}-fill`, strokeWidth: 1, dashed }, phaseTexts(phase), tone);
   }
-  const middle = lane.y + lane.height / 2;
-  for (const { atUs, code, kill } of container.exits)
-    if (chart.has(atUs) && (code !== 0 || !kill)) chart.result(code === 0, { x: chart.x(atUs), y: middle }, 14);
-  for (const { atUs } of container.restarts) {
-    // A restart that follows at once goes beside the exit.
-    const exit = container.exits.findLast((one) => one.atUs <= atUs && (one.code !== 0 || !one.kill));
-    const x = Math.max(chart.x(atUs), exit ? chart.x(exit.atUs) + 14 : 0);
-    if (chart.has(atUs) && x + 8 <= chart.sheet.room.width) chart.restart({ x, y: middle });
-  }
+  exits.forEach(({ code }, at) => chart.result(code === 0, { x: exitXs[at]!, y }, 14));
+  for (const x of restartXs) chart.restart({ x, y });
   const notes = notesOf(container).filter(({ atUs }) => chart.has(atUs));
   for (const { atUs, isBad, texts } of notes) {
-    const [x, y] = [chart.x(atUs), lane.y + lane.height];
-    const look = { y: y + 1, bold: true, paint: isBad ? 'bad' : 'ink-soft' } as const;
+    const [x, bottom] = [chart.x(atUs), lane.y + lane.height];
+    const look = { y: bottom + 1, bold: true, paint: isBad ? 'bad' : 'ink-soft' } as const;
     const isSaid = texts.some(
       (text) =>
         chart.label(text, { ...look, x: x - 7, align: 'end', maxWidth: x - chart.left }) ||
@@ -88,8 +89,8 @@ function drawRuns(chart: TimeChart, container: ContainerFacts, whole: Lane, hasN
     if (isSaid)
       chart.guide(
         [
-          { x, y: y + NOTES },
-          { x, y },
+          { x, y: bottom + NOTES },
+          { x, y: bottom },
         ],
         { stroke: look.paint, arrow: true },
       );
@@ -210,7 +211,7 @@ function plansOf(chart: TimeChart, facts: PodFacts): { plans: Plan[]; optional: 
   const chartOf = (title: string, use: Use): Plan => ({
     title,
     least: use.limit > 0 ? 56 : 30,
-    most: use.limit > 0 ? 170 : 44,
+    most: use.limit > 0 ? 260 : 60,
     draw: (lane) => drawUse(chart, use, lane, endUs),
   });
   const killsUs = focus.exits.filter(({ reason }) => reason === 'OOMKilled').map(({ atUs }) => atUs);
