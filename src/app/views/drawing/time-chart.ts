@@ -103,8 +103,12 @@ export class TimeChart {
   bar(box: Rect, style: Style, texts: readonly string[] = [], paint: Paint = 'ink', inset = 4): boolean {
     this.sheet.shape('box', box, { radius: Math.min(6, box.height / 3), ...style });
     if (box.height < 15 || box.width < 30) return false;
-    const middle = { x: box.x + box.width / 2, y: box.y + box.height / 2 - 8 };
-    return this.label(texts, { ...middle, align: 'center', bold: true, paint, maxWidth: box.width - 2 * inset });
+    // A bar that goes on past the cursor has its text in the longer part.
+    const [end, nowX] = [box.x + box.width, this.x(this.nowUs)];
+    const [from, to] =
+      nowX <= box.x || nowX >= end ? [box.x, end] : nowX - box.x > end - nowX ? [box.x, nowX] : [nowX, end];
+    const middle = { x: (from + to) / 2, y: box.y + box.height / 2 - 8 };
+    return this.label(texts, { ...middle, align: 'center', bold: true, paint, maxWidth: to - from - 2 * inset });
   }
 
   /** Draws a check mark or a cross in a disk. */

@@ -119,7 +119,7 @@ export function drawMetric(chart: TimeChart, { record, calculations }: Autoscale
   const isUp = (one: Calculation | undefined) => one && one.replicas > one.current;
   const firsts = changes.filter((one, at) => isUp(one) !== isUp(changes[at - 1]));
   if (lane.height >= CALLOUT_HEIGHT + 20)
-    for (const one of new Set([...firsts.toReversed(), ...changes.slice(-1)]))
+    for (const one of new Set([...firsts.slice(-2), ...changes.slice(-1), ...firsts]))
       drawCallout(chart, one, pointOf(one), curve, lane);
   for (const one of changes) {
     const { x, y } = pointOf(one);

@@ -48,26 +48,14 @@ function countOf(lifelines: readonly Lifeline[], counts: (span: Span) => boolean
     .map(([atUs, delta]) => ({ atUs, value: (value += delta) }));
 }
 
-/** The most pods and the fewest available ones that a Deployment's rolling update allows. */
-function boundsOf({ workload: { resource, object }, lifelines = [] }: History) {
-  const { replicas, strategy } = object['spec'];
-  const versions = new Set(lifelines.map(({ version }) => version));
-  if (resource !== 'deployments' || !strategy?.rollingUpdate || versions.size < 2) return undefined;
-  const podsOf = (amount: number | string): number =>
-    typeof amount === 'string' ? (parseFloat(amount) * replicas) / 100 : amount;
-  const surge = Math.ceil(podsOf(strategy.rollingUpdate.maxSurge));
-  const unavailable = Math.floor(podsOf(strategy.rollingUpdate.maxUnavailable)) || Number(surge === 0);
-  return { most: replicas + surge, least: Math.max(0, replicas - unavailable) };
-}
-
 /** Draws the Ready pods, stacked by version, against the desired count and a rolling update's bounds. */
 export function drawCounts(chart: TimeChart, facts: History, lane: Lane): void {
   const t = translate('history');
-  const { lifelines, desired, ready, nowUs } = facts;
+  const { lifelines, desired, ready, bounds, nowUs } = facts;
   const floor = lane.y + lane.height;
   const total = countOf(lifelines ?? [], ({ status }) => status !== 'Terminating', nowUs);
-  const bounds = boundsOf(facts);
-  const most = Math.max(1, bounds?.most ?? 0, ...[total, desired, ready].map((samples) => chart.peak(samples)));
+
+  const most = Math.max(1, ...[total, desired, ready, bounds?.most ?? []].map((samples) => chart.peak(samples)));
   const yOf = (value: number): number => floor - (value / most) * (lane.height - 8);
   chart.level(floor);
   chart.area(chart.steps(total, yOf), floor, { fill: 'card', stroke: 'ink-soft', strokeWidth: 1 });
@@ -82,13 +70,15 @@ export function drawCounts(chart: TimeChart, facts: History, lane: Lane): void {
   chart.guide(chart.steps(desired, yOf), { stroke: 'ink', strokeWidth: 2, dashed: true });
   const count = desired.at(-1)?.value ?? 0;
   const levels = [{ value: count, text: t('counts.desired', { count }), shift: 0 }];
-  if (bounds) {
-    const apart = (value: number): number => Math.max(0, 16 - Math.abs(yOf(value) - yOf(count)));
-    levels.push(
-      { value: bounds.most, text: t('counts.most', { count: bounds.most }), shift: -apart(bounds.most) },
-      { value: bounds.least, text: t('counts.least', { count: bounds.least }), shift: apart(bounds.least) },
-    );
-    for (const value of [bounds.most, bounds.least]) chart.level(yOf(value), { stroke: 'ink', strokeWidth: 0.75 });
+  for (const [bound, side] of [
+    ['most', -1],
+    ['least', 1],
+  ] as const) {
+    const value = bounds?.[bound].at(-1)?.value;
+    if (value === undefined) continue;
+    const shift = side * Math.max(0, 16 - Math.abs(yOf(value) - yOf(count)));
+    levels.push({ value, text: t(`counts.${bound}`, { count: value }), shift });
+    chart.guide(chart.steps(bounds![bound], yOf, chart.range.toUs), { stroke: 'ink', strokeWidth: 0.75 });
   }
   for (const { value, text, shift } of levels) {
     const y = yOf(value) - 8;

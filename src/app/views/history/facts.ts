@@ -50,6 +50,8 @@ export interface History {
   /** Empty for a workload without a replica count. */
   readonly desired: readonly Sample[];
   readonly ready: readonly Sample[];
+  /** The most pods and the fewest available ones that a rolling update allows. Set if one is in range. */
+  readonly bounds: Readonly<Record<'most' | 'least', readonly Sample[]>> | undefined;
   readonly load: Load | undefined;
   readonly autoscaler: Autoscaler | undefined;
   /** A Job's waits before it retries, by the key of the Job. */
@@ -148,6 +150,16 @@ function rangeOf({ world, atUs: nowUs }: Snapshot, parts: Parts, isWhole: boolea
   });
 }
 
+function boundsOf({ spec: { replicas, strategy } }: ObjectRecord['object']): Record<'most' | 'least', number> {
+  // The Recreate strategy adds no pods, and stops them all.
+  const { maxSurge = 0, maxUnavailable = replicas } = strategy?.rollingUpdate ?? {};
+  const podsOf = (amount: number | string): number =>
+    typeof amount === 'string' ? (parseFloat(amount) * replicas) / 100 : amount;
+  const surge = Math.ceil(podsOf(maxSurge));
+  const unavailable = Math.floor(podsOf(maxUnavailable)) || Number(surge === 0);
+  return { most: replicas + surge, least: Math.max(0, replicas - unavailable) };
+}
+
 function revisionsOf(recording: Recording, lifelines: readonly Lifeline[], nowUs: number): Map<string, string> {
   const owners = new Map(lifelines.map(({ version, pod }) => [version, ownerKeyOf(pod) ?? '']));
   return new Map(
@@ -195,6 +207,8 @@ export function readHistory(snapshot: Snapshot, isWhole = false): History | unde
     .between(range.fromUs, nowUs)
     .filter((one) => one.failed > 0 && services.includes(one.service));
   const service = stream?.service ?? services[0];
+  const revisions = revisionsOf(recording, lifelines, nowUs);
+  const bound = (side: 'most' | 'least'): Sample[] => series((object) => boundsOf(object)[side]);
   return {
     ...parts,
     nowUs,
@@ -203,6 +217,10 @@ export function readHistory(snapshot: Snapshot, isWhole = false): History | unde
     ready,
     lifelines: largeCluster.exists ? undefined : lifelines,
     load: service === undefined ? undefined : { service, stream, rates, failures },
-    revisions: revisionsOf(recording, lifelines, nowUs),
+    revisions,
+    bounds:
+      revisions.size > 1 && workload.object['spec'].strategy?.rollingUpdate
+        ? { most: bound('most'), least: bound('least') }
+        : undefined,
   };
 }
