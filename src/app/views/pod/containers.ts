@@ -124,6 +124,19 @@ function probesOf(snapshot: Snapshot, pod: ObjectRecord, container: ContainerSpe
   });
 }
 
+/** The times at which a pod's node lost or regained power. */
+function outagesOf({ world }: Snapshot, pod: ObjectRecord, life: Period): Change[] {
+  return recordingOf(world)
+    .versions<MachineRecord>('machines', nodeNameOf(pod), life.toUs)
+    .map(({ atUs, record }, at, all) => ({
+      atUs,
+      isOff: !record?.powered,
+      wasOff: all[at - 1]?.record?.powered === false,
+    }))
+    .filter(({ isOff, wasOff }) => isOff !== wasOff)
+    .map(({ atUs, isOff }): Change => ({ atUs, state: isOff ? 'noPower' : undefined }));
+}
+
 /** What happened to one container while its pod existed. */
 export function containerOf(snapshot: Snapshot, pod: ObjectRecord, spec: ContainerSpec, life: Period): ContainerFacts {
   const { world, marks, atUs: nowUs } = snapshot;
@@ -150,15 +163,7 @@ export function containerOf(snapshot: Snapshot, pod: ObjectRecord, spec: Contain
       const exitUs = exits.findLast((exit) => exit.atUs <= atUs)?.atUs ?? atUs;
       return { atUs: exitUs, state: 'backOff', untilUs: exitUs + Number(params['seconds']) * SECOND_US };
     });
-  const outages = recordingOf(world)
-    .versions<MachineRecord>('machines', nodeNameOf(pod), life.toUs)
-    .map(({ atUs, record }, at, all) => ({
-      atUs,
-      isOff: !record?.powered,
-      wasOff: all[at - 1]?.record?.powered === false,
-    }))
-    .filter(({ isOff, wasOff }) => isOff !== wasOff)
-    .map(({ atUs, isOff }): Change => ({ atUs, state: isOff ? 'noPower' : undefined }));
+  const outages = outagesOf(snapshot, pod, life);
   // A change of memory use isn't a change of state.
   const states = readings
     .filter((one, at) => {
