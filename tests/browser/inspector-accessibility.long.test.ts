@@ -80,6 +80,8 @@ test('the Inside tab of each component, and Explore', async () => {
   const { page, complaints } = await kubeglass.open();
   await isReady(page);
   await run(page, { type: 'apply', manifest: webAndHugePod }, 30_000);
+  await openInside(page, page.locator('[data-target="actor node-1/kube-proxy"]'));
+  await check(page, 'kube-proxy', (await unfold(page, 'default/kubernetes')).getByText('-j DNAT'));
   await openInside(page, card(page, 'kube-scheduler'));
   await page.getByRole('combobox', { name: 'Decision for' }).click();
   await page
@@ -89,10 +91,9 @@ test('the Inside tab of each component, and Explore', async () => {
   await press(page, 'Scores by plugin …');
   await check(page, 'scores', page.getByRole('dialog', { name: /Nodes and plugins/ }));
   await page.keyboard.press('Escape');
-  await openInside(page, page.locator('[data-target="actor node-1/kube-proxy"]'));
-  await check(page, 'kube-proxy', (await unfold(page, 'default/kubernetes')).getByText('-j DNAT'));
 
   await switchView(page, { size: phone });
+  // The control plane stays open on a phone, because one of its components is selected.
   for (const name of ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd']) {
     await openInside(page, card(page, name));
     await inspector(page).getByRole('heading', { name, exact: true }).first().waitFor();
