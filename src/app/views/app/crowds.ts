@@ -4,7 +4,7 @@ import type { LargeCluster } from '../../state/index.ts';
 /** How many of a workload's pods in one zone are Ready, have no power, or are neither. */
 export type Crowd = Record<'ok' | 'dead' | 'wait', number>;
 /** By the workload's `namespace/kind/name`, and then by zone. Pods without a node are in the zone ''. */
-export type Crowds = ReadonlyMap<string, ReadonlyMap<string, Crowd>>;
+type Crowds = ReadonlyMap<string, ReadonlyMap<string, Crowd>>;
 
 const known = new WeakMap<LargeCluster, { readonly version: number; readonly crowds: Crowds }>();
 

@@ -9,7 +9,7 @@ import { LINE_HEIGHT, type PlannedRow } from './plan.ts';
 const BUTTON = 24;
 const PILL_HEIGHT = 22;
 
-export interface RowLabels {
+interface RowLabels {
   readonly prefix: string;
   readonly workload: (name: string) => string;
   readonly service: (name: string) => string;
@@ -149,6 +149,7 @@ export function drawRow(
     });
   } else
     sheet.thing({ ...box, name: `${row.kind} ${row.name}`, description, target: objectTarget(row.key) }, () => {
+      sheet.shape('box', { ...box, width: names.width }, { fill: 'card' });
       sheet.shape('box', box, outline);
       drawName(context, row, { ...box, height: mainHeight }, labels.workload(row.name));
       const beside = { x: names.x + names.width - 2 * BUTTON - 3, y: y + (mainHeight - BUTTON) / 2 };

@@ -91,7 +91,7 @@ function drawBands({ sheet, columns }: Context, places: readonly Place[], y: num
   }
 }
 
-export interface AppDrawing extends Drawing {
+interface AppDrawing extends Drawing {
   /** Whether unfolding would show more. */
   readonly isAbridged: boolean;
 }

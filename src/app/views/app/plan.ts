@@ -3,15 +3,15 @@ import type { Room } from '../drawing/model.ts';
 import type { AppFacts, DiskFacts, Namespace, PodFacts, Row } from './model.ts';
 import { NO_NODE } from './places.ts';
 
-export type Density = 'large' | 'normal' | 'dense';
+type Density = 'large' | 'normal' | 'dense';
 
-export interface Span {
+interface Span {
   readonly x: number;
   readonly width: number;
 }
 
 /** From left to right. A narrow room has only `names` and `places`, and the others have no width. */
-export interface Columns extends Record<'users' | 'frame' | 'routers' | 'services' | 'names' | 'extras', Span> {
+interface Columns extends Record<'users' | 'frame' | 'routers' | 'services' | 'names' | 'extras', Span> {
   readonly places: ReadonlyMap<string, Span>;
   readonly isNarrow: boolean;
 }

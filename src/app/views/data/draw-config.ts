@@ -116,7 +116,7 @@ function drawPanel(sheet: Sheet, { kind, holdings }: Panel, box: Rect): void {
     t(kind === 'variables' && isNarrow ? 'variablesInShort' : kind) +
     (holdings.length > shown.length ? ` (${shown.length}/${holdings.length})` : '');
   sheet.shape(kind === 'files' ? 'folder' : 'box', box, {
-    fill: 'well',
+    fill: 'ground',
     stroke: old ? 'wait' : 'edge-strong',
     radius: 6,
   });

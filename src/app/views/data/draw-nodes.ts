@@ -88,7 +88,7 @@ function drawPodWithFolders(sheet: Sheet, world: World, pod: PodFacts, box: Rect
 const runsOf = (keys: readonly string[]): (readonly [number, number])[] =>
   keys.flatMap((key, at) => (keys[at - 1] === key ? [] : [[at, keys.lastIndexOf(key) - at + 1] as const]));
 
-export interface DrawnNodes {
+interface DrawnNodes {
   /** Where each node's cable starts. */
   readonly plugs: ReadonlyMap<string, Point>;
   readonly bottom: number;

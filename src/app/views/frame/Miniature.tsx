@@ -42,7 +42,7 @@ export function Miniature() {
             })}
           </span>
         ))}
-      {nodes.length > MAX_NODES && `+${nodes.length - MAX_NODES}`}
+      {nodes.length > MAX_NODES && <span data-text={`+${nodes.length - MAX_NODES}`} />}
     </button>
   );
 }
