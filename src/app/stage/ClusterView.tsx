@@ -1,6 +1,6 @@
 import { ReactFlow, ReactFlowProvider, useStore as useFlow } from '@xyflow/react';
 import '@xyflow/react/dist/base.css';
-import { useMemo, useRef, type DOMAttributes, type PointerEvent } from 'react';
+import { useMemo, useRef, useState, type DOMAttributes, type PointerEvent } from 'react';
 import { createPortal } from 'react-dom';
 import { useStore } from 'zustand';
 import { useTexts } from '../i18n/index.ts';
