@@ -153,7 +153,7 @@ function drawDown(sheet: Sheet, report: RequestReport | undefined, area: Rect): 
 }
 
 /** How much of the stages to draw: only small marks in the title, or gates, or gates with what each one asks. */
-export type Detail = 'folded' | 'gates' | 'questions';
+type Detail = 'folded' | 'gates' | 'questions';
 
 function drawTitle(sheet: Sheet, request: LatestRequest, box: Rect, detail: Detail): void {
   const { report, server } = request;

@@ -2,7 +2,7 @@ import { inspectionOf, type ActorRecord, type EtcdInspection } from '../../../pr
 import { parseTime, type World } from '../../state/index.ts';
 import { instancesOf } from './request.ts';
 
-export type Condition = 'running' | 'stopped' | 'frozen' | 'off';
+type Condition = 'running' | 'stopped' | 'frozen' | 'off';
 
 export interface Member {
   readonly machine: string;

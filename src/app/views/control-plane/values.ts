@@ -2,7 +2,7 @@ import type { ObjectRecord } from '../../../protocol/index.ts';
 import type { KeyHistory, Version } from './revisions.ts';
 
 /** A field of a stored object. `value` is undefined if this write removed it, and `before` is its previous value. */
-export interface Field {
+interface Field {
   readonly path: string;
   readonly value: string | undefined;
   readonly before?: string | undefined;
