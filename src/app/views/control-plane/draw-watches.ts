@@ -124,7 +124,7 @@ function lanesOf(snapshot: Snapshot, fromUs: number): Lane[] {
   const sinceUs = asked.find(({ method }) => method.startsWith('watch '))?.sentUs ?? fromUs;
   return [
     {
-      name: t('watch.polling'),
+      name: 'kubectl get',
       note: t('watch.asks'),
       total: t('watch.polls', { count: polls.length }),
       isPolling: true,
@@ -136,7 +136,7 @@ function lanesOf(snapshot: Snapshot, fromUs: number): Lane[] {
         watchers.find(({ component }) => component === 'kubectl'),
         sinceUs,
       ),
-      name: t('watch.watching'),
+      name: 'kubectl get --watch',
     },
     ...watchers.filter(({ component }) => component !== 'kubectl').map((one) => laneOf(one.component, one, fromUs)),
   ];

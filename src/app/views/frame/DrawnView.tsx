@@ -1,5 +1,4 @@
 import { useMemo, useRef, useState } from 'react';
-import type { ViewName } from '../../../protocol/views.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { pointerHandlers } from '../../stage/interactions/pointer-handlers.ts';
 import { StageMenu } from '../../stage/interactions/StageMenu.tsx';
@@ -12,7 +11,7 @@ import { createMeasure } from '../drawing/measure.ts';
 import { drawnViews } from './registry.ts';
 
 interface DrawnViewProps {
-  readonly name: ViewName;
+  readonly name: keyof typeof drawnViews;
   /** The smallest text while presenting, in CSS pixels. */
   readonly minText: number | undefined;
   readonly isReadOnly: boolean;
@@ -41,7 +40,7 @@ export function DrawnView({ name, minText, isReadOnly }: DrawnViewProps) {
   return (
     <div ref={element} className="drawn-view" {...pointerHandlers} {...(isReadOnly ? {} : { onKeyDown, ...handlers })}>
       <ColorsContext value={colors}>
-        {room && View && (
+        {room && (
           <div className="drawn-view__content" style={{ zoom: viewport?.zoom, width: room.width }}>
             <View room={room} />
           </div>

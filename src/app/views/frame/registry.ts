@@ -12,7 +12,7 @@ import { historyTexts } from '../history/text/index.ts';
 import { podTexts } from '../pod/text/index.ts';
 
 /** The views that are drawn from a `Drawing`. Each loads with its text when it is first shown. */
-export const drawnViews: Partial<Record<ViewName, ComponentType<ViewProps>>> = {
+export const drawnViews: Record<Exclude<ViewName, 'cluster'>, ComponentType<ViewProps>> = {
   app: lazy(() => import('../app/AppView.tsx').then((module) => module.AppView), { needs: [appViewTexts] }),
   storage: lazy(() => import('../data/StorageView.tsx').then((module) => module.StorageView), {
     needs: [dataViewTexts],

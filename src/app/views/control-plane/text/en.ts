@@ -93,8 +93,6 @@ export const controlPlaneView = {
     notNotified: 'Not notified',
     recent: 'Last {{seconds}} s',
     now: 'now',
-    polling: 'kubectl get',
-    watching: 'kubectl get --watch',
     polls_one: '{{count}} request',
     polls_other: '{{count}} requests',
     events_one: '{{count}} event',

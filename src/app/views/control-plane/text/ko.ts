@@ -93,8 +93,6 @@ export const controlPlaneView = {
     notNotified: '알림 없음',
     recent: '최근 {{seconds}}초',
     now: '현재',
-    polling: 'kubectl get',
-    watching: 'kubectl get --watch',
     polls_one: '요청 {{count}}번',
     polls_other: '요청 {{count}}번',
     events_one: '이벤트 {{count}}건',
