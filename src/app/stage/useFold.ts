@@ -17,7 +17,7 @@ const COMPONENT =
 const MANY_WORKLOADS = 10;
 
 /** Whether a name in a step's `show`, an object key or an actor ID is of something that the control plane draws. */
-export function isInControlPlane(name: string): boolean {
+function isInControlPlane(name: string): boolean {
   const [first = '', second = '', third] = name.split('/');
   const resource = resourceOfKind(first) ?? (third === undefined ? undefined : first);
   if (resource !== undefined && resource !== 'nodes') return LISTED.test(resource);

@@ -14,3 +14,13 @@ test('a replay tells how much is done, also while what ran before is put in its 
   expect(steps[steps.length >> 1]).toBeLessThan(0.9);
   expect(run.cluster.nowUs).toBe(10_000_000);
 });
+
+test("a replay records a process's state soon after a command, however long the session is", () => {
+  const run = new Run(freshSession('samples', workers({ count: 1, hollow: true })));
+  const atUs = 11_500_000;
+  Array.from(run.replay([{ atUs, command: { type: 'kubectl', line: 'kubectl get nodes' } }], 600_000_000));
+  const sampled = run.observer
+    .take()
+    .changes.find((change) => change.key === 'control-plane/kube-apiserver' && change.atUs > atUs);
+  expect(sampled!.atUs - atUs).toBeLessThanOrEqual(1_000_000);
+});

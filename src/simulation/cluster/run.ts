@@ -16,6 +16,8 @@ const SLICE_US = 1_000_000;
 const SLICE_EVENTS = 2_000;
 /** How many times a replay records the internal state of the processes, for looking back later. */
 const SAMPLES = 60;
+/** How many more times it does so, after slices in which something happened that wasn't background activity. */
+const EVENTFUL_SAMPLES = 240;
 /** While a large cluster starts, a single event can handle thousands of objects, so a replay yields more often. */
 const BEGINNING_EVENTS = 50;
 
@@ -44,6 +46,7 @@ export class Run {
   private readonly arrivesAt: Arrival | undefined;
   private readonly ownObserver: Observer | undefined;
   private calls = 0;
+  private eventfulSamples = 0;
   private sampledUs = 0;
   readonly naming: Naming;
   readonly revision: number;
@@ -186,7 +189,12 @@ export class Run {
   /** The startup of a new session isn't sampled, because it happens before the user can do anything. */
   private sample(endUs: number): void {
     const { nowUs } = this.cluster;
-    if (endUs <= SETTLED_US || nowUs - this.sampledUs < endUs / SAMPLES) return;
+    if (endUs <= SETTLED_US && this.log.length === 0) return;
+    if (nowUs - this.sampledUs < endUs / SAMPLES) {
+      const isEventful = this.log.length > 0 && (this.ownObserver?.lastInterestingUs ?? 0) >= this.sampledUs;
+      if (!isEventful || this.eventfulSamples === EVENTFUL_SAMPLES) return;
+      this.eventfulSamples++;
+    }
     this.sampledUs = nowUs;
     this.ownObserver?.sample();
   }

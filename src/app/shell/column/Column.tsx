@@ -29,12 +29,11 @@ const pixels = (size: number): string | undefined => (size === 0 ? undefined : `
  * The left column, or the sheet below the stage: the guide, the rail's panel and the inspector. The drawer is its child
  * even when CSS docks it under the stage, so that resizing the window doesn't unmount the terminal.
  */
-export function Column({ panes, screen }: ColumnProps) {
+export function Column({ panes, screen: { isStacked, isDocked } }: ColumnProps) {
   const { t } = useTexts('shell');
   const settings = useStore(store().settings);
   const [sheetHeight, setSheetHeight] = useState(0);
   const { columnCollapsed: isCollapsed, change } = settings;
-  const { isStacked, isDocked } = screen;
   const hasDrawer = panes.includes('drawer');
   const inColumn = isDocked ? panes.filter((pane) => pane !== 'drawer') : panes;
   const inLesson = hasLesson(useCurrentActivity());

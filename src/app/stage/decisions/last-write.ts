@@ -15,7 +15,7 @@ const BACKGROUND = /^(leases|events|endpoints)\/|\/kube-system\//;
 const ROUTINE_FIELD = /^metadata\.annotations|Time$|observedGeneration$/;
 
 /** The path of the most notable field that a write changed. Undefined if it changed only routine fields. */
-export function changedField(before: ObjectRecord, after: ObjectRecord): string | undefined {
+function changedField(before: ObjectRecord, after: ObjectRecord): string | undefined {
   const paths = fieldChanges(before.object, after.object, 12).map(({ path }) => path);
   const notable = paths.filter((path) => !ROUTINE_FIELD.test(path));
   const field = notable.find((path) => /^(spec|data)\b|^status\.phase|deletionTimestamp/.test(path)) ?? notable[0];

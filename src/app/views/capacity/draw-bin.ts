@@ -29,7 +29,7 @@ export const LINE = 16;
 
 const relationIcons = { attracts: Magnet, repels: Ban, victim: Trash2 };
 
-export function drawBlock({ sheet, world, facts, labelOf }: Scene, block: Block, box: Rect): void {
+function drawBlock({ sheet, world, facts, labelOf }: Scene, block: Block, box: Rect): void {
   const t = translate('capacity');
   const { pod, request, used, relation } = block;
   const text = (amount: number): string => amountText(amount, facts.resource);

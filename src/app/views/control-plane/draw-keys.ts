@@ -25,7 +25,8 @@ export interface Keys {
 /** Draws etcd's outline with its name and revision on the lid. */
 export function drawDisk(sheet: Sheet, { members, store, quorum }: Etcd, box: Rect): void {
   const t = translate('controlPlaneView');
-  const summary = store ? t('etcd.summary', { revision: store.revision, keys: store.keys }) : t('etcd.down');
+  const absence = members.some(isUp) ? '' : t('etcd.down');
+  const summary = store ? t('etcd.summary', { revision: store.revision, keys: store.keys }) : absence;
   const isDown = quorum === 'lost';
   sheet.shape('disk', box, { fill: 'card', stroke: isDown ? 'bad-fill' : 'ink-soft', dashed: isDown });
   const target = { kind: 'actor', key: `${(members.find(isUp) ?? members[0])?.machine}/etcd` } as const;

@@ -32,7 +32,7 @@ export interface Card {
 const MAX_ENTRIES = 3;
 
 /** A container's state: what its process is really doing, or else what its status says. */
-export function stateOf({ pod, isGone }: PodFacts, { spec, phase, last }: ContainerFacts): NonNullable<Card['state']> {
+function stateOf({ pod, isGone }: PodFacts, { spec, phase, last }: ContainerFacts): NonNullable<Card['state']> {
   const t = translate('podView');
   if (phase?.state === 'backOff') return { text: 'CrashLoopBackOff', tone: 'bad' };
   if (phase) return { text: t(`phase.${phase.state}`), tone: phaseTones[phase.state] };

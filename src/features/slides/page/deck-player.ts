@@ -19,6 +19,7 @@ const viewOf = (selected: OwnBookmark['selected']): View | undefined =>
 
 /** The stage draws these from a component's memory, which only has its latest work. */
 const FROM_MEMORY = /^(kube-scheduler|cri|rules|watch|kube-apiserver\/stages)$/;
+const MEMORY_VIEWS = /^(control-plane|node|network|storage|config)$/;
 /** A message has been received and handled this long after it was halfway. */
 const MESSAGE_US = 50_000;
 
@@ -99,14 +100,13 @@ class DeckPlayer implements SlidePlayer {
   }
 
   /** Gets the slide's moment into the page's history. Resolves to false if the user canceled a replay. */
-  private async reach(
-    { cluster, atUs, story, tempo, message, show = [] }: OwnBookmark,
-    index: number,
-  ): Promise<boolean> {
+  private async reach(slide: OwnBookmark, index: number): Promise<boolean> {
+    const { cluster, atUs, story, tempo, message, show = [] } = slide;
     const { store } = this;
     const { playback, futures, session } = store;
     // A long replay doesn't keep early messages either.
-    const needsPresent = message !== undefined || show.some((name) => FROM_MEMORY.test(name));
+    const needsPresent =
+      message !== undefined || MEMORY_VIEWS.test(viewOfScene(slide)) || show.some((name) => FROM_MEMORY.test(name));
     const isEarlier = cluster !== undefined || atUs + MESSAGE_US < playback.getState().nowUs;
     if (needsPresent && isEarlier && (tempo ?? story) === undefined && !session.isServed)
       return replayUpTo(store, index, atUs + (message === undefined ? 0 : MESSAGE_US));
