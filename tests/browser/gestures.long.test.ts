@@ -131,6 +131,8 @@ test('with fingers, on a phone', async () => {
   const menu = page.getByRole('menu');
   const sheet = page.getByRole('complementary', { name: 'Inspector' });
 
+  // After the first command, the control plane has folded to give the nodes its room.
+  await page.getByRole('button', { name: 'Control plane', expanded: false }).tap();
   await node(page, 'kube-scheduler').tap();
   await sheet.getByRole('heading', { name: 'kube-scheduler' }).waitFor();
   await sheet.getByRole('button', { name: 'Close' }).tap();
