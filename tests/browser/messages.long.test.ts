@@ -114,6 +114,8 @@ test('on a phone, a tap catches a message, a drag drops it, and the legend catch
   const { page, complaints } = await kubeglass.open({ size: phone, touch: true });
   await isReady(page);
   await requestUnderWay(page);
+  // The command folded the control plane, which has kubectl's wire.
+  await page.getByRole('button', { name: 'Control plane', expanded: false }).tap();
   // Move the message onto its wire, because a tap on a component would select the component.
   await advanceTo(page, (await state(page)).nowMs + 0.05);
   await page.locator('body').press('m');
