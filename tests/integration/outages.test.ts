@@ -80,7 +80,7 @@ it('for a scheduler that was stopped nobody is there, and it leads again some ti
   shop.break('start', 'control-plane/kube-scheduler');
   expect(shop.until(90)).toMatchInlineSnapshot(`
     [
-      "70: kube-scheduler restarted former former",
+      "70: kube-scheduler restarted nobody former",
       "70.5: kube-scheduler restarted former former 85",
       "85.5: all well",
     ]

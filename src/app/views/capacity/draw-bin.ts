@@ -102,7 +102,6 @@ function drawGhost({ sheet, facts, scale, labelOf }: Scene, verdict: Verdict, sp
   const height = Math.min(space.height, Math.max(4, request * scale));
   const box = { ...space, y: space.y + space.height - height, height };
   const tone = verdict.fits ? 'ok' : 'bad';
-  if (request === 0) return;
   sheet.shape('box', box, { fill: `${tone}-soft`, stroke: tone, strokeWidth: 2, dashed: true, radius: 8 });
   if (height < LABELED) return;
   const isCut = request * scale > height + 1;
@@ -139,14 +138,24 @@ function drawLid({ sheet }: Scene, { taints }: Bin, isOpen: boolean, box: Rect):
   });
 }
 
-/** Pods without a request take no room, so they sit under the node. */
-function drawUnsized(scene: Scene, blocks: readonly Block[], { x, y, width }: Rect): void {
+const TILE_PITCH = 28;
+
+/** Pods without a request take no room. They float in the node's `free` space, or sit in a row under a full node. */
+function drawUnsized(scene: Scene, blocks: readonly Block[], free: Rect, { x, y, width }: Rect): void {
+  const columns = free.width >= 180 ? 2 : 1;
+  const doFloat = Math.ceil(blocks.length / columns) * TILE_PITCH <= free.height;
+  const pitch = (free.width + 2) / columns;
   const places = Math.floor((width + 2) / 26);
-  const shown = blocks.length > places ? blocks.slice(0, places - 1) : blocks;
-  shown.forEach((block, at) => drawBlock(scene, block, { x: x + at * 26, y: y + 3, width: 24, height: 24 }));
+  const shown = doFloat || blocks.length <= places ? blocks : blocks.slice(0, places - 1);
+  shown.forEach((block, at) => {
+    const tile = { x: free.x + (at % columns) * pitch, y: free.y + Math.floor(at / columns) * TILE_PITCH };
+    const box = doFloat ? { ...tile, width: pitch - 2 } : { x: x + at * 26, y: y + 3, width: 24 };
+    drawBlock(scene, block, { ...box, height: 24 });
+  });
   const rest = blocks.length - shown.length;
-  const text = rest > 0 ? `+${rest}` : translate('capacity')('noRequest');
-  const left = shown.length * 26 + 1;
+  const t = translate('capacity');
+  const text = rest > 0 ? `+${rest}` : doFloat ? t('unsized', { amount: blocks.length }) : t('noRequest');
+  const left = doFloat ? 1 : shown.length * 26 + 1;
   if (rest > 0 || (shown.length > 0 && scene.sheet.widthOf(text, { size: 12 }) <= width - left))
     scene.sheet.text(text, { x: x + left, y: y + 7, size: 12, paint: 'ink-soft' });
 }
@@ -196,7 +205,7 @@ export function drawBin(scene: Scene, bin: Bin, verdict: Verdict | undefined, ro
   const walls = [rim, floor + 8, floor + 8, rim].map((wallY, at) => ({ x: at < 2 ? x + 1 : x + width - 1, y: wallY }));
   sheet.line(walls, { stroke: 'ink-soft', strokeWidth: 2, isGuide: true });
   const isElsewhere = !bin.blocks.some(({ pod }) => pod === facts.subject?.pod);
-  const hasGhost = verdict && isElsewhere && (verdict.fits || verdict.isFull);
+  const hasGhost = verdict && isElsewhere && (verdict.fits || verdict.isFull) && facts.subject!.request > 0;
   const hasLid = bin.taints.length > 0;
   drawStack(scene, bin.blocks, inside, hasGhost ? 0 : level - rim);
   if (hasGhost)
@@ -239,7 +248,8 @@ export function drawBin(scene: Scene, bin: Bin, verdict: Verdict | undefined, ro
     sheet.text(bin.labels.join(' '), { x: x + 15, y: top + 2, size: 12, mono: true, maxWidth: width - 15 });
   }
   top += rows.labels;
-  if (rows.unsized > 0) drawUnsized(scene, unsizedOf(bin, facts), { x, y: top, width, height: CHIP_ROW });
+  const vacant = { ...inside, y: rim + 24, height: gap - 24 - 2 * LINE };
+  if (rows.unsized > 0) drawUnsized(scene, unsizedOf(bin, facts), vacant, { x, y: top, width, height: CHIP_ROW });
   if (verdict)
     drawVerdict(scene, bin.name, verdict, {
       x: x - 3,

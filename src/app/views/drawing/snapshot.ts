@@ -37,7 +37,9 @@ const whole = (state: PlaybackState): PlaybackState => state;
 /** A snapshot that is replaced when the subject, the language or the cluster changes, the last at most every 80 ms. */
 export function useSnapshot(): Snapshot {
   const store = useAppStore();
-  const playback = useThrottled(store.playback, whole, useContext(AsTextContext) ? TEXT_REFRESH_MS : REDRAW_MS);
+  useThrottled(store.playback, whole, useContext(AsTextContext) ? TEXT_REFRESH_MS : REDRAW_MS);
+  // The world changes in place, so a render between two redraws can't reuse the subjects that it had before.
+  const playback = store.playback.getState();
   const view = useStore(store.view);
   const shown = useStore(store.highlight, (state) => state.shown);
   const language = useLanguage();

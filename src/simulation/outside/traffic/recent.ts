@@ -5,6 +5,8 @@ const MAX_STREAMS = 12;
 const MAX_PODS = 6;
 /** A stream is represented by a failed request for this long after it ended. */
 const FAILING_US = 5_000_000;
+/** A path that a later request has found was only missing before its rule was added. */
+const NOT_FOUND = 404;
 /** A stream or a pod that has been quiet for this long is left out. */
 const QUIET_US = 15_000_000;
 
@@ -27,7 +29,8 @@ export function recentRequests(all: readonly FollowedRequest[], atUs: number): F
     const examples = request.by === 'users' ? streams : pods;
     const key = request.by === 'users' ? `${request.service} ${packet.host} ${packet.path}` : request.by;
     const known = examples.get(key);
-    if (!known || (ageUs < FAILING_US && hasFailed(packet) && !hasFailed(lastOf(known)))) examples.set(key, request);
+    const mayRecur = ageUs < FAILING_US && hasFailed(packet) && packet.status !== NOT_FOUND;
+    if (!known || (mayRecur && !hasFailed(lastOf(known)))) examples.set(key, request);
   }
   return [
     ...commands.slice(0, MAX_COMMANDS),

@@ -17,6 +17,7 @@ export const capacity = {
   gated: 'A scheduling gate holds it back.',
   noScheduler: 'No scheduler has this name.',
   requests: 'requests {{request}}',
+  unsized: '{{amount}} with no request',
   noRequest: 'no request',
   limit: 'limit {{limit}}',
   using: 'using {{used}}',

@@ -20,6 +20,7 @@ export const capacity: Translation<typeof en> = {
   gated: '스케줄링 게이트가 막고 있습니다.',
   noScheduler: '이 이름의 스케줄러가 없습니다.',
   requests: '요청 {{request}}',
+  unsized: '요청 없는 파드 {{amount}}개',
   noRequest: '요청 없음',
   limit: '제한 {{limit}}',
   using: '사용 {{used}}',
