@@ -1,12 +1,12 @@
 import type { ComponentType } from 'react';
-import type { panels as texts } from '../i18n/en/panels.ts';
+import type { shell as texts } from '../i18n/en/shell.ts';
 import { lazy } from '../ui/lazy.tsx';
 import { slotCode } from '../registry/feature/Slot.tsx';
 
 /** A panel: its title, and its code, which loads when it's first opened. */
 export interface Panel {
   readonly id: string;
-  readonly title: keyof typeof texts.titles;
+  readonly title: keyof typeof texts.panelTitles;
   readonly component: ComponentType;
 }
 

@@ -8,7 +8,7 @@ import { bufferTyping } from './palette/early-letters.ts';
 
 /** The actions that the menus, the command palette and the keyboard share. */
 export function usePageActions(): PageActions {
-  const { t } = useTexts('panels');
+  const { t } = useTexts('shell');
   return useMemo(
     () => ({
       palette: () => (bufferTyping(), setPage({ dialog: 'palette' })),
@@ -19,7 +19,7 @@ export function usePageActions(): PageActions {
       cluster: () => setPage({ dialog: 'topology' }),
       sessions: () => setPage({ dialog: 'sessions' }),
       rail: openRail,
-      panels: panels.map(({ id, title }) => ({ id, title: t(`titles.${title}`), open: () => openPanel(id) })),
+      panels: panels.map(({ id, title }) => ({ id, title: t(`panelTitles.${title}`), open: () => openPanel(id) })),
     }),
     [t],
   );

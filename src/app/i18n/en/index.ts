@@ -1,14 +1,11 @@
 // The namespaces that the first screen needs. The rest are in lazy.ts.
 export { components } from './components.ts';
-export { explore } from './explore.ts';
 export { guide } from './guide.ts';
 export { faults } from './faults.ts';
 export { mechanism } from './mechanism.ts';
 export { notices } from './notices.ts';
 export { palette } from './palette.ts';
-export { panels } from './panels.ts';
 export { rail } from './rail.ts';
-export { sessions } from './sessions.ts';
 export { shell } from './shell.ts';
 export { stage } from './stage.ts';
 export { status } from './status.ts';

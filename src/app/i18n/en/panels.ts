@@ -1,12 +1,4 @@
 export const panels = {
-  titles: {
-    terminal: 'Terminal',
-    manifest: 'Manifest',
-    events: 'Events',
-    requests: 'Requests',
-    metrics: 'Metrics',
-    causes: 'Causes',
-  },
   lineage: {
     title: 'Owners and dependents',
     pods_one: '{{count}} pod',

@@ -1,4 +1,12 @@
 export const shell = {
+  panelTitles: {
+    terminal: 'Terminal',
+    manifest: 'Manifest',
+    events: 'Events',
+    requests: 'Requests',
+    metrics: 'Metrics',
+    causes: 'Causes',
+  },
   asText: 'The stage as text',
   skipToStage: 'Skip to the stage',
   brand: 'Kubeglass',

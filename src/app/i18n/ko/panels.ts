@@ -2,14 +2,6 @@ import type { panels as english } from '../en/panels.ts';
 import type { Translation } from '../translation.ts';
 
 export const panels: Translation<typeof english> = {
-  titles: {
-    terminal: '터미널',
-    manifest: '매니페스트',
-    events: '이벤트',
-    requests: '요청',
-    metrics: '메트릭',
-    causes: '원인',
-  },
   lineage: {
     title: '소유자와 종속 오브젝트',
     pods_one: '파드 {{count}}개',

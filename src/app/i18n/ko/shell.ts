@@ -2,6 +2,14 @@ import type { Translation } from '../translation.ts';
 import type { shell as english } from '../en/shell.ts';
 
 export const shell: Translation<typeof english> = {
+  panelTitles: {
+    terminal: '터미널',
+    manifest: '매니페스트',
+    events: '이벤트',
+    requests: '요청',
+    metrics: '메트릭',
+    causes: '원인',
+  },
   asText: '텍스트로 보기',
   skipToStage: '스테이지로 건너뛰기',
   brand: 'Kubeglass',

@@ -22,7 +22,6 @@ const focusTerminalOnRelease = (): void =>
 /** The terminal and the other panels. When it's closed, only its tabs are shown, and no panel is loaded. */
 export function Drawer({ isShown, splitter, children }: DrawerProps) {
   const { t } = useTexts('shell');
-  const { t: tPanels } = useTexts('panels');
   const { drawerOpen, drawerPanel, instruments } = useStore(store().settings);
   const isBrowsing = useStore(store().transcript, (transcript) => transcript.isBrowsing);
   const current = panels.find((panel) => panel.id === drawerPanel) ?? panels[0]!;
@@ -46,7 +45,7 @@ export function Drawer({ isShown, splitter, children }: DrawerProps) {
                   id === 'terminal' && pointerType === 'mouse' && focusTerminalOnRelease()
                 }
               >
-                {tPanels(`titles.${title}`)}
+                {t(`panelTitles.${title}`)}
               </Tabs.Trigger>
             ))}
           </Tabs.List>
