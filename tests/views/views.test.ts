@@ -31,18 +31,21 @@ describe.each([
   { seed: 5, nodes: 12, workloads: 30 },
 ])('$nodes nodes and $workloads workloads', ({ seed, nodes, workloads }) => {
   let cluster: TestCluster;
-  let statuses: Map<string, string>;
   beforeAll(async () => {
     cluster = await randomCluster(seed, nodes, workloads);
-    const rows = (await cluster.kubectl('kubectl get pods -A --no-headers')).trim().split('\n');
-    statuses = new Map(
-      rows.map((row) => row.split(/\s+/)).map(([space, name, , status]) => [`pods/${space}/${name}`, status!]),
-    );
   });
   afterAll(async () => {
     cluster.close();
     await changeLanguage('en');
   });
+
+  /** A view's own check takes virtual time, so each view is compared with a new list. */
+  async function podStatuses(): Promise<Map<string, string>> {
+    const rows = (await cluster.kubectl('kubectl get pods -A --no-headers')).trim().split('\n');
+    return new Map(
+      rows.map((row) => row.split(/\s+/)).map(([space, name, , status]) => [`pods/${space}/${name}`, status!]),
+    );
+  }
 
   /** No subject, and then the first and last of each kind. */
   function subjects(): string[][] {
@@ -55,6 +58,7 @@ describe.each([
 
   test.for(views)('%s is legible and agrees with kubectl', async ([, { texts, draw, needs, check }]) => {
     await texts.load();
+    const statuses = await podStatuses();
     const drawings: Drawing[] = [];
     for (const language of ['ko', 'en'] as const) {
       await changeLanguage(language);

@@ -24,8 +24,6 @@ export interface Context extends Plan {
 
 export const toneOf: Readonly<Record<Health, Tone>> = { down: 'bad', degraded: 'wait', recovered: 'ok', fine: 'ok' };
 
-export const objectTarget = (key: string) => ({ kind: 'object', key }) as const;
-
 /** Shortens some of a namespace's names to a width, without their shared prefix, so that they stay distinct. */
 export function labelsFor(sheet: Sheet, { prefix }: Namespace, names: readonly string[], width: number, font: Font) {
   const labels = shortNames(names, (text) => sheet.widthOf(text, font) <= width, prefix);

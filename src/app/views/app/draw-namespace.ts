@@ -1,6 +1,7 @@
 import { Bot, ChevronRight, User, Users } from 'lucide-react';
 import type { Rect } from '../drawing/model.ts';
-import { labelsFor, objectTarget, type Context } from './context.ts';
+import { objectTarget } from '../drawing/records.ts';
+import { labelsFor, type Context } from './context.ts';
 import { describeRow, drawRow, nameWidth } from './draw-row.ts';
 import type { Grant, Namespace, Quota, Row } from './model.ts';
 import {

@@ -1,6 +1,7 @@
 import { Minus, Plus } from 'lucide-react';
 import type { Point, Rect } from '../drawing/model.ts';
-import { objectTarget, toneOf, type Context } from './context.ts';
+import { objectTarget } from '../drawing/records.ts';
+import { toneOf, type Context } from './context.ts';
 import { chipsOf, drawChips } from './draw-extras.ts';
 import { describeDisk, drawPods } from './draw-pods.ts';
 import type { Row, ServiceFacts } from './model.ts';

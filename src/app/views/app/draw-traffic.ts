@@ -1,7 +1,8 @@
 import { Users as UsersIcon } from 'lucide-react';
 import { splitObjectKey } from '../../state/index.ts';
 import type { LineStyle, Point, Rect } from '../drawing/model.ts';
-import { labelsFor, objectTarget, type Context } from './context.ts';
+import { objectTarget } from '../drawing/records.ts';
+import { labelsFor, type Context } from './context.ts';
 import type { Router, Users } from './model.ts';
 import { ROUTER_HEIGHT, ROW_GAP, type PlannedNamespace } from './plan.ts';
 

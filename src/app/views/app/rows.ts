@@ -7,9 +7,10 @@ import { volume } from '../../registry/attachments/volume.ts';
 import { podView } from '../../stage/pod-view.ts';
 import { endpointsOf } from '../../stage/traffic/endpoints.ts';
 import { versionOf } from '../../stage/workload-colors.ts';
-import { conditionOf, controllerOf, nodeNameOf, parseTime, splitObjectKey, type World } from '../../state/index.ts';
+import { conditionOf, controllerOf, nodeNameOf, splitObjectKey, type World } from '../../state/index.ts';
 import { podKey, podStateOf } from '../drawing/parts.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
+import { createdUs } from '../drawing/records.ts';
 import { crowdsOf, type Crowd } from './crowds.ts';
 import { claimsOfStatefulSet, diskOf } from './disks.ts';
 import type { Extra, Health, PodFacts, Row, ServiceFacts } from './model.ts';
@@ -24,7 +25,6 @@ export const isSystem = (namespace: string): boolean => /^kube-(system|public|no
 export const ownKeys = (world: World, resource: string): string[] =>
   world.byResource.keys(resource).filter((key) => !isSystem(splitObjectKey(key).namespace));
 
-const createdUs = ({ object }: ObjectRecord): number => parseTime(object.metadata.creationTimestamp);
 const isOver = ({ object }: ObjectRecord): boolean => /^(Succeeded|Failed)$/.test(String(object['status']?.phase));
 const isDeleted = ({ object }: ObjectRecord): boolean => object.metadata.deletionTimestamp !== undefined;
 

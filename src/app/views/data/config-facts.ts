@@ -2,11 +2,11 @@ import type { ContainerContents, Excerpt, ObjectRecord } from '../../../protocol
 import { config } from '../../registry/attachments/config.ts';
 import { isOwnConfig, splitObjectKey, type World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
+import { createdUs, decode } from '../drawing/records.ts';
 import { endingsOf, type Ending } from './past.ts';
 import {
   containersOf,
   contentsOf,
-  createdUs,
   pickSubject,
   userPods,
   volumesOf,
@@ -57,14 +57,6 @@ export interface ConfigFacts {
 }
 
 type Data = ReadonlyMap<string, string>;
-
-function decode(base64: string): string {
-  try {
-    return new TextDecoder().decode(Uint8Array.from(atob(base64), (letter) => letter.codePointAt(0)!));
-  } catch {
-    return base64;
-  }
-}
 
 const decoded = new WeakMap<ObjectRecord, Data>();
 

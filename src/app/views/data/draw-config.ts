@@ -3,9 +3,9 @@ import { translate } from '../../i18n/index.ts';
 import { nodeNameOf, type World } from '../../state/index.ts';
 import type { Drawing, Paint, Rect, Room } from '../drawing/model.ts';
 import { Sheet } from '../drawing/sheet.ts';
+import { createdUs, objectTarget, oneLine } from '../drawing/records.ts';
 import { isOld, type ConfigFacts, type Entry, type Holding, type Reader } from './config-facts.ts';
-import { clockTime, drawHeadline, drawOpenPod, objectTarget, oneLine, podTitleHeight, SOFT } from './draw-parts.ts';
-import { createdUs } from './pods.ts';
+import { clockTime, drawHeadline, drawOpenPod, podTitleHeight, SOFT } from './draw-parts.ts';
 
 const [MAX_ENTRIES, MAX_READERS, MAX_HOLDINGS] = [8, 8, 3];
 const [DOCUMENT_TITLE_HEIGHT, PANEL_TITLE_HEIGHT, NOTE_HEIGHT, GAP] = [46, 28, 18, 8];

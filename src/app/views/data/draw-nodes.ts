@@ -5,8 +5,8 @@ import type { World } from '../../state/index.ts';
 import type { Point, Rect } from '../drawing/model.ts';
 import { drawNodeHeader, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
+import { createdUs } from '../drawing/records.ts';
 import { clockTime, describeFiles, drawFiles, drawOpenPod, podTitleHeight, SOFT } from './draw-parts.ts';
-import { createdUs } from './pods.ts';
 import type { Folder, PodFacts, StorageFacts } from './storage-facts.ts';
 
 const [MIN_SLOT_WIDTH, MAX_SLOTS, MIN_SLOTS] = [170, 4, 3];

@@ -16,17 +16,11 @@ export const SOFT = { size: 12, paint: 'ink-soft' } as const;
 /** A narrow pod has its status under its name. */
 export const podTitleHeight = (width: number): number => (width < 260 ? 52 : 30);
 
-export const objectTarget = (key: string) => ({ kind: 'object', key }) as const;
-
 /** A moment as the clock shows it, without the hours while there are none: `1:12`. */
 export const clockTime = (us: number): string =>
   formatVirtual(us)
     .slice(0, -4)
     .replace(/^00:0?/, '');
-
-/** A text as one line, cut to a length that is cheap to measure. */
-export const oneLine = (text: string): string =>
-  text.trim().slice(0, 80).replaceAll(/\s+/g, ' ') + (text.trim().length > 80 ? '…' : '');
 
 /** Draws and says what is going on, and returns the height that it takes. */
 export function drawHeadline(sheet: Sheet, text: string, paint: Paint): number {

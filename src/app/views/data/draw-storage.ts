@@ -2,8 +2,9 @@ import { translate } from '../../i18n/index.ts';
 import type { World } from '../../state/index.ts';
 import type { Drawing, Paint, Point, Rect, Room } from '../drawing/model.ts';
 import { Sheet } from '../drawing/sheet.ts';
+import { objectTarget } from '../drawing/records.ts';
 import { drawNodes } from './draw-nodes.ts';
-import { clockTime, describeFiles, drawFiles, drawHeadline, objectTarget, SOFT } from './draw-parts.ts';
+import { clockTime, describeFiles, drawFiles, drawHeadline, SOFT } from './draw-parts.ts';
 import type { Cable, StorageFacts, Stored } from './storage-facts.ts';
 
 const DOCUMENT_HEIGHT = 76;

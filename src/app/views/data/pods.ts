@@ -5,7 +5,7 @@ import {
   type ContainerContents,
   type ObjectRecord,
 } from '../../../protocol/index.ts';
-import { controllerOf, nodeNameOf, parseTime, type World } from '../../state/index.ts';
+import { controllerOf, nodeNameOf, type World } from '../../state/index.ts';
 import { podKey } from '../drawing/parts.ts';
 import type { Ending } from './past.ts';
 
@@ -120,5 +120,3 @@ export const containersOf = ({ object: { spec } }: ObjectRecord): readonly Conta
   ...(spec?.containers ?? []),
   ...(spec?.initContainers ?? []).filter((one: { readonly restartPolicy?: string }) => one.restartPolicy === 'Always'),
 ];
-
-export const createdUs = ({ object }: ObjectRecord): number => parseTime(object.metadata.creationTimestamp);

@@ -3,17 +3,9 @@ import { volume as claims } from '../../registry/attachments/volume.ts';
 import { nodeNameOf, splitObjectKey, type World } from '../../state/index.ts';
 import { podKey } from '../drawing/parts.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
+import { createdUs } from '../drawing/records.ts';
 import { endingsOf, type Ending } from './past.ts';
-import {
-  containersOf,
-  contentsOf,
-  createdUs,
-  lastContentsOf,
-  pickSubject,
-  userPods,
-  volumesOf,
-  type Contents,
-} from './pods.ts';
+import { containersOf, contentsOf, lastContentsOf, pickSubject, userPods, volumesOf, type Contents } from './pods.ts';
 
 /** How long a deleted pod and a detached disk's cable stay in the picture. */
 const RECENT_US = 600_000_000;

@@ -4,16 +4,15 @@ import type { World } from '../../state/index.ts';
 import { ownerKeyOf, recordingOf } from '../drawing/recording.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { keyOf, lineageOf, objectsOf, scaledBy, selects } from '../drawing/workloads.ts';
+import { isInKubeSystem } from '../drawing/records.ts';
 
 const RESOURCES = ['deployments', 'statefulsets', 'daemonsets', 'replicasets', 'cronjobs', 'jobs', 'pods'];
-
-const isSystem = ({ object }: ObjectRecord): boolean => object.metadata.namespace === 'kube-system';
 
 /** The workloads that nothing else owns, including bare pods, with the user's first. */
 export const workloadsOf = (world: World): ObjectRecord[] =>
   RESOURCES.flatMap((resource) => objectsOf(world, resource))
-    .filter((record) => !ownerKeyOf(record) && !(record.resource === 'pods' && isSystem(record)))
-    .sort((a, b) => Number(isSystem(a)) - Number(isSystem(b)));
+    .filter((record) => !ownerKeyOf(record) && !(record.resource === 'pods' && isInKubeSystem(record)))
+    .sort((a, b) => Number(isInKubeSystem(a)) - Number(isInKubeSystem(b)));
 
 function templateOf({ resource, object }: ObjectRecord) {
   return resource === 'pods' ? object : (object['spec'].jobTemplate?.spec ?? object['spec']).template;
@@ -43,7 +42,7 @@ export function subjectOf({ world, subjects, atUs }: Snapshot): ObjectRecord | u
     return latest.reduce((last, version) => Math.max(last, version.atUs), 0) + (isTroubled ? atUs : 0);
   };
   const ranked = workloadsOf(world).flatMap((workload) =>
-    isSystem(workload) ? [] : [{ workload, rank: rank(workload) }],
+    isInKubeSystem(workload) ? [] : [{ workload, rank: rank(workload) }],
   );
   return ranked.sort((a, b) => b.rank - a.rank)[0]?.workload;
 }

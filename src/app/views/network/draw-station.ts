@@ -18,10 +18,10 @@ import type { Tone } from '../../ui/index.ts';
 import type { Point, Rect } from '../drawing/model.ts';
 import { drawNodeHeader, drawPod } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
+import { keyOf } from '../drawing/workloads.ts';
 import { drawTable, tableHeight } from './draw-table.ts';
 import type { Station } from './model.ts';
 import { nodeAddress } from './past.ts';
-import { keyOf } from './tables.ts';
 
 export type Size = Pick<Rect, 'width' | 'height'>;
 

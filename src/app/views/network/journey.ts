@@ -5,6 +5,7 @@ import { shortPodName } from '../../stage/pod-view.ts';
 import { nodeNameOf } from '../../state/index.ts';
 import type { Tone } from '../../ui/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
+import { keyOf } from '../drawing/workloads.ts';
 import type { Journey, Peer, Station, Step, Table } from './model.ts';
 import { Past } from './past.ts';
 import {
@@ -21,7 +22,7 @@ import {
   senderOf,
   titleOf,
 } from './requests.ts';
-import { endpointRows, keyOf, namesTable, policyTable, routesTable, rulesTable, selects } from './tables.ts';
+import { endpointRows, namesTable, policyTable, routesTable, rulesTable, selects } from './tables.ts';
 
 const SERVICE_NETWORK = /^10\.(9[6-9]|10\d|11[01])\./;
 const POD_NETWORK = /^10\.(24[4-9]|25[0-5])\./;

@@ -3,12 +3,10 @@ import type { FollowedPacket, ObjectRecord, ProxyRoute, ServiceRules } from '../
 import { translate } from '../../i18n/index.ts';
 import { versionOf } from '../../stage/workload-colors.ts';
 import { matches, nodeNameOf, type Selector } from '../../state/index.ts';
+import { keyOf } from '../drawing/workloads.ts';
 import type { Row, Table } from './model.ts';
 import type { Past } from './past.ts';
 import { ipOf, isResolved, nameOf, portOf, questionOf } from './requests.ts';
-
-export const keyOf = ({ resource, object: { metadata } }: ObjectRecord): string =>
-  `${resource}/${metadata.namespace}/${metadata.name}`;
 
 export function rulesTable(node: string, mode: ServiceRules['mode'] | undefined, rest: Partial<Table>): Table {
   const t = translate('networkView');

@@ -9,6 +9,7 @@ import {
 } from '../../../protocol/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 
+import { decode, oneLine } from '../drawing/records.ts';
 import { specsOf, type ContainerSpec } from './spec.ts';
 
 /** A variable or a file. */
@@ -40,11 +41,6 @@ const dataOf = (
   name = '',
 ): Partial<Record<string, string>> =>
   world.object(`${isSecret ? 'secrets' : 'configmaps'}/${pod.object.metadata.namespace}/${name}`)?.object['data'] ?? {};
-
-const decode = (base64: string): string =>
-  new TextDecoder().decode(Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0)));
-
-const oneLine = (text: string): string => text.slice(0, 80).trim().replace(/\s+/g, ' ');
 
 /** What a container can read, by its name. Only a running container has an entry. */
 function contentsOf({ world }: Snapshot, pod: ObjectRecord): ReadonlyMap<string, ContainerContents | undefined> {

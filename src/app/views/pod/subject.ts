@@ -5,16 +5,15 @@ import { recordingOf } from '../drawing/recording.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { SECOND_US } from '../drawing/time-range.ts';
 import { keyOf, lineageOf, objectsOf, scaledBy, selects } from '../drawing/workloads.ts';
+import { isInKubeSystem } from '../drawing/records.ts';
 import { specsOf } from './spec.ts';
 
 /** How long the view stays on a pod that has been deleted. */
 const LINGER_US = 60 * SECOND_US;
 
-const isSystem = ({ object }: ObjectRecord): boolean => object.metadata.namespace === 'kube-system';
-
 /** All pods, with the user's first. */
 export const podsOf = (world: World): ObjectRecord[] =>
-  objectsOf(world, 'pods').sort((a, b) => Number(isSystem(a)) - Number(isSystem(b)));
+  objectsOf(world, 'pods').sort((a, b) => Number(isInKubeSystem(a)) - Number(isInKubeSystem(b)));
 
 /** The pods that an object is, owns, scales, selects or is read by. */
 function podsFor(world: World, key: string): ObjectRecord[] {
@@ -50,7 +49,7 @@ export function subjectOf({ world, subjects, atUs }: Snapshot, kept = ''): Objec
   const versions = asked.length === 0 ? recordingOf(world).versions<ObjectRecord>('objects', kept, atUs) : [];
   const last = versions.at(-1);
   if (last && (last.record || atUs - last.atUs < LINGER_US)) return last.record ?? versions.at(-2)?.record ?? undefined;
-  const pods = asked.length > 0 ? asked : podsOf(world).filter((pod) => !isSystem(pod));
+  const pods = asked.length > 0 ? asked : podsOf(world).filter((pod) => !isInKubeSystem(pod));
   const rank = (pod: ObjectRecord): string =>
     [isTroubled(world, pod), !pod.object.metadata.deletionTimestamp, keyOf(pod) === kept].map(Number).join('') +
     pod.object.metadata.creationTimestamp;
