@@ -36,7 +36,7 @@ const REPORT = 'pods/default/report';
 const whilePending = [
   "Doesn't fit | Needs 3.6, only 1 free",
   "Doesn't fit | Needs 3.6, only 3.5 free",
-  "Doesn't fit | Taint not tolerated",
+  'Kept out | Taint not tolerated',
 ];
 
 test('a request for 3 CPUs is six times as tall as one for 0.5', () => {

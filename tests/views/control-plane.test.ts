@@ -55,10 +55,10 @@ describe('one member', () => {
     await cluster.kubectl('kubectl create rolebinding readers --role=reader --user=alice');
     await cluster.kubectl('kubectl get pods --as=alice');
     expect(look()).toMatch(
-      /Validation: Not needed[^]*alice is bound by readers to reader. get, list: pods\nAllows list pods/,
+      /Validation: Not needed[^]*alice is bound by readers to reader. get, list: pods\nAllowed: list pods/,
     );
     await cluster.kubectl(`${run} --as=alice`);
-    expect(look()).toMatch(/bound by readers to reader.*\nNothing allows create pods/);
+    expect(look()).toMatch(/bound by readers to reader.*\nNo role allows this: create pods/);
   });
 
   test('says who was notified of a write', async () => {

@@ -78,7 +78,7 @@ describe('bare machines', () => {
   withCluster({ ...workers({ count: 1 }), bare: true });
 
   test('shows the static pods before there is an API server, and their mirror pods after', async () => {
-    expect(await until(/Restart in/)).toMatch(/Not part of a cluster[^]*no configuration[^]*Doesn’t exist yet/);
+    expect(await until(/Restart in/)).toMatch(/Not part of a cluster[^]*no configuration[^]*Not running yet/);
     await cluster.run({ type: 'terminal', terminal: 'main', input: 'ssh control-plane kubeadm init &\n' });
     expect(await until(/etcd-control-plane: .*Not in the API/, 'control-plane')).toContain('Found 4 static pod');
     expect(await until(/Mirror pods \(4\)/, 'control-plane')).toContain('NotReady: no network plugin');

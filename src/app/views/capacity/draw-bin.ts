@@ -1,4 +1,4 @@
-import { ArrowUp, Ban, Magnet, Tag, Trash2 } from 'lucide-react';
+import { ArrowUp, Ban, Key, Magnet, Tag, Trash2 } from 'lucide-react';
 import { translate } from '../../i18n/index.ts';
 import { nameParts } from '../../stage/pod-view.ts';
 import type { World } from '../../state/index.ts';
@@ -37,7 +37,9 @@ function drawBlock({ sheet, world, facts, labelOf }: Scene, block: Block, box: R
   const label = labelOf(nameParts(pod).workload);
   const draw = (): void => {
     const top = y + Math.min(5, (height - 17) / 2);
-    const amount = sheet.text(text(request), { x: x + width - 6, y: top, align: 'end', bold: true });
+    const size = width >= 170 ? t('requests', { request: text(request) }) : text(request);
+    const amount =
+      request === 0 ? { width: 0 } : sheet.text(size, { x: x + width - 6, y: top, align: 'end', bold: true });
     if (relation) sheet.icon(relationIcons[relation], { x: x + 5, y: top + 1.5 }, 14);
     const left = relation ? 23 : 7;
     sheet.text(label, { x: x + left, y: top, bold: true, maxWidth: width - amount.width - left - 10 });
@@ -118,7 +120,7 @@ function drawGhost({ sheet, facts, scale, labelOf }: Scene, verdict: Verdict, sp
   });
 }
 
-/** A taint closes the node like a lid, which a pod that tolerates it lifts. */
+/** A taint closes the node like a lid, to which a toleration is the key. */
 function drawLid({ sheet }: Scene, { taints }: Bin, isOpen: boolean, box: Rect): void {
   const t = translate('capacity');
   const name = t('taint', { taint: taints.join(', ') });
@@ -129,9 +131,9 @@ function drawLid({ sheet }: Scene, { taints }: Bin, isOpen: boolean, box: Rect):
       mono: true,
       bold: true,
       paint: 'wait',
-      struck: isOpen,
-      maxWidth: box.width - 8,
+      maxWidth: box.width - (isOpen ? 40 : 8),
     } as const;
+    if (isOpen) sheet.icon(Key, { x: box.x + 4, y: box.y + 3 }, 14, 'ok');
     const whole = taints[0] + (taints.length > 1 ? ` +${taints.length - 1}` : '');
     const text = sheet.widthOf(whole, options) <= options.maxWidth ? whole : whole.replace(/:\w+/, '');
     sheet.text(text, { x: box.x + box.width / 2, y: box.y + 2, align: 'center', ...options });

@@ -32,7 +32,7 @@ function labelsOf(sheet: Sheet, { bins, subject }: Capacity, binWidth: number) {
   const labels = new Map([
     ...shortNames(
       pods.map((pod) => nameParts(pod).workload),
-      within(binWidth - 60, false),
+      within(binWidth - (binWidth >= 178 ? 120 : 60), false),
       prefix,
     ),
     ...shortNames(nodes, within(binWidth - 28, true)),

@@ -46,7 +46,7 @@ export function verdictOf({ subject, resource, bins }: Capacity, bin: Bin): Verd
     const isNominated = decision.nominatedNode === bin.name;
     return {
       tone: isNominated ? 'wait' : 'bad',
-      headline: t(isNominated ? 'preempts' : 'filtered'),
+      headline: t(isNominated ? 'preempts' : plugin === 'NodeResourcesFit' ? 'filtered' : 'keptOut'),
       reason: isFull ? t('needs', { request: amountText(subject.request, resource), free }) : why,
       detail: `${plugin}: ${reasons.join(', ')}`,
       fits: false,

@@ -94,7 +94,7 @@ export function drawReason(sheet: Sheet, report: RequestReport, card: Omit<Rect,
     const isDenied = refusedAt === 'authorization' && report.user !== '';
     if (!isDenied && hasFailed(report)) return y + drawMessage(on, report, { ...inner, y });
     y += drawChain(on, report, { ...inner, y: y + 2 }) + 3;
-    const action = `${verb} ${resource}${subresource && `/${subresource}`}${namespace && ` (${namespace})`}`;
+    const action = `${verb} ${resource}${subresource && `/${subresource}`}${namespace && ` -n ${namespace}`}`;
     const verdict = t(isDenied ? 'rbac.denies' : 'rbac.allows', { action });
     drawBadge(on, verdict, isDenied ? 'bad' : 'ok', { x: inner.x, y, maxWidth: inner.width });
     on.say(verdict);

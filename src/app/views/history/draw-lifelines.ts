@@ -85,14 +85,10 @@ function drawEnding(chart: TimeChart, lifeline: Lifeline, facts: History, lane: 
   const before = chart.x(lifeline.spans[0]?.fromUs ?? endUs) - 12;
   const after = Math.max(x + 14, box ? box.x + box.width + 6 : 0);
   const places = [
-    { x: before, align: 'end', maxWidth: before - chart.left },
     { x: after, maxWidth: chart.x(facts.nowUs) > after ? chart.x(facts.nowUs) - after - 2 : Infinity },
+    { x: before, align: 'end', maxWidth: before - chart.left },
   ] as const;
-  // What follows a back-off is the next pod, so the reason for the back-off goes before it.
-  if (hasRoom)
-    texts.some((text) =>
-      (box ? places : places.toReversed()).some((place) => chart.label(text, { ...look, ...place })),
-    );
+  if (hasRoom) texts.some((text) => places.some((place) => chart.label(text, { ...look, ...place })));
   return [outcome, wait].filter(Boolean).join(', ');
 }
 

@@ -1,5 +1,4 @@
 import { useState } from 'react';
-import type { ViewName } from '../../../protocol/views.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { ControlsContext } from '../drawing/Controls.tsx';
 import { createMeasure } from '../drawing/measure.ts';
@@ -10,7 +9,7 @@ import { drawnViews } from '../frame/registry.ts';
 const SIZE = { width: 1_400, height: 900 };
 
 /** A drawn view's controls and its text equivalent. */
-export function DrawnViewText({ name }: { readonly name: ViewName }) {
+export function DrawnViewText({ name }: { readonly name: keyof typeof drawnViews }) {
   const { t } = useTexts('views');
   const [room] = useState(() => ({ ...SIZE, measure: createMeasure() }));
   const [controls, setControls] = useState<HTMLElement | null>(null);
@@ -20,7 +19,9 @@ export function DrawnViewText({ name }: { readonly name: ViewName }) {
       <h3>{t(`figure.${name}`)}</h3>
       <div className="view-bar__controls stage-text__controls" ref={setControls} />
       <AsTextContext value>
-        <ControlsContext value={controls}>{View && <View room={room} />}</ControlsContext>
+        <ControlsContext value={controls}>
+          <View room={room} />
+        </ControlsContext>
       </AsTextContext>
     </section>
   );

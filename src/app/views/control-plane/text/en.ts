@@ -65,8 +65,8 @@ export const controlPlaneView = {
     noBinding: 'No binding',
     noRole: 'No role',
     missing: 'Doesn’t exist',
-    allows: 'Allows {{action}}',
-    denies: 'Nothing allows {{action}}',
+    allows: 'Allowed: {{action}}',
+    denies: 'No role allows this: {{action}}',
     chain: '{{user}} is bound by {{binding}} to {{role}}.',
   },
   etcd: {

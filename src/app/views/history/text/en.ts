@@ -10,7 +10,7 @@ export const history = {
   tooLarge: 'A cluster of this size shows only the counts.',
   life: 'Life of {{name}}',
   ready: '{{ready}} of {{total}} ready',
-  updating: 'Rolling out: {{updated}} of {{total}} updated',
+  updating: 'Rolling out: {{updated}} of {{total}} new pods created',
   active_one: '{{count}} active Job',
   active_other: '{{count}} active Jobs',
   revision: 'Revision {{number}}',

@@ -13,7 +13,7 @@ export const history: Translation<typeof en> = {
   tooLarge: '이 규모의 클러스터에서는 개수만 표시합니다.',
   life: '{{name}}의 이력',
   ready: '{{total}}개 중 {{ready}}개 Ready',
-  updating: '롤아웃 중: {{total}}개 중 {{updated}}개 업데이트',
+  updating: '롤아웃 중: 새 파드 {{total}}개 중 {{updated}}개 생성',
   active_one: '실행 중인 잡 {{count}}개',
   active_other: '실행 중인 잡 {{count}}개',
   revision: '리비전 {{number}}',

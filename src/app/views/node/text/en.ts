@@ -86,7 +86,7 @@ export const nodeView = {
   },
   images: { title: 'Images ({{amount}})', none: 'None pulled yet' },
   api: {
-    none: 'Doesn’t exist yet',
+    none: 'Not running yet',
     down: 'Not running',
     notJoined: 'Has no Node object for this machine',
     heartbeat: 'Heartbeat',

@@ -86,7 +86,7 @@ export const nodeView = {
   },
   images: { title: '이미지 ({{amount}})', none: '받은 이미지 없음' },
   api: {
-    none: '아직 없음',
+    none: '아직 실행되지 않음',
     down: '실행 중이 아님',
     notJoined: '이 머신의 Node 오브젝트가 없음',
     heartbeat: '하트비트',
