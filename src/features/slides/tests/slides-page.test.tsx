@@ -25,7 +25,7 @@ async function addSlide(app: App, panel: HTMLElement, title: string, notes = '')
 
 async function inspectNode(app: App): Promise<void> {
   (await card('node-2')).focus();
-  await app.user.keyboard('{Enter}');
+  await app.user.keyboard(' ');
   await inspector();
 }
 
