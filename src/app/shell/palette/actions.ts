@@ -12,8 +12,8 @@ const SPEEDS = [0.1, 1, 10, 100, 1_000] as const;
 export function actionChoices(t: Translate, actions: PageActions): Choice[] {
   return [
     ...(store().playback.getState().isLocked ? [] : timeChoices(t)),
-    ...pageChoices(t, actions),
     ...viewChoices(),
+    ...pageChoices(t, actions),
   ];
 }
 
