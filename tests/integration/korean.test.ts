@@ -1,21 +1,16 @@
 import { describe, expect, test } from 'vitest';
+import { sourceFiles } from '../architecture/sources.ts';
 import { lessonAt, lessonPaths } from '../harness/lessons.ts';
 
-/** Every namespace of a language, whichever bundle it is downloaded in. */
-const namespacesIn = (files: Record<string, object>): object => Object.assign({}, ...Object.values(files)) as object;
+/** Every namespace of a language, whichever bundle it is downloaded in. Vitest would cache the result of a glob. */
+async function namespacesOf(language: string): Promise<object> {
+  const isText = new RegExp(`/(i18n|text)/${language}(/[\\w-]+)?\\.ts$`);
+  const files = sourceFiles().filter((file) => isText.test(file));
+  const modules = await Promise.all(files.map((file) => import(`${import.meta.dirname}/../../src/${file}`)));
+  return Object.assign({}, ...(modules as object[])) as object;
+}
 
-const english = namespacesIn(
-  import.meta.glob<object>(
-    ['../../src/app/i18n/en/*.ts', '../../src/features/*/text/en/*.ts', '../../src/app/views/*/text/en.ts'],
-    { eager: true },
-  ),
-);
-const korean = namespacesIn(
-  import.meta.glob<object>(
-    ['../../src/app/i18n/ko/*.ts', '../../src/features/*/text/ko/*.ts', '../../src/app/views/*/text/ko.ts'],
-    { eager: true },
-  ),
-);
+const [english, korean] = [await namespacesOf('en'), await namespacesOf('ko')];
 
 const HANGUL = /[가-힣]/;
 /** Terms from Kubernetes, key names and file formats are the same in every language. */
@@ -45,6 +40,7 @@ describe('Korean', () => {
       textsIn(texts)
         .map(([path]) => path)
         .sort();
+    expect(korean).toHaveProperty('capacity');
     expect(keys(korean)).toEqual(keys(english));
   });
 

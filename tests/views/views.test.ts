@@ -39,9 +39,12 @@ describe.each([
     await changeLanguage('en');
   });
 
-  /** A view's own check takes virtual time, so each view is compared with a new list. */
+  /** kubectl takes virtual time. Its list is that of the present only if no pod has changed since it started. */
   async function podStatuses(): Promise<Map<string, string>> {
+    const { world, playback } = cluster.store;
+    const fromUs = playback.getState().nowUs;
     const rows = (await cluster.kubectl('kubectl get pods -A --no-headers')).trim().split('\n');
+    if (world.between(fromUs - 1, Infinity).some(({ key }) => key.startsWith('pods/'))) return podStatuses();
     return new Map(
       rows.map((row) => row.split(/\s+/)).map(([space, name, , status]) => [`pods/${space}/${name}`, status!]),
     );
