@@ -12,14 +12,13 @@ import { withFeatureItems } from './menu-items.ts';
 /** Shows the current cluster's name and a menu for switching to another. */
 export function ScenarioMenu({ actions }: { readonly actions: PageActions }) {
   const { t } = useTexts('shell');
-  const { t: tTopology } = useTexts('topology');
   const topology = useStore(store().playback, (state) => state.topology);
   const seed = useStore(store().playback, (state) => state.seed);
   const name = useClusterName()(topology?.name ?? '');
   const items: MenuItem[] = [
     { kind: 'label', id: 'begin', label: t(useLocked() ? 'startPrivately' : 'startWith') },
-    { id: 'shop', label: tTopology('presets.shop'), onSelect: () => startPreset('shop') },
-    ...presetIds.map((id) => ({ id, label: tTopology(`presets.${id}`), onSelect: () => startPreset(id) })),
+    { id: 'shop', label: t('clusterNames.presets.shop'), onSelect: () => startPreset('shop') },
+    ...presetIds.map((id) => ({ id, label: t(`clusterNames.presets.${id}`), onSelect: () => startPreset(id) })),
     { kind: 'separator', id: 'own' },
     { id: 'build', label: t('buildCluster'), onSelect: actions.cluster },
     { id: 'sessions', label: t('sessions'), onSelect: actions.sessions },

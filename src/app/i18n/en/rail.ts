@@ -1,9 +1,5 @@
 /** The rail. Kinds are Kubernetes' own names and stay. */
 export const rail = {
-  rail: 'Rail',
-  close: 'Close {{tab}}',
-  tabs: { learn: 'Learn', build: 'Build', break: 'Break', explore: 'Explore' },
-  exploreHint: 'Shows a graph of the objects in place of the stage.',
   buildHint: 'Click an item, or drag it onto the stage.',
   buildHintSheet: 'Tap an item to add it.',
   kinds: {

@@ -1,4 +1,28 @@
 export const shell = {
+  clusterNames: {
+    storm: 'Storm {{day}}',
+    unnamed_one: '{{count}} worker',
+    unnamed_other: '{{count}} workers',
+    presets: {
+      shop: 'A small shop',
+      bare: 'Bare machines',
+      one: 'One node',
+      three: 'Three workers',
+      zones: 'Three zones',
+      ha: 'HA 3+3 zones',
+      cloud: 'In a cloud',
+      gpu: 'GPU farm',
+      hundred: '100 nodes',
+      thousand: '1,000 nodes',
+      fiveThousand: '5,000 nodes',
+    },
+  },
+  rail: {
+    name: 'Rail',
+    close: 'Close {{tab}}',
+    tabs: { learn: 'Learn', build: 'Build', break: 'Break', explore: 'Explore' },
+    exploreHint: 'Shows a graph of the objects in place of the stage.',
+  },
   panelTitles: {
     terminal: 'Terminal',
     manifest: 'Manifest',

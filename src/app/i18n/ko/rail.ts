@@ -2,10 +2,6 @@ import type { Translation } from '../translation.ts';
 import type { rail as english } from '../en/rail.ts';
 
 export const rail: Translation<typeof english> = {
-  rail: '도구 모음',
-  close: '{{tab}} 닫기',
-  tabs: { learn: '배우기', build: '만들기', break: '장애', explore: '탐색' },
-  exploreHint: '스테이지 대신 오브젝트 그래프를 표시합니다.',
   buildHint: '클릭하거나 스테이지로 드래그하세요.',
   buildHintSheet: '누르면 추가합니다.',
   kinds: {

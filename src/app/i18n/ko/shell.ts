@@ -2,6 +2,30 @@ import type { Translation } from '../translation.ts';
 import type { shell as english } from '../en/shell.ts';
 
 export const shell: Translation<typeof english> = {
+  clusterNames: {
+    storm: '{{day}} 폭풍',
+    unnamed_one: '워커 {{count}}대',
+    unnamed_other: '워커 {{count}}대',
+    presets: {
+      shop: '작은 쇼핑몰',
+      bare: '빈 머신',
+      one: '노드 하나',
+      three: '워커 3대',
+      zones: '영역 3개',
+      ha: 'HA 3+3 영역',
+      cloud: '클라우드',
+      gpu: 'GPU 팜',
+      hundred: '노드 100개',
+      thousand: '노드 1,000개',
+      fiveThousand: '노드 5,000개',
+    },
+  },
+  rail: {
+    name: '도구 모음',
+    close: '{{tab}} 닫기',
+    tabs: { learn: '배우기', build: '만들기', break: '장애', explore: '탐색' },
+    exploreHint: '스테이지 대신 오브젝트 그래프를 표시합니다.',
+  },
   panelTitles: {
     terminal: '터미널',
     manifest: '매니페스트',

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { defaultTopology, type SessionFile } from '../../../protocol/index.ts';
-import { useTexts } from '../../i18n/index.ts';
+import { translate, useTexts } from '../../i18n/index.ts';
 import { EarlierDrafts } from '../../panels/EarlierDrafts.tsx';
 import { YamlEditor } from '../../panels/YamlEditor.tsx';
 import { store } from '../../state/index.ts';
@@ -68,7 +68,7 @@ function Beginning({ onPick }: { readonly onPick: (text: string) => void }) {
   const { t } = useTexts('topology');
   const options = [
     { value: 'current', label: t('current') },
-    ...presetIds.map((id) => ({ value: id, label: t(`presets.${id}`) })),
+    ...presetIds.map((id) => ({ value: id, label: translate('shell')(`clusterNames.presets.${id}`) })),
   ];
   const pick = (id: string): void => onPick(id === 'current' ? presentText() : textOf(presetOf(id as PresetId)));
   return (

@@ -4,14 +4,14 @@ import { presetIds, presetNames } from './presets.ts';
 
 /** Returns a function that translates preset cluster names and leaves custom names unchanged. */
 export function useClusterName(): (name: string) => string {
-  const { t } = useTexts('topology');
+  const { t } = useTexts('shell');
   return (name) => {
-    if (name === shop.topology.name) return t('presets.shop');
+    if (name === shop.topology.name) return t('clusterNames.presets.shop');
     const day = /^Storm of \d{4}-(\d\d-\d\d)$/.exec(name)?.[1];
-    if (day !== undefined) return t('storm', { day });
+    if (day !== undefined) return t('clusterNames.storm', { day });
     const count = /^(\d+) (workers|nodes)$/.exec(name)?.[1];
     const known = presetIds.find((id) => presetNames[id] === name);
-    if (known !== undefined) return t(`presets.${known}`);
-    return count === undefined ? name : t('unnamed', { count: Number(count) });
+    if (known !== undefined) return t(`clusterNames.presets.${known}`);
+    return count === undefined ? name : t('clusterNames.unnamed', { count: Number(count) });
   };
 }

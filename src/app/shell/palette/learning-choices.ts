@@ -18,7 +18,7 @@ const presetKeywords: Partial<Record<PresetId | 'shop', readonly string[]>> = {
 
 /** Glossary terms and cluster presets. */
 export function learningChoices(language: Language, showTerm: (word: string) => void): Choice[] {
-  const tTopology = translate('topology', language);
+  const tShell = translate('shell', language);
   return [
     ...termsIn(language).map(({ english, word, text }): Choice => ({
       id: `term ${english}`,
@@ -31,7 +31,7 @@ export function learningChoices(language: Language, showTerm: (word: string) => 
     ...(['shop', ...presetIds] as const).map((id): Choice => ({
       id: `preset ${id}`,
       group: 'preset',
-      label: tTopology(`presets.${id}`),
+      label: tShell(`clusterNames.presets.${id}`),
       words: ['preset', ...(presetKeywords[id] ?? [])],
       run: () => startPreset(id),
     })),

@@ -35,11 +35,11 @@ interface RailProps {
 
 /** The main tabs. Explore replaces the stage, and the others open in the column. Selecting the open tab closes it. */
 export function Rail({ isShown, onOpen }: RailProps) {
-  const { t } = useTexts('rail');
+  const { t } = useTexts('shell');
   const railTab = useStore(store().settings, (settings) => settings.railTab);
   const isExploring = useStore(pageState, ({ mode }) => mode === 'explore');
   const added = contributions('railTab').filter((tab) => tab.useIsListed() || tab.id === railTab);
-  const tabs = [...TABS.map((id) => ({ id, label: () => t(`tabs.${id}`) })), ...added];
+  const tabs = [...TABS.map((id) => ({ id, label: () => t(`rail.tabs.${id}`) })), ...added];
   const current = isExploring ? 'explore' : isShown ? railTab : '';
   const select = (event: SyntheticEvent, id: 'explore' | Settings['railTab']): void => {
     event.preventDefault();
@@ -56,8 +56,8 @@ export function Rail({ isShown, onOpen }: RailProps) {
   };
   return (
     <Tabs.Root asChild activationMode="manual" value={current}>
-      <nav className="rail" aria-label={t('rail')}>
-        <Tabs.List className="tabs__list" aria-label={t('rail')}>
+      <nav className="rail" aria-label={t('rail.name')}>
+        <Tabs.List className="tabs__list" aria-label={t('rail.name')}>
           {tabs.map(({ id, label }) => (
             <Tabs.Trigger
               key={id}
@@ -65,7 +65,7 @@ export function Rail({ isShown, onOpen }: RailProps) {
               id={`rail-${id}`}
               className="tabs__tab"
               aria-controls={id === current && !isExploring ? PANEL_ID : undefined}
-              aria-description={id === 'explore' ? t('exploreHint') : undefined}
+              aria-description={id === 'explore' ? t('rail.exploreHint') : undefined}
               onClick={(event) => select(event, id)}
             >
               {label()}
@@ -79,11 +79,11 @@ export function Rail({ isShown, onOpen }: RailProps) {
 
 /** The content of the rail's open tab. */
 export function RailPanel({ isSheet }: { readonly isSheet: boolean }) {
-  const { t } = useTexts('rail');
+  const { t } = useTexts('shell');
   const tab = useStore(store().settings, (settings) => settings.railTab);
   if (tab === '') return null;
   const added = contributions('railTab').find(({ id }) => id === tab);
-  const name = tab === 'build' || tab === 'break' ? t(`tabs.${tab}`) : added?.label();
+  const name = tab === 'build' || tab === 'break' ? t(`rail.tabs.${tab}`) : added?.label();
   const sheet = isSheet ? { close: closeRail } : undefined;
   const close = (): void => {
     closeRail();
@@ -92,7 +92,7 @@ export function RailPanel({ isSheet }: { readonly isSheet: boolean }) {
   return (
     <div key={tab} id={PANEL_ID} className="rail__panel" role="tabpanel" aria-labelledby={`rail-${tab}`} tabIndex={-1}>
       {tab !== 'learn' && (
-        <IconButton label={t('close', { tab: name ?? '' })} className="rail__close" onClick={close}>
+        <IconButton label={t('rail.close', { tab: name ?? '' })} className="rail__close" onClick={close}>
           <Icon name="close" />
         </IconButton>
       )}
