@@ -1,5 +1,5 @@
 // The things that several views draw, so that each looks the same everywhere.
-import { Box, Check, Clock, PowerOff, X, type LucideIcon } from 'lucide-react';
+import { Box, Check, Clock, PowerOff, Trash2, X, type LucideIcon } from 'lucide-react';
 import { nodeNameOf, type ObjectRecord } from '../../../protocol/index.ts';
 import { translate } from '../../i18n/index.ts';
 import { nodeView } from '../../stage/node-view.ts';
@@ -46,7 +46,8 @@ export function drawPod(sheet: Sheet, world: World, record: ObjectRecord, box: R
   const { detail = view.tone === 'ok' || view.status === 'Running' ? suffix : view.status } = options;
   const { x, y, width, height } = box;
   const face = (): void => {
-    const icon = state === 'bad' ? X : state === 'dead' ? PowerOff : Box;
+    const isDeleted = record.object.metadata.deletionTimestamp !== undefined;
+    const icon = isDeleted ? Trash2 : state === 'bad' ? X : state === 'dead' ? PowerOff : Box;
     if (Math.min(width, height) < 18) return;
     if (width < 64) return sheet.icon(icon, { x: x + width / 2 - 7, y: y + height / 2 - 7 }, 14);
     const hasDetail = height >= 38 && detail !== '';
