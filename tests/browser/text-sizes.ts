@@ -5,11 +5,11 @@ export const textUnder = (page: Page, min: number, selector = '#stage'): Promise
   page.locator(selector).evaluate((root, px) => {
     const scaleOf = (element: Element | null): number => {
       if (!element) return 1;
-      const { transform, scale } = getComputedStyle(element);
+      const { transform, scale, zoom } = getComputedStyle(element);
       const { a, b } = new DOMMatrix(transform);
       // A pod that is appearing or disappearing is scaled only for a moment.
       const own = element.getAnimations().length > 0 ? 1 : Math.hypot(a, b) * (parseFloat(scale) || 1);
-      return own * scaleOf(element.parentElement);
+      return own * (parseFloat(zoom) || 1) * scaleOf(element.parentElement);
     };
     const texts = [...root.querySelectorAll('*')].flatMap((element) => {
       const own = [...element.childNodes].filter((child) => child instanceof Text).map((child) => child.data);
