@@ -110,11 +110,10 @@ function NoticeCard({ notice, presenting }: { readonly notice: Notice; readonly 
  * patch that's omitted here.
  */
 function Code({ code }: { readonly code: string }) {
-  const { t } = useTexts('terminal');
-  const { t: tNotices } = useTexts('notices');
+  const { t } = useTexts('notices');
   const users = usersIn(code);
   // The adjacent button copies the equivalent script command.
-  if (users) return <p className="notice__text">{tNotices('users', users)}</p>;
+  if (users) return <p className="notice__text">{t('users', users)}</p>;
   if (!code.startsWith('kubectl ')) return <code className="notice__code">{code}</code>;
   return (
     <button className="notice__line" title={t('useLine', { line: code })} onClick={() => store().offerLine(code)}>

@@ -9,6 +9,5 @@ export { shell } from './shell.ts';
 export { stage } from './stage.ts';
 export { status } from './status.ts';
 export { timeline } from './timeline.ts';
-export { terminal } from './terminal.ts';
 export { views } from './views.ts';
 export { why } from './why.ts';

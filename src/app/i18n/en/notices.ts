@@ -1,6 +1,7 @@
 /** One sentence per notice of `store/notices.ts`; keys are the notices' own. */
 export const notices = {
   done: 'Done',
+  useLine: 'Put {{line}} into the terminal',
   users_one: 'Users send 1 request per second to {{name}}.',
   users_other: 'Users send {{count}} requests per second to {{name}}.',
   refused: '{{message}}',

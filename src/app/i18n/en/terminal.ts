@@ -15,7 +15,6 @@ export const terminal = {
   addFiles: 'Add files',
   pressEnter: 'Press Enter to run this command.',
   run: 'Run it',
-  useLine: 'Put {{line}} into the terminal',
   follow: 'Follow this request',
   keys: {
     label: 'Keys',

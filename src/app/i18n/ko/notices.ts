@@ -2,6 +2,7 @@ import type { Translation } from '../translation.ts';
 import type { notices as english } from '../en/notices.ts';
 
 export const notices: Translation<typeof english> = {
+  useLine: '터미널에 {{line}} 넣기',
   users_one: '사용자가 {{name}}에 초당 1건의 요청을 보냅니다.',
   users_other: '사용자가 {{name}}에 초당 {{count}}건의 요청을 보냅니다.',
   done: '완료',

@@ -18,7 +18,6 @@ export const terminal: Translation<typeof english> = {
   addFiles: '파일 추가',
   pressEnter: 'Enter를 누르면 이 명령이 실행됩니다.',
   run: '실행',
-  useLine: '터미널에 {{line}} 넣기',
   follow: '이 요청 따라가 보기',
   keys: {
     label: '키',
