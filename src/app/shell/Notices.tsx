@@ -23,9 +23,10 @@ export function Notices({ presenting }: { readonly presenting: boolean }) {
   const { t } = useTexts('shell');
   const all = useStore(store().notices, (state) => state.notices);
   const notices = presenting ? all.filter(({ tone, plays }) => tone === 'error' || plays).slice(-1) : all;
+  const isLow = useStore(store().view, ({ name }) => name !== 'cluster');
   useNoticeEscape(notices);
   return (
-    <section className="notices" aria-label={t('notices')}>
+    <section className={isLow ? 'notices notices--low' : 'notices'} aria-label={t('notices')}>
       {notices.map((notice) => (
         <div key={notice.id} data-unsaved={notice.unsaved && ''}>
           <NoticeCard notice={notice} presenting={presenting} />
@@ -45,6 +46,10 @@ function raise(element: HTMLElement | null): void {
 /** The notices about work that isn't being saved, for a dialog to show above itself. */
 export function StorageWarnings() {
   const notices = useStore(store().notices, (state) => state.notices);
+  useEffect(() => {
+    document.body.classList.add('has-storage-warnings');
+    return () => document.body.classList.remove('has-storage-warnings');
+  }, []);
   return (
     <div className="storage-warnings" ref={raise}>
       {notices.map((notice) => notice.unsaved && <NoticeCard key={notice.id} notice={notice} presenting={false} />)}
