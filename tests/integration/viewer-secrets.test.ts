@@ -143,6 +143,8 @@ describe('a viewer without the token', () => {
     await request('/kubeglass/v1/clock', teacher, { advanceMs: 90_000 });
     await admin.type("kubectl get secret typed -o jsonpath='{.data.password}' | base64 -d | tee copy.txt | rev");
     await admin.type(`touch ${VALUE}; kubectl exec reader -- nslookup ${VALUE}.example`);
+    // The API server's refusal quotes the invalid value.
+    await admin.type(`kubectl patch secret typed -p '{"metadata":{"labels":{"a":"${VALUE}!"}}}'`);
     await admin.type('kubectl create namespace done');
     const late = await connect();
     for (const page of [admin, early, late]) await page.sees('namespaces/done');

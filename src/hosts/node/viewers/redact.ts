@@ -103,11 +103,16 @@ const redactBookmark = (bookmark: Bookmark): Bookmark =>
 const redactOutput = ({ terminal, atUs, kind }: OutputRecord): OutputRecord[] =>
   kind === 'typed' ? [{ terminal, atUs, kind: 'stderr', text: HIDDEN_COMMAND }] : [];
 
-/** Drops the variables and files of containers and disks. */
+/** Drops the variables and files of containers and disks, and the API server's messages, which quote rejected values. */
 function redactActor(record: ActorRecord): ActorRecord {
   const without = <Holder extends { readonly contents?: object }>({ contents: _, ...rest }: Holder) => rest;
   const runtime = inspectionOf(record, 'containerd', 'crio', 'dockerd');
   if (runtime) return { ...record, inspection: { ...runtime, containers: runtime.containers.map(without) } };
+  const server = inspectionOf(record, 'kube-apiserver');
+  if (server) {
+    const recentRequests = server.recentRequests.map(({ message: _, ...report }) => report);
+    return { ...record, inspection: { ...server, recentRequests } };
+  }
   const storage = inspectionOf(record, 'storage');
   return storage ? { ...record, inspection: { ...storage, list: storage.list.map(without) } } : record;
 }
