@@ -52,6 +52,14 @@ test('a zone is powered off and on, and a control plane machine that runs a pod 
   expect(within(await card('control-plane')).getByRole('button', { name: 'kubelet' })).toBeInTheDocument();
 });
 
+test("a zone's control plane machine and etcd member lose power with it", async () => {
+  await openApp({ hash: '#start=ha' });
+  await press('Power off zone-b', await card('Zone zone-b'));
+  await waitFor(() =>
+    expect(store().world.poweredOff.keys('').toSorted()).toEqual(['control-plane-2', 'etcd-2', 'node-2', 'node-5']),
+  );
+});
+
 test('workloads have the same colors after a reload', async () => {
   const app = await openApp({ first: true, hash: '#start=shop' });
   const colors = () =>

@@ -4,22 +4,16 @@ import { memo } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { useLocked, voidsStorm, type World } from '../../state/index.ts';
+import { useLocked, voidsStorm } from '../../state/index.ts';
 import { classNames } from '../class-names.ts';
 import { strikeAll } from '../interactions/actions.ts';
 import { useInteractions } from '../interactions/interactions-context.ts';
 import type { Zone } from '../layout/workers.ts';
+import { replicasIn } from '../zone-replicas.ts';
 import './zone.css';
 
 /** A frame of this width has room for the button's text on the right of its last node's wire. */
 const WIDTH_PER_NODE_FOR_TEXT = 210;
-
-/** The machines that fail with a zone: its nodes, and its share of a control plane that has several machines. */
-function machinesIn(world: World, { name, nodes }: Zone): readonly string[] {
-  const controlPlanes = world.machinesByRole.keys('control-plane');
-  const shared = controlPlanes.length > 1 ? controlPlanes : [];
-  return [...nodes, ...shared.filter((machine) => world.get('machines', machine)?.zone === name)];
-}
 
 /** The frame around a zone's nodes, with a button that powers all of them off or on. */
 export const ZoneNode = memo(function ZoneNode({ data: { zone } }: NodeProps<Node<{ readonly zone: Zone }>>) {
@@ -33,7 +27,7 @@ export const ZoneNode = memo(function ZoneNode({ data: { zone } }: NodeProps<Nod
   const toggle = (): void =>
     strikeAll(
       isDown ? 'power-on' : 'power-off',
-      machinesIn(world, zone).filter((machine) => off.includes(machine) === isDown),
+      [...nodes, ...replicasIn(world, name)].filter((machine) => off.includes(machine) === isDown),
     );
   const action = t(isDown ? 'zone.powerOn' : 'zone.powerOff', { name });
   return (

@@ -2,6 +2,7 @@ import { useMemo, useState } from 'react';
 import { useLanguage, useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { kubectl, strikeAll } from '../../stage/interactions/actions.ts';
+import { replicasIn } from '../../stage/zone-replicas.ts';
 import { namespaceFlag, useLocked, type Store } from '../../state/index.ts';
 import { Button, Menu } from '../../ui/index.ts';
 import { Controls, EmptyView, type ViewProps } from '../drawing/Controls.tsx';
@@ -11,7 +12,7 @@ import type { AppActions } from './context.ts';
 import { drawApp } from './draw.ts';
 import { appFacts } from './facts.ts';
 import type { AppFacts, Row } from './model.ts';
-import { machinesIn, MAX_PLACES, zonesOf } from './places.ts';
+import { MAX_PLACES, zonesOf } from './places.ts';
 import { NARROW_WIDTH } from './plan.ts';
 
 /** A second click can come before etcd has the first one, so it counts from what was last asked for. */
@@ -32,7 +33,7 @@ const isZoneOff = ({ world }: Store, zone: string): boolean =>
 
 function switchZone(store: Store, zone: string): void {
   const turnsOn = isZoneOff(store, zone);
-  const machines = machinesIn(store.world, zone).filter(
+  const machines = [...store.world.nodesByZone.keys(zone), ...replicasIn(store.world, zone)].filter(
     (name) => store.world.get('machines', name)!.powered !== turnsOn,
   );
   strikeAll(turnsOn ? 'power-on' : 'power-off', machines);

@@ -31,15 +31,6 @@ export function zonesOf(world: World): ReadonlyMap<string, number> {
   return workersByZone.get(workers)!;
 }
 
-/** The machines that lose power with a zone. A cluster's only control plane is left running. */
-export function machinesIn(world: World, zone: string): string[] {
-  const replicated = ['control-plane', 'etcd'].flatMap((role) => {
-    const names = world.machinesByRole.keys(role);
-    return names.length > 1 ? names : [];
-  });
-  return [...world.nodesByZone.keys(zone), ...replicated.filter((name) => world.get('machines', name)!.zone === zone)];
-}
-
 export const isOff = ({ nodes, off }: Place): boolean => nodes > 0 && off === nodes;
 
 export function placesOf({ world, largeCluster }: Snapshot): Place[] {
