@@ -95,7 +95,7 @@ export function workloadsOf(world: World): Workload[] {
 }
 
 /** The numbers that `kubectl get` prints under READY, or for a Job under COMPLETIONS. */
-function countsOf(record: ObjectRecord): { readonly desired: number; readonly ready: number } {
+export function countsOf(record: ObjectRecord): { readonly desired: number; readonly ready: number } {
   const { spec = {}, status = {} } = record.object as Partial<Record<string, Record<string, number | undefined>>>;
   switch (record.resource) {
     case 'daemonsets':

@@ -4,11 +4,11 @@ import { entriesOf, routeOf, type Entry } from '../../stage/traffic/entries.ts';
 import { failingShare, sumOf } from '../../stage/traffic/request-outcomes.ts';
 import { quantityOf, splitObjectKey, type World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
+import { SECOND_US } from '../drawing/time-range.ts';
 import { healths, type AppFacts, type Grant, type Namespace, type Quota, type Row, type Users } from './model.ts';
 import { NO_NODE, placesOf, type Place } from './places.ts';
 import { isSystem, ownKeys, rowsOf } from './rows.ts';
 
-const SECOND_US = 1_000_000;
 /** The namespaces of the add-ons that Kubeglass installs. They come last. */
 const ADD_ON = /^(ingress-nginx|nginx-gateway)$/;
 

@@ -8,9 +8,11 @@ import { podView } from '../../stage/pod-view.ts';
 import { endpointsOf } from '../../stage/traffic/endpoints.ts';
 import { versionOf } from '../../stage/workload-colors.ts';
 import { conditionOf, controllerOf, nodeNameOf, splitObjectKey, type World } from '../../state/index.ts';
-import { podKey, podStateOf } from '../drawing/parts.ts';
+import { podStateOf } from '../drawing/parts.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { createdUs } from '../drawing/records.ts';
+import { keyOf } from '../drawing/workloads.ts';
+import { countsOf } from '../../stage/desired-state/workloads.ts';
 import { crowdsOf, type Crowd } from './crowds.ts';
 import { claimsOfStatefulSet, diskOf } from './disks.ts';
 import type { Extra, Health, PodFacts, Row, ServiceFacts } from './model.ts';
@@ -38,7 +40,7 @@ function podFacts(world: World, places: readonly Place[], record: ObjectRecord):
   const node = nodeNameOf(record);
   const { name, status } = podView(record);
   return {
-    key: podKey(record),
+    key: keyOf(record),
     name,
     place: placeOf(places, { node, zone: world.get('machines', node)?.zone }) ?? (node === '' ? NO_NODE : node),
     state: podStateOf(world, record),
@@ -49,22 +51,9 @@ function podFacts(world: World, places: readonly Place[], record: ObjectRecord):
   };
 }
 
-/** The numbers that `kubectl get` prints under READY, or for a Job under COMPLETIONS. */
-function countsOf(record: ObjectRecord): { readonly desired: number; readonly ready: number } {
-  const { spec = {}, status = {} } = record.object as Partial<Record<string, Record<string, number | undefined>>>;
-  switch (record.resource) {
-    case 'daemonsets':
-      return { desired: status['desiredNumberScheduled'] ?? 0, ready: status['numberReady'] ?? 0 };
-    case 'jobs':
-      return { desired: spec['completions'] ?? 1, ready: status['succeeded'] ?? 0 };
-    case 'cronjobs':
-      return { desired: 0, ready: 0 };
-    case 'pods':
-      return { desired: 1, ready: Number(podView(record).ready || podView(record).phase === 'Succeeded') };
-    default:
-      return { desired: spec['replicas'] ?? 1, ready: status['readyReplicas'] ?? 0 };
-  }
-}
+/** A CronJob has no desired number of pods. */
+const rowCountsOf = (record: ObjectRecord) =>
+  record.resource === 'cronjobs' ? { desired: 0, ready: 0 } : countsOf(record);
 
 function causeOf(family: readonly ObjectRecord[]): Row['cause'] {
   const failure = conditionOf(family[0]!, 'ReplicaFailure') as { readonly message?: string } | undefined;
@@ -126,7 +115,7 @@ function crowdsByPlace({ largeCluster }: Snapshot, places: readonly Place[], { o
 /** How a workload is really doing, which Kubernetes may not know yet. */
 function conditionOfWorkload({ world, atUs, largeCluster }: Snapshot, family: ObjectRecord[], crowds: Crowd[]) {
   const record = family[0]!;
-  const counts = countsOf(record);
+  const counts = rowCountsOf(record);
   const pods = family.filter(({ resource }) => resource === 'pods');
   const live = pods.filter((pod) => !isOver(pod) && !isDeleted(pod));
   const sum = (count: (crowd: Crowd) => number): number => crowds.reduce((total, crowd) => total + count(crowd), 0);

@@ -5,9 +5,9 @@ import { ownersOf, shortPodName } from '../../stage/pod-view.ts';
 import { store } from '../../state/index.ts';
 import { Button, Select, Slider } from '../../ui/index.ts';
 import { Controls, EmptyView, SubjectSelect, type ViewProps } from '../drawing/Controls.tsx';
-import { podKey } from '../drawing/parts.ts';
 import { Picture } from '../drawing/Picture.tsx';
 import { useSnapshot, type Snapshot } from '../drawing/snapshot.ts';
+import { keyOf } from '../drawing/workloads.ts';
 import { candidateOf, candidatesOf, recordsOf } from './candidate.ts';
 import { readCapacity, type Capacity, type Choices, type Subject } from './facts.ts';
 import { layOutLargeCluster } from './large-cluster.ts';
@@ -25,7 +25,7 @@ export function CapacityView({ room }: ViewProps) {
   const { world, largeCluster } = snapshot;
   const [chosen, setChosen] = useState<Choices & { readonly of?: string | undefined }>({});
   const pod = candidateOf(snapshot)?.pod;
-  const key = pod && podKey(pod);
+  const key = pod && keyOf(pod);
   // A trial belongs to one pod.
   const trial = chosen.of === key ? chosen.trial : undefined;
   const facts = useMemo(
@@ -84,18 +84,18 @@ function Resize({ snapshot, facts: { resource, bins }, subject: { pod, request, 
   const real = requestOf(pod, resource);
   const max = Math.ceil(Math.max(real, 1.25 * Math.max(...bins.map(({ allocatable }) => allocatable))) / step) * step;
   const pods = [...new Set([pod, ...candidatesOf(snapshot.world).slice(0, MAX_OPTIONS)])];
-  const options = pods.map((one) => ({ value: podKey(one), label: shortPodName(one.object.metadata.name ?? '') }));
+  const options = pods.map((one) => ({ value: keyOf(one), label: shortPodName(one.object.metadata.name ?? '') }));
   const command = isTrial ? resizeCommand(pod, resource, request) : undefined;
   const apply = (): void => {
     const [namespace, kind, name] = ownersOf(pod)?.root.split('/') ?? [];
     void store().actAndNotify(command!, command!.line);
     // Follow the replacement.
-    store().view.setState({ subject: kind ? `${kind.toLowerCase()}s/${namespace}/${name}` : podKey(pod) });
+    store().view.setState({ subject: kind ? `${kind.toLowerCase()}s/${namespace}/${name}` : keyOf(pod) });
     onTry(undefined);
   };
   return (
     <>
-      <SubjectSelect label={t('pod')} value={podKey(pod)} options={options} />
+      <SubjectSelect label={t('pod')} value={keyOf(pod)} options={options} />
       <Slider
         className="capacity__slider"
         label={t('request')}

@@ -3,8 +3,8 @@ import { DryRun, staticListers, type DryRunCluster, type PodObject } from '../..
 import { belongsTo } from '../../stage/pod-view.ts';
 import { controllerOf, type World } from '../../state/index.ts';
 import { isOwnPod } from '../../state/objects.ts';
-import { podKey } from '../drawing/parts.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
+import { keyOf } from '../drawing/workloads.ts';
 import { containerRequest, containersOf, GPU, quantityText, requestOf, type Resource } from './resources.ts';
 
 /** How long the scheduler's choice for a new pod stays on the picture. */
@@ -34,13 +34,13 @@ export interface Candidate {
 export function candidateOf({ world, marks, subjects, atUs }: Snapshot): Candidate | undefined {
   const all = candidatesOf(world);
   const named = subjects.flatMap((key) => {
-    const found = all.filter((pod) => (key.startsWith('pods/') ? podKey(pod) === key : belongsTo(pod, key)));
+    const found = all.filter((pod) => (key.startsWith('pods/') ? keyOf(pod) === key : belongsTo(pod, key)));
     return found.slice(0, 1);
   });
   const pod = named.find((one) => !nodeNameOf(one)) ?? named[0] ?? all[0];
   if (!pod) return undefined;
   const isNew = marks
-    .about(podKey(pod))
+    .about(keyOf(pod))
     .some(
       (mark) => mark.method.startsWith('kube-scheduler.bound') && mark.atUs <= atUs && atUs - mark.atUs < RECENT_US,
     );

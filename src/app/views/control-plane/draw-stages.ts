@@ -152,7 +152,7 @@ function drawDown(sheet: Sheet, report: RequestReport | undefined, area: Rect): 
   });
 }
 
-/** How much of the stages to draw: only small marks in the title, or gates, or gates with what each one asks. */
+/** How much of the stages to draw: small marks in the title, gates, or gates with a description of each check. */
 type Detail = 'folded' | 'gates' | 'questions';
 
 function drawTitle(sheet: Sheet, request: LatestRequest, box: Rect, detail: Detail): void {

@@ -4,13 +4,13 @@ import { translate } from '../../i18n/index.ts';
 import type { Rect } from '../drawing/model.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
+import { SECOND_US } from '../drawing/time-range.ts';
 import type { Version } from './revisions.ts';
 import { componentOf, isWatchEvent, notificationsOf, watchersOf, type Watcher } from './watches.ts';
 
 const CARD = 42;
 const KUBECTL = 'users/kubectl';
 const WINDOW_SECONDS = 60;
-const SECOND_US = 1_000_000;
 
 function watchedText({ count, first }: Watcher): string {
   const t = translate('controlPlaneView');

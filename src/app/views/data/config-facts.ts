@@ -3,17 +3,9 @@ import { config } from '../../registry/attachments/config.ts';
 import { isOwnConfig, splitObjectKey, type World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { createdUs, decode } from '../drawing/records.ts';
+import { contentsOf } from '../drawing/contents.ts';
 import { endingsOf, type Ending } from './past.ts';
-import {
-  containersOf,
-  contentsOf,
-  pickSubject,
-  userPods,
-  volumesOf,
-  type Container,
-  type Reference,
-  type Source,
-} from './pods.ts';
+import { containersOf, pickSubject, userPods, volumesOf, type Container, type Reference, type Source } from './pods.ts';
 
 /** What a Secret's values are replaced with. No fact has the real ones. */
 const HIDDEN = '••••••';

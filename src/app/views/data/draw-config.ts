@@ -4,8 +4,9 @@ import { nodeNameOf, type World } from '../../state/index.ts';
 import type { Drawing, Paint, Rect, Room } from '../drawing/model.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import { createdUs, objectTarget, oneLine } from '../drawing/records.ts';
+import { clockText } from '../drawing/time-chart.ts';
 import { isOld, type ConfigFacts, type Entry, type Holding, type Reader } from './config-facts.ts';
-import { clockTime, drawHeadline, drawOpenPod, podTitleHeight, SOFT } from './draw-parts.ts';
+import { drawHeadline, drawOpenPod, podTitleHeight, SOFT } from './draw-parts.ts';
 
 const [MAX_ENTRIES, MAX_READERS, MAX_HOLDINGS] = [8, 8, 3];
 const [DOCUMENT_TITLE_HEIGHT, PANEL_TITLE_HEIGHT, NOTE_HEIGHT, GAP] = [46, 28, 18, 8];
@@ -45,7 +46,7 @@ function drawPair(
 function drawEntry(sheet: Sheet, { name, value, change }: Entry, box: Omit<Rect, 'height'>): void {
   const t = translate('dataView');
   const text = value === undefined ? t('removed') : oneLine(value);
-  const time = clockTime(change?.atUs ?? 0);
+  const time = clockText(change?.atUs ?? 0);
   const note =
     change &&
     (change.from === undefined ? t('addedAt', { time }) : t('changedAt', { time, value: oneLine(change.from) }));
@@ -147,7 +148,7 @@ function drawReader(sheet: Sheet, world: World, reader: Reader, at: Omit<Rect, '
   const height = Math.max(0, ...panels.map(panelHeight));
   const box = { ...at, height: podTitleHeight(at.width) + (height > 0 ? height + GAP : 2) };
   const pitch = (box.width - GAP) / Math.max(1, panels.length);
-  const note = `${t('created', { time: clockTime(createdUs(record)) })} · ${nodeNameOf(record) || t('noNode')}`;
+  const note = `${t('created', { time: clockText(createdUs(record)) })} · ${nodeNameOf(record) || t('noNode')}`;
   sheet.say(`${record.object.metadata.name}: ${record.pod?.status}. ${note}`);
   const draw = (): void =>
     panels.forEach((panel, index) =>

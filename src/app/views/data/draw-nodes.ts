@@ -6,7 +6,8 @@ import type { Point, Rect } from '../drawing/model.ts';
 import { drawNodeHeader, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import { createdUs } from '../drawing/records.ts';
-import { clockTime, describeFiles, drawFiles, drawOpenPod, podTitleHeight, SOFT } from './draw-parts.ts';
+import { clockText } from '../drawing/time-chart.ts';
+import { describeFiles, drawFiles, drawOpenPod, podTitleHeight, SOFT } from './draw-parts.ts';
 import type { Folder, PodFacts, StorageFacts } from './storage-facts.ts';
 
 const [MIN_SLOT_WIDTH, MAX_SLOTS, MIN_SLOTS] = [170, 4, 3];
@@ -75,10 +76,10 @@ function drawPodWithFolders(sheet: Sheet, world: World, pod: PodFacts, box: Rect
     width,
     height,
   }));
-  const status = isGone ? t('deletedAt', { time: clockTime(deletedAtUs) }) : record.pod?.status;
+  const status = isGone ? t('deletedAt', { time: clockText(deletedAtUs) }) : record.pod?.status;
   sheet.say(`${record.object.metadata.name}: ${status}, ${node || t('noNode')}.`);
   const draw = (): void => folders.forEach((folder, at) => drawFolder(sheet, folder, boxes[at]!, isGone));
-  const note = isGone ? '' : t('created', { time: clockTime(createdUs(record)) });
+  const note = isGone ? '' : t('created', { time: clockText(createdUs(record)) });
   drawOpenPod(sheet, world, record, box, { isGone, note, draw });
   const plug = (folders.at(-1)?.kind === 'claim' && boxes.at(-1)) || box;
   return { x: plug.x + plug.width / 2, y: plug.y + plug.height };

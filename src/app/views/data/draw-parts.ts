@@ -1,7 +1,7 @@
 // What the Storage and Configuration views both draw.
 import { Box, File, Folder } from 'lucide-react';
 import type { FileListing, ObjectRecord } from '../../../protocol/index.ts';
-import { formatVirtual, translate } from '../../i18n/index.ts';
+import { translate } from '../../i18n/index.ts';
 import { podView, shortPodName } from '../../stage/pod-view.ts';
 import { versionOf } from '../../stage/workload-colors.ts';
 import type { World } from '../../state/index.ts';
@@ -15,12 +15,6 @@ export const SOFT = { size: 12, paint: 'ink-soft' } as const;
 
 /** A narrow pod has its status under its name. */
 export const podTitleHeight = (width: number): number => (width < 260 ? 52 : 30);
-
-/** A moment as the clock shows it, without the hours while there are none: `1:12`. */
-export const clockTime = (us: number): string =>
-  formatVirtual(us)
-    .slice(0, -4)
-    .replace(/^00:0?/, '');
 
 /** Draws and says what is going on, and returns the height that it takes. */
 export function drawHeadline(sheet: Sheet, text: string, paint: Paint): number {

@@ -3,8 +3,9 @@ import type { World } from '../../state/index.ts';
 import type { Drawing, Paint, Point, Rect, Room } from '../drawing/model.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import { objectTarget } from '../drawing/records.ts';
+import { clockText } from '../drawing/time-chart.ts';
 import { drawNodes } from './draw-nodes.ts';
-import { clockTime, describeFiles, drawFiles, drawHeadline, SOFT } from './draw-parts.ts';
+import { describeFiles, drawFiles, drawHeadline, SOFT } from './draw-parts.ts';
 import type { Cable, StorageFacts, Stored } from './storage-facts.ts';
 
 const DOCUMENT_HEIGHT = 76;
@@ -125,7 +126,7 @@ function drawCables(
     const paint = state === 'detached' ? 'ink-soft' : isOff(world, node) ? 'bad' : isLive ? 'accent' : 'wait';
     const points = [from, { x: from.x, y: lane }, { x: to.x, y: lane }, to];
     sheet.line(points, { stroke: paint, strokeWidth: state === 'detached' ? 1.5 : 4, dashed: !isLive });
-    const label = t(`cable.${state}`, { time: clockTime(atUs) });
+    const label = t(`cable.${state}`, { time: clockText(atUs) });
     const isLeft = from.x + 8 + sheet.widthOf(label, { size: 12, bold: true }) > sheet.room.width;
     const place = isLeft ? ({ x: from.x - 8, align: 'end' } as const) : { x: from.x + 8 };
     sheet.text(label, { ...place, y: top + 4, size: 12, bold: true, paint, maxWidth: 130 });

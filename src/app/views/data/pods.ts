@@ -1,35 +1,11 @@
-import {
-  inspectionOf,
-  type ActorRecord,
-  type Change,
-  type ContainerContents,
-  type ObjectRecord,
-} from '../../../protocol/index.ts';
-import { controllerOf, nodeNameOf, type World } from '../../state/index.ts';
-import { podKey } from '../drawing/parts.ts';
+import { type ActorRecord, type Change, type ObjectRecord } from '../../../protocol/index.ts';
+import { controllerOf, type World } from '../../state/index.ts';
+import { keyOf } from '../drawing/workloads.ts';
+import { contentsIn, runtimeOf, runtimesOf, type Contents } from '../drawing/contents.ts';
 import type { Ending } from './past.ts';
 
-const RUNTIMES = ['containerd', 'crio', 'dockerd'] as const;
 /** How long before its deletion a pod's containers are looked for. */
 const TERMINATION_US = 120_000_000;
-
-/** The variables and files of a pod's running containers, by the container's name. */
-export type Contents = ReadonlyMap<string, ContainerContents>;
-
-function contentsIn(runtime: ActorRecord | undefined, { object: { metadata } }: ObjectRecord): Contents {
-  const containers = inspectionOf(runtime, ...RUNTIMES)?.containers ?? [];
-  const id = `${metadata.namespace}/${metadata.name}`;
-  return new Map(containers.flatMap(({ pod, name, contents }) => (pod === id && contents ? [[name, contents]] : [])));
-}
-
-const runtimesOf = (pod: ObjectRecord): string[] => RUNTIMES.map((runtime) => `${nodeNameOf(pod)}/${runtime}`);
-
-const runtimeOf = (world: World, pod: ObjectRecord): ActorRecord | undefined =>
-  runtimesOf(pod)
-    .map((id) => world.get('actors', id))
-    .find(Boolean);
-
-export const contentsOf = (world: World, pod: ObjectRecord): Contents => contentsIn(runtimeOf(world, pod), pod);
 
 const lastContents = new WeakMap<Ending, Contents>();
 
@@ -56,12 +32,12 @@ export const userPods = (world: World): ObjectRecord[] =>
 
 /** The key of the workload that a pod belongs to, or the pod's own key. */
 export function workloadOf(world: World, pod: ObjectRecord): string {
-  const keyOf = (record: ObjectRecord | undefined): string | undefined => {
+  const subjectKeyOf = (record: ObjectRecord | undefined): string | undefined => {
     const owner = record && controllerOf(record);
     return owner && `${owner.kind.toLowerCase()}s/${pod.object.metadata.namespace}/${owner.name}`;
   };
-  const owner = keyOf(pod);
-  return keyOf(world.object(owner ?? '')) ?? owner ?? podKey(pod);
+  const owner = subjectKeyOf(pod);
+  return subjectKeyOf(world.object(owner ?? '')) ?? owner ?? keyOf(pod);
 }
 
 /**
@@ -75,7 +51,7 @@ export function pickSubject(
   { usedBy, score }: { readonly usedBy: (pod: ObjectRecord) => readonly string[]; score: (key: string) => number },
 ): string | undefined {
   const isNamed = (pod: ObjectRecord): boolean =>
-    [podKey(pod), workloadOf(world, pod)].some((key) => subjects.includes(key));
+    [keyOf(pod), workloadOf(world, pod)].some((key) => subjects.includes(key));
   const named = keys.filter((key) => subjects.includes(key));
   const used = named.length > 0 || subjects.length === 0 ? [] : userPods(world).filter(isNamed).flatMap(usedBy);
   const pool = [named, keys.filter((key) => used.includes(key)), keys].find(({ length }) => length > 0) ?? [];

@@ -1,11 +1,12 @@
 import { inspectionOf, type FileListing, type ObjectRecord } from '../../../protocol/index.ts';
 import { volume as claims } from '../../registry/attachments/volume.ts';
 import { nodeNameOf, splitObjectKey, type World } from '../../state/index.ts';
-import { podKey } from '../drawing/parts.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { createdUs } from '../drawing/records.ts';
+import { keyOf } from '../drawing/workloads.ts';
+import { contentsOf, type Contents } from '../drawing/contents.ts';
 import { endingsOf, type Ending } from './past.ts';
-import { containersOf, contentsOf, lastContentsOf, pickSubject, userPods, volumesOf, type Contents } from './pods.ts';
+import { containersOf, lastContentsOf, pickSubject, userPods, volumesOf } from './pods.ts';
 
 /** How long a deleted pod and a detached disk's cable stay in the picture. */
 const RECENT_US = 600_000_000;
@@ -114,7 +115,7 @@ function podsOf({ world, atUs }: Snapshot, key: string, endings: readonly Ending
     .sort((a, b) => createdUs(a) - createdUs(b));
   const gone = endings.findLast(({ before }) => uses(before) && nodeNameOf(before) !== '');
   // A StatefulSet's new pod has the old one's name, and a name can only be drawn once.
-  const isShown = gone && atUs - gone.atUs < RECENT_US && !live.some((pod) => podKey(pod) === gone.key);
+  const isShown = gone && atUs - gone.atUs < RECENT_US && !live.some((pod) => keyOf(pod) === gone.key);
   return [
     ...(isShown ? [factsOf(gone.before, lastContentsOf(world, gone), gone.atUs)] : []),
     ...live.map((pod) => factsOf(pod, contentsOf(world, pod))),

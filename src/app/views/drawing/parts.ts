@@ -7,13 +7,12 @@ import { describePod, nameParts, podView } from '../../stage/pod-view.ts';
 import { versionOf } from '../../stage/workload-colors.ts';
 import type { World } from '../../state/index.ts';
 import type { Tone } from '../../ui/index.ts';
+import { keyOf } from './workloads.ts';
 import type { PodState, Point, Rect } from './model.ts';
 import type { Sheet } from './sheet.ts';
 
 export const BADGE_HEIGHT = 20;
 export const NODE_HEADER_HEIGHT = 26;
-
-export const podKey = ({ object: { metadata } }: ObjectRecord): string => `pods/${metadata.namespace}/${metadata.name}`;
 
 export function podStateOf(world: World, record: ObjectRecord): PodState {
   const node = nodeNameOf(record);
@@ -59,7 +58,7 @@ export function drawPod(sheet: Sheet, world: World, record: ObjectRecord, box: R
   const { isStandIn } = view;
   const notes = [options.note, isStandIn && translate('stage')('pod.standIn')];
   const description = [describePod(view), ...notes].filter(Boolean).join(', ');
-  const facts = { key: podKey(record), name: view.name, version: versionOf(record), status: view.status };
+  const facts = { key: keyOf(record), name: view.name, version: versionOf(record), status: view.status };
   sheet.pod({ x, y, width, height, ...facts, state, isOpen, isStandIn, description }, options.draw ?? face);
 }
 

@@ -1,15 +1,10 @@
 // What a pod's containers are given: variables and volumes.
 import type { Volume } from 'kubernetes-types/core/v1.d.ts';
-import {
-  inspectionOf,
-  nodeNameOf,
-  type ContainerContents,
-  type Excerpt,
-  type ObjectRecord,
-} from '../../../protocol/index.ts';
+import { type Excerpt, type ObjectRecord } from '../../../protocol/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 
 import { decode, oneLine } from '../drawing/records.ts';
+import { contentsOf } from '../drawing/contents.ts';
 import { specsOf, type ContainerSpec } from './spec.ts';
 
 /** A variable or a file. */
@@ -42,15 +37,6 @@ const dataOf = (
 ): Partial<Record<string, string>> =>
   world.object(`${isSecret ? 'secrets' : 'configmaps'}/${pod.object.metadata.namespace}/${name}`)?.object['data'] ?? {};
 
-/** What a container can read, by its name. Only a running container has an entry. */
-function contentsOf({ world }: Snapshot, pod: ObjectRecord): ReadonlyMap<string, ContainerContents | undefined> {
-  const { namespace, name } = pod.object.metadata;
-  const all = world.actorsByMachine
-    .keys(nodeNameOf(pod))
-    .flatMap((id) => inspectionOf(world.get('actors', id), 'containerd', 'crio', 'dockerd')?.containers ?? []);
-  return new Map(all.filter((one) => one.pod === `${namespace}/${name}`).map((one) => [one.name, one.contents]));
-}
-
 function entryOf({ name, text: value, length }: Excerpt, isSecret: boolean, source: string | undefined): Entry {
   const now = source !== undefined && isSecret ? decode(source) : source;
   const isOutdated = now !== undefined && (now.length !== length || !now.startsWith(value));
@@ -64,7 +50,7 @@ export function variablesOf(
   pod: ObjectRecord,
   { name, env = [], envFrom = [] }: ContainerSpec,
 ): Entry[] {
-  const variables = contentsOf(snapshot, pod).get(name)?.env ?? [];
+  const variables = contentsOf(snapshot.world, pod).get(name)?.env ?? [];
   const hasSecrets = envFrom.some(({ secretRef }) => secretRef) || env.some(({ valueFrom }) => valueFrom?.secretKeyRef);
   const entries = variables.map((excerpt) => {
     const variable = excerpt.name;
@@ -91,7 +77,7 @@ function volumeOf(snapshot: Snapshot, pod: ObjectRecord, volume: Volume): Volume
       .filter((mount) => mount.name === name)
       .map((mount) => ({ ...mount, container, path: mount.mountPath })),
   );
-  const contents = contentsOf(snapshot, pod);
+  const contents = contentsOf(snapshot.world, pod);
   // A subPath mount has only a part of the volume.
   const [listing] = mounts
     .toSorted((a, b) => Number(!!a.subPath) - Number(!!b.subPath))
