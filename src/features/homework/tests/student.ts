@@ -1,5 +1,5 @@
 import { gradeHandIn } from '../logic/grade.ts';
-import { Learner } from '../../lesson/command/learner.ts';
+import { Learner } from '../../lesson/logic/check/learner.ts';
 import { handInOf, handInText, readHandIns, type HandIn, type Work } from '../logic/hand-in.ts';
 import type { Row } from '../logic/result.ts';
 import { lessonFor } from '../../lesson/logic/student.ts';

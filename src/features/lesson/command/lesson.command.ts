@@ -6,9 +6,9 @@ import { problemMessage, type Problem } from '../logic/format/problems.ts';
 import { lessonFor } from '../logic/student.ts';
 import { readLesson } from '../logic/read.ts';
 import { readTranslation } from '../logic/translate.ts';
-import { playCarelessly } from './careless-learner.ts';
-import { checkLesson, type Finding } from './check.ts';
-import type { Log } from './learner.ts';
+import { playCarelessly } from '../logic/check/careless-learner.ts';
+import { checkLesson, type Finding } from '../logic/check/check.ts';
+import type { Log } from '../logic/check/learner.ts';
 import { textOf } from './lesson-file.ts';
 
 const USAGE = 'usage: kubeglass lesson check [--verbose] [--seed N] [--student NAME] FILE…';

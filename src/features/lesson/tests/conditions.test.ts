@@ -1,6 +1,6 @@
 import { load } from 'js-yaml';
 import { beforeAll, expect, test } from 'vitest';
-import { Learner } from '../command/learner.ts';
+import { Learner } from '../logic/check/learner.ts';
 import { evaluate } from '../logic/conditions/evaluate.ts';
 import type { Test } from '../logic/schema.ts';
 import { sliderCommand, sliderValue } from '../logic/slider.ts';

@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import { expect, test } from 'vitest';
 import { lessonAt, lessonPaths } from '../../../../tests/harness/lessons.ts';
-import { playCarelessly } from '../command/careless-learner.ts';
+import { playCarelessly } from '../logic/check/careless-learner.ts';
 
 // `npm test` plays each lesson with its solutions.
 test.each(lessonPaths.map((path) => [basename(path), path]))('%s can be finished after mistakes', (_, path) => {

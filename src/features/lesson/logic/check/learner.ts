@@ -1,13 +1,13 @@
-import { describeAction } from '../logic/actions.ts';
-import type { Lesson, Step } from '../logic/lesson.ts';
-import { LessonCluster } from '../logic/lesson-cluster.ts';
-import { Playthrough, type Approach, type Judgment, type Visit } from '../logic/playthrough.ts';
-import type { Action } from '../logic/schema.ts';
-import { goToNextStep, perform, type Script, type ScriptTarget, taskTimeoutUs, waitUntil } from '../logic/script.ts';
-import { fillAll } from '../logic/values.ts';
-import type { CommandResult, SessionFile } from '../../../protocol/index.ts';
-import { type Call, SECOND_US } from '../../../session/headless-cluster.ts';
-import '../../../session/preload.ts';
+import { describeAction } from '../actions.ts';
+import type { Lesson, Step } from '../lesson.ts';
+import { LessonCluster } from '../lesson-cluster.ts';
+import { Playthrough, type Approach, type Judgment, type Visit } from '../playthrough.ts';
+import type { Action } from '../schema.ts';
+import { goToNextStep, perform, type Script, type ScriptTarget, taskTimeoutUs, waitUntil } from '../script.ts';
+import { fillAll } from '../values.ts';
+import type { CommandResult, SessionFile } from '../../../../protocol/index.ts';
+import { type Call, SECOND_US } from '../../../../session/headless-cluster.ts';
+import '../../../../session/preload.ts';
 
 export { SECOND_US };
 

@@ -1,8 +1,8 @@
-import { findObjects } from '../logic/conditions/objects.ts';
-import { actionOf } from '../logic/actions.ts';
-import { isTask, type Lesson } from '../logic/lesson.ts';
-import type { Failure } from '../logic/playthrough.ts';
-import type { Action } from '../logic/schema.ts';
+import { findObjects } from '../conditions/objects.ts';
+import { actionOf } from '../actions.ts';
+import { isTask, type Lesson } from '../lesson.ts';
+import type { Failure } from '../playthrough.ts';
+import type { Action } from '../schema.ts';
 import { findingOf, type Finding } from './check.ts';
 import { Learner, SECOND_US, type Log } from './learner.ts';
 

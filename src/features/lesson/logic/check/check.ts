@@ -1,8 +1,8 @@
-import { actionOf, describeAction } from '../logic/actions.ts';
-import { isTask, plainText, type Lesson } from '../logic/lesson.ts';
-import type { Failure } from '../logic/playthrough.ts';
-import type { Action } from '../logic/schema.ts';
-import { fill } from '../logic/values.ts';
+import { actionOf, describeAction } from '../actions.ts';
+import { isTask, plainText, type Lesson } from '../lesson.ts';
+import type { Failure } from '../playthrough.ts';
+import type { Action } from '../schema.ts';
+import { fill } from '../values.ts';
 import { Learner, SECOND_US, type Log } from './learner.ts';
 
 /** A rejected action gets as long as the solution needed, and this much more. */
