@@ -4,6 +4,9 @@ import { descriptions } from './lesson-field-descriptions.ts';
 
 type Json = Record<string, unknown>;
 
+/** A step of a test can also be an action. */
+const INCLUDED: Readonly<Record<string, string>> = { steps: 'action' };
+
 /** Parts that several fields use become definitions, instead of being repeated. */
 function sharedParts() {
   const registry = z.registry<{ id: string }>();
@@ -29,7 +32,8 @@ function describe(schema: unknown, parent: string): void {
   if (typeof schema !== 'object' || schema === null) return;
   const { properties = {}, definitions = {}, ...rest } = schema as Record<string, Record<string, Json>>;
   for (const [name, property] of Object.entries(properties)) {
-    const description = descriptions[`${parent}.${name}`] ?? descriptions[name];
+    const description =
+      descriptions[`${parent}.${name}`] ?? descriptions[`${INCLUDED[parent]}.${name}`] ?? descriptions[name];
     if (description === undefined) throw new Error(`Add ${parent}.${name} to scripts/lesson-field-descriptions.ts`);
     describe(property, name);
     // Draft 7 ignores everything next to a $ref.

@@ -2,7 +2,8 @@ import type { StepRecord } from './hand-in.ts';
 import { isSameCommand, setupAfter } from './means.ts';
 import type { Note } from './result.ts';
 import { isTask, type Lesson, type Step } from '../../lesson/logic/lesson.ts';
-import { Playthrough } from '../../lesson/logic/playthrough.ts';
+import { Playthrough, TEST_DELAY_US } from '../../lesson/logic/playthrough.ts';
+import { runTests } from '../../lesson/logic/task-tests/run-test.ts';
 import type { Condition, Test } from '../../lesson/logic/schema.ts';
 import type { LoggedCommand, SimulationCommand } from '../../../protocol/index.ts';
 import { LessonCluster } from '../../lesson/logic/lesson-cluster.ts';
@@ -45,6 +46,7 @@ export class Replay {
   private readonly commands: readonly LoggedCommand[];
   /** Evaluates the current task every second, to find failures that the recorded times leave out. */
   private audit: Playthrough | undefined;
+  private hasAuditPassed = false;
 
   constructor(lesson: Lesson, commands: readonly LoggedCommand[], { isPatient = false } = {}) {
     this.isPatient = isPatient;
@@ -114,15 +116,31 @@ export class Replay {
     }
     // The next step's setup must not be what completes the task.
     const setup = setupAfter(lesson, visits, index);
-    if (this.isPatient) return this.eventually(passedUs, () => playthrough.judge(cluster).isDone, setup);
+    if (this.isPatient) return this.eventually(passedUs, () => this.isTaskDone(), setup);
     const audit = (this.audit = dependsOnFrames(lesson.steps, index) ? new Playthrough(lesson, visits) : undefined);
-    const isDone = (): boolean => (audit?.judge(cluster), playthrough.judge(cluster).isDone);
-    for (const us of timersUs) if (us < passedUs) this.attempt(us, () => (isDone(), false), 0, setup);
+    this.hasAuditPassed = false;
+    const isDone = (): boolean => (this.runAudit(), this.isTaskDone());
+    const look = (): boolean => (this.runAudit(), playthrough.judge(cluster), false);
+    for (const us of timersUs) if (us < passedUs) this.attempt(us, look, 0, setup);
     const hasPassed = this.attempt(passedUs, isDone, GRACE_US, setup);
-    if (hasPassed && audit && audit.visits.at(-1)!.passedUs === undefined)
-      this.notes.push({ reason: 'unseenFailure', step: index });
+    if (hasPassed && audit && !this.hasAuditPassed) this.notes.push({ reason: 'unseenFailure', step: index });
     this.audit = undefined;
     return hasPassed;
+  }
+
+  /** Runs the task's tests if its conditions hold. Their actions happen in copies, so they aren't in the log. */
+  private isTaskDone(): boolean {
+    const { playthrough, cluster } = this;
+    const { index, lesson, values } = playthrough;
+    const { isDone, needsTests } = playthrough.judge(cluster);
+    if (!needsTests) return isDone;
+    const setting = { values, startUs: lesson.session.playheadUs };
+    playthrough.recordTests(runTests(lesson.steps[index]!.tests, cluster.session, setting));
+    return playthrough.judge(cluster).isDone;
+  }
+
+  private runAudit(): void {
+    if (this.audit?.judge(this.cluster).holds) this.hasAuditPassed = true;
   }
 
   /**
@@ -189,7 +207,7 @@ export class Replay {
       if (nextUs <= this.recordedUs) this.execute();
       else {
         cluster.advance(Math.min(Math.min(us, nextUs) - this.recordedUs, this.audit ? AUDIT_US : SLICE_US));
-        this.audit?.judge(cluster);
+        this.runAudit();
       }
     }
   }
@@ -198,6 +216,7 @@ export class Replay {
     const { command, atUs } = this.next!;
     this.log.push({ atUs: atUs + this.delayUs, command });
     this.cluster.execute(command);
+    this.playthrough.retestAt(this.isPatient ? this.cluster.nowUs + TEST_DELAY_US : 0);
   }
 }
 

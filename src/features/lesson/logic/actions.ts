@@ -5,6 +5,9 @@ import type { Action } from './schema.ts';
 /** The terminal in which a lesson runs its own commands. The learner doesn't see it. */
 export const SETUP_TERMINAL = 'lesson';
 
+/** The terminal in which a task's tests run their commands, in a copy of the cluster. */
+export const TEST_TERMINAL = 'test';
+
 /** The command that performs an action, or undefined for `sleep`. Text is typed in the terminal with this ID. */
 export function commandOf(action: Action, terminal: string): SimulationCommand | undefined {
   if (typeof action === 'string') return { type: 'terminal', terminal, input: `${action.trimEnd()}\n` };

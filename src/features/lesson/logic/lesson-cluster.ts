@@ -25,10 +25,12 @@ const after = <T extends { readonly atUs: number }>(records: readonly T[], fromU
 /** A headless cluster that shows a lesson the same records that the page would. */
 export class LessonCluster extends HeadlessCluster implements ClusterView {
   private readonly mutableTables = emptyTables();
-  private readonly allMarks: MarkRecord[] = [];
+  private allMarks: MarkRecord[] = [];
   private readonly allTallies: TallyRecord[] = [];
-  private readonly allOutput: OutputRecord[] = [];
-  private readonly allMessages = new Messages();
+  private allOutput: OutputRecord[] = [];
+  private allMessages = new Messages();
+  /** If set, `output` has only this terminal's records. */
+  private terminal: string | undefined;
 
   /** Replays a session up to its playhead. */
   constructor(session: SessionFile) {
@@ -51,9 +53,14 @@ export class LessonCluster extends HeadlessCluster implements ClusterView {
     return command ? super.execute(command) : {};
   }
 
-  /** Presses Ctrl+C in the learner's terminal. */
-  interrupt(): void {
-    super.execute({ type: 'terminal', terminal: LEARNER_TERMINAL, input: '\u0003' });
+  /** Presses Ctrl+C. */
+  interrupt(terminal: string = LEARNER_TERMINAL): void {
+    super.execute({ type: 'terminal', terminal, input: '\u0003' });
+  }
+
+  /** Drops the marks, messages and output so far, and from now on keeps only one terminal's output. */
+  forgetHistory(terminal: string): void {
+    [this.allMarks, this.allOutput, this.allMessages, this.terminal] = [[], [], new Messages(), terminal];
   }
 
   /** Also shows what the command does at once. */
@@ -73,7 +80,9 @@ export class LessonCluster extends HeadlessCluster implements ClusterView {
     for (const change of changes) applyChange(this.mutableTables, change);
     for (const mark of marks) this.allMarks.push(mark);
     for (const tally of tallies) this.allTallies.push(tally);
-    for (const record of output) if (record.terminal !== SETUP_TERMINAL) this.allOutput.push(record);
+    for (const record of output)
+      if (record.terminal !== SETUP_TERMINAL && record.terminal === (this.terminal ?? record.terminal))
+        this.allOutput.push(record);
     this.allMessages.take(messages, fates, []);
   }
 }

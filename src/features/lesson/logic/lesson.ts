@@ -1,7 +1,7 @@
 import { viewOfScene } from '../../../protocol/stage-subjects.ts';
 import type { ViewName } from '../../../protocol/views.ts';
 import type { SessionFile } from '../../../protocol/index.ts';
-import type { Action, Condition, FrontMatter, StepBlock } from './schema.ts';
+import type { Action, Condition, FrontMatter, StepBlock, TaskTest } from './schema.ts';
 import type { Inline, Span } from '../../../protocol/rich-text.ts';
 
 export type LessonLanguage = 'en' | 'ko';
@@ -33,6 +33,10 @@ export type ConditionField = (typeof conditionFields)[number];
 export interface StepText extends Readonly<Record<ConditionField, readonly (Inline | undefined)[]>> {
   readonly title: Inline;
   readonly blocks: readonly TextBlock[];
+  /** The label of each `check` condition, and then of each `keep` condition. */
+  readonly labels: readonly (Inline | undefined)[];
+  /** `otherwise` has an entry for each step of the test. */
+  readonly tests: readonly { readonly name: Inline; readonly otherwise: readonly (Inline | undefined)[] }[];
   readonly hints: readonly Inline[];
   readonly remarks: readonly Inline[];
   readonly choices: readonly { readonly text: Inline; readonly why: Inline | undefined }[];
@@ -51,13 +55,15 @@ export interface LessonText {
   readonly steps: readonly StepText[];
 }
 
-type Normalized = ConditionField | 'id' | 'setup' | 'solution' | 'rejects';
+type Normalized = ConditionField | 'id' | 'setup' | 'tests' | 'solution' | 'accepts' | 'rejects';
 
 /** A step block with its defaults filled in. */
 export interface Step extends Omit<StepBlock, Normalized>, Readonly<Record<ConditionField, readonly Condition[]>> {
   readonly id: string;
   readonly setup: readonly Action[];
+  readonly tests: readonly TaskTest[];
   readonly solution: readonly Action[];
+  readonly accepts: readonly (readonly Action[])[];
   readonly rejects: readonly (readonly Action[])[];
   /** The line of a field such as `check[0].get` in the file, counted from 1. */
   readonly lineOf: (field: string) => number;
@@ -79,7 +85,7 @@ export interface Lesson extends Pick<FrontMatter, 'allow' | 'forbid'> {
 /** Whether the file is a saved deck, which is presented instead of played. */
 export const isDeck = ({ steps }: Lesson): boolean => steps[0]!.slide !== undefined;
 
-export const isTask = ({ check }: Step): boolean => check.length > 0;
+export const isTask = ({ check, tests }: Pick<Step, 'check' | 'tests'>): boolean => check.length + tests.length > 0;
 
 /** The view that a step opens. A node can only be dragged in the Cluster view. */
 export function viewOfStep(step: Step): ViewName {

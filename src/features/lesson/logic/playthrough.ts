@@ -6,9 +6,12 @@ import type { ClusterView, Context } from './conditions/view.ts';
 import { fingerprintOf } from './fingerprint.ts';
 import { isTask, type ConditionField, type Lesson, type Step } from './lesson.ts';
 import type { Action } from './schema.ts';
+import type { TestRun } from './task-tests/result.ts';
 import { durationUs, fillAll, type Values } from './values.ts';
 
 const DEFAULT_WAIT = '10m';
+/** Tests run this long after a command, so that the conditions can notice what it changed. */
+export const TEST_DELAY_US = 1_000_000;
 
 /** A step that the learner has reached. It is plain data, so that it can be stored. */
 export interface Visit {
@@ -22,7 +25,7 @@ export interface Visit {
   readonly acted?: boolean | undefined;
   /** A permanent `keep` condition that was broken during this step. */
   readonly broken?: Failure | undefined;
-  /** When the step was passed: its task was complete, or the learner first went on. */
+  /** When the step was passed: its task was complete (with tests, in the copies), or the learner first went on. */
   readonly passedUs?: number | undefined;
   /** When the latest wait for the next step started. */
   readonly leftUs?: number | undefined;
@@ -32,11 +35,11 @@ export interface Visit {
   readonly fingerprint?: string | undefined;
 }
 
-/** A condition that doesn't hold, or a value or message that couldn't be found. */
+/** A condition that doesn't hold, a test that failed, or a value or message that couldn't be found. */
 export interface Failure {
   readonly step: number;
-  readonly field: ConditionField | 'values' | 'message';
-  /** The position of the condition in its list, or the name of the value. */
+  readonly field: ConditionField | 'tests' | 'values' | 'message';
+  /** The position of the condition or test in its list, or the name of the value. */
   readonly index: number | string;
   readonly found: string;
 }
@@ -48,9 +51,15 @@ export type Approach =
 /** The state of a task. */
 export interface Judgment {
   readonly isDone: boolean;
+  /** All `check` and `keep` conditions hold. */
+  readonly holds: boolean;
+  /** It's time to run the tests and to call `recordTests`. */
+  readonly needsTests: boolean;
+  /** The state of each `check` condition, and then of each `keep` condition of this step. */
+  readonly conditions: readonly ('met' | 'settling' | 'unmet')[];
   /** Everything holds, and only has to stay that way for a while. */
   readonly isSettling: boolean;
-  /** The first `check` that doesn't hold. */
+  /** The first `check` that doesn't hold, or else the first test that failed. */
   readonly unmet: Failure | undefined;
   /** The first `keep` that doesn't hold. */
   readonly broken: Failure | undefined;
@@ -67,6 +76,9 @@ export class Playthrough {
   visits: readonly Visit[];
   private readonly timers: Timers = new Map();
   private leftUs = 0;
+  /** The latest results of the task's tests, unless something has changed since. */
+  private tested: TestRun | undefined;
+  private testsDueUs = 0;
 
   constructor(lesson: Lesson, visits: readonly Visit[] = []) {
     this.lesson = lesson;
@@ -117,6 +129,7 @@ export class Playthrough {
     const start = at === 0 ? { fingerprint: fingerprintOf(view.tables) } : {};
     this.visits = [...this.visits, { us: view.nowUs, values, message, ...start }];
     this.timers.clear();
+    this.retestAt(0);
     return { state: 'reached' };
   }
 
@@ -124,7 +137,7 @@ export class Playthrough {
   judge(view: ClusterView): Judgment {
     const judgment = this.recordingTimers(view.nowUs, () => this.judgeStep(view));
     if (judgment.isDone && isTask(this.lesson.steps[this.index]!) && this.visits.at(-1)!.passedUs === undefined)
-      this.change({ passedUs: view.nowUs });
+      this.change({ passedUs: this.tested?.atUs ?? view.nowUs });
     return judgment;
   }
 
@@ -133,14 +146,44 @@ export class Playthrough {
     const context = this.context(view, this.visits[at]!.us);
     const unmet = this.failures(at, 'check', context);
     const broken = this.brokenKeep(at, at, context);
-    const remarks = this.lesson.steps[at]!.remarks ?? [];
+    const { check, keep, tests, remarks = [] } = this.lesson.steps[at]!;
+    const holds = unmet.length === 0 && !broken;
+    if (!holds) this.tested = undefined;
+    const results = this.tested?.results ?? [];
+    const failed = results.findIndex(({ failure }) => failure);
+    const found = results[failed]?.failure?.found;
+    const isBroken = (index: number): boolean => broken?.step === at && broken.index === index;
+    const open = [...unmet, ...(broken ? this.failures(at, 'keep', context) : [])];
+    const stateOf = (field: ConditionField, index: number) => {
+      const failure = open.find((one) => one.field === field && one.index === index);
+      return failure?.isSettling ? 'settling' : failure || (field === 'keep' && isBroken(index)) ? 'unmet' : 'met';
+    };
     return {
-      isDone: unmet.length === 0 && !broken,
+      isDone: holds && failed < 0 && results.length === tests.length,
+      holds,
+      needsTests: holds && tests.length > 0 && !this.tested && view.nowUs >= this.testsDueUs,
+      conditions: [
+        ...check.map((_, index) => stateOf('check', index)),
+        ...keep.map((_, index) => stateOf('keep', index)),
+      ],
       isSettling: !broken && unmet.length > 0 && unmet.every(({ isSettling }) => isSettling),
-      unmet: unmet.find(({ isSettling }) => !isSettling) ?? unmet[0],
+      unmet:
+        unmet.find(({ isSettling }) => !isSettling) ??
+        unmet[0] ??
+        (found === undefined ? undefined : { step: at, field: 'tests', index: failed, found }),
       broken,
       remark: remarks.findIndex(({ when }) => evaluate(when, context, this.timers).holds),
     };
+  }
+
+  /** The tests' results count until a condition stops holding or `retestAt` is called. */
+  recordTests(run: TestRun): void {
+    this.tested = run;
+  }
+
+  /** Discards the tests' results. They are needed again from this time on. */
+  retestAt(us: number): void {
+    [this.tested, this.testsDueUs] = [undefined, us];
   }
 
   /** Records that the learner gave a command. */
@@ -160,12 +203,14 @@ export class Playthrough {
     this.change({ acted: false, broken: undefined });
     this.forgetAfter(nowUs);
     this.timers.clear();
+    this.retestAt(0);
   }
 
   /** Drops the latest step's times that an undo or a rewind has put in the future. */
   private forgetAfter(nowUs: number): void {
     const { passedUs, leftUs, timersUs } = this.visits.at(-1) ?? {};
     for (const [test, sinceUs] of this.timers) if (sinceUs > nowUs) this.timers.delete(test);
+    if (this.tested && this.tested.atUs > nowUs) this.retestAt(0);
     if (passedUs !== undefined && passedUs > nowUs) this.change({ passedUs: undefined });
     if (leftUs !== undefined && leftUs > nowUs) this.change({ leftUs: undefined });
     if (timersUs?.some((us) => us > nowUs)) this.change({ timersUs: timersUs.filter((us) => us <= nowUs) });

@@ -7,7 +7,7 @@ import { sessionOf } from './format/session.ts';
 import { stepProblems, textProblems } from './format/validate.ts';
 import { checkBlock, lineOf, loadBlock } from './format/yaml-block.ts';
 import { isTask, plainText, type Lesson, type Step, type StepText } from './lesson.ts';
-import { frontMatter, stepBlock, type Action, type Condition, type StepBlock } from './schema.ts';
+import { frontMatter, stepBlock, type Action, type Condition, type StepBlock, type TestStep } from './schema.ts';
 
 const DEFAULT_MINUTES = 5;
 
@@ -39,7 +39,13 @@ export function readLesson(source: string): Parsed<Lesson> {
     const rules = allow || forbid ? [{ allow, forbid }] : [];
     // Hand-ins and saved places name the lesson by its hash, which must not change when Kubeglass is updated.
     const { revision: _, ...cluster } = session!;
-    const played = steps.map((step) => ({ ...step, view: undefined, subject: undefined }));
+    const played = steps.map((step) => ({
+      ...step,
+      view: undefined,
+      subject: undefined,
+      accepts: undefined,
+      tests: step.tests.length === 0 ? undefined : step.tests.map((test) => test.steps),
+    }));
     return {
       id,
       minutes,
@@ -64,8 +70,9 @@ const listOf = (actions: StepBlock['solution'] = []): readonly Action[] => [acti
 function stepOf({ step: block, line, blocks }: Section, index: number, problems: Problem[]): Step | undefined {
   const fields: StepBlock | undefined = block ? checkBlock(stepBlock, block, loadBlock(block, problems), problems) : {};
   if (!fields) return undefined;
-  const { id = `step-${index + 1}`, wait = [], verify = [], check = [], keep = [], rejects = [] } = fields;
-  const buttons = check.length === 0 ? [] : blocks.flatMap((one) => (one.kind === 'code' && actionOf(one)) || []);
+  const { id = `step-${index + 1}`, wait = [], verify = [], check = [], keep = [], tests = [] } = fields;
+  const { accepts = [], rejects = [] } = fields;
+  const buttons = isTask({ check, tests }) ? blocks.flatMap((one) => (one.kind === 'code' && actionOf(one)) || []) : [];
   return {
     ...fields,
     id,
@@ -73,16 +80,19 @@ function stepOf({ step: block, line, blocks }: Section, index: number, problems:
     verify,
     check,
     keep,
+    tests,
     setup: listOf(fields.setup),
     solution: listOf(fields.solution ?? buttons),
+    accepts: accepts.map(listOf),
     rejects: rejects.map(listOf),
     lineOf: (field) => (block ? lineOf(block, field) : line),
   };
 }
 
 function textOf({ title, blocks, source }: Section, step: Step): StepText {
-  const otherwise = (conditions: readonly Condition[]) =>
-    conditions.map((condition) => (condition.otherwise === undefined ? undefined : inlineOf(condition.otherwise)));
+  const optional = (text: string | undefined) => (text === undefined ? undefined : inlineOf(text));
+  const otherwise = (parts: readonly (Condition | TestStep)[]) =>
+    parts.map((part) => optional(typeof part === 'object' && 'otherwise' in part ? part.otherwise : undefined));
   return {
     title,
     blocks,
@@ -90,6 +100,8 @@ function textOf({ title, blocks, source }: Section, step: Step): StepText {
     verify: otherwise(step.verify),
     check: otherwise(step.check),
     keep: otherwise(step.keep),
+    labels: [...step.check, ...step.keep].map(({ label }) => optional(label)),
+    tests: step.tests.map(({ name, steps }) => ({ name: inlineOf(name), otherwise: otherwise(steps) })),
     hints: (step.hints ?? []).map(inlineOf),
     remarks: (step.remarks ?? []).map(({ text }) => inlineOf(text)),
     choices: (step.choices ?? []).map(choiceText),

@@ -57,6 +57,7 @@ const queryFields = {
   message: optional(messagePattern),
   command: optional(text(MAX_TEXT)),
   output: optional(text(MAX_TEXT)),
+  inCommand: optional(z.boolean()),
   after: optional(duration),
   since: optional(id),
   for: optional(duration),
@@ -85,7 +86,7 @@ const nested: z.ZodMiniType<Test> = z.lazy(() => test);
 const testFields = { ...simple.shape, any: optional(many(nested)), all: optional(many(nested)), not: optional(nested) };
 const test: z.ZodMiniType<Test> = only(testFields);
 
-const condition = only({ ...testFields, otherwise: optional(prose) });
+const condition = only({ ...testFields, label: optional(prose), otherwise: optional(prose) });
 const keepCondition = only({ ...condition.shape, until: optional(id), permanent: optional(z.boolean()) });
 export type Condition = Taken<typeof keepCondition>;
 
@@ -106,6 +107,28 @@ const action = z.union([
 /** Something that a learner can do. A string is input for the terminal. */
 export type Action = Taken<typeof action>;
 const actions = z.union([action, many(action)]);
+
+const values = z.record(pattern(/^[a-zA-Z]\w*$/, 'podName'), query);
+
+const expectation = { within: optional(duration), otherwise: optional(prose) };
+const testStep = z.union([
+  only({
+    run: text(MAX_SCRIPT),
+    output: optional(text(MAX_TEXT)),
+    exitCode: optional(whole(0, 255)),
+    fails: optional(z.boolean()),
+    ...expectation,
+  }),
+  only({ expect: test, ...expectation }),
+  only({ values, ...expectation }),
+  only({ keep: test, otherwise: optional(prose) }),
+  ...action.def.options,
+]);
+export type TestStep = Taken<typeof testStep>;
+
+const taskTest = only({ name: prose, steps: many(testStep) });
+/** Judges a task by how a copy of the learner's cluster behaves. */
+export type TaskTest = Taken<typeof taskTest>;
 
 const slider = only({
   label: text(),
@@ -151,17 +174,19 @@ export const stepBlock = only({
   wait: optional(many(condition)),
   verify: optional(many(condition)),
   timeout: optional(duration),
-  values: optional(z.record(pattern(/^[a-zA-Z]\w*$/, 'podName'), query)),
+  values: optional(values),
   message: optional(messagePattern),
   story: optional(only({ id: z.enum(['birth', 'choice', 'loss', 'rollout', 'request']), about: text() })),
   compare: optional(z.boolean()),
   slider: optional(slider),
   check: optional(many(condition)),
   keep: optional(many(keepCondition)),
+  tests: optional(many(taskTest, 10)),
   remarks: optional(many(only({ when: test, text: prose }))),
   hints: optional(many(prose)),
   solution: optional(actions),
   showSolution: optional(z.boolean()),
+  accepts: optional(many(actions)),
   rejects: optional(many(actions)),
   ...meansFields,
   choices: optional(many(only({ ...choiceText, correct: optional(z.boolean()), object: optional(text()) }), 8)),
@@ -199,6 +224,8 @@ export const translatedStepBlock = only({
   verify: texts,
   check: texts,
   keep: texts,
+  labels: texts,
+  tests: optional(many(only({ name: prose, otherwise: texts }), 10)),
   remarks: texts,
   hints: texts,
   choices: optional(many(only(choiceText), 8)),

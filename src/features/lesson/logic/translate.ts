@@ -43,10 +43,11 @@ function translateStep(section: Section, lesson: Lesson, at: number, problems: P
       problems.push({ line: block ? lineOf(block, field) : line, field, reason: 'mismatch', detail: String(wanted) });
   };
   const texts = <T extends Inline | undefined>(
-    field: keyof StepText & keyof TranslatedStepBlock,
+    field: string,
     originals: readonly T[],
+    translations = fields[field as keyof TranslatedStepBlock] as readonly string[] | undefined,
   ): T[] => {
-    const given = [...((fields[field] ?? []) as readonly string[])];
+    const given = [...(translations ?? [])];
     expect(field, given.length, originals.filter(Boolean).length);
     return originals.map((text) => (text && inlineOf(given.shift() ?? '')) as T);
   };
@@ -55,6 +56,7 @@ function translateStep(section: Section, lesson: Lesson, at: number, problems: P
   expect('id', fields.id ?? id, id);
   expect('choices', choices.length, original.choices.length);
   expect('choices.why', choices.filter(({ why }) => why).length, original.choices.filter(({ why }) => why).length);
+  expect('tests', fields.tests?.length ?? 0, original.tests.length);
   expect('slider', Number(fields.slider !== undefined), Number(original.slider !== undefined));
   const text = {
     title: section.title,
@@ -63,6 +65,11 @@ function translateStep(section: Section, lesson: Lesson, at: number, problems: P
     verify: texts('verify', original.verify),
     check: texts('check', original.check),
     keep: texts('keep', original.keep),
+    labels: texts('labels', original.labels),
+    tests: original.tests.slice(0, fields.tests?.length ?? 0).map(({ otherwise }, index) => ({
+      name: inlineOf(fields.tests![index]!.name),
+      otherwise: texts(`tests[${index}].otherwise`, otherwise, fields.tests![index]!.otherwise),
+    })),
     hints: texts('hints', original.hints),
     remarks: texts('remarks', original.remarks),
     choices,

@@ -312,7 +312,7 @@ export class Player {
 
   private watchTask(): void {
     const judgment = this.playthrough.judge(viewOf(this.store));
-    if (judgment.isDone) return this.next();
+    if (judgment.holds) return this.next();
     if (this.action?.changes && this.hasActionEnded()) this.asksForCheck = true;
     if (!judgment.isSettling) this.speed.limitSlowMotion((this.action?.atUs ?? -Infinity) + EFFECT_US);
     const [before, feedback] = [this.state.getState().feedback, this.feedbackOf(judgment)];

@@ -40,7 +40,8 @@ export class FilledText {
 
   /** The `otherwise` text of one of this step's conditions. */
   otherwise({ field, index }: Failure): Inline | undefined {
-    const text = field === 'values' || field === 'message' ? undefined : this.step[field][index as number];
+    const text =
+      field === 'tests' || field === 'values' || field === 'message' ? undefined : this.step[field][index as number];
     return text && this.inline(text);
   }
 

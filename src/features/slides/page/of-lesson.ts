@@ -49,7 +49,7 @@ async function finishStep(recorder: Recorder, playthrough: Playthrough, lesson: 
   const step = lesson.steps[playthrough.index]!;
   const solution = step.solution.map(keyOf);
   const buttons = buttonsOf(lesson, playthrough.index).filter((action) => !solution.includes(keyOf(action)));
-  const isDone = (): boolean => !isTask(step) || playthrough.judge(recorder.view).isDone;
+  const isDone = (): boolean => !isTask(step) || playthrough.judge(recorder.view).holds;
   for (const action of fillAll([...buttons, ...step.solution], playthrough.values))
     await recorder.play(perform(recorder, action, isDone));
   return recorder.play(waitUntil(recorder, isDone, taskTimeoutUs(step)));
@@ -111,8 +111,8 @@ function slideOf(lesson: LoadedLesson, at: number, visit: Visit, language: Langu
 }
 
 /** Whether a step's moment or text depends on running the cluster. */
-const isPlayed = ({ setup, wait, check, message, values }: Step): boolean =>
-  setup.length + wait.length + check.length > 0 || message !== undefined || values !== undefined;
+const isPlayed = ({ setup, wait, check, tests, message, values }: Step): boolean =>
+  setup.length + wait.length + check.length + tests.length > 0 || message !== undefined || values !== undefined;
 
 /** Makes slides of the steps from `from` up to `to`, which follow the slide `before` or start the lesson. */
 async function play(

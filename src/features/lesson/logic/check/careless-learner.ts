@@ -75,7 +75,10 @@ const stuckOn = (approach: ReturnType<Learner['next']>): Failure | undefined =>
   approach.state === 'stuck' ? approach.failure : undefined;
 
 const isUnexplained = ({ steps }: Lesson, { step, field, index }: Failure): boolean =>
-  field !== 'values' && field !== 'message' && steps[step]![field][index as number]!.otherwise === undefined;
+  field !== 'tests' &&
+  field !== 'values' &&
+  field !== 'message' &&
+  steps[step]![field][index as number]!.otherwise === undefined;
 
 function playStep(
   learner: Learner,
@@ -95,6 +98,5 @@ function playStep(
   }
   for (const action of step.solution) if (!learner.judge().isDone) learner.perform(action);
   if (learner.finishTask()) return stuckOn(learner.next());
-  const { broken, unmet } = learner.judge();
-  return broken ?? unmet;
+  return learner.obstacle();
 }

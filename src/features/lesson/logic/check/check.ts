@@ -5,7 +5,7 @@ import type { Action } from '../schema.ts';
 import { fill } from '../values.ts';
 import { Learner, SECOND_US, type Log } from './learner.ts';
 
-/** A rejected action gets as long as the solution needed, and this much more. */
+/** A rejected action gets as long as the slowest honest answer needed, and this much more. */
 const REJECT_MARGIN_US = 20 * SECOND_US;
 
 /** Something that went wrong while playing a lesson. A warning doesn't fail the lesson. */
@@ -21,7 +21,7 @@ export function findingOf({ steps }: Lesson, { step, field, index, found }: Fail
   return { line: steps[step]!.lineOf(path), message: `${path}: ${what} (found: ${found})` };
 }
 
-/** Plays a lesson with its solutions and its buttons, and tries each of its `rejects` in a copy of the cluster. */
+/** Plays a lesson with its solutions and its buttons, and tries each of its `accepts` and `rejects` in a copy. */
 export function checkLesson(lesson: Lesson, log: Log): readonly Finding[] {
   const learner = new Learner(lesson, log);
   const findings: Finding[] = [];
@@ -68,25 +68,39 @@ function checkTask(learner: Learner): Finding[] {
   const before = learner.judge();
   if (before.broken) return [findingOf(lesson, before.broken, "doesn't hold before the solution")];
   const findings = pressButtons(learner);
-  const { isDone, isSettling, remark } = learner.judge();
-  if (before.isDone || isDone || isSettling) return [finding('check', 'is already true before the solution')];
+  const obstacle = learner.obstacle();
+  const { isSettling, remark } = learner.judge();
+  if (before.isDone || !obstacle || (isSettling && step.tests.length === 0))
+    return [finding('check', 'is already true before the solution')];
   if (step.solution.length === 0) return [finding('check', "has no `solution`, so it can't be tested")];
   if (remark >= 0) findings.push({ ...finding(`remarks[${remark}]`, 'applies before any mistake'), isWarning: true });
   const [{ session }, { visits }] = [learner.cluster, learner.playthrough];
-  const errors = step.solution.map((action) => learner.perform(action)?.stderr.trim()).filter(Boolean);
-  const solvedUs = learner.cluster.nowUs;
-  if (!learner.finishTask()) {
-    const { broken, unmet } = learner.judge();
-    const printed = errors.length > 0 ? `, which printed "${errors.join(' ')}"` : '';
-    return [...findings, findingOf(lesson, broken ?? unmet!, `is false after the solution${printed}`)];
-  }
-  const waitUs = learner.cluster.nowUs - solvedUs + REJECT_MARGIN_US;
+  const solved = solve(learner, step.solution, 'the solution');
+  if (solved.finding) return [...findings, solved.finding];
+  const accepted = step.accepts.map((actions, index) =>
+    solve(learner.fork(session, visits), actions, `accepts[${index}]`),
+  );
+  findings.push(...accepted.flatMap((one) => one.finding ?? []));
+  const waitUs = Math.max(...[solved, ...accepted].map((one) => (one.finding ? 0 : one.waitedUs))) + REJECT_MARGIN_US;
   for (const [index, actions] of step.rejects.entries()) {
     const { isAccepted, error } = attempt(learner.fork(session, visits), actions, waitUs);
-    if (isAccepted) findings.push(finding(`rejects[${index}]`, 'completes the task; add a `keep` condition'));
+    if (isAccepted) findings.push(finding(`rejects[${index}]`, 'completes the task; add a `keep` condition or a test'));
     else if (error) findings.push({ ...finding(`rejects[${index}]`, error), isWarning: true });
   }
   return findings;
+}
+
+/** Performs an honest answer and waits for the task to be complete. There is a finding if it isn't. */
+function solve(learner: Learner, actions: readonly Action[], name: string): { waitedUs: number; finding?: Finding } {
+  const errors = actions.map((action) => learner.perform(action)?.stderr.trim()).filter(Boolean);
+  const fromUs = learner.cluster.nowUs;
+  const failure = learner.finishTask() ? undefined : learner.obstacle();
+  const waitedUs = learner.cluster.nowUs - fromUs;
+  if (!failure) return { waitedUs };
+  const printed = errors.length > 0 ? `, which printed "${errors.join(' ')}"` : '';
+  const at = failure.field === 'tests' ? learner.tested?.results.at(-1)?.failure?.at : undefined;
+  const what = `${at === undefined ? 'is false' : `fails at steps[${at}]`} after ${name}${printed}`;
+  return { waitedUs, finding: findingOf(learner.playthrough.lesson, failure, what) };
 }
 
 function attempt(

@@ -1,9 +1,11 @@
 import { describeAction } from '../actions.ts';
 import type { Lesson, Step } from '../lesson.ts';
 import { LessonCluster } from '../lesson-cluster.ts';
-import { Playthrough, type Approach, type Judgment, type Visit } from '../playthrough.ts';
+import { Playthrough, TEST_DELAY_US, type Approach, type Failure, type Judgment, type Visit } from '../playthrough.ts';
 import type { Action } from '../schema.ts';
 import { goToNextStep, perform, type Script, type ScriptTarget, taskTimeoutUs, waitUntil } from '../script.ts';
+import type { TestRun } from '../task-tests/result.ts';
+import { runTests } from '../task-tests/run-test.ts';
 import { fillAll } from '../values.ts';
 import type { CommandResult, SessionFile } from '../../../../protocol/index.ts';
 import { type Call, SECOND_US } from '../../../../session/headless-cluster.ts';
@@ -21,6 +23,8 @@ export class Learner {
   cluster: LessonCluster;
   /** The longest time between two evaluations. The page evaluates once per frame, which can be seconds apart. */
   frameUs: number = SECOND_US;
+  /** The latest results of a task's tests. */
+  tested: TestRun | undefined;
   private readonly log: Log;
   /** The action that was started last. */
   private call: Call = {};
@@ -62,8 +66,21 @@ export class Learner {
     return this.play(goToNextStep(this.target, this.playthrough));
   }
 
+  /** Also runs the task's tests if they are due. */
   judge(): Judgment {
-    return this.playthrough.judge(this.cluster);
+    const { playthrough, cluster } = this;
+    const judgment = playthrough.judge(cluster);
+    if (!judgment.needsTests) return judgment;
+    const { tests } = this.step;
+    const setting = { values: playthrough.values, startUs: playthrough.lesson.session.playheadUs };
+    this.tested = runTests(tests, cluster.session, setting);
+    for (const [index, { failure, endUs }] of this.tested.results.entries()) {
+      const seconds = ((endUs - cluster.nowUs) / SECOND_US).toFixed(1);
+      const outcome = failure ? `failed at steps[${failure.at}] (found: ${failure.found})` : 'passed';
+      this.log(`test "${tests[index]!.name}", ${seconds} s: ${outcome}`);
+    }
+    playthrough.recordTests(this.tested);
+    return playthrough.judge(cluster);
   }
 
   /** Performs an action and waits for its end. Returns undefined if it had to be interrupted. */
@@ -72,7 +89,9 @@ export class Learner {
     this.log(`$ ${describeAction(action)}`);
     if (typeof action === 'object' && 'sleep' in action) this.call = { result: SLEPT };
     else this.playthrough.noteAction();
+    this.playthrough.retestAt(Infinity);
     const hasEnded = this.play(perform(this.target, action, () => this.judge()));
+    this.playthrough.retestAt(this.cluster.nowUs + TEST_DELAY_US);
     const { result } = this.call;
     const output = `${result?.stdout ?? ''}${result?.stderr ?? ''}`.trimEnd();
     if (output !== '') this.log(output);
@@ -82,6 +101,14 @@ export class Learner {
   /** Waits for the task to be complete, and returns whether it is. */
   finishTask(mostUs: number = taskTimeoutUs(this.step)): boolean {
     return this.until(() => this.judge().isDone, mostUs);
+  }
+
+  /** Why the task isn't complete. Tests that aren't due yet run now, as with the page's Check button. */
+  obstacle(): Failure | undefined {
+    const { holds, unmet } = this.judge();
+    if (holds && !unmet) this.playthrough.retestAt(0);
+    const judgment = this.judge();
+    return judgment.broken ?? judgment.unmet;
   }
 
   private get target(): ScriptTarget {

@@ -72,6 +72,9 @@ export function readMessages(query: Query, context: Context): Reading {
   return { count: length, value: length };
 }
 
+/** A program in a container's terminal, as with `kubectl exec -it`, ends its lines with CR LF. */
+export const plainOutput = (text: string): string => text.replaceAll('\r', '');
+
 interface TerminalEntry {
   readonly command: string;
   output: string;
@@ -84,7 +87,7 @@ function entriesOf(records: readonly OutputRecord[]): TerminalEntry[] {
     const entry = kind === 'typed' ? { command: text, output: '' } : latest.get(terminal);
     if (!entry) continue;
     if (kind === 'typed') entries.push(entry);
-    else if (kind === 'stdout' || kind === 'stderr') entry.output += text;
+    else if (kind === 'stdout' || kind === 'stderr') entry.output += plainOutput(text);
     latest.set(terminal, entry);
   }
   return entries;
@@ -92,7 +95,7 @@ function entriesOf(records: readonly OutputRecord[]): TerminalEntry[] {
 
 /** `command` and `output`. The value is the first group of `output`, or else all that it matched. */
 export function readTerminal(query: Query, context: Context): Reading {
-  const { command, output } = query;
+  const { command, output, inCommand } = query;
   const fromUs = sinceUs(query, context);
   const entries = entriesOf(context.view.output(fromUs));
   // Buttons and scripts run kubectl without the terminal, so their output isn't known.
@@ -100,14 +103,18 @@ export function readTerminal(query: Query, context: Context): Reading {
     for (const { kind, method } of context.view.marks(fromUs))
       if (kind === 'command' && !entries.some((entry) => entry.command.includes(method)))
         entries.push({ command: method, output: '' });
+  const expression = regExpOf(output ?? '.*');
+  const matchIn = (entry: TerminalEntry | undefined) =>
+    entry && typeof expression !== 'string' ? expression.exec(entry.output) : undefined;
+  const isInCommand = (entry: TerminalEntry): boolean =>
+    entry.command.includes(matchIn(entry)?.groups[0]?.trim() ?? '');
   const found = entries.filter(
     (entry) =>
       (command === undefined || matchesText(command, entry.command.replace(/^(\s*)k /gm, '$1kubectl '))) &&
-      (output === undefined || matchesText(output, entry.output)),
+      (output === undefined || matchesText(output, entry.output)) &&
+      (inCommand === undefined || inCommand === isInCommand(entry)),
   );
-  const expression = regExpOf(output ?? '.*');
-  const entry = picked(found, query);
-  const match = entry && typeof expression !== 'string' ? expression.exec(entry.output) : undefined;
+  const match = matchIn(picked(found, query));
   return { count: found.length, value: match && (match.groups[1] ?? match.groups[0]) };
 }
 
@@ -128,5 +135,9 @@ export function readUsers(query: Query, context: Context): Reading {
   const reaches = (count: number, share = '0%'): boolean => count * 100 >= parseInt(share) * (good + bad);
   const isCovered = good + bad > 0 && all[0]!.atUs <= fromUs + SECOND_US;
   const holds = isCovered && reaches(good, answered) && reaches(bad, failed);
-  return { count: Number(holds), error: `${good} answered and ${bad} failed` };
+  return {
+    count: Number(holds),
+    requests: { answered: good, failed: bad },
+    error: `${good} answered and ${bad} failed`,
+  };
 }

@@ -31,6 +31,8 @@ export interface Reading {
   /** How many objects or records matched. */
   readonly count: number;
   readonly value?: string | number | boolean | undefined;
+  /** The requests that a share was computed from. */
+  readonly requests?: { readonly answered: number; readonly failed: number };
   /** Why there is no value, for the lesson's author. */
   readonly error?: string;
 }

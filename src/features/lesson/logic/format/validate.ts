@@ -6,7 +6,7 @@ import { celMistake } from '../conditions/cel.ts';
 import { regExpOf } from '../conditions/history.ts';
 import { sourceNames, sourceOf } from '../conditions/query.ts';
 import { conditionFields, isTask, type Step, type StepText } from '../lesson.ts';
-import type { Test } from '../schema.ts';
+import type { TaskTest, Test } from '../schema.ts';
 import { placeholdersIn } from '../values.ts';
 import type { Problem, ProblemCode } from './problems.ts';
 
@@ -16,7 +16,7 @@ type Report = (field: string, reason: ProblemCode, detail?: string) => void;
 
 const COMBINATIONS = ['not', 'any', 'all'] as const;
 const COMPARISONS = ['equals', 'matches', 'atLeast', 'atMost', 'count', 'exists'];
-const ALWAYS_ALLOWED = ['for', 'otherwise', 'until', 'permanent'];
+const ALWAYS_ALLOWED = ['for', 'label', 'otherwise', 'until', 'permanent'];
 
 const regExpMistake = (source: string): string | undefined => {
   const result = regExpOf(source);
@@ -73,12 +73,34 @@ function checkConditions(steps: readonly Step[], at: number, report: Report): vo
         field === 'wait' || field === 'verify' ? ids.slice(0, at) : reached,
         report,
       );
+      if (condition.label !== undefined && (field === 'wait' || field === 'verify'))
+        report(`${field}[${index}].label`, 'misplaced', field);
       if (until !== undefined && !ids.includes(until, at + 1)) report(`keep[${index}].until`, 'unknownStep', until);
     }
   for (const [name, query] of Object.entries(step.values ?? {}))
     checkTest(query, `values.${name}`, ids.slice(0, at), report);
   for (const [index, { when }] of step.remarks?.entries() ?? [])
     checkTest(when, `remarks[${index}].when`, reached, report);
+}
+
+/** `known` are the names of the lesson's values. A test has no `since`, because its history starts with it. */
+function checkTaskTest({ name, steps }: TaskTest, path: string, known: readonly string[], report: Report): void {
+  const names = [...known];
+  for (const value of unknownValues(name, names)) report(`${path}.name`, 'unknownValue', value);
+  if (steps.length === 0) report(`${path}.steps`, 'required');
+  for (const [index, step] of steps.entries()) {
+    const field = `${path}.steps[${index}]`;
+    const queries = typeof step === 'object' && 'values' in step ? step.values : {};
+    for (const [value, query] of Object.entries(queries)) checkTest(query, `${field}.values.${value}`, [], report);
+    names.push(...Object.keys(queries));
+    for (const value of unknownValues(step, names)) report(field, 'unknownValue', value);
+    if (typeof step === 'string') continue;
+    if ('expect' in step) checkTest(step.expect, `${field}.expect`, [], report);
+    if ('keep' in step) checkTest(step.keep, `${field}.keep`, [], report);
+    if (!('run' in step)) continue;
+    if (step.output !== undefined) checkTest({ output: step.output }, field, [], report);
+    if (step.exitCode !== undefined && step.fails !== undefined) report(`${field}.fails`, 'misplaced', 'exitCode');
+  }
 }
 
 function checkStructure(steps: readonly Step[], at: number, report: Report): void {
@@ -94,7 +116,7 @@ function checkStructure(steps: readonly Step[], at: number, report: Report): voi
     report('reveal', 'unknownStep', reveal);
   if (reveal !== undefined && !step.message && step.wait.length + step.verify.length === 0)
     report('reveal', 'needs', 'verify');
-  for (const field of ['solution', 'rejects', 'hints', 'remarks'] as const)
+  for (const field of ['solution', 'accepts', 'rejects', 'hints', 'remarks'] as const)
     if (!isTask(step) && step[field]?.length) report(field, 'needs', 'check');
   if (step.setup.some((action) => typeof action === 'object' && 'sleep' in action))
     report('setup', 'misplaced', 'sleep');
@@ -109,7 +131,7 @@ function checkSlide(steps: readonly Step[], at: number, report: Report): void {
   const step = steps[at]!;
   if (!steps[0]!.slide) report('slide', 'needs', 'slide (## 1)');
   if (steps.findIndex(({ id }) => id === step.id) < at) report('id', 'duplicateId', step.id);
-  for (const field of [...conditionFields, 'setup', 'values', 'message', 'slider'] as const)
+  for (const field of [...conditionFields, 'tests', 'setup', 'values', 'message', 'slider'] as const)
     if (Object.keys(step[field] ?? {}).length > 0) report(field, 'misplaced', 'slide');
   if ((step.choices ?? []).filter(({ correct }) => correct).length > 1) report('choices', 'choices');
   for (const [index, name] of (step.show ?? []).entries())
@@ -131,7 +153,10 @@ export function stepProblems(steps: readonly Step[], at: number): Problem[] {
   if (step.slide) return (checkSlide(steps, at, report), problems);
   checkStructure(steps, at, report);
   checkConditions(steps, at, report);
-  for (const [field, data] of Object.entries(step)) {
+  const { tests, ...fields } = step;
+  for (const [index, test] of tests.entries())
+    checkTaskTest(test, `tests[${index}]`, valueNames(steps.slice(0, at + 1)), report);
+  for (const [field, data] of Object.entries(fields)) {
     // These are used before the step's own values are read.
     const known = valueNames(steps.slice(0, ['setup', 'wait', 'message'].includes(field) ? at : at + 1));
     for (const name of unknownValues(data, known)) report(field, 'unknownValue', name);
@@ -139,13 +164,26 @@ export function stepProblems(steps: readonly Step[], at: number): Problem[] {
   return problems;
 }
 
+/** Only the texts of a test can use the values that it reads. */
+function unknownInText(steps: readonly Step[], { tests = [], ...text }: Partial<StepText>): string[] {
+  const known = valueNames(steps);
+  const ownNames = (index: number): string[] =>
+    steps
+      .at(-1)!
+      .tests[index]!.steps.flatMap((step) =>
+        typeof step === 'object' && 'values' in step ? Object.keys(step.values) : [],
+      );
+  return [
+    ...unknownValues({ ...text, source: undefined }, known),
+    ...tests.flatMap((test, index) => unknownValues(test, [...known, ...ownNames(index)])),
+  ];
+}
+
 /** The `{{values}}` in a step's text that aren't defined. `line` is the line of its heading. */
 export const textProblems = (steps: readonly Step[], at: number, text: Partial<StepText>, line: number): Problem[] =>
-  unknownValues(steps[at]!.slide ? '' : { ...text, source: undefined }, valueNames(steps.slice(0, at + 1))).map(
-    (detail) => ({
-      line,
-      field: '',
-      reason: 'unknownValue',
-      detail,
-    }),
-  );
+  (steps[at]!.slide ? [] : unknownInText(steps.slice(0, at + 1), text)).map((detail) => ({
+    line,
+    field: '',
+    reason: 'unknownValue',
+    detail,
+  }));

@@ -1,0 +1,37 @@
+import type { LoggedCommand } from '../../../../protocol/index.ts';
+import type { Reading } from '../conditions/view.ts';
+import type { Test } from '../schema.ts';
+import type { Values } from '../values.ts';
+
+/** What a test saw instead of what it expected. */
+export type Mismatch =
+  /** `exitCode` is undefined if the command didn't end. */
+  | { readonly command: string; readonly exitCode: number | undefined; readonly output: string }
+  /** The query that decided, with its values filled in. With `isNegated`, it should have been false. */
+  | { readonly condition: Test; readonly isNegated: boolean; readonly reading: Reading };
+
+export interface TestFailure {
+  /** The position of the test's step that failed. */
+  readonly at: number;
+  /** The lesson's values, and those that the test has read. */
+  readonly values: Values;
+  readonly mismatch: Mismatch;
+  /** What was found, for the lesson's author. */
+  readonly found: string;
+}
+
+/** The result of one test. It is plain data, so that it can be sent between threads. */
+export interface TestResult {
+  /** Undefined if the test passed. */
+  readonly failure: TestFailure | undefined;
+  /** What the test added to the session of its copy, and when it ended. With these, it can be replayed. */
+  readonly commands: readonly LoggedCommand[];
+  readonly endUs: number;
+}
+
+/** The results of a task's tests, in their order, on copies of the cluster as it was at `atUs`. */
+export interface TestRun {
+  readonly atUs: number;
+  /** It may end at the first failure. */
+  readonly results: readonly TestResult[];
+}
