@@ -14,7 +14,7 @@ const measurements = {
   load: measureLoad,
   opening: measureOpening,
   minutes: measureMinutes,
-  small: (browser, address) => measureUpdate(browser, address, { nodes: 20, pods: 300 }),
+  small: (browser, address) => measureUpdate(browser, address, { nodes: 20, pods: 300, view: process.argv[3] }),
   middle: (browser, address) => measureUpdate(browser, address, { nodes: 60, pods: 2_000 }),
   fleet: measureFleet,
   world: measureWorld,

@@ -100,7 +100,7 @@ export async function measureLoad(browser, address) {
 }
 
 /** A rolling update of all pods at 1×, fifteen seconds of it. */
-export async function measureUpdate(browser, address, { nodes, pods }) {
+export async function measureUpdate(browser, address, { nodes, pods, view }) {
   const page = await (await browser.newContext({ viewport: { width: 1440, height: 900 } })).newPage();
   await page.goto(address + fresh(topologyOf(nodes, { cpu: '8', memory: '32Gi' })));
   await page.evaluate(
@@ -109,6 +109,10 @@ export async function measureUpdate(browser, address, { nodes, pods }) {
   );
   await apply(page, deployment('web', pods, 'nginx:1.14.2'));
   await advance(page, 180_000);
+  if (view) {
+    await page.getByRole('tablist', { name: 'View' }).getByRole('tab', { name: view }).click();
+    await page.getByRole('figure', { name: `${view} view` }).waitFor();
+  }
   // Once in a browser's life the page is put away for times without a network, which takes a core for some seconds.
   await page.evaluate(async () => void (await navigator.serviceWorker.ready));
   return framesOf(page, 15, async () => {
