@@ -16,6 +16,9 @@ const sources: Record<string, string> = {
   'src/features/lesson/page/catalog.ts': "import.meta.glob('../../../../lessons/**/*.md');",
   'src/features/lesson/tests/course.test.ts': "export * from '../page/catalog.ts';",
   'src/features/lesson/text/en.ts': '',
+  'src/features/lesson/logic/check.job.ts': '',
+  'src/hosts/worker/jobs.ts': "import.meta.glob('../../features/*/logic/*.job.ts');",
+  'tests/page/rail.test.tsx': "import '../../src/hosts/worker/jobs.ts';",
   'tests/architecture/docs.test.ts': '',
   'tests/browser/drag.test.ts': "import '../../src/app/ui/Button.tsx';",
   'tests/integration/slow.long.test.ts': "import '../../src/app/ui/Button.tsx';",
@@ -35,9 +38,11 @@ test.each([
   ['src/simulation/kinds/pod.ts', 'run docs transcripts'],
   ['src/simulation/cluster/run.test.ts', 'run docs'],
   ['src/features/lesson/text/en.ts', 'course docs'],
+  ['src/features/lesson/logic/check.job.ts', 'course docs'],
+  ['src/hosts/worker/jobs.ts', 'rail docs'],
   ['lessons/1-basics/02-node.md', 'course docs'],
   ['tests/transcripts/faults/oom.txt', 'docs transcripts'],
-  ['package-lock.json', 'run Pod types course docs transcripts'],
+  ['package-lock.json', 'run Pod types course rail docs transcripts'],
 ])('a change to %s runs: %s', (file, names) => expect(namesFor(file)).toBe(names));
 
 test('a changed lesson is played, and its translation is checked', () => {

@@ -18,12 +18,15 @@ const isQuickTest = (file: string): boolean =>
   /(?<!\.long)\.test\.tsx?$/.test(file) && !file.includes('tests/browser/');
 const isUnder = (folder: string, file: string): boolean => file.startsWith(`${folder}/`);
 
-/** Maps each file to those that load it. The type check covers imports of types. */
+/**
+ * Maps each file to those that load it. The type check covers imports of types. A host finds every feature's jobs and
+ * commands by name, but only that feature's tests run them.
+ */
 function importersOf(checkout: Checkout): Map<string, string[]> {
   const importers = new Map<string, string[]>();
   for (const file of checkout.files.filter((name) => /\.(tsx?|mjs)$/.test(name)))
-    for (const { target, typeOnly } of importsIn(file, checkout.read(file), checkout.files)) {
-      if (target === undefined || typeOnly) continue;
+    for (const { target, typeOnly, isGlob } of importsIn(file, checkout.read(file), checkout.files)) {
+      if (target === undefined || typeOnly || (isGlob && isUnder('src/features', target))) continue;
       if (!importers.has(target)) importers.set(target, []);
       importers.get(target)!.push(file);
     }
