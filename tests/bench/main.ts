@@ -10,7 +10,7 @@ import { wakeUps } from './engine.ts';
 import { grading } from './grading.ts';
 import { http, terminal } from './http.ts';
 import { packageSize } from './package.ts';
-import { download, fleet, load, middle, newcomer, page, startup, world } from './page.ts';
+import { download, fleet, load, middle, newcomer, page, startup, views, world } from './page.ts';
 import { fork } from './replay.ts';
 import { running } from './running.ts';
 import { scheduler } from './scheduler.ts';
@@ -42,12 +42,13 @@ const benches: Record<string, () => Figure | Figure[] | Promise<Figure[]>> = {
   load,
   newcomer,
   page,
+  views,
   middle,
   fleet,
   world,
 };
 /** The benchmarks of `npm run bench:browser`, which measure what a user sees. */
-const inBrowser = ['download', 'startup', 'load', 'newcomer', 'page', 'middle', 'fleet', 'world', 'scrub'];
+const inBrowser = ['download', 'startup', 'load', 'newcomer', 'page', 'views', 'middle', 'fleet', 'world', 'scrub'];
 
 function wanted(): { names: readonly string[]; json: boolean; minutes: number } {
   const { values } = parseArgs({

@@ -4,8 +4,8 @@ import type { Figure } from './table.ts';
 type Measured = Readonly<Record<string, number>>;
 
 /** Runs one measurement of the built page in a new browser. See scripts/bench-browser.mjs. */
-function inBrowser<T = Measured>(what: string): T {
-  const { stdout, stderr, status } = spawnSync(process.execPath, ['scripts/bench-browser.mjs', what], {
+function inBrowser<T = Measured>(...what: string[]): T {
+  const { stdout, stderr, status } = spawnSync(process.execPath, ['scripts/bench-browser.mjs', ...what], {
     encoding: 'utf8',
   });
   if (status !== 0) throw new Error(`the browser could not be measured: ${stderr}`);
@@ -66,6 +66,10 @@ function frames(
 
 export const page = (): Figure[] =>
   frames('page, 20 nodes, 300 pods, rolling update at 1×', inBrowser('small'), { work: '≤ 8', interval: '≤ 18' });
+export const views = (): Figure[] =>
+  ['App', 'Capacity', 'Network', 'History'].flatMap((view) =>
+    frames(`${view} view, 300 pods, rolling update at 1×`, inBrowser('small', view), { work: '≤ 8', interval: '≤ 18' }),
+  );
 export const middle = (): Figure[] =>
   frames('page, 60 nodes, 2,000 pods, rolling update at 1×', inBrowser('middle'), { work: '', interval: '≤ 20' });
 

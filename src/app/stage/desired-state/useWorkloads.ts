@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import type { PlaybackState } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
-import { isCrowded } from '../nodes/crowd.ts';
+import { redrawMs } from '../nodes/crowd.ts';
 import { workloadsOf, type Workload } from './workloads.ts';
 
 /** Changes whenever the objects that are shown may have changed. */
@@ -12,7 +12,7 @@ const momentOf = ({ seed, branch, revision, playheadUs }: PlaybackState): string
 /** A value that changes with the stored objects, at most 12 times a second, or 3 times if there are many pods. */
 export function useRevision(): string {
   const { world, playback } = useAppStore();
-  return useThrottled(playback, momentOf, isCrowded(world) ? 300 : 80);
+  return useThrottled(playback, momentOf, redrawMs(world));
 }
 
 /** The user's workloads at the moment that is shown. */

@@ -6,7 +6,7 @@ import { GPU, gpusOf } from '../../registry/attachments/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { requestsOf } from '../../state/index.ts';
 import { classNames } from '../class-names.ts';
-import { VerdictsContext } from '../decisions/useVerdicts.ts';
+import { VerdictsContext, type Verdicts } from '../decisions/useVerdicts.ts';
 import { nodeView } from '../node-view.ts';
 import { ColorsContext, cssColor, versionOf } from '../workload-colors.ts';
 
@@ -43,11 +43,15 @@ interface BarProps {
 const shareOf = (amount: number, whole: number): number => (whole > 0 ? amount / whole : 0);
 
 /** A node's CPU and memory. Each bar is made of its pods' requests, in their colors. */
-export const Bars = memo(function Bars({ node, width, count }: BarsProps) {
+export function Bars(props: BarsProps) {
+  // The verdicts change with every pod that is scheduled, but only a Pending pod changes the bars.
+  return <RequestBars {...props} pending={useContext(VerdictsContext)?.pending} />;
+}
+
+const RequestBars = memo(function RequestBars({ node, width, count, pending }: BarsProps & Pick<Verdicts, 'pending'>) {
   const { t } = useTexts('stage');
   const { world } = useAppStore();
   const colors = useContext(ColorsContext);
-  const pending = useContext(VerdictsContext)?.pending;
   const keys = useStore(world.podsByNode.cell(node));
   const record = useStore(world.cell('objects', `nodes/${node}`));
   const { allocatable, capacity } = nodeView(record);

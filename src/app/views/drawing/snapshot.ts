@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import type { Topology } from '../../../protocol/index.ts';
 import { useLanguage } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { redrawMs } from '../../stage/nodes/crowd.ts';
 import { viewUs, type PlaybackState, type Store } from '../../state/index.ts';
 import { keysNamed } from '../../state/stage-view.ts';
 import { useThrottled } from '../../ui/index.ts';
@@ -29,15 +30,14 @@ export function snapshotOf({ world, marks, messages, tallies, largeCluster, ...s
 /** Whether the view is shown as its text equivalent instead of a picture. */
 export const AsTextContext = createContext(false);
 
-const REDRAW_MS = 80;
 /** Slow enough that the text doesn't change under a screen reader all the time. */
 export const TEXT_REFRESH_MS = 1_000;
 const whole = (state: PlaybackState): PlaybackState => state;
 
-/** A snapshot that is replaced when the subject, the language or the cluster changes, the last at most every 80 ms. */
+/** A snapshot that is replaced when the subject, the language or the cluster changes, the last at most every `redrawMs`. */
 export function useSnapshot(): Snapshot {
   const store = useAppStore();
-  useThrottled(store.playback, whole, useContext(AsTextContext) ? TEXT_REFRESH_MS : REDRAW_MS);
+  useThrottled(store.playback, whole, useContext(AsTextContext) ? TEXT_REFRESH_MS : redrawMs(store.world));
   // The world changes in place, so a render between two redraws can't reuse the subjects that it had before.
   const playback = store.playback.getState();
   const view = useStore(store.view);
