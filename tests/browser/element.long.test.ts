@@ -46,7 +46,7 @@ ${'<p>Text</p>'.repeat(200)}<kubeglass-stage story="birth" lang="ko" title="Seco
 
   await page.evaluate(() => scrollTo(0, document.body.scrollHeight));
   const second = page.frameLocator('iframe[title="Second"]');
-  await second.getByRole('region', { name: '이야기' }).waitFor({ timeout: 90_000 });
+  await second.getByRole('region', { name: '과정 따라가기' }).waitFor({ timeout: 90_000 });
   // Changing the attributes loads another stage in the same element.
   await page.evaluate(() =>
     Object.assign(document.querySelectorAll('kubeglass-stage')[1]!, { story: '', start: 'one' }),

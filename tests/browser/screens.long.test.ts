@@ -139,7 +139,7 @@ async function showsRailAsSheet(page: Page): Promise<void> {
   await page.getByRole('button', { name: '전원 끄기', exact: true }).click();
   await page.getByRole('button', { name: 'node-1', exact: true }).click();
   await page.getByRole('tabpanel', { name: '장애' }).waitFor({ state: 'detached' });
-  await page.getByText('fault power-off node-1', { exact: true }).waitFor();
+  await page.getByRole('region', { name: '알림' }).getByText('node-1의 전원을 껐습니다.').waitFor();
 }
 
 test('on a phone, a link opens the terminal, which scrolls tables and offers keys, and the rail is a sheet', async () => {

@@ -24,7 +24,12 @@ function textsIn(value: unknown, path = ''): [string, string][] {
 }
 
 const lessons = lessonPaths.map(lessonAt).map(({ id, translation }) => [id, translation]);
-const said = textsIn(JSON.parse(JSON.stringify({ korean, ...Object.fromEntries(lessons) }), (_, value) => value ?? ''));
+// Keywords are for search, so they list the variants on purpose.
+const said = textsIn(
+  JSON.parse(JSON.stringify({ korean, ...Object.fromEntries(lessons) }), (key, value) =>
+    key === 'keywords' ? '' : (value ?? ''),
+  ),
+);
 
 describe('Korean', () => {
   test('no field, title or sentence is left in English', () => {
@@ -48,10 +53,23 @@ describe('Korean', () => {
     ['서랍', '하단 패널'],
     ['빠르기', '속도'],
     ['바이트가', 'MB로 쓴 크기'],
+    ['폭풍', '장애 미션'],
+    ['미래', '분기'],
+    ['이야기', '과정 따라가기'],
+    ['대체 프로그램', '모의 프로그램'],
+    ['진행 기한', '제한 시간'],
+    ['의도 [{\\d]', '목표 3개'],
+    ['(^| )존[ 을이에은의]', '영역'],
+    ['선언적', '선언형'],
+    ['(노드|워커) (\\d+|\\{\\{\\w+\\}\\})대', '노드 3개; 대 is for machines'],
+    ['네트워크 폴리시|서비스 어카운트|안티 어피니티', '네트워크폴리시, 서비스어카운트, 안티-어피니티'],
+    ['다운로드', '내려받기'],
+    ['선생님', '강사'],
+    ['클라우드 공급자', '클라우드 제공자'],
     ['신원', '기본 정보'],
     [
       '(워커|영역|서버|머신|노드|파드|가게|nginx)(가|는|를)? ?(셋|둘|넷)(?!째|러|지| 다| 노드)',
-      '숫자와 단위: 3대, 3개',
+      '숫자와 단위: 3개',
     ],
     ['(?<!니|마|시)다(\\.(?!")|$)', '~합니다, ~하세요'],
   ])('no text says %s (better: %s)', (awkward) => {

@@ -63,18 +63,18 @@ test('after a recovery the user can try again, and the ending compares the two r
     await app.advanceBy(420_000);
   };
   await powerOffAndWait();
-  await caption(/^The replacements were Ready after [56] minutes.* \d+ requests failed\.$/);
+  await caption(/^The replacements were Ready after [56] minutes.* [\d,]+ requests failed\.$/);
   const ending = await region('Cluster status');
   await shows(/The scheduler picks node-[13]/, ending);
   await find('button', /Replay/, ending);
   await press('Try to lose no requests', ending);
-  await caption(/^Last time, \d+ requests failed/);
+  await caption(/^Last time, [\d,]+ requests failed/);
 
   await app.command({ type: 'speed', speed: 60 });
   await app.command({ type: 'kubectl', line: 'drain node-2 --ignore-daemonsets --delete-emptydir-data' });
   await app.advanceBy(40_000);
   await powerOffAndWait();
-  await caption(/^No requests failed\. Last time, \d+ failed\.$/);
+  await caption(/^No requests failed\. Last time, [\d,]+ failed\.$/);
   await app.command({ type: 'fault', fault: 'power-on', target: 'node-2' });
   await app.advanceBy(15_000);
   await captionShows('node-2 is Ready again.');

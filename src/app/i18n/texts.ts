@@ -1,5 +1,6 @@
 import i18next, { type TFunction } from 'i18next';
 import { useSyncExternalStore } from 'react';
+import { formatNumber } from './clock.ts';
 import type * as initial from './en/index.ts';
 import type * as lazy from './en/lazy.ts';
 import type * as terminalDialogs from './en/terminal-dialogs.ts';
@@ -150,6 +151,20 @@ const cache = new Map<string, Texts<Namespace>>();
 const MAX_CACHED = 2_000;
 const notLoaded = { t: () => '', i18n: i18next } as unknown as Texts<Namespace>;
 
+/** The placeholders that hold amounts. Other numbers, such as ports and revisions, have no thousands separators. */
+const AMOUNT =
+  /^(count|total|amount|nodes|pods|ready|troubled|failed|answered|shown|evaluated|feasible|desired|actual|wanted|rate|watchers|keys|entries|cpu|memory)$/;
+
+/** Formats large amounts. i18next interpolates `replace`, and still picks the plural form by the numeric `count`. */
+function withSeparators(values: unknown): unknown {
+  const large = Object.entries(values ?? {}).filter(
+    ([name, value]) => typeof value === 'number' && value >= 1_000 && AMOUNT.test(name),
+  );
+  if (large.length === 0) return values;
+  const formatted = Object.fromEntries(large.map(([name, value]) => [name, formatNumber(value as number)]));
+  return { ...(values as object), replace: { ...(values as object), ...formatted } };
+}
+
 /** Results are cached because animated components ask for the same text on every frame. */
 function textsOf(namespace: Namespace, language: Language): Texts<Namespace> {
   const name = `${language}/${namespace}`;
@@ -163,7 +178,7 @@ function textsOf(namespace: Namespace, language: Language): Texts<Namespace> {
     let text = results.get(id);
     if (text !== undefined) return text;
     if (results.size >= MAX_CACHED) results.clear();
-    text = format(key, ...values);
+    text = format(key, ...values.map(withSeparators));
     if (language === 'ko' && typeof text === 'string') text = withParticles(text);
     results.set(id, text);
     return text;

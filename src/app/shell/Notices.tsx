@@ -1,7 +1,8 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { exportFile } from '../export/exports.ts';
-import { formatSpan, formatVirtual, useTexts } from '../i18n/index.ts';
+import { formatSpan, formatVirtual, useLanguage, useTexts } from '../i18n/index.ts';
+import { describeFault } from '../registry/faults/index.ts';
 import { store, usersIn, type Notice } from '../state/index.ts';
 import { Button, IconButton } from '../ui/Button.tsx';
 import { copyText } from '../ui/copy-text.ts';
@@ -82,7 +83,7 @@ function NoticeCard({ notice, presenting }: { readonly notice: Notice; readonly 
         {(tone !== 'done' || code === undefined) && (
           <NoticeText notice={notice} text={text} onToggleDetails={setShowsDetails} />
         )}
-        {code !== undefined && <Code code={code} />}
+        {code !== undefined && <Code code={code} isDone={tone === 'done'} />}
         {/* A command's error needs the full width. */}
         {notice.failed && actionButton}
       </div>
@@ -114,11 +115,15 @@ function NoticeCard({ notice, presenting }: { readonly notice: Notice; readonly 
  * Shows an action as a command line. Clicking it puts the command at the terminal prompt, including any manifest or
  * patch that's omitted here.
  */
-function Code({ code }: { readonly code: string }) {
+function Code({ code, isDone }: { readonly code: string; readonly isDone: boolean }) {
   const { t } = useTexts('notices');
+  const language = useLanguage();
   const users = usersIn(code);
   // The adjacent button copies the equivalent script command.
   if (users) return <p className="notice__text">{t('users', users)}</p>;
+  // A fault's line reads as English and isn't a command to learn, so other languages get a sentence.
+  const [, fault, target = ''] = /^fault (\S+) (\S+)/.exec(code) ?? [];
+  if (fault && isDone && language !== 'en') return <p className="notice__text">{describeFault(fault, target)}</p>;
   if (!code.startsWith('kubectl ')) return <code className="notice__code">{code}</code>;
   return (
     <button className="notice__line" title={t('useLine', { line: code })} onClick={() => store().offerLine(code)}>

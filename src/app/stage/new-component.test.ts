@@ -5,7 +5,7 @@ import { layoutStage } from './layout/layout.ts';
 import { Routes } from './layout/route.ts';
 
 const added: readonly ComponentDescriptor[] = [
-  { id: 'ticket-manager', place: 'above', short: 'tickets', textKey: 'registry' },
+  { id: 'ticket-manager', place: 'above', textKey: 'registry' },
   { id: 'shop', place: 'outside', textKey: 'registry' },
   { id: 'tickets', place: 'outside', wired: true, textKey: 'registry' },
 ];

@@ -1,21 +1,25 @@
-/** The text on each component's card: its role, and a title if that differs from its id. */
+/** The text on each component's card: its role, and a title or short name if those differ from its id. */
 export const components = {
   'kube-apiserver': {
     role: 'All components and kubectl read and write through it',
   },
   'kube-scheduler': {
+    short: 'scheduler',
     role: 'Assigns each new pod to a node',
   },
   'kube-controller-manager': {
+    short: 'controllers',
     role: 'Makes actual state match desired state',
   },
   etcd: {
     role: 'Stores every object, including the desired state',
   },
   'cloud-controller-manager': {
+    short: 'cloud-controller',
     role: 'Connects the cluster to the cloud',
   },
   'cluster-autoscaler': {
+    short: 'scaler',
     role: 'Adds and removes nodes',
   },
   kubectl: {
@@ -32,12 +36,15 @@ export const components = {
     role: 'Pulls images and runs containers',
   },
   registry: {
+    short: 'registry',
     role: 'Images',
   },
   storage: {
+    short: 'storage',
     role: 'Disks',
   },
   cloud: {
+    short: 'cloud',
     role: 'Machines',
   },
   traffic: {

@@ -101,6 +101,10 @@ export const mechanism = {
   onlyFit: 'Only choice',
   filtered: 'Filtered: {{reason}}',
   filter: {
+    cpu: 'Insufficient cpu',
+    memory: 'Insufficient memory',
+    gpu: 'Insufficient nvidia.com/gpu',
+    pods: 'Too many pods',
     TaintToleration: 'Taint',
     NodeAffinity: 'Node selector',
     NodeUnschedulable: 'Cordoned',

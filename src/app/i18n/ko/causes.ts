@@ -4,7 +4,7 @@ import type { Translation } from '../translation.ts';
 export const causes: Translation<typeof english> = {
   empty: '원인을 추적하려면 스테이지의 메시지를 클릭하거나 이유 탭에서 “스테이지에서 따라가기”를 선택하세요.',
   chain: '원인 추적',
-  step: '{{count}}단계 중 {{at}}단계',
+  step: '{{at}}/{{count}}단계',
   earlier: '원인으로 이동',
   later: '결과로 이동',
   stop: '추적 중지',

@@ -6,18 +6,22 @@ export const components: Translation<typeof english> = {
     role: '모든 컴포넌트와 kubectl이 이곳을 통해 읽고 씁니다',
   },
   'kube-scheduler': {
+    short: '스케줄러',
     role: '새 파드를 노드에 할당합니다',
   },
   'kube-controller-manager': {
+    short: '컨트롤러',
     role: '현재 상태를 의도한 상태에 맞춥니다',
   },
   etcd: {
     role: '의도한 상태를 포함해 모든 오브젝트를 저장합니다',
   },
   'cloud-controller-manager': {
+    short: '클라우드 컨트롤러',
     role: '클러스터를 클라우드와 연동합니다',
   },
   'cluster-autoscaler': {
+    short: '스케일러',
     role: '노드를 추가하고 제거합니다',
   },
   kubectl: {
@@ -34,12 +38,15 @@ export const components: Translation<typeof english> = {
     role: '이미지를 받아 컨테이너를 실행합니다',
   },
   registry: {
+    short: '레지스트리',
     role: '이미지',
   },
   storage: {
+    short: '스토리지',
     role: '디스크',
   },
   cloud: {
+    short: '클라우드',
     role: '머신',
   },
   traffic: {

@@ -83,7 +83,7 @@ export const glossary: Translation<typeof english> = {
       text: '오브젝트가 변경될 때마다 API 서버가 알려 주는, 오래 유지되는 요청입니다.',
     },
     declarative: {
-      word: '선언적',
+      word: '선언형',
       text: '절차 대신 원하는 결과를 기술하는 방식입니다. 두 번 적용해도 결과가 같습니다.',
     },
     'desired state': {
@@ -131,7 +131,7 @@ export const glossary: Translation<typeof english> = {
       text: '의존성과 함께 패키징되어 격리된 채 실행되는 프로세스입니다. Docker의 컨테이너와 같습니다.',
     },
     'stand-in': {
-      word: '대체 프로그램',
+      word: '모의 프로그램',
       text: 'Kubeglass가 실행할 수 없는 이미지 대신 실행하는 가상 프로그램입니다. 프로브를 통과하고 모든 요청에 응답합니다. Kubeglass에만 있고 쿠버네티스에는 없습니다.',
     },
     image: {

@@ -7,7 +7,7 @@ export const guide: Translation<typeof english> = {
   next: '다음',
   check: '확인',
   run: '실행',
-  progress: '{{total}}단계 중 {{current}}',
+  progress: '{{current}}/{{total}}단계',
   prediction: '예측',
   question: '질문',
   correct: '정답',

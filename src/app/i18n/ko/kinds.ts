@@ -203,7 +203,7 @@ export const kinds: Translation<typeof english> = {
   },
   volumeattachments: {
     what: '볼륨어태치먼트는 볼륨을 노드에 연결하라는 요청입니다.',
-    who: 'attach/detach 컨트롤러가 생성하고, 스토리지 드라이버가 볼륨을 연결합니다.',
+    who: '연결/분리(attach/detach) 컨트롤러가 생성하고, 스토리지 드라이버가 볼륨을 연결합니다.',
     without: '볼륨이 노드에서 분리됩니다.',
   },
   controllerrevisions: {

@@ -22,8 +22,8 @@ export const mechanism: Translation<typeof english> = {
   controller: {
     replicaset: {
       title: '레플리카셋 컨트롤러',
-      'created-pod': { finding: '의도 {{desired}}개, 현재 {{actual}}개', action: '{{name}} 생성' },
-      'deleted-pod': { finding: '의도 {{desired}}개, 현재 {{actual}}개', action: '{{name}} 삭제' },
+      'created-pod': { finding: '목표 {{desired}}개, 현재 {{actual}}개', action: '{{name}} 생성' },
+      'deleted-pod': { finding: '목표 {{desired}}개, 현재 {{actual}}개', action: '{{name}} 삭제' },
     },
     deployment: {
       title: '디플로이먼트 컨트롤러',
@@ -62,7 +62,7 @@ export const mechanism: Translation<typeof english> = {
     },
     garbagecollector: { title: '가비지 컬렉터', deleted: { finding: '소유자가 삭제됨', action: '{{name}} 삭제' } },
     attachdetach: {
-      title: 'Attach/detach 컨트롤러',
+      title: '연결/분리 컨트롤러',
       attach: { finding: '파드에 디스크 필요', action: '{{node}}에 연결' },
       'multi-attach': { finding: '디스크가 {{holder}}에 연결됨', action: '{{name}} 대기' },
       'force-detach': { finding: '{{node}} 응답 없음', action: '디스크 강제 분리' },
@@ -94,6 +94,10 @@ export const mechanism: Translation<typeof english> = {
   onlyFit: '유일하게 적합',
   filtered: '제외: {{reason}}',
   filter: {
+    cpu: 'CPU 부족',
+    memory: '메모리 부족',
+    gpu: 'GPU 부족',
+    pods: '파드 수 한도',
     TaintToleration: '테인트',
     NodeAffinity: '노드 셀렉터',
     NodeUnschedulable: '코든 상태',

@@ -22,9 +22,9 @@ export const metrics: Translation<typeof en> = {
   requested: '{{amount}} 요청',
   limited: '제한 {{amount}}',
   allocatable: '할당 가능 {{amount}}',
-  replicas: '레플리카 {{current}}개, 의도한 수 {{desired}}개',
+  replicas: '레플리카 {{current}}개, 목표 {{desired}}개',
   answers: '최근 1초: 성공 {{answered}}건, 실패 {{failed}}건, 응답 시간 {{latency}}',
-  unanswered: '{{count}}개 실패',
+  unanswered: '{{count}}건 실패',
   legend: { used: '사용', request: '요청', limit: '제한' },
   columns: {
     name: '이름',

@@ -33,7 +33,7 @@ export const panels: Translation<typeof english> = {
     details: '자세히',
     try: {
       stop: '멈추고 지켜보기',
-      start: '다시 실행하기',
+      start: '다시 시작',
       unplug: '전원을 끄고 지켜보기',
       plug: '전원 켜기',
       delete: '삭제하고 지켜보기',
@@ -54,7 +54,7 @@ export const panels: Translation<typeof english> = {
       cloudSilent:
         '정상이지만 클라우드가 응답하지 않아 초기화되지 않았고, 파드도 배치되지 않습니다. 클라우드를 다시 실행하세요.',
       noRoute:
-        '정상이지만 클라우드 네트워크에 경로가 없어 파드가 배치되지 않습니다. 원인은 이벤트에서 확인하세요. 10초마다 다시 시도합니다.',
+        '정상이지만 클라우드 네트워크에 라우트가 없어 파드가 배치되지 않습니다. 원인은 이벤트에서 확인하세요. 10초마다 다시 시도합니다.',
       copies: '레플리카 {{wanted}}개 중 {{ready}}개가 준비되었습니다.',
       runs: '실행 중이며, 최근에 결정할 일이 없었습니다.',
       did: '실행 중입니다. 최근 결정: {{what}}',
@@ -177,8 +177,8 @@ export const panels: Translation<typeof english> = {
       noPods: '서비스에 Ready 파드가 없어 503을 반환합니다.',
       notGranted: '서비스의 네임스페이스에 이 라우트를 허용하는 ReferenceGrant가 없어 500을 반환합니다.',
     },
-    requests_one: '지금까지 요청 {{count}}개',
-    requests_other: '지금까지 요청 {{count}}개',
+    requests_one: '지금까지 요청 {{count}}건',
+    requests_other: '지금까지 요청 {{count}}건',
     shift: '{{name}}(으)로 {{percent}}%',
     shiftLabel: '{{name}}(으)로 보내는 요청의 비율',
   },
@@ -220,7 +220,7 @@ export const panels: Translation<typeof english> = {
   manifest: {
     label: '매니페스트',
     apply: '적용',
-    dryRun: '모의 실행',
+    dryRun: '드라이 런',
     delete: '삭제',
     working: 'API 서버를 기다리는 중 …',
     paused: '시간이 일시 정지되어 API 서버가 아직 응답할 수 없습니다.',

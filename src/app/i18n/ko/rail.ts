@@ -34,7 +34,7 @@ export const rail: Translation<typeof english> = {
   nothingToExpose: '노출할 디플로이먼트가 아직 없습니다.',
   nothingToAsk: '트래픽을 보내려면 주소가 있는 서비스를 먼저 추가하세요.',
   copyLine: '{{kind}}의 kubectl 명령 복사',
-  copied: '복사했습니다',
+  copied: '복사됨',
   breakHint: '대상으로 드래그하거나, 클릭한 뒤 대상을 선택하세요.',
   breakHintSheet: '누르고 대상을 고르세요.',
   itNeeds: '알맞은 대상: {{needs}}',

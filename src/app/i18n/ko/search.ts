@@ -10,7 +10,7 @@ export const search: Translation<typeof english> = {
     exact: '정확히 일치',
     lesson: '레슨',
     challenge: '도전 과제',
-    story: '이야기',
+    story: '과정 따라가기',
     term: '용어집',
     preset: '새 클러스터 시작',
     action: '작업',

@@ -3,18 +3,18 @@ import type { shell as english } from '../en/shell.ts';
 
 export const shell: Translation<typeof english> = {
   clusterNames: {
-    storm: '{{day}} 폭풍',
-    unnamed_one: '워커 {{count}}대',
-    unnamed_other: '워커 {{count}}대',
+    storm: '{{day}} 장애 미션',
+    unnamed_one: '워커 {{count}}개',
+    unnamed_other: '워커 {{count}}개',
     presets: {
       shop: '작은 쇼핑몰',
       bare: '빈 머신',
       one: '노드 하나',
-      three: '워커 3대',
+      three: '워커 3개',
       zones: '영역 3개',
-      ha: 'HA 3+3 영역',
+      ha: '고가용성(컨트롤 플레인 3개)',
       cloud: '클라우드',
-      gpu: 'GPU 팜',
+      gpu: 'GPU 클러스터',
       hundred: '노드 100개',
       thousand: '노드 1,000개',
       fiveThousand: '노드 5,000개',
@@ -50,7 +50,7 @@ export const shell: Translation<typeof english> = {
   more: '더 보기',
   close: '닫기',
   copy: '복사',
-  copied: '복사했습니다',
+  copied: '복사됨',
   download: '내려받기',
   reload: '새로 고침',
   failedPart: {
@@ -84,7 +84,7 @@ export const shell: Translation<typeof english> = {
   switchTheme: '밝은 테마와 어두운 테마 전환',
   scenario: '시나리오',
   keyMap: '키보드',
-  downloadApp: 'Kubeglass를 파일 하나로 다운로드',
+  downloadApp: 'Kubeglass를 파일 하나로 내려받기',
   keyPlaces: {
     anywhere: '어디서나',
     timeline: '타임라인에서',

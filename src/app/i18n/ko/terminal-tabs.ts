@@ -17,7 +17,7 @@ export const terminalTabs: Translation<typeof english> = {
   page: '웹 페이지',
   empty:
     '이 브라우저는 셸처럼 클러스터 밖에서 실행됩니다. 노드 포트나 포워딩한 포트의 주소를 입력하거나, 서비스를 선택하고 "브라우저에서 열기"를 누르세요.',
-  past: '과거 시점입니다. 페이지를 불러오면 다른 미래가 시작됩니다.',
+  past: '과거 시점입니다. 페이지를 불러오면 새 분기가 시작됩니다.',
   loading: '응답을 기다리는 중…',
   paused: '시간이 일시 정지되어 페이지를 아직 불러올 수 없습니다.',
   resume: '재개',
@@ -43,7 +43,7 @@ export const terminalTabs: Translation<typeof english> = {
       '내 컴퓨터의 이 포트에서 수신 대기 중인 프로그램이 없습니다. 셸 탭에서 kubectl port-forward를 실행해 둔 채로 새로 고치세요.',
     refused: '포트 번호, 서비스의 Ready 엔드포인트, targetPort를 확인하세요.',
     'no-route': '주소가 맞는지, 노드의 전원이 켜져 있는지 확인하세요.',
-    timeout: '30초 동안 응답이 없었습니다. 주소, 노드, 네트워크 폴리시를 확인하세요.',
+    timeout: '30초 동안 응답이 없었습니다. 주소, 노드, 네트워크폴리시를 확인하세요.',
     empty: 'HTTP 응답 없이 연결이 닫혔습니다. 파드의 포트에서 웹 서버가 수신 대기 중인지 확인하세요.',
     tls: '이 포트는 TLS를 사용하지 않습니다. https:// 대신 http://를 사용하세요.',
     redirects: '서버가 계속 리디렉션합니다. 이 주소로 curl -i를 실행해 대상을 확인하세요.',

@@ -13,7 +13,7 @@ export const terminal: Translation<typeof english> = {
   paused: '시간이 일시 정지되어 명령이 아직 완료되지 않습니다.',
   play: '재개',
   pastInClass: '과거 시점의 터미널입니다. 명령을 실행하면 현재로 돌아갑니다.',
-  past: '과거 시점의 터미널입니다. 여기서 명령을 실행하면 다른 미래가 시작됩니다.',
+  past: '과거 시점의 터미널입니다. 여기서 명령을 실행하면 새 분기가 시작됩니다.',
   search: '검색: {{what}}',
   addFiles: '파일 추가',
   pressEnter: 'Enter를 누르면 이 명령이 실행됩니다.',
@@ -28,5 +28,5 @@ export const terminal: Translation<typeof english> = {
     left: '왼쪽으로',
     right: '오른쪽으로',
   },
-  highlyAvailable: { init: '컨트롤 플레인 노드 추가 허용', join: '컨트롤 플레인 노드로 참여' },
+  highlyAvailable: { init: '컨트롤 플레인 노드 추가 허용', join: '컨트롤 플레인 노드로 조인' },
 };

@@ -7,8 +7,8 @@ export const textView: Translation<typeof english> = {
   unscheduled: '노드가 없는 파드',
   pods: '{{name}}의 파드',
   processes: '{{name}}의 컴포넌트',
-  cordoned: '스케줄링 중단',
-  comparison: '실제: {{actual}}. 쿠버네티스가 아는 상태: {{believed}}.',
+  cordoned: '코든 상태',
+  comparison: '실제: {{actual}}. 쿠버네티스 판단: {{believed}}.',
   actualOnly: '실제: {{actual}}.',
   node: {
     off: '전원 꺼짐',

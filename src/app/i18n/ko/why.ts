@@ -12,9 +12,9 @@ export const why: Readonly<Record<string, string>> = {
   'cloud-controller-manager.node-deleted':
     '클라우드에 {{name}} 머신이 없어 cloud-controller-manager가 노드 오브젝트를 삭제했습니다.',
   'cloud-controller-manager.route-created':
-    'cloud-controller-manager가 {{cidr}}의 파드 트래픽을 {{name}} 노드로 보내는 경로를 생성했습니다.',
+    'cloud-controller-manager가 {{cidr}}의 파드 트래픽을 {{name}} 노드로 보내는 라우트를 생성했습니다.',
   'cloud-controller-manager.route-failed':
-    '{{name}} 노드의 경로를 생성하지 못해 다른 노드에서 이 노드의 파드에 접근할 수 없습니다: {{message}}. 10초마다 다시 시도합니다.',
+    '{{name}} 노드의 라우트를 생성하지 못해 다른 노드에서 이 노드의 파드에 접근할 수 없습니다: {{message}}. 10초마다 다시 시도합니다.',
   'cluster-autoscaler.scale-up-failed':
     '클러스터 오토스케일러가 {{name}} 파드에 필요한 노드를 추가하지 못했습니다: {{message}}. {{seconds}}초 뒤에 다시 시도합니다.',
   'cluster-autoscaler.scaled-up':
@@ -36,15 +36,15 @@ export const why: Readonly<Record<string, string>> = {
     '다른 템플릿이 이미 {{replicaset}}의 해시를 쓰고 있어 디플로이먼트 컨트롤러가 다음 값을 시도합니다.',
   'deployment.history-cleaned':
     'revisionHistoryLimit이 {{limit}}이므로 디플로이먼트 컨트롤러가 오래된 레플리카셋 {{replicaset}}을(를) 삭제했습니다.',
-  'deployment.progress': '{{name}}의 롤아웃: {{reason}}.',
+  'deployment.progress': '{{name}} 롤아웃이 {{reason}}.',
   'deployment.progress/NewReplicaSetCreated': '새 레플리카셋으로 시작되었습니다',
-  'deployment.progress/FoundNewReplicaSet': '기존 레플리카셋을 다시 사용합니다',
+  'deployment.progress/FoundNewReplicaSet': '기존 레플리카셋으로 시작되었습니다',
   'deployment.progress/ReplicaSetUpdated': '진행 중입니다',
   'deployment.progress/NewReplicaSetAvailable': '완료되었습니다. 모든 파드가 의도한 버전입니다',
-  'deployment.progress/ProgressDeadlineExceeded': '진행 기한을 초과했습니다',
-  'deployment.progress/DeploymentPaused': '일시 중지되었습니다',
+  'deployment.progress/ProgressDeadlineExceeded': '제한 시간을 초과했습니다',
+  'deployment.progress/DeploymentPaused': '일시 정지되었습니다',
   'deployment.progress/DeploymentResumed': '재개되었습니다',
-  'deployment.progress/ReplicaSetCreateError': '레플리카셋을 만들지 못했습니다',
+  'deployment.progress/ReplicaSetCreateError': '레플리카셋을 만들지 못해 멈췄습니다',
   'deployment.scaled':
     '디플로이먼트 컨트롤러가 레플리카셋 {{replicaset}}의 레플리카를 {{from}}개에서 {{to}}개로 변경했습니다: {{reason}}.',
   'deployment.scaled/surge': 'maxSurge 범위에서 새 파드를 늘립니다',
@@ -74,7 +74,7 @@ export const why: Readonly<Record<string, string>> = {
   'container.own-mistake':
     '{{name}}의 프로그램이 종료되었습니다. 작성한 코드가 아니라 Kubeglass의 버그 때문입니다: {{problem}}',
   'internet.stood-in':
-    '{{name}} 파드가 클러스터 밖의 {{host}}에 요청을 보냈습니다. 시뮬레이션은 인터넷에 연결되지 않으므로 대체 페이지를 반환합니다.',
+    '{{name}} 파드가 클러스터 밖의 {{host}}에 요청을 보냈습니다. 시뮬레이션은 인터넷에 연결되지 않으므로 모의 페이지를 반환합니다.',
   'kube-apiserver.unauthorized':
     'kube-apiserver가 이 {{verb}} 요청의 토큰을 거부했습니다. 만료되었거나, 서명자 또는 대상(audience)이 다르거나, 서비스어카운트가 삭제되었습니다.',
   'kube-apiserver.forbidden':
@@ -184,7 +184,16 @@ export const why: Readonly<Record<string, string>> = {
     'PodDisruptionBudget {{name}}이(가) 이제 중단을 {{allowed}}건 허용합니다. 파드 {{expected}}개 가운데 {{healthy}}개가 정상이고, {{desired}}개는 정상이어야 합니다.',
   'job.backoff': '잡 {{job}}이(가) {{failures}}번 실패했습니다. {{seconds}}초를 기다렸다가 다음 파드를 만듭니다.',
   'job.created-pod': '잡 {{job}}이(가) 완료되지 않아 잡 컨트롤러가 {{pod}} 파드를 생성했습니다.',
-  'job.finished': '잡 {{job}}이(가) 끝났습니다: {{result}}({{reason}}).',
+  'job.finished': '잡 {{job}}이(가) {{reason}} {{result}}.',
+  'job.finished/Complete': '완료되었습니다',
+  'job.finished/Failed': '실패했습니다',
+  'job.finished/CompletionsReached': '필요한 수만큼 성공해',
+  'job.finished/SuccessPolicy': '성공 정책(successPolicy)을 충족해',
+  'job.finished/BackoffLimitExceeded': '재시도 한도(backoffLimit)를 넘어',
+  'job.finished/DeadlineExceeded': '제한 시간(activeDeadlineSeconds)을 넘어',
+  'job.finished/PodFailurePolicy': '파드 실패 정책(podFailurePolicy)에 따라',
+  'job.finished/MaxFailedIndexesExceeded': '실패 인덱스 한도(maxFailedIndexes)를 넘어',
+  'job.finished/FailedIndexes': '일부 인덱스를 끝내지 못해',
   'resourcequota.counted': '쿼터 컨트롤러가 {{quota}}의 사용량을 다시 계산했습니다: {{used}}.',
   'statefulset.created-pod': '스테이트풀셋 컨트롤러가 {{statefulset}}의 {{ordinal}}번 파드 {{pod}}을(를) 생성했습니다.',
   'statefulset.deleted-pod': '스테이트풀셋 {{statefulset}}이(가) {{pod}} 파드를 삭제했습니다: {{reason}}.',

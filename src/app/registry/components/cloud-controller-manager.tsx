@@ -36,6 +36,5 @@ export const cloudControllerManager: ComponentDescriptor = {
   id: 'cloud-controller-manager',
   textKey: 'cloud-controller-manager',
   place: 'above',
-  short: 'cloud-controller',
   Now,
 };

@@ -19,7 +19,6 @@ export const clusterAutoscaler: ComponentDescriptor = {
   id: 'cluster-autoscaler',
   textKey: 'cluster-autoscaler',
   place: 'above',
-  short: 'scaler',
   Now,
   Inside: lazy(() => import('./inside/AutoscalerInside.tsx').then((module) => module.AutoscalerInside)),
 };

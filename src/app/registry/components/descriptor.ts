@@ -5,6 +5,8 @@ import type { components } from '../../i18n/en/components.ts';
 export interface ComponentText {
   /** Shown instead of the component's id. */
   readonly title?: string;
+  /** A short name for narrow cards. Defaults to the id. */
+  readonly short?: string;
   readonly role: string;
 }
 
@@ -27,8 +29,6 @@ export interface ComponentDescriptor {
   readonly place: 'above' | 'door' | 'node' | 'outside' | 'own';
   /** Whether an `outside` component is a client of the API server, and so gets a wire. */
   readonly wired?: boolean;
-  /** A short name for narrow cards. Defaults to `id`. */
-  readonly short?: string;
   /** Its key in the `components` and `componentHelp` text namespaces. */
   readonly textKey: keyof typeof components;
   /** Whether the stage's legend introduces it. Set only for the few components that beginners see first. */

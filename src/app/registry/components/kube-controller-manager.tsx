@@ -6,6 +6,5 @@ export const kubeControllerManager: ComponentDescriptor = {
   textKey: 'kube-controller-manager',
   place: 'above',
   introduced: true,
-  short: 'controllers',
   Inside: lazy(() => import('./inside/ControllersInside.tsx').then((module) => module.ControllersInside)),
 };

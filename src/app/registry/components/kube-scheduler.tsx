@@ -6,6 +6,5 @@ export const kubeScheduler: ComponentDescriptor = {
   textKey: 'kube-scheduler',
   place: 'above',
   introduced: true,
-  short: 'scheduler',
   Inside: lazy(() => import('./inside/SchedulerInside.tsx').then((module) => module.SchedulerInside)),
 };

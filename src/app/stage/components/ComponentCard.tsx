@@ -43,8 +43,8 @@ const bodies: Readonly<Partial<Record<string, ComponentType<BodyProps>>>> = {
 /** A client of the API server: its name, its role and what it is doing. */
 export const ComponentCard = memo(function ComponentCard({ actor, width, height, replicated }: ComponentCardProps) {
   const component = componentOf(placeOf(actor).component)!;
-  const { role } = wordsOf(component, useLanguage());
-  const { id, short = id, Now, Aside } = component;
+  const { id, Now, Aside } = component;
+  const { role, short = id } = wordsOf(component, useLanguage());
   const state = useActorState(actor);
   const leads = useLeads(actor);
   const detailed = useStore(useAppStore().settings, ({ instruments }) => instruments);

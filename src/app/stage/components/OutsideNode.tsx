@@ -12,7 +12,7 @@ export const OutsideNode = memo(function OutsideNode({ data: { name, height } }:
   const { t } = useTexts('stage');
   const component = componentOf(name)!;
   const { Now } = component;
-  const { role } = wordsOf(component, useLanguage());
+  const { role, short = name } = wordsOf(component, useLanguage());
   const actor = `outside/${name}`;
   const state = useActorState(actor);
   const selected = useSelected(actor);
@@ -20,7 +20,7 @@ export const OutsideNode = memo(function OutsideNode({ data: { name, height } }:
   const text = broken ? <b className="tone--bad">{t(state)}</b> : Now ? <Now actor={actor} role={role} /> : role;
   return (
     <div className={classNames('outside', broken && 'outside--broken', selected && 'is-selected')} title={role}>
-      <b className="mono">{name}</b>
+      <b className="mono">{short}</b>
       <span className={height < 34 ? 'visually-hidden' : undefined}>{text}</span>
     </div>
   );

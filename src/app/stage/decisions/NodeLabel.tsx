@@ -18,6 +18,13 @@ const FILTERS = [
   'InterPodAffinity',
   'VolumeBinding',
 ] as const;
+/** Text keys by the scheduler's reason. The English text is the reason itself, as `kubectl describe pod` shows it. */
+const SHORTAGES: Readonly<Partial<Record<string, 'cpu' | 'memory' | 'gpu' | 'pods'>>> = {
+  'Insufficient cpu': 'cpu',
+  'Insufficient memory': 'memory',
+  'Insufficient nvidia.com/gpu': 'gpu',
+  'Too many pods': 'pods',
+};
 
 /** The score plugins that have a text under `mechanism.chosenFor`. */
 const SCORES = [
@@ -63,8 +70,7 @@ function useVerdictText(verdict: Verdict | undefined, roomy: boolean): string | 
   const { t } = useTexts('mechanism');
   if (!verdict) return undefined;
   if (!verdict.fits) {
-    const filter = FILTERS.find((name) => name === verdict.plugin);
-    // For resources, the scheduler's own words are short and are what `kubectl describe pod` shows.
+    const filter = FILTERS.find((name) => name === verdict.plugin) ?? SHORTAGES[verdict.reasons[0] ?? ''];
     const isAnti = verdict.reasons.some((text) => text.includes('anti-affinity'));
     const reason = filter ? t(`filter.${isAnti ? 'antiAffinity' : filter}`) : (verdict.reasons[0] ?? verdict.plugin);
     return `✕ ${roomy ? t('filtered', { reason }) : reason}`;

@@ -58,5 +58,5 @@ test('a frozen scheduler is still believed to be the leader', async () => {
 
 test('the comparison is in Korean', async () => {
   await showAfter('power-off', 'node-2', isOff, 'ko');
-  expect(heading('node-2')).toHaveTextContent('실제: 전원 꺼짐. 쿠버네티스가 아는 상태: Ready.');
+  expect(heading('node-2')).toHaveTextContent('실제: 전원 꺼짐. 쿠버네티스 판단: Ready.');
 });

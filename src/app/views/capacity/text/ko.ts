@@ -40,7 +40,7 @@ export const capacity: Translation<typeof en> = {
   },
   relation: {
     attracts: '파드 어피니티 대상',
-    repels: '파드 안티 어피니티 대상',
+    repels: '파드 안티-어피니티 대상',
     victim: '선점될 파드',
   },
   verdictOf: '{{name}} 결과',
@@ -56,7 +56,7 @@ export const capacity: Translation<typeof en> = {
   filter: {
     TaintToleration: '톨러레이션 없음',
     NodeAffinity: '레이블 불일치',
-    NodeUnschedulable: '스케줄링 중지됨',
+    NodeUnschedulable: '코든 상태',
     NodePorts: '호스트 포트 사용 중',
     PodTopologySpread: '고르게 분산되지 않음',
     VolumeBinding: '볼륨을 연결할 수 없음',

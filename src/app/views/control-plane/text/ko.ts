@@ -17,7 +17,7 @@ export const controlPlaneView = {
     invalid: '잘못된 포트로 요청',
   },
   empty: '아직 컨트롤 플레인이 없습니다. 머신에서 kubeadm init을 실행해 시작하세요.',
-  openNode: '노드 뷰 열기',
+  openNode: '노드 보기 열기',
   command: { name: '최근 명령', none: '아직 kubectl 명령이 없습니다. “요청 보내기”나 터미널을 사용하세요.' },
   stage: {
     authentication: '인증',
@@ -109,7 +109,7 @@ export const controlPlaneView = {
     standby: '대기',
     running: '실행 중',
     stopped: '중지됨',
-    frozen: '멈춤',
+    frozen: '일시 정지',
     off: '전원 꺼짐',
     revision: '리비전 {{revision}}',
     stop: '중지',

@@ -40,7 +40,7 @@ export const history: Translation<typeof en> = {
   },
   counts: {
     title: 'Ready 파드 수',
-    desired: '의도한 수: {{count}}',
+    desired: '목표: {{count}}',
     most: '파드 최대 {{count}}개',
     least: 'Ready 최소 {{count}}개',
   },

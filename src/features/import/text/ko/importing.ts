@@ -71,7 +71,7 @@ export const importing: Translation<typeof english> = {
     },
     'node-not-ready': {
       topic: '비정상 노드',
-      text: 'NotReady였거나 리소스가 부족했으므로 cordon된 노드로 가져옵니다.',
+      text: 'NotReady였거나 리소스가 부족했으므로 코든(cordon)된 노드로 가져옵니다.',
     },
     'pod-not-ready': {
       topic: 'Ready가 아니던 파드',
@@ -121,9 +121,9 @@ export const importing: Translation<typeof english> = {
   shape: '{{size}}(노드당 CPU {{cpu}}개, {{memory}})',
   ownShape: '덤프와 동일: {{size}}',
   customShape: '직접 지정…',
-  standIns: '이미지를 대체 프로그램(stand-in)으로 실행',
+  standIns: '이미지를 모의 프로그램(stand-in)으로 실행',
   standInsOn:
-    'Kubeglass는 실제 코드를 실행하지 못합니다. 프로브를 통과하고 정상 상태를 유지하는 대체 프로그램을 실행합니다.',
+    'Kubeglass는 실제 코드를 실행하지 못합니다. 프로브를 통과하고 정상 상태를 유지하는 모의 프로그램을 실행합니다.',
   standInsOff: 'Kubeglass가 모르는 이미지는 내려받지 못하거나 프로브에 실패할 수 있습니다.',
   progress: '가져오기 진행 상태',
   reading: '파일을 읽는 중…',

@@ -4,7 +4,7 @@ import type { lessonMenu as english } from '../en/initial.ts';
 export const lessonMenu: Translation<typeof english> = {
   quickTour: '빠르게 둘러보기',
   tour: '둘러보기 시작',
-  course: '과정 시작하기',
+  course: '코스 시작하기',
   lessons: '모든 레슨',
   firstLesson: '첫 레슨 시작',
 };

@@ -9,7 +9,7 @@ export const lessonEditor: Translation<typeof english> = {
   close: '닫기',
   download: '내려받기',
   copyLink: '링크 복사',
-  copied: '복사 완료',
+  copied: '복사됨',
   play: '레슨 실행',
   cluster: {
     label: '현재 클러스터에서 시작',

@@ -47,7 +47,7 @@ export const lesson: Translation<typeof english> = {
   nextLesson: '다음 레슨',
   allLessons: '모든 레슨',
   course: {
-    label: '과정',
+    label: '코스',
     tour: '처음이라면 빠르게 둘러보기',
     chapters: {
       architecture: '아키텍처',

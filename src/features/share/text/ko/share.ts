@@ -10,7 +10,7 @@ export const share: Translation<typeof english> = {
   present: '현재',
   link: '공유',
   copy: '링크 복사',
-  copied: '복사했습니다',
+  copied: '복사됨',
   code: '링크의 QR 코드',
   codeTooLong: '세션이 길어 QR 코드에 담을 수 없습니다. 링크는 그대로 사용할 수 있습니다.',
   tooLong: '세션이 길어 링크에 담을 수 없습니다. 공유 창에서 파일로 저장한 뒤 세션 목록에서 여세요.',
@@ -34,7 +34,7 @@ export const share: Translation<typeof english> = {
   },
   teacherOnly: '이 세션에는 모든 학생의 명령이 들어 있어 강사만 공유할 수 있습니다.',
   fileLink:
-    'Kubeglass를 파일에서 실행하고 있어 이 링크는 이 컴퓨터에서만 열립니다. 다른 사람에게는 세션을 다운로드해 파일로 보내세요.',
+    'Kubeglass를 파일에서 실행하고 있어 이 링크는 이 컴퓨터에서만 열립니다. 다른 사람에게는 세션을 내려받아 파일로 보내세요.',
   take: '파일로 저장',
   files: { session: '세션', yaml: '오브젝트 (YAML)', png: '이미지(PNG)', svg: '벡터 이미지(SVG)' },
   hints: {
@@ -48,7 +48,7 @@ export const share: Translation<typeof english> = {
     opens: '열면 보이는 것',
     present: '이 세션의 현재',
     lesson: '레슨: {{name}}',
-    story: '이야기: {{name}}',
+    story: '과정 따라가기: {{name}}',
     step: '단계',
     allSteps: '레슨 전체',
     oneStep: '{{number}}단계만: {{name}}',

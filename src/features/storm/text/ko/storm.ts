@@ -2,27 +2,27 @@ import type { storm as english } from '../en/storm.ts';
 import type { Translation } from '../../../../app/i18n/translation.ts';
 
 export const storm: Translation<typeof english> = {
-  contents: '폭풍',
-  label: '폭풍',
-  title: '오늘의 폭풍',
+  contents: '장애 미션',
+  label: '장애 미션',
+  title: '오늘의 장애 미션',
   card: {
-    about: '10분간의 노드 장애와 트래픽 급증에 대비하세요. 같은 날에는 모두에게 같은 폭풍이 옵니다.',
+    about: '10분간의 노드 장애와 트래픽 급증에 대비하세요. 같은 날에는 모두에게 같은 장애가 일어납니다.',
     day: '날짜',
     begin: '시작',
-    yesterday: '어제 폭풍의 풀이 보기',
+    yesterday: '어제 미션의 풀이 보기',
   },
   before: {
-    title_one: '{{count}}분 뒤에 폭풍이 시작됩니다.',
-    title_other: '{{count}}분 뒤에 폭풍이 시작됩니다.',
+    title_one: '{{count}}분 뒤에 장애 미션이 시작됩니다.',
+    title_other: '{{count}}분 뒤에 장애 미션이 시작됩니다.',
     text: '노드에 장애가 나고 트래픽이 급증합니다. 레플리카와 노드를 늘리면 도움이 되지만 코인이 듭니다.',
   },
   prepare: '쇼핑몰 준비하기',
   change: '쇼핑몰 변경',
-  start: '폭풍 시작',
-  minute: '{{total}}분 중 {{current}}분',
+  start: '장애 미션 시작',
+  minute: '{{current}}/{{total}}분',
   coins: '{{coins}}코인',
   strip: '{{total}}분 중 {{good}}분 양호',
-  quiet: { title: '폭풍이 진행 중입니다.', text: '지금도 쇼핑몰을 변경할 수 있습니다.' },
+  quiet: { title: '장애 미션이 진행 중입니다.', text: '지금도 쇼핑몰을 변경할 수 있습니다.' },
   spike: {
     title: '트래픽이 초당 {{rate}}건으로 급증했습니다.',
     overloaded: '요청이 느려지거나 시간 초과됩니다. 지금이라도 레플리카를 늘리면 도움이 됩니다.',
@@ -64,7 +64,7 @@ export const storm: Translation<typeof english> = {
     },
   },
   result: {
-    title: '폭풍이 끝났습니다: {{coins}}코인',
+    title: '장애 미션이 끝났습니다: {{coins}}코인',
     answered: '요청 {{total}}건 중 {{answered}}건에 응답했습니다.',
     noneFailed: '실패한 요청이 없습니다.',
     worst_one: '{{minute}}분째에 가장 많은 {{count}}건이 실패했습니다.',
@@ -80,7 +80,7 @@ export const storm: Translation<typeof english> = {
     unprepared: '준비 없이',
     yours: '내 점수',
     good: '좋은 점수',
-    computing: '같은 폭풍을 준비 없이 한 번, 준비하고 한 번 실행하는 중…',
+    computing: '같은 미션을 준비 없이 한 번, 준비하고 한 번 실행하는 중…',
     failed: '비교할 점수를 계산하지 못했습니다.',
     retry: '다시 계산',
   },
@@ -99,9 +99,9 @@ export const storm: Translation<typeof english> = {
     pending_other:
       '파드가 부족했는데, 실행할 수 있는 노드가 없어 {{count}}개가 `Pending` 상태였습니다. 파드의 리소스 요청을 노드의 용량과 비교해 보세요.',
     cordoned_one:
-      '파드가 부족했는데, {{node}}이(가) 스케줄링 중지(cordon)된 동안 {{count}}개가 `Pending` 상태였습니다.',
+      '파드가 부족했는데, {{node}}이(가) 코든(cordon)된 동안 {{count}}개가 `Pending` 상태였습니다.',
     cordoned_other:
-      '파드가 부족했는데, {{node}}이(가) 스케줄링 중지(cordon)된 동안 {{count}}개가 `Pending` 상태였습니다.',
+      '파드가 부족했는데, {{node}}이(가) 코든(cordon)된 동안 {{count}}개가 `Pending` 상태였습니다.',
     notServing:
       '응답할 수 없는 파드에 요청이 전달되었습니다. readiness 프로브를 쓰면 이런 파드가 서비스의 엔드포인트에서 제외됩니다.',
     noneReady: 'Ready 상태인 파드가 하나도 없어 서비스에 엔드포인트가 없었습니다.',
@@ -117,9 +117,9 @@ export const storm: Translation<typeof english> = {
     'pod-dies': '파드 교체 배우기',
   },
   practice: {
-    forged: '그날의 폭풍과 시작 조건이 달라 연습 기록으로 처리됩니다.',
+    forged: '그날의 장애 미션과 시작 조건이 달라 연습 기록으로 처리됩니다.',
     users: '트래픽을 직접 변경하여 연습 기록으로 처리됩니다.',
-    weather: '폭풍이 일으킨 장애를 직접 되돌려 연습 기록으로 처리됩니다.',
+    weather: '미션의 장애를 직접 되돌려 연습 기록으로 처리됩니다.',
     shop: '쇼핑몰의 이미지를 바꾸어 연습 기록으로 처리됩니다.',
   },
 };

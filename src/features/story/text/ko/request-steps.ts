@@ -144,7 +144,7 @@ export const requestSteps: Translation<typeof english.requestSteps> = {
   },
   unrouted: {
     title: '두 노드의 파드 사이에 네트워크 경로가 없습니다.',
-    text: 'cloud-controller-manager는 노드마다 파드 경로를 생성합니다. 출발지나 목적지의 경로가 빠져 있습니다.',
+    text: 'cloud-controller-manager는 노드마다 파드 라우트를 생성합니다. 출발지나 목적지의 라우트가 빠져 있습니다.',
   },
   'no-route': {
     title: ['{{chosen}} 주소에 접근할 수 없습니다.', '{{asked}} 주소를 가진 호스트가 없습니다.'],

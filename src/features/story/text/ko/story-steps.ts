@@ -240,7 +240,7 @@ export const storySteps: Translation<typeof english.storySteps> = {
       text: '다른 노드에는 배치할 수 없던 파드입니다. 테인트가 제거되자 스케줄러가 다시 시도했습니다.',
     },
     routed: {
-      title: '마지막으로 클라우드 네트워크에 {{node}}의 파드로 가는 경로가 생성됩니다.',
+      title: '마지막으로 클라우드 네트워크에 {{node}}의 파드로 가는 라우트가 생성됩니다.',
       text: [
         '지금까지는 {{node}}에서만 {{cidr}}에 접근할 수 있었습니다. 조인에 {{totalUs}} 걸렸습니다.',
         '지금까지는 {{node}}에서만 이 파드에 접근할 수 있었습니다.',
