@@ -66,6 +66,39 @@ describe.each<[Language, Language]>([
     for (const query of queries.split(', ')) expect(ids(query), query).toEqual(expect.arrayContaining(expected));
   });
 
+  test.each([
+    ['etcd-remembers', 'etcd', 'what is etcd', 'etcd가 뭐예요?'],
+    ['kube-proxy', 'kube-proxy', 'iptables -t nat -L'],
+    ['who-goes-where', 'scheduler', '스케줄러', 'how does the scheduler work?'],
+    ['container-runtime', 'kubelet', '큐블릿', 'crictl ps'],
+    ['api-server', 'apiserver', 'API 서버'],
+    ['pod-dies', '파드가 죽으면', 'what happens when a pod dies', 'kubectl delete pod web-1'],
+    ['node-dies', '노드가 죽으면 어떻게 되나요', 'what if a node goes down'],
+    ['brain-stops', '마스터가 죽으면', 'control plane died'],
+    ['pending', 'why is my pod pending', 'pod stuck in Pending', 'Pod가 계속 Pending이에요', '파드가 안 떠요'],
+    ['names-stay', '서비스 접속이 안 돼요', "can't reach my service", 'k get svc -n shop'],
+    ['doors', '외부에서 접속하려면', 'kubectl get ing'],
+    ['draining', 'kubectl drain', 'kubectl drain node-1 --ignore-daemonsets', '노드 점검하는 방법'],
+    ['volumes', 'k get pvc', 'kubectl -n db describe pv/data', '데이터를 저장하려면'],
+    ['deployment', 'kubectl rollout undo deploy/web', 'how do I roll back a deployment', '롤백하는 법'],
+    ['probes', 'pod keeps restarting', '파드가 자꾸 재시작돼요'],
+    ['settings', 'where do I put passwords', 'kubectl create secret generic db'],
+    ['requests-limits', 'out of memory', '메모리가 부족해요'],
+    ['watch', 'kubectl get pods -w'],
+  ])('the lesson %s comes first for questions, commands and names', (id, ...queries) => {
+    for (const query of queries) expect.soft(ids(query)[0], query).toBe(`lesson ${id}`);
+  });
+
+  test.each([
+    ['서비스 접속이 안 돼요', 'lesson lost-label'],
+    ["image can't be pulled", 'lesson wrong-image'],
+    ['드레인이 안 끝나요', 'lesson stuck-drain'],
+  ])('"%s" also finds the challenge', (query, id) => expect(ids(query)).toContain(id));
+
+  test('a question never offers a fault', () => {
+    expect(find('how do I power off a node').map(({ id }) => id)).not.toContain('fault');
+  });
+
   test('every glossary term is the first term found by its name in the other language', () => {
     for (const { english, word } of termsIn(other))
       expect(find(word).find(({ id }) => id === 'term')?.choices[0]?.id, word).toBe(`term ${english}`);

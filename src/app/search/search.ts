@@ -1,10 +1,15 @@
 import MiniSearch from 'minisearch';
+import { topicOfCommand } from './commands.ts';
+import { ideasIn } from './questions.ts';
 import { synonyms } from './synonyms.ts';
 
 /** Something to find by its label or by its keywords, which aren't shown. */
 export interface Entry {
   readonly label: string;
+  /** The most important one first. */
   readonly words?: readonly string[];
+  /** Only an entry with a description can be the answer to a question. */
+  readonly description?: string;
 }
 
 const split = (text: string): string[] => text.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
@@ -30,33 +35,83 @@ const topicKey = (name: string): string => singular(plainName(name));
 const topics = new Map(synonyms.flatMap((names) => names.map((name) => [topicKey(name), names] as const)));
 const withSynonyms = (name: string): readonly string[] => topics.get(topicKey(name)) ?? [name];
 
+const topicOf = (name: string): string => topicKey(withSynonyms(name)[0]!);
+
+/** How much an entry is about a topic: 2 if it's named after it, 1 for its first keyword, less for later ones. */
+function focusOn(topic: string, { label, words = [] }: Entry): number {
+  if (topicOf(label) === topic) return 2;
+  const position = words.findIndex((word) => topicOf(word) === topic);
+  return position < 0 ? 0 : 1 / (position + 1);
+}
+
+/** An answer to a question must score at least this share of the best one. */
+const CUTOFF = 0.5;
+const ALL_FIELDS = ['label', 'keywords', 'description'];
+
+/** The IDs of the entries that have the most of a question's ideas. A rare idea counts for more than a common one. */
+function answer(question: string, index: MiniSearch, entries: readonly Entry[]): number[] {
+  const totals = new Map<number, number>();
+  const isAnswer = ({ id }: { readonly id: number }): boolean => entries[id]!.description !== undefined;
+  for (const texts of ideasIn(question)) {
+    const strengths = new Map<number, number>();
+    for (const [at, text] of texts.entries()) {
+      const options = { fields: ALL_FIELDS, filter: isAnswer, prefix: normalize(text).length > 3 };
+      for (const { id, match } of index.search(text, options)) {
+        const fields = Object.values(match).flat();
+        const place = fields.includes('label') ? 1.2 : fields.includes('keywords') ? 1 : 0.6;
+        const strength = (place + 0.3 * Math.min(1, focusOn(topicOf(text), entries[id]!))) * (at === 0 ? 1 : 0.9);
+        strengths.set(id, Math.max(strengths.get(id) ?? 0, strength));
+      }
+    }
+    const rarity = 1 + 2 / Math.sqrt(strengths.size);
+    for (const [id, strength] of strengths) totals.set(id, (totals.get(id) ?? 0) + strength * rarity);
+  }
+  const least = CUTOFF * Math.max(...totals.values());
+  return [...totals]
+    .filter(([, total]) => total >= least)
+    .toSorted(([a, first], [b, second]) => second - first || a - b)
+    .map(([id]) => id);
+}
+
 /**
  * Indexes the entries and returns a function that finds those that match every word of a query, best first. Words
- * match as prefixes. Typos are tolerated only when nothing matches as typed.
+ * match as prefixes, and a command line stands for its topic. If nothing matches as typed, typos are tolerated, and
+ * then the query is read as a question.
  */
 export function createSearch<T extends Entry>(entries: readonly T[]): (query: string) => T[] {
   const index = new MiniSearch({
-    fields: ['label', 'keywords'],
+    fields: ALL_FIELDS,
     tokenize: (text) => [...new Set(text.split('\n').flatMap(tokensOf))],
     processTerm: normalize,
-    searchOptions: { tokenize: split, prefix: true, combineWith: 'AND', boost: { label: 3 } },
+    searchOptions: {
+      fields: ['label', 'keywords'],
+      tokenize: split,
+      prefix: true,
+      combineWith: 'AND',
+      boost: { label: 3 },
+    },
   });
   index.addAll(
-    entries.map(({ label, words = [] }, id) => ({
+    entries.map(({ label, words = [], description = '' }, id) => ({
       id,
       label,
       keywords: [label, ...words].flatMap(withSynonyms).join('\n'),
+      // One word per line, so that a Korean sentence isn't indexed as a compound.
+      description: split(description).join('\n'),
     })),
   );
-  return (query) => {
+  const match = (query: string): number[] => {
     const asTyped = index.search(query);
     const results = asTyped.length > 0 ? asTyped : index.search(query, { fuzzy: (word) => word.length > 4 && 1 });
-    const topic = topicKey(withSynonyms(query)[0]!);
-    // An entry that is named after the topic beats one that only mentions it.
-    const isTopic = ({ label }: T): number => Number(topicKey(withSynonyms(label)[0]!) === topic);
+    const topic = topicOf(query);
     return results
-      .map(({ id, score }) => ({ id: id as number, score, named: isTopic(entries[id as number]!) }))
-      .toSorted((a, b) => b.named - a.named || b.score - a.score || a.id - b.id)
-      .map(({ id }) => entries[id]!);
+      .map(({ id, score }) => ({ id: id as number, score, focus: focusOn(topic, entries[id as number]!) }))
+      .toSorted((a, b) => b.focus - a.focus || b.score - a.score || a.id - b.id)
+      .map(({ id }) => id);
+  };
+  return (query) => {
+    const text = topicOfCommand(query) ?? query;
+    const ids = match(text);
+    return (ids.length > 0 ? ids : answer(text, index, entries)).map((id) => entries[id]!);
   };
 }
