@@ -11,6 +11,7 @@ const allowed = [
   'app/i18n/clock.ts',
   // Search terms, which apply whichever language the page is in.
   'app/search/synonyms.ts',
+  'app/search/questions.ts',
 ];
 
 test('Korean text is only in the Korean text files', () => {

@@ -56,7 +56,8 @@ export function ideasIn(question: string): string[][] {
     .match(/[a-z0-9]+|(?<![a-z0-9])[가-힣]+/g);
   return [...new Set(words)].flatMap((word) => {
     const stem = stemOf(word);
-    if (FILLER.has(word) || FILLER.has(stem) || (KOREAN_FILLER.test(word) && !/^(되돌|하트|할당)/.test(word))) return [];
+    if (FILLER.has(word) || FILLER.has(stem) || (KOREAN_FILLER.test(word) && !/^(되돌|하트|할당)/.test(word)))
+      return [];
     const meanings = MEANINGS.filter(([pattern]) => pattern.test(word) || pattern.test(stem));
     return [[stem, ...meanings.flatMap(([, texts]) => texts.split(', '))]];
   });

@@ -98,10 +98,8 @@ export const storm: Translation<typeof english> = {
       '파드가 부족했는데, 실행할 수 있는 노드가 없어 {{count}}개가 `Pending` 상태였습니다. 파드의 리소스 요청을 노드의 용량과 비교해 보세요.',
     pending_other:
       '파드가 부족했는데, 실행할 수 있는 노드가 없어 {{count}}개가 `Pending` 상태였습니다. 파드의 리소스 요청을 노드의 용량과 비교해 보세요.',
-    cordoned_one:
-      '파드가 부족했는데, {{node}}이(가) 코든(cordon)된 동안 {{count}}개가 `Pending` 상태였습니다.',
-    cordoned_other:
-      '파드가 부족했는데, {{node}}이(가) 코든(cordon)된 동안 {{count}}개가 `Pending` 상태였습니다.',
+    cordoned_one: '파드가 부족했는데, {{node}}이(가) 코든(cordon)된 동안 {{count}}개가 `Pending` 상태였습니다.',
+    cordoned_other: '파드가 부족했는데, {{node}}이(가) 코든(cordon)된 동안 {{count}}개가 `Pending` 상태였습니다.',
     notServing:
       '응답할 수 없는 파드에 요청이 전달되었습니다. readiness 프로브를 쓰면 이런 파드가 서비스의 엔드포인트에서 제외됩니다.',
     noneReady: 'Ready 상태인 파드가 하나도 없어 서비스에 엔드포인트가 없었습니다.',
