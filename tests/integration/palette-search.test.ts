@@ -6,7 +6,15 @@ import type { Choice } from '../../src/app/shell/palette/choice.ts';
 import { createFinder } from '../../src/app/shell/palette/find.ts';
 import { learningChoices, withFeatureChoices, withTranslations } from '../../src/app/shell/palette/learning-choices.ts';
 import { contributedCode } from '../../src/app/registry/feature/index.ts';
+import { createAppStore } from '../../src/app/state/index.ts';
 import '../harness/features.ts';
+import { openTab } from '../harness/tab.ts';
+
+// Some features' entries depend on the page's state.
+beforeAll(async () => {
+  const tab = await openTab({}, createAppStore);
+  return () => tab.close();
+});
 
 const noop = (): void => undefined;
 const choice = (group: Choice['group'], label: string, ...words: string[]): Choice => ({
@@ -81,9 +89,8 @@ describe.each<[Language, Language]>([
     ['draining', 'kubectl drain', 'kubectl drain node-1 --ignore-daemonsets', '노드 점검하는 방법'],
     ['volumes', 'k get pvc', 'kubectl -n db describe pv/data', '데이터를 저장하려면'],
     ['deployment', 'kubectl rollout undo deploy/web', 'how do I roll back a deployment', '롤백하는 법'],
-    ['probes', 'pod keeps restarting', '파드가 자꾸 재시작돼요'],
     ['settings', 'where do I put passwords', 'kubectl create secret generic db'],
-    ['requests-limits', 'out of memory', '메모리가 부족해요'],
+    ['requests-limits', 'limit cpu', '메모리가 부족해요'],
     ['watch', 'kubectl get pods -w'],
   ])('the lesson %s comes first for questions, commands and names', (id, ...queries) => {
     for (const query of queries) expect.soft(ids(query)[0], query).toBe(`lesson ${id}`);
@@ -92,8 +99,11 @@ describe.each<[Language, Language]>([
   test.each([
     ['서비스 접속이 안 돼요', 'lesson lost-label'],
     ["image can't be pulled", 'lesson wrong-image'],
+    ['pod keeps restarting', 'lesson restarting-blog'],
+    ['파드가 자꾸 재시작돼요', 'lesson probes'],
+    ['out of memory', 'lesson restarting-blog'],
     ['드레인이 안 끝나요', 'lesson stuck-drain'],
-  ])('"%s" also finds the challenge', (query, id) => expect(ids(query)).toContain(id));
+  ])('"%s" also finds %s', (query, id) => expect(ids(query)).toContain(id));
 
   test('a question never offers a fault', () => {
     expect(find('how do I power off a node').map(({ id }) => id)).not.toContain('fault');

@@ -29,6 +29,7 @@ const MEANINGS: readonly (readonly [RegExp, string])[] = [
   [/^(outside|external|internet|public|browser|외부|밖|인터넷|노출)/, 'external, expose'],
   [/^(stuck|hang|forever|wait|멈[추춰췄춤]|대기|끝나)/, 'stuck, never, Pending'],
   [/^(start|run$|runs$|running$|뜨|떠|뜸|띄|시작|실행)/, 'start, Pending'],
+  [/^(ready$|준비|붙)/, 'Ready, NotReady'],
   [/^(grow|more$|increase|load$|traffic|늘[리려어]|줄[이여]|부하|트래픽|확장)/, 'scaling, traffic'],
   [/^(updat|upgrad|releas|version|downtime|업데이트|버전|무중단|배포)/, 'update, upgrade, rollout'],
   [/^(undo|revert|back$|되돌|이전)/, 'rollback, backup'],
@@ -38,7 +39,7 @@ const MEANINGS: readonly (readonly [RegExp, string])[] = [
   [/^(block|restrict|isolat|차단|막[기는아으고]|격리)/, 'firewall'],
   [/^(memory|ram$|oom|메모리)/, 'memory, OOMKilled'],
   [/^(pull|download|받[아지기을])/, 'ImagePullBackOff, ErrImagePull'],
-  [/^(spread|distribut|분산|나[누눠])/, 'topology spread'],
+  [/^(spread|distribut|different|apart|분산|나[누눠])/, 'topology spread'],
   [/^(specific|certain|assign|place|pin$|배치|고[르를]|정[해하])/, 'scheduler, nodeSelector'],
   [/^(every|periodic|daily|nightly|hourly|매일|주기|정기)/, 'CronJob'],
   [/^(names?$|resolv|이름|도메인)/, 'DNS'],
@@ -53,12 +54,13 @@ export function ideasIn(question: string): string[][] {
   const words = question
     .toLowerCase()
     .replace(/['’]/g, '')
-    .match(/[a-z0-9]+|(?<![a-z0-9])[가-힣]+/g);
+    .match(/[a-z0-9]+|(?<![a-z0-9가-힣])[가-힣]+/g);
   return [...new Set(words)].flatMap((word) => {
     const stem = stemOf(word);
     if (FILLER.has(word) || FILLER.has(stem) || (KOREAN_FILLER.test(word) && !/^(되돌|하트|할당)/.test(word)))
       return [];
     const meanings = MEANINGS.filter(([pattern]) => pattern.test(word) || pattern.test(stem));
-    return [[stem, ...meanings.flatMap(([, texts]) => texts.split(', '))]];
+    const forms = /^[a-z]/.test(word) ? [stem, word] : [stem];
+    return [[...forms, ...meanings.flatMap(([, texts]) => texts.split(', '))]];
   });
 }

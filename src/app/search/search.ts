@@ -6,6 +6,8 @@ import { synonyms } from './synonyms.ts';
 /** Something to find by its label or by its keywords, which aren't shown. */
 export interface Entry {
   readonly label: string;
+  /** The label in the other language. */
+  readonly translation?: string | undefined;
   /** The most important one first. */
   readonly words?: readonly string[];
   /** Only an entry with a description can be the answer to a question. */
@@ -37,11 +39,12 @@ const withSynonyms = (name: string): readonly string[] => topics.get(topicKey(na
 
 const topicOf = (name: string): string => topicKey(withSynonyms(name)[0]!);
 
-/** How much an entry is about a topic: 2 if it's named after it, 1 for its first keyword, less for later ones. */
-function focusOn(topic: string, { label, words = [] }: Entry): number {
-  if (topicOf(label) === topic) return 2;
+/** How much an entry is about a topic: 2 if it's named after it, 1 for its first keyword, less for other mentions. */
+function focusOn(topic: string, { label, translation = '', words = [] }: Entry): number {
+  if (topicOf(label) === topic || topicOf(translation) === topic) return 2;
+  const isInLabel = split(`${label} ${translation}`).some((word) => topicOf(word) === topic);
   const position = words.findIndex((word) => topicOf(word) === topic);
-  return position < 0 ? 0 : 1 / (position + 1);
+  return Math.max(isInLabel ? 0.6 : 0, position < 0 ? 0 : 1 / (position + 1));
 }
 
 /** An answer to a question must score at least this share of the best one. */
@@ -92,10 +95,10 @@ export function createSearch<T extends Entry>(entries: readonly T[]): (query: st
     },
   });
   index.addAll(
-    entries.map(({ label, words = [], description = '' }, id) => ({
+    entries.map(({ label, translation = '', words = [], description = '' }, id) => ({
       id,
-      label,
-      keywords: [label, ...words].flatMap(withSynonyms).join('\n'),
+      label: `${label}\n${translation}`,
+      keywords: [label, translation, ...words].flatMap(withSynonyms).join('\n'),
       // One word per line, so that a Korean sentence isn't indexed as a compound.
       description: split(description).join('\n'),
     })),

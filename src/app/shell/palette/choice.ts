@@ -14,6 +14,8 @@ export interface Choice {
     | 'object'
     | 'process';
   readonly label: string;
+  /** The label in the other language. */
+  readonly translation?: string | undefined;
   /** A shorter name that also counts as an exact match, such as "Terminal" for "Open Terminal". */
   readonly alias?: string;
   readonly description?: string;

@@ -48,5 +48,5 @@ export const withFeatureChoices = (choices: readonly Choice[], language: Languag
 /** Lets each choice be found by its label in the other language too. */
 export function withTranslations(choices: readonly Choice[], translated: readonly Choice[]): Choice[] {
   const labels = new Map(translated.map(({ id, label }) => [id, label]));
-  return choices.map((choice) => ({ ...choice, words: [...(choice.words ?? []), labels.get(choice.id) ?? ''] }));
+  return choices.map((choice) => ({ ...choice, translation: labels.get(choice.id) }));
 }
