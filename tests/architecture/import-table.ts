@@ -46,7 +46,7 @@ export const importTable: readonly Room[] = [
   {
     room: 'simulation/kinds',
     mayImport: ['simulation/apimachinery', 'simulation/loading'],
-    packages: [...types, '@marcbachmann/cel-js'],
+    packages: [...types, '@marcbachmann/cel-js', 'croner'],
   },
   { room: 'simulation/client-go', mayImport: [...ground, 'simulation/kinds'], typesOnly: shown, packages: types },
   {
@@ -56,12 +56,6 @@ export const importTable: readonly Room[] = [
     packages: [],
   },
   { room: 'simulation/components/kubectl', mayImport: world, typesOnly: shown, packages: [...types, 'yargs-parser'] },
-  {
-    room: 'simulation/components/kube-controller-manager',
-    mayImport: world,
-    typesOnly: shown,
-    packages: [...types, 'croner'],
-  },
   { room: 'simulation/components/*', mayImport: world, typesOnly: shown, packages: types },
   { room: 'simulation/outside/*', mayImport: world, typesOnly: shown, packages: types },
   {

@@ -138,6 +138,20 @@ spec:
     ],
   ),
   scenario(
+    'a CronJob whose schedule changes, with kube-proxy in IPVS mode',
+    ['kubectl', 'cron schedules', 'proxy modes'],
+    [
+      apply(`apiVersion: batch/v1
+kind: CronJob
+metadata: { name: a }
+spec:
+  schedule: '0 * * * *'
+  jobTemplate: { spec: { template: { spec: { restartPolicy: Never, containers: [{ name: a, image: nginx }] } } } }`),
+      kubectl(`patch cronjob a -p '{"spec":{"schedule":"* * * * *"}}'`),
+    ],
+    { ...defaultTopology, proxyMode: 'ipvs' },
+  ),
+  scenario(
     'a stand-in',
     ['stand-ins', 'kubectl'],
     [{ type: 'stand-in', images: ['my-app:1.0'] }, kubectl(`run a --image=my-app:1.0 -- sh -c 'exit 1'`)],
@@ -158,7 +172,16 @@ spec:
   }),
   scenario(
     'workloads that are already running',
-    ['running workloads', 'kubectl', 'cloud controllers', 'add-ons', 'CRD validation', 'CEL', ...everyProgram],
+    [
+      'running workloads',
+      'kubectl',
+      'cloud controllers',
+      'add-ons',
+      'CRD validation',
+      'CEL',
+      'proxy modes',
+      ...everyProgram,
+    ],
     [],
     {
       ...workers({ count: 3 }),

@@ -117,3 +117,6 @@ function daysIn(year: number, month: number): number {
 
 /** EPOCH in seconds since 1970. */
 export const EPOCH_UNIX_SECONDS = EPOCH_DAY * DAY_SECONDS;
+
+/** Virtual µs as µs since 1970. */
+export const unixUs = (us: number): number => EPOCH_DAY * DAY_SECONDS * SECOND_US + us;

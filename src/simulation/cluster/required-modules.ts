@@ -1,5 +1,6 @@
 // Synchronous code can't wait for a download, so these modules are loaded before it is called.
 import type { Question, SimulationCommand, Topology } from '../../protocol/index.ts';
+import { proxyModesModule } from '../components/kube-proxy/lazy.ts';
 import { validationModules } from '../kinds/validation-modules.ts';
 import type { LazyModule } from '../loading/lazy-module.ts';
 import { daemonsModule, programModules } from '../userland/lazy.ts';
@@ -16,7 +17,15 @@ export type { LazyModule };
 export const modulesForTopology = ({ running }: Topology): readonly LazyModule[] =>
   running === undefined
     ? []
-    : [restoreModule, kubectlModule, cloudModule, daemonsModule, ...programModules, ...validationModules];
+    : [
+        restoreModule,
+        kubectlModule,
+        cloudModule,
+        daemonsModule,
+        proxyModesModule,
+        ...programModules,
+        ...validationModules,
+      ];
 
 export const modulesForCommand = (command: SimulationCommand): readonly LazyModule[] => {
   if (command.type === 'stand-in') return [standInsModule];

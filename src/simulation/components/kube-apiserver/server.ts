@@ -2,6 +2,7 @@ import type { KubeApiserverInspection, RequestLog } from '../../../protocol/insi
 import type { ApiRequest, ApiResponse } from '../../apimachinery/request.ts';
 import { forbidden, isStatusFailure, type Status, tooManyRequests } from '../../apimachinery/status.ts';
 import type { Actor, CallContext, Process, RandomStream } from '../../engine/index.ts';
+import { cronModule } from '../../kinds/batch/lazy.ts';
 import type { Kind, StrategyContext } from '../../kinds/kind.ts';
 import { kinds } from '../../kinds/registry.ts';
 import { needsValidationModules, validationModules } from '../../kinds/validation-modules.ts';
@@ -126,6 +127,7 @@ export class ApiServer {
     }
     if (!isRead(request) && needsValidationModules(request.group))
       for (const module of validationModules) yield* module.load();
+    if (!isRead(request) && request.resource === 'cronjobs') yield* cronModule.load();
     const scope = isStatusFailure(user) ? user : this.admitToApi(request, user, context);
     if (progress && !isStatusFailure(scope)) this.track(progress, scope);
     const response = isStatusFailure(scope)

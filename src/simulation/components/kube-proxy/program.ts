@@ -1,6 +1,7 @@
 import type { DetailsOf, InspectionOf } from '../../../protocol/insides/index.ts';
 import { Client, resources, SharedInformerFactory } from '../../client-go/index.ts';
 import type { Actor, Process, Program } from '../../engine/index.ts';
+import { proxyModesModule } from './lazy.ts';
 import { Proxier, type ProxierOptions, SERVICE_INDEX, serviceOfSlice } from './proxier.ts';
 
 interface KubeProxyOptions extends ProxierOptions {
@@ -12,6 +13,7 @@ const NOT_FOR_US = '!service.kubernetes.io/headless,!service.kubernetes.io/servi
 /** Runs kube-proxy in the configured mode. */
 export function kubeProxyProgram(options: KubeProxyOptions): Program {
   return function* (self: Actor): Process<void> {
+    if ((options.mode ?? 'iptables') !== 'iptables') yield* proxyModesModule.load();
     const client = new Client(self, options.server, { user: 'system:kube-proxy', userAgent: 'kube-proxy/v1.32.13' });
     const informers = new SharedInformerFactory(client);
     const services = informers.informer(resources.services, { query: { labelSelector: NOT_FOR_US } });

@@ -9,11 +9,9 @@ import { BoundedFrequencyRunner } from './bounded-frequency.ts';
 import { HealthServers } from './health.ts';
 import type { KubeProxyInspection } from '../../../protocol/insides/kube-proxy.ts';
 import { iptablesBackend } from './iptables/backend.ts';
-import { ipvsBackend } from './ipvs/backend.ts';
 import type { SchedulerName } from './ipvs/schedulers.ts';
-import { nftablesBackend } from './nftables/backend.ts';
+import { proxyModesModule } from './lazy.ts';
 import { portsOf, readyEndpoints } from './service-ports.ts';
-import { userspaceBackend } from './userspace/backend.ts';
 import { matchedRules, readyAddresses } from './observed-rules.ts';
 
 export const SERVICE_INDEX = 'service';
@@ -87,11 +85,11 @@ export class Proxier {
     );
     this.backend =
       mode === 'ipvs'
-        ? ipvsBackend(this.rules, scheduler)
+        ? proxyModesModule.get().ipvsBackend(this.rules, scheduler)
         : mode === 'nftables'
-          ? nftablesBackend(this.rules)
+          ? proxyModesModule.get().nftablesBackend(this.rules)
           : mode === 'userspace'
-            ? userspaceBackend(this.rules, self, this.kernel)
+            ? proxyModesModule.get().userspaceBackend(this.rules, self, this.kernel)
             : iptablesBackend(this.rules);
     this.health = new HealthServers(self, this.kernel.host, nodeName);
     this.runner = new BoundedFrequencyRunner(self, minSyncPeriodUs, () => this.sync());

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { formatTime, parseTime } from '../../../apimachinery/time.ts';
 import { type Anything, Bench } from '../fake-apiserver.test.ts';
-import { parseSchedule, zonedTime } from './schedule.ts';
+import { parseSchedule, zonedTime } from '../../../kinds/batch/cron.ts';
 
 const cron = (spec: object = {}): Anything => ({
   apiVersion: 'batch/v1',

@@ -5,7 +5,7 @@ import { deepEqual } from '../../../apimachinery/equality.ts';
 import { httpTime } from '../../../apimachinery/http-time.ts';
 import { objectKey, type Typed } from '../../../apimachinery/meta.ts';
 import { isAlreadyExists, isNotFound } from '../../../apimachinery/status.ts';
-import { formatTime, timeToUs } from '../../../apimachinery/time.ts';
+import { formatTime, timeToUs, unixUs } from '../../../apimachinery/time.ts';
 import {
   byController,
   CONTROLLER_INDEX,
@@ -22,8 +22,8 @@ import type { ControllerContext, SyncResult } from '../context.ts';
 import { isNamespaceTerminating, textOf } from '../failures.ts';
 import { isJobFinished, jobCondition, type JobObject } from '../job/objects.ts';
 import { controllerRef } from '../pod-control.ts';
-import { unixUs } from '../unix-time.ts';
-import { type CronSchedule, parseSchedule, zonedTime } from './schedule.ts';
+import type { CronSchedule } from '../../../kinds/batch/cron.ts';
+import { cronModule } from '../../../kinds/batch/lazy.ts';
 
 type CronJobObject = Typed<CronJob>;
 
@@ -72,7 +72,7 @@ export class CronJobController {
    */
   private rescheduled(cron: CronJobObject): void {
     const { schedule: line, timeZone } = cron.spec!;
-    const schedule = parseSchedule(line, timeZone);
+    const schedule = cronModule.get().parseSchedule(line, timeZone);
     const nextUs = schedule?.nextUs(this.mostRecent(cron, schedule, false).dueUs ?? sinceUs(cron));
     this.queue.addAfter(objectKey(cron), nextUs === undefined ? 0 : nextUs - this.context.nowUs + DELTA_US);
   }
@@ -155,6 +155,7 @@ export class CronJobController {
     status: CronJobStatus,
   ): Process<{ status: CronJobStatus; error?: string }> {
     const { timeZone } = cron.spec!;
+    const { parseSchedule } = yield* cronModule.load();
     const schedule = parseSchedule(cron.spec!.schedule, timeZone);
     if (!schedule && timeZone !== undefined && parseSchedule(cron.spec!.schedule)) {
       this.recorder.event(
@@ -323,7 +324,8 @@ const startUs = (job: JobObject): number => timeToUs(job.status?.startTime) ?? 0
 function jobOf(cron: CronJobObject, dueUs: number): JobObject {
   const template = cron.spec!.jobTemplate;
   const minutes = Math.floor(unixUs(dueUs) / 60_000_000);
-  const annotations = { ...template.metadata?.annotations, [SCHEDULED_AT]: zonedTime(dueUs, cron.spec!.timeZone) };
+  const scheduledAt = cronModule.get().zonedTime(dueUs, cron.spec!.timeZone);
+  const annotations = { ...template.metadata?.annotations, [SCHEDULED_AT]: scheduledAt };
   const { namespace, name } = cron.metadata;
   const labels = template.metadata?.labels ? { labels: template.metadata.labels } : {};
   return {

@@ -1,7 +1,6 @@
 import { Cron, CronDate } from 'croner';
-import { formatTime, parseTime } from '../../../apimachinery/time.ts';
-import { scheduleProblem } from '../../../kinds/batch/schedule.ts';
-import { unixUs } from '../unix-time.ts';
+import { formatTime, parseTime, unixUs } from '../../apimachinery/time.ts';
+import { scheduleProblem } from './schedule.ts';
 
 /** A parsed cron schedule. */
 export interface CronSchedule {
