@@ -1,4 +1,5 @@
 import { inspectionOf, type ActorRecord, type RequestReport, type RequestStage } from '../../../protocol/index.ts';
+import { projectable } from '../../../protocol/projectable.ts';
 import type { World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 
@@ -30,12 +31,6 @@ export const hasFailed = (report: RequestReport | undefined): boolean => (report
 export const objectKeyOf = ({ resource, namespace, name }: RequestReport): string =>
   [resource, resource === 'namespaces' ? '' : namespace, name].filter(Boolean).join('/');
 
-/** Hides the values in a command line that writes a Secret. */
-const withoutSecrets = (line: string): string =>
-  /\bsecrets?\b/.test(line)
-    ? line.replace(/(--from-literal[= ]["']?[^=\s]+=|--docker-password[= ]| -p[= ]?|--patch[= ]).*/s, '$1••••')
-    : line;
-
 const rankOf = (report: RequestReport): number => (report.refusedAt ? 2 : isRead(report) ? 0 : 1);
 
 export function latestRequest({ world, marks, atUs }: Snapshot): LatestRequest {
@@ -49,8 +44,9 @@ export function latestRequest({ world, marks, atUs }: Snapshot): LatestRequest {
     )
     .filter(({ report }) => command !== undefined && report.atUs >= command.atUs)
     .sort((a, b) => rankOf(b.report) - rankOf(a.report) || b.report.atUs - a.report.atUs);
+  const line = command?.method ?? '';
   return {
-    line: withoutSecrets(command?.method ?? '').replace(/\s+/g, ' '),
+    line: (/\bsecrets?\b/.test(line) ? projectable(line) : line).replace(/\s+/g, ' '),
     atUs: command?.atUs ?? -1,
     report: best?.report,
     server: best?.server ?? servers.find(({ state }) => state === 'running') ?? servers[0],

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { projectable } from '../../../hosts/node/viewers/projectable.ts';
+import { projectable } from '../../../protocol/projectable.ts';
 import { actionText } from './action-text.ts';
 
 const typed = (input: string): string => actionText({ type: 'terminal', terminal: 'page', input: `${input}\n` });
@@ -10,6 +10,7 @@ test.each([
   `kubectl create secret generic db --from-literal=p="${'hunter2 '.repeat(40)}"`,
   'kubectl create secret docker-registry r --docker-password hunter2',
   'kubectl patch secret db -p \'{"data": {"p": "hunter2"}}\'',
+  'kubectl patch -p \'{"data": {"p": "hunter2"}}\' secret db',
   'kubectl run db --image=postgres --env=A=hunter2',
   'kubectl set env deploy/db POSTGRES_PASSWORD=hunter2 A=hunter2',
   'kubectl --token=hunter2 get pods',

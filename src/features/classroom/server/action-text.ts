@@ -1,4 +1,4 @@
-import { HIDDEN, projectable } from '../../../hosts/node/viewers/projectable.ts';
+import { HIDDEN, projectable } from '../../../protocol/projectable.ts';
 import { describeCommand, type SimulationCommand } from '../../../protocol/index.ts';
 import { mayContainSecret } from '../../../protocol/secret-commands.ts';
 

@@ -11,7 +11,7 @@ import type { ServerHost } from '../../../hosts/node/server-host.ts';
 import { clientOf } from './vote-limit.ts';
 import { Allowance } from './allowance.ts';
 import { actionText, isRefusal } from './action-text.ts';
-import { projectable } from '../../../hosts/node/viewers/projectable.ts';
+import { projectable } from '../../../protocol/projectable.ts';
 import { Budget } from '../../../hosts/node/budget.ts';
 import { CLASS_MANIFEST, roleBindingManifest, studentManifest } from './manifests.ts';
 import { cleanName, idFor, isSameName } from './names.ts';

@@ -8,7 +8,7 @@ import {
   type NonResourceRequest,
   requestEntityTooLarge,
 } from '../../../simulation/cluster/api.ts';
-import { isRestricted, secretRefusal } from '../auth/secret-access.ts';
+import { hasSecrets, isRestricted, secretRefusal, withoutTerminationMessages } from '../auth/secret-access.ts';
 import type { ServerHost } from '../server-host.ts';
 import { readBody } from './body.ts';
 import { encodeEvent } from './encoding.ts';
@@ -88,14 +88,20 @@ function place(
   const watches = 'verb' in request && request.verb === 'watch';
   const form = 'subresource' in request && request.subresource === 'log' ? logFormOf(url) : undefined;
   const clock = wallClockOf(serverHost);
+  const mayRedact = 'verb' in request && request.resource === 'pods' && isRestricted(outgoing.req);
+  const visible = <Value>(value: Value): Value =>
+    mayRedact && hasSecrets(serverHost.run) ? withoutTerminationMessages(value) : value;
   const line = serverHost.call(watches ? inVirtualTime(request, serverHost.speed) : request, {
     onAnswer: (answer) => {
       if (answer.code === 0) cutOff(outgoing);
       else if (isStream(answer)) beginStream(outgoing, form === undefined ? 'application/json' : 'text/plain');
-      else write(outgoing, yaml ? inYaml(replyTo(answer, form, clock)) : replyTo(answer, form, clock));
+      else {
+        const reply = replyTo(visible(answer), form, clock);
+        write(outgoing, yaml ? inYaml(reply) : reply);
+      }
     },
     onEvent: (event) => {
-      if (!isLogEvent(event)) return send(outgoing, clock.outward(encodeEvent(event)));
+      if (!isLogEvent(event)) return send(outgoing, clock.outward(encodeEvent(visible(event))));
       // The session's first Secret may have been created since the client began to follow this log.
       if (refusalOf(serverHost, outgoing.req, request) !== undefined) return cutOff(outgoing);
       send(outgoing, logText(event, form?.timestamps === true, clock));

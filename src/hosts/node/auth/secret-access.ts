@@ -33,3 +33,14 @@ export function secretRefusal(run: Run, request: ApiRequest | NonResourceRequest
   if (request.resource === 'secrets') return NO_SECRETS;
   return request.subresource === 'log' && hasSecrets(run) ? SESSION_HAS_SECRETS : undefined;
 }
+
+/** Removes the termination messages of all pods in a JSON value. They're a container's output, like its log. */
+export function withoutTerminationMessages<Value>(value: Value): Value {
+  const json = JSON.stringify(value);
+  if (!json.includes('"terminated":{')) return value;
+  return JSON.parse(json, (key, field: unknown) => {
+    if (key !== 'terminated' || typeof field !== 'object' || field === null) return field;
+    const { message: _, ...state } = field as { readonly message?: string };
+    return state;
+  }) as Value;
+}

@@ -2,8 +2,7 @@ import { type Frame, type OutputRecord, plainColumns } from '../../../protocol/i
 import { hasSecrets } from '../auth/secret-access.ts';
 import type { ServerHost } from '../server-host.ts';
 import type { ChroniclePlace } from './chronicle.ts';
-import { withProjectableCommands } from './projectable.ts';
-import { redactObservation } from './redact.ts';
+import { redactObservation, withProjectableCommands } from './redact.ts';
 
 /** A serialized frame without its sequence number, which differs for each viewer. */
 interface SharedFrame {

@@ -8,11 +8,13 @@ import type {
   SpanRecord,
   WireChange,
 } from '../../../protocol/index.ts';
+import { projectable } from '../../../protocol/projectable.ts';
 import { inspectionOf } from '../../../protocol/records.ts';
 import { answerQuestion } from '../../../simulation/cluster/answers.ts';
 import type { Observation } from '../../../simulation/cluster/observe/observer.ts';
 import type { Run } from '../../../simulation/cluster/run.ts';
 import { traceBetween } from '../../../simulation/cluster/trace/spans.ts';
+import { withoutTerminationMessages } from '../auth/secret-access.ts';
 
 /** The placeholder that `kubectl config view` uses. It is valid base64, so the object stays a valid Secret. */
 const REDACTED = 'REDACTED';
@@ -34,6 +36,19 @@ export function redactObservation(observation: Observation): Observation {
     output: observation.output.flatMap(redactOutput),
   };
 }
+
+/** A class's stage and timeline show everyone's commands, and may be on a projector. */
+export const withProjectableCommands = (observation: Observation): Observation => ({
+  ...observation,
+  marks: observation.marks.map((mark) =>
+    mark.kind === 'command' ? { ...mark, method: projectable(mark.method) } : mark,
+  ),
+  bookmarks: observation.bookmarks.map((bookmark) =>
+    bookmark.key === 'command'
+      ? { ...bookmark, params: { ...bookmark.params, what: projectable(String(bookmark.params['what'])) } }
+      : bookmark,
+  ),
+});
 
 /** Answers a question from a viewer who may not read Secrets, in a run that has some. */
 export function redactedAnswer(run: Run, question: Question): Answer {
@@ -103,8 +118,17 @@ const redactBookmark = (bookmark: Bookmark): Bookmark =>
 const redactOutput = ({ terminal, atUs, kind }: OutputRecord): OutputRecord[] =>
   kind === 'typed' ? [{ terminal, atUs, kind: 'stderr', text: HIDDEN_COMMAND }] : [];
 
+/** A kubelet's errors quote the files that it couldn't read. */
+function redactKubelet(record: ActorRecord, { exitMessage: _, ...host }: NonNullable<ActorRecord['host']>): ActorRecord {
+  const kubelet = inspectionOf(record, 'kubelet');
+  if (!kubelet) return { ...record, host };
+  const manifests = kubelet.manifests.map((file) => (file.error === undefined ? file : { ...file, error: REDACTED }));
+  return { ...record, host, inspection: { ...kubelet, manifests } };
+}
+
 /** Drops the variables and files of containers and disks, and the API server's messages, which quote rejected values. */
 function redactActor(record: ActorRecord): ActorRecord {
+  if (record.host) return redactKubelet(record, record.host);
   const without = <Holder extends { readonly contents?: object }>({ contents: _, ...rest }: Holder) => rest;
   const runtime = inspectionOf(record, 'containerd', 'crio', 'dockerd');
   if (runtime) return { ...record, inspection: { ...runtime, containers: runtime.containers.map(without) } };
@@ -119,7 +143,9 @@ function redactActor(record: ActorRecord): ActorRecord {
 
 function redactChange(change: WireChange): WireChange {
   if (change.table === 'actors' && change.after) return { ...change, after: redactActor(change.after as ActorRecord) };
-  if (change.table !== 'objects' || change.after === null || !change.key.startsWith('secrets/')) return change;
+  if (change.table !== 'objects' || change.after === null) return change;
+  if (change.key.startsWith('pods/')) return withoutTerminationMessages(change);
+  if (!change.key.startsWith('secrets/')) return change;
   const record = change.after as ObjectRecord;
   // Annotations go too: last-applied-configuration repeats the values.
   const { annotations: _, ...metadata } = record.object.metadata;

@@ -1,5 +1,4 @@
-import { mentionsSecret } from '../../../protocol/secret-commands.ts';
-import type { Observation } from '../../../simulation/cluster/observe/observer.ts';
+import { mentionsSecret } from './secret-commands.ts';
 
 export const HIDDEN = '•••';
 /** Longer lines are cut, which also limits the time that the patterns take. */
@@ -21,7 +20,7 @@ const secretValues: readonly RegExp[] = [
   after(String.raw`\b(?:curl\b[^|;]*?\s-u|redis-cli\b[^|;]*?\s(?:-a|auth)|(?:mongo|docker login)[^|;]*?\s-p)\s*`),
   after(String.raw`\b(?:mysql|mariadb)[^|;]*?\s-p`),
   // Anything can be a patch of a Secret, or become one through a pipe, a file or a variable.
-  /(\bpatch\b.*\bsecrets?\b.*?\s(?:-p|--patch)[= ]?).*/g,
+  /(\bpatch\b(?=.*\bsecrets?\b).*?\s(?:-p|--patch)[= ]?).*/g,
   /(\b(?:echo|printf)\s).*?(?=\s*(?:\||>|$))/g,
   after(String.raw`<<<\s*|(?:^|[;&]\s*|\bexport\s+|\bset env\b.*\s)\w+=`),
 ];
@@ -38,16 +37,3 @@ export function projectable(description: string): string {
   const shown = mentionsSecret(first) ? line.replace(/\{.*/, HIDDEN) : line;
   return rest.length > 0 || first.length > MAX_LENGTH ? `${shown} …` : shown;
 }
-
-/** A class's stage and timeline show everyone's commands, and may be on a projector. */
-export const withProjectableCommands = (observation: Observation): Observation => ({
-  ...observation,
-  marks: observation.marks.map((mark) =>
-    mark.kind === 'command' ? { ...mark, method: projectable(mark.method) } : mark,
-  ),
-  bookmarks: observation.bookmarks.map((bookmark) =>
-    bookmark.key === 'command'
-      ? { ...bookmark, params: { ...bookmark.params, what: projectable(String(bookmark.params['what'])) } }
-      : bookmark,
-  ),
-});
