@@ -13,6 +13,7 @@ export {
   controllerOf,
   isReady,
   isRunning,
+  keyOf,
   nodeNameOf,
   pressuresOf,
   requestsOf,

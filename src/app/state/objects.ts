@@ -14,6 +14,10 @@ export function splitObjectKey(key: string): ObjectName {
   return third === undefined ? { resource, namespace: '', name: second } : { resource, namespace: second, name: third };
 }
 
+/** The key of an object that is in a namespace. */
+export const keyOf = ({ resource, object: { metadata } }: ObjectRecord): string =>
+  `${resource}/${metadata.namespace}/${metadata.name}`;
+
 /** A node's active problem conditions, such as MemoryPressure. */
 export const pressuresOf = ({ object }: ObjectRecord): readonly string[] =>
   ((object['status']?.conditions ?? []) as readonly Condition[])

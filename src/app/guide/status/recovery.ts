@@ -1,6 +1,6 @@
 import { copiesOf, isReady, nodeNameOf, type MarkRecord, type ObjectRecord } from '../../../protocol/index.ts';
 import { movable, type NodeFailure } from '../../stage/failures/node-failure.ts';
-import { conditionOf, controllerOf, parseTime, type Store, type World } from '../../state/index.ts';
+import { conditionOf, controllerOf, keyOf, parseTime, type Store, type World } from '../../state/index.ts';
 
 export type RecoveryStage = 'stopping' | 'unnoticed' | 'tolerating' | 'replacing' | 'settled' | 'returning';
 
@@ -34,7 +34,6 @@ const RESTORING = ['power-on', 'heal', 'thaw', 'start', 'restart'];
 
 const createdUs = ({ object }: ObjectRecord): number => parseTime(object.metadata.creationTimestamp);
 const readySinceUs = (record: ObjectRecord): number => parseTime(conditionOf(record, 'Ready')?.lastTransitionTime);
-const keyOf = ({ object: { metadata } }: ObjectRecord): string => `pods/${metadata.namespace}/${metadata.name}`;
 const earliest = (times: readonly number[]): number | undefined => (times.length > 0 ? Math.min(...times) : undefined);
 
 /** Whether the pod was deleted or has terminated. */

@@ -1,5 +1,5 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
-import { controllerOf, type World } from '../../state/index.ts';
+import { controllerOf, keyOf, type World } from '../../state/index.ts';
 import { podView } from '../pod-view.ts';
 import { versionOf } from '../workload-colors.ts';
 
@@ -53,9 +53,6 @@ const byAge = (a: ObjectRecord, b: ObjectRecord): number => {
   const [x = '', y = ''] = [a, b].map(({ object }) => object.metadata.creationTimestamp);
   return x < y ? -1 : x > y ? 1 : 0;
 };
-
-const keyOf = ({ resource, object: { metadata } }: ObjectRecord): string =>
-  `${resource}/${metadata.namespace}/${metadata.name}`;
 
 const childrenOf = (world: World, { object }: ObjectRecord, resource: string): ObjectRecord[] =>
   world.byOwner

@@ -1,12 +1,11 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
-import { matches, type World } from '../../state/index.ts';
+import { keyOf, matches, type World } from '../../state/index.ts';
 import { ownerKeyOf } from './recording.ts';
+
+export { keyOf };
 
 export const objectsOf = (world: World, resource: string): ObjectRecord[] =>
   world.byResource.keys(resource).map((key) => world.object(key)!);
-
-export const keyOf = ({ resource, object: { metadata } }: ObjectRecord): string =>
-  `${resource}/${metadata.namespace}/${metadata.name}`;
 
 /** An object's key, followed by those of its owners. */
 export function lineageOf(world: World, record: ObjectRecord): string[] {

@@ -17,8 +17,7 @@ const VIEWS: readonly string[] = ['overview', 'why', 'yaml', 'events', 'requests
 const viewOf = (selected: OwnBookmark['selected']): View | undefined =>
   VIEWS.includes(selected?.view ?? '') ? (selected!.view as View) : undefined;
 
-/** The stage draws these from a component's memory, which only has its latest work. */
-const FROM_MEMORY = /^(kube-scheduler|cri|rules|watch|kube-apiserver\/stages)$/;
+/** These views, like the scheduler's card, are drawn from a component's memory, which only has its latest work. */
 const MEMORY_VIEWS = /^(control-plane|node|network|storage|config)$/;
 /** A message has been received and handled this long after it was halfway. */
 const MESSAGE_US = 50_000;
@@ -106,7 +105,7 @@ class DeckPlayer implements SlidePlayer {
     const { playback, futures, session } = store;
     // A long replay doesn't keep early messages either.
     const needsPresent =
-      message !== undefined || MEMORY_VIEWS.test(viewOfScene(slide)) || show.some((name) => FROM_MEMORY.test(name));
+      message !== undefined || MEMORY_VIEWS.test(viewOfScene(slide)) || show.includes('kube-scheduler');
     const isEarlier = cluster !== undefined || atUs + MESSAGE_US < playback.getState().nowUs;
     if (needsPresent && isEarlier && (tempo ?? story) === undefined && !session.isServed)
       return replayUpTo(store, index, atUs + (message === undefined ? 0 : MESSAGE_US));
