@@ -1,13 +1,13 @@
 // npm run bench [-- --json] [-- --only NAME] [-- --minutes N]
 // All figures come from one run, so their ratios are comparable even on a busy machine.
 import { parseArgs } from 'node:util';
-import { servedClass } from './class.ts';
+import { servedClass } from '../../src/features/classroom/tests/benchmarks.ts';
 import { deployments, idle, scale, up } from './cluster.ts';
 import { doors } from './services.ts';
-import { drill, importing } from './drill.ts';
+import { drill, importing } from '../../src/features/drill/tests/benchmarks.ts';
 import { endurance } from './endurance.ts';
 import { wakeUps } from './engine.ts';
-import { grading } from './grading.ts';
+import { grading } from '../../src/features/homework/tests/benchmarks.ts';
 import { http, terminal } from './http.ts';
 import { packageSize } from './package.ts';
 import { download, fleet, load, middle, newcomer, page, startup, views, world } from './page.ts';

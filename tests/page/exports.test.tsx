@@ -28,7 +28,7 @@ import { deckFile } from '../../src/features/slides/logic/write.ts';
 import { editDeck, saveDeck } from '../../src/features/slides/page/deck-file.ts';
 import { freshSession, type SessionFile, type SimulationCommand } from '../../src/protocol/index.ts';
 import { openStore } from '../harness/component.ts';
-import { importedSession } from '../harness/imported-session.ts';
+import { importedSession } from '../../src/features/import/tests/imported-session.ts';
 import { lessonFrom, webLesson } from '../harness/lessons.ts';
 
 vi.setConfig({ testTimeout: 60_000 });

@@ -3,7 +3,7 @@ import { act } from 'react';
 import { expect, test, vi } from 'vitest';
 import { openCluster } from '../../../../tests/harness/cluster-tab.ts';
 import { openStore } from '../../../../tests/harness/component.ts';
-import { importedSession } from '../../../../tests/harness/imported-session.ts';
+import { importedSession } from '../tests/imported-session.ts';
 import { useVerdicts } from '../../../app/stage/decisions/useVerdicts.ts';
 import { readGravest } from '../../../app/stage/failures/useOutage.ts';
 import { readFacts } from '../../../app/guide/status/facts.ts';

@@ -7,9 +7,9 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { WebSocket } from 'ws';
-import type { HostMessage } from '../../src/protocol/index.ts';
-import type { ServerUsage } from './class-server.ts';
-import type { Figure } from './table.ts';
+import type { HostMessage } from '../../../protocol/index.ts';
+import type { ServerUsage } from './benchmark-server.ts';
+import type { Figure } from '../../../../tests/bench/table.ts';
 
 const STUDENTS = 100;
 /** Each round of joins or commands is spread evenly over this time. */
@@ -107,8 +107,8 @@ export async function servedClass(): Promise<Figure[]> {
     // A static import would put the bundler in this bundle.
     const { bundle } = (await import(
       /* @vite-ignore */ pathToFileURL('scripts/run-ts.mjs').href
-    )) as typeof import('../../scripts/run-ts.mjs');
-    const program = await bundle('tests/bench/class-server.ts', { outDir: join(folder, 'server') });
+    )) as typeof import('../../../../scripts/run-ts.mjs');
+    const program = await bundle('src/features/classroom/tests/benchmark-server.ts', { outDir: join(folder, 'server') });
     const flags = ['--data', join(folder, 'data')];
     const figures = [...(await measure(program, [])), ...(await measure(program, flags))];
     const startMs = performance.now();

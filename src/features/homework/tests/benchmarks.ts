@@ -2,10 +2,10 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { handInText } from '../../src/features/homework/logic/hand-in.ts';
-import { readLesson } from '../../src/features/lesson/logic/read.ts';
-import { Student } from '../../src/features/homework/tests/student.ts';
-import type { Figure } from './table.ts';
+import { handInText } from '../logic/hand-in.ts';
+import { readLesson } from '../../lesson/logic/read.ts';
+import { Student } from './student.ts';
+import type { Figure } from '../../../../tests/bench/table.ts';
 
 const STUDENTS = 40;
 const LESSON = 'lessons/7-challenges/02-wrong-image.md';

@@ -1,7 +1,7 @@
 // `kubeglass serve` for class.ts. It sends its address to the parent process, and answers any message with its usage.
-import { serveClass } from '../../src/features/classroom/server/classroom.plugin.ts';
-import { ClassStore } from '../../src/features/classroom/server/state.ts';
-import { main } from '../../src/hosts/node/main.ts';
+import { serveClass } from '../server/classroom.plugin.ts';
+import { ClassStore } from '../server/state.ts';
+import { main } from '../../../hosts/node/main.ts';
 
 export interface ServerUsage {
   /** User and system time of all threads. */

@@ -1,5 +1,5 @@
-import type { SessionFile } from '../../src/protocol/index.ts';
-import { runImport } from '../../src/features/import/logic/index.ts';
+import type { SessionFile } from '../../../protocol/index.ts';
+import { runImport } from '../logic/index.ts';
 
 /** The session that importing a manifest opens. Throws if the import is refused. */
 export function importedSession(text: string): SessionFile {

@@ -1,8 +1,8 @@
 import { screen, waitFor } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import { embedSnippet } from '../../src/features/share/page/embed-snippet.ts';
-import { openApp } from '../harness/app.tsx';
-import { click, find, press } from '../harness/app/find.ts';
+import { embedSnippet } from '../page/embed-snippet.ts';
+import { openApp } from '../../../../tests/harness/app.tsx';
+import { click, find, press } from '../../../../tests/harness/app/find.ts';
 
 test('the embed code in the Share dialog follows the chosen lesson, size, language, theme and form', async () => {
   const app = await openApp();

@@ -1,14 +1,14 @@
 import { render, screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { expect, test, vi } from 'vitest';
-import { openCluster } from '../../../../tests/harness/cluster-tab.ts';
-import { openStore } from '../../../../tests/harness/component.ts';
-import { importedSession } from '../../../../tests/harness/imported-session.ts';
-import { openTab } from '../../../../tests/harness/tab.ts';
-import type { SessionFile } from '../../../protocol/index.ts';
-import type { Store } from '../../../app/state/index.ts';
-import { decodeShareLink } from '../../../app/state/session/share-link.ts';
-import { ShareDialog } from './ShareDialog.tsx';
+import { openCluster } from '../harness/cluster-tab.ts';
+import { openStore } from '../harness/component.ts';
+import { importedSession } from '../../src/features/import/tests/imported-session.ts';
+import { openTab } from '../harness/tab.ts';
+import type { SessionFile } from '../../src/protocol/index.ts';
+import type { Store } from '../../src/app/state/index.ts';
+import { decodeShareLink } from '../../src/app/state/session/share-link.ts';
+import { ShareDialog } from '../../src/features/share/page/ShareDialog.tsx';
 
 vi.setConfig({ testTimeout: 120_000 });
 

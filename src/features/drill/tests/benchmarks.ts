@@ -1,14 +1,14 @@
 import { spawnSync } from 'node:child_process';
-import { tryFailure } from '../../src/features/drill/logic/answer.ts';
-import type { Failure } from '../../src/features/drill/logic/types.ts';
-import type { ImportFile, ImportOptions } from '../../src/features/import/logic/types.ts';
-import type { SessionFile } from '../../src/protocol/index.ts';
-import { runImport } from '../../src/features/import/logic/index.ts';
-import { HeadlessCluster } from '../../src/session/index.ts';
-import { sixNodes } from '../harness/dumps.ts';
-import { cpuSeconds } from './cpu.ts';
-import { REPORT } from './grading.ts';
-import type { Figure } from './table.ts';
+import { tryFailure } from '../logic/answer.ts';
+import type { Failure } from '../logic/types.ts';
+import type { ImportFile, ImportOptions } from '../../import/logic/types.ts';
+import type { SessionFile } from '../../../protocol/index.ts';
+import { runImport } from '../../import/logic/index.ts';
+import { HeadlessCluster } from '../../../session/index.ts';
+import { sixNodes } from '../../../../tests/harness/dumps.ts';
+import { cpuSeconds } from '../../../../tests/bench/cpu.ts';
+import { REPORT } from '../../homework/tests/benchmarks.ts';
+import type { Figure } from '../../../../tests/bench/table.ts';
 
 const REPLICAS = 10;
 
