@@ -1,7 +1,7 @@
 import react from '@vitejs/plugin-react';
 import { createHash } from 'node:crypto';
 import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { build, defineConfig, type InlineConfig, type Plugin, type Rolldown } from 'vite';
 import { lessonCatalog } from './scripts/lesson-catalog-plugin.ts';
 import { isLessonPageFile } from './scripts/lesson-pages/pages.ts';
@@ -160,6 +160,11 @@ const scripts: Plugin = {
 /** Protocol modules have no side effects, so unused exports, such as a validator next to a type, can be dropped. */
 const treeshake = { moduleSideEffects: [{ test: /\/src\/protocol\//, sideEffects: false }] };
 
+/** The names of the features' folders that notes.html shows. */
+const windowFolders = readdirSync(join(import.meta.dirname, 'src/features'), { recursive: true, withFileTypes: true })
+  .filter(({ name }) => name === 'notes-window.ts')
+  .map(({ parentPath }) => basename(parentPath));
+
 export default defineConfig({
   // Relative, so that the same build works at the root of a host and under any sub-path.
   base: './',
@@ -209,7 +214,7 @@ export default defineConfig({
               name: 'page',
               tags: ['$initial'],
               priority: 1,
-              test: /src\/(app\/(?!i18n\/)[a-z]+|features\/[a-z]+\/page(?!\/(presenter|poll)\/))\//,
+              test: new RegExp(`src/(app/(?!i18n/)[a-z]+|features/[a-z]+/page(?!/(${windowFolders.join('|')})/))/`),
             },
           ],
         },

@@ -27,9 +27,9 @@ async function build(outDir: string): Promise<void> {
 
 test.each([
   ['src/simulation/engine/engine.ts', true],
-  ['src/features/drill/command/usage.txt', true],
+  ['src/features/quiz/command/usage.txt', true],
   ['package-lock.json', true],
-  ['src/features/drill/page/drill.ts', false],
+  ['src/features/quiz/page/quiz.ts', false],
   ['src/app/App.tsx', false],
 ])('editing %s makes the server stale: %s', (path, isStale) => {
   const folder = temporaryFolder();

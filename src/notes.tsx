@@ -2,7 +2,7 @@ import './app/ui/tokens.css';
 import './app/ui/base.css';
 import './app/ui/controls.css';
 import { createRoot } from 'react-dom/client';
-import { changeLanguage } from './app/i18n/index.ts';
+import { changeLanguage, translate } from './app/i18n/index.ts';
 import { applyTheme } from './app/theme.ts';
 import { styleNonce } from './app/ui/style-nonce.ts';
 import type { NotesWindow } from './app/registry/feature/notes-window.ts';
@@ -20,6 +20,8 @@ const hash = location.hash;
 const windows = Object.values(
   import.meta.glob<NotesWindow>('./features/*/page/*/notes-window.ts', { eager: true, import: 'notesWindow' }),
 );
-const { View, texts } = windows.find(({ matches }) => matches?.(hash)) ?? windows.find(({ matches }) => !matches)!;
-await Promise.all([changeLanguage(navigator.language.startsWith('ko') ? 'ko' : 'en'), texts.load()]);
-createRoot(document.getElementById('root')!).render(<View hash={hash} applyTheme={themed} />);
+const found = windows.find(({ matches }) => matches(hash));
+await Promise.all([changeLanguage(navigator.language.startsWith('ko') ? 'ko' : 'en'), found?.texts.load()]);
+createRoot(document.getElementById('root')!).render(
+  found ? <found.View hash={hash} applyTheme={themed} /> : <p role="alert">{translate('notices')('link-unsupported')}</p>,
+);

@@ -1,3 +1,5 @@
+import { dependenciesOf, featureOf, featureRules } from './feature-rules.ts';
+
 /** Who may import whom: the table of docs/MODULES.md as data. A room is a folder; `x/*` stands for every folder in x, and those are strangers to each other. */
 export interface Room {
   /** As in this table. Files in the same room may always import each other. */
@@ -75,11 +77,12 @@ export const importTable: readonly Room[] = [
   { room: 'session/jobs', mayImport: [], packages: [] },
   { room: 'session', mayImport: ['simulation/cluster', 'protocol'], packages: [] },
   { room: 'library', mayImport: ['session', 'protocol', 'yaml'], packages: [] },
-  // The drill reaches the simulation only through session/index.ts.
-  { room: 'features/drill/logic', mayImport: ['session/**', 'protocol', 'yaml'], packages: types },
+  ...[...featureRules].flatMap(([name, { logicMayImport: mayImport }]) =>
+    mayImport ? [{ room: `features/${name}/logic`, mayImport, packages: types }] : [],
+  ),
   {
     room: 'features/*/logic',
-    // Lessons and the drill read objects with the simulation's own functions.
+    // Lessons read objects with the simulation's own functions.
     mayImport: ['features/*/logic', 'session/**', 'simulation/**', 'protocol', 'yaml'],
     packages: [...types, 'js-yaml', 'markdown-it', 'markdown-it-cjk-friendly', 'zod'],
   },
@@ -243,19 +246,6 @@ function clusterObjection(from: string, to: string): string | undefined {
   return `simulation/cluster/${importer} may not import ${imported ? `simulation/cluster/${imported}` : to}`;
 }
 
-/** The other features that a feature may import. A feature that isn't listed imports none. */
-export const featureDependencies: Readonly<Record<string, readonly string[]>> = {
-  lesson: ['story'],
-  share: ['lesson', 'story'],
-  homework: ['lesson'],
-  slides: ['lesson', 'story'],
-  drill: ['import', 'lesson'],
-  classroom: ['lesson', 'share', 'slides'],
-  storm: ['lesson'],
-};
-
-const featureOf = (file: string): string | undefined => /^features\/(\w+)\//.exec(file)?.[1];
-
 /** The row that the table has for a file (its path from src/), and the room's own name: `simulation/components/*` and `simulation/components/kubelet`. */
 export function roomOf(file: string): { readonly row: Room; readonly name: string } {
   const parts = file.replace(/(\.\w+)*$/, '').split('/');
@@ -278,7 +268,7 @@ export function objection(from: string, to: string, typeOnly: boolean): string |
   const importer = roomOf(from);
   const imported = roomOf(to);
   const [feature, other] = [featureOf(from), featureOf(to)];
-  if (feature && other && feature !== other && !featureDependencies[feature]?.includes(other))
+  if (feature && other && feature !== other && !dependenciesOf(feature).includes(other))
     return `${feature} doesn't depend on ${other}`;
   if (importer.name === imported.name) return clusterObjection(from, to);
   if (importer.row.mayImport.some((pattern) => covers(pattern, imported))) return undefined;

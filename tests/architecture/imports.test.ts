@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { clusterFolders, featureDependencies, objection, packageObjection, roomOf } from './import-table.ts';
-import { importsOf, isTest, read, sourceFiles } from './sources.ts';
+import { clusterFolders, objection, packageObjection, roomOf } from './import-table.ts';
+import { importsOf, isTest, sourceFiles } from './sources.ts';
 
 const testPackages = ['vitest', 'fast-check', 'node:', '@testing-library/', 'fake-indexeddb', '@xyflow/react'];
 
@@ -27,14 +27,6 @@ test('every import in src/ is one that the table allows', () => {
     complaintsOf(file).map((complaint) => `src/${file}: ${complaint}`),
   );
   expect(complaints).toEqual([]);
-});
-
-test('the registry lists every feature, after those that it depends on', () => {
-  const listed = Array.from(read('features/registry.ts').matchAll(/^ {2}(\w+)Feature,$/gm), ([, name]) => name!);
-  const folders = sourceFiles().flatMap((file) => /^features\/(\w+)\/feature\.ts$/.exec(file)?.[1] ?? []);
-  expect(listed.toSorted()).toEqual(folders.toSorted());
-  for (const [index, name] of listed.entries())
-    expect(listed.slice(0, index), name).toEqual(expect.arrayContaining([...(featureDependencies[name] ?? [])]));
 });
 
 test('no import leads round in a circle of rooms below the line', () => {
@@ -128,10 +120,10 @@ describe('the table itself', () => {
     ],
     ['app/state/world.ts', 'app/stage/stage.tsx', 'app/state may not import app/stage'],
     ['hosts/node/serve.ts', 'hosts/worker/worker.ts', 'hosts/node may not import hosts/worker'],
-    ['app/shell/Shell.tsx', 'features/drill/page/open.ts', 'app may not import features/drill/page'],
+    ['app/shell/Shell.tsx', 'features/quiz/page/open.ts', 'app may not import features/quiz/page'],
     ['app/App.tsx', 'features/registry.ts', 'app may not import features'],
-    ['features/lesson/page/place.ts', 'features/homework/page/work.ts', "lesson doesn't depend on homework"],
-    ['features/lesson/logic/read.ts', 'app/state/store.ts', 'features/lesson/logic may not import app/state'],
+    ['features/quiz/page/open.ts', 'features/exam/page/work.ts', "quiz doesn't depend on exam"],
+    ['features/quiz/logic/read.ts', 'app/state/store.ts', 'features/quiz/logic may not import app/state'],
   ])('%s may not import %s', (from, to, complaint) => {
     expect(objection(from, to, false)).toBe(complaint);
   });

@@ -1,5 +1,6 @@
 // Storage and exports each have one mechanism. tests/page/saved-items.test.tsx and exports.test.tsx check its guards.
 import { expect, test } from 'vitest';
+import { featureRules } from './feature-rules.ts';
 import { isTest, read, sourceFiles } from './sources.ts';
 
 const withoutComments = (code: string): string => code.replace(/\/\*[^]*?\*\/|(?<=^|\s)\/\/.*/gm, '');
@@ -13,6 +14,7 @@ interface Rule {
   /** What to use instead. */
   readonly use: string;
   readonly pattern: RegExp;
+  /** A feature lists its own files under `mayUse` in its architecture.json. */
   readonly onlyIn: readonly string[];
 }
 
@@ -50,8 +52,6 @@ const rules: Readonly<Record<string, Rule>> = {
       // Kubeglass itself as a single file.
       'app/shell/TopBar.tsx',
       'app/ui/save-file.ts',
-      // The user's own kubeconfig, from the server.
-      'features/classroom/page/ClassBar.tsx',
     ],
   },
   'unchecked downloads': {
@@ -70,10 +70,6 @@ const rules: Readonly<Record<string, Rule>> = {
     onlyIn: [
       'app/export/imported-values.ts',
       'app/state/session/share-link.ts',
-      // A poll's link has only the question that is on the projector.
-      'features/classroom/page/poll/question-link.ts',
-      'features/homework/logic/hand-in.ts',
-      'features/lesson/page/editor/link.ts',
       'protocol/packed-text.ts',
     ],
   },
@@ -82,16 +78,14 @@ const rules: Readonly<Record<string, Rule>> = {
     pattern: /(?<!function )\b(shareLink|encodeShareLink|lessonLink|handInLink|questionAddress)\(/,
     onlyIn: [
       'app/export/share-address.ts',
-      'features/classroom/page/poll/ClassCode.tsx',
-      'features/homework/page/HandIn.tsx',
-      'features/homework/page/HandOut.tsx',
-      'features/lesson/page/editor/Actions.tsx',
-      'features/share/page/embed-lessons.ts',
     ],
   },
 };
 
-test.each(Object.entries(rules))('only the listed files use %s', (_, { use, pattern, onlyIn }) => {
+test.each(Object.entries(rules))('only the listed files use %s', (rule, { use, pattern, onlyIn }) => {
+  const inFeatures = [...featureRules].flatMap(([name, { mayUse }]) =>
+    Object.keys(mayUse?.[rule] ?? {}).map((file) => `features/${name}/${file}`),
+  );
   const users = pageCode.filter(({ code }) => pattern.test(code)).map(({ file }) => file);
-  expect(users, `Use ${use}`).toEqual(onlyIn);
+  expect(users, `Use ${use}`).toEqual([...onlyIn, ...inFeatures].sort());
 });

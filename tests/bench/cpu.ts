@@ -15,3 +15,6 @@ export function heapMegabytes(): number {
 export function median(values: readonly number[]): number {
   return [...values].sort((a, b) => a - b)[values.length >> 1];
 }
+
+/** An `--import` that makes a command print the CPU time of all its threads. */
+export const REPORT = 'data:text/javascript,process.on("exit", () => console.log(JSON.stringify(process.cpuUsage())))';

@@ -1,13 +1,10 @@
 // npm run bench [-- --json] [-- --only NAME] [-- --minutes N]
 // All figures come from one run, so their ratios are comparable even on a busy machine.
 import { parseArgs } from 'node:util';
-import { servedClass } from '../../src/features/classroom/tests/benchmarks.ts';
 import { deployments, idle, scale, up } from './cluster.ts';
 import { doors } from './services.ts';
-import { drill, importing } from '../../src/features/drill/tests/benchmarks.ts';
 import { endurance } from './endurance.ts';
 import { wakeUps } from './engine.ts';
-import { grading } from '../../src/features/homework/tests/benchmarks.ts';
 import { http, terminal } from './http.ts';
 import { packageSize } from './package.ts';
 import { download, fleet, load, middle, newcomer, page, startup, views, world } from './page.ts';
@@ -18,7 +15,14 @@ import { scrub } from './scrub.ts';
 import { type Figure, print } from './table.ts';
 import '../../src/simulation/cluster/preload.ts';
 
-const benches: Record<string, () => Figure | Figure[] | Promise<Figure[]>> = {
+type Benchmarks = Record<string, () => Figure | Figure[] | Promise<Figure[]>>;
+
+const ofFeatures = import.meta.glob<Benchmarks>('../../src/features/*/tests/benchmarks.ts', {
+  eager: true,
+  import: 'benchmarks',
+});
+
+const benches: Benchmarks = {
   engine: wakeUps,
   deployments,
   idle,
@@ -29,12 +33,9 @@ const benches: Record<string, () => Figure | Figure[] | Promise<Figure[]>> = {
   running,
   http,
   terminal,
-  class: servedClass,
   scrub,
   fork,
-  grading,
-  import: importing,
-  drill,
+  ...Object.fromEntries(Object.values(ofFeatures).flatMap((own) => Object.entries(own))),
   endurance: () => endurance(minutes),
   package: packageSize,
   download,

@@ -1,8 +1,15 @@
 import { memorySessions } from '../../src/app/state/session/index.ts';
 import { Store, type StoreOptions } from '../../src/app/state/index.ts';
 import { WorkerHost } from '../../src/hosts/worker/worker-host.ts';
-import { loadSlidePlayer } from '../../src/features/slides/page/load-player.ts';
 import '../../src/simulation/cluster/preload.ts';
+
+// Not from the registry, because the descriptors need a DOM.
+const [loadSlidePlayer] = Object.values(
+  import.meta.glob<StoreOptions['loadSlidePlayer']>('../../src/features/*/page/load-player.ts', {
+    eager: true,
+    import: 'loadSlidePlayer',
+  }),
+);
 
 /** The page's store and its simulation worker in one process, without a DOM. */
 export interface Tab {

@@ -18,6 +18,8 @@ test('a file that is dropped on the stage is applied, started or refused, depend
   await shows('cat made.yaml | kubectl apply -f -');
   drop('empty.yaml', '\n');
   await alertWith('empty.yaml is empty');
+  drop('quiz.json', '{"kubeglass": "quiz"}');
+  await alertWith("quiz.json is a kind of file that this version of Kubeglass can't open");
   expect((await app.state()).nodes).toBe(4);
   drop('five.yaml', 'nodes: 5\n');
   await card('node-5');

@@ -1,8 +1,7 @@
 import { render, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { openStore } from '../harness/component.ts';
-import { stormOf } from '../../src/features/storm/logic/draw.ts';
-import { shop, type SessionFile, type SimulationCommand } from '../../src/protocol/index.ts';
+import { shop, type SimulationCommand } from '../../src/protocol/index.ts';
 import { Status } from '../../src/app/guide/status/Status.tsx';
 import { translate } from '../../src/app/i18n/index.ts';
 import { actionChoices } from '../../src/app/shell/palette/actions.ts';
@@ -27,11 +26,11 @@ const fault = (type: 'power-off' | 'power-on' | 'shutdown' | 'freeze', target = 
 const powerOff = fault('power-off');
 
 /** Opens the demo shop after these commands, which run 30 seconds apart. */
-async function open(commands: readonly SimulationCommand[], waitSeconds = 30, session: SessionFile = shop) {
+async function open(commands: readonly SimulationCommand[], waitSeconds = 30) {
   const { store, until } = await openStore();
   const entries = commands.map((command, index) => ({ atUs: (50 + 30 * index) * S, command }));
   const playheadUs = (entries.at(-1)?.atUs ?? 20 * S) + waitSeconds * S;
-  store.session.start({ ...session, commands: [...session.commands, ...entries], playheadUs }, { paused: true });
+  store.session.start({ ...shop, commands: [...shop.commands, ...entries], playheadUs }, { paused: true });
   await until(() => store.playback.getState().nowUs >= playheadUs && store.world.ownPods.count('') > 0);
   return store;
 }
@@ -67,20 +66,6 @@ test.for<[string, readonly SimulationCommand[], string]>([
   const store = await open(commands);
   expect(comparedFailure(store)).toBe(reason);
   expect([canComparePlatforms(store), isInPalette()]).toEqual([false, false]);
-});
-
-test("the comparison isn't offered when the failure overloads the other pods", async () => {
-  const session = stormOf('2026-12-22');
-  const { storm: _, ...topology } = session.topology;
-  const store = await open([traffic(26), powerOff], 150, { ...session, topology });
-  expect(comparedFailure(store)).toBe('overloaded');
-});
-
-test('in a storm, the open comparison says why it shows nothing, and offers no power button', async () => {
-  await open([], 30, stormOf('2026-12-22'));
-  render(<PlatformComparison onClose={ignore} />);
-  expect(screen.getByRole('status')).toHaveTextContent('A storm has several failures');
-  expect(screen.getAllByRole('button').map((button) => button.textContent)).toEqual(['Back to the stage']);
 });
 
 test('the machine that is offered has a replica under Kubernetes and under the script', async () => {

@@ -61,7 +61,7 @@ export const flags = {
 export function parseServeOptions(argv: readonly string[]): ServeOptions {
   const { values, positionals } = parsed(argv);
   if (positionals.length > 1 || (positionals[0] ?? 'serve') !== 'serve')
-    throw new UsageError(`${positionals.join(' ')}: unknown command; the only command is "serve"`);
+    throw new UsageError(`${positionals.join(' ')}: unknown command`);
   if (values.data === '') throw new UsageError('--data: requires a directory, such as --data my-class');
   refuseOpenDoor(values.host, values.token, values.class);
   return {

@@ -88,13 +88,10 @@ export const notices = {
   'link-cut': 'This link is incomplete. Copy it again, or ask for the session file.',
   'link-unknown': {
     lesson: 'There is no lesson called “{{name}}”. Choose one under Learn.',
-    storm: "“{{name}}” isn't a valid date. Use the format 2026-12-22, or choose a day under Learn.",
     view: 'There is no view called “{{name}}”. Set “view” to one of these: {{names}}.',
     story: 'There is no story called “{{name}}”. Choose one under Learn.',
     start: 'There is no cluster called “{{name}}”. Choose one from the menu at the top.',
   },
-  'link-forged':
-    "This link wasn't opened, because its nodes or failures don't match that day's storm. Start the original storm under Learn.",
   'link-moment': "The time “{{name}}” in this link isn't valid. Use minutes and seconds, such as at=1:20.",
   'link-file': {
     elsewhere: "{{name}} isn't a public web address. Download the file and drop it on this page.",

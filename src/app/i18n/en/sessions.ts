@@ -27,5 +27,6 @@ export const sessions = {
   refused: '{{file}} cannot be opened: {{field}} {{problem}}.',
   broken: '{{file}} is neither JSON nor YAML: {{message}}',
   empty: '{{file}} is empty.',
+  unsupported: "{{file}} is a kind of file that this version of Kubeglass can't open.",
   large: '{{file}} is larger than {{limit}}.',
 } as const;

@@ -29,5 +29,6 @@ export const sessions: Translation<typeof english> = {
   refused: '{{file}} 파일을 열지 못합니다. {{field}} 값은 {{problem}}.',
   broken: '{{file}} 파일은 JSON이나 YAML 형식이 아닙니다: {{message}}',
   empty: '{{file}} 파일은 비어 있습니다.',
+  unsupported: '{{file}} 파일은 이 버전의 Kubeglass에서 열 수 없는 종류입니다.',
   large: '{{file}} 파일이 {{limit}}보다 큽니다.',
 };

@@ -19,6 +19,8 @@ export async function openFile(file: string, text: string, usual: Usual): Promis
   if (/^\s*\{\s*"kubeglass":\s*"backup"/.test(text)) return void (await openBackup(file, text));
   const handlers = contributions('files');
   for (const { openText } of handlers) if (openText && (await openText(file, text)) !== false) return undefined;
+  // A feature's file, such as a hand-in, in a build that doesn't have the feature.
+  if (/^\s*\{\s*"kubeglass":\s*"/.test(text)) return t('unsupported', { file });
   const openManifest = handlers.find((one) => one.openManifest)?.openManifest ?? applyManifest;
   const content = contentOf(text);
   if (content === 'nothing') return t('empty', { file });

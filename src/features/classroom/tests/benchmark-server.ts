@@ -1,4 +1,4 @@
-// `kubeglass serve` for class.ts. It sends its address to the parent process, and answers any message with its usage.
+// `kubeglass serve` for benchmarks.ts. It sends its address to the parent process, and answers any message with its usage.
 import { serveClass } from '../server/classroom.plugin.ts';
 import { ClassStore } from '../server/state.ts';
 import { main } from '../../../hosts/node/main.ts';

@@ -101,7 +101,7 @@ async function measure(program: string, flags: readonly string[]): Promise<Figur
   }
 }
 
-export async function servedClass(): Promise<Figure[]> {
+async function servedClass(): Promise<Figure[]> {
   const folder = mkdtempSync(join(tmpdir(), 'kubeglass-bench-'));
   try {
     // A static import would put the bundler in this bundle.
@@ -121,3 +121,5 @@ export async function servedClass(): Promise<Figure[]> {
     rmSync(folder, { recursive: true, force: true });
   }
 }
+
+export const benchmarks = { class: servedClass };

@@ -1,58 +1,9 @@
 import { spawnSync } from 'node:child_process';
+import { cpuSeconds, REPORT } from '../../../../tests/bench/cpu.ts';
+import type { Figure } from '../../../../tests/bench/table.ts';
+import { generated } from '../../import/tests/benchmarks.ts';
 import { tryFailure } from '../logic/answer.ts';
 import type { Failure } from '../logic/types.ts';
-import type { ImportFile, ImportOptions } from '../../import/logic/types.ts';
-import type { SessionFile } from '../../../protocol/index.ts';
-import { runImport } from '../../import/logic/index.ts';
-import { HeadlessCluster } from '../../../session/index.ts';
-import { sixNodes } from '../../../../tests/harness/dumps.ts';
-import { cpuSeconds } from '../../../../tests/bench/cpu.ts';
-import { REPORT } from '../../homework/tests/benchmarks.ts';
-import type { Figure } from '../../../../tests/bench/table.ts';
-
-const REPLICAS = 10;
-
-/** Generates Deployments of ten replicas, each with a Service and a PodDisruptionBudget. */
-function manifests(pods: number): ImportFile {
-  const items = Array.from({ length: pods / REPLICAS }, (_, index) => {
-    const [metadata, labels] = [{ name: `app-${index}` }, { app: `app-${index}` }];
-    const container = {
-      name: 'app',
-      image: `registry.example/app-${index}:1`,
-      resources: { requests: { cpu: '100m', memory: '128Mi' } },
-      readinessProbe: { httpGet: { port: 8080 } },
-    };
-    const selector = { matchLabels: labels };
-    const template = { metadata: { labels }, spec: { containers: [container] } };
-    return [
-      { apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec: { replicas: REPLICAS, selector, template } },
-      { apiVersion: 'v1', kind: 'Service', metadata, spec: { selector: labels, ports: [{ port: 8080 }] } },
-      { apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata, spec: { selector, maxUnavailable: 1 } },
-    ];
-  });
-  return { path: 'apps.json', text: JSON.stringify({ apiVersion: 'v1', kind: 'List', items: items.flat() }) };
-}
-
-function imported(file: ImportFile, pods: number, options: ImportOptions = {}): SessionFile {
-  const result = runImport([file], options);
-  if ('code' in result || result.readyPods !== pods) throw new Error(`${file.path} didn't start ${pods} pods`);
-  return result.session;
-}
-
-const generated = (nodes: number, pods: number): SessionFile =>
-  imported(manifests(pods), pods, { shape: { nodes, zones: 3, cpu: '4', memory: '8Gi' } });
-
-/** The import's trial run, and then one replay of its session with an observer, as when the page opens it. */
-export function importing(): Figure[] {
-  const opening = (sessionOf: () => SessionFile): number =>
-    cpuSeconds(() => void new HeadlessCluster(sessionOf(), { observe: true }));
-  const small = opening(() => imported(sixNodes('full.yaml'), 26));
-  const large = opening(() => generated(50, 1_000));
-  return [
-    { name: 'importing, trying and opening the six-node dump', value: small, unit: 'CPU s', target: '≤ 3' },
-    { name: 'the same, 50 nodes and 1,000 pods', value: large, unit: 'CPU s', target: '≤ 10' },
-  ];
-}
 
 function command(): Figure[] {
   const startMs = performance.now();
@@ -73,7 +24,7 @@ function command(): Figure[] {
 }
 
 /** Measures the whole command, and how the cost of each kind of failure grows in a cluster four times as large. */
-export function drill(): Figure[] {
+function drill(): Figure[] {
   const [small, large] = [generated(12, 250), generated(50, 1_000)];
   const failures: Failure[] = [
     { kind: 'node', target: small.topology.nodes[0]!.name },
@@ -91,3 +42,5 @@ export function drill(): Figure[] {
   });
   return [...command(), ...growth];
 }
+
+export const benchmarks = { drill };

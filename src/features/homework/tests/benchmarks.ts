@@ -5,17 +5,16 @@ import { join } from 'node:path';
 import { handInText } from '../logic/hand-in.ts';
 import { readLesson } from '../../lesson/logic/read.ts';
 import { Student } from './student.ts';
+import { REPORT } from '../../../../tests/bench/cpu.ts';
 import type { Figure } from '../../../../tests/bench/table.ts';
 
 const STUDENTS = 40;
 const LESSON = 'lessons/7-challenges/02-wrong-image.md';
 const LOOKS = ['kubectl get pods', 'kubectl describe pods', 'kubectl get events', 'kubectl get deploy -o yaml'];
 const THINKING_US = 75_000_000;
-/** Makes the command print the CPU time of all its threads. */
-export const REPORT = 'data:text/javascript,process.on("exit", () => console.log(JSON.stringify(process.cpuUsage())))';
 
 /** `kubeglass grade` for a class in which each student looks around for five minutes and then repairs the cluster. */
-export function grading(): Figure[] {
+function grading(): Figure[] {
   const lesson = readLesson(readFileSync(LESSON, 'utf8'));
   if (!lesson.ok) throw new Error(`${LESSON} is invalid`);
   const folder = mkdtempSync(join(tmpdir(), 'kubeglass-bench-'));
@@ -43,3 +42,5 @@ export function grading(): Figure[] {
     rmSync(folder, { recursive: true });
   }
 }
+
+export const benchmarks = { grading };

@@ -17,7 +17,9 @@ const VIEWS: readonly string[] = ['overview', 'why', 'yaml', 'events', 'requests
 const viewOf = (selected: OwnBookmark['selected']): View | undefined =>
   VIEWS.includes(selected?.view ?? '') ? (selected!.view as View) : undefined;
 
-/** These views, like the scheduler's card, are drawn from a component's memory, which only has its latest work. */
+/** These details and views are drawn from a component's memory, which only has its latest work. */
+const MEMORY_DETAILS = /^(kube-scheduler|cri|rules|watch|kube-apiserver\/stages)$/;
+// A view doesn't imply a detail or the reverse: the Cluster view also draws the scheduler and the watches.
 const MEMORY_VIEWS = /^(control-plane|node|network|storage|config)$/;
 /** A message has been received and handled this long after it was halfway. */
 const MESSAGE_US = 50_000;
@@ -105,7 +107,7 @@ class DeckPlayer implements SlidePlayer {
     const { playback, futures, session } = store;
     // A long replay doesn't keep early messages either.
     const needsPresent =
-      message !== undefined || MEMORY_VIEWS.test(viewOfScene(slide)) || show.includes('kube-scheduler');
+      message !== undefined || MEMORY_VIEWS.test(viewOfScene(slide)) || show.some((name) => MEMORY_DETAILS.test(name));
     const isEarlier = cluster !== undefined || atUs + MESSAGE_US < playback.getState().nowUs;
     if (needsPresent && isEarlier && (tempo ?? story) === undefined && !session.isServed)
       return replayUpTo(store, index, atUs + (message === undefined ? 0 : MESSAGE_US));

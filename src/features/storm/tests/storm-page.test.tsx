@@ -12,3 +12,8 @@ test("a link with fewer failures than its day's storm is refused, and the shop o
   await alertWith("its nodes or failures don't match that day's storm");
   await shows('What happens when a server dies?');
 });
+
+test("a link to a day that doesn't exist says so", async () => {
+  await openApp({ hash: '#storm=2026-13-45' });
+  await alertWith("“2026-13-45” isn't a valid date");
+});

@@ -20,7 +20,7 @@ export function Notes({
   const { stage, heard, say } = useStage(id);
   useEffect(() => {
     if (!stage) return;
-    changeLanguage(stage.language);
+    void changeLanguage(stage.language);
     applyTheme(stage.theme);
   }, [stage?.language, stage?.theme, stage === undefined, applyTheme]); // eslint-disable-line react-hooks/exhaustive-deps -- of every word, only a change of these
   useEffect(() => void (document.title = `${t('title')} · Kubeglass`), [t]);

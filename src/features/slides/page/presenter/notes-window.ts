@@ -4,6 +4,7 @@ import { texts } from '../../text/index.ts';
 import { Notes } from './Notes.tsx';
 
 export const notesWindow: NotesWindow = {
+  matches: (hash) => !hash.includes('='),
   texts: texts.lazy,
   View: ({ hash, applyTheme }) => createElement(Notes, { id: hash.slice(1), applyTheme }),
 };
