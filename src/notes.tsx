@@ -23,5 +23,9 @@ const windows = Object.values(
 const found = windows.find(({ matches }) => matches(hash));
 await Promise.all([changeLanguage(navigator.language.startsWith('ko') ? 'ko' : 'en'), found?.texts.load()]);
 createRoot(document.getElementById('root')!).render(
-  found ? <found.View hash={hash} applyTheme={themed} /> : <p role="alert">{translate('notices')('link-unsupported')}</p>,
+  found ? (
+    <found.View hash={hash} applyTheme={themed} />
+  ) : (
+    <p role="alert">{translate('notices')('link-unsupported')}</p>
+  ),
 );

@@ -16,7 +16,11 @@ const COMBINED_TESTS = /^tests\/(browser|integration|page|released)\/.*\.test\.t
 const filesIn = (folder: string): string[] =>
   readdirSync(join(repository, folder), { recursive: folder !== '', withFileTypes: true })
     .filter((entry) => entry.isFile() && /\.(tsx?|mjs|css|html|json|yml)$|^run$/.test(entry.name))
-    .map((entry) => join(entry.parentPath, entry.name).slice(repository.length + 1).replaceAll('\\', '/'));
+    .map((entry) =>
+      join(entry.parentPath, entry.name)
+        .slice(repository.length + 1)
+        .replaceAll('\\', '/'),
+    );
 
 const mayUse = (file: string, feature: string): boolean => {
   const owner = featureOf(file);
@@ -63,7 +67,7 @@ function declaredBy(name: string): string[] {
   ];
 }
 
-test("only a feature and those that depend on it use its text and its dialogs", () => {
+test('only a feature and those that depend on it use its text and its dialogs', () => {
   const owners = new Map(names.flatMap((name) => declaredBy(name).map((one) => [one, name] as const)));
   const use = /\b(?:useTexts|translate|messagesOf)\('(\w+)'|\bdialog(?::| [!=]==) '(\w+)'/g;
   const found = sourceFiles()

@@ -65,20 +65,14 @@ const rules: Readonly<Record<string, Rule>> = {
     onlyIn: ['app/ui/copy-text.ts'],
   },
   encoders: {
-    use: 'one of the existing kinds of link, or add the new one to the next rule and to exports.test.tsx',
+    use: 'one of the existing kinds of link, or add the new one to the next rule and to tests/exports.tsx',
     pattern: /\b(packText|toBase64Url|toBase64|btoa|deflateSync|zlibSync|gzipSync|CompressionStream)\b/,
-    onlyIn: [
-      'app/export/imported-values.ts',
-      'app/state/session/share-link.ts',
-      'protocol/packed-text.ts',
-    ],
+    onlyIn: ['app/export/imported-values.ts', 'app/state/session/share-link.ts', 'protocol/packed-text.ts'],
   },
   links: {
-    use: 'exportLink, CheckedLink or useShareLink, and list the link in exports.test.tsx',
+    use: 'exportLink, CheckedLink or useShareLink, and list the link in tests/exports.tsx',
     pattern: /(?<!function )\b(shareLink|encodeShareLink|lessonLink|handInLink|questionAddress)\(/,
-    onlyIn: [
-      'app/export/share-address.ts',
-    ],
+    onlyIn: ['app/export/share-address.ts'],
   },
 };
 

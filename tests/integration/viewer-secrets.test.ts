@@ -15,6 +15,12 @@ const PODS = '/api/v1/namespaces/default/pods';
 const VALUE = 'made-up-pass';
 const LEAK = new RegExp([VALUE, btoa(VALUE), [...VALUE].reverse().join('')].join('|'));
 
+/** The first value in a text, with what comes before it. */
+function leakIn(text: string): string | undefined {
+  const index = text.search(LEAK);
+  return index < 0 ? undefined : text.slice(Math.max(0, index - 200), index + VALUE.length);
+}
+
 let server: RunningServer;
 const sockets: WebSocket[] = [];
 
@@ -150,7 +156,7 @@ describe('a viewer without the token', () => {
     for (const page of [admin, early, late]) await page.sees('namespaces/done');
     expect(LEAK.test(admin.text)).toBe(true);
     for (const { text } of [early, late]) {
-      expect(new RegExp(`.{0,200}(${LEAK.source})`).exec(text)?.[0]).toBeUndefined();
+      expect(leakIn(text)).toBeUndefined();
       for (const shown of ['secrets/default/applied', '"password":"REDACTED"', 'Hidden: this session contains Secrets'])
         expect(text.includes(shown), shown).toBe(true);
     }
@@ -199,28 +205,35 @@ describe('a viewer without the token', () => {
   test("gets no values from a container's termination message", async () => {
     const env = [{ name: 'PASSWORD', valueFrom: { secretKeyRef: { name: 'typed', key: 'password' } } }];
     const command = ['sh', '-c', 'echo "login failed: $PASSWORD"; exit 7'];
-    const containers = [{ name: 'c', image: 'busybox', command, env, terminationMessagePolicy: 'FallbackToLogsOnError' }];
+    const containers = [
+      { name: 'c', image: 'busybox', command, env, terminationMessagePolicy: 'FallbackToLogsOnError' },
+    ];
     await request(PODS, teacher, { metadata: { name: 'failing' }, spec: { containers, restartPolicy: 'Never' } });
     await request('/kubeglass/v1/clock', teacher, { advanceMs: 10_000 });
     await Promise.all([admin.sees(`login failed: ${VALUE}`), early.sees('"exitCode":7')]);
     expect(LEAK.test(early.text)).toBe(false);
     for (const path of [`${PODS}/failing`, '/api/v1/pods', `${PODS}?watch=true&timeoutSeconds=1`]) {
       const [allowed, { text }] = await Promise.all([request(path, teacher), request(path)]);
-      expect([LEAK.test(allowed.text), text.includes('"exitCode":7'), LEAK.test(text)], path).toEqual([true, true, false]);
+      expect([LEAK.test(allowed.text), text.includes('"exitCode":7'), LEAK.test(text)], path).toEqual([
+        true,
+        true,
+        false,
+      ]);
     }
   });
 
   test("gets no values from a kubelet's errors", async () => {
     const onNode = (line: string) => admin.type(`ssh node-0 '${line}'`);
     await onNode(`echo "{apiVersion: v1, kind: ${VALUE}}" | sudo tee /etc/kubernetes/manifests/bad.yaml`);
-    await request('/kubeglass/v1/clock', teacher, { advanceMs: 25_000 });
+    await onNode('sudo systemctl restart kubelet');
+    await request('/kubeglass/v1/clock', teacher, { advanceMs: 3_000 });
     await onNode(`echo "kind: ${VALUE}" | sudo tee /var/lib/kubelet/config.yaml; sudo systemctl restart kubelet`);
-    await request('/kubeglass/v1/clock', teacher, { advanceMs: 5_000 });
+    await request('/kubeglass/v1/clock', teacher, { advanceMs: 3_000 });
     await admin.type('kubectl create namespace broken');
     for (const page of [admin, early]) await page.sees('namespaces/broken');
     for (const field of ['error', 'exitMessage'])
       expect(new RegExp(`"${field}":"([^"\\\\]|\\\\.)*${VALUE}`).test(admin.text), field).toBe(true);
-    expect(new RegExp(`.{0,200}(${LEAK.source})`).exec(early.text)?.[0]).toBeUndefined();
+    expect(leakIn(early.text)).toBeUndefined();
   });
 
   test('cannot use a ServiceAccount token to read or mount a Secret', async () => {

@@ -1,176 +1,139 @@
-// Every link and file that the page makes of a user's work, with a check that it warns about Secrets first.
-import { act, cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react';
+// Every link and file that the page makes of a user's work either warns about Secrets first or has none.
+import { cleanup, fireEvent, screen, waitFor } from '@testing-library/react';
 import { readdirSync, readFileSync } from 'node:fs';
-import type { ReactNode } from 'react';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { ImportedValues } from '../../src/app/export/imported-values.ts';
 import { privateDataIn } from '../../src/app/export/private-data.ts';
+import { CausesPanel } from '../../src/app/panels/causes/CausesPanel.tsx';
 import { scenarioDraft } from '../../src/app/shell/cluster-editor/useScenario.ts';
 import { Notices } from '../../src/app/shell/Notices.tsx';
 import { OpenDialog } from '../../src/app/shell/OpenDialog.tsx';
 import type { PageActions } from '../../src/app/shell/palette/choice.ts';
 import { SessionsDialog } from '../../src/app/shell/sessions/SessionsDialog.tsx';
 import { setPage, store } from '../../src/app/state/index.ts';
-import { ClassCode } from '../../src/features/classroom/page/poll/ClassCode.tsx';
-import { HandIn } from '../../src/features/homework/page/HandIn.tsx';
-import { HandOut } from '../../src/features/homework/page/HandOut.tsx';
-import { chooseOriginal, original } from '../../src/features/homework/page/original.ts';
-import { homeworkTexts } from '../../src/features/homework/text/index.ts';
-import { lessonFor } from '../../src/features/lesson/logic/student.ts';
-import { addOwnLesson } from '../../src/features/lesson/page/course/own-lessons.ts';
-import { loadLesson } from '../../src/features/lesson/page/course/load.ts';
-import { CopyLink, Download } from '../../src/features/lesson/page/editor/Actions.tsx';
-import { drafts } from '../../src/features/lesson/page/editor/drafts.ts';
-import { editorTexts } from '../../src/features/lesson/text/index.ts';
-import { EmbedFields } from '../../src/features/share/page/EmbedFields.tsx';
-import { ShareDialog } from '../../src/features/share/page/ShareDialog.tsx';
+import { importedSession } from '../../src/features/import/tests/imported-session.ts';
 import { deckFile } from '../../src/features/slides/logic/write.ts';
-import { editDeck, saveDeck } from '../../src/features/slides/page/deck-file.ts';
 import { freshSession, type SessionFile, type SimulationCommand } from '../../src/protocol/index.ts';
 import { openStore } from '../harness/component.ts';
-import { importedSession } from '../../src/features/import/tests/imported-session.ts';
-import { lessonFrom, webLesson } from '../harness/lessons.ts';
+import {
+  close,
+  patiently,
+  press,
+  SECRET_LINE,
+  SECRET_VALUE,
+  show,
+  showAndPress,
+  type Exports,
+} from '../harness/exports.tsx';
+import type { Tab } from '../harness/tab.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
-const LINE = 'create secret generic db --from-literal=password=made-up';
-const MANIFEST = 'apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData: {password: made-up}\n';
-const plainLesson = webLesson(['Read'], ['End']);
-const secretLesson = webLesson(['Read', `setup: kubectl ${LINE}`], ['End']);
-const patiently = { timeout: 20_000 };
-const close = (): void => {};
+const MANIFEST = `apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData: {password: ${SECRET_VALUE}}\n`;
 
-async function press(name: string | RegExp): Promise<void> {
-  const button = await screen.findByRole('button', { name }, patiently);
-  await act(async () => fireEvent.click(button));
+async function downloadTrace(): Promise<void> {
+  await show(<CausesPanel />);
+  fireEvent.keyDown(await screen.findByRole('button', { name: 'Export' }, patiently), { key: 'Enter' });
+  fireEvent.click(await screen.findByRole('menuitem', { name: 'All recorded traces' }, patiently));
 }
 
-const show = async (view: ReactNode): Promise<void> => await act(async () => void render(view));
-const showAndPress = (view: ReactNode, name: string | RegExp) => show(view).then(() => press(name));
-
-function handOut(): ReactNode {
-  chooseOriginal({ source: secretLesson, translation: '' });
-  return <HandOut />;
+function downloadUnsaved(): Promise<void> {
+  store().showSessionNotice({ about: 'not-saved', message: 'full', until: new AbortController().signal });
+  return showAndPress(<Notices presenting={false} />, 'Download');
 }
 
-function handIn(): ReactNode {
-  const lesson = lessonFor(lessonFrom(plainLesson), 'Ada');
-  const commands = [...lesson.session.commands, ...store().session.file.commands];
-  const work = { name: 'Ada', commands, nowUs: 0, visits: [], answers: {}, hints: {}, seconds: 0 };
-  return <HandIn lesson={lesson} work={work} violation={undefined} />;
+function downloadScenario(): Promise<void> {
+  scenarioDraft.edit(`manifests: ${JSON.stringify(MANIFEST)}\n`);
+  onTestFinished(() => scenarioDraft.edit(''));
+  setPage({ dialog: 'topology' });
+  return showAndPress(<OpenDialog actions={{} as PageActions} isNarrow />, /^(Save|Download)/);
 }
 
-async function embedLesson(): Promise<void> {
-  const lesson = addOwnLesson('web', { source: secretLesson });
-  const { text } = (await loadLesson(lesson))!;
-  store().activity.enter({ activity: { kind: 'lesson', lesson, isOwn: true }, isOpen: () => true });
-  await show(<EmbedFields seenUs={null} included={{}} />);
-  fireEvent.keyDown(await screen.findByRole('combobox', { name: 'Opens' }, patiently), { key: 'Enter' });
-  fireEvent.keyDown(await screen.findByRole('option', { name: `Lesson: ${text.title}` }, patiently), { key: 'Enter' });
-}
-
-/** Makes an export in a cluster that has a Secret and a slide. A text is the reason why that isn't possible here. */
-type Export = (() => Promise<unknown>) | string;
-
-/** By the file that makes them. The text after the colon is the button that exports them anyway. */
-const exportsByFile: Readonly<Record<string, Readonly<Record<string, Export>>>> = {
-  'app/panels/causes/CausesPanel.tsx': { trace: 'The check of its content is tested below.' },
-  'app/shell/Notices.tsx': {
-    'unsaved session: Download anyway': () => {
-      store().showSessionNotice({ about: 'not-saved', message: 'full', until: new AbortController().signal });
-      return showAndPress(<Notices presenting={false} />, 'Download');
-    },
-  },
-  'app/shell/OpenDialog.tsx': {
-    'scenario: Download anyway': () => {
-      scenarioDraft.edit(`manifests: ${JSON.stringify(MANIFEST)}\n`);
-      setPage({ dialog: 'topology' });
-      return showAndPress(<OpenDialog actions={{} as PageActions} isNarrow />, /^(Save|Download)/);
-    },
-  },
-  'app/shell/sessions/SessionRow.tsx': {
-    'saved session: Download anyway': () => showAndPress(<SessionsDialog onClose={close} />, /^Download:/),
-  },
-  'app/shell/sessions/backup-actions.ts': {
-    'backup: Download anyway': () => showAndPress(<SessionsDialog onClose={close} />, 'Back up everything'),
-  },
-  'features/classroom/page/poll/ClassCode.tsx': {
-    'class QR code: Share with Secrets': () => show(<ClassCode onClose={close} />),
-  },
-  'features/homework/page/CopyLink.tsx': {
-    'homework link: Show the link anyway': () => show(handOut()),
-    'hand-in link: Show the link anyway': () => show(handIn()),
-  },
-  'features/homework/page/Grading.tsx': { grades: 'It has only names and results.' },
-  'features/homework/page/HandIn.tsx': { 'hand-in: Download anyway': () => showAndPress(handIn(), 'Download file') },
-  'features/homework/page/HandOut.tsx': {
-    'original lesson: Download anyway': () => showAndPress(handOut(), 'Download the original'),
-  },
-  'features/lesson/page/CourseLinks.tsx': { progress: 'It has only lesson IDs and scores.' },
-  'features/lesson/page/editor/Actions.tsx': {
-    'lesson: Download anyway': () => editDeck().then(() => showAndPress(<Download file="source" />, /Download/)),
-    'lesson link: Copy anyway': () =>
-      editDeck().then(() => showAndPress(<CopyLink version={{}} disabled={false} />, 'Copy link')),
-  },
-  'features/share/page/EmbedFields.tsx': { 'embedded lesson: Show the link anyway': embedLesson },
-  'features/share/page/ShareDialog.tsx': {
-    'session link: Share with Secrets': () => show(<ShareDialog onClose={close} />),
-    'session: Download anyway': () => showAndPress(<ShareDialog onClose={close} />, 'Session'),
-    'objects: Download anyway': () => showAndPress(<ShareDialog onClose={close} />, 'Objects as YAML'),
-    images: 'They need layout. The text on the stage is checked.',
-  },
-  'features/share/page/clip/ClipFields.tsx': { GIF: 'It needs a canvas. Its command lines are checked.' },
-  'features/slides/page/deck-file.ts': { 'deck: Download anyway': async () => void saveDeck() },
-  'features/storm/page/StormResult.tsx': { result: 'It links to the session only if useShareLink says "ready".' },
+const asks = 'Download anyway';
+const sessions = <SessionsDialog onClose={close} />;
+const ofApp: Exports = {
+  'panels/causes/CausesPanel.tsx': { trace: { asks, make: downloadTrace } },
+  'shell/Notices.tsx': { 'unsaved session': { asks, make: downloadUnsaved } },
+  'shell/OpenDialog.tsx': { scenario: { asks, make: downloadScenario } },
+  'shell/sessions/SessionRow.tsx': { 'saved session': { asks, make: () => showAndPress(sessions, /^Download:/) } },
+  'shell/sessions/backup-actions.ts': { backup: { asks, make: () => showAndPress(sessions, 'Back up everything') } },
 };
 
-test('the list has every file that exports something', () => {
+const ofFeatures = import.meta.glob<Exports>('../../src/features/*/tests/exports.tsx', {
+  eager: true,
+  import: 'exported',
+});
+/** By their folder in src/. */
+const lists: [string, Exports][] = [
+  ['app', ofApp],
+  ...Object.entries(ofFeatures).map(([path, list]): [string, Exports] => [/features\/\w+/.exec(path)![0], list]),
+];
+
+test('the lists have every file that exports something', () => {
   const files = readdirSync('src', { recursive: true })
     .map((file) => String(file).replaceAll('\\', '/'))
     .filter((file) => /^(app|features)\/.*\.tsx?$/.test(file) && !/^app\/export\/|\.test\./.test(file));
   const exports = /\b(exportFile|exportLink|useShareLink)\(|<CheckedLink/;
   expect(files.filter((file) => exports.test(readFileSync(`src/${file}`, 'utf8'))).sort()).toEqual(
-    Object.keys(exportsByFile),
+    lists.flatMap(([folder, list]) => Object.keys(list).map((file) => `${folder}/${file}`)).sort(),
   );
 });
 
-async function openWith(command: SimulationCommand): Promise<void> {
-  const { store, until } = await openStore();
+async function openWith(command: SimulationCommand): Promise<Tab> {
+  const tab = await openStore();
   let isDone = false;
-  void store.act(command).then(() => (isDone = true));
-  await until(() => isDone && store.world.object('secrets/default/db') !== undefined);
+  void tab.store.act(command).then(() => (isDone = true));
+  await tab.until(() => isDone && tab.store.world.object('secrets/default/db') !== undefined);
+  return tab;
 }
 
-test('every link and file waits until the user agrees to share a Secret', async () => {
-  await Promise.all([homeworkTexts.load(), editorTexts.load(), import('../../src/app/export/confirm-export.tsx')]);
-  await openWith({ type: 'kubectl', line: LINE });
-  store().deck.add({ atUs: 1, name: 'Mine' });
-  const leaves = vi.fn();
-  vi.spyOn(URL, 'createObjectURL').mockImplementation(() => (leaves(), 'blob:download'));
+/** Returns a list that receives every download and everything that is copied. */
+function watchExits(): (Blob | string)[] {
+  const left: (Blob | string)[] = [];
+  vi.spyOn(URL, 'createObjectURL').mockImplementation((blob) => (left.push(blob as Blob), 'blob:download'));
   vi.spyOn(HTMLAnchorElement.prototype, 'click').mockReturnValue();
-  vi.stubGlobal(
-    'navigator',
-    Object.create(navigator, { clipboard: { value: { writeText: leaves } }, userAgent: { value: '' } }),
-  );
+  const clipboard = { writeText: async (text: string) => void left.push(text) };
+  vi.stubGlobal('navigator', Object.create(navigator, { clipboard: { value: clipboard }, userAgent: { value: '' } }));
   onTestFinished(() => {
     vi.restoreAllMocks();
     vi.unstubAllGlobals();
-    for (const draft of [scenarioDraft, drafts.source]) draft.edit('');
-    original.setState(undefined, true);
     setPage({ dialog: null });
   });
+  return left;
+}
+
+const browserTestsOf = (folder: string): string =>
+  readdirSync(`src/${folder}/tests/browser`)
+    .filter((file) => file.endsWith('.test.ts'))
+    .map((file) => readFileSync(`src/${folder}/tests/browser/${file}`, 'utf8'))
+    .join('');
+
+test.each(lists)('no link or file of %s has a Secret before the user agrees', async (folder, list) => {
+  await import('../../src/app/export/confirm-export.tsx');
+  const tab = await openWith({ type: 'kubectl', line: SECRET_LINE });
+  store().deck.add({ atUs: 1, name: 'Mine' });
+  const left = watchExits();
   const hasLeft = (): boolean =>
-    leaves.mock.calls.length > 0 || /[#;&](z|md|homework|handin)=|link="|<svg[^>]*qr/.test(document.body.innerHTML);
-  for (const [name, make] of Object.values(exportsByFile).flatMap((list) => Object.entries(list))) {
-    if (typeof make === 'string') continue;
-    const agree = name.split(': ')[1]!;
-    await make();
-    await waitFor(() => expect(screen.queryByRole('button', { name: agree }), name).not.toBeNull(), patiently);
-    expect(hasLeft(), name).toBe(false);
-    await press(agree);
+    left.length > 0 || /[#;&](z|md|homework|handin)=|link="|<svg[^>]*qr/.test(document.body.innerHTML);
+  for (const [name, one] of Object.values(list).flatMap((ofFile) => Object.entries(ofFile))) {
+    if ('browserTest' in one) {
+      expect(browserTestsOf(folder).includes(one.browserTest), name).toBe(true);
+      continue;
+    }
+    await one.make(tab);
+    if ('asks' in one) {
+      await waitFor(() => expect(screen.queryByRole('button', { name: one.asks }), name).not.toBeNull(), patiently);
+      expect(hasLeft(), name).toBe(false);
+      await press(one.asks);
+    }
     await waitFor(() => expect(hasLeft(), name).toBe(true), patiently);
+    if ('is' in one) {
+      const content = await new Blob(left).text();
+      expect(content, name).toMatch(one.is);
+      expect(content, name).not.toMatch(new RegExp(`${SECRET_VALUE}|${btoa(SECRET_VALUE)}`));
+    }
     cleanup();
-    leaves.mockClear();
+    left.length = 0;
   }
 });
 
@@ -206,8 +169,15 @@ describe('the check', () => {
   test('finds a Secret that only the cluster knows about, and one in a trace', async () => {
     await openWith({ type: 'terminal', terminal: 'page', input: 'K=secret; kubectl create $K generic db\n' });
     expect(await privateDataIn([deckOf(store().session.file)])).toMatchObject({ secrets: ['default/db'] });
-    await openWith({ type: 'kubectl', line: LINE });
+    await openWith({ type: 'kubectl', line: SECRET_LINE });
     const { json } = await store().session.ask({ about: 'trace', fromUs: 0, toUs: store().playback.getState().nowUs });
     expect(await privateDataIn([json])).toMatchObject({ secrets: ['default/db'] });
+  });
+
+  test("finds a Secret's value in a text that doesn't mention Secrets", async () => {
+    await openWith({ type: 'kubectl', line: `${SECRET_LINE} --from-literal=port=5432` });
+    for (const value of [SECRET_VALUE, btoa(SECRET_VALUE)])
+      expect(await privateDataIn([`run db --env=A=${value}`])).toMatchObject({ secrets: ['default/db'] });
+    expect(await privateDataIn(['db password 5432'])).toBeUndefined();
   });
 });

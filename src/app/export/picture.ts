@@ -5,6 +5,14 @@ const PNG_SCALE = 2;
 /** The stage, or the Explore view if that is shown instead. */
 export const stageElement = (): HTMLElement => document.querySelector<HTMLElement>('.stage, .explore')!;
 
+/** The text on the stage. Unlike in `textContent`, the words of neighboring elements don't run together. */
+export function textOfStage(): string {
+  const walker = document.createTreeWalker(stageElement(), NodeFilter.SHOW_TEXT);
+  const texts: string[] = [];
+  while (walker.nextNode()) texts.push(walker.currentNode.textContent!);
+  return texts.join(' ');
+}
+
 /** What an element shows now, as an image that can be drawn on a canvas at any size. */
 export async function imageOf(element: HTMLElement): Promise<HTMLImageElement> {
   const image = new Image();

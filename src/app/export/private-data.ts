@@ -14,6 +14,8 @@ export interface PrivateData {
 
 /** A download may be the only way to save a session whose simulation has stopped responding. */
 const ANSWER_TIMEOUT_MS = 2_000;
+/** Shorter values, such as `true` or a port, would be found by chance. */
+const MIN_VALUE_LENGTH = 6;
 /** Separates YAML documents, a lesson's front matter and its code blocks. */
 const SEPARATOR = /^(?:---|`{3}.*|~{3}.*)[ \t\r]*$/m;
 
@@ -79,6 +81,27 @@ function storedSecrets(): Promise<readonly string[]> {
   });
 }
 
+function decoded(base64: string): string {
+  try {
+    return new TextDecoder().decode(Uint8Array.from(atob(base64), (char) => char.charCodeAt(0))).trim();
+  } catch {
+    return '';
+  }
+}
+
+/** The open cluster's Secrets that have a value in one of the texts, such as a command line in a picture. */
+function quotedSecrets(texts: readonly string[]): string[] {
+  const { world } = store();
+  const isQuoted = (base64: string): boolean => {
+    const value = decoded(base64);
+    return value.length >= MIN_VALUE_LENGTH && texts.some((text) => text.includes(value) || text.includes(base64));
+  };
+  return world.byResource
+    .keys('secrets')
+    .filter((key) => Object.values((world.object(key)?.object['data'] ?? {}) as Record<string, string>).some(isQuoted))
+    .map((key) => key.slice('secrets/'.length));
+}
+
 /** Checks the content of a link or a file. Resolves to undefined if it has no Secrets and no imported values. */
 export async function privateDataIn(texts: readonly string[]): Promise<PrivateData | undefined> {
   const found = new Findings();
@@ -86,10 +109,11 @@ export async function privateDataIn(texts: readonly string[]): Promise<PrivateDa
   const open = store().session.file;
   const stored = found.seeds.has(open.seed) ? await storedSecrets() : [];
   const imported = new ImportedValues(found);
-  const names = [...new Set([...found.secrets, ...(secretsIn(found, stored, imported) ?? [])])];
+  const openImports = new ImportedValues(open);
+  const quoted = quotedSecrets(texts).filter((name) => !openImports.secrets.has(name));
+  const names = [...new Set([...found.secrets, ...(secretsIn(found, stored, imported) ?? []), ...quoted])];
   const hasSecrets = names.length > 0 || found.mentionsSecret || mentionsSecrets(found);
   // Manifests that were copied from the open cluster have its imported values, but no import.
-  const openImports = new ImportedValues(open);
   const hasImportedValues =
     imported.hasOriginalValues ||
     (openImports.hasOriginalValues && texts.some((text) => openImports.hideInYaml(text) !== text));

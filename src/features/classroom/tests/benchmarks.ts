@@ -108,7 +108,9 @@ async function servedClass(): Promise<Figure[]> {
     const { bundle } = (await import(
       /* @vite-ignore */ pathToFileURL('scripts/run-ts.mjs').href
     )) as typeof import('../../../../scripts/run-ts.mjs');
-    const program = await bundle('src/features/classroom/tests/benchmark-server.ts', { outDir: join(folder, 'server') });
+    const program = await bundle('src/features/classroom/tests/benchmark-server.ts', {
+      outDir: join(folder, 'server'),
+    });
     const flags = ['--data', join(folder, 'data')];
     const figures = [...(await measure(program, [])), ...(await measure(program, flags))];
     const startMs = performance.now();

@@ -119,7 +119,10 @@ const redactOutput = ({ terminal, atUs, kind }: OutputRecord): OutputRecord[] =>
   kind === 'typed' ? [{ terminal, atUs, kind: 'stderr', text: HIDDEN_COMMAND }] : [];
 
 /** A kubelet's errors quote the files that it couldn't read. */
-function redactKubelet(record: ActorRecord, { exitMessage: _, ...host }: NonNullable<ActorRecord['host']>): ActorRecord {
+function redactKubelet(
+  record: ActorRecord,
+  { exitMessage: _, ...host }: NonNullable<ActorRecord['host']>,
+): ActorRecord {
   const kubelet = inspectionOf(record, 'kubelet');
   if (!kubelet) return { ...record, host };
   const manifests = kubelet.manifests.map((file) => (file.error === undefined ? file : { ...file, error: REDACTED }));

@@ -20,7 +20,7 @@ function initialFields(): Record<RangeError['field'], string> {
   return { from: formatVirtual(fromUs), to: formatVirtual(toUs) };
 }
 
-/** The command lines that the stage may show in a clip. */
+/** The whole command lines, of which a clip may show only a part. */
 const linesUpTo = (toUs: number): string[] =>
   store().session.file.commands.flatMap(({ atUs, command }) => (atUs <= toUs ? wordsOf(command) : []));
 
@@ -39,8 +39,9 @@ function useRecording() {
     try {
       const { recordClip } = await recorder.load();
       const onProgress = (frame: number, total: number): void => setProgress({ frame, total });
-      const gif = await recordClip(source, { view, language, signal, onProgress });
-      const isSaved = await exportFile(FILE_NAME, gif, linesUpTo('toUs' in source ? source.toUs : Infinity));
+      const { gif, texts } = await recordClip(source, { view, language, signal, onProgress });
+      const lines = linesUpTo('toUs' in source ? source.toUs : Infinity);
+      const isSaved = await exportFile(FILE_NAME, gif, [...lines, ...texts]);
       const size = Math.ceil(gif.size / 1_000);
       setResult({ text: isSaved ? t('saved', { name: FILE_NAME, size }) : t('canceled') });
     } catch (error) {

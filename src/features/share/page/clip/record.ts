@@ -4,7 +4,7 @@ import { sceneOf, textOf } from '../../../story/page/build.ts';
 import { loadStory } from '../../../story/page/load.ts';
 import { formatVirtual, translate, type Language } from '../../../../app/i18n/index.ts';
 import { store, type StoryRef } from '../../../../app/state/index.ts';
-import { imageOf, stageElement } from '../../../../app/export/picture.ts';
+import { imageOf, stageElement, textOfStage } from '../../../../app/export/picture.ts';
 import { settleStage, withStage } from '../../../../app/export/settle.ts';
 import { FrameCanvas } from './frame-canvas.ts';
 import { durationMs, framesOfRange, framesOfStory, type Caption, type Frame } from './frames.ts';
@@ -20,11 +20,17 @@ interface RecordOptions {
   readonly onProgress: (frame: number, total: number) => void;
 }
 
+interface Clip {
+  readonly gif: Blob;
+  /** The text of its frames and captions. */
+  readonly texts: readonly string[];
+}
+
 /** Records a time range or a story as a GIF, by showing each frame on the stage. Then restores the playhead and view. */
-export const recordClip = (source: TimeRange | StoryRef, options: RecordOptions): Promise<Blob> =>
+export const recordClip = (source: TimeRange | StoryRef, options: RecordOptions): Promise<Clip> =>
   withStage(options.view, options.signal, () => record(source, options));
 
-async function record(source: TimeRange | StoryRef, options: RecordOptions): Promise<Blob> {
+async function record(source: TimeRange | StoryRef, options: RecordOptions): Promise<Clip> {
   const { language, signal, onProgress } = options;
   const t = translate('clip', language);
   const frames = await framesOf(source, options);
@@ -32,6 +38,7 @@ async function record(source: TimeRange | StoryRef, options: RecordOptions): Pro
   const canvas = new FrameCanvas(stageElement());
   const gif = new GifWriter();
   const restore = savePlayback();
+  const texts = new Set<string>();
   let read: Caption | undefined;
   try {
     for (const [index, frame] of frames.entries()) {
@@ -40,6 +47,7 @@ async function record(source: TimeRange | StoryRef, options: RecordOptions): Pro
       await show(frame, signal);
       const caption = frame.step?.caption ?? captionOf(store(), frame.mark, language);
       const clock = formatVirtual(frame.atUs) + (frame.pace === 'wait' ? ` ▸▸ ${t('fastForward')}` : '');
+      texts.add(textOfStage()).add(`${caption.title} ${caption.text ?? ''}`);
       const pixels = canvas.draw(await imageOf(stageElement()), clock, caption, (index + 1) / frames.length);
       const unread = [caption.title, caption.text].filter((text) => text !== read?.title && text !== read?.text);
       gif.add(pixels, durationMs(frame, unread.join(' ')));
@@ -47,7 +55,7 @@ async function record(source: TimeRange | StoryRef, options: RecordOptions): Pro
       if (gif.bytes > MAX_MEGABYTES * 1_000_000) throw new Error(t('errors.tooLarge', { size: MAX_MEGABYTES }));
     }
     signal.throwIfAborted();
-    return gif.finish();
+    return { gif: gif.finish(), texts: [...texts] };
   } finally {
     restore();
   }

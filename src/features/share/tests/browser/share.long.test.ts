@@ -88,3 +88,43 @@ test('the stage is shared as a link, a PNG, a plain SVG and a looping GIF, and c
   await expect.poll(() => state(page)).toMatchObject({ paused: false, playheadMs: null });
   expect(complaints).toEqual([]);
 });
+
+test("a picture that shows a Secret's value waits for the user to agree", async () => {
+  const { page, complaints } = await app.open({ reducedMotion: true }, '#start=shop');
+  await isReady(page);
+  await command(page, { type: 'pause' });
+  const run = async (typed: object): Promise<void> => {
+    await page.evaluate((sent) => void kubeglass.command(sent), typed);
+    await advanceTo(page, (await state(page)).nowMs + 1_000);
+  };
+  const warning = page.getByRole('dialog').filter({ has: page.getByRole('button', { name: 'Download anyway' }) });
+  const dialog = page.getByRole('dialog', { name: /^Share/ });
+  let downloads = 0;
+  page.on('download', () => downloads++);
+  const expectWarning = async (name: string | RegExp): Promise<void> => {
+    await dialog.getByRole('button', { name }).click();
+    await warning.getByRole('button', { name: 'Cancel' }).click({ timeout: 90_000 });
+  };
+
+  // The value is too short to search for, so only the command reveals it.
+  await run({ type: 'kubectl', line: 'create secret generic pin --from-literal=pin=4711 --dry-run=client' });
+  await page.getByRole('region', { name: 'Stage' }).getByText('pin=4711').waitFor();
+  await page.getByRole('button', { name: 'Share', exact: true }).first().click();
+  await expectWarning('Image (PNG)');
+
+  // Here only the value reveals it.
+  await run({
+    type: 'apply',
+    manifest: '{apiVersion: v1, kind: Secret, metadata: {name: db}, stringData: {a: made-up}}',
+  });
+  await run({ type: 'kubectl', line: 'annotate service shop password=made-up' });
+  await expectWarning(/SVG/);
+  await dialog.getByText('Record a clip').click();
+  await expectWarning('Record');
+  await dialog.getByText('Recording canceled.').waitFor();
+  expect(downloads).toBe(0);
+
+  await dialog.getByRole('button', { name: /SVG/ }).click();
+  expect((await download(warning.getByRole('button', { name: 'Download anyway' }))).toString()).toContain('annotate');
+  expect(complaints).toEqual([]);
+});

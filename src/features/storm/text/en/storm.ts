@@ -5,7 +5,8 @@ export const storm = {
   title: 'Storm of the day',
   link: {
     badDay: "“{{name}}” isn't a valid date. Use the format 2026-12-22, or choose a day under Learn.",
-    forged: "This link wasn't opened, because its nodes or failures don't match that day's storm. Start the original storm under Learn.",
+    forged:
+      "This link wasn't opened, because its nodes or failures don't match that day's storm. Start the original storm under Learn.",
   },
   card: {
     about: 'Prepare a shop for ten minutes of node failures and heavy traffic. Everyone gets the same storm each day.',

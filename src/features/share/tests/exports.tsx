@@ -1,0 +1,31 @@
+import { fireEvent, screen } from '@testing-library/react';
+import { close, patiently, SECRET_LINE, show, showAndPress, type Exports } from '../../../../tests/harness/exports.tsx';
+import { webLesson } from '../../../../tests/harness/lessons.ts';
+import { store } from '../../../app/state/index.ts';
+import { loadLesson } from '../../lesson/page/course/load.ts';
+import { addOwnLesson } from '../../lesson/page/course/own-lessons.ts';
+import { EmbedFields } from '../page/EmbedFields.tsx';
+import { ShareDialog } from '../page/ShareDialog.tsx';
+
+async function embedLesson(): Promise<void> {
+  const lesson = addOwnLesson('web', { source: webLesson(['Read', `setup: kubectl ${SECRET_LINE}`], ['End']) });
+  const { text } = (await loadLesson(lesson))!;
+  store().activity.enter({ activity: { kind: 'lesson', lesson, isOwn: true }, isOpen: () => true });
+  await show(<EmbedFields seenUs={null} included={{}} />);
+  fireEvent.keyDown(await screen.findByRole('combobox', { name: 'Opens' }, patiently), { key: 'Enter' });
+  fireEvent.keyDown(await screen.findByRole('option', { name: `Lesson: ${text.title}` }, patiently), { key: 'Enter' });
+}
+
+const dialog = <ShareDialog onClose={close} />;
+const picture = { browserTest: "a picture that shows a Secret's value waits for the user to agree" };
+
+export const exported: Exports = {
+  'page/EmbedFields.tsx': { 'embedded lesson': { asks: 'Show the link anyway', make: embedLesson } },
+  'page/ShareDialog.tsx': {
+    link: { asks: 'Share with Secrets', make: () => show(dialog) },
+    session: { asks: 'Download anyway', make: () => showAndPress(dialog, 'Session') },
+    objects: { asks: 'Download anyway', make: () => showAndPress(dialog, 'Objects as YAML') },
+    images: picture,
+  },
+  'page/clip/ClipFields.tsx': { GIF: picture },
+};
