@@ -18,8 +18,5 @@ export function usePageKeys(actions: PageActions): void {
     '.': () => isReady() && void store().clock({ type: 'step' }),
     ',': () => isReady() && void store().clock({ type: 'next' }),
   });
-  // In the terminal, Ctrl K deletes the rest of the line, as in any shell.
-  useKeyBindings('overlay', {
-    'mod+k': (event) => !event.shiftKey && !(event.ctrlKey && isPressedIn(event, '.xterm')) && actions.palette(),
-  });
+  useKeyBindings('overlay', { 'mod+k': (event) => !event.shiftKey && actions.palette() });
 }

@@ -28,6 +28,8 @@ export interface PageState {
   readonly paneOrder: readonly Pane[];
   /** The pane that is expanded to the full height. */
   readonly maximized: Pane | null;
+  /** The pixels that the guide needs to show its step's controls, or 0. The sheet on a phone grows to fit. */
+  readonly guideHeight: number;
 }
 
 export const pageState = createStore<PageState>()(() => ({
@@ -37,6 +39,7 @@ export const pageState = createStore<PageState>()(() => ({
   presenting: false,
   paneOrder: ['drawer', 'rail', 'inspector', 'guide'],
   maximized: null,
+  guideHeight: 0,
 }));
 
 export const setPage = (changes: Partial<PageState>): void =>

@@ -174,9 +174,9 @@ export class Store {
   }
 
   /** Opens the terminal with a line at the prompt. The user presses Enter to run it, unless `runs` is set. */
-  offerLine(line = '', runs = false): void {
+  offerLine(line = '', runs = false, focuses = true): void {
     this.settings.getState().change({ drawerOpen: true, drawerPanel: 'terminal' });
-    this.transcript.setState({ offered: line, runs, isBrowsing: false });
+    this.transcript.setState({ offered: line, runs, focuses, isBrowsing: false });
   }
 
   /** In a large cluster, requests the full records of these objects, replacing the previous request from `who`. */

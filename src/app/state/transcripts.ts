@@ -14,10 +14,12 @@ export interface TranscriptState {
   readonly opened: readonly string[];
   /** Whether the browser is shown instead of the active terminal. */
   readonly isBrowsing: boolean;
-  /** A line to put at the prompt. Setting it also focuses the terminal. */
+  /** A line to put at the prompt. */
   readonly offered: string | undefined;
   /** Whether to run the offered line immediately. */
   readonly runs: boolean;
+  /** Whether the offer also focuses the terminal. */
+  readonly focuses: boolean;
   /** When the last failed command ended, in virtual µs. */
   readonly failedUs: number;
   /** What was typed on this page, not replayed or typed by another viewer, with the `epoch` at that time. */
@@ -38,6 +40,7 @@ export const createTranscript = () =>
     epoch: 0,
     offered: undefined,
     runs: false,
+    focuses: true,
     failedUs: -1,
     typedHere: new Map(),
   }));

@@ -133,19 +133,23 @@ function Timeline({ label, entries }: { readonly label: string; readonly entries
   );
 }
 
+/** A longer command, in characters, flows around its button as a manifest does. */
+const SHORT_COMMAND = 44;
+
 function Command({ line, run, focus }: Extract<Block, { kind: 'command' }>) {
   const { t } = useTexts('guide');
+  const isLong = line.length > SHORT_COMMAND || line.includes('\n');
   return (
-    <div className="guide__code guide__command" data-reveal={focus || undefined}>
-      <code>
-        {line.split(/(\s+)/).map((word, index) => (index % 2 === 1 ? word : <span key={index}>{word}</span>))}
-      </code>
+    <div className={`guide__code guide__command ${isLong ? 'is-long' : ''}`} data-reveal={focus || undefined}>
       {run && (
         <Button look="primary" aria-description={line} data-focus={focus || undefined} onClick={() => run()}>
           <Icon name="play" size={12} />
           {t('run')}
         </Button>
       )}
+      <code>
+        {line.split(/(\s+)/).map((word, index) => (index % 2 === 1 ? word : <span key={index}>{word}</span>))}
+      </code>
     </div>
   );
 }

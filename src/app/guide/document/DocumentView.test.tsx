@@ -28,7 +28,6 @@ function Example({ source = 'lesson', onRun = () => {} }: { source?: GuideDocume
     source,
     label: 'Example',
     eyebrow: 'An example',
-    earlier: steps.slice(0, at),
     step: steps[at]!,
     back: { label: 'Back', run: at > 0 ? () => setAt(at - 1) : undefined },
     next: { label: 'Next', run: at < 2 ? () => setAt(at + 1) : undefined },
@@ -65,13 +64,13 @@ test('a wrong answer is announced, and both choices are marked without relying o
   expect(screen.getByRole('radio', { name: /^No ?Correct$/ })).toBeDisabled();
 });
 
-test('earlier steps stay readable, and Back keeps the focus so that it can be repeated', async () => {
+test('only one step is shown, and Back keeps the focus so that it can be repeated', async () => {
   render(<Example />);
   await userEvent.keyboard('{PageDown}');
   expect(screen.getByRole('heading')).toHaveTextContent('Second');
-  expect(screen.getByText('First')).toBeVisible();
-  expect(screen.getByText('replicas').tagName).toBe('CODE');
+  expect(screen.queryByText('First')).toBeNull();
   await userEvent.click(button('Back'));
+  expect(screen.getByText('replicas').tagName).toBe('CODE');
   expect(screen.getByRole('heading')).toHaveTextContent('First');
   expect(button('Back')).toHaveFocus();
 });

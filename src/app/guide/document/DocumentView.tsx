@@ -1,4 +1,4 @@
-import { useRef, useState } from 'react';
+import { useRef, useState, type CSSProperties, type RefObject } from 'react';
 import { useTexts } from '../../i18n/index.ts';
 import { Button, Icon, IconButton, useKeyBindings } from '../../ui/index.ts';
 import { BlockView } from './Blocks.tsx';
@@ -9,11 +9,17 @@ import { focusTracking, useFocus } from './useFocus.ts';
 import { useScroll } from './useScroll.ts';
 import './guide.css';
 
-/** Renders any source's document: a header, the steps so far, and Back and Next. */
-export function DocumentView({ document }: { readonly document: GuideDocument }) {
+interface DocumentViewProps {
+  readonly document: GuideDocument;
+  readonly ref?: RefObject<HTMLElement | null>;
+}
+
+/** Renders any source's document: a header, the current step, and Back and Next. */
+export function DocumentView({ document, ref }: DocumentViewProps) {
   const { t } = useTexts('guide');
-  const { source, label, earlier = [], step, back, loading = false } = document;
-  const root = useRef<HTMLElement>(null);
+  const { source, label, notice, step, back, loading = false } = document;
+  const ownRef = useRef<HTMLElement>(null);
+  const root = ref ?? ownRef;
   const body = useRef<HTMLDivElement>(null);
   const teaches = source === 'lesson' || source === 'story';
   // The status loads the glossary only for those who point at it, to keep it out of the first download.
@@ -35,12 +41,9 @@ export function DocumentView({ document }: { readonly document: GuideDocument })
   const [spoken, controls] = splitAtControls(step.blocks);
   const isCaption = source === 'status' || source === 'storm';
   return (
-    <section ref={root} className="guide__document" aria-label={label} {...focusTracking}>
+    <section ref={root} className="guide__document" data-source={source} aria-label={label} {...focusTracking}>
       <Header document={document} />
       <div ref={body} className="guide__body" tabIndex={0} onPointerEnter={() => setHovered(true)}>
-        {earlier.map((earlierStep) => (
-          <EarlierStep key={earlierStep.id} step={earlierStep} />
-        ))}
         <GlossaryContext value={teaches || (hovered && isCaption)}>
           <div className="guide__step">
             <div
@@ -48,6 +51,7 @@ export function DocumentView({ document }: { readonly document: GuideDocument })
               aria-live="polite"
               {...(isCaption && { role: 'status', 'aria-label': t('caption') })}
             >
+              {notice && <p className="guide__notice">{notice}</p>}
               {step.title.length > 0 && (
                 <h2 key={JSON.stringify(step.title)} className="guide__title">
                   <Text text={step.title} />
@@ -119,22 +123,11 @@ function Header({ document: { eyebrow, progress, restart, leave } }: { readonly 
         )}
       </div>
       {progress && (
-        <div className="guide__progress" aria-hidden="true">
+        <div className="guide__progress" style={{ '--steps': progress.total } as CSSProperties} aria-hidden="true">
           <i style={{ scale: `${progress.current / progress.total} 1` }} />
         </div>
       )}
     </>
-  );
-}
-
-function EarlierStep({ step: { title, blocks } }: { readonly step: GuideStep }) {
-  return (
-    <div className="guide__earlier">
-      <p className="guide__earlier-title">
-        <Text text={title} />
-      </p>
-      {blocks.map((block, index) => block.kind !== 'question' && <BlockView key={index} block={block} />)}
-    </div>
   );
 }
 

@@ -78,7 +78,7 @@ export type Block =
   | Verdict;
 
 export interface GuideStep {
-  /** When it changes, the guide scrolls to the step and moves the focus. */
+  /** When it changes, the guide scrolls to the top and moves the focus. */
   readonly id: string;
   readonly title: RichText;
   readonly blocks: readonly Block[];
@@ -91,10 +91,13 @@ export interface GuideDocument {
   readonly eyebrow: string;
   /** `current` counts from 1. */
   readonly progress?: { readonly current: number; readonly total: number; readonly label: string } | undefined;
-  readonly earlier?: readonly GuideStep[];
+  /** Shown above the step's title. It says that the stage shows the past. */
+  readonly notice?: string | undefined;
   readonly step: GuideStep;
   /** The step is a placeholder, so the focus waits for the real one. */
   readonly loading?: boolean;
+  /** The user is asked to watch the stage, so the step's controls don't need room. */
+  readonly watching?: boolean;
   readonly back?: Action | undefined;
   readonly next?: Action | undefined;
   readonly restart?: Action;

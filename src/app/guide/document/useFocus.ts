@@ -9,17 +9,8 @@ let hadFocus = false;
 /** Spread these on the guide's root element. React sends no blur event when it removes the focused element. */
 export const focusTracking = { onFocus: () => void (hadFocus = true), onBlur: () => void (hadFocus = false) };
 
-/** The focus is in the terminal only because a Run button put it there. */
-let isLent = false;
-
-/** Lets the next step take the focus back from the terminal, unless the user starts to use it. */
-export function lendFocus(): void {
-  isLent = true;
-  for (const type of ['keydown', 'pointerdown'])
-    addEventListener(type, () => (isLent = false), { capture: true, once: true });
-}
-
-const targetIn = (root: HTMLElement): HTMLElement | null =>
+/** The next thing to do in a document. */
+export const targetIn = (root: HTMLElement): HTMLElement | null =>
   root.querySelector('[data-focus]:not(:disabled)') ??
   root.querySelector('.guide__next') ??
   root.querySelector('.guide__body');
@@ -39,8 +30,7 @@ export function useFocus(ref: RefObject<HTMLElement | null>, stepId: string, lea
     const isLost = active === document.body || active.matches(':disabled');
     if (!isNew && !(hadFocus && (isLost || active.matches('.guide__body[data-fallback]')))) return;
     if (isIdleFrame()) return;
-    const isTyping = active.closest(TYPING) && !(isLent && active.closest('.xterm'));
-    if (isTyping && active.checkVisibility?.() !== false) return;
+    if (active.closest(TYPING) && active.checkVisibility?.() !== false) return;
     const target = targetIn(root);
     if (!target || target === active) return;
     target.toggleAttribute('data-fallback', target.matches('.guide__body'));

@@ -5,6 +5,8 @@ export const guide = {
   next: 'Next',
   check: 'Check',
   run: 'Run',
+  unfold: 'Show all',
+  fold: 'Show less',
   progress: '{{current}} of {{total}}',
   prediction: 'Prediction',
   question: 'Question',

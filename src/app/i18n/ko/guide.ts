@@ -8,6 +8,8 @@ export const guide: Translation<typeof english> = {
   check: '확인',
   run: '실행',
   progress: '{{current}}/{{total}}단계',
+  unfold: '모두 보기',
+  fold: '접기',
   prediction: '예측',
   question: '질문',
   correct: '정답',

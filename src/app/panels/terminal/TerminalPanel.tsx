@@ -117,7 +117,7 @@ function useOffered(
   useEffect(() => {
     const own = emulator.current;
     if (offered === undefined || !own) return;
-    completeFocusRequest(own);
+    if (store().transcript.getState().focuses) completeFocusRequest(own);
     if (offered === '') return store().transcript.setState({ offered: undefined });
     // The prompt may not be there yet: xterm draws it a moment later.
     const timer = setInterval(() => {

@@ -25,6 +25,14 @@ interface ColumnProps {
 
 const pixels = (size: number): string | undefined => (size === 0 ? undefined : `${size}px`);
 
+/** The sheet's size, and a function that resizes it. That overrides what the guide's current step asked for. */
+function useSheetSize() {
+  const [height, setHeight] = useState(0);
+  const guideHeight = useStore(pageState, (state) => state.guideHeight);
+  const resize = (next: number): void => (setPage({ guideHeight: 0 }), setHeight(next));
+  return [{ '--sheet-height': pixels(height), '--guide-height': `${guideHeight}px` }, resize] as const;
+}
+
 /**
  * The left column, or the sheet below the stage: the guide, the rail's panel and the inspector. The drawer is its child
  * even when CSS docks it under the stage, so that resizing the window doesn't unmount the terminal.
@@ -32,7 +40,7 @@ const pixels = (size: number): string | undefined => (size === 0 ? undefined : `
 export function Column({ panes, screen: { isStacked, isDocked } }: ColumnProps) {
   const { t } = useTexts('shell');
   const settings = useStore(store().settings);
-  const [sheetHeight, setSheetHeight] = useState(0);
+  const [sheetStyle, resizeSheet] = useSheetSize();
   const { columnCollapsed: isCollapsed, change } = settings;
   const hasDrawer = panes.includes('drawer');
   const inColumn = isDocked ? panes.filter((pane) => pane !== 'drawer') : panes;
@@ -43,7 +51,7 @@ export function Column({ panes, screen: { isStacked, isDocked } }: ColumnProps) 
   });
   const style = {
     '--column-width': pixels(settings.columnWidth),
-    '--sheet-height': pixels(sheetHeight),
+    ...sheetStyle,
     '--drawer-height': pixels(settings.drawerHeight),
     '--lower-height': pixels(settings.inspectorHeight),
   } as CSSProperties;
@@ -63,7 +71,7 @@ export function Column({ panes, screen: { isStacked, isDocked } }: ColumnProps) 
               edge={isStacked ? 'top' : 'right'}
               min={isStacked ? MIN_PANE_HEIGHT : MIN_WIDTH}
               max={isStacked ? innerHeight - 2 * MIN_PANE_HEIGHT : innerWidth - MIN_STAGE_WIDTH}
-              onResize={isStacked ? setSheetHeight : (columnWidth) => change({ columnWidth })}
+              onResize={isStacked ? resizeSheet : (columnWidth) => change({ columnWidth })}
             />
           )}
           {!panes.includes('guide') && (!isCollapsed || isStacked) && <GuideLink isCollapsed={isCollapsed} />}

@@ -9,7 +9,7 @@ import { loadedLesson, loadLesson, prefetchLesson, textIn, type LoadedLesson } f
 import { progressKeyOf } from './course/own-lessons.ts';
 import { translate, useLanguage, useTexts, type Language } from '../../../app/i18n/index.ts';
 import { store, useCurrentActivity } from '../../../app/state/index.ts';
-import { DocumentView } from '../../../app/guide/document/DocumentView.tsx';
+import { FittedDocument } from '../../../app/guide/document/FittedDocument.tsx';
 import { compact, paragraphs, type Action, type Block, type GuideDocument } from '../../../app/guide/document/model.ts';
 import { useScene } from '../../story/page/useScene.ts';
 import { activePlayer } from './active-player.ts';
@@ -72,7 +72,9 @@ export function Lesson(props: LessonProps) {
     : { id: 'loading', title: t('loading'), blocks: [] };
   const eyebrow = findEntry(id)?.title[language] ?? '';
   const leave = { label: t('leave'), run: () => onLesson(null) };
-  return <DocumentView document={{ source: 'lesson', label: t('label'), eyebrow, loading: !hasFailed, step, leave }} />;
+  return (
+    <FittedDocument document={{ source: 'lesson', label: t('label'), eyebrow, loading: !hasFailed, step, leave }} />
+  );
 }
 
 function PlayedLesson(props: LessonProps & { readonly lesson: LoadedLesson }) {
@@ -99,7 +101,7 @@ function PlayedLesson(props: LessonProps & { readonly lesson: LoadedLesson }) {
   return (
     <>
       {message && <ShownMessage message={message} />}
-      <DocumentView document={lessonDocument(player, props, language)} />
+      <FittedDocument document={lessonDocument(player, props, language)} />
     </>
   );
 }
@@ -111,10 +113,11 @@ function ShownMessage({ message }: { readonly message: MessageRecord }) {
   return null;
 }
 
-function lessonDocument(player: Player, props: LessonProps, language: Language): GuideDocument {
+/** What the guide shows for the player's state. */
+export function lessonDocument(player: Player, props: LessonProps, language: Language): GuideDocument {
   const [t, tGuide] = [translate('lesson', language), translate('guide', language)];
   const { lesson, step } = player;
-  const { at, stuck, restarted } = player.state.getState();
+  const { at, waiting, stuck, restarted } = player.state.getState();
   const { title, summary, steps } = textIn(lesson, language);
   const total = steps.filter((text) => text.title.length > 0).length;
   const current = Math.min(Math.max(0, at) + 1, total);
@@ -123,8 +126,9 @@ function lessonDocument(player: Player, props: LessonProps, language: Language):
     label: t('label'),
     eyebrow: title,
     progress: { current, total, label: tGuide('progress', { current, total }) },
-    earlier: steps.slice(0, Math.max(0, at + (stuck ? 1 : 0))).map((_, index) => stepText(player, index, language)),
-    back: { label: tGuide('back'), run: at > 0 ? () => player.back() : undefined },
+    notice: player.isBehind ? t('past', { step: player.visits.length }) : undefined,
+    watching: waiting !== 'no',
+    back: { label: tGuide('back'), run: at > (stuck ? -1 : 0) ? () => player.back() : undefined },
     next: { label: tGuide('next') },
     restart: { label: t('startOver'), run: () => player.startOver() },
     leave: { label: t('leave'), run: () => void leaveActivity(store()) },

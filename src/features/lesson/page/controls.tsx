@@ -7,7 +7,6 @@ import { translate, type Language } from '../../../app/i18n/index.ts';
 import { actionLabel } from '../../../app/registry/faults/index.ts';
 import { canComparePlatforms, setPage, store } from '../../../app/state/index.ts';
 import { compact, type Action, type Block, type Question } from '../../../app/guide/document/model.ts';
-import { lendFocus } from '../../../app/guide/document/useFocus.ts';
 import { diagnosisOf, textAt } from './document.ts';
 import { FieldSlider } from './FieldSlider.tsx';
 import { performVisibly } from './perform.ts';
@@ -49,10 +48,7 @@ export function buttonBlock(player: Player, block: TextBlock, language: Language
 
 function actionBlock(action: LessonAction, language: Language, focus: boolean): Block {
   const t = translate('lesson', language);
-  const run = (): void => {
-    lendFocus();
-    performVisibly(store(), action);
-  };
+  const run = (): void => performVisibly(store(), action, true);
   if (typeof action === 'string') return { kind: 'command', line: action.trimEnd(), run, focus };
   if ('apply' in action) return { kind: 'yaml', text: action.apply, action: { label: t('apply'), run, focus } };
   if ('sleep' in action) return { kind: 'note', text: t('sleep', { duration: action.sleep }) };

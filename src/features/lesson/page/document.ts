@@ -1,4 +1,4 @@
-import { isTask, type TextBlock } from '../logic/lesson.ts';
+import type { TextBlock } from '../logic/lesson.ts';
 import type { Failure } from '../logic/playthrough.ts';
 import { translate, type Language } from '../../../app/i18n/index.ts';
 import { compact, type Block, type GuideStep, type RichText } from '../../../app/guide/document/model.ts';
@@ -15,22 +15,12 @@ export function stepText(
   player: Player,
   index: number,
   language: Language,
-  render: (block: TextBlock) => Block | undefined = () => undefined,
+  render: (block: TextBlock) => Block | undefined,
 ): GuideStep {
   const text = textAt(player, index, language);
-  const isEarlier = index !== player.state.getState().at;
   const blocks = [
     ...revelation(player, index, language),
     ...text.step.blocks.map((block) => render(block) ?? text.block(block)),
-    ...(isEarlier ? givenAnswer(player, index, language) : []),
-    ...compact<Block>(
-      isEarlier &&
-        isTask(player.lesson.steps[index]!) && {
-          kind: 'verdict',
-          correct: true,
-          text: translate('lesson', language)('done'),
-        },
-    ),
   ];
   return { id: String(index), title: text.title, blocks };
 }
@@ -55,17 +45,6 @@ function revelation(player: Player, index: number, language: Language): Block[] 
   return compact<Block>(
     { kind: 'verdict', correct, text: correct ? t('predictedRight') : t('predictedWrong', { choice }) },
     !correct && why && { kind: 'note', text: why },
-  );
-}
-
-function givenAnswer(player: Player, index: number, language: Language): Block[] {
-  const chosen = chosenAt(player, index, language);
-  if (!chosen) return [];
-  const text = translate('lesson', language)('yourAnswer', { choice: chosen.choice });
-  if (player.lesson.steps[index]!.predict) return [{ kind: 'paragraph', text: [{ text }] }];
-  return compact<Block>(
-    { kind: 'verdict', correct: chosen.correct, text },
-    chosen.why && { kind: 'paragraph', text: chosen.why },
   );
 }
 

@@ -4,8 +4,14 @@ import { durationUs } from '../logic/values.ts';
 import { Interrupted } from '../../../app/state/session/index.ts';
 import { TERMINAL, type Store } from '../../../app/state/index.ts';
 
-/** Does what a button in the guide says, visibly and in the present. */
-export function performVisibly(store: Store, action: Action): void {
+/** A command that reads the keyboard, or runs until Ctrl+C. */
+const INTERACTIVE = /\s(-it|-ti|--stdin|-w|--watch)(\s[^&]*)?$|^ssh \S+$/;
+
+/**
+ * Does what a button in the guide says, visibly and in the present. With `keepsFocus`, the terminal gets the focus only
+ * for an interactive command.
+ */
+export function performVisibly(store: Store, action: Action, keepsFocus = false): void {
   // A step may be showing a past moment, where a command would start a new branch.
   store.storyPlayer.over();
   store.toPresent();
@@ -15,7 +21,7 @@ export function performVisibly(store: Store, action: Action): void {
   }
   const text = action.trimEnd();
   const isOneLine = !text.includes('\n');
-  store.offerLine(isOneLine ? text : '', isOneLine);
+  store.offerLine(isOneLine ? text : '', isOneLine, !keepsFocus || INTERACTIVE.test(text));
   if (!isOneLine) store.type(`${text}\n`);
 }
 

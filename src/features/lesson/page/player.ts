@@ -213,7 +213,8 @@ export class Player {
       return this.enter(this.state.getState().answers, this.hasLeft);
     }
     this.state.setState({ ...stepStart, at });
-    this.store.seek(this.visits[at]!.us);
+    // A step that was reached at this very moment must be in the past too, or the latest step would return.
+    this.store.seek(Math.min(this.visits[at]!.us, this.store.playback.getState().nowUs - 1));
   }
 
   /** Shows the latest step. */

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { openApp, type App } from '../../../../tests/harness/app.tsx';
 import { select } from '../../../../tests/harness/app/select.ts';
 import { click, find, press, region, shows } from '../../../../tests/harness/app/find.ts';
-import { store } from '../../../app/state/index.ts';
+import { isPast, store } from '../../../app/state/index.ts';
 import example from './example.md?raw';
 import { clickInLesson, lesson, lessonShows, pressInLesson, says, skipTo } from './lesson-page.ts';
 
@@ -26,8 +26,11 @@ test('a wrong prediction is refuted, Back shows the earlier step, and Undo retur
   await skipTo('node-2 is marked NotReady');
   await pressInLesson('Back');
   await says('The heartbeats stop');
+  await lessonShows('The stage shows the past, as it was at this step. Select Next to return to step 4.');
+  expect(isPast(store().playback.getState())).toBe(true);
   await pressInLesson('Next');
   await says('node-2 is marked NotReady');
+  expect(isPast(store().playback.getState())).toBe(false);
   await pressInLesson('Next');
   await skipTo('the pod is replaced');
   await lessonShows('You predicted: Immediately');

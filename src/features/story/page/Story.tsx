@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react';
 import { translate, useLanguage, useTexts, type Language } from '../../../app/i18n/index.ts';
 import { hasLesson, useCurrentActivity, store, type StoryRef } from '../../../app/state/index.ts';
 import { lazy } from '../../../app/ui/lazy.tsx';
-import { DocumentView } from '../../../app/guide/document/DocumentView.tsx';
+import { FittedDocument } from '../../../app/guide/document/FittedDocument.tsx';
 import {
   compact,
   paragraphs,
@@ -47,7 +47,7 @@ function Story(props: StoryProps) {
         blocks: paragraphs(t(`${reason}.text`)),
       }
     : { id: 'loading', title: t('loading'), blocks: [] };
-  return <DocumentView document={{ ...frameOf(props.storyRef, language), step, loading: !story }} />;
+  return <FittedDocument document={{ ...frameOf(props.storyRef, language), step, loading: !story }} />;
 }
 
 function frameOf({ id }: StoryRef, language: Language): Omit<GuideDocument, 'step'> {
@@ -107,9 +107,6 @@ function Steps({ storyRef, story, inLesson, onLearn }: StoryProps & { readonly s
   const document: GuideDocument = {
     ...frameOf(storyRef, language),
     progress: { current: at + 1, total, label: tGuide('progress', { current: at + 1, total }) },
-    earlier: story.steps
-      .slice(0, storyRef.step === undefined ? at : 0)
-      .map((_, index) => stepText(story, index, guess, language)),
     step: { ...current, blocks },
     back: { label: tGuide('back'), run: move(-1) },
     next: { label: tGuide('next'), run: next },
@@ -117,7 +114,7 @@ function Steps({ storyRef, story, inLesson, onLearn }: StoryProps & { readonly s
   const { from, to } = step.message;
   return (
     <>
-      <DocumentView document={document} />
+      <FittedDocument document={document} />
       {showsScores && (
         <Scores
           actor={from.endsWith('/kube-scheduler') ? from : to}

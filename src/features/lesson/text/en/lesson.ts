@@ -29,7 +29,7 @@ export const lesson = {
   broken: 'That changed something that has to stay as it was.',
   sleep: 'Wait for {{duration}}.',
   traffic: 'Send {{rate}} requests per second to {{name}}',
-  yourAnswer: 'Your answer: {{choice}}',
+  past: 'The stage shows the past, as it was at this step. Select Next to return to step {{step}}.',
   predictedRight: 'Your prediction was correct.',
   predictedWrong: 'Not quite. You predicted: {{choice}}',
   stuck: {

@@ -31,7 +31,7 @@ export const lesson: Translation<typeof english> = {
   broken: '바꾸면 안 되는 내용이 바뀌었습니다.',
   sleep: '{{duration}} 동안 기다리세요.',
   traffic: '{{name}}에 초당 {{rate}}건 요청 보내기',
-  yourAnswer: '내 답: {{choice}}',
+  past: '이 단계 당시의 과거 클러스터를 보고 있습니다. {{step}}단계로 돌아가려면 다음을 누르세요.',
   predictedRight: '예측이 맞았습니다.',
   predictedWrong: '예측과 달랐습니다. 내 예측: {{choice}}',
   stuck: {

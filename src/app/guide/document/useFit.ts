@@ -1,0 +1,58 @@
+import { useCallback, useEffect, useLayoutEffect, type RefObject } from 'react';
+import { setPage } from '../../state/index.ts';
+import { watchSize } from '../../ui/watch-size.ts';
+import type { GuideDocument } from './model.ts';
+
+/** What the user needs to see to go on. */
+const CONTROLS = '.guide__question, .guide__fold:has(.button), .guide__slider, [data-focus]';
+
+/** The height at which the document shows its last control, if its code is folded. It's 0 without controls. */
+function heightForControls(root: HTMLElement, body: HTMLElement): number {
+  const last = [...body.querySelectorAll(CONTROLS)].at(-1);
+  if (!last) return 0;
+  const { scrollTop } = body;
+  root.toggleAttribute('data-folded', true);
+  const bottom = (last.closest('.guide__step > *') ?? last).getBoundingClientRect().bottom + body.scrollTop;
+  const needed = bottom - body.getBoundingClientRect().top + parseFloat(getComputedStyle(body).paddingBottom);
+  root.toggleAttribute('data-folded', false);
+  body.scrollTop = scrollTop;
+  return Math.ceil(needed + root.offsetHeight - body.clientHeight);
+}
+
+/** Uses smaller type for a step that is too long even with its code folded. */
+function tighten(root: HTMLElement, body: HTMLElement): void {
+  if (body.querySelector('.guide__fold.is-open')) return;
+  const { scrollTop } = body;
+  root.toggleAttribute('data-tight', false);
+  root.toggleAttribute('data-tight', body.scrollHeight > body.clientHeight);
+  body.scrollTop = scrollTop;
+}
+
+/** Fits the step to the column. In the sheet below the stage, it asks for more height while `needsControls` is set. */
+export function useFit(ref: RefObject<HTMLElement | null>, document: GuideDocument, needsControls: boolean): void {
+  const fit = useCallback(() => {
+    const root = ref.current;
+    const body = root?.querySelector<HTMLElement>('.guide__body');
+    if (!root?.offsetHeight || !body) return;
+    if (!root.closest('.shell--stacked')) return tighten(root, body);
+    root.toggleAttribute('data-tight', false);
+    // A bar above the document, as in homework, needs its room too.
+    const bars = root.parentElement!.offsetHeight - root.offsetHeight;
+    const height = needsControls ? heightForControls(root, body) : 0;
+    setPage({ guideHeight: height && height + bars });
+  }, [ref, needsControls]);
+  const content = JSON.stringify([document.notice, document.step], (key, value: unknown) =>
+    key === 'content' ? undefined : value,
+  );
+  useLayoutEffect(fit, [fit, content]);
+  useEffect(() => {
+    const root = ref.current!;
+    let width = 0;
+    return watchSize(root, () => {
+      // The sheet's height is the result of this hook, or the user's choice.
+      if (width !== root.offsetWidth || !root.closest('.shell--stacked')) requestAnimationFrame(fit);
+      width = root.offsetWidth;
+    });
+  }, [ref, fit]);
+  useLayoutEffect(() => () => setPage({ guideHeight: 0 }), []);
+}

@@ -1,0 +1,76 @@
+// Runs in a build of the page, where it replaces the lesson player with a view of any step, without playing up to it.
+import { createElement } from 'react';
+import { flushSync } from 'react-dom';
+import { createStore, useStore } from 'zustand';
+import { FittedDocument } from '../../../../app/guide/document/FittedDocument.tsx';
+import type { GuideDocument } from '../../../../app/guide/document/model.ts';
+import { loadTexts, type Language } from '../../../../app/i18n/index.ts';
+import { store } from '../../../../app/state/index.ts';
+import { lessonFeature } from '../../feature.ts';
+import { enterLesson } from '../../page/activity.ts';
+import { catalog } from '../../page/course/catalog.ts';
+import { loadLesson, type LoadedLesson } from '../../page/course/load.ts';
+import { lessonDocument } from '../../page/Lesson.tsx';
+import { Player } from '../../page/player.ts';
+
+const shown = createStore<GuideDocument | undefined>()(() => undefined);
+
+function ShownStep() {
+  const document = useStore(shown);
+  return document && createElement(FittedDocument, { document });
+}
+
+Object.assign(lessonFeature.guide!, { View: ShownStep });
+
+const ignore = (): void => {};
+
+/** A value that is about as long as the real one. */
+const sampleOf = (query: object): string =>
+  'get' in query && !('jsonpath' in query || 'cel' in query) ? 'shop-7f9f4b45c8-2nvdv' : '10.244.1.9';
+
+/** The step as a learner finds it whose predictions were all wrong, which adds the most text. */
+function documentOf(lesson: LoadedLesson, at: number, language: Language): GuideDocument {
+  const steps = lesson.steps.slice(0, at + 1);
+  const queries = steps.flatMap(({ values = {} }) => Object.entries(values));
+  const values = Object.fromEntries(queries.map(([name, query]) => [name, sampleOf(query)]));
+  const answers = steps
+    .slice(0, at)
+    .map(({ id, choices = [] }) => [id, choices.findIndex(({ correct }) => !correct)] as const);
+  const player = new Player(store(), lesson);
+  Object.assign(player['playthrough'], { visits: steps.map(() => ({ us: 0, values })) });
+  player.state.setState({ at, answers: Object.fromEntries(answers) });
+  return lessonDocument(player, { id: lesson.key, hidden: false, onLesson: ignore, onLearn: ignore }, language);
+}
+
+/** How many pixels of the elements are below the visible part of the guide. */
+function hiddenPixels(selector: string): number {
+  const body = document.querySelector('.guide__body')!;
+  const bottoms = [...body.querySelectorAll(selector)].map((element) => element.getBoundingClientRect().bottom);
+  return Math.round(Math.max(0, ...bottoms.map((bottom) => bottom - body.getBoundingClientRect().bottom)));
+}
+
+async function show(id: string, at: number, language: Language): Promise<void> {
+  const [lesson] = await Promise.all([loadLesson(id), loadTexts()]);
+  flushSync(() => {
+    enterLesson('first-visit');
+    shown.setState(undefined, true);
+  });
+  flushSync(() => shown.setState(documentOf(lesson!, at, language), true));
+}
+
+/** Shows every built-in step. Returns their number, and those in which part of `selector` is out of view. */
+async function measure(selector: string, language: Language) {
+  const result = { steps: 0, overflowing: [] as string[] };
+  for (const { id } of catalog)
+    for (const [at] of (await loadLesson(id))!.steps.entries()) {
+      await show(id, at, language);
+      const pixels = hiddenPixels(selector);
+      result.steps++;
+      if (pixels > 0) result.overflowing.push(`${id}, step ${at + 1}: ${pixels} px`);
+    }
+  return result;
+}
+
+const unplayedSteps = { show, measure };
+export type UnplayedSteps = typeof unplayedSteps;
+Object.assign(globalThis, { unplayedSteps });
