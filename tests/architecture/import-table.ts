@@ -24,6 +24,7 @@ const onNode = ['features/*/logic', 'hosts/node', 'session/**', 'simulation/clus
 const view = [
   'app/registry/feature',
   'app/registry/faults',
+  'app/registry/routing',
   'app/registry/stand-ins',
   'app/state/session',
   'app/state',
@@ -139,6 +140,7 @@ export const importTable: readonly Room[] = [
   },
   { room: 'app/registry/components', mayImport: view, packages: ui },
   { room: 'app/registry/stand-ins', mayImport: view, packages: ui },
+  { room: 'app/registry/routing', mayImport: view, packages: [] },
   { room: 'app/registry/attachments', mayImport: view, packages: [] },
   { room: 'app/registry/faults', mayImport: [...view, 'app/registry/components'], packages: [] },
   { room: 'app/export', mayImport: [...view, 'yaml'], packages: ['react', 'react-dom'] },
@@ -150,7 +152,7 @@ export const importTable: readonly Room[] = [
     mayImport: [...view, 'app/registry/components', 'app/registry/attachments', 'app/stage/failures'],
     packages: [...ui, '@xyflow'],
   },
-  { room: 'app/views/explore', mayImport: view, packages: [...ui, '@xyflow', '@dagrejs/dagre'] },
+  { room: 'app/views/explore', mayImport: [...view, 'app/registry/components'], packages: [...ui, '@xyflow', '@dagrejs/dagre'] },
   {
     room: 'app/views/drawing',
     mayImport: [...view, 'app/registry/components', 'app/stage'],

@@ -47,8 +47,7 @@ test('the demo shop: metrics, requests, an Ingress, a Gateway, the key map and t
   await isReady(page);
   await run(page, { type: 'kubectl', line: 'expose deployment shop --name=web --port=80' }, 5_000);
   await openTab(page, 'Metrics');
-  await press(page, 'As a table');
-  await check(page, 'Metrics', page.getByRole('rowheader', { name: /^default\/shop-/ }));
+  await check(page, 'Metrics', page.getByRole('img', { name: /^default\/shop-/ }));
   await openTab(page, 'Requests');
   await page.getByRole('searchbox', { name: 'Filter requests' }).fill('create services');
   const row = page.getByRole('row', { name: /create services default\/web 201/ });

@@ -47,6 +47,11 @@ test("kube-scheduler shows each plugin's score for a scheduled pod, and why anot
   expect(rows[0][0]).toMatch(/^node-\dchosen$/);
   expect(totals[0][0]).toBe(Math.max(...totals.map(([total]) => total)));
   expect(rows.at(-1)![1]).toContain('TaintToleration node(s) had untolerated taint');
+
+  const pod = /default\/(web-[\w-]+?-\w{5})\b/.exec(dialog.querySelector('caption')!.textContent)![1];
+  await press('Close', dialog.querySelector<HTMLElement>('.dialog__buttons')!);
+  await press('Open the Capacity view', await select('.inside'));
+  await shows(`If it were scheduled again: ${pod}`, await find('figure', 'Capacity view'));
 });
 
 test("kube-controller-manager shows each controller's desired state, actual state and recent syncs", async () => {

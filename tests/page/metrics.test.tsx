@@ -18,8 +18,9 @@ test('traffic to a Service appears on the stage and in Metrics, and Requests say
   const panels = await region('Panels');
   await find('img', /^default\/web:80: Last second: 20 succeeded/, panels);
   await find('img', /^node-1 CPU: \d+m/, panels);
-  await press('As a table', panels);
-  await within(panels).findAllByRole('rowheader', { name: /^default\/web-/ });
+  await within(panels).findAllByRole('img', { name: /^default\/web-\S+ memory: \d/ });
+  await press('Open the Capacity view', panels);
+  await find('figure', 'Capacity view');
 
   await app.command({ type: 'pause' });
   await app.user.click(screen.getAllByRole('tab', { name: 'Requests' })[0]);

@@ -1,4 +1,3 @@
-import { within } from '@testing-library/react';
 import { test } from 'vitest';
 import { openApp, type App } from '../harness/app.tsx';
 import { click, find, inspector as findInspector, press, shows } from '../harness/app/find.ts';
@@ -27,29 +26,33 @@ async function sendTrafficHere(app: App, inspector: HTMLElement): Promise<void> 
   await select('[role=group][aria-label=Users]', '20 requests per second, none failing');
 }
 
+async function openRules(inspector: HTMLElement): Promise<HTMLElement> {
+  await press('Open the Network view', inspector);
+  return find('figure', 'Network view');
+}
+
 test('a new Ingress says that it has no controller, offers to install one, and then serves users', async () => {
   const { app, inspector } = await buildInShop('Ingress');
   await shows('No controller handles it', inspector);
-  await shows('3 pods are ready.', inspector);
   await press('Install a controller', inspector);
   await shows('A controller of the class “nginx” handles it.', inspector);
   await sendTrafficHere(app, inspector);
+  await shows('shop:80. 3 pods are ready.', await openRules(inspector));
 });
 
 test('a new Gateway has a canary whose weight a slider changes, and a wrong route says what users see', async () => {
   const { app, inspector } = await buildInShop('Gateway');
   await shows('The Gateway “door” has accepted it.', inspector);
   await sendTrafficHere(app, inspector);
-  const canary = await select('.routes__row', 'shop-canary:80', inspector);
-  await within(canary).findByText(/^\d+ requests so far$/);
-  await shows('10 %', canary);
+  const rules = await openRules(inspector);
+  await shows(/shop-canary:80 \(10%\)\. .* \d+ requests so far\.$/, rules);
   (await find('slider', 'Percent of the requests to shop-canary:80', inspector)).focus();
   await app.user.keyboard('{End}');
-  await shows('100 %', canary);
+  await shows('shop-canary:80 (100%)', rules);
 
   await app.command({ type: 'apply', manifest: wrongRoute });
-  await press('Inspect door', inspector);
-  await shows('2 routes are attached.', await findInspector());
-  await press('Inspect wrong', await findInspector());
-  await shows('There is no such Service: users see 500.', await findInspector());
+  await click('combobox', 'Request or Service');
+  await click('option', 'Gateway door');
+  await shows('HTTP 80 2 routes', rules);
+  await shows('wrong.example/ → shopp:80. There is no such Service: users see 500.', rules);
 });

@@ -1,6 +1,8 @@
 import { afterAll, expect, test } from 'vitest';
-import { changeLanguage } from '../../src/app/i18n/index.ts';
+import { changeLanguage, loadTexts } from '../../src/app/i18n/index.ts';
+import type { Drawing, Room } from '../../src/app/views/drawing/model.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
+import { drawRoutes } from '../../src/app/views/network/draw-routes.ts';
 import { drawService } from '../../src/app/views/network/draw-service.ts';
 import { commandFor, OUTSIDE, type Program } from '../../src/app/views/network/send.ts';
 import { subjectService, suggestionsFor } from '../../src/app/views/network/services.ts';
@@ -11,7 +13,7 @@ import { drawFollowed, followNow } from '../harness/network-view.ts';
 import { startCluster } from '../harness/random-cluster.ts';
 
 await changeLanguage('en');
-await networkTexts.load();
+await Promise.all([loadTexts(), networkTexts.load()]);
 const topology = workers({ count: 3, dns: true, cloud: true, ingress: true, gateway: true });
 const cluster = await startCluster({ ...topology, networkPlugin: 'policy' });
 afterAll(() => cluster.close());
@@ -59,6 +61,26 @@ test('suggests the addresses that exist, and rejects what is not an address', ()
   expect(suggestionsFor(world, 'default').map(({ address }) => address)).toEqual(['cart', 'empty', 'shop']);
   expect(commandFor(world, BLOG, 'wget', 'cart/a?b&c')).toBe("kubectl exec blog -- wget -qO- -T 5 'cart/a?b&c'");
   for (const address of ['', 'a b', '-o', "a/'"]) expect(commandFor(world, OUTSIDE, 'curl', address)).toBeUndefined();
+});
+
+/** Checks a picture in every room and language, and returns it in English on a laptop. */
+async function inEveryRoom(draw: (room: Room) => Drawing): Promise<Drawing> {
+  for (const language of ['ko', 'en'] as const) {
+    await changeLanguage(language);
+    for (const [name, room] of Object.entries(rooms)) expect(defectsOf(draw(room)), name).toEqual([]);
+  }
+  return draw(rooms.laptopWithTerminal);
+}
+
+test("an Ingress's rules lead to their Services and pods, and a broken rule says what users see", async () => {
+  const drawing = await inEveryRoom((room) => drawRoutes(world, 'ingresses/default/store', room));
+  expect(drawing.sentences).toEqual([
+    'A controller of the class “nginx” handles it.',
+    'Ingress store: shop.example/cart → cart:80. 1 pod is ready.',
+    'Ingress store: shop.example/empty → empty:80. The Service has no Ready pods: users see 503.',
+  ]);
+  expect(itemsOf(drawing, 'pod').map(({ name }) => name)).toEqual(['cart']);
+  expect(itemsOf(drawing, 'line').map(({ stroke }) => stroke)).toEqual(['accent', 'bad']);
 });
 
 test('a request through an Ingress shows every hop', async () => {

@@ -134,29 +134,15 @@ export const panels: Translation<typeof english> = {
     noController: '“{{name}}” 클래스의 컨트롤러가 실행 중이 아니어서 동작하지 않습니다.',
     install: '컨트롤러 설치하기',
     visit: '여기로 트래픽 보내기',
-    fake: 'TLS 시크릿 {{names}}이(가) 없습니다. 자체 서명 인증서를 대신 사용하므로 브라우저에 경고가 표시됩니다.',
-    state: {
-      works_one: '파드 {{count}}개가 준비되었습니다.',
-      works_other: '파드 {{count}}개가 준비되었습니다.',
-      noService: '서비스가 없어 503을 반환합니다.',
-      noPort: '서비스에 해당 포트가 없어 503을 반환합니다.',
-      noPods: '서비스에 Ready 파드가 없어 503을 반환합니다.',
-      taken: '먼저 만든 인그레스 {{other}}에 같은 경로가 있어 이 경로는 쓰이지 않습니다.',
-    },
   },
   gateway: {
-    title: '리스너',
     works: '“{{name}}” 클래스의 컨트롤러가 이 게이트웨이를 맡고 있습니다.',
     noClass:
       '처리하는 컨트롤러가 없습니다. “{{name}}” 게이트웨이클래스가 없습니다. “kubectl get gatewayclass”에 나오는 이름을 쓰세요.',
     noController: '“{{name}}” 클래스의 컨트롤러가 실행 중이 아니어서 동작하지 않습니다.',
-    routes_one: '라우트 {{count}}개가 연결되어 있습니다.',
-    routes_other: '라우트 {{count}}개가 연결되어 있습니다.',
-    leads: '라우트:',
     noGateway: '트래픽을 받지 못합니다. 지정한 네임스페이스에 “{{name}}” 게이트웨이가 없습니다.',
     unheard: '아직 트래픽을 받지 못합니다. “{{name}}” 게이트웨이를 처리하는 컨트롤러가 없습니다.',
     letsIn: '“{{name}}” 게이트웨이가 이 라우트를 수락했습니다.',
-    comesBy: '게이트웨이:',
     because: {
       NotAllowedByListeners:
         '트래픽을 받지 못합니다. 게이트웨이가 같은 네임스페이스의 라우트만 허용합니다. 다른 네임스페이스를 허용하려면 게이트웨이에 “allowedRoutes”를 설정하세요.',
@@ -169,16 +155,6 @@ export const panels: Translation<typeof english> = {
       GatewayConflict:
         '컨트롤러가 가장 먼저 만든 게이트웨이만 처리하므로 이 게이트웨이는 무시됩니다. 기존 게이트웨이에 리스너를 추가하거나 기존 게이트웨이를 삭제하세요.',
     },
-    state: {
-      works_one: '파드 {{count}}개가 준비되었습니다.',
-      works_other: '파드 {{count}}개가 준비되었습니다.',
-      noService: '서비스가 없어 500을 반환합니다.',
-      noPort: '서비스에 해당 포트가 없어 500을 반환합니다.',
-      noPods: '서비스에 Ready 파드가 없어 503을 반환합니다.',
-      notGranted: '서비스의 네임스페이스에 이 라우트를 허용하는 ReferenceGrant가 없어 500을 반환합니다.',
-    },
-    requests_one: '지금까지 요청 {{count}}건',
-    requests_other: '지금까지 요청 {{count}}건',
     shift: '{{name}}(으)로 {{percent}}%',
     shiftLabel: '{{name}}(으)로 보내는 요청의 비율',
   },

@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
-import { dataViewOf, setPage, store, splitObjectKey, type Target, type View as Side } from '../../state/index.ts';
-import { Button, Icon, IconButton, Tabs } from '../../ui/index.ts';
+import { dataViewOf, store, splitObjectKey, type Target, type View as Side } from '../../state/index.ts';
+import { Icon, IconButton, Tabs } from '../../ui/index.ts';
 import { EventList } from '../EventList.tsx';
 import { RequestsAbout } from '../RequestsAbout.tsx';
 import { Inside, MachineInside } from './Inside.tsx';
@@ -11,6 +11,7 @@ import { StageKey } from './StageKey.tsx';
 import { Why } from './Why.tsx';
 import './inspector.css';
 import { lazy } from '../../ui/lazy.tsx';
+import { OpenView } from '../../registry/components/OpenView.tsx';
 import { Slot } from '../../registry/feature/Slot.tsx';
 
 /** Loaded lazily, because the editor is large and the inspector loads with the page. */
@@ -41,7 +42,7 @@ export function Inspector({ onClose }: { readonly onClose: () => void }) {
       </header>
       <div className="inspector__context">
         <Lineage target={target} />
-        <OpenView target={target} />
+        <OpenItsView target={target} />
         <Slot name="inspector" target={target} />
       </div>
       <Tabs
@@ -77,15 +78,9 @@ function View({ tab, target }: { readonly tab: Side; readonly target: Target }) 
 const NETWORKING = /^(services|ingresses|gateways|httproutes|networkpolicies)\/|^[^/]+\/kube-proxy$/;
 
 /** Opens the view that draws the target, for storage, configuration and networking. */
-function OpenView({ target: { key } }: { readonly target: Target }) {
-  const { t } = useTexts('views');
+function OpenItsView({ target: { key } }: { readonly target: Target }) {
   const name = NETWORKING.test(key) ? 'network' : dataViewOf(key);
-  if (!name) return null;
-  const open = (): void => {
-    setPage({ mode: 'stage' });
-    store().view.setState({ name, subject: key });
-  };
-  return <Button onClick={open}>{t('open', { figure: t(`figure.${name}`) })}</Button>;
+  return name && <OpenView name={name} subject={key} />;
 }
 
 const nameOf = ({ key }: Target): string => key.slice(key.lastIndexOf('/') + 1);

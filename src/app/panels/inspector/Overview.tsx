@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
-import { store, splitObjectKey, viewUsEvery, type Target } from '../../state/index.ts';
+import { store, viewUsEvery, type Target } from '../../state/index.ts';
 import { Explain } from './Explain.tsx';
 import { Reach } from './Reach.tsx';
 import { actorFacts } from './facts/actor.ts';
@@ -11,34 +11,26 @@ import { largeClusterFacts } from './facts/large-cluster.ts';
 import { objectFacts } from './facts/index.ts';
 import { lazy } from '../../ui/lazy.tsx';
 
-/** Loaded lazily, because these are rarely used and the inspector loads with the page. */
-const IngressRoutes = lazy(() => import('./ingress/IngressRoutes.tsx').then((module) => module.IngressRoutes));
-const GatewayRoutes = lazy(() => import('./gateway/GatewayRoutes.tsx').then((module) => module.GatewayRoutes));
-const HttpRouteRules = lazy(() => import('./gateway/HttpRouteRules.tsx').then((module) => module.HttpRouteRules));
+/** Loaded lazily, because it is rarely used and the inspector loads with the page. */
+const RouterActions = lazy(() => import('./RouterActions.tsx').then((module) => module.RouterActions));
 /** Loaded lazily, because most pods send no requests. */
 const PodRequests = lazy(() => import('./requests/PodRequests.tsx').then((module) => module.PodRequests));
 const PodStandIns = lazy(() => import('../../registry/stand-ins/PodStandIns.tsx').then((module) => module.PodStandIns));
 const OpenService = lazy(() => import('../terminal/OpenService.tsx').then((module) => module.OpenService));
 
-/** The view that shows where traffic is routed, by resource. */
-const leading: Readonly<Record<string, typeof IngressRoutes>> = {
-  ingresses: IngressRoutes,
-  gateways: GatewayRoutes,
-  httproutes: HttpRouteRules,
-};
+const ROUTERS = /^(ingresses|gateways|httproutes)\//;
 
 /** A plain-language explanation of the target, followed by its details at the displayed time. */
 export function Overview({ target }: { readonly target: Target }) {
   const { t } = useTexts('panels');
   const instruments = useStore(store().settings, (settings) => settings.instruments);
-  const Leads = target.kind === 'object' ? leading[splitObjectKey(target.key).resource] : undefined;
   return (
     <>
       {target.key.startsWith('services/') && <OpenService objectKey={target.key} />}
       {target.key.startsWith('pods/') && <PodStandIns podKey={target.key} />}
       <Explain target={target} />
       <Reach target={target} />
-      {Leads && <Leads objectKey={target.key} />}
+      {ROUTERS.test(target.key) && <RouterActions objectKey={target.key} />}
       {target.key.startsWith('pods/') && <PodRequests pod={target.key} />}
       <details className="explain__details" open={instruments}>
         <summary>{t('explain.details')}</summary>

@@ -1,11 +1,11 @@
 import { type CSSProperties, type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
+import { OpenView } from '../../registry/components/OpenView.tsx';
 import { store } from '../../state/index.ts';
-import { Button, Select } from '../../ui/index.ts';
+import { Select } from '../../ui/index.ts';
 import type { Samples } from './samples.ts';
 import { AutoscalerTile, type Span, UsageTile, UsersTile } from './Tiles.tsx';
-import { UsageTable } from './UsageTable.tsx';
 import { useSamples } from './useSamples.ts';
 import '../tools.css';
 import './metrics.css';
@@ -21,7 +21,6 @@ export function MetricsPanel() {
   const { samples, toUs } = useSamples();
   const [minutes, setMinutes] = useState<number>(15);
   const [text, setText] = useState('');
-  const [table, setTable] = useState(false);
   const measures = useStore(store().playback, ({ topology }) => topology?.metrics === true);
   const span: Span = { fromUs: Math.max(0, toUs - minutes * 60_000_000), toUs };
   const names = namesAt(samples, toUs, text);
@@ -42,28 +41,22 @@ export function MetricsPanel() {
           onChange={(value) => setMinutes(Number(value))}
           options={MINUTES.map((value) => ({ value: String(value), label: t('minutes', { value }) }))}
         />
-        <Button look="quiet" onClick={() => setTable(!table)}>
-          {t(table ? 'asCharts' : 'asTable')}
-        </Button>
-        {!table && <Legend />}
+        <OpenView name="capacity" />
+        <Legend />
       </div>
-      <div className="metrics__scroll" tabIndex={0}>
+      <div className="metrics__scroll" tabIndex={0} role="group" aria-label={t('title')}>
         {!measures && <p className="soft">{t('noServer')}</p>}
         {measures && names.nodes.length + names.pods.length === 0 && (
           <p className="soft">{t(text === '' ? 'empty' : 'nothingFound')}</p>
         )}
-        {table ? (
-          <UsageTable samples={samples} names={names} toUs={toUs} />
-        ) : (
-          <Charts samples={samples} names={names} span={span} />
-        )}
+        <Charts samples={samples} names={names} span={span} />
       </div>
     </div>
   );
 }
 
 /** The names of the items to chart. */
-export interface Names {
+interface Names {
   readonly streams: readonly string[];
   readonly autoscalers: readonly string[];
   readonly nodes: readonly string[];

@@ -1,5 +1,6 @@
 import { useStore } from 'zustand';
 import { formatSpan, useTexts } from '../../i18n/index.ts';
+import { OpenView } from '../../registry/components/OpenView.tsx';
 import { store, requestsOf } from '../../state/index.ts';
 import { cpuText, memoryText } from '../../ui/amounts.ts';
 import { type Bounds, boundsOf } from './amounts.ts';
@@ -75,7 +76,7 @@ export function UsageTile({ kind, name, scrapes, fromUs, toUs }: UsageProps) {
 const unbounded: Bounds = { request: [0, 0], limit: [undefined, undefined] };
 
 /** Returns a pod's requests and limits, or a node's total pod requests and allocatable resources. */
-export function boundsAt(kind: 'nodes' | 'pods', name: string): Bounds {
+function boundsAt(kind: 'nodes' | 'pods', name: string): Bounds {
   const { world } = store();
   const record = world.object(`${kind}/${name}`);
   if (record?.pod) return boundsOf(record.pod.requests, record.pod.limits);
@@ -91,52 +92,14 @@ function useBounds(kind: 'nodes' | 'pods', name: string): Bounds {
   return boundsAt(kind, name);
 }
 
-/** An autoscaler's replica counts and metrics. Its name opens its charts in the History view. */
+/** The History view charts an autoscaler, so this only leads there. */
 export function AutoscalerTile({ name }: { readonly name: string }) {
-  const { t } = useTexts('metrics');
-  const record = useStore(store().world.cell('objects', `horizontalpodautoscalers/${name}`));
-  if (!record) return null;
-  const { spec = {}, status = {} } = record.object;
-  const { currentReplicas: current = 0, desiredReplicas: desired = 0 } = status;
-  const targets = targetTexts(spec.metrics ?? [], status.currentMetrics ?? []);
   return (
     <li className="tile">
-      <button
-        type="button"
-        className="link tile__name"
-        title={t('toHistory')}
-        aria-description={t('replicas', { current, desired })}
-        onClick={() => store().view.setState({ name: 'history', subject: `horizontalpodautoscalers/${name}` })}
-      >
-        {name.replace(/^default\//, '')}
-      </button>
-      <p className="tile__value">
-        <b>{current === desired ? current : `${current} → ${desired}`}</b> <small>/ {spec.maxReplicas}</small>{' '}
-        <span className="tile__end">{targets.join(' · ')}</span>
-      </p>
+      <span className="tile__name">{name.replace(/^default\//, '')}</span>
+      <OpenView name="history" subject={`horizontalpodautoscalers/${name}`} />
     </li>
   );
-}
-
-interface Metric {
-  readonly resource?: { readonly name: string; readonly target?: Amount; readonly current?: Amount };
-  readonly containerResource?: Metric['resource'];
-}
-
-interface Amount {
-  readonly averageUtilization?: number;
-  readonly averageValue?: string;
-}
-
-/** Formats each metric like `kubectl get hpa`, for example `cpu 62%/50%`. */
-function targetTexts(specs: readonly Metric[], statuses: readonly Metric[]): string[] {
-  return specs.map((spec, i) => {
-    const { name = '', target } = spec.resource ?? spec.containerResource ?? {};
-    const current = (statuses[i]?.resource ?? statuses[i]?.containerResource)?.current;
-    const text = (amount: Amount | undefined): string =>
-      amount?.averageUtilization === undefined ? (amount?.averageValue ?? '?') : `${amount.averageUtilization}%`;
-    return `${name} ${target?.averageUtilization === undefined ? (current?.averageValue ?? '?') : text(current)}/${text(target)}`;
-  });
 }
 
 /** Charts successful and failed user requests per second. */

@@ -2,6 +2,7 @@ import { type Edge, MarkerType, type NodeChange, ReactFlow, ReactFlowProvider, u
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
+import { OpenView } from '../../registry/components/OpenView.tsx';
 import { store } from '../../state/index.ts';
 import { Button, Icon, IconButton } from '../../ui/index.ts';
 import { BOX } from './box-size.ts';
@@ -24,7 +25,7 @@ const own: Values = {
   around: '',
 };
 
-/** A graph of the cluster's API objects and their relationships. */
+/** A graph of the cluster's API objects and their relationships. The App view shows their health. */
 export function Explore() {
   const { t } = useTexts('explore');
   const [filters, setFilters] = useState(own);
@@ -37,6 +38,7 @@ export function Explore() {
       <div className="explore__head">
         {/* The view of the user's own objects is already explained by the headline. */}
         <p>{!filters.own && t('allText')}</p>
+        <OpenView name="app" subject={selected || undefined} />
         <Button
           look="quiet"
           role="switch"

@@ -3,16 +3,19 @@ import { useStore } from 'zustand';
 import type { FollowedRequest } from '../../../protocol/index.ts';
 import { useLanguage, useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { isRouter } from '../../registry/routing/status.ts';
 import { store } from '../../state/index.ts';
 import { Button, Select } from '../../ui/index.ts';
 import { Controls, EmptyView, type ViewProps } from '../drawing/Controls.tsx';
 import { Picture } from '../drawing/Picture.tsx';
 import { useSnapshot, type Snapshot } from '../drawing/snapshot.ts';
 import { drawRequest } from './draw-request.ts';
+import { drawRoutes } from './draw-routes.ts';
 import { drawService } from './draw-service.ts';
 import { journeyOf, peersOf } from './journey.ts';
 import type { Journey } from './model.ts';
 import { outcomeOf, senderOf, titleOf } from './requests.ts';
+import { routersOf } from './routers.ts';
 import { SendForm } from './SendForm.tsx';
 import { servicesOf, subjectService } from './services.ts';
 import { useFollowing } from './useFollowing.ts';
@@ -35,7 +38,10 @@ export function NetworkView({ room }: ViewProps) {
 function Network({ room }: ViewProps) {
   const { t } = useTexts('networkView');
   const snapshot = useSnapshot();
-  const { following, pin } = useFollowing(snapshot);
+  const { view } = useAppStore();
+  const subject = useStore(view, (state) => state.subject ?? '');
+  const router = isRouter(subject) && snapshot.world.object(subject) ? subject : undefined;
+  const { following, pin } = useFollowing(snapshot, router !== undefined);
   const [shown, setShown] = useState<{ service: string | undefined; about?: string }>({ service: undefined });
   const about = snapshot.subjects.join(' ');
   const service = subjectService(shown.about === about ? { ...snapshot, subjects: [] } : snapshot, shown.service);
@@ -64,12 +70,18 @@ function Network({ room }: ViewProps) {
       value,
       label: t('serviceOption', { name: value.replace(/^services\/(default\/)?/, '') }),
     })),
+    ...routersOf(snapshot.world).map((value) => ({
+      value,
+      label: `${snapshot.world.object(value)!.object.kind} ${value.replace(/^\w+\/(default\/)?/, '')}`,
+    })),
   ];
   const choose = (value: string): void => {
     pin(byLabel.get(value));
-    if (!byLabel.has(value)) setShown({ service: value, about });
+    if (byLabel.has(value)) return;
+    if (router || isRouter(value)) view.setState({ subject: value });
+    if (!isRouter(value)) setShown({ service: value, about });
   };
-  const value = request ? options[0]!.value : service;
+  const value = request ? options[0]!.value : (router ?? service);
   return (
     <>
       <Controls>
@@ -80,6 +92,8 @@ function Network({ room }: ViewProps) {
       </Controls>
       {request ? (
         <RequestPicture request={request} recent={recent} snapshot={snapshot} room={room} />
+      ) : router ? (
+        <Picture drawing={drawRoutes(snapshot.world, router, room)} />
       ) : service ? (
         <ServicePicture service={service} snapshot={snapshot} room={room} />
       ) : (

@@ -5,7 +5,7 @@ import type { Snapshot } from '../drawing/snapshot.ts';
 import { hopsOf, ipOf, mainOf, outcomeOf, titleOf } from './requests.ts';
 
 export interface Following {
-  /** Undefined while the view shows the ways in to a Service. */
+  /** Undefined while the view shows an overview, such as the ways in to a Service. */
   readonly request: FollowedRequest | undefined;
   /** Whether the user chose what is shown. Then only their next command replaces it. */
   readonly isPinned: boolean;
@@ -91,14 +91,18 @@ function newExample(before: Following, options: readonly FollowedRequest[], atUs
   return isOutdated ? same : same ? examples.find(isNews) : examples[0];
 }
 
-/** `recent` is the topic `recent/US` of the traffic details. */
+/**
+ * `recent` is the topic `recent/US` of the traffic details. With `prefersOverview`, a request is shown only when the user
+ * sends or chooses it.
+ */
 export function follow(
   before: Following | undefined,
   recent: readonly FollowedRequest[],
   snapshot: Snapshot,
+  prefersOverview = false,
 ): Following {
   const about = snapshot.subjects.join(' ');
-  const options = candidates(recent, snapshot);
+  const options = prefersOverview ? [] : candidates(recent, snapshot);
   const showing = (request: FollowedRequest | undefined, isPinned = false): Following => ({
     request,
     isPinned,

@@ -3,17 +3,13 @@ import { useTexts } from '../../../i18n/index.ts';
 import { Glyph } from '../../../ui/index.ts';
 import { Breakable } from '../../../ui/Breakable.tsx';
 
-export interface MatrixProps {
+interface DecisionProps {
   readonly decision: SchedulingDecision;
-  /** Leaves out the plugins' scores to save space. */
-  readonly short?: boolean;
 }
 
-/** Explains a scheduling decision: each node's Filter result and, if it fits, its scores. The best node is first. */
-export function DecisionMatrix({ decision: whole, short = false }: MatrixProps) {
+/** Says how many nodes fit, and why none does. */
+export function DecisionSummary({ decision }: DecisionProps) {
   const { t } = useTexts('inside');
-  const title = t('scheduler.matrix', { pod: whole.pod });
-  const decision = short ? { ...whole, scores: [] } : whole;
   return (
     <>
       <p className="decision__says">
@@ -31,6 +27,20 @@ export function DecisionMatrix({ decision: whole, short = false }: MatrixProps) 
           {t('scheduler.nominated', { node: decision.nominatedNode, victims: decision.victims.join(', ') })}
         </p>
       )}
+    </>
+  );
+}
+
+/**
+ * A decision as the scheduler recorded it, with the best node first. The Capacity view shows where a pod fits now, which
+ * can differ, and has no results for a large cluster.
+ */
+export function DecisionMatrix({ decision }: DecisionProps) {
+  const { t } = useTexts('inside');
+  const title = t('scheduler.matrix', { pod: decision.pod });
+  return (
+    <>
+      <DecisionSummary decision={decision} />
       {decision.nodes.length > 0 && (
         <div className="inside__scroll" tabIndex={0} role="region" aria-label={title}>
           <table className="inside__table matrix">

@@ -1,9 +1,9 @@
 import type { ContainerRuntimeInspection } from '../../../../protocol/index.ts';
 import { useTexts } from '../../../i18n/index.ts';
-import { Button, StatusDot, type Tone } from '../../../ui/index.ts';
+import { StatusDot, type Tone } from '../../../ui/index.ts';
 import { Breakable } from '../../../ui/Breakable.tsx';
 import type { InsideProps } from '../descriptor.ts';
-import { useAppStore } from '../use-app-store.ts';
+import { OpenView } from '../OpenView.tsx';
 import { useInspection } from '../use-inspection.ts';
 import { Rest } from './Holdings.tsx';
 
@@ -14,15 +14,11 @@ type Contents = Pick<ContainerRuntimeInspection, 'containers' | 'processes'>;
 /** A runtime's containers, including those that have exited, and its processes. */
 export function RuntimeInside({ actor }: InsideProps) {
   const inspection = useInspection(actor, 'containerd', 'crio', 'dockerd');
-  const { t } = useTexts('views');
-  const { view } = useAppStore();
   if (!inspection) return null;
   const { containers, processes, ...rest } = inspection;
   return (
     <>
-      <Button onClick={() => view.setState({ name: 'node', subject: actor })}>
-        {t('open', { figure: t('figure.node') })}
-      </Button>
+      <OpenView name="node" subject={actor} />
       <Containers state={{ containers, processes }} />
       <Rest value={rest} />
     </>

@@ -5,7 +5,8 @@ import { Dialog } from '../../../ui/Dialog.tsx';
 import { Button, Select, StatusDot, type Tone } from '../../../ui/index.ts';
 import { Breakable } from '../../../ui/Breakable.tsx';
 import type { InsideProps } from '../descriptor.ts';
-import { DecisionMatrix } from './DecisionMatrix.tsx';
+import { OpenView } from '../OpenView.tsx';
+import { DecisionMatrix, DecisionSummary } from './DecisionMatrix.tsx';
 import { useInspection } from '../use-inspection.ts';
 import { Rest } from './Holdings.tsx';
 import { useDetails } from './useDetails.ts';
@@ -19,7 +20,7 @@ const TONES: Readonly<Record<SchedulingDecision['outcome'], Tone>> = {
   error: 'bad',
 };
 
-/** Shows a scheduling decision by node and plugin, and the pods in the scheduling queues. */
+/** Shows the scheduler's recent decisions and the pods in the scheduling queues. */
 export function SchedulerInside({ actor }: InsideProps) {
   const inspection = useInspection(actor, 'kube-scheduler');
   return (
@@ -48,12 +49,11 @@ function Queues({ actor }: { readonly actor: string }) {
               value={decision}
               onChange={(id) => setChosen(id === details.decisions[0]?.id ? undefined : id)}
             />
-            <DecisionMatrix decision={decision} short />
-            {decision.scores.length > 0 && (
-              <Button onClick={() => setLarge(true)} className="decision__open">
-                {t('scheduler.open')}
-              </Button>
-            )}
+            <DecisionSummary decision={decision} />
+            <div className="inside__buttons">
+              <OpenView name="capacity" subject={`pods/${decision.pod}`} />
+              {decision.nodes.length > 0 && <Button onClick={() => setLarge(true)}>{t('scheduler.open')}</Button>}
+            </div>
             <Dialog
               open={large}
               onClose={() => setLarge(false)}

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { WireChange } from '../../../../protocol/index.ts';
-import { World } from '../../../state/world.ts';
-import { gatewayVerdict, routeVerdict, rulesOf, shiftLine, visitsBy } from './read.ts';
+import type { WireChange } from '../../../protocol/index.ts';
+import { World } from '../../state/world.ts';
+import { gatewayVerdict, routeVerdict, rulesOf, shiftLine, visitsBy } from './gateway.ts';
 
 /** `name` is `namespace/name`, or a name alone. */
 function object(resource: string, name: string, more: object, metadata: object = {}): WireChange {

@@ -1,6 +1,6 @@
-import type { ObjectRecord, SimulationCommand } from '../../../../protocol/index.ts';
-import { matches, type World } from '../../../state/index.ts';
-import { type DragHandlers, controllersOf } from './routes.ts';
+import type { ObjectRecord, SimulationCommand } from '../../../protocol/index.ts';
+import { matches, type World } from '../../state/index.ts';
+import { type DragHandlers, controllersOf } from './ingress.ts';
 
 type TrafficCommand = Extract<SimulationCommand, { type: 'traffic' }>;
 

@@ -1,8 +1,8 @@
-import type { ObjectRecord, SimulationCommand } from '../../../../protocol/index.ts';
-import { inspectionOf } from '../../../../protocol/index.ts';
-import type { World } from '../../../state/index.ts';
-import { answering, controllersOf } from '../ingress/routes.ts';
-import { doorOf, FIRST_RATE } from '../ingress/visits.ts';
+import type { ObjectRecord, SimulationCommand } from '../../../protocol/index.ts';
+import { inspectionOf } from '../../../protocol/index.ts';
+import type { World } from '../../state/index.ts';
+import { answering, controllersOf } from './ingress.ts';
+import { doorOf, FIRST_RATE } from './visits.ts';
 
 /** An untyped part of an object, accessed by path. */
 type Loose = ObjectRecord['object'][string];

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { WireChange } from '../../../../protocol/index.ts';
-import { World } from '../../../state/world.ts';
-import { listenerOf, missingSecrets, routesOf } from './routes.ts';
+import type { WireChange } from '../../../protocol/index.ts';
+import { World } from '../../state/world.ts';
+import { listenerOf, missingSecrets, routesOf } from './ingress.ts';
 import { visitsTo } from './visits.ts';
 
 /** Builds the wire change for an object. `name` is `namespace/name` or a bare name. */

@@ -1,5 +1,5 @@
-import type { ObjectRecord } from '../../../../protocol/index.ts';
-import { isReady, type World } from '../../../state/index.ts';
+import type { ObjectRecord } from '../../../protocol/index.ts';
+import { isReady, type World } from '../../state/index.ts';
 
 /** Whether an Ingress path works and, if not, why. */
 export type RouteState = 'works' | 'noService' | 'noPort' | 'noPods' | 'taken';
