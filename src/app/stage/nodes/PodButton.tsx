@@ -68,6 +68,7 @@ export const PodButton = memo(function PodButton(props: PodButtonProps) {
     (still || size === 'dot') && 'pod--still',
     lost && `pod--${lost}`,
     lost === 'unreachable' && view.phase === 'Running' && 'pod--running',
+    record.object.metadata.deletionTimestamp !== undefined && 'pod--terminating',
     view.isStandIn && 'pod--stand-in',
     gone && 'pod--gone',
     marked,

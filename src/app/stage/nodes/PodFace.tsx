@@ -1,4 +1,4 @@
-import { Box, X } from 'lucide-react';
+import { Box, Trash2, X } from 'lucide-react';
 import { useContext } from 'react';
 import { useStore } from 'zustand';
 import type { ObjectRecord } from '../../../protocol/index.ts';
@@ -65,7 +65,7 @@ type LabeledProps = FaceProps & { readonly label: string };
 
 /** The pod's icon and its workload's name. The icon gives way to a long name. */
 function Title({ label, width, record }: Pick<LabeledProps, 'label' | 'width' | 'record'>) {
-  const Icon = podView(record).tone === 'bad' ? X : Box;
+  const Icon = record.object.metadata.deletionTimestamp ? Trash2 : podView(record).tone === 'bad' ? X : Box;
   return (
     <>
       {textWidth(label) + PADDING + ICON_WIDTH <= width && <Icon size={13} aria-hidden="true" />}
