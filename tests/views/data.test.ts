@@ -56,6 +56,10 @@ test("a disk follows its pod with its files, and an emptyDir doesn't", async () 
   await wait(40);
   expect(storage().sentences[0]).toBe(`The disk was detached from ${from} and attached to ${to}, with its files.`);
   expect(filesIn(storage()).sort()).toEqual(['-draft.txt', 'note-1.txt', 'note-1.txt']);
+  // On a phone, the disk and the node that has it are in sight.
+  const onPhone = itemsOf(drawStorage(claim(), world, rooms.phone), 'thing');
+  const inSight = onPhone.filter(({ y, height }) => y + height <= rooms.phone.height).map(({ name }) => name);
+  expect(inSight).toEqual(expect.arrayContaining(['Disk', to]));
 
   world.seekTo(beforeUs);
   const past = storageFacts({ ...snapshotOf(store), atUs: beforeUs })!;

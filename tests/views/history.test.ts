@@ -57,6 +57,11 @@ test('a rolling update shows both revisions and its bounds, and the past shows o
   );
   const states = itemsOf(draw(WEB), 'pod').map(({ state }) => state);
   expect(states.join()).toBe('gone,gone,gone,gone,ok,ok,ok,ok');
+  // In a low room, the newest pods come first.
+  const low = { ...rooms.laptopWithTerminal, height: 170 };
+  const inSight = itemsOf(layOutHistory(store.world, read(WEB), low), 'pod').filter(({ y }) => y < low.height);
+  expect(inSight.length).toBeLessThan(8);
+  expect(inSight.filter(({ state }) => state === 'ok')).toHaveLength(4);
   expect(read(WEB, beforeUs).lifelines!.map(({ isGone }) => isGone)).toEqual([false, false, false, false]);
   await wait(100);
   expect(itemsOf(draw(WEB), 'pod')).toHaveLength(8);

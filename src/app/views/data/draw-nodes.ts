@@ -92,6 +92,8 @@ const runsOf = (keys: readonly string[]): (readonly [number, number])[] =>
 interface DrawnNodes {
   /** Where each node's cable starts. */
   readonly plugs: ReadonlyMap<string, Point>;
+  /** Where a cable from above ends on each node. */
+  readonly roofs: ReadonlyMap<string, Point>;
   readonly bottom: number;
   readonly hiddenPods: number;
 }
@@ -126,7 +128,7 @@ export function drawNodes(sheet: Sheet, world: World, facts: StorageFacts, y: nu
   const hostOf = (name: string): string => (hosts.size === new Set(names).size ? name.split('.')[0]! : name);
   const labels = shortNames(names.map(hostOf), (text) => sheet.widthOf(text, { bold: true, mono: true }) <= pitch - 44);
   const top = y + ZONE_TITLE_HEIGHT;
-  const plugs = new Map<string, Point>();
+  const [plugs, roofs] = [new Map<string, Point>(), new Map<string, Point>()];
   for (const run of runsOf(names)) {
     const [{ node, zone, pod }, box] = [
       slots[run[0]]!,
@@ -136,6 +138,7 @@ export function drawNodes(sheet: Sheet, world: World, facts: StorageFacts, y: nu
     sheet.shape('box', box, { fill: 'card', stroke: 'machine', radius: 8 });
     drawNodeHeader(sheet, world, node, box, { label: labels.get(hostOf(node))! });
     plugs.set(node, { x: box.x + box.width / 2, y: box.y + box.height });
+    roofs.set(node, { x: box.x + box.width - 24, y: box.y });
     if (pod || facts.isLarge) continue;
     const text = t(facts.zones.length > 0 && !facts.zones.includes(zone) ? 'otherZone' : 'noPodHere');
     sheet.paragraph(text, {
@@ -155,5 +158,5 @@ export function drawNodes(sheet: Sheet, world: World, facts: StorageFacts, y: nu
   const hiddenPods = facts.pods.filter(
     (pod) => pod.deletedAtUs === undefined && !slots.some((slot) => slot.pod === pod),
   );
-  return { plugs, bottom: slots.length > 0 ? y + height : y, hiddenPods: hiddenPods.length };
+  return { plugs, roofs, bottom: slots.length > 0 ? y + height : y, hiddenPods: hiddenPods.length };
 }

@@ -5,7 +5,7 @@ import { Sheet } from '../drawing/sheet.ts';
 import { objectTarget } from '../drawing/records.ts';
 import { clockText } from '../drawing/time-chart.ts';
 import { drawNodes } from './draw-nodes.ts';
-import { describeFiles, drawFiles, drawHeadline, SOFT } from './draw-parts.ts';
+import { describeFiles, drawFiles, drawHeadline, entriesOf, SOFT } from './draw-parts.ts';
 import type { Cable, StorageFacts, Stored } from './storage-facts.ts';
 
 const DOCUMENT_HEIGHT = 76;
@@ -73,38 +73,40 @@ function drawDisk(sheet: Sheet, { volume, listing, zones }: StorageFacts, box: R
   sheet.say(`${title}. ${files}`);
 }
 
-/** Draws the claim, the volume and the disk, and returns the disk's box. In a narrow room, the documents are stacked. */
-function drawBackend(sheet: Sheet, facts: StorageFacts, y: number, height: number): Rect {
-  const t = translate('dataView');
-  const { width } = sheet.room;
-  const isNarrow = width < 600;
-  const unit = isNarrow ? (width - 44) / 2 : Math.min(240, (width - 120) / 3);
-  const gap = isNarrow ? 20 : (width - 40 - 3 * unit) / 2;
-  const [left, middle] = [isNarrow ? 12 : 20, y + height / 2 + 8];
-  const document = (x: number, top: number): Rect => ({ x, y: top, width: unit, height: DOCUMENT_HEIGHT });
-  const volume = isNarrow ? document(left, y + 24) : document(left + unit + gap, middle - DOCUMENT_HEIGHT / 2);
-  const claim = document(left, isNarrow ? volume.y + DOCUMENT_HEIGHT + 16 : volume.y);
-  const disk = { x: volume.x + unit + gap, y: y + 8, width: unit, height: height - 16 };
-  sheet.shape('box', { x: 1, y, width: width - 2, height }, { fill: 'well', radius: 12 });
-  sheet.text(t('outside'), { x: left, y: y + 5, bold: true, maxWidth: disk.x - left - 8, ...SOFT });
-  const join = (from: Point, to: Point, isMade: boolean): void =>
-    sheet.line([from, to], { stroke: isMade ? 'accent' : 'edge-strong', strokeWidth: 2, dashed: !isMade, arrow: true });
-  const level = volume.y + DOCUMENT_HEIGHT / 2;
-  const hasVolume = facts.volume?.record !== undefined && !facts.volume.isDeleted;
-  const isBound = hasVolume && facts.claim?.isDeleted === false;
-  if (isNarrow) join({ x: left + unit / 2, y: claim.y }, { x: left + unit / 2, y: claim.y - 16 }, isBound);
-  else join({ x: left + unit, y: level }, { x: volume.x, y: level }, isBound);
-  join({ x: volume.x + unit, y: level }, { x: disk.x, y: level }, hasVolume);
+const hasVolume = ({ volume }: StorageFacts): boolean => volume?.record !== undefined && !volume.isDeleted;
+
+/** Draws an arrow from one box to the next one on its right. */
+function join(sheet: Sheet, from: Rect, to: Rect, isMade: boolean): void {
+  const ends = [from.x + from.width, to.x].map((x) => ({ x, y: from.y + from.height / 2 }));
+  sheet.line(ends, { stroke: isMade ? 'accent' : 'edge-strong', strokeWidth: 2, dashed: !isMade, arrow: true });
+}
+
+function drawDocuments(sheet: Sheet, facts: StorageFacts, claim: Rect, volume: Rect): void {
   const asked = facts.claim?.record?.object['spec'];
   const request = [asked?.resources?.requests?.storage, ...(asked?.accessModes ?? [])].filter(Boolean).join(', ');
   const policy = String(facts.volume?.record?.object['spec']?.persistentVolumeReclaimPolicy ?? 'Retain');
+  join(sheet, claim, volume, hasVolume(facts) && facts.claim?.isDeleted === false);
   drawDocument(sheet, 'PersistentVolumeClaim', facts.claim, request, claim);
-  drawDocument(sheet, 'PersistentVolume', facts.volume, t('reclaim', { policy }), volume);
+  drawDocument(sheet, 'PersistentVolume', facts.volume, translate('dataView')('reclaim', { policy }), volume);
+}
+
+/** Draws the claim, the volume and the disk in a row, and returns the disk's box. */
+function drawBackend(sheet: Sheet, facts: StorageFacts, y: number, height: number): Rect {
+  const { width } = sheet.room;
+  const unit = Math.min(240, (width - 120) / 3);
+  const pitch = (width - 40 - unit) / 2;
+  const claim = { x: 20, y: y + (height - DOCUMENT_HEIGHT) / 2 + 8, width: unit, height: DOCUMENT_HEIGHT };
+  const volume = { ...claim, x: claim.x + pitch };
+  const disk = { x: volume.x + pitch, y: y + 8, width: unit, height: height - 16 };
+  sheet.shape('box', { x: 1, y, width: width - 2, height }, { fill: 'well', radius: 12 });
+  sheet.text(translate('dataView')('outside'), { x: 20, y: y + 5, bold: true, maxWidth: disk.x - 28, ...SOFT });
+  join(sheet, volume, disk, hasVolume(facts));
+  drawDocuments(sheet, facts, claim, volume);
   drawDisk(sheet, facts, disk);
   return disk;
 }
 
-/** Draws a cable from each node to the disk. Each has a lane of its own, and its label is under its node. */
+/** Draws a cable from each node to the disk, through the gap that starts at `top`. Each has a lane and a label there. */
 function drawCables(
   sheet: Sheet,
   world: World,
@@ -120,34 +122,54 @@ function drawCables(
   drawn.forEach(({ node, state, atUs = 0 }, at) => {
     const from = plugs.get(node)!;
     const [least, most] = [disk.x + 40 + at * 14, disk.x + disk.width - 40 - (drawn.length - 1 - at) * 14];
-    const to = { x: Math.max(least, Math.min(most, from.x)), y: disk.y + 10 };
-    const lane = top + 26 + 5 * (from.x < to.x ? drawn.length - 1 - at : at);
+    const isAbove = disk.y < top;
+    const to = { x: Math.max(least, Math.min(most, from.x)), y: isAbove ? disk.y + disk.height - 3 : disk.y + 10 };
+    const lane = top + (isAbove ? 4 : 26) + (isAbove ? 0 : 5) * (from.x < to.x ? drawn.length - 1 - at : at);
     const isLive = state === 'attached' || state === 'mounted';
     const paint = state === 'detached' ? 'ink-soft' : isOff(world, node) ? 'bad' : isLive ? 'accent' : 'wait';
     const points = [from, { x: from.x, y: lane }, { x: to.x, y: lane }, to];
     sheet.line(points, { stroke: paint, strokeWidth: state === 'detached' ? 1.5 : 4, dashed: !isLive });
     const label = t(`cable.${state}`, { time: clockText(atUs) });
-    const isLeft = from.x + 8 + sheet.widthOf(label, { size: 12, bold: true }) > sheet.room.width;
+    const isLeft = isAbove || from.x + 8 + sheet.widthOf(label, { size: 12, bold: true }) > sheet.room.width;
     const place = isLeft ? ({ x: from.x - 8, align: 'end' } as const) : { x: from.x + 8 };
-    sheet.text(label, { ...place, y: top + 4, size: 12, bold: true, paint, maxWidth: 130 });
+    sheet.text(label, { ...place, y: top + (isAbove ? 8 : 4), size: 12, bold: true, paint, maxWidth: 130 });
     sheet.say(`${node}: ${label}`);
   });
 }
 
-/** Lays out a claim: the pods that use it on their nodes, and below them its volume and its disk with the files. */
+/** The pods on their nodes, and below them the claim, its volume and its disk. */
+function drawWide(sheet: Sheet, world: World, facts: StorageFacts, top: number) {
+  const gap = 48;
+  const free = sheet.room.height - top - gap - 2;
+  const backend = Math.max(124, Math.min(190, free * 0.4));
+  const { plugs, bottom, hiddenPods } = drawNodes(sheet, world, facts, top, Math.min(280, free - backend));
+  const disk = drawBackend(sheet, facts, bottom + gap, backend);
+  drawCables(sheet, world, facts.cables, plugs, bottom, disk);
+  return { bottom: bottom + gap + backend, hiddenPods };
+}
+
+/** The disk comes first, so that it is in sight on a phone together with the node that has it. */
+function drawNarrow(sheet: Sheet, world: World, facts: StorageFacts, top: number) {
+  const { width } = sheet.room;
+  const files = facts.listing ? entriesOf(facts.listing).length : 2;
+  const disk = { x: 60, y: top - 4, width: width - 70, height: files > 1 ? 92 : 73 };
+  const { roofs, bottom, hiddenPods } = drawNodes(sheet, world, facts, disk.y + disk.height + 26, 0);
+  drawCables(sheet, world, facts.cables, roofs, disk.y + disk.height, disk);
+  drawDisk(sheet, facts, disk);
+  const claim = { x: 2, y: bottom + 10, width: (width - 24) / 2, height: DOCUMENT_HEIGHT };
+  drawDocuments(sheet, facts, claim, { ...claim, x: claim.x + claim.width + 20 });
+  return { bottom: claim.y + claim.height, hiddenPods };
+}
+
+/** Lays out a claim: the pods that use it on their nodes, its volume, and its disk with the files. */
 export function drawStorage(facts: StorageFacts, world: World, room: Room): Drawing {
   const t = translate('dataView');
   const sheet = new Sheet(room);
   const top = drawHeadline(sheet, ...headlineOf(world, facts));
-  const gap = 48;
-  const free = room.height - top - gap - 2;
-  const backend = room.width < 600 ? 2 * DOCUMENT_HEIGHT + 48 : Math.max(124, Math.min(190, free * 0.4));
-  const { plugs, bottom, hiddenPods } = drawNodes(sheet, world, facts, top, Math.min(280, free - backend));
-  const disk = drawBackend(sheet, facts, bottom + gap, backend);
-  drawCables(sheet, world, facts.cables, plugs, bottom, disk);
+  const { bottom, hiddenPods } = (room.width < 600 ? drawNarrow : drawWide)(sheet, world, facts, top);
   const note = facts.isLarge ? t('large') : hiddenPods > 0 ? t('morePods', { count: hiddenPods }) : '';
   if (note !== '') {
-    sheet.paragraph(note, { x: 4, y: bottom + gap + backend + 4, maxWidth: room.width - 8, ...SOFT });
+    sheet.paragraph(note, { x: 4, y: bottom + 4, maxWidth: room.width - 8, ...SOFT });
     sheet.say(note);
   }
   return sheet.finish();

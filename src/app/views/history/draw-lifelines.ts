@@ -130,8 +130,7 @@ export function drawRows(
   const labels = names.every(fits) ? names : pods.map((pod, at) => nameParts(pod).suffix || names[at]!);
   const short = shortNames(labels, fits);
   rows.forEach((row, at) => {
-    // With an HPA, the pods pile up from the floor, like the charts above them.
-    const y = lane.y + pitch * (facts.autoscaler ? rows.length - 1 - at : at);
+    const y = lane.y + pitch * at;
     const { key, pod } = row.at(-1)!;
     const current = world.object(key);
     chart.claim({ x: 0, y, width, height });

@@ -105,6 +105,9 @@ export function layOutHistory(world: World, facts: History, room: Room, actions:
   };
   const lanes = above.map((plan) => place(plan, share));
   const pods = { y: y + TITLE, height: rows.length * (least + share * (TALL_ROW - least)) };
+  // Rows that don't all fit are reversed, so that the newest stay in sight. With an HPA, they pile up like its charts.
+  const overflows = pods.y + pods.height > room.height;
+  const ordered = overflows || facts.autoscaler ? rows.toReversed() : rows;
   y = pods.y + Math.max(pods.height, TITLE) + (below.length > 0 ? GAP : 0);
   lanes.push(...below.map((plan) => place(plan, 0)));
   const whole = { y: top, height: y - top };
@@ -122,7 +125,7 @@ export function layOutHistory(world: World, facts: History, room: Room, actions:
   });
   for (const { plan, lane } of lanes) plan.draw(lane, pods.y + pods.height);
   drawLegend(chart, facts, pods.y - TITLE, pods.height < rows.length * 17);
-  if (rows.length > 0) drawRows(chart, world, facts, rows, pods);
+  if (rows.length > 0) drawRows(chart, world, facts, ordered, pods);
   else
     chart.label(t(facts.lifelines ? 'noPods' : 'tooLarge'), {
       x: isNarrow ? 0 : left + 8,
