@@ -152,7 +152,11 @@ export const importTable: readonly Room[] = [
     mayImport: [...view, 'app/registry/components', 'app/registry/attachments', 'app/stage/failures'],
     packages: [...ui, '@xyflow'],
   },
-  { room: 'app/views/explore', mayImport: [...view, 'app/registry/components'], packages: [...ui, '@xyflow', '@dagrejs/dagre'] },
+  {
+    room: 'app/views/explore',
+    mayImport: [...view, 'app/registry/components'],
+    packages: [...ui, '@xyflow', '@dagrejs/dagre'],
+  },
   {
     room: 'app/views/drawing',
     mayImport: [...view, 'app/registry/components', 'app/stage'],

@@ -2,6 +2,7 @@ import { afterAll, expect, test } from 'vitest';
 import { changeLanguage, loadTexts } from '../../src/app/i18n/index.ts';
 import type { Drawing, Room } from '../../src/app/views/drawing/model.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
+import { drawModes } from '../../src/app/views/network/draw-modes.ts';
 import { drawRoutes } from '../../src/app/views/network/draw-routes.ts';
 import { drawService } from '../../src/app/views/network/draw-service.ts';
 import { commandFor, OUTSIDE, type Program } from '../../src/app/views/network/send.ts';
@@ -81,6 +82,17 @@ test("an Ingress's rules lead to their Services and pods, and a broken rule says
   ]);
   expect(itemsOf(drawing, 'pod').map(({ name }) => name)).toEqual(['cart']);
   expect(itemsOf(drawing, 'line').map(({ stroke }) => stroke)).toEqual(['accent', 'bad']);
+});
+
+test("kube-proxy's modes are side by side, and only the cluster's own is marked as in use", async () => {
+  const drawing = await inEveryRoom((room) => drawModes(world, 'services/default/shop', room));
+  const titles = itemsOf(drawing, 'text').filter(({ text }) => /^(iptables|IPVS|nftables|userspace)$/.test(text));
+  expect(titles.map(({ y }) => y)).toEqual(Array(4).fill(titles[0]!.y));
+  expect(drawing.height).toBe(rooms.laptopWithTerminal.height);
+  expect(drawing.sentences.filter((one) => one.startsWith('In use:'))).toEqual([expect.stringContaining('iptables')]);
+  const address = await cluster.kubectl('kubectl get service shop -o jsonpath={.spec.clusterIP}');
+  expect(textsOf(drawing).filter((text) => text === address)).toHaveLength(4);
+  await inEveryRoom((room) => drawModes(world, 'services/default/empty', room));
 });
 
 test('a request through an Ingress shows every hop', async () => {

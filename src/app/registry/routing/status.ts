@@ -27,7 +27,11 @@ export function routerStatus(record: ObjectRecord, world: World): RouterStatus {
   if (record.resource === 'ingresses') {
     const listener = listenerOf(record, world);
     const needsController = listener === 'noClass' || listener === 'noController';
-    return { isServed: listener === 'runs', needsController, text: t(`ingress.${listener}`, { name: classOf(record) }) };
+    return {
+      isServed: listener === 'runs',
+      needsController,
+      text: t(`ingress.${listener}`, { name: classOf(record) }),
+    };
   }
   if (record.resource === 'gateways') {
     const [verdict, name] = [gatewayVerdict(record), String(record.object['spec']?.gatewayClassName)];

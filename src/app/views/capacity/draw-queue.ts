@@ -92,7 +92,10 @@ export function drawQueue(scene: Scene, subject: Subject, box: Rect, isStrip: bo
   const { name } = subject.pod.object.metadata;
   const request = amountText(subject.request, facts.resource);
   sheet.say(
-    [`${headingOf(subject).replace(/:$/, '')}: ${name}, ${t('requests', { request })}`, ...lines.map(([, text]) => text)].join('. '),
+    [
+      `${headingOf(subject).replace(/:$/, '')}: ${name}, ${t('requests', { request })}`,
+      ...lines.map(([, text]) => text),
+    ].join('. '),
   );
   y = Math.max(y, top + height) + 4;
   if (facts.waiting.length === 0) return y;

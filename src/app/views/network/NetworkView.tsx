@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import type { FollowedRequest } from '../../../protocol/index.ts';
-import { useLanguage, useTexts } from '../../i18n/index.ts';
+import { translate, useLanguage, useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { isRouter } from '../../registry/routing/status.ts';
 import { store } from '../../state/index.ts';
@@ -9,6 +9,7 @@ import { Button, Select } from '../../ui/index.ts';
 import { Controls, EmptyView, type ViewProps } from '../drawing/Controls.tsx';
 import { Picture } from '../drawing/Picture.tsx';
 import { useSnapshot, type Snapshot } from '../drawing/snapshot.ts';
+import { drawModes } from './draw-modes.ts';
 import { drawRequest } from './draw-request.ts';
 import { drawRoutes } from './draw-routes.ts';
 import { drawService } from './draw-service.ts';
@@ -20,6 +21,7 @@ import { SendForm } from './SendForm.tsx';
 import { servicesOf, subjectService } from './services.ts';
 import { useFollowing } from './useFollowing.ts';
 
+const MODES = 'proxy-modes';
 const EXAMPLE = [
   'kubectl create deployment hello --image=gcr.io/google-samples/hello-app:1.0 --replicas=2',
   'kubectl expose deployment hello --type=NodePort --port=80 --target-port=8080',
@@ -35,13 +37,29 @@ export function NetworkView({ room }: ViewProps) {
   return <Network key={epoch} room={room} />;
 }
 
+/** The subject's name if it has a picture of its own, which a router and kube-proxy's modes do. */
+function useOverview({ world }: Snapshot): string | undefined {
+  const { view, highlight } = useAppStore();
+  const named = useStore(highlight, ({ shown }) => shown.find((name) => name === MODES));
+  const subject = useStore(view, (state) => state.subject) ?? named ?? '';
+  return subject === MODES || (isRouter(subject) && world.object(subject)) ? subject : undefined;
+}
+
+const objectOptions = ({ world }: Snapshot) =>
+  [...servicesOf(world), ...routersOf(world)].map((value) => {
+    const name = value.replace(/^\w+\/(default\/)?/, '');
+    const label = isRouter(value)
+      ? `${world.object(value)!.object.kind} ${name}`
+      : translate('networkView')('serviceOption', { name });
+    return { value, label };
+  });
+
 function Network({ room }: ViewProps) {
   const { t } = useTexts('networkView');
   const snapshot = useSnapshot();
   const { view } = useAppStore();
-  const subject = useStore(view, (state) => state.subject ?? '');
-  const router = isRouter(subject) && snapshot.world.object(subject) ? subject : undefined;
-  const { following, pin } = useFollowing(snapshot, router !== undefined);
+  const overview = useOverview(snapshot);
+  const { following, pin } = useFollowing(snapshot, overview !== undefined);
   const [shown, setShown] = useState<{ service: string | undefined; about?: string }>({ service: undefined });
   const about = snapshot.subjects.join(' ');
   const service = subjectService(shown.about === about ? { ...snapshot, subjects: [] } : snapshot, shown.service);
@@ -66,22 +84,17 @@ function Network({ room }: ViewProps) {
         outcome: outcomeOf(one).label,
       }),
     })),
-    ...servicesOf(snapshot.world).map((value) => ({
-      value,
-      label: t('serviceOption', { name: value.replace(/^services\/(default\/)?/, '') }),
-    })),
-    ...routersOf(snapshot.world).map((value) => ({
-      value,
-      label: `${snapshot.world.object(value)!.object.kind} ${value.replace(/^\w+\/(default\/)?/, '')}`,
-    })),
+    ...objectOptions(snapshot),
+    ...(service ? [{ value: MODES, label: t('modes.option') }] : []),
   ];
   const choose = (value: string): void => {
     pin(byLabel.get(value));
     if (byLabel.has(value)) return;
-    if (router || isRouter(value)) view.setState({ subject: value });
-    if (!isRouter(value)) setShown({ service: value, about });
+    const isService = value.startsWith('services/');
+    if (overview || !isService) view.setState({ subject: value });
+    if (isService) setShown({ service: value, about });
   };
-  const value = request ? options[0]!.value : (router ?? service);
+  const value = request ? options[0]!.value : (overview ?? service);
   return (
     <>
       <Controls>
@@ -92,8 +105,10 @@ function Network({ room }: ViewProps) {
       </Controls>
       {request ? (
         <RequestPicture request={request} recent={recent} snapshot={snapshot} room={room} />
-      ) : router ? (
-        <Picture drawing={drawRoutes(snapshot.world, router, room)} />
+      ) : overview && overview !== MODES ? (
+        <Picture drawing={drawRoutes(snapshot.world, overview, room)} />
+      ) : overview && service ? (
+        <Picture drawing={drawModes(snapshot.world, service, room)} />
       ) : service ? (
         <ServicePicture service={service} snapshot={snapshot} room={room} />
       ) : (

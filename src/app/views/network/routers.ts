@@ -94,5 +94,10 @@ export function routingOf(world: World, key: string): Routing {
   const isFine = (one: RuleSet): number => Number(one.status.isServed && one.backends.every(({ works }) => works));
   const ruleSets = attachedRoutes(key, world).map((route) => ruleSetOf(world, route));
   const listeners = listenerTable(world, key);
-  return { status, warning: listeners?.explanation, listeners, ruleSets: ruleSets.sort((a, b) => isFine(a) - isFine(b)) };
+  return {
+    status,
+    warning: listeners?.explanation,
+    listeners,
+    ruleSets: ruleSets.sort((a, b) => isFine(a) - isFine(b)),
+  };
 }

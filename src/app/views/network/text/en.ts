@@ -52,13 +52,27 @@ export const networkView = {
     ipvs: 'In IPVS mode, the kernel’s load balancer picks an endpoint.',
     userspace: 'In userspace mode, the kube-proxy process relays each connection.',
   },
+  modes: {
+    option: 'kube-proxy modes',
+    title: 'How each kube-proxy mode forwards a packet for the Service {{name}}',
+    inUse: 'In use',
+    packet: 'Packet',
+    writes: 'writes rules',
+    redirects: 'redirected',
+    iptables: 'Kernel: a list',
+    nftables: 'Kernel: a map',
+    ipvs: 'Kernel: a balancer',
+    userspace: 'Kernel: a redirect',
+    note: 'Only the mode in use is simulated here. To run another one, choose it under “Build a cluster”.',
+  },
   dns: { title: 'DNS lookup', unknown: 'not found', silent: 'no answer', waiting: 'waiting' },
   route: {
     none: 'No rule for {{path}}',
     redirect: 'no backend',
     attached_one: '{{count}} route',
     attached_other: '{{count}} routes',
-    noSecret: 'The TLS Secret {{names}} is missing, so the controller uses a self-signed certificate and browsers show a warning.',
+    noSecret:
+      'The TLS Secret {{names}} is missing, so the controller uses a self-signed certificate and browsers show a warning.',
   },
   backend: {
     works_one: '{{count}} pod is ready.',

@@ -1,0 +1,147 @@
+// kube-proxy's four modes side by side, each with the path of a packet for the same Service.
+import { Box, Check, Shuffle, X } from 'lucide-react';
+import { inspectionOf, proxyModes, type ProxyMode } from '../../../protocol/index.ts';
+import { translate } from '../../i18n/index.ts';
+import { endpointsOf } from '../../stage/traffic/endpoints.ts';
+import { versionOf } from '../../stage/workload-colors.ts';
+import type { World } from '../../state/index.ts';
+import type { Drawing, Point, Rect, Room } from '../drawing/model.ts';
+import { drawBadge } from '../drawing/parts.ts';
+import { Sheet } from '../drawing/sheet.ts';
+import { MARGIN } from './place-path.ts';
+import { nameOf } from './requests.ts';
+
+const [GAP, ROW, MAX_RULES, MAX_PODS] = [8, 20, 3, 4];
+const SMALL = { size: 12 } as const;
+const CODE = { size: 12, mono: true } as const;
+const PACKET = { stroke: 'accent', strokeWidth: 2.5, arrow: true } as const;
+
+interface Example {
+  readonly address: string;
+  /** The cluster IPs of some other Services, and then this Service's. */
+  readonly addresses: readonly string[];
+  /** The workload versions of its ready pods. */
+  readonly versions: readonly string[];
+}
+
+function exampleOf(world: World, key: string): Example {
+  const addressOf = (service: string): string => String(world.object(service)!.object['spec']?.clusterIP ?? 'None');
+  const others = world.byResource.keys('services').filter((one) => one !== key && addressOf(one) !== 'None');
+  const pods = endpointsOf(world, key).flatMap(({ pod, ready }) => (ready && world.object(pod)) || []);
+  const address = addressOf(key);
+  const addresses = [...others.slice(0, MAX_RULES - 1).map(addressOf), address];
+  return { address, addresses, versions: pods.slice(0, MAX_PODS).map(versionOf) };
+}
+
+/** Draws how the kernel finds the Service. The packet enters at `entry`, on the kernel's top edge. */
+function drawLookup(sheet: Sheet, mode: ProxyMode, { address, addresses }: Example, kernel: Rect, entry: Point): void {
+  const t = translate('networkView');
+  const text = { x: entry.x + 32, maxWidth: kernel.x + kernel.width - entry.x - 35 };
+  const rows = mode === 'iptables' || mode === 'nftables' ? addresses : [address];
+  rows.forEach((one, at) => {
+    const [y, isMatch] = [kernel.y + (at + 1) * ROW + 2, at === rows.length - 1];
+    const row = { x: entry.x + 14, y, width: text.maxWidth + 18, height: ROW - 2 };
+    sheet.shape('box', row, { fill: isMatch ? 'accent-soft' : 'card', radius: 4 });
+    sheet.text(one, { ...text, y: y + 1, paint: isMatch ? 'ink' : 'ink-soft', ...CODE });
+    if (!isMatch && mode !== 'iptables') return;
+    const icon = !isMatch ? X : mode === 'ipvs' ? Shuffle : Check;
+    sheet.icon(icon, { x: row.x + 2, y: y + 2 }, 14, isMatch ? 'accent' : 'ink-soft');
+    sheet.line([entry, { x: entry.x, y: y + 9 }, { x: row.x, y: y + 9 }], PACKET);
+  });
+  sheet.text(t(`modes.${mode}`), {
+    x: entry.x + 8,
+    y: kernel.y + 3,
+    maxWidth: text.maxWidth + 24,
+    bold: true,
+    ...SMALL,
+  });
+}
+
+/** Draws a packet's way from the top of the box to the pods, and returns the bottom of the pods. */
+function drawPath(sheet: Sheet, mode: ProxyMode, example: Example, { x, y, width }: Omit<Rect, 'height'>): number {
+  const t = translate('networkView');
+  const isRelayed = mode === 'userspace';
+  const air = sheet.room.height > 500 ? 44 : 20;
+  const proxy = { x: x + width - 80, y, width: 80, height: 22 };
+  const kernel = { x, y: y + 22 + air, width: width - 14, height: (example.addresses.length + 1) * ROW + 6 };
+  const [entry, floor] = [{ x: x + 8, y: kernel.y }, kernel.y + kernel.height];
+  sheet.text(t('modes.packet'), { x, y: y + 3, bold: true, paint: 'accent', ...SMALL });
+  sheet.shape('box', proxy, {
+    fill: isRelayed ? 'accent' : 'card',
+    stroke: isRelayed ? 'accent' : 'ink-soft',
+    radius: 6,
+  });
+  const name = { x: proxy.x + 40, y: y + 3, align: 'center', maxWidth: 76, ...SMALL } as const;
+  sheet.text('kube-proxy', { ...name, paint: isRelayed ? 'on-accent' : 'ink' });
+  sheet.shape('box', kernel, { fill: 'well', stroke: 'edge-strong', radius: 8 });
+  sheet.line([{ ...entry, y: y + 20 }, entry], { ...PACKET, arrow: false });
+  drawLookup(sheet, mode, example, kernel, entry);
+  const link = [y + 22, kernel.y].map((end) => ({ x: proxy.x + 54, y: end }));
+  sheet.line(
+    isRelayed ? link.toReversed() : link,
+    isRelayed ? PACKET : { stroke: 'ink-soft', dashed: true, arrow: true },
+  );
+  const label = { x: proxy.x + 46, y: y + 14 + air / 2, align: 'end', maxWidth: width - 50, ...SMALL } as const;
+  sheet.text(t(isRelayed ? 'modes.redirects' : 'modes.writes'), { ...label, paint: isRelayed ? 'accent' : 'ink-soft' });
+  const top = floor + air;
+  const left = x + (kernel.width - example.versions.length * 28) / 2;
+  example.versions.forEach((version, at) => {
+    sheet.shape(
+      'box',
+      { x: left + at * 28, y: top, width: 24, height: 24 },
+      { fill: `workload:${version}`, radius: 6 },
+    );
+    sheet.icon(Box, { x: left + at * 28 + 5, y: top + 5 }, 14, 'on-accent');
+  });
+  if (example.versions.length === 0) {
+    sheet.text(t('rules.noEndpoints'), { x: left, y: top + 4, align: 'center', paint: 'bad', ...SMALL });
+    return top + 24;
+  }
+  const [side, last] = [x + width - 6, left + example.versions.length * 28 - 4];
+  const around = [
+    { x: side, y: y + 22 },
+    { x: side, y: top + 12 },
+    { x: last, y: top + 12 },
+  ];
+  sheet.line(isRelayed ? around : [floor, top].map((end) => ({ x: last - 12, y: end })), PACKET);
+  return top + 24;
+}
+
+/** The modes that the cluster's kube-proxies run in. */
+const modesIn = (world: World): Set<ProxyMode | undefined> =>
+  new Set(
+    world.byResource
+      .keys('nodes')
+      .map((key) => inspectionOf(world.get('actors', `${nameOf(key)}/kube-proxy`), 'kube-proxy')?.mode),
+  );
+
+export function drawModes(world: World, service: string, room: Room): Drawing {
+  const t = translate('networkView');
+  const sheet = new Sheet(room);
+  const [example, running] = [exampleOf(world, service), modesIn(world)];
+  const maxWidth = room.width - 2 * MARGIN;
+  const columns = room.width < 740 ? 2 : 4;
+  const width = (maxWidth + GAP) / columns - GAP;
+  const title = t('modes.title', { name: nameOf(service) });
+  let top = 8 + sheet.paragraph(title, { x: MARGIN, y: 2, maxWidth, bold: true, size: columns === 4 ? 15 : 13 });
+  let bottom = top;
+  sheet.say(title);
+  proxyModes.forEach((mode, at) => {
+    if (at % columns === 0) top = bottom;
+    const [x, explanation] = [MARGIN + (at % columns) * (width + GAP), t(`rules.${mode}`)];
+    const heading = sheet.text(mode === 'ipvs' ? 'IPVS' : mode, { x: x + 6, y: top + 6, size: 15, bold: true });
+    const corner = { x: x + width - 6, y: top + 6, align: 'end', maxWidth: width - heading.width - 16 } as const;
+    if (running.has(mode)) drawBadge(sheet, t('modes.inUse'), 'ok', corner);
+    const y = drawPath(sheet, mode, example, { x: x + 6, y: top + 32, width: width - 12 }) + 6;
+    const text = { x: x + 6, y, maxWidth: width - 12, paint: 'ink-soft', ...SMALL } as const;
+    const lines = Math.max(...proxyModes.map((one) => sheet.wrap(t(`rules.${one}`), text.maxWidth, SMALL).length));
+    const box = { x, y: top, width, height: y + lines * 16 + 6 - top };
+    sheet.paragraph(explanation, text);
+    sheet.shape('box', box, { stroke: running.has(mode) ? 'ink-soft' : 'edge', radius: 10 });
+    sheet.say(running.has(mode) ? `${t('modes.inUse')}: ${explanation}` : explanation);
+    bottom = top + box.height + GAP;
+  });
+  sheet.paragraph(t('modes.note'), { x: MARGIN, y: bottom, maxWidth, paint: 'ink-soft', ...SMALL });
+  sheet.say(t('modes.note'));
+  return sheet.finish();
+}
