@@ -115,7 +115,7 @@ test("a picture that shows a Secret's value waits for the user to agree", async 
   // Here only the value reveals it.
   await run({
     type: 'apply',
-    manifest: '{apiVersion: v1, kind: Secret, metadata: {name: db}, stringData: {a: made-up}}',
+    manifest: 'apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData: {a: made-up}',
   });
   await run({ type: 'kubectl', line: 'annotate service shop password=made-up' });
   await expectWarning(/SVG/);
