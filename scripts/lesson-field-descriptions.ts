@@ -25,6 +25,8 @@ export const descriptions: Readonly<Record<string, string>> = {
   'step.wait': 'Conditions to wait for before the step is shown.',
   'step.verify': 'Conditions for what the text claims about this run.',
   'step.timeout': 'The longest wait in virtual time (default 10m), and the time that `lesson check` gives a solution.',
+  'step.slow':
+    'The events that the step is about. They play slowly, and the rest races. Defaults to those it waits for.',
   'step.values': 'Queries by name. Use their results as {{name}} in this step and later ones.',
   'step.message': 'Waits for a message between components, and shows it in transit.',
   'step.story': 'A button that plays a story.',
@@ -63,6 +65,8 @@ export const descriptions: Readonly<Record<string, string>> = {
   'message.from': 'The component that sends it.',
   'message.to': 'The component that receives it.',
   'message.about': 'The object that it is about, such as pod/web.',
+  'slow.probe': 'Each failed run of this type of probe.',
+  'slow.users': 'The first failed requests to this Service, such as default/web.',
   'story.id': 'Which story to play.',
   'story.about': 'The object that the story follows, such as pod/web.',
   'slider.label': "The slider's label.",

@@ -18,6 +18,7 @@ export { thisEngine } from './engine.ts';
 export { Excess, excess, excessOf, MAX_FILE_BYTES, MAX_GIVEN, newestThatFit, type ExcessReason } from './excess.ts';
 export * from './fleet.ts';
 export * from './frames.ts';
+export type * from './pacing.ts';
 export { freshSession } from './fresh-session.ts';
 export { CURRENT_REVISION } from './revision.ts';
 export { describeCommand, type Hang, HangPolicy, type HangReport } from './hang.ts';

@@ -1,5 +1,6 @@
 import * as z from 'zod/mini';
 import { clockCommand, visibleCommand } from './commands.ts';
+import type { PaceMessage } from './pacing.ts';
 import { MAX_GIVEN } from './excess.ts';
 import { type Checked, instant, list, take, type Taken, text, whole } from './schema.ts';
 import { future, sessionFile } from './session-file.ts';
@@ -80,7 +81,8 @@ const viewerMessage = z.discriminatedUnion('type', [
   z.object({ type: z.literal('cancel') }),
 ]);
 /** The messages from a viewer to a host. `id` is returned with the answer. */
-export type ViewerMessage = Taken<typeof viewerMessage>;
+/** Only a worker takes a `PaceMessage`, because a served cluster's clock is shared. */
+export type ViewerMessage = Taken<typeof viewerMessage> | PaceMessage;
 
 /** Validates a message received from a viewer. Reports the first invalid field. */
 export const parseViewerMessage = (value: unknown): Checked<ViewerMessage> => take(viewerMessage, value, 'message');

@@ -3,6 +3,8 @@ import type { KubeObject, NodeObject, PodObject } from '../simulation/cluster/ob
 import { Keys } from '../simulation/cluster/observe/keys.ts';
 import type { Observation } from '../simulation/cluster/observe/observer.ts';
 import { Run } from '../simulation/cluster/run.ts';
+import type { Pace } from './pace/pace.ts';
+import { play } from './pace/stride.ts';
 
 export const SECOND_US = 1_000_000;
 
@@ -71,6 +73,11 @@ export class HeadlessCluster {
 
   advance(us: number): void {
     for (const _ of this.run.replay([], this.nowUs + us));
+  }
+
+  /** Runs as far as a page's worker would in one frame of `elapsedMs` at this pace. Requires `observe`. */
+  playFrame(pace: Pace, elapsedMs: number): void {
+    play(this.run, pace, elapsedMs, () => false);
   }
 
   /** Does nothing if that time has passed. */

@@ -1,4 +1,4 @@
-import { newestThatFit, type Future, type LoggedCommand } from '../../protocol/index.ts';
+import { newestThatFit, type Future, type LoggedCommand, type SimulationCommand } from '../../protocol/index.ts';
 import { beforeReplacing } from './session/index.ts';
 import { backUp } from './backup.ts';
 import type { Store } from './store.ts';
@@ -49,6 +49,8 @@ function partsUs({ commands, toUs }: Future, present: readonly LoggedCommand[], 
 export class Futures {
   private readonly store: Store;
   private nextId = 1;
+  /** The log entries, as JSON, that continue a gesture. */
+  private readonly joined = new Set<string>();
   /** The logs that this page has backed up, by the id of the session that they belonged to. */
   private readonly backedUp = new Map<string, (readonly LoggedCommand[])[]>();
 
@@ -100,12 +102,19 @@ export class Futures {
     return { ...ghost, commands, toUs: Math.max(ghost.toUs, commands.at(-1)!.atUs) };
   }
 
+  /** Makes a command that just ran part of the same undo step as the one before it. */
+  joinToPrevious(command: SimulationCommand): void {
+    const text = JSON.stringify(command);
+    const entry = this.store.session.file.commands.findLast((logged) => JSON.stringify(logged.command) === text);
+    if (entry) this.joined.add(JSON.stringify(entry));
+  }
+
   /** Undoes the last command by forking just before it. The branch with the command stays as a ghost lane. */
   async undo(): Promise<void> {
     if (this.store.isForTeacher('history')) return;
     const { session, playback } = this.store;
     const { commands } = await session.whole();
-    const index = commands.findLastIndex(isDone);
+    const index = commands.findLastIndex((entry) => isDone(entry) && !this.joined.has(JSON.stringify(entry)));
     const last = commands[index];
     if (!last) return this.store.tell({ tone: 'info', key: 'nothing-to-undo', params: {} });
     this.store.toPresent();

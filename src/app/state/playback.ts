@@ -18,6 +18,8 @@ export interface PlaybackState {
   readonly playheadUs: number | null;
   readonly earliestUs: number;
   readonly scrubbing: boolean;
+  /** The user is moving a slider that changes the cluster. */
+  readonly sliding: boolean;
   /** The etcd revision at the time being viewed. */
   readonly revision: number;
   /** The etcd revision at `nowUs`. */
@@ -51,6 +53,7 @@ const initial: PlaybackState = {
   playheadUs: null,
   earliestUs: 0,
   scrubbing: false,
+  sliding: false,
   revision: 0,
   nowRevision: 0,
   branch: 0,

@@ -80,7 +80,7 @@ export class Store {
   onFrame: ((workMs: number) => void) | undefined;
   /** True if rewinding paused the clock, which then resumes on returning to the present. */
   private pausedToLook = false;
-  private readonly looks = new Looks((keys) => this.session.look(keys));
+  private readonly looks = new Looks((look) => this.session.advise({ type: 'look', look }));
   private readonly skipper = new Skipper(this);
   readonly options: StoreOptions;
 
@@ -133,14 +133,14 @@ export class Store {
     return this.session.command(command);
   }
 
-  /** Runs a command and shows a notice with its command line (`code`) and any error. */
-  async actAndNotify(command: SimulationCommand, code: string): Promise<CommandResult | undefined> {
+  /** Runs a command and shows a notice with its command line (`code`) and any error, or only an error if `isQuiet`. */
+  async actAndNotify(command: SimulationCommand, code: string, isQuiet = false): Promise<CommandResult | undefined> {
     if (command.type === 'fault' && this.isForTeacher('faults')) return undefined;
     const waiting = notifyIfPaused(this, code);
     try {
       const result = await this.act(command);
-      if (result.exitCode === 0) this.tell({ tone: 'done', key: 'done', params: {}, code });
-      else
+      if (result.exitCode === 0 && !isQuiet) this.tell({ tone: 'done', key: 'done', params: {}, code });
+      else if (result.exitCode !== 0)
         this.tell({
           tone: 'error',
           key: 'refused',

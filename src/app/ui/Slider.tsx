@@ -11,6 +11,8 @@ export interface SliderProps {
   readonly onChange: (value: number) => void;
   /** Called when the user releases the slider. */
   readonly onCommit?: (value: number) => void;
+  /** Called when a pointer grabs the slider, and when it lets go. */
+  readonly onHold?: (isHeld: boolean) => void;
   readonly className?: string;
 }
 
@@ -23,6 +25,7 @@ export function Slider({
   valueText,
   onChange,
   onCommit,
+  onHold,
   className = '',
 }: SliderProps) {
   return (
@@ -34,6 +37,10 @@ export function Slider({
       step={step}
       onValueChange={([next]) => next !== undefined && onChange(next)}
       onValueCommit={([next]) => next !== undefined && onCommit?.(next)}
+      onPointerDown={() => onHold?.(true)}
+      onPointerUp={() => onHold?.(false)}
+      onPointerCancel={() => onHold?.(false)}
+      onLostPointerCapture={() => onHold?.(false)}
     >
       <Radix.Track className="slider__track">
         <Radix.Range className="slider__range" />

@@ -139,6 +139,10 @@ export class WorkerHost {
         return this.command(message.id, message.command);
       case 'clock':
         return this.clock(message.command);
+      case 'direct':
+      case 'effect':
+      case 'rush':
+        return this.driver.pace.receive(message);
       case 'ack':
         this.acked = Math.max(this.acked, message.seq);
         if (this.waitsForAck) this.tickAfter(0);
@@ -280,7 +284,7 @@ export class WorkerHost {
     this.heartbeats.turnEnded();
     // The user is waiting for the replay, so yield only to read messages.
     if (this.driver.isReplaying && !this.isHeld) return this.tickAfter(0);
-    const isLight = this.world.nowMs() - startMs <= LIGHT_MS;
+    const isLight = this.world.nowMs() - startMs <= LIGHT_MS || this.driver.isInLockstep;
     this.tickAfter(isLight && this.acked < this.seq ? SHOWN_WITHIN_MS : TICK_MS);
   }
 
@@ -294,7 +298,7 @@ export class WorkerHost {
     if (this.isHeld) return this.downloads.reportIfSlow();
     this.run?.finishHeldEvent();
     this.readInbox();
-    if (this.isHeld) return;
+    if (this.isHeld || (this.driver.isInLockstep && this.acked < this.seq)) return;
     const did = this.driver.turn();
     // Send a frame in the same turn that a replay ends, or a query could combine the new run's state with the old run's
     // time.

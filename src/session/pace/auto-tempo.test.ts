@@ -12,7 +12,7 @@ const traffic = (requestsPerSecond: number) => ({ type: 'traffic', service: 'sho
 /** Watches a session at Auto tempo. Real time advances by one frame per turn. */
 class Viewer {
   readonly run: Run;
-  private readonly driver: Driver;
+  readonly driver: Driver;
   private nowMs = 0;
 
   constructor(session: SessionFile = shop) {
@@ -62,13 +62,13 @@ describe('the opening', () => {
     expect(new Set(new Viewer().watch(20).speeds)).toEqual(new Set([1]));
   });
 
-  it.each([12, 0, 5_000])('takes under a minute and stops at each decision, at %i requests a second', (rate) => {
-    const { first, topSpeed, speeds } = new Viewer().prepare(traffic(rate)).watch(65, powerOff);
+  it.each([12, 0, 5_000])('takes half a minute and stops at each decision, at %i requests a second', (rate) => {
+    const { first, topSpeed, speeds } = new Viewer().prepare(traffic(rate)).watch(45, powerOff);
     const ready = first['kubelet.ready']!;
-    expect(ready).toBeLessThan(55);
-    expect(topSpeed(0, 2.9)).toBe(1);
-    expect(topSpeed(3, first['nodelifecycle.unknown']!)).toBeGreaterThan(15);
-    expect(topSpeed(first['tainteviction.scheduled']!, first['tainteviction.evicted']!)).toBe(RACE_SPEED);
+    expect(ready).toBeLessThan(30);
+    expect(topSpeed(0, 1.4)).toBe(1);
+    expect(topSpeed(1.5, first['nodelifecycle.unknown']!)).toBeGreaterThan(15);
+    expect(topSpeed(first['tainteviction.scheduled']!, first['tainteviction.evicted']!)).toBeGreaterThan(500);
     const decisions = [
       'nodelifecycle.unknown',
       'endpointslice.updated',
@@ -78,17 +78,16 @@ describe('the opening', () => {
       'kubelet.ready',
     ].map((reason) => first[reason]!);
     for (const [index, at] of decisions.entries()) {
-      expect(at - (decisions[index - 1] ?? 0)).toBeGreaterThanOrEqual(2);
-      expect(topSpeed(at + 0.05, at + 1.95)).toBeLessThan(0.0002);
+      expect(at - (decisions[index - 1] ?? 0)).toBeGreaterThanOrEqual(1);
+      expect(topSpeed(at + 0.05, at + 1.05)).toBeLessThan(0.001);
     }
-    expect(topSpeed(ready, ready + 5)).toBe(1);
     expect(speeds.at(-1)).toBe(1);
   });
 
   it('shows the first failed requests at 1×', () => {
     const { first, topSpeed } = new Viewer().watch(10, powerOff);
     expect(first['failed']).toBeLessThan(5);
-    expect(topSpeed(first['failed']! + 0.05, first['failed']! + 2.9)).toBe(1);
+    expect(topSpeed(first['failed']! + 0.05, first['failed']! + 1.4)).toBe(1);
   });
 
   it('gives the same result as running without a viewer', () => {
@@ -110,8 +109,8 @@ describe('background traffic', () => {
       .prepare(typed('kubectl run load --image=busybox -- sh -c "while sleep 0.5; do wget -qO- shop; done"'))
       .prepare({ ...traffic(30), service, host: 'shop.example' });
     expect(new Set(viewer.watch(10).speeds)).toEqual(new Set([1]));
-    const { first } = viewer.watch(18, powerOff);
-    expect(first['nodelifecycle.unknown']).toBeLessThan(17);
+    const { first } = viewer.watch(9, powerOff);
+    expect(first['nodelifecycle.unknown']).toBeLessThan(9);
   });
 
   it('still follows a request from the terminal', () => {
@@ -129,11 +128,66 @@ describe('background traffic', () => {
       .prepare(typed('kubectl exec -it box -- sh'));
     const { packets, speeds } = viewer.watch(20, typed('while true; do wget -qO- shop; sleep 1; done'));
     expect(packets.length).toBeGreaterThan(0);
-    expect(speeds.at(-1)).toBeGreaterThanOrEqual(1);
+    // Each line of output still takes a few slow frames, so look at the average.
+    const last = speeds.slice(-5_000 / FRAME_MS);
+    expect(last.reduce((sum, speed) => sum + speed) / last.length).toBeGreaterThanOrEqual(1);
   });
 });
 
 it('races through a wait that has no announced end', () => {
-  const { topSpeed } = new Viewer().prepare(traffic(0)).watch(8, typed('sleep 600'));
-  expect(topSpeed(7, 8)).toBe(RACE_SPEED);
+  const { topSpeed } = new Viewer().prepare(traffic(0)).watch(2, typed('sleep 600'));
+  expect(topSpeed(1, 2)).toBe(RACE_SPEED);
+});
+
+it("doesn't show a pod's creation slowly twice", () => {
+  const viewer = new Viewer().prepare(traffic(0));
+  const [first, second] = [4, 5].map(
+    (replicas) => viewer.watch(30, typed(`kubectl scale deploy shop --replicas=${replicas}`)).first['kubelet.ready']!,
+  );
+  expect(second).toBeLessThan(5);
+  expect(first).toBeGreaterThan(2 * second!);
+});
+
+describe('a direction', () => {
+  const cue = { pattern: '^why\treplicaset\\.created-pod\t', limit: 2 };
+  const scale = (replicas: number) => ({ type: 'kubectl', line: `scale deploy shop --replicas=${replicas}` }) as const;
+  const slowMs = (speeds: readonly number[]): number => speeds.filter((speed) => speed < 0.001).length * FRAME_MS;
+  const viewer = new Viewer().prepare(traffic(0));
+  const { pace } = viewer.driver;
+
+  it('slows down only for its cues, and rests once the effect is over', () => {
+    pace.receive({ type: 'direct', direction: { cues: [cue], restSpeed: 0.01 } });
+    expect(viewer.watch(1).topSpeed(0, 1)).toBe(0.01);
+    pace.receive({ type: 'effect', forUs: 12_000_000 });
+    const { first, speeds } = viewer.watch(3, scale(4));
+    expect(first['replicaset.created-pod']).toBeLessThan(0.1);
+    expect(slowMs(speeds)).toBeCloseTo(1_100, -2);
+    expect(first['kubelet.ready']).toBeLessThan(2);
+    expect(speeds.at(-1)).toBe(0.01);
+  });
+
+  it('ignores its cues for a rushed command', () => {
+    pace.receive({ type: 'rush', forUs: 12_000_000 });
+    const { first, speeds } = viewer.watch(1, scale(5));
+    expect([slowMs(speeds), speeds.at(-1)]).toEqual([0, 0.01]);
+    expect(first['kubelet.ready']).toBeLessThan(0.5);
+  });
+
+  it('leaves a chosen speed alone, except to skip', () => {
+    pace.setSpeed(2);
+    expect(new Set(viewer.watch(0.2, scale(6)).speeds)).toEqual(new Set([2]));
+    pace.receive({ type: 'direct', direction: { cues: [], skips: true } });
+    expect(viewer.watch(0.5).topSpeed(0, 0.5)).toBeGreaterThan(30);
+    expect(pace.state).toMatchObject({ mode: 'fixed', speed: 2 });
+    pace.receive({ type: 'direct', direction: null });
+    expect(new Set(viewer.watch(0.2).speeds)).toEqual(new Set([2]));
+  });
+
+  it("doesn't change the result", () => {
+    const { cluster, log } = viewer.run;
+    cluster.runUntil(cluster.nowUs);
+    const replayed = new Run(shop);
+    Array.from(replayed.replay(log, cluster.nowUs));
+    expect(replayed.cluster.engine.trace.hash).toBe(cluster.engine.trace.hash);
+  });
 });

@@ -6,6 +6,10 @@ import { next, play, step } from './stride.ts';
 const CHUNK_EVENTS = 2_000;
 /** A replay turn gets this many times the budget of a normal turn. */
 const REPLAY_TURNS = 4;
+/** A directed race has only one turn per frame, which gets this many times the normal budget. */
+const RACE_TURNS = 3;
+/** A rushed command gets this long to take effect while the clock is paused. */
+const PAUSED_RUSH_US = 200_000;
 
 /** A host's clock and time budgets, in real ms. */
 interface Habits {
@@ -82,10 +86,17 @@ export class Driver {
     return this.goals.length > 0;
   }
 
+  /** Whether the viewer must see each turn before the next, because it may want the race to end there. */
+  get isInLockstep(): boolean {
+    const { isDirected, isRacing, paused } = this.pace;
+    return isDirected && isRacing && !paused && !this.isAdvancing && !this.isReplaying;
+  }
+
   /** Switches to another run and cancels pending `advance` calls. */
   take(run: Run | undefined): void {
     this.drop();
     this.run = run;
+    if (run) this.pace.director.look(run);
     this.targetUs = run?.cluster.nowUs ?? 0;
   }
 
@@ -141,8 +152,10 @@ export class Driver {
     }
     const { run } = this;
     if (!run) return 'stood';
+    const { director, paused } = this.pace;
+    if (paused && director.look(run) && director.isRushing) this.advance(run.cluster.nowUs + PAUSED_RUSH_US);
     if (this.goals.length > 0) this.runToGoal(run, startMs);
-    else if (this.pace.paused) {
+    else if (paused) {
       this.targetUs = run.cluster.nowUs;
       return 'stood';
     } else this.keepPace(run, startMs, elapsedMs);
@@ -181,7 +194,7 @@ export class Driver {
 
   private keepPace(run: Run, startMs: number, elapsedMs: number): void {
     const { pace, habits } = this;
-    const timeIsUp = (): boolean => this.isOver(startMs, habits.budgetMs);
+    const timeIsUp = (): boolean => this.isOver(startMs, habits.budgetMs * (pace.isDirected ? RACE_TURNS : 1));
     if (pace.mode !== 'fixed' || habits.lagMs === 0) {
       play(run, pace, elapsedMs, timeIsUp);
       this.targetUs = run.cluster.nowUs;

@@ -24,12 +24,12 @@ describe('pace', () => {
     expect(new Pace().plan(16, quiet, true)).toEqual({ runUs: 16_000, stopsAtTraffic: true });
   });
 
-  it('lets the 50 s until a machine is given up be read along', () => {
+  it.each([50, 300, 600])('passes a wait of %i s in one to two seconds', (seconds) => {
     const pace = new Pace();
     let [shownMs, passedUs] = [0, 0];
-    for (; passedUs < 50_000_000; shownMs += 16) passedUs += pace.plan(16, quiet).runUs;
-    expect(shownMs).toBeGreaterThan(3_000);
-    expect(shownMs).toBeLessThan(6_000);
+    for (; passedUs < seconds * 1_000_000; shownMs += 16) passedUs += pace.plan(16, quiet).runUs;
+    expect(shownMs).toBeGreaterThan(1_000);
+    expect(shownMs).toBeLessThan(2_000);
   });
 
   it('goes faster when there are more messages than anybody can follow', () => {

@@ -1,24 +1,23 @@
-import type { ClockState } from '../../protocol/index.ts';
+import type { ClockState, PaceMessage } from '../../protocol/index.ts';
+import { Director } from './director.ts';
 import { Emphasis } from './emphasis.ts';
 import { Familiarity } from './familiarity.ts';
 
-/** Minimum time on screen, in real ms, for the first foreground message of its type since the last command. */
-export const MESSAGE_ON_SCREEN_MS = 600;
-/** Top speed during a wait in auto mode, in virtual ms per real ms. Minutes pass in a second or two. */
-export const RACE_SPEED = 100;
-/** The speed at the start of a wait. */
-const RACE_START = 4;
-/**
- * The speed doubles every this many real ms. The 50 s until a node is marked NotReady are slow enough to follow, and
- * the 300 s after that pass quickly.
- */
-const RACE_DOUBLING_MS = 1_200;
+/** Minimum time on screen, in real ms, for the first foreground message of its type. */
+export const MESSAGE_ON_SCREEN_MS = 450;
+/** Top speed during a wait in auto mode, in virtual ms per real ms. */
+export const RACE_SPEED = 1_000;
+/** The speed at the start of a wait, and of one in which nothing will play slowly. */
+const RACE_START = 8;
+const RUSH_START = 32;
+/** The speed doubles every this many real ms, so that 50 s pass in one second and ten minutes in two. */
+const RACE_DOUBLING_MS = 240;
+/** Top speed in a cluster that never settles, such as one with a crash loop, once the user has seen that. */
+const CRUISE_SPEED = 30;
 /**
  * With more messages than this in flight, they can't be followed individually, so the clock speeds up proportionally.
  */
 const FOLLOWED_MESSAGES = 40;
-/** While a decision is shown, the clock covers about one message's latency, so that messages keep moving. */
-const HOLD_SPEED = 0.0001;
 const MIN_SPEED = 0.01;
 const MAX_SPEED = 10_000;
 
@@ -28,19 +27,42 @@ export interface Traffic {
   readonly shortestUs: number;
 }
 
+/** How far a turn runs. `stopsAtTraffic` means that a foreground message ends it early. */
+interface Plan {
+  readonly runUs: number;
+  readonly stopsAtTraffic: boolean;
+}
+
 /** Decides how fast virtual time passes. The host passes in the elapsed real time and gets back how far to run. */
 export class Pace {
   paused = true;
   mode: ClockState['mode'] = 'auto';
   readonly familiarity = new Familiarity();
   readonly emphasis = new Emphasis();
+  readonly director = new Director(this.emphasis);
+  /** The last command was long ago, so the user isn't waiting for anything. */
+  isCruising = false;
+  /** Whether the last turn was a race. */
+  isRacing = false;
+  /** Whether the last directed turn was part of a beat. */
+  isEmphasizing = false;
   private fixedSpeed = 1;
   private raceSpeed = RACE_START;
   /** The speed of the last tick, for display. */
   speed = 1;
 
   get state(): ClockState {
-    return { paused: this.paused, mode: this.mode, speed: this.paused ? 0 : this.speed };
+    return {
+      paused: this.paused,
+      mode: this.mode,
+      speed: this.paused ? 0 : this.mode === 'fixed' ? this.fixedSpeed : this.speed,
+    };
+  }
+
+  /** Whether the page's direction decides the speed. */
+  get isDirected(): boolean {
+    const { direction, isRushing } = this.director;
+    return this.mode === 'auto' ? direction !== undefined || isRushing : direction?.skips === true;
   }
 
   setSpeed(speed: number | 'auto' | 'max'): void {
@@ -54,51 +76,65 @@ export class Pace {
     this.speed = this.fixedSpeed;
   }
 
+  receive(message: PaceMessage): void {
+    this.director.receive(message);
+    if (message.type === 'direct') this.restartRace();
+  }
+
   /**
-   * Returns the virtual µs to run for `elapsedMs` of real time (Infinity in max mode). `stopsAtTraffic` means to stop
-   * at the first foreground message. `calm` means that nothing is pending, so the clock runs at 1×.
+   * Returns the virtual µs to run for `elapsedMs` of real time (Infinity in max mode). `calm` means that nothing is
+   * pending, so the clock runs at 1×.
    */
-  plan(elapsedMs: number, traffic: Traffic, calm = false): { runUs: number; stopsAtTraffic: boolean } {
+  plan(elapsedMs: number, traffic: Traffic, calm = false): Plan {
     if (this.mode === 'max') return { runUs: Infinity, stopsAtTraffic: false };
-    if (this.mode === 'fixed')
-      return { runUs: Math.max(1, Math.round(this.fixedSpeed * elapsedMs * 1000)), stopsAtTraffic: false };
-    if (this.emphasis.hold(elapsedMs)) return this.hold(elapsedMs);
+    if (this.mode === 'fixed') return this.steady(this.fixedSpeed, elapsedMs);
+    if (this.emphasis.hold(elapsedMs)) return this.steady(this.emphasis.holdSpeed, elapsedMs);
     if (traffic.count > 0) return this.follow(elapsedMs, traffic);
-    return this.emphasis.linger(elapsedMs) || calm ? this.walk(elapsedMs, true) : this.race(elapsedMs);
+    return this.emphasis.linger(elapsedMs) || calm ? this.steady(1, elapsedMs, true) : this.race(elapsedMs);
   }
 
   /**
    * Like `plan`, for a cluster with too many messages to follow. The clock runs at 1× while it's `busy`, and otherwise
    * fast-forwards to the next activity.
    */
-  planCrowd(elapsedMs: number, busy: boolean): { runUs: number; stopsAtTraffic: boolean } {
+  planCrowd(elapsedMs: number, busy: boolean): Plan {
     if (this.mode !== 'auto') return this.plan(elapsedMs, { count: 0, shortestUs: Infinity });
-    if (!busy) return this.race(elapsedMs);
-    return this.walk(elapsedMs, false);
+    return busy ? this.steady(1, elapsedMs) : this.race(elapsedMs);
   }
 
-  private hold(elapsedMs: number): { runUs: number; stopsAtTraffic: boolean } {
-    this.raceSpeed = RACE_START;
-    this.speed = HOLD_SPEED;
-    return { runUs: Math.max(1, Math.round(HOLD_SPEED * elapsedMs * 1000)), stopsAtTraffic: false };
+  /** Like `plan`, under a direction. Without `restSpeed`, the clock races between the beats of the cues. */
+  planDirected(elapsedMs: number, restSpeed: number | undefined): Plan {
+    const { emphasis } = this;
+    if (restSpeed !== undefined) emphasis.clear();
+    const speed = emphasis.hold(elapsedMs) ? emphasis.holdSpeed : emphasis.linger(elapsedMs) ? 1 : undefined;
+    this.isEmphasizing = speed !== undefined;
+    const steadySpeed = speed ?? restSpeed;
+    if (steadySpeed !== undefined) return this.steady(steadySpeed, elapsedMs);
+    if (!this.director.hasCues) this.raceSpeed = Math.max(this.raceSpeed, RUSH_START);
+    return this.race(elapsedMs);
   }
 
-  private walk(elapsedMs: number, stopsAtTraffic: boolean): { runUs: number; stopsAtTraffic: boolean } {
+  /** Makes the next race start slowly again, because a new wait has started. */
+  restartRace(): void {
     this.raceSpeed = RACE_START;
-    this.speed = 1;
-    return { runUs: Math.max(1, Math.round(elapsedMs * 1000)), stopsAtTraffic };
   }
 
-  private follow(elapsedMs: number, traffic: Traffic): { runUs: number; stopsAtTraffic: boolean } {
-    this.raceSpeed = RACE_START;
+  private steady(speed: number, elapsedMs: number, stopsAtTraffic = false): Plan {
+    this.restartRace();
+    this.isRacing = false;
+    this.speed = speed;
+    return { runUs: Math.max(1, Math.round(speed * elapsedMs * 1000)), stopsAtTraffic };
+  }
+
+  private follow(elapsedMs: number, traffic: Traffic): Plan {
     const crowd = Math.max(1, traffic.count / FOLLOWED_MESSAGES);
-    const usPerMs = (traffic.shortestUs / MESSAGE_ON_SCREEN_MS) * crowd;
-    this.speed = usPerMs / 1000;
-    return { runUs: Math.max(1, Math.round(usPerMs * elapsedMs)), stopsAtTraffic: false };
+    return this.steady(((traffic.shortestUs / MESSAGE_ON_SCREEN_MS) * crowd) / 1000, elapsedMs);
   }
 
-  private race(elapsedMs: number): { runUs: number; stopsAtTraffic: boolean } {
-    this.raceSpeed = Math.min(RACE_SPEED, this.raceSpeed * 2 ** (elapsedMs / RACE_DOUBLING_MS));
+  private race(elapsedMs: number): Plan {
+    const topSpeed = this.isCruising ? CRUISE_SPEED : RACE_SPEED;
+    this.raceSpeed = Math.min(topSpeed, this.raceSpeed * 2 ** (elapsedMs / RACE_DOUBLING_MS));
+    this.isRacing = true;
     this.speed = this.raceSpeed;
     return { runUs: Math.max(1, Math.round(this.raceSpeed * elapsedMs * 1000)), stopsAtTraffic: true };
   }

@@ -14,6 +14,13 @@ const CALM_AFTER_US = 30_000_000;
 const LONGEST_WAIT_US = 660_000_000;
 /** In a large cluster, the clock stays at 1× for this long after the last foreground message. */
 const BUSY_US = 2_000_000;
+/** This long after the last command, nobody is waiting for its effects anymore. */
+const CRUISE_AFTER_US = 900_000_000;
+/**
+ * The speed of a directed race through foreground activity. It is low enough that the page sees each state that lasts a
+ * quarter of a second, and can end its wait there.
+ */
+const ACTIVITY_SPEED = 15;
 const CHUNK_EVENTS = 2_000;
 
 /** Whether no command has run yet, or all effects have finished and nothing is pending. */
@@ -29,7 +36,8 @@ function isCalm({ log, observer, cluster }: Run): boolean {
 function trafficOf(run: Run, familiarity: Familiarity): Traffic {
   let count = 0;
   let shortestUs = Infinity;
-  familiarity.look(run.log.at(-1));
+  const last = run.log.at(-1);
+  familiarity.look(last, last?.command.type === 'fault');
   for (const message of run.observer.inFlight()) {
     count++;
     const lengthUs = (message.receivedUs - message.sentUs) * familiarity.haste(message);
@@ -47,6 +55,14 @@ const isCrowd = ({ topology, assembly }: Run['cluster']): boolean =>
 
 /** Runs as far as the pace allows for `elapsedMs` of real time, or until `timeIsUp`. */
 export function play(run: Run, pace: Pace, elapsedMs: number, timeIsUp: () => boolean): void {
+  const { cluster, log } = run;
+  if (pace.director.look(run)) pace.restartRace();
+  if (pace.director.isRushing) pace.director.spend(elapsedMs, cluster.nowUs, isCalm(run));
+  pace.isCruising = !pace.isDirected && cluster.nowUs - (log.at(-1)?.atUs ?? 0) > CRUISE_AFTER_US;
+  (pace.isDirected ? playDirected : playFreely)(run, pace, elapsedMs, timeIsUp);
+}
+
+function playFreely(run: Run, pace: Pace, elapsedMs: number, timeIsUp: () => boolean): void {
   const { cluster, observer } = run;
   const highlight = observer.highlights.latest;
   const crowded = isCrowd(cluster);
@@ -55,12 +71,26 @@ export function play(run: Run, pace: Pace, elapsedMs: number, timeIsUp: () => bo
   const { runUs, stopsAtTraffic } = crowded
     ? pace.planCrowd(elapsedMs, isBusy(run))
     : pace.plan(elapsedMs, trafficOf(run, pace.familiarity), isCalm(run));
-  const targetUs = cluster.nowUs + runUs;
   const before = observer.interesting;
   const hasNews = (): boolean =>
     (stopsAtTraffic && observer.interesting !== before) || (emphasizes && observer.highlights.latest !== highlight);
-  const stop = pace.mode === 'auto' ? hasNews : undefined;
-  while (!cluster.runUntil(Math.min(targetUs, cluster.nowUs + 1_000_000_000), CHUNK_EVENTS, stop)) {
+  runUntil(run, cluster.nowUs + runUs, pace.mode === 'auto' ? hasNews : undefined, timeIsUp);
+}
+
+function playDirected(run: Run, pace: Pace, elapsedMs: number, timeIsUp: () => boolean): void {
+  const { cluster, observer } = run;
+  const restSpeed = pace.director.restSpeed(cluster, isCalm(run));
+  const { runUs, stopsAtTraffic } = pace.planDirected(elapsedMs, restSpeed);
+  const [targetUs, { beats }, { interesting }] = [cluster.nowUs + runUs, pace.emphasis, observer];
+  const hasBeat = (): boolean => restSpeed === undefined && pace.emphasis.beats !== beats;
+  const isActive = (): boolean => stopsAtTraffic && observer.interesting !== interesting;
+  runUntil(run, targetUs, () => hasBeat() || isActive(), timeIsUp);
+  if (hasBeat() || !isActive()) return;
+  runUntil(run, Math.min(targetUs, cluster.nowUs + Math.round(ACTIVITY_SPEED * elapsedMs * 1000)), hasBeat, timeIsUp);
+}
+
+function runUntil({ cluster }: Run, toUs: number, stop: (() => boolean) | undefined, timeIsUp: () => boolean): void {
+  while (!cluster.runUntil(Math.min(toUs, cluster.nowUs + 1_000_000_000), CHUNK_EVENTS, stop)) {
     if (stop?.() || timeIsUp()) return;
   }
 }

@@ -1,7 +1,7 @@
-import { useState } from 'react';
 import { useStore } from 'zustand';
 import type { ObjectRecord } from '../../../protocol/index.ts';
 import { useTexts } from '../../i18n/index.ts';
+import { useSliderGesture } from '../../registry/components/use-slider-gesture.ts';
 import { rulesOf, shiftLine, visitsBy, type Share } from '../../registry/routing/gateway.ts';
 import { routerStatus } from '../../registry/routing/status.ts';
 import { visitsTo } from '../../registry/routing/visits.ts';
@@ -91,16 +91,20 @@ interface ShiftProps {
   readonly share: Share;
 }
 
+/** Enough for the gateway to reload, and for requests to show the new shares. */
+const SHIFT_EFFECT_US = 10_000_000;
+
 /** Shifts traffic from a rule's first backend to its second, as in a canary release. */
 function Shift({ record, at, from, share }: ShiftProps) {
   const { t } = useTexts('panels');
-  const [held, setHeld] = useState<number | undefined>();
-  const percent = held ?? share.percent;
-  const shift = async (to: number): Promise<void> => {
-    const line = shiftLine(record, at, to);
-    await store().actAndNotify({ type: 'kubectl', line }, line);
-    setHeld(undefined);
-  };
+  const { dragged, move, hold } = useSliderGesture({
+    effectUs: SHIFT_EFFECT_US,
+    commandOf: (to) => {
+      const line = shiftLine(record, at, to);
+      return { command: { type: 'kubectl', line }, code: line };
+    },
+  });
+  const percent = dragged ?? share.percent;
   return (
     <div className="routes__shift">
       <b className="mono">{from}</b>
@@ -112,8 +116,8 @@ function Shift({ record, at, from, share }: ShiftProps) {
         max={100}
         step={10}
         valueText={`${percent} %`}
-        onChange={setHeld}
-        onCommit={(to) => void shift(to)}
+        onChange={move}
+        onHold={hold}
       />
     </div>
   );

@@ -6,7 +6,7 @@ import {
   type Frame,
   type Future,
   type HostMessage,
-  type Look,
+  type PaceMessage,
   type Question,
   type SessionFile,
   type SimulationCommand,
@@ -253,9 +253,9 @@ export class Session {
     this.say({ type: 'clock', command });
   }
 
-  /** Sets which objects of a large cluster the host sends in full. */
-  look(look: Look): void {
-    this.port?.post({ type: 'look', look });
+  /** Tells the host which objects of a large cluster to send in full, or a worker how to pace its clock. */
+  advise(message: PaceMessage | Extract<ViewerMessage, { type: 'look' }>): void {
+    if (message.type === 'look' || !this.isServed) this.port?.post(message);
   }
 
   /** Queries the simulation's internal state. The answer's type matches the question's `about`. */

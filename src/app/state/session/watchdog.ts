@@ -35,7 +35,7 @@ export class WatchedPort implements HostPort {
   post(message: ViewerMessage): void {
     if (message.type === 'start') this.session = message.session;
     else if (message.type === 'command') this.pending.push(message);
-    else if (message.type === 'look') this.settings.set('look', message);
+    else if (message.type === 'look' || message.type === 'direct') this.settings.set(message.type, message);
     else if (message.type === 'clock') this.settings.set(message.command.type === 'speed' ? 'speed' : 'run', message);
     if (this.restart) this.restart.held.push(message);
     else this.worker.post(message);

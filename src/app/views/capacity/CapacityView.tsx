@@ -77,6 +77,9 @@ interface ResizeProps {
   readonly onTry: (amount: number | undefined) => void;
 }
 
+/** Enough for the old pod to terminate and its replacement to start. */
+const RESIZE_EFFECT_US = 60_000_000;
+
 /** Chooses a pod, and tries another request for it before anything in the cluster changes. */
 function Resize({ snapshot, facts: { resource, bins }, subject: { pod, request, isTrial }, onTry }: ResizeProps) {
   const { t } = useTexts('capacity');
@@ -88,6 +91,7 @@ function Resize({ snapshot, facts: { resource, bins }, subject: { pod, request, 
   const command = isTrial ? resizeCommand(pod, resource, request) : undefined;
   const apply = (): void => {
     const [namespace, kind, name] = ownersOf(pod)?.root.split('/') ?? [];
+    store().session.advise({ type: 'rush', forUs: RESIZE_EFFECT_US });
     void store().actAndNotify(command!, command!.line);
     // Follow the replacement.
     store().view.setState({ subject: kind ? `${kind.toLowerCase()}s/${namespace}/${name}` : keyOf(pod) });

@@ -37,7 +37,13 @@ const whole = (state: PlaybackState): PlaybackState => state;
 /** A snapshot that is replaced when the subject, the language or the cluster changes, the last at most every `redrawMs`. */
 export function useSnapshot(): Snapshot {
   const store = useAppStore();
-  useThrottled(store.playback, whole, useContext(AsTextContext) ? TEXT_REFRESH_MS : redrawMs(store.world));
+  // A slider gets its answer in the next frame.
+  const isSliding = useStore(store.playback, ({ sliding }) => sliding);
+  useThrottled(
+    store.playback,
+    whole,
+    useContext(AsTextContext) ? TEXT_REFRESH_MS : isSliding ? 0 : redrawMs(store.world),
+  );
   // The world changes in place, so a render between two redraws can't reuse the subjects that it had before.
   const playback = store.playback.getState();
   const view = useStore(store.view);

@@ -2,6 +2,7 @@ import { ZoomOut } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { formatNumber, useTexts } from '../../i18n/index.ts';
+import { useSliderGesture } from '../../registry/components/use-slider-gesture.ts';
 import { kubectl } from '../../stage/interactions/actions.ts';
 import { store, useLocked, voidsStorm } from '../../state/index.ts';
 import { Button, Slider } from '../../ui/index.ts';
@@ -16,6 +17,8 @@ import { workloadsOf } from './subject.ts';
 import './history.css';
 
 const MAX_OPTIONS = 200;
+/** Enough for an HPA to scale down, which it delays by five minutes. */
+const LOAD_EFFECT_US = 400_000_000;
 const RATES = [0, 1, 2, 3, 4, 5, 6, 8, 10, 12, 15, 20, 30, 50, 100, 200, 500, 1_000];
 
 /** How a workload changed: its load, its replica counts and each pod's life on a time axis. */
@@ -60,20 +63,20 @@ export function HistoryView({ room }: ViewProps) {
 
 function LoadSlider({ load: { service, stream } }: { readonly load: Load }) {
   const { t } = useTexts('history');
-  const [dragged, setDragged] = useState<number>();
+  const { port, path, host } = stream ?? {};
+  const address = { ...(port && { port }), ...(path && path !== '/' && { path }), ...(host && { host }) };
+  const { dragged, move, hold } = useSliderGesture({
+    effectUs: LOAD_EFFECT_US,
+    commandOf: (requestsPerSecond) => {
+      const command = { type: 'traffic', service, ...address, requestsPerSecond } as const;
+      return { command, code: `kubeglass.command(${JSON.stringify(command)})` };
+    },
+  });
   const isStorm = useStore(store().playback, voidsStorm('traffic'));
   if (useLocked() || isStorm) return null;
   const actual = stream?.requestsPerSecond ?? 0;
   const rate = dragged ?? actual;
-  const rates = [...new Set([...RATES, actual])].sort((a, b) => a - b);
-  const send = (at: number): void => {
-    const { port, path, host } = stream ?? {};
-    const address = { ...(port && { port }), ...(path && path !== '/' && { path }), ...(host && { host }) };
-    const command = { type: 'traffic', service, ...address, requestsPerSecond: rates[at]! } as const;
-    void store()
-      .actAndNotify(command, `kubeglass.command(${JSON.stringify(command)})`)
-      .finally(() => setDragged(undefined));
-  };
+  const rates = [...new Set([...RATES, actual, rate])].sort((a, b) => a - b);
   const text = t('load.rate', { rate: formatNumber(rate) });
   return (
     <span className="history__load">
@@ -83,8 +86,8 @@ function LoadSlider({ load: { service, stream } }: { readonly load: Load }) {
         min={0}
         max={rates.length - 1}
         valueText={text}
-        onChange={(at) => setDragged(rates[at])}
-        onCommit={send}
+        onChange={(at) => move(rates[at]!)}
+        onHold={hold}
       />
       <span aria-hidden="true">{text}</span>
     </span>

@@ -9,6 +9,8 @@ import { readTranslation } from '../logic/translate.ts';
 import { playCarelessly } from '../logic/check/careless-learner.ts';
 import { checkLesson, type Finding } from '../logic/check/check.ts';
 import type { Log } from '../logic/check/learner.ts';
+import { describeWaiting, timeLesson, type Waiting } from '../logic/check/waiting.ts';
+import { isDeck, type Lesson } from '../logic/lesson.ts';
 import { textOf } from './lesson-file.ts';
 
 const USAGE = 'usage: kubeglass lesson check [--verbose] [--seed N] [--student NAME] FILE…';
@@ -32,7 +34,19 @@ function checkTranslation(path: string, text: string): readonly Finding[] {
   return translation.ok ? [] : findingsOf(translation.problems);
 }
 
-function checkFile(path: string, { seed, student, log }: Options): readonly Finding[] {
+/** Reports a playable lesson's forced waiting. A lesson that gets stuck only at the page's pace gets a warning. */
+function checkPace(lesson: Lesson, log: Log, report: (waiting: Waiting) => void): readonly Finding[] {
+  const waiting = timeLesson(lesson, log);
+  if (typeof waiting !== 'number') return (report(waiting), []);
+  const message = "the lesson gets stuck here at the page's pace; wait for something that stays true";
+  return [{ line: lesson.steps[waiting]!.lineOf(''), message, isWarning: true }];
+}
+
+function checkFile(
+  path: string,
+  { seed, student, log }: Options,
+  report: (waiting: Waiting) => void,
+): readonly Finding[] {
   try {
     const text = textOf(path);
     const lesson = readLesson(text);
@@ -43,7 +57,9 @@ function checkFile(path: string, { seed, student, log }: Options): readonly Find
     const played = student === undefined ? lesson.value : lessonFor(lesson.value, student);
     const findings = checkLesson(played, log);
     const isPlayable = findings.every(({ isWarning }) => isWarning);
-    return seed === undefined || !isPlayable ? findings : [...findings, ...playCarelessly(played, seed, log)];
+    if (!isPlayable) return findings;
+    const paced = isDeck(played) ? [] : checkPace(played, log, report);
+    return [...findings, ...paced, ...(seed === undefined ? [] : playCarelessly(played, seed, log))];
   } catch (error) {
     return [{ line: 1, message: (error as Error).message }];
   }
@@ -81,9 +97,11 @@ export function runLessonCommand(argv: readonly string[], print: Log = console.l
   }
   let failed = 0;
   for (const path of options.files) {
-    const findings = checkFile(path, options);
+    const figures: string[] = [];
+    const findings = checkFile(path, options, (waiting) => figures.push(describeWaiting(waiting)));
     const passes = findings.every(({ isWarning }) => isWarning);
     print(`${passes ? 'ok    ' : 'FAILED'} ${path}`);
+    for (const figure of figures) print(`       ${figure}`);
     for (const { line, message, isWarning } of findings)
       print(`${path}:${line}: ${isWarning ? 'warning: ' : ''}${message}`);
     if (!passes) failed++;

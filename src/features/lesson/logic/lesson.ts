@@ -78,7 +78,7 @@ export interface Lesson extends Pick<FrontMatter, 'allow' | 'forbid'> {
   /** The last step is the ending. It is never a task or a question. */
   readonly steps: readonly Step[];
   readonly text: LessonText;
-  /** Changes when the cluster or the steps do, but not when only the prose or the views do. */
+  /** Changes when the cluster or the steps do, but not when only the prose, the views or the pace do. */
   readonly revision: string;
 }
 

@@ -43,6 +43,7 @@ export function readLesson(source: string): Parsed<Lesson> {
       ...step,
       view: undefined,
       subject: undefined,
+      slow: undefined,
       accepts: undefined,
       tests: step.tests.length === 0 ? undefined : step.tests.map((test) => test.steps),
     }));

@@ -130,6 +130,18 @@ const taskTest = only({ name: prose, steps: many(testStep) });
 /** Judges a task by how a copy of the learner's cluster behaves. */
 export type TaskTest = Taken<typeof taskTest>;
 
+const slowEvent = only({
+  decision: queryFields.decision,
+  event: queryFields.event,
+  fault: queryFields.fault,
+  message: queryFields.message,
+  users: queryFields.users,
+  probe: optional(z.enum(['readiness', 'liveness', 'startup'])),
+  about: queryFields.about,
+});
+/** Events that play slowly. */
+export type SlowEvent = Taken<typeof slowEvent>;
+
 const slider = only({
   label: text(),
   object: pattern(/^[a-z]+\/[a-z0-9.-]+$/, 'deployment/web'),
@@ -174,6 +186,7 @@ export const stepBlock = only({
   wait: optional(many(condition)),
   verify: optional(many(condition)),
   timeout: optional(duration),
+  slow: optional(many(slowEvent)),
   values: optional(values),
   message: optional(messagePattern),
   story: optional(only({ id: z.enum(['birth', 'choice', 'loss', 'rollout', 'request']), about: text() })),

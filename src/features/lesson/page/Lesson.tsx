@@ -15,6 +15,7 @@ import { useScene } from '../../story/page/useScene.ts';
 import { activePlayer } from './active-player.ts';
 import { buttonBlock, rewindAction, stepControls } from './controls.tsx';
 import { diagnosisOf, scoreOf, stepText } from './document.ts';
+import { interludeOf } from './interlude.ts';
 import { Player } from './player.ts';
 import { saveProgress } from './progress.ts';
 import { sceneOf } from './scene.ts';
@@ -134,6 +135,8 @@ export function lessonDocument(player: Player, props: LessonProps, language: Lan
     leave: { label: t('leave'), run: () => void leaveActivity(store()) },
   } as const;
   if (stuck) return { ...frame, ...stuckOn(player, stuck, language) };
+  const interlude = interludeOf(player, language);
+  if (interlude) return { ...frame, step: interlude, next: nextAction(player, language) };
   if (!step) {
     const blocks: Block[] = [{ kind: 'paragraph', text: [{ text: summary }] }];
     return { ...frame, loading: true, step: { id: 'loading', title: t('loading'), blocks } };

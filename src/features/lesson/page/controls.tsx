@@ -1,6 +1,7 @@
 import { actionOf } from '../logic/actions.ts';
 import { keyOf } from '../logic/conditions/objects.ts';
 import { isTask, type Step, type TextBlock } from '../logic/lesson.ts';
+import { effectUsIn } from '../logic/pacing.ts';
 import type { Action as LessonAction } from '../logic/schema.ts';
 import { fill, fillAll } from '../logic/values.ts';
 import { translate, type Language } from '../../../app/i18n/index.ts';
@@ -71,7 +72,11 @@ export function stepControls(player: Player, step: Step, language: Language): Bl
     player.isBehind && { label: t('redo'), run: () => void player.rewindTo(at) },
   );
   return compact<Block>(
-    slider && isActive && { kind: 'figure', content: <FieldSlider key={at} slider={slider} label={label} /> },
+    slider &&
+      isActive && {
+        kind: 'figure',
+        content: <FieldSlider key={at} slider={slider} label={label} effectUs={effectUsIn(step)} />,
+      },
     step.choices && questionOf(player, step, language),
     ...(isTask(step) && isActive ? taskControls(player, step, language) : []),
     isTask(step) && !isActive && { kind: 'verdict', correct: true, text: t('done') },

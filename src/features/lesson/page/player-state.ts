@@ -10,7 +10,7 @@ export type Feedback =
 export interface PlayerState {
   /** The index of the step that is shown, or -1 while the cluster loads. */
   readonly at: number;
-  /** The clock is running to the event of the next step, at Auto speed or fast. */
+  /** The clock is running to the event of the next step, slowing down for what it is about or not. */
   readonly waiting: 'no' | 'watching' | 'skipping';
   /** Why the next step can't be shown. */
   readonly stuck: Failure | undefined;

@@ -13,7 +13,7 @@ import { keepPlace, placeIn } from './place.ts';
 import { initialState, stepStart, type Feedback, type PlayerState } from './player-state.ts';
 import { LessonSpeed } from './speed.ts';
 
-/** An action gets this long to take effect. Then a task says what is missing, and a reading step slows down again. */
+/** An action gets this long to take effect. Then a task says what is missing. */
 const EFFECT_US = 12_000_000;
 
 /** Each rewind to a step moves its start back by 1 µs. This leaves room for many. */
@@ -64,7 +64,7 @@ export class Player {
     return () => {
       for (const stop of stops) stop();
       if (this.keepsPlace) keepPlace(undefined);
-      this.speed.normal();
+      this.speed.release();
     };
   }
 
@@ -141,20 +141,20 @@ export class Player {
     for (const action of actions) void performQuietly(this.store, action, SETUP_TERMINAL);
     if (this.approach()) return;
     this.state.setState({ ...stepStart, waiting: 'watching' });
-    this.speed.waitStarted();
+    this.speed.waitStarted(this.playthrough);
   }
 
   /** Runs through the rest of a wait quickly. */
   skip(): void {
     if (this.state.getState().waiting !== 'watching') return;
     this.state.setState({ waiting: 'skipping' });
-    this.speed.fastForward();
+    this.speed.skip();
   }
 
   /** Shows the previous step, with the stage as it was then. */
   back(): void {
     const { at, stuck } = this.state.getState();
-    this.speed.slow();
+    this.speed.rest();
     this.show(stuck ? at : Math.max(0, at - 1));
   }
 
@@ -170,7 +170,7 @@ export class Player {
   check(): void {
     this.asksForCheck = true;
     this.store.toPresent();
-    this.speed.normal();
+    this.speed.play();
     this.update();
   }
 
@@ -221,11 +221,7 @@ export class Player {
   private enter(answers: PlayerState['answers'], hasLeft = false): void {
     [this.hasLeft, this.action, this.asksForCheck] = [hasLeft, undefined, false];
     this.state.setState({ ...stepStart, at: this.playthrough.index, answers });
-    this.speed.stepShown(this.stepBeforeEnding);
-  }
-
-  private get stepBeforeEnding(): Step | undefined {
-    return this.isAtEnding ? undefined : this.step;
+    this.speed.stepShown(this.playthrough);
   }
 
   private update(): void {
@@ -245,12 +241,8 @@ export class Player {
     this.noticeCommands(state);
     if (isPast(state)) return;
     if (this.isBehind) return this.state.setState({ ...stepStart, at: this.playthrough.index });
-    if (waiting !== 'no') this.wait();
+    if (waiting !== 'no') this.approach();
     else if (!stuck && isTask(this.step!)) this.watchTask();
-    else if (this.hasActionEnded()) {
-      this.action = undefined;
-      this.speed.actionEnded(this.stepBeforeEnding, stuck !== undefined);
-    }
   }
 
   /** Undo stops 1 µs before a command, which may have been given in the µs in which its step started. */
@@ -276,18 +268,12 @@ export class Player {
       this.playthrough.noteAction();
       this.keep();
     }
-    this.speed.actionTaken(this.state.getState().waiting !== 'no');
+    this.speed.actionTaken(this.playthrough, changes);
   }
 
   private hasActionEnded(): boolean {
     const { nowUs } = this.store.playback.getState();
     return this.action !== undefined && nowUs > this.action.atUs + EFFECT_US && !isTerminalBusy(this.store);
-  }
-
-  private wait(): void {
-    if (this.approach()) return;
-    if (this.state.getState().waiting === 'skipping') this.speed.accelerate();
-    else if (this.speed.hasWatchedEnough) this.skip();
   }
 
   /** Returns whether the wait is over, because the next step was reached or can't be. */
@@ -297,7 +283,7 @@ export class Player {
     if (approach.state === 'reached') this.enter(this.state.getState().answers);
     if (approach.state !== 'stuck') return approach.state === 'reached';
     this.state.setState({ ...stepStart, stuck: approach.failure });
-    this.speed.slow();
+    this.speed.rest();
     return true;
   }
 
@@ -313,14 +299,14 @@ export class Player {
 
   private watchTask(): void {
     const judgment = this.playthrough.judge(viewOf(this.store));
-    if (judgment.holds) return this.next();
+    // A task doesn't end while the learner is still moving its slider.
+    if (judgment.holds) return this.store.playback.getState().sliding ? undefined : this.next();
     if (this.action?.changes && this.hasActionEnded()) this.asksForCheck = true;
-    if (!judgment.isSettling) this.speed.limitSlowMotion((this.action?.atUs ?? -Infinity) + EFFECT_US);
     const [before, feedback] = [this.state.getState().feedback, this.feedbackOf(judgment)];
     if (identityOf(feedback) === identityOf(before)) return;
     this.state.setState({ feedback });
-    const isSettling = feedback?.kind === 'settling';
-    if (isSettling || before?.kind === 'settling') this.speed.settlingChanged(isSettling);
+    if (feedback?.kind === 'settling') this.speed.skip();
+    else if (before?.kind === 'settling') this.speed.settlingEnded(this.playthrough);
   }
 
   private feedbackOf({ broken, remark, isSettling, unmet }: Judgment): Feedback | undefined {

@@ -1,63 +1,84 @@
-import { isTask, type Step } from '../logic/lesson.ts';
-import { SpeedControl } from '../../../app/guide/document/speed.ts';
+import type { Direction } from '../../../protocol/index.ts';
+import type { Store } from '../../../app/state/index.ts';
+import { isTask } from '../logic/lesson.ts';
+import { directionDuring, directionToNext, effectUsIn, READING, SKIPPING } from '../logic/pacing.ts';
+import type { Playthrough } from '../logic/playthrough.ts';
 
-/** Auto speed may show a wait or an action in slow motion for this long in real time. Then the clock speeds up. */
-const WATCHING_MS = 12_000;
+/** Directs the worker's clock as the player reports what happens. It never changes the tempo that the user chose. */
+export class LessonSpeed {
+  private readonly store: Store;
+  /** The page learns of a pause only with the next frame. */
+  private hasPaused = false;
 
-/** The speed rules of a lesson. The player reports what happens, and this class sets the clock. */
-export class LessonSpeed extends SpeedControl {
-  private watchingSinceMs = 0;
-  /** The clock was taken off Auto speed, so that an action's effect doesn't take minutes. */
-  private isHurrying = false;
-
-  /**
-   * Sets the speed until the learner acts: real time in a task, paused for a prediction, and nearly paused for reading.
-   * `step` is undefined at the ending, which runs at normal speed.
-   */
-  stepShown(step: Step | undefined): void {
-    this.isHurrying = false;
-    if (!step) this.normal();
-    else if (step.predict) this.pause();
-    else if (isTask(step)) this.realTime();
-    else this.slow();
+  constructor(store: Store) {
+    this.store = store;
   }
 
-  /** Shows the wait for the next step at Auto speed. */
-  waitStarted(): void {
-    this.watchingSinceMs = performance.now();
-    this.normal();
+  /** The latest step is shown. The ending is free play. */
+  stepShown(playthrough: Playthrough): void {
+    const { index, lesson } = playthrough;
+    const step = lesson.steps[index]!;
+    if (index === lesson.steps.length - 1) return this.release();
+    this.direct(directionDuring(playthrough));
+    if (step.predict || (!isTask(step) && this.hasOwnSpeed)) this.pause();
+    else this.play();
   }
 
-  /** Shows the effect of the learner's command at Auto speed. A wait keeps its own speed. */
-  actionTaken(isWaiting: boolean): void {
-    this.isHurrying = false;
-    if (!isWaiting) this.waitStarted();
+  waitStarted(playthrough: Playthrough): void {
+    this.direct(directionToNext(playthrough));
+    this.play();
   }
 
-  /** Returns to the step's speed, unless the learner has chosen one. */
-  actionEnded(step: Step | undefined, isStuck: boolean): void {
-    if (this.store.playback.getState().clock.mode !== 'auto') return;
-    if (isStuck) this.slow();
-    else this.stepShown(step);
+  /** Races through a wait, or through the time for which a task's conditions must hold. */
+  skip(): void {
+    this.direct(SKIPPING);
+    this.play();
   }
 
-  /** Runs through the time for which a task's conditions must hold. */
-  settlingChanged(isSettling: boolean): void {
-    if (isSettling) this.fastForward();
-    else this.normal();
+  /** A task's conditions stopped holding, so the learner's change is still taking effect. */
+  settlingEnded(playthrough: Playthrough): void {
+    this.stepShown(playthrough);
+    this.actionTaken(playthrough, true);
   }
 
-  get hasWatchedEnough(): boolean {
-    return performance.now() > this.watchingSinceMs + WATCHING_MS;
+  /** Ends a wait that the learner left, or that can't succeed. */
+  rest(): void {
+    this.direct(READING);
+    if (this.hasOwnSpeed) this.pause();
   }
 
-  /** Runs the rest of an action's effect, which ends at `effectEndUs`, in real time if Auto speed takes too long. */
-  limitSlowMotion(effectEndUs: number): void {
-    const { clock, nowUs } = this.store.playback.getState();
-    const hurries = this.hasWatchedEnough && nowUs < effectEndUs;
-    if (hurries === this.isHurrying || clock.paused || (hurries && clock.mode !== 'auto')) return;
-    this.isHurrying = hurries;
-    if (hurries) this.realTime();
-    else this.normal();
+  /** Plays the effect of the learner's command. One that only reads plays until it has answered. */
+  actionTaken({ index, lesson }: Playthrough, changes: boolean): void {
+    const step = lesson.steps[index];
+    this.store.session.advise({ type: 'effect', forUs: step && changes ? effectUsIn(step) : 0 });
+    this.play();
+  }
+
+  /** Leaves the clock running without a direction. */
+  release(): void {
+    this.direct(null);
+    // The page has returned to a shared cluster, whose clock the lesson never changed.
+    if (!this.store.session.isServed) this.play();
+  }
+
+  play(): void {
+    const isPaused = this.hasPaused || this.store.playback.getState().clock.paused;
+    // Set this first, because a subscriber to the clock may call back into this class.
+    this.hasPaused = false;
+    if (isPaused) this.store.clock({ type: 'play' });
+  }
+
+  /** A chosen speed ignores directions, so the clock is paused for reading instead. */
+  private get hasOwnSpeed(): boolean {
+    return this.store.playback.getState().clock.mode !== 'auto';
+  }
+
+  private pause(): void {
+    this.hasPaused = true;
+    this.store.clock({ type: 'pause' });
+  }
+
+  private direct(direction: Direction | null): void {
+    this.store.session.advise({ type: 'direct', direction });
   }
 }

@@ -22,7 +22,9 @@ function check(content: string | Uint8Array, ...flags: string[]) {
 
 test('the example passes, also in UTF-16 and with a careless learner', () => {
   const utf16 = Buffer.from(`\uFEFF${example}`, 'utf16le');
-  expect(check(utf16, '--seed', '1')).toEqual({ code: 0, output: 'ok     a.md\n1 passed, 0 failed' });
+  const output =
+    /^ok {5}a\.md\n {7}waiting: [\d.]+ s, of which [\d.]+ s outside the taught events\n1 passed, 0 failed$/;
+  expect(check(utf16, '--seed', '1')).toEqual({ code: 0, output: expect.stringMatching(output) });
 });
 
 test("--student plays in that student's cluster", () => {
@@ -34,7 +36,7 @@ test("--student plays in that student's cluster", () => {
 test('the exercise in the guide for authors passes', () => {
   const guide = readFileSync(join(import.meta.dirname, '../../../../docs/LESSONS.md'), 'utf8');
   const { code, output } = check(/````md\n([^]*?)````/.exec(guide)![1]!, '--verbose');
-  expect(output).toMatch(/\{\{pod\}\} = web-\w+-\w+\nok {5}a\.md\n1 passed, 0 failed$/);
+  expect(output).toMatch(/\{\{pod\}\} = web-\w+-\w+\n(.* waiting: .*\n)*ok {5}a\.md\n.*\n1 passed, 0 failed$/);
   expect(code).toBe(0);
 });
 
@@ -85,7 +87,13 @@ test.each([
 test('one missing file fails alone', () => {
   writeFileSync(join(folder, 'b.md'), webLesson(['Read']));
   const { code, output } = run('check', join(folder, 'none.md'), join(folder, 'b.md'));
-  expect(output).toBe("FAILED none.md\nnone.md:1: none.md doesn't exist\nok     b.md\n1 passed, 1 failed");
+  expect(output.split('\n')).toEqual([
+    'FAILED none.md',
+    "none.md:1: none.md doesn't exist",
+    'ok     b.md',
+    '       waiting: 0.0 s, of which 0.0 s outside the taught events',
+    '1 passed, 1 failed',
+  ]);
   expect(code).toBe(1);
 });
 

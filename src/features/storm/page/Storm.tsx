@@ -7,7 +7,6 @@ import { translate, useLanguage, type Language } from '../../../app/i18n/index.t
 import { store } from '../../../app/state/index.ts';
 import { DocumentView } from '../../../app/guide/document/DocumentView.tsx';
 import { paragraphs, type Block, type GuideDocument } from '../../../app/guide/document/model.ts';
-import { SpeedControl } from '../../../app/guide/document/speed.ts';
 import type { StatusFacts } from '../../../app/guide/status/facts.ts';
 import { headlineOf } from '../../../app/guide/status/headline.ts';
 import { Status, type StatusProps } from '../../../app/guide/status/Status.tsx';
@@ -24,6 +23,17 @@ import { enterLesson } from '../../lesson/page/activity.ts';
 const LEAD_US = 5_000_000;
 /** The storm takes two real minutes. At Auto it would take more than ten. */
 const STORM_SPEED = 5;
+
+/** Replaces Auto with the storm's speed until the returned function is called. A speed that the user chose stays. */
+function replaceAutoTempo(): (() => void) | undefined {
+  const owner = store();
+  if (owner.playback.getState().clock.mode !== 'auto') return undefined;
+  owner.clock({ type: 'speed', speed: STORM_SPEED });
+  return () => {
+    const isUnchanged = owner.playback.getState().fixedSpeed === STORM_SPEED;
+    if (isUnchanged && !owner.session.isServed) owner.clock({ type: 'speed', speed: 'auto' });
+  };
+}
 const MINUTE_US = 60_000_000;
 
 /** The storm of the day in the guide: the preparation, the storm itself and the result. */
@@ -45,7 +55,7 @@ function RunningStorm({ started }: { readonly started: boolean }) {
   const minutes = useMinutes();
   const storm = useStore(store().playback, ({ topology }) => topology?.storm);
   const [preparing, setPreparing] = useState(false);
-  useEffect(() => (started ? new SpeedControl(store()).replaceAuto(STORM_SPEED) : undefined), [started]);
+  useEffect(() => (started ? replaceAutoTempo() : undefined), [started]);
   useEffect(() => {
     const resume = preparing ? store().holdTime() : undefined;
     return () => void resume?.();

@@ -217,6 +217,7 @@ export class Observer {
     this.writing = span;
     const object = event.type === 'put' ? (event.kv.value as KubeObject) : null;
     if (!object) this.readings.forget(found.key);
+    else if (found.resource === 'events') this.highlights.onEvent(object, nowUs);
     this.waits.onCommit(found.key, object ?? undefined, nowUs);
     this.pendingWork.onCommit(found.resource, found.key, object, event.kv.version === 1, nowUs);
     if (this.largeCluster) return this.largeCluster.onWrite(found.key, found.resource, object);
@@ -255,9 +256,10 @@ export class Observer {
   private onSpan(span: Span): void {
     if (isMessage(span)) {
       this.relevance.onMessage(span);
-      if (this.relevance.matters(span)) this.noteInterest();
-      this.messages.add(span);
-      return;
+      const matters = this.relevance.matters(span);
+      if (matters) this.noteInterest();
+      this.highlights.onMessage(span, matters);
+      return this.messages.add(span);
     }
     if (span.kind === 'why') {
       if (this.relevance.reasonMatters(span)) this.noteInterest();
@@ -381,6 +383,7 @@ export class Observer {
   }
 
   private change(atUs: number, table: WireChange['table'], key: string, after: TableRecord | null, span: number): void {
+    if (table === 'readings' && after) this.highlights.onReading(after as Reading, atUs);
     this.changes.add({ atUs, table, key, after, span });
   }
 }

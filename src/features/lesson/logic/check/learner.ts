@@ -126,7 +126,11 @@ export class Learner {
 
   private play<T>(script: Script<T>): T {
     let next = script.next();
-    for (; !next.done; next = script.next()) this.cluster.advance(next.value);
+    for (; !next.done; next = script.next()) this.advance(next.value);
     return next.value;
+  }
+
+  protected advance(us: number): void {
+    this.cluster.advance(us);
   }
 }

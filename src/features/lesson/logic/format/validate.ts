@@ -126,12 +126,24 @@ function checkStructure(steps: readonly Step[], at: number, report: Report): voi
     report('subject', 'unknownSubject', step.subject);
 }
 
+const SLOW_SOURCES = ['decision', 'event', 'probe', 'fault', 'message', 'users'] as const;
+
+function checkSlow({ slow = [] }: Step, report: Report): void {
+  for (const [index, event] of slow.entries()) {
+    const [source, ...others] = SLOW_SOURCES.filter((name) => event[name] !== undefined);
+    if (!source) report(`slow[${index}]`, 'noSource', SLOW_SOURCES.join(', '));
+    const takesAbout = source !== 'message' && source !== 'users';
+    for (const field of [...others, ...(event.about === undefined || takesAbout ? [] : ['about'])])
+      report(`slow[${index}].${field}`, 'misplaced', source);
+  }
+}
+
 /** A slide shows a recorded moment, so nothing is performed or checked. Its question can be a poll without an answer. */
 function checkSlide(steps: readonly Step[], at: number, report: Report): void {
   const step = steps[at]!;
   if (!steps[0]!.slide) report('slide', 'needs', 'slide (## 1)');
   if (steps.findIndex(({ id }) => id === step.id) < at) report('id', 'duplicateId', step.id);
-  for (const field of [...conditionFields, 'tests', 'setup', 'values', 'message', 'slider'] as const)
+  for (const field of [...conditionFields, 'tests', 'setup', 'values', 'message', 'slider', 'slow'] as const)
     if (Object.keys(step[field] ?? {}).length > 0) report(field, 'misplaced', 'slide');
   if ((step.choices ?? []).filter(({ correct }) => correct).length > 1) report('choices', 'choices');
   for (const [index, name] of (step.show ?? []).entries())
@@ -153,6 +165,7 @@ export function stepProblems(steps: readonly Step[], at: number): Problem[] {
   if (step.slide) return (checkSlide(steps, at, report), problems);
   checkStructure(steps, at, report);
   checkConditions(steps, at, report);
+  checkSlow(step, report);
   const { tests, ...fields } = step;
   for (const [index, test] of tests.entries())
     checkTaskTest(test, `tests[${index}]`, valueNames(steps.slice(0, at + 1)), report);

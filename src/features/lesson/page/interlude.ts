@@ -1,0 +1,32 @@
+import { translate, type Language } from '../../../app/i18n/index.ts';
+import { paragraphs, type GuideDocument } from '../../../app/guide/document/model.ts';
+import { actionLabel } from '../../../app/registry/faults/index.ts';
+import type { Action } from '../logic/schema.ts';
+import { describeAction } from '../logic/actions.ts';
+import { fillAll } from '../logic/values.ts';
+import type { Player } from './player.ts';
+
+function describe(action: Action, language: Language): string {
+  if (typeof action === 'object' && 'fault' in action)
+    return actionLabel({ fault: action.fault, target: [action.target].flat().join(', ') });
+  if (typeof action === 'object' && 'traffic' in action) {
+    const name = action.traffic.replace(/^default\//, '');
+    return translate('lesson', language)('setup.traffic', { name, rate: action.requestsPerSecond });
+  }
+  return `\`${describeAction(action).split('\n')[0]!.replaceAll('`', "'")}\``;
+}
+
+/** What the guide shows while the next step's setup takes effect, which would contradict the previous step's text. */
+export function interludeOf({ lesson, state, visits }: Player, language: Language): GuideDocument['step'] | undefined {
+  const { at, waiting } = state.getState();
+  const setup = fillAll(lesson.steps[at + 1]?.setup ?? [], visits.at(-1)?.values ?? {});
+  if (waiting === 'no' || at < 0 || setup.length === 0) return undefined;
+  const t = translate('lesson', language);
+  // A challenge's setup is the fault to find.
+  const actions = lesson.isChallenge ? [] : [...new Set(setup.map((action) => describe(action, language)))];
+  return {
+    id: 'setup',
+    title: t('setup.title'),
+    blocks: [...paragraphs(...actions), { kind: 'feedback', tone: 'info', text: t('waiting') }],
+  };
+}

@@ -1,0 +1,30 @@
+// How a page tells its worker what Auto tempo should spend time on. None of it is logged or changes the simulation.
+
+/** Events that play slowly. */
+export interface Cue {
+  /**
+   * A regular expression for an event's fields, joined by tabs. The fields are its type (`why`, `fault`, `event`,
+   * `probe`, `failed-requests`, `message`, or `request` for a packet that a command sent), its name and its subject,
+   * and for a message its sender and receiver.
+   */
+  readonly pattern: string;
+  /** How many of these events play slowly after each command. The rest race. */
+  readonly limit: number;
+}
+
+/** Replaces Auto tempo's own choice of what to slow down for. */
+export interface Direction {
+  readonly cues: readonly Cue[];
+  /** The speed while no command is taking effect. Without it, the clock races until the next direction. */
+  readonly restSpeed?: number;
+  /** Races even if the user chose a speed. That speed applies again afterward. */
+  readonly skips?: boolean;
+}
+
+export type PaceMessage =
+  /** Null ends the direction. */
+  | { readonly type: 'direct'; readonly direction: Direction | null }
+  /** Under a direction, the clock races instead of resting until the cluster is idle, for at most this long. */
+  | { readonly type: 'effect'; readonly forUs: number }
+  /** The next command's effect races, with no slow events, until the cluster is idle or for at most this long. */
+  | { readonly type: 'rush'; readonly forUs: number };
