@@ -14,9 +14,11 @@ const en = {
   interactive: 'This is the text of an interactive lesson, which runs on a simulated cluster in your browser.',
   placeholders: 'Words in angle brackets stand for names and numbers from your own run.',
   next: 'Next',
-  chapters: { tour: 'Getting started', ...english.course.chapters, challenges: english.course.challenges } as Readonly<
-    Record<string, string>
-  >,
+  chapters: {
+    tour: 'Getting started',
+    ...english.course.chapters,
+    challenges: english.contents.challenges,
+  } as Readonly<Record<string, string>>,
 };
 
 const ko: typeof en = {
@@ -32,7 +34,7 @@ const ko: typeof en = {
   interactive: '브라우저의 시뮬레이션 클러스터에서 진행하는 실습 레슨의 본문입니다.',
   placeholders: '꺾쇠괄호 안의 단어는 실습할 때 실제 이름과 숫자로 바뀝니다.',
   next: '다음',
-  chapters: { tour: '시작하기', ...korean.course.chapters, challenges: korean.course.challenges },
+  chapters: { tour: '시작하기', ...korean.course.chapters, challenges: korean.contents.challenges },
 };
 
 /** The text around the lessons on the static pages. */

@@ -30,6 +30,8 @@ export interface PageState {
   readonly maximized: Pane | null;
   /** The pixels that the guide needs to show its step's controls, or 0. The sheet on a phone grows to fit. */
   readonly guideHeight: number;
+  /** The guide asks the user to watch the stage, so the sheet leaves it more room. */
+  readonly isWatching: boolean;
 }
 
 export const pageState = createStore<PageState>()(() => ({
@@ -40,6 +42,7 @@ export const pageState = createStore<PageState>()(() => ({
   paneOrder: ['drawer', 'rail', 'inspector', 'guide'],
   maximized: null,
   guideHeight: 0,
+  isWatching: false,
 }));
 
 export const setPage = (changes: Partial<PageState>): void =>

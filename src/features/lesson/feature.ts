@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import type { Feature } from '../../app/registry/feature/feature.ts';
-import { hasLesson, store, useCurrentActivity } from '../../app/state/index.ts';
+import { hasLesson, pageState, store, useCurrentActivity } from '../../app/state/index.ts';
 import { lazy, lazyAction, lazyModule } from '../../app/ui/lazy.tsx';
 import { OWN_LESSON } from '../../app/state/session/link-request.ts';
 import { lessonMenus } from './page/menus.ts';
@@ -12,6 +12,12 @@ declare module '../../app/state/page-state.ts' {
   interface DialogNames {
     lessonEditor: true;
   }
+}
+
+/** The map gives the stage back when another pane is asked for, and doesn't cover it after a reload. */
+function useShowsMap(): boolean {
+  const isOpen = useStore(store().settings, ({ railTab, columnCollapsed }) => railTab === 'learn' && !columnCollapsed);
+  return useStore(pageState, ({ paneOrder, presenting }) => paneOrder[0] === 'rail' && !presenting) && isOpen;
 }
 
 export const lessonFeature: Feature = {
@@ -32,7 +38,11 @@ export const lessonFeature: Feature = {
     },
     learnPanel: {
       before: 'stories',
-      View: lazy(() => import('./page/CourseMap.tsx').then((module) => module.CourseMap)),
+      View: lazy(() => import('./page/map/CourseList.tsx').then((module) => module.CourseList)),
+    },
+    overStage: {
+      View: lazy(() => import('./page/map/CourseMap.tsx').then((module) => module.CourseMap)),
+      useIsShown: useShowsMap,
     },
   },
   menus: lessonMenus,

@@ -25,7 +25,8 @@ export function DocumentView({ document, ref }: DocumentViewProps) {
   // The status loads the glossary only for those who point at it, to keep it out of the first download.
   const [hovered, setHovered] = useState(false);
   const { question, selected, select } = useQuestion(step);
-  const check = question?.onAnswer && question.answer === undefined && (selected !== undefined || !question.optional);
+  const isOpen = question?.canRetry ? selected !== undefined && selected !== question.answer : !question?.answer;
+  const check = question?.onAnswer && isOpen && (selected !== undefined || !question.optional);
   const next: Action | undefined = check
     ? { label: t('check'), run: selected === undefined ? undefined : () => question.onAnswer!(selected) }
     : document.next;

@@ -1,5 +1,5 @@
-import { useRef, useState } from 'react';
-import { pageState } from '../../state/index.ts';
+import { useEffect, useRef, useState } from 'react';
+import { pageState, setPage } from '../../state/index.ts';
 import { commandLines, useKeyBindings } from '../../ui/index.ts';
 import { BlockView } from './Blocks.tsx';
 import { DocumentView } from './DocumentView.tsx';
@@ -20,6 +20,7 @@ export function FittedDocument({ document }: { readonly document: GuideDocument 
   if (actedIn !== undefined && actedIn !== step.id) setActedIn(undefined);
   const hasQuestion = step.blocks.some(({ kind }) => kind === 'question');
   useFit(root, document, !watching && (hasQuestion || actedIn === undefined));
+  useEffect(() => (setPage({ isWatching: watching }), () => setPage({ isWatching: false })), [watching]);
   useKeyBindings('overlay', {
     Escape: ({ target }) =>
       commandLines.get(target!)?.input === '' && !pageState.getState().presenting && targetIn(root.current!)?.focus(),

@@ -16,7 +16,8 @@ interface QuestionFormProps {
 export function QuestionForm({ question, selected, onSelect }: QuestionFormProps) {
   const { t } = useTexts('guide');
   const name = useId();
-  const { label, choices, onAnswer, answer, correct, explanation, optional } = question;
+  const { label, choices, onAnswer, answer, correct, explanation, optional, canRetry } = question;
+  const isGraded = canRetry || (answer !== undefined && correct !== undefined);
   useStageSelection(question, onSelect);
   const submitOnEnter = (event: KeyboardEvent): void => {
     if (event.key !== 'Enter') return;
@@ -28,7 +29,7 @@ export function QuestionForm({ question, selected, onSelect }: QuestionFormProps
     <div role="group" aria-label={label} className="guide__question">
       <ol className={onAnswer ? 'guide__choices' : 'guide__choices guide__choices--poll'}>
         {choices.map(({ id, text, votes }, index) => {
-          const result = id === correct ? 'correct' : id === answer && correct !== undefined ? 'incorrect' : undefined;
+          const result = id === correct ? 'correct' : id === answer && isGraded ? 'incorrect' : undefined;
           return (
             <li key={id} className={result && `is-${result}`}>
               <label>
@@ -36,8 +37,8 @@ export function QuestionForm({ question, selected, onSelect }: QuestionFormProps
                   <input
                     type="radio"
                     name={name}
-                    checked={id === (answer ?? selected)}
-                    disabled={answer !== undefined}
+                    checked={id === (canRetry ? (selected ?? answer) : (answer ?? selected))}
+                    disabled={answer !== undefined && !canRetry}
                     data-focus={(index === 0 && !optional) || undefined}
                     onChange={() => onSelect(id)}
                     onKeyDown={submitOnEnter}
@@ -58,8 +59,11 @@ export function QuestionForm({ question, selected, onSelect }: QuestionFormProps
         })}
       </ol>
       <div aria-live="polite" data-reveal={answer !== undefined || undefined}>
-        {answer !== undefined && correct !== undefined && (
-          <VerdictView correct={answer === correct} text={t(answer === correct ? 'correct' : 'incorrect')} />
+        {isGraded && (
+          <VerdictView
+            correct={answer === correct}
+            text={t(canRetry ? 'retry' : answer === correct ? 'correct' : 'incorrect')}
+          />
         )}
         {explanation !== undefined && (
           <p>
@@ -72,9 +76,10 @@ export function QuestionForm({ question, selected, onSelect }: QuestionFormProps
 }
 
 /** Selecting an object on the stage selects the choice that names it. */
-function useStageSelection({ choices, answer }: Question, onSelect: (choice: string) => void): void {
+function useStageSelection({ choices, answer, canRetry }: Question, onSelect: (choice: string) => void): void {
   useEffect(() => {
-    if (answer !== undefined || choices.every(({ objectKey }) => objectKey === undefined)) return undefined;
+    if ((answer !== undefined && !canRetry) || choices.every(({ objectKey }) => objectKey === undefined))
+      return undefined;
     const { selection } = store();
     return selection.subscribe(({ selected }) => {
       const choice = selected && choices.find(({ objectKey }) => objectKey === selected.key);
@@ -82,5 +87,5 @@ function useStageSelection({ choices, answer }: Question, onSelect: (choice: str
       onSelect(choice.id);
       selection.getState().select(null);
     });
-  }, [choices, answer, onSelect]);
+  }, [choices, answer, canRetry, onSelect]);
 }

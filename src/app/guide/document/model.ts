@@ -47,6 +47,8 @@ export interface Question {
   readonly answer?: string | undefined;
   /** The ID of the correct choice, once it may be shown. */
   readonly correct?: string | undefined;
+  /** The submitted choice is wrong, and another one can be submitted. */
+  readonly canRetry?: boolean;
   /** Why the submitted choice is right or wrong. */
   readonly explanation?: RichText | undefined;
   /** Next skips the question, and keeps the focus. */

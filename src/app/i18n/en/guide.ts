@@ -12,6 +12,7 @@ export const guide = {
   question: 'Question',
   correct: 'Correct',
   incorrect: 'Incorrect',
+  retry: 'Not quite. Try another answer.',
   votes_one: '{{count}} answer',
   votes_other: '{{count}} answers',
 } as const;

@@ -14,6 +14,7 @@ export const guide: Translation<typeof english> = {
   question: '질문',
   correct: '정답',
   incorrect: '오답',
+  retry: '정답이 아닙니다. 다른 답을 골라 보세요.',
   votes_one: '응답 {{count}}건',
   votes_other: '응답 {{count}}건',
 };

@@ -29,8 +29,14 @@ const pixels = (size: number): string | undefined => (size === 0 ? undefined : `
 function useSheetSize() {
   const [height, setHeight] = useState(0);
   const guideHeight = useStore(pageState, (state) => state.guideHeight);
+  const isWatching = useStore(pageState, (state) => state.isWatching);
   const resize = (next: number): void => (setPage({ guideHeight: 0 }), setHeight(next));
-  return [{ '--sheet-height': pixels(height), '--guide-height': `${guideHeight}px` }, resize] as const;
+  const style = {
+    '--sheet-height': pixels(height),
+    '--guide-height': `${guideHeight}px`,
+    '--shared-height': isWatching ? '256px' : undefined,
+  };
+  return [style, resize] as const;
 }
 
 /**

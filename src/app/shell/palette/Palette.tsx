@@ -29,15 +29,22 @@ interface PaletteProps {
 export function Palette({ actions, onClose }: PaletteProps) {
   const [term, setTerm] = useState<string>();
   const [opener] = useState(document.activeElement);
-  if (term === undefined) return <SearchDialog actions={actions} onClose={onClose} onTerm={setTerm} />;
   const close = (): void => {
     onClose();
     setTimeout(() => opener instanceof HTMLElement && opener.focus());
   };
+  if (term === undefined)
+    return <SearchDialog actions={actions} onClose={onClose} onDismiss={close} onTerm={setTerm} />;
   return <GlossaryDialog initialQuery={term} onClose={close} />;
 }
 
-function SearchDialog({ actions, onClose, onTerm }: PaletteProps & { readonly onTerm: (word: string) => void }) {
+interface SearchDialogProps extends PaletteProps {
+  /** Closes the palette without a choice. */
+  readonly onDismiss: () => void;
+  readonly onTerm: (word: string) => void;
+}
+
+function SearchDialog({ actions, onClose, onDismiss, onTerm }: SearchDialogProps) {
   const { t } = useTexts('palette');
   const { t: tSearch } = useTexts('search');
   const [query, setQuery] = useState('');
@@ -54,7 +61,7 @@ function SearchDialog({ actions, onClose, onTerm }: PaletteProps & { readonly on
     setTimeout(choice.run);
   };
   return (
-    <Dialog.Root open onOpenChange={(open) => open || onClose()}>
+    <Dialog.Root open onOpenChange={(open) => open || onDismiss()}>
       <Dialog.Portal>
         <Dialog.Overlay className="dialog__veil" />
         <Dialog.Content

@@ -61,7 +61,7 @@ solution: kubectl scale deploy web --replicas=3`,
   await userEvent.keyboard('{ArrowRight}');
   await shows('There are 3 podsNot quite. You predicted: NoIt scales.<b>bold</b> Docs');
   expect(screen.getByRole('link', { name: 'Docs' })).toHaveAttribute('rel', 'noopener noreferrer');
-  expect(progress().getState().finished).toMatchObject({ 'own:web': { right: 0, of: 1 } });
+  expect(progress().getState().finished).toMatchObject({ 'own:web': { right: 0, of: 0 } });
 });
 
 test("a step whose claim is false isn't shown, and a translation gets the right particle", async () => {

@@ -4,7 +4,8 @@ import { TOUR } from '../logic/index.ts';
 import { isDeck, isTask } from '../logic/lesson.ts';
 import type { Failure } from '../logic/playthrough.ts';
 import type { MessageRecord } from '../../../protocol/index.ts';
-import { entryAfter, findEntry } from './course/catalog.ts';
+import { findEntry } from './course/catalog.ts';
+import { entryAfter } from './course/chapters.ts';
 import { loadedLesson, loadLesson, prefetchLesson, textIn, type LoadedLesson } from './course/load.ts';
 import { progressKeyOf } from './course/own-lessons.ts';
 import { translate, useLanguage, useTexts, type Language } from '../../../app/i18n/index.ts';
@@ -17,7 +18,8 @@ import { buttonBlock, rewindAction, stepControls } from './controls.tsx';
 import { diagnosisOf, scoreOf, stepText } from './document.ts';
 import { interludeOf } from './interlude.ts';
 import { Player } from './player.ts';
-import { saveProgress } from './progress.ts';
+import { progress, saveProgress } from './progress.ts';
+import { ReviewOffer } from './review/ReviewOffer.tsx';
 import { sceneOf } from './scene.ts';
 import { usePublishedStep } from './usePublishedStep.ts';
 import { leaveActivity, stayInCluster } from '../../../app/state/activity-switch.ts';
@@ -93,7 +95,7 @@ function PlayedLesson(props: LessonProps & { readonly lesson: LoadedLesson }) {
   useEffect(() => {
     if (!player.isAtEnding) return;
     saveProgress({ finished: { [progressKeyOf(lesson.key)]: scoreOf(player) } });
-    const next = entryAfter(lesson.key);
+    const next = entryAfter(lesson.key, progress().getState().finished);
     if (next) prefetchLesson(next.id);
   }, [lesson, player, at]);
   if (hidden) return null;
@@ -176,20 +178,23 @@ function stuckOn(player: Player, failure: Failure, language: Language) {
 
 function endingOf(player: Player, text: GuideDocument['step'], { onLesson, onLearn }: LessonProps, language: Language) {
   const t = translate('lesson', language);
-  const next = entryAfter(player.lesson.key);
-  const { right, of } = scoreOf(player);
+  const next = entryAfter(player.lesson.key, progress().getState().finished);
+  const isFinal = next?.chapter === 'challenges' && !player.lesson.isChallenge;
   if (player.lesson.assignment) return assignmentEnding(player.lesson.assignment, text, language);
   return {
     step: {
       ...text,
       blocks: [
         ...text.blocks,
-        { kind: 'verdict', correct: true, text: of > 0 ? t('completeWithScore', { right, of }) : t('complete') },
-        ...paragraphs(next && t('upNext', { title: next.title[language] })),
+        { kind: 'verdict', correct: true, text: t('complete') },
+        ...paragraphs(next && t(isFinal ? 'upNextChallenge' : 'upNext', { title: next.title[language] })),
         { kind: 'actions', actions: [{ label: t('stay'), run: () => stayInCluster(store()) }] },
+        { kind: 'figure', content: <ReviewOffer /> },
       ],
     },
-    next: next ? { label: t('nextLesson'), run: () => onLesson(next.id) } : { label: t('allLessons'), run: onLearn },
+    next: next
+      ? { label: t(next.chapter === 'challenges' ? 'nextChallenge' : 'nextLesson'), run: () => onLesson(next.id) }
+      : { label: t('allLessons'), run: onLearn },
   } satisfies Partial<GuideDocument>;
 }
 

@@ -12,6 +12,8 @@ import { diagnosisOf, textAt } from './document.ts';
 import { FieldSlider } from './FieldSlider.tsx';
 import { performVisibly } from './perform.ts';
 import type { Player } from './player.ts';
+import { questionOf } from './question.ts';
+import { recordAnswer } from './review/missed.ts';
 import { lazyAction } from '../../../app/ui/lazy.tsx';
 
 // What the learner can do at the step that is shown.
@@ -77,7 +79,7 @@ export function stepControls(player: Player, step: Step, language: Language): Bl
         kind: 'figure',
         content: <FieldSlider key={at} slider={slider} label={label} effectUs={effectUsIn(step)} />,
       },
-    step.choices && questionOf(player, step, language),
+    step.choices && questionBlock(player, step, language),
     ...(isTask(step) && isActive ? taskControls(player, step, language) : []),
     isTask(step) && !isActive && { kind: 'verdict', correct: true, text: t('done') },
     waiting !== 'no' && { kind: 'feedback', tone: 'info', text: t('waiting') },
@@ -94,27 +96,23 @@ function storyAction(player: Player, { story }: Step, language: Language): Actio
   return { label, run: () => storyPlayer.begin(reference), prefetch: () => storyPlayer.prefetch(reference) };
 }
 
-function questionOf(player: Player, step: Step, language: Language): Question {
+function questionBlock(player: Player, step: Step, language: Language): Question {
+  const { lesson } = player;
   const { at, answers } = player.state.getState();
-  const text = textAt(player, at, language);
-  const answer = answers[step.id];
-  const isGraded = !step.predict && answer !== undefined;
-  const why = isGraded ? text.step.choices[answer]?.why : undefined;
+  // Homework is graded by the first answer.
+  const question = questionOf(step, textAt(player, at, language), answers[step.id], !lesson.assignment, language);
   return {
-    kind: 'question',
-    label: translate('guide', language)(step.predict ? 'prediction' : 'question'),
-    choices: step.choices!.map(({ object }, index) => ({
-      id: String(index),
-      text: text.inline(text.step.choices[index]!.text),
-      objectKey: object && keyOf(store().world.tables, fill(object, valuesOf(player))),
-    })),
-    answer: answer?.toString(),
-    correct: isGraded ? String(step.choices!.findIndex(({ correct }) => correct)) : undefined,
-    explanation: why && text.inline(why),
+    ...question,
+    choices: question.choices.map((choice, index) => {
+      const { object } = step.choices![index]!;
+      return { ...choice, objectKey: object && keyOf(store().world.tables, fill(object, valuesOf(player))) };
+    }),
     onAnswer: (choice) => {
       player.answer(Number(choice));
       // The cluster answers a prediction in a later step.
-      if (step.predict) player.next();
+      if (step.predict) return player.next();
+      const isCorrect = step.choices![Number(choice)]!.correct === true;
+      if (question.answer === undefined) recordAnswer(lesson, at, isCorrect, valuesOf(player));
     },
   };
 }

@@ -52,9 +52,11 @@ function revelation(player: Player, index: number, language: Language): Block[] 
 export const diagnosisOf = (player: Player, failure: Failure, language: Language, fallback: string): RichText =>
   new FilledText(player.lesson, failure.step, language, player.visits.at(-1)?.values).otherwise(failure) ?? fallback;
 
-/** How many predictions and questions the learner got right. */
+/** How many questions the learner got right. The progress file has this count, but the page doesn't show it. */
 export function scoreOf({ lesson, state }: Player): Finish {
   const { answers } = state.getState();
-  const results = lesson.steps.flatMap(({ id, choices }) => (choices ? [choices[answers[id] ?? -1]?.correct] : []));
+  const results = lesson.steps.flatMap(({ id, choices, predict }) =>
+    choices && !predict ? [choices[answers[id] ?? -1]?.correct] : [],
+  );
   return { right: results.filter(Boolean).length, of: results.length };
 }

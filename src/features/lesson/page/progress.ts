@@ -1,17 +1,28 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import type { Values } from '../logic/values.ts';
 import { keep, store } from '../../../app/state/index.ts';
 import { StorageWarning } from '../../../app/state/storage-warning.ts';
 import { StoredWork } from '../../../app/state/stored-work.ts';
 
-/** How many of a lesson's predictions and questions were answered correctly. */
+/** How many of a lesson's questions were answered correctly. */
 export interface Finish {
   readonly right: number;
   readonly of: number;
 }
 
+/** The latest first answer to a question that was missed once. A correct one is kept, so that it wins a merge. */
+interface Attempt {
+  readonly missed: boolean;
+  readonly atMs: number;
+  /** The lesson's values that the question's text uses. */
+  readonly values: Values;
+}
+
 export interface Progress {
   /** By the id of the lesson. */
   readonly finished: Readonly<Record<string, Finish>>;
+  /** By `LESSON/STEP`. */
+  readonly review?: Readonly<Record<string, Attempt>>;
 }
 
 const KEY = 'kubeglass.lessons';
@@ -24,30 +35,43 @@ const isFinish = (value: unknown): value is Finish => {
   return isCount(right) && isCount(of) && right <= of && of < 1_000;
 };
 
+function isAttempt(value: unknown): value is Attempt {
+  const { missed, atMs, values } = (value ?? {}) as Partial<Attempt>;
+  return typeof missed === 'boolean' && isCount(atMs) && values instanceof Object;
+}
+
+/** Leaves out damaged entries, which aren't worth losing the finished lessons for. */
+function withReview(finished: Progress['finished'], entries: readonly [string, unknown][]): Progress {
+  const whole = entries.filter((entry): entry is [string, Attempt] => isAttempt(entry[1])).slice(0, MOST_LESSONS);
+  return whole.length > 0 ? { finished, review: Object.fromEntries(whole) } : { finished };
+}
+
 /** Returns undefined if the text isn't from `progressText`, or is damaged. */
 export function readProgress(text: string): Progress | undefined {
   try {
-    const { version, finished } = JSON.parse(text) as { version?: unknown; finished?: unknown };
+    const { version, finished, review } = JSON.parse(text) as Readonly<Record<string, unknown>>;
     if (version !== 1 || typeof finished !== 'object' || finished === null) return undefined;
     const entries = Object.entries(finished);
     const isWhole = entries.length <= MOST_LESSONS && entries.every(([, finish]) => isFinish(finish));
-    return isWhole ? { finished: finished as Progress['finished'] } : undefined;
+    return isWhole ? withReview(finished as Progress['finished'], Object.entries(review ?? {})) : undefined;
   } catch {
     return undefined;
   }
 }
 
-export const progressText = ({ finished }: Progress): string =>
-  `${JSON.stringify({ version: 1, finished }, null, 2)}\n`;
+export const progressText = ({ finished, review }: Progress): string =>
+  `${JSON.stringify({ version: 1, finished, review }, null, 2)}\n`;
 
 const best = (one: Finish | undefined, other: Finish): Finish =>
   one && one.right * other.of >= other.right * one.of ? one : other;
 
-/** Keeps the better result for each lesson. */
+/** Keeps the better result for each lesson, and the later attempt at each question. */
 function joined(one: Progress, other: Progress): Progress {
   const finished = { ...one.finished };
   for (const [id, finish] of Object.entries(other.finished)) finished[id] = best(finished[id], finish);
-  return { finished };
+  const attempts = [one, other].flatMap(({ review = {} }) => Object.entries(review));
+  const latest = new Map(attempts.sort(([, first], [, second]) => first.atMs - second.atMs));
+  return withReview(finished, [...latest]);
 }
 
 /** Merges a backup's progress into the stored one. Returns undefined for other work, and for unreadable progress. */
@@ -98,5 +122,5 @@ function pageProgress(): SavedProgress {
 /** The user's progress, stored in the browser. */
 export const progress = (): StoreApi<Progress> => pageProgress().state;
 
-/** Adds finished lessons to the stored progress. */
+/** Adds finished lessons or attempts to the stored progress. */
 export const saveProgress = (more: Progress): void => pageProgress().add(more);

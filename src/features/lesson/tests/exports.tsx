@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { onTestFinished } from 'vitest';
 import { SECRET_LINE, showAndPress, type Exports } from '../../../../tests/harness/exports.tsx';
 import { webLesson } from '../../../../tests/harness/lessons.ts';
-import { CourseLinks } from '../page/CourseLinks.tsx';
+import { CourseLinks } from '../page/map/CourseLinks.tsx';
 import { CopyLink, Download } from '../page/editor/Actions.tsx';
 import { drafts } from '../page/editor/drafts.ts';
 import { saveProgress } from '../page/progress.ts';
@@ -21,7 +21,7 @@ function downloadProgress(): Promise<void> {
 }
 
 export const exported: Exports = {
-  'page/CourseLinks.tsx': {
+  'page/map/CourseLinks.tsx': {
     progress: {
       is: /^\{\s*"version": 1,\s*"finished": \{\s*"secrets": \{\s*"right": 1,\s*"of": 2[\s}]*$/,
       make: downloadProgress,

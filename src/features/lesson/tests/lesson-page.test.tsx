@@ -4,6 +4,7 @@ import { openApp, type App } from '../../../../tests/harness/app.tsx';
 import { select } from '../../../../tests/harness/app/select.ts';
 import { click, find, press, region, shows } from '../../../../tests/harness/app/find.ts';
 import { isPast, store } from '../../../app/state/index.ts';
+import { loadedLesson } from '../page/course/load.ts';
 import example from './example.md?raw';
 import { clickInLesson, lesson, lessonShows, pressInLesson, says, skipTo } from './lesson-page.ts';
 
@@ -26,7 +27,7 @@ test('a wrong prediction is refuted, Back shows the earlier step, and Undo retur
   await skipTo('node-2 is marked NotReady');
   await pressInLesson('Back');
   await says('The heartbeats stop');
-  await lessonShows('The stage shows the past, as it was at this step. Select Next to return to step 4.');
+  await lessonShows('The stage shows the past, as it was at this step. Next takes you back toward step 4.');
   expect(isPast(store().playback.getState())).toBe(true);
   await pressInLesson('Next');
   await says('node-2 is marked NotReady');
@@ -65,7 +66,7 @@ test('pressing Next while a message is still in transit continues the lesson', a
   await says('kube-proxy routes traffic');
 });
 
-test("a challenge accepts a real fix that isn't its solution, but not a fake one", async () => {
+test("a challenge accepts a real fix that isn't its solution, but not a fake one, and a missed question comes back", async () => {
   const app = await openApp({ hash: '#lesson=lost-label' });
   await lessonShows('Open the terminal');
   await app.command({ type: 'speed', speed: 10 });
@@ -73,6 +74,27 @@ test("a challenge accepts a real fix that isn't its solution, but not a fake one
   await waitFor(() => expect(within(lesson()).getByRole('status')).toHaveTextContent('both pods of the Deployment'));
   await app.command({ type: 'kubectl', line: `kubectl patch service shop -p '{"spec":{"selector":{"app":"shop"}}}'` });
   await says('Why did the requests fail?');
+
+  const { choices } = loadedLesson('lost-label')!.steps[store().lesson.getState().step]!;
+  const [right, wrong] = [true, false].map((is) => choices!.findIndex(({ correct = false }) => correct === is));
+  const answer = async (place: HTMLElement, index: number): Promise<void> => {
+    await app.user.click((await within(place).findAllByRole('radio'))[index]!);
+    await press('Check', place);
+  };
+  await answer(lesson(), wrong!);
+  await lessonShows('Try another answer.');
+  expect(within(lesson()).queryByRole('img', { name: 'Correct' })).toBeNull();
+  await answer(lesson(), right!);
+  await find('img', 'Correct', lesson());
+
+  await pressInLesson('Leave the lesson');
+  await click('tab', 'Learn');
+  await press(/^Review Try a question/, await region('Course'));
+  const review = await find('dialog', 'Review');
+  await shows('Why did the requests fail?', review);
+  await answer(review, right!);
+  await press('Done', review);
+  expect(await region('Course')).not.toHaveTextContent('Review');
 });
 
 test('the example lesson, saved on Windows, is dropped on the page and solved', async () => {
@@ -89,7 +111,7 @@ test('the example lesson, saved on Windows, is dropped on the page and solved', 
   await says('Connect the Service to the pods');
   await app.command({ type: 'kubectl', line: 'set selector service bakery app=bakery' });
   await app.command({ type: 'speed', speed: 20 });
-  await lessonShows('Lesson complete, with 1 of 1 correct');
+  await lessonShows('Lesson complete');
 });
 
 test('the tour is offered until it has been taken, and then stays in the course', async () => {

@@ -43,7 +43,7 @@ function entryOf(path: string): CatalogEntry {
   };
 }
 
-/** The tour, the course and the challenges, in the order in which one ending leads to the next lesson. */
+/** The tour, the course and the challenges, in the order of their files. */
 export const catalog: readonly CatalogEntry[] = Object.keys(fronts)
   .filter((path) => !path.endsWith('.ko.md'))
   .sort()
@@ -53,9 +53,3 @@ export const catalog: readonly CatalogEntry[] = Object.keys(fronts)
 export const course = catalog.filter(({ chapter }) => chapter !== 'tour' && chapter !== 'challenges');
 
 export const findEntry = (id: string): CatalogEntry | undefined => catalog.find((entry) => entry.id === id);
-
-/** The built-in lesson after this one, if this one is built in. */
-export function entryAfter(id: string): CatalogEntry | undefined {
-  const index = catalog.findIndex((entry) => entry.id === id);
-  return index < 0 ? undefined : catalog[index + 1];
-}

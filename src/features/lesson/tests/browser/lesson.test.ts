@@ -9,6 +9,28 @@ beforeAll(async () => {
 });
 afterAll(() => kubeglass.close());
 
+test('Run leaves the focus in the step, and Ctrl+K and Escape lead out of the terminal', async () => {
+  const { page, complaints } = await kubeglass.open({ first: true, reducedMotion: true }, '#lesson=pod-dies');
+  const [inStep, inTerminal] = [lesson(page).locator(':focus'), page.locator('.xterm textarea:focus')];
+  await says(page, 'What happens if you delete a pod?');
+  for (const key of ['ArrowDown', 'Enter']) await page.keyboard.press(key);
+  await inStep.filter({ hasText: 'Run' }).waitFor();
+  await page.keyboard.press('Enter');
+  await page.locator('.xterm-rows', { hasText: /deleted/ }).waitFor();
+  expect(await inStep.getAttribute('class')).toContain('guide__next');
+  await skipTo(page, 'A new pod took its place');
+
+  await page.keyboard.press('`');
+  await inTerminal.waitFor({ state: 'attached' });
+  await page.keyboard.press('Control+k');
+  await page.getByRole('dialog', { name: 'Command palette' }).waitFor();
+  await page.keyboard.press('Escape');
+  await inTerminal.waitFor({ state: 'attached' });
+  await page.keyboard.press('Escape');
+  await inStep.filter({ hasText: 'Next' }).waitFor();
+  expect(complaints).toEqual([]);
+});
+
 test('a lesson can be played from the list to its end with the keyboard alone', async () => {
   const { page, complaints } = await kubeglass.open({ first: true, reducedMotion: true }, '');
   await isReady(page);

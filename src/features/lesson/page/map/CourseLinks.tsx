@@ -1,14 +1,14 @@
 import { useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { exportFile } from '../../../app/export/exports.ts';
-import { useTexts } from '../../../app/i18n/index.ts';
-import { openLessonEditor, pickLesson } from './editor/pick.ts';
-import { store } from '../../../app/state/index.ts';
-import { lazy } from '../../../app/ui/lazy.tsx';
-import { saveProgress, progress, PROGRESS_FILE, progressText, readProgress } from './progress.ts';
+import { exportFile } from '../../../../app/export/exports.ts';
+import { useTexts } from '../../../../app/i18n/index.ts';
+import { openLessonEditor, pickLesson } from '../editor/pick.ts';
+import { store } from '../../../../app/state/index.ts';
+import { lazy } from '../../../../app/ui/lazy.tsx';
+import { saveProgress, progress, PROGRESS_FILE, progressText, readProgress } from '../progress.ts';
 
 const GlossaryDialog = lazy(() =>
-  import('../../../app/guide/glossary/GlossaryDialog.tsx').then((module) => module.GlossaryDialog),
+  import('../../../../app/guide/glossary/GlossaryDialog.tsx').then((module) => module.GlossaryDialog),
 );
 
 const MAX_FILE_BYTES = 200_000;

@@ -1,0 +1,27 @@
+import type { Step } from '../logic/lesson.ts';
+import type { Question } from '../../../app/guide/document/model.ts';
+import { translate, type Language } from '../../../app/i18n/index.ts';
+import type { FilledText } from './text.ts';
+
+/** A step's choices. With `allowsRetry`, a wrong answer is explained without giving the correct one away. */
+export function questionOf(
+  { choices = [], predict }: Step,
+  text: FilledText,
+  answer: number | undefined,
+  allowsRetry: boolean,
+  language: Language,
+): Question {
+  const isGraded = !predict && answer !== undefined;
+  const correct = choices.findIndex((choice) => choice.correct);
+  const canRetry = isGraded && allowsRetry && answer !== correct;
+  const why = isGraded ? text.step.choices[answer]?.why : undefined;
+  return {
+    kind: 'question',
+    label: translate('guide', language)(predict ? 'prediction' : 'question'),
+    choices: text.step.choices.map((choice, index) => ({ id: String(index), text: text.inline(choice.text) })),
+    answer: answer?.toString(),
+    correct: isGraded && !canRetry ? String(correct) : undefined,
+    canRetry,
+    explanation: why && text.inline(why),
+  };
+}
