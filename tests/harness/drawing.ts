@@ -68,6 +68,14 @@ export function defectsOf(drawing: Drawing): string[] {
     if (/undefined|NaN|\{\{|\[object/.test(text)) defects.push(`"${text}" has a missing value.`);
   for (const [a, b] of [...pairs<Item & Rect>(texts), ...pairs<Item & Rect>(pods)])
     if (overlap(a, b)) defects.push(`${labelOf(a)} overlaps ${labelOf(b)}.`);
+  const ordered = flatten(drawing.items);
+  ordered.forEach((line, at) => {
+    // A chart's cursor, a note's arrow and a node's rim are drawn last, on top of everything.
+    if (line.kind !== 'line' || !line.isGuide || line.dashed || !/^(ink|bad)$/.test(line.stroke ?? '')) return;
+    const along = pointsAlong(line);
+    for (const text of ordered.slice(0, at).filter((item) => item.kind === 'text'))
+      if (along.some((point) => contains(text, point, -3))) defects.push(`A line is drawn over ${labelOf(text)}.`);
+  });
   const closed = pods.filter(({ isOpen }) => !isOpen);
   for (const line of itemsOf(drawing, 'line').filter(({ isGuide }) => !isGuide)) {
     const along = pointsAlong(line);

@@ -60,6 +60,14 @@ test("a zone's control plane machine and etcd member lose power with it", async 
   );
 });
 
+test('a pod that is evicted from a dead node is marked as terminating', async () => {
+  const app = await openApp({ hash: '#start=shop' });
+  await app.command({ type: 'fault', fault: 'power-off', target: 'node-1' });
+  await waitFor(() => expect(document.querySelector('.pod--dead')).not.toHaveClass('pod--terminating'));
+  await app.advanceBy(370_000);
+  await waitFor(() => expect(document.querySelector('.pod--dead')).toHaveClass('pod--terminating'));
+});
+
 test('workloads have the same colors after a reload', async () => {
   const app = await openApp({ first: true, hash: '#start=shop' });
   const colors = () =>

@@ -53,7 +53,13 @@ test('a rolling update shows both revisions and its bounds, and the past shows o
   await kubectl('kubectl set image deployment/web nginx=nginx:1.28');
   await wait(20);
   expect(textsOf(draw(WEB))).toEqual(
-    expect.arrayContaining(['Revision 2 · nginx:1.28', 'At most 5 pods', 'At least 3 ready', '4 of 4 ready']),
+    expect.arrayContaining([
+      'Revision 2 · nginx:1.28',
+      'Revision 2',
+      'At most 5 pods',
+      'At least 3 ready',
+      '4 of 4 ready',
+    ]),
   );
   const states = itemsOf(draw(WEB), 'pod').map(({ state }) => state);
   expect(states.join()).toBe('gone,gone,gone,gone,ok,ok,ok,ok');

@@ -76,7 +76,7 @@ async function inEveryRoom(draw: (room: Room) => Drawing): Promise<Drawing> {
 test("an Ingress's rules lead to their Services and pods, and a broken rule says what users see", async () => {
   const drawing = await inEveryRoom((room) => drawRoutes(world, 'ingresses/default/store', room));
   expect(drawing.sentences).toEqual([
-    'A controller of the class “nginx” handles it.',
+    'Ingress store: A controller of the class “nginx” handles it.',
     'Ingress store: shop.example/cart → cart:80. 1 pod is ready.',
     'Ingress store: shop.example/empty → empty:80. The Service has no Ready pods: users see 503.',
   ]);
@@ -93,6 +93,16 @@ test("kube-proxy's modes are side by side, and only the cluster's own is marked 
   const address = await cluster.kubectl('kubectl get service shop -o jsonpath={.spec.clusterIP}');
   expect(textsOf(drawing).filter((text) => text === address)).toHaveLength(4);
   await inEveryRoom((room) => drawModes(world, 'services/default/empty', room));
+});
+
+test('on a phone, the DNS answer and the matching Ingress rule are in sight', async () => {
+  const inSight = async (from: string, address: string): Promise<string> => {
+    await send(from, address);
+    const texts = itemsOf(drawFollowed(cluster, await followNow(cluster), rooms.phone), 'text');
+    return texts.flatMap(({ text, y, height }) => (y + height <= rooms.phone.height ? text : [])).join(' ');
+  };
+  expect(await inSight(BLOG, 'shop')).toContain('blog asks DNS for shop and gets 10.');
+  expect(await inSight(OUTSIDE, 'shop.example/cart')).toContain('The controller matches the rule shop.example/cart');
 });
 
 test('a request through an Ingress shows every hop', async () => {

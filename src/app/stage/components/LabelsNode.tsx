@@ -31,9 +31,12 @@ export const LabelsNode = memo(function LabelsNode({ data: { layout } }: NodePro
   // An embed has no legend, so there the heading moves behind a wire that is in its way.
   const isBehindWire = firstWire <= WORKERS_WIDTH + 12;
   const hasHeading = !isBehindWire || (store().options.embedded === true && zones.length === 0 && nodes.size <= 3);
+  const areWorkers = !store()
+    .world.machinesByRole.keys('control-plane')
+    .some((name) => nodes.has(name));
   return (
     <>
-      {headings && !grid && hasHeading && (
+      {headings && !grid && hasHeading && areWorkers && (
         <span
           className={isBehindWire ? 'stage-label stage-label--moved' : 'stage-label'}
           style={{ left: isBehindWire ? firstWire + 8 : 4, top }}

@@ -30,8 +30,8 @@ export const presentedTextSize = ({ width, height }: Size): number =>
   Math.max(STAGE_TEXT, Math.min(width / 64, Math.max(16, height / 54, Math.min(20, width / 96))));
 
 /** `minText` is the `presentedTextSize` while presenting. The layout then drops detail or scrolls to keep it. */
-export function viewportOf({ width, height }: Size, minText: number | undefined): Viewport {
-  const base = minText ? PRESENTED : NATURAL;
+export function viewportOf({ width, height }: Size, minText: number | undefined, natural = NATURAL): Viewport {
+  const base = minText ? PRESENTED : natural;
   const least = Math.ceil((100 * (minText ?? STAGE_TEXT)) / STAGE_TEXT) / 100;
   const zoom = Math.max(least, Math.min(width / base.width, height / base.height, minText ? 3 : 1.5));
   const margin = width < 560 ? 6 : 10;

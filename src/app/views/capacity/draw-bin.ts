@@ -34,7 +34,9 @@ function drawBlock({ sheet, world, facts, labelOf }: Scene, block: Block, box: R
   const { pod, request, used, relation } = block;
   const text = (amount: number): string => amountText(amount, facts.resource);
   const { x, y, width, height } = box;
-  const label = labelOf(nameParts(pod).workload);
+  const { workload } = nameParts(pod);
+  const label = labelOf(workload);
+  const whole = label.includes('…') ? workload : label;
   const draw = (): void => {
     const top = y + Math.min(5, (height - 17) / 2);
     const size = width >= 170 ? t('requests', { request: text(request) }) : text(request);
@@ -42,7 +44,9 @@ function drawBlock({ sheet, world, facts, labelOf }: Scene, block: Block, box: R
       request === 0 ? { width: 0 } : sheet.text(size, { x: x + width - 6, y: top, align: 'end', bold: true });
     if (relation) sheet.icon(relationIcons[relation], { x: x + 5, y: top + 1.5 }, 14);
     const left = relation ? 23 : 7;
-    sheet.text(label, { x: x + left, y: top, bold: true, maxWidth: width - amount.width - left - 10 });
+    const maxWidth = width - amount.width - left - 10;
+    const name = sheet.widthOf(whole, { bold: true }) <= maxWidth ? whole : label;
+    sheet.text(name, { x: x + left, y: top, bold: true, maxWidth });
     if (used === undefined || height < 52) return;
     sheet.text(t('using', { used: text(used) }), { x: x + 7, y: y + height - 29, size: 12, maxWidth: width - 14 });
     const bar = { x: x + 7, y: y + height - 11, width: width - 14, height: 5 };
@@ -99,7 +103,7 @@ function drawStack(scene: Scene, blocks: readonly Block[], space: Rect, headroom
 }
 
 /** The subject as it would sit on this node's pods. It sticks out of a node that is too full. */
-function drawGhost({ sheet, facts, scale, labelOf }: Scene, verdict: Verdict, space: Rect): void {
+function drawGhost({ sheet, facts, scale, labelOf }: Scene, verdict: Verdict, space: Rect, rim: number): void {
   const { request, pod } = facts.subject!;
   const height = Math.min(space.height, Math.max(4, request * scale));
   const box = { ...space, y: space.y + space.height - height, height };
@@ -109,7 +113,9 @@ function drawGhost({ sheet, facts, scale, labelOf }: Scene, verdict: Verdict, sp
   const isCut = request * scale > height + 1;
   if (isCut) sheet.icon(ArrowUp, { x: box.x + 4, y: box.y + 3 }, 14, tone);
   const label = `${labelOf(nameParts(pod).workload)}?`;
-  const y = verdict.fits ? box.y + height / 2 - 8 : box.y + 2;
+  // The node's rim runs through a pod that doesn't fit, so the label goes above or below it.
+  const y = verdict.fits ? box.y + height / 2 - 8 : rim - box.y >= LABELED || rim < box.y ? box.y + 2 : rim + 2;
+  if (y + LINE > box.y + height + 1) return;
   sheet.text(label, {
     x: box.x + box.width / 2,
     y,
@@ -210,12 +216,8 @@ export function drawBin(scene: Scene, bin: Bin, verdict: Verdict | undefined, ro
   const hasGhost = verdict && isElsewhere && (verdict.fits || verdict.isFull) && facts.subject!.request > 0;
   const hasLid = bin.taints.length > 0;
   drawStack(scene, bin.blocks, inside, hasGhost ? 0 : level - rim);
-  if (hasGhost)
-    drawGhost(scene, verdict, {
-      ...inside,
-      y: y + (hasLid ? LID_HEIGHT : 0),
-      height: Math.max(0, level - y - (hasLid ? LID_HEIGHT : 0)),
-    });
+  const ceiling = y + (hasLid ? LID_HEIGHT : 0);
+  if (hasGhost) drawGhost(scene, verdict, { ...inside, y: ceiling, height: Math.max(0, level - ceiling) }, rim);
   const free = t('free', { free: amountText(Math.max(0, bin.allocatable - bin.requested), facts.resource) });
   const gap = level - rim - (hasGhost ? facts.subject!.request * scale : 0);
   if (gap >= 24)

@@ -6,7 +6,7 @@ import type { Rect } from '../drawing/model.ts';
 import { drawPod } from '../drawing/parts.ts';
 import { LINE, type Scene } from './draw-bin.ts';
 import { termsOf, type Subject } from './facts.ts';
-import { amountText } from './resources.ts';
+import { amountText, GPU } from './resources.ts';
 
 type Fields = Readonly<Partial<Record<string, string>>>;
 
@@ -42,7 +42,8 @@ function drawSubject({ sheet, world, facts, labelOf }: Scene, subject: Subject, 
   const { pod, request, isLifted, isTrial } = subject;
   const t = translate('capacity');
   const label = labelOf(nameParts(pod).workload);
-  const size = request > 0 ? t('requests', { request: amountText(request, facts.resource) }) : t('noRequest');
+  const amount = amountText(request, facts.resource) + { cpu: ' CPU', memory: '', [GPU]: ' GPU' }[facts.resource];
+  const size = request > 0 ? t('requests', { request: amount }) : t('noRequest');
   const { x, y, width, height } = box;
   const draw = (): void => {
     sheet.text(label, { x: x + 8, y: y + 4, bold: true, maxWidth: width - 16 });

@@ -138,7 +138,7 @@ export function drawNodes(sheet: Sheet, world: World, facts: StorageFacts, y: nu
     sheet.shape('box', box, { fill: 'card', stroke: 'machine', radius: 8 });
     drawNodeHeader(sheet, world, node, box, { label: labels.get(hostOf(node))! });
     plugs.set(node, { x: box.x + box.width / 2, y: box.y + box.height });
-    roofs.set(node, { x: box.x + box.width - 24, y: box.y });
+    roofs.set(node, { x: box.x + box.width - 48, y: box.y });
     if (pod || facts.isLarge) continue;
     const text = t(facts.zones.length > 0 && !facts.zones.includes(zone) ? 'otherZone' : 'noPodHere');
     sheet.paragraph(text, {

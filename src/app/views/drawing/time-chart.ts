@@ -78,10 +78,14 @@ export class TimeChart {
     return { x: this.x(fromUs), y, width: Math.max(3, this.x(toUs) - this.x(fromUs)), height };
   }
 
-  /** Claims a box for a label. Returns false if it would cover another one or leave the drawing. */
+  /** Whether a box is in the drawing and covers no label. */
+  isFree(box: Rect): boolean {
+    return box.x >= 0 && box.x + box.width <= this.sheet.room.width && !this.taken.some((other) => overlap(box, other));
+  }
+
+  /** Claims a box for a label. Returns false if it isn't free. */
   claim(box: Rect): boolean {
-    if (box.x < 0 || box.x + box.width > this.sheet.room.width) return false;
-    if (this.taken.some((other) => overlap(box, other))) return false;
+    if (!this.isFree(box)) return false;
     this.taken.push(box);
     return true;
   }
@@ -186,8 +190,15 @@ export class TimeChart {
     }
   }
 
-  /** Draws the line at the time being viewed, through the same lane as `axis`. */
+  /** Draws the line at the time being viewed, through the same lane as `axis`. It leaves a gap for each label. */
   cursor({ y, height }: Lane): void {
-    this.upright(this.nowUs, { y: y + AXIS_HEIGHT - 3, height: height - AXIS_HEIGHT + 3 }, { stroke: 'ink' });
+    const [nowX, bottom] = [this.x(this.nowUs), y + height];
+    const gaps = this.taken.filter(({ x, width }) => x < nowX && nowX < x + width).sort((a, b) => a.y - b.y);
+    let top = y + AXIS_HEIGHT - 3;
+    for (const gap of [...gaps, { y: bottom, height: 0 }]) {
+      const end = Math.min(gap.y, bottom);
+      if (end > top) this.upright(this.nowUs, { y: top, height: end - top }, { stroke: 'ink' });
+      top = Math.max(top, gap.y + gap.height);
+    }
   }
 }

@@ -10,6 +10,9 @@ import { ColorsContext, useAssignedColors } from '../../stage/workload-colors.ts
 import { createMeasure } from '../drawing/measure.ts';
 import { drawnViews } from './registry.ts';
 
+/** Drawings need less room than the Cluster view, so a larger stage magnifies them sooner. */
+const NATURAL_SIZE = { width: 930, height: 560 };
+
 interface DrawnViewProps {
   readonly name: keyof typeof drawnViews;
   /** The smallest text while presenting, in CSS pixels. */
@@ -25,7 +28,7 @@ export function DrawnView({ name, minText, isReadOnly }: DrawnViewProps) {
   const colors = useAssignedColors(useAppStore().world);
   const { menu, close, handlers } = useContextMenu();
   const onKeyDown = useKeys();
-  const viewport = useMemo(() => size && viewportOf(size, minText), [size, minText]);
+  const viewport = useMemo(() => size && viewportOf(size, minText, NATURAL_SIZE), [size, minText]);
   const room = useMemo(
     () =>
       size &&

@@ -86,7 +86,9 @@ export function drawHeader(sheet: Sheet, facts: History, actions: readonly Actio
   const end = width - actions.length * ROW - 4;
   const name = `${workload.object.kind} ${workload.object.metadata.name}`;
   const [status, tone] = statusOf(facts);
-  const badge = Math.min(badgeWidth(sheet, status, tone), end - 90);
+  // A status that is too long keeps only its part before the colon.
+  const brief = badgeWidth(sheet, status, tone) <= end - 90 ? status : status.split(':')[0]!;
+  const badge = Math.min(badgeWidth(sheet, brief, tone), end - 90);
   const full = sheet.widthOf(name, { bold: true }) + badge + 8 <= end;
   const title = full ? name : (workload.object.metadata.name ?? '');
   const titleWidth = Math.min(sheet.widthOf(title, { bold: true }), end - badge - 8);
@@ -94,7 +96,7 @@ export function drawHeader(sheet: Sheet, facts: History, actions: readonly Actio
   const target = { kind: 'object', key: keyOf(workload) } as const;
   sheet.thing({ x: 0, y: 0, width: used, height: ROW - 2, name, description: status, target }, () => {
     sheet.text(title, { x: 0, y: 3.5, bold: true, maxWidth: titleWidth });
-    drawBadge(sheet, status, tone, { x: titleWidth + 8, y: 2, maxWidth: badge });
+    drawBadge(sheet, brief, tone, { x: titleWidth + 8, y: 2, maxWidth: badge });
   });
   sheet.say(`${name}: ${status}`);
   actions.forEach(({ icon, ...action }, at) => {

@@ -88,7 +88,9 @@ function drawEnding(chart: TimeChart, lifeline: Lifeline, facts: History, lane: 
     { x: after, maxWidth: chart.x(facts.nowUs) > after ? chart.x(facts.nowUs) - after - 2 : Infinity },
     { x: before, align: 'end', maxWidth: before - chart.left },
   ] as const;
-  if (hasRoom) texts.some((text) => places.some((place) => chart.label(text, { ...look, ...place })));
+  // After a back-off, the outcome would seem to belong to the retry, so it goes before the run if it fits there.
+  const ordered = box ? places.toReversed() : places;
+  if (hasRoom) texts.some((text) => ordered.some((place) => chart.label(text, { ...look, ...place })));
   return [outcome, wait].filter(Boolean).join(', ');
 }
 

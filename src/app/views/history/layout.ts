@@ -43,16 +43,11 @@ function chartsOf(chart: TimeChart, facts: History): { main: Plan[]; extra: Plan
   };
 }
 
-/** Explains the kinds of bar that are in the picture, and their colors too if they are too thin for text. */
-function drawLegend(
-  chart: TimeChart,
-  { lifelines = [], workload, revisions }: History,
-  y: number,
-  isThin: boolean,
-): void {
+/** Explains the kinds of bar that are in the picture, and the colors of the revisions. */
+function drawLegend(chart: TimeChart, { lifelines = [], workload, revisions }: History, y: number): void {
   const t = translate('history');
   const color = `workload:${lifelines.at(-1)?.version}` as const;
-  const colors = isThin && revisions.size > 1 ? [...revisions] : [];
+  const colors = revisions.size > 1 ? [...revisions] : [];
   const stages = STAGES.filter((stage) =>
     lifelines.some(({ spans }) => spans.some((span) => span.stage === stage && span.toUs > chart.range.fromUs)),
   ).filter((stage) => stage !== 'ready' || colors.length === 0);
@@ -124,7 +119,7 @@ export function layOutHistory(world: World, facts: History, room: Room, actions:
     bold: true,
   });
   for (const { plan, lane } of lanes) plan.draw(lane, pods.y + pods.height);
-  drawLegend(chart, facts, pods.y - TITLE, pods.height < rows.length * 17);
+  drawLegend(chart, facts, pods.y - TITLE);
   if (rows.length > 0) drawRows(chart, world, facts, ordered, pods);
   else
     chart.label(t(facts.lifelines ? 'noPods' : 'tooLarge'), {

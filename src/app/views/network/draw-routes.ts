@@ -96,7 +96,11 @@ export function drawRoutes(world: World, key: string, room: Room): Drawing {
     y += sheet.paragraph(text, { x: MARGIN, y, maxWidth, size, bold: true, paint }) + 6;
     sheet.say(text);
   };
-  state(status.text, status.isServed ? 'ink' : 'bad', room.width < 560 ? 13 : 15);
+  state(
+    `${world.object(key)!.object.kind} ${nameOf(key)}: ${status.text}`,
+    status.isServed ? 'ink' : 'bad',
+    room.width < 560 ? 13 : 15,
+  );
   if (warning) state(warning, 'wait');
   if (listeners) {
     const width = Math.min(maxWidth, Math.max(columnsOf(room).document, tableWidth(sheet, listeners) + 40));

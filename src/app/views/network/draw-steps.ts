@@ -59,10 +59,10 @@ export function drawTitle(sheet: Sheet, { title, origin, outcome, steps }: Journ
   return 30;
 }
 
-/** The whole path as a row of icons, and the step that matters. Returns its bottom. */
+/** The whole path as a row of icons, and the steps that matter. Returns its bottom. */
 export function drawSummary(
   sheet: Sheet,
-  { stations, steps, end, outcome }: Journey,
+  { stations, steps, end, outcome, isLost }: Journey,
   { at }: Stepper,
   top: number,
 ): number {
@@ -76,10 +76,10 @@ export function drawSummary(
       { ...center(index), x: center(index).x + 15 },
       { ...center(index), x: center(index + 1).x - 15 },
     ];
-    sheet.line(
-      points,
-      index < reached ? { stroke: 'accent', strokeWidth: 3, arrow: true } : { stroke: 'wire', dashed: true },
-    );
+    const passed = { stroke: 'accent', strokeWidth: 3, arrow: true } as const;
+    const isStopped = stations[index + 1] === end && (isLost || end.fence?.ingress === 'blocked');
+    if (index >= reached) sheet.line(points, { stroke: 'wire', dashed: true });
+    else sheet.line(points, isStopped ? { stroke: 'bad', strokeWidth: 3, dashed: true } : passed);
   });
   stations.forEach((station, index) => {
     const { x, y } = center(index);
@@ -99,10 +99,12 @@ export function drawSummary(
     const maxWidth = Math.min(pitch < 100 ? 2 * pitch - 8 : pitch - 6, 2 * Math.min(x, sheet.room.width - x));
     sheet.text(label, { x, y: y + (isLow ? 35 : 20), align: 'center', size: 12, maxWidth, paint: 'ink-soft' });
   });
-  const y = top + (pitch < 100 ? 78 : 64);
-  return (
-    y + 8 + sheet.paragraph(step.text, { x: MARGIN, y, maxWidth: width, paint: step.tone === 'bad' ? 'bad' : 'ink' })
-  );
+  // The icons don't show a DNS lookup or a routing rule, so those steps are spelled out before the last one.
+  const isLookup = ({ at: place }: Step): boolean => place.kind === 'names' || place.kind === 'routes';
+  let y = top + (pitch < 100 ? 78 : 64);
+  for (const { text, tone } of at === undefined ? steps.filter((one) => one === step || isLookup(one)) : [step])
+    y += 2 + sheet.paragraph(text, { x: MARGIN, y, maxWidth: width, paint: tone === 'bad' ? 'bad' : 'ink' });
+  return y + 6;
 }
 
 function stepSizes(sheet: Sheet, steps: readonly Step[], air: number) {

@@ -20,6 +20,8 @@ export interface Row {
   readonly slots?: { readonly filled: number; readonly count: number };
   /** A share of a limit. */
   readonly gauge?: number;
+  /** Explains the slots, if there is room after them. */
+  readonly caption?: string;
 }
 
 export interface Card {
@@ -105,7 +107,8 @@ export function containerCard(facts: PodFacts, container: ContainerFacts): Card 
   const rows = probes.map((probe): Row => {
     const time = secondsText((probe.spec.periodSeconds ?? 10) * SECOND_US);
     const text = t('probeRow', { probe: t(`probe.${probe.type}`), handler: handlerText(probe.spec), time });
-    return { text, slots: { filled: failuresOf(probe), count: probe.threshold } };
+    const slots = { filled: failuresOf(probe), count: probe.threshold };
+    return { text, slots, caption: t('failures', { failed: slots.filled, threshold: slots.count }) };
   });
   const used = memory.at(-1)?.value ?? 0;
   if (limitBytes > 0)

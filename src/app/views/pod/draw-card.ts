@@ -90,7 +90,10 @@ export function measureCard(sheet: Sheet, card: Card, outerWidth: number) {
       lines.forEach((text, number) =>
         sheet.text(text, { x: left, y: line + number * LINE, ...fontOf(row), paint, maxWidth }),
       );
-      drawFigure(sheet, row, { x: left + Math.min(maxWidth, figureX + 4), y: line }, figureWidth(row, columnWidth));
+      const [start, length] = [Math.min(maxWidth, figureX + 4), figureWidth(row, columnWidth)];
+      drawFigure(sheet, row, { x: left + start, y: line }, length);
+      if (row.caption && sheet.widthOf(row.caption, { size: 12 }) + 4 <= maxWidth - start)
+        sheet.text(row.caption, { x: left + start + length + 4, y: line, size: 12, paint: 'ink-soft' });
     }
   };
   return { height: Math.max(...bottoms) + 5, draw };

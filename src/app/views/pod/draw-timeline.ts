@@ -78,22 +78,25 @@ function drawRuns(chart: TimeChart, container: ContainerFacts, whole: Lane, hasN
   exits.forEach(({ code }, at) => chart.result(code === 0, { x: exitXs[at]!, y }, 14));
   for (const x of restartXs) chart.restart({ x, y });
   const notes = notesOf(container).filter(({ atUs }) => chart.has(atUs));
+  const arrowXs: number[] = [];
   for (const { atUs, isBad, texts } of notes) {
     const [x, bottom] = [chart.x(atUs), lane.y + lane.height];
     const look = { y: bottom + 1, bold: true, paint: isBad ? 'bad' : 'ink-soft' } as const;
-    const isSaid = texts.some(
-      (text) =>
-        chart.label(text, { ...look, x: x - 7, align: 'end', maxWidth: x - chart.left }) ||
-        chart.label(text, { ...look, x: x + 7 }),
-    );
-    if (isSaid)
-      chart.guide(
-        [
-          { x, y: bottom + NOTES },
-          { x, y: bottom },
-        ],
-        { stroke: look.paint, arrow: true },
+    const arrow = { x: x - 2, y: look.y, width: 4, height: 16 };
+    // A restart that follows its exit at once shares that arrow.
+    const hasArrow = arrowXs.some((other) => Math.abs(other - x) < 5);
+    const isSaid =
+      (hasArrow || chart.isFree(arrow)) &&
+      texts.some(
+        (text) =>
+          chart.label(text, { ...look, x: x - 7, align: 'end', maxWidth: x - chart.left }) ||
+          chart.label(text, { ...look, x: x + 7 }),
       );
+    if (!isSaid || hasArrow) continue;
+    arrowXs.push(x);
+    chart.claim(arrow);
+    const ends = [bottom + NOTES, bottom].map((end) => ({ x, y: end }));
+    chart.guide(ends, { stroke: look.paint, arrow: true });
   }
   return [...phases.map((phase) => ({ atUs: phase.fromUs, texts: phaseTexts(phase) })), ...notes]
     .sort((a, b) => a.atUs - b.atUs)
@@ -109,7 +112,7 @@ function drawBeats(chart: TimeChart, { beats, spec, type }: ProbeFacts, lane: La
   let lastX = -Infinity;
   shown.forEach(({ atUs, passed }, at) => {
     const x = chart.x(atUs);
-    if (x - lastX < 5 && passed === shown[at - 1]?.passed) return;
+    if (x - lastX < (passed || size < 12 ? 5 : size - 4) && passed === shown[at - 1]?.passed) return;
     lastX = x;
     const side = passed ? Math.min(8, size - 1) : size;
     const box = { x: x - side / 2, y: y - side / 2, width: side, height: side };

@@ -1,7 +1,7 @@
 export const controlPlaneView = {
   focus: {
     label: 'What to show',
-    auto: 'Automatic',
+    auto: 'Latest activity',
     stages: 'Request',
     keys: 'etcd keys',
     watch: 'Watches',

@@ -1,7 +1,7 @@
 export const controlPlaneView = {
   focus: {
     label: '표시할 내용',
-    auto: '자동',
+    auto: '최근 활동',
     stages: '요청',
     keys: 'etcd 키',
     watch: '워치',

@@ -83,8 +83,8 @@ export const networkView: Translation<typeof english> = {
     noPods: '서비스에 Ready 파드가 없어 503 오류를 반환합니다.',
     notGranted: '서비스의 네임스페이스에 이 라우트를 허용하는 ReferenceGrant가 없어 500 오류를 반환합니다.',
     taken: '먼저 만든 인그레스 {{other}}에 같은 경로가 있어 이 경로는 쓰이지 않습니다.',
-    requests_one: '지금까지 요청 {{count}}개를 받았습니다.',
-    requests_other: '지금까지 요청 {{count}}개를 받았습니다.',
+    requests_one: '지금까지 요청 {{count}}건을 받았습니다.',
+    requests_other: '지금까지 요청 {{count}}건을 받았습니다.',
   },
   policy: {
     ingress: '수신 허용:',

@@ -19,6 +19,7 @@ export const podView = {
   phase: { running: 'Running', hanging: 'Hanging', stopping: 'Stopping', noPower: 'Node has no power' },
   probe: { startup: 'Startup probe', liveness: 'Liveness probe', readiness: 'Readiness probe' },
   probeRow: '{{probe}}: {{handler}} every {{time}}',
+  failures: '{{failed}} of {{threshold}} failures in a row',
   beats: '{{passed}} passed, {{failed}} failed',
   failuresLeft_one: 'One more failure, and the kubelet kills it.',
   failuresLeft_other: '{{count}} more failures, and the kubelet kills it.',

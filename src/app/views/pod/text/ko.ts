@@ -22,6 +22,7 @@ export const podView: Translation<typeof en> = {
   phase: { running: 'Running', hanging: '응답 없음', stopping: '종료 중', noPower: '노드 전원 꺼짐' },
   probe: { startup: 'startup 프로브', liveness: 'liveness 프로브', readiness: 'readiness 프로브' },
   probeRow: '{{probe}}: {{time}}마다 {{handler}}',
+  failures: '연속 실패 {{failed}}/{{threshold}}회',
   beats: '성공 {{passed}}회, 실패 {{failed}}회',
   failuresLeft_one: '한 번 더 실패하면 kubelet이 종료시킵니다.',
   failuresLeft_other: '{{count}}번 더 실패하면 kubelet이 종료시킵니다.',
