@@ -7,6 +7,8 @@ const SAVE_EVERY_MS = 2_000;
 
 /** Saves a session as it changes. A failure, such as a full disk, is reported once until a save succeeds again. */
 export class Autosave {
+  /** During a detour, the session that is saved instead of the open one. */
+  held: SessionFile | undefined;
   private timer: ReturnType<typeof setTimeout> | undefined;
   private writing: Promise<void> | undefined;
   private following: Promise<void> | undefined;
@@ -17,7 +19,7 @@ export class Autosave {
 
   constructor(saved: SavedSessions, present: () => SessionFile, onFailure: (notice: SessionNotice) => void) {
     this.saved = saved;
-    this.present = present;
+    this.present = () => this.held ?? present();
     this.onFailure = onFailure;
   }
 
@@ -46,7 +48,12 @@ export class Autosave {
   /** Saves pending changes, then switches to the session ID `place` or to a new ID. */
   leave(place?: string, origin?: Origin): string | undefined {
     if (this.timer !== undefined || this.writing) this.atOnce();
+    this.held = undefined;
     return this.saved.leave(place, origin);
+  }
+
+  hold(isHeld: boolean): void {
+    this.held = isHeld ? this.present() : undefined;
   }
 
   private async write(): Promise<void> {

@@ -79,6 +79,11 @@ export interface StartOptions {
   readonly origin?: Origin['kind'];
   /** Closes the open cluster right away, so that commands wait for the new one. */
   readonly immediate?: boolean;
+  /**
+   * `begin` shows a session that is never saved, while the open one is held and stays the saved one. `end` goes with
+   * starting the held session again. Any other start also ends the detour.
+   */
+  readonly detour?: 'begin' | 'end';
 }
 
 /** A host that is preparing a session while the previous one is still open. */

@@ -15,7 +15,7 @@ import {
 import { Connection } from './connection.ts';
 import { Crashes } from './crashes.ts';
 import type { HostPort } from './host-port.ts';
-import { accepted, foundInLink, foundLast, foundSaved, originOfLink, standsAlone, type Found } from './found.ts';
+import { accepted, foundInLink, foundLast, foundSaved, originOfLink, standsAlone } from './found.ts';
 import { afterReset, notesOf, noticesOf, withCommands, withGiven } from './given.ts';
 import { Autosave } from './autosave.ts';
 import type { Next, Reset, SessionListener, SessionNotice, StartOptions, PageSurroundings } from './listener.ts';
@@ -39,7 +39,7 @@ export class Session {
   private requests = 0;
   private branchNumber = 0;
   private current: SessionFile = freshSession();
-  private readonly keeper: Autosave;
+  readonly keeper: Autosave;
   /** Whether the host on `port` has sent its first reset. */
   private hasWorld = false;
   private plays = false;
@@ -51,14 +51,14 @@ export class Session {
   private readonly early: ViewerMessage[] = [];
   /** Commands that were sent to the host but aren't logged yet. */
   private readonly given: SimulationCommand[] = [];
-  private readonly connection = new Connection((notice) => this.listener?.notice(notice));
+  private readonly notify = (notice: SessionNotice): void => this.listener?.notice(notice);
+  private readonly connection = new Connection(this.notify);
   private readonly world: PageSurroundings;
 
   constructor(world: PageSurroundings) {
     this.world = world;
     this.saved = world.saved;
-    const tell = (notice: SessionNotice): void => this.listener?.notice(notice);
-    this.keeper = new Autosave(world.saved, () => this.file, tell);
+    this.keeper = new Autosave(world.saved, () => this.file, this.notify);
   }
 
   /** Sets the listener. Call this before `open`. */
@@ -76,13 +76,14 @@ export class Session {
   async open(hash: string): Promise<void> {
     if (this.world.attach && !standsAlone(hash)) return this.attach();
     const request = ++this.requests;
-    const asked = (await this.world.named?.(hash)) ?? (await this.taken(await foundInLink(hash)));
+    const asked =
+      (await this.world.named?.(hash)) ?? (await accepted(await foundInLink(hash), this.saved, this.notify));
     const linked = asked && (await this.world.admits?.(asked)) !== false ? asked : undefined;
     if (request !== this.requests) return;
     if (this.world.attach && !linked) return this.attach();
     if (!linked && this.port) return;
     const last = linked ? undefined : await foundLast(this.world.saved);
-    const session = linked ?? (await this.taken(last)) ?? this.world.first ?? freshSession();
+    const session = linked ?? (await accepted(last, this.saved, this.notify)) ?? this.world.first ?? freshSession();
     if (request !== this.requests) return;
     // Don't overwrite an unreadable session, because a newer Kubeglass may read it. A linked one gets a new ID.
     if (last?.checked.ok === false) this.keeper.leave();
@@ -157,7 +158,7 @@ export class Session {
   /** Starts a saved session. If it is unreadable, notifies the user and returns false. */
   async startSaved(id: string, options?: StartOptions): Promise<boolean> {
     const { session, place } = await this.world.saved.read(id);
-    const taken = await this.taken(await foundSaved(session));
+    const taken = await accepted(await foundSaved(session), this.saved, this.notify);
     if (taken && id !== this.saved.present) this.start(taken, { ...options, place });
     return taken !== undefined;
   }
@@ -168,7 +169,8 @@ export class Session {
   }
 
   /** Call this before another session takes over, so that it is never saved over the one that is open. */
-  private leaveFor(session: SessionFile, { place, origin }: StartOptions = {}): void {
+  private leaveFor(session: SessionFile, { place, origin, detour }: StartOptions = {}): void {
+    if (detour) return this.keeper.hold(detour === 'begin');
     const id = this.keeper.leave(place, origin && { kind: origin, commands: session.commands.length });
     if (id !== undefined && place === undefined) this.listener?.notice({ about: 'kept', id });
   }
@@ -378,10 +380,6 @@ export class Session {
     this.hasWorld = false;
     this.given.length = 0;
     this.resets = [];
-  }
-
-  private taken(found: Found | undefined): Promise<SessionFile | undefined> {
-    return accepted(found, this.saved, (notice) => this.listener?.notice(notice));
   }
 
   saveNow(): Promise<void> {

@@ -1,7 +1,7 @@
 import type { FaultType, LoggedCommand, SimulationCommand } from '../../../protocol/index.ts';
 import { actionOf, commandOf, describeAction, SETUP_TERMINAL } from '../../lesson/logic/actions.ts';
 import type { ClusterView } from '../../lesson/logic/conditions/view.ts';
-import { isTask, type Lesson } from '../../lesson/logic/lesson.ts';
+import { isTask, type Lesson, type Step } from '../../lesson/logic/lesson.ts';
 import type { Visit } from '../../lesson/logic/playthrough.ts';
 import type { Action } from '../../lesson/logic/schema.ts';
 import { fillAll } from '../../lesson/logic/values.ts';
@@ -72,13 +72,14 @@ function meansOfAction(action: Action): string[] {
   ];
 }
 
-/** The tools that any solution or button of the lesson uses, and the faults and traffic of this task's solution. */
+/** The tools that any honest answer or button of the lesson uses, and the faults and traffic of this task's answers. */
 function defaultMeans({ steps, text }: Lesson, task: number): readonly string[] {
   const buttons = text.steps.flatMap(({ blocks }) =>
     blocks.flatMap((one) => (one.kind === 'code' && actionOf(one)) || []),
   );
-  const typed = [...steps.flatMap(({ solution }) => solution), ...buttons].filter((one) => typeof one === 'string');
-  return [...typed, ...steps[task]!.solution]
+  const answersOf = ({ solution, accepts }: Step): Action[] => [...solution, ...accepts.flat()];
+  const typed = [...steps.flatMap(answersOf), ...buttons].filter((one) => typeof one === 'string');
+  return [...typed, ...answersOf(steps[task]!)]
     .flatMap(meansOfAction)
     .flatMap((means): readonly string[] => ALIKE.find((alike) => alike.includes(means as FaultType)) ?? [means]);
 }

@@ -51,14 +51,14 @@ function useRecorder(player: Player): void {
 function Bar({ player }: { readonly player: Player }) {
   const { t } = useTexts('homework');
   const { handIn } = useStore(activePlayer);
-  const isLoading = useStore(player.state, ({ at }) => at < 0);
+  const isAway = useStore(player.state, ({ at, watched }) => at < 0 || watched !== undefined);
   const violation = useViolation(player);
   const isLast = useStore(store().playback, () => violation && isLastCommand(violation));
   useRecorder(player);
   return (
     <div className="homework-bar">
       <span>{t('work.of', { name: player.lesson.student! })}</span>
-      <Button disabled={isLoading} onClick={handIn}>
+      <Button disabled={isAway} onClick={handIn}>
         {t('handIn.title')}
       </Button>
       {violation && (

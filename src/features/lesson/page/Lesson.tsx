@@ -21,6 +21,7 @@ import { Player } from './player.ts';
 import { progress, saveProgress } from './progress.ts';
 import { ReviewOffer } from './review/ReviewOffer.tsx';
 import { sceneOf } from './scene.ts';
+import { checklists } from './task-tests/load.ts';
 import { usePublishedStep } from './usePublishedStep.ts';
 import { leaveActivity, stayInCluster } from '../../../app/state/activity-switch.ts';
 import { contributions } from '../../../app/registry/feature/index.ts';
@@ -84,7 +85,7 @@ function PlayedLesson(props: LessonProps & { readonly lesson: LoadedLesson }) {
   const { lesson, hidden, onLesson } = props;
   const language = useLanguage();
   const [player] = useState(() => new Player(store(), lesson));
-  const { at, waiting, stuck, left } = useStore(player.state);
+  const { at, waiting, stuck, left, watched } = useStore(player.state);
   useEffect(() => player.begin(), [player]);
   useEffect(() => {
     activePlayer.setState({ player });
@@ -99,6 +100,8 @@ function PlayedLesson(props: LessonProps & { readonly lesson: LoadedLesson }) {
     if (next) prefetchLesson(next.id);
   }, [lesson, player, at]);
   if (hidden) return null;
+  const { WatchedTest } = checklists.current() ?? {};
+  if (watched && WatchedTest) return <WatchedTest player={player} watched={watched} />;
   // Showing a message holds the clock in the past, where neither a wait nor a task would end.
   const message = waiting === 'no' && !stuck && player.step && !isTask(player.step) && player.visits[at]?.message;
   return (

@@ -14,6 +14,7 @@ import { performVisibly } from './perform.ts';
 import type { Player } from './player.ts';
 import { questionOf } from './question.ts';
 import { recordAnswer } from './review/missed.ts';
+import { checklists, hasChecklist } from './task-tests/load.ts';
 import { lazyAction } from '../../../app/ui/lazy.tsx';
 
 // What the learner can do at the step that is shown.
@@ -80,6 +81,7 @@ export function stepControls(player: Player, step: Step, language: Language): Bl
         content: <FieldSlider key={at} slider={slider} label={label} effectUs={effectUsIn(step)} />,
       },
     step.choices && questionBlock(player, step, language),
+    ...((hasChecklist(step) && checklists.current()?.checklistBlocks(player, !isActive)) || []),
     ...(isTask(step) && isActive ? taskControls(player, step, language) : []),
     isTask(step) && !isActive && { kind: 'verdict', correct: true, text: t('done') },
     waiting !== 'no' && { kind: 'feedback', tone: 'info', text: t('waiting') },

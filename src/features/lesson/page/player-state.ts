@@ -1,4 +1,6 @@
-import type { Failure } from '../logic/playthrough.ts';
+import type { SessionFile } from '../../../protocol/index.ts';
+import type { Failure, Judgment } from '../logic/playthrough.ts';
+import type { TestResult } from '../logic/task-tests/result.ts';
 
 /** What the guide says about an unfinished task. */
 export type Feedback =
@@ -6,6 +8,29 @@ export type Feedback =
   | { readonly kind: 'remark'; readonly index: number }
   /** `broken` is a `keep` condition, and `unmet` a `check`. */
   | { readonly kind: 'broken' | 'unmet'; readonly failure: Failure };
+
+/** The latest run of a task's tests. */
+export interface TestsState {
+  /** What the tests' copies were made from. */
+  readonly session?: SessionFile;
+  /** Those that have ended. */
+  readonly results: readonly TestResult[];
+  /** The position of the test that is running. */
+  readonly running?: number | undefined;
+  /** The cluster has changed since. */
+  readonly isOutdated?: boolean;
+  readonly hasCrashed?: boolean;
+}
+
+/** A failed test whose copy the stage shows. */
+export interface Watched {
+  readonly index: number;
+  readonly result: TestResult;
+  /** When the test started. */
+  readonly fromUs: number;
+  /** The speed and the terminal tab to return to. */
+  readonly before: { readonly speed: number | 'auto' | 'max'; readonly active: string };
+}
 
 export interface PlayerState {
   /** The index of the step that is shown, or -1 while the cluster loads. */
@@ -19,6 +44,10 @@ export interface PlayerState {
   /** How many hints are open. */
   readonly hints: number;
   readonly feedback: Feedback | undefined;
+  /** The state of the latest task's conditions and tests. */
+  readonly conditions: Judgment['conditions'];
+  readonly tests: TestsState;
+  readonly watched: Watched | undefined;
   /** The lesson changed since the learner left it, so it started again. */
   readonly restarted: boolean;
   /** The user opened another cluster. */
@@ -28,4 +57,15 @@ export interface PlayerState {
 /** The part of the state that each step starts with. */
 export const stepStart = { waiting: 'no', stuck: undefined, hints: 0, feedback: undefined } as const;
 
-export const initialState: PlayerState = { ...stepStart, at: -1, answers: {}, restarted: false, left: false };
+/** The part that stays while the learner looks back at earlier steps. */
+export const taskStart = { conditions: [], tests: { results: [] } } as const;
+
+export const initialState: PlayerState = {
+  ...stepStart,
+  ...taskStart,
+  watched: undefined,
+  at: -1,
+  answers: {},
+  restarted: false,
+  left: false,
+};

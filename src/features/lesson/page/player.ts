@@ -10,8 +10,10 @@ import { isChange, isPast, wordsOf, type PlaybackState, type Store } from '../..
 import { isTerminalBusy, viewOf } from './cluster-view.ts';
 import { performQuietly } from './perform.ts';
 import { keepPlace, placeIn } from './place.ts';
-import { initialState, stepStart, type Feedback, type PlayerState } from './player-state.ts';
+import { initialState, stepStart, taskStart, type Feedback, type PlayerState } from './player-state.ts';
 import { LessonSpeed } from './speed.ts';
+import { hasChecklist, loadChecklists } from './task-tests/load.ts';
+import type { TaskTests } from './task-tests/task-tests.ts';
 
 /** An action gets this long to take effect. Then a task says what is missing. */
 const EFFECT_US = 12_000_000;
@@ -38,6 +40,7 @@ export class Player {
   private action: { readonly atUs: number; readonly changes: boolean } | undefined;
   private asksForCheck = false;
   private isRewinding = false;
+  private tests: TaskTests | undefined;
 
   constructor(store: Store, lesson: LoadedLesson) {
     this.store = store;
@@ -64,6 +67,7 @@ export class Player {
     return () => {
       for (const stop of stops) stop();
       if (this.keepsPlace) keepPlace(undefined);
+      this.tests?.close();
       this.speed.release();
     };
   }
@@ -169,9 +173,17 @@ export class Player {
   /** Says what is missing from the task. */
   check(): void {
     this.asksForCheck = true;
+    if (this.tests) this.tests.ask(this.playthrough);
+    else this.loadTests();
     this.store.toPresent();
     this.speed.play();
     this.update();
+  }
+
+  /** Continues the task after a test was watched. The cluster has a new host, which needs its direction again. */
+  endWatching(): void {
+    this.state.setState({ watched: undefined, feedback: undefined });
+    this.speed.stepShown(this.playthrough);
   }
 
   /** Performs the whole solution without showing it. */
@@ -196,7 +208,7 @@ export class Player {
 
   /** Forgets the steps after a time, because another branch has replaced the commands that led to them. */
   forgetAfter(us: number): void {
-    if (this.isRewinding || us >= (this.visits.at(-1)?.us ?? 0)) return;
+    if (this.isRewinding || this.state.getState().watched || us >= (this.visits.at(-1)?.us ?? 0)) return;
     this.returnTo(this.stepAt(us), this.store.playback.getState().nowUs);
   }
 
@@ -220,14 +232,28 @@ export class Player {
   /** Shows the latest step. */
   private enter(answers: PlayerState['answers'], hasLeft = false): void {
     [this.hasLeft, this.action, this.asksForCheck] = [hasLeft, undefined, false];
-    this.state.setState({ ...stepStart, at: this.playthrough.index, answers });
+    this.state.setState({ ...stepStart, ...taskStart, at: this.playthrough.index, answers });
+    this.tests?.reset(this.playthrough);
+    this.loadTests();
     this.speed.stepShown(this.playthrough);
+  }
+
+  /** After a failed download, Check tries again. */
+  private loadTests(): void {
+    const { index } = this.playthrough;
+    if (this.tests || !this.lesson.steps.slice(index, index + 2).some(hasChecklist)) return;
+    void loadChecklists().then((parts) => {
+      if (!parts) return;
+      this.tests ??= new parts.TaskTests(this.store, this.state, () => this.update());
+      // The guide can now show the checklist.
+      this.state.setState({});
+    });
   }
 
   private update(): void {
     const state = this.store.playback.getState();
-    const { at, waiting, stuck } = this.state.getState();
-    if (this.isRewinding) return;
+    const { at, waiting, stuck, watched } = this.state.getState();
+    if (this.isRewinding || (watched && state.seed === this.lesson.session.seed)) return;
     if (at < 0 && waiting === 'no' && !stuck) {
       if (this.isOvertaken()) return this.state.setState({ left: true });
       this.done = state.done;
@@ -300,7 +326,10 @@ export class Player {
   private watchTask(): void {
     const judgment = this.playthrough.judge(viewOf(this.store));
     // A task doesn't end while the learner is still moving its slider.
-    if (judgment.holds) return this.store.playback.getState().sliding ? undefined : this.next();
+    if (judgment.isDone && !this.store.playback.getState().sliding) return this.next();
+    const { conditions } = judgment;
+    if (conditions.join() !== this.state.getState().conditions.join()) this.state.setState({ conditions });
+    this.tests?.update(this.playthrough, judgment);
     if (this.action?.changes && this.hasActionEnded()) this.asksForCheck = true;
     const [before, feedback] = [this.state.getState().feedback, this.feedbackOf(judgment)];
     if (identityOf(feedback) === identityOf(before)) return;
@@ -309,11 +338,12 @@ export class Player {
     else if (before?.kind === 'settling') this.speed.settlingEnded(this.playthrough);
   }
 
-  private feedbackOf({ broken, remark, isSettling, unmet }: Judgment): Feedback | undefined {
+  private feedbackOf({ broken, remark, isSettling, holds, unmet }: Judgment): Feedback | undefined {
     if (broken) return { kind: 'broken', failure: broken };
     if (isSettling) return { kind: 'settling' };
     if (remark >= 0) return { kind: 'remark', index: remark };
-    return this.asksForCheck ? { kind: 'unmet', failure: unmet! } : undefined;
+    // The checklist explains a failed test.
+    return this.asksForCheck && !holds ? { kind: 'unmet', failure: unmet! } : undefined;
   }
 
   /** The user canceled the lesson's cluster, or opened another one, before it was ready. */

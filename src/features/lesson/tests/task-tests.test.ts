@@ -5,6 +5,7 @@ import { Learner } from '../logic/check/learner.ts';
 import { problemMessage } from '../logic/format/problems.ts';
 import { readLesson } from '../logic/read.ts';
 import type { TestStep } from '../logic/schema.ts';
+import { Copies } from '../logic/task-tests/copies.ts';
 import { runTests } from '../logic/task-tests/run-test.ts';
 import { lessonFrom, webLesson } from '../../../../tests/harness/lessons.ts';
 
@@ -56,6 +57,18 @@ test.each([
   ['[(sleep 2; kubectl create cm x) &, {expect: {get: cm/x, exists: false, for: 5s}}]', 1, { reading: { count: 1 } }],
 ])('%s fails at step %i', (steps, at, mismatch) => {
   expect(failureOf(steps)).toMatchObject({ at, mismatch });
+});
+
+test('a prepared copy is the same as a replay, unless the session has taken another way', () => {
+  const copies = new Copies();
+  const { session } = learner.cluster;
+  const early = { ...session, commands: [], playheadUs: lesson.session.playheadUs - 1 };
+  expect([copies.prepare(early, 2), copies.take(session)!.hash()]).toEqual([true, learner.cluster.hash()]);
+  copies.prepare(session, 1);
+  const undone = { ...session, commands: [] };
+  expect(copies.take(undone)!.session.commands).toEqual([]);
+  const later = { ...session, playheadUs: 61_000_000 };
+  expect([copies.take(later), copies.take(later)?.nowUs]).toEqual([undefined, later.playheadUs]);
 });
 
 test("a task needs its tests, which run again after a change and leave the learner's cluster alone", () => {

@@ -2,10 +2,11 @@ import { textBundle } from '../../../app/i18n/index.ts';
 import type * as initial from './en/initial.ts';
 import type * as lazy from './en/lazy.ts';
 import type * as lessonEditor from './en/lesson-editor.ts';
+import type * as taskTests from './en/task-tests.ts';
 
 declare module '../../../app/i18n/texts.ts' {
   interface TextOwners {
-    lesson: typeof initial & typeof lazy & typeof lessonEditor;
+    lesson: typeof initial & typeof lazy & typeof lessonEditor & typeof taskTests;
   }
 }
 
@@ -19,6 +20,11 @@ export const texts = {
     () => import('./ko/lazy.ts'),
   ),
 };
+
+export const taskTestsTexts = textBundle(
+  () => import('./en/task-tests.ts'),
+  () => import('./ko/task-tests.ts'),
+);
 
 export const editorTexts = textBundle(
   () => import('./en/lesson-editor.ts'),

@@ -1,7 +1,25 @@
-import type { LoggedCommand } from '../../../../protocol/index.ts';
+import type { LoggedCommand, SessionFile } from '../../../../protocol/index.ts';
 import type { Reading } from '../conditions/view.ts';
-import type { Test } from '../schema.ts';
+import type { TaskTest, Test } from '../schema.ts';
 import type { Values } from '../values.ts';
+
+/** What a test needs of its lesson. */
+export interface TestSetting {
+  readonly values: Values;
+  /** When the lesson started. */
+  readonly startUs: number;
+}
+
+/** The input of the `task-tests` job: to get a number of copies ready, or to run a test. */
+export type TestRequest = { readonly session: SessionFile } & (
+  { readonly copies: number } | { readonly test: TaskTest; readonly setting: TestSetting }
+);
+
+/** The job does a limited amount of work at a time. Repeat the request until it's finished. */
+export interface TestReply {
+  readonly isFinished: boolean;
+  readonly result?: TestResult;
+}
 
 /** What a test saw instead of what it expected. */
 export type Mismatch =

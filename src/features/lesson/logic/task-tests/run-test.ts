@@ -9,7 +9,7 @@ import { LessonCluster } from '../lesson-cluster.ts';
 import type { Action, Query, TaskTest, Test, TestStep } from '../schema.ts';
 import { perform, type Script, type ScriptTarget, waitUntil } from '../script.ts';
 import { durationUs, fill, fillAll, type Values } from '../values.ts';
-import type { Mismatch, TestFailure, TestResult, TestRun } from './result.ts';
+import type { Mismatch, TestFailure, TestResult, TestRun, TestSetting } from './result.ts';
 
 /** The pause before a command with `within` is tried again. */
 const RETRY_US = 2 * SECOND_US;
@@ -20,13 +20,6 @@ const RESET_NAMESPACE = 'kubectl config set-context --current --namespace=defaul
 
 type CommandStep = Extract<TestStep, { readonly run: string }>;
 type Expected = Pick<CommandStep, 'output' | 'exitCode' | 'fails'>;
-
-/** What a test needs of its lesson. */
-export interface TestSetting {
-  readonly values: Values;
-  /** When the lesson started. */
-  readonly startUs: number;
-}
 
 /** Runs a test in a copy of the learner's cluster, which is of no use afterward. */
 export function runTest(test: TaskTest, copy: LessonCluster, setting: TestSetting): TestResult {

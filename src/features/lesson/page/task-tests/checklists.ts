@@ -1,0 +1,5 @@
+import { checklistBlocks } from './Checklist.tsx';
+import { TaskTests } from './task-tests.ts';
+import { WatchedTest } from './WatchedTest.tsx';
+
+export const parts = { checklistBlocks, TaskTests, WatchedTest };

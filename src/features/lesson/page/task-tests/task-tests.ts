@@ -1,0 +1,157 @@
+import type { StoreApi } from 'zustand/vanilla';
+import type { SessionFile, SimulationCommand } from '../../../../protocol/index.ts';
+import { JobRunner } from '../../../../session/jobs/runner.ts';
+import { isChange, wordsOf, type Store } from '../../../../app/state/index.ts';
+import { TEST_DELAY_US, type Judgment, type Playthrough } from '../../logic/playthrough.ts';
+import type { TestReply, TestRequest, TestResult } from '../../logic/task-tests/result.ts';
+import { isTerminalBusy } from '../cluster-view.ts';
+import type { PlayerState, TestsState } from '../player-state.ts';
+
+/** How often the copies catch up with the learner's cluster, in real time. */
+const PREPARE_MS = 2_000;
+/** Up to this many, there are copies for two runs, so that a quick second attempt doesn't wait for new ones. */
+const MAX_COPIES = 6;
+/** For one request. A test that runs for hours of virtual time, or a worker without memory, ends here. */
+const TIME_LIMIT_MS = 60_000;
+
+/** A line that starts by reading can go on to write, as in `kubectl get … | kubectl apply -f -`. */
+const mayChange = (command: SimulationCommand): boolean =>
+  isChange({ method: wordsOf(command) }) ||
+  (command.type === 'terminal' && /[;&\n]|\|.*\bk(ubectl)? /.test(command.input.trim()));
+
+/** The session that reproduces the learner's cluster at a time, without what they keep beside it. */
+function copyOf({ session }: Store, playheadUs: number): SessionFile {
+  const { version, seed, naming, revision, topology, commands } = session.file;
+  return {
+    version,
+    seed,
+    naming,
+    revision,
+    topology,
+    playheadUs,
+    commands: commands.filter(({ atUs }) => atUs <= playheadUs),
+  };
+}
+
+/** Runs a lesson's tests in a worker when they are due, and keeps copies of the cluster ready for them. */
+export class TaskTests {
+  private readonly store: Store;
+  private readonly player: StoreApi<PlayerState>;
+  /** Called when the playthrough has new results to judge. */
+  private readonly onResults: () => void;
+  private readonly runner: JobRunner<TestRequest, TestReply>;
+  /** Counts the runs that were started or given up. A result of an earlier one is ignored. */
+  private runs = 0;
+  /** How many commands the log had when it was last looked at. Undefined at the start of a step. */
+  private logged: number | undefined;
+  /** Nothing has happened in this step, so failing tests would be no news. */
+  private isUntouched = true;
+  /** A command that may change something is still running. */
+  private isChanging = false;
+  /** When to prepare the copies next, in real time. */
+  private prepareAtMs = 0;
+
+  constructor(store: Store, player: StoreApi<PlayerState>, onResults: () => void) {
+    this.store = store;
+    this.player = player;
+    this.onResults = onResults;
+    const openWorker = () => store.options.openWorker!();
+    this.runner = new JobRunner('task-tests', { openWorker, maxWorkers: 1, timeLimitMs: TIME_LIMIT_MS });
+  }
+
+  /** Call this with each judgment of a task. */
+  update(playthrough: Playthrough, { holds, needsTests }: Judgment): void {
+    const { length } = playthrough.lesson.steps[playthrough.index]!.tests;
+    if (length === 0) return;
+    const hasChanged = this.hasChanged();
+    if (hasChanged || !holds || playthrough.visits.at(-1)!.acted) this.isUntouched = false;
+    if (hasChanged) playthrough.retestAt(this.store.playback.getState().nowUs + TEST_DELAY_US);
+    if (hasChanged || !holds) this.supersede();
+    else if (needsTests && !this.isUntouched && this.state.running === undefined && !this.state.hasCrashed)
+      void this.run(playthrough);
+    if (this.state.running === undefined && performance.now() >= this.prepareAtMs)
+      void this.prepare(Math.max(length, Math.min(2 * length, MAX_COPIES)));
+  }
+
+  /** Has the tests run again as soon as the conditions hold, unless they are running. */
+  ask(playthrough: Playthrough): void {
+    if (this.state.running !== undefined) return;
+    this.isUntouched = false;
+    playthrough.retestAt(0);
+    this.supersede();
+  }
+
+  /** Forgets the results, for another step or after a rewind. */
+  reset(playthrough: Playthrough): void {
+    this.runs++;
+    [this.logged, this.isUntouched, this.isChanging] = [undefined, true, false];
+    playthrough.retestAt(0);
+    if (playthrough.lesson.steps.slice(playthrough.index).every(({ tests }) => tests.length === 0)) this.close();
+  }
+
+  /** Ends the worker and its copies. A later task opens a new one. */
+  close(): void {
+    this.runs++;
+    this.runner.close();
+    this.prepareAtMs = 0;
+  }
+
+  /** Whether the learner has given or undone a command that may change something, or such a command has ended. */
+  private hasChanged(): boolean {
+    const { commands } = this.store.session.file;
+    const { logged = commands.length, isChanging } = this;
+    const isNew = commands.length < logged || commands.slice(logged).some(({ command }) => mayChange(command));
+    this.logged = commands.length;
+    this.isChanging = (isNew || isChanging) && isTerminalBusy(this.store);
+    return isNew || (isChanging && !this.isChanging);
+  }
+
+  /** The last failure stays, because the learner may be working on it. */
+  private supersede(): void {
+    const { running, results, hasCrashed, isOutdated } = this.state;
+    if (running === undefined && !hasCrashed && (results.length === 0 || isOutdated)) return;
+    this.runs++;
+    this.show({ ...this.state, running: undefined, hasCrashed: false, isOutdated: true });
+  }
+
+  private async run(playthrough: Playthrough): Promise<void> {
+    const run = ++this.runs;
+    const { lesson, index, values } = playthrough;
+    const session = copyOf(this.store, this.store.playback.getState().nowUs);
+    const setting = { values, startUs: lesson.session.playheadUs };
+    const { tests } = lesson.steps[index]!;
+    let results: readonly TestResult[] = [];
+    while (results.length < tests.length) {
+      if (this.state.running !== results.length) this.show({ session, results, running: results.length });
+      const outcome = await this.runner.run({ session, test: tests[results.length]!, setting });
+      if (run !== this.runs) return;
+      if (!('result' in outcome)) return this.show({ results: [], hasCrashed: true });
+      if (outcome.result.result) results = [...results, outcome.result.result];
+    }
+    this.show({ session, results });
+    playthrough.recordTests({ atUs: session.playheadUs, results });
+    // The tests have used up the copies.
+    this.prepareAtMs = 0;
+    this.onResults();
+  }
+
+  private async prepare(copies: number): Promise<void> {
+    this.prepareAtMs = Infinity;
+    const { runs } = this;
+    // A command that isn't logged yet has the present as its provisional time.
+    const session = copyOf(this.store, this.store.playback.getState().nowUs - 1);
+    let outcome = await this.runner.run({ session, copies });
+    while ('result' in outcome && !outcome.result.isFinished && runs === this.runs)
+      outcome = await this.runner.run({ session, copies });
+    // After a crash, the next run of the tests tries again and tells the learner.
+    if ('result' in outcome) this.prepareAtMs = performance.now() + PREPARE_MS;
+  }
+
+  private get state(): TestsState {
+    return this.player.getState().tests;
+  }
+
+  private show(tests: TestsState): void {
+    this.player.setState({ tests });
+  }
+}
