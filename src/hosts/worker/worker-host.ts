@@ -67,6 +67,8 @@ export class WorkerHost {
   private branch = 0;
   private seq = 0;
   private acked = 0;
+  /** The first frame of the current run. */
+  private firstSeq = 0;
   /** The session being started, kept for crash reports until it has a run. */
   private beginning: SessionFile | undefined;
   private dirty = true;
@@ -99,6 +101,14 @@ export class WorkerHost {
   private get isHeld(): boolean {
     for (const module of this.awaited) if (module.ready) this.awaited.delete(module);
     return this.awaited.size > 0;
+  }
+
+  /**
+   * Whether the viewer must see each turn before the next. A lesson may want its race to end there, and the viewer of a
+   * new run hasn't had a chance to pause or direct it.
+   */
+  private get isInLockstep(): boolean {
+    return this.driver.isRacing && (this.driver.pace.isDirected || this.acked < this.firstSeq);
   }
 
   /** Handles one message of the viewer, as soon as the code that it needs is loaded. */
@@ -198,6 +208,7 @@ export class WorkerHost {
       this.heartbeats.branchTaken();
       this.branch++;
       this.acked = this.seq;
+      this.firstSeq = this.seq + 1;
       this.dirty = true;
       if (pauses) this.driver.pause();
       run.observer.look(this.looksAt);
@@ -284,7 +295,7 @@ export class WorkerHost {
     this.heartbeats.turnEnded();
     // The user is waiting for the replay, so yield only to read messages.
     if (this.driver.isReplaying && !this.isHeld) return this.tickAfter(0);
-    const isLight = this.world.nowMs() - startMs <= LIGHT_MS || this.driver.isInLockstep;
+    const isLight = this.world.nowMs() - startMs <= LIGHT_MS || this.isInLockstep;
     this.tickAfter(isLight && this.acked < this.seq ? SHOWN_WITHIN_MS : TICK_MS);
   }
 
@@ -298,7 +309,7 @@ export class WorkerHost {
     if (this.isHeld) return this.downloads.reportIfSlow();
     this.run?.finishHeldEvent();
     this.readInbox();
-    if (this.isHeld || (this.driver.isInLockstep && this.acked < this.seq)) return;
+    if (this.isHeld || (this.isInLockstep && this.acked < this.seq)) return;
     const did = this.driver.turn();
     // Send a frame in the same turn that a replay ends, or a query could combine the new run's state with the old run's
     // time.

@@ -86,10 +86,9 @@ export class Driver {
     return this.goals.length > 0;
   }
 
-  /** Whether the viewer must see each turn before the next, because it may want the race to end there. */
-  get isInLockstep(): boolean {
-    const { isDirected, isRacing, paused } = this.pace;
-    return isDirected && isRacing && !paused && !this.isAdvancing && !this.isReplaying;
+  /** Whether Auto tempo is racing through a wait. */
+  get isRacing(): boolean {
+    return this.pace.isRacing && !this.pace.paused && !this.isAdvancing && !this.isReplaying;
   }
 
   /** Switches to another run and cancels pending `advance` calls. */

@@ -67,6 +67,7 @@ export class Pace {
 
   setSpeed(speed: number | 'auto' | 'max'): void {
     if (speed !== 'auto') this.emphasis.clear();
+    this.isRacing = false;
     if (speed === 'auto' || speed === 'max') {
       this.mode = speed;
       return;

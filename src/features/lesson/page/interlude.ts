@@ -6,6 +6,12 @@ import { describeAction } from '../logic/actions.ts';
 import { fillAll } from '../logic/values.ts';
 import type { Player } from './player.ts';
 
+/** The kinds and names in a manifest, such as "Deployment `search`". */
+const objectsIn = (manifest: string): string =>
+  [...manifest.matchAll(/^kind: *(\w+)[^]*?\bname: *['"]?([\w.-]+)/gm)]
+    .map(([, kind, name]) => `${kind} \`${name}\``)
+    .join(', ');
+
 function describe(action: Action, language: Language): string {
   if (typeof action === 'object' && 'fault' in action)
     return actionLabel({ fault: action.fault, target: [action.target].flat().join(', ') });
@@ -13,6 +19,8 @@ function describe(action: Action, language: Language): string {
     const name = action.traffic.replace(/^default\//, '');
     return translate('lesson', language)('setup.traffic', { name, rate: action.requestsPerSecond });
   }
+  const objects = typeof action === 'object' && 'apply' in action ? objectsIn(action.apply) : '';
+  if (objects !== '') return translate('lesson', language)('setup.apply', { objects });
   return `\`${describeAction(action).split('\n')[0]!.replaceAll('`', "'")}\``;
 }
 

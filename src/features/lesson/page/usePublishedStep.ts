@@ -1,5 +1,6 @@
 import { useEffect, useRef } from 'react';
-import { isTask, viewOfStep } from '../logic/lesson.ts';
+import { useStore } from 'zustand';
+import { isTask, viewOfStep, type Step } from '../logic/lesson.ts';
 import { fillAll, type Values } from '../logic/values.ts';
 import { textIn } from './course/load.ts';
 import type { Language } from '../../../app/i18n/index.ts';
@@ -38,13 +39,26 @@ export function usePublishedStep(player: Player, at: number, language: Language)
   }, [player, lesson, at, language]);
   useEffect(() => () => store().lesson.setState({ id: '', step: 0, isChallenge: false, pulls: undefined }), []);
   const values = visit?.values;
+  const isWaiting = useStore(player.state, ({ waiting }) => waiting !== 'no');
+  const staged = isWaiting && canStage(lesson.steps[at + 1]!, values) ? at + 1 : at;
   useEffect(() => {
     const { highlight } = store();
-    highlight.setState({ shown: fillAll(lesson.steps[at]?.show ?? [], values ?? {}) });
+    highlight.setState({ shown: fillAll(lesson.steps[staged]?.show ?? [], values ?? {}).filter(isKnown) });
     return () => highlight.setState({ shown: [] });
-  }, [lesson, at, values]);
-  useView(player, at, values);
+  }, [lesson, staged, values]);
+  useView(player, staged, values);
   usePanel(player, at);
+}
+
+const isKnown = (name: string): boolean => !name.includes('{{');
+
+/**
+ * Whether the stage can show a step's subject during the wait for it, where its events happen. The subject may be a
+ * value that isn't read yet, and a message is shown only once it has arrived.
+ */
+function canStage({ message, subject, show = [] }: Step, values: Values = {}): boolean {
+  const main = subject ?? show[0];
+  return !message && (main === undefined || isKnown(fillAll(main, values)));
 }
 
 /** Opens the step's view. A learner who selects another one keeps it until the next step. */

@@ -10,7 +10,11 @@ export const lesson = {
   },
   restarted: 'This lesson has changed since you left it, so it starts from the beginning.',
   waiting: 'Watch the cluster. The lesson continues by itself.',
-  setup: { title: 'The lesson is changing the cluster', traffic: 'Requests per second to {{name}}: {{rate}}' },
+  setup: {
+    title: 'The lesson is changing the cluster',
+    apply: 'Applying {{objects}}',
+    traffic: 'Requests per second to {{name}}: {{rate}}',
+  },
   skip: 'Skip ahead',
   hint: 'Hint',
   solution: 'Show the solution',
