@@ -29,7 +29,7 @@ export interface Share {
   readonly requests: number;
 }
 
-export interface RouteRule {
+interface RouteRule {
   /** The host, path and any other match conditions, such as `shop.example/cart`. */
   readonly from: string;
   readonly shares: readonly Share[];
@@ -87,7 +87,7 @@ export const routeVerdict = ({ object }: ObjectRecord): ControllerVerdict =>
   verdictOf(listOf(object['status']?.parents)[0]?.conditions, 'Accepted');
 
 /** Returns the Gateway controller processes, which count requests per backend. */
-export const countersOf = (world: World): readonly string[] => [
+const countersOf = (world: World): readonly string[] => [
   ...new Set(controllersOf(world, 'gateways').map((pod) => `${specOf(pod).nodeName}/nginx-gateway`)),
 ];
 

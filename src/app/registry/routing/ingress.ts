@@ -5,7 +5,7 @@ import { isReady, type World } from '../../state/index.ts';
 export type RouteState = 'works' | 'noService' | 'noPort' | 'noPods' | 'taken';
 
 /** An Ingress path and its backend. */
-export interface Route {
+interface Route {
   /** For example, `shop.example/cart`. The host is '*' if the rule has none. */
   readonly from: string;
   /** The key of its Service. */
