@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { withImagesBeside } from '../../src/features/lesson/command/image-folder.ts';
 import { problemMessage, type Parsed } from '../../src/features/lesson/logic/format/problems.ts';
 import type { Lesson, LessonText } from '../../src/features/lesson/logic/lesson.ts';
 import { readLesson } from '../../src/features/lesson/logic/read.ts';
@@ -32,7 +33,7 @@ export function readCourse(folder: string): readonly CourseLesson[] {
 }
 
 function readFile<T>(file: string, read: (source: string) => Parsed<T>): T {
-  const result = read(readFileSync(file, 'utf8'));
+  const result = read(withImagesBeside(readFileSync(file, 'utf8'), file).source);
   if (result.ok) return result.value;
   throw new Error(result.problems.map((problem) => `${file}:${problem.line}: ${problemMessage(problem)}`).join('\n'));
 }

@@ -1,3 +1,4 @@
+import { imageUrlOf, type Images } from '../../src/features/lesson/logic/format/images.ts';
 import type { Inline, Lesson, LessonText, Span, TextBlock } from '../../src/features/lesson/logic/lesson.ts';
 import { fillAll, type Values } from '../../src/features/lesson/logic/values.ts';
 
@@ -39,12 +40,12 @@ export function renderSteps(lesson: Lesson, text: LessonText, lessonUrl: (id: st
   return fillAll(publicSteps(lesson, text), placeholdersOf(lesson))
     .flatMap(({ title, blocks }) => [
       ...(title.length > 0 ? [element('h2', title)] : []),
-      ...blocks.map((block) => renderBlock(block, element)),
+      ...blocks.map((block) => renderBlock(block, element, text.images)),
     ])
     .join('\n');
 }
 
-function renderBlock(block: TextBlock, element: (tag: string, inline: Inline) => string): string {
+function renderBlock(block: TextBlock, element: (tag: string, inline: Inline) => string, images: Images): string {
   const each = (tag: string, items: readonly Inline[]): string => items.map((item) => element(tag, item)).join('');
   switch (block.kind) {
     case 'paragraph':
@@ -59,6 +60,12 @@ function renderBlock(block: TextBlock, element: (tag: string, inline: Inline) =>
         : `<ol start="${block.start}">${each('li', block.items)}</ol>`;
     case 'table':
       return `<table>${block.rows.map((row, index) => `<tr>${each(index === 0 ? 'th' : 'td', row)}</tr>`).join('')}</table>`;
+    case 'image': {
+      // As a file on this site, an SVG could be opened by itself and run scripts.
+      const url = imageUrlOf(block.name, images);
+      const alt = escapeHtml(block.alt);
+      return `<p>${url === undefined ? alt : `<img src="${escapeHtml(url)}" alt="${alt}">`}</p>`;
+    }
     case 'code':
       return `<pre><code>${escapeHtml(block.text.trimEnd())}</code></pre>`;
   }

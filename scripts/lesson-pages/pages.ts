@@ -7,7 +7,7 @@ import { texts } from './texts.ts';
 // Paths in this file are relative to the root of the site, and a page's path ends with a slash.
 
 const LANGUAGES = ['en', 'ko'] as const;
-const POLICY = "default-src 'none'; style-src 'self'; img-src 'self'; base-uri 'none'; form-action 'none'";
+const POLICY = "default-src 'none'; style-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'none'";
 
 interface Page {
   /** Undefined for the index of the course. */

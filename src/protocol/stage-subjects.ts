@@ -42,6 +42,12 @@ const DETAIL =
 /** `KIND`, `KIND/NAME` or `KIND/NAMESPACE/NAME`. A name that ends in `*` matches by prefix. */
 const OBJECT = /^([a-z]+)(?:(?:\/[a-z0-9][a-z0-9-]*)?\/(?:[a-z0-9][a-z0-9.-]*\*?|\*))?$/;
 
+/** The words that a name can start with. */
+export const stageNames = (): string[] => [
+  ...resourceByKind.keys(),
+  ...[COMPONENT, DAEMON, DETAIL].flatMap(({ source }) => source.match(/[a-z][a-z-]{2,}/g) ?? []).filter(isStageSubject),
+];
+
 /** Whether the stage knows this name: an object as kubectl names it, a component or a detail. */
 export const isStageSubject = (name: string): boolean =>
   COMPONENT.test(name) || DAEMON.test(name) || DETAIL.test(name) || resourceByKind.has(OBJECT.exec(name)?.[1] ?? '');

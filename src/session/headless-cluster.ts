@@ -28,12 +28,15 @@ type ChangeListener<T = KubeObject> = (key: string, object: T | undefined) => vo
  * because it can't wait for the simulation's lazy modules.
  */
 export class HeadlessCluster {
+  /** The results of the session's own commands, as far as they have ended. */
+  readonly replayed = new Map<SimulationCommand, CommandResult>();
   private readonly run: Run;
   private readonly listeners = new Map<string, ChangeListener[]>();
 
   /** Replays a session up to its playhead. `observe` enables `takeRecords`, which makes the cluster slower. */
   constructor(session: SessionFile, { observe = false } = {}) {
     this.run = new Run(session, { observe });
+    this.run.onReplayed = (command, result) => void this.replayed.set(command, result);
     for (const _ of this.run.replay(session.commands, session.playheadUs));
   }
 

@@ -16,6 +16,7 @@ export interface EditorProblem {
   readonly from: number;
   readonly to: number;
   readonly message: string;
+  readonly isWarning?: boolean | undefined;
 }
 
 export interface YamlEditorProps {
@@ -125,10 +126,10 @@ export function YamlEditor({
     const editor = view.current;
     if (!editor) return;
     const length = editor.state.doc.length;
-    const shown = problems.map(({ from, to, message }) => ({
+    const shown = problems.map(({ from, to, message, isWarning }) => ({
       from: Math.min(from, length),
       to: Math.min(Math.max(from, to), length),
-      severity: 'error' as const,
+      severity: isWarning ? ('warning' as const) : ('error' as const),
       message,
     }));
     editor.dispatch(setDiagnostics(editor.state, shown));

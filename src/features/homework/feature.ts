@@ -2,6 +2,7 @@ import { translate } from '../../app/i18n/index.ts';
 import type { Feature } from '../../app/registry/feature/feature.ts';
 import { useCurrentActivity } from '../../app/state/index.ts';
 import { lazy, lazyAction, lazyModule } from '../../app/ui/lazy.tsx';
+import { editorTexts } from '../lesson/text/index.ts';
 import { openTeacherDialog } from './page/open.ts';
 import { homeworkTexts, texts } from './text/index.ts';
 
@@ -21,7 +22,9 @@ export const homeworkFeature: Feature = {
   texts,
   dialogs: {
     homework: {
-      View: lazy(() => import('./page/HomeworkDialog.tsx').then((module) => module.HomeworkDialog), withText),
+      View: lazy(() => import('./page/HomeworkDialog.tsx').then((module) => module.HomeworkDialog), {
+        needs: [homeworkTexts, editorTexts],
+      }),
       takesFiles: true,
     },
   },

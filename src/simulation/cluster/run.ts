@@ -1,4 +1,4 @@
-import type { ApiCommand, SimulationCommand } from '../../protocol/commands.ts';
+import type { ApiCommand, CommandResult, SimulationCommand } from '../../protocol/commands.ts';
 import type { Divergence } from '../../protocol/differences.ts';
 import { CURRENT_REVISION } from '../../protocol/revision.ts';
 import type { Arrival, LoggedCommand, Naming, SessionFile } from '../../protocol/session-file.ts';
@@ -42,6 +42,8 @@ export class Run {
   /** For a watchdog: called before and after each command is executed. */
   onCommand: ((command: SimulationCommand) => void) | undefined;
   onCommandDone: (() => void) | undefined;
+  /** Called when a command of a replay ends. */
+  onReplayed: ((command: SimulationCommand, result: CommandResult) => void) | undefined;
   private readonly checkpoints: Checkpoints;
   private readonly arrivesAt: Arrival | undefined;
   private readonly ownObserver: Observer | undefined;
@@ -143,7 +145,8 @@ export class Run {
     for (const entry of commands) {
       yield* this.runTo(entry.atUs, endUs);
       while (!this.prepare(entry.command)) yield this.done(endUs);
-      this.execute(entry.command);
+      const { onReplayed } = this;
+      this.execute(entry.command, onReplayed && ((result) => onReplayed(entry.command, result)));
       while (!this.finishHeldEvent()) yield this.done(endUs);
     }
     yield* this.runTo(toUs, endUs);

@@ -5,6 +5,7 @@ import { useTexts } from '../../../app/i18n/index.ts';
 import { Button, Icon } from '../../../app/ui/index.ts';
 import { lessonLink, linkedText } from '../../lesson/page/editor/link.ts';
 import { isOnlyHere, roomAddress } from '../../../app/ui/page-address.ts';
+import { Checked } from './Checked.tsx';
 import { CopyLink, LONG_LINK } from './CopyLink.tsx';
 import { original, type Original } from './original.ts';
 
@@ -12,7 +13,17 @@ import { original, type Original } from './original.ts';
 export function HandOut() {
   const { t } = useTexts('homework');
   const chosen = useStore(original);
-  return <div className="homework__stack">{chosen ? <Steps {...chosen} /> : <p>{t('handOut.choose')}</p>}</div>;
+  return (
+    <div className="homework__stack">
+      {chosen ? (
+        <Checked original={chosen}>
+          <Steps {...chosen} />
+        </Checked>
+      ) : (
+        <p>{t('handOut.choose')}</p>
+      )}
+    </div>
+  );
 }
 
 function Steps({ files, lesson }: Original) {

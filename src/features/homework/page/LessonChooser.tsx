@@ -35,7 +35,7 @@ export function LessonChooser({ input }: { readonly input: TeacherInput }) {
           </optgroup>
         ))}
       </select>
-      <FileButton label={t('lesson.open')} accept=".md" onFiles={input.addFiles} />
+      <FileButton label={t('lesson.open')} accept=".md,image/*" onFiles={input.addFiles} />
     </div>
   );
 }

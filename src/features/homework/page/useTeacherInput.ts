@@ -1,5 +1,7 @@
 import { useEffect, useMemo, useState } from 'react';
 import { isTranslation, splitFile } from '../../lesson/logic/format/file.ts';
+import { IMAGE_FILE, splitImages } from '../../lesson/logic/format/images.ts';
+import { withImageFiles } from '../../lesson/page/editor/add-images.ts';
 import { MAX_HAND_IN_BYTES } from '../logic/hand-in.ts';
 import { sourcesOf as lessonSourcesOf } from '../../lesson/page/course/load.ts';
 import { translate } from '../../../app/i18n/index.ts';
@@ -32,7 +34,11 @@ function translates({ text }: TextFile): boolean {
 }
 
 /** Makes the only lesson among the files the original. Returns an error, or '' if there is none. */
-function takeLesson(lessons: readonly TextFile[], isAmongHandIns: boolean): string {
+async function takeLesson(
+  lessons: readonly TextFile[],
+  images: readonly File[],
+  isAmongHandIns: boolean,
+): Promise<string> {
   const t = translate('homework');
   const [first, ...others] = lessons.filter((file) => !translates(file));
   if (lessons.length === 0) return '';
@@ -41,9 +47,13 @@ function takeLesson(lessons: readonly TextFile[], isAmongHandIns: boolean): stri
   const chosen = original.getState()?.files.source;
   // A student may have sent a lesson file, which must not replace the teacher's unnoticed.
   if (isAmongHandIns && chosen !== undefined)
-    return chosen === first.text ? '' : t('lesson.notReplaced', { file: first.path });
+    return splitImages(chosen).text === splitImages(first.text).text
+      ? ''
+      : t('lesson.notReplaced', { file: first.path });
   const translation = lessons.find(translates);
-  const problem = chooseOriginal({ source: first.text, translation: translation?.text ?? '' });
+  const problem = chooseOriginal(
+    await withImageFiles({ source: first.text, translation: translation?.text ?? '' }, images),
+  );
   const file = problem?.file === 'translation' ? translation! : first;
   return problem ? t('lesson.invalid', { file: file.path, line: problem.line }) : '';
 }
@@ -55,10 +65,12 @@ async function takeFiles(sources: readonly FileSource[]): Promise<string> {
   const t = translate('homework');
   const read = await readFiles(sources, { ...LIMITS, accepts: (path) => !HIDDEN.test(path) });
   if (!read || read.skipped.some(({ reason }) => reason === 'full')) return t('grade.tooMany');
-  const handIns = read.files.filter((file) => !isLesson(file));
-  const unread = read.skipped.filter(({ reason }) => reason !== 'ignored');
+  const isLessonImage = (path: string): boolean => IMAGE_FILE.test(path) && read.files.some(isLesson);
+  const images = sources.filter((source): source is File => source instanceof File && isLessonImage(source.name));
+  const handIns = read.files.filter((file) => !isLesson(file) && !isLessonImage(file.path));
+  const unread = read.skipped.filter(({ path, reason }) => reason !== 'ignored' && !isLessonImage(path));
   if (read.files.length + unread.length === 0) return t('grade.noFiles');
-  const error = takeLesson(read.files.filter(isLesson), handIns.length > 0);
+  const error = await takeLesson(read.files.filter(isLesson), images, handIns.length > 0);
   const count = handIns.reduce((sum, { path, text }) => sum + grader.add(path, text), 0);
   for (const { path, reason } of unread)
     grader.addUnread(path, reason === 'large' ? 'tooLarge' : reason === 'binary' ? 'notHandIn' : 'damaged');

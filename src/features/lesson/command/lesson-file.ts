@@ -1,13 +1,14 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { encodingOf } from '../../../protocol/encoding.ts';
 import { tooLarge } from '../logic/format/file.ts';
-import { MAX_LESSON_BYTES, problemMessage } from '../logic/format/problems.ts';
+import { MAX_FILE_BYTES } from '../logic/format/images.ts';
+import { problemMessage } from '../logic/format/problems.ts';
 
 /** Throws an Error if the file is missing, too large or not text. */
 export function textOf(path: string): string {
   if (!existsSync(path)) throw new Error(`${path} doesn't exist`);
   // UTF-16 takes up to twice the space. The reader checks the exact limit.
-  if (statSync(path).size > MAX_LESSON_BYTES * 2) throw new Error(problemMessage(tooLarge));
+  if (statSync(path).size > MAX_FILE_BYTES * 2) throw new Error(problemMessage(tooLarge));
   const bytes = readFileSync(path);
   try {
     return new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);

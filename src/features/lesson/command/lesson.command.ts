@@ -2,15 +2,19 @@ import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import type { Command } from '../../../hosts/node/command.ts';
-import { problemMessage, type Problem } from '../logic/format/problems.ts';
+import type { Images } from '../logic/format/images.ts';
+import { problemMessage, type Parsed } from '../logic/format/problems.ts';
 import { lessonFor } from '../logic/student.ts';
 import { readLesson } from '../logic/read.ts';
 import { readTranslation } from '../logic/translate.ts';
 import { playCarelessly } from '../logic/check/careless-learner.ts';
-import { checkLesson, type Finding } from '../logic/check/check.ts';
+import { checkLesson } from '../logic/check/check.ts';
 import type { Log } from '../logic/check/learner.ts';
 import { describeWaiting, timeLesson, type Waiting } from '../logic/check/waiting.ts';
 import { isDeck, type Lesson } from '../logic/lesson.ts';
+import type { Finding } from '../logic/review/finding.ts';
+import { reviewFile } from '../logic/review/review.ts';
+import { withImagesBeside } from './image-folder.ts';
 import { textOf } from './lesson-file.ts';
 
 const USAGE = 'usage: kubeglass lesson check [--verbose] [--seed N] [--student NAME] FILE…';
@@ -21,8 +25,11 @@ interface Options {
   readonly log: Log;
 }
 
-const findingsOf = (problems: readonly Problem[]): Finding[] =>
-  problems.map((problem) => ({ line: problem.line, message: problemMessage(problem) }));
+/** The findings that don't need a play. `images` are those of a translation's original. */
+function review(path: string, text: string, read: (source: string) => Parsed<unknown>, images: Images = {}): Finding[] {
+  const { source, refused } = withImagesBeside(text, path, images);
+  return reviewFile(source, { read, describe: (problem) => ({ message: problemMessage(problem) }), images, refused });
+}
 
 /** `NAME.ko.md` translates `NAME.md`. */
 function checkTranslation(path: string, text: string): readonly Finding[] {
@@ -30,8 +37,7 @@ function checkTranslation(path: string, text: string): readonly Finding[] {
   if (originalPath === path) return [{ line: 1, message: 'name a translation NAME.LANGUAGE.md, next to NAME.md' }];
   const original = readLesson(textOf(originalPath));
   if (!original.ok) return [{ line: 1, message: `fix ${originalPath} first` }];
-  const translation = readTranslation(text, original.value);
-  return translation.ok ? [] : findingsOf(translation.problems);
+  return review(path, text, (source) => readTranslation(source, original.value), original.value.text.images);
 }
 
 /** Reports a playable lesson's forced waiting. A lesson that gets stuck only at the page's pace gets a warning. */
@@ -50,12 +56,11 @@ function checkFile(
   try {
     const text = textOf(path);
     const lesson = readLesson(text);
-    if (!lesson.ok)
-      return lesson.problems[0]!.reason === 'isTranslation'
-        ? checkTranslation(path, text)
-        : findingsOf(lesson.problems);
+    if (!lesson.ok && lesson.problems[0]!.reason === 'isTranslation') return checkTranslation(path, text);
+    const reviewed = review(path, text, readLesson);
+    if (!lesson.ok || reviewed.some(({ isWarning }) => !isWarning)) return reviewed;
     const played = student === undefined ? lesson.value : lessonFor(lesson.value, student);
-    const findings = checkLesson(played, log);
+    const findings = [...checkLesson(played, log), ...reviewed];
     const isPlayable = findings.every(({ isWarning }) => isWarning);
     if (!isPlayable) return findings;
     const paced = isDeck(played) ? [] : checkPace(played, log, report);

@@ -1,6 +1,7 @@
 import { viewOfScene } from '../../../protocol/stage-subjects.ts';
 import type { ViewName } from '../../../protocol/views.ts';
 import type { SessionFile } from '../../../protocol/index.ts';
+import type { Images } from './format/images.ts';
 import type { Action, Condition, FrontMatter, StepBlock, TaskTest } from './schema.ts';
 import type { Inline, Span } from '../../../protocol/rich-text.ts';
 
@@ -18,13 +19,22 @@ export interface CodeBlock {
   readonly line: number;
 }
 
+export interface ImageBlock {
+  readonly kind: 'image';
+  /** A key of the text's `images`, or else the address of an image that the lesson doesn't carry. */
+  readonly name: string;
+  readonly alt: string;
+  readonly line: number;
+}
+
 export type TextBlock =
   | { readonly kind: 'paragraph' | 'note' | 'heading'; readonly text: Inline }
   /** `start` is the first number of a numbered list. */
   | { readonly kind: 'list'; readonly items: readonly Inline[]; readonly start: number | undefined }
   /** The first row is the header. */
   | { readonly kind: 'table'; readonly rows: readonly (readonly Inline[])[] }
-  | CodeBlock;
+  | CodeBlock
+  | ImageBlock;
 
 export const conditionFields = ['wait', 'verify', 'check', 'keep'] as const;
 export type ConditionField = (typeof conditionFields)[number];
@@ -53,6 +63,7 @@ export interface LessonText {
   readonly title: string;
   readonly summary: string;
   readonly steps: readonly StepText[];
+  readonly images: Images;
 }
 
 type Normalized = ConditionField | 'id' | 'setup' | 'tests' | 'solution' | 'accepts' | 'rejects';
@@ -80,6 +91,8 @@ export interface Lesson extends Pick<FrontMatter, 'allow' | 'forbid'> {
   readonly text: LessonText;
   /** Changes when the cluster or the steps do, but not when only the prose, the views or the pace do. */
   readonly revision: string;
+  /** The line of a field of the front matter, such as `scenario.manifests`. */
+  readonly lineOf: (field: string) => number;
 }
 
 /** Whether the file is a saved deck, which is presented instead of played. */

@@ -54,7 +54,8 @@ export function readLesson(source: string): Parsed<Lesson> {
       ...rules[0],
       session: session!,
       steps: steps.map((step) => (view ? { view, ...step } : step)),
-      text: { language, title, summary, steps: texts },
+      text: { language, title, summary, steps: texts, images: file.images },
+      lineOf: (field) => lineOf(file.front, field),
       revision: revisionOf(
         JSON.stringify([cluster, played, ...rules], (name, value: unknown) => (PROSE.has(name) ? 0 : value)),
       ),

@@ -27,7 +27,7 @@ export function readTranslation(source: string, lesson: Lesson): Parsed<LessonTe
   );
   return parsed(problems, () => {
     const { translation: language, title, summary = lesson.text.summary } = front!;
-    return { language, title, summary, steps };
+    return { language, title, summary, steps, images: { ...lesson.text.images, ...file.images } };
   });
 }
 

@@ -1,6 +1,8 @@
-import { MAX_LESSON_BYTES } from '../logic/format/problems.ts';
+import { MAX_FILE_BYTES, MAX_IMAGE_BYTES } from '../logic/format/images.ts';
+import { FETCH_TIMEOUT_MS, sourceUrlOf } from '../../../protocol/fetch.ts';
 import type { SessionFile } from '../../../protocol/index.ts';
 import { store } from '../../../app/state/index.ts';
+import { withMissingImages } from './editor/add-images.ts';
 import type { LessonFiles } from './editor/drafts.ts';
 import { filesInLink } from './editor/link.ts';
 import { admit, refuse, textOf } from './editor/open.ts';
@@ -20,19 +22,41 @@ export function lessonInLink(code: string, open = sessionOf): Promise<SessionFil
   return files ? open(files) : refuse('link');
 }
 
-/** Stops the download at the size limit, because a response doesn't have to state its length. */
-async function boundedText({ body, headers }: Response, name: string): Promise<string | undefined> {
+/** Undefined if it's larger than `maxBytes`. Stops the download there, because a response needn't state its length. */
+async function boundedBlob({ body, headers }: Response, maxBytes: number): Promise<Blob | undefined> {
   const reader = body?.getReader();
   const parts: Uint8Array<ArrayBuffer>[] = [];
   let size = 0;
-  while (Math.max(size, Number(headers.get('content-length'))) <= MAX_LESSON_BYTES) {
+  while (Math.max(size, Number(headers.get('content-length'))) <= maxBytes) {
     const part = (await reader?.read())?.value;
-    if (!part) return textOf(new Blob(parts), name);
+    if (!part) return new Blob(parts);
     parts.push(part);
     size += part.length;
   }
   void reader?.cancel();
-  return refuse('tooLarge');
+  return undefined;
+}
+
+async function boundedText(response: Response, name: string): Promise<string | undefined> {
+  const blob = await boundedBlob(response, MAX_FILE_BYTES);
+  return blob ? textOf(blob, name) : refuse('tooLarge');
+}
+
+/** Requests an image only from the host that the lesson came from, which is this one or one that the user allowed. */
+async function imageBeside(lessonName: string, name: string): Promise<Uint8Array | undefined> {
+  const lesson = new URL(lessonName, location.href);
+  const isHere = lesson.origin === location.origin;
+  const base = new URL(isHere ? lesson : sourceUrlOf(lesson.href)!);
+  const url = new URL(name.split('/').map(encodeURIComponent).join('/'), base);
+  if (url.origin !== base.origin) return undefined;
+  const response = await fetch(url, {
+    credentials: isHere ? 'same-origin' : 'omit',
+    referrerPolicy: 'no-referrer',
+    redirect: 'error',
+    signal: AbortSignal.timeout(FETCH_TIMEOUT_MS),
+  });
+  const blob = response.ok ? await boundedBlob(response, MAX_IMAGE_BYTES) : undefined;
+  return blob && new Uint8Array(await blob.arrayBuffer());
 }
 
 /** NAME.ko.md is optional, so it is only requested for a page that is in Korean, after NAME.md has arrived. */
@@ -51,5 +75,8 @@ export async function lessonAt(name: string, open = sessionOf): Promise<SessionF
   if (typeof response === 'string') return refuseFile(response, name);
   const source = await boundedText(response, name).catch(() => refuseFile('missing', name));
   if (source === undefined) return undefined;
-  return isIndexPage(source) ? refuseFile('missing', name) : open({ source, translation: await translationOf(name) });
+  if (isIndexPage(source)) return refuseFile('missing', name);
+  const files = { source, translation: await translationOf(name) };
+  // The lesson marks an image that didn't arrive.
+  return open(await withMissingImages(files, (image) => imageBeside(name, image).catch(() => undefined)));
 }

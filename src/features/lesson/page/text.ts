@@ -1,6 +1,8 @@
 import { plainText, type Inline, type StepText, type TextBlock } from '../logic/lesson.ts';
 import type { Failure } from '../logic/playthrough.ts';
 import { fill, type Values } from '../logic/values.ts';
+import type { Images } from '../logic/format/images.ts';
+import { imageBlock } from './image-block.ts';
 import { textIn, type LoadedLesson } from './course/load.ts';
 import { withParticles, type Language } from '../../../app/i18n/index.ts';
 import type { Block } from '../../../app/guide/document/model.ts';
@@ -9,12 +11,14 @@ import type { Block } from '../../../app/guide/document/model.ts';
 export class FilledText {
   readonly step: StepText;
   private readonly values: Values;
+  private readonly images: Images;
   private readonly isKorean: boolean;
 
   constructor(lesson: LoadedLesson, index: number, language: Language, values: Values = {}) {
     const text = textIn(lesson, language);
     this.step = text.steps[index]!;
     this.values = values;
+    this.images = text.images;
     this.isKorean = text.language === 'ko';
   }
 
@@ -50,6 +54,8 @@ export class FilledText {
     switch (block.kind) {
       case 'code':
         return { kind: 'yaml', text: fill(block.text, this.values) };
+      case 'image':
+        return imageBlock({ ...block, alt: fill(block.alt, this.values) }, this.images);
       case 'list':
         return { ...block, items: block.items.map((item) => this.inline(item)) };
       case 'table':

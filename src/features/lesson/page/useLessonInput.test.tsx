@@ -2,6 +2,7 @@ import { fireEvent, renderHook } from '@testing-library/react';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { openStore } from '../../../../tests/harness/component.ts';
 import example from '../tests/example.md?raw';
+import { MAX_FILE_BYTES, splitImages } from '../logic/format/images.ts';
 import { MAX_LESSON_BYTES } from '../logic/format/problems.ts';
 import { loadLesson } from './course/load.ts';
 import { translate } from '../../../app/i18n/index.ts';
@@ -9,6 +10,7 @@ import { pageState, setPage, store } from '../../../app/state/index.ts';
 import { originOfLink } from '../../../app/state/session/found.ts';
 import { packText } from '../../../protocol/packed-text.ts';
 import { sessionOf } from '../../../app/shell/links/sessions.ts';
+import { lessonAt } from './own-lesson-link.ts';
 import { useLessonInput } from './useLessonInput.ts';
 import { drafts } from './editor/drafts.ts';
 import { filesInLink, lessonLink } from './editor/link.ts';
@@ -67,6 +69,29 @@ test.each([example, windows])('the example opens from a link and from a file on 
   }
 });
 
+const illustrated = `${short}\n![A map](maps/the%20map.svg) ![Far](https://other.invalid/far.png) ![Gone](gone.png)\n`;
+const svg = '<svg xmlns="http://www.w3.org/2000/svg"/>';
+const images = { 'maps/the map.svg': `data:image/svg+xml;base64,${btoa(svg)}` };
+
+test('images that are dropped with a lesson open with it', async () => {
+  renderHook(useLessonInput);
+  drop(new File([svg], 'the map.svg', { type: 'image/svg+xml' }), new File([illustrated], 'short.md'));
+  expect((await opened()).text.images).toEqual(images);
+});
+
+test('a lesson at a URL gets the images beside it, and requests none from another host', async () => {
+  const fetch = serve({ '/class/short.md': illustrated, '/class/maps/the%20map.svg': svg });
+  await lessonAt(
+    'class/short.md',
+    ({ source }) => (expect(splitImages(source).images).toEqual(images), Promise.resolve(undefined)),
+  );
+  expect(fetch.mock.calls.map(([url]) => (url as URL).href.replace(location.origin, ''))).toEqual([
+    '/class/short.md',
+    '/class/maps/the%20map.svg',
+    '/class/gone.png',
+  ]);
+});
+
 test('a translation opens with its original in either order, and not alone', async () => {
   await openLessonFiles([new File([korean], 'short.ko.md')]);
   expect(lastMessage()).toBe('This is a translation. Open it together with the original lesson.');
@@ -107,10 +132,10 @@ test('a file with a mistake opens in the editor, and keeps the draft and the clu
 });
 
 test('a file over the limit is refused without being read', async () => {
-  const file = new File([short.padEnd(MAX_LESSON_BYTES + 1)], 'long.md');
+  const file = new File([short.padEnd(MAX_FILE_BYTES + 1)], 'long.md');
   const read = vi.spyOn(file, 'arrayBuffer');
   await openLessonFiles([file]);
-  expect(lastMessage()).toBe("The lesson wasn't opened, because it is larger than 256 KB.");
+  expect(lastMessage()).toBe("The lesson wasn't opened, because it is larger than 256 KB, or its images than 512 KB.");
   expect(read).not.toHaveBeenCalled();
   await openLessonFiles([new File([short.padEnd(MAX_LESSON_BYTES)], 'long.md')]);
   expect((await opened()).id).toBe('short');
@@ -121,7 +146,7 @@ test('links that are cut, too large, missing or not on the web open nothing', as
   const damaged = /incomplete, damaged or too large/;
   for (const [link, message] of [
     [lessonLink({ source: example, translation: '' }).slice(0, -40), damaged],
-    [`#md=${packText(short.padEnd(3 * MAX_LESSON_BYTES))}`, damaged],
+    [`#md=${packText(short.padEnd(3 * MAX_FILE_BYTES))}`, damaged],
     ['#md=', damaged],
     ['#open=long.md', /larger than 256 KB/],
     ['#open=gone.md', /link-file.missing/],

@@ -6,14 +6,14 @@ import { openLessonFiles } from './editor/pick.ts';
 const openLesson = lazyAction(() => import('./editor/open.ts').then((module) => module.openLesson));
 const offerLesson = lazyAction(() => import('./editor/open.ts').then((module) => module.offerLesson));
 
-/** Takes Markdown files, unless there are manifests among them, such as a README.md next to YAML files. */
+/** Takes Markdown files and their images, unless there are manifests among them, such as a README.md next to YAML files. */
 function takeFiles(event: Event, transfer: DataTransfer | null): boolean {
   const all = [...(transfer?.files ?? [])];
   const files = all.filter(({ name }) => /\.md$/i.test(name));
   if (files.length === 0 || all.some(({ name }) => /\.(ya?ml|json)$/i.test(name))) return false;
   event.preventDefault();
   event.stopPropagation();
-  void openLessonFiles(files);
+  void openLessonFiles([...files, ...all.filter(({ type }) => type.startsWith('image/'))]);
   return true;
 }
 

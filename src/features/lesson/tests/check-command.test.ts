@@ -61,6 +61,43 @@ test.each([
   expect(code).toBe(1);
 });
 
+const manifest = 'apiVersion: apps/v1\n    kind: Deployment\n    metadata: {name: api}\n    spec:\n      replica: 2';
+const withScenario = (yaml: string): string =>
+  webLesson(['Step', 'verify: [{get: deploy/api}]']).replace(/scenario: .*\n.*/, `scenario:\n  nodes: 1\n  ${yaml}`);
+
+test.each([
+  [
+    withScenario(`manifests: |\n    ${manifest}`),
+    /^FAILED a.md\na.md:12: scenario.manifests: fails: .*unknown field "spec.replica".*did you mean "replicas"\?\n0 passed/,
+  ],
+  [
+    withScenario('commands:\n  - {atMs: 9000, type: kubectl, line: crate deploy api --image=nginx}'),
+    /^FAILED a.md\na.md:8: scenario.commands\[0\]: fails: .*unknown command "crate"/,
+  ],
+  [
+    webLesson(['Step', `setup:\n- kubectl get pods\n- ${scale}x\nwait: [{get: pods, count: 3}]\ntimeout: 3s`]),
+    /^FAILED a.md\na.md:12: setup\[1\]: fails: .*invalid argument "3x"/,
+  ],
+  [webLesson(['Step', 'verify: [{not: {get: configmapp/a}}]']), /:10: verify\[0\].not.get: .*did you mean "configmap"/],
+  [webLesson(['Step', 'verify: [{get: deploy/wbe}]']), /did you mean "deploy\/web"/],
+  [webLesson(['Step', "verify: [{get: deploy/web, jsonpath: '{.spec.replica}'}]"]), /did you mean "replicas"/],
+])('the cause of failure %# is named', (source, message) => expect(check(source).output).toMatch(message));
+
+test('images are looked for beside the lesson', () => {
+  writeFileSync(join(folder, 'map.svg'), '<?xml version="1.0"?>\n<svg/>');
+  writeFileSync(join(folder, 'text.png'), 'Not an image');
+  writeFileSync(join(folder, 'huge.png'), new Uint8Array(600_000));
+  const { code, output } = check(
+    webLesson(['Look\n\n![A](./map.svg)\n\n![B](text.png)\n\n![C](huge.png)\n\n![D](no.png)']),
+  );
+  expect(output.split('\n').filter((line) => line.startsWith('a.md'))).toEqual([
+    expect.stringMatching(/^a.md:12: warning: the image text.png .*use a PNG/),
+    expect.stringMatching(/^a.md:14: warning: the image huge.png .*512 KB/),
+    expect.stringMatching(/^a.md:16: warning: the image no.png is missing/),
+  ]);
+  expect(code).toBe(0);
+});
+
 test('the example needs its `keep` condition to refuse another image', () => {
   expect(check(example.replace("matches: '^nginx:'", "matches: ':'")).output).toContain(
     'rejects[0]: completes the task',

@@ -29,6 +29,9 @@ export const exported: Exports = {
   },
   'page/editor/Actions.tsx': {
     lesson: { asks: 'Download anyway', make: () => exportDraft(<Download file="source" />, /Download/) },
-    link: { asks: 'Copy anyway', make: () => exportDraft(<CopyLink version={{}} disabled={false} />, 'Copy link') },
+    link: {
+      asks: 'Copy anyway',
+      make: () => exportDraft(<CopyLink version={{}} disabled={false} onMessage={() => {}} />, 'Copy link'),
+    },
   },
 };

@@ -80,7 +80,10 @@ test('aliases that expand to too much data are refused', () => {
 test('HTML and script links are text', () => {
   const markup = '<script>alert(1)</script> <img src=x onerror=alert(1)> [a](javascript:alert(1))';
   const { blocks } = lessonFrom(webLesson([`A\n\n${markup} ![b](https://example.com/b.png)`])).text.steps[0]!;
-  expect(blocks).toEqual([{ kind: 'paragraph', text: [{ text: `${markup} b` }] }]);
+  expect(blocks).toEqual([
+    { kind: 'paragraph', text: [{ text: `${markup} ` }] },
+    { kind: 'image', name: 'https://example.com/b.png', alt: 'b', line: 10 },
+  ]);
 });
 
 test('the revision changes with the steps and the cluster, but not with the prose', () => {

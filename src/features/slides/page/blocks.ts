@@ -1,6 +1,7 @@
 import { blocksOf } from '../logic/markdown.ts';
 import { inlineOf } from '../../lesson/logic/format/markdown.ts';
 import type { CodeBlock } from '../../lesson/logic/lesson.ts';
+import { imageBlock } from '../../lesson/page/image-block.ts';
 import type { AudienceSlide, SlideQuestion } from '../../../protocol/slide-audience.ts';
 import { translate, type Language } from '../../../app/i18n/index.ts';
 import { compact, type Block, type GuideStep } from '../../../app/guide/document/model.ts';
@@ -22,7 +23,9 @@ function codeBlock(block: CodeBlock, language: Language, press: ContentOptions['
 
 /** The guide's blocks for the Markdown of a slide or of its notes. */
 export const markdownBlocks = (text: string, language: Language, run?: ContentOptions['run']): Block[] =>
-  blocksOf(text).map((block) => (block.kind === 'code' ? codeBlock(block, language, run) : block));
+  blocksOf(text).map((block) =>
+    block.kind === 'code' ? codeBlock(block, language, run) : block.kind === 'image' ? imageBlock(block, {}) : block,
+  );
 
 function questionBlocks({ choices, right, why }: SlideQuestion, label: string, votes?: readonly number[]): Block[] {
   return compact<Block>(

@@ -86,7 +86,11 @@ function slideOf(lesson: LoadedLesson, at: number, visit: Visit, language: Langu
   const text = new FilledText(lesson, at, language, values);
   const line = (spans: Inline | undefined) => spans && markdownOf([{ kind: 'paragraph', text: text.inline(spans) }]);
   const blocks = text.step.blocks.map((block) =>
-    block.kind === 'code' ? { ...block, text: fill(block.text, values) } : (text.block(block) as TextBlock),
+    block.kind === 'code'
+      ? { ...block, text: fill(block.text, values) }
+      : block.kind === 'image'
+        ? block
+        : (text.block(block) as TextBlock),
   );
   const solution = solutionBlocks(lesson, at, visit);
   const isShown = step.showSolution === true && solution.every(({ button }) => button);

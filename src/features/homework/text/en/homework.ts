@@ -20,6 +20,11 @@ export const homework = {
       "{{file}} differs from the lesson above, so it wasn't used. If it is your original, select Open a lesson file.",
   },
   handOut: {
+    unsolvable: "This lesson can't be handed out, because students couldn't finish it. Fix these problems first.",
+    unproven: "Kubeglass couldn't confirm that this lesson works as homework.",
+    names: "It was played as a student's homework. Generated names, such as those of pods, differ for each student.",
+    edit: 'Open in the editor',
+    anyway: 'Hand out anyway',
     choose: 'Choose a lesson or a challenge above, or drop your own lesson file here, to get a link for your students.',
     send: '1. Send this link to your students. They enter their name, do the lesson and select Hand in.',
     link: 'Homework link',

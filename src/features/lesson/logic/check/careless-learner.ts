@@ -3,7 +3,8 @@ import { actionOf } from '../actions.ts';
 import { isTask, type Lesson } from '../lesson.ts';
 import type { Failure } from '../playthrough.ts';
 import type { Action } from '../schema.ts';
-import { findingOf, type Finding } from './check.ts';
+import type { Finding } from '../review/finding.ts';
+import { findingOf } from './check.ts';
 import { Learner, SECOND_US, type Log } from './learner.ts';
 
 /** How many wrong things a careless learner does in one lesson. */
@@ -55,13 +56,16 @@ export function playCarelessly(lesson: Lesson, seed: number, log: Log): readonly
   let failure = stuckOn(learner.next());
   while (failure || playthrough.index < lesson.steps.length - 1) {
     if (failure) {
-      log(`stuck: ${findingOf(lesson, failure, 'false').message}`);
+      log(`stuck: ${findingOf(learner, failure, { message: 'false' }).message}`);
       if (isUnexplained(lesson, failure))
-        findings.push({ ...findingOf(lesson, failure, 'has no `otherwise`'), isWarning: true });
+        findings.push({ ...findingOf(learner, failure, { message: 'has no `otherwise`' }), isWarning: true });
       rewoundTo = Math.min(playthrough.rewindTarget, playthrough.index > stuckAt ? Infinity : rewoundTo - 1);
       stuckAt = Math.max(stuckAt, playthrough.index);
       if (rewoundTo < 0 || playthrough.index < 0)
-        return [...findings, findingOf(lesson, failure, `fails with --seed ${seed}, even without mistakes`)];
+        return [
+          ...findings,
+          findingOf(learner, failure, { message: `fails with --seed ${seed}, even without mistakes` }),
+        ];
       learner.rewindTo(rewoundTo);
     }
     log(`\n## ${learner.step.id}`);

@@ -1,37 +1,59 @@
 import { actionOf, describeAction } from '../actions.ts';
 import { isTask, plainText, type Lesson } from '../lesson.ts';
 import type { Failure } from '../playthrough.ts';
+import { findingAt, say, warning, withGuess, type Finding, type Wording } from '../review/finding.ts';
 import type { Action } from '../schema.ts';
-import { fill } from '../values.ts';
+import { fill, fillAll } from '../values.ts';
+import { misspelledKinds, queryGuess } from './guesses.ts';
 import { Learner, SECOND_US, type Log } from './learner.ts';
+import { withSetupFailures } from './setup.ts';
 
 /** A rejected action gets as long as the slowest honest answer needed, and this much more. */
 const REJECT_MARGIN_US = 20 * SECOND_US;
-
-/** Something that went wrong while playing a lesson. A warning doesn't fail the lesson. */
-export interface Finding {
-  readonly line: number;
-  readonly message: string;
-  readonly isWarning?: boolean;
-}
+const ACCEPTS_FAKE = say(
+  'completes the task; add a `keep` condition or a test',
+  '과제를 통과합니다. `keep` 조건이나 테스트를 추가하세요',
+);
 
 /** The finding for a condition or value that failed. */
-export function findingOf({ steps }: Lesson, { step, field, index, found }: Failure, what: string): Finding {
+export function findingOf({ playthrough, cluster }: Learner, failure: Failure, what: Wording): Finding {
+  const { field, index, found } = failure;
+  const step = playthrough.lesson.steps[failure.step]!;
   const path = typeof index === 'number' ? `${field}[${index}]` : index === '' ? field : `${field}.${index}`;
-  return { line: steps[step]!.lineOf(path), message: `${path}: ${what} (found: ${found})` };
+  const query =
+    field === 'values'
+      ? step.values![index]
+      : field === 'tests' || field === 'message'
+        ? {}
+        : step[field][Number(index)];
+  const wording = say(`${what.message} (found: ${found})`, `${what.korean ?? what.message}(결과: ${found})`);
+  const guess = queryGuess(fillAll(query ?? {}, playthrough.values), cluster.tables);
+  return findingAt(step.lineOf(path), path, withGuess(wording, guess));
 }
 
-/** Plays a lesson with its solutions and its buttons, and tries each of its `accepts` and `rejects` in a copy. */
-export function checkLesson(lesson: Lesson, log: Log): readonly Finding[] {
+/**
+ * Plays a lesson with its solutions and its buttons, and tries each of its `accepts` and `rejects` in a copy. `onStep`
+ * is called with the index of each step before it's played.
+ */
+export function checkLesson(lesson: Lesson, log: Log, onStep?: (index: number) => void): readonly Finding[] {
+  const misspelled = misspelledKinds(lesson);
+  if (misspelled.length > 0) return misspelled;
   const learner = new Learner(lesson, log);
+  return withSetupFailures(learner, playSteps(learner, log, onStep));
+}
+
+function playSteps(learner: Learner, log: Log, onStep?: (index: number) => void): Finding[] {
+  const { lesson } = learner.playthrough;
   const findings: Finding[] = [];
   for (const [at, step] of lesson.steps.entries()) {
+    onStep?.(at);
     const approach = learner.next();
-    if (approach.state === 'stuck')
-      return [
-        ...findings,
-        findingOf(lesson, approach.failure, approach.timedOut ? 'timed out' : "isn't true when the step starts"),
-      ];
+    if (approach.state === 'stuck') {
+      const what = approach.timedOut
+        ? say('timed out', '제한 시간 안에 참이 되지 않습니다')
+        : say("isn't true when the step starts", '단계가 시작될 때 참이 아닙니다');
+      return [...findings, findingOf(learner, approach.failure, what)];
+    }
     const { values } = learner.playthrough;
     const seconds = ((learner.cluster.nowUs - lesson.session.playheadUs) / SECOND_US).toFixed(1);
     log(`\n## ${fill(plainText(lesson.text.steps[at]!.title), values)}  (${step.id}, at ${seconds} s)`);
@@ -51,47 +73,52 @@ function pressButtons(learner: Learner): Finding[] {
     if (block.kind !== 'code' || action === undefined || solution.includes(JSON.stringify(action))) return [];
     const result = learner.perform(action);
     if (result && block.fails === (result.exitCode !== 0)) return [];
-    const message = !result
-      ? "the command doesn't end"
-      : `the command exits with ${result.exitCode}: ${result.stderr.trim()}`;
-    return [{ line: block.line, message, isWarning: true }];
+    const outcome = result && `${result.exitCode}: ${result.stderr.trim()}`;
+    const wording = outcome
+      ? say(`the command exits with ${outcome}`, `명령의 종료 코드가 예상과 다릅니다. 종료 코드 ${outcome}`)
+      : say("the command doesn't end", '명령이 끝나지 않습니다');
+    return [warning(findingAt(block.line, '', wording))];
   });
 }
 
 function checkTask(learner: Learner): Finding[] {
-  const { lesson } = learner.playthrough;
   const { step } = learner;
-  const finding = (field: string, what: string): Finding => ({
-    line: step.lineOf(field),
-    message: `${field}: ${what}`,
+  const finding = (field: string, what: Wording): Finding => ({
+    ...findingAt(step.lineOf(field), field, what),
+    maySolve: true,
   });
   const before = learner.judge();
-  if (before.broken) return [findingOf(lesson, before.broken, "doesn't hold before the solution")];
+  if (before.broken)
+    return [findingOf(learner, before.broken, say("doesn't hold before the solution", '풀이 전부터 거짓입니다'))];
   const findings = pressButtons(learner);
   const obstacle = learner.obstacle();
   const { isSettling, remark } = learner.judge();
   if (before.isDone || !obstacle || (isSettling && step.tests.length === 0))
-    return [finding('check', 'is already true before the solution')];
-  if (step.solution.length === 0) return [finding('check', "has no `solution`, so it can't be tested")];
-  if (remark >= 0) findings.push({ ...finding(`remarks[${remark}]`, 'applies before any mistake'), isWarning: true });
+    return [finding('check', say('is already true before the solution', '풀이 전부터 참입니다'))];
+  if (step.solution.length === 0)
+    return [finding('check', say("has no `solution`, so it can't be tested", '`solution`이 없어 검사할 수 없습니다'))];
+  if (remark >= 0)
+    findings.push(
+      warning(finding(`remarks[${remark}]`, say('applies before any mistake', '실수하기 전에도 표시됩니다'))),
+    );
   const [{ session }, { visits }] = [learner.cluster, learner.playthrough];
-  const solved = solve(learner, step.solution, 'the solution');
+  const solved = solve(learner, step.solution);
   if (solved.finding) return [...findings, solved.finding];
   const accepted = step.accepts.map((actions, index) =>
     solve(learner.fork(session, visits), actions, `accepts[${index}]`),
   );
-  findings.push(...accepted.flatMap((one) => one.finding ?? []));
+  findings.push(...accepted.flatMap((one) => (one.finding ? { ...one.finding, maySolve: true } : [])));
   const waitUs = Math.max(...[solved, ...accepted].map((one) => (one.finding ? 0 : one.waitedUs))) + REJECT_MARGIN_US;
   for (const [index, actions] of step.rejects.entries()) {
     const { isAccepted, error } = attempt(learner.fork(session, visits), actions, waitUs);
-    if (isAccepted) findings.push(finding(`rejects[${index}]`, 'completes the task; add a `keep` condition or a test'));
-    else if (error) findings.push({ ...finding(`rejects[${index}]`, error), isWarning: true });
+    if (isAccepted) findings.push(finding(`rejects[${index}]`, ACCEPTS_FAKE));
+    else if (error) findings.push(warning(finding(`rejects[${index}]`, error)));
   }
   return findings;
 }
 
 /** Performs an honest answer and waits for the task to be complete. There is a finding if it isn't. */
-function solve(learner: Learner, actions: readonly Action[], name: string): { waitedUs: number; finding?: Finding } {
+function solve(learner: Learner, actions: readonly Action[], name?: string): { waitedUs: number; finding?: Finding } {
   const errors = actions.map((action) => learner.perform(action)?.stderr.trim()).filter(Boolean);
   const fromUs = learner.cluster.nowUs;
   const failure = learner.finishTask() ? undefined : learner.obstacle();
@@ -99,19 +126,26 @@ function solve(learner: Learner, actions: readonly Action[], name: string): { wa
   if (!failure) return { waitedUs };
   const printed = errors.length > 0 ? `, which printed "${errors.join(' ')}"` : '';
   const at = failure.field === 'tests' ? learner.tested?.results.at(-1)?.failure?.at : undefined;
-  const what = `${at === undefined ? 'is false' : `fails at steps[${at}]`} after ${name}${printed}`;
-  return { waitedUs, finding: findingOf(learner.playthrough.lesson, failure, what) };
+  const what = say(
+    `${at === undefined ? 'is false' : `fails at steps[${at}]`} after ${name ?? 'the solution'}${printed}`,
+    `${name ?? '풀이'} 실행 후에도 ${at === undefined ? '거짓입니다' : `steps[${at}]에서 실패합니다`}${printed && `. 출력: "${errors.join(' ')}" `}`,
+  );
+  return { waitedUs, finding: findingOf(learner, failure, what) };
 }
 
 function attempt(
   learner: Learner,
   actions: readonly Action[],
   waitUs: number,
-): { isAccepted: boolean; error?: string | undefined } {
-  let error: string | undefined;
+): { isAccepted: boolean; error?: Wording | undefined } {
+  let error: Wording | undefined;
   for (const action of actions) {
     const result = learner.perform(action);
-    if (result?.exitCode) error ??= `"${describeAction(action)}" fails, so it tests nothing: ${result.stderr.trim()}`;
+    if (result?.exitCode)
+      error ??= say(
+        `"${describeAction(action)}" fails, so it tests nothing: ${result.stderr.trim()}`,
+        `"${describeAction(action)}" 명령이 실패하므로 아무것도 검사하지 못합니다: ${result.stderr.trim()}`,
+      );
     if (learner.judge().isDone) return { isAccepted: true };
   }
   const isDecided = (): boolean => learner.judge().isDone || learner.playthrough.visits.at(-1)!.broken !== undefined;

@@ -1,4 +1,4 @@
-import { describeAction } from '../actions.ts';
+import { describeAction, SETUP_TERMINAL } from '../actions.ts';
 import type { Lesson, Step } from '../lesson.ts';
 import { LessonCluster } from '../lesson-cluster.ts';
 import { Playthrough, TEST_DELAY_US, type Approach, type Failure, type Judgment, type Visit } from '../playthrough.ts';
@@ -25,6 +25,8 @@ export class Learner {
   frameUs: number = SECOND_US;
   /** The latest results of a task's tests. */
   tested: TestRun | undefined;
+  /** The `setup` actions that were started, with the index of their step and their own. */
+  readonly setupCalls: { readonly step: number; readonly index: number; readonly call: Call }[] = [];
   private readonly log: Log;
   /** The action that was started last. */
   private call: Call = {};
@@ -119,6 +121,9 @@ export class Learner {
       interrupt: () => cluster.interrupt(),
       start: (action, terminal) => {
         const call = (this.call = cluster.start(action, terminal));
+        const step = this.playthrough.index + 1;
+        const index = this.setupCalls.filter((other) => other.step === step).length;
+        if (terminal === SETUP_TERMINAL) this.setupCalls.push({ step, index, call });
         return () => call.result !== undefined;
       },
     };

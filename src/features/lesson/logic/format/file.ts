@@ -1,3 +1,4 @@
+import { bytesOf, MAX_FILE_BYTES, MAX_IMAGE_BYTES, splitImages, type Images } from './images.ts';
 import { MAX_LESSON_BYTES, type Problem } from './problems.ts';
 import { loadBlock, type YamlBlock } from './yaml-block.ts';
 
@@ -7,6 +8,7 @@ export interface LessonFile {
   readonly data: unknown;
   readonly body: string;
   readonly bodyLine: number;
+  readonly images: Images;
 }
 
 export const tooLarge: Problem = { line: 1, field: '', reason: 'tooLarge', detail: `${MAX_LESSON_BYTES / 1_024} KB` };
@@ -14,16 +16,18 @@ export const tooLarge: Problem = { line: 1, field: '', reason: 'tooLarge', detai
 const utf8Length = (text: string): number =>
   text.length + (text.match(/[^\0-\x7f]/g)?.length ?? 0) + (text.match(/[\u0800-\ud7ff\ue000-\uffff]/g)?.length ?? 0);
 
-/** Splits a file into its front matter and its body. Accepts a byte order mark and any line endings. */
+/** Splits a file into its front matter, its body and its images. Accepts a byte order mark and any line endings. */
 export function splitFile(source: string, problems: Problem[]): LessonFile | undefined {
-  if (source.length > MAX_LESSON_BYTES || utf8Length(source) > MAX_LESSON_BYTES) return void problems.push(tooLarge);
-  const lines = source.replace(/^\uFEFF/, '').split(/\r\n?|\n/);
+  if (source.length > MAX_FILE_BYTES) return void problems.push(tooLarge);
+  const { text, images } = splitImages(source);
+  if (utf8Length(text) > MAX_LESSON_BYTES || bytesOf(images) > MAX_IMAGE_BYTES) return void problems.push(tooLarge);
+  const lines = text.replace(/^\uFEFF/, '').split(/\r\n?|\n/);
   const start = lines.findIndex((line) => line.trim() !== '');
   const end = lines.findIndex((line, index) => index > start && line.trimEnd() === '---');
   if (lines[start]?.trimEnd() !== '---' || end < 0)
     return void problems.push({ line: 1, field: '', reason: 'noFrontMatter' });
   const front = { text: `${lines.slice(start + 1, end).join('\n')}\n`, line: start + 2 };
-  return { front, data: loadBlock(front, problems), body: lines.slice(end + 1).join('\n'), bodyLine: end + 2 };
+  return { front, data: loadBlock(front, problems), body: lines.slice(end + 1).join('\n'), bodyLine: end + 2, images };
 }
 
 export const isTranslation = ({ data }: LessonFile): boolean =>

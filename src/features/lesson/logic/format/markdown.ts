@@ -1,6 +1,7 @@
 import markdownIt, { type Token } from 'markdown-it';
 import cjkFriendly from 'markdown-it-cjk-friendly';
 import type { CodeBlock, Inline, Span, TextBlock } from '../lesson.ts';
+import { imageNameOf } from './images.ts';
 import type { Problem } from './problems.ts';
 import type { YamlBlock } from './yaml-block.ts';
 
@@ -32,7 +33,7 @@ function spansOf(tokens: readonly Token[]): Inline {
       const href = String(token.attrGet('href'));
       style = opens && SAFE_LINK.test(href) ? { ...rest, href } : rest;
     } else if (type === 'code_inline') spans.push({ ...style, code: true, text: content });
-    // An image shows its description, because a lesson loads nothing from other hosts.
+    // In a line such as a hint, an image shows its description.
     else if (content !== '' || type.endsWith('break')) {
       const text = content || ' ';
       const last = spans.at(-1);
@@ -72,7 +73,7 @@ class SectionReader {
     if (token.type === 'table_open') this.add({ kind: 'table', rows: (this.rows = []) });
     else if (token.type === 'tr_open') this.rows.push([]);
     else if (token.type === 'fence' || token.type === 'code_block') this.readCode(token);
-    else if (token.type === 'inline') this.readText(token);
+    else if (token.type === 'inline') this.readInline(token);
     else if (token.type.endsWith('list_close') && this.open.length === 0) this.items = undefined;
   }
 
@@ -85,8 +86,17 @@ class SectionReader {
     this.problems.push({ line: this.line, field: '', reason, detail });
   }
 
-  private readText({ children, content }: Token): void {
-    const tokens = children ?? [];
+  /** An image is a block of its own, after the text that it's in. */
+  private readInline({ children, content }: Token): void {
+    const tokens = (children ?? []).filter(({ type }) => type !== 'image');
+    const images = (children ?? []).filter(({ type }) => type === 'image');
+    const isEmpty = this.open.at(-1)!.tag === 'p' && tokens.every((token) => token.content.trim() === '');
+    if (images.length === 0 || !isEmpty) this.readText(tokens, content);
+    for (const image of images)
+      this.add({ kind: 'image', name: imageNameOf(String(image.attrGet('src'))), alt: image.content, line: this.line });
+  }
+
+  private readText(tokens: readonly Token[], content: string): void {
     for (const link of tokens.filter(({ type }) => type === 'link_open'))
       if (!SAFE_LINK.test(String(link.attrGet('href')))) this.report('unsafeLink', String(link.attrGet('href')));
     const text = spansOf(tokens);

@@ -1,11 +1,11 @@
 import type { Refusal } from '../../../../protocol/index.ts';
 import { refusalText } from '../../../../protocol/refusal-text.ts';
 
-/** The largest lesson file, in bytes of UTF-8. */
+/** The largest text of a lesson file, in bytes of UTF-8. */
 export const MAX_LESSON_BYTES = 256 * 1_024;
 
 const messages = {
-  tooLarge: 'the file is larger than DETAIL',
+  tooLarge: 'the file is larger than DETAIL, or its images than 512 KB',
   noFrontMatter: 'a lesson must start with front matter between two lines of ---',
   noSteps: 'a lesson needs at least one step, which starts with a ## heading',
   yaml: 'invalid YAML: DETAIL',

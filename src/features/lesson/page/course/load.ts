@@ -19,7 +19,7 @@ export interface LoadedLesson extends Lesson {
 /** The key of the lecture on the architecture. It's built in, but isn't part of the course. */
 export const LECTURE = 'lecture';
 
-const files = import.meta.glob('../../../../../lessons/**/*.md', { query: '?raw', import: 'default' }) as Readonly<
+const files = import.meta.glob('../../../../../lessons/**/*.md', { query: '?lesson', import: 'default' }) as Readonly<
   Record<string, () => Promise<string>>
 >;
 const loaded = new Map<string, LoadedLesson>();

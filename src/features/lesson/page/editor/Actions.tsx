@@ -6,6 +6,7 @@ import { store } from '../../../../app/state/index.ts';
 import { Interrupted } from '../../../../app/state/session/index.ts';
 import { Button } from '../../../../app/ui/index.ts';
 import { pageAddress } from '../../../../app/ui/page-address.ts';
+import { AddImage } from './AddImage.tsx';
 import { currentCluster, withCluster } from './current-cluster.ts';
 import { draftFiles, drafts, replaceDrafts, type FileName } from './drafts.ts';
 import { lessonLink, linkedText } from './link.ts';
@@ -44,6 +45,7 @@ export function StartActions({
       <Button onClick={startNew}>{t('new')}</Button>
       <Button onClick={() => pickLesson()}>{t('open')}</Button>
       <Button onClick={() => void takeCluster()}>{t('cluster.label')}</Button>
+      <AddImage onMessage={onMessage} />
       <EarlierDrafts draft={drafts[file]} />
     </div>
   );
@@ -54,18 +56,30 @@ export function Download({ file }: { readonly file: FileName }) {
   const { t } = useTexts('lessonEditor');
   const download = (): void => {
     const id = /^id: *['"]?([a-z0-9-]+)/m.exec(drafts.source.text)?.[1] ?? 'lesson';
-    void exportFile(file === 'source' ? `${id}.md` : `${id}.ko.md`, drafts[file].text);
+    void exportFile(file === 'source' ? `${id}.md` : `${id}.ko.md`, draftFiles()[file]);
   };
   return <Button onClick={download}>{t('download')}</Button>;
 }
 
+/** Many mail and chat programs cut off a link with more characters. */
+const LONG_LINK = 30_000;
+
+interface CopyLinkProps {
+  readonly version: object;
+  readonly disabled: boolean;
+  readonly onMessage: (text: string) => void;
+}
+
 /** Says that it has copied the link until `version` changes. */
-export function CopyLink({ version, disabled }: { readonly version: object; readonly disabled: boolean }) {
+export function CopyLink({ version, disabled, onMessage }: CopyLinkProps) {
   const { t } = useTexts('lessonEditor');
   const [copied, setCopied] = useState<object>();
   const copy = async (): Promise<void> => {
     const files = draftFiles();
-    if (await exportLink(pageAddress() + lessonLink(files), [linkedText(files)])) setCopied(version);
+    const link = pageAddress() + lessonLink(files);
+    if (!(await exportLink(link, [linkedText(files)]))) return;
+    setCopied(version);
+    if (link.length > LONG_LINK) onMessage(t('longLink', { size: Math.ceil(link.length / 1_024) }));
   };
   return (
     <Button disabled={disabled} onClick={() => void copy()}>

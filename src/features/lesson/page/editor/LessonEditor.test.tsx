@@ -1,22 +1,26 @@
-import { act, render, screen } from '@testing-library/react';
+import { EditorView } from '@codemirror/view';
+import { act, fireEvent, render, screen, waitFor } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { afterEach, beforeAll, expect, test, vi } from 'vitest';
 import { openStore } from '../../../../../tests/harness/component.ts';
+import { ManualWorker } from '../../../../../tests/harness/manual-worker.ts';
 import type { Tab } from '../../../../../tests/harness/tab.ts';
 import example from '../../tests/example.md?raw';
 import { readLesson } from '../../logic/read.ts';
+import type { CheckRequest, Finding } from '../../logic/review/finding.ts';
 import { shop, type SimulationCommand } from '../../../../protocol/index.ts';
 import { type Language } from '../../../../app/i18n/index.ts';
 import { pageState, setPage, store, TERMINAL } from '../../../../app/state/index.ts';
 import { BackToEditor } from './BackToEditor.tsx';
 import { currentCluster, withCluster } from './current-cluster.ts';
-import { drafts } from './drafts.ts';
+import { draftFiles, drafts } from './drafts.ts';
 import { LessonEditor } from './LessonEditor.tsx';
 import { cursor, jumpTo } from './Source.tsx';
 import { editorTexts } from '../../text/index.ts';
 import { enterLesson } from '../activity.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
+const patiently = { timeout: 30_000 };
 
 beforeAll(() => {
   // CodeMirror measures text, and jsdom has no layout.
@@ -25,19 +29,24 @@ beforeAll(() => {
 });
 afterEach(() => setPage({ dialog: null }));
 
-async function openEditor(source: string, language: Language = 'en'): Promise<void> {
-  await openStore({ language });
+type CheckWorker = ManualWorker<CheckRequest, readonly Finding[], number>;
+
+async function openEditor(source: string, language: Language = 'en'): Promise<CheckWorker[]> {
+  const workers: CheckWorker[] = [];
+  const openWorker = () => workers[workers.push(new ManualWorker()) - 1] as unknown as Worker;
+  await openStore({ language, openWorker });
   drafts.source.edit(source);
   drafts.translation.edit('');
   jumpTo('source', 1);
   render(<LessonEditor narrow={false} onClose={() => {}} />);
+  return workers;
 }
 
 const region = (name: string): HTMLElement => screen.getByRole('region', { name });
 
 test.each([
-  ['en', 'Problems', 'No problems'],
-  ['ko', '오류', '오류 없음'],
+  ['en', 'Problems', 'Playing the lesson'],
+  ['ko', '오류', '검사하는 중'],
 ] as const)('an empty editor starts with a valid template (%s)', async (language, name, text) => {
   await openEditor('', language);
   expect(region(name)).toHaveTextContent(text);
@@ -54,6 +63,50 @@ test.each([
   expect(screen.getByRole('button', { name: play })).toBeDisabled();
   await userEvent.click(screen.getByRole('button', { name: line }));
   expect(cursor.getState().line).toBe(5);
+});
+
+test('there are no problems only once the latest text has been played', async () => {
+  const workers = await openEditor(example);
+  await waitFor(() => expect(workers[0]?.input).toEqual({ source: example }), patiently);
+  act(() => workers[0]!.report(1));
+  expect(screen.getByRole('progressbar', { name: 'Step 2 of 4' })).toBeVisible();
+  act(() => drafts.source.edit(`${example}\n`));
+  expect(workers[0]!.isEnded).toBe(true);
+
+  await waitFor(() => expect(workers).toHaveLength(2), patiently);
+  act(() => workers[1]!.finish([{ line: 5, message: 'It failed' }]));
+  expect(region('Problems')).toHaveTextContent('1 problemLine 5 It failed');
+  expect(document.querySelector('.cm-lintRange-error')).toHaveTextContent('minutes');
+  act(() => drafts.source.edit(example));
+  expect(region('Problems')).toHaveTextContent(/^Playing the lesson to check it…$/);
+
+  await waitFor(() => expect(workers).toHaveLength(3), patiently);
+  act(() => workers[2]!.crash('out of memory'));
+  await userEvent.click(screen.getByRole('button', { name: 'Try again' }));
+  await waitFor(() => expect(workers).toHaveLength(4), patiently);
+  act(() => workers[3]!.finish([]));
+  expect(region('Problems')).toHaveTextContent(/^No problems$/);
+});
+
+test('a pasted image is inserted, previewed and saved, and its data is hidden', async () => {
+  await openEditor(example);
+  const paste = (content: string) =>
+    fireEvent.paste(screen.getByRole('textbox', { name: 'Lesson' }), {
+      clipboardData: { types: ['Files'], files: [new File([content], 'oven plan.gif', { type: 'image/gif' })] },
+    });
+  paste('Text');
+  await screen.findByText(/oven plan.gif wasn't added, because it isn't a PNG/, {}, patiently);
+  paste('GIF89a');
+  expect(await screen.findByRole('img', { name: 'oven-plan' }, patiently)).toHaveAttribute(
+    'src',
+    'data:image/gif;base64,R0lGODlh',
+  );
+  expect(draftFiles().source).toContain('\n\n![oven-plan](oven-plan.gif)\n\n');
+  expect(draftFiles().source).toMatch(/\n\[oven-plan.gif\]: data:image\/gif;base64,R0lGODlh\n$/);
+  const editor = EditorView.findFromDOM(document.querySelector('.cm-editor')!)!;
+  expect(editor.state.doc.toString()).not.toContain('base64');
+  act(() => editor.dispatch({ changes: { from: 0, to: editor.state.doc.length, insert: example } }));
+  expect(draftFiles().source).toBe(example);
 });
 
 test('the preview follows the cursor and the text, even while there are problems', async () => {

@@ -7,6 +7,7 @@ import { Dialog } from '../../../../app/ui/Dialog.tsx';
 import { Button, Icon, IconButton, Tabs } from '../../../../app/ui/index.ts';
 import { CopyLink, Download, StartActions } from './Actions.tsx';
 import { draftFiles, drafts, type FileName } from './drafts.ts';
+import { inFile, isError, reviewFiles } from './findings.ts';
 import { play, register } from './open.ts';
 import { markAsPlayed } from './played.ts';
 import { Preview } from './Preview.tsx';
@@ -14,8 +15,13 @@ import { marksOf, Problems } from './Problems.tsx';
 import { readFiles } from './reading.ts';
 import { cursor, jumpTo, Source } from './Source.tsx';
 import { templateOf } from './template.ts';
+import { usePlay } from './usePlay.ts';
+import { splitImages } from '../../logic/format/images.ts';
 import { contributions } from '../../../../app/registry/feature/index.ts';
 import './lesson-editor.css';
+
+/** How long typing must pause before the lesson is played. */
+const PLAY_DELAY_MS = 700;
 
 function playDraft(open = play): void {
   const files = draftFiles();
@@ -32,10 +38,10 @@ function leaveText(event: KeyboardEvent): void {
   if (!editor) return;
   event.preventDefault();
   if (closeSearchPanel(EditorView.findFromDOM(editor)!)) return;
-  document.querySelector<HTMLElement>('.lesson-editor__problems button, .lesson-editor__foot button')?.focus();
+  document.querySelector<HTMLElement>('.lesson-problems button, .lesson-editor__foot button')?.focus();
 }
 
-/** The drafts, and the result of reading them. Both may lag behind fast typing. */
+/** The drafts, and the results of reading and playing them. They may lag behind fast typing. */
 function useReading() {
   const { t } = useTexts('lessonEditor');
   const language = useLanguage();
@@ -44,7 +50,15 @@ function useReading() {
   const source = useStore(drafts.source.state, (state) => state.text);
   const translation = useStore(drafts.translation.state, (state) => state.text);
   const files = useDeferredValue(useMemo(() => ({ source, translation }), [source, translation]));
-  return { files, reading: useMemo(() => readFiles(files), [files]) };
+  const reading = useMemo(() => readFiles(files), [files]);
+  const reviewed = useMemo(() => reviewFiles(files, reading, language), [files, reading, language]);
+  const isPlayable = !reviewed.some((finding) => finding.file === 'source' && isError(finding));
+  const played = usePlay(isPlayable ? splitImages(files.source).text : undefined, { delayMs: PLAY_DELAY_MS });
+  const findings = useMemo(
+    () => [...inFile('source', played.state === 'played' ? played.findings : []), ...reviewed],
+    [played, reviewed],
+  );
+  return { files, reading, findings, played };
 }
 
 interface LessonEditorProps {
@@ -56,7 +70,8 @@ interface LessonEditorProps {
 /** Edits a lesson and its translation, with their problems and a preview of the step at the cursor. */
 export function LessonEditor({ narrow, onClose }: LessonEditorProps) {
   const { t } = useTexts('lessonEditor');
-  const { files, reading } = useReading();
+  const language = useLanguage();
+  const { files, reading, findings, played } = useReading();
   const { file, line, jumps } = useStore(cursor);
   const [message, setMessage] = useState('');
   // A jump to a line leaves the preview.
@@ -68,9 +83,10 @@ export function LessonEditor({ narrow, onClose }: LessonEditorProps) {
     () =>
       marksOf(
         files[file],
-        reading.problems.filter((problem) => problem.file === file),
+        findings.filter((finding) => finding.file === file),
+        language,
       ),
-    [files, file, reading],
+    [files, file, findings, language],
   );
   const tabs = (['source', 'translation', 'preview'] as const)
     .filter((id) => narrow || id !== 'preview')
@@ -96,13 +112,18 @@ export function LessonEditor({ narrow, onClose }: LessonEditorProps) {
         )}
       </Tabs>
       {!narrow && preview}
-      <Problems problems={reading.problems} onSelect={(problem) => jumpTo(problem.file, problem.line)} />
+      <Problems
+        findings={findings}
+        play={played}
+        steps={reading.lesson?.steps.length ?? 1}
+        onSelect={(finding) => jumpTo(finding.file, finding.line)}
+      />
       <p className="lesson-editor__message" role="status">
         {message}
       </p>
       <div className="lesson-editor__foot">
         <Download file={file} />
-        <CopyLink version={files} disabled={isInvalid} />
+        <CopyLink version={files} disabled={isInvalid} onMessage={setMessage} />
         {contributions('lessonEditorAction').map(({ label, run }) => (
           <Button key={label()} disabled={isInvalid} onClick={() => run({ files: draftFiles(), play: playDraft })}>
             {label()}

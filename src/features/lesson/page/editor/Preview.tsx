@@ -1,6 +1,7 @@
 import { useMemo } from 'react';
 import { describeAction } from '../../logic/actions.ts';
 import { splitFile } from '../../logic/format/file.ts';
+import { splitImages, type Images } from '../../logic/format/images.ts';
 import { sectionsOf, type Section } from '../../logic/format/markdown.ts';
 import type { Step, StepText, TextBlock } from '../../logic/lesson.ts';
 import { BlockView } from '../../../../app/guide/document/Blocks.tsx';
@@ -8,6 +9,7 @@ import { compact, type Block, type Question } from '../../../../app/guide/docume
 import { QuestionForm } from '../../../../app/guide/document/QuestionForm.tsx';
 import { Text } from '../../../../app/guide/document/Text.tsx';
 import { translate, useTexts, type Translate } from '../../../../app/i18n/index.ts';
+import { imageBlock } from '../image-block.ts';
 import type { FileName } from './drafts.ts';
 import type { Reading } from './reading.ts';
 
@@ -18,7 +20,8 @@ function sectionsIn(text: string): readonly Section[] {
   return file ? sectionsOf(file.body, file.bodyLine, []) : [];
 }
 
-function blockOf(block: TextBlock): Exclude<Block, Question> {
+function blockOf(block: TextBlock, images: Images): Exclude<Block, Question> {
+  if (block.kind === 'image') return imageBlock(block, images);
   if (block.kind !== 'code') return block;
   const { button, text } = block;
   if (button === 'run') return { kind: 'command', line: text, run: ignore };
@@ -73,6 +76,7 @@ export function Preview({ file, text, reading: { lesson, translated }, line }: P
   const { t } = useTexts('lessonEditor');
   const { t: tGuide } = useTexts('guide');
   const sections = useMemo(() => sectionsIn(text), [text]);
+  const images = useMemo(() => ({ ...lesson?.text.images, ...splitImages(text).images }), [lesson, text]);
   const index = Math.max(
     0,
     sections.findLastIndex((section) => section.line <= line),
@@ -93,7 +97,7 @@ export function Preview({ file, text, reading: { lesson, translated }, line }: P
             <h3 className="guide__title">
               <Text text={shown.title} />
             </h3>
-            {shown.blocks.map(blockOf).map(view)}
+            {shown.blocks.map((block) => blockOf(block, images)).map(view)}
             {step?.choices && stepText && (
               <QuestionForm question={questionOf(step, stepText)} selected={undefined} onSelect={ignore} />
             )}

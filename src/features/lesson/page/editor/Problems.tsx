@@ -1,54 +1,69 @@
-import { translate, useTexts } from '../../../../app/i18n/index.ts';
+import { useLanguage, useTexts, type Language } from '../../../../app/i18n/index.ts';
 import type { EditorProblem } from '../../../../app/panels/YamlEditor.tsx';
-import { Glyph } from '../../../../app/ui/index.ts';
-import type { FileProblem } from './reading.ts';
+import { Button, Glyph } from '../../../../app/ui/index.ts';
+import { isError, messageIn, type FileFinding } from './findings.ts';
+import type { Play } from './usePlay.ts';
+import './problems.css';
 
 /** A file can have thousands, and the first ones often cause the rest. */
 const MAX_LISTED = 50;
 
-/** A problem in the page's language, without its line. */
-function messageOf({ field, reason, detail = '' }: FileProblem): string {
-  const message =
-    typeof reason === 'string'
-      ? translate('lessonEditor')(`problem.${reason}`, { detail: reason === 'unknownValue' ? `{{${detail}}}` : detail })
-      : translate('notices')(`problem.${reason.code}`, { limit: reason.limit ?? '' });
-  return field === '' ? message : `${field}: ${message}`;
-}
-
-/** Underlines the line of each problem. */
-export function marksOf(text: string, problems: readonly FileProblem[]): EditorProblem[] {
+/** Underlines the line of each finding. */
+export function marksOf(text: string, findings: readonly FileFinding[], language: Language): EditorProblem[] {
   const lines = text.split('\n');
-  return problems.slice(0, MAX_LISTED).map((problem) => {
-    const index = Math.min(problem.line, lines.length) - 1;
+  return findings.slice(0, MAX_LISTED).map((finding) => {
+    const index = Math.min(finding.line, lines.length) - 1;
     const start = lines.slice(0, index).reduce((sum, line) => sum + line.length + 1, 0);
     const to = start + lines[index]!.length;
-    return { from: to - lines[index]!.trimStart().length, to, message: messageOf(problem) };
+    const from = to - lines[index]!.trimStart().length;
+    return { from, to, message: messageIn(language, finding), isWarning: finding.isWarning };
   });
 }
 
 interface ProblemsProps {
-  readonly problems: readonly FileProblem[];
-  readonly onSelect: (problem: FileProblem) => void;
+  readonly findings: readonly FileFinding[];
+  readonly play: Play;
+  /** The number of steps in the lesson. */
+  readonly steps: number;
+  /** Makes the lines buttons. */
+  readonly onSelect?: (finding: FileFinding) => void;
 }
 
-export function Problems({ problems, onSelect }: ProblemsProps) {
+/** A lesson's findings. Without errors, it says how far the play has come. */
+export function Problems({ findings, play, steps, onSelect }: ProblemsProps) {
   const { t } = useTexts('lessonEditor');
-  const tone = problems.length === 0 ? 'ok' : 'bad';
+  const language = useLanguage();
+  const errors = findings.filter(isError);
+  const warnings = findings.filter((finding) => !isError(finding));
+  const state = errors.length > 0 ? 'failed' : play.state === 'played' && warnings.length > 0 ? 'warned' : play.state;
+  const tone = state === 'failed' ? 'bad' : state === 'played' ? 'ok' : 'wait';
   return (
-    <section className="lesson-editor__problems" aria-label={t('problems.label')}>
-      <p className={`tone--${tone}`} role="status">
+    <section className="lesson-problems" aria-label={t('problems.label')}>
+      <div className={`lesson-problems__state tone--${tone}`}>
         <Glyph tone={tone} />
-        {problems.length === 0 ? t('problems.none') : t('problems.count', { count: problems.length })}
-      </p>
+        <p role="status">{t(`problems.${state}`, { count: errors.length || warnings.length })}</p>
+        {state === 'playing' && play.state === 'playing' && (
+          <progress aria-label={t('problems.step', { step: play.step + 1, steps })} value={play.step} max={steps} />
+        )}
+        {state !== 'failed' && 'retry' in play && <Button onClick={play.retry}>{t('problems.retry')}</Button>}
+      </div>
       <ul>
-        {problems.slice(0, MAX_LISTED).map((problem, index) => (
-          <li key={index}>
-            <button type="button" className="link" onClick={() => onSelect(problem)}>
-              {t(`problems.${problem.file}`, { line: problem.line })}
-            </button>{' '}
-            {messageOf(problem)}
-          </li>
-        ))}
+        {[...errors, ...warnings].slice(0, MAX_LISTED).map((finding, index) => {
+          const place = t(`problems.${finding.file}`, { line: finding.line });
+          return (
+            <li key={index}>
+              {onSelect ? (
+                <button type="button" className="link" onClick={() => onSelect(finding)}>
+                  {place}
+                </button>
+              ) : (
+                <b>{place}</b>
+              )}{' '}
+              {finding.isWarning && `${t('problems.warning')} `}
+              {messageIn(language, finding)}
+            </li>
+          );
+        })}
       </ul>
     </section>
   );

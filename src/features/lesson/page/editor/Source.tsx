@@ -6,6 +6,7 @@ import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { useTexts } from '../../../../app/i18n/index.ts';
 import { YamlEditor, type EditorProblem } from '../../../../app/panels/YamlEditor.tsx';
+import { joinImages, splitImages } from '../../logic/format/images.ts';
 import { drafts, type FileName } from './drafts.ts';
 import { lessonLanguage } from './lesson-language.ts';
 
@@ -46,11 +47,11 @@ interface SourceProps {
   readonly quietAt: number | undefined;
 }
 
-/** The Markdown editor for one of a lesson's files. */
+/** The Markdown editor for one of a lesson's files. It hides the lines with the data of the images. */
 export function Source({ file, problems, onSubmit, quietAt }: SourceProps) {
   const { t } = useTexts('lessonEditor');
   const box = useRef<HTMLDivElement>(null);
-  const text = useStore(drafts[file].state, (state) => state.text);
+  const { text } = splitImages(useStore(drafts[file].state, (state) => state.text));
   const jumps = useStore(cursor, (state) => state.jumps);
   useEffect(() => {
     const view = EditorView.findFromDOM(box.current!)!;
@@ -65,7 +66,7 @@ export function Source({ file, problems, onSubmit, quietAt }: SourceProps) {
         label={t(`tabs.${file}`)}
         text={text}
         problems={problems}
-        onChange={(next) => drafts[file].edit(next)}
+        onChange={(next) => drafts[file].edit(joinImages(next, splitImages(drafts[file].text).images))}
         onSubmit={onSubmit}
         language={lessonLanguage}
         extensions={extensions}

@@ -1,4 +1,5 @@
 import { Draft } from '../../../../app/state/draft.ts';
+import { withoutUnusedImages } from './add-images.ts';
 import { store, type Notice } from '../../../../app/state/index.ts';
 
 /** The two files of a lesson. An empty translation means that there is none. */
@@ -16,7 +17,11 @@ export const drafts: Readonly<Record<FileName, Draft>> = {
   translation: new Draft('kubeglass.lesson-translation', '', tell, 'lesson.ko.md'),
 };
 
-export const draftFiles = (): LessonFiles => ({ source: drafts.source.text, translation: drafts.translation.text });
+/** The drafts as files. A draft keeps the images that were deleted from its text, for Undo, but a file doesn't. */
+export const draftFiles = (): LessonFiles => ({
+  source: withoutUnusedImages(drafts.source.text, drafts.translation.text),
+  translation: withoutUnusedImages(drafts.translation.text, ''),
+});
 
 /** CodeMirror uses only line feeds, and would show a byte order mark. */
 const normalized = (text: string): string => text.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n');

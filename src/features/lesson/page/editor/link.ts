@@ -1,4 +1,4 @@
-import { MAX_LESSON_BYTES } from '../../logic/format/problems.ts';
+import { MAX_FILE_BYTES, splitImages } from '../../logic/format/images.ts';
 import { packText, unpackText } from '../../../../protocol/packed-text.ts';
 import type { LessonFiles } from './drafts.ts';
 
@@ -14,10 +14,11 @@ export function lessonLink({ source, translation }: LessonFiles, prefix: string 
 }
 
 /** What a lesson's link contains, for the check for Secrets and imported values. */
-export const linkedText = ({ source, translation }: LessonFiles): string => `${source}\n${translation}`;
+export const linkedText = ({ source, translation }: LessonFiles): string =>
+  `${splitImages(source).text}\n${splitImages(translation).text}`;
 
 /** The lesson in the value of `#md=`. Returns undefined if it is damaged, or larger than two files can be. */
 export function filesInLink(code: string): LessonFiles | undefined {
-  const [source, translation = ''] = unpackText(code, 2 * MAX_LESSON_BYTES + 1)?.split(SEPARATOR, 2) ?? [];
+  const [source, translation = ''] = unpackText(code, 2 * MAX_FILE_BYTES + 1)?.split(SEPARATOR, 2) ?? [];
   return source === undefined ? undefined : { source, translation };
 }

@@ -1,4 +1,5 @@
 import { isTranslation, splitFile } from '../../logic/format/file.ts';
+import { IMAGE_FILE, MAX_FILE_BYTES, MAX_IMAGE_BYTES } from '../../logic/format/images.ts';
 import { MAX_LESSON_BYTES } from '../../logic/format/problems.ts';
 import type { Lesson } from '../../logic/lesson.ts';
 import { excessOf } from '../../../../protocol/index.ts';
@@ -6,6 +7,7 @@ import { addOwnLesson } from '../course/own-lessons.ts';
 import { translate, type Translate } from '../../../../app/i18n/index.ts';
 import { fileText } from '../../../../app/panels/manifest/file-text.ts';
 import { pageState, setPage, store } from '../../../../app/state/index.ts';
+import { withImageFiles } from './add-images.ts';
 import { replaceDrafts, type LessonFiles } from './drafts.ts';
 import { readFiles } from './reading.ts';
 import { showLesson } from '../activity.ts';
@@ -20,7 +22,12 @@ async function texts(): Promise<Translate<'lessonEditor'>> {
 
 /** Tells the user why a lesson wasn't opened. */
 export async function refuse(reason: Refusal, { file = '', line = 1 } = {}): Promise<undefined> {
-  const message = (await texts())(`refused.${reason}`, { file, line, limit: MAX_LESSON_BYTES / 1_024 });
+  const message = (await texts())(`refused.${reason}`, {
+    file,
+    line,
+    limit: MAX_LESSON_BYTES / 1_024,
+    images: MAX_IMAGE_BYTES / 1_024,
+  });
   store().tell({ tone: 'error', key: 'refused', params: { message } });
 }
 
@@ -73,10 +80,12 @@ function translates(text: string): boolean {
   return file !== undefined && isTranslation(file);
 }
 
-/** Opens a lesson file, alone or with its translation, in either order. */
-export async function openLessonFiles(files: readonly File[], use = play): Promise<void> {
-  if (files.length > 2) return refuse('several');
-  if (files.some(({ size }) => size > MAX_LESSON_BYTES)) return refuse('tooLarge');
+/** Opens a lesson file, alone or with its translation and its images, in any order. */
+export async function openLessonFiles(all: readonly File[], use = play): Promise<void> {
+  const images = all.filter(({ name }) => IMAGE_FILE.test(name));
+  const files = all.filter((file) => !images.includes(file));
+  if (files.length > 2 || (files.length === 0 && images.length > 0)) return refuse('several');
+  if (files.some(({ size }) => size > MAX_FILE_BYTES)) return refuse('tooLarge');
   const [originals, translations]: [string[], string[]] = [[], []];
   for (const file of files) {
     const text = await textOf(file, file.name);
@@ -86,6 +95,10 @@ export async function openLessonFiles(files: readonly File[], use = play): Promi
     (isSecond ? translations : originals).push(text);
   }
   if (originals.length > 1) return refuse('several');
-  if (originals[0] !== undefined) return openLesson(originals[0], translations[0], use);
-  if (translations.length > 0) return refuse('onlyTranslation');
+  if (originals[0] === undefined) return translations.length > 0 ? refuse('onlyTranslation') : undefined;
+  const { source, translation } = await withImageFiles(
+    { source: originals[0], translation: translations[0] ?? '' },
+    images,
+  );
+  return openLesson(source, translation, use);
 }

@@ -5,9 +5,9 @@ export const openLessonFiles = lazyAction(() => import('./open.ts').then((module
 
 export const openLessonEditor = (): void => setPage({ dialog: 'lessonEditor' });
 
-/** Asks for a lesson file and its translation, and opens them or passes on the lesson's key. Call it from a user gesture. */
+/** Asks for a lesson file, its translation and its images, and opens them or passes on the lesson's key. Call it from a user gesture. */
 export function pickLesson(use?: (key: string) => void): void {
-  const input = Object.assign(document.createElement('input'), { type: 'file', accept: '.md', multiple: true });
+  const input = Object.assign(document.createElement('input'), { type: 'file', accept: '.md,image/*', multiple: true });
   input.addEventListener('change', () => {
     void openLessonFiles([...(input.files ?? [])], use);
   });

@@ -1,0 +1,44 @@
+// What only authors need: the real cause of each problem, and mistakes that reading a lesson tolerates.
+import { splitFile } from '../format/file.ts';
+import { splitImages } from '../format/images.ts';
+import { sectionsOf } from '../format/markdown.ts';
+import type { Parsed, Problem } from '../format/problems.ts';
+import { bodyWarnings, untaggedSteps, type ImageSources } from './body.ts';
+import type { Finding, Wording } from './finding.ts';
+import { missingQuotes } from './quotes.ts';
+import { misspelling } from './spelling.ts';
+
+/** Explaining a problem reads the file again, and the first problems often cause the rest. */
+const MAX_EXPLAINED = 10;
+/** A step block that is missing causes these in other steps. */
+const CONSEQUENCES: readonly Problem['reason'][] = ['unknownStep', 'unknownValue', 'unrevealed', 'mismatch'];
+
+interface ReviewOptions extends Partial<ImageSources> {
+  /** Reads a lesson or a translation. */
+  readonly read: (source: string) => Parsed<unknown>;
+  /** The message for a problem that has no better explanation. */
+  readonly describe: (problem: Problem) => Wording;
+}
+
+/** The findings about a file that don't need it to be played, by line. */
+export function reviewFile(source: string, { read, describe, images, refused }: ReviewOptions): Finding[] {
+  const problemsIn = (text: string): readonly Problem[] => {
+    const result = read(text);
+    return result.ok ? [] : result.problems;
+  };
+  const lines = splitImages(source)
+    .text.replace(/^\uFEFF/, '')
+    .split(/\r\n?|\n/);
+  const file = splitFile(source, []);
+  const sections = file ? sectionsOf(file.body, file.bodyLine, []) : [];
+  const untagged = untaggedSteps(sections);
+  const explain = (problem: Problem): Finding | undefined =>
+    misspelling(problem, lines) ?? missingQuotes(problem, lines, (changed) => problemsIn(changed.join('\n')));
+  return [
+    ...untagged,
+    ...problemsIn(source)
+      .filter(({ reason }) => untagged.length === 0 || !CONSEQUENCES.includes(reason))
+      .map((problem, at) => (at < MAX_EXPLAINED && explain(problem)) || { line: problem.line, ...describe(problem) }),
+    ...bodyWarnings(sections, lines, { images: { ...images, ...file?.images }, refused }),
+  ].toSorted((a, b) => a.line - b.line);
+}
