@@ -99,11 +99,15 @@ function refusalOf(issue: z.core.$ZodIssue, around: string): Refusal {
 }
 
 /**
- * Picks the error of the union branch that was most likely intended: the one with the right type, the deepest path and
- * the fewest issues.
+ * Picks the error of the union branch that was most likely intended: the one with the right type and fields, the
+ * deepest path and the fewest issues.
  */
 const nearest = (branches: readonly (readonly z.core.$ZodIssue[])[]): z.core.$ZodIssue =>
-  branches.toSorted((a, b) => depth(b[0]!) - depth(a[0]!) || a.length - b.length)[0]![0]!;
+  branches.toSorted((a, b) => misfit(a) - misfit(b) || depth(b[0]!) - depth(a[0]!) || a.length - b.length)[0]![0]!;
+const misfit = (issues: readonly z.core.$ZodIssue[]): number =>
+  Number(
+    issues.some(({ path, code }) => path.length === 0 && (code === 'invalid_type' || code === 'unrecognized_keys')),
+  );
 const depth = ({ path, code }: z.core.$ZodIssue): number => path.length + (code === 'invalid_type' ? 0 : 0.5);
 
 const pathOf = (around: string, path: readonly PropertyKey[]): string =>

@@ -94,6 +94,8 @@ test('`lesson check` tries `accepts` and `rejects` with the tests', () => {
 
 test.each([
   ['kubectl delete cm color', 'echo {{pod}}', "tests[0].steps[1]: {{pod}} isn't defined here"],
+  ['kubectl delete cm color', '{get: pods}', 'tests[0].steps[1]: needs one of: run, expect'],
+  ['kubectl delete cm color', '{run: ls, within: 5}', 'tests[0].steps[1].within: must be text'],
   ['^blue$', '(blue', 'tests[0].steps[0].output: is invalid'],
   ['kubectl delete cm color', 'expect: {count: 1}', 'tests[0].steps[1].expect: needs one of'],
 ])('replacing %s with %s is a mistake', (before, after, message) => {

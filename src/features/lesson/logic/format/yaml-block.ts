@@ -8,6 +8,8 @@ import type { Problem } from './problems.ts';
 /** Aliases can repeat data, so a block is also limited by the number of values that it expands to. */
 const MAX_VALUES = 100_000;
 
+const STEP_KINDS = 'run, expect, keep, values, fault, apply, traffic, sleep';
+
 /** The front matter or a step block. */
 export interface YamlBlock {
   readonly text: string;
@@ -61,6 +63,9 @@ export function problemOf(block: YamlBlock, data: unknown, { field, ...refusal }
   const place = { line: lineOf(block, field), field };
   const steps = stepsOf(field);
   const value = steps.reduce((parent, name) => (parent as Readonly<Record<string, unknown>> | null)?.[name], data);
+  // A test's step of no known kind is closest to a fault.
+  if (value === undefined && /\.steps\[\d+\]\.fault$/.test(field))
+    return { ...place, field: field.replace(/\.fault$/, ''), reason: 'noSource', detail: STEP_KINDS };
   if (value === undefined) return { ...place, reason: 'required' };
   return refusal.isUnknownField
     ? { ...place, reason: 'unknownField', detail: refusal.limit }

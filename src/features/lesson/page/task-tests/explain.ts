@@ -34,6 +34,9 @@ const code = (text: string | number | boolean): Span => ({ text: String(text), c
 const listOf = (...parts: readonly (Span | false)[]): Inline =>
   parts.filter((part) => part !== false).flatMap((part, index) => (index === 0 ? [part] : [{ text: ', ' }, part]));
 
+const durationText = (duration: string, t: Translate): string =>
+  t(`units.${duration.replace(/^\d+/, '') as 'ms' | 's' | 'm'}`, { amount: parseInt(duration) });
+
 /** A query in one line, close to how kubectl would ask: `pods selector=app=web phase`. */
 function subjectOf(query: Test): string {
   const { name = 'get' } = sourceOf(query) ?? {};
@@ -107,8 +110,8 @@ export function explain(failure: TestFailure, step: TestStep, language: Language
   const lasting = 'expect' in fields ? (fields.expect as Test).for : undefined;
   const times = [
     'keep' in fields && t('throughout'),
-    within && t('within', { duration: within }),
-    lasting && t('lasting', { duration: lasting }),
+    within && t('within', { duration: durationText(within, t) }),
+    lasting && t('lasting', { duration: durationText(lasting, t) }),
   ].filter(Boolean);
   return {
     subject: isCommand ? mismatch.command : subjectOf(mismatch.condition),

@@ -25,6 +25,7 @@ export const taskTests = {
   anError: 'an error',
   noEnd: "the command didn't end",
   noOutput: 'no output',
+  units: { ms: '{{amount}} ms', s: '{{amount}} s', m: '{{amount}} min' },
   within: 'within {{duration}}',
   lasting: 'for {{duration}}',
   throughout: 'throughout the test',

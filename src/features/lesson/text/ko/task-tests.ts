@@ -27,6 +27,7 @@ export const taskTests: Translation<typeof english> = {
   anError: '오류',
   noEnd: '명령이 끝나지 않음',
   noOutput: '출력 없음',
+  units: { ms: '{{amount}}밀리초', s: '{{amount}}초', m: '{{amount}}분' },
   within: '{{duration}} 이내',
   lasting: '{{duration}} 동안',
   throughout: '테스트 내내',
