@@ -172,7 +172,7 @@ export const importTable: readonly Room[] = [
   })),
   {
     room: 'app/shell/rail',
-    mayImport: [...view, 'app/stage', 'app/guide/**', 'app'],
+    mayImport: [...view, 'app/stage/**', 'app/guide/**', 'app'],
     packages: ui,
   },
   {
@@ -212,8 +212,15 @@ export const importTable: readonly Room[] = [
   },
   {
     room: 'app/guide/status',
-    mayImport: [...view, 'app/guide/document', 'app/registry/**', 'app/stage/failures'],
-    packages: ui,
+    mayImport: [
+      ...view,
+      'app/guide/document',
+      'app/registry/**',
+      'app/stage/**',
+      'app/views/drawing',
+      'app/views/network',
+    ],
+    packages: [...ui, ...types],
   },
   {
     room: 'app',

@@ -3,7 +3,7 @@ import { importsOf, isTest, read, sourceFiles } from './sources.ts';
 
 const pageFiles = sourceFiles().filter((file) => /^(app|features\/\w+\/(page|text))\//.test(file) && !isTest(file));
 
-const TEXT_FILE = /^(app\/i18n|features\/\w+\/text|app\/views\/[\w-]+\/text)\/(en|ko)(\/|\.ts$)/;
+const TEXT_FILE = /^(app\/i18n|features\/\w+\/text|app\/(?:views|guide\/status)\/[\w-]+\/text)\/(en|ko)(\/|\.ts$)/;
 
 const allowed = [
   // Korean grammar and units, not text.

@@ -58,7 +58,7 @@ test('the demo shop: metrics, requests, an Ingress, a Gateway, the key map and t
 
   await openTab(page, 'Build');
   for (const [tool, text] of [
-    ['Ingress', 'No controller handles it'],
+    ['Ingress', 'A controller of the class “nginx” handles it.'],
     ['Gateway', 'The Gateway “door” has accepted it.'],
   ]) {
     await press(page, tool);

@@ -198,7 +198,7 @@ export async function openApp(options: AppOptions = {}): Promise<App> {
     resetModuleStores();
     history.replaceState(null, '', '/');
   });
-  if (!first) localStorage.setItem('kubeglass.settings', JSON.stringify({ instruments: true }));
+  if (!first) localStorage.setItem('kubeglass.settings', JSON.stringify({ instruments: true, opensViews: false }));
   await options.before?.();
   await app.load(hash);
   return app;

@@ -42,7 +42,7 @@ test("another of three schedulers takes over when the leader's Lease expires, an
   await captionShows(/The kube-scheduler on control-plane\S* is now the leader/);
 });
 
-test('the caption explains why a pod fits on no node', async () => {
+test('the caption explains why a pod fits on no node, and opens the view that shows it', async () => {
   const app = await openApp({ first: true, hash: '' });
   await app.command({ type: 'speed', speed: 1 });
   const spec = { containers: [{ name: 'big', image: 'nginx', resources: { requests: { cpu: '64' } } }] };
@@ -52,6 +52,19 @@ test('the caption explains why a pod fits on no node', async () => {
   await within(document.querySelector<HTMLElement>('[aria-label=Caption]')!).findByText(
     /^There isn't enough CPU on 3 nodes\./,
   );
+  await find('figure', 'Capacity view');
+  const status = await region('Cluster status');
+  await shows('kubectl describe pod big', status);
+  await find('button', 'Lesson: Why is my pod Pending?', status);
+
+  // A view that the user has just chosen stays, and the button opens the other one.
+  await click('tab', 'App');
+  await app.command({ type: 'kubectl', line: 'run broken --image=nginx:no-such-tag' });
+  await app.advanceBy(10_000);
+  await captionShows("broken can't pull an image.");
+  expect(screen.getByRole('tab', { name: 'App' })).toHaveAttribute('aria-selected', 'true');
+  await press('Open the Pod view', status);
+  await find('figure', 'Pod view');
 });
 
 test('after a recovery the user can try again, and the ending compares the two runs', async () => {

@@ -31,8 +31,10 @@ async function openRules(inspector: HTMLElement): Promise<HTMLElement> {
   return find('figure', 'Network view');
 }
 
-test('a new Ingress says that it has no controller, offers to install one, and then serves users', async () => {
+test('a new Ingress comes with a controller and serves users, and offers to install one if it is removed', async () => {
   const { app, inspector } = await buildInShop('Ingress');
+  await shows('A controller of the class “nginx” handles it.', inspector);
+  await app.command({ type: 'kubectl', line: 'delete ingressclass nginx' });
   await shows('No controller handles it', inspector);
   await press('Install a controller', inspector);
   await shows('A controller of the class “nginx” handles it.', inspector);

@@ -47,6 +47,7 @@ export const lessonFeature: Feature = {
   },
   menus: lessonMenus,
   palette: lazyModule(() => import('./page/listings.ts').then((module) => module.lessonChoices)),
+  course: lazyModule(() => import('./page/listings.ts').then((module) => module.lessonCourse)),
   describeSession: lazyModule(() => import('./page/listings.ts').then((module) => module.describeLesson)),
   mergeWork: lazyModule(() => import('./page/progress.ts').then((module) => module.mergeProgress)),
   links: {

@@ -11,6 +11,7 @@ import { headlineOf, type Headline } from './headline.ts';
 import type { Recovery } from './recovery.ts';
 import { retryFrom } from './retry.ts';
 import { timelineOf } from './timeline.ts';
+import { useDiagnosis } from './useDiagnosis.ts';
 import { useFacts } from './useFacts.ts';
 import { DEMO_NODE } from './usePullableNode.ts';
 import { arrange } from '../../registry/feature/arrange.ts';
@@ -35,19 +36,26 @@ export function Status(props: StatusProps) {
   const facts = useFacts(props.exploring);
   const isLocked = useLocked();
   const canDrag = useStore(store().view, ({ name }) => name === 'cluster');
-  const headline = headlineOf(facts, language);
+  const diagnosis = useDiagnosis(facts, language);
+  const headline = diagnosis?.headline ?? headlineOf(facts, language);
   const { topic, eyebrow, title, text } = headline;
   const { recovery, wait } = facts;
   const ending = topic === 'recovery' && recovery?.stage === 'settled' && !facts.isPast ? recovery : undefined;
   const added = ending ? menuActions('ending', ending) : [];
   const isFailure = topic === 'recovery' || topic === 'outage';
   // The menu leads to panels that a presentation or an embedded page doesn't show.
-  const hasMenu = topic !== 'loading' && !props.presenting && !store().options.embedded;
+  const hasPanels = !props.presenting && !store().options.embedded;
+  const hasMenu = hasPanels && topic !== 'loading' && topic !== 'problem';
+  const standIns = isFailure ? [] : standInBlocks(facts, language);
+  const offers = topic === 'problem' && hasPanels ? diagnosis!.blocks : [];
   const blocks = compact<Block>(
     ...paragraphs(topic === 'summary' ? withSystemPods(text, language) : text),
     ...promptOf(headline, facts, canDrag, language),
-    ...(hasMenu && !isFailure ? contributions('statusBlocks').flatMap((blocksOf) => blocksOf()) : []),
-    ...timelineOf(facts, language),
+    ...(diagnosis?.comesFirst ? [...offers, ...standIns] : [...standIns, ...offers]),
+    ...(hasPanels && topic !== 'loading' && !isFailure
+      ? contributions('statusBlocks').flatMap((blocksOf) => blocksOf())
+      : []),
+    ...(topic === 'problem' ? [] : timelineOf(facts, language)),
     ending && {
       kind: 'actions',
       actions: arrange(
@@ -55,7 +63,7 @@ export function Status(props: StatusProps) {
         added.filter(({ isNext }) => !isNext),
       ),
     },
-    ...(isFailure ? [] : standInBlocks(facts, language)),
+    ...(topic !== 'problem' && hasPanels ? (diagnosis?.blocks ?? []) : []),
     !isFailure && hasMenu && menuOf(language),
     !isFailure && wait && { kind: 'note', text: waitText(wait, facts.nowUs, language) },
   );

@@ -4,7 +4,7 @@ import type { StatusFacts } from './facts.ts';
 /** A student's namespace or user, also as part of a key or a message. */
 const STUDENTS = /(?<![\w-])student-[a-z\d-]+/g;
 
-const isOthers = (text: string, own: string): boolean => text.match(STUDENTS)?.some((id) => id !== own) ?? false;
+export const isOthers = (text: string, own: string): boolean => text.match(STUDENTS)?.some((id) => id !== own) ?? false;
 
 /**
  * Whether a class's status may mention an event. It may be on a projector, so it shows nothing that a student other

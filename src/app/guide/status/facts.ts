@@ -1,10 +1,11 @@
 import { podCodes } from '../../../protocol/index.ts';
-import { givenBefore, inspectionOf, isReady, nodeNameOf, type MarkRecord } from '../../../protocol/index.ts';
+import { givenBefore, isReady, nodeNameOf, type MarkRecord, type TallyRecord } from '../../../protocol/index.ts';
 import type { BareStep } from '../../registry/components/use-bare-step.ts';
 import { allowsStandIns, imageProblemsOf, type ImageProblem } from '../../registry/stand-ins/problems.ts';
 import { runsStandIn } from '../../registry/stand-ins/containers.ts';
 import { movable, type NodeFailure } from '../../stage/failures/node-failure.ts';
 import type { Outage } from '../../stage/failures/outage.ts';
+import { failingShare, RECENT_US } from '../../stage/traffic/request-outcomes.ts';
 import { isPast, isWorthSkipping, parseTime, viewUs, type Store, isChange } from '../../state/index.ts';
 import { isLost, readRecovery, type Recovery } from './recovery.ts';
 import { lastRetry } from './retry.ts';
@@ -20,7 +21,7 @@ export interface StatusFacts {
   readonly isPast?: boolean;
   readonly exploring?: boolean;
   readonly pods: { readonly ready: number; readonly total: number };
-  /** How user requests ended in the last second. `down` means that a Service answered none. */
+  /** How user requests have ended lately. `down` means that a Service answered none. */
   readonly users: 'none' | 'served' | 'failing' | 'down';
   readonly outage?: (Outage & { readonly startUs?: number | undefined }) | undefined;
   /** A control plane component that failed while another instance does its work. */
@@ -77,7 +78,7 @@ export function readFacts(store: Store, { failure, outage, ...watched }: Watched
     isPast: isPast(state),
     pods: countPods(store),
     ...standInFacts(store),
-    users: usersOf(store),
+    users: usersOf(store, nowUs),
     outage: outage && { ...outage, startUs },
     // The ending stays until the user changes something else.
     recovery: change && change.atUs > endUs ? undefined : recovery,
@@ -117,17 +118,20 @@ function standInFacts(store: Store): Pick<StatusFacts, 'imageProblems' | 'hasSta
 }
 
 /** The last command or fault that did more than read. */
-export function lastChange({ marks }: Store, nowUs: number): MarkRecord | undefined {
+export function lastChange({ marks }: Pick<Store, 'marks'>, nowUs: number): MarkRecord | undefined {
   let mark = marks.lastAct(nowUs);
   while (mark && !isChange(mark)) mark = marks.lastAct(mark.atUs - 1);
   return mark;
 }
 
-function usersOf({ world }: Store): StatusFacts['users'] {
-  const { streams = [] } = inspectionOf(world.get('actors', 'users/traffic'), 'traffic') ?? {};
-  const failing = streams.filter(({ last }) => last.failed + last.refused + last.lost > 0);
-  if (failing.length > 0) return failing.some(({ last }) => last.answered === 0) ? 'down' : 'failing';
-  return streams.some(({ last }) => last.answered > 0) ? 'served' : 'none';
+/** Agrees with what the stage says about the users. */
+function usersOf({ tallies }: Store, nowUs: number): StatusFacts['users'] {
+  const recent = tallies.between(nowUs - RECENT_US, nowUs);
+  const share = failingShare(recent, nowUs);
+  if (!share) return share === 0 ? 'served' : 'none';
+  const last = recent.filter(({ atUs }) => atUs > nowUs - 2_000_000);
+  const isDown = ({ service }: TallyRecord) => last.every((one) => one.service !== service || one.answered === 0);
+  return last.some(isDown) ? 'down' : 'failing';
 }
 
 function returnedBy({ world }: Store, { method, about, atUs }: MarkRecord, nowUs: number): StatusFacts['returned'] {

@@ -18,6 +18,7 @@ const failure = (changes: Partial<Recovery>): { recovery: Recovery } => ({
     stage: 'unnoticed',
     startUs: 10 * S,
     graceUs: 50 * S,
+    periodUs: 5 * S,
     remaining: 1,
     evicted: 0,
     unreplaced: 0,
@@ -67,6 +68,7 @@ const cases: readonly (readonly [name: string, facts: Partial<StatusFacts>, titl
   ],
   ['no pods', { pods: { ready: 0, total: 0 } }, 'This cluster has no workloads running.', /Apply/],
   ['all pods Ready', {}, 'All 3 pods are Ready.', /Power off/],
+  ['failing requests', { users: 'failing' }, 'Some requests are failing.', /^$/],
   ['a pod not Ready', { pods: { ready: 2, total: 3 } }, '2 of 3 pods are Ready.', /see why/],
   ['the past', { isPast: true }, "You're viewing the past, at 00:08:20.", /another future/],
   [
@@ -83,7 +85,7 @@ const cases: readonly (readonly [name: string, facts: Partial<StatusFacts>, titl
       }),
     },
     'big is Pending because no node can run it.',
-    /^There isn't enough CPU on 3 nodes\./,
+    /^$/,
   ],
   [
     'new traffic',
@@ -175,13 +177,25 @@ test('the recovery steps list what has happened, and only the next thing that wi
     'current 0:50 The node controller marks it `NotReady`.',
     'upcoming next At 5:50, the toleration will expire and its pod will be evicted.',
   ]);
-  expect(lines(failure({ ...replacing, failedRequests: 9 }))).toEqual([
+  expect(lines(failure({ ...replacing, failedRequests: 9, failingUs: 10.2 * S }))).toEqual([
     'done 0:00 node-2 loses power and stops sending heartbeats. Requests start to fail.',
     'done 0:50 The node controller marks it `NotReady`. Services stop using its pods.',
     "done 5:50 After 5 minutes, its pod's toleration expires and the pod is evicted (deleted).",
     'current 5:50 The ReplicaSet controller creates a new pod. The scheduler picks node-3.',
     'upcoming next The new pod will start and become Ready.',
   ]);
+});
+
+test('the steps say when requests start to fail, and in which seconds the node will be NotReady', () => {
+  expect(lines(failure({ ...tolerating, cause: 'kubelet', failedRequests: 9, failingUs: 61 * S })).slice(0, 2)).toEqual(
+    [
+      'done 0:00 The kubelet on node-2 stops sending heartbeats.',
+      'current 0:50 The node controller marks it `NotReady`. Services stop using its pods. Requests start to fail.',
+    ],
+  );
+  const unnoticed = failure({ dueUs: 51 * S });
+  expect(headlineOf({ ...base, ...unnoticed }, 'en').text).toMatch(/waits 50 seconds .* 9 seconds before/);
+  expect(lines(unnoticed).at(-1)).toContain('Between 0:41 and 0:46');
 });
 
 test('the steps of an outage say when the wait ends', () => {

@@ -5,11 +5,11 @@ import { describeStandIn } from '../../registry/stand-ins/describe.ts';
 import { splitObjectKey } from '../../state/index.ts';
 import { compact } from '../document/model.ts';
 import type { StatusFacts } from './facts.ts';
-import { obstaclesIn } from './obstacles.ts';
 import type { Recovery } from './recovery.ts';
 
 export interface Headline {
-  readonly topic: 'loading' | 'past' | 'outage' | 'recovery' | 'retry' | 'opening' | 'news' | 'setup' | 'summary';
+  readonly topic:
+    'loading' | 'past' | 'outage' | 'recovery' | 'retry' | 'opening' | 'news' | 'setup' | 'summary' | 'problem';
   readonly eyebrow: string;
   readonly title: string;
   readonly text?: string;
@@ -18,7 +18,7 @@ export interface Headline {
 /** Chooses the most important thing to say, and says only what the facts support. */
 export function headlineOf(facts: StatusFacts, language: Language): Headline {
   const t = translate('status', language);
-  const { cluster, outage, recovery, returned, retry, news, setup, pods } = facts;
+  const { cluster, outage, recovery, returned, retry, news, setup, pods, users } = facts;
   const eyebrow = t('eyebrow');
   if (cluster === 'loading') return { topic: 'loading', eyebrow, title: '' };
   if (outage) return outageHeadline(outage, language);
@@ -45,6 +45,7 @@ export function headlineOf(facts: StatusFacts, language: Language): Headline {
     return { topic: 'setup', eyebrow, title, text };
   }
   const summary = (title: string, text: string): Headline => ({ topic: 'summary', eyebrow, title, text });
+  if (users === 'failing' || users === 'down') return { topic: 'news', eyebrow, title: t(`users.${users}`) };
   if (facts.exploring && pods.total > 0) return summary(t('explore.title'), t('explore.text'));
   if (cluster === 'demo') return { topic: 'opening', eyebrow, title: t('opening.title'), text: t('opening.text') };
   if (pods.total === 0) return summary(t('empty.title'), t('empty.text'));
@@ -75,11 +76,18 @@ function recoveryHeadline(recovery: Recovery, { users, retry }: StatusFacts, lan
   });
   const traffic = users !== 'none' && t(`users.${users}`);
   const grace = formatDuration(recovery.graceUs, language);
+  const sinceBeatUs = Math.round((startUs + recovery.graceUs - (recovery.dueUs ?? Infinity)) / 1_000_000) * 1_000_000;
   switch (stage) {
     case 'stopping':
     case 'returning':
     case 'unnoticed':
-      return headline(t(`recovery.${stage}.title`, { node }), t(`recovery.${stage}.text`, { node, grace }));
+      return headline(
+        t(`recovery.${stage}.title`, { node }),
+        t(`recovery.${stage}.text`, { node, grace }),
+        stage === 'unnoticed' &&
+          sinceBeatUs > 0 &&
+          t('recovery.lastBeat', { before: formatDuration(sinceBeatUs, language) }),
+      );
     case 'tolerating':
       return headline(t('recovery.tolerating.title', { node }), traffic, t('recovery.tolerating.text'));
     case 'replacing': {
@@ -106,13 +114,8 @@ function recoveryHeadline(recovery: Recovery, { users, retry }: StatusFacts, lan
 function newsOf(mark: MarkRecord, facts: StatusFacts, language: Language): Pick<Headline, 'title' | 'text'> {
   const t = translate('status', language);
   const { standby } = facts;
-  if (mark.method === 'kube-scheduler.failed') {
-    const reasons = obstaclesIn(String(mark.params['message']))
-      .slice(0, 2)
-      .map(({ what, count }) => t(`unschedulable.${what}`, { nodes: t('unschedulable.nodes', { count }) }));
-    const title = t('unschedulable.title', { name: splitObjectKey(mark.about).name });
-    return { title, text: [...reasons, t('unschedulable.more')].join(' ') };
-  }
+  if (mark.method === 'kube-scheduler.failed')
+    return { title: t('unschedulable', { name: splitObjectKey(mark.about).name }) };
   if (mark.kind === 'why') return { title: whyText(language, mark.method, mark.params, mark) };
   if (standby && mark.kind === 'fault' && mark.about === standby.actor) {
     const values = { name: standby.component, other: standby.other ?? '' };

@@ -1,4 +1,11 @@
-import { copiesOf, isReady, nodeNameOf, type MarkRecord, type ObjectRecord } from '../../../protocol/index.ts';
+import {
+  copiesOf,
+  isReady,
+  nodeNameOf,
+  timingFields,
+  type MarkRecord,
+  type ObjectRecord,
+} from '../../../protocol/index.ts';
 import { movable, type NodeFailure } from '../../stage/failures/node-failure.ts';
 import { conditionOf, controllerOf, keyOf, parseTime, type Store, type World } from '../../state/index.ts';
 
@@ -11,7 +18,11 @@ export interface Recovery {
   readonly stage: RecoveryStage;
   readonly startUs: number;
   readonly graceUs: number;
+  /** How often the node controller checks, which is how late it can be. */
+  readonly periodUs: number;
   readonly notReadyUs?: number | undefined;
+  /** When the pods' toleration started to count. */
+  readonly taintedUs?: number | undefined;
   /** When the node will be marked NotReady, or its next pod evicted, if that is known. */
   readonly dueUs?: number | undefined;
   /** Pods that are still assigned to the node and not evicted. */
@@ -27,6 +38,8 @@ export interface Recovery {
   readonly readyUs?: number | undefined;
   /** Failed user requests from the start until the recovery. Undefined if there were no requests. */
   readonly failedRequests?: number | undefined;
+  /** When the first of them was sent. Undefined if requests were already failing. */
+  readonly failingUs?: number | undefined;
 }
 
 const SECOND_US = 1_000_000;
@@ -41,15 +54,12 @@ export const isLost = ({ object }: ObjectRecord): boolean =>
   object.metadata.deletionTimestamp !== undefined || ['Failed', 'Succeeded'].includes(object['status']?.phase);
 
 /** Reads the recovery from the cluster's state and history, so it is the same after a reload and in the past. */
-export function readRecovery({ world, marks, tallies }: Store, failure: NodeFailure, nowUs: number): Recovery {
+export function readRecovery(store: Store, failure: NodeFailure, nowUs: number): Recovery {
+  const { world, marks, tallies, topology } = store;
   const { node, graceUs } = failure;
   const history = (key: string): readonly MarkRecord[] => marks.about(key).filter(({ atUs }) => atUs <= nowUs);
-  const faults = [...history(node), ...history(`${node}/kubelet`)]
-    .filter(({ kind }) => kind === 'fault')
-    .sort((a, b) => a.atUs - b.atUs);
-  const restoredAt = faults.findLastIndex(({ method }) => RESTORING.includes(method));
-  const trigger = faults.slice(restoredAt + 1).find(({ method }) => BREAKING.test(method));
   const heartbeatUs = parseTime(world.object(`leases/kube-node-lease/${node}`)?.object['spec']?.renewTime);
+  const trigger = triggerOf([...history(node), ...history(`${node}/kubelet`)], failure, heartbeatUs);
   const startUs = trigger?.atUs ?? (heartbeatUs || nowUs);
   const cause = causeOf(failure, trigger);
   const pods = movable(world, node);
@@ -77,20 +87,23 @@ export function readRecovery({ world, marks, tallies }: Store, failure: NodeFail
     isComplete && replacements.length > 0
       ? Math.max(...replacements.map(readySinceUs), ...timesOf(replacements, 'kubelet.ready'))
       : undefined;
-  const requests = tallies.between(startUs, stage === 'settled' ? endOf(readyUs ?? notReadyUs!, nowUs) : nowUs);
   return {
     node,
     cause,
     stage,
     startUs,
     graceUs,
+    periodUs: (topology.getState()?.timings?.nodeMonitorPeriodMs ?? timingFields.nodeMonitorPeriodMs.usual) * 1_000,
     notReadyUs: cause === 'shutdown' && notReadyUs !== undefined ? startUs : notReadyUs,
     dueUs: stage === 'unnoticed' ? failure.untilUs : earliest(remaining.flatMap(({ pod }) => pod?.evictedAtUs ?? [])),
+    taintedUs: earliest(timesOf(remaining, 'tainteviction.scheduled').filter((atUs) => atUs >= startUs)),
     remaining: remaining.length,
     evicted: evictions.length,
     evictedUs: earliest(evictions),
     tolerationUs: earliest(
-      marksOf(lost, 'tainteviction.scheduled').map(({ params }) => Number(params['seconds']) * SECOND_US),
+      marksOf(evictions.length > 0 ? lost : remaining, 'tainteviction.scheduled').map(
+        ({ params }) => Number(params['seconds']) * SECOND_US,
+      ),
     ),
     unreplaced: lost.filter((pod) => [undefined, 'StatefulSet'].includes(controllerOf(pod)?.kind)).length,
     replacements: replacements.map((pod) => ({
@@ -100,7 +113,21 @@ export function readRecovery({ world, marks, tallies }: Store, failure: NodeFail
     })),
     createdUs: earliest(timesOf(replacements, 'replicaset.created-pod')),
     readyUs,
+    ...requestsOf(tallies, startUs, stage === 'settled' ? endOf(readyUs ?? notReadyUs!, nowUs) : nowUs),
+  };
+}
+
+function requestsOf(
+  tallies: Store['tallies'],
+  startUs: number,
+  endUs: number,
+): Pick<Recovery, 'failedRequests' | 'failingUs'> {
+  const requests = tallies.between(startUs, endUs);
+  const firstUs = tallies.between(startUs - 3 * SECOND_US, endUs).find(({ failed }) => failed > 0)?.example.askedUs;
+  return {
     failedRequests: requests.length > 0 ? requests.reduce((sum, { failed }) => sum + failed, 0) : undefined,
+    // A request that was under way can fail too.
+    failingUs: firstUs !== undefined && firstUs > startUs - SECOND_US / 10 ? firstUs : undefined,
   };
 }
 
@@ -108,6 +135,19 @@ const BREAKING = /^(power-off|shutdown|delete-machine|cut|freeze|stop|crash)$/;
 
 /** A request counts as failed ten seconds after it was sent, so failures keep arriving for that long. */
 const endOf = (recoveredUs: number, nowUs: number): number => Math.min(nowUs, recoveredUs + 11 * SECOND_US);
+
+/** The fault that stopped the heartbeats. A repair counts only if it brought them back, or is about to. */
+function triggerOf(
+  history: readonly MarkRecord[],
+  { cause }: NodeFailure,
+  heartbeatUs: number,
+): MarkRecord | undefined {
+  const faults = history.filter(({ kind }) => kind === 'fault').sort((a, b) => a.atUs - b.atUs);
+  const restoredAt = faults.findLastIndex(
+    ({ method, atUs }) => RESTORING.includes(method) && (atUs <= heartbeatUs || cause === 'restarted'),
+  );
+  return faults.slice(restoredAt + 1).find(({ method }) => BREAKING.test(method));
+}
 
 function causeOf({ cause }: NodeFailure, trigger: MarkRecord | undefined): Recovery['cause'] {
   if (trigger?.method === 'shutdown' || trigger?.method === 'delete-machine') return 'shutdown';

@@ -5,6 +5,8 @@ import type { StatusFacts } from './facts.ts';
 import type { Recovery } from './recovery.ts';
 
 const MAX_NAMES = 3;
+/** Requests that start to fail this soon after a step are listed with it. */
+const SAME_STEP_US = 2_500_000;
 
 /** `m:ss`. Timestamps are rounded down to the second, so the difference can be slightly negative. */
 function formatElapsed(us: number): string {
@@ -32,15 +34,17 @@ export function timelineOf({ outage, recovery, hidesPodNames }: StatusFacts, lan
 
 function recoveryEntries(recovery: Recovery, language: Language): TimelineEntry[] {
   const t = translate('status', language);
-  const { node, cause, startUs, notReadyUs, evictedUs, createdUs, readyUs, replacements } = recovery;
+  const { node, cause, startUs, notReadyUs, taintedUs, evictedUs, createdUs, readyUs, failingUs, replacements } =
+    recovery;
   const count = replacements.length;
   const nodes = listOf([...new Set(replacements.map((pod) => pod.node))].filter(Boolean).sort());
   const servesUsers = recovery.failedRequests !== undefined && recovery.remaining + recovery.evicted > 0;
   const notReady = servesUsers ? 'notReadyWithTraffic' : 'notReady';
   const toleration = formatDuration(recovery.tolerationUs ?? 0, language);
-  const events = compact<readonly [number, ...(string | false)[]]>(
-    [startUs, t(`timeline.start.${cause}`, { node }), !!recovery.failedRequests && t('timeline.requestsFail')],
+  const events = compact<[number, ...(string | false)[]]>(
+    [startUs, t(`timeline.start.${cause}`, { node })],
     notReadyUs !== undefined && [notReadyUs, t(`timeline.${cause === 'shutdown' ? 'reported' : notReady}`)],
+    taintedUs !== undefined && evictedUs === undefined && [taintedUs, t('timeline.tainted', { toleration })],
     evictedUs !== undefined && [evictedUs, t('timeline.evicted', { count: recovery.evicted, toleration })],
     createdUs !== undefined && [
       createdUs,
@@ -49,6 +53,11 @@ function recoveryEntries(recovery: Recovery, language: Language): TimelineEntry[
     ],
     readyUs !== undefined && [readyUs, t('timeline.ready', { count })],
   ).sort(([a], [b]) => a - b);
+  if (failingUs !== undefined) {
+    const after = events.findLastIndex(([atUs]) => atUs <= Math.max(startUs, failingUs));
+    if (failingUs - events[after]![0] < SAME_STEP_US) events[after]!.push(t('timeline.requestsFail'));
+    else events.splice(after + 1, 0, [failingUs, t('timeline.requestsFail')]);
+  }
   const next = nextStep(recovery, language);
   return compact<TimelineEntry>(
     ...events.map(([atUs, ...sentences], index) => ({
@@ -61,13 +70,14 @@ function recoveryEntries(recovery: Recovery, language: Language): TimelineEntry[
 }
 
 function nextStep(
-  { stage, startUs, dueUs, remaining, replacements }: Recovery,
+  { stage, startUs, dueUs, periodUs, remaining, replacements }: Recovery,
   language: Language,
 ): string | undefined {
   const t = translate('status', language);
   const time = formatElapsed((dueUs ?? 0) - startUs);
   if (stage === 'stopping') return t('timeline.willPowerOff');
-  if (stage === 'unnoticed') return t('timeline.willBeNotReady', { time });
+  if (stage === 'unnoticed')
+    return t('timeline.willBeNotReady', { time, latest: formatElapsed((dueUs ?? 0) + periodUs - startUs) });
   if (stage === 'tolerating')
     return dueUs === undefined ? t('timeline.noEviction') : t('timeline.willEvict', { time, count: remaining });
   if (stage !== 'replacing') return undefined;

@@ -1,12 +1,10 @@
 /**
- * Text for each fault. `name`, `needs` and `effect` are for the Break panel, `menu` and `repair` for context menus,
+ * Text for each fault. `name` is for the Break panel, `menu` and `repair` for context menus,
  * `repairName` for the Repair list, and `done` for the status line and the timeline.
  */
 export const faults = {
   'power-off': {
     name: 'Power off',
-    needs: 'a node that is on',
-    effect: 'A node loses power without warning',
     menu: 'Power off',
     done: 'Powered off {{what}}.',
   },
@@ -30,8 +28,6 @@ export const faults = {
   },
   freeze: {
     name: 'Freeze',
-    needs: 'a running process, such as a kubelet',
-    effect: 'A process stops responding',
     menu: 'Freeze {{name}}',
     done: 'Froze {{what}}.',
   },
@@ -42,8 +38,6 @@ export const faults = {
   },
   crash: {
     name: 'Crash',
-    needs: 'a running process, such as a kubelet',
-    effect: 'A process exits and is restarted',
     menu: 'Crash {{name}}',
     done: 'Crashed {{what}}.',
   },
@@ -53,8 +47,6 @@ export const faults = {
   },
   stop: {
     name: 'Stop',
-    needs: 'a running process, such as a kubelet',
-    effect: 'A process stays down until you start it',
     menu: 'Stop {{name}}',
     done: 'Stopped {{what}}.',
   },
@@ -68,30 +60,22 @@ export const faults = {
   },
   'crash-container': {
     name: 'Crash a container',
-    needs: 'a pod',
-    effect: "A pod's container exits with an error",
     menu: 'Crash container {{name}}',
     done: 'Crashed a container in {{what}}.',
   },
   'hang-container': {
     name: 'Hang a container',
-    needs: 'a pod',
-    effect: 'A container runs, but its probes fail',
     menu: 'Hang container {{name}}',
     done: 'Made a container in {{what}} stop responding.',
   },
   cut: {
     name: 'Cut a link',
-    needs: 'a node, process or link that is still connected',
-    effect: "A node or process can't reach the API server",
     menu: 'Cut its link to the API server',
     menu_all: 'Cut all its links',
     done: 'Cut a network link of {{what}}.',
   },
   slow: {
     name: 'Slow a link',
-    needs: 'a node, a process or a link',
-    effect: 'Adds 500 ms of latency',
     menu: 'Slow its link by 500 ms',
     done: 'Added latency to a network link of {{what}}.',
   },
@@ -105,8 +89,6 @@ export const faults = {
   },
   'fill-disk': {
     name: 'Fill a disk',
-    needs: 'a running node with free disk space',
-    effect: 'The node may evict pods',
     menu: 'Fill its disk',
     repair: 'Free its disk space',
     repairName: 'Free disk space',
@@ -114,8 +96,6 @@ export const faults = {
   },
   'fill-memory': {
     name: 'Fill the memory',
-    needs: 'a running node with free memory',
-    effect: 'The node may evict pods',
     menu: 'Fill its memory',
     repair: 'Free its memory',
     repairName: 'Free memory',
@@ -123,15 +103,11 @@ export const faults = {
   },
   'delete-machine': {
     name: 'Delete a machine',
-    needs: 'a worker node',
-    effect: "The cloud provider deletes a node's machine",
     menu: 'Delete its machine in the cloud',
     done: 'Deleted the machine of {{what}} in the cloud.',
   },
   'set-quota': {
     name: 'Use up the quota',
-    needs: 'the cloud provider',
-    effect: 'The cloud provider refuses new machines',
     menu: 'Use up the machine quota',
     repair: 'Raise the machine quota',
     repairName: 'Raise quota',
@@ -139,8 +115,6 @@ export const faults = {
   },
   repair: {
     name: 'Repair',
-    needs: 'something that is broken',
-    effect: 'Undoes a fault',
   },
   processOn: '{{process}} on {{node}}',
 } as const;

@@ -4,8 +4,6 @@ import type { Translation } from '../translation.ts';
 export const faults: Translation<typeof english> = {
   'power-off': {
     name: '전원 끄기',
-    needs: '전원이 켜진 노드',
-    effect: '노드의 전원이 예고 없이 꺼집니다',
     menu: '전원 끄기',
     done: '{{what}}의 전원을 껐습니다.',
   },
@@ -29,8 +27,6 @@ export const faults: Translation<typeof english> = {
   },
   freeze: {
     name: '일시 정지',
-    needs: 'kubelet처럼 실행 중인 프로세스',
-    effect: '프로세스가 응답하지 않습니다',
     menu: '{{name}} 일시 정지',
     done: '{{what}}을(를) 일시 정지했습니다.',
   },
@@ -41,8 +37,6 @@ export const faults: Translation<typeof english> = {
   },
   crash: {
     name: '강제 종료',
-    needs: 'kubelet처럼 실행 중인 프로세스',
-    effect: '프로세스가 종료된 뒤 재시작됩니다',
     menu: '{{name}} 강제 종료',
     done: '{{what}}을(를) 강제 종료했습니다.',
   },
@@ -52,8 +46,6 @@ export const faults: Translation<typeof english> = {
   },
   stop: {
     name: '중지',
-    needs: 'kubelet처럼 실행 중인 프로세스',
-    effect: '다시 시작할 때까지 프로세스가 중지됩니다',
     menu: '{{name}} 중지',
     done: '{{what}}을(를) 중지했습니다.',
   },
@@ -67,30 +59,22 @@ export const faults: Translation<typeof english> = {
   },
   'crash-container': {
     name: '컨테이너 강제 종료',
-    needs: '파드',
-    effect: '파드의 컨테이너가 오류로 종료됩니다',
     menu: '컨테이너 {{name}} 강제 종료',
     done: '{{what}}의 컨테이너를 강제 종료했습니다.',
   },
   'hang-container': {
     name: '컨테이너 응답 멈추기',
-    needs: '파드',
-    effect: '컨테이너는 실행되지만 프로브가 실패합니다',
     menu: '컨테이너 {{name}} 응답 멈추기',
     done: '{{what}}의 컨테이너가 응답하지 않게 했습니다.',
   },
   cut: {
     name: '링크 끊기',
-    needs: '아직 연결되어 있는 노드, 프로세스 또는 링크',
-    effect: '노드나 프로세스가 API 서버와 단절됩니다',
     menu: 'API 서버와의 링크 끊기',
     menu_all: '모든 링크 끊기',
     done: '{{what}}의 네트워크 링크를 끊었습니다.',
   },
   slow: {
     name: '링크 지연',
-    needs: '노드, 프로세스 또는 링크',
-    effect: '지연 시간이 500 ms 늘어납니다',
     menu: '링크 500 ms 지연',
     done: '{{what}}의 네트워크 링크를 지연시켰습니다.',
   },
@@ -104,8 +88,6 @@ export const faults: Translation<typeof english> = {
   },
   'fill-disk': {
     name: '디스크 채우기',
-    needs: '디스크에 여유가 있는 실행 중인 노드',
-    effect: '노드가 파드를 축출할 수 있습니다',
     menu: '디스크 채우기',
     repair: '디스크 비우기',
     repairName: '디스크 비우기',
@@ -113,8 +95,6 @@ export const faults: Translation<typeof english> = {
   },
   'fill-memory': {
     name: '메모리 채우기',
-    needs: '메모리에 여유가 있는 실행 중인 노드',
-    effect: '노드가 파드를 축출할 수 있습니다',
     menu: '메모리 채우기',
     repair: '메모리 비우기',
     repairName: '메모리 비우기',
@@ -122,15 +102,11 @@ export const faults: Translation<typeof english> = {
   },
   'delete-machine': {
     name: '머신 삭제',
-    needs: '워커 노드',
-    effect: '클라우드 제공자가 노드의 머신을 삭제합니다',
     menu: '클라우드에서 머신 삭제',
     done: '클라우드에서 {{what}}의 머신을 삭제했습니다.',
   },
   'set-quota': {
     name: '할당량 소진',
-    needs: '클라우드 제공자',
-    effect: '클라우드 제공자가 새 머신 요청을 거부합니다',
     menu: '머신 할당량 소진',
     repair: '머신 할당량 늘리기',
     repairName: '할당량 늘리기',
@@ -138,8 +114,6 @@ export const faults: Translation<typeof english> = {
   },
   repair: {
     name: '복구',
-    needs: '장애가 있는 대상',
-    effect: '장애를 복구합니다',
   },
   processOn: '{{node}}의 {{process}}',
 };

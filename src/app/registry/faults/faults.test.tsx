@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { openStore } from '../../../../tests/harness/component.ts';
 import { faultTypes } from '../../../protocol/commands.ts';
 import { givenBefore, shop } from '../../../protocol/index.ts';
+import { loadTexts } from '../../i18n/index.ts';
 import type { Target } from '../../state/index.ts';
 import {
   commandText,
@@ -72,6 +73,7 @@ test('Repair lists each broken thing once, and fixes it', async () => {
 
 test.each(['en', 'ko'] as const)('every tool and every fault has its text in %s', async (language) => {
   await openShop(language);
+  await loadTexts(language);
   const texts = [
     ...faultTools().flatMap((tool) => Object.values(describeTool(tool))),
     ...faultTypes.map((type) => describeFault(type, 'node-1')),

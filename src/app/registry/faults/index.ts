@@ -39,12 +39,12 @@ export const faultTools = (): readonly FaultTool[] => [...available().filter((ty
 const textOf = (tool: FaultTool, part: string, values: object = {}): string =>
   translate('faults')(`${tool}.${part}` as 'repair.name', { ...values });
 
-/** How a tool is shown. `needs` says what it can be used on, and `effect` what it does. */
+/** How the Break panel shows a tool. `needs` says what it can be used on, and `effect` what it does. */
 export const describeTool = (tool: FaultTool): { icon: IconName; name: string; needs: string; effect: string } => ({
   icon: tool === 'repair' ? 'repair' : faults[tool].icon!,
   name: textOf(tool, 'name'),
-  needs: textOf(tool, 'needs'),
-  effect: textOf(tool, 'effect'),
+  needs: translate('rail')(`tools.${tool as 'repair'}.needs`),
+  effect: translate('rail')(`tools.${tool as 'repair'}.effect`),
 });
 
 const actionsOf = (fault: FaultType, how: 'inject' | 'repair', subject: Subject): readonly FaultAction[] =>

@@ -8,7 +8,10 @@ const SLOW_MS = 500;
 /** The link that matters to a subject: the one to the API server or, for an etcd member, all of them. */
 function linkOf({ machine, process }: Subject): readonly FaultArguments[] {
   if (machine) return [{ target: machine.name, peer: machine.role === 'etcd' ? '*' : API_SERVER }];
-  return process && process.component !== API_SERVER ? [{ target: process.id, peer: API_SERVER }] : [];
+  // A container runtime never talks to the API server.
+  return process && !/^(kube-apiserver|containerd|crio|dockerd)$/.test(process.component)
+    ? [{ target: process.id, peer: API_SERVER }]
+    : [];
 }
 
 const faultyLinks = (): readonly LinkRecord[] => [...store().world.tables.links.values()];

@@ -1,5 +1,6 @@
 import type { ActorRecord } from '../../../protocol/index.ts';
 import { store } from '../../state/index.ts';
+import { statusesOf } from '../stand-ins/containers.ts';
 import type { Fault, FaultArguments, Faults, Subject } from './fault.ts';
 
 /** Offers a fault for a process that is in one of these states, on a machine that has power. */
@@ -26,7 +27,14 @@ const onContainers: Fault = {
     if (!pod) return [];
     const { metadata, spec } = pod.object;
     const containers: readonly { readonly name: string }[] = spec?.containers ?? [];
-    return containers.map(({ name }) => ({ target: `${metadata.namespace}/${metadata.name}/${name}` }));
+    // The runtime has to be there to do it, and the container has to run.
+    const { world } = store();
+    const { runtime = 'containerd' } = world.get('machines', spec?.nodeName) ?? {};
+    if (world.get('actors', `${spec?.nodeName}/${runtime}`)?.state === 'stopped') return [];
+    const statuses = statusesOf(pod).filter(({ state }) => state?.running);
+    return containers
+      .filter(({ name }) => statuses.some((status) => status.name === name))
+      .map(({ name }) => ({ target: `${metadata.namespace}/${metadata.name}/${name}` }));
   },
   nameOf: (target) => target.split('/')[1] ?? target,
 };

@@ -15,7 +15,8 @@ export function subjectOf({ kind, key }: Target): Subject {
     return machine ? { machine } : pod ? { pod } : {};
   }
   const process = world.get('actors', key);
-  if (!process) return {};
+  // A machine's kernel is an actor, but not a process.
+  if (!process || process.component === 'linux') return {};
   if (/^(users|outside)\//.test(key) && componentOf(process.component)?.unbreakable !== false) return {};
   const machine = world.get('machines', process.machine);
   return machine?.role === 'etcd' ? { process, machine } : { process };

@@ -30,6 +30,8 @@ export interface Feature {
   readonly statusBlocks?: () => Block[];
   /** Entries for the command palette, which asks for both languages. */
   readonly palette?: LazyModule<(language: Language) => (Choice & Placed)[]>;
+  /** The lessons that the status can offer for a problem. */
+  readonly course?: LazyModule<Course>;
   readonly links?: LinkRoute;
   /** Whether a link's session may be opened. If not, it tells the user why. */
   readonly admitsSession?: (session: SessionFile) => boolean | Promise<boolean>;
@@ -42,6 +44,12 @@ export interface Feature {
   readonly mergeWork?: LazyModule<(key: string, stored: string, restored: string) => string | undefined>;
   readonly files?: FileHandlers;
   readonly loadSlidePlayer?: StoreOptions['loadSlidePlayer'];
+}
+
+export interface Course {
+  readonly find: (id: string, language: Language) => { readonly title: string; readonly open: () => void } | undefined;
+  /** Whether a session has a challenge's cluster, whose problem the status must not give away. */
+  readonly isChallenge: (session: SessionFile) => boolean;
 }
 
 export interface DialogProps {

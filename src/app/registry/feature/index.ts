@@ -16,7 +16,7 @@ export const contributions = <Key extends keyof Feature>(key: Key): NonNullable<
   features.map((feature) => feature[key]).filter((value) => value !== undefined);
 
 /** For the `needs` of a view that lists these contributions. It then reads them with `current()`. */
-export const contributedCode = (key: 'palette' | 'describeSession'): Loadable => ({
+export const contributedCode = (key: 'palette' | 'describeSession' | 'course'): Loadable => ({
   load: () => Promise.all(contributions(key).map((module) => module.load())),
 });
 

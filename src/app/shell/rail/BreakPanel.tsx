@@ -14,6 +14,7 @@ import {
 import { store, useLocked } from '../../state/index.ts';
 import { Button, Icon } from '../../ui/index.ts';
 import { DragPreview } from './DragPreview.tsx';
+import { effectOf } from './fault-effect.ts';
 import type { RailPanelProps } from './Rail.tsx';
 import { targetsAt, useDragOnto, type Judgement } from './useDragOnto.ts';
 import { Slot } from '../../registry/feature/Slot.tsx';
@@ -123,6 +124,7 @@ function Targets({ breakage, judge, onBack, onStrike }: TargetsProps) {
   const { t } = useTexts('rail');
   const list = useRef<HTMLUListElement>(null);
   const [blows] = useState(() => possibleFaults(breakage));
+  const effect = (blow: FaultAction) => (breakage === 'repair' ? undefined : effectOf(blow));
   useAim(judge, onBack);
   useEffect(
     () =>
@@ -154,11 +156,16 @@ function Targets({ breakage, judge, onBack, onStrike }: TargetsProps) {
           <li key={commandText(blow)}>
             <button
               type="button"
-              className="rail__item rail__item--target mono"
+              className="rail__item rail__item--target"
+              aria-label={targetLabel(breakage, blow)}
+              aria-description={effect(blow)}
               title={commandText(blow)}
               onClick={() => onStrike(blow)}
             >
-              {targetLabel(breakage, blow)}
+              <span className="rail__words">
+                <span className="mono">{targetLabel(breakage, blow)}</span>
+                <small data-text={effect(blow)} />
+              </span>
             </button>
           </li>
         ))}

@@ -14,6 +14,9 @@ export function BuildPanel({ sheet }: RailPanelProps) {
   const { t } = useTexts('rail');
   const { draggedItem, grab, wasDragged } = useDragOnto();
   const inStorm = useStore(store().playback, voidsStorm('traffic'));
+  const isEnforced = useStore(store().topology, (topology) => topology?.networkPlugin === 'policy');
+  const effect = (id: BuildActionId): string =>
+    t(id === 'networkpolicy' && !isEnforced ? 'notEnforced' : `plants.${id}`);
   const nothing = (id: BuildActionId): void =>
     store().tell({ tone: 'info', key: id === 'service' ? 'nothing-to-expose' : 'nothing-to-ask', params: {} });
   const put = (id: BuildActionId, at?: Element): void => {
@@ -41,14 +44,14 @@ export function BuildPanel({ sheet }: RailPanelProps) {
               type="button"
               className="rail__item"
               aria-label={t(`kinds.${id}`)}
-              aria-description={t(`plants.${id}`)}
+              aria-description={effect(id)}
               onPointerDown={(event) => grab(event, { name: t(`kinds.${id}`), judge: judge(id) })}
               onClick={() => wasDragged() || put(id)}
             >
               <Icon name={iconOf(id)} />
               <span className="rail__words">
                 <b>{t(`kinds.${id}`)}</b>
-                <small data-text={t(`plants.${id}`)} />
+                <small data-text={effect(id)} />
               </span>
             </button>
             <CopyLine id={id} />

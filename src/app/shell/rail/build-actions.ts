@@ -1,8 +1,9 @@
-import { inspectionOf, type SimulationCommand } from '../../../protocol/index.ts';
+import type { SimulationCommand } from '../../../protocol/index.ts';
 import { freeName } from '../../state/free-name.ts';
 import { currentNamespace, store, type Target, voidsStorm } from '../../state/index.ts';
 import { ownersOf } from '../../stage/pod-view.ts';
 import type { IconName } from '../../ui/index.ts';
+import { names, portOf, rateOf, servesHttp, servicesOf, specOf, webServices } from './build-targets.ts';
 
 /** What the Build rail can put into the cluster. */
 const buildActionIds = [
@@ -98,33 +99,22 @@ function node(): BuildAction {
 const FIRST_RATE = 20;
 const MOST_RATE = 1_000_000;
 
-/** Returns the request rate of each Service, by `namespace/name`. */
-function ratesByService(): ReadonlyMap<string, number> {
-  const users = inspectionOf(store().world.get('actors', 'users/traffic'), 'traffic');
-  return new Map(users?.streams.map(({ service, requestsPerSecond }) => [service, requestsPerSecond]));
-}
-
 /**
- * Sends traffic to the target pod's Service, or else to a Service without traffic, or else increases the traffic to the
- * first Service.
+ * Sends traffic to the target pod's Service, or else to a web Service without traffic, or else increases the traffic to
+ * the first one.
  */
 function traffic(at?: Target): BuildAction | undefined {
-  const { world } = store();
-  const asked = ratesByService();
-  const services = names('services').filter(
-    (name) =>
-      name !== 'kubernetes' &&
-      (world.object(`services/${currentNamespace()}/${name}`)?.object['spec']?.clusterIP ?? 'None') !== 'None',
-  );
-  const name =
-    services.find((one) => selects(one, at)) ??
-    services.find((one) => (asked.get(`${currentNamespace()}/${one}`) ?? 0) === 0) ??
-    services[0];
+  const web = webServices();
+  const name = serviceOf(at) ?? web.find((one) => rateOf(one) === 0) ?? web[0];
   if (name === undefined) return undefined;
-  const requestsPerSecond = Math.min(MOST_RATE, 2 * (asked.get(`${currentNamespace()}/${name}`) ?? 0) || FIRST_RATE);
+  const requestsPerSecond = Math.min(MOST_RATE, 2 * rateOf(name) || FIRST_RATE);
   const command = { type: 'traffic', service: name, requestsPerSecond } as const;
   return { command, line: `kubeglass.command(${JSON.stringify(command)})` };
 }
+
+/** The target Service, or the target pod's Service, if it has an address. */
+const serviceOf = (at?: Target): string | undefined =>
+  names('services').find((name) => selects(name, at) && (specOf('services', name).clusterIP ?? 'None') !== 'None');
 
 /** Whether the target is this Service in the current namespace, or a pod that it selects. */
 function selects(service: string, at?: Target): boolean {
@@ -160,13 +150,12 @@ spec:
 
 /**
  * Creates a NetworkPolicy that admits only labeled pods, as in the Kubernetes documentation. It selects the target
- * Deployment's pods, or else those of a Deployment with traffic, the first Deployment, or all pods.
+ * Deployment's pods, or else those of the Deployment that users need least, such as a database, or all pods.
  */
 function networkPolicy(at?: Target): BuildAction {
-  const deployments = names('deployments');
-  const asked = ratesByService();
-  const name =
-    deploymentOf(at) ?? deployments.find((one) => asked.get(`${currentNamespace()}/${one}`)) ?? deployments[0];
+  const need = (one: string): number =>
+    Number(servesHttp(one)) + Number(servicesOf(one).length > 0) + 2 * Number(servicesOf(one).some(rateOf));
+  const name = deploymentOf(at) ?? names('deployments').toSorted((a, b) => need(a) - need(b))[0];
   const policy = free('networkpolicies', `access-${name ?? 'all'}`);
   const labels = store().world.object(`deployments/${currentNamespace()}/${name}`)?.object['spec']?.selector
     ?.matchLabels as Readonly<Record<string, string>> | undefined;
@@ -187,16 +176,13 @@ const applied = (manifest: string): BuildAction => ({
   line: `cat <<'EOF' | kubectl apply -f -\n${manifest}EOF`,
 });
 
-/** Exposes the target Deployment, or else the first one without a Service. */
+/** Exposes the port of the target Deployment, or else of one without a Service, or else of a web server. */
 function service(at?: Target): BuildAction | undefined {
-  const name =
-    deploymentOf(at) ??
-    names('deployments').find(
-      (deployment) => store().world.object(`services/${currentNamespace()}/${deployment}`) === undefined,
-    );
+  const all = names('deployments').toSorted((a, b) => Number(servesHttp(b)) - Number(servesHttp(a)));
+  const name = deploymentOf(at) ?? all.find((one) => servicesOf(one).length === 0) ?? all[0];
   if (name === undefined) return undefined;
-  const free = freeName(new Set(names('services')), name);
-  return line(`kubectl expose deployment ${name} --port=80${free === name ? '' : ` --name=${free}`}`);
+  const unused = free('services', name);
+  return line(`kubectl expose deployment ${name} --port=${portOf(name)}${unused === name ? '' : ` --name=${unused}`}`);
 }
 
 interface Port {
@@ -205,25 +191,31 @@ interface Port {
 }
 
 /**
- * Returns the target Service (or the target pod's Service, or else the first one) and its first port. Returns undefined
- * if there are no Services.
+ * Returns the target Service (or the target pod's Service, or else a web Service) and its first port. Returns undefined
+ * if there is none.
  */
 function serviceAt(at?: Target): { readonly to: string; readonly port: Port | undefined } | undefined {
-  const services = names('services').filter((name) => name !== 'kubernetes');
-  const to = services.find((one) => selects(one, at)) ?? services[0];
+  const web = webServices();
+  const to = serviceOf(at) ?? web.find(rateOf) ?? web[0];
   if (to === undefined) return undefined;
   const [port] = (store().world.object(`services/${currentNamespace()}/${to}`)?.object['spec']?.ports ?? []) as Port[];
   return { to, port };
 }
 
-/** Creates an Ingress that routes a host to a Service. */
+/** The install URL from the documentation. */
+const INGRESS_NGINX =
+  'kubectl apply -f https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.12.0/deploy/static/provider/cloud/deploy.yaml';
+
+/** Creates an Ingress that routes a host to a Service. Installs a controller if there is none and the user may. */
 function ingress(at?: Target): BuildAction | undefined {
   const { to, port } = serviceAt(at) ?? {};
   if (to === undefined) return undefined;
   const name = free('ingresses', to);
+  const installs = !store().world.object('ingressclasses/nginx') && !store().playback.getState().isLocked;
   return {
     ...line(`kubectl create ingress ${name} --class=nginx --rule='${name}.example/*=${to}:${port?.port ?? 80}'`),
     shows: `ingresses/${currentNamespace()}/${name}`,
+    ...(installs && { before: [INGRESS_NGINX] }),
   };
 }
 
@@ -294,15 +286,6 @@ function deploymentOf(at?: Target): string | undefined {
       : undefined;
   const [, kind, name] = (record ? ownersOf(record)?.root : undefined)?.split('/') ?? [];
   return kind === 'Deployment' ? name : undefined;
-}
-
-/** Lists object names in the current namespace, where the Build panel creates objects. */
-function names(resource: string): readonly string[] {
-  const prefix = `${resource}/${currentNamespace()}/`;
-  return [...store().world.tables.objects.keys()]
-    .filter((key) => key.startsWith(prefix))
-    .map((key) => key.slice(prefix.length))
-    .toSorted();
 }
 
 const free = (resource: string, base: string): string => freeName(new Set(names(resource)), base);

@@ -38,10 +38,16 @@ export function swallowTap(): void {
   window.addEventListener('touchend', swallow, { capture: true, passive: false, signal: AbortSignal.timeout(50) });
 }
 
+let drags = 0;
+
+export const isDragging = (): boolean => drags > 0;
+
 /** Tracks a pointer anywhere on the page until it is released. Escape or `pointercancel` cancels the drag. */
 export function startDrag(from: DragStart, { move, drop, release, tap }: DragHandlers): void {
   const over = new AbortController();
   const { signal } = over;
+  drags++;
+  signal.addEventListener('abort', () => drags--);
   let moved = false;
   const isFinger = from.pointerType === 'touch';
   let held = !isFinger || from.atOnce === true;

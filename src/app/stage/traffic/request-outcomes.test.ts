@@ -46,6 +46,18 @@ test('what is said of the users: the share that fails since it began, and that i
   expect([1, 0.7, 0.5, 0.2, 0.05].map(requestOutcomesOf)).toEqual(['none', 'most', 'second', 'fifth', 'few']);
 });
 
+test('one endpoint of three that is down is 1 in 3, however the requests happened to be spread', () => {
+  const targets = [
+    { ip: 'a', answered: 0, failed: 6 },
+    { ip: 'b', answered: 4, failed: 0 },
+    { ip: 'c', answered: 2, failed: 0 },
+  ];
+  const unlucky = [1, 2, 3].map((at) => ({ ...tally(at, 6, 6), targets }));
+  expect(requestOutcomesOf(failingShare(unlucky, 3 * SECOND))).toBe('third');
+  const rejected = [2, 3].map((at) => ({ ...tally(at, 0, 12), targets: [{ ip: '', answered: 0, failed: 12 }] }));
+  expect(requestOutcomesOf(failingShare([tally(1, 7, 5), ...rejected], 3 * SECOND))).toBe('none');
+});
+
 test('one good second ends an outage of all, and not the loss of every third', () => {
   const after = (failed: number): string =>
     requestOutcomesOf(

@@ -44,7 +44,7 @@ const OVER_US = 3_000_000;
 const NO_LUCK = 0.001;
 const SECOND_US = 1_000_000;
 /** The failure rate covers at most this much time, so that it stays current. */
-const RECENT_US = 20_000_000;
+export const RECENT_US = 20_000_000;
 
 /**
  * The share of requests that have failed since the first recent failure, from 0 to 1. Undefined if no request has ended
@@ -59,8 +59,32 @@ export function failingShare(tallies: readonly TallyRecord[], nowUs: number): nu
   const share = failed / (answered + failed);
   const lastUs = recent.findLast((tally) => tally.failed > 0)!.atUs;
   const [since] = sumOf(recent.filter(({ atUs }) => atUs >= lastUs + SECOND_US));
-  return (1 - share) ** since < NO_LUCK ? 0 : share;
+  if ((1 - share) ** since < NO_LUCK) return 0;
+  const fromUs = Math.max(recent[first]!.atUs, nowUs - STEADY_US);
+  return expectedShare(recent.filter(({ atUs }) => atUs > fromUs)) || share;
 }
+
+/** Long enough for each of a few endpoints to have had a request. */
+const STEADY_US = 4_000_000;
+
+/**
+ * If each endpoint fails either all of its requests or none, returns the share that fails on average. The rules pick
+ * endpoints at random, so a short sample could say 1 in 2 when one endpoint of three is down.
+ */
+function expectedShare(tallies: readonly TallyRecord[]): number | undefined {
+  let expected = 0;
+  for (const name of new Set(tallies.map(({ service }) => service))) {
+    const own = tallies.filter(({ service }) => service === name);
+    const targets = own.flatMap((tally) => tally.targets ?? []);
+    const ipsWith = (outcome: 'answered' | 'failed') => new Set(targets.flatMap((one) => (one[outcome] ? one.ip : [])));
+    const [good, bad] = [ipsWith('answered'), ipsWith('failed')];
+    if (good.size > 0 && [...bad].some((ip) => ip === '' || good.has(ip))) return undefined;
+    expected += totalOf(own) * (bad.size / (good.size + bad.size));
+  }
+  return expected / totalOf(tallies);
+}
+
+const totalOf = (tallies: readonly TallyRecord[]): number => sumOf(tallies).reduce((sum, count) => sum + count);
 
 /** The total numbers of answered and failed requests. */
 export const sumOf = (

@@ -42,7 +42,8 @@ export function verdictOf({ subject, resource, bins }: Capacity, bin: Bin): Verd
     const { plugin, reasons } = refusal;
     const isFull = reasons.includes(`Insufficient ${resource}`);
     const free = amountText(Math.max(0, bin.allocatable - bin.requested), resource);
-    const why = wordsFor('filter', plugin) ?? reasons.join(', ');
+    const why =
+      wordsFor('filter', reasons[0]?.includes('anti-affinity') ? 'antiAffinity' : plugin) ?? reasons.join(', ');
     const isNominated = decision.nominatedNode === bin.name;
     return {
       tone: isNominated ? 'wait' : 'bad',

@@ -1,11 +1,11 @@
-// The lessons in the command palette and in the list of saved sessions.
+// The lessons in the command palette, in the status and in the list of saved sessions.
 import type { SessionFile } from '../../../protocol/index.ts';
 import { translate, type Language } from '../../../app/i18n/index.ts';
-import type { SessionDescription } from '../../../app/registry/feature/feature.ts';
+import type { Course, SessionDescription } from '../../../app/registry/feature/feature.ts';
 import type { Placed } from '../../../app/registry/feature/arrange.ts';
 import { action, type Choice } from '../../../app/shell/palette/choice.ts';
 import { showLesson } from './activity.ts';
-import { catalog } from './course/catalog.ts';
+import { catalog, findEntry } from './course/catalog.ts';
 import { openLessonEditor, pickLesson } from './editor/pick.ts';
 import { startTour } from './menus.ts';
 
@@ -26,6 +26,14 @@ export function lessonChoices(language: Language): (Choice & Placed)[] {
     action('write-lesson', t('course.write'), openLessonEditor, ['markdown', 'editor', 'author', 'exercise']),
   ];
 }
+
+export const lessonCourse: Course = {
+  find: (id, language) => {
+    const lesson = findEntry(id);
+    return lesson && { title: lesson.title[language], open: () => showLesson(id) };
+  },
+  isChallenge: (session) => catalog.some(({ seed, chapter }) => seed === session.seed && chapter === 'challenges'),
+};
 
 export function describeLesson(session: SessionFile, language: Language): SessionDescription | undefined {
   const lesson = catalog.find(({ seed }) => seed === session.seed);

@@ -59,6 +59,7 @@ export const capacity = {
     VolumeBinding: "Can't reach its volume",
     VolumeZone: 'Its volume is in another zone',
     InterPodAffinity: 'Breaks a pod affinity rule',
+    antiAffinity: 'Breaks a pod anti-affinity rule',
   },
   score: {
     NodeResourcesFit: 'Resource fit',
@@ -66,7 +67,7 @@ export const capacity = {
     ImageLocality: 'Has image',
     TaintToleration: 'Taints',
     NodeAffinity: 'Node affinity',
-    InterPodAffinity: 'Pod affinity',
+    InterPodAffinity: 'Pod (anti-)affinity',
     PodTopologySpread: 'Spread',
     VolumeBinding: 'Volumes',
   },

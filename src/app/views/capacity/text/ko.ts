@@ -62,6 +62,7 @@ export const capacity: Translation<typeof en> = {
     VolumeBinding: '볼륨을 연결할 수 없음',
     VolumeZone: '볼륨이 다른 영역에 있음',
     InterPodAffinity: '파드 어피니티 규칙 위반',
+    antiAffinity: '파드 안티-어피니티 규칙 위반',
   },
   score: {
     NodeResourcesFit: '리소스',
@@ -69,7 +70,7 @@ export const capacity: Translation<typeof en> = {
     ImageLocality: '이미지 보유',
     TaintToleration: '테인트',
     NodeAffinity: '노드 어피니티',
-    InterPodAffinity: '파드 어피니티',
+    InterPodAffinity: '파드 (안티-)어피니티',
     PodTopologySpread: '분산',
     VolumeBinding: '볼륨',
   },

@@ -1,0 +1,146 @@
+import type { ViewName } from '../../../../protocol/views.ts';
+import { fillIn, translate, whyText, type Language } from '../../../i18n/index.ts';
+import { shortPodName } from '../../../stage/pod-view.ts';
+import { requestOutcomesOf } from '../../../stage/traffic/request-outcomes.ts';
+import { namespaceFlag, type Store } from '../../../state/index.ts';
+import { nameOf } from '../../../views/network/requests.ts';
+import { compact } from '../../document/model.ts';
+import type { StatusFacts } from '../facts.ts';
+import { headlineOf } from '../headline.ts';
+import { outageCauses, type CauseId } from './causes.ts';
+import type { Problem } from './diagnose.ts';
+import type { PodSigns } from './pod-signs.ts';
+import type { RequestSigns } from './request-signs.ts';
+
+/** A problem in words, with the ways to look into it. */
+export interface Explanation {
+  readonly id: string;
+  /** The root cause. */
+  readonly cause: CauseId;
+  readonly title: string;
+  readonly text: string;
+  /** Kubernetes' own message. */
+  readonly detail: string | undefined;
+  readonly command: string;
+  readonly view: { readonly name: ViewName; readonly subject: string | undefined };
+  readonly lesson: string;
+  readonly isQuiet: boolean;
+  /** Whether it is the outage or the node failure whose steps the status already tells. */
+  readonly hasTimeline: boolean;
+}
+
+interface Context {
+  readonly store: Store;
+  readonly facts: StatusFacts;
+  readonly language: Language;
+}
+
+type Words = Pick<Explanation, 'title' | 'text'>;
+
+/** A cause's keys are checked by its ID's type, and its variants by the tests. */
+const textOf = (language: Language, key: string, values: object = {}): string =>
+  translate('diagnosis', language)(key as 'others', { ...values });
+
+/** Which variant of a cause's text applies. */
+function variantOf(problem: Problem): string | undefined {
+  const { cause, signs } = problem;
+  const { values } = signs;
+  const { stop } = signs as Partial<RequestSigns>;
+  const variants: Partial<Record<CauseId, unknown>> = {
+    hung: values['probe'],
+    oomKilled: values['limit'] === undefined && 'node',
+    crashed: (signs as PodSigns).restarts === 0 && 'now',
+    diskPressure: problem.isQuiet && 'lingering',
+    memoryPressure: problem.isQuiet && 'lingering',
+    targetPort: values['listening'] === '' && 'none',
+    selector: values['selector'] === '' && 'none',
+    policy: stop?.host ? 'dns' : stop?.blocked?.direction,
+    dnsDown: stop?.service === undefined && 'missing',
+  };
+  return (variants[cause.id] || undefined) as string | undefined;
+}
+
+/** The scheduler's reasons, and what the cluster autoscaler is doing about them. */
+function schedulingText({ obstacles, detail = '', key }: PodSigns, { store, facts, language }: Context): string[] {
+  if (!obstacles) return [];
+  const rule = /anti-affinity/.test(detail) ? 'antiAffinity' : /spread/.test(detail) ? 'spread' : 'affinity';
+  const reasons = obstacles.slice(0, 3).map(({ what, count }) => {
+    const nodes = textOf(language, 'nodes', { count });
+    return textOf(language, `obstacle.${what === 'affinity' ? rule : what}`, { nodes });
+  });
+  const mark = store.marks
+    .about(key)
+    .findLast(({ method, atUs }) => method.startsWith('cluster-autoscaler.') && atUs <= facts.nowUs);
+  return compact(...reasons, mark && whyText(language, mark.method, mark.params, mark));
+}
+
+function wordsOf(problem: Problem, context: Context): Words {
+  const { cause, signs, keys } = problem;
+  const { facts, language } = context;
+  if (outageCauses.some(({ id }) => id === cause.id)) {
+    const { title, text = '' } = headlineOf(facts, language);
+    return { title, text };
+  }
+  const count = keys.length;
+  const who = textOf(language, 'who', { ...signs.values, count, context: count === 1 ? 'single' : undefined });
+  const values = { ...signs.values, count, who, context: variantOf(problem) };
+  const { phase, evicted } = signs.values;
+  const isPending = cause.view === 'capacity';
+  const sentences = compact(
+    ...(isPending ? schedulingText(signs as PodSigns, context) : []),
+    textOf(language, `cause.${cause.id}.text`, values),
+    phase !== undefined && textOf(language, `phase.${phase}`),
+    cause.id.endsWith('Pressure') && evicted !== 0 && textOf(language, 'evicted', { count: evicted }),
+  );
+  const title = problem.requests
+    ? symptomOf(problem.requests, language)
+    : textOf(language, isPending ? 'pending' : `cause.${cause.id}.title`, values);
+  return { title, text: sentences.join(' ') };
+}
+
+/** Gives the share of failing requests in the same steps as the stage does. */
+function symptomOf(requests: NonNullable<Problem['requests']>, language: Language): string {
+  if ('by' in requests) {
+    const from = requests.by.startsWith('pods/') ? 'pod' : 'you';
+    return textOf(language, `sent.${from}`, { pod: shortPodName(nameOf(requests.by)) });
+  }
+  const share = requests.share > 0 ? requestOutcomesOf(requests.share) : 'few';
+  return textOf(language, `failing.${share}`, { name: nameOf(requests.service) });
+}
+
+function subjectOf({ cause, signs }: Problem): string | undefined {
+  if (cause.view === 'cluster') return undefined;
+  if (cause.id === 'proxyDown') return `${signs.values['node']}/kube-proxy`;
+  return signs.key || undefined;
+}
+
+const MAX_DETAIL = 220;
+/** These causes' text already says all that Kubernetes' message does. */
+const SAID = /^(hung|oomKilled|completes|crash|unknownImage|resources|cordon|nodeSelector|affinity)/;
+
+export function explain(problem: Problem, context: Context): Explanation {
+  const { because } = problem;
+  const root = because ?? problem;
+  const { cause, signs } = root;
+  const { title, text } = wordsOf(problem, context);
+  const reason = because && wordsOf(because, context);
+  const ns = namespaceFlag(String(signs.values['namespace'] ?? ''));
+  const isComplete = [...cause.command.matchAll(/\{\{(name|selector|target)\}\}/g)].every(
+    ([, one]) => signs.values[one!],
+  );
+  const detail = SAID.test(cause.id) ? undefined : signs.detail?.trim();
+  const { outage, recovery } = context.facts;
+  const isFailedNode = signs.values['phase'] !== undefined && signs.key === `nodes/${recovery?.node}`;
+  return {
+    id: root.id,
+    cause: cause.id,
+    title,
+    text: compact(text, reason?.title, reason?.text).join(' '),
+    detail: detail && detail.length > MAX_DETAIL ? `${detail.slice(0, MAX_DETAIL)}…` : detail,
+    command: `kubectl ${fillIn('en', isComplete ? cause.command : 'get pods -o wide{{ns}}', { ...(signs.values as object), ns })}`,
+    view: { name: cause.view, subject: subjectOf(root) },
+    lesson: cause.lesson,
+    isQuiet: problem.isQuiet,
+    hasTimeline: isFailedNode || (!because && cause.id === outage?.component),
+  };
+}

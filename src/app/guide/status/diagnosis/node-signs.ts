@@ -1,0 +1,70 @@
+import type { ActorState } from '../../../../protocol/index.ts';
+import { movable, nodeFailureOf, type NodeFailure } from '../../../stage/failures/node-failure.ts';
+import { conditionOf, isReady, parseTime, pressuresOf } from '../../../state/index.ts';
+import { createdUs } from '../../../views/drawing/records.ts';
+import { isLost } from '../recovery.ts';
+import { SECOND_US, type Moment, type Signs } from './signs.ts';
+
+export interface NodeSigns extends Signs {
+  readonly failure: NodeFailure | undefined;
+  readonly runtime: ActorState;
+  readonly proxy: ActorState;
+  /** Whether its runtime has exited and is about to be restarted. */
+  readonly isRestarting: boolean;
+  readonly pressures: readonly string[];
+  /** What it is still short of. A pressure condition outlasts the shortage. */
+  readonly shortages: readonly string[];
+  /** Whether its kubelet reports that it isn't Ready, although it has had time to start. */
+  readonly isNotReady: boolean;
+}
+
+const STARTING_US = 60 * SECOND_US;
+
+/** Returns what is recorded about a node, or undefined if it's healthy. */
+export function nodeSigns({ world, marks, atUs }: Moment, node: string): NodeSigns | undefined {
+  const key = `nodes/${node}`;
+  const record = world.object(key)!;
+  const machine = world.get('machines', node);
+  if (!machine) return undefined;
+  const { runtime: runtimeName = 'containerd' } = machine;
+  const stateOf = (process: string): ActorState => world.get('actors', `${node}/${process}`)?.state ?? 'running';
+  const [runtime, proxy] = [stateOf(runtimeName), stateOf('kube-proxy')];
+  const failure = nodeFailureOf(world, node, 0);
+  const pressures = pressuresOf(record);
+  const isNotReady = !isReady(record) && atUs - createdUs(record) > STARTING_US;
+  if (!failure && runtime === 'running' && proxy === 'running' && pressures.length === 0 && !isNotReady)
+    return undefined;
+  const pods = movable(world, node);
+  const remaining = pods.filter((pod) => !isLost(pod)).length;
+  const faults = [node, ...world.actorsByMachine.keys(node)].flatMap(
+    (about) => marks.about(about).findLast((mark) => mark.kind === 'fault' && mark.atUs <= atUs)?.atUs ?? [],
+  );
+  const condition = conditionOf(record, pressures[0] ?? 'Ready');
+  const evicted = pods.filter(({ object }) => object['status']?.reason === 'Evicted');
+  const { host } = world.get('actors', `${node}/kubelet`) ?? {};
+  const shortages = (['disk', 'memory'] as const).filter((resource) => {
+    const { usedBytes = 0, evictionBytes = 0 } = host?.[resource] ?? {};
+    return usedBytes > evictionBytes || machine.filled?.includes(resource);
+  });
+  const phase = failure?.believed === 'Ready' ? 'unnoticed' : remaining > 0 ? 'waiting' : 'over';
+  return {
+    key,
+    group: key,
+    sinceUs: faults.length > 0 ? Math.max(...faults) : parseTime(condition?.lastTransitionTime),
+    failure,
+    runtime,
+    proxy,
+    isRestarting: world.get('actors', `${node}/${runtimeName}`)?.restart !== undefined,
+    pressures,
+    shortages,
+    isNotReady,
+    detail: isNotReady && !failure ? conditionOf(record, 'Ready')?.message : undefined,
+    values: {
+      name: node,
+      node,
+      runtime: runtimeName,
+      evicted: evicted.length,
+      phase: failure && phase,
+    },
+  };
+}

@@ -1,0 +1,157 @@
+import type { Container, ContainerStatus } from 'kubernetes-types/core/v1.d.ts';
+import type { ContainerReading, ObjectRecord } from '../../../../protocol/index.ts';
+import { specOf, statusesOf } from '../../../registry/stand-ins/containers.ts';
+import { shortPodName } from '../../../stage/pod-view.ts';
+import { conditionOf, isReady, nodeNameOf, parseTime, splitObjectKey, type World } from '../../../state/index.ts';
+import { createdUs } from '../../../views/drawing/records.ts';
+import { keyOf, lineageOf } from '../../../views/drawing/workloads.ts';
+import { obstaclesIn, type Obstacle } from '../obstacles.ts';
+import { namesOf, SECOND_US, type Moment, type Signs, type Warning } from './signs.ts';
+
+export interface PodSigns extends Signs {
+  readonly pod: ObjectRecord;
+  readonly isReady: boolean;
+  /** How long it has not been Ready since its container started, or how long ago its deletion was due. */
+  readonly waitedUs: number;
+  /** The scheduler's reasons, most common first. Undefined unless it found no node. */
+  readonly obstacles: readonly Obstacle[] | undefined;
+  /** Why its troubled container is waiting, such as `ImagePullBackOff`, or ''. */
+  readonly waiting: string;
+  /** How that container ended, if it did recently. */
+  readonly exit: { readonly exitCode: number; readonly reason?: string } | undefined;
+  readonly restarts: number;
+  readonly hangs: boolean;
+  /** Whether the kubelet recently killed a container because of a probe. */
+  readonly isKilled: boolean;
+  /** The reason of its latest Warning event that still applies, or ''. */
+  readonly warning: string;
+  readonly isUnknownImage: boolean;
+}
+
+/** A container that has restarted counts as troubled for this long, so that a slow crash loop doesn't look healthy. */
+const RESTARTED_US = 60 * SECOND_US;
+
+export const readingOf = (world: World, pod: ObjectRecord, container: string): ContainerReading | undefined =>
+  world.get('readings', `${keyOf(pod)}/${container}`) as ContainerReading | undefined;
+
+function exitOf({ state, lastState }: ContainerStatus, atUs: number): PodSigns['exit'] {
+  const exit = state?.terminated ?? lastState?.terminated;
+  const isOver = state?.running && atUs - parseTime(state.running.startedAt) > RESTARTED_US;
+  // After a reboot, every container has ended for an unknown reason.
+  return isOver || exit?.reason?.endsWith('Unknown') ? undefined : exit;
+}
+
+/** The container that is most likely to be the trouble. Init containers come first, and the others wait for them. */
+function troubledContainer(world: World, pod: ObjectRecord, atUs: number) {
+  const inits: readonly ContainerStatus[] = pod.object['status']?.initContainerStatuses ?? [];
+  const all = (statusesOf(pod) as readonly ContainerStatus[]).filter(
+    (one) => !(inits.includes(one) && one.state?.terminated?.exitCode === 0),
+  );
+  const hung = all.find(({ name }) => {
+    const reading = readingOf(world, pod, name);
+    return reading?.hangs && !reading.exit;
+  });
+  const status = hung ?? all.find(({ ready }) => !ready) ?? all.find((one) => exitOf(one, atUs));
+  return { status, hangs: hung !== undefined };
+}
+
+/** The first of the pod's claims that is missing or has no volume. */
+function unboundClaim(world: World, { object: { metadata, spec } }: ObjectRecord): string | undefined {
+  const volumes: readonly { persistentVolumeClaim?: { claimName: string } }[] = spec.volumes ?? [];
+  return volumes
+    .flatMap(({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName ?? [])
+    .find(
+      (name) =>
+        world.object(`persistentvolumeclaims/${metadata.namespace}/${name}`)?.object['status']?.phase !== 'Bound',
+    );
+}
+
+/** The probe that made the kubelet kill a container just now, or just before the `exited` one ended. */
+function killingProbe(
+  { marks, atUs }: Pick<Moment, 'marks' | 'atUs'>,
+  key: string,
+  exited: ContainerStatus | undefined,
+): string | undefined {
+  const killing = marks.about(key).findLast((mark) => mark.method === 'kubelet.killing' && mark.atUs <= atUs);
+  if (!killing) return undefined;
+  const endedUs = parseTime((exited?.state?.terminated ?? exited?.lastState?.terminated)?.finishedAt) || atUs;
+  const graceUs = (Number(killing.params['gracePeriodSeconds']) + 5) * SECOND_US;
+  const [, probe] = /(liveness|startup) probe/i.exec(String(killing.params['reason'])) ?? [];
+  return endedUs < killing.atUs + graceUs ? probe?.toLowerCase() : undefined;
+}
+
+/** Why a container is waiting. The message of a back-off doesn't say why. */
+function waitingMessage(status: ContainerStatus | undefined, warnings: readonly Warning[]): string | undefined {
+  const { reason = '', message } = status?.state?.waiting ?? {};
+  if (reason === 'CrashLoopBackOff') return status?.lastState?.terminated?.message;
+  const pull = reason.includes('Image') ? warnings.find((one) => one.message.startsWith('Failed to pull')) : undefined;
+  return pull?.message ?? message;
+}
+
+/** Returns what is recorded about a pod, or undefined if it's healthy or has completed. */
+export function podSigns(
+  { world, marks, atUs }: Moment,
+  pod: ObjectRecord,
+  warnings: readonly Warning[],
+  unknownImages: readonly string[],
+): PodSigns | undefined {
+  const { metadata, spec, status: podStatus = {} } = pod.object;
+  const { status, hangs } = troubledContainer(world, pod, atUs);
+  const ready = isReady(pod);
+  const isEvicted = podStatus.reason === 'Evicted';
+  if (!metadata.deletionTimestamp && !isEvicted && (podStatus.phase === 'Succeeded' || (ready && !status)))
+    return undefined;
+  const key = keyOf(pod);
+  const container: Partial<Container> = status ? specOf(pod, status) : {};
+  const scheduled = conditionOf(pod, 'PodScheduled');
+  const isUnschedulable = scheduled?.reason === 'Unschedulable' && !nodeNameOf(pod);
+  const changedUs = parseTime(conditionOf(pod, 'Ready')?.lastTransitionTime) || createdUs(pod);
+  const startedUs = parseTime(status?.state?.running?.startedAt) || 0;
+  const exit = status && exitOf(status, atUs);
+  const killedBy = killingProbe({ marks, atUs }, key, exit && status);
+  const isKilled = killedBy !== undefined;
+  const warning = warnings.find((one) =>
+    isKilled ? /^(Liveness|Startup)/.test(one.message) : one.atUs >= startedUs && one.reason !== 'FailedScheduling',
+  );
+  const waiting = status?.state?.waiting;
+  const root = lineageOf(world, pod).at(-1)!;
+  const probe = container.livenessProbe ? 'liveness' : container.readinessProbe ? 'readiness' : undefined;
+  const faultUs = hangs ? marks.about(`${metadata.namespace}/${metadata.name}/${status!.name}`).at(-1)?.atUs : 0;
+  // Timestamps are whole seconds, which can't tell which of two pods is newer.
+  const firstUs = marks.about(key).find((mark) => mark.atUs >= createdUs(pod))?.atUs ?? createdUs(pod);
+  return {
+    key,
+    pod,
+    group: isEvicted ? nodeNameOf(pod) : root,
+    sinceUs: faultUs || (status?.restartCount === 1 || podStatus.phase === 'Failed' ? changedUs : firstUs),
+    isReady: ready,
+    waitedUs:
+      atUs - (metadata.deletionTimestamp ? parseTime(metadata.deletionTimestamp) : Math.max(changedUs, startedUs)),
+    obstacles: isUnschedulable ? obstaclesIn(scheduled.message ?? '') : undefined,
+    waiting: waiting?.reason ?? '',
+    exit,
+    restarts: status?.restartCount ?? 0,
+    hangs,
+    isKilled,
+    warning: warning?.reason ?? '',
+    isUnknownImage: unknownImages.includes(container.image ?? ''),
+    detail: isUnschedulable
+      ? scheduled.message?.replace(/ preemption:.*/, '')
+      : (podStatus.message ?? waitingMessage(status, warnings) ?? warning?.message),
+    values: {
+      ...namesOf(pod),
+      pod: shortPodName(metadata.name!),
+      app: splitObjectKey(root).name,
+      node: nodeNameOf(pod),
+      status: pod.pod?.status,
+      container: status?.name,
+      image: container.image,
+      limit: container.resources?.limits?.['memory'],
+      code: exit?.exitCode,
+      previous: status?.state?.running ? ' --previous' : '',
+      claim: podStatus.phase === 'Pending' ? unboundClaim(world, pod) : undefined,
+      scheduler: spec.schedulerName,
+      probe: killedBy ?? probe,
+    },
+  };
+}

@@ -1,0 +1,187 @@
+import type { FollowedRequest, ObjectRecord, PacketRefusal, TallyRecord } from '../../../../protocol/index.ts';
+import { shortPodName } from '../../../stage/pod-view.ts';
+import { endpointsOf } from '../../../stage/traffic/endpoints.ts';
+import { nodeNameOf, splitObjectKey, type World } from '../../../state/index.ts';
+import { keyOf, objectsOf, selects } from '../../../views/drawing/workloads.ts';
+import { askedName, ipOf, isResolved, mainOf, nameOf, onwardOf, portOf } from '../../../views/network/requests.ts';
+import { portsOf } from '../../../views/network/services.ts';
+import { lastChange } from '../facts.ts';
+import { isLost } from '../recovery.ts';
+import { readingOf } from './pod-signs.ts';
+import { SECOND_US, type Moment, type Signs } from './signs.ts';
+
+/** Where a request stopped. If a proxy or an app made another request to answer it, this is about that one. */
+export interface Stop {
+  readonly askedUs: number;
+  /** `namespace/name`, if it was for a Service. */
+  readonly service: string | undefined;
+  readonly port: number;
+  /** The node whose rules it matched, and what they did. */
+  readonly entered: string;
+  readonly rule: 'chosen' | 'none' | 'reject' | 'drop' | undefined;
+  readonly ip: string | undefined;
+  readonly outcome: 'refused' | 'timeout' | 'error';
+  readonly status?: number | undefined;
+  readonly blocked?: Partial<PacketRefusal> | undefined;
+  /** The name, if it stopped at a DNS lookup. */
+  readonly host?: string | undefined;
+  /** The host and path, if an ingress controller or a Gateway had no rule for them. */
+  readonly unrouted?: string | undefined;
+}
+
+/** For a request whose trace the host no longer has. */
+export function stopOfTally({ service, port, example }: TallyRecord): Stop {
+  const { askedUs, entered, rule, ip, status, stopped } = example;
+  const outcome = example.outcome === 'lost' ? 'timeout' : example.outcome === 'refused' ? 'refused' : 'error';
+  return { askedUs, service, port, entered, rule, ip, outcome, status, blocked: stopped && { direction: 'ingress' } };
+}
+
+export function hasFailed(request: FollowedRequest): boolean {
+  const packet = mainOf(request);
+  if (packet.outcome === undefined) return false;
+  return packet.outcome !== 'open' || (packet.status ?? 0) >= 400 || (!request.packet && !isResolved(packet));
+}
+
+export function stopOfTrace(world: World, request: FollowedRequest, routedTo?: string): Stop {
+  const packet = mainOf(request);
+  const { askedUs, asked, hops, status, host = '', path } = packet;
+  const { route } = hops.at(-1) ?? {};
+  const backend = route?.rules[route.matched]?.service;
+  const onward = onwardOf(packet);
+  // An upstream request that never ends makes the first one time out.
+  if (request.packet && onward && (hasFailed(onward) || mainOf(onward).outcome === undefined))
+    return stopOfTrace(world, onward, backend);
+  const hop = hops.find(({ rules }) => rules);
+  const addressed = objectsOf(world, 'services').find(({ object }) => object['spec']?.clusterIP === ipOf(asked));
+  const target = hops.at(-1)?.chosen ?? hops.at(-1)?.asked ?? asked;
+  const service = hop?.rules?.service ?? routedTo ?? request.service ?? (addressed && keyOf(addressed).slice(9));
+  const stop: Stop = {
+    askedUs,
+    service,
+    port: Number(portOf(asked)),
+    entered: (hop ?? hops[0])?.machine ?? '',
+    rule: hop?.rule ?? (service && !routedTo && hops.length > 0 ? 'none' : undefined),
+    ip: ipOf(target),
+    outcome: packet.outcome === 'open' ? 'error' : packet.outcome === 'refused' ? 'refused' : 'timeout',
+    status,
+    blocked: packet.outcome === 'open' ? undefined : hops.find(({ stopped }) => stopped)?.stopped,
+    host: request.packet ? undefined : askedName(request),
+  };
+  if (!route || onward) return stop;
+  // The controller answered by itself.
+  if (backend) return { ...stop, service: backend, rule: 'reject', entered: '', ip: undefined };
+  return { ...stop, unrouted: host + path };
+}
+
+export interface RequestSigns extends Signs {
+  readonly stop: Stop;
+  readonly service: ObjectRecord | undefined;
+  /** The pods that the Service selects, and the workloads whose pods it would select. */
+  readonly selected: readonly ObjectRecord[];
+  readonly workloads: readonly ObjectRecord[];
+  readonly hasEndpoints: boolean;
+  /** The pod that it was sent to, if it still exists. */
+  readonly target: ObjectRecord | undefined;
+  /** Whether the rules that it matched differ from the endpoints, on a node whose kube-proxy can't update them. */
+  readonly isStale: boolean;
+  /** Whether the pod runs, but doesn't listen on the port that the Service sends to. */
+  readonly isWrongPort: boolean;
+  readonly isTargetOff: boolean;
+  readonly isTargetCut: boolean;
+  readonly isTargetHung: boolean;
+  readonly isTargetDown: boolean;
+  /** Whether the cluster was changed after the request was sent. */
+  readonly isOutdated: boolean;
+  readonly isBlocked: boolean;
+}
+
+/** A container may take this long to open its port. */
+const OPENING_US = 5 * SECOND_US;
+
+const isCut = (world: World, ends: (a: string, b: string) => boolean): boolean =>
+  [...world.tables.links.values()].some(({ a, b, cut }) => cut && (ends(a, b) || ends(b, a)));
+
+function isProxyDown(world: World, node: string): boolean {
+  const proxy = `${node}/kube-proxy`;
+  if ((world.get('actors', proxy)?.state ?? 'running') !== 'running') return true;
+  return isCut(world, (a, b) => [node, proxy].includes(a) && /kube-apiserver$|^\*$/.test(b));
+}
+
+/** The number of the pod's port that a Service port leads to. Undefined if it names a port that the pod doesn't have. */
+function targetPortOf(wanted: number | string | undefined, pod: ObjectRecord | undefined): number | undefined {
+  const containers: readonly { ports?: { name?: string; containerPort: number }[] }[] =
+    pod?.object['spec'].containers ?? [];
+  if (typeof wanted !== 'string') return wanted;
+  return containers.flatMap(({ ports = [] }) => ports).find(({ name }) => name === wanted)?.containerPort;
+}
+
+/** Compares where a request stopped with the cluster as it is now. */
+export function requestSigns({ world, marks, atUs }: Moment, stop: Stop, isApiDown: boolean): RequestSigns {
+  const key = `services/${stop.service}`;
+  const { namespace, name } = splitObjectKey(key);
+  const service = world.object(key);
+  const pods = objectsOf(world, 'pods').filter((pod) => !isLost(pod) || pod.object['status']?.phase === 'Running');
+  const isSelected = ({ object }: ObjectRecord, labels = object.metadata.labels): boolean =>
+    service !== undefined && selects(service, object.metadata.namespace, labels);
+  const selected = pods.filter((pod) => isSelected(pod) && !isLost(pod));
+  const ready = endpointsOf(world, key).filter((endpoint) => endpoint.ready);
+  const target = pods.find(
+    ({ object }) => stop.ip && object['status']?.podIP === stop.ip && !object['spec'].hostNetwork,
+  );
+  const sample = target ?? selected[0];
+  const node = target ? nodeNameOf(target) : '';
+  const containers: readonly { name: string }[] = sample?.object['spec'].containers ?? [];
+  const readings = containers.flatMap((container) => readingOf(world, sample!, container.name) ?? []);
+  const listening = readings.flatMap(({ ports, exit }) => (exit ? [] : ports));
+  const isUp = readings.length > 0 && readings.every((one) => !one.exit && atUs - one.startedAtUs > OPENING_US);
+  const ports = portsOf(service);
+  const port = ports.find((one) => [one.port, one.nodePort].includes(stop.port)) ?? ports[0];
+  const wanted = port?.targetPort ?? stop.port;
+  const isListed = stop.rule === 'chosen' ? ready.some(({ ip }) => ip === stop.ip) : ready.length === 0;
+  const { policies = [], pod: fenced = '' } = stop.blocked ?? {};
+  const fencedIn = fenced.split('/')[0] || namespace;
+  const existing = objectsOf(world, 'networkpolicies')
+    .filter(({ object: { metadata } }) => metadata.namespace === fencedIn)
+    .map(({ object }) => object.metadata.name!)
+    .filter((policy) => policies.length === 0 || policies.includes(policy));
+  const selector: Readonly<Record<string, string>> = service?.object['spec'].selector ?? {};
+  return {
+    key: service ? key : target ? keyOf(target) : '',
+    group: stop.host ?? stop.service ?? stop.ip ?? '',
+    sinceUs: stop.askedUs,
+    stop,
+    service,
+    selected,
+    workloads: ['deployments', 'statefulsets']
+      .flatMap((resource) => objectsOf(world, resource))
+      .filter((workload) => isSelected(workload, workload.object['spec'].template.metadata?.labels)),
+    hasEndpoints: ready.length > 0,
+    target,
+    isStale:
+      stop.rule !== undefined && stop.entered !== '' && !isListed && (isApiDown || isProxyDown(world, stop.entered)),
+    isWrongPort: isUp && !listening.includes(targetPortOf(wanted, sample) ?? -1),
+    isTargetOff: world.get('machines', node)?.powered === false,
+    isTargetCut: isCut(world, (a, b) => [node, stop.entered].includes(a) && ['*', node, stop.entered].includes(b)),
+    isTargetHung: target !== undefined && readings.some(({ hangs, exit }) => hangs && !exit),
+    isTargetDown: target !== undefined && !isUp,
+    isOutdated: (lastChange({ marks }, atUs)?.atUs ?? 0) > stop.askedUs,
+    isBlocked: stop.blocked !== undefined && existing.length > 0,
+    values: {
+      name: stop.service && name,
+      namespace: stop.blocked ? fencedIn : namespace,
+      port: stop.port,
+      targetPort: wanted,
+      listening: [...new Set(listening)].join(', '),
+      selector: Object.entries(selector)
+        .map(([label, value]) => `${label}=${value}`)
+        .join(),
+      node: stop.entered,
+      pod: shortPodName(fenced ? nameOf(fenced) : (sample?.object.metadata.name ?? stop.ip ?? '')),
+      target: sample?.object.metadata.name,
+      policies: existing.join(', '),
+      policy: existing[0],
+      status: stop.status,
+      host: stop.host ?? stop.unrouted,
+    },
+  };
+}

@@ -1,0 +1,232 @@
+/** What the guide says about a problem. `who` is one pod, or several of one workload. */
+export const diagnosis = {
+  eyebrow: 'Most likely cause',
+  eyebrowPast: 'Most likely cause, at the time being viewed',
+  lesson: 'Lesson: {{title}}',
+  others: 'Other problems',
+  opensViews: 'Open the view of a new problem automatically',
+  who: '{{count}} pods of {{app}}',
+  who_single: '{{pod}}',
+  failing: {
+    none: 'All requests to {{name}} are failing.',
+    most: 'Most requests to {{name}} are failing.',
+    few: 'Some requests to {{name}} are failing.',
+    second: '1 in 2 requests to {{name}} is failing.',
+    third: '1 in 3 requests to {{name}} is failing.',
+    fourth: '1 in 4 requests to {{name}} is failing.',
+    fifth: '1 in 5 requests to {{name}} is failing.',
+  },
+  sent: { pod: 'A request from {{pod}} failed.', you: 'Your request failed.' },
+  pending_one: '{{who}} is Pending because no node can run it.',
+  pending_other: '{{who}} are Pending because no node can run them.',
+  nodes_one: '{{count}} node',
+  nodes_other: '{{count}} nodes',
+  obstacle: {
+    cpu: "There isn't enough CPU on {{nodes}}.",
+    memory: "There isn't enough memory on {{nodes}}.",
+    resources: "There isn't enough capacity on {{nodes}}.",
+    cordon: 'Scheduling is disabled on {{nodes}}.',
+    taint: "A taint that the pod doesn't tolerate rules out {{nodes}}.",
+    disk: "The pod's volume isn't available on {{nodes}}.",
+    labels: "The pod's node selector or affinity doesn't match {{nodes}}.",
+    affinity: 'Pod affinity rules out {{nodes}}.',
+    antiAffinity: 'Pod anti-affinity rules out {{nodes}}.',
+    spread: 'A topology spread constraint rules out {{nodes}}.',
+    port: "The pod's host port is in use on {{nodes}}.",
+  },
+  phase: {
+    unnoticed: 'Kubernetes still shows the node as Ready.',
+    waiting: "The node is NotReady, so Services don't use its pods.",
+    over: 'The node is NotReady, and has no pods left to evict.',
+  },
+  evicted_one: '{{count}} pod has been evicted or rejected there.',
+  evicted_other: '{{count}} pods have been evicted or rejected there.',
+  cause: {
+    finalizer: {
+      title: "{{who}} can't finish terminating.",
+      text: 'A finalizer keeps the pod in the API until a controller, or you, removes it from `metadata.finalizers`.',
+    },
+    evicted: {
+      title_one: '{{who}} was evicted from {{node}}.',
+      title_other: '{{count}} pods were evicted from {{node}}.',
+      text: "The node was low on disk space or memory. An evicted pod doesn't restart, and stays listed until it's deleted.",
+    },
+    claim: {
+      title: "{{who}} can't start without a volume.",
+      text: "The PersistentVolumeClaim `{{claim}}` doesn't exist or isn't bound. It needs a matching volume, or a StorageClass that can create one.",
+    },
+    resources: { text: 'The scheduler counts resource requests, not actual use. Lower the requests or add a node.' },
+    cordon: { text: 'Run `kubectl uncordon` on a node to allow new pods there.' },
+    taint: { text: 'Add a toleration to the pod, or remove the cause of the taint.' },
+    nodeSelector: { text: "Label a node, or change the pod's selector." },
+    affinity: { text: 'Relax the rule or add a node.' },
+    unschedulable: { text: 'The scheduler tries again when the cluster changes.' },
+    gated: {
+      title: "{{who}} can't be scheduled yet.",
+      text: 'The scheduler ignores a pod until its `schedulingGates` are removed.',
+    },
+    noScheduler: {
+      title: "{{who}} can't be scheduled.",
+      text: "The pod's `schedulerName` is `{{scheduler}}`, and no scheduler with that name has picked it up.",
+    },
+    image: {
+      title: "{{who}} can't pull an image.",
+      text: "The kubelet on {{node}} can't get `{{image}}`. Check the image's name and tag.",
+    },
+    configMap: {
+      title: "{{who}} can't start without a ConfigMap.",
+      text: 'The pod refers to a ConfigMap or a key that is missing. The kubelet keeps trying, so it starts once you add it.',
+    },
+    secret: {
+      title: "{{who}} can't start without a Secret.",
+      text: 'The pod refers to a Secret or a key that is missing. The kubelet keeps trying, so it starts once you add it.',
+    },
+    volume: {
+      title: "{{who}} can't mount a volume.",
+      text: "Containers don't start until all of the pod's volumes are attached to {{node}} and mounted.",
+    },
+    podNetwork: {
+      title: "{{who}} can't get an IP address.",
+      text: "The network plugin on {{node}} fails to set up the pod, so its containers don't start.",
+    },
+    hung: {
+      title: '{{who}} stopped responding.',
+      text: 'The container has no probes, so Kubernetes still counts it as Ready. A liveness probe would restart it.',
+      text_readiness:
+        "The container's readiness probe takes it out of Services, but only a liveness probe would restart it.",
+      text_liveness: 'The kubelet restarts the container once its liveness probe has failed often enough.',
+    },
+    unknownImage: {
+      title: "Kubeglass can't run this image.",
+      text: 'It only guesses what `{{image}}` does, so the pod may work in a real cluster.',
+    },
+    cannotStart: {
+      title: "{{who}} can't start a container.",
+      text: 'The container `{{container}}` fails before its program runs. Check its command and security context.',
+    },
+    oomKilled: {
+      title: '{{who}} ran out of memory.',
+      text: 'The container `{{container}}` was killed (`OOMKilled`). Its memory limit is {{limit}}. Raise the limit, or make it use less.',
+      text_node:
+        'The container `{{container}}` has no memory limit. The kernel killed it (`OOMKilled`) when {{node}} ran out.',
+    },
+    liveness: {
+      title: '{{who}} failed a {{probe}} probe.',
+      text: "The kubelet restarts the container `{{container}}` whenever that happens. If the app is healthy, check the probe's port, path and timing.",
+    },
+    failed: {
+      title: '{{who}} failed.',
+      text: "The status is `{{status}}`. A failed pod doesn't restart, and stays listed until it's deleted.",
+    },
+    completes: {
+      title: '{{who}} finished and had to be restarted.',
+      text: 'The container `{{container}}` exits with code 0, but `restartPolicy: Always` expects it to keep running. Give it a long-running command, or use a Job.',
+    },
+    crashLoop: {
+      title_one: '{{who}} keeps crashing.',
+      title_other: '{{who}} keep crashing.',
+      text: 'The container `{{container}}` exited with code {{code}}. The kubelet waits longer before each restart (`CrashLoopBackOff`). The logs may say why.',
+    },
+    crashed: {
+      title: '{{who}} crashed.',
+      text: 'The container `{{container}}` exited with code {{code}}, and the kubelet restarted it in the same pod.',
+      text_now: 'The container `{{container}}` exited with code {{code}}.',
+    },
+    readiness: {
+      title_one: '{{who}} is failing its readiness probe.',
+      title_other: '{{who}} are failing their readiness probes.',
+      text: "The container runs, but Services don't use a pod that isn't Ready. Check the probe's port and path.",
+    },
+    notReady: {
+      title_one: "{{who}} isn't Ready yet.",
+      title_other: "{{who}} aren't Ready yet.",
+      text: "The status is `{{status}}`. The pod's events show how far it got.",
+    },
+    quota: {
+      title: 'A quota keeps {{app}} from creating pods.',
+      text: "The API server refuses pods that don't satisfy the namespace's ResourceQuota, so they aren't even listed as Pending.",
+    },
+    admission: {
+      title: "{{app}} can't create its pods.",
+      text: "The API server refuses them, so they aren't even listed as Pending. The controller keeps trying.",
+    },
+    powerOff: { title: '{{node}} has no power.', text: 'Nothing runs on it.' },
+    kubelet: {
+      title: "The kubelet on {{node}} isn't running.",
+      text: 'Its containers keep running, but the node sends no heartbeats.',
+    },
+    partition: {
+      title: '{{node}} is cut off from the API server.',
+      text: "Its containers keep running, but its heartbeats don't arrive.",
+    },
+    runtime: {
+      title: "{{runtime}} on {{node}} isn't responding.",
+      text: "Running containers keep running, but the kubelet can't start, stop or check any.",
+    },
+    diskPressure: {
+      title: '{{node}} is low on disk space.',
+      text: 'Its kubelet reports `DiskPressure`, rejects new pods and evicts pods to free space.',
+      title_lingering: '{{node}} reports disk pressure.',
+      text_lingering: 'Its kubelet rejects new pods until there has been enough disk space for five minutes.',
+    },
+    memoryPressure: {
+      title: '{{node}} is low on memory.',
+      text: 'Its kubelet reports `MemoryPressure` and evicts pods, starting with those that use more than they request.',
+      title_lingering: '{{node}} reports memory pressure.',
+      text_lingering: 'The scheduler avoids the node until there has been enough memory for five minutes.',
+    },
+    nodeNotReady: { title: '{{node}} is NotReady.', text: 'Its kubelet reports a problem, so it gets no new pods.' },
+    proxyDown: {
+      title: "kube-proxy on {{node}} isn't running.",
+      text: "The node's Service rules aren't updated anymore. Requests through it can fail once a Service's endpoints change.",
+    },
+    policy: {
+      text: "The NetworkPolicy `{{policies}}` selects {{pod}} and doesn't allow this traffic, so the packets are dropped.",
+      text_egress:
+        "The NetworkPolicy `{{policies}}` doesn't allow {{pod}} to connect there, so the packets are dropped.",
+      text_dns: "The NetworkPolicy `{{policies}}` blocks DNS on port 53, so `{{host}}` can't be resolved.",
+    },
+    unknownName: {
+      text: "DNS has no address for `{{host}}`. Check the Service's name. From another namespace, use `NAME.NAMESPACE`.",
+    },
+    dnsDown: {
+      text: "The DNS server doesn't answer, so `{{host}}` can't be resolved. Check the CoreDNS pods.",
+      text_missing:
+        "This cluster has no DNS server, so `{{host}}` can't be resolved. To install CoreDNS, run `kubectl apply -f examples/dns.yaml`.",
+    },
+    noRoute: {
+      text: 'No Ingress or Gateway rule matches `{{host}}`, so the controller itself responds with {{status}}.',
+    },
+    noService: { text: "The requests are meant for the Service `{{name}}`, which doesn't exist." },
+    staleRules: {
+      text: "The Service rules on {{node}} are out of date, because its kube-proxy isn't running or can't reach the API server. They don't match the endpoints of `{{name}}`.",
+    },
+    scaledToZero: { text: 'The Service `{{name}}` has no endpoints, because its workload is scaled to 0 replicas.' },
+    selector: {
+      text: 'The Service `{{name}}` has no endpoints, because no pod has the labels `{{selector}}` that it selects.',
+      text_none: 'The Service `{{name}}` has no endpoints, because it has no selector.',
+    },
+    deadEndpoint: { text: "The Service `{{name}}` sent requests to {{pod}}, which can't answer." },
+    noEndpoints: { text: 'The Service `{{name}}` has no Ready pods.' },
+    servicePort: { text: 'The requests go to port {{port}}, but the Service `{{name}}` has no such port.' },
+    localPolicy: { text: 'The traffic policy of `{{name}}` is `Local`, and {{node}} has no Ready pod for it.' },
+    cutOff: { text: "A network link is cut, so requests can't get from {{node}} to {{pod}}." },
+    noAnswer: { text: 'They time out.' },
+    targetPort: {
+      text: 'The Service `{{name}}` sends requests to port {{targetPort}}, but its pods listen on {{listening}}. Change its `targetPort`.',
+      text_none: "The Service `{{name}}` sends requests to port {{targetPort}}, but its pods don't listen on any port.",
+    },
+    podStopped: {
+      text: "Requests went to a pod that has stopped or is stopping. It takes a moment until every node's rules leave it out.",
+    },
+    notListening: { text: "Requests reach {{pod}} while its container isn't listening." },
+    recovering: {
+      text: 'These requests were sent before the latest change took effect. A request can take 10 seconds to time out.',
+    },
+    httpError: { text: 'Requests reach {{pod}}, and the app itself responds with HTTP {{status}}.' },
+    overload: {
+      text: "Requests reach the pods of `{{name}}`, which don't answer in time. Most likely they're overloaded: add replicas or CPU, or reduce the traffic.",
+    },
+    unknown: { text: "The cause isn't clear from the cluster's state. The Network view shows where a request stops." },
+  },
+} as const;

@@ -1,0 +1,29 @@
+import type { ObjectRecord } from '../../../../protocol/index.ts';
+import { conditionOf, splitObjectKey, type World } from '../../../state/index.ts';
+import { lineageOf, objectsOf } from '../../../views/drawing/workloads.ts';
+import { isLost } from '../recovery.ts';
+import { namesOf, type Signs, type Warning } from './signs.ts';
+
+function desiredOf({ resource, object: { spec, status } }: ObjectRecord): number {
+  if (resource === 'jobs') return status?.conditions?.length ? 0 : 1;
+  return spec.replicas ?? status?.desiredNumberScheduled ?? 0;
+}
+
+/** The workloads that have too few pods because the API server refused to create them. */
+export function workloadSigns(world: World, warnings: ReadonlyMap<string, readonly Warning[]>): Signs[] {
+  return ['replicasets', 'statefulsets', 'daemonsets', 'jobs']
+    .flatMap((resource) => objectsOf(world, resource))
+    .flatMap((record) => {
+      const { uid = '' } = record.object.metadata;
+      const refusals = warnings.get(uid)?.filter(({ reason }) => reason === 'FailedCreate') ?? [];
+      // A ReplicaSet's condition outlasts its events, and ends with the failure.
+      const detail =
+        record.resource === 'replicasets' ? conditionOf(record, 'ReplicaFailure')?.message : refusals[0]?.message;
+      if (!detail) return [];
+      const pods = world.byOwner.keys(uid).filter((key) => key.startsWith('pods/') && !isLost(world.object(key)!));
+      if (pods.length >= desiredOf(record)) return [];
+      const key = lineageOf(world, record).at(-1)!;
+      const values = { ...namesOf(record), kind: record.resource.slice(0, -1), app: splitObjectKey(key).name };
+      return { key, group: key, sinceUs: refusals.at(-1)?.atUs ?? 0, detail, values };
+    });
+}

@@ -1,0 +1,45 @@
+import { givenBefore, type ObjectRecord } from '../../../protocol/index.ts';
+import { troubledServices } from '../../stage/traffic/endpoints.ts';
+import { isReady, parseTime, type Store } from '../../state/index.ts';
+import { isOwnPod } from '../../state/objects.ts';
+import type { StatusFacts } from './facts.ts';
+
+/** A pod that isn't Ready after this long may be stuck. */
+const STARTING_US = 8_000_000;
+
+/**
+ * Whether something may be wrong. It's a quick test that errs toward yes, so that the diagnosis is downloaded and run
+ * only when it may have something to say.
+ */
+export function hasTrouble({ world, marks, session, activity, playback }: Store, facts: StatusFacts): boolean {
+  const { nowUs, users, recovery } = facts;
+  if (activity.current.kind !== 'sandbox' || playback.getState().topology?.storm) return false;
+  // The opening is one node's loss of power, and the recovery steps tell all of it.
+  const given = givenBefore(session.file);
+  const [first, second] = session.file.commands.slice(given);
+  if (
+    given > 0 &&
+    !session.isServed &&
+    !second &&
+    (!first || (first.command as { fault?: string }).fault === 'power-off')
+  )
+    if (!facts.outage) return false;
+  const isSuspect = (record: ObjectRecord): boolean => {
+    const { type, involvedObject, metadata, status } = record.object;
+    if (record.resource === 'events') return type === 'Warning' && involvedObject?.kind !== 'Node';
+    if (!isOwnPod(record) || (status?.phase === 'Succeeded' && !metadata.deletionTimestamp)) return false;
+    return (
+      record.pod!.restarts > 0 || (!isReady(record) && nowUs - parseTime(metadata.creationTimestamp) > STARTING_US)
+    );
+  };
+  return (
+    users === 'failing' ||
+    users === 'down' ||
+    !!(facts.outage ?? recovery) ||
+    !!facts.commandFailed ||
+    marks.lastBefore(nowUs, ({ method }) => /^(dns|network-policy)\./.test(method)) !== undefined ||
+    troubledServices(world, world.byResource.keys('services')).length > 0 ||
+    marks.actsUntil(nowUs).some(({ kind }) => kind === 'fault') ||
+    ['events', 'pods'].some((resource) => world.byResource.keys(resource).some((key) => isSuspect(world.object(key)!)))
+  );
+}

@@ -1,0 +1,38 @@
+import { useEffect, useMemo, useRef, useState } from 'react';
+import type { Language } from '../../i18n/index.ts';
+import { contributedCode } from '../../registry/feature/index.ts';
+import { store } from '../../state/index.ts';
+import { lazyModule } from '../../ui/lazy.tsx';
+import type { Diagnosis, Diagnoser } from './diagnosis/diagnoser.ts';
+import { diagnosisTexts } from './diagnosis/text/index.ts';
+import type { StatusFacts } from './facts.ts';
+import { hasTrouble } from './trouble.ts';
+
+const code = lazyModule(() => import('./diagnosis/diagnoser.ts'), {
+  needs: [diagnosisTexts, contributedCode('course')],
+});
+
+/** What is wrong at the time of the facts. Undefined if nothing is, and until the diagnosis has loaded. */
+export function useDiagnosis(facts: StatusFacts, language: Language): Diagnosis | undefined {
+  const [diagnosis, setDiagnosis] = useState<Diagnosis>();
+  const [diagnoser, setDiagnoser] = useState<Diagnoser>();
+  const viewChangedMs = useRef(-Infinity);
+  const isWanted = useMemo(() => hasTrouble(store(), facts), [facts]);
+  useEffect(() => {
+    const note = (): void => void (viewChangedMs.current = performance.now());
+    // A link may have named the view.
+    if (store().view.getState().name !== 'cluster') note();
+    return store().view.subscribe(note);
+  }, []);
+  useEffect(() => {
+    if (!isWanted || diagnoser) return;
+    code.load().then(
+      ({ Diagnoser }) => setDiagnoser(new Diagnoser(setDiagnosis, () => viewChangedMs.current)),
+      // Without it, the status still says that requests fail or that pods aren't Ready.
+      () => undefined,
+    );
+  }, [isWanted, diagnoser]);
+  useEffect(() => diagnoser?.update(isWanted ? facts : undefined, language), [diagnoser, isWanted, facts, language]);
+  useEffect(() => () => diagnoser?.update(undefined, 'en'), [diagnoser]);
+  return isWanted ? diagnosis : undefined;
+}
