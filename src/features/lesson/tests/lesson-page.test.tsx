@@ -71,7 +71,12 @@ test("a challenge accepts a real fix that isn't its solution, but not a fake one
   await lessonShows('Open the terminal');
   await app.command({ type: 'speed', speed: 10 });
   await app.command({ type: 'kubectl', line: 'kubectl run extra --image=nginx:1.27 --labels=app=store' });
-  await waitFor(() => expect(within(lesson()).getByRole('status')).toHaveTextContent('both pods of the Deployment'));
+  const statuses = () => within(lesson()).getAllByRole('status');
+  await waitFor(() =>
+    expect(statuses().map((one) => one.textContent)).toContainEqual(
+      expect.stringMatching(/both pods of the Deployment/),
+    ),
+  );
   await app.command({ type: 'kubectl', line: `kubectl patch service shop -p '{"spec":{"selector":{"app":"shop"}}}'` });
   await says('Why did the requests fail?');
 
