@@ -6,7 +6,7 @@ import type { Mismatch, TestFailure } from '../../logic/task-tests/result.ts';
 import { fill } from '../../logic/values.ts';
 
 /** A failed test in the learner's terms. */
-export interface Explanation {
+interface Explanation {
   /** The command that ran, or the query. */
   readonly subject: string;
   readonly isCommand: boolean;
