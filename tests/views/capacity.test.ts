@@ -53,7 +53,7 @@ test('a trial predicts the node that the scheduler then picks, and explains the 
   expect(results(REPORT, { trial: 2_000 })[1]).toBe('Only fit');
   const [first, second] = results(REPORT, { trial: 900 });
   expect(first).toMatch(/^Score \d+ \|.* Resource fit/);
-  expect(second).toMatch(/^Best: \d+ \|/);
+  expect(second).toMatch(/^Best: \d+ pts \|/);
   expect(await run(resizeCommand(store.world.object(REPORT)!, 'cpu', 900)!)).toMatchObject({ exitCode: 0 });
   await wait(5);
   expect(await kubectl('kubectl get pod report -o jsonpath={.spec.nodeName}')).toBe('node-2');

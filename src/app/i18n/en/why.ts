@@ -104,7 +104,9 @@ export const why: Readonly<Record<string, string>> = {
   'kubelet.node-not-ready': 'The kubelet reports that {{name}} is NotReady.',
   'kubelet.node-ready': 'The kubelet reports that {{name}} is Ready.',
   'kubelet.node-registered': 'The kubelet on {{machine}} registered its node with the API server.',
-  'kubelet.probe': 'The {{probe}} probe of {{container}} in {{name}}: {{result}}.',
+  'kubelet.probe': 'The {{probe}} probe of {{container}} in {{name}} {{result}}.',
+  'kubelet.probe/failure': 'is failing',
+  'kubelet.probe/success': 'succeeded',
   'kubelet.pulling': 'The kubelet on {{machine}} is pulling the image {{image}} for {{name}}.',
   'kubelet.ready': '{{name}} is Ready and can receive traffic.',
   'network-policy.kept-out':

@@ -52,7 +52,7 @@ export const capacity: Translation<typeof en> = {
   onlyFit: '유일한 후보',
   placed: '현재 노드',
   notScored: '배치할 수 있는 노드가 하나뿐이라 점수를 매기지 않습니다.',
-  total: { here: '현재: {{total}}', best: '최고: {{total}}', tied: '동점: {{total}}', fits: '점수 {{total}}' },
+  total: { here: '현재: {{total}}점', best: '최고: {{total}}점', tied: '동점: {{total}}점', fits: '점수 {{total}}' },
   filter: {
     TaintToleration: '톨러레이션 없음',
     NodeAffinity: '레이블 불일치',
