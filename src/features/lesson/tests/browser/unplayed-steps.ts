@@ -4,7 +4,7 @@ import { flushSync } from 'react-dom';
 import { createStore, useStore } from 'zustand';
 import { FittedDocument } from '../../../../app/guide/document/FittedDocument.tsx';
 import type { GuideDocument } from '../../../../app/guide/document/model.ts';
-import { loadTexts, type Language } from '../../../../app/i18n/index.ts';
+import type { Language } from '../../../../app/i18n/index.ts';
 import { store } from '../../../../app/state/index.ts';
 import { lessonFeature } from '../../feature.ts';
 import { enterLesson } from '../../page/activity.ts';
@@ -12,6 +12,7 @@ import { catalog } from '../../page/course/catalog.ts';
 import { loadLesson, type LoadedLesson } from '../../page/course/load.ts';
 import { lessonDocument } from '../../page/Lesson.tsx';
 import { Player } from '../../page/player.ts';
+import { checklists } from '../../page/task-tests/load.ts';
 
 const shown = createStore<GuideDocument | undefined>()(() => undefined);
 
@@ -49,28 +50,24 @@ function hiddenPixels(selector: string): number {
   return Math.round(Math.max(0, ...bottoms.map((bottom) => bottom - body.getBoundingClientRect().bottom)));
 }
 
-async function show(id: string, at: number, language: Language): Promise<void> {
-  const [lesson] = await Promise.all([loadLesson(id), loadTexts()]);
-  flushSync(() => {
-    enterLesson('first-visit');
-    shown.setState(undefined, true);
-  });
-  flushSync(() => shown.setState(documentOf(lesson!, at, language), true));
-}
-
 /** Shows every built-in step. Returns their number, and those in which part of `selector` is out of view. */
 async function measure(selector: string, language: Language) {
   const result = { steps: 0, overflowing: [] as string[] };
-  for (const { id } of catalog)
-    for (const [at] of (await loadLesson(id))!.steps.entries()) {
-      await show(id, at, language);
+  const lessons = await Promise.all(catalog.map(({ id }) => loadLesson(id)));
+  await checklists.load();
+  enterLesson('first-visit');
+  // The stage has no part in the guide's size, and would be laid out again for every step.
+  document.querySelector('main')!.style.display = 'none';
+  for (const lesson of lessons)
+    for (const at of lesson!.steps.keys()) {
+      flushSync(() => shown.setState(documentOf(lesson!, at, language), true));
       const pixels = hiddenPixels(selector);
       result.steps++;
-      if (pixels > 0) result.overflowing.push(`${id}, step ${at + 1}: ${pixels} px`);
+      if (pixels > 0) result.overflowing.push(`${lesson!.id}, step ${at + 1}: ${pixels} px`);
     }
   return result;
 }
 
-const unplayedSteps = { show, measure };
+const unplayedSteps = { measure };
 export type UnplayedSteps = typeof unplayedSteps;
 Object.assign(globalThis, { unplayedSteps });
