@@ -198,7 +198,8 @@ export async function openApp(options: AppOptions = {}): Promise<App> {
     resetModuleStores();
     history.replaceState(null, '', '/');
   });
-  if (!first) localStorage.setItem('kubeglass.settings', JSON.stringify({ instruments: true, opensViews: false }));
+  // The view stays as the test left it, also when something fails in the cluster.
+  localStorage.setItem('kubeglass.settings', JSON.stringify({ instruments: !first, opensViews: false }));
   await options.before?.();
   await app.load(hash);
   return app;

@@ -1,5 +1,6 @@
 import { screen, waitFor, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
+import { store } from '../../src/app/state/index.ts';
 import { openApp } from '../harness/app.tsx';
 import { card } from '../harness/app/select.ts';
 import { captionShows, click, find, press, region, shows } from '../harness/app/find.ts';
@@ -45,6 +46,7 @@ test("another of three schedulers takes over when the leader's Lease expires, an
 test('the caption explains why a pod fits on no node, and opens the view that shows it', async () => {
   const app = await openApp({ first: true, hash: '' });
   await app.command({ type: 'speed', speed: 1 });
+  store().settings.getState().change({ opensViews: true });
   const spec = { containers: [{ name: 'big', image: 'nginx', resources: { requests: { cpu: '64' } } }] };
   const manifest = JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'big' }, spec });
   await app.command({ type: 'apply', manifest });
