@@ -154,6 +154,11 @@ export class Viewers {
         return this.serverHost.cancel();
       case 'clock':
         return this.clock(message.command);
+      // The clock is shared, so one page's lesson or slider doesn't set its pace.
+      case 'direct':
+      case 'effect':
+      case 'rush':
+        return;
     }
   }
 

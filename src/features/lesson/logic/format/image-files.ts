@@ -19,7 +19,7 @@ const SIGNATURES = [
 ] as const;
 
 /** An image file as a data URL. The type comes from the content, so this is undefined for any other file. */
-export function dataUrlOf(bytes: Uint8Array): string | undefined {
+function dataUrlOf(bytes: Uint8Array): string | undefined {
   let binary = '';
   for (const byte of bytes) binary += String.fromCharCode(byte);
   const type = SIGNATURES.find(([, signature]) => signature.test(binary.slice(0, 2_000)))?.[0];
