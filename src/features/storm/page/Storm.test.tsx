@@ -47,7 +47,7 @@ test('the result has the par of its day, the cause of the worst minute and a les
   const result = show();
   expect(within(result).getByRole('progressbar', { name: /^Running the same storm/ })).toBeInTheDocument();
   expect(result).toHaveTextContent(
-    /Minute \d was the worst, with \d+ failed requests\. .* keep up with the traffic spike/,
+    /Minute \d was the worst, with [\d,]+ failed requests\. .* keep up with the traffic spike/,
   );
   await userEvent.click(within(result).getByRole('button', { name: 'Learn about scaling' }));
   expect(store().activity.current.lesson).toBe('scale-out');
