@@ -16,7 +16,7 @@ test('the page loads the lecture in both languages, and the course does not list
 test('what the slides claim happens in the simulation', () => {
   const lines: string[] = [];
   runLessonCommand(['check', lecturePath], (line) => lines.push(line));
-  expect(lines).toEqual([`ok     ${lecturePath}`, '1 passed, 0 failed']);
+  expect(lines).toEqual([`ok     ${lecturePath}`, expect.stringMatching(/^ +waiting: /), '1 passed, 0 failed']);
 });
 
 test('every slide shows its subject, and a clicker is enough to advance', () => {
