@@ -39,7 +39,7 @@ export const DaemonBadge = memo(function DaemonBadge({ machine, component, activ
       {...(word === undefined ? {} : { 'aria-description': word })}
       {...targetAttribute({ kind: 'actor', key: id })}
     >
-      <span>{component}</span> {activity && <b>{activity.text}</b>}
+      <span>{component}</span> {activity && <b data-text={activity.text} />}
     </button>
   );
 });
