@@ -1,6 +1,13 @@
 import type { ReactNode } from 'react';
 import { onTestFinished } from 'vitest';
-import { SECRET_LINE, SECRET_VALUE, show, showAndPress, type Exports } from '../../../../tests/harness/exports.tsx';
+import {
+  press,
+  SECRET_LINE,
+  SECRET_VALUE,
+  show,
+  showAndPress,
+  type Exports,
+} from '../../../../tests/harness/exports.tsx';
 import { lessonFrom, webLesson } from '../../../../tests/harness/lessons.ts';
 import { store } from '../../../app/state/index.ts';
 import { lessonFor } from '../../lesson/logic/student.ts';
@@ -21,9 +28,10 @@ async function choose(source: string): Promise<void> {
   onTestFinished(() => original.setState(undefined, true));
 }
 
-async function handOut(): Promise<ReactNode> {
+/** There is no worker here to play the lesson, so the dialog asks first. */
+async function handOut(): Promise<void> {
   await choose(webLesson(['Read', `setup: kubectl ${SECRET_LINE}`], ['End']));
-  return <HandOut />;
+  await showAndPress(<HandOut />, 'Hand out anyway');
 }
 
 async function handIn(): Promise<ReactNode> {
@@ -49,7 +57,7 @@ async function downloadGrades(): Promise<void> {
 
 export const exported: Exports = {
   'page/CopyLink.tsx': {
-    'homework link': { asks: 'Show the link anyway', make: async () => show(await handOut()) },
+    'homework link': { asks: 'Show the link anyway', make: handOut },
     'hand-in link': { asks: 'Show the link anyway', make: async () => show(await handIn()) },
   },
   'page/Grading.tsx': { grades: { is: /^\uFEFF?"Name",.*\r\n"Ada",1,1,.*\r\n$/, make: downloadGrades } },
@@ -57,6 +65,6 @@ export const exported: Exports = {
     'hand-in': { asks: 'Download anyway', make: async () => showAndPress(await handIn(), 'Download file') },
   },
   'page/HandOut.tsx': {
-    original: { asks: 'Download anyway', make: async () => showAndPress(await handOut(), 'Download the original') },
+    original: { asks: 'Download anyway', make: () => handOut().then(() => press('Download the original')) },
   },
 };
