@@ -18,13 +18,16 @@ import { reviewFile } from '../logic/review/review.ts';
 import { withImagesBeside } from './image-folder.ts';
 import { textOf } from './lesson-file.ts';
 
-const USAGE = 'usage: kubeglass lesson check [--verbose] [--seed N] [--student NAME] [--task ID] FILE…';
+const USAGE =
+  'usage: kubeglass lesson check [--verbose] [--seed N] [--student NAME] [--task ID] [--solutions-only] FILE…';
 
 interface Options {
   readonly seed: number | undefined;
   readonly student: string | undefined;
   /** The only task of a graded lesson to play. */
   readonly task: string | undefined;
+  /** Skips `accepts`, `rejects` and the second play, at the page's pace. */
+  readonly solutionsOnly: boolean;
   readonly log: Log;
 }
 
@@ -57,9 +60,14 @@ function withOnlyTask(lesson: Lesson, id: string): Lesson {
   return { ...lesson, steps: lesson.steps.map((step) => (step === task.step ? step : { ...step, points: undefined })) };
 }
 
+const withOnlySolutions = (lesson: Lesson): Lesson => ({
+  ...lesson,
+  steps: lesson.steps.map((step) => ({ ...step, accepts: [], rejects: [] })),
+});
+
 function checkFile(
   path: string,
-  { seed, student, task, log }: Options,
+  { seed, student, task, solutionsOnly, log }: Options,
   report: (waiting: Waiting) => void,
 ): readonly Finding[] {
   try {
@@ -68,12 +76,13 @@ function checkFile(
     if (!lesson.ok && lesson.problems[0]!.reason === 'isTranslation') return checkTranslation(path, text);
     const reviewed = review(path, text, readLesson);
     if (!lesson.ok || reviewed.some(({ isWarning }) => !isWarning)) return reviewed;
-    const played = student === undefined ? lesson.value : lessonFor(lesson.value, student);
+    const whole = student === undefined ? lesson.value : lessonFor(lesson.value, student);
+    const played = solutionsOnly ? withOnlySolutions(whole) : whole;
     if (task !== undefined) return [...checkLesson(withOnlyTask(played, task), log), ...reviewed];
     const findings = [...checkLesson(played, log), ...reviewed];
     const isPlayable = findings.every(({ isWarning }) => isWarning);
     if (!isPlayable || played.graded) return findings;
-    const paced = isDeck(played) ? [] : checkPace(played, log, report);
+    const paced = isDeck(played) || solutionsOnly ? [] : checkPace(played, log, report);
     return [...findings, ...paced, ...(seed === undefined ? [] : playCarelessly(played, seed, log))];
   } catch (error) {
     return [{ line: 1, message: (error as Error).message }];
@@ -91,7 +100,8 @@ const expand = (path: string): string[] =>
 
 function parse(argv: readonly string[], print: Log): Options & { readonly files: readonly string[] } {
   const text = { type: 'string' } as const;
-  const options = { verbose: { type: 'boolean' }, seed: text, student: text, task: text } as const;
+  const flag = { type: 'boolean' } as const;
+  const options = { verbose: flag, seed: text, student: text, task: text, 'solutions-only': flag };
   const { values, positionals } = parseArgs({ args: [...argv], options, allowPositionals: true });
   const [command, ...paths] = positionals;
   const files = paths.flatMap(expand);
@@ -99,7 +109,8 @@ function parse(argv: readonly string[], print: Log): Options & { readonly files:
   if (files.length === 0) throw new Error('no lesson files given');
   if (values.seed !== undefined && !/^\d{1,9}$/.test(values.seed)) throw new Error('--seed must be a whole number');
   const seed = values.seed === undefined ? undefined : Number(values.seed);
-  return { files, seed, student: values.student, task: values.task, log: values.verbose ? print : () => undefined };
+  const { student, task, 'solutions-only': solutionsOnly = false } = values;
+  return { files, seed, student, task, solutionsOnly, log: values.verbose ? print : () => undefined };
 }
 
 /** Runs `kubeglass lesson …`. Returns the exit code: 1 if a file fails, and 2 for an invalid command line. */
