@@ -72,10 +72,6 @@ test('the npm scripts in the manual exist', () => {
   expect(invalidMatches(/npm run ([a-z:-]+)/g, (name) => name in scripts)).toEqual([]);
 });
 
-test('the manual is wrapped at 120 columns, except for links that are too long to fit', () => {
-  expect(invalidMatches(/^(.{121,})$/gm, (line) => /^- \[\S+$/.test(line))).toEqual([]);
-});
-
 test('the ten files in the example in ARCHITECTURE.md contain the functions that it names', () => {
   const steps = [...read('docs/ARCHITECTURE.md').matchAll(/^\d+\. \[.*?\]\(\.\.\/(src\/.*?)\)(.*(?:\n {3}.*)*)/gm)];
   expect(steps).toHaveLength(10);

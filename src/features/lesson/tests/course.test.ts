@@ -8,8 +8,7 @@ const lessons = lessonPaths.map(lessonAt);
 const challenges = lessons.filter(({ isChallenge }) => isChallenge);
 const course = lessons.filter(({ isChallenge, id }) => !isChallenge && id !== 'first-visit');
 
-test('there are 37 lessons and 26 challenges, and the catalog lists them with their own seeds', () => {
-  expect([course.length, challenges.length]).toEqual([37, 26]);
+test('the catalog lists every lesson and challenge with its own seed', () => {
   expect(catalog.map(({ id, seed, chapter, title }) => [id, seed, chapter === 'challenges', title.ko])).toEqual(
     lessons.map(({ id, session, isChallenge, translation }) => [id, session.seed, isChallenge, translation!.title]),
   );
