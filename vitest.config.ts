@@ -7,6 +7,9 @@ const inJsdom = { environment: 'jsdom', testTimeout: 60_000, setupFiles: ['tests
 /** The tests that open the whole page with `openApp`. */
 const wholePage = ['tests/page/*.test.tsx', 'src/**/*-page.test.tsx'];
 
+/** `npm test` leaves these to the full suite. `npm run check` runs those that a change reaches. */
+const slow = '**/*.slow.test.*';
+
 /** Tests that need no browser. Browser tests and seed sweeps have their own configuration. */
 export default defineConfig({
   plugins: [...plugins, lessonCatalog],
@@ -15,14 +18,24 @@ export default defineConfig({
     // These limits catch a hang. They don't measure speed.
     testTimeout: 180_000,
     hookTimeout: 180_000,
+    expect: { poll: { timeout: 30_000 } },
     projects: [
       {
         extends: true,
-        test: { name: 'unit', include: ['src/**/*.test.ts', 'scripts/**/*.test.ts'], exclude: ['**/tests/**'] },
+        test: {
+          name: 'unit',
+          include: ['src/**/*.test.ts', 'scripts/**/*.test.ts'],
+          exclude: ['**/tests/**', slow],
+        },
       },
       {
         extends: true,
-        test: { ...inJsdom, name: 'component', include: ['{src,tests}/**/*.test.tsx'], exclude: wholePage },
+        test: {
+          ...inJsdom,
+          name: 'component',
+          include: ['{src,tests}/**/*.test.tsx'],
+          exclude: [...wholePage, slow],
+        },
       },
       // The page keeps state in its modules, as it may until a reload, so each of these files gets a fresh process.
       { extends: true, test: { ...inJsdom, name: 'page', include: wholePage, isolate: true, testTimeout: 180_000 } },
@@ -31,8 +44,13 @@ export default defineConfig({
         test: {
           name: 'integration',
           include: ['{,src/features/*/}tests/**/*.test.ts'],
-          exclude: ['{,src/features/*/}tests/browser/**', '**/*.long.test.ts'],
+          exclude: ['{,src/features/*/}tests/browser/**', '**/*.long.test.ts', slow],
         },
+      },
+      { extends: true, test: { name: 'slow', include: ['{src,scripts,tests}/**/*.slow.test.ts'] } },
+      {
+        extends: true,
+        test: { ...inJsdom, name: 'slow-component', include: ['{src,tests}/**/*.slow.test.tsx'] },
       },
       {
         extends: true,

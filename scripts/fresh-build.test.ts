@@ -19,7 +19,7 @@ test.each([
   ['lessons/2-workloads/01-pod-dies.ko.md', true],
   ['scripts/lesson-pages/pages.ts', true],
   ['scripts/lesson-catalog-plugin.ts', true],
-  ['scripts/lesson-pages/plugin.test.ts', false],
+  ['scripts/lesson-pages/plugin.slow.test.ts', false],
   ['docs/INSTALL.md', false],
 ])('editing %s makes the build stale: %s', (path, isStale) => {
   const { folder, write } = checkout();

@@ -20,7 +20,7 @@ const workerFiles = new Map<string, string>();
 
 /**
  * For the workers' builds. The names must sort after the worker's own file, because Vite starts the first entry.
- * built-worker.test.ts checks.
+ * built-worker.long.test.ts checks.
  */
 export const workerChunks = (): Plugin => ({
   name: 'kubeglass:worker-chunks',

@@ -1,4 +1,4 @@
-# Runs every seed of the random-fault tests. Each pull request runs a fixed hundred of them.
+# Runs every seed of the random-fault tests. The full suite runs a fixed hundred of them.
 name: All seeds
 
 on:

@@ -4,6 +4,11 @@ on:
   pull_request:
   # The Pages workflow calls this one for every push to main.
   workflow_call:
+    inputs:
+      full:
+        description: Run the full suite instead of npm test
+        type: boolean
+        default: false
 
 permissions:
   contents: read
@@ -15,7 +20,7 @@ jobs:
     container:
       image: node:20-bookworm
       options: --init --shm-size=2g
-    timeout-minutes: 90
+    timeout-minutes: ${{ inputs.full && 150 || 30 }}
     steps:
       - uses: actions/checkout@v6
       - name: Let the tests read the repository
@@ -26,7 +31,10 @@ jobs:
       - uses: azure/setup-helm@v5
         with:
           version: v3.17.3
-      - run: .ci/run
+      - if: ${{ !inputs.full }}
+        run: .ci/run
+      - if: ${{ inputs.full }}
+        run: npm run test:full
       - name: Keep the screenshots that differ
         if: failure()
         uses: actions/upload-artifact@v7

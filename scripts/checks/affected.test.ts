@@ -11,7 +11,7 @@ const sources: Record<string, string> = {
   'src/app/ui/Button.tsx': '',
   'src/app/ui/button.css': '',
   'src/app/stage/Pod.tsx': "const Button = lazy(() => import('../ui/Button.tsx'));",
-  'src/app/stage/Pod.test.tsx': "import { Pod } from './Pod.tsx';\nimport '../../simulation/cluster/run.ts';",
+  'src/app/stage/Pod.slow.test.tsx': "import { Pod } from './Pod.tsx';\nimport '../../simulation/cluster/run.ts';",
   'src/app/guide/types.test.ts': "import type { Props } from '../ui/Button.tsx';",
   'src/features/lesson/page/catalog.ts': "import.meta.glob('../../../../lessons/**/*.md');",
   'src/features/lesson/tests/course.test.ts': "export * from '../page/catalog.ts';",
@@ -28,7 +28,7 @@ const sources: Record<string, string> = {
 const checkout: Checkout = { files: Object.keys(sources), read: (file) => sources[file]! };
 const namesFor = (file: string): string =>
   affectedTests([file], checkout)
-    .map((path) => /(\w+)\.test/.exec(path)![1])
+    .map((path) => /(\w+)(\.slow)?\.test/.exec(path)![1])
     .join(' ');
 
 test.each([

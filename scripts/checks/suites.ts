@@ -8,10 +8,12 @@ const unusedExports = scriptStage('exports', 'node_modules/knip/bin/knip.js', '-
 const format = (...files: string[]): Stage =>
   scriptStage('format', 'node_modules/prettier/bin/prettier.cjs', '--check', '--cache', '--ignore-unknown', ...files);
 const build = scriptStage('build', '--eval', "import('./scripts/fresh-build.mjs').then((m) => m.ensureBuilt())");
-const playLessons = (...paths: string[]): Stage =>
-  scriptStage('lessons', 'bin/kubeglass.mjs', 'lesson', 'check', ...paths);
+const playLessons = (...args: string[]): Stage =>
+  scriptStage('lessons', 'bin/kubeglass.mjs', 'lesson', 'check', ...args);
 const project = (name: string, ...filters: string[]): Stage => vitestStage(name, '--project', name, ...filters);
 const exclusive = (stage: Stage): Stage => ({ ...stage, exclusive: true });
+const seeds = vitestStage('seeds', '--config', 'tests/invariants/vitest.config.ts');
+const browser = (config: string): Stage => exclusive(vitestStage('browser', '--config', `tests/browser/${config}`));
 
 /** Compares a real kubectl with the built-in one. The script lists its failures itself and reports only counts. */
 const kubectl: Stage = {
@@ -36,7 +38,9 @@ function check(since: string | undefined): Stage[] {
   const tests = affectedTests(changed, current);
   const lessons = affectedLessons(changed, current);
   console.log(`${changed.length} changed files reach ${tests.length} test files and ${lessons.length} lesson files.`);
-  const projects = ['unit', 'component', 'page', 'integration'].map((name) => `--project=${name}`);
+  const projects = ['unit', 'component', 'page', 'integration', 'slow', 'slow-component'].map(
+    (name) => `--project=${name}`,
+  );
   return [
     vitestStage('tests', ...projects, ...(tests.length > MAX_LISTED_FILES ? [] : tests)),
     typecheck,
@@ -46,27 +50,41 @@ function check(since: string | undefined): Stage[] {
   ];
 }
 
-/** The stages of `npm run check`, `npm test` and `npm run test:sweeps`. Long stages start first. */
+/** The stages of each test command, which docs/TESTING.md describes. Long stages start first. */
 export const suites: Readonly<Record<string, (since: string | undefined) => readonly Stage[]>> = {
   check,
   test: () => [
+    playLessons('--solutions-only', 'lessons'),
     project('integration'),
     project('component'),
     project('unit'),
-    project('page', 'src/app/'),
-    playLessons('lessons'),
+    project('page', 'src/app/', 'tests/page/saved-items', 'tests/page/exports'),
     typecheck,
     lint(),
     unusedExports,
     build,
-    exclusive(vitestStage('browser', '--config', 'tests/browser/vitest.config.ts')),
+    browser('vitest.config.ts'),
+  ],
+  full: () => [
+    playLessons('lessons'),
+    seeds,
+    project('slow', '--project=slow-component'),
+    ...['page', 'integration', 'long', 'component', 'unit'].map((name) => project(name)),
+    typecheck,
+    lint(),
+    unusedExports,
+    format('.'),
+    build,
+    exclusive(kubectl),
+    browser('vitest.config.ts'),
+    { ...browser('long.config.ts'), name: 'browser-long' },
   ],
   sweeps: () => [
-    vitestStage('seeds', '--config', 'tests/invariants/vitest.config.ts'),
+    seeds,
     project('page', 'tests/page/', 'src/features/'),
     project('long'),
     format('.'),
     exclusive(kubectl),
-    exclusive(vitestStage('browser', '--config', 'tests/browser/long.config.ts')),
+    browser('long.config.ts'),
   ],
 };

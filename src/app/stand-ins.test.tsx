@@ -40,12 +40,12 @@ test("the status says that it can't run an unknown image, and its offer makes th
     </>,
   );
   expect(screen.getByRole('heading', { name: "Kubeglass can't run this image." })).toBeVisible();
-  await userEvent.click(await screen.findByRole('button', OFFER, { timeout: 10_000 }));
+  await userEvent.click(await screen.findByRole('button', OFFER));
   await wait(10);
   const pod = screen.getByRole('button', { name: 'app' });
   expect(pod).toHaveAttribute('aria-description', 'Running, stand-in');
   expect(pod).toHaveClass('pod--stand-in');
-  await screen.findByText(/Pods with this corner mark run a stand-in/, {}, { timeout: 10_000 });
+  await screen.findByText(/Pods with this corner mark run a stand-in/);
   await waitFor(() => expect(screen.queryByRole('button', OFFER)).toBeNull());
   expect(store.playback.getState().upcoming).toEqual([]);
   const { method, about } = store.marks.lastAct(Infinity)!;

@@ -159,7 +159,6 @@ function nextLoad(): number {
 function driveFramesFromQueries(frames: Frames): void {
   const before = { ...getConfig() };
   configure({
-    asyncUtilTimeout: 10_000,
     defaultHidden: true,
     // The default prints the whole page for every failed attempt.
     getElementError: (message) => new Error(message?.slice(0, 2_000)),

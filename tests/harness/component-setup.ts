@@ -1,6 +1,6 @@
 // Runs before every component test file: adds the DOM matchers, the English text and the browser APIs that jsdom lacks.
 import '@testing-library/jest-dom/vitest';
-import { cleanup } from '@testing-library/react';
+import { cleanup, configure } from '@testing-library/react';
 import { afterEach, beforeEach, onTestFinished, vi } from 'vitest';
 import { changeLanguage, loadTexts } from '../../src/app/i18n/index.ts';
 import { resetModuleStores } from './app/module-stores.ts';
@@ -21,6 +21,9 @@ const matchMedia = (media: string) => Object.assign(new EventTarget(), { media, 
 
 Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true, ResizeObserver: IdleResizeObserver, matchMedia });
 Element.prototype.scrollIntoView = () => {};
+
+// This limit catches a wait that never ends. It doesn't measure speed.
+configure({ asyncUtilTimeout: 30_000 });
 
 await loadTexts('en');
 // Test files share their modules, so an earlier test may have switched the language.

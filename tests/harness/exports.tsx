@@ -18,11 +18,10 @@ export type Export =
 /** By the file that makes them, as a path from src/app or from the feature's folder, and then by name. */
 export type Exports = Readonly<Record<string, Readonly<Record<string, Export>>>>;
 
-export const patiently = { timeout: 20_000 };
 export const close = (): void => {};
 
 export async function press(name: string | RegExp): Promise<void> {
-  const button = await screen.findByRole('button', { name }, patiently);
+  const button = await screen.findByRole('button', { name });
   await act(async () => fireEvent.click(button));
 }
 

@@ -1,2 +1,8 @@
-// Runs before every test file. Freezes objects from the simulated etcd, so code that changes one fails at once.
+// Runs before every test file.
+import fc from 'fast-check';
+
+// Freezes objects from the simulated etcd, so code that changes one fails at once.
 Object.assign(globalThis, { __KUBEGLASS_FREEZE__: true });
+
+// A property test without a seed of its own tries the same cases in every run.
+fc.configureGlobal({ seed: 1 });

@@ -1,7 +1,7 @@
 import { defineConfig } from 'vitest/config';
 import { nodeTests, plugins } from '../harness/vitest-options.ts';
 
-/** Seed sweeps: each `*.sweep.ts` file runs many seeds. `npm test` runs a few of them from the matching `*.test.ts`. */
+/** Seed sweeps: each `*.sweep.ts` file runs many seeds. The matching `*.test.ts` runs a few of them. */
 export default defineConfig({
   plugins,
   test: { ...nodeTests, include: ['{,src/features/*/}tests/**/*.sweep.ts'], testTimeout: 30 * 60_000 },

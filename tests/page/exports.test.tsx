@@ -15,16 +15,7 @@ import { importedSession } from '../../src/features/import/tests/imported-sessio
 import { deckFile } from '../../src/features/slides/logic/write.ts';
 import { freshSession, type SessionFile, type SimulationCommand } from '../../src/protocol/index.ts';
 import { openStore } from '../harness/component.ts';
-import {
-  close,
-  patiently,
-  press,
-  SECRET_LINE,
-  SECRET_VALUE,
-  show,
-  showAndPress,
-  type Exports,
-} from '../harness/exports.tsx';
+import { close, press, SECRET_LINE, SECRET_VALUE, show, showAndPress, type Exports } from '../harness/exports.tsx';
 import type { Tab } from '../harness/tab.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
@@ -33,8 +24,8 @@ const MANIFEST = `apiVersion: v1\nkind: Secret\nmetadata: {name: db}\nstringData
 
 async function downloadTrace(): Promise<void> {
   await show(<CausesPanel />);
-  fireEvent.keyDown(await screen.findByRole('button', { name: 'Export' }, patiently), { key: 'Enter' });
-  fireEvent.click(await screen.findByRole('menuitem', { name: 'All recorded traces' }, patiently));
+  fireEvent.keyDown(await screen.findByRole('button', { name: 'Export' }), { key: 'Enter' });
+  fireEvent.click(await screen.findByRole('menuitem', { name: 'All recorded traces' }));
 }
 
 function downloadUnsaved(): Promise<void> {
@@ -122,11 +113,11 @@ test.each(lists)('no link or file of %s has a Secret before the user agrees', as
     }
     await one.make(tab);
     if ('asks' in one) {
-      await waitFor(() => expect(screen.queryByRole('button', { name: one.asks }), name).not.toBeNull(), patiently);
+      await waitFor(() => expect(screen.queryByRole('button', { name: one.asks }), name).not.toBeNull());
       expect(hasLeft(), name).toBe(false);
       await press(one.asks);
     }
-    await waitFor(() => expect(hasLeft(), name).toBe(true), patiently);
+    await waitFor(() => expect(hasLeft(), name).toBe(true));
     if ('is' in one) {
       const content = await new Blob(left).text();
       expect(content, name).toMatch(one.is);

@@ -169,7 +169,7 @@ describe.each(Object.entries(items))('%s', (name, item) => {
     localStorage.setItem(item.key ?? name, item.theirs);
     await editor.save('stale-word');
     await editor.save('another-stale-word');
-    await vi.waitFor(async () => expect(await backUp()).toContain(THEIRS));
+    await expect.poll(() => backUp()).toContain(THEIRS);
 
     localStorage.clear();
     localStorage.setItem(item.key ?? name, item.theirs);

@@ -17,8 +17,7 @@ afterEach(() => history.replaceState(null, '', '/'));
 
 const slide = { atUs: 1_000_000, name: 'Who notices?', choices: ['etcd', 'kubelet'] };
 const close = (): void => {};
-const patiently = { timeout: 30_000 };
-const qrText = async (): Promise<string> => (await screen.findByLabelText('QR', {}, patiently)).textContent;
+const qrText = async (): Promise<string> => (await screen.findByLabelText('QR')).textContent;
 
 function slidesIn(address: string): unknown {
   const session = decodeShareLink(`#${/[#&;](z=[\w-]+)/.exec(address)![1]}`);
@@ -34,7 +33,7 @@ async function run({ store, until }: Tab, command: SimulationCommand): Promise<v
 async function embedCode(): Promise<string> {
   await userEvent.click(screen.getByText('Embed in a web page'));
   const snippet = await screen.findByRole<HTMLTextAreaElement>('textbox', { name: 'HTML for your page' });
-  await vi.waitFor(() => expect(snippet.value).not.toBe(''), patiently);
+  await expect.poll(() => snippet.value).not.toBe('');
   return snippet.value;
 }
 
@@ -96,7 +95,7 @@ test('a deleted Secret is named in a warning, and there is no link until the sen
   const input = 'K=secret; kubectl create $K generic db --from-literal=a=b; kubectl delete $K db\n';
   await run(tab, { type: 'terminal', terminal: 'page', input });
   render(<ShareDialog onClose={close} />);
-  expect(await screen.findByRole('alert', {}, patiently)).toHaveTextContent(/contains Secrets.*default\/db/);
+  expect(await screen.findByRole('alert')).toHaveTextContent(/contains Secrets.*default\/db/);
   expect(screen.queryByRole('textbox', { name: 'Share' })).toBeNull();
 
   await userEvent.click(screen.getByRole('button', { name: 'Share with Secrets' }));
@@ -108,6 +107,6 @@ test('the class QR code warns about a Secret that is only in an undone command',
   const command = { type: 'apply', manifest: 'kind: Secret' } as const;
   store.session.annotate({ futures: [{ toUs: 2_000_000, commands: [{ atUs: 1_000_000, command }] }] });
   render(<ClassCode onClose={close} />);
-  expect(await screen.findByRole('alert', {}, patiently)).toHaveTextContent('This session contains Secrets');
+  expect(await screen.findByRole('alert')).toHaveTextContent('This session contains Secrets');
   expect(screen.queryByLabelText('QR')).toBeNull();
 });

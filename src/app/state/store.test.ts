@@ -202,9 +202,7 @@ describe('a session', () => {
     vi.useRealTimers();
     const { store, host } = open();
     await store.open('#s=garbage');
-    await vi.waitFor(() =>
-      expect(notices(store)).toMatchObject([{ key: 'link-cut', download: { content: '#s=garbage' } }]),
-    );
+    await expect.poll(() => notices(store)).toMatchObject([{ key: 'link-cut', download: { content: '#s=garbage' } }]);
     expect(host().said('start')).toHaveLength(1);
   });
 

@@ -94,6 +94,6 @@ test('who may only look is told so', () => {
 test('a share link stands alone', async () => {
   const { encodeShareLink } = await import('./share-link.ts');
   const { session, wires, workers } = open(encodeShareLink(freshSession('linked')));
-  await vi.waitFor(() => expect(workers).toEqual([{ type: 'start', session: freshSession('linked') }]));
+  await expect.poll(() => workers).toEqual([{ type: 'start', session: freshSession('linked') }]);
   expect([wires.length, session.isServed]).toEqual([0, false]);
 });

@@ -1,7 +1,7 @@
 import { waitFor } from '@testing-library/react';
 import { expect, onTestFinished } from 'vitest';
 import { InProcessWorker, runWorkers } from '../../../../tests/harness/app/worker.ts';
-import { patiently, SECRET_VALUE, showAndPress, type Exports } from '../../../../tests/harness/exports.tsx';
+import { SECRET_VALUE, showAndPress, type Exports } from '../../../../tests/harness/exports.tsx';
 import type { Tab } from '../../../../tests/harness/tab.ts';
 import { Drill } from '../page/drill.ts';
 import { DrillGuide } from '../page/DrillGuide.tsx';
@@ -31,7 +31,7 @@ async function saveReport({ store, until }: Tab): Promise<void> {
       runWorkers();
       expect(run.state.getState().report!.isRunning).toBe(false);
     },
-    { ...patiently, interval: 1 },
+    { interval: 1 },
   );
   drill.state.setState(run.state.getState());
   onTestFinished(() => drill.clear());

@@ -33,7 +33,7 @@ test("a pod that was imported as Pending offers no wait, and marks the nodes onl
   await wait(1);
   expect(verdicts.current).toBeUndefined();
   act(() => store.selection.getState().select({ kind: 'object', key: 'pods/default/huge' }));
-  await waitFor(() => expect(verdicts.current?.byNode.size).toBe(3), { timeout: 20_000 });
+  await waitFor(() => expect(verdicts.current?.byNode.size).toBe(3));
   await kubectl('get pods');
   expect(store.marks.isJustImported(nowUs())).toBe(true);
   await kubectl('cordon node-1');

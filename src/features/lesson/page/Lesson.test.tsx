@@ -83,7 +83,7 @@ test("a step whose claim is false isn't shown, and a translation gets the right 
 
 test('a panel that the learner opens while the cluster is being set up stays open', async () => {
   const { store, shows } = await open(webLesson(['Read this', 'id: first'], ['Done', 'id: last']));
-  await screen.findByRole('button', { name: 'Start over' }, { timeout: 20_000 });
+  await screen.findByRole('button', { name: 'Start over' });
   act(() => store.offerLine());
   await shows('Read this');
   expect(store.settings.getState().drawerOpen).toBe(true);

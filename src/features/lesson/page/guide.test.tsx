@@ -9,7 +9,6 @@ import { Guide } from '../../../app/guide/Guide.tsx';
 import { enterLesson } from './activity.ts';
 
 const S = 1_000_000;
-const TIMEOUT = { timeout: 30_000 };
 const ignore = (): void => {};
 
 function Page() {
@@ -31,8 +30,7 @@ async function afterFault(
   return { ...tab, region: screen.getByRole('region', { name: 'Cluster status' }) };
 }
 
-const press = async (name: string): Promise<void> =>
-  userEvent.click(await screen.findByRole('button', { name }, TIMEOUT));
+const press = async (name: string): Promise<void> => userEvent.click(await screen.findByRole('button', { name }));
 
 test('the ending of the opening reports this run and leads to the first lesson', async () => {
   const { region } = await afterFault('power-off', 420 * S);
@@ -51,7 +49,7 @@ test('the ending of the opening reports this run and leads to the first lesson',
     expect.stringMatching(/^5:\d\dThe new pod is Ready\.$/),
   ]);
   await press('Start the first lesson');
-  expect(await screen.findByRole('region', { name: 'Lesson' }, TIMEOUT)).toHaveTextContent(course[0]!.title.en);
+  expect(await screen.findByRole('region', { name: 'Lesson' })).toHaveTextContent(course[0]!.title.en);
 });
 
 test('a cluster without users is described without requests', async () => {
@@ -77,7 +75,7 @@ test('the tour runs as a lesson to its end, which leads to the course', async ()
   await loadLesson('first-visit');
   enterLesson('first-visit');
   render(<Page />);
-  const lesson = await screen.findByRole('region', { name: 'Lesson' }, TIMEOUT);
+  const lesson = await screen.findByRole('region', { name: 'Lesson' });
   const reaches = async (step: number, title: string): Promise<void> => {
     // Inside `until`, React doesn't render, so wait for the cluster in short runs.
     await waitFor(
@@ -103,5 +101,5 @@ test('the tour runs as a lesson to its end, which leads to the course', async ()
   await reaches(5, 'Kubernetes restored the desired state');
   expect(lesson).toHaveTextContent(`Up next: ${course[0]!.title.en}`);
   await press('Next lesson');
-  await waitFor(() => expect(store.lesson.getState().id).toBe(course[0]!.id), TIMEOUT);
+  await waitFor(() => expect(store.lesson.getState().id).toBe(course[0]!.id));
 }, 120_000);

@@ -18,7 +18,6 @@ import { openLessonFiles } from './editor/open.ts';
 import { editorTexts } from '../text/index.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
-const patiently = { timeout: 30_000 };
 
 const windows = `\uFEFF${example.replaceAll('\n', '\r\n')}`;
 const short = '---\nkubeglass: 1\nid: short\ntitle: Short\n---\n\n## One\n';
@@ -31,7 +30,7 @@ const paste = (target: Element, text: string) =>
   fireEvent.paste(target, { clipboardData: { files: [], getData: () => text } });
 
 async function opened() {
-  await expect.poll(() => store().activity.current.lesson, patiently).toMatch(/^own:/);
+  await expect.poll(() => store().activity.current.lesson).toMatch(/^own:/);
   return (await loadLesson(store().activity.current.lesson!))!;
 }
 
@@ -115,7 +114,7 @@ test('a lesson pasted into the manifest editor is offered instead of inserted', 
   const panel = document.body.appendChild(Object.assign(document.createElement('div'), { className: 'manifest' }));
   onTestFinished(() => panel.remove());
   expect(paste(panel.appendChild(document.createElement('textarea')), short)).toBe(false);
-  await expect.poll(lastMessage, patiently).toBe(translate('lessonEditor')('pasted'));
+  await expect.poll(lastMessage).toBe(translate('lessonEditor')('pasted'));
   expect(store().activity.current.lesson).toBeUndefined();
   notices().at(-1)!.action!.run();
   expect((await opened()).id).toBe('short');

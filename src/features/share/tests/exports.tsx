@@ -1,5 +1,5 @@
 import { fireEvent, screen } from '@testing-library/react';
-import { close, patiently, SECRET_LINE, show, showAndPress, type Exports } from '../../../../tests/harness/exports.tsx';
+import { close, SECRET_LINE, show, showAndPress, type Exports } from '../../../../tests/harness/exports.tsx';
 import { webLesson } from '../../../../tests/harness/lessons.ts';
 import { store } from '../../../app/state/index.ts';
 import { loadLesson } from '../../lesson/page/course/load.ts';
@@ -12,8 +12,8 @@ async function embedLesson(): Promise<void> {
   const { text } = (await loadLesson(lesson))!;
   store().activity.enter({ activity: { kind: 'lesson', lesson, isOwn: true }, isOpen: () => true });
   await show(<EmbedFields seenUs={null} included={{}} />);
-  fireEvent.keyDown(await screen.findByRole('combobox', { name: 'Opens' }, patiently), { key: 'Enter' });
-  fireEvent.keyDown(await screen.findByRole('option', { name: `Lesson: ${text.title}` }, patiently), { key: 'Enter' });
+  fireEvent.keyDown(await screen.findByRole('combobox', { name: 'Opens' }), { key: 'Enter' });
+  fireEvent.keyDown(await screen.findByRole('option', { name: `Lesson: ${text.title}` }), { key: 'Enter' });
 }
 
 const dialog = <ShareDialog onClose={close} />;

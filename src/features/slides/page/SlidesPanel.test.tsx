@@ -24,7 +24,7 @@ async function openPanel() {
 }
 
 async function insertStory(): Promise<void> {
-  await userEvent.click(await screen.findByRole('button', { name: 'Insert a lesson or story' }, { timeout: 20_000 }));
+  await userEvent.click(await screen.findByRole('button', { name: 'Insert a lesson or story' }));
   // A lesson has the same title, further down.
   const [story] = await screen.findAllByRole('menuitem', { name: 'How a pod is created' });
   await userEvent.click(story!);

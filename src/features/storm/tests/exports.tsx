@@ -1,6 +1,6 @@
 import { screen, waitFor } from '@testing-library/react';
 import { expect } from 'vitest';
-import { close, patiently, press, SECRET_LINE, show, type Exports } from '../../../../tests/harness/exports.tsx';
+import { close, press, SECRET_LINE, show, type Exports } from '../../../../tests/harness/exports.tsx';
 import type { Tab } from '../../../../tests/harness/tab.ts';
 import { stormOf } from '../logic/draw.ts';
 import { StormResult } from '../page/StormResult.tsx';
@@ -13,7 +13,7 @@ async function copyResult({ store, until }: Tab): Promise<void> {
   const minutes = [{ answered: 60, failed: 0, pods: 2, millicores: 600, machines: 3 }];
   await show(<StormResult minutes={minutes} onLesson={close} onClose={close} />);
   const copy = { name: 'Copy the result' };
-  await waitFor(() => expect(screen.getByRole('button', copy)).toBeEnabled(), patiently);
+  await waitFor(() => expect(screen.getByRole('button', copy)).toBeEnabled());
   await press(copy.name);
 }
 

@@ -15,6 +15,6 @@ test('a rate-limited answer is sent again until it is counted', async () => {
 
   await userEvent.click(await screen.findByRole('button', { name: /kubelet/ }));
   expect(screen.getByRole('status')).toHaveTextContent('Sending your answer');
-  await screen.findByText(/Your answer was counted/, {}, { timeout: 20_000 });
+  await screen.findByText(/Your answer was counted/);
   expect(fetch.mock.calls.map(([, request]) => request?.body)).toEqual(['{"choice":1}', '{"choice":1}']);
 });

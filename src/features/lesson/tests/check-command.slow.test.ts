@@ -43,6 +43,12 @@ test('the exercise in the guide for authors passes', () => {
 const scale = 'kubectl scale deploy web --replicas=3';
 const task = `check: [{get: pods, ready: true, count: 3}]\ntimeout: 20s\nsolution: ${scale}`;
 
+test('--solutions-only finds a wrong solution, and tries no other answer', () => {
+  const withFake = webLesson(['Step', `${task}\nrejects:\n- kubectl run x --image=nginx:1.27`]);
+  expect(check(withFake, '--solutions-only')).toEqual({ code: 0, output: 'ok     a.md\n1 passed, 0 failed' });
+  expect(check(webLesson(['Step', task.replace('=3', '=1')]), '--solutions-only').code).toBe(1);
+});
+
 test.each([
   [task.replace('count: 3', 'count: 2'), 'a.md:10: check: is already true before the solution'],
   [task.replace('=3', '=1'), 'a.md:10: check[0]: is false after the solution (found: count 1'],

@@ -19,7 +19,6 @@ import { enterLesson } from '../../lesson/page/activity.ts';
 import { importTexts } from '../text/index.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
-const PATIENT = { timeout: 20_000 };
 
 class FakeWorker extends ManualWorker<ImportRequest, ImportReply, ImportReply> {
   reply(reply: ImportReply | { readonly type: 'heartbeat' }): void {
@@ -73,7 +72,7 @@ async function openPage() {
   await importTexts.load();
   render(<Page />);
   const asked = async (index: number): Promise<FakeWorker> => {
-    await waitFor(() => expect(workers[index]?.inputs).toHaveLength(1), PATIENT);
+    await waitFor(() => expect(workers[index]?.inputs).toHaveLength(1));
     return workers[index]!;
   };
   return { ...tab, workers, prefetch, asked };
@@ -168,7 +167,7 @@ test('other options are tried in a new worker, and an invalid field blocks the i
   fireEvent.change(memory, { target: { value: '16Gi' } });
   expect(screen.getByRole('status')).not.toHaveTextContent('become Ready');
   const options = { shape: { nodes: 3, zones: 3, cpu: '4', memory: '16Gi' }, kustomization: 'prod' };
-  await waitFor(() => expect(workers.at(-1)!.inputs).toMatchObject([{ options }]), PATIENT);
+  await waitFor(() => expect(workers.at(-1)!.inputs).toMatchObject([{ options }]));
 });
 
 test('refused objects take one line, and the details name each with its file and line', async () => {
@@ -209,8 +208,8 @@ test.each([
   const { store, until } = await openPage();
   enterLesson(lesson);
   drop([new File([manifest], 'a.yaml')]);
-  await waitFor(() => expect(store.session.file.commands).toMatchObject([{ command: { manifest } }]), PATIENT);
+  await waitFor(() => expect(store.session.file.commands).toMatchObject([{ command: { manifest } }]));
   const notice = () => store.notices.getState().notices.find(({ code }) => code?.includes('a.yaml'));
   await until(() => notice() !== undefined);
-  await waitFor(() => expect(notice()?.action?.label).toBe(label), PATIENT);
+  await waitFor(() => expect(notice()?.action?.label).toBe(label));
 });

@@ -20,7 +20,6 @@ import { editorTexts } from '../../text/index.ts';
 import { enterLesson } from '../activity.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
-const patiently = { timeout: 30_000 };
 
 beforeAll(() => {
   // CodeMirror measures text, and jsdom has no layout.
@@ -67,23 +66,23 @@ test.each([
 
 test('there are no problems only once the latest text has been played', async () => {
   const workers = await openEditor(example);
-  await waitFor(() => expect(workers[0]?.input).toEqual({ source: example }), patiently);
+  await waitFor(() => expect(workers[0]?.input).toEqual({ source: example }));
   act(() => workers[0]!.report(1));
   expect(screen.getByRole('progressbar', { name: 'Step 2 of 4' })).toBeVisible();
   act(() => drafts.source.edit(`${example}\n`));
   expect(workers[0]!.isEnded).toBe(true);
 
-  await waitFor(() => expect(workers).toHaveLength(2), patiently);
+  await waitFor(() => expect(workers).toHaveLength(2));
   act(() => workers[1]!.finish([{ line: 5, message: 'It failed' }]));
   expect(region('Problems')).toHaveTextContent('1 problemLine 5 It failed');
   expect(document.querySelector('.cm-lintRange-error')).toHaveTextContent('minutes');
   act(() => drafts.source.edit(example));
   expect(region('Problems')).toHaveTextContent(/^Playing the lesson to check it…$/);
 
-  await waitFor(() => expect(workers).toHaveLength(3), patiently);
+  await waitFor(() => expect(workers).toHaveLength(3));
   act(() => workers[2]!.crash('out of memory'));
   await userEvent.click(screen.getByRole('button', { name: 'Try again' }));
-  await waitFor(() => expect(workers).toHaveLength(4), patiently);
+  await waitFor(() => expect(workers).toHaveLength(4));
   act(() => workers[3]!.finish([]));
   expect(region('Problems')).toHaveTextContent(/^No problems$/);
 });
@@ -95,9 +94,9 @@ test('a pasted image is inserted, previewed and saved, and its data is hidden', 
       clipboardData: { types: ['Files'], files: [new File([content], 'oven plan.gif', { type: 'image/gif' })] },
     });
   paste('Text');
-  await screen.findByText(/oven plan.gif wasn't added, because it isn't a PNG/, {}, patiently);
+  await screen.findByText(/oven plan.gif wasn't added, because it isn't a PNG/);
   paste('GIF89a');
-  expect(await screen.findByRole('img', { name: 'oven-plan' }, patiently)).toHaveAttribute(
+  expect(await screen.findByRole('img', { name: 'oven-plan' })).toHaveAttribute(
     'src',
     'data:image/gif;base64,R0lGODlh',
   );

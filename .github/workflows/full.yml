@@ -1,0 +1,16 @@
+# Runs every test each night. Start it by hand before a release.
+name: Full suite
+
+on:
+  schedule:
+    - cron: '43 2 * * *'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    uses: ./.github/workflows/test.yml
+    with:
+      full: true
