@@ -19,7 +19,7 @@ export type Engine = Taken<typeof engine>;
 const arrival = z.object({ atUs: instant, stateHash: text(), objects: z.optional(z.record(text(600), text(80))) });
 /**
  * The cluster at one time, after all events due by then: the `stateHash` of a `hash` answer, and a `Summary` of its
- * main objects. Releases up to 0.3.0 wrote no summary.
+ * main objects. Releases before 7c079287 wrote no summary.
  */
 export type Arrival = Taken<typeof arrival>;
 
@@ -46,7 +46,7 @@ const sessionFields = z.object({
   seed: text(),
   /** Files without this field were saved when only `drawn` existed. */
   naming: z._default(naming, 'drawn'),
-  /** The revision of the simulation's rules that the session replays under. Releases up to 0.3.0 didn't write it. */
+  /** The revision of the simulation's rules that the session replays under. Releases before 7c079287 omit it. */
   revision: z.optional(revision),
   topology,
   commands: log,
