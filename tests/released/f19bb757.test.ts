@@ -1,5 +1,3 @@
-import { spawnSync } from 'node:child_process';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { decodeShareLink } from '../../src/app/state/session/share-link.ts';
 import { readInputs } from '../../src/features/homework/command/inputs.ts';
@@ -16,6 +14,7 @@ import { parseSessionFile, type SessionFile } from '../../src/protocol/index.ts'
 import { lessonFrom } from '../harness/lessons.ts';
 import { openRun } from '../harness/session-run.ts';
 import { accepted, samplesOf } from './artefacts.ts';
+import { fieldsOf, kubeglass } from './command-line.ts';
 
 const { released, textOf, jsonOf } = samplesOf('f19bb757');
 type LinkName = 'whole' | 'session' | 'lesson' | 'homework' | 'imported' | 'lessons';
@@ -23,13 +22,6 @@ const links = jsonOf<Readonly<Record<LinkName, string>>>('links.json');
 const lesson = lessonFrom(textOf('lesson.md'));
 
 const sessionInLink = (link: string): SessionFile => accepted(decodeShareLink(link.replace(/slide=\d+&/, '')));
-
-function kubeglass(...argv: string[]): string {
-  const bin = join(import.meta.dirname, '../../bin/kubeglass.mjs');
-  const { status, stdout, stderr } = spawnSync(process.execPath, [bin, ...argv], { encoding: 'utf8' });
-  expect(status, stderr).toBe(0);
-  return stdout;
-}
 
 const FIRST = {
   atUs: 120_000_000,
@@ -127,13 +119,6 @@ test.each([
 
 interface DrillReport {
   readonly failures: readonly { kind: string; target: string; services: Record<string, { least: number }> }[];
-}
-
-/** The path and type of every value, such as `.failures[].kind: string`. */
-function fieldsOf(value: unknown, path = ''): string[] {
-  if (Array.isArray(value)) return value.flatMap((one) => fieldsOf(one, `${path}[]`));
-  if (typeof value !== 'object' || value === null) return [`${path}: ${typeof value}`];
-  return Object.entries(value).flatMap(([key, one]) => fieldsOf(one, `${path}.${key}`));
 }
 
 /** Which node a pod is on may change, so outages are compared by the kind of failure. */

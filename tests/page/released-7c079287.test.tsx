@@ -1,0 +1,29 @@
+import { waitFor } from '@testing-library/react';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { type Backup, readBackup, restoreBackup } from '../../src/app/shell/sessions/backup-file.ts';
+import { store } from '../../src/app/state/index.ts';
+import { openApp } from '../harness/app.tsx';
+import { shows } from '../harness/app/find.ts';
+import { samplesOf } from '../released/artefacts.ts';
+
+const { textOf, jsonOf } = samplesOf('7c079287');
+
+test.each(Object.entries(jsonOf<Record<string, string>>('links.json')))(
+  "the %s's link opens its view",
+  async (_, link) => {
+    await openApp({ hash: link.replace('https://HOST/', '') });
+    await waitFor(() => expect(store().playback.getState().seed).toBe('released-7c079287'));
+    expect(store().view.getState()).toEqual({ name: 'storage', subject: 'pvc/data' });
+  },
+);
+
+test('the backup restores its three sessions, its progress and its exam attempt', async () => {
+  const app = await openApp();
+  const restored = restoreBackup(readBackup(textOf('backup.json')) as Backup, store().session.saved);
+  expect(await app.finish(restored)).toMatchObject({ restored: 5, failed: 0 });
+  // The exam's time has run out by then.
+  vi.setSystemTime('2027-01-01');
+  onTestFinished(() => void vi.useRealTimers());
+  location.hash = '#exam=ckad';
+  await shows('6 of 100');
+});

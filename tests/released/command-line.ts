@@ -1,0 +1,32 @@
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
+import { expect, onTestFinished } from 'vitest';
+
+const bin = join(import.meta.dirname, '../../bin/kubeglass.mjs');
+
+export const runKubeglass = (...argv: string[]) => spawnSync(process.execPath, [bin, ...argv], { encoding: 'utf8' });
+
+/** Returns the command's standard output. Fails unless it exits with 0. */
+export function kubeglass(...argv: string[]): string {
+  const { status, stdout, stderr } = runKubeglass(...argv);
+  expect(status, stderr).toBe(0);
+  return stdout;
+}
+
+/** The path and type of every value, such as `.failures[].kind: string`. */
+export function fieldsOf(value: unknown, path = ''): string[] {
+  if (Array.isArray(value)) return value.flatMap((one) => fieldsOf(one, `${path}[]`));
+  if (typeof value !== 'object' || value === null) return [`${path}: ${typeof value}`];
+  return Object.entries(value).flatMap(([key, one]) => fieldsOf(one, `${path}.${key}`));
+}
+
+/** Returns the path of a temporary copy of a sample, with one replacement. */
+export function editedCopy(path: string, from: string, to: string): string {
+  const folder = mkdtempSync(join(tmpdir(), 'kubeglass-released-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const copy = join(folder, basename(path));
+  writeFileSync(copy, readFileSync(path, 'utf8').replace(from, to));
+  return copy;
+}
