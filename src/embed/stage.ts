@@ -32,7 +32,7 @@ export interface StageAsks {
   at: string;
   /** The slide to show, counted from 1. */
   slide: string;
-  /** Shows only this step of the lesson, as a figure: its number, counted from 1, or its `id`. */
+  /** Shows only this step of the lesson, as a figure: its `id`, or its number, counted from 1. */
   step: string;
   /**
    * `cluster` (the default), `app`, `capacity`, `network`, `history`, `control-plane`, `node`, `pod`,

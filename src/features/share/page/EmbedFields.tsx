@@ -14,7 +14,7 @@ import {
   frameSizes,
   type FrameOptions,
 } from './embed-snippet.ts';
-import { openLessonFile, useStepTitles } from './embed-lessons.ts';
+import { openLessonFile, useLinkedSteps } from './embed-lessons.ts';
 import { ViewOption } from './ViewOption.tsx';
 import { store } from '../../../app/state/index.ts';
 import { viewFields } from '../../../app/state/stage-view.ts';
@@ -24,7 +24,8 @@ import { type Included, useShareLink } from '../../../app/export/share-address.t
 const beginning: FrameOptions = { form: 'iframe', size: 'medium', language: '', theme: '', parts: ['time'] };
 const PRESENT = 'present';
 const MOMENT = 'moment';
-const ALL_STEPS = 'all';
+/** No step can have this ID. */
+const ALL_STEPS = '*';
 
 interface EmbedFieldsProps {
   readonly seenUs: number | null;
@@ -46,9 +47,9 @@ export function EmbedFields({ seenUs, included }: EmbedFieldsProps) {
   const readyOnes = useReadyOnes();
   const ready = readyOnes.find(({ value }) => value === opens);
   const [step, setStep] = useState(ALL_STEPS);
-  const steps = useStepTitles(ready?.lesson, own).map((name, index) => ({
-    value: String(index + 1),
-    label: t('embed.oneStep', { number: index + 1, name }),
+  const steps = useLinkedSteps(ready?.lesson, own).map(({ value, title }, index) => ({
+    value,
+    label: t('embed.oneStep', { number: index + 1, name: title }),
   }));
   const [view, setView] = useState(() => store().view.getState());
   const link = shared.status === 'ready' ? new URL(shared.address).hash.slice(1) : undefined;

@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react';
 import { plainText } from '../../lesson/logic/lesson.ts';
 import { loadedLesson, loadLesson, textIn, type LoadedLesson } from '../../lesson/page/course/load.ts';
 import { findOwnLesson } from '../../lesson/page/course/own-lessons.ts';
+import { stepLinkName } from '../../lesson/page/course/step-links.ts';
 import type { Language } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
 import { lessonLink, linkedText } from '../../lesson/page/editor/link.ts';
@@ -21,8 +22,14 @@ export function openLessonFile() {
   };
 }
 
-/** The titles of a lesson's steps. There are none until it has loaded, or if it can't be. */
-export function useStepTitles(key: string | undefined, language: Language): readonly string[] {
+interface LinkedStep {
+  /** The value of `step` in a link. */
+  readonly value: string;
+  readonly title: string;
+}
+
+/** The steps of a lesson that can be embedded. There are none until it has loaded, or if it can't be. */
+export function useLinkedSteps(key: string | undefined, language: Language): readonly LinkedStep[] {
   const [lesson, setLesson] = useState<LoadedLesson>();
   useEffect(() => {
     if (key === undefined) return undefined;
@@ -35,5 +42,5 @@ export function useStepTitles(key: string | undefined, language: Language): read
   }, [key]);
   if (!lesson || lesson.key !== key) return [];
   const titles = textIn(lesson, language).steps.map(({ title }) => plainText(title).replace(/\{\{\w+\}\}/g, '…'));
-  return titles.filter((title) => title !== '');
+  return titles.flatMap((title, index) => (title === '' ? [] : { value: stepLinkName(lesson, index), title }));
 }

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { embedSnippet } from '../page/embed-snippet.ts';
 import { openApp } from '../../../../tests/harness/app.tsx';
 import { click, find, press } from '../../../../tests/harness/app/find.ts';
+import { builtInLesson } from '../../../../tests/harness/lessons.ts';
 
 test('the embed code in the Share dialog follows the chosen lesson, size, language, theme and form', async () => {
   const app = await openApp();
@@ -30,7 +31,7 @@ test('the embed code in the Share dialog follows the chosen lesson, size, langua
     }),
   );
   await pick('Step', /only step 2:/);
-  expect(html.value).toContain('#step=2&amp;lesson=pod-dies');
+  expect(html.value).toContain(`#step=${builtInLesson('pod-dies').steps[1]!.id}&amp;lesson=pod-dies`);
   await pick('Embed as', /custom element with events/);
   await pick('Opens', 'Story: How a pod is created');
   expect(html.value).toBe(

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { openStore } from '../../../../tests/harness/component.ts';
-import { webLesson } from '../../../../tests/harness/lessons.ts';
+import { lessonFrom, webLesson } from '../../../../tests/harness/lessons.ts';
 import { askedBy } from '../../../app/state/session/link-request.ts';
 import { lessonLink } from '../../lesson/page/editor/link.ts';
 import { sessionOf } from '../../../app/shell/links/sessions.ts';
@@ -23,8 +23,9 @@ test('a step of a lesson file opens alone, after the earlier steps and before it
   expect(JSON.stringify(session)).toContain('--replicas=3');
   expect(JSON.stringify(session)).not.toContain('--replicas=4');
 
-  expect([await open(`${link}&step=4`), await open('#step=1&start=shop')]).toEqual([undefined, undefined]);
+  expect(await open('#step=1&start=shop')).toBeUndefined();
+  expect(await open(`${link}&step=4`)).toEqual(lessonFrom(source).session);
   const notices = JSON.stringify(store.notices.getState().notices);
-  expect(notices).toContain('has no step “4”. Use a number from 1 to 3');
+  expect(notices).toContain('has no step “4”, so the whole lesson opens');
   expect(notices).toContain('names a step but no lesson');
 });

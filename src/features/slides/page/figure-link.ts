@@ -1,6 +1,10 @@
 import type { SessionFile } from '../../../protocol/index.ts';
-import { loadLesson } from '../../lesson/page/course/load.ts';
-import { figureOf } from './present-lesson.ts';
+import { isDeck } from '../../lesson/logic/lesson.ts';
+import { startLessonOnArrival } from '../../lesson/page/arrival.ts';
+import { concealEarly } from '../../lesson/page/conceal-early.ts';
+import { loadLesson, type LoadedLesson } from '../../lesson/page/course/load.ts';
+import { linkedStepIndex } from '../../lesson/page/course/step-links.ts';
+import { deckNamed, figureOf, lessonSource } from './present-lesson.ts';
 import { translate } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
 import { decoded, OWN_LESSON } from '../../../app/state/session/link-request.ts';
@@ -10,9 +14,26 @@ import { lazyAction } from '../../../app/ui/lazy.tsx';
 
 const admit = lazyAction(() => import('../../lesson/page/editor/open.ts').then((module) => module.admit));
 
+/** Tells the user that the whole lesson opens, because it doesn't have the step that a link names. */
+export function reportUnknownStep(lesson: LoadedLesson, step: string): void {
+  const message = translate('slides')('figure.noStep', { title: lessonSource(lesson).title, step });
+  store().tell({ tone: 'info', key: 'refused', params: { message }, stays: true });
+}
+
+/** The lesson's cluster. The lesson starts once that has loaded. */
+function wholeLesson({ key, session }: LoadedLesson): SessionFile {
+  concealEarly(store(), key);
+  startLessonOnArrival(key, store().playback.getState().topology);
+  return session;
+}
+
+/** A lesson that ends with a task or a question gets such a step, which its author didn't write. */
+const isEmptyEnding = ({ text }: LoadedLesson, index: number): boolean =>
+  index === text.steps.length - 1 && text.steps[index]!.title.length === 0;
+
 /**
- * The session for what follows `#step=`, such as `3&lesson=pod-dies` or `3&open=lesson.md`. If there is none, shows a
- * notice and resolves to undefined.
+ * The session for what follows `#step=`, such as `predict&lesson=watch` or `3&open=lesson.md`. An unknown step opens the
+ * whole lesson. If there is no lesson, shows a notice and resolves to undefined.
  */
 export async function figureIn(written: string): Promise<SessionFile | undefined> {
   const [, step = '', opens = '', what, value = ''] = /^([^&]*)&((\w+)=(.*))$/.exec(written) ?? [];
@@ -20,7 +41,10 @@ export async function figureIn(written: string): Promise<SessionFile | undefined
   async function open(key: string): Promise<SessionFile | undefined> {
     const lesson = await loadLesson(key);
     if (!lesson) return void store().tell({ tone: 'error', key: 'link-unknown.lesson', params: { name } });
-    return figureOf(lesson, decoded(step), `#${opens}`);
+    const index = linkedStepIndex(lesson, decoded(step));
+    if (index !== undefined && !isEmptyEnding(lesson, index)) return figureOf(lesson, index, `#${opens}`);
+    reportUnknownStep(lesson, decoded(step));
+    return what === 'slides' || isDeck(lesson) ? deckNamed(key) : wholeLesson(lesson);
   }
   async function openFiles(files: LessonFiles): Promise<SessionFile | undefined> {
     const admitted = await admit(files);

@@ -1,10 +1,19 @@
 import type { SessionFile } from '../../../protocol/index.ts';
 import { partsOf } from '../../../app/shell/links/link-name.ts';
-import { figureIn } from './figure-link.ts';
-import { deckNamed } from './present-lesson.ts';
+import { linkedStepIndex } from '../../lesson/page/course/step-links.ts';
+import { figureIn, reportUnknownStep } from './figure-link.ts';
+import { deckNamed, findLesson } from './present-lesson.ts';
 
 /** The session for `#slides=ID` or `#step=3&…`. */
 export function slidesSession(opens: string): Promise<SessionFile | undefined> {
   const { kind, value, name } = partsOf(opens);
   return kind === 'step' ? figureIn(value) : deckNamed(name);
+}
+
+/** The index of the slide for `#slides=ID&slide=3`. A lesson's slides are its steps, so links number them alike. */
+export async function linkedSlideIndex(opens: string, slide: number): Promise<number | undefined> {
+  const lesson = await findLesson(partsOf(opens).name);
+  const index = lesson && linkedStepIndex(lesson, String(slide));
+  if (lesson && index === undefined) reportUnknownStep(lesson, String(slide));
+  return index;
 }

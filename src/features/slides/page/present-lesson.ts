@@ -97,7 +97,7 @@ export async function presentLesson(lesson: LoadedLesson | string): Promise<bool
 }
 
 /** `make` reports a failed download. */
-const findLesson = (key: string): Promise<LoadedLesson | undefined> => loadLesson(key).catch(() => undefined);
+export const findLesson = (key: string): Promise<LoadedLesson | undefined> => loadLesson(key).catch(() => undefined);
 
 /** The session for `#slides=ID`. If there is none, shows a notice and resolves to undefined. */
 export async function deckNamed(name: string): Promise<SessionFile | undefined> {
@@ -110,17 +110,10 @@ export async function deckNamed(name: string): Promise<SessionFile | undefined> 
 /** A figure's cluster runs this long after its moment, so that a message on the stage can arrive. */
 const FIGURE_TAIL_US = 100_000;
 
-/**
- * The session that shows one step by itself. `step` is its number, counted from 1, or its ID. `link` opens the whole
- * lesson. If there is no such step, shows a notice and resolves to undefined.
- */
-export async function figureOf(lesson: LoadedLesson, step: string, link: string): Promise<SessionFile | undefined> {
+/** The session that shows one step by itself. `link` opens the whole lesson. Tells the user about a failure. */
+export async function figureOf(lesson: LoadedLesson, index: number, link: string): Promise<SessionFile | undefined> {
   const { title, make } = lessonSource(lesson);
-  const total = lesson.text.steps.filter((text) => text.title.length > 0).length;
-  const count = /^\d+$/.test(step) ? Number(step) : lesson.steps.findIndex(({ id }) => id === step) + 1;
-  if (count < 1 || count > total)
-    return void tell('error', translate('slides')('figure.noStep', { title, step, total }));
-  const made = (await makeWithNotice({ title, make: (options) => make({ ...options, count }) }))[count - 1];
+  const made = (await makeWithNotice({ title, make: (options) => make({ ...options, count: index + 1 }) }))[index];
   if (!made) return undefined;
   // No other slide is there to reveal a prediction, so it becomes a question.
   const { notes: _, predict: _predict, reveal: _reveal, cluster, ...slide } = made;

@@ -7,7 +7,8 @@ export const slides = {
     label: 'Figure',
     answer: 'Show the answer',
     whole: 'Open the whole lesson',
-    noStep: '“{{title}}” has no step “{{step}}”. Use a number from 1 to {{total}}, or the ID of a step.',
+    noStep:
+      '“{{title}}” has no step “{{step}}”, so the whole lesson opens instead. The lesson may have changed since this link was made.',
     noLesson: 'This link names a step but no lesson. Remove “step”, or add a lesson or a lesson file.',
   },
   add: 'Add the current view',

@@ -9,7 +9,8 @@ export const slides: Translation<typeof english> = {
     label: '그림',
     answer: '정답 보기',
     whole: '전체 레슨 열기',
-    noStep: '“{{title}}”에는 “{{step}}” 단계가 없습니다. 1부터 {{total}}까지의 번호나 단계의 ID를 사용하세요.',
+    noStep:
+      '“{{title}}”에는 “{{step}}” 단계가 없어서 전체 레슨을 엽니다. 링크를 만든 뒤에 레슨이 바뀌었을 수 있습니다.',
     noLesson: '이 링크에는 단계만 있고 레슨이 없습니다. “step”을 지우거나 레슨 또는 레슨 파일을 지정하세요.',
   },
   add: '지금 화면 추가',
