@@ -9,14 +9,27 @@ const LOOK_MS = 3_600_000;
  */
 export async function keepOffline(onNewer: (goOver: () => void) => void): Promise<void> {
   const workbox = new Workbox('./service-worker.js');
-  let asked = false;
-  const reload = (): void => location.reload();
-  workbox.addEventListener('waiting', () => onNewer(() => ((asked = true), workbox.messageSkipWaiting())));
+  const { serviceWorker } = navigator;
+  let current = serviceWorker.controller;
+  const registered = workbox.register();
+  const offer = (): void => onNewer(() => void registered.then(reloadIntoNewest));
+  workbox.addEventListener('waiting', offer);
   // Another tab may have switched to the new build, which removes the files that this tab hasn't loaded yet.
-  workbox.addEventListener('controlling', ({ isUpdate }) => {
-    if (asked) reload();
-    else if (isUpdate === true) onNewer(reload);
+  serviceWorker.addEventListener('controllerchange', () => {
+    if (current !== null && current !== serviceWorker.controller) offer();
+    current = serviceWorker.controller;
   });
-  await workbox.register();
+  const registration = await registered;
+  // After a hard reload, there is an active worker that doesn't control this tab.
+  current ??= registration?.active ?? null;
   setInterval(() => void workbox.update().catch(() => undefined), LOOK_MS);
+}
+
+/** Activates the waiting build, unless another tab already has, and then reloads. */
+function reloadIntoNewest(registration: ServiceWorkerRegistration | undefined): void {
+  const waiting = registration?.waiting;
+  if (waiting?.state !== 'installed') return location.reload();
+  // It either becomes active or is replaced by an even newer build.
+  waiting.addEventListener('statechange', () => reloadIntoNewest(registration), { once: true });
+  waiting.postMessage({ type: 'SKIP_WAITING' });
 }

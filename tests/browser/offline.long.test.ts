@@ -46,3 +46,21 @@ test('the page works without a network after its first load, and a newer build w
   );
   expect(complaints).toEqual([]);
 });
+
+test('Reload works in a first-visit tab after another tab accepted the update', async () => {
+  const { page: first, context, complaints } = await kubeglass.open({ offline: true, reducedMotion: true });
+  await isReady(first);
+  await first.waitForFunction(() => navigator.serviceWorker.controller !== null, undefined, { timeout: 60_000 });
+  appendFileSync(join(folder, 'service-worker.js'), '\n// newest\n');
+  await first.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
+  await first.getByRole('button', { name: 'Reload' }).waitFor();
+  const second = await context.newPage();
+  await second.goto(first.url());
+  for (const page of [second, first]) {
+    await page.bringToFront();
+    await Promise.all([page.waitForEvent('load'), page.getByRole('button', { name: 'Reload' }).click()]);
+    await isReady(page);
+    expect(await page.evaluate(async () => (await navigator.serviceWorker.ready).waiting)).toBeNull();
+  }
+  expect(complaints).toEqual([]);
+}, 180_000);
