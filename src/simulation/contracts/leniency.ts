@@ -14,6 +14,10 @@ export interface ProgramLeniency {
   readonly ignoresShellOptions?: boolean;
   /** In a container, Ctrl-C interrupts only a command that was typed at a shell's prompt. */
   readonly ignoresInterrupts?: boolean;
+  /** `timeout` and `kill %1` don't end a command's own jobs, and in the terminal only a job's shell can kill it. */
+  readonly leavesJobsRunning?: boolean;
+  /** The ports, timers and memory of `node`, `python` and `nc` outlast them, and an editor outlasts its command. */
+  readonly keepsProgramResources?: boolean;
   /** A container's command can't be a script, `$PATH` isn't searched for one, and `WORKDIR` ends with the build. */
   readonly findsNoScripts?: boolean;
   /** A container's last output gets a newline if it has none, or is lost if the container has a stdin or is killed. */

@@ -17,6 +17,7 @@ import type { KubeadmComponents } from '../configuration/kubeadm-components.ts';
 import { kubeletService } from '../configuration/kubelet-service.ts';
 import { configurationModule } from '../configuration/lazy.ts';
 import { kubectlInContainer } from '../kubectl/kubectl-in-containers.ts';
+import { kubectlLeniency } from '../kubectl/kubectl-leniency.ts';
 import { wasRunning } from '../policies/imported-pods.ts';
 import { findStandIn, type StandIns } from '../policies/stand-ins.ts';
 import type { Students } from '../policies/students.ts';
@@ -168,8 +169,7 @@ const containerOptions = (
   kubectl: (actor, io, call) =>
     kubectlInContainer(() => connect(() => actor), actor, io, call, {
       student: students.ownerOf(io.spec.podNamespace),
-      ignoresSettings: leniency.ignoresKubectlSettings,
-      skipsKustomizeFields: leniency.skipsKustomizeFields,
+      ...kubectlLeniency(leniency),
     }),
   daemon: (name) =>
     name === 'metrics-server'

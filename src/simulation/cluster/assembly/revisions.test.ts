@@ -141,6 +141,16 @@ const examples: Readonly<Record<keyof Leniency, Example>> = {
     line: `ssh node-2 ': > /etc/kubernetes/pki/ca.crt; systemctl restart kubelet; sleep 2; systemctl is-active kubelet | grep -x active; echo -----BEGIN CERTIFICATE----- > /etc/kubernetes/pki/ca.crt; systemctl restart kubelet'`,
     works: 'active',
   },
+  leavesJobsRunning: { line: "timeout 1 sh -c '(sleep 2; echo late) & wait'; sleep 3", works: 'late' },
+  keepsProgramResources: {
+    line: "kubectl exec user -- sh -c 'timeout 1 nc -l -p 8080; netstat -ltn'",
+    works: ':8080',
+  },
+  leavesKubectlRunning: {
+    setup: 'kubectl run held --image=nginx; kubectl create pdb held --selector=run=held --min-available=1',
+    line: 'timeout 3 kubectl drain node-1 node-2 --force --pod-selector=run=held; kubectl uncordon node-1 node-2; kubectl delete pdb held; sleep 15',
+    works: 'pod/held evicted',
+  },
   ignoresCorefile: {
     setup: `kubectl -n kube-system patch cm coredns -p '{"data": {"Corefile": "broken {"}}'; kubectl -n kube-system delete pod -l k8s-app=kube-dns --wait=false`,
     ...succeeds('kubectl exec user -- nslookup kubernetes.default.svc.cluster.local'),

@@ -69,6 +69,13 @@ export const removedInRevision = {
   ignoresIngressAnnotations: 4,
   ignoresTlsSettings: 4,
   ignoresKubeProxyMode: 4,
+
+  // Revision 5: what a command started ends with it.
+  /** After kubectl is killed, `drain` keeps evicting pods, and `run --rm` keeps its connections. */
+  leavesKubectlRunning: 5,
+  // `ProgramLeniency` describes these.
+  leavesJobsRunning: 5,
+  keepsProgramResources: 5,
 } as const satisfies Record<keyof ProgramLeniency, number> & Record<string, number>;
 
 /** Which of the earlier behaviors a cluster has. In a new session, it has none. */

@@ -1,9 +1,9 @@
-import type { KubectlContext } from '../../components/kubectl/index.ts';
 import type { KubectlCall, ProgramIo } from '../../contracts/programs.ts';
 import type { Actor, Process } from '../../engine/index.ts';
 import { accountOf, ANONYMOUS } from '../../userland/daemons/account.ts';
 import { ClosableClient } from './closable-client.ts';
 import { kubectlIo } from './kubectl-io.ts';
+import type { KubectlLeniency } from './kubectl-leniency.ts';
 import { runKubectl } from './run-kubectl.ts';
 
 const ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount';
@@ -18,10 +18,7 @@ export function* kubectlInContainer(
   actor: Actor,
   io: ProgramIo,
   call: KubectlCall,
-  {
-    student,
-    ...rules
-  }: { readonly student: string | undefined } & Pick<KubectlContext, 'ignoresSettings' | 'skipsKustomizeFields'>,
+  { student, ...rules }: { readonly student: string | undefined } & KubectlLeniency,
 ): Process<number> {
   const { files } = io;
   const kubeconfig = call.variables.get('KUBECONFIG') ?? `${call.variables.get('HOME') ?? '/root'}/.kube/config`;

@@ -12,6 +12,7 @@ import { runtimeOf } from '../assembly/node-programs.ts';
 import { writeKubeletFiles } from '../configuration/node-files.ts';
 import { type PackageName, packageRelease } from '../assembly/package-releases.ts';
 import { kubectlIo, readsInput } from '../kubectl/kubectl-io.ts';
+import { kubectlLeniency } from '../kubectl/kubectl-leniency.ts';
 import { collectNotes } from '../kubectl/object-notes.ts';
 import { logComponents } from './component-logs.ts';
 import { deleteDataDirectory } from './etcd-data.ts';
@@ -91,8 +92,7 @@ function* kubectl(
     ...collectNotes(notes, topology, assembly.apiserver.release),
     canListen: true,
     serverRelease: assembly.apiserver.release,
-    ignoresSettings: assembly.leniency.ignoresKubectlSettings,
-    skipsKustomizeFields: assembly.leniency.skipsKustomizeFields,
+    ...kubectlLeniency(assembly.leniency),
     ...found,
     ...kubectlIo(call, files),
     ...(hasNoTerminalOnNodes ? {} : terminal),

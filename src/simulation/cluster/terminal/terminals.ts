@@ -31,6 +31,7 @@ import { instant } from '../../userland/tools/call.ts';
 import type { Assembly } from '../assembly/assembly.ts';
 import { ClosableClient } from '../kubectl/closable-client.ts';
 import { kubectlIo, readsInput } from '../kubectl/kubectl-io.ts';
+import { kubectlLeniency } from '../kubectl/kubectl-leniency.ts';
 import { runKubectl } from '../kubectl/run-kubectl.ts';
 import { findKubeconfig } from '../node-tools/kubeconfig.ts';
 import { machineTools } from '../node-tools/machine-tools.ts';
@@ -350,8 +351,7 @@ export class Terminals {
       download,
       canListen: true,
       serverRelease: this.callers.cluster().assembly.apiserver.release,
-      ignoresSettings: this.callers.leniency.ignoresKubectlSettings,
-      skipsKustomizeFields: this.callers.leniency.skipsKustomizeFields,
+      ...kubectlLeniency(this.callers.leniency),
       ...found,
       ...kubectlIo(call, home),
       ...kubectlTerminal(call, own),

@@ -1,10 +1,10 @@
 import type { ProgramMain, ProgramProcesses, StartedProcess } from '../../contracts/programs.ts';
+import { fatalSignals } from '../../contracts/signals.ts';
 import type { Process, Task } from '../../engine/index.ts';
 import type { Kernel, LinuxProcess } from '../../linux/index.ts';
 
 /** The main process has PID 1. Child processes are numbered from here. */
 const FIRST_PID = 7;
-const signals: Readonly<Record<string, number>> = { HUP: 1, INT: 2, QUIT: 3, KILL: 9, USR1: 10, USR2: 12, TERM: 15 };
 
 /** The processes in a container other than its main process. They all exit when the main process does. */
 export class ContainerProcesses implements ProgramProcesses {
@@ -66,7 +66,7 @@ export class ContainerProcesses implements ProgramProcesses {
       return true;
     }
     const process = this.started.get(pid);
-    if (process && signal in signals) process.stop(128 + signals[signal]);
+    if (process && signal in fatalSignals) process.stop(128 + fatalSignals[signal]);
     return process !== undefined || this.commands.has(pid);
   }
 

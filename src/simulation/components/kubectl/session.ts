@@ -36,6 +36,8 @@ export interface KubectlContext {
   readonly ignoresSettings?: boolean;
   /** Kustomize doesn't check a kustomization, and ignores `replacements` and a generator's `behavior`. */
   readonly skipsKustomizeFields?: boolean;
+  /** After kubectl is killed, `drain` keeps evicting pods, and `run --rm` keeps its connections. */
+  readonly leavesKubectlRunning?: boolean;
   /** What `kubectl version` reports for the server. Default: kubectl's own release. */
   readonly serverRelease?: Release;
   /** The namespace of the kubeconfig's context. Defaults to 'default'. */

@@ -3,6 +3,7 @@ import { limitMessage } from '../../apimachinery/limit-error.ts';
 import type { ProgramMain, ProgramWait } from '../../contracts/programs.ts';
 import { Future } from '../../engine/index.ts';
 import type { ProgramCall } from '../images/image.ts';
+import { withOwnResources } from '../program-resources.ts';
 import { parentOf } from '../shell/world.ts';
 import { globals } from './globals.ts';
 import { Interpreter } from './interpreter.ts';
@@ -52,7 +53,10 @@ const options = {
  * classes, generators or regular expressions. The available modules are http, os, fs and path, plus the express
  * package.
  */
-export function* runJavaScript(
+export const runJavaScript: typeof runScript = (call, ...rest) =>
+  withOwnResources(call.io, (io) => runScript({ ...call, io }, ...rest));
+
+function* runScript(
   call: ProgramCall,
   script: string,
   file: string,

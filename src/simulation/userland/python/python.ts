@@ -1,5 +1,6 @@
 import type { ProgramWait } from '../../contracts/programs.ts';
 import type { ProgramCall } from '../images/image.ts';
+import { withOwnResources } from '../program-resources.ts';
 import { Interpreter } from './interpreter.ts';
 import { builtins, type PythonSurroundings } from './library.ts';
 import { importer } from './modules.ts';
@@ -15,7 +16,10 @@ const BUFFER = 8_192;
  * only what short scripts need. It has no classes or threads, about a dozen modules, and the flask and redis packages.
  * A program that needs more says so and fails, unless it's a server, which a placeholder replaces.
  */
-export function* runPython(
+export const runPython: typeof runScript = (call, ...rest) =>
+  withOwnResources(call.io, (io) => runScript({ ...call, io }, ...rest));
+
+function* runScript(
   { io, out, err, variables, folder }: ProgramCall,
   script: string,
   file: string,

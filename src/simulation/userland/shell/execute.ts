@@ -41,7 +41,9 @@ function startInBackground(shell: Shell, step: Step, streams: Streams): void {
     words.join(' '),
     inner.guarded(runList(inner, [{ ...step, background: false }], own), own.err),
   );
-  shell.forks.add(job);
+  shell.forks.add(job, shell.world.leniency?.leavesJobsRunning ? undefined : shell.groupLeader);
+  // Only an interactive shell gives each job its own process group.
+  if (!shell.isScript) inner.groupLeader ??= job;
   inner.pid = job.pid;
   if (streams.toTerminal && !shell.isScript) streams.err(`[${shell.jobs.running().length}] ${job.pid}\n`);
   shell.status = 0;

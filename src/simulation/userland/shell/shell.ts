@@ -9,7 +9,7 @@ import { Memory } from './memory.ts';
 import type { Input, Output, Streams } from './streams.ts';
 import { ashText, bashText, type Command, type List, SyntaxProblem, type Word } from './syntax.ts';
 import { Variables } from './variables.ts';
-import type { Files, World } from './world.ts';
+import type { Files, Job, World } from './world.ts';
 import { normal } from './world.ts';
 
 /** The maximum function nesting depth, which stands in for a real shell's stack limit. */
@@ -65,6 +65,8 @@ export class Shell {
   /** The name of the running function. */
   functionName: string | undefined;
   pid = 1;
+  /** The leader of the process group that this shell's jobs join. */
+  groupLeader: Job | undefined;
   isBash: boolean;
   /** False for an interactive shell. */
   isScript = true;
@@ -143,6 +145,7 @@ export class Shell {
     const { folder, status, line, lenient, depth, nesting, isBash, isScript, handed } = this;
     Object.assign(inner, { folder, status, line, lenient, depth, nesting, isBash, isScript, handed, isTop: false });
     inner.arguments = this.arguments;
+    inner.groupLeader = this.groupLeader;
     inner.evalDepth = this.evalDepth;
     return inner;
   }

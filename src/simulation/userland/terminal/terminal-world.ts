@@ -1,4 +1,5 @@
 import { limitMessage } from '../../apimachinery/limit-error.ts';
+import { fatalSignals } from '../../contracts/signals.ts';
 import { type Actor, Future, type Process, type Task } from '../../engine/index.ts';
 import type { Tool } from '../tools/call.ts';
 import { Leave } from '../shell/leave.ts';
@@ -38,7 +39,7 @@ export class TerminalWorld implements World {
   system: Pick<World, 'processes' | 'signal'> | undefined;
   leniency: World['leniency'];
   private nextPid = 100;
-  private readonly running = new Map<number, { readonly command: string; readonly task: Task }>();
+  private readonly running = new Map<number, { readonly command: string; readonly task: Task; readonly job: Job }>();
   private readonly actor: Actor;
   readonly tools: ReadonlyMap<string, Tool>;
   private readonly err: (text: string) => void;
@@ -88,8 +89,7 @@ export class TerminalWorld implements World {
       done.resolve(code);
     };
     task.onDone = (code) => end(code as number);
-    this.running.set(pid, { command, task });
-    return {
+    const job: Job = {
       pid,
       done,
       stop: (exitCode) => {
@@ -98,6 +98,8 @@ export class TerminalWorld implements World {
         end(exitCode);
       },
     };
+    this.running.set(pid, { command, task, job });
+    return job;
   }
 
   /** Ends every process that was started here. */
@@ -115,7 +117,10 @@ export class TerminalWorld implements World {
   }
 
   signal(pid: number, signal: string): boolean {
-    return this.running.has(pid) || this.system?.signal(pid, signal) === true;
+    const job = this.running.get(pid)?.job;
+    if (!job) return this.system?.signal(pid, signal) === true;
+    if (signal in fatalSignals && !this.leniency?.leavesJobsRunning) job.stop(128 + fatalSignals[signal]);
+    return true;
   }
 
   *hold(bytes: number): Process<void> {

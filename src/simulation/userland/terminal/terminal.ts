@@ -366,6 +366,10 @@ export class Terminal {
     };
     this.editing = { editor, saved, file };
     this.listener.editor(text, editor);
-    return yield* saved.wait();
+    try {
+      return yield* saved.wait();
+    } finally {
+      if (!this.leniency?.keepsProgramResources) this.edited(editor.edit, undefined);
+    }
   }
 }

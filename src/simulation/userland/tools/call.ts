@@ -13,7 +13,7 @@ export class ToolCall {
   readonly err: Output;
   /** Whether `out` is a terminal. */
   readonly toTerminal: boolean;
-  /** The calling shell. Programs only read from it. */
+  /** The calling shell. Programs leave it as they found it. */
   readonly shell: Shell;
   private readonly streams: Streams;
   private readonly runs: (shell: Shell, words: readonly string[], streams: Streams) => Process<number>;

@@ -1,5 +1,6 @@
-import type { HttpRequest, ProgramMain, ProgramWait } from '../../contracts/programs.ts';
+import type { HttpRequest, ProgramIo, ProgramMain, ProgramWait } from '../../contracts/programs.ts';
 import { Future } from '../../engine/index.ts';
+import { withOwnResources } from '../program-resources.ts';
 import { readAll } from '../shell/streams.ts';
 import type { ContainerCall } from './call.ts';
 import { optionsOf } from './options.ts';
@@ -10,7 +11,8 @@ import { resolve } from './resolver.ts';
 export function* nc(call: ContainerCall): ProgramMain {
   const { words, out, err, io } = call;
   const { options, rest } = optionsOf(words, 'wpie');
-  if (options.has('l')) return yield* listenOnce(call, Number(options.get('p') ?? rest.at(-1)));
+  if (options.has('l'))
+    return yield* withOwnResources(call.io, (own) => listenOnce(call, own, Number(options.get('p') ?? rest.at(-1))));
   const [host = '', port = ''] = rest;
   const text = options.has('z') || call.input.isOpen === true ? '' : yield* readAll(call.input);
   const ip = yield* resolve(io, host);
@@ -65,7 +67,7 @@ function* talk(
 }
 
 /** `nc -l -p 8080` sends its standard input to the first client, prints that client's request, and exits. */
-function* listenOnce({ input: read, out, err, io }: ContainerCall, port: number): ProgramMain {
+function* listenOnce({ input: read, out, err }: ContainerCall, io: ProgramIo, port: number): ProgramMain {
   const input = read.isOpen === true ? '' : yield* readAll(read);
   const met = new Future<HttpRequest | undefined>();
   const [head, ...rest] = input.split(/\r?\n\r?\n/);

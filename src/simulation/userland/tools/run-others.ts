@@ -8,18 +8,26 @@ const SECOND_US = 1_000_000;
 
 /** `timeout [-s SIGNAL] [-k SECONDS] SECONDS COMMAND`. On a timeout, it exits with 124, or 143 in BusyBox. */
 export function* timeout(call: ToolCall): Process<number> {
-  const { words, err, world } = call;
+  const { words, err, world, shell } = call;
   let at = 1;
   while (/^-/.test(words[at] ?? '')) at += /^-[ks]$/.test(words[at]) ? 2 : 1;
   const us = durationOf(words[at] ?? '');
   if (us === undefined || words[at + 1] === undefined)
     return (err('Usage: timeout [-s SIG] [-k KILL_SECS] SECS PROG ARGS\n'), 125);
   const job = world.spawn(words.slice(at + 1).join(' '), call.call(words.slice(at + 1)));
+  const { groupLeader } = shell;
+  // GNU's timeout signals a process group, and BusyBox's only the command.
+  if (world.isGnu) shell.groupLeader = job;
+  const stop = (exitCode: number): void => {
+    if (job.done.ready) return;
+    job.stop(exitCode);
+    shell.forks.stopGroup(job, exitCode);
+  };
   const watch = world.spawn(
     '',
     (function* (): Process<number> {
       yield us;
-      job.stop(world.isGnu ? 124 : 143);
+      stop(world.isGnu ? 124 : 143);
       return 0;
     })(),
   );
@@ -27,7 +35,8 @@ export function* timeout(call: ToolCall): Process<number> {
     return yield* job.done.wait();
   } finally {
     watch.stop(0);
-    if (!job.done.ready) job.stop(143);
+    stop(143);
+    shell.groupLeader = groupLeader;
   }
 }
 

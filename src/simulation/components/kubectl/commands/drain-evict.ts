@@ -25,13 +25,18 @@ export function* evictAll(session: Session, flags: Flags, pods: readonly KubeObj
   let left = pods.length;
   const timeoutUs = flags.durationUs('timeout');
   const deadlineUs = timeoutUs > 0 ? session.nowUs + timeoutUs : Infinity;
-  for (const pod of pods) {
-    session.client.actor.spawn(evict(session, flags, pod, deadlineUs)).onDone = (error) => {
+  const tasks = pods.map((pod) => session.client.actor.spawn(evict(session, flags, pod, deadlineUs)));
+  for (const task of tasks) {
+    task.onDone = (error) => {
       if (error !== undefined) errors.push(error as string);
       if (--left === 0) done.resolve(true);
     };
   }
-  if (left > 0) yield done;
+  try {
+    yield done;
+  } finally {
+    if (!session.context.leavesKubectlRunning) for (const task of tasks) task.cancel();
+  }
   return errors;
 }
 

@@ -32,10 +32,19 @@ export function* runAttached(session: Session, flags: Flags, wanted: KubeObject)
   });
   if (isStatusFailure(created)) return failWith(created);
   const pod = created as KubeObject;
+  if (!flags.bool('rm')) return yield* sitBy(session, flags, pod);
+  let isKilled = true;
   try {
     yield* sitBy(session, flags, pod);
+    isKilled = false;
+  } catch (error) {
+    isKilled = false;
+    throw error;
   } finally {
-    if (flags.bool('rm')) yield* remove(session, flags, pod);
+    const removal = remove(session, flags, pod);
+    // A killed process only sends the request. It never resumes, so waiting would skip its callers' `finally` blocks.
+    if (isKilled && !session.context.leavesKubectlRunning) removal.next();
+    else yield* removal;
   }
 }
 

@@ -1,17 +1,9 @@
+import { fatalSignals } from '../../../contracts/signals.ts';
 import type { Process } from '../../../engine/index.ts';
 import { Leave } from '../leave.ts';
 import type { BuiltinCall } from './registry.ts';
 
-const signals: Readonly<Record<string, number>> = {
-  HUP: 1,
-  INT: 2,
-  QUIT: 3,
-  KILL: 9,
-  USR1: 10,
-  USR2: 12,
-  TERM: 15,
-  CHLD: 17,
-};
+const signals: Readonly<Record<string, number>> = { ...fatalSignals, CHLD: 17 };
 
 /** Normalizes `15`, `TERM` and `SIGTERM` to one name, and 0 to `EXIT`. Returns undefined for an unknown signal. */
 function signalOf(text: string): string | undefined {
@@ -93,7 +85,10 @@ export function kill({ words, streams, shell }: BuiltinCall): number {
       continue;
     }
     const isThere = job ? !job.done.ready : /^\d+$/.test(text) && shell.world.signal(Number(text), name);
-    if (job && isThere && name !== '') job.stop(128 + signals[name]);
+    if (job && isThere && name !== '') {
+      job.stop(128 + signals[name]);
+      if (text.startsWith('%')) shell.forks.stopGroup(job, 128 + signals[name]);
+    }
     if (isThere) continue;
     streams.err(
       `${shell.prefix()}${shell.isBash ? `kill: (${text}) - No such process` : `can't kill pid ${text}: No such process`}\n`,

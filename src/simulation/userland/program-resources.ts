@@ -1,0 +1,51 @@
+import type { ProgramIo, ProgramWait } from '../contracts/programs.ts';
+
+/**
+ * Runs a program, and releases its ports, tasks and memory when it exits or is killed. The program must get them from
+ * the `io` that it's passed.
+ */
+export function* withOwnResources<T>(
+  io: ProgramIo,
+  run: (io: ProgramIo) => Generator<ProgramWait, T, unknown>,
+): Generator<ProgramWait, T, unknown> {
+  if (io.spec.leniency?.keepsProgramResources) return yield* run(io);
+  const releases = new Set<() => void>();
+  try {
+    return yield* run(tracked(io, releases));
+  } finally {
+    for (const release of releases) release();
+  }
+}
+
+/** Returns an `io` that keeps a function in `releases` for each resource in use. */
+function tracked(io: ProgramIo, releases: Set<() => void>): ProgramIo {
+  const freeMemory = (): void => io.useMemory(0);
+  return {
+    ...io,
+    listen(listener) {
+      const close = io.listen(listener);
+      if (!close) return close;
+      releases.add(close);
+      return () => {
+        if (releases.delete(close)) close();
+      };
+    },
+    useMemory(bytes) {
+      // The main process's last usage explains an OOM kill.
+      if (!io.isFirst) releases.add(freeMemory);
+      io.useMemory(bytes);
+    },
+    processes: {
+      ...io.processes,
+      start(command, main, ended) {
+        const stop = (): void => process.stop(0);
+        const process = io.processes.start(command, main, (exitCode) => {
+          releases.delete(stop);
+          ended(exitCode);
+        });
+        releases.add(stop);
+        return process;
+      },
+    },
+  };
+}
