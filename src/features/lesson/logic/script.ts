@@ -10,7 +10,7 @@ const SECOND_US = 1_000_000;
 /** The time that passes after a command is given, before anything is evaluated. */
 const GAP_US = 1_000;
 /** A command that runs longer than this is interrupted. */
-const COMMAND_TIMEOUT_US = 90 * SECOND_US;
+export const COMMAND_TIMEOUT_US = 90 * SECOND_US;
 /** A task must be complete this long after its solution, unless it has a `timeout`. */
 const DEFAULT_TASK_TIMEOUT = '2m';
 

@@ -1,10 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { lessonFrom } from '../../../../tests/harness/lessons.ts';
+import { commandOf } from '../logic/actions.ts';
 import { checkLesson } from '../logic/check/check.ts';
 import { TaskCluster } from '../logic/graded/task-cluster.ts';
 import { variablesOf } from '../logic/graded/tasks.ts';
 import type { Action } from '../logic/schema.ts';
+import { runTest } from '../logic/task-tests/run-test.ts';
+import { fillAll } from '../logic/values.ts';
 
 const example = readFileSync(new URL('graded-example.md', import.meta.url), 'utf8');
 const lesson = lessonFrom(example);
@@ -29,6 +32,32 @@ test('checks and tests earn their share of the points by weight', () => {
   const create = 'kubectl create deployment {{name}} --image=nginx:1.27';
   expect(pointsFor(CREATE, `${create} --replicas={{replicas}}`)).toBe(2);
   expect(pointsFor(CREATE, create, 'kubectl set env deployment/{{name}} MODE=live', { sleep: '15s' })).toBe(4);
+});
+
+const CREATE_ALL = 'kubectl create deployment {{name}} --image=nginx:1.27 --replicas={{replicas}}';
+const SET_MODE = 'kubectl set env deployment/{{name}} MODE=live';
+const SLOW_DOWN = `kubectl patch deployment {{name}} -p '{"spec":{"minReadySeconds":20}}'`;
+
+test.each([
+  ['a rollout', [CREATE_ALL, SET_MODE], 6],
+  ['a slow rollout', [CREATE_ALL, SLOW_DOWN, SET_MODE], 6],
+  ['lines that wait for an earlier one', [CREATE_ALL, 'sleep 35', 'sleep 35', SET_MODE], 6],
+  ['a command that never ends', [CREATE_ALL, 'kubectl get pods -w'], 2],
+  ['changes that never end', ['while true; do kubectl run a --image=nginx; sleep 9; kubectl delete pod a; done'], 0],
+])('pasted work that is left during %s is scored by its outcome', (_, lines, points) => {
+  const task = new TaskCluster(lesson, CREATE);
+  const commands = fillAll(lines, task.start.values).map((line) => ({ atUs: 0, command: commandOf(line, 'page')! }));
+  task.replay({ startUs: 0, endUs: 0, commands });
+  expect(task.score().points).toBe(points);
+});
+
+test('a test waits for a rollout, but not in a cluster that is at rest', () => {
+  const task = new TaskCluster(lesson, CREATE);
+  for (const line of [CREATE_ALL, 'kubectl rollout status deployment {{name}}', SET_MODE]) task.perform(line);
+  const run = () => runTest(lesson.steps[CREATE]!.tests[0]!, task.cluster, { values: task.start.values, startUs: 0 });
+  const { failure, endUs } = run();
+  expect(failure).toBeUndefined();
+  expect(run().commands[0]!.atUs).toBe(endUs);
 });
 
 test('a broken keep condition costs all points of a task that otherwise works', () => {

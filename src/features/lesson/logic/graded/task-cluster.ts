@@ -8,14 +8,15 @@ import { fileInput } from '../format/session.ts';
 import { LessonCluster } from '../lesson-cluster.ts';
 import type { Lesson, Step } from '../lesson.ts';
 import type { Action } from '../schema.ts';
-import { perform, type Script, type ScriptTarget, waitUntil } from '../script.ts';
+import { COMMAND_TIMEOUT_US, perform, type Script, type ScriptTarget, waitUntil } from '../script.ts';
 import { runTest } from '../task-tests/run-test.ts';
+import { settleWork } from '../task-tests/settle-work.ts';
 import { durationUs, fillAll, type Values } from '../values.ts';
 import { type Criterion, roundPoints, sessionAfter, type TaskScore, type TaskStart, type TaskWork } from './attempt.ts';
 import { variablesOf } from './tasks.ts';
 
 const MAX_WAIT_US = 600 * SECOND_US;
-/** After the work, the cluster runs at least this long, and until its `check` conditions hold or `timeout` is over. */
+/** After the work, the cluster runs this long, settles, and gets the rest of `timeout` to meet its conditions. */
 const MIN_SETTLING_US = 5 * SECOND_US;
 const DEFAULT_TIMEOUT = '30s';
 const SLICE_US = 30 * SECOND_US;
@@ -36,6 +37,7 @@ export class TaskCluster {
   private values: Values;
   private fromUs: number;
   private call: Call = {};
+  private readonly replayed: Call[] = [];
 
   /** Builds the cluster and runs the task's setup. The seed and the rules are those of the lesson's session. */
   constructor(lesson: Lesson, at: number) {
@@ -64,7 +66,7 @@ export class TaskCluster {
     const { commands, playheadUs } = sessionAfter(this.start, work);
     for (const { atUs, command } of commands.slice(this.start.session.commands.length)) {
       this.runTo(atUs);
-      this.cluster.execute(command);
+      this.replayed.push(this.cluster.execute(command));
     }
     this.runTo(playheadUs);
   }
@@ -76,7 +78,10 @@ export class TaskCluster {
   score({ stopsEarly = false } = {}): TaskScore {
     const { points = 0, check, tests, timeout = DEFAULT_TIMEOUT } = this.step;
     const conditions = (): Criterion[] => [...this.judge('check'), ...this.judge('keep')];
+    // Pasted lines may still be waiting for their turn.
+    this.until(() => this.replayed.every(({ result }) => result), COMMAND_TIMEOUT_US);
     this.cluster.advance(MIN_SETTLING_US);
+    settleWork(this.cluster);
     this.until(() => conditions().every(({ passed }) => passed), durationUs(timeout) - MIN_SETTLING_US);
     const criteria = conditions();
     for (const [index, test] of tests.entries()) {

@@ -10,6 +10,7 @@ import type { Action, Query, TaskTest, Test, TestStep } from '../schema.ts';
 import { perform, type Script, type ScriptTarget, waitUntil } from '../script.ts';
 import { durationUs, fill, fillAll, type Values } from '../values.ts';
 import type { Mismatch, TestFailure, TestResult, TestRun, TestSetting } from './result.ts';
+import { settleWork } from './settle-work.ts';
 
 /** The pause before a command with `within` is tried again. */
 const RETRY_US = 2 * SECOND_US;
@@ -21,8 +22,9 @@ const RESET_NAMESPACE = 'kubectl config set-context --current --namespace=defaul
 type CommandStep = Extract<TestStep, { readonly run: string }>;
 type Expected = Pick<CommandStep, 'output' | 'exitCode' | 'fails'>;
 
-/** Runs a test in a copy of the learner's cluster, which is of no use afterward. */
+/** Runs a test in a copy of the learner's cluster, once that has settled. The copy is of no use afterward. */
 export function runTest(test: TaskTest, copy: LessonCluster, setting: TestSetting): TestResult {
+  settleWork(copy);
   const logged = copy.session.commands.length;
   const script = new Tester(copy, setting).run(test.steps);
   let next = script.next();

@@ -39,7 +39,9 @@ export async function watchTest(store: Store, player: Player, index: number): Pr
   const { clock, fixedSpeed } = store.playback.getState();
   const { active } = store.transcript.getState();
   const before = { speed: clock.mode === 'fixed' ? fixedSpeed : clock.mode, active };
-  player.state.setState({ watched: { index, result, fromUs: session.playheadUs, before } });
+  // The copy may have had to settle before the test's first command.
+  const fromUs = result.commands[0]?.atUs ?? session.playheadUs;
+  player.state.setState({ watched: { index, result, fromUs, before } });
   const tab = freeTab(session);
   const commands = [...session.commands, ...result.commands.map(inTab(tab ?? TEST_TERMINAL))];
   const copy = { ...session, commands, playheadUs: result.endUs };
@@ -52,7 +54,7 @@ export async function watchTest(store: Store, player: Player, index: number): Pr
     store.transcript.setState({ active: tab, opened: [tab] });
     store.settings.getState().change({ drawerOpen: true, drawerPanel: 'terminal' });
   }
-  playTest(store, session.playheadUs, result.endUs);
+  playTest(store, fromUs, result.endUs);
 }
 
 export function playTest(store: Store, fromUs: number, endUs: number): void {
