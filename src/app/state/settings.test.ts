@@ -55,3 +55,16 @@ test('forbidden storage costs nothing', () => {
   settings.getState().change({ theme: 'light' });
   expect(settings.getState().theme).toBe('light');
 });
+
+test("an override isn't stored, even along with another change", () => {
+  const own = storage(null);
+  const settings = createSettings(own);
+  const end = settings.getState().override('columnCollapsed', true);
+  settings.getState().change({ theme: 'dark' });
+  expect(settings.getState().columnCollapsed).toBe(true);
+  expect(createSettings(own).getState()).toMatchObject({ columnCollapsed: false, theme: 'dark' });
+  end();
+  expect(settings.getState().columnCollapsed).toBe(false);
+  settings.getState().change({ columnCollapsed: true });
+  expect(createSettings(own).getState().columnCollapsed).toBe(true);
+});

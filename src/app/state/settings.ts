@@ -35,6 +35,8 @@ export interface Settings {
 
 export interface SettingsState extends Settings {
   change(changes: Partial<Settings>): void;
+  /** Changes a setting without storing it. Returns a function that brings back its previous value. */
+  override<Name extends keyof Settings>(name: Name, value: Settings[Name]): () => void;
 }
 
 /** The subset of `localStorage` that settings use. Its methods may throw. */
@@ -97,13 +99,23 @@ export function createSettings(
   wishes: Partial<Settings> = {},
 ) {
   const preferred = languages.find((language) => /^(ko|en)\b/.test(language))?.slice(0, 2);
-  const store = createStore<SettingsState>()((set) => ({
+  const unstored: { -readonly [Name in keyof Settings]?: Settings[Name] } = { ...wishes };
+  const store = createStore<SettingsState>()((set, get) => ({
     ...sanitised(stored(storage), preferred === 'ko' ? 'ko' : 'en'),
     ...wishes,
     change: (changes) => set(changes),
+    override: (name, value) => {
+      const previous = get()[name];
+      unstored[name] = value;
+      set({ [name]: value });
+      return () => {
+        unstored[name] = wishes[name];
+        set({ [name]: previous });
+      };
+    },
   }));
-  store.subscribe(({ change: _, ...settings }, before) => {
-    const own = Object.entries(settings).filter(([name, value]) => value !== wishes[name as keyof Settings]);
+  store.subscribe(({ change: _, override: __, ...settings }, before) => {
+    const own = Object.entries(settings).filter(([name, value]) => value !== unstored[name as keyof Settings]);
     const changed = own.filter(([name, value]) => value !== before[name as keyof Settings]);
     try {
       // Preserve what another tab or a newer version of Kubeglass stored.

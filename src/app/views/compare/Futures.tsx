@@ -101,11 +101,7 @@ function OtherSide({
 
 /** Two stages need the side column's space, so it's collapsed during the comparison. */
 function useRoomForTwo(): void {
-  useEffect(() => {
-    const { columnCollapsed, change } = store().settings.getState();
-    change({ columnCollapsed: true });
-    return () => change({ columnCollapsed });
-  }, []);
+  useEffect(() => store().settings.getState().override('columnCollapsed', true), []);
 }
 
 /** The current differences. Undefined until both branches have reached the same time. */
