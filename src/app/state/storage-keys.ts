@@ -19,11 +19,15 @@ export const WORK_KEYS = [
   'kubeglass.served-slides',
 ] as const;
 
+/** Followed by an ID, a slash and a work key. It holds a version of that work that isn't in use. */
+export const OTHER_VERSION = 'kubeglass.other-version:';
+
 type Matching<Pattern> = Pattern extends `${infer Prefix}*` ? `${Prefix}${string}` : Pattern;
 
 export type DraftKey = (typeof DRAFT_KEYS)[number];
-/** An earlier draft has a key of its own, which is written once. */
-export type WorkKey = Matching<(typeof WORK_KEYS)[number]> | `${DraftKey}.earlier.${string}`;
+/** An earlier draft or another version has a key of its own, which is written once. */
+export type WorkKey =
+  Matching<(typeof WORK_KEYS)[number]> | `${DraftKey}.earlier.${string}` | `${typeof OTHER_VERSION}${string}`;
 
 /** What isn't work, or can't be overwritten by another tab. It is written with `keep`. */
 export type StateKey =
@@ -33,6 +37,7 @@ export type StateKey =
   | 'history'
   // Each tab has its own value in sessionStorage.
   | 'kubeglass.attempt'
+  | 'kubeglass.editors'
   | 'kubeglass.lesson'
   | 'kubeglass.lesson.own'
   | 'kubeglass.lesson-source.played'
@@ -42,6 +47,8 @@ export type StateKey =
   | `kubeglass.answer.${string}`
   // Kubeglass's own records.
   | `${DraftKey}.example`
+  | `kubeglass.unfinished:${string}`
+  | 'kubeglass.probe'
   | 'kubeglass.lessons.unreadable'
   | 'kubeglass.lent-slides'
   | 'kubeglass.voter'
@@ -52,4 +59,5 @@ export const isDraftKey = (key: string): key is DraftKey => DRAFT_KEYS.some((dra
 
 export const isWorkKey = (key: string): key is WorkKey =>
   WORK_KEYS.some((pattern) => (pattern.endsWith('*') ? key.startsWith(pattern.slice(0, -1)) : key === pattern)) ||
+  key.startsWith(OTHER_VERSION) ||
   DRAFT_KEYS.some((draft) => key.startsWith(`${draft}.earlier.`));

@@ -19,6 +19,7 @@ export const textEditor = {
     replace: 'Typing overwrites the text. Press Esc to stop.',
   },
   written: 'Saved {{file}}.',
+  restored: 'Your unsaved changes were restored.',
   writtenForKubectl: 'Saved. kubectl applies it when you close the editor.',
   unsaved: 'You have unsaved changes. Enter :wq to save and close, or :q! to discard them.',
   unsavedWithoutVi: 'You have unsaved changes. Select Save and close, or Discard changes.',

@@ -21,6 +21,7 @@ export const textEditor: Translation<typeof english.textEditor> = {
     replace: '입력하면 기존 내용을 덮어씁니다. 끝내려면 Esc를 누르세요.',
   },
   written: '{{file}} 파일을 저장했습니다.',
+  restored: '저장하지 않은 변경 사항을 복원했습니다.',
   writtenForKubectl: '저장했습니다. 편집기를 닫으면 kubectl이 적용합니다.',
   unsaved: '저장하지 않은 변경이 있습니다. 저장하고 닫으려면 :wq를, 변경을 취소하려면 :q!를 입력하세요.',
   unsavedWithoutVi: '저장하지 않은 변경이 있습니다. 저장하고 닫기 또는 변경 취소를 선택하세요.',

@@ -77,6 +77,24 @@ test('nano opens without vi keys; :q and a click outside keep unsaved text, and 
   expect(await saved()).toBe('kind: Pod\n');
 });
 
+test.each(['Save and close', 'Discard changes'])('unsaved text returns with its editor, until %s', async (name) => {
+  const { record, closed } = await openEditor();
+  const reopen = (shown = record): Promise<HTMLElement> => {
+    cleanup();
+    render(<EditDialog record={shown} />);
+    return screen.findByRole('textbox', { name: 'Text' });
+  };
+  expect(await reopen({ ...record, atUs: record.atUs + 1 })).not.toHaveTextContent('kind: Pod');
+  expect(await reopen()).toHaveTextContent('kind: Pod');
+  // A new tab has only what all tabs share.
+  sessionStorage.clear();
+  expect(await reopen()).toHaveTextContent('kind: Pod');
+  expect(screen.getByText('Your unsaved changes were restored.')).toBeVisible();
+  await userEvent.click(screen.getByRole('button', { name }));
+  await closed();
+  await expect.poll(() => localStorage.getItem('kubeglass.editors')).toBeNull();
+});
+
 test('a failed save keeps the text and says why', async () => {
   const { view } = await openEditor('missing/b.yaml');
   await enter('wq');

@@ -1,4 +1,4 @@
-import { useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import type { EditorCommand } from '../../../protocol/commands.ts';
 import { Excess, type OutputRecord } from '../../../protocol/index.ts';
 import { translate, useTexts } from '../../i18n/index.ts';
@@ -6,6 +6,7 @@ import { store } from '../../state/index.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { Button } from '../../ui/index.ts';
 import { YamlEditor } from '../YamlEditor.tsx';
+import { editId, keepEdit, unsavedEdit } from './unsaved-edits.ts';
 import { useViKeys } from './useViKeys.ts';
 import type { ViCommand } from './vi.ts';
 import './edit-dialog.css';
@@ -25,14 +26,32 @@ async function send(command: EditorCommand): Promise<string | undefined> {
   }
 }
 
+/** The editor's text, which survives a reload until `forget` is called. */
+function useText(record: OutputRecord) {
+  const [initial] = useState(() => unsavedEdit(editId(record)) ?? record.text);
+  const current = useRef(initial);
+  const id = useRef(editId(record));
+  // Each `:w` gives the editor a new record.
+  useEffect(() => {
+    if (id.current === editId(record)) return;
+    keepEdit(id.current, undefined);
+    id.current = editId(record);
+    if (![current.current, `${current.current}\n`].includes(record.text)) keepEdit(id.current, current.current);
+  }, [record]);
+  const change = (text: string): void => keepEdit(id.current, (current.current = text));
+  return { initial, current, change, forget: () => keepEdit(id.current, undefined) };
+}
+
 /** The text being edited, and the commands that save or discard it. */
-function useEdit({ terminal, edit, text, file }: OutputRecord) {
+function useEdit(record: OutputRecord) {
+  const { terminal, edit, text, file } = record;
   const { t } = useTexts('textEditor');
-  const [initial] = useState(text);
-  const current = useRef(text);
+  const { initial, current, change, forget } = useText(record);
   /** Resolves to the saved text. `:q` waits for it, because it may be typed before `:w` has finished. */
   const saved = useRef(Promise.resolve(text));
-  const [message, setMessage] = useState<Message>();
+  const [message, setMessage] = useState<Message | undefined>(
+    initial === text ? undefined : { role: 'status', text: t('restored') },
+  );
   const warn = (warning: string): void => setMessage({ role: 'alert', text: warning });
   const editor = { type: 'editor', terminal, edit: edit! } as const;
   const save = async (keepOpen: EditorCommand['keepOpen']): Promise<string> => {
@@ -41,18 +60,21 @@ function useEdit({ terminal, edit, text, file }: OutputRecord) {
     const whole = file === undefined || next === '' || next.endsWith('\n') ? next : `${next}\n`;
     const reason = await send({ ...editor, text: whole, keepOpen });
     if (reason !== undefined) return (warn(t('failed', { reason })), before);
+    if (keepOpen !== 'always') forget();
     setMessage({ role: 'status', text: file === undefined ? t('writtenForKubectl') : t('written', { file }) });
     return next;
   };
   const run = async (command: ViCommand, hasViKeys = true): Promise<void> => {
     if (command === 'unsupported') return warn(t('noArguments'));
     const isClean = (command === 'quit' || command === 'exit') && (await saved.current) === current.current;
-    if (command === 'discard' || isClean) await send({ ...editor, text: null });
+    if (command === 'discard' || isClean) await send({ ...editor, text: null }).then((reason) => reason ?? forget());
     else if (command === 'quit') warn(t(hasViKeys ? 'unsaved' : 'unsavedWithoutVi'));
     else saved.current = save(command === 'write' ? 'always' : 'on-error');
   };
   const onChange = (next: string): void => {
-    current.current = next;
+    // The editor also reports the text that it opens with.
+    if (next === current.current) return;
+    change(next);
     setMessage(undefined);
   };
   return { initial, message, onChange, run };
