@@ -2,6 +2,8 @@ import { waitFor } from '@testing-library/react';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { type Backup, readBackup, restoreBackup } from '../../src/app/shell/sessions/backup-file.ts';
 import { store } from '../../src/app/state/index.ts';
+import { findAttempt } from '../../src/features/lesson/page/graded/stored-attempt.ts';
+import { taskShows } from '../../src/features/lesson/tests/graded-page.ts';
 import { openApp } from '../harness/app.tsx';
 import { shows } from '../harness/app/find.ts';
 import { samplesOf } from '../released/artefacts.ts';
@@ -26,4 +28,14 @@ test('the backup restores its three sessions, its progress and its exam attempt'
   onTestFinished(() => void vi.useRealTimers());
   location.hash = '#exam=ckad';
   await shows('6 of 100');
+});
+
+test('an attempt that still has time continues under its own rules, without an offer to update them', async () => {
+  const app = await openApp();
+  await app.finish(restoreBackup(readBackup(textOf('backup.json')) as Backup, store().session.saved));
+  vi.setSystemTime(findAttempt('exam-ckad')!.startedAtMs!);
+  location.hash = '#exam=ckad';
+  await taskShows('checkout');
+  expect(store().session.file.revision).toBe(4);
+  expect(document.body).not.toHaveTextContent('Update a copy');
 });

@@ -10,11 +10,12 @@ function updated({ bookmarks, engine: _, ...session }: SessionFile): SessionFile
   return { ...session, revision, ...(slides && { bookmarks: slides }) };
 }
 
-/** The offer would interrupt a lesson, a game or a talk, and a copy wouldn't continue them. */
+/** The offer would interrupt a lesson, an exam, a game or a talk, and a copy wouldn't continue them. */
 const isUpdatable = ({ session, activity, deck, options }: Store): boolean =>
   session.file.revision < CURRENT_REVISION &&
   activity.current.kind === 'sandbox' &&
   !deck.state.getState().shown &&
+  !session.keeper.held &&
   !session.isServed &&
   !options.embedded;
 
