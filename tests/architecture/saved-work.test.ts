@@ -42,8 +42,13 @@ const rules: Readonly<Record<string, Rule>> = {
   'writing work without the guard': {
     use: 'StoredWork',
     pattern: /\bwriteWork\b/,
-    // An earlier draft has a new key, and a restore merges.
-    onlyIn: ['app/shell/sessions/backup-file.ts', 'app/state/draft.ts', 'app/state/stored-work.ts'],
+    // An earlier draft or another version has a new key, and a restore merges.
+    onlyIn: [
+      'app/shell/sessions/backup-file.ts',
+      'app/shell/sessions/other-versions.ts',
+      'app/state/draft.ts',
+      'app/state/stored-work.ts',
+    ],
   },
   downloads: {
     use: 'exportFile',

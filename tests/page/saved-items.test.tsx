@@ -6,12 +6,14 @@ import { createLineEditor } from '../../src/app/panels/terminal/line-editor.ts';
 import { scenarioDraft } from '../../src/app/shell/cluster-editor/useScenario.ts';
 import { openDropped } from '../../src/app/shell/files/open-dropped.ts';
 import { createBackup, readBackup, restoreBackup, type Backup } from '../../src/app/shell/sessions/backup-file.ts';
+import { otherVersions, switchTo } from '../../src/app/shell/sessions/other-versions.ts';
 import type { Draft } from '../../src/app/state/draft.ts';
 import { setPage, store } from '../../src/app/state/index.ts';
 import { createServerFeed } from '../../src/app/state/server-feed.ts';
 import { memorySessions } from '../../src/app/state/session/index.ts';
 import { createSettings } from '../../src/app/state/settings.ts';
 import type { WORK_KEYS } from '../../src/app/state/storage-keys.ts';
+import { unsavedWork } from '../../src/app/state/stored-work.ts';
 import { keepServedWork } from '../../src/features/classroom/page/served-work.ts';
 import { homeworkKey } from '../../src/features/homework/page/kept-homework.ts';
 import { chooseOriginal } from '../../src/features/homework/page/original.ts';
@@ -19,6 +21,7 @@ import { WorkRecorder } from '../../src/features/homework/page/work.ts';
 import { homeworkTexts } from '../../src/features/homework/text/index.ts';
 import { lessonFor } from '../../src/features/lesson/logic/student.ts';
 import { drafts } from '../../src/features/lesson/page/editor/drafts.ts';
+import { lessonLink } from '../../src/features/lesson/page/editor/link.ts';
 import { Run } from '../../src/features/lesson/page/graded/run.ts';
 import gradedSource from '../../src/features/lesson/tests/graded-example.md?raw';
 import { gradedTexts } from '../../src/features/lesson/text/index.ts';
@@ -174,7 +177,11 @@ describe.each(Object.entries(items))('%s', (name, item) => {
     localStorage.clear();
     localStorage.setItem(item.key ?? name, item.theirs);
     await restoreBackup(backup, memorySessions());
-    expect(await backUp(memorySessions())).toContain(THEIRS);
+    const both = await backUp(memorySessions());
+    expect(both).toContain(THEIRS);
+    expect(both).toContain('saved-word');
+    await restoreBackup(backup, memorySessions());
+    expect(await backUp(memorySessions())).toBe(both);
   });
 });
 
@@ -212,7 +219,7 @@ test('a restore merges drafts, notes and progress, takes homework that is furthe
     'kubeglass.notes': 'mine',
     'kubeglass.lessons': progressText({ finished: { mine: { right: 1, of: 1 } } }),
     [homeworkItem.key!]: JSON.stringify({ source, work }),
-    'kubeglass.served-slides': '[]',
+    'kubeglass.served-slides': JSON.stringify([{ atUs: 1, name: 'mine' }]),
   };
   for (const [key, text] of Object.entries(mine)) localStorage.setItem(key, text);
   const theirs = Object.entries(items).flatMap(([name, { key = name, theirs }]) =>
@@ -225,14 +232,78 @@ test('a restore merges drafts, notes and progress, takes homework that is furthe
     items: { ...Object.fromEntries(theirs), other: 'x' },
   };
   expect(await restoreBackup(backup, memorySessions())).toEqual({ restored: 4, present: 0, differs: 1, failed: 0 });
-  expect(await restoreBackup(backup, memorySessions())).toEqual({ restored: 0, present: 4, differs: 1, failed: 0 });
-  expect((await backUp(memorySessions())).split(THEIRS)).toHaveLength(5);
+  expect(await restoreBackup(backup, memorySessions())).toEqual({ restored: 0, present: 5, differs: 0, failed: 0 });
+  expect((await backUp(memorySessions())).split(THEIRS)).toHaveLength(6);
   expect(localStorage.getItem('other')).toBeNull();
   expect(['{"kubeglass":"backup","version":2}', '{"kubeglass":"backup"', 'null'].map(readBackup)).toEqual([
     'newer',
     'invalid',
     'invalid',
   ]);
+});
+
+describe('two copies of an exam', () => {
+  const KEY = 'kubeglass.graded:exam-cka';
+  const worked = (startedAtMs: number | undefined, changes: number, ...lines: string[]): string => {
+    const commands = lines.map((line) => ({ atUs: 1, command: { type: 'kubectl', line } }));
+    return JSON.stringify({ ...attempt, lesson: 'exam-cka', startedAtMs, changes, work: { one: { commands } } });
+  };
+  const restore = (text: string) =>
+    restoreBackup({ kubeglass: 'backup', version: 1, sessions: [], items: { [KEY]: text } }, memorySessions());
+  const mine = worked(2, 5, 'a', 'b');
+
+  test.each([
+    ['an older attempt with more changes', mine, worked(1, 50, 'a', 'b', 'c'), 'both'],
+    ['another attempt with fewer changes', mine, worked(3, 1, 'a'), 'both'],
+    ['the same attempt, continued differently', mine, worked(2, 6, 'a', 'x', 'y'), 'both'],
+    ['the same attempt, continued', mine, worked(2, 6, 'a', 'b', 'c'), 'restored'],
+    ['the same attempt, earlier', mine, worked(2, 4, 'a'), 'stored'],
+    ["an attempt over one that wasn't started", worked(undefined, 9), mine, 'restored'],
+  ] as const)('restoring %s', async (_, stored, restored, stays) => {
+    localStorage.setItem(KEY, stored);
+    await restore(restored);
+    expect([localStorage.getItem(KEY), ...otherVersions().map(({ text }) => text)]).toEqual(
+      { both: [stored, restored], stored: [stored], restored: [restored] }[stays],
+    );
+  });
+
+  test("a stale tab doesn't overwrite another attempt, however many changes it has made", async () => {
+    await Promise.all([openStore(), gradedTexts.load()]);
+    const run = new Run('exam-cka', lessonFrom(gradedSource), { ...attempt, startedAtMs: 1, changes: 50 });
+    localStorage.setItem(KEY, mine);
+    run.change({});
+    expect([localStorage.getItem(KEY), run.isStale.getState()]).toEqual([mine, true]);
+  });
+
+  test('Sessions lists the one that is not in use, and a switch keeps both', async () => {
+    const app = await openApp();
+    const [older, newer] = [worked(Date.UTC(2024, 5), 9, 'a'), worked(Date.UTC(2025, 5), 1, 'b')];
+    localStorage.setItem(KEY, newer);
+    await app.finish(restore(older));
+    act(() => setPage({ dialog: 'sessions' }));
+    await shows(/CKA.*2024.*1 task attempted.*Version in use.*2025/);
+    act(() => void switchTo(otherVersions()[0]!));
+    await shows(/CKA.*2025.*Version in use.*2024/);
+    expect(localStorage.getItem(KEY)).toBe(older);
+    expect(screen.getAllByText('Use this version')).toHaveLength(1);
+  });
+});
+
+test("with storage blocked, the page doesn't say that work is saved", async () => {
+  onTestFinished(() => unsavedWork.setState({}, true));
+  await openApp({ before: fillStorage });
+  const warns = async (text: string): Promise<void> => {
+    await shows(text, await screen.findByRole('dialog'));
+    expect(document.body).not.toHaveTextContent('is saved');
+  };
+  act(() => setPage({ dialog: 'sessions' }));
+  await warns('can’t save your work');
+  act(() => setPage({ dialog: null }));
+  location.hash = lessonLink({ source, translation: '' }, '#homework=');
+  await warns("can't be saved");
+  location.hash = '#exam=cka';
+  await shows('The time starts when you select Start');
+  expect(document.body).not.toHaveTextContent('is saved');
 });
 
 test('a storage warning can be closed inside an open dialog, and dropping a backup on the page restores it', async () => {

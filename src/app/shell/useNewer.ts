@@ -25,7 +25,7 @@ export function useNewer(presenting: boolean): void {
     if (goOver === null || presenting) return;
     store().tell({
       tone: 'info',
-      key: 'newer',
+      key: store().session.keeper.hasFailed ? 'newer-unsaved' : 'newer',
       params: {},
       stays: true,
       reloads: () => void store().session.saveNow().then(goOver),

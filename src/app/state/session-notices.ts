@@ -15,7 +15,8 @@ export function notifySessionEvent(notice: SessionNotice, store: Store): void {
       return tell({ tone: 'info', key: 'restored', params: { us: notice.atUs } });
     case 'kept': {
       const run = (): void => void session.startSaved(notice.id);
-      return tell({ tone: 'info', key: 'session-kept', params: {}, action: { label: 'goBack', run } });
+      const key = session.keeper.hasFailed ? 'session-held' : 'session-kept';
+      return tell({ tone: 'info', key, params: {}, action: { label: 'goBack', run } });
     }
     case 'astray': {
       const { atUs: us, engine, divergence } = notice;

@@ -11,6 +11,12 @@ export const unsavedWork = createStore<Readonly<Record<string, string>>>()(() =>
 /** A text as this page last wrote it, even if storage refused it. */
 export const workText = (key: WorkKey): string | undefined => unsavedWork.getState()[key] ?? kept(key);
 
+/** Whether storage takes writes, and has all the work so far. Check this before telling the user that work is saved. */
+export const canSaveWork = (): boolean =>
+  Object.keys(unsavedWork.getState()).length === 0 &&
+  writeItem('kubeglass.probe', '1') &&
+  writeItem('kubeglass.probe', undefined);
+
 /** The keys of all work in this browser, sorted. */
 export const workKeys = (): WorkKey[] =>
   [...new Set([...storedKeys(), ...Object.keys(unsavedWork.getState())])].filter(isWorkKey).sort();

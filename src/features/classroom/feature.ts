@@ -2,7 +2,7 @@ import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { Feature } from '../../app/registry/feature/feature.ts';
 import { store, useLocked } from '../../app/state/index.ts';
-import { lazy, lazyAction } from '../../app/ui/lazy.tsx';
+import { lazy, lazyAction, lazyModule } from '../../app/ui/lazy.tsx';
 import { classroomTexts, pollTexts } from './text/index.ts';
 import { classroomState } from './page/state.ts';
 
@@ -29,6 +29,8 @@ const useFollowsSlide = (): boolean => useStore(classroomState, (state) => state
 
 export const classroomFeature: Feature = {
   useStartup: useServer,
+  mergeWork: lazyModule(() => import('./page/stored-slides.ts').then((module) => module.mergeSlides)),
+  describeWork: lazyModule(() => import('./page/stored-slides.ts').then((module) => module.describeSlides)),
   dialogs: {
     classCode: {
       View: lazy(() => import('./page/poll/ClassCode.tsx').then((module) => module.ClassCodeDialog), {

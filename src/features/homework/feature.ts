@@ -47,6 +47,7 @@ export const homeworkFeature: Feature = {
     sessionOf: (opens) => Promise.resolve(void openLink(opens)),
   },
   mergeWork: lazyModule(() => import('./page/kept-homework.ts').then((module) => module.mergeHomework)),
+  describeWork: lazyModule(() => import('./page/describe-work.ts').then((module) => module.describeHomework), withText),
   files: { openText: (name, text) => /^\s*\{\s*"kubeglass":\s*"hand-in"/.test(text) && gradeText(name, text) },
   HandInPage: lazy(() => import('./page/GradedHandIn.tsx').then((module) => module.GradedHandIn), withText),
   findAssignment: async (key) => (key.startsWith('homework:') ? (await assignments.load())(key) : undefined),

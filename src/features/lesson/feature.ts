@@ -62,6 +62,10 @@ export const lessonFeature: Feature = {
   course: lazyModule(() => import('./page/listings.ts').then((module) => module.lessonCourse)),
   describeSession: lazyModule(() => import('./page/listings.ts').then((module) => module.describeLesson)),
   mergeWork: lazyModule(() => import('./page/merge-work.ts').then((module) => module.mergeWork)),
+  describeWork: lazyModule(
+    () => import('./page/graded/describe-attempt.ts').then((module) => module.describeAttempt),
+    withGradedText,
+  ),
   links: {
     matches: ({ opens }) => /^#(lesson|exam|curriculum)=/.test(opens) || OWN_LESSON.test(opens),
     sessionOf: lazyAction(() => import('./page/link.ts').then((module) => module.lessonSession), { skipsText: true }),

@@ -10,8 +10,16 @@ export const backup = {
   reload: 'Reload',
   restored_one: 'Added 1 item to the work in this browser. Reload the page to see it everywhere.',
   restored_other: 'Added {{count}} items to the work in this browser. Reload the page to see them everywhere.',
-  differs_one: '1 item was skipped, because this browser has a different version of it.',
-  differs_other: '{{count}} items were skipped, because this browser has different versions of them.',
+  differs_one: '1 item differs from the one in this browser, so both were kept. See “Other versions” in Sessions.',
+  differs_other:
+    '{{count}} items differ from those in this browser, so both were kept. See “Other versions” in Sessions.',
+  versions: {
+    title: 'Other versions',
+    text: 'A backup and this browser had different versions of this work. Switching reloads the page and keeps both.',
+    inUse: 'Version in use: {{details}}',
+    use: 'Use this version',
+    failed: 'This browser couldn’t save the change. Free up storage and try again.',
+  },
   failed_one: '1 item is damaged or couldn’t be saved. Keep the file, free up storage and try again.',
   failed_other: '{{count}} items are damaged or couldn’t be saved. Keep the file, free up storage and try again.',
   nothingNew: 'This browser already has everything in the backup.',

@@ -47,12 +47,13 @@ export const notices = {
   },
   restored: 'Your session was restored at {{time}}.',
   'session-kept': 'Your previous cluster is saved in Sessions.',
+  'session-held': 'Your previous cluster stays in Sessions until you close this page.',
   'slides-kept': 'Your previous slides are saved in Sessions as a backup.',
   'future-kept': 'The timeline is full, so its oldest future was moved to Sessions as a backup.',
   'cluster-kept': 'This slide has another cluster. Your commands in the previous one are saved in Sessions.',
   'backup-failed': 'This browser couldn’t save a backup of the work that was replaced. Download it to keep it.',
   'slide-deleted': 'Deleted the slide “{{name}}”.',
-  'draft-kept': 'Your previous text is saved under Drafts.',
+  'draft-kept': 'Your previous text was moved to Drafts.',
   'draft-not-saved': 'This browser couldn’t save your draft. Download it to keep it after you close the page.',
   'progress-not-saved': 'This browser couldn’t save your lesson progress. Download it to keep it.',
   eviction: 'Safari deletes your saved work if you don’t visit this site for seven days. Download a backup to keep it.',
@@ -149,6 +150,8 @@ export const notices = {
     history: 'Only your teacher can undo in the shared cluster.',
   },
   'read-only': 'You have view-only access: you can inspect this cluster but not change it.',
+  'newer-unsaved':
+    'A new version of Kubeglass is available. Download your work before you reload, because this browser can’t save it.',
   newer: 'A new version of Kubeglass is available. Reload at any time: your session is kept.',
   copied: 'Copied',
   problem: {

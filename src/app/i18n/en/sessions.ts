@@ -2,6 +2,7 @@
 export const sessions = {
   title: 'Sessions',
   text: 'Your work is saved automatically, in this browser only.',
+  notSaved: 'This browser can’t save your work. Download a backup to keep it after you close the page.',
   present: 'open now',
   open: 'Open',
   rename: 'Rename',
@@ -19,6 +20,7 @@ export const sessions = {
   commands_other: '{{count}} commands',
   slides_one: '{{count}} slide: “{{first}}”',
   slides_other: '{{count}} slides, starting with “{{first}}”',
+  servedSlides: 'Slides of the shared cluster',
   lastCommand: 'Last command:',
   backup: '{{name}} (backup)',
   earlierVersion: 'saved by an earlier version',

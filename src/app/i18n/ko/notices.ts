@@ -49,12 +49,13 @@ export const notices: Translation<typeof english> = {
   },
   restored: '세션을 {{time}} 시점으로 복원했습니다.',
   'session-kept': '이전 클러스터는 세션 목록에 저장되어 있습니다.',
+  'session-held': '이전 클러스터는 이 페이지를 닫기 전까지 세션 목록에 남아 있습니다.',
   'slides-kept': '이전 슬라이드를 세션 목록에 백업으로 저장했습니다.',
   'future-kept': '타임라인이 가득 차서 가장 오래된 분기를 세션 목록에 백업으로 옮겼습니다.',
   'cluster-kept': '이 슬라이드는 다른 클러스터를 사용합니다. 이전 클러스터에서 실행한 명령은 세션 목록에 저장했습니다.',
   'backup-failed': '교체된 작업의 백업을 이 브라우저에 저장하지 못했습니다. 보관하려면 내려받으세요.',
   'slide-deleted': '“{{name}}” 슬라이드를 삭제했습니다.',
-  'draft-kept': '이전 내용은 초안 목록에 저장되어 있습니다.',
+  'draft-kept': '이전 내용은 초안 목록으로 옮겼습니다.',
   'draft-not-saved': '초안을 이 브라우저에 저장하지 못했습니다. 페이지를 닫은 뒤에도 보관하려면 내려받으세요.',
   'progress-not-saved': '레슨 진도를 이 브라우저에 저장하지 못했습니다. 보관하려면 내려받으세요.',
   eviction: 'Safari는 7일 동안 이 사이트를 방문하지 않으면 저장된 작업을 삭제합니다. 보관하려면 백업을 내려받으세요.',
@@ -147,6 +148,8 @@ export const notices: Translation<typeof english> = {
     history: '공유 클러스터에서는 강사만 실행을 취소할 수 있습니다.',
   },
   'read-only': '보기 전용입니다. 클러스터를 살펴볼 수 있지만 변경할 수는 없습니다.',
+  'newer-unsaved':
+    'Kubeglass의 새 버전이 있습니다. 이 브라우저에는 작업을 저장할 수 없으니 새로 고치기 전에 다운로드하세요.',
   newer: 'Kubeglass의 새 버전이 있습니다. 새로 고쳐도 세션은 유지됩니다.',
   copied: '복사됨',
   problem: {

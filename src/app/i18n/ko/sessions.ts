@@ -4,6 +4,7 @@ import type { sessions as english } from '../en/sessions.ts';
 export const sessions: Translation<typeof english> = {
   title: '세션',
   text: '작업은 이 브라우저에만 자동으로 저장됩니다.',
+  notSaved: '이 브라우저에는 작업을 저장할 수 없습니다. 페이지를 닫은 뒤에도 보관하려면 백업을 다운로드하세요.',
   present: '지금 열려 있음',
   open: '열기',
   rename: '이름 바꾸기',
@@ -21,6 +22,7 @@ export const sessions: Translation<typeof english> = {
   commands_other: '명령 {{count}}개',
   slides_one: '슬라이드 {{count}}장: “{{first}}”',
   slides_other: '슬라이드 {{count}}장, 첫 슬라이드: “{{first}}”',
+  servedSlides: '공유 클러스터의 슬라이드',
   lastCommand: '마지막 명령:',
   backup: '{{name}} (백업)',
   earlierVersion: '이전 버전에서 저장됨',

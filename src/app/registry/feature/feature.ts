@@ -41,9 +41,11 @@ export interface Feature {
   readonly describeSession?: LazyModule<(session: SessionFile, language: Language) => SessionDescription | undefined>;
   /**
    * Combines a stored text with a different one from a backup file, and returns the text to store. Returns undefined
-   * if the key isn't the feature's, or if the texts can't be combined.
+   * if the key isn't the feature's, or if combining would lose any work of either text. Both are then kept.
    */
   readonly mergeWork?: LazyModule<(key: string, stored: string, restored: string) => string | undefined>;
+  /** Describes a stored text, so that the user can choose between two versions that weren't combined. */
+  readonly describeWork?: LazyModule<(key: string, text: string, language: Language) => WorkDescription | undefined>;
   readonly files?: FileHandlers;
   readonly loadSlidePlayer?: StoreOptions['loadSlidePlayer'];
 }
@@ -168,4 +170,10 @@ export interface FileHandlers {
   readonly openManifest?: (name: string, text: string) => Promise<void>;
   /** Opens a folder, several files, or one that is compressed or too large, which the page would otherwise copy. */
   readonly openSources?: (sources: readonly FileSource[]) => void;
+}
+
+export interface WorkDescription {
+  readonly title: string;
+  /** What tells this version from another, such as its date and how far it got. */
+  readonly details: string;
 }

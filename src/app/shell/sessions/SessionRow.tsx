@@ -5,6 +5,7 @@ import { formatVirtual, useLanguage, useTexts } from '../../i18n/index.ts';
 import { store } from '../../state/index.ts';
 import { Button, IconButton } from '../../ui/Button.tsx';
 import { Icon } from '../../ui/Icon.tsx';
+import { ConfirmDelete } from './ConfirmDelete.tsx';
 import { useSummary, type Summary } from './useSummary.ts';
 
 interface SessionRowProps {
@@ -39,13 +40,11 @@ export function SessionRow({ session, present, onOpen, onChanged }: SessionRowPr
         <Facts summary={summary} session={session} present={present} />
       )}
       {doing === 'removing' && (
-        <div className="sessions__sure" role="alertdialog" aria-label={t('removeSure', { name })}>
-          <span>{t('removeSure', { name })}</span>
-          <Button look="danger" autoFocus onClick={() => void saved.remove(id).then(onChanged)}>
-            {t('remove')}
-          </Button>
-          <Button onClick={() => setDoing('nothing')}>{t('keep')}</Button>
-        </div>
+        <ConfirmDelete
+          name={name}
+          onDelete={() => void saved.remove(id).then(onChanged)}
+          onKeep={() => setDoing('nothing')}
+        />
       )}
       {doing === 'nothing' && (
         <div className="sessions__hands">

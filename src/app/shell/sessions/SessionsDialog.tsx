@@ -2,22 +2,25 @@ import { useCallback, useEffect, useState } from 'react';
 import type { SavedSession } from '../../state/session/index.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { store } from '../../state/index.ts';
+import { canSaveWork } from '../../state/stored-work.ts';
 import { Dialog } from '../../ui/Dialog.tsx';
 import { BackupSection } from './BackupSection.tsx';
 import { ImportFile } from './ImportFile.tsx';
+import { OtherVersions } from './OtherVersions.tsx';
 import { SessionRow } from './SessionRow.tsx';
 import './sessions.css';
 
 /** Lists the sessions saved in this browser and lets the user import one from a file. */
 export function SessionsDialog({ onClose }: { readonly onClose: () => void }) {
   const { t } = useTexts('sessions');
-  const { saved } = store().session;
+  const { saved, keeper } = store().session;
+  const isSaving = !keeper.hasFailed && canSaveWork();
   const [list, setList] = useState<readonly SavedSession[]>([]);
   const [problem, setProblem] = useState<string>();
   const refresh = useCallback(() => saved.list().then(setList, (error: unknown) => setProblem(String(error))), [saved]);
   useEffect(() => void store().session.saveNow().then(refresh), [refresh]);
   return (
-    <Dialog open onClose={onClose} title={t('title')} text={t('text')} className="sessions">
+    <Dialog open onClose={onClose} title={t('title')} text={t(isSaving ? 'text' : 'notSaved')} className="sessions">
       {problem !== undefined && (
         <p className="sessions__problem" role="alert">
           {t('unreadable', { message: problem })}
@@ -37,6 +40,7 @@ export function SessionsDialog({ onClose }: { readonly onClose: () => void }) {
       </ul>
       <ImportFile onOpened={onClose} />
       <BackupSection onRestored={() => void refresh()} />
+      <OtherVersions />
     </Dialog>
   );
 }

@@ -6,6 +6,7 @@ import { keep, kept } from '../../state/local-storage.ts';
 import type { SavedSessions } from '../../state/session/index.ts';
 import { isDraftKey, isWorkKey, type WorkKey } from '../../state/storage-keys.ts';
 import { workKeys, workText, writeWork } from '../../state/stored-work.ts';
+import { keyInUse, otherVersionKey } from './other-versions.ts';
 
 const VERSION = 1;
 const PREFERENCE_KEYS = ['kubeglass.settings', 'kubeglass.viKeys'] as const;
@@ -56,21 +57,26 @@ export function readBackup(text: string): Backup | 'invalid' | 'newer' {
   }
 }
 
-/** `present`: the browser already has it. `differs`: the browser has another version, which stays. */
+/** `present`: the browser already has it. `differs`: it's kept beside the browser's own version. */
 type Outcome = 'restored' | 'present' | 'differs' | 'failed';
 export type RestoreCounts = Record<Outcome, number>;
+
+/** Returns a text with all the work of both, or undefined if there is none. */
+type Merge = (key: WorkKey, stored: string, restored: string) => string | undefined;
+
+export async function loadMerge(): Promise<Merge> {
+  const mergers = await Promise.all(contributions('mergeWork').map((module) => module.load()));
+  return (key, stored, restored) =>
+    stored === restored ? stored : mergers.map((one) => one(key, stored, restored)).find((one) => one !== undefined);
+}
 
 /** Adds a backup's work to what this browser has. Restoring the same backup again changes nothing. */
 export async function restoreBackup({ sessions, items }: Backup, saved: SavedSessions): Promise<RestoreCounts> {
   const counts: RestoreCounts = { restored: 0, present: 0, differs: 0, failed: 0 };
-  const mergers = await Promise.all(contributions('mergeWork').map((module) => module.load()));
+  const merge = await loadMerge();
   const present = await savedContents(saved);
   for (const entry of sessions) counts[await restoreSession(entry, saved, present)]++;
-  for (const [key, text] of Object.entries(items)) {
-    if (!isWorkKey(key)) continue;
-    const merge = (stored: string) => mergers.map((one) => one(key, stored, text)).find((one) => one !== undefined);
-    counts[restoreItem(key, text, merge)]++;
-  }
+  for (const [key, text] of Object.entries(items)) if (isWorkKey(key)) counts[restoreItem(key, text, merge)]++;
   for (const key of PREFERENCE_KEYS) if (kept(key) === undefined) keep(key, items[key]);
   return counts;
 }
@@ -97,16 +103,15 @@ async function restoreSession(entry: unknown, saved: SavedSessions, present: Rea
   }
 }
 
-function restoreItem(key: WorkKey, text: string, merge: (stored: string) => string | undefined): Outcome {
-  const write = (to: WorkKey, next: string): Outcome => (writeWork(to, next) ? 'restored' : 'failed');
-  const stored = kept(key);
-  if (stored === undefined) return write(key, text);
-  if (stored === text) return 'present';
-  if (isDraftKey(key)) {
-    const isEarlier = workKeys().some((other) => other.startsWith(`${key}.earlier.`) && kept(other) === text);
-    return isEarlier ? 'present' : write(newEarlierKey(key), text);
-  }
-  const merged = merge(stored);
-  if (merged === undefined) return 'differs';
-  return merged === stored ? 'present' : write(key, merged);
+const write = (key: WorkKey, text: string, outcome: Outcome = 'restored'): Outcome =>
+  kept(key) === text && workText(key) === text ? 'present' : writeWork(key, text) ? outcome : 'failed';
+
+function restoreItem(key: WorkKey, text: string, merge: Merge): Outcome {
+  const inUse = keyInUse(key);
+  if (inUse) return write(otherVersionKey(inUse, text), text);
+  const merged = merge(key, workText(key) ?? text, text);
+  if (merged !== undefined) return write(key, merged);
+  if (!isDraftKey(key)) return write(otherVersionKey(key, text), text, 'differs');
+  const earlier = workKeys().find((other) => other.startsWith(`${key}.earlier.`) && workText(other) === text);
+  return write(earlier ?? newEarlierKey(key), text);
 }

@@ -23,6 +23,11 @@ export class Autosave {
     this.onFailure = onFailure;
   }
 
+  /** Whether the last save failed. */
+  get hasFailed(): boolean {
+    return this.failure !== undefined;
+  }
+
   /** Schedules a save, for changes that can be lost safely, such as the clock's position. */
   soon(): void {
     this.timer ??= setTimeout(() => void this.now(), SAVE_EVERY_MS);

@@ -1,35 +1,23 @@
 /** Keeps a user's work on a page that `kubeglass serve` provides: the slides, and a cluster that they replace. */
-import { freshSession, type OwnBookmark, type SessionFile } from '../../../protocol/index.ts';
-import { parseSessionFile } from '../../../protocol/session-file.ts';
+import type { OwnBookmark, SessionFile } from '../../../protocol/index.ts';
 import { beforeReplacing } from '../../../app/state/session/index.ts';
 import { hasWork } from '../../../app/state/session/user-work.ts';
 import { backUp } from '../../../app/state/backup.ts';
 import { isLent, markLent, textOf } from './served-deck.ts';
 import type { ServerFeed } from '../../../app/state/server-feed.ts';
 import type { ServerRequest } from './server-request.ts';
+import { SLIDES_KEY, slidesIn } from './stored-slides.ts';
 import type { Store } from '../../../app/state/store.ts';
 import { StorageWarning } from '../../../app/state/storage-warning.ts';
 import { StoredWork } from '../../../app/state/stored-work.ts';
 
 type Slides = readonly OwnBookmark[];
 
-/** The browser's copy, one per server address. It restores the slides of a server that was restarted without them. */
-const KEY = 'kubeglass.served-slides';
-
-function slidesIn(text = '[]'): Slides {
-  try {
-    const checked = parseSessionFile({ ...freshSession(), bookmarks: JSON.parse(text) as unknown });
-    return (checked.ok && checked.value.bookmarks) || [];
-  } catch {
-    return [];
-  }
-}
-
 class ServedWork {
   private readonly store: Store;
   private readonly feed: ServerFeed;
   private readonly request: ServerRequest;
-  private readonly stored = new StoredWork(KEY, {
+  private readonly stored = new StoredWork(SLIDES_KEY, {
     // Another tab's slides need no backup if they came through the server.
     isWork: (text) => slidesIn(text).length > 0 && !this.heard.includes(textOf(slidesIn(text))),
     keep: (text) => this.backUpSlides(slidesIn(text)),

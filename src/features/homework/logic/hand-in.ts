@@ -63,7 +63,7 @@ export interface Work {
   readonly commands: readonly LoggedCommand[];
   /** The present, in virtual µs. */
   readonly nowUs: number;
-  /** The revision of the rules that the commands ran under. Version 0.3.0 didn't save it. */
+  /** The revision of the rules that the commands ran under. Releases before revision 4 didn't save it. */
   readonly simulationRevision?: number | undefined;
   readonly visits: readonly Visit[];
   /** The index of the submitted choice, by step ID. */

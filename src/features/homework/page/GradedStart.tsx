@@ -1,5 +1,6 @@
 import { useId, useState, type FormEvent } from 'react';
 import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
+import { canSaveWork } from '../../../app/state/stored-work.ts';
 import { Button } from '../../../app/ui/index.ts';
 import { cleanName, MAX_NAME_LENGTH } from '../../lesson/logic/student.ts';
 import { textIn, type LoadedLesson } from '../../lesson/page/course/load.ts';
@@ -61,7 +62,9 @@ export function GradedStart({ lesson, files }: { readonly lesson: LoadedLesson; 
         <p className="homework__error" role="alert">
           {wrong && t(wrong === 'name' ? 'start.missing' : 'start.wrongId')}
         </p>
-        <p className="homework__note">{t('start.gradedNote')}</p>
+        <p className="homework__note">
+          {t('start.gradedNote')} {t(canSaveWork() ? 'start.saved' : 'work.notSaved')}
+        </p>
       </form>
     </Frame>
   );

@@ -35,8 +35,8 @@ function useRecorder(player: Player): void {
     const handIn = (): void => {
       store().storyPlayer.over();
       store().toPresent();
-      const work = recorder.save();
-      openHomework({ view: 'handIn', lesson, work, violation: violationIn(lesson, work.visits) });
+      const work = recorder.workToHandIn();
+      if (work) openHomework({ view: 'handIn', lesson, work, violation: violationIn(lesson, work.visits) });
     };
     activePlayer.setState({ handIn });
     const stop = recorder.start();

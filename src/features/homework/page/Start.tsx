@@ -4,6 +4,7 @@ import { startedWork } from './kept-homework.ts';
 import { textIn, type LoadedLesson } from '../../lesson/page/course/load.ts';
 import { translate, useLanguage, useTexts } from '../../../app/i18n/index.ts';
 import { setPage, store } from '../../../app/state/index.ts';
+import { canSaveWork } from '../../../app/state/stored-work.ts';
 import { Button } from '../../../app/ui/index.ts';
 import type { LessonFiles } from '../../lesson/page/editor/drafts.ts';
 import { Frame } from './Frame.tsx';
@@ -59,7 +60,7 @@ export function Start({ lesson, files }: { readonly lesson: LoadedLesson; readon
           {isMissing && t('start.missing')}
         </p>
         <p id={`${id}-note`} className="homework__note">
-          {t('start.note')}
+          {t('start.note')} {t(canSaveWork() ? 'start.saved' : 'work.notSaved')}
         </p>
       </form>
     </Frame>

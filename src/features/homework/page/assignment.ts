@@ -1,6 +1,7 @@
 import { translate } from '../../../app/i18n/index.ts';
 import type { Assignment } from '../../lesson/page/contributions.ts';
 import { findHomework } from './kept-homework.ts';
+import { catchUp } from './work.ts';
 
 /** The homework with this key, as the lesson player needs it. */
 export function findAssignment(key: string): Assignment | undefined {
@@ -11,6 +12,7 @@ export function findAssignment(key: string): Assignment | undefined {
     translation: homework.translation,
     student: homework.work.name,
     progress: () => findHomework(key)?.work,
+    catchUp,
     ending: (language) => {
       const t = translate('homework', language);
       return { text: t('handIn.atEnd'), label: t('handIn.title') };

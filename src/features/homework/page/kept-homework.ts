@@ -1,6 +1,7 @@
 import type { Work } from '../logic/hand-in.ts';
 import type { Lesson } from '../../lesson/logic/lesson.ts';
 import { StoredWork, workKeys, workText } from '../../../app/state/stored-work.ts';
+import { containingText, continuesLog, hasAnswersOf } from '../../lesson/logic/contained-work.ts';
 import type { OwnLesson } from '../../lesson/page/course/own-lessons.ts';
 
 /** A lesson that a student has started as homework. The browser keeps it after they leave the lesson. */
@@ -41,11 +42,16 @@ function isAhead(oneText: string, otherText: string): boolean {
 /** Where a tab saves homework. It never overwrites what another tab has taken further. */
 export const storedHomework = (key: string): StoredWork => new StoredWork(storageKey(key), { isAhead });
 
-/** Chooses between stored homework and a backup's. Returns undefined for other work. */
-export function mergeHomework(key: string, stored: string, restored: string): string | undefined {
-  if (!key.startsWith(storageKey(PREFIX))) return undefined;
-  return isAhead(restored, stored) ? restored : stored;
-}
+/** Reads the text under a storage key. Returns undefined for other work. */
+export const homeworkAt = (key: string, text: string): Homework | undefined =>
+  key.startsWith(storageKey(PREFIX)) ? readHomework(text) : undefined;
+
+const contains = ({ work: one }: Homework, { work: other }: Homework): boolean =>
+  one.visits.length >= other.visits.length && hasAnswersOf(one, other) && continuesLog(one.commands, other.commands);
+
+/** Of stored homework and a backup's, the one that continues the other. Returns undefined if neither does. */
+export const mergeHomework = (key: string, stored: string, restored: string): string | undefined =>
+  containingText([stored, restored], (text) => homeworkAt(key, text), contains);
 
 /** Returns undefined if there is no homework with this key, or if it is damaged. */
 export const findHomework = (key: string): Homework | undefined =>

@@ -19,7 +19,9 @@ export function readOriginal(files: LessonFiles): Original | FileProblem {
   return problems[0] ?? { files, lesson: { ...lesson!, key: lesson!.id, translation: translated } };
 }
 
-function originalIn(text = ''): Original | undefined {
+export const ORIGINAL_KEY = 'kubeglass.homework.original';
+
+export function originalIn(text = ''): Original | undefined {
   try {
     const read = readOriginal(JSON.parse(text) as LessonFiles);
     return 'lesson' in read ? read : undefined;
@@ -29,7 +31,7 @@ function originalIn(text = ''): Original | undefined {
 }
 
 /** An original that was chosen in another tab moves to the lesson editor's earlier drafts. */
-const stored = new StoredWork('kubeglass.homework.original', {
+const stored = new StoredWork(ORIGINAL_KEY, {
   isWork: (text) => originalIn(text) !== undefined,
   keep: (text) => {
     const { source, translation } = originalIn(text)!.files;

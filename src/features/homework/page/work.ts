@@ -3,6 +3,9 @@ import { lessonFor } from '../../lesson/logic/student.ts';
 import type { Lesson } from '../../lesson/logic/lesson.ts';
 import { parseSessionFile } from '../../../protocol/session-file.ts';
 import { findHomework, homeworkKey, storedHomework, type Homework } from './kept-homework.ts';
+import { activePlayer } from '../../lesson/page/active-player.ts';
+import { continuesLog, hasAnswersOf } from '../../lesson/logic/contained-work.ts';
+import type { LoadedLesson } from '../../lesson/page/course/load.ts';
 import type { Player } from '../../lesson/page/player.ts';
 import { translate } from '../../../app/i18n/index.ts';
 import { setPage, store, type Notice } from '../../../app/state/index.ts';
@@ -10,7 +13,7 @@ import { commonPastUs } from '../../../app/state/futures.ts';
 import { beforeReplacing } from '../../../app/state/session/index.ts';
 import type { LessonFiles } from '../../lesson/page/editor/drafts.ts';
 import { StorageWarning } from '../../../app/state/storage-warning.ts';
-import type { StoredWork } from '../../../app/state/stored-work.ts';
+import { canSaveWork, type StoredWork } from '../../../app/state/stored-work.ts';
 import { enterActivity } from '../../../app/state/activity-switch.ts';
 
 /** Time spent is counted, and the clock's position saved, this often. */
@@ -25,10 +28,31 @@ let opening: string | undefined;
 /** Starts a student's homework, or continues it if this browser has work under that name. */
 export function startHomework(lesson: Lesson, { source, translation }: LessonFiles, name: string): void {
   const key = homeworkKey(lesson, name);
-  if (store().activity.current.lesson === key) return;
+  if (store().activity.current.lesson === key && !isOutOfDate(key)) return;
   const empty = { name, commands: [], nowUs: 0, visits: [], answers: {}, hints: {}, seconds: 0 };
   const homework = { source, translation: translation.trim() === '' ? undefined : translation };
   openWork(key, lessonFor(lesson, name), { ...homework, work: findHomework(key)?.work ?? empty });
+}
+
+/** Whether the stored work has anything that this tab's cluster or guide lacks, because it was done in another tab. */
+function isOutOfDate(key: string): boolean {
+  const work = findHomework(key)?.work;
+  if (!work) return false;
+  const { commands, playheadUs } = store().session.file;
+  const { visits, answers } = activePlayer.getState().player?.place ?? work;
+  return (
+    !continuesLog(commands, work.commands) ||
+    playheadUs < (work.visits.at(-1)?.us ?? 0) ||
+    visits.length < work.visits.length ||
+    !hasAnswersOf({ ...work, answers }, work)
+  );
+}
+
+/** Opens the stored work if this tab's copy of it is out of date. Returns whether it was. */
+export function catchUp(lesson: LoadedLesson): boolean {
+  if (!isOutOfDate(lesson.key)) return false;
+  if (opening === undefined) openWork(lesson.key, lesson, findHomework(lesson.key)!);
+  return true;
 }
 
 /** For homework that was just read from storage, and so can't be out of date. */
@@ -46,6 +70,8 @@ function openWork(key: string, { session }: Lesson, homework: Homework, stored =
   // If this fails, the recorder's first save warns the student.
   stored.write(() => JSON.stringify(opened));
   opening = key;
+  const { notices, dismiss } = store().notices.getState();
+  for (const { id, params } of notices) if (params['message'] === translate('homework')('work.behind')) dismiss(id);
   store().activity.endLesson();
   setPage({ mode: 'stage' });
   // The lesson starts the clock itself.
@@ -116,10 +142,21 @@ export class WorkRecorder {
     return current;
   }
 
+  /** The work to hand in. If another tab has taken it further, this opens that work instead and returns undefined. */
+  workToHandIn(): Work | undefined {
+    const work = this.save();
+    if (!this.isBehind) return work;
+    this.openStored();
+    tell(translate('homework')('work.caughtUp'), {});
+    return undefined;
+  }
+
   /** Call this when the student leaves the lesson. */
   offerReturn(): void {
     if (opening !== undefined) return;
-    tell(translate('homework')('work.left'), { action: { label: 'goBack', run: () => this.openStored() } });
+    tell(translate('homework')(canSaveWork() ? 'work.left' : 'work.notSaved'), {
+      action: { label: 'goBack', run: () => this.openStored() },
+    });
   }
 
   private openStored(): void {

@@ -161,3 +161,41 @@ test('a stale tab leaves homework that is further along, also after a reload, an
   await press('Open', await region('Notices'));
   await says('Will customers get an answer now?');
 });
+
+const LINK = lessonLink({ source: example, translation: '' }, '#homework=');
+
+const waysOn: Record<string, (app: App) => Promise<void>> = {
+  Continue: async () => {
+    location.hash = LINK;
+    await press('Continue as Bo');
+  },
+  'Hand in': () => press('Hand in'),
+  'a new tab': async (app) => {
+    const place = localStorage.getItem('kubeglass.lesson')!;
+    dispatchEvent(new Event('pagehide'));
+    app.close();
+    sessionStorage.clear();
+    localStorage.setItem('kubeglass.lesson', place);
+    await app.load('');
+  },
+};
+
+test.each(Object.keys(waysOn))("after a command in a stale tab, %s leads to the other tab's work", async (way) => {
+  const app = await openApp({ hash: LINK });
+  await start('Bo');
+  const key = Object.keys(localStorage).find((name) => name.startsWith('kubeglass.homework:'))!;
+  await fixImage(app);
+  const further = localStorage.getItem(key)!;
+  await press('Start over');
+  await says('Get the pods running');
+  localStorage.setItem(key, further);
+  await app.command({ type: 'kubectl', line: 'get pods' });
+  await app.advanceBy(120_000);
+
+  await waysOn[way]!(app);
+  await says('Will customers get an answer now?');
+  await press('Hand in');
+  await shows('Bo: 1 of 3 steps passed.');
+  expect(await download('Download file')).toContain('set image');
+  expect(document.body).not.toHaveTextContent('further along in another tab');
+});

@@ -134,7 +134,7 @@ function ShownMessage({ message }: { readonly message: MessageRecord }) {
 export function lessonDocument(player: Player, props: LessonProps, language: Language): GuideDocument {
   const [t, tGuide] = [translate('lesson', language), translate('guide', language)];
   const { lesson, step } = player;
-  const { at, waiting, stuck, restarted } = player.state.getState();
+  const { at, waiting, stuck, restarted, continuedAt } = player.state.getState();
   const { title, summary, steps } = textIn(lesson, language);
   const total = steps.filter((text) => text.title.length > 0).length;
   const current = Math.min(Math.max(0, at) + 1, total);
@@ -158,7 +158,10 @@ export function lessonDocument(player: Player, props: LessonProps, language: Lan
     return { ...frame, loading: true, step: { id: 'loading', title: t('loading'), blocks } };
   }
   const text = stepText(player, at, language, (block) => buttonBlock(player, block, language));
-  const notice = compact<Block>(restarted && at === 0 && { kind: 'note', text: t('restarted') });
+  const notice = compact<Block>(
+    restarted && at === 0 && { kind: 'note', text: t('restarted') },
+    at === continuedAt && { kind: 'note', text: t('continued') },
+  );
   const shown = { ...text, blocks: [...notice, ...text.blocks, ...stepControls(player, step, language)] };
   if (player.isAtEnding) return { ...frame, ...endingOf(player, shown, props, language) };
   return { ...frame, step: shown, next: nextAction(player, language) };

@@ -2,6 +2,7 @@
 import type { ComponentType } from 'react';
 import type { Language } from '../../../app/i18n/index.ts';
 import type { Visit } from '../logic/playthrough.ts';
+import type { LoadedLesson } from './course/load.ts';
 import type { OwnLesson } from './course/own-lessons.ts';
 import type { LessonFiles } from './editor/drafts.ts';
 import type { Run } from './graded/run.ts';
@@ -24,6 +25,8 @@ export interface Assignment extends OwnLesson {
   readonly student: string;
   /** How far the student has come, even if they have left the lesson since. */
   readonly progress: () => { visits: readonly Visit[]; answers: Readonly<Record<string, number>> } | undefined;
+  /** Opens the student's stored work if the open cluster lacks any of it. Returns whether it does. */
+  readonly catchUp: (lesson: LoadedLesson) => boolean;
   /** What the last step adds, and the label of its button. */
   readonly ending: (language: Language) => { readonly text: string; readonly label: string };
 }

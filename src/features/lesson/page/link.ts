@@ -13,6 +13,13 @@ export const ownLessonLinks = lazyModule(() => import('./own-lesson-link.ts'));
 
 /** The session for `#lesson=pod-dies`, `#md=…` or `#open=lesson.md`. */
 export async function lessonSession(opens: string): Promise<SessionFile | undefined> {
+  const session = await sessionAt(opens);
+  // The open lesson would take its own link for a rewind, and forget the learner's place.
+  if (session?.seed === store().session.file.seed) store().activity.endLesson();
+  return session;
+}
+
+async function sessionAt(opens: string): Promise<SessionFile | undefined> {
   const { kind, name } = partsOf(opens);
   // An exam opens over the user's own session.
   if (kind === 'exam' || kind === 'curriculum') return void openExamLink(opens);

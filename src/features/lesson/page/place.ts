@@ -1,6 +1,6 @@
 import type { Visit } from '../logic/playthrough.ts';
 import { findEntry } from './course/catalog.ts';
-import type { LoadedLesson } from './course/load.ts';
+import { loadLesson, type LoadedLesson } from './course/load.ts';
 import { keep, kept, type Store } from '../../../app/state/index.ts';
 import { enterLesson } from './activity.ts';
 import { concealEarly } from './conceal-early.ts';
@@ -30,7 +30,7 @@ const areVisits = (all: unknown): all is readonly Visit[] =>
   );
 
 /** Returns undefined if the text names no lesson. A damaged or older position has no visits. */
-function readPlace(text: string): LessonPlace | undefined {
+export function readPlace(text: string): LessonPlace | undefined {
   try {
     const { lesson, seed, revision, visits, answers } = JSON.parse(text) as Partial<LessonPlace>;
     if (typeof lesson !== 'string') return undefined;
@@ -76,9 +76,15 @@ export function lessonToResume(seed: string): string | undefined {
 }
 
 /** After a reload, enters the lesson that was in progress if the restored cluster belongs to it. */
-export function resumeLesson(store: Store): void {
+export async function resumeLesson(store: Store): Promise<void> {
   const key = lessonToResume(store.playback.getState().seed);
   if (key === undefined) return;
+  if (!findEntry(key) && kept(KEY, 'tab') === undefined) {
+    // A new tab opens the session that was saved last, which may be that of a stale tab.
+    const lesson = await loadLesson(key).catch(() => undefined);
+    if (store.session.next || lessonToResume(store.session.file.seed) !== key || lesson?.assignment?.catchUp(lesson))
+      return;
+  }
   concealEarly(store, key);
   enterLesson(key, store);
 }

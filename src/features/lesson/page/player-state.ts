@@ -50,6 +50,8 @@ export interface PlayerState {
   readonly watched: Watched | undefined;
   /** The lesson changed since the learner left it, so it started again. */
   readonly restarted: boolean;
+  /** The step at which an unfinished lesson was opened again. */
+  readonly continuedAt: number | undefined;
   /** The user opened another cluster. */
   readonly left: boolean;
 }
@@ -67,5 +69,10 @@ export const initialState: PlayerState = {
   at: -1,
   answers: {},
   restarted: false,
+  continuedAt: undefined,
   left: false,
 };
+
+/** What was found changes from frame to frame, but the text doesn't. */
+export const identityOf = (feedback: Feedback | undefined): string | undefined =>
+  JSON.stringify(feedback, ['kind', 'index', 'failure', 'step', 'field']);

@@ -5,24 +5,23 @@ import { isTask, type Step } from '../logic/lesson.ts';
 import { Playthrough, type Judgment, type Visit } from '../logic/playthrough.ts';
 import type { Action } from '../logic/schema.ts';
 import { fillAll } from '../logic/values.ts';
-import type { SessionFile } from '../../../protocol/index.ts';
 import type { LoadedLesson } from './course/load.ts';
 import { isChange, isPast, isTerminalBusy, wordsOf, type PlaybackState, type Store } from '../../../app/state/index.ts';
+import { isClusterReady, isOvertaken, isUntouched } from './cluster-start.ts';
 import { viewOf } from './cluster-view.ts';
 import { performQuietly } from './perform.ts';
-import { keepPlace, placeIn } from './place.ts';
-import { initialState, stepStart, taskStart, type Feedback, type PlayerState } from './player-state.ts';
+import { keepPlace, placeIn, type LessonPlace } from './place.ts';
+import { identityOf, initialState, stepStart, taskStart, type Feedback, type PlayerState } from './player-state.ts';
 import { LessonSpeed } from './speed.ts';
 import { hasChecklist, loadChecklists } from './task-tests/load.ts';
 import type { TaskTests } from './task-tests/task-tests.ts';
+import { findUnfinished, openUnfinished, recordUnfinished, type Unfinished } from './unfinished.ts';
 
 /** An action gets this long to take effect. Then a task says what is missing. */
 const EFFECT_US = 12_000_000;
 
 /** Each rewind to a step moves its start back by 1 µs. This leaves room for many. */
 const REWIND_US = 50;
-
-const startOf = ({ seed, topology, commands }: SessionFile): string => JSON.stringify([seed, topology, commands]);
 
 /** Plays a lesson in the page: it drives a Playthrough from the store, and sets the speed of the clock. */
 export class Player {
@@ -41,6 +40,8 @@ export class Player {
   private action: { readonly atUs: number; readonly changes: boolean } | undefined;
   private asksForCheck = false;
   private isRewinding = false;
+  /** The unfinished lesson whose cluster is being opened. */
+  private reopening: Unfinished | undefined;
   private tests: TaskTests | undefined;
 
   constructor(store: Store, lesson: LoadedLesson) {
@@ -59,23 +60,43 @@ export class Player {
     this.store.lesson.setState({ prepared: { seed: session.seed, commands: session.commands.length } });
     // A link has loaded the cluster before its setup commands were known as such.
     this.store.countCommands();
-    const isFresh = this.isClusterReady() && startOf(this.store.session.file) === startOf(session);
-    const resumption = this.resume();
-    if (resumption !== 'resumed' && !isFresh) this.startOver();
-    if (resumption === 'outdated') this.state.setState({ restarted: true });
+    this.open();
     const stops = [this.store.playback.subscribe(() => this.update()), this.state.subscribe(() => this.keep())];
     stops.push(
       this.state.subscribe(() => this.conceal()),
       () => this.store.concealment.set(undefined),
+      recordUnfinished(this.store, this),
     );
     this.conceal();
     this.update();
     return () => {
+      this.reopening = undefined;
       for (const stop of stops) stop();
       if (this.keepsPlace) keepPlace(undefined);
       this.tests?.close();
       this.speed.release();
     };
+  }
+
+  private open(): void {
+    const { store, lesson } = this;
+    const [unfinished, isFresh] = [findUnfinished(store, lesson), isUntouched(store, lesson.session)];
+    // A link opens the cluster at its start, which has none of the learner's work.
+    const resumption = unfinished && isFresh ? 'none' : this.resume(placeIn(lesson, this.keepsPlace));
+    if (resumption === 'resumed') return;
+    if (unfinished?.revision === lesson.revision) return void this.reopen(unfinished);
+    if (!isFresh || !isClusterReady(store, lesson.session)) this.startOver();
+    if (unfinished || resumption === 'outdated') this.state.setState({ restarted: true });
+  }
+
+  private async reopen(unfinished: Unfinished): Promise<void> {
+    this.reopening = unfinished;
+    const outcome = await openUnfinished(this.store, this.lesson, unfinished, () => this.reopening === unfinished);
+    if (this.reopening !== unfinished) return;
+    this.reopening = undefined;
+    if (outcome === 'canceled') this.state.setState({ left: true });
+    else if (outcome === 'damaged' || this.resume(unfinished) !== 'resumed') this.startOver();
+    else this.state.setState(({ at }) => ({ continuedAt: at }));
   }
 
   private conceal(): void {
@@ -88,15 +109,16 @@ export class Player {
     return !this.store.options.embedded;
   }
 
-  private keep(): void {
+  get place(): LessonPlace {
     const { key, revision, session } = this.lesson;
-    const { at, answers } = this.state.getState();
-    if (at >= 0 && this.keepsPlace)
-      keepPlace({ lesson: key, seed: session.seed, revision, visits: this.visits, answers });
+    return { lesson: key, seed: session.seed, revision, visits: this.visits, answers: this.state.getState().answers };
   }
 
-  private resume(): 'resumed' | 'outdated' | 'none' {
-    const place = placeIn(this.lesson, this.keepsPlace);
+  private keep(): void {
+    if (this.state.getState().at >= 0 && this.keepsPlace) keepPlace(this.place);
+  }
+
+  private resume(place: LessonPlace | undefined): 'resumed' | 'outdated' | 'none' {
     const { seed, nowUs, ready } = this.store.playback.getState();
     if (!ready || place?.lesson !== this.lesson.key || seed !== place.seed) return 'none';
     if (place.revision !== this.lesson.revision) return 'outdated';
@@ -112,7 +134,7 @@ export class Player {
 
   startOver(): void {
     this.playthrough = new Playthrough(this.lesson);
-    [this.hasLeft, this.pendingSetup] = [false, 0];
+    [this.hasLeft, this.pendingSetup, this.reopening] = [false, 0, undefined];
     this.state.setState(initialState);
     this.store.start(this.lesson.session, 'lesson');
   }
@@ -266,11 +288,11 @@ export class Player {
   private update(): void {
     const state = this.store.playback.getState();
     const { at, waiting, stuck, watched } = this.state.getState();
-    if (this.isRewinding || (watched && state.seed === this.lesson.session.seed)) return;
+    if (this.isRewinding || this.reopening || (watched && state.seed === this.lesson.session.seed)) return;
     if (at < 0 && waiting === 'no' && !stuck) {
-      if (this.isOvertaken()) return this.state.setState({ left: true });
+      if (isOvertaken(this.store, this.lesson.session)) return this.state.setState({ left: true });
       this.done = state.done;
-      return this.isClusterReady() ? this.next() : undefined;
+      return isClusterReady(this.store, this.lesson.session) ? this.next() : undefined;
     }
     if (state.seed !== this.lesson.session.seed) return this.state.setState({ left: true });
     if (state.progress) return;
@@ -362,23 +384,4 @@ export class Player {
     // The checklist explains a failed test.
     return this.asksForCheck && !holds ? { kind: 'unmet', failure: unmet! } : undefined;
   }
-
-  /** The user canceled the lesson's cluster, or opened another one, before it was ready. */
-  private isOvertaken(): boolean {
-    const { session } = this.store;
-    return !session.isServed && session.wanted.seed !== this.lesson.session.seed;
-  }
-
-  private isClusterReady(): boolean {
-    const { seed, nowUs, progress } = this.store.playback.getState();
-    const { session } = this.lesson;
-    const isAtStart = nowUs >= session.playheadUs && nowUs < session.playheadUs + 1_000_000;
-    const { wanted, file } = this.store.session;
-    const isLoaded = !progress && wanted.topology === file.topology;
-    return seed === session.seed && isAtStart && isLoaded && this.store.world.tables.machines.size > 0;
-  }
 }
-
-/** What was found changes from frame to frame, but the text doesn't. */
-const identityOf = (feedback: Feedback | undefined): string | undefined =>
-  JSON.stringify(feedback, ['kind', 'index', 'failure', 'step', 'field']);

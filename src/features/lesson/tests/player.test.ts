@@ -87,6 +87,44 @@ test('after a reload, a lesson continues at the same step with the same values',
   after.close();
 });
 
+/** Plays a lesson until it shows a step. */
+async function begun(tab: Tab, lesson = web): Promise<{ player: Player; leave: () => void }> {
+  const player = new Player(tab.store, lesson);
+  const leave = player.begin();
+  await vi.dynamicImportSettled();
+  await tab.until(() => player.state.getState().at >= 0);
+  return { player, leave };
+}
+
+test.each(['another lesson', 'its link'])('after opening %s, a lesson continues with its cluster', async (opened) => {
+  const before = await openTab();
+  const first = await atTask(before);
+  void first.solve();
+  await before.until(at(first, 2));
+  before.close();
+
+  const tab = await openTab();
+  if (opened === 'another lesson') (await begun(tab, podDies)).leave();
+  else await (tab.store.start(web.session), tab.until(isThere(tab.store, web.session.seed)));
+  const { player, leave } = await begun(tab);
+  expect(player.state.getState()).toMatchObject({ at: 2, continuedAt: 2, answers: { guess: 1 } });
+  expect(tab.store.world.object(`pods/default/${first.visits.at(-1)!.values['new']}`)).toBeDefined();
+
+  player.startOver();
+  await tab.until(at(player, 0));
+  leave();
+  expect((await begun(tab)).player.state.getState()).toMatchObject({ at: 0, continuedAt: undefined });
+  tab.close();
+});
+
+test('a lesson whose stored cluster is damaged starts again', async () => {
+  const place = { lesson: 'web', seed: web.session.seed, revision: web.revision, cluster: { commands: 7 } };
+  kept.set('kubeglass.unfinished:web', JSON.stringify(place));
+  const tab = await openTab();
+  expect((await begun(tab)).player.state.getState().at).toBe(0);
+  tab.close();
+});
+
 test('a lesson whose steps changed starts again', async () => {
   const before = await openTab();
   await atTask(before);

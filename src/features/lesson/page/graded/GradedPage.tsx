@@ -1,6 +1,7 @@
 import { useEffect, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
+import { canSaveWork } from '../../../../app/state/stored-work.ts';
 import { contributions } from '../../../../app/registry/feature/index.ts';
 import { Notices } from '../../../../app/shell/Notices.tsx';
 import { OpenDialog } from '../../../../app/shell/OpenDialog.tsx';
@@ -66,7 +67,7 @@ function RunPage({ run }: { readonly run: Run }) {
       {pending && (
         <Question
           title={t('leave.title')}
-          text={t(run.limitMs === undefined ? 'leave.saved' : 'leave.timed')}
+          text={t(!canSaveWork() ? 'notSaved' : run.limitMs === undefined ? 'leave.saved' : 'leave.timed')}
           onClose={() => setPending(undefined)}
         >
           <Button onClick={pending.proceed}>{t('leave.label')}</Button>

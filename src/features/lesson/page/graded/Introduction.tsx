@@ -1,5 +1,6 @@
 import { Text } from '../../../../app/guide/document/Text.tsx';
 import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
+import { canSaveWork } from '../../../../app/state/stored-work.ts';
 import { Button } from '../../../../app/ui/index.ts';
 import { totalOf } from '../../logic/graded/attempt.ts';
 import { textIn } from '../course/load.ts';
@@ -28,7 +29,7 @@ export function Introduction({ run }: { readonly run: Run }) {
       <p className="graded__facts">{facts.filter(Boolean).join(' · ')}</p>
       {text && <Blocks blocks={text.step.blocks.map((block) => text.block(block))} />}
       <p className="guide__note">
-        {t('introduction.saved')} {limitMs !== undefined && t('introduction.timed')}
+        {t(canSaveWork() ? 'introduction.saved' : 'notSaved')} {limitMs !== undefined && t('introduction.timed')}
       </p>
       <div className="guide__actions">
         <Button look="primary" onClick={() => run.change({ startedAtMs: Date.now() })}>

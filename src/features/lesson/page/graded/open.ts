@@ -2,6 +2,7 @@ import { translate } from '../../../../app/i18n/index.ts';
 import { partsOf } from '../../../../app/shell/links/link-name.ts';
 import { keep, pageState, setPage, store, type Notice } from '../../../../app/state/index.ts';
 import { beforeReplacing } from '../../../../app/state/session/index.ts';
+import { canSaveWork } from '../../../../app/state/stored-work.ts';
 import { tasksOf } from '../../logic/graded/tasks.ts';
 import { isExam, loadLesson, sourcesOf, type LoadedLesson } from '../course/load.ts';
 import { readFiles } from '../editor/reading.ts';
@@ -101,7 +102,7 @@ export function leave(run: Run): void {
   const action = { label: 'goBack', run: () => void resumeAttempt(run.key) } as const;
   const isTimed = run.limitMs !== undefined;
   if (run.phase === 'work' && run.now.practiced === undefined)
-    tell(translate('graded')(isTimed ? 'left.timed' : 'left.saved'), { action });
+    tell(translate('graded')(!canSaveWork() ? 'notSaved' : isTimed ? 'left.timed' : 'left.saved'), { action });
 }
 
 /** Replaces an attempt with a new one, which has other names and values. A notice offers to undo that. */

@@ -1,5 +1,6 @@
 import { StoredWork, workKeys, workText } from '../../../../app/state/stored-work.ts';
-import type { TaskScore, TaskWork } from '../../logic/graded/attempt.ts';
+import { entryOf, type TaskScore, type TaskWork } from '../../logic/graded/attempt.ts';
+import { containingText, continuesLog, hasAnswersOf } from '../../logic/contained-work.ts';
 import type { LessonFiles } from '../editor/drafts.ts';
 
 export interface Student {
@@ -56,11 +57,18 @@ function attemptIn(text = ''): Attempt | undefined {
   }
 }
 
-const changesIn = (text: string): number => attemptIn(text)?.changes ?? -1;
+const isSameAttempt = (one: Attempt, other: Attempt): boolean =>
+  one.seedName === other.seedName && one.startedAtMs === other.startedAtMs;
+
+/** The counters of two different attempts can't be compared. */
+function isAhead(storedText: string, ownText: string): boolean {
+  const [stored, own] = [attemptIn(storedText), attemptIn(ownText)];
+  if (!stored || !own) return stored !== undefined;
+  return stored.changes >= own.changes || (stored.startedAtMs !== undefined && !isSameAttempt(stored, own));
+}
 
 /** Where a tab saves an attempt. It never overwrites changes that it hasn't seen. */
-export const storedAttempt = (key: string): StoredWork =>
-  new StoredWork(`${PREFIX}${key}`, { isAhead: (stored, text) => changesIn(stored) >= changesIn(text) });
+export const storedAttempt = (key: string): StoredWork => new StoredWork(`${PREFIX}${key}`, { isAhead });
 
 /** Returns undefined if there is no attempt with this key, or if it is damaged. */
 export const findAttempt = (key: string): Attempt | undefined => attemptIn(workText(`${PREFIX}${key}`));
@@ -68,8 +76,22 @@ export const findAttempt = (key: string): Attempt | undefined => attemptIn(workT
 export const attemptsStartingWith = (start: string): Attempt[] =>
   workKeys().flatMap((key) => (key.startsWith(PREFIX + start) && attemptIn(workText(key))) || []);
 
-/** Chooses between a stored attempt and a backup's. Returns undefined for other work. */
-export function mergeAttempts(key: string, stored: string, restored: string): string | undefined {
-  if (!key.startsWith(PREFIX)) return undefined;
-  return changesIn(restored) > changesIn(stored) ? restored : stored;
+/** Reads the text under a storage key. Returns undefined for other work. */
+export const attemptAt = (key: string, text: string): Attempt | undefined =>
+  key.startsWith(PREFIX) ? attemptIn(text) : undefined;
+
+function contains(one: Attempt, other: Attempt): boolean {
+  return (
+    (other.startedAtMs === undefined || (isSameAttempt(one, other) && one.changes >= other.changes)) &&
+    (other.finishedAtMs === undefined || other.finishedAtMs === one.finishedAtMs) &&
+    other.flagged.every((id) => one.flagged.includes(id)) &&
+    hasAnswersOf(one, other) &&
+    Object.entries(other.work).every(([id, { commands }]) =>
+      continuesLog(entryOf(one.work, id)?.commands ?? [], commands),
+    )
+  );
 }
+
+/** Of a stored attempt and a backup's, the one that continues the other. Returns undefined if neither does. */
+export const mergeAttempts = (key: string, stored: string, restored: string): string | undefined =>
+  containingText([stored, restored], (text) => attemptAt(key, text), contains);

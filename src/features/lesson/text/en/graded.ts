@@ -77,6 +77,13 @@ export const graded = {
     timed: 'Your work is saved, but the time keeps running. To continue, open it again in this browser.',
   },
   left: { saved: 'Your work is saved.', timed: 'Your work is saved, and the time keeps running.' },
+  attempt: {
+    notStarted: 'Not started',
+    started: 'Started {{time}}',
+    finished: 'Finished {{time}}',
+    tasks_one: '{{count}} task attempted',
+    tasks_other: '{{count}} tasks attempted',
+  },
   stale: {
     title: 'This attempt was changed in another tab',
     text: "Your last change in this tab wasn't saved.",

@@ -9,6 +9,7 @@ export const lesson = {
     text: 'Check your connection and reload the page. If it came from a file, open the file again.',
   },
   editor: { saved: '(saved in the editor)', closed: '(closed the editor)' },
+  continued: 'This is where you left off.',
   restarted: 'This lesson has changed since you left it, so it starts from the beginning.',
   waiting: 'Watch the cluster. The lesson continues by itself.',
   setup: {

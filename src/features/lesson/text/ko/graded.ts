@@ -79,6 +79,13 @@ export const graded: Translation<typeof english> = {
     timed: '작업은 저장되어 있지만 시간은 계속 흐릅니다. 이 브라우저에서 다시 열면 이어서 풀 수 있습니다.',
   },
   left: { saved: '작업을 저장했습니다.', timed: '작업을 저장했습니다. 시간은 계속 흐릅니다.' },
+  attempt: {
+    notStarted: '시작 전',
+    started: '{{time}} 시작',
+    finished: '{{time}} 종료',
+    tasks_one: '과제 {{count}}개 시도',
+    tasks_other: '과제 {{count}}개 시도',
+  },
   stale: {
     title: '다른 탭에서 답안이 바뀌었습니다',
     text: '이 탭에서 마지막으로 바꾼 내용은 저장되지 않았습니다.',

@@ -11,6 +11,7 @@ export const lesson: Translation<typeof english> = {
     text: '연결을 확인하고 페이지를 새로 고치세요. 파일로 연 레슨이라면 파일을 다시 여세요.',
   },
   editor: { saved: '(편집기에서 저장)', closed: '(편집기 닫음)' },
+  continued: '지난번에 멈춘 곳부터 이어서 진행합니다.',
   restarted: '그동안 레슨 내용이 바뀌어 처음부터 다시 시작합니다.',
   waiting: '클러스터를 지켜보세요. 레슨은 자동으로 이어집니다.',
   setup: {
