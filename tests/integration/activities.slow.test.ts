@@ -112,7 +112,7 @@ class Visit {
   async reload(): Promise<Visit> {
     const next = new Visit(this.page.reload());
     await whenLoaded(next.store);
-    resumeLesson(next.store);
+    await resumeLesson(next.store);
     return next;
   }
 }

@@ -149,7 +149,7 @@ export const notices: Translation<typeof english> = {
   },
   'read-only': '보기 전용입니다. 클러스터를 살펴볼 수 있지만 변경할 수는 없습니다.',
   'newer-unsaved':
-    'Kubeglass의 새 버전이 있습니다. 이 브라우저에는 작업을 저장할 수 없으니 새로 고치기 전에 다운로드하세요.',
+    'Kubeglass의 새 버전이 있습니다. 이 브라우저에는 작업을 저장할 수 없으니 새로 고치기 전에 내려받으세요.',
   newer: 'Kubeglass의 새 버전이 있습니다. 새로 고쳐도 세션은 유지됩니다.',
   copied: '복사됨',
   problem: {

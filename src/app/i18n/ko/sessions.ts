@@ -4,7 +4,7 @@ import type { sessions as english } from '../en/sessions.ts';
 export const sessions: Translation<typeof english> = {
   title: '세션',
   text: '작업은 이 브라우저에만 자동으로 저장됩니다.',
-  notSaved: '이 브라우저에는 작업을 저장할 수 없습니다. 페이지를 닫은 뒤에도 보관하려면 백업을 다운로드하세요.',
+  notSaved: '이 브라우저에는 작업을 저장할 수 없습니다. 페이지를 닫은 뒤에도 보관하려면 백업을 내려받으세요.',
   present: '지금 열려 있음',
   open: '열기',
   rename: '이름 바꾸기',

@@ -114,5 +114,5 @@ test('the switch is remembered, and Esc respects it when it is off', async () =>
   await userEvent.keyboard('{Escape}');
   expect(screen.getByRole('switch', { name: 'vi keys' })).not.toBeChecked();
   await toggleAndReopen();
-  expect(screen.getByRole('status')).toHaveTextContent('NORMAL');
+  expect(screen.getByText('NORMAL')).toHaveRole('status');
 });
