@@ -32,6 +32,8 @@ const view = [
   'app/ui',
   'app/i18n',
   'protocol',
+  // Quantities and selectors mean the same on the page as in the simulation.
+  'simulation/apimachinery',
 ];
 
 /** The first room that a file's folder matches is its room: the particular stands before the general. */
@@ -96,6 +98,7 @@ export const importTable: readonly Room[] = [
       'features/*/text',
       'features/*/logic',
       'session/jobs',
+      'simulation/apimachinery',
       'app/**',
       'embed',
       'protocol',
@@ -124,7 +127,7 @@ export const importTable: readonly Room[] = [
   { room: 'app/i18n', mayImport: [], packages: ['i18next', 'react'] },
   { room: 'app/ui', mayImport: ['app/i18n'], packages: [...ui, 'react-error-boundary'] },
   { room: 'app/state/session', mayImport: ['protocol'], packages: ['idb', 'fflate'] },
-  { room: 'app/state', mayImport: ['app/state/session', 'protocol'], packages: ['zustand'] },
+  { room: 'app/state', mayImport: ['app/state/session', 'protocol', 'simulation/apimachinery'], packages: ['zustand'] },
   // The `Feature` type describes what a feature adds to every part of the page.
   {
     room: 'app/registry/feature',

@@ -2,7 +2,7 @@ import { expect } from 'vitest';
 import { readCapacity } from '../../src/app/views/capacity/facts.ts';
 import { layOutCapacity } from '../../src/app/views/capacity/layout.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
-import { quantityOf } from '../../src/app/state/index.ts';
+import { milliValue } from '../../src/simulation/apimachinery/quantity.ts';
 import type { ViewUnderTest } from './views.test.ts';
 
 export { capacityTexts as texts } from '../../src/app/views/capacity/text/index.ts';
@@ -14,6 +14,6 @@ export const draw: ViewUnderTest['draw'] = (snapshot, room) =>
 export const check: ViewUnderTest['check'] = async (_, { store, kubectl }) => {
   for (const { name, requested } of readCapacity(snapshotOf(store), { resource: 'cpu' }).bins) {
     const [, cpu] = /Allocated resources:.*?cpu\s+(\S+)/s.exec(await kubectl(`kubectl describe node ${name}`))!;
-    expect([name, requested]).toEqual([name, Math.round(quantityOf(cpu) * 1_000)]);
+    expect([name, requested]).toEqual([name, milliValue(cpu)]);
   }
 };

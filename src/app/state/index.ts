@@ -28,7 +28,6 @@ export { RECENT, type Language, type Settings, type SettingsState, type Theme } 
 export { matches, type Selector } from './label-selector.ts';
 export { parseTime } from './parse-time.ts';
 export { detailsOf } from './details.ts';
-export { quantityOf } from './quantity.ts';
 export { fieldChanges, type FieldChange } from './field-changes.ts';
 export { canComparePlatforms } from './comparable.ts';
 export { isChange, isNews, type Marks } from './marks.ts';

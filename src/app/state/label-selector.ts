@@ -1,36 +1,10 @@
-/** A Kubernetes label selector. */
-export interface Selector {
-  readonly matchLabels?: Readonly<Record<string, string>>;
-  readonly matchExpressions?: readonly {
-    readonly key: string;
-    readonly operator: string;
-    readonly values?: readonly string[];
-  }[];
-}
+import { selectorFromLabelSelector, selectorFromSet, type Labels } from '../../simulation/apimachinery/labels.ts';
+import type { LabelSelector } from '../../simulation/apimachinery/meta.ts';
 
-export function matches(
-  { matchLabels = {}, matchExpressions = [] }: Selector,
-  labels: Readonly<Record<string, string>>,
-): boolean {
-  return (
-    Object.entries(matchLabels).every(([key, value]) => labels[key] === value) &&
-    matchExpressions.every((one) => holds(one, labels))
+export type Selector = LabelSelector;
+
+/** Conversions are cached by identity, and callers wrap a Service's labels in a new `{ matchLabels }` each time. */
+export const matches = (selector: Selector, labels: Labels): boolean =>
+  (selector.matchExpressions ? selectorFromLabelSelector(selector) : selectorFromSet(selector.matchLabels)).matches(
+    labels,
   );
-}
-
-function holds(
-  { key, operator, values = [] }: NonNullable<Selector['matchExpressions']>[number],
-  labels: Readonly<Record<string, string>>,
-): boolean {
-  const value = labels[key];
-  switch (operator) {
-    case 'In':
-      return value !== undefined && values.includes(value);
-    case 'NotIn':
-      return value === undefined || !values.includes(value);
-    case 'Exists':
-      return value !== undefined;
-    default:
-      return value === undefined;
-  }
-}

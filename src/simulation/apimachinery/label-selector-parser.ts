@@ -1,7 +1,8 @@
 import { compareStrings } from './equality.ts';
 import { errorText } from './field.ts';
-import { labelKeyErrors, requirementProblem } from './label-requirement.ts';
+import { labelKeyErrors, requirementProblem } from './label-requirement-validation.ts';
 import type { LabelOperator, Requirement } from './label-requirement.ts';
+import { selector, type Selector } from './labels.ts';
 
 type TokenKind =
   'error' | 'end' | ')' | ',' | '!' | '==' | '=' | '>' | 'identifier' | 'in' | '<' | '!=' | 'notin' | '(';
@@ -14,8 +15,35 @@ interface Token {
 class SyntaxProblem extends Error {}
 
 const symbols: ReadonlySet<string> = new Set([')', ',', '!', '==', '=', '>', '<', '!=', '(']);
+
+interface SelectorError {
+  readonly error: string;
+}
+
+export function isSelectorError(parsed: Selector | SelectorError): parsed is SelectorError {
+  return 'error' in parsed;
+}
+
+const MEMO_LIMIT = 1_024;
+const parsedSelectors = new Map<string, Selector>();
+
+/**
+ * Parses a selector such as 'app=web,tier in (a,b),!old', or returns a syntax error. Source: apimachinery
+ * labels/selector.go, Parse.
+ */
+export function parseSelector(text: string): Selector | SelectorError {
+  const known = parsedSelectors.get(text);
+  if (known !== undefined) return known;
+  const requirements = parseRequirements(text);
+  if (typeof requirements === 'string') return { error: requirements };
+  const made = selector(requirements);
+  if (parsedSelectors.size >= MEMO_LIMIT) parsedSelectors.clear();
+  parsedSelectors.set(text, made);
+  return made;
+}
+
 /** Returns a selector's requirements, or a syntax error message. */
-export function parseRequirements(text: string): Requirement[] | string {
+function parseRequirements(text: string): Requirement[] | string {
   try {
     return new SelectorParser(tokens(text)).parse();
   } catch (error) {

@@ -1,14 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { errorText, path } from './field.ts';
+import { isSelectorError, parseSelector } from './label-selector-parser.ts';
 import { validateLabelSelector } from './label-selector-validation.ts';
-import {
-  everything,
-  isSelectorError,
-  nothing,
-  parseSelector,
-  selectorFromLabelSelector,
-  selectorFromSet,
-} from './labels.ts';
+import { everything, nothing, selectorFromLabelSelector, selectorFromSet } from './labels.ts';
 
 function matches(text: string, labels: Record<string, string>): boolean | string {
   const selector = parseSelector(text);

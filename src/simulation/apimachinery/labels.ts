@@ -1,7 +1,6 @@
 import { compareStrings } from './equality.ts';
 import { requirementText, satisfies } from './label-requirement.ts';
 import type { LabelOperator, Labels, Requirement } from './label-requirement.ts';
-import { parseRequirements } from './label-selector-parser.ts';
 import type { LabelSelector } from './meta.ts';
 
 export type { LabelOperator, Labels, Requirement };
@@ -95,30 +94,4 @@ function convertLabelSelector({ matchLabels, matchExpressions }: LabelSelector):
     requirements.push({ key, operator: known, values: [...new Set(values)].sort(compareStrings) });
   }
   return selector(requirements);
-}
-
-interface SelectorError {
-  readonly error: string;
-}
-
-export function isSelectorError(parsed: Selector | SelectorError): parsed is SelectorError {
-  return 'error' in parsed;
-}
-
-const MEMO_LIMIT = 1_024;
-const parsedSelectors = new Map<string, Selector>();
-
-/**
- * Parses a selector such as 'app=web,tier in (a,b),!old', or returns a syntax error. Source: apimachinery
- * labels/selector.go, Parse.
- */
-export function parseSelector(text: string): Selector | SelectorError {
-  const known = parsedSelectors.get(text);
-  if (known !== undefined) return known;
-  const requirements = parseRequirements(text);
-  if (typeof requirements === 'string') return { error: requirements };
-  const made = selector(requirements);
-  if (parsedSelectors.size >= MEMO_LIMIT) parsedSelectors.clear();
-  parsedSelectors.set(text, made);
-  return made;
 }

@@ -7,6 +7,7 @@ import {
   type MarkRecord,
   type ObjectRecord,
 } from '../../../protocol/index.ts';
+import { selectorFromSet } from '../../../simulation/apimachinery/labels.ts';
 import { useLanguage, useTexts, whyText } from '../../i18n/index.ts';
 import {
   store,
@@ -38,11 +39,11 @@ const copies: Read = (record, t) => {
 /** Counts the ready pods that match a Service's selector. */
 function answering({ object }: ObjectRecord): number {
   const { world } = store();
-  const wanted = Object.entries((object['spec']?.selector ?? {}) as Readonly<Record<string, string>>);
-  if (wanted.length === 0) return 0;
+  const selector = selectorFromSet(object['spec']?.selector);
+  if (selector.empty) return 0;
   return world.readyPods.keys('').filter((key) => {
     const { labels, namespace } = world.object(key)!.object.metadata;
-    return namespace === object.metadata.namespace && wanted.every(([name, value]) => labels?.[name] === value);
+    return namespace === object.metadata.namespace && selector.matches(labels);
   }).length;
 }
 

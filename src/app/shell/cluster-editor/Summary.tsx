@@ -1,6 +1,6 @@
 import type { NodeSpec } from '../../../protocol/index.ts';
+import { milliValue, value } from '../../../simulation/apimachinery/quantity.ts';
 import { useTexts } from '../../i18n/index.ts';
-import { quantityOf } from '../../state/index.ts';
 import type { Scenario } from './useScenario.ts';
 
 const GIB = 1_073_741_824;
@@ -24,8 +24,8 @@ export function Summary({ scenario: { session, refusal, problemAt } }: { readonl
     <p className="build__summary" role="status">
       {t('summary', {
         count: nodes.length,
-        cpu: number(sum(nodes, ({ cpu }) => quantityOf(cpu))),
-        memory: number(sum(nodes, ({ memory }) => quantityOf(memory)) / GIB),
+        cpu: number(sum(nodes, ({ cpu }) => milliValue(cpu)) / 1_000),
+        memory: number(sum(nodes, ({ memory }) => value(memory)) / GIB),
       })}
       {gpus > 0 && ` · ${t('summaryGpus', { count: gpus })}`}
       {` · ${t('summaryZones', { count: zones })}`}

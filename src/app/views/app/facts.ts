@@ -1,8 +1,9 @@
 import { inspectionOf } from '../../../protocol/index.ts';
+import { milliValue } from '../../../simulation/apimachinery/quantity.ts';
 import { sharedPrefix } from '../../stage/short-names.ts';
 import { entriesOf, routeOf, type Entry } from '../../stage/traffic/entries.ts';
 import { failingShare, sumOf } from '../../stage/traffic/request-outcomes.ts';
-import { quantityOf, splitObjectKey, type World } from '../../state/index.ts';
+import { splitObjectKey, type World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { SECOND_US } from '../drawing/time-range.ts';
 import { healths, type AppFacts, type Grant, type Namespace, type Quota, type Row, type Users } from './model.ts';
@@ -21,7 +22,7 @@ function quotaOf(world: World, key: string): Quota {
   const limits = Object.entries(hard).map(([resource, most]) => ({
     resource,
     text: `${used[resource] ?? 0}/${most}`,
-    share: quantityOf(most) > 0 ? quantityOf(used[resource]) / quantityOf(most) : 1,
+    share: milliValue(most) > 0 ? milliValue(used[resource]) / milliValue(most) : 1,
   }));
   return { ...named(key), limits };
 }

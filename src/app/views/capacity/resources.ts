@@ -1,5 +1,6 @@
 import { inspectionOf, type ObjectRecord } from '../../../protocol/index.ts';
-import { quantityOf, type World } from '../../state/index.ts';
+import { milliValue, value } from '../../../simulation/apimachinery/quantity.ts';
+import { type World } from '../../state/index.ts';
 import { cpuText, memoryText } from '../../ui/amounts.ts';
 
 export const GPU = 'nvidia.com/gpu';
@@ -17,7 +18,7 @@ export interface Container {
 export const containersOf = ({ object }: ObjectRecord): readonly Container[] => object['spec']?.containers ?? [];
 
 export const containerRequest = ({ resources: asked }: Pick<Container, 'resources'>, resource: Resource): number =>
-  Math.round(quantityOf(asked?.requests?.[resource] ?? '0') * (resource === 'cpu' ? 1_000 : 1));
+  (resource === 'cpu' ? milliValue : value)(asked?.requests?.[resource]);
 
 export function requestOf(pod: ObjectRecord, resource: Resource): number {
   if (resource === GPU) return containersOf(pod).reduce((sum, one) => sum + containerRequest(one, GPU), 0);
@@ -54,7 +55,7 @@ export const limitOf = (pod: ObjectRecord, resource: Resource): number | undefin
   resource === GPU ? undefined : pod.pod?.limits[fieldOf(resource)];
 
 export function allocatableOf({ object, node }: ObjectRecord, resource: Resource): number {
-  if (resource === GPU) return quantityOf(object['status']?.allocatable?.[GPU]);
+  if (resource === GPU) return value(object['status']?.allocatable?.[GPU]);
   return node?.allocatable[fieldOf(resource)] ?? 0;
 }
 

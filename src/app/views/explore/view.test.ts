@@ -94,6 +94,7 @@ test('filters: kinds, names, labels, relations, and what is connected with one o
   expect(names({ kinds: ['leases'] })).toEqual(['leases/default/quiet']);
   expect(names({ name: 'strang' })).toEqual(['pods/default/stranger']);
   expect(names({ labels: 'app=web' })).toEqual(['pods/default/web-1-a']);
+  expect(names({ labels: 'app in (web,db)' })).toEqual(['pods/default/web-1-a']);
   expect(names({ labels: '!app', kinds: ['pods'] })).toEqual(['pods/default/stranger']);
   expect(exploreGraph(world, { ...all, labels: 'a=b=c' })).toBeNull();
   expect(exploreGraph(world, { ...all, relations: ['binding'] })!.relations.map(({ kind }) => kind)).toEqual([

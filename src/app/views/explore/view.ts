@@ -1,7 +1,7 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
-import { splitObjectKey, matches } from '../../state/index.ts';
+import { isSelectorError, parseSelector } from '../../../simulation/apimachinery/label-selector-parser.ts';
+import { splitObjectKey } from '../../state/index.ts';
 import { type Relation, relationsAmong, type RelationKind } from './relations.ts';
-import { parseLabels } from './selector.ts';
 
 /** The graph's filters. Empty `kinds` means all but the quiet ones, and empty `namespaces` all but the system ones. */
 export interface Filters {
@@ -69,8 +69,8 @@ export const isQuiet = (resource: string): boolean => QUIET.has(resource);
 
 /** The filtered graph, in a stable order. Null if the label selector is invalid. */
 export function exploreGraph(objects: ReadonlyMap<string, ObjectRecord>, filters: Filters): ExploreGraph | null {
-  const selector = parseLabels(filters.labels);
-  if (!selector) return null;
+  const selector = parseSelector(filters.labels);
+  if (isSelectorError(selector)) return null;
   const keys = [...objects.keys()].sort(byCode);
   const namespaces = [...new Set(keys.map((key) => splitObjectKey(key).namespace))]
     .filter((name) => name !== '')
@@ -96,7 +96,7 @@ export function exploreGraph(objects: ReadonlyMap<string, ObjectRecord>, filters
       kind.has(resource) &&
       (!filters.own || isOwn(key, objects.get(key)!, sinceMs)) &&
       (needle === '' || name.includes(needle)) &&
-      matches(selector, objects.get(key)!.object.metadata.labels ?? {}) &&
+      selector.matches(objects.get(key)!.object.metadata.labels) &&
       name !== 'kube-root-ca.crt'
     );
   });

@@ -1,5 +1,6 @@
 // Turns recorded rules, lookups and policies into tables.
 import type { FollowedPacket, ObjectRecord, ProxyRoute, ServiceRules } from '../../../protocol/index.ts';
+import { selectorFromLabelSelector } from '../../../simulation/apimachinery/labels.ts';
 import { translate } from '../../i18n/index.ts';
 import { versionOf } from '../../stage/workload-colors.ts';
 import { matches, nodeNameOf, type Selector } from '../../state/index.ts';
@@ -69,13 +70,8 @@ interface PolicyRule {
   readonly ports?: readonly { readonly port?: number | string }[];
 }
 
-export const selectorText = ({ matchLabels = {}, matchExpressions = [] }: Selector): string =>
-  [
-    ...Object.entries(matchLabels).map(([key, value]) =>
-      key === 'kubernetes.io/metadata.name' ? value : `${key}=${value}`,
-    ),
-    ...matchExpressions.map(({ key, operator, values = [] }) => `${key} ${operator} ${values.join(',')}`.trim()),
-  ].join(',');
+export const selectorText = (selector: Selector): string =>
+  selectorFromLabelSelector(selector).toString().replace('kubernetes.io/metadata.name=', '');
 
 function peerText({ podSelector, namespaceSelector, ipBlock }: PolicyPeer): string {
   const t = translate('networkView');

@@ -7,7 +7,7 @@ import {
   type ProbeReading,
   type Reading,
 } from '../../../protocol/index.ts';
-import { quantityOf } from '../../state/index.ts';
+import { value as quantityValue } from '../../../simulation/apimachinery/quantity.ts';
 import { recordingOf } from '../drawing/recording.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import type { Period, Sample } from '../drawing/time-chart.ts';
@@ -203,6 +203,6 @@ export function containerOf(snapshot: Snapshot, pod: ObjectRecord, spec: Contain
     kills,
     probes,
     memory,
-    limitBytes: quantityOf(spec.resources?.limits?.['memory']),
+    limitBytes: quantityValue(spec.resources?.limits?.['memory']),
   };
 }

@@ -1,6 +1,6 @@
+import { compareQuantities } from '../../../simulation/apimachinery/quantity.ts';
 import { type ClusterShape, DEFAULT_STARTUP_SECONDS, IMPORT_LIMITS, type ImportOptions } from '../logic/types.ts';
 import { MAX_STARTUP_SECONDS } from '../../../protocol/stand-in.ts';
-import { quantityOf } from '../../../app/state/quantity.ts';
 
 export const SHAPES = {
   single: { nodes: 1, zones: 1, cpu: '4', memory: '8Gi' },
@@ -40,16 +40,16 @@ export const DEFAULT_CHOICES: Choices = {
 const isWhole = (text: string, min: number, max: number): boolean =>
   /^\d+$/.test(text.trim()) && Number(text) >= min && Number(text) <= max;
 
-const isQuantity = (text: string, min: number, max: number): boolean =>
-  quantityOf(text.trim()) >= min && quantityOf(text.trim()) <= max;
+const isQuantity = (text: string, min: string, max: string): boolean =>
+  compareQuantities(text.trim(), min) >= 0 && compareQuantities(text.trim(), max) <= 0;
 
 /** The fields that are in use and don't have a valid value. */
 export function invalidFields({ shape, nodes, zones, cpu, memory, standIns, startup }: Choices): TextField[] {
   const checks: [TextField, boolean][] = [
     ['nodes', isWhole(nodes, 1, IMPORT_LIMITS.nodes)],
     ['zones', isWhole(zones, 1, Number(nodes) || IMPORT_LIMITS.nodes)],
-    ['cpu', isQuantity(cpu, 0.5, 1_024)],
-    ['memory', isQuantity(memory, quantityOf('512Mi'), quantityOf('16Ti'))],
+    ['cpu', isQuantity(cpu, '500m', '1024')],
+    ['memory', isQuantity(memory, '512Mi', '16Ti')],
     ['startup', isWhole(startup, 0, MAX_STARTUP_SECONDS)],
   ];
   return checks

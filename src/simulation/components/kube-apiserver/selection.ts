@@ -1,6 +1,7 @@
 import { everyField, type FieldSelector, isFieldSelectorError, parseFieldSelector } from '../../apimachinery/fields.ts';
 import { quote } from '../../apimachinery/go-format.ts';
-import { everything, isSelectorError, parseSelector, type Selector } from '../../apimachinery/labels.ts';
+import { isSelectorError, parseSelector } from '../../apimachinery/label-selector-parser.ts';
+import { everything, type Selector } from '../../apimachinery/labels.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import { badRequest, type Status } from '../../apimachinery/status.ts';
 import type { ApiResource } from './api-resource.ts';

@@ -1,6 +1,7 @@
 import { compareStrings } from '../../apimachinery/equality.ts';
 import { goDuration } from '../../apimachinery/go-format.ts';
-import { everything, isSelectorError, parseSelector } from '../../apimachinery/labels.ts';
+import { isSelectorError, parseSelector } from '../../apimachinery/label-selector-parser.ts';
+import { everything } from '../../apimachinery/labels.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import { addQuantities, bytesQuantity, formatQuantity } from '../../apimachinery/quantity.ts';
 import type { ApiRequest, ApiResponse, Table } from '../../apimachinery/request.ts';

@@ -5,6 +5,7 @@ import type {
   PacketRefusal,
   TallyRecord,
 } from '../../../../protocol/index.ts';
+import { selectorFromSet } from '../../../../simulation/apimachinery/labels.ts';
 import { shortPodName } from '../../../stage/pod-view.ts';
 import { endpointsOf } from '../../../stage/traffic/endpoints.ts';
 import { nodeNameOf, splitObjectKey, type World } from '../../../state/index.ts';
@@ -116,11 +117,6 @@ function isProxyDown(world: World, node: string): boolean {
   return isCut(world, (a, b) => [node, proxy].includes(a) && /kube-apiserver$|^\*$/.test(b));
 }
 
-const selectorOf = (service: ObjectRecord | undefined): string =>
-  Object.entries<string>(service?.object['spec'].selector ?? {})
-    .map(([label, value]) => `${label}=${value}`)
-    .join();
-
 /** When a machine last lost power, in virtual µs. */
 const lastOffUs = (world: World, machine: string, atUs: number): number =>
   recordingOf(world)
@@ -192,7 +188,7 @@ export function requestSigns({ world, marks, atUs }: Moment, stop: Stop, isApiDo
       port: stop.port,
       targetPort: wanted,
       listening: [...new Set(listening)].join(', '),
-      selector: selectorOf(service),
+      selector: selectorFromSet(service?.object['spec'].selector).toString(),
       node: stop.entered,
       targetNode: node,
       pod: shortPodName(fenced ? nameOf(fenced) : (sample?.object.metadata.name ?? stop.ip ?? '')),

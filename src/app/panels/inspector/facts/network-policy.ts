@@ -1,4 +1,5 @@
 import type { ObjectRecord } from '../../../../protocol/index.ts';
+import { selectorFromLabelSelector } from '../../../../simulation/apimachinery/labels.ts';
 import type { Selector } from '../../../state/index.ts';
 import { type Fact, type FieldName, facts, type Section } from './fact.ts';
 
@@ -56,13 +57,4 @@ function peerText({ podSelector, namespaceSelector, ipBlock }: Peer): string {
 const portText = ({ protocol = 'TCP', port, endPort }: Port): string =>
   [protocol, port === undefined ? '' : endPort === undefined ? port : `${port}–${endPort}`].filter(Boolean).join(' ');
 
-const signs: Readonly<Record<string, string>> = { In: 'in', NotIn: 'notin' };
-
-function selectorText({ matchLabels = {}, matchExpressions = [] }: Selector): string {
-  return [
-    ...Object.entries(matchLabels).map(([key, value]) => `${key}=${value}`),
-    ...matchExpressions.map(({ key, operator, values = [] }) =>
-      operator in signs ? `${key} ${signs[operator]} (${values.join(', ')})` : operator === 'Exists' ? key : `!${key}`,
-    ),
-  ].join(',');
-}
+const selectorText = (selector: Selector): string => selectorFromLabelSelector(selector).toString();

@@ -1,4 +1,5 @@
 import type { ObjectRecord } from '../../../../protocol/index.ts';
+import { selectorFromSet } from '../../../../simulation/apimachinery/labels.ts';
 import { type Fact, facts, type FactContext, type Section } from './fact.ts';
 
 interface ServicePort {
@@ -24,7 +25,11 @@ export function serviceFacts({ object }: ObjectRecord, { world }: FactContext): 
     {
       title: 'network',
       facts: [
-        ...facts(['Type', spec.type], ['Cluster IP', spec.clusterIP], ['Selector', selectorText(spec.selector)]),
+        ...facts(
+          ['Type', spec.type],
+          ['Cluster IP', spec.clusterIP],
+          ['Selector', spec.selector && selectorFromSet(spec.selector).toString()],
+        ),
         ...ports.map((port) => ({
           label: port.name ?? 'Port',
           value: `${port.port} → ${port.targetPort ?? port.port}/${port.protocol ?? 'TCP'}`,
@@ -58,13 +63,4 @@ function endpoints({ object }: ObjectRecord): Fact[] {
       .join(' · '),
     ...(targetRef?.name ? { link: `pods/${targetRef.namespace}/${targetRef.name}` } : {}),
   }));
-}
-
-function selectorText(selector: Readonly<Record<string, string>> | undefined): string | undefined {
-  return (
-    selector &&
-    Object.entries(selector)
-      .map(([key, value]) => `${key}=${value}`)
-      .join(', ')
-  );
 }

@@ -1,5 +1,5 @@
 import { isReady, nodeNameOf, type ObjectRecord, type Tables } from '../../../../protocol/index.ts';
-import { isSelectorError, parseSelector } from '../../../../simulation/apimachinery/labels.ts';
+import { isSelectorError, parseSelector } from '../../../../simulation/apimachinery/label-selector-parser.ts';
 import type { Query } from '../schema.ts';
 
 const SHORT_NAMES: ReadonlyMap<string, string> = new Map(

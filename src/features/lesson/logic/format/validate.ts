@@ -1,7 +1,7 @@
 import { parseScenario } from '../../../../protocol/index.ts';
 import { isStageSubject } from '../../../../protocol/stage-subjects.ts';
 import { parseTemplate } from '../../../../simulation/apimachinery/jsonpath/parse.ts';
-import { isSelectorError, parseSelector } from '../../../../simulation/apimachinery/labels.ts';
+import { isSelectorError, parseSelector } from '../../../../simulation/apimachinery/label-selector-parser.ts';
 import { celMistake } from '../conditions/cel.ts';
 import { regExpOf } from '../conditions/history.ts';
 import { sourceNames, sourceOf } from '../conditions/query.ts';

@@ -1,7 +1,8 @@
 import type { HorizontalPodAutoscaler, MetricStatus } from 'kubernetes-types/autoscaling/v2.d.ts';
 import { compareStrings, deepEqual } from '../../../apimachinery/equality.ts';
 import { parseApiVersion } from '../../../apimachinery/group.ts';
-import { isSelectorError, parseSelector, type Selector } from '../../../apimachinery/labels.ts';
+import { isSelectorError, parseSelector } from '../../../apimachinery/label-selector-parser.ts';
+import { type Selector } from '../../../apimachinery/labels.ts';
 import { type KubeObject, objectKey, type Typed } from '../../../apimachinery/meta.ts';
 import { formatTime } from '../../../apimachinery/time.ts';
 import {

@@ -1,5 +1,5 @@
+import { isSelectorError, parseSelector } from '../../../apimachinery/label-selector-parser.ts';
 import { controllerOf, type KubeObject } from '../../../apimachinery/meta.ts';
-import { isSelectorError, parseSelector } from '../../../apimachinery/labels.ts';
 import { isStatusFailure } from '../../../apimachinery/status.ts';
 import type { Process } from '../../../engine/index.ts';
 import { bool, dryRunFlag, duration, int, selectorFlag, text } from '../arguments/flags.ts';

@@ -1,5 +1,5 @@
 import { quote } from '../../../../apimachinery/go-format.ts';
-import { isSelectorError, parseSelector } from '../../../../apimachinery/labels.ts';
+import { isSelectorError, parseSelector } from '../../../../apimachinery/label-selector-parser.ts';
 import { bool, int, text } from '../../arguments/flags.ts';
 import { builtIn } from '../../arguments/mapping.ts';
 import type { Command } from '../../command.ts';

@@ -1,4 +1,4 @@
-import { isSelectorError, parseSelector } from '../../../../apimachinery/labels.ts';
+import { isSelectorError, parseSelector } from '../../../../apimachinery/label-selector-parser.ts';
 import type { KubeObject } from '../../../../apimachinery/meta.ts';
 import { isStatusFailure } from '../../../../apimachinery/status.ts';
 import { bool, changeFlags, fileFlags, text } from '../../arguments/flags.ts';

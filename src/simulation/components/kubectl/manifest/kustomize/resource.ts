@@ -1,5 +1,5 @@
 import { parseApiVersion } from '../../../../apimachinery/group.ts';
-import { isSelectorError, parseSelector } from '../../../../apimachinery/labels.ts';
+import { isSelectorError, parseSelector } from '../../../../apimachinery/label-selector-parser.ts';
 import type { KubeObject } from '../../../../apimachinery/meta.ts';
 import type { Target } from './plan.ts';
 
