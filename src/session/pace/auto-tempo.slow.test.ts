@@ -151,6 +151,33 @@ it("doesn't show a pod's creation slowly twice", () => {
   expect(first).toBeGreaterThan(2 * second!);
 });
 
+describe('free play', () => {
+  const restart = typed('kubectl rollout restart deployment shop');
+  const addedMs = (speeds: readonly number[]): number =>
+    speeds.reduce((sum, speed) => sum + Math.max(0, 1 - speed) * FRAME_MS, 0);
+
+  it.each([restart, typed('kubectl create deployment web --image=nginx --replicas=9'), typed('kubectl get pods')])(
+    'adds at most five seconds to $input',
+    (command) => {
+      const added = addedMs(new Viewer().watch(45, command).speeds);
+      expect(added).toBeGreaterThan(500);
+      expect(added).toBeLessThan(5_000);
+    },
+  );
+
+  it('adds at most five seconds to a power failure after the opening', () => {
+    const viewer = new Viewer().prepare(traffic(0)).prepare(powerOff, 400);
+    expect(addedMs(viewer.watch(30, { ...powerOff, target: 'node-1' }).speeds)).toBeLessThan(5_000);
+  });
+
+  it('ends slow motion at the next command, and has it again for a later one', () => {
+    const viewer = new Viewer();
+    viewer.watch(1, restart);
+    expect(addedMs(viewer.watch(15, typed('kubectl get pods')).speeds)).toBeLessThan(800);
+    expect(addedMs(viewer.watch(5, restart).speeds)).toBeGreaterThan(1_500);
+  });
+});
+
 describe('a direction', () => {
   const cue = { pattern: '^why\treplicaset\\.created-pod\t', limit: 2 };
   const scale = (replicas: number) => ({ type: 'kubectl', line: `scale deploy shop --replicas=${replicas}` }) as const;

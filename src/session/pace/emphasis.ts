@@ -29,12 +29,16 @@ export class Emphasis {
   private holdMs = 0;
   private lingerMs = 0;
 
-  /** Call this before each turn in free play. A command clears the latest highlight, which ends its emphasis. */
-  look(latest: Highlight | undefined, nowUs: number): void {
+  /**
+   * Call this before each turn in free play. A command clears the latest highlight, which ends its emphasis. A decision
+   * that was shown before gets a beat only after a fault.
+   */
+  look(latest: Highlight | undefined, nowUs: number, isFault: boolean): void {
     if (latest === this.highlight) return;
     this.highlight = latest;
     if (!latest || nowUs - latest.atUs > RECENT_US) return this.clear();
-    this.start(beatOf(latest, this.seen.has(latest.name)));
+    const beat = beatOf(latest, this.seen.has(latest.name));
+    if (isFault || beat !== REPEATED) this.start(beat);
     this.seen.add(latest.name);
   }
 
@@ -48,6 +52,10 @@ export class Emphasis {
 
   clear(): void {
     this.holdMs = this.lingerMs = 0;
+  }
+
+  endHold(): void {
+    this.holdMs = 0;
   }
 
   /** Spends real time on a hold. Returns false if there is none. */

@@ -2,6 +2,7 @@ import type { ClockState, PaceMessage } from '../../protocol/index.ts';
 import { Director } from './director.ts';
 import { Emphasis } from './emphasis.ts';
 import { Familiarity } from './familiarity.ts';
+import { SlowMotion } from './slow-motion.ts';
 
 /** Minimum time on screen, in real ms, for the first foreground message of its type. */
 export const MESSAGE_ON_SCREEN_MS = 450;
@@ -39,6 +40,7 @@ export class Pace {
   mode: ClockState['mode'] = 'auto';
   readonly familiarity = new Familiarity();
   readonly emphasis = new Emphasis();
+  readonly slowMotion = new SlowMotion();
   readonly director = new Director(this.emphasis);
   /** The last command was long ago, so the user isn't waiting for anything. */
   isCruising = false;
@@ -89,7 +91,10 @@ export class Pace {
   plan(elapsedMs: number, traffic: Traffic, calm = false): Plan {
     if (this.mode === 'max') return { runUs: Infinity, stopsAtTraffic: false };
     if (this.mode === 'fixed') return this.steady(this.fixedSpeed, elapsedMs);
-    if (this.emphasis.hold(elapsedMs)) return this.steady(this.emphasis.holdSpeed, elapsedMs);
+    if (this.emphasis.hold(elapsedMs)) {
+      if (this.slowMotion.spend('decisions', elapsedMs)) return this.steady(this.emphasis.holdSpeed, elapsedMs);
+      this.emphasis.endHold();
+    }
     if (traffic.count > 0) return this.follow(elapsedMs, traffic);
     return this.emphasis.linger(elapsedMs) || calm ? this.steady(1, elapsedMs, true) : this.race(elapsedMs);
   }
@@ -129,7 +134,8 @@ export class Pace {
 
   private follow(elapsedMs: number, traffic: Traffic): Plan {
     const crowd = Math.max(1, traffic.count / FOLLOWED_MESSAGES);
-    return this.steady(((traffic.shortestUs / MESSAGE_ON_SCREEN_MS) * crowd) / 1000, elapsedMs);
+    const speed = ((traffic.shortestUs / MESSAGE_ON_SCREEN_MS) * crowd) / 1000;
+    return this.steady(speed >= 1 || this.slowMotion.spend('messages', elapsedMs) ? speed : 1, elapsedMs);
   }
 
   private race(elapsedMs: number): Plan {

@@ -78,7 +78,8 @@ function playFreely(run: Run, pace: Pace, elapsedMs: number, timeIsUp: () => boo
   const highlight = observer.highlights.latest;
   const crowded = isCrowd(cluster);
   const emphasizes = pace.mode === 'auto' && !crowded;
-  if (emphasizes) pace.emphasis.look(highlight, cluster.nowUs);
+  pace.slowMotion.look(run);
+  if (emphasizes) pace.emphasis.look(highlight, cluster.nowUs, run.log.at(-1)?.command.type === 'fault');
   const { runUs, stopsAtTraffic } = crowded
     ? pace.planCrowd(elapsedMs, isBusy(run))
     : pace.plan(elapsedMs, trafficOf(run, pace.familiarity), isCalm(run) || hasRecovered(run));

@@ -1,0 +1,40 @@
+import { givenBefore, type LoggedCommand } from '../../protocol/index.ts';
+import type { Run } from '../../simulation/cluster/run.ts';
+
+/** The real ms that one command gets. Its first messages would use them all, so decisions have their own share. */
+const SHARES = { messages: 2_000, decisions: 2_200 };
+/** A command that comes this soon after slow motion has interrupted it. */
+const INTERRUPTS_US = 500_000;
+
+const isPowerOff = ({ command }: LoggedCommand): boolean => command.type === 'fault' && command.fault === 'power-off';
+
+/** Whether the latest command is the demo shop's first power failure. */
+const isOpening = ({ log, cluster: { topology } }: Run): boolean =>
+  log.findIndex(isPowerOff) === log.length - 1 && givenBefore({ commands: log, topology }) > 0;
+
+/** Limits how long a command's effects play slower than 1× in free play. The opening has no limit. */
+export class SlowMotion {
+  private run: Run | undefined;
+  private command: LoggedCommand | undefined;
+  private leftMs: typeof SHARES | undefined;
+  private nowUs = 0;
+  private spentAtUs = -Infinity;
+
+  /** Call this before each turn. A command that interrupts slow motion ends it, and gets none of its own. */
+  look(run: Run): void {
+    const command = run.log.at(-1);
+    this.nowUs = run.cluster.nowUs;
+    if (run !== this.run) this.spentAtUs = -Infinity;
+    else if (command === this.command) return;
+    [this.run, this.command] = [run, command];
+    if (!command || isOpening(run)) this.leftMs = undefined;
+    else this.leftMs = command.atUs - this.spentAtUs < INTERRUPTS_US ? { messages: 0, decisions: 0 } : { ...SHARES };
+  }
+
+  /** Spends real time from a share. Returns false if it's used up. */
+  spend(share: keyof typeof SHARES, elapsedMs: number): boolean {
+    if (this.leftMs && (this.leftMs[share] -= elapsedMs) <= 0) return false;
+    this.spentAtUs = this.nowUs;
+    return true;
+  }
+}
