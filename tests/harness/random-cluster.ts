@@ -27,20 +27,39 @@ const workload = fc.record({
 });
 type Workload = typeof workload extends fc.Arbitrary<infer Value> ? Value : never;
 
-function objectsOf(name: string, { kind, replicas, cpu, trouble, hasService, hasConfig, namespace }: Workload) {
+/** Other ways to write the same workload. They're used in turn, so that a small cluster has them too. */
+const STYLES = [
+  { limit: '2e9', mountPath: '/data', sidecar: 'initContainers' },
+  { limit: undefined, mountPath: '/data', sidecar: undefined },
+  { limit: '1.5Gi', mountPath: '/data/', sidecar: 'containers' },
+  { limit: '500M', mountPath: '/data/', sidecar: undefined },
+] as const;
+
+function objectsOf(
+  name: string,
+  at: number,
+  { kind, replicas, cpu, trouble, hasService, hasConfig, namespace }: Workload,
+) {
+  const { limit, mountPath, sidecar } = STYLES[at % STYLES.length]!;
+  const mounts = kind === 'StatefulSet' && { volumeMounts: [{ name: 'data', mountPath }] };
+  const helper = { name: 'sidecar', image: 'busybox', command: ['sleep', '9999'], ...mounts };
   const [metadata, labels] = [{ name, namespace }, { app: name }];
   const container = {
     name: 'main',
     image: trouble === 'image' ? 'nginx:no-such-tag' : kind === 'Job' || trouble === 'crash' ? 'busybox' : 'nginx',
     ...(trouble === 'crash' && { command: ['sh', '-c', 'exit 1'] }),
-    resources: { requests: { cpu, memory: '64Mi' } },
+    resources: { requests: { cpu, memory: '64Mi' }, limits: { memory: limit } },
     readinessProbe: { tcpSocket: { port: 80 } },
     ...(hasConfig && { envFrom: [{ configMapRef: { name } }] }),
-    ...(kind === 'StatefulSet' && { volumeMounts: [{ name: 'data', mountPath: '/data' }] }),
+    ...mounts,
   };
   const template = {
     metadata: { labels },
-    spec: { containers: [container], ...(kind === 'Job' && { restartPolicy: 'Never' }) },
+    spec: {
+      containers: sidecar === 'containers' ? [container, helper] : [container],
+      ...(sidecar === 'initContainers' && { initContainers: [{ ...helper, restartPolicy: 'Always' }] }),
+      ...(kind === 'Job' && { restartPolicy: 'Never' }),
+    },
   };
   const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
   const spec = {
@@ -79,7 +98,7 @@ export async function randomCluster(seed: number, nodes: number, workloads: numb
   const topology = { ...usual, nodes: usual.nodes.map((node) => ({ ...node, name: nodePrefix + node.name })) };
   const cluster = await startCluster(topology, String(seed));
   await cluster.kubectl('kubectl create namespace a-namespace-with-a-long-name');
-  const objects = rest.workloads.flatMap((one, at) => objectsOf(`${prefix}${one.words.join('-')}-${at}`, one));
+  const objects = rest.workloads.flatMap((one, at) => objectsOf(`${prefix}${one.words.join('-')}-${at}`, at, one));
   await cluster.apply(JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objects }));
   await cluster.wait(30);
   for (const [fault, at] of faults) await cluster.run({ type: 'fault', fault, target: topology.nodes[at]!.name });

@@ -126,3 +126,20 @@ test('a workload that was scaled by hand differs from its file until the file is
   expect(said()).toContain('Your file: No file was applied to this workload.');
   expect(said()[0]).toBe("The Deployment drift asks for 2 pods, and the actual state doesn't match yet.");
 });
+
+test('a disk is in use while only a sidecar runs with it', async () => {
+  const volumeMounts = [{ name: 'data', mountPath: '/data' }];
+  const spec = {
+    containers: [{ name: 'main', image: 'nginx:no-such-tag', volumeMounts }],
+    initContainers: [{ name: 'sidecar', image: 'nginx', restartPolicy: 'Always', volumeMounts }],
+    volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }],
+  };
+  await apply(commands.STORAGE_EXAMPLE.split('---')[0]!);
+  await apply(JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'helped' }, spec }));
+  await wait(20);
+  await kubectl(commands.writeCommand(claim())!);
+  await wait(1);
+  expect(claim().pods.at(-1)!.folders).toMatchObject([
+    { container: 'sidecar', listing: { files: [{ name: 'lost+found/' }, { name: 'note-1.txt' }] } },
+  ]);
+});

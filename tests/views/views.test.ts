@@ -2,6 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { changeLanguage, type TextBundle } from '../../src/app/i18n/index.ts';
+import { lineageOf } from '../../src/app/panels/inspector/owner-levels.ts';
 import { isOwnConfig } from '../../src/app/state/index.ts';
 import type { Drawing, Room } from '../../src/app/views/drawing/model.ts';
 import { snapshotOf, type Snapshot } from '../../src/app/views/drawing/snapshot.ts';
@@ -58,6 +59,15 @@ describe.each([
     });
     return [[], ...[...new Set(keys)].map((key) => [key])];
   }
+
+  test("the inspector counts each workload's pods as kubectl does", async () => {
+    const { world } = cluster.store;
+    const pods = [...(await podStatuses()).keys()];
+    for (const key of ['deployments', 'statefulsets', 'jobs'].flatMap((resource) => world.byResource.keys(resource))) {
+      const own = pods.filter((pod) => pod.startsWith(`${key.replace(/^\w+/, 'pods')}-`));
+      expect((lineageOf(world, key).at(-1) ?? []).toSorted(), key).toEqual(own.toSorted());
+    }
+  });
 
   test.for(views)('%s is legible and agrees with kubectl', async ([, { texts, draw, needs, check }]) => {
     await texts.load();

@@ -19,7 +19,7 @@ export function Lineage({ target: { key } }: { readonly target: Target }) {
     <ol className="lineage" aria-label={t('lineage.title')}>
       {levels.map((keys) => (
         <li key={keys[0]}>
-          {keys.length > 1 && !keys[0]!.startsWith('replicasets/') ? (
+          {keys.length > 1 && keys[0]!.startsWith('pods/') ? (
             <span className={keys.includes(key) ? 'lineage__here' : ''}>
               {t('lineage.pods', { count: keys.length })}
             </span>

@@ -25,8 +25,13 @@ function topOf(world: World, key: string): string {
   return world.object(above) ? topOf(world, above) : key;
 }
 
-const childrenOf = (world: World, key: string): readonly string[] =>
-  OWNERS.has(splitObjectKey(key).resource) ? world.byOwner.keys(world.object(key)?.object.metadata.uid ?? '') : [];
+const isOwner = (key: string): boolean => OWNERS.has(splitObjectKey(key).resource);
+
+/** Leaves out the ControllerRevisions and claims that a StatefulSet or a DaemonSet also controls. */
+function childrenOf(world: World, key: string): readonly string[] {
+  const owned = isOwner(key) ? world.byOwner.keys(world.object(key)?.object.metadata.uid ?? '') : [];
+  return owned.filter((one) => one.startsWith('pods/') || isOwner(one));
+}
 
 const isInUse = (world: World, key: string): boolean =>
   !key.startsWith('replicasets/') || childrenOf(world, key).length > 0;

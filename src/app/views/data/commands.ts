@@ -13,14 +13,11 @@ export function writeCommand({ pods }: StorageFacts): string | undefined {
   const folder = pod?.folders.at(-1);
   if (!pod || folder?.kind !== 'claim' || !folder.listing) return undefined;
   const { name, namespace = '' } = pod.record.object.metadata;
-  const containers = containersOf(pod.record);
-  const owner = containers.find(({ volumeMounts = [] }) =>
-    volumeMounts.some(({ mountPath }) => mountPath === folder.path),
-  );
+  const isOnly = containersOf(pod.record).every((one) => one.name === folder.container);
   const taken = entriesOf(folder.listing);
   let number = 1;
   while (taken.includes(`note-${number}.txt`)) number++;
-  const container = containers.length > 1 ? ` -c ${owner?.name}` : '';
+  const container = isOnly ? '' : ` -c ${folder.container}`;
   return `kubectl exec ${name}${namespaceFlag(namespace)}${container} -- touch ${quote(`${folder.path}/note-${number}.txt`)}`;
 }
 

@@ -3,7 +3,7 @@ import { config } from '../../registry/attachments/config.ts';
 import { isOwnConfig, splitObjectKey, type World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { createdUs, decode } from '../drawing/records.ts';
-import { contentsOf } from '../drawing/contents.ts';
+import { contentsOf, mountAt } from '../drawing/contents.ts';
 import { endingsOf, type Ending } from './past.ts';
 import { containersOf, pickSubject, userPods, volumesOf, type Container, type Reference, type Source } from './pods.ts';
 
@@ -133,7 +133,7 @@ function filesOf(
 ): Place[] {
   return (container.volumeMounts ?? []).flatMap(({ name, mountPath, subPath = '', subPathExpr }) => {
     const volume = volumesOf(pod).find((one) => one.name === name);
-    const mount = subPathExpr ? undefined : contents?.mounts.find(({ path }) => path === mountPath);
+    const mount = subPathExpr ? undefined : mountAt(contents, mountPath);
     const items = (volume?.projected?.sources ?? [volume])
       .map((source) => referenceIn(pod, source))
       .flatMap((reference) =>

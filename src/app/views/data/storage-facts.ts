@@ -4,15 +4,17 @@ import { nodeNameOf, splitObjectKey, type World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { createdUs } from '../drawing/records.ts';
 import { keyOf } from '../drawing/workloads.ts';
-import { contentsOf, type Contents } from '../drawing/contents.ts';
+import { contentsOf, type Contents, mountAt } from '../drawing/contents.ts';
 import { endingsOf, type Ending } from './past.ts';
-import { containersOf, lastContentsOf, pickSubject, userPods, volumesOf } from './pods.ts';
+import { lastContentsOf, pickSubject, userPods, volumesOf, type Container } from './pods.ts';
 
 /** How long a deleted pod and a detached disk's cable stay in the picture. */
 const RECENT_US = 600_000_000;
 const CLAIM = 'persistentvolumeclaims/';
 
 export interface Folder {
+  /** A container that mounts it, and one that is running if there is one. */
+  readonly container: string;
   readonly path: string;
   readonly kind: 'claim' | 'emptyDir';
   /** Undefined while no container is running with it. */
@@ -89,18 +91,24 @@ function foldersOf(pod: ObjectRecord, claimName: string, contents: Contents): Fo
     ...volumes.filter((volume) => 'emptyDir' in volume).slice(0, 1),
     ...volumes.filter(({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName === claimName).slice(0, 1),
   ];
-  return chosen.flatMap((volume) =>
-    containersOf(pod)
-      .flatMap(({ name, volumeMounts = [] }) =>
-        volumeMounts
-          .filter((mount) => mount.name === volume.name)
-          .map(({ mountPath }): Folder => {
-            const listing = contents.get(name)?.mounts.find(({ path }) => path === mountPath);
-            return { path: mountPath, kind: 'emptyDir' in volume ? 'emptyDir' : 'claim', listing };
-          }),
-      )
-      .slice(0, 1),
-  );
+  const { containers = [], initContainers = [] } = pod.object['spec'] as Record<
+    string,
+    readonly Container[] | undefined
+  >;
+  return chosen.flatMap((volume) => {
+    const kind = 'emptyDir' in volume ? 'emptyDir' : 'claim';
+    const folders = [...containers, ...initContainers].flatMap(({ name, volumeMounts = [] }) =>
+      volumeMounts
+        .filter((mount) => mount.name === volume.name)
+        .map(({ mountPath: path }): Folder => ({
+          container: name,
+          path,
+          kind,
+          listing: mountAt(contents.get(name), path),
+        })),
+    );
+    return folders.find(({ listing }) => listing) ?? folders.slice(0, 1);
+  });
 }
 
 /** The pods that use a claim, oldest first, after the last one that was deleted. */

@@ -20,3 +20,7 @@ export const runtimeOf = (world: World, pod: ObjectRecord): ActorRecord | undefi
     .find(Boolean);
 
 export const contentsOf = (world: World, pod: ObjectRecord): Contents => contentsIn(runtimeOf(world, pod), pod);
+
+/** What a container has at a `mountPath`, which the runtime knows without its trailing slash. */
+export const mountAt = (contents: ContainerContents | undefined, mountPath: string) =>
+  contents?.mounts.find(({ path }) => path === mountPath || `${path}/` === mountPath);

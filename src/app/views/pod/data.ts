@@ -4,7 +4,7 @@ import { type Excerpt, type ObjectRecord } from '../../../protocol/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 
 import { decode, oneLine } from '../drawing/records.ts';
-import { contentsOf } from '../drawing/contents.ts';
+import { contentsOf, mountAt } from '../drawing/contents.ts';
 import { specsOf, type ContainerSpec } from './spec.ts';
 
 /** A variable or a file. */
@@ -82,7 +82,7 @@ function volumeOf(snapshot: Snapshot, pod: ObjectRecord, volume: Volume): Volume
   const [listing] = mounts
     .toSorted((a, b) => Number(!!a.subPath) - Number(!!b.subPath))
     .flatMap(({ container, path, subPath }) => {
-      const found = contents.get(container)?.mounts.find((one) => one.path === path.replace(/(.)\/$/, '$1'));
+      const found = mountAt(contents.get(container), path);
       return found
         ? [{ ...found, files: found.files.map((file) => ({ ...file, name: file.name || (subPath ?? path) })) }]
         : [];
