@@ -56,15 +56,18 @@ function candidates(recent: readonly FollowedRequest[], snapshot: Snapshot): Fol
   const createdUs = (key: string): number => parseTime(world.object(key)?.object.metadata.creationTimestamp) || 0;
   const sinceUs = Math.max(0, ...keys.map(createdUs));
   const prefersUsers = subjects.some((key) => key.startsWith('users/'));
+  const relevant = recent.filter((request) =>
+    keys.length === 0
+      ? request.isCommand || isUsers(request)
+      : mainOf(request).askedUs >= sinceUs && keys.some((key) => involves(world, request, key)),
+  );
+  // A command that worked says nothing about why the users' later requests fail.
+  const command = relevant.find(({ isCommand }) => isCommand);
+  const isOutdated =
+    command && !hasFailed(command) && relevant.some((one) => isUsers(one) && hasFailed(one) && one.id > command.id);
   const rank = (request: FollowedRequest): number =>
-    request.isCommand ? (prefersUsers ? 2 : -1) : (isUsers(request) ? 1 : 4) - Number(hasFailed(request));
-  return recent
-    .filter((request) =>
-      keys.length === 0
-        ? request.isCommand || isUsers(request)
-        : mainOf(request).askedUs >= sinceUs && keys.some((key) => involves(world, request, key)),
-    )
-    .sort((a, b) => rank(a) - rank(b));
+    request.isCommand ? (prefersUsers || isOutdated ? 2 : -1) : (isUsers(request) ? 1 : 4) - Number(hasFailed(request));
+  return relevant.sort((a, b) => rank(a) - rank(b));
 }
 
 /** The user's newest command, unless it was already known or only repeats the shown one in a loop. */
