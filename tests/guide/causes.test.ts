@@ -193,6 +193,12 @@ const cases: readonly Case[] = [
     [fault('start', 'node-2/kube-proxy')],
   ],
   [
+    'proxyDown',
+    /kube-proxy on node-2 can't reach/,
+    [fault('cut', 'node-2/kube-proxy', { peer: 'kube-apiserver' }), 25],
+    [fault('heal', 'node-2/kube-proxy', { peer: 'kube-apiserver' })],
+  ],
+  [
     'staleRules',
     /rules on node-2 are out of date/,
     [...served(), fault('freeze', 'node-2/kube-proxy'), 'delete pods --all', 20],

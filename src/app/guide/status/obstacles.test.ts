@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { obstaclesIn } from './obstacles.ts';
+import { obstaclesIn, withNodeHealth } from './obstacles.ts';
 
 const TAINT = 'node(s) had untolerated taint';
 
@@ -24,4 +24,20 @@ test.each([
 
 test('finds nothing in other messages', () => {
   expect(obstaclesIn('running PreBind plugin "VolumeBinding": binding volumes: timed out')).toEqual([]);
+});
+
+test.each([
+  [
+    ['node.kubernetes.io/not-ready', 'node.kubernetes.io/disk-pressure', 'gpu'],
+    ['unhealthy 2', 'taint 1'],
+  ],
+  [
+    ['node.cloudprovider.kubernetes.io/uninitialized', 'gpu', 'gpu'],
+    ['taint 2', 'unhealthy 1'],
+  ],
+  [['node-role.kubernetes.io/control-plane'], []],
+])('tells unhealthy nodes from tainted ones: %s', (keys, expected) => {
+  const nodes = keys.map((key) => ({ taints: [{ key, effect: 'NoSchedule' }] }));
+  const obstacles = withNodeHealth([{ what: 'taint', count: 3 }], nodes);
+  expect(obstacles.map(({ what, count }) => `${what} ${count}`)).toEqual(expected);
 });

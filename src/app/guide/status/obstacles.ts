@@ -1,3 +1,5 @@
+import type { NodeSpec } from 'kubernetes-types/core/v1.d.ts';
+
 /** Categories of the scheduler's reasons. The first match wins. */
 const known = [
   ['cpu', /^Insufficient cpu/],
@@ -11,9 +13,11 @@ const known = [
   ['port', /free ports/],
 ] as const;
 
+type Reason = (typeof known)[number][0];
+
 /** A reason, and the number of nodes that it rules out. */
-export interface Obstacle {
-  readonly what: (typeof known)[number][0];
+export interface Obstacle<What = Reason | 'unhealthy'> {
+  readonly what: What;
   readonly count: number;
 }
 
@@ -22,10 +26,10 @@ export interface Obstacle {
  * control plane's taint and unknown reasons. A reason without a number applies to all nodes.
  * @param controlPlanes The number of tainted control plane nodes, for the versions that don't name taints.
  */
-export function obstaclesIn(message: string, controlPlanes = 1): readonly Obstacle[] {
+export function obstaclesIn(message: string, controlPlanes = 1): readonly Obstacle<Reason>[] {
   const [, all = '', reasons = ''] =
     /^0\/(\d+) nodes are available: (.*?)(?: (?:no new claims to deallocate, )?preemption:.*)?$/.exec(message) ?? [];
-  const counts = new Map<Obstacle['what'], number>();
+  const counts = new Map<Reason, number>();
   for (const part of reasons.split(/, (?=\d+ )/)) {
     const [, named = all, reason = ''] = /^(?:(\d+) )?(.*)$/.exec(part)!;
     const [what] = known.find(([, pattern]) => pattern.test(reason)) ?? [];
@@ -36,4 +40,27 @@ export function obstaclesIn(message: string, controlPlanes = 1): readonly Obstac
     counts.set(what, what === 'resources' ? Math.max(before, count) : before + count);
   }
   return [...counts].map(([what, count]) => ({ what, count })).sort((a, b) => b.count - a.count);
+}
+
+/** The taints that Kubernetes adds and removes by itself as a node's conditions change. */
+const CONDITION_TAINT = /^node\.(cloudprovider\.)?kubernetes\.io\//;
+
+/**
+ * Tells unhealthy nodes from those that were tainted on purpose, which the scheduler's message doesn't always do. Leaves
+ * out taints that have been removed since.
+ */
+export function withNodeHealth(obstacles: readonly Obstacle[], nodes: readonly NodeSpec[]): readonly Obstacle[] {
+  const tainted = nodes
+    .filter(({ unschedulable }) => !unschedulable)
+    .map(({ taints = [] }) => taints.filter(({ effect }) => effect !== 'PreferNoSchedule').map(({ key }) => key))
+    .filter((keys) => keys.length > 0 && !keys.includes('node-role.kubernetes.io/control-plane'));
+  const unhealthy = tainted.filter((keys) => keys.some((key) => CONDITION_TAINT.test(key))).length;
+  const split = ({ count }: Obstacle): Obstacle[] => [
+    { what: 'unhealthy', count: Math.min(count, unhealthy) },
+    { what: 'taint', count: Math.min(count, tainted.length) - unhealthy },
+  ];
+  return obstacles
+    .flatMap((obstacle) => (obstacle.what === 'taint' ? split(obstacle) : obstacle))
+    .filter(({ count }) => count > 0)
+    .sort((a, b) => b.count - a.count);
 }

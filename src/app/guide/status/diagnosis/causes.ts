@@ -24,18 +24,21 @@ export interface Cause<S extends Signs = never> {
   readonly isQuiet?: (signs: S) => boolean;
   /** Whether it is only the effect of a problem with the pods or nodes that the request needed. */
   readonly isEffect?: true;
+  /** Whether only the request shows it, so that it may have ended with any later change to the cluster. */
+  readonly isUnconfirmed?: true;
 }
 
 const row = <S extends Signs>(
   id: CauseId,
   [view, lesson, command]: readonly [ViewName, string, string],
   matches: Cause<S>['matches'],
-  more: Pick<Cause<S>, 'isQuiet' | 'isEffect'> = {},
+  more: Pick<Cause<S>, 'isQuiet' | 'isEffect' | 'isUnconfirmed'> = {},
 ): Cause<S> => ({ id, view, lesson, command, matches, ...more });
 
 const always = (): boolean => true;
 const QUIET = { isQuiet: always };
 const EFFECT = { isEffect: true } as const;
+const UNCONFIRMED = { isUnconfirmed: true } as const;
 const POD = 'describe pod {{name}}{{ns}}';
 const LOGS = 'logs {{name}} -c {{container}}{{previous}}{{ns}}';
 const NODE = 'describe node {{name}}';
@@ -65,6 +68,12 @@ export const podCauses: readonly Cause<PodSigns>[] = [
   row('claim', ['storage', 'volumes', 'describe pvc {{claim}}{{ns}}'], (pod) => pod.values['claim'] && waited(pod, 8)),
   row('resources', ['capacity', 'pending', POD], obstacle('cpu', 'memory', 'resources')),
   row('cordon', ['capacity', 'draining', 'get nodes'], obstacle('cordon')),
+  row(
+    'noNodes',
+    ['capacity', 'pending', 'get nodes'],
+    ({ obstacles, hasNoNodes }) => obstacles?.length === 0 && hasNoNodes,
+  ),
+  row('unhealthyNodes', ['capacity', 'node-dies', 'get nodes'], obstacle('unhealthy')),
   row('taint', ['capacity', 'gpu-nodes', POD], obstacle('taint')),
   row('nodeSelector', ['capacity', 'gpu-nodes', 'get nodes --show-labels'], obstacle('labels')),
   row('affinity', ['capacity', 'affinity', POD], obstacle('affinity')),
@@ -114,12 +123,12 @@ export const workloadCauses: readonly Cause<Signs>[] = [
 const isOver = { isQuiet: ({ values }: NodeSigns) => values['phase'] === 'over' };
 const isRelieved = (resource: string) => ({ isQuiet: ({ shortages }: NodeSigns) => !shortages.includes(resource) });
 
-/** A node that matches no row is booting. */
 export const nodeCauses: readonly Cause<NodeSigns>[] = [
   row('powerOff', ['cluster', 'node-dies', 'get nodes'], ({ failure }) => failure?.cause === 'off', isOver),
   row('kubelet', ['cluster', 'node-dies', NODE], ({ failure }) => failure?.cause === 'kubelet', isOver),
   row('partition', ['cluster', 'line-cut', NODE], ({ failure }) => failure?.cause === 'cut', isOver),
-  row('runtime', ['node', 'container-runtime', NODE], ({ failure, runtime }) => !failure && runtime !== 'running', {
+  row('returning', ['cluster', 'node-dies', 'get nodes'], ({ failure }) => failure, QUIET),
+  row('runtime', ['node', 'container-runtime', NODE], ({ runtime }) => runtime !== 'running', {
     isQuiet: ({ isRestarting }) => isRestarting,
   }),
   row(
@@ -134,13 +143,8 @@ export const nodeCauses: readonly Cause<NodeSigns>[] = [
     ({ pressures }) => pressures.includes('MemoryPressure'),
     isRelieved('memory'),
   ),
-  row('nodeNotReady', ['node', 'node-dies', NODE], ({ failure, isNotReady }) => !failure && isNotReady),
-  row(
-    'proxyDown',
-    ['network', 'kube-proxy', 'get endpointslices'],
-    ({ failure, proxy }) => !failure && proxy !== 'running',
-    QUIET,
-  ),
+  row('nodeNotReady', ['node', 'node-dies', NODE], ({ isNotReady }) => isNotReady),
+  row('proxyDown', ['network', 'kube-proxy', 'get endpointslices'], always, QUIET),
 ];
 
 export const outageCauses: readonly Cause<Signs>[] = (
@@ -169,9 +173,10 @@ export const requestCauses: readonly Cause<RequestSigns>[] = [
     'unknownName',
     ['network', 'names-stay', 'get services -A'],
     ({ stop }) => stop.host && stop.outcome === 'error' && !stop.unrouted,
+    UNCONFIRMED,
   ),
-  row('dnsDown', ['network', 'names-stay', SYSTEM], ({ stop }) => stop.host),
-  row('noRoute', ['network', 'doors', 'describe ingress -A'], ({ stop }) => stop.unrouted),
+  row('dnsDown', ['network', 'names-stay', SYSTEM], ({ stop }) => stop.host, UNCONFIRMED),
+  row('noRoute', ['network', 'doors', 'describe ingress -A'], ({ stop }) => stop.unrouted, UNCONFIRMED),
   row('noService', ['network', 'names-stay', 'get services{{ns}}'], ({ stop, service }) => stop.service && !service),
   row('staleRules', ['network', 'kube-proxy', SERVICE], ({ isStale }) => isStale),
   row('scaledToZero', ['app', 'names-stay', 'get deployments,statefulsets{{ns}}'], (signs) => {
@@ -186,17 +191,23 @@ export const requestCauses: readonly Cause<RequestSigns>[] = [
   row('deadEndpoint', ['network', 'node-dies', SELECTED], ({ isTargetOff }) => isTargetOff, EFFECT),
   row('rebooted', ['network', 'brain-stops', SELECTED], ({ isTargetRebooted }) => isTargetRebooted, EFFECT),
   row('noEndpoints', ['network', 'probes', SELECTED], (signs) => isEmpty(signs) && !signs.isWrongPort, EFFECT),
+  row('deadEntry', ['network', 'node-dies', 'get nodes'], ({ deadEntries }) => deadEntries.length, EFFECT),
   row('servicePort', ['network', 'names-stay', SERVICE], ({ stop, service }) => {
     const ports: readonly { port: number; nodePort?: number }[] = service?.object['spec'].ports ?? [];
     return service && stop.rule === 'none' && !ports.some(({ port, nodePort }) => [port, nodePort].includes(stop.port));
   }),
-  row('localPolicy', ['network', 'doors', SERVICE], ({ stop }) => stop.rule === 'drop'),
+  row('localPolicy', ['network', 'doors', SERVICE], ({ stop }) => stop.rule === 'drop', UNCONFIRMED),
   row(
     'cutOff',
     ['network', 'line-cut', SELECTED],
     ({ stop, isTargetCut }) => stop.outcome === 'timeout' && isTargetCut,
   ),
-  row('noAnswer', ['network', 'probes', SELECTED], ({ isTargetHung }) => isTargetHung, EFFECT),
+  row(
+    'noAnswer',
+    ['network', 'probes', SELECTED],
+    ({ stop, isTargetHung }) => isTargetHung && stop.outcome !== 'refused',
+    EFFECT,
+  ),
   row('targetPort', ['network', 'names-stay', SERVICE], ({ stop, service, isWrongPort }) => {
     return service && isWrongPort && (stop.outcome === 'refused' || stop.rule === 'reject');
   }),

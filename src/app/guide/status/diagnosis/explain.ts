@@ -19,6 +19,8 @@ export interface Explanation {
   readonly cause: CauseId;
   readonly title: string;
   readonly text: string;
+  /** The root cause in one sentence of plain text. The title of failing requests gives only the symptom. */
+  readonly summary: string;
   /** Kubernetes' own message. */
   readonly detail: string | undefined;
   readonly command: string;
@@ -47,6 +49,7 @@ function variantOf(problem: Problem): string | undefined {
   const { values } = signs;
   const { stop } = signs as Partial<RequestSigns>;
   const variants: Partial<Record<CauseId, unknown>> = {
+    proxyDown: values['proxy'] === 'running' && 'cut',
     hung: values['probe'],
     oomKilled: values['limit'] === undefined && 'node',
     crashed: (signs as PodSigns).restarts === 0 && 'now',
@@ -57,7 +60,7 @@ function variantOf(problem: Problem): string | undefined {
     policy: stop?.host ? 'dns' : stop?.blocked?.direction,
     dnsDown: stop?.service === undefined && 'missing',
   };
-  return (variants[cause.id] || undefined) as string | undefined;
+  return (variants[cause.id] || values['extent']) as string | undefined;
 }
 
 /** The scheduler's reasons, and what the cluster autoscaler is doing about them. */
@@ -84,12 +87,12 @@ function wordsOf(problem: Problem, context: Context): Words {
   const count = keys.length;
   const who = textOf(language, 'who', { ...signs.values, count, context: count === 1 ? 'single' : undefined });
   const values = { ...signs.values, count, who, context: variantOf(problem) };
-  const { phase, evicted } = signs.values;
+  const { phase, evicted, extent } = signs.values;
   const isPending = cause.view === 'capacity';
   const sentences = compact(
     ...(isPending ? schedulingText(signs as PodSigns, context) : []),
     textOf(language, `cause.${cause.id}.text`, values),
-    phase !== undefined && textOf(language, `phase.${phase}`),
+    phase !== undefined && cause.id !== 'returning' && textOf(language, `${extent ? 'phases' : 'phase'}.${phase}`),
     cause.id.endsWith('Pressure') && evicted !== 0 && textOf(language, 'evicted', { count: evicted }),
   );
   const title = problem.requests
@@ -116,7 +119,8 @@ function subjectOf({ cause, signs }: Problem): string | undefined {
 
 const MAX_DETAIL = 220;
 /** These causes' text already says all that Kubernetes' message does. */
-const SAID = /^(hung|oomKilled|completes|crash|unknownImage|resources|cordon|nodeSelector|affinity)/;
+const SAID =
+  /^(unhealthyNodes|noNodes|hung|oomKilled|completes|crash|unknownImage|resources|cordon|nodeSelector|affinity)/;
 
 export function explain(problem: Problem, context: Context): Explanation {
   const { because } = problem;
@@ -130,12 +134,14 @@ export function explain(problem: Problem, context: Context): Explanation {
   );
   const detail = SAID.test(cause.id) ? undefined : signs.detail?.trim();
   const { outage, recovery } = context.facts;
-  const isFailedNode = signs.values['phase'] !== undefined && signs.key === `nodes/${recovery?.node}`;
+  const isFailedNode =
+    signs.values['phase'] !== undefined && root.keys.length === 1 && signs.key === `nodes/${recovery?.node}`;
   return {
     id: root.id,
     cause: cause.id,
     title,
     text: compact(text, reason?.title, reason?.text).join(' '),
+    summary: reason?.title ?? (problem.requests ? text.replace(/\. .*/, '.').replaceAll('`', '') : title),
     detail: detail && detail.length > MAX_DETAIL ? `${detail.slice(0, MAX_DETAIL)}…` : detail,
     command: `kubectl ${fillIn('en', isComplete ? cause.command : 'get pods -o wide{{ns}}', { ...(signs.values as object), ns })}`,
     view: { name: cause.view, subject: subjectOf(root) },

@@ -2,13 +2,15 @@ import type { ActorState } from '../../../../protocol/index.ts';
 import { movable, nodeFailureOf, type NodeFailure } from '../../../stage/failures/node-failure.ts';
 import { conditionOf, isReady, parseTime, pressuresOf } from '../../../state/index.ts';
 import { createdUs } from '../../../views/drawing/records.ts';
+import { objectsOf } from '../../../views/drawing/workloads.ts';
 import { isLost } from '../recovery.ts';
+import { isProxyDown } from './request-signs.ts';
 import { SECOND_US, type Moment, type Signs } from './signs.ts';
 
 export interface NodeSigns extends Signs {
   readonly failure: NodeFailure | undefined;
   readonly runtime: ActorState;
-  readonly proxy: ActorState;
+  readonly isProxyDown: boolean;
   /** Whether its runtime has exited and is about to be restarted. */
   readonly isRestarting: boolean;
   readonly pressures: readonly string[];
@@ -21,19 +23,18 @@ export interface NodeSigns extends Signs {
 const STARTING_US = 60 * SECOND_US;
 
 /** Returns what is recorded about a node, or undefined if it's healthy. */
-export function nodeSigns({ world, marks, atUs }: Moment, node: string): NodeSigns | undefined {
+function nodeSigns({ world, marks, atUs }: Moment, node: string): NodeSigns | undefined {
   const key = `nodes/${node}`;
   const record = world.object(key)!;
   const machine = world.get('machines', node);
   if (!machine) return undefined;
   const { runtime: runtimeName = 'containerd' } = machine;
   const stateOf = (process: string): ActorState => world.get('actors', `${node}/${process}`)?.state ?? 'running';
-  const [runtime, proxy] = [stateOf(runtimeName), stateOf('kube-proxy')];
+  const [runtime, hasNoProxy] = [stateOf(runtimeName), isProxyDown(world, node)];
   const failure = nodeFailureOf(world, node, 0);
   const pressures = pressuresOf(record);
   const isNotReady = !isReady(record) && atUs - createdUs(record) > STARTING_US;
-  if (!failure && runtime === 'running' && proxy === 'running' && pressures.length === 0 && !isNotReady)
-    return undefined;
+  if (!failure && runtime === 'running' && !hasNoProxy && pressures.length === 0 && !isNotReady) return undefined;
   const pods = movable(world, node);
   const remaining = pods.filter((pod) => !isLost(pod)).length;
   const faults = [node, ...world.actorsByMachine.keys(node)].flatMap(
@@ -53,7 +54,7 @@ export function nodeSigns({ world, marks, atUs }: Moment, node: string): NodeSig
     sinceUs: faults.length > 0 ? Math.max(...faults) : parseTime(condition?.lastTransitionTime),
     failure,
     runtime,
-    proxy,
+    isProxyDown: hasNoProxy,
     isRestarting: world.get('actors', `${node}/${runtimeName}`)?.restart !== undefined,
     pressures,
     shortages,
@@ -63,8 +64,35 @@ export function nodeSigns({ world, marks, atUs }: Moment, node: string): NodeSig
       name: node,
       node,
       runtime: runtimeName,
+      proxy: stateOf('kube-proxy'),
       evicted: evicted.length,
       phase: failure && phase,
     },
   };
+}
+
+const PHASES: readonly unknown[] = ['unnoticed', 'waiting', 'over'];
+
+/**
+ * The nodes that are in trouble. If all worker nodes, or all of a zone's, have failed in the same way, they're one group,
+ * which starts with the node whose recovery is furthest behind.
+ */
+export function troubledNodes(moment: Moment): NodeSigns[] {
+  const { world } = moment;
+  const names = objectsOf(world, 'nodes').map(({ object }) => object.metadata.name!);
+  const found = new Map(names.map((name) => [name, nodeSigns(moment, name)]));
+  const workers = names.filter((name) => world.get('machines', name)?.role === 'worker');
+  const zoneOf = (name: string) => world.get('machines', name)!.zone;
+  const grouped = (name: string, signs: NodeSigns): NodeSigns => {
+    if (!signs.failure || !workers.includes(name)) return signs;
+    const isShared = (nodes: readonly string[]): boolean =>
+      nodes.length > 1 && nodes.every((node) => found.get(node)?.failure?.cause === signs.failure!.cause);
+    if (isShared(workers)) return { ...signs, group: 'nodes', values: { ...signs.values, extent: 'all' } };
+    const zone = zoneOf(name);
+    if (!zone || !isShared(workers.filter((node) => zoneOf(node) === zone))) return signs;
+    return { ...signs, group: `zones/${zone}`, values: { ...signs.values, extent: 'zone', zone } };
+  };
+  return [...found]
+    .flatMap(([name, signs]) => (signs ? grouped(name, signs) : []))
+    .sort((a, b) => PHASES.indexOf(a.values['phase']) - PHASES.indexOf(b.values['phase']));
 }

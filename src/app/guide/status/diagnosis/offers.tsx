@@ -53,8 +53,8 @@ const MAX_OTHERS = 3;
 /** Lists the problems that the headline isn't about. */
 export function othersOf(others: readonly Explanation[], choose: (id: string) => void, language: Language): Block[] {
   const actions = others
-    .filter(({ title }, index) => others.findIndex((other) => other.title === title) === index)
+    .filter(({ summary }, index) => others.findIndex((other) => other.summary === summary) === index)
     .slice(0, MAX_OTHERS)
-    .map((other) => ({ label: other.title, run: () => (choose(other.id), showView(other)) }));
+    .map((other) => ({ label: other.summary, run: () => (choose(other.id), showView(other)) }));
   return actions.length > 0 ? [{ kind: 'menu', label: translate('diagnosis', language)('others'), actions }] : [];
 }

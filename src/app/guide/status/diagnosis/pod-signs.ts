@@ -4,8 +4,8 @@ import { specOf, statusesOf } from '../../../registry/stand-ins/containers.ts';
 import { shortPodName } from '../../../stage/pod-view.ts';
 import { conditionOf, isReady, nodeNameOf, parseTime, splitObjectKey, type World } from '../../../state/index.ts';
 import { createdUs } from '../../../views/drawing/records.ts';
-import { keyOf, lineageOf } from '../../../views/drawing/workloads.ts';
-import { obstaclesIn, type Obstacle } from '../obstacles.ts';
+import { keyOf, lineageOf, objectsOf } from '../../../views/drawing/workloads.ts';
+import { obstaclesIn, withNodeHealth, type Obstacle } from '../obstacles.ts';
 import { namesOf, SECOND_US, type Moment, type Signs, type Warning } from './signs.ts';
 
 export interface PodSigns extends Signs {
@@ -15,6 +15,8 @@ export interface PodSigns extends Signs {
   readonly waitedUs: number;
   /** The scheduler's reasons, most common first. Undefined unless it found no node. */
   readonly obstacles: readonly Obstacle[] | undefined;
+  /** Whether the cluster has no node for ordinary pods. */
+  readonly hasNoNodes: boolean;
   /** Why its troubled container is waiting, such as `ImagePullBackOff`, or ''. */
   readonly waiting: string;
   /** How that container ended, if it did recently. */
@@ -93,6 +95,11 @@ const controlPlaneNodes = (world: World): number =>
     (name) => world.object(`nodes/${name}`)?.object.spec?.taints?.length,
   ).length;
 
+function obstaclesOf(world: World, message = ''): readonly Obstacle[] {
+  const nodes = objectsOf(world, 'nodes').map(({ object }) => object['spec'] ?? {});
+  return withNodeHealth(obstaclesIn(message, controlPlaneNodes(world)), nodes);
+}
+
 /** Returns what is recorded about a pod, or undefined if it's healthy or has completed. */
 export function podSigns(
   { world, marks, atUs }: Moment,
@@ -132,7 +139,8 @@ export function podSigns(
     isReady: ready,
     waitedUs:
       atUs - (metadata.deletionTimestamp ? parseTime(metadata.deletionTimestamp) : Math.max(changedUs, startedUs)),
-    obstacles: isUnschedulable ? obstaclesIn(scheduled.message ?? '', controlPlaneNodes(world)) : undefined,
+    obstacles: isUnschedulable ? obstaclesOf(world, scheduled.message) : undefined,
+    hasNoNodes: world.byResource.keys('nodes').length === controlPlaneNodes(world),
     waiting: waiting?.reason ?? '',
     exit,
     restarts: status?.restartCount ?? 0,

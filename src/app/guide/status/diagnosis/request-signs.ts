@@ -94,13 +94,15 @@ export interface RequestSigns extends Signs {
   readonly isStale: boolean;
   /** Whether the pod runs, but doesn't listen on the port that the Service sends to. */
   readonly isWrongPort: boolean;
+  /** The nodes without power that it may have been sent to, if it reached no node's rules. */
+  readonly deadEntries: readonly string[];
   readonly isTargetOff: boolean;
   /** Whether its containers ended when the node lost power, and haven't been started since. */
   readonly isTargetRebooted: boolean;
   readonly isTargetCut: boolean;
   readonly isTargetHung: boolean;
   readonly isTargetDown: boolean;
-  /** Whether the cluster was changed after the request was sent. */
+  /** Whether the cluster was changed, or the pod's container started, after the request was sent. */
   readonly isOutdated: boolean;
   readonly isBlocked: boolean;
 }
@@ -111,10 +113,32 @@ const OPENING_US = 5 * SECOND_US;
 const isCut = (world: World, ends: (a: string, b: string) => boolean): boolean =>
   [...world.tables.links.values()].some(({ a, b, cut }) => cut && (ends(a, b) || ends(b, a)));
 
-function isProxyDown(world: World, node: string): boolean {
+/** Whether a node's kube-proxy isn't running or can't reach the API server. */
+export function isProxyDown(world: World, node: string): boolean {
   const proxy = `${node}/kube-proxy`;
   if ((world.get('actors', proxy)?.state ?? 'running') !== 'running') return true;
   return isCut(world, (a, b) => [node, proxy].includes(a) && /kube-apiserver$|^\*$/.test(b));
+}
+
+const isOff = (world: World, machine: string): boolean => world.get('machines', machine)?.powered === false;
+
+function deadEntriesOf(world: World, { service, rule, entered, ip }: Stop): string[] {
+  const addressed = objectsOf(world, 'nodes')
+    .filter(({ object }) => object['status']?.addresses?.some(({ address }: { address: string }) => address === ip))
+    .map(({ object }) => object.metadata.name!);
+  const possible = world.get('machines', entered) ? [entered] : world.machinesByRole.keys('worker');
+  const nodes = addressed.length === 0 && service && rule === undefined ? possible : addressed;
+  return nodes.filter((node) => isOff(world, node));
+}
+
+/** Adds a stop for each of the Service's other endpoints without power, which the samples would find only by chance. */
+export function withDeadEndpoints(world: World, stop: Stop): Stop[] {
+  const dead = objectsOf(world, 'pods').flatMap((pod) =>
+    isOff(world, nodeNameOf(pod)) ? (pod.object['status']?.podIP ?? []) : [],
+  );
+  if (stop.rule !== 'chosen' || !dead.includes(stop.ip)) return [stop];
+  const others = endpointsOf(world, `services/${stop.service}`).filter(({ ip, ready }) => ready && dead.includes(ip));
+  return [stop, ...others.map(({ ip }) => ({ ...stop, ip }))];
 }
 
 /** When a machine last lost power, in virtual µs. */
@@ -175,12 +199,14 @@ export function requestSigns({ world, marks, atUs }: Moment, stop: Stop, isApiDo
     isStale:
       stop.rule !== undefined && stop.entered !== '' && !isListed && (isApiDown || isProxyDown(world, stop.entered)),
     isWrongPort: isUp && !listening.includes(targetPortOf(wanted, sample) ?? -1),
-    isTargetOff: world.get('machines', node)?.powered === false,
+    deadEntries: deadEntriesOf(world, stop),
+    isTargetOff: isOff(world, node),
     isTargetRebooted: readings.length > 0 && readings.every((one) => one.startedAtUs < lastOffUs(world, node, atUs)),
     isTargetCut: isCut(world, (a, b) => [node, stop.entered].includes(a) && ['*', node, stop.entered].includes(b)),
     isTargetHung: target !== undefined && readings.some(({ hangs, exit }) => hangs && !exit),
     isTargetDown: target !== undefined && !isUp,
-    isOutdated: (lastChange({ marks }, atUs)?.atUs ?? 0) > stop.askedUs,
+    isOutdated:
+      Math.max(lastChange({ marks }, atUs)?.atUs ?? 0, ...readings.map((one) => one.startedAtUs)) > stop.askedUs,
     isBlocked: stop.blocked !== undefined && existing.length > 0,
     values: {
       name: stop.service && name,
