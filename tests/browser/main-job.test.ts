@@ -33,6 +33,11 @@ test('apply a manifest, drag a node into the tray, see its pod replaced, rewind 
   await tray.waitFor();
   const target = (await tray.boundingBox())!;
   await page.mouse.move(target.x + target.width / 2, target.y + target.height / 2, { steps: 12 });
+  // The whole card stays on the stage, above the tray.
+  const held = (await bay.boundingBox())!;
+  expect(held.y + held.height).toBeLessThanOrEqual(target.y + target.height);
+  const isOnTop = (card: Element, [x, y]: number[]) => card.contains(document.elementFromPoint(x!, y!));
+  expect(await bay.evaluate(isOnTop, [held.x + held.width / 2, target.y + 10])).toBe(true);
   await page.mouse.up();
   await tray.getByRole('group', { name: 'node-2 (powered off)' }).waitFor();
 

@@ -120,9 +120,9 @@ function Graph({ routes, viewport, watching }: SizedProps & { readonly routes: R
     [grabPod, watching],
   );
   const [isLocked, isConcealed] = [useLocked(), useConcealed()];
-  const drag = useNodeDrag(graph);
+  const drag = useNodeDrag(graph, routes);
   const { draggedItem: taken, take } = useDraggedNodes(drag.tray);
-  const over = drag.over || taken?.over === true;
+  const [isDragging, over] = [drag.dragging || taken !== null, drag.over || taken?.over === true];
   const [large, setLarge] = useState<LargeClusterOnStage>();
   const { fingers, handlers: touch } = useTouch(isConcealed ? () => undefined : take);
   const zoomedIn = useFlow((state) => large !== undefined && state.transform[2] > AMONG_NODES);
@@ -133,6 +133,7 @@ function Graph({ routes, viewport, watching }: SizedProps & { readonly routes: R
     large && 'stage__graph--fleet',
     zoomedIn && 'stage__graph--among',
     isConcealed && 'stage__graph--concealed',
+    isDragging && 'stage__graph--dragging',
     layout.compact && 'stage__graph--compact',
     highlighting && 'stage__graph--highlighting',
   );
@@ -159,9 +160,9 @@ function Graph({ routes, viewport, watching }: SizedProps & { readonly routes: R
           {...flowOptions}
         />
         {fit.overflows && <div className="stage__toolbar" style={{ height: viewport.toolbar }} />}
-        <MessageLayer routes={routes} watching={watching} />
+        <MessageLayer routes={drag.routes} watching={watching} />
         <ViewButtons onReset={fit.reset} onMore={fit.hasMoreBelow ? fit.scrollDown : undefined} />
-        {!watching && <Tray ref={drag.tray} open={drag.dragging || taken !== null} over={over} />}
+        {!watching && <Tray ref={drag.tray} open={isDragging} over={over} held={drag.routes.layout.held} />}
         {taken && <NodesGhost {...taken} />}
         {!layout.grid && !watching && <MultiSelectBar />}
         {draggedItem && <PodGhost {...draggedItem} />}

@@ -11,7 +11,7 @@ import { isCompact, isTight, layoutStage, type Fold, type Size } from './layout/
 import { Routes } from './layout/route.ts';
 import type { TrafficInput } from './layout/traffic.ts';
 import { troubledServices } from './traffic/endpoints.ts';
-import { useEntries } from './traffic/entries.ts';
+import { rulesFor, useEntries } from './traffic/entries.ts';
 
 /** The stage's layout with the routes of its messages. Undefined until the cluster has a control plane machine. */
 export function useLayout(size: Size, fold: Fold, prefix: string): Routes | undefined {
@@ -106,6 +106,11 @@ function useTraffic(compact: boolean, tight: boolean, detailed: boolean): Traffi
     world.cell('actors', 'users/traffic'),
     useShallow((actor) => (inspectionOf(actor, 'traffic')?.streams ?? []).map(({ service }) => `services/${service}`)),
   );
+  const bypassesEntries = useStore(world.cell('actors', 'users/traffic'), (actor) =>
+    inspectionOf(actor, 'traffic')?.streams.some(
+      (one) => one.requestsPerSecond > 0 && rulesFor(entries, one).length === 0,
+    ),
+  );
   return useMemo(() => {
     const users = used.length > 0;
     const hasRoom = !tight || (users && !compact);
@@ -115,10 +120,11 @@ function useTraffic(compact: boolean, tight: boolean, detailed: boolean): Traffi
       entries: entries.map(({ key, rules }) => ({ key, service: rules[0]?.service ?? '' })),
       users,
       used,
+      bypassesEntries,
       expectsUsers: session.file.commands.some(({ command }) => command.type === 'traffic'),
       outside: componentsAt('outside', 'outside', actors).filter(
         ({ id }) => detailed || named.includes(id) || isRelevant(id),
       ),
     };
-  }, [session, services, entries, used, actors, hasClaims, compact, tight, detailed, named]);
+  }, [session, services, entries, used, bypassesEntries, actors, hasClaims, compact, tight, detailed, named]);
 }

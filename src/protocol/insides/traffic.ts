@@ -18,6 +18,8 @@ export interface TrafficStreamInspection extends TrafficOutcome {
   readonly path?: string;
   /** The Host header. Absent if users connect by address. */
   readonly host?: string;
+  /** The kind of address that the requests go to. Only clients inside a cluster can reach a ClusterIP. */
+  readonly via?: 'ClusterIP' | 'NodePort' | 'LoadBalancer';
   readonly requestsPerSecond: number;
   readonly sinceUs: number;
   /** The outcomes in the last full second, with the average and maximum latency. */

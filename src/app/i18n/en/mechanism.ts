@@ -174,6 +174,7 @@ export const mechanism = {
     loadBalancer: 'Load balancer',
     noRoutes: 'No routes',
     noController: 'No controller',
+    controllerDown: 'Controller not ready',
     pending: 'No address yet',
   },
   keys: {

@@ -28,6 +28,8 @@ export const stage = {
   candidate: 'candidate',
   term: 'term',
   users: 'Users',
+  usersInside: 'Users in the cluster',
+  usersInsideHelp: 'These requests go to a ClusterIP, which only clients inside the cluster can reach.',
   fortune: {
     quiet: 'no traffic',
     begins_one: '{{count}} request per second',
@@ -94,6 +96,7 @@ export const stage = {
   },
   service: {
     role: 'One stable address, {{address}}, for all of its Ready pods',
+    nodePort: 'Port {{port}} on every node leads to its Ready pods',
     alias: 'ExternalName: a DNS alias for {{name}}',
     headless: 'Headless: DNS returns the address of each pod',
     endpoints: '{{ready}} of {{total}} endpoints ready',
@@ -161,6 +164,7 @@ export const stage = {
     backHint: 'Drag out of the node to delete',
   },
   tray: 'Power-off tray',
+  trayRelease: 'Release to power off',
   trayHint: 'Drop here to power off',
   poweredOff: '{{name}} (powered off)',
   powerOn: 'Power on',

@@ -167,6 +167,7 @@ export const mechanism: Translation<typeof english> = {
     loadBalancer: '로드 밸런서',
     noRoutes: '라우트 없음',
     noController: '컨트롤러 없음',
+    controllerDown: '컨트롤러 준비 안 됨',
     pending: '주소 대기 중',
   },
   keys: {

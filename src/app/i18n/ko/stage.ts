@@ -31,6 +31,8 @@ export const stage: Translation<typeof english> = {
   candidate: '후보',
   term: '임기',
   users: '사용자',
+  usersInside: '클러스터 내부 사용자',
+  usersInsideHelp: '이 요청은 클러스터 내부의 클라이언트만 접근할 수 있는 ClusterIP로 갑니다.',
   fortune: {
     quiet: '트래픽 없음',
     begins_one: '초당 요청 {{count}}건',
@@ -97,6 +99,7 @@ export const stage: Translation<typeof english> = {
   },
   service: {
     role: 'Ready 상태인 파드들을 대표하는 고정 주소 {{address}}',
+    nodePort: '모든 노드의 {{port}}번 포트가 Ready 파드로 연결됩니다',
     alias: 'ExternalName: {{name}}의 DNS 별칭',
     headless: '헤드리스: DNS가 각 파드의 주소를 알려 줍니다',
     endpoints: '엔드포인트 {{total}}개 중 {{ready}}개 준비됨',
@@ -170,6 +173,7 @@ export const stage: Translation<typeof english> = {
     backHint: '노드 밖으로 끌면 삭제',
   },
   tray: '전원 끄기 영역',
+  trayRelease: '놓으면 전원이 꺼집니다',
   trayHint: '여기에 놓으면 전원이 꺼집니다',
   poweredOff: '{{name}} (전원 꺼짐)',
   powerOn: '전원 켜기',

@@ -1,4 +1,4 @@
-import { useStore as useFlow, type Node, type NodeProps } from '@xyflow/react';
+import type { Node, NodeProps } from '@xyflow/react';
 import { memo, useContext } from 'react';
 import { useStore } from 'zustand';
 import type { LinkRecord } from '../../../protocol/index.ts';
@@ -14,15 +14,17 @@ export const pathOf = (points: readonly Point[]): string =>
 
 /** The connections between the API server and its clients. */
 export const WiresNode = memo(function WiresNode({ data: { layout } }: NodeProps<Node<{ readonly layout: Layout }>>) {
-  const { wires, cards, outside, nodes, servers, lane } = layout;
+  const { wires, cards, outside, nodes, servers, lane, held } = layout;
   // The scheduler's verdicts use the same space as the labels.
   const labeled = useContext(VerdictsContext) === undefined;
   return (
     <svg className="wires" width={1} height={1} aria-hidden="true">
+      {held && <rect className="wires__home" {...held.home} rx={10} />}
       {[...wires].map(([id, points]) => (
         <Wire
           key={id}
           points={points}
+          pull={held?.id !== id ? undefined : held.isPulled ? 'taut' : 'held'}
           client={outside.has(id) ? `outside/${id}` : cards.has(id) ? actorOf(id, servers) : id}
           server={`${servers[parseCardId(id).index]!.machine}/kube-apiserver`}
           labelY={
@@ -41,17 +43,18 @@ interface WireProps {
   /** The machine or actor at the far end. */
   readonly client: string;
   readonly server: string;
+  /** Set while its card is dragged. A `taut` wire snaps when the card is released. */
+  readonly pull: 'held' | 'taut' | undefined;
   /** The baseline of the label that names a fault. Undefined if there is no room for one. */
   readonly labelY: number | undefined;
 }
 
-function Wire({ points, client, server, labelY }: WireProps) {
+function Wire({ points, client, server, pull, labelY }: WireProps) {
   const { t } = useTexts('stage');
   const { fault, ms = 0 } = useWireFault(client, server);
-  const dragged = useFlow((flow) => flow.nodeLookup.get(`worker ${client}`)?.dragging === true);
   const path = pathOf(points);
   return (
-    <g className={`wire wire--${dragged ? 'cut' : (fault ?? 'whole')}`} data-wire={client}>
+    <g className={`wire wire--${fault ?? pull ?? 'whole'}`} data-wire={client}>
       <path d={path} />
       <path className="wire__reach" d={path} />
       {fault && labelY !== undefined && (

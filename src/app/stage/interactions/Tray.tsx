@@ -1,10 +1,11 @@
-import { useStore as useFlow } from '@xyflow/react';
+import { useStore as useFlow, ViewportPortal } from '@xyflow/react';
 import { useState, type PointerEvent, type Ref } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { store, voidsStorm } from '../../state/index.ts';
 import { Button, Icon } from '../../ui/index.ts';
 import { classNames } from '../class-names.ts';
+import type { HeldNode } from '../layout/held-node.ts';
 import { compareNames } from '../layout/names.ts';
 import { fault } from './actions.ts';
 import { startDrag, type Spot } from './drag.ts';
@@ -15,32 +16,56 @@ export interface TrayProps {
   readonly open: boolean;
   /** Whether the dragged node is over the tray. */
   readonly over: boolean;
+  readonly held?: HeldNode | undefined;
   readonly ref: Ref<HTMLElement>;
 }
 
 /** The width of a node in the tray, and of the buttons on both sides of the tray, in CSS pixels. */
 const NODE_WIDTH = 170;
 const RESERVED_WIDTH = 320;
+const HINT_WIDTH = 220;
 
 /** Holds the machines that are powered off. It is shown while a node is dragged or any machine is off. */
-export function Tray({ open, over, ref }: TrayProps) {
+export function Tray({ open, ...target }: TrayProps) {
   const { t } = useTexts('stage');
   const off = usePoweredOff();
   const shown = off.slice(
     0,
     useFlow(({ width }) => Math.max(1, Math.floor((width - RESERVED_WIDTH) / NODE_WIDTH))),
   );
-  if (!open && off.length === 0) return null;
+  if (open) return <DropTarget {...target} />;
+  if (off.length === 0) return null;
   return (
-    <section
-      ref={ref}
-      className={classNames('tray', open && 'tray--open', over && 'tray--over')}
-      aria-label={t('tray')}
-    >
-      {open && <b className="tray__hint">{t('trayHint')}</b>}
-      {!open && shown.map((name) => <TrayNode key={name} name={name} />)}
-      {!open && off.length > shown.length && <span>{t('fleet.more', { count: off.length - shown.length })}</span>}
+    <section ref={target.ref} className="tray" aria-label={t('tray')}>
+      {shown.map((name) => (
+        <TrayNode key={name} name={name} />
+      ))}
+      {off.length > shown.length && <span>{t('fleet.more', { count: off.length - shown.length })}</span>}
     </section>
+  );
+}
+
+/** The open tray. It's part of the graph, so that the dragged card can be above it, but it doesn't pan or zoom. */
+function DropTarget({ over, held, ref }: Omit<TrayProps, 'open'>) {
+  const { t } = useTexts('stage');
+  const [x, y, zoom] = useFlow(({ transform }) => transform);
+  const [width, height] = [useFlow((flow) => flow.width), useFlow((flow) => flow.height)];
+  const [from, to] = held ? [held.position.x, held.position.x + held.home.width].map((at) => x + at * zoom) : [0, 0];
+  // The hint stays beside the card, on the left if there is room.
+  const beside = from! >= Math.min(HINT_WIDTH, width - to!) ? { right: width - from! } : { left: to };
+  return (
+    <ViewportPortal>
+      <div
+        className="tray-layer"
+        style={{ width, height, transform: `scale(${1 / zoom}) translate(${-x}px, ${-y}px)` }}
+      >
+        <section ref={ref} className={classNames('tray tray--open', over && 'tray--over')} aria-label={t('tray')}>
+          <b className="tray__hint" style={beside}>
+            {t(over || held?.isPulled ? 'trayRelease' : 'trayHint')}
+          </b>
+        </section>
+      </div>
+    </ViewportPortal>
   );
 }
 

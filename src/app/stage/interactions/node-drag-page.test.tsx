@@ -77,6 +77,21 @@ test('outside the tray, a short drag changes nothing and a long one powers the n
   expect(await faults(app)).toEqual(['power-off node-1']);
 });
 
+test("a held node's wire follows it, and snaps when it's released", async () => {
+  const app = await openStage();
+  const wire = document.querySelector('[data-wire="node-2"]')!;
+  const numbersIn = (text: string): number[] => text.match(/-?[\d.]+/g)!.map(Number);
+  const top = (): number => numbersIn(node('node-2').style.transform)[1]!;
+  const home = top();
+  const release = pull(node('node-2'), above(400), above(600));
+  expect(top()).toBeLessThan(home);
+  expect(numbersIn(wire.firstElementChild!.getAttribute('d')!).at(-1)).toBeCloseTo(top());
+  expect(wire).toHaveClass('wire--taut');
+  release();
+  await app.wait(200);
+  expect(wire).toHaveClass('wire--off');
+});
+
 test('a node that is put back where it was stays on', async () => {
   const app = await openStage();
   const card = node('node-3');

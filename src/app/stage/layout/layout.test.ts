@@ -1,7 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { graphOf } from '../graph.ts';
-import { gridFor, lineStart, placeAt } from '../nodes/slots.ts';
+import { exitOf, podLine } from '../nodes/pod-line.ts';
+import { gridFor, placeAt } from '../nodes/slots.ts';
+import { entryLine, usersLine } from '../traffic/traffic-lines.ts';
+import { layoutTraffic } from './traffic.ts';
 import { namesOf } from '../useNames.ts';
 import { bottomOf, rightOf } from './geometry.ts';
 import { layoutStage, type Layout, type LayoutInput, type Point, type Rect } from './layout.ts';
@@ -175,19 +178,57 @@ describe('any cluster in any size', () => {
       }
     }));
 
-  test("no line to a Service passes behind another pod, wherever a node's pods are", () => {
+  test("no line to a Service passes behind a pod or a label, wherever a node's pods are", () => {
     const taken = fc.uniqueArray(fc.nat(40), { minLength: 1, maxLength: 20 });
-    const property = fc.property(anyStage, taken, ({ layout }, slots) => {
+    const property = fc.property(anyStage, taken, fc.boolean(), ({ layout }, slots, hasStatus) => {
       const [card = { width: 200, height: 200 }] = layout.nodes.values();
-      const grid = gridFor(Math.max(...slots) + 1, nodeRegions(card).pods);
+      const { pods: field, footer } = nodeRegions(card, hasStatus);
+      const grid = gridFor(Math.max(...slots) + 1, field);
       const pods = slots.map((slot) => ({ ...placeAt(grid, slot), width: grid.width, height: grid.height }));
-      const lines = slots.map((slot) => lineStart(grid, slot, slots));
-      const behind = lines.filter(({ x, y }) =>
-        pods.some((pod) => overlap({ x: x - 1, y, width: 2, height: 999 }, pod)),
+      const obstacles = [...pods, ...(footer ? [{ ...footer, x: 0, y: footer.y - field.y }] : [])];
+      const lines = slots.flatMap((slot) =>
+        segments(podLine({ grid, taken: slots, height: field.height }, slot, exitOf(card), slot)),
       );
-      expect(behind).toEqual([]);
+      const drawn = lines.map((line) =>
+        line.width === 0 && line.height > 0 ? { ...line, x: line.x - 1, width: 2 } : line,
+      );
+      expect(drawn.filter((line) => obstacles.some((one) => overlap(line, one)))).toEqual([]);
     });
     fc.assert(property, { seed: 24, numRuns: 200 });
+  });
+
+  test('no line from the users or an entry crosses a card', () => {
+    const widths = fc.integer({ min: 300, max: 1_500 });
+    const property = fc.property(
+      widths,
+      fc.nat(20),
+      fc.nat(4),
+      fc.boolean(),
+      fc.boolean(),
+      (width, count, entryCount, bypassesEntries, tight) => {
+        const services = Array.from({ length: count + 1 }, (_, at) => `services/default/s${at}`);
+        const entries = services
+          .slice(0, entryCount)
+          .map((service, at) => ({ key: `ingresses/default/i${at}`, service }));
+        const input = {
+          services,
+          entries,
+          bypassesEntries,
+          users: true,
+          expectsUsers: true,
+          outside: [{ id: 'registry' }],
+        };
+        const traffic = layoutTraffic(input, width, 0, width < 560, tight);
+        const [pills, doors] = [[...traffic.services.values()], [...traffic.entries.values()]];
+        const lines = [
+          ...[...pills, ...doors].map((card) => usersLine(traffic, traffic.users!, card)),
+          ...doors.flatMap((entry) => pills.map((service) => entryLine(traffic, entry, service))),
+        ];
+        const cards = [...pills, ...doors, ...traffic.outside.values()];
+        expect(lines.flatMap(segments).filter((line) => cards.some((card) => overlap(line, card)))).toEqual([]);
+      },
+    );
+    fc.assert(property);
   });
 
   test('the names of up to 30 workloads fit on their pods, and stay distinct', () => {

@@ -8,6 +8,7 @@ import {
 } from './control-plane.ts';
 import { layoutControlPlanes } from './control-planes.ts';
 import { bottomOf, clamp, rightOf, type Rect, type Size } from './geometry.ts';
+import type { HeldNode } from './held-node.ts';
 import { WITH_DAEMONS, WITH_FOOTER_HEIGHT } from './node-card.ts';
 import { layoutTraffic, type Traffic, type TrafficInput } from './traffic.ts';
 import { wiresOf, type Wire } from './wires.ts';
@@ -38,6 +39,7 @@ export interface Layout extends Size, ControlPlane, Workers, Traffic {
   /** The y coordinate at which packets travel between nodes. */
   readonly networkY: number;
   readonly wires: ReadonlyMap<string, Wire>;
+  readonly held?: HeldNode;
 }
 
 export const isCompact = ({ width, height }: Size): boolean => width < 560 || height < 300;

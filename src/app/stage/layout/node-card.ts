@@ -9,6 +9,9 @@ export interface NodeRegions {
   readonly pods: Rect;
   /** The request bars and kube-proxy, which faces the traffic. A failure's status replaces both. */
   readonly footer?: Rect;
+  /** The width of the rows under the pods, and the x coordinates at which the pods' lines pass them. */
+  readonly textWidth: number;
+  readonly lanes: readonly number[];
 }
 
 /** The smallest card that shows its components. */
@@ -36,10 +39,13 @@ export function nodeRegions({ width, height }: Size, hasStatus = false): NodeReg
   const daemons = hasDaemons ? row(bottomOf(header) + 4, 20) : undefined;
   const usual = !hasDaemons ? 16 : height >= 196 ? TWO_ROW_FOOTER : 20;
   const footerHeight = height < WITH_FOOTER_HEIGHT ? 0 : Math.max(usual, hasStatus ? STATUS_HEIGHT : 0);
-  const footer = footerHeight > 0 ? row(height - footerHeight - 6, footerHeight) : undefined;
+  // A narrow card has one lane, in its padding.
+  const lanes = width >= 176 ? [width - 13, width - 10, width - 7] : [width - 4];
+  const textWidth = lanes[0]! - padding - (lanes.length > 1 ? 5 : 2);
+  const footer = footerHeight > 0 ? { ...row(height - footerHeight - 6, footerHeight), width: textWidth } : undefined;
   const top = bottomOf(daemons ?? header) + (height >= 150 ? 6 : 3);
   const pods = row(top, (footer ? footer.y - 3 : height - 5) - top);
-  return { header, pods, ...(daemons && { daemons }), ...(footer && { footer }) };
+  return { header, pods, textWidth, lanes, ...(daemons && { daemons }), ...(footer && { footer }) };
 }
 
 /** Processes that handle packets. Their messages use the bottom edge of the card. */

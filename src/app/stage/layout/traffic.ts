@@ -12,6 +12,8 @@ export interface TrafficInput {
   readonly prefix?: string;
   /** Ingresses, Gateways and load balancers, with the Service that each leads to first. Only one row is shown. */
   readonly entries?: readonly { readonly key: string; readonly service: string }[];
+  /** Whether some requests go past the entries, straight to a Service. */
+  readonly bypassesEntries?: boolean;
   /** Whether users send requests at the moment that is shown. */
   readonly users: boolean;
   /** Whether they do at any time in the session. Their space is then kept, so that rewinding moves nothing. */
@@ -33,6 +35,8 @@ export interface Traffic {
 }
 
 const MAX_SERVICE_ROWS = 2;
+/** The room on the left of the entries for the line that goes past them. */
+export const BYPASS_WIDTH = 44;
 /** What a Service's card needs beside its name, for its padding and its number of endpoints. */
 export const BESIDE_SERVICE_NAME = 46;
 
@@ -74,7 +78,11 @@ function layoutRows(input: TrafficInput, width: number, top: number, compact: bo
   const services = new Map(ordered.slice(0, shown).map((key, index) => [key, rects[index]!]));
   const leftOf = (service: string): number => services.get(service)?.x ?? width;
   const entries = (input.entries ?? []).slice(0, perRow).sort((a, b) => leftOf(a.service) - leftOf(b.service));
-  const entryRects = entries.length > 0 ? splitColumns(nextRow(tight ? 24 : 28), equal(entries.length), gap) : [];
+  const x = input.bypassesEntries ? BYPASS_WIDTH : 0;
+  const entryRects =
+    entries.length > 0
+      ? splitColumns({ ...nextRow(tight ? 24 : 28), x, width: width - x }, equal(entries.length), gap)
+      : [];
 
   const outsideWidth = Math.min(tight ? 84 : 132, (width + gap) / Math.max(1, input.outside.length) - gap);
   const usersWidth = width - input.outside.length * (outsideWidth + gap);

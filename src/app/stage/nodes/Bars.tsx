@@ -34,7 +34,7 @@ interface BarProps {
   readonly requested: number;
   /** The request of the pod that the scheduler is trying to place. */
   readonly pending: number;
-  /** A share of the capacity, because usage includes the kernel and the daemons. */
+  /** As in `kubectl top`, it includes the kernel and the daemons, so it can exceed 1. */
   readonly used: number | undefined;
   /** Shown instead of a percentage. */
   readonly value?: string;
@@ -54,7 +54,7 @@ const RequestBars = memo(function RequestBars({ node, width, count, pending }: B
   const colors = useContext(ColorsContext);
   const keys = useStore(world.podsByNode.cell(node));
   const record = useStore(world.cell('objects', `nodes/${node}`));
-  const { allocatable, capacity } = nodeView(record);
+  const { allocatable } = nodeView(record);
   const used = useUsed(node);
   const pods = keys
     .map((key) => world.object(key)!)
@@ -71,7 +71,7 @@ const RequestBars = memo(function RequestBars({ node, width, count, pending }: B
       segments: segments.filter(({ share }) => share > 0),
       requested: segments.reduce((sum, { share }) => sum + share, 0),
       pending: shareOf(pending?.[resource] ?? 0, allocatable[resource]),
-      used: used && shareOf(used[resource], capacity[resource]),
+      used: used && shareOf(used[resource], allocatable[resource]),
     };
   });
   const [fullest] = bars.toSorted((a, b) => b.requested + b.pending - a.requested - a.pending);
@@ -99,7 +99,8 @@ function gpuBar(pods: readonly { readonly color: string; readonly pod: ObjectRec
   return { label: 'GPU', segments, requested: taken / total, pending: 0, used: undefined, value: `${taken}/${total}` };
 }
 
-const percent = (share: number): number => Math.round(share * 100);
+/** Rounded down, as kubectl does. A sum of shares can fall just short of a whole percent. */
+const percent = (share: number): number => Math.floor(share * 100 + 1e-9);
 
 /** One gradient with a band for each pod, separated by thin gaps where they are wide enough. */
 function gradientOf(segments: BarProps['segments']): string {
@@ -126,10 +127,8 @@ function Bar({ label, segments, requested, pending, used, value }: BarProps) {
       )}
       {used !== undefined && <i className="bars__used" style={{ width: `${Math.min(100, used * 100)}%` }} />}
       <span>{label}</span>
-      {/* The larger of the two is shown, so that a node whose memory is used up doesn't say 0%. */}
       <span className="bars__value">
-        {value ??
-          `${pending > 0 ? `${percent(requested)}+${percent(pending)}` : percent(Math.max(requested, used ?? 0))}%`}
+        {value ?? `${pending > 0 ? `${percent(requested)}+${percent(pending)}` : percent(requested)}%`}
       </span>
     </div>
   );

@@ -1,5 +1,5 @@
 import type { Node, NodeProps } from '@xyflow/react';
-import { memo, type CSSProperties } from 'react';
+import { memo, useMemo, type CSSProperties } from 'react';
 import { useStore } from 'zustand';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { refersTo, useConcealed } from '../../state/index.ts';
@@ -15,6 +15,7 @@ import { isLost, nodeView, type NodeView } from '../node-view.ts';
 import { Bars } from './Bars.tsx';
 import { DaemonBadge, KubeletBadge } from './DaemonBadge.tsx';
 import { NodeHeader } from './NodeHeader.tsx';
+import { exitOf } from './pod-line.ts';
 import { PodField } from './PodField.tsx';
 import { PullHint, usePullHint } from './PullHint.tsx';
 
@@ -43,7 +44,7 @@ export const NodeCard = memo(function NodeCard({ data, dragging }: NodeProps<Wor
   const hinted = useStore(usePullHint(), (hint) => hint === name) && !dragging && !failure;
   const off = machine?.powered === false;
   const lost = isLost(machine, view) || failure !== undefined;
-  const { header, daemons, pods, footer } = nodeRegions({ width, height }, hinted || failure !== undefined);
+  const { header, daemons, pods, footer, textWidth } = nodeRegions({ width, height }, hinted || failure !== undefined);
   const runtime = machine?.runtime ?? 'containerd';
   const shown = useStore(highlight, (state) => state.shown);
   // A card that is too small for its daemons still shows those that the guide names.
@@ -51,10 +52,11 @@ export const NodeCard = memo(function NodeCard({ data, dragging }: NodeProps<Wor
     (component) => shown.some((one) => refersTo(one, `${name}/${component}`)),
   );
   const podsLost = off ? 'dead' : lost && 'unreachable';
-  const depth = height - pods.y - 1;
+  const exit = useMemo(() => exitOf({ width, height }), [width, height]);
   const listed = useConcealed() ? { ...view, taints: [] } : view;
   const marks = pods.height >= 56 && named.length === 0 ? marksOf(listed, pods.width) : [];
   const podsHeight = pods.height - (marks.length + named.length > 0 ? MARKS_HEIGHT : 0);
+  const underPods = { x: pods.x, y: pods.y + podsHeight + 2, width: textWidth, height: MARKS_HEIGHT - 2 };
   const className = classNames(
     `node-card tone--${view.tone}`,
     (!daemons || width < 176) && 'node-card--small',
@@ -76,16 +78,16 @@ export const NodeCard = memo(function NodeCard({ data, dragging }: NodeProps<Wor
         </div>
       )}
       <div className="node-card__pods" style={place({ ...pods, height: podsHeight })}>
-        <PodField node={name} width={pods.width} height={podsHeight} lost={podsLost} onGrab={grabPod} depth={depth} />
+        <PodField node={name} width={pods.width} height={podsHeight} lost={podsLost} onGrab={grabPod} exit={exit} />
       </div>
       {named.length > 0 && (
-        <div className="node-card__daemons" style={place({ ...pods, y: pods.y + podsHeight, height: MARKS_HEIGHT })}>
+        <div className="node-card__daemons" style={place(underPods)}>
           {named.map((component) => (
             <DaemonBadge key={component} machine={name} component={component} />
           ))}
         </div>
       )}
-      {marks.length > 0 && <Marks marks={marks} rect={{ ...pods, y: pods.y + podsHeight + 2, height: 18 }} />}
+      {marks.length > 0 && <Marks marks={marks} rect={underPods} />}
       {footer && (
         <NodeFooter name={name} failure={failure} hinted={hinted} hasProxy={daemons !== undefined} rect={footer} />
       )}

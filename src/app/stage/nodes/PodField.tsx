@@ -8,7 +8,8 @@ import { AttachmentsContext } from '../attachments/useAttachments.ts';
 import { nameParts } from '../pod-view.ts';
 import { EndpointStubs } from '../traffic/EndpointStubs.tsx';
 import { PodButton, type Lost } from './PodButton.tsx';
-import { lineStart, placeAt, type Occupancy } from './slots.ts';
+import { podLine, type LineExit } from './pod-line.ts';
+import { placeAt, type Occupancy } from './slots.ts';
 import { useGrid } from './useGrid.ts';
 import { usePodSlots } from './usePodSlots.ts';
 
@@ -18,13 +19,13 @@ export interface PodFieldProps {
   readonly width: number;
   readonly height: number;
   readonly lost: Lost;
-  /** The distance from the field's top to the node's bottom edge, where the lines of endpoints leave. */
-  readonly depth?: number;
+  /** Where the lines of endpoints leave the node. */
+  readonly exit?: LineExit;
   readonly onGrab: (event: PointerEvent<HTMLElement>, podKey: string) => void;
 }
 
 /** The pods of a node. Each keeps its slot for its lifetime. */
-export const PodField = memo(function PodField({ node, width, height, lost, depth, onGrab }: PodFieldProps) {
+export const PodField = memo(function PodField({ node, width, height, lost, exit, onGrab }: PodFieldProps) {
   const { t } = useTexts('stage');
   const { world } = useAppStore();
   const [all, isConcealed] = [useStore(world.podsByNode.cell(node)), useConcealed()];
@@ -33,9 +34,12 @@ export const PodField = memo(function PodField({ node, width, height, lost, dept
   const { grid, ref } = useGrid(placesOf(occupancy), { width, height });
   const { marks } = useContext(AttachmentsContext);
   const { slots } = occupancy;
-  const startOf = useCallback(
-    (pod: string) => (slots.has(pod) ? lineStart(grid, slots.get(pod)!, slots.values()) : undefined),
-    [grid, slots],
+  const lineOf = useCallback(
+    (pod: string, service: number) =>
+      exit && slots.has(pod)
+        ? podLine({ grid, taken: [...slots.values()], height }, slots.get(pod)!, exit, service)
+        : undefined,
+    [grid, slots, height, exit],
   );
   const isMixed = grid.size === 'suffix' && new Set(keys.map((key) => workloadOf(world.object(key)))).size > 1;
   const shown = [...occupancy.keys, ...occupancy.leaving.keys()];
@@ -62,7 +66,7 @@ export const PodField = memo(function PodField({ node, width, height, lost, dept
           />
         );
       })}
-      {depth !== undefined && <EndpointStubs node={node} startOf={startOf} depth={depth} lost={lost === 'dead'} />}
+      {exit && <EndpointStubs node={node} lineOf={lineOf} lost={lost === 'dead'} />}
     </div>
   );
 });

@@ -152,7 +152,7 @@ export function lineStart(grid: Grid, slot: number, taken: Iterable<number>): Li
   return { x: x + grid.width + grid.gutter / 2, y: y + Math.round(grid.height / 2), isBeside: true };
 }
 
-export interface LineStart {
+interface LineStart {
   readonly x: number;
   readonly y: number;
   readonly isBeside?: boolean;

@@ -15,7 +15,7 @@ export const EntryNode = memo(function EntryNode({
   const { t } = useTexts('mechanism');
   const entry = useContext(TrafficContext).entries.find(({ key }) => key === subject);
   const [selected, highlighted] = [useSelected(subject), useIsHighlighted(subject)];
-  const { kind = 'LoadBalancer', address = '', rules = [], front, balanced } = entry ?? {};
+  const { kind = 'LoadBalancer', address = '', rules = [], front, balanced, works } = entry ?? {};
   const isBalancer = kind === 'LoadBalancer';
   const isConcealed = useConcealed();
   const routes = rules.map(({ host = '', path, service }) =>
@@ -23,7 +23,9 @@ export const EntryNode = memo(function EntryNode({
   );
   const detail = isBalancer ? `→ ${splitObjectKey(subject).name}` : routes.join(', ') || t('entry.noRoutes');
   const place = balanced && !isBalancer && width >= 520 ? `${t('entry.loadBalancer')} ${address}` : address;
-  const status = address ? place : t(front === undefined ? 'entry.noController' : 'entry.pending');
+  const isDown = !isBalancer && !works && !isConcealed;
+  const problem = front === undefined ? 'noController' : isDown ? 'controllerDown' : address ? undefined : 'pending';
+  const status = problem ? t(`entry.${problem}`) : place;
   const element = useDescription<HTMLDivElement>(`${detail} ${status}`.trim());
   return (
     <div
@@ -35,8 +37,8 @@ export const EntryNode = memo(function EntryNode({
         {isBalancer ? t('entry.loadBalancer') : `${kind} ${splitObjectKey(subject).name}`}
       </b>
       {width >= 240 && <span className="service__role">{detail}</span>}
-      {width >= (isBalancer || !address ? 190 : 380) && (
-        <span className={address ? 'service__address' : 'service__address service__address--none'}>{status}</span>
+      {width >= (isBalancer || problem ? 190 : 380) && (
+        <span className={classNames('service__address', problem && 'service__address--none')}>{status}</span>
       )}
     </div>
   );

@@ -13,6 +13,8 @@ const TRAVEL_S = 0.8;
 /** Slower than this, single packets can be followed on the wires instead. */
 const MIN_SPEED = 0.2;
 
+const endOf = ({ points }: RequestPath): string => JSON.stringify(points.at(-1));
+
 /** A sample of the users' requests. Each returns in the color of the version that answered, or turns red and stops. */
 export function RequestDots({ paths }: { readonly paths: readonly RequestPath[] }) {
   const { playback, storyPlayer } = useAppStore();
@@ -20,6 +22,13 @@ export function RequestDots({ paths }: { readonly paths: readonly RequestPath[] 
   const layer = useRef<HTMLDivElement>(null);
   const latest = useRef({ paths, colors });
   useEffect(() => void (latest.current = { paths, colors }));
+  // A dot must not go on to the place that its pod has left, as when a node is dragged.
+  useEffect(() => {
+    for (const dot of layer.current!.querySelectorAll('i')) {
+      const path = paths.find(({ id }) => id === dot.dataset['path']);
+      if (path && endOf(path) !== dot.dataset['end']) dot.remove();
+    }
+  }, [paths]);
   const active = paths.length > 0;
   useEffect(() => {
     if (!active) return undefined;
@@ -46,9 +55,11 @@ export function nextPath(paths: readonly RequestPath[], credit: Map<string, numb
 }
 
 /** Moves a dot along a path, and back in `color` if the request was answered. */
-async function send(layer: HTMLElement, { points }: RequestPath, color: string | undefined): Promise<void> {
+async function send(layer: HTMLElement, path: RequestPath, color: string | undefined): Promise<void> {
+  const { id, points } = path;
   const dot = layer.appendChild(document.createElement('i'));
   dot.className = 'request-dot';
+  Object.assign(dot.dataset, { path: id, end: endOf(path) });
   const travel = (route: typeof points) => {
     const { lengths } = routeThrough(route);
     const transform = route.map(({ x, y }) => `translate(${x}px, ${y}px)`);

@@ -9,7 +9,8 @@ import { useMotion, type Motion } from '../motion.ts';
 import { ColorsContext, cssColor } from '../workload-colors.ts';
 import { TrafficContext } from './backends.ts';
 import { RequestDots } from './RequestDots.tsx';
-import { endpointPaths, entryLine, legsOf, requestPaths, type EndpointPath } from './request-paths.ts';
+import { endpointPaths, legsOf, requestPaths, type EndpointPath } from './request-paths.ts';
+import { entryLine } from './traffic-lines.ts';
 import { useTallies } from './useTallies.ts';
 
 /** Counts arrive once per virtual second. */
@@ -29,29 +30,23 @@ export const RequestsNode = memo(function RequestsNode({
   const { tallies } = useTallies(RECENT_US);
   const latest = [...new Map(tallies.map((tally) => [`${tally.service}:${tally.port}`, tally])).values()];
   const { streams = [] } = useInspection('users/traffic', 'traffic') ?? {};
-  // A controller without a Ready pod routes nothing.
-  const working = entries.filter(
-    ({ key, front }) => key === front || backends.some(({ service }) => service === front),
-  );
   // Users know that a request failed, but not where.
   const requests = requestPaths(layout, endpoints, useConcealed() ? [] : latest, (tally) =>
     legsOf(
       layout,
-      working,
+      entries,
       streams.find(({ service, port }) => service === tally.service && port === tally.port) ?? tally,
     ),
   );
-  const wires = [
-    ...streams
-      .filter((stream) => stream.requestsPerSecond > 0)
-      .flatMap((stream) => legsOf(layout, working, stream).map(({ first }) => first)),
-    ...entries.flatMap(({ key, rules }) =>
-      rules.flatMap(({ service }) => {
-        const [from, to] = [layout.entries.get(key), layout.services.get(service)];
-        return from && to ? [entryLine(from, to)] : [];
-      }),
-    ),
-  ];
+  const used = streams
+    .filter((stream) => stream.requestsPerSecond > 0)
+    .flatMap((stream) => legsOf(layout, entries, stream).map(({ first }) => [pathOf(first), true] as const));
+  const routed = entries.flatMap(({ key, rules, works }) =>
+    rules.flatMap(({ service }) => {
+      const [from, to] = [layout.entries.get(key), layout.services.get(service)];
+      return from && to ? [[pathOf(entryLine(layout, from, to)), works] as const] : [];
+    }),
+  );
   const drawn = lines ? [...endpoints, ...detached].filter(({ backend }) => backend.hasLine) : [];
   const failures = [
     ...requests.filter(({ version }) => version === undefined).map(({ points }) => points.at(-1)!),
@@ -60,8 +55,8 @@ export const RequestsNode = memo(function RequestsNode({
   return (
     <>
       <svg className="wires requests" width={1} height={1} aria-hidden="true">
-        {[...new Set(wires.map((wire) => pathOf(wire)))].map((d) => (
-          <path key={d} d={d} />
+        {[...new Map([...routed, ...used])].map(([d, works]) => (
+          <path key={d} d={d} className={works ? undefined : 'requests__unserved'} />
         ))}
         {drawn.map((path) => (
           <EndpointLine key={idOf(path)} path={path} attached={endpoints.includes(path)} />

@@ -31,13 +31,10 @@ export const ServiceNode = memo(function ServiceNode({
   const { t } = useTexts('stage');
   const selected = useSelected(key);
   const highlighted = useIsHighlighted(key);
-  const address = useStore(
-    useAppStore().world.cell('objects', key),
-    (record): unknown => record?.object['spec']?.clusterIP,
-  );
-  const alias = useStore(useAppStore().world.cell('objects', key), (record) =>
-    record?.object['spec']?.type === 'ExternalName' ? String(record.object['spec'].externalName) : undefined,
-  );
+  const spec = useStore(useAppStore().world.cell('objects', key))?.object['spec'];
+  const address: unknown = spec?.clusterIP;
+  const alias = spec?.type === 'ExternalName' ? String(spec.externalName) : undefined;
+  const port = spec?.type === 'NodePort' ? Number(spec.ports?.[0]?.nodePort) : 0;
   const { ready, total, expected, dead } = useEndpoints(key);
   const element = useDescription<HTMLDivElement>(
     alias === undefined ? t('service.endpoints', { ready, total }) : t('service.alias', { name: alias }),
@@ -70,7 +67,11 @@ export const ServiceNode = memo(function ServiceNode({
       </b>
       {wide && typeof address === 'string' && (
         <span className="service__role">
-          {address === 'None' ? t('service.headless') : t('service.role', { address })}
+          {address === 'None'
+            ? t('service.headless')
+            : port
+              ? t('service.nodePort', { port })
+              : t('service.role', { address })}
         </span>
       )}
       {wide && alias !== undefined && <span className="service__role">{t('service.alias', { name: alias })}</span>}

@@ -23,6 +23,8 @@ export const UsersNode = memo(function UsersNode({ data: { width } }: NodeProps<
   const { streams = [] } = useInspection('users/traffic', 'traffic') ?? {};
   const selected = useSelected('users/traffic');
   const rate = streams.reduce((total, { requestsPerSecond }) => total + requestsPerSecond, 0);
+  const isInternal =
+    rate > 0 && streams.every(({ via, requestsPerSecond }) => via === 'ClusterIP' || requestsPerSecond === 0);
   const inside = Math.round(width * (width < 500 ? 0.28 : 0.42));
   const count = Math.floor(inside / PITCH);
   const { tallies, nowUs } = useTallies((count + 1) * MARK_US);
@@ -38,9 +40,13 @@ export const UsersNode = memo(function UsersNode({ data: { width } }: NodeProps<
         ? t('fortune.begins', { count: rate })
         : t(`fortune.${outcomes}`);
   return (
-    <div ref={element} className={selected ? 'users is-selected' : 'users'}>
+    <div
+      ref={element}
+      className={selected ? 'users is-selected' : 'users'}
+      title={isInternal ? t('usersInsideHelp') : undefined}
+    >
       {width >= 320 && <Users size={22} aria-hidden="true" />}
-      {(well || width >= 320) && <b>{t('users')}</b>}
+      {(well || width >= 320) && <b>{t(isInternal && width >= 700 ? 'usersInside' : 'users')}</b>}
       <span className={well ? (width < 320 ? 'visually-hidden' : 'users__status') : 'users__status users__trouble'}>
         {words}
       </span>

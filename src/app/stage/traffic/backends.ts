@@ -74,9 +74,9 @@ export function useBackends(layout: Layout): readonly Backend[] {
   return useMemo(() => JSON.parse(json) as Backend[], [json]);
 }
 
-/** Where each backend's line leaves its pod, by the pod's key, relative to the corner of the node's pod field. */
-export type PodPorts = StoreApi<ReadonlyMap<string, Point>>;
-export const createPodPorts = (): PodPorts => createStore<ReadonlyMap<string, Point>>()(() => new Map());
+/** Each backend's line from its pod to its node's edge, by the pod's key, relative to the corner of the node's pod field. */
+export type PodPorts = StoreApi<ReadonlyMap<string, readonly Point[]>>;
+export const createPodPorts = (): PodPorts => createStore<ReadonlyMap<string, readonly Point[]>>()(() => new Map());
 
 interface TrafficContextValue {
   readonly backends: readonly Backend[];

@@ -4,7 +4,7 @@ import { openStore } from '../../../../tests/harness/component.ts';
 import { shop, workers } from '../../../protocol/index.ts';
 import { bottomOf } from '../layout/geometry.ts';
 import { layoutStage } from '../layout/layout.ts';
-import { entriesOf, routeOf } from './entries.ts';
+import { entriesOf, routeOf, rulesFor } from './entries.ts';
 import { legsOf } from './request-paths.ts';
 
 const CONTROLLER = 'ingress-nginx/ingress-nginx-controller';
@@ -59,6 +59,12 @@ test('requests pass through the load balancer, or through the Ingress to the Ser
     expect(leg.points.map(({ y }) => y)).toContain(layout.entries.get(key)!.y);
     expect(leg.points.at(-1)!.y).toBe(bottomOf(layout.services.get(leg.service)!));
   }
+
+  expect(rulesFor(entries, { service: 'default/web', via: 'NodePort' })).toEqual([]);
+  await kubectl('scale deployment -n ingress-nginx ingress-nginx-controller --replicas=0');
+  await wait(5);
+  expect([entries[0]!.works, entriesOf(world)[0]!.works]).toEqual([true, false]);
+  expect(rulesFor(entriesOf(world), { service: CONTROLLER })).toEqual([]);
 });
 
 test("a Gateway leads to the backends of its HTTPRoutes, for the routes' host names", async () => {

@@ -1,8 +1,9 @@
 import { useCallback, useMemo } from 'react';
-import type { ObjectRecord } from '../../../protocol/index.ts';
+import type { ObjectRecord, TrafficStreamInspection } from '../../../protocol/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import type { World } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
+import { endpointsOf } from './endpoints.ts';
 
 /** Sends the requests for a host and path to a Service. */
 export interface Rule {
@@ -22,6 +23,8 @@ export interface Entry {
   readonly front: string | undefined;
   /** Whether that Service has a load balancer. */
   readonly balanced: boolean;
+  /** Whether it forwards requests. An Ingress or a Gateway needs a Ready controller pod, and a load balancer an address. */
+  readonly works: boolean;
   readonly rules: readonly Rule[];
 }
 
@@ -88,7 +91,8 @@ export function entriesOf(world: World): Entry[] {
       (one): string[] => one?.loadBalancer?.ingress?.[0]?.ip ?? [],
     );
     const address = String(balancer ?? status?.addresses?.[0]?.value ?? '');
-    return { key, kind, address, front, balanced: isBalanced(front), rules };
+    const works = kind === 'LoadBalancer' ? address !== '' : endpointsOf(world, front ?? '').some(({ ready }) => ready);
+    return { key, kind, address, front, balanced: isBalanced(front), works, rules };
   };
   const controller = (key: string, name: string): string | undefined => {
     const { ingressClassName = 'nginx', gatewayClassName = ingressClassName } = world.object(key)!.object['spec'] ?? {};
@@ -127,6 +131,15 @@ export function routeOf(entries: readonly Entry[], front: string, host: string |
     );
   const best = Math.max(...fitting.map(score));
   return fitting.filter((rule) => score(rule) === best);
+}
+
+/** The rules that a stream of requests really follows. There are none if it goes straight to its Service. */
+export function rulesFor(
+  entries: readonly Entry[],
+  { service, host, path, via = 'LoadBalancer' }: Pick<TrafficStreamInspection, 'service' | 'host' | 'path' | 'via'>,
+): ReturnType<typeof routeOf> {
+  const used = entries.filter(({ kind, works }) => works && (kind !== 'LoadBalancer' || via === kind));
+  return routeOf(used, `services/${service}`, host, path);
 }
 
 /** The entries at the moment that is shown. The same array is returned until one of them changes. */

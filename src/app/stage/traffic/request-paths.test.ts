@@ -28,7 +28,11 @@ const backends: Backend[] = [1, 2].map((at) => ({
   version: `v${at}`,
   dead: at === 2,
 }));
-const endpoints = endpointPaths(layout, backends, new Map(backends.map(({ pod }) => [pod, { x: 40, y: 72 }])));
+const endpoints = endpointPaths(
+  layout,
+  backends,
+  new Map(backends.map(({ pod }) => [pod, [72, 150].map((y) => ({ x: 40, y }))])),
+);
 
 const pathsFor = (targets: TargetTally[], known = endpoints) =>
   requestPaths(layout, known, [{ service: 'default/shop', port: 80, targets } as unknown as TallyRecord]);
@@ -36,7 +40,7 @@ const ends = (targets: TargetTally[], known = endpoints) =>
   pathsFor(targets, known).map(({ points, version }) => [points.at(-1)!.y, version]);
 
 test('a request is answered at its pod, and fails at the pod, the dead node or the empty Service', () => {
-  const pod = endpoints[0]!.pod.y;
+  const pod = endpoints[0]!.inside.at(-1)!.y;
   expect(ends([{ ip: '10.0.0.1', answered: 2, failed: 1 }])).toEqual([
     [pod, 'v1'],
     [pod, undefined],

@@ -1,17 +1,18 @@
 import type { TallyRecord, TargetTally, TrafficStreamInspection } from '../../../protocol/index.ts';
-import { bottomOf, centerOf, clamp, rightOf, type Point, type Rect } from '../layout/geometry.ts';
+import { bottomOf, clamp, rightOf, type Point } from '../layout/geometry.ts';
 import type { Layout } from '../layout/layout.ts';
 import { nodeRegions } from '../layout/node-card.ts';
 import type { Backend } from './backends.ts';
-import { routeOf, type Entry } from './entries.ts';
+import { rulesFor, type Entry } from './entries.ts';
+import { entryLine, INSET, usersLine } from './traffic-lines.ts';
 
 /** The path from a Service to one of its backends. */
 export interface EndpointPath {
   readonly backend: Backend;
   /** From the Service's top edge to the node's bottom edge. */
   readonly line: readonly Point[];
-  /** The bottom edge of the pod. */
-  readonly pod: Point;
+  /** From there to the pod. */
+  readonly inside: readonly Point[];
 }
 
 /** Requests that took the same path and ended the same way. */
@@ -24,13 +25,11 @@ export interface RequestPath {
   readonly version: string | undefined;
 }
 
-const INSET = 12;
-
 /** Finds the path of each backend whose pod has reported its port. */
 export function endpointPaths(
   layout: Layout,
   backends: readonly Backend[],
-  ports: ReadonlyMap<string, Point>,
+  ports: ReadonlyMap<string, readonly Point[]>,
 ): EndpointPath[] {
   const services = [...layout.services.keys()];
   return backends.flatMap((backend) => {
@@ -42,8 +41,9 @@ export function endpointPaths(
     if (!service || !node || !port) return [];
     const { pods } = nodeRegions(node);
     // The card's border is 1 px wide.
-    const pod = { x: node.x + 1 + pods.x + port.x, y: node.y + 1 + pods.y + port.y };
-    const x = clamp(pod.x, service.x + INSET, rightOf(service) - INSET);
+    const inside = port.map((at) => ({ x: node.x + 1 + pods.x + at.x, y: node.y + 1 + pods.y + at.y })).reverse();
+    const exit = inside[0]!;
+    const x = clamp(exit.x, service.x + INSET, rightOf(service) - INSET);
     const y = layout.networkY + ((services.indexOf(backend.service) + 1) % 3) * 3 - 3;
     const hasNodeBelow = [...layout.nodes.values()].some((other) => other.x === node.x && other.y > node.y);
     const side = rightOf(node) + layout.gap / 2;
@@ -52,29 +52,9 @@ export function endpointPaths(
           { x: side, y },
           { x: side, y: bottomOf(node) },
         ]
-      : [{ x: pod.x, y }];
-    return [{ backend, pod, line: [{ x, y: service.y }, { x, y }, ...around, { x: pod.x, y: bottomOf(node) }] }];
+      : [{ x: exit.x, y }];
+    return [{ backend, inside, line: [{ x, y: service.y }, { x, y }, ...around, { x: exit.x, y: bottomOf(node) }] }];
   });
-}
-
-/** The line from the users to a Service. */
-function usersLine(users: Rect, service: Rect): readonly Point[] {
-  if (users.y === service.y) return [users.x, rightOf(service)].map((x) => ({ x, y: centerOf(users).y }));
-  const x = Math.round(service.x + service.width * (service.width > 600 ? 0.62 : 0.5));
-  const start = clamp(x, users.x + INSET, rightOf(users) - INSET);
-  return [
-    { x: start, y: users.y },
-    { x: start, y: users.y - 4 },
-    { x, y: users.y - 4 },
-    { x, y: bottomOf(service) },
-  ];
-}
-
-/** The line from an entry up to a Service. It is straight if one is above the other. */
-export function entryLine(entry: Rect, service: Rect): readonly Point[] {
-  const [left, right] = [Math.max(entry.x, service.x), Math.min(rightOf(entry), rightOf(service))];
-  if (right - left < 2 * INSET) return usersLine(entry, service);
-  return [entry.y, bottomOf(service)].map((y) => ({ x: Math.round((left + right) / 2), y }));
 }
 
 /** One way that the requests to a Service take. `service` differs from it behind an Ingress or a Gateway. */
@@ -91,19 +71,19 @@ export interface Leg {
 export function legsOf(
   layout: Layout,
   entries: readonly Entry[],
-  stream: Pick<TrafficStreamInspection, 'service' | 'host' | 'path'>,
+  stream: Pick<TrafficStreamInspection, 'service' | 'host' | 'path' | 'via'>,
 ): Leg[] {
   const { users, services } = layout;
   const front = `services/${stream.service}`;
   if (!users) return [];
-  const rules = routeOf(entries, front, stream.host, stream.path).filter(
+  const rules = rulesFor(entries, stream).filter(
     ({ entry, service }) => layout.entries.has(entry) && services.has(service),
   );
   const total = rules.reduce((sum, { weight }) => sum + weight, 0);
   const legs = rules.map(({ entry, service, weight }) => {
     const card = layout.entries.get(entry)!;
-    const first = usersLine(users, card);
-    const onward = entryLine(card, services.get(service)!);
+    const first = usersLine(layout, users, card);
+    const onward = entryLine(layout, card, services.get(service)!);
     // Along the card's edge, so that its text stays readable.
     return {
       service,
@@ -113,7 +93,7 @@ export function legsOf(
     };
   });
   if (legs.length > 0 || !services.has(front)) return legs;
-  const first = usersLine(users, services.get(front)!);
+  const first = usersLine(layout, users, services.get(front)!);
   return [{ service: front, share: 1, first, points: first }];
 }
 
@@ -151,7 +131,7 @@ export function requestPaths(
       const path = own.find(({ backend }) => backend.ip === ip);
       if (!path) return [];
       const toNode = [...entry, { x: entry.at(-1)!.x, y: service.y }, ...path.line];
-      const toPod = [...toNode, path.pod];
+      const toPod = [...toNode, ...path.inside];
       return [
         { id, points: toPod, count: path.backend.dead ? 0 : answered, version: path.backend.version },
         { id: `${id} failed`, points: path.backend.dead ? toNode : toPod, count: failed, version: undefined },

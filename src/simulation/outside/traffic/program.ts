@@ -46,8 +46,9 @@ export interface Visits {
 }
 
 /**
- * Simulates the end users outside the cluster. They reach node ports at the nodes' addresses, and cluster IPs through a
- * route to the nodes, like the one that `minikube tunnel` creates. From there, kube-proxy's rules apply.
+ * Simulates the end users. They reach a load balancer, or node ports at the nodes' addresses. From there, kube-proxy's
+ * rules apply. Differs: traffic to a ClusterIP stands for clients inside the cluster, but it comes from no pod, so
+ * NetworkPolicies and logs see an address outside the pod network.
  */
 export function trafficProgram(visits: Visits): Program {
   return function* (self: Actor): Process<void> {

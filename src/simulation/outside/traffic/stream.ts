@@ -78,12 +78,13 @@ export class RequestStream {
   }
 
   inspect(): TrafficStreamInspection {
-    const { service, port, path, host } = this.target;
+    const { service, port, path, host, balancer, nodePort } = this.target;
     return {
       service,
       port,
       path,
       ...(host ? { host } : {}),
+      via: balancer ? 'LoadBalancer' : nodePort > 0 ? 'NodePort' : 'ClusterIP',
       requestsPerSecond: this.requestsPerSecond,
       sinceUs: this.sinceUs,
       ...this.tally.inspect(),

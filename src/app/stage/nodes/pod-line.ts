@@ -1,0 +1,40 @@
+import type { Point, Size } from '../layout/geometry.ts';
+import { nodeRegions } from '../layout/node-card.ts';
+import { lineStart, placeAt, type Grid } from './slots.ts';
+
+/** The way out of a node's card, relative to the corner of its pod field. */
+export interface LineExit {
+  /** The card's bottom edge. */
+  readonly depth: number;
+  /** The x coordinates at which lines can pass the text under the pods. */
+  readonly lanes: readonly number[];
+}
+
+export function exitOf(card: Size): LineExit {
+  const { pods, lanes } = nodeRegions(card);
+  // The card's border is 1 px wide.
+  return { depth: card.height - pods.y - 1, lanes: lanes.map((x) => x - pods.x) };
+}
+
+/** How far under the pods a line turns, if there is room, and the distance between two Services' lines. */
+const [DROP, PITCH] = [12, 3];
+
+/** The line from the pod in `slot` to the card's bottom edge. It runs under the pods to the lane of its Service. */
+export function podLine(
+  { grid, taken, height }: { readonly grid: Grid; readonly taken: readonly number[]; readonly height: number },
+  slot: number,
+  { depth, lanes }: LineExit,
+  service: number,
+): Point[] {
+  const { x, y, isBeside } = lineStart(grid, slot, taken);
+  const lane = service % lanes.length;
+  const under = placeAt(grid, Math.max(...taken)).y + grid.height;
+  const turn = Math.min(under + DROP - lane * PITCH, Math.max(under, height) + 1);
+  return [
+    ...(isBeside ? [{ x: x - grid.gutter / 2, y }] : []),
+    { x, y },
+    { x, y: turn },
+    { x: lanes[lane]!, y: turn },
+    { x: lanes[lane]!, y: depth },
+  ];
+}
