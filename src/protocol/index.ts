@@ -44,7 +44,8 @@ export * from './topology.ts';
 export { timingFields, type TimingField, type TimingName, type Timings } from './timings.ts';
 export { unknownFields } from './unknown-fields.ts';
 export { parseViewerMessage, type Question, type ViewerMessage } from './viewer-file.ts';
-export { givenBefore, shop } from './shop.ts';
+export { isServiceIp } from './service-ip.ts';
+export { givenBefore, plainShop, shop } from './shop.ts';
 export {
   PREPARATION_US,
   restoresNodeOrLink,

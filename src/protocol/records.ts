@@ -229,6 +229,8 @@ export interface OutputRecord {
   readonly fetch?: number;
   /** The request's number, for `request`. The users' `traffic` actor has its trace under the topic `packet/NUMBER`. */
   readonly request?: number;
+  /** Whether the `request` went from outside the cluster to a ClusterIP, through the terminal's tunnel. */
+  readonly isTunneled?: boolean;
   /** For `visit`, whose text is the address. Absent while the page is loading. */
   readonly result?: VisitResult;
 }

@@ -24,3 +24,25 @@ test("the demo shop's CoreDNS stays off the workers", () => {
   const nodes = shell("kubectl -n kube-system get pods -l k8s-app=kube-dns -o jsonpath='{..spec.nodeName}'");
   expect(nodes).toBe('control-plane control-plane');
 });
+
+const PLACES = 'kubectl get pods --no-headers -o custom-columns=:.metadata.name,:.spec.nodeName';
+
+test('#start=shop keeps the pods and the Service that it was released with', () => {
+  const { shell } = openRun(sessionNamed('#start=shop@1.37')!);
+  expect(shell(PLACES)).toMatch(/8x7dc +node-3\n.*fhlzn +node-1\n.*2nvdv +node-2\n.*p56n7 +node-1\n.*rkswl +node-3/);
+  expect(shell('kubectl get service shop')).toMatch(/ClusterIP +10.96.236.12/);
+});
+
+test('the demo has a shop pod on each node, behind a node port', () => {
+  const { shell, cluster } = openRun(sessionNamed('#start=demo@1.37')!);
+  expect(
+    shell(`${PLACES} -l app=shop`)
+      .match(/node-\d/g)!
+      .sort(),
+  ).toEqual(['node-1', 'node-2', 'node-3']);
+  expect(cluster.inspect('users/traffic')).toMatchObject({
+    streams: [{ via: 'NodePort', failed: 0, refused: 0, lost: 0 }],
+  });
+  // The opening follows the replacement of one pod.
+  expect(shell(PLACES).match(/node-2/g)).toHaveLength(1);
+});

@@ -161,3 +161,14 @@ test('while the clock is paused, the terminal says why a command gets no answer'
   await press(/^Resume/);
   await terminalShows(/node-1 +Ready/);
 });
+
+test('the terminal says why it reaches a ClusterIP, but not a node port', async () => {
+  await openTerminal(await openApp({ hash: '#start=demo' }));
+  await typeKeys('curl -I node-1:$(kubectl get service shop -o jsonpath={..nodePort})\n');
+  await terminalShows(/200 OK/);
+  await shows('Follow this request');
+  expect(document.body).not.toHaveTextContent('through a tunnel');
+  await prompted();
+  await typeKeys('curl -I $(kubectl get service shop -o jsonpath={.spec.clusterIP})\n');
+  await shows('through a tunnel');
+});

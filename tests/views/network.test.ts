@@ -1,10 +1,12 @@
 import { afterAll, expect, test } from 'vitest';
 import { changeLanguage, loadTexts } from '../../src/app/i18n/index.ts';
+import { detailsOf } from '../../src/app/state/index.ts';
 import type { Drawing, Room } from '../../src/app/views/drawing/model.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
 import { drawModes } from '../../src/app/views/network/draw-modes.ts';
 import { drawRoutes } from '../../src/app/views/network/draw-routes.ts';
 import { drawService } from '../../src/app/views/network/draw-service.ts';
+import { journeyOf } from '../../src/app/views/network/journey.ts';
 import { commandFor, OUTSIDE, type Program } from '../../src/app/views/network/send.ts';
 import { subjectService, suggestionsFor } from '../../src/app/views/network/services.ts';
 import { networkTexts } from '../../src/app/views/network/text/index.ts';
@@ -249,4 +251,18 @@ test('the users’ traffic is held steady until it fails on a stale rule', async
   expect(tables.filter(({ description }) => description?.includes('stale')).map(({ name }) => name)).toEqual([
     'Rules on node-1',
   ]);
+});
+
+test("only a client inside the cluster, or the terminal's tunnel, is said to reach a ClusterIP", async () => {
+  await cluster.run({ type: 'traffic', service: 'cart', requestsPerSecond: 1 });
+  const address = String(world.object('services/default/cart')!.object['spec'].clusterIP);
+  store.type(`curl -m 1 ${address}\n`);
+  await cluster.wait(12);
+  const requests = await detailsOf(store.session, 'traffic', 'users/traffic', `recent/${snapshotOf(store).atUs}`);
+  const firstStep = (by: string) => {
+    const request = requests!.find((one) => one.by === by && one.packet?.asked === `${address}:80`)!;
+    return JSON.stringify(journeyOf(request, snapshotOf(store)).steps[0]);
+  };
+  expect(firstStep('users')).toContain('A client inside the cluster');
+  expect(firstStep('terminal')).toContain('tunnel');
 });

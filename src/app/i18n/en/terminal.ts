@@ -15,6 +15,8 @@ export const terminal = {
   addFiles: 'Add files',
   pressEnter: 'Press Enter to run this command.',
   run: 'Run it',
+  tunnel:
+    'A ClusterIP normally works only inside the cluster. This machine reaches it through a tunnel, like “minikube tunnel”.',
   follow: 'Follow this request',
   emptyCluster: {
     question: 'Following a tutorial?',

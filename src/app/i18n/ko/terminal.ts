@@ -18,6 +18,8 @@ export const terminal: Translation<typeof english> = {
   addFiles: '파일 추가',
   pressEnter: 'Enter를 누르면 이 명령이 실행됩니다.',
   run: '실행',
+  tunnel:
+    'ClusterIP는 원래 클러스터 내부에서만 접근할 수 있습니다. 이 머신은 “minikube tunnel”과 같은 터널을 통해 접근합니다.',
   follow: '이 요청 따라가 보기',
   emptyCluster: {
     question: '튜토리얼 실습 중인가요?',

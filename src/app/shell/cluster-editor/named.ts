@@ -3,6 +3,7 @@ import {
   freshSession,
   IMPLIED_VERSION,
   onVersion,
+  plainShop,
   shop,
   type SessionFile,
   versionNamed,
@@ -10,7 +11,8 @@ import {
 import { presetIds, presetOf } from './presets.ts';
 
 function presetNamed(name: string): SessionFile | undefined {
-  if (name === 'shop') return shop;
+  if (name === 'demo') return shop;
+  if (name === 'shop') return plainShop;
   if (name === 'empty') return freshSession('1', emptyCluster);
   const id = presetIds.find((known) => known === name);
   return id && freshSession('1', presetOf(id));

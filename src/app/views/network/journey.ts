@@ -1,5 +1,6 @@
 // Turns a traced request into the stations that it passed and the steps that explain them.
 import {
+  isServiceIp,
   enforcesPolicies,
   type FollowedPacket,
   type FollowedRequest,
@@ -57,16 +58,18 @@ class JourneyBuilder {
   begin(request: FollowedRequest): void {
     const { t } = this;
     const { by, names, packet } = request;
-    const [first] = mainOf(request).hops;
+    const { hops } = mainOf(request);
+    const [first] = hops;
     const kind = by === 'users' ? 'users' : by.startsWith('pods/') ? 'pod' : 'terminal';
     const node = by.startsWith('nodes/') ? nameOf(by) : kind === 'pod' ? first?.machine : undefined;
     const pod = kind === 'pod' ? this.past.object(by) : undefined;
-    const client = this.add({ kind, label: senderOf(request), address: node ? (first?.source ?? '') : '', node, pod });
-    const sends =
-      by === 'users' ? t('step.usersSend') : node ? t('step.sends', { who: client.label }) : t('step.youSend');
     // A load balancer or a node port says enough about where a request comes from.
-    const isObvious =
-      !node && mainOf(request).hops.some(({ machine, rules }) => machine === 'cloud' || rules?.isNodePort);
+    const isObvious = !node && hops.some(({ machine, rules }) => machine === 'cloud' || rules?.isNodePort);
+    const isInside = isServiceIp(packet?.asked ?? '');
+    const address = node ? (first?.source ?? '') : isInside && by === 'users' ? t('inside') : '';
+    const client = this.add({ kind, label: senderOf(request), address, node, pod });
+    const sender = by === 'users' ? (isInside ? 'clientSends' : 'usersSend') : isInside ? 'youTunnel' : 'youSend';
+    const sends = node ? t('step.sends', { who: client.label }) : t(`step.${sender}`);
     if (packet && names.length === 0 && !isObvious) this.step(client, sends, packet.asked);
     this.send(request, client);
   }

@@ -5,7 +5,7 @@ import type {
   TerminalCommand,
   WriteFilesCommand,
 } from '../../../protocol/commands.ts';
-import type { FollowedRequest } from '../../../protocol/index.ts';
+import { isServiceIp, type FollowedRequest } from '../../../protocol/index.ts';
 import { BROWSER, type OutputRecord } from '../../../protocol/records.ts';
 import type { Actor, Process } from '../../engine/index.ts';
 import { packetLogOf } from '../../linux/index.ts';
@@ -125,7 +125,8 @@ export class Terminals {
   private offer(sent: FollowedRequest): void {
     const { id: request, by, packet } = sent;
     if (by === 'users' || packet?.asked.endsWith(SSH)) return;
-    if (this.openBrowser?.isRunning) return this.show(BROWSER, 'request', '', { request });
+    const about = { request, ...(by === 'terminal' && isServiceIp(packet?.asked ?? '') && { isTunneled: true }) };
+    if (this.openBrowser?.isRunning) return this.show(BROWSER, 'request', '', about);
     const isFromPod = by.startsWith('pods/');
     if (isFromPod && !this.isBehind()) return;
     const { engine } = this.callers.kubectl;
@@ -134,7 +135,7 @@ export class Terminals {
     if (this.marked?.by.busy) packetLogOf(engine).addCommand(sent);
     const sender = isFromPod ? this.marked?.by : [...this.terminals.values()].find((one) => one.runs(task));
     for (const [id, terminal] of this.terminals)
-      if (terminal.busy && (sender ?? terminal) === terminal) this.show(id, 'request', '', { request });
+      if (terminal.busy && (sender ?? terminal) === terminal) this.show(id, 'request', '', about);
   }
 
   /** Whether the latest kubectl line caused the code that is running now. */
@@ -321,7 +322,7 @@ export class Terminals {
     terminal: string,
     kind: OutputRecord['kind'],
     text: string,
-    numbers?: Pick<OutputRecord, 'edit' | 'fetch' | 'file' | 'isVi' | 'request' | 'result'>,
+    numbers?: Pick<OutputRecord, 'edit' | 'fetch' | 'file' | 'isTunneled' | 'isVi' | 'request' | 'result'>,
   ): void {
     this.callers.onOutput({
       terminal: this.student ? `${this.student}/${terminal}` : terminal,

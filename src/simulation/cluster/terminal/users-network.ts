@@ -1,3 +1,4 @@
+import { isServiceIp } from '../../../protocol/index.ts';
 import type { PacketAnswer, ProgramIo } from '../../contracts/programs.ts';
 import { isNetworkFailure, type Machine, type Process } from '../../engine/index.ts';
 import {
@@ -14,9 +15,6 @@ import type { Assembly } from '../assembly/assembly.ts';
 import { throttle } from '../policies/student-throttle.ts';
 
 type Reply = PacketAnswer | { readonly outcome: 'timeout' };
-
-/** Matches the addresses in `SERVICE_SUBNET`. */
-const SERVICES = /^10\.(9[6-9]|10\d|11[01])\./;
 
 /**
  * The network of the terminal's programs. They can reach the cluster's machines, the Internet, and cluster IPs through
@@ -35,7 +33,7 @@ export function usersNetwork(
     if (student) yield* throttle(kubectl.engine, student, 'request');
     const kernel = kernelOf(kubectl.engine, kubectl.machine);
     const packet = { ip, port, protocol, path, ...(secure ? { secure } : {}), ...headers, trail: { hops: [] } };
-    const gate = SERVICES.test(ip) ? visits.gates.find((machine) => runningKernel(machine)) : undefined;
+    const gate = isServiceIp(ip) ? visits.gates.find((machine) => runningKernel(machine)) : undefined;
     const sending = gate ? tunnel(kernel, gate, packet, timeoutUs) : kernel.routing.send('', packet, '', timeoutUs);
     return (yield* followed(kubectl.engine, { by: 'terminal' }, packet, sending)) as Reply;
   };
