@@ -1,5 +1,6 @@
 import { Ban, Key, Magnet, Spline, Tag, type LucideIcon } from 'lucide-react';
 import { nodeNameOf, type ObjectRecord } from '../../../protocol/index.ts';
+import { selectorFromLabelSelector } from '../../../simulation/apimachinery/labels.ts';
 import { translate } from '../../i18n/index.ts';
 import { nameParts, podView } from '../../stage/pod-view.ts';
 import type { Rect } from '../drawing/model.ts';
@@ -18,7 +19,9 @@ function rulesOf(pod: ObjectRecord): (readonly [LucideIcon, string])[] {
   const t = translate('capacity');
   const { tolerations = [], nodeSelector, affinity, topologySpreadConstraints = [] } = pod.object['spec'];
   const selected = (kind: 'podAffinity' | 'podAntiAffinity'): string[] =>
-    termsOf(pod, kind).map(({ labelSelector }) => pairs(labelSelector?.matchLabels).join(',') || t('rule.selected'));
+    termsOf(pod, kind).map(
+      ({ labelSelector }) => selectorFromLabelSelector(labelSelector).toString() || t('rule.selected'),
+    );
   return [
     ...(tolerations as Fields[])
       .filter(({ key }) => !key?.startsWith('node.kubernetes.io/'))
