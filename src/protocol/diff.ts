@@ -8,6 +8,8 @@ export interface WireChange {
   readonly after: TableRecord | null;
   /** Span of the commit or mark that made the change, 0 if none. */
   readonly span: number;
+  /** Set if the user's own API request wrote the object. A large cluster doesn't report this. */
+  readonly isByUser?: true;
 }
 
 /** A change that can be undone. */

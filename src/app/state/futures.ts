@@ -4,6 +4,7 @@ import { backUp } from './backup.ts';
 import type { Store } from './store.ts';
 import type { GhostLane } from './playback.ts';
 import { wordsOf } from './command-words.ts';
+import { hadNoEffect } from './no-effect.ts';
 
 const GHOST_BUCKETS = 120;
 /** Leases and Events change constantly, so they don't count toward a branch's activity. */
@@ -58,6 +59,13 @@ export class Futures {
     this.store = store;
   }
 
+  /** The time from which commands are the user's own, and not the cluster's setup. */
+  get ownFromUs(): number {
+    const { commands } = this.store.session.file;
+    const given = commands.length - this.store.playback.getState().done;
+    return given > 0 ? (commands[given]?.atUs ?? Infinity) : 0;
+  }
+
   /** If the playhead is in the past, starts a new branch there and runs its clock. Call this before a command. */
   async forkHere(): Promise<void> {
     // In a class, a new branch would discard the students' work, so the command runs in the present.
@@ -109,12 +117,21 @@ export class Futures {
     if (entry) this.joined.add(JSON.stringify(entry));
   }
 
-  /** Undoes the last command by forking just before it. The branch with the command stays as a ghost lane. */
+  /** The index of the command that Undo goes back to, or -1. In a lesson, a read counts, because it can end a task. */
+  private lastStep(commands: readonly LoggedCommand[]): number {
+    const { lesson, playback } = this.store;
+    const isStep = (entry: LoggedCommand): boolean => isDone(entry) && !this.joined.has(JSON.stringify(entry));
+    if (lesson.getState().id !== '') return commands.findLastIndex(isStep);
+    const index = commands.findLastIndex((entry) => isStep(entry) && !hadNoEffect(this.store, entry));
+    return index < commands.length - playback.getState().done ? -1 : index;
+  }
+
+  /** Undoes the last change by forking just before it. The branch with the command stays as a ghost lane. */
   async undo(): Promise<void> {
     if (this.store.isForTeacher('history')) return;
     const { session, playback } = this.store;
     const { commands } = await session.whole();
-    const index = commands.findLastIndex((entry) => isDone(entry) && !this.joined.has(JSON.stringify(entry)));
+    const index = this.lastStep(commands);
     const last = commands[index];
     if (!last) return this.store.tell({ tone: 'info', key: 'nothing-to-undo', params: {} });
     this.store.toPresent();

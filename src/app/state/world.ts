@@ -28,6 +28,8 @@ interface RecordOf {
 
 const MANY: ReadonlySet<string> = new Set(['pods', 'nodes', 'leases', 'endpointslices', 'events', 'csinodes']);
 
+const MAX_USER_WRITES = 1_000;
+
 /** A category of changes on the timeline. */
 export type Lane = 'nodes' | 'pods' | 'control';
 
@@ -54,6 +56,8 @@ export class World {
   private outward: MutableTables | undefined;
   private readonly instants = new ChangeTimes<Lane>();
   private readonly cells = new Cells<TableRecord | undefined>((key) => this.at(key));
+  /** The latest changes that the user's own API requests made, oldest first, regardless of the time being viewed. */
+  userWrites: readonly WireChange[] = [];
   /** Pod keys by the name of their node; pods without one are in bucket `''`. */
   readonly podsByNode = new BucketIndex<ObjectRecord>((record) =>
     record.resource === 'pods' ? nodeNameOf(record) : undefined,
@@ -126,6 +130,8 @@ export class World {
       const lane = laneOf(change);
       if (lane) this.instants.add(lane, change.atUs);
     }
+    const written = changes.filter(({ isByUser }) => isByUser);
+    if (written.length > 0) this.userWrites = this.userWrites.concat(written).slice(-MAX_USER_WRITES);
     if (live) this.seekTo(Infinity);
   }
 
@@ -141,12 +147,14 @@ export class World {
   truncate(us: number): void {
     this.history.truncate(us);
     this.instants.truncate(us);
+    this.userWrites = this.userWrites.filter(({ atUs }) => atUs <= us);
     this.tell();
   }
 
   clear(): void {
     this.history.clear();
     this.instants.truncate(-1);
+    this.userWrites = [];
     this.tell();
   }
 

@@ -41,6 +41,7 @@ import type { ObservedCluster } from './observed-cluster.ts';
 import { PendingWork } from './pending-work.ts';
 import { Readings } from './readings.ts';
 import { Relevance } from './relevance.ts';
+import { withAuthor } from './user-writes.ts';
 import { Waits } from './waits.ts';
 
 /** What happened since the last take. */
@@ -190,9 +191,7 @@ export class Observer {
     this.cluster.assembly.visits.onSecond = undefined;
   }
 
-  /**
-   * Records the current state of the processes. A long replay calls this at intervals, so that the user can look back.
-   */
+  /** Records the processes' current state. A long replay calls this at intervals, so that the user can look back. */
   sample(): void {
     this.readActors();
   }
@@ -222,7 +221,8 @@ export class Observer {
     this.pendingWork.onCommit(found.resource, found.key, object, event.kv.version === 1, nowUs);
     if (this.largeCluster) return this.largeCluster.onWrite(found.key, found.resource, object);
     const after = object && this.recordOf(found.key, object);
-    this.changes.add({ atUs: nowUs, table: 'objects', key: found.key, after, span }, event.kv.version === 1);
+    const change = { atUs: nowUs, table: 'objects', key: found.key, after, span } as const;
+    this.changes.add(withAuthor(this.cluster.engine, change), event.kv.version === 1);
   }
 
   private recordOf(key: string, object: KubeObject): ObjectRecord {
