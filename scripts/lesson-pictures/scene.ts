@@ -39,7 +39,7 @@ class RecordedCluster extends HeadlessCluster {
     }
     const { topology, nowUs: atUs } = this;
     const subjects = keysNamed(world, names);
-    return { world, marks, messages, tallies, largeCluster: new LargeCluster(), topology, atUs, subjects };
+    return { world, marks, messages, tallies, largeCluster: new LargeCluster(), topology, atUs, subjects, changed: [] };
   }
 }
 

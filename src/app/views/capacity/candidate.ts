@@ -39,13 +39,15 @@ export interface Candidate {
   readonly isInQuestion: boolean;
 }
 
-export function candidateOf({ world, marks, subjects, atUs }: Snapshot): Candidate | undefined {
+export function candidateOf({ world, marks, subjects, changed, atUs }: Snapshot): Candidate | undefined {
   const all = candidatesOf(world);
-  const named = subjects.flatMap((key) => {
+  const podOf = (key: string): ObjectRecord[] => {
     const found = all.filter((pod) => (key.startsWith('pods/') ? keyOf(pod) === key : belongsTo(pod, key, world)));
     return found.slice(0, 1);
-  });
-  const pod = named.find((one) => !nodeNameOf(one)) ?? named[0] ?? all[0];
+  };
+  const named = subjects.flatMap(podOf);
+  const pool = named.length > 0 ? named : [...changed.flatMap(podOf), ...all];
+  const pod = pool.find((one) => !nodeNameOf(one)) ?? pool[0];
   if (!pod) return undefined;
   const isNew = marks
     .about(keyOf(pod))

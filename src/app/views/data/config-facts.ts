@@ -189,7 +189,8 @@ export function configKeys(world: World): string[] {
 }
 
 /** Prefers one that a Pending pod lacks, then the one that changed last, and one that is used over one that isn't. */
-function subjectOf({ world, subjects }: Snapshot, endings: readonly Ending[]): string | undefined {
+function subjectOf(snapshot: Snapshot, endings: readonly Ending[]): string | undefined {
+  const { world, subjects } = snapshot;
   const pods = userPods(world);
   const used = new Set(pods.flatMap((pod) => usedBy(world, pod)));
   const awaited = pods
@@ -204,7 +205,10 @@ function subjectOf({ world, subjects }: Snapshot, endings: readonly Ending[]): s
   };
   const named = subjects.filter((key) => /^(configmaps|secrets)\//.test(key) && !key.endsWith('/kube-root-ca.crt'));
   const keys = [...new Set([...configKeys(world), ...named])];
-  return pickSubject(world, keys, subjects, { usedBy: (pod) => usedBy(world, pod), score });
+  return pickSubject(world, keys, subjects.length > 0 ? subjects : snapshot.changed, {
+    usedBy: (pod) => usedBy(world, pod),
+    score,
+  });
 }
 
 /** Returns undefined if the user has no ConfigMap or Secret. */

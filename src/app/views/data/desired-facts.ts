@@ -63,9 +63,9 @@ export const workloadKeys = (world: World): string[] =>
 const isTerminating = ({ object }: ObjectRecord): boolean => object.metadata.deletionTimestamp !== undefined;
 
 /** Compares a workload's last applied file, its spec and its pods. Undefined if there is no workload. */
-export function desiredFacts({ world, subjects }: Snapshot): DesiredFacts | undefined {
+export function desiredFacts({ world, subjects, changed }: Snapshot): DesiredFacts | undefined {
   const keys = workloadKeys(world);
-  const asked = subjects.flatMap((subject) => {
+  const asked = [...subjects, ...changed].flatMap((subject) => {
     const record = world.object(subject);
     return record ? [subject, ...lineageOf(world, record)] : [];
   });

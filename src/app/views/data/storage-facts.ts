@@ -71,7 +71,7 @@ export function storageKeys(world: World): string[] {
 }
 
 /** Prefers a claim in trouble, and then the one whose pod was deleted last. */
-function subjectOf({ world, subjects }: Snapshot, endings: readonly Ending[]): string | undefined {
+function subjectOf({ world, subjects, changed }: Snapshot, endings: readonly Ending[]): string | undefined {
   const keys = storageKeys(world);
   const usedBy = (pod: ObjectRecord): readonly string[] => claims.find(pod.object, world);
   const scores = new Map(endings.flatMap(({ before, atUs }) => usedBy(before).map((key) => [key, atUs] as const)));
@@ -81,7 +81,10 @@ function subjectOf({ world, subjects }: Snapshot, endings: readonly Ending[]): s
   const named = subjects.some((key) => key.startsWith(CLAIM))
     ? subjects
     : [...subjects, ...keys.filter((key) => subjects.includes(volumeKeyOf(world.object(key)) ?? ''))];
-  const picked = pickSubject(world, keys, named, { usedBy, score: (key) => scores.get(key) ?? 0 });
+  const picked = pickSubject(world, keys, named.length > 0 ? named : changed, {
+    usedBy,
+    score: (key) => scores.get(key) ?? 0,
+  });
   return picked ?? endings.findLast(({ key }) => key.startsWith(CLAIM))?.key;
 }
 

@@ -7,6 +7,7 @@ import { redrawMs } from '../../stage/nodes/crowd.ts';
 import { viewUs, type PlaybackState, type Store } from '../../state/index.ts';
 import { keysNamed } from '../../state/stage-view.ts';
 import { useThrottled } from '../../ui/index.ts';
+import { lastChanged } from './last-changed.ts';
 
 /** The cluster at the time being viewed. The records of marks, messages and tallies may go on past `atUs`. */
 export interface Snapshot extends Pick<Store, 'world' | 'marks' | 'messages' | 'tallies' | 'largeCluster'> {
@@ -17,14 +18,18 @@ export interface Snapshot extends Pick<Store, 'world' | 'marks' | 'messages' | '
    * a view takes the first that it can use, and picks its own if there is none.
    */
   readonly subjects: readonly string[];
+  /** The keys of the objects that the user last changed. A view that picks its own subject prefers these. */
+  readonly changed: readonly string[];
 }
 
-export function snapshotOf({ world, marks, messages, tallies, largeCluster, ...store }: Store): Snapshot {
+export function snapshotOf(store: Store): Snapshot {
+  const { world, marks, messages, tallies, largeCluster } = store;
   const playback = store.playback.getState();
   const { subject } = store.view.getState();
   const subjects = keysNamed(world, [...(subject ? [subject] : []), ...store.highlight.getState().shown]);
   const { topology } = playback;
-  return { world, marks, messages, tallies, largeCluster, topology, atUs: viewUs(playback), subjects };
+  const atUs = viewUs(playback);
+  return { world, marks, messages, tallies, largeCluster, topology, atUs, subjects, changed: lastChanged(store, atUs) };
 }
 
 /** Whether the view is shown as its text equivalent instead of a picture. */

@@ -29,9 +29,9 @@ function workloadFor(world: World, key: string): ObjectRecord | undefined {
   return RESOURCES.includes(record.resource) ? world.object(lineageOf(world, record).at(-1)!) : undefined;
 }
 
-/** The workload that the view is asked about, or else the user's one that is in trouble or changed last. */
-export function subjectOf({ world, subjects, atUs }: Snapshot): ObjectRecord | undefined {
-  for (const key of subjects) {
+/** The workload that the view is asked about, or that the user last changed, or else one in trouble or active. */
+export function subjectOf({ world, subjects, changed, atUs }: Snapshot): ObjectRecord | undefined {
+  for (const key of [...subjects, ...changed]) {
     const workload = workloadFor(world, key);
     if (workload) return workload;
   }

@@ -51,15 +51,16 @@ function serviceFor(world: World, key: string): string | undefined {
   });
 }
 
-/** The Service of a subject, or else the one shown before, or else one of the user's, preferably without endpoints. */
-export function subjectService({ world, subjects }: Snapshot, before?: string): string | undefined {
+/** The Service of a subject, or else the one shown before, or last changed, or else preferably one without endpoints. */
+export function subjectService({ world, subjects, changed }: Snapshot, before?: string): string | undefined {
   for (const key of subjects) {
     const service = serviceFor(world, key);
     if (service) return service;
   }
   if (before && world.object(before)) return before;
   const own = servicesOf(world).filter((key) => !SYSTEM.test(key));
-  return own.find((key) => !endpointsOf(world, key).some(({ ready }) => ready)) ?? own[0];
+  const last = changed.map((key) => serviceFor(world, key)).find(Boolean);
+  return last ?? own.find((key) => !endpointsOf(world, key).some(({ ready }) => ready)) ?? own[0];
 }
 
 /** Where a client outside the cluster connects to a Service: its load balancer, a node port, or its cluster IP. */

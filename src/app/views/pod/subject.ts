@@ -40,15 +40,16 @@ function isTroubled(world: World, pod: ObjectRecord): boolean {
 }
 
 /**
- * The pod that the view is asked about. Among several, it takes one in trouble, or else stays on the `kept` one, or
- * else takes the newest.
+ * The pod that the view is asked about, or else one that the user last changed. Among several, it takes one in trouble,
+ * or else stays on the `kept` one, or else takes the newest.
  */
-export function subjectOf({ world, subjects, atUs }: Snapshot, kept = ''): ObjectRecord | undefined {
+export function subjectOf({ world, subjects, changed, atUs }: Snapshot, kept = ''): ObjectRecord | undefined {
   let asked: ObjectRecord[] = [];
   for (const key of subjects) if (asked.length === 0) asked = podsFor(world, key);
   const versions = asked.length === 0 ? recordingOf(world).versions<ObjectRecord>('objects', kept, atUs) : [];
   const last = versions.at(-1);
   if (last && (last.record || atUs - last.atUs < LINGER_US)) return last.record ?? versions.at(-2)?.record ?? undefined;
+  for (const key of changed) if (asked.length === 0) asked = podsFor(world, key);
   const pods = asked.length > 0 ? asked : podsOf(world).filter((pod) => !isInKubeSystem(pod));
   const rank = (pod: ObjectRecord): string =>
     [isTroubled(world, pod), !pod.object.metadata.deletionTimestamp, keyOf(pod) === kept].map(Number).join('') +
