@@ -13,6 +13,7 @@ import { retryFrom } from './retry.ts';
 import { timelineOf } from './timeline.ts';
 import { useDiagnosis } from './useDiagnosis.ts';
 import { useFacts } from './useFacts.ts';
+import { useReadable } from './useReadable.ts';
 import { DEMO_NODE } from './usePullableNode.ts';
 import { arrange } from '../../registry/feature/arrange.ts';
 import { contributions, menuActions } from '../../registry/feature/index.ts';
@@ -35,9 +36,8 @@ export function Status(props: StatusProps) {
   const t = translate('status', language);
   const facts = useFacts(props.exploring);
   const isLocked = useLocked();
-  const canDrag = useStore(store().view, ({ name }) => name === 'cluster');
-  const diagnosis = useDiagnosis(facts, language);
-  const headline = diagnosis?.headline ?? headlineOf(facts, language);
+  const view = useStore(store().view, ({ name }) => name);
+  const { diagnosis, headline } = useHeadline(facts, language);
   const { topic, eyebrow, title, text } = headline;
   const { recovery, wait } = facts;
   const ending = topic === 'recovery' && recovery?.stage === 'settled' && !facts.isPast ? recovery : undefined;
@@ -50,8 +50,9 @@ export function Status(props: StatusProps) {
   const offers = topic === 'problem' && hasPanels ? diagnosis!.blocks : [];
   const blocks = compact<Block>(
     ...paragraphs(topic === 'summary' ? withSystemPods(text, language) : text),
-    ...promptOf(headline, facts, canDrag, language),
+    ...promptOf(headline, facts, view === 'cluster', language),
     ...(diagnosis?.comesFirst ? [...offers, ...standIns] : [...standIns, ...offers]),
+    view !== 'cluster' && !props.exploring && { kind: 'note', text: translate('views', language)(`shows.${view}`) },
     ...(hasPanels && topic !== 'loading' && !isFailure
       ? contributions('statusBlocks').flatMap((blocksOf) => blocksOf())
       : []),
@@ -75,6 +76,17 @@ export function Status(props: StatusProps) {
     next: ending ? added.find(({ isNext }) => isNext) : skipAction(isLocked ? undefined : wait, language),
   };
   return <DocumentView document={document} />;
+}
+
+/** While the clock is paused, the user decides how long a headline stays. */
+function useHeadline(facts: StatusFacts, language: Language) {
+  const diagnosis = useDiagnosis(facts, language);
+  const headline = diagnosis?.headline ?? headlineOf(facts, language);
+  const { seed, branch, clock } = store().playback.getState();
+  const { failedUs } = store().transcript.getState();
+  const action = [seed, branch, store().marks.lastAct(facts.nowUs)?.id, failedUs, facts.exploring, language].join();
+  const isDecision = headline.topic === 'news' && facts.news?.kind === 'why';
+  return useReadable({ diagnosis, headline, isDecision }, clock.paused ? undefined : action);
 }
 
 function standInBlocks({ imageProblems = [], hasStandIns, isPast }: StatusFacts, language: Language): Block[] {

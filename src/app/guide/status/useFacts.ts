@@ -8,8 +8,6 @@ import { forClass } from './class-facts.ts';
 import { readFacts, type StatusFacts } from './facts.ts';
 
 const REFRESH_MS = 250;
-/** A sentence stays at least this long, so that it can be read. */
-const READING_MS = 1_200;
 /** Older events aren't shown in the status. */
 const NEWS_US = 20_000_000;
 
@@ -24,7 +22,7 @@ function latestNews(state: PlaybackState): MarkRecord | undefined {
 export function useFacts(exploring: boolean): StatusFacts {
   const { playback } = store();
   const tick = useThrottled(playback, wholeState, REFRESH_MS);
-  const news = useThrottled(playback, latestNews, READING_MS);
+  const news = latestNews(tick);
   const { outage, failure } = useGravest();
   const standby = useSpare();
   const setup = useBareStep();

@@ -26,6 +26,18 @@ export const views = {
     config: 'Configuration view',
     desired: 'Desired state view',
   },
+  shows: {
+    app: 'The **App** view shows each workload with its pods, and the Services that send requests to them.',
+    capacity: 'The **Capacity** view shows how much of each node its pods have requested, and where a pod fits.',
+    network: 'The **Network** view shows each hop that a request takes, and where it stops if it fails.',
+    history: "The **History** view shows one workload's replicas over time, and when each pod started and stopped.",
+    'control-plane': 'The **Control plane** view shows how the API server checks a request and what etcd stores.',
+    node: 'The **Node** view shows what runs on one node: the kubelet, the container runtime and the pods.',
+    pod: "The **Pod** view shows one pod's containers, with their probes, restarts and memory over time.",
+    storage: 'The **Storage** view shows a volume with its files, and the pods that use it.',
+    config: 'The **Configuration** view shows a ConfigMap or Secret, and the values that each pod sees.',
+    desired: "The **Desired state** view compares a workload's last applied manifest, its spec and its pods.",
+  },
   open: 'Open the {{figure}}',
   concealed:
     "Until you solve the challenge, you see only what kubectl and users see. Components don't show their state.",
