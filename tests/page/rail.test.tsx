@@ -35,6 +35,15 @@ test('Build creates objects and shows the kubectl command for each', async () =>
   await isRemoved(panel);
 });
 
+test('Build items that are selected in quick succession build on each other', async () => {
+  const app = await openApp();
+  await click('tab', 'Build');
+  for (const name of ['Deployment', 'Service', 'Traffic', 'Deployment']) await pressEnterOn(app, name);
+  await find('group', 'Deployment web-2');
+  await find('group', 'Service web');
+  await find('group', 'Users');
+});
+
 test('the keyboard picks a fault and then its target, and Escape goes back', async () => {
   const app = await openApp();
   await app.command({ type: 'speed', speed: 20 });

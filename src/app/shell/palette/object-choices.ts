@@ -1,5 +1,6 @@
 import type { useTexts } from '../../i18n/index.ts';
-import { runBuildAction, buildAction, offeredBuildActions } from '../rail/build-actions.ts';
+import { buildAction, offeredBuildActions } from '../rail/build-actions.ts';
+import { build } from '../rail/build-queue.ts';
 import { explain } from '../../stage/interactions/actions.ts';
 import {
   commandText,
@@ -59,7 +60,7 @@ export function buildChoices(t: Translate<'palette'>, tRail: Translate<'rail'>):
         label: t('add', { kind: tRail(`kinds.${id}`) }),
         ...(usersIn(how.line) ? {} : { hint: how.line.split('\n')[0]! }),
         words: ['add', 'create', 'build', id],
-        run: () => void runBuildAction(how),
+        run: () => void build(id),
       },
     ];
   });

@@ -5,7 +5,8 @@ import { useTexts } from '../../i18n/index.ts';
 import { store, voidsStorm } from '../../state/index.ts';
 import { copyText, Icon, IconButton } from '../../ui/index.ts';
 import { DragPreview } from './DragPreview.tsx';
-import { iconOf, runBuildAction, buildAction, offeredBuildActions, type BuildActionId } from './build-actions.ts';
+import { iconOf, buildAction, offeredBuildActions, type BuildActionId } from './build-actions.ts';
+import { build } from './build-queue.ts';
 import type { RailPanelProps } from './Rail.tsx';
 import { targetsAt, useDragOnto, type Judgement } from './useDragOnto.ts';
 import { Slot } from '../../registry/feature/Slot.tsx';
@@ -18,20 +19,15 @@ export function BuildPanel({ sheet }: RailPanelProps) {
   const isEnforced = useStore(store().topology, enforcesPolicies);
   const effect = (id: BuildActionId): string =>
     t(id === 'networkpolicy' && !isEnforced ? 'notEnforced' : `plants.${id}`);
-  const nothing = (id: BuildActionId): void =>
-    store().tell({ tone: 'info', key: id === 'service' ? 'nothing-to-expose' : 'nothing-to-ask', params: {} });
   const put = (id: BuildActionId, at?: Element): void => {
-    const how = buildAction(id, at && targetsAt(at)[0]?.target);
-    if (!how) return nothing(id);
-    void runBuildAction(how);
-    sheet?.close();
+    if (build(id, at && targetsAt(at)[0]?.target)) sheet?.close();
   };
   const judge =
     (id: BuildActionId) =>
     (at: Element): Judgement => {
       const how = buildAction(id, targetsAt(at)[0]?.target);
       if (!how)
-        return { fits: false, says: t(id === 'service' ? 'nothingToExpose' : 'nothingToAsk'), act: () => nothing(id) };
+        return { fits: false, says: t(id === 'service' ? 'nothingToExpose' : 'nothingToAsk'), act: () => put(id, at) };
       return { fits: true, says: t('letGoToAdd'), act: () => put(id, at) };
     };
   return (

@@ -291,13 +291,17 @@ function deploymentOf(at?: Target): string | undefined {
 
 const free = (resource: string, base: string): string => freeName(new Set(names(resource)), base);
 
-export async function runBuildAction({ command, line: code, before = [], shows }: BuildAction): Promise<void> {
-  for (const one of before)
-    if ((await store().actAndNotify({ type: 'kubectl', line: one }, one))?.exitCode !== 0) return;
+/** Resolves to false if a command ended without a result. */
+export async function runBuildAction({ command, line: code, before = [], shows }: BuildAction): Promise<boolean> {
+  for (const one of before) {
+    const installed = await store().actAndNotify({ type: 'kubectl', line: one }, one);
+    if (installed?.exitCode !== 0) return installed !== undefined;
+  }
   const result = await store().actAndNotify(command, code);
   // Don't open the inspector during a lesson. The lesson explains the result, and on a phone the inspector would cover
   // its buttons.
   const isTaught = store().lesson.getState().id !== '';
   if (result?.exitCode === 0 && shows !== undefined && !isTaught)
     store().selection.getState().select({ kind: 'object', key: shows }, 'overview');
+  return result !== undefined;
 }
