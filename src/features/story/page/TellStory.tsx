@@ -3,6 +3,7 @@ import type { MarkRecord } from '../../../protocol/index.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { store, type Target } from '../../../app/state/index.ts';
 import { Button, whenNear } from '../../../app/ui/index.ts';
+import { startsRollout } from './command-story.ts';
 
 /**
  * Picks the story for an object: pod creation, a request to a Service, node failure, a node joining from a cloud, or a
@@ -13,9 +14,7 @@ function storyOf(key: string, marks: readonly MarkRecord[]): string {
   if (key.startsWith('services/')) return 'request';
   if (marks.some(({ method }) => method === 'nodelifecycle.unknown')) return 'loss';
   if (marks.some(({ method }) => method === 'cloud-controller-manager.node-initialized')) return 'arrival';
-  const isRollout = ({ method, params }: MarkRecord): boolean =>
-    method === 'deployment.created-replicaset' && Number(params['revision']) > 1;
-  return marks.some(isRollout) ? 'rollout' : '';
+  return marks.some(startsRollout) ? 'rollout' : '';
 }
 
 /** A button that plays the object's story step by step on the stage. */

@@ -1,5 +1,6 @@
 /** Where the first screen offers a story. */
 export const storyMenu = {
   pod: 'How a pod is created, in nine steps',
-  loss: 'Watch it step by step',
+  lastChange: 'Your last change',
+  steps: 'Watch it step by step',
 } as const;

@@ -98,7 +98,7 @@ export const storySteps = {
   },
   rollout: {
     wanted: {
-      title: ['{{deployment}} is updated to a new version: {{image}}.', 'The spec of {{deployment}} is changed.'],
+      title: ['{{deployment}} gets a new pod template that runs {{image}}.', 'The spec of {{deployment}} is changed.'],
       text: 'Only the desired state has changed. The running pods will be replaced, not modified.',
     },
     second: {

@@ -100,7 +100,7 @@ export const storySteps: Translation<typeof english.storySteps> = {
   },
   rollout: {
     wanted: {
-      title: ['{{deployment}}을(를) 새 버전({{image}})으로 업데이트합니다.', '{{deployment}}의 스펙이 변경됩니다.'],
+      title: ['{{deployment}}에 새 파드 템플릿({{image}})이 적용됩니다.', '{{deployment}}의 스펙이 변경됩니다.'],
       text: '의도한 상태만 바뀌었습니다. 실행 중인 파드는 수정되지 않고 새 파드로 교체됩니다.',
     },
     second: {
