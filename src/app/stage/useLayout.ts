@@ -106,11 +106,11 @@ function useTraffic(compact: boolean, tight: boolean, detailed: boolean): Traffi
     world.cell('actors', 'users/traffic'),
     useShallow((actor) => (inspectionOf(actor, 'traffic')?.streams ?? []).map(({ service }) => `services/${service}`)),
   );
-  const bypassesEntries = useStore(world.cell('actors', 'users/traffic'), (actor) =>
-    inspectionOf(actor, 'traffic')?.streams.some(
-      (one) => one.requestsPerSecond > 0 && rulesFor(entries, one).length === 0,
-    ),
-  );
+  const direct = useStore(world.cell('actors', 'users/traffic'), (actor) => {
+    const { streams = [] } = inspectionOf(actor, 'traffic') ?? {};
+    const stream = streams.find((one) => one.requestsPerSecond > 0 && rulesFor(entries, one).length === 0);
+    return stream && `services/${stream.service}`;
+  });
   return useMemo(() => {
     const users = used.length > 0;
     const hasRoom = !tight || (users && !compact);
@@ -120,11 +120,11 @@ function useTraffic(compact: boolean, tight: boolean, detailed: boolean): Traffi
       entries: entries.map(({ key, rules }) => ({ key, service: rules[0]?.service ?? '' })),
       users,
       used,
-      bypassesEntries,
+      direct,
       expectsUsers: session.file.commands.some(({ command }) => command.type === 'traffic'),
       outside: componentsAt('outside', 'outside', actors).filter(
         ({ id }) => detailed || named.includes(id) || isRelevant(id),
       ),
     };
-  }, [session, services, entries, used, bypassesEntries, actors, hasClaims, compact, tight, detailed, named]);
+  }, [session, services, entries, used, direct, actors, hasClaims, compact, tight, detailed, named]);
 }

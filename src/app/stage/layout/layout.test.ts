@@ -205,7 +205,7 @@ describe('any cluster in any size', () => {
       fc.nat(4),
       fc.boolean(),
       fc.boolean(),
-      (width, count, entryCount, bypassesEntries, tight) => {
+      (width, count, entryCount, isDirect, tight) => {
         const services = Array.from({ length: count + 1 }, (_, at) => `services/default/s${at}`);
         const entries = services
           .slice(0, entryCount)
@@ -213,7 +213,7 @@ describe('any cluster in any size', () => {
         const input = {
           services,
           entries,
-          bypassesEntries,
+          direct: isDirect ? services.at(-1) : undefined,
           users: true,
           expectsUsers: true,
           outside: [{ id: 'registry' }],

@@ -12,8 +12,8 @@ export interface TrafficInput {
   readonly prefix?: string;
   /** Ingresses, Gateways and load balancers, with the Service that each leads to first. Only one row is shown. */
   readonly entries?: readonly { readonly key: string; readonly service: string }[];
-  /** Whether some requests go past the entries, straight to a Service. */
-  readonly bypassesEntries?: boolean;
+  /** A Service whose requests go straight to it, past any entries. */
+  readonly direct?: string | undefined;
   /** Whether users send requests at the moment that is shown. */
   readonly users: boolean;
   /** Whether they do at any time in the session. Their space is then kept, so that rewinding moves nothing. */
@@ -75,10 +75,12 @@ function layoutRows(input: TrafficInput, width: number, top: number, compact: bo
   const shown = cells < input.services.length ? cells - 1 : cells;
   const ordered = shown < input.services.length ? byImportance(input, shown) : input.services;
   const hidden = ordered.slice(shown);
-  const services = new Map(ordered.slice(0, shown).map((key, index) => [key, rects[index]!]));
+  const services = new Map(
+    aboveBypass(input, ordered.slice(0, shown), rects).map((key, index) => [key, rects[index]!]),
+  );
   const leftOf = (service: string): number => services.get(service)?.x ?? width;
   const entries = (input.entries ?? []).slice(0, perRow).sort((a, b) => leftOf(a.service) - leftOf(b.service));
-  const x = input.bypassesEntries ? BYPASS_WIDTH : 0;
+  const x = input.direct ? BYPASS_WIDTH : 0;
   const entryRects =
     entries.length > 0
       ? splitColumns({ ...nextRow(tight ? 24 : 28), x, width: width - x }, equal(entries.length), gap)
@@ -102,6 +104,13 @@ function layoutRows(input: TrafficInput, width: number, top: number, compact: bo
     outside: new Map(outside),
     bottom: Math.max(top, y - gap),
   };
+}
+
+/** Moves the Service that is used directly to the start of the last row, where the line past the entries arrives. */
+function aboveBypass({ direct = '', entries = [] }: TrafficInput, keys: string[], rects: readonly Rect[]): string[] {
+  if (entries.length === 0 || !keys.includes(direct)) return keys;
+  const at = rects.findLastIndex(({ x }) => x === 0);
+  return keys.filter((key) => key !== direct).toSpliced(at, 0, direct);
 }
 
 /** Orders the Services so that the first `shown` are those that most need a card. */

@@ -29,7 +29,7 @@ export function podLine(
   const { x, y, isBeside } = lineStart(grid, slot, taken);
   const lane = service % lanes.length;
   const under = placeAt(grid, Math.max(...taken)).y + grid.height;
-  const turn = Math.min(under + DROP - lane * PITCH, Math.max(under, height) + 1);
+  const turn = under + Math.max(1, Math.min(DROP, Math.ceil((height - under) / 2)) - lane * PITCH);
   return [
     ...(isBeside ? [{ x: x - grid.gutter / 2, y }] : []),
     { x, y },
