@@ -35,7 +35,8 @@ test('a selected pod highlights its siblings, and its causes can be followed fro
   await press('Deployment shop', await find('list', 'Owners and dependents'));
   await expectRelated(3);
 
-  await app.user.click(shopPods()[0]);
+  // A shop pod's latest decision starts with its probe's timer. A cart pod's goes back to kubectl.
+  await app.user.click(document.querySelector('button.pod[aria-label^="cart-"]')!);
   const inspector = await findInspector();
   await click('tab', 'Why', inspector);
   await app.user.click((await within(inspector).findAllByRole('button', { name: 'Follow on the stage' }))[0]);

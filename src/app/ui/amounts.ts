@@ -1,6 +1,6 @@
-/** Formats CPU as a short Kubernetes quantity, such as `37m` or `1.5`. */
+/** Formats CPU as a short Kubernetes quantity, such as `37m` or `1.25`. */
 export const cpuText = (millicores: number): string =>
-  millicores < 1_000 ? `${Math.round(millicores)}m` : String(Math.round(millicores / 100) / 10);
+  millicores < 1_000 ? `${Math.round(millicores)}m` : String(Math.round(millicores / 10) / 100);
 
 /** `412Mi`, `7.8Gi`. */
 export function memoryText(bytes: number): string {

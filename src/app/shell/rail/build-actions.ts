@@ -1,6 +1,6 @@
 import type { SimulationCommand } from '../../../protocol/index.ts';
 import { freeName } from '../../state/free-name.ts';
-import { currentNamespace, store, type Target, voidsStorm } from '../../state/index.ts';
+import { currentNamespace, matches, store, type Target, voidsStorm } from '../../state/index.ts';
 import { ownersOf } from '../../stage/pod-view.ts';
 import type { IconName } from '../../ui/index.ts';
 import { names, portOf, rateOf, servesHttp, servicesOf, specOf, webServices } from './build-targets.ts';
@@ -124,13 +124,8 @@ function selects(service: string, at?: Target): boolean {
   const labels = at.key.startsWith(`pods/${currentNamespace()}/`)
     ? store().world.object(at.key)?.object.metadata.labels
     : undefined;
-  const selector = Object.entries(
-    (store().world.object(`services/${currentNamespace()}/${service}`)?.object['spec']?.selector ?? {}) as Record<
-      string,
-      string
-    >,
-  );
-  return labels !== undefined && selector.length > 0 && selector.every(([key, value]) => labels[key] === value);
+  const matchLabels = store().world.object(`services/${currentNamespace()}/${service}`)?.object['spec']?.selector ?? {};
+  return labels !== undefined && Object.keys(matchLabels).length > 0 && matches({ matchLabels }, labels);
 }
 
 /** Applies a manifest, because `kubectl create` has no StatefulSet subcommand. */

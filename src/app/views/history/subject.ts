@@ -1,4 +1,4 @@
-import type { ObjectRecord } from '../../../protocol/index.ts';
+import { inspectionOf, type ObjectRecord } from '../../../protocol/index.ts';
 import { podView } from '../../stage/pod-view.ts';
 import type { World } from '../../state/index.ts';
 import { ownerKeyOf, recordingOf } from '../drawing/recording.ts';
@@ -7,6 +7,8 @@ import { keyOf, lineageOf, objectsOf, scaledBy, selects } from '../drawing/workl
 import { isInKubeSystem } from '../drawing/records.ts';
 
 const RESOURCES = ['deployments', 'statefulsets', 'daemonsets', 'replicasets', 'cronjobs', 'jobs', 'pods'];
+/** Of workloads that last changed within this time of each other, the one with users is shown. */
+const USED_LEAD_US = 10_000_000;
 
 /** The workloads that nothing else owns, including bare pods, with the user's first. */
 export const workloadsOf = (world: World): ObjectRecord[] =>
@@ -36,10 +38,17 @@ export function subjectOf({ world, subjects, changed, atUs }: Snapshot): ObjectR
     if (workload) return workload;
   }
   const recording = recordingOf(world);
+  const { streams = [] } = inspectionOf(world.get('actors', 'users/traffic'), 'traffic') ?? {};
+  const used = streams.flatMap(({ service }) => world.object(`services/${service}`) ?? []);
   const rank = (workload: ObjectRecord): number => {
     const latest = recording.lives(keyOf(workload), atUs).map(({ versions }) => versions.at(-1)!);
     const isTroubled = latest.some(({ record }) => record && podView(record).tone === 'bad');
-    return latest.reduce((last, version) => Math.max(last, version.atUs), 0) + (isTroubled ? atUs : 0);
+    const leadUs = isTroubled
+      ? atUs + USED_LEAD_US
+      : used.some((service) => serves(service, workload))
+        ? USED_LEAD_US
+        : 0;
+    return latest.reduce((last, version) => Math.max(last, version.atUs), 0) + leadUs;
   };
   const ranked = workloadsOf(world).flatMap((workload) =>
     isInKubeSystem(workload) ? [] : [{ workload, rank: rank(workload) }],

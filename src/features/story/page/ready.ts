@@ -2,7 +2,7 @@ import {
   defaultTopology,
   LATEST_VERSION,
   onVersion,
-  shop as demoShop,
+  plainShop,
   workers,
   type LoggedCommand,
   type SessionFile,
@@ -16,8 +16,8 @@ export interface ReadyStory {
   readonly session: SessionFile;
 }
 
-/** The stories leave out the demo shop's add-ons, which play no part in them. */
-const shop: SessionFile = { ...demoShop, topology: { ...defaultTopology, name: demoShop.topology.name } };
+/** The stories leave out the demo shop's add-ons, probe and large requests, which play no part in them. */
+const shop: SessionFile = { ...plainShop, topology: { ...defaultTopology, name: plainShop.topology.name } };
 
 /** When the shop is open and its pods have been running for a while. */
 const THEN_US = 50_000_000;
