@@ -20,7 +20,8 @@ test("a NetworkPolicy says that it isn't enforced, and blocks users once the net
   await press('Restart with “policy”', await inspector());
   expect(await screen.findAllByTitle(/was blocked/)).not.toEqual([]);
   expect(document.querySelector('.pod__stopped')!.getAttribute('title')).toMatch(
-    /^Traffic from 198\.51\.100\.\d+ to port 80 of shop-.* was blocked: no NetworkPolicy \(access-shop\) allows this ingress\.$/,
+    // A node port replaces the user's address with the node's.
+    /^Traffic from 172\.18\.0\.\d+ to port 80 of shop-.* was blocked: no NetworkPolicy \(access-shop\) allows this ingress\.$/,
   );
 
   await app.user.click(within(await region('Stage')).getAllByRole('button', { name: /^shop-/ })[0]!);

@@ -64,6 +64,7 @@ test('a node whose memory is full shows more than 90% and at most 100%', async (
   const percent = () => Number.parseInt(all('.bars__value', node).at(-1)!.textContent, 10);
   await waitFor(() => expect(percent()).toBeGreaterThan(90));
   expect(percent()).toBeLessThanOrEqual(100);
+  expect(node).toHaveTextContent('Mem. used');
 });
 
 test('presenting works without the Fullscreen API, as on an iPhone', async () => {

@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { Bars } from '../../src/app/stage/nodes/Bars.tsx';
 import { randomCluster } from '../harness/random-cluster.ts';
 
-test.each([2, 3])("the nodes' bars agree with kubectl describe, whatever is in use (seed %i)", async (seed) => {
+test.each([2, 3])("the nodes' bars agree with kubectl describe and top (seed %i)", async (seed) => {
   const cluster = await randomCluster(seed, 3, 5);
   onTestFinished(() => cluster.close());
   const nodes = cluster.store.world.machinesByRole.keys('worker');
@@ -12,8 +12,10 @@ test.each([2, 3])("the nodes' bars agree with kubectl describe, whatever is in u
   for (const node of nodes) {
     const described = await cluster.kubectl(`kubectl describe node ${node}`);
     const [cpu, memory] = [...described.matchAll(/^ {2}(?:cpu|memory) +\S+ \((\d+%)\)/gm)].map(([, share]) => share);
+    const used = Number(/(\d+)%\s*$/.exec(await cluster.kubectl(`kubectl top node ${node}`))?.[1]);
+    const second = used > 90 ? `Mem. used${Math.min(100, used)}%` : `Memory requested${memory}`;
     const { container } = render(<Bars node={node} width={300} count={2} />);
-    expect(container.textContent).toBe(`CPU requested${cpu}Memory requested${memory}`);
+    expect(container.textContent).toBe(`CPU requested${cpu}${second}`);
     cleanup();
   }
 });

@@ -72,8 +72,8 @@ export const stage = {
   cpu: 'CPU',
   memory: 'Memory',
   bar: {
-    cpu: { long: 'CPU requested', short: 'CPU req.', shortest: 'CPU' },
-    memory: { long: 'Memory requested', short: 'Mem. req.', shortest: 'Mem.' },
+    cpu: { long: 'CPU requested', short: 'CPU req.', shortest: 'CPU', used: 'CPU used' },
+    memory: { long: 'Memory requested', short: 'Mem. req.', shortest: 'Mem.', used: 'Mem. used' },
   },
   requested: '{{percent}}% requested',
   used: '{{percent}}% used',

@@ -75,8 +75,8 @@ export const stage: Translation<typeof english> = {
   cpu: 'CPU',
   memory: '메모리',
   bar: {
-    cpu: { long: 'CPU 요청', short: 'CPU 요청', shortest: 'CPU' },
-    memory: { long: '메모리 요청', short: '메모리 요청', shortest: '메모리' },
+    cpu: { long: 'CPU 요청', short: 'CPU 요청', shortest: 'CPU', used: 'CPU 사용' },
+    memory: { long: '메모리 요청', short: '메모리 요청', shortest: '메모리', used: '메모리 사용' },
   },
   requested: '{{percent}}% 요청됨',
   used: '{{percent}}% 사용',

@@ -34,11 +34,14 @@ interface BarProps {
   readonly requested: number;
   /** The request of the pod that the scheduler is trying to place. */
   readonly pending: number;
-  /** As in `kubectl top`, it includes the kernel and the daemons, so it can exceed 1. */
+  /** As in `kubectl top`, it includes the kernel and the daemons. */
   readonly used: number | undefined;
-  /** Shown instead of a percentage. */
+  /** Shown instead of the requested share. */
   readonly value?: string;
 }
+
+/** Above this share, a bar names its use instead of its requests, so that a node without memory doesn't say 0%. */
+const NEARLY_FULL = 0.9;
 
 const shareOf = (amount: number, whole: number): number => (whole > 0 ? amount / whole : 0);
 
@@ -59,22 +62,31 @@ const RequestBars = memo(function RequestBars({ node, width, count, pending }: B
   const pods = keys
     .map((key) => world.object(key)!)
     .map((pod) => ({ color: cssColor(colors.get(versionOf(pod))), requests: requestsOf([pod]), pod }));
-  const each = width / count;
+  // A pending pod's share, such as `+15`, takes room from the label.
+  const each = width / count - (pending ? 36 : 0);
   const length = each >= 134 ? 'long' : each >= 96 ? 'short' : 'shortest';
   const bars = (['cpuMillicores', 'memoryBytes'] as const).map((resource): BarProps => {
     const segments = pods.map(({ color, requests }) => ({
       color,
       share: shareOf(requests[resource], allocatable[resource]),
     }));
-    return {
-      label: t(`bar.${resource === 'cpuMillicores' ? 'cpu' : 'memory'}.${length}`),
+    const name = resource === 'cpuMillicores' ? 'cpu' : 'memory';
+    const bar = {
+      label: t(`bar.${name}.${length}`),
       segments: segments.filter(({ share }) => share > 0),
       requested: segments.reduce((sum, { share }) => sum + share, 0),
       pending: shareOf(pending?.[resource] ?? 0, allocatable[resource]),
-      used: used && shareOf(used[resource], allocatable[resource]),
+      used: used && Math.min(1, shareOf(used[resource], allocatable[resource])),
+    };
+    if (pending || bar.used === undefined || bar.used <= Math.max(NEARLY_FULL, bar.requested)) return bar;
+    return {
+      ...bar,
+      label: t(`bar.${name}.${length === 'shortest' ? length : 'used'}`),
+      value: `${percent(bar.used)}%`,
     };
   });
-  const [fullest] = bars.toSorted((a, b) => b.requested + b.pending - a.requested - a.pending);
+  const fullest =
+    bars.find(({ value }) => value) ?? bars.toSorted((a, b) => b.requested + b.pending - a.requested - a.pending)[0];
   const gpus = Number(record?.object['status']?.allocatable?.[GPU] ?? 0);
   // There is room for two bars, or for one. GPUs come first where a node has any.
   const room = count - (gpus > 0 ? 1 : 0);
@@ -125,7 +137,7 @@ function Bar({ label, segments, requested, pending, used, value }: BarProps) {
       {pending > 0 && (
         <i className="bars__pending" style={{ left: `${100 * requested}%`, width: `${100 * pending}%` }} />
       )}
-      {used !== undefined && <i className="bars__used" style={{ width: `${Math.min(100, used * 100)}%` }} />}
+      {used !== undefined && <i className="bars__used" style={{ width: `${used * 100}%` }} />}
       <span>{label}</span>
       <span className="bars__value">
         {value ?? `${pending > 0 ? `${percent(requested)}+${percent(pending)}` : percent(requested)}%`}

@@ -1,10 +1,10 @@
 import type { TallyRecord, TargetTally, TrafficStreamInspection } from '../../../protocol/index.ts';
-import { bottomOf, clamp, rightOf, type Point } from '../layout/geometry.ts';
+import { bottomOf, clamp, rightOf, type Point, type Rect } from '../layout/geometry.ts';
 import type { Layout } from '../layout/layout.ts';
 import { nodeRegions } from '../layout/node-card.ts';
 import type { Backend } from './backends.ts';
 import { rulesFor, type Entry } from './entries.ts';
-import { entryLine, INSET, usersLine } from './traffic-lines.ts';
+import { clearOfText, entryLine, INSET, usersLine } from './traffic-lines.ts';
 
 /** The path from a Service to one of its backends. */
 export interface EndpointPath {
@@ -97,6 +97,15 @@ export function legsOf(
   return [{ service: front, share: 1, first, points: first }];
 }
 
+/** From where a request reaches a Service's card to its top edge, clear of its name. */
+function across(service: Rect, { x, y }: Point): Point[] {
+  const clear = Math.max(x, clearOfText(service));
+  return [
+    { x: clear, y },
+    { x: clear, y: service.y },
+  ];
+}
+
 /** The users see only the controller of an Ingress or Gateway, which spreads requests evenly over the endpoints. */
 function spread({ answered, failed }: TallyRecord, share: number, own: readonly EndpointPath[]): TargetTally[] {
   if (own.length === 0) return [{ ip: '', answered: 0, failed }];
@@ -130,7 +139,7 @@ export function requestPaths(
       // Timeouts are counted 10 s late, when the pod may no longer be an endpoint.
       const path = own.find(({ backend }) => backend.ip === ip);
       if (!path) return [];
-      const toNode = [...entry, { x: entry.at(-1)!.x, y: service.y }, ...path.line];
+      const toNode = [...entry, ...across(service, entry.at(-1)!), ...path.line];
       const toPod = [...toNode, ...path.inside];
       return [
         { id, points: toPod, count: path.backend.dead ? 0 : answered, version: path.backend.version },

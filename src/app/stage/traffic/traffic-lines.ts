@@ -29,10 +29,13 @@ function lineUp({ services, entries, moreServices }: Traffic, from: Rect, to: Re
   ];
 }
 
+/** The x coordinate between a card's name and its status. */
+export const clearOfText = ({ x, width }: Rect): number => Math.round(x + width * (width > 600 ? 0.62 : 0.5));
+
 /** The line from the users to an entry or a Service. */
 export function usersLine(traffic: Traffic, users: Rect, card: Rect): readonly Point[] {
   if (users.y === card.y) return [users.x, rightOf(card)].map((x) => ({ x, y: centerOf(users).y }));
-  return lineUp(traffic, users, card, Math.round(card.x + card.width * (card.width > 600 ? 0.62 : 0.5)));
+  return lineUp(traffic, users, card, clearOfText(card));
 }
 
 /** The line from an entry up to a Service. It is straight if one is directly above the other. */
