@@ -139,7 +139,11 @@ const cases: readonly Case[] = [
     ],
   ],
   ['liveness', /liveness probe/, [web({ livenessProbe: probe(81) }), 25]],
-  ['readiness', /^All requests to web.*no Ready pods.*readiness probe/, served(web({ readinessProbe: probe(81) }))],
+  [
+    'readiness',
+    /^All requests to web.*no ready endpoints.*readiness probe/,
+    served(web({ readinessProbe: probe(81) })),
+  ],
   ['notReady', /Init:0\/1/, [web({}, { initContainers: [{ name: 'wait', ...shell('sleep 999') }] }), 45]],
   ['quota', /quota keeps web/, ['create quota few --hard=pods=1', 1, web({}, {}, 2), 8]],
   ['admission', /can't create its pods/, [web({}, { serviceAccountName: 'missing' }), 3]],

@@ -73,6 +73,13 @@ test.each([
   expect(said).not.toMatch(/taint|unknown/);
 });
 
+test('nodes that are all cut off stay the cause after their pods are evicted', async () => {
+  const { wait, inject, watch } = await open();
+  await inject('cut', NODES, { peer: 'kube-apiserver' });
+  await wait(420);
+  expect(await watch(1)).toEqual(['partition unhealthyNodes']);
+});
+
 test("pods that a shutdown terminates haven't failed, and without nodes they're Pending", async () => {
   const { kubectl, wait, inject, watch } = await open();
   await inject('shutdown', ['node-1']);

@@ -69,6 +69,9 @@ test('after a zone fails, its workloads come first, and only the one with a disk
   await wait(380);
   expect(draw().sentences[0]).toBe('No power in zone-b. 12 workloads: 1 down, 1 recovered.');
   expect(textsOf(draw())).toEqual(expect.arrayContaining(['Disk in zone-b', "10 workloads aren't affected"]));
+  await kubectl(`kubectl scale deployment ${PREFIX}web --replicas=0`);
+  await wait(5);
+  expect(draw().sentences[0]).toBe('No power in zone-b. 12 workloads: 1 down.');
 });
 
 test('a namespace shows its quota, the pods that it rejects, and who may do what', async () => {

@@ -133,7 +133,13 @@ function conditionOfWorkload({ world, atUs, largeCluster }: Snapshot, family: Ob
   const hasProblem = cause !== undefined || hasFailed || live.some(isStuck) || (isTask && live.some(isLost));
   const isShort = working < counts.desired && (hasProblem || hasLost || largeCluster.exists);
   const health: Health =
-    isShort && working === 0 ? 'down' : isShort || hasProblem ? 'degraded' : hasLost ? 'recovered' : 'fine';
+    isShort && working === 0
+      ? 'down'
+      : isShort || hasProblem
+        ? 'degraded'
+        : hasLost && (isTask || working > 0)
+          ? 'recovered'
+          : 'fine';
   const existing = record.resource === 'deployments' ? live : pods;
   const missing = isTask || largeCluster.exists ? 0 : Math.max(0, counts.desired - existing.length);
   return { ...counts, working, missing, health, cause };

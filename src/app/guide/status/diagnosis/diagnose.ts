@@ -133,7 +133,13 @@ function ranked(problems: readonly Problem[], { recovery }: StatusFacts): Proble
   const failed = problems.filter(({ signs }) => signs.values['phase'] !== undefined);
   const sinceUs = ({ keys, signs }: Problem): number =>
     keys.includes(`nodes/${recovery?.node}`) ? Math.max(...failed.map((one) => one.signs.sinceUs)) + 1 : signs.sinceUs;
-  return problems.toSorted((a, b) => rankOf(a) - rankOf(b) || (rankOf(a) === 0 ? 0 : sinceUs(b) - sinceUs(a)));
+  // A failed node still matters after its pods were evicted, if their replacements have nowhere to go.
+  const isBlocking = problems.some(({ cause }) => cause.id === 'unhealthyNodes');
+  return problems
+    .map((one) =>
+      isBlocking && one.isQuiet && one.signs.values['phase'] === 'over' ? { ...one, isQuiet: false } : one,
+    )
+    .sort((a, b) => rankOf(a) - rankOf(b) || (rankOf(a) === 0 ? 0 : sinceUs(b) - sinceUs(a)));
 }
 
 /** Finds what is wrong at the time of the facts, the most important problem first. */

@@ -242,7 +242,7 @@ export const diagnosis = {
     rebooted: {
       text: "The Service `{{name}}` sent requests to {{pod}}, which hasn't run since {{targetNode}} restarted.",
     },
-    noEndpoints: { text: 'The Service `{{name}}` has no Ready pods.' },
+    noEndpoints: { text: 'The Service `{{name}}` has no ready endpoints.' },
     deadEntry: { text: "The traffic goes to a node that can't answer." },
     servicePort: { text: 'The requests go to port {{port}}, but the Service `{{name}}` has no such port.' },
     localPolicy: { text: 'The traffic policy of `{{name}}` is `Local`, and {{node}} has no Ready pod for it.' },
