@@ -99,7 +99,7 @@ test('with a mouse', async () => {
   expect(complaints).toEqual([]);
 });
 
-test('in the demo shop, a node is dragged over a translucent tray and dropped on the Users bar', async () => {
+test('in the demo shop, a node is dragged above the tray and dropped on the Users bar', async () => {
   const { page, complaints } = await kubeglass.open({ first: true, reducedMotion: true }, '#start=shop');
   await isReady(page);
   await command(page, { type: 'pause' });
@@ -108,8 +108,8 @@ test('in the demo shop, a node is dragged over a translucent tray and dropped on
   await page.mouse.down();
   const { x, y } = (await page.getByRole('group', { name: 'Users' }).getByRole('slider').boundingBox())!;
   await page.mouse.move(x + 100, y + 10, { steps: 8 });
-  const tray = page.getByRole('region', { name: 'Power-off tray' });
-  expect(await tray.evaluate((element) => getComputedStyle(element).backgroundColor)).toMatch(/[,/] 0(\.\d+)?\)$/);
+  const isInHand = (card: Element, at: number[]) => card.contains(document.elementFromPoint(at[0]!, at[1]!));
+  expect(await node(page, 'node-3').evaluate(isInHand, [x + 100, y + 10])).toBe(true);
   await page.mouse.up();
   await node(page, 'node-3 (powered off)').waitFor();
   expect(await page.locator('.users__chosen').count()).toBe(0);

@@ -31,6 +31,8 @@ test('skip a wait, undo the fault, compare the two futures and redo', async () =
   await press(/^Compare/);
   const other = await region('The other future');
   await find('group', 'node-1', other);
+  // A reload now must not leave the guide hidden.
+  expect(localStorage.getItem('kubeglass.settings')).not.toContain('"columnCollapsed":true');
   await app.advanceTo(faultMs + 60_000);
   const differences = await region('Differences');
   await find('button', /nodes\/node-1\s*power\s*on \| off/, differences);
