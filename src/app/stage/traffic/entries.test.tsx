@@ -10,7 +10,7 @@ import { legsOf } from './request-paths.ts';
 const CONTROLLER = 'ingress-nginx/ingress-nginx-controller';
 const [WEB, CART] = ['services/default/web', 'services/default/cart'];
 
-async function open(addOn: { readonly ingress: true } | { readonly gateway: true }) {
+async function open(addOn: { readonly ingress: true; readonly cloud?: false } | { readonly gateway: true }) {
   const tab = await openStore();
   const { playback } = tab.store;
   tab.store.start({
@@ -60,6 +60,7 @@ test('requests pass through the load balancer, or through the Ingress to the Ser
     expect(leg.points.at(-1)!.y).toBe(bottomOf(layout.services.get(leg.service)!));
   }
 
+  expect(entries[0]!.balanced).toBe(true);
   expect(rulesFor(entries, { service: 'default/web', via: 'NodePort' })).toEqual([]);
   await kubectl('scale deployment -n ingress-nginx ingress-nginx-controller --replicas=0');
   await wait(5);
@@ -88,4 +89,12 @@ spec:
     { entry: 'gateways/default/main', service: CART, weight: 1 },
   ]);
   expect(route('other.example')).toEqual([]);
+});
+
+test("without a cloud, an Ingress's address isn't called a load balancer", async () => {
+  const { kubectl, wait, world } = await open({ ingress: true, cloud: false });
+  await kubectl(`patch service -n ${CONTROLLER.replace('/', ' ')} -p '{"spec":{"type":"LoadBalancer"}}'`);
+  await kubectl("create ingress doors --rule='/*=web:80'");
+  await wait(90);
+  expect(entriesOf(world)[0]).toMatchObject({ address: expect.stringMatching(/^172\./), balanced: false });
 });

@@ -92,7 +92,9 @@ export function entriesOf(world: World): Entry[] {
     );
     const address = String(balancer ?? status?.addresses?.[0]?.value ?? '');
     const works = kind === 'LoadBalancer' ? address !== '' : endpointsOf(world, front ?? '').some(({ ready }) => ready);
-    return { key, kind, address, front, balanced: isBalanced(front), works, rules };
+    // Without a cloud, a LoadBalancer Service gets none, and an Ingress has the address of its controller's node.
+    const balanced = world.object(front ?? '')?.object['status']?.loadBalancer?.ingress?.[0] !== undefined;
+    return { key, kind, address, front, balanced, works, rules };
   };
   const controller = (key: string, name: string): string | undefined => {
     const { ingressClassName = 'nginx', gatewayClassName = ingressClassName } = world.object(key)!.object['spec'] ?? {};
