@@ -137,8 +137,11 @@ test('homework goes from hand-out to CSV, with honest, partial, copied, tampered
   expect(csv).toMatch(/^"?'=김민수 <b>"?,3,/m);
 });
 
-test('a stale tab leaves homework that is further along, also after a reload, and offers to open it', async () => {
-  const app = await openApp({ hash: lessonLink({ source: example, translation: '' }, '#homework=') });
+const LINK = lessonLink({ source: example, translation: '' }, '#homework=');
+
+/** Gives a command at the first step, after another tab has saved work that is `further` along. */
+async function openStaleTab() {
+  const app = await openApp({ hash: LINK });
   await start('Bo');
   const key = Object.keys(localStorage).find((name) => name.startsWith('kubeglass.homework:'))!;
   await fixImage(app);
@@ -149,6 +152,11 @@ test('a stale tab leaves homework that is further along, also after a reload, an
   // Another tab saves.
   localStorage.setItem(key, further);
   await app.command({ type: 'kubectl', line: 'get pods' });
+  return { app, key, further };
+}
+
+test('a stale tab leaves homework that is further along, also after a reload, and offers to open it', async () => {
+  const { app, key, further } = await openStaleTab();
   await shows('further along in another tab');
   // Closing the page unmounts the lesson, which forgets its position. A browser's reload doesn't.
   const place = sessionStorage.getItem('kubeglass.lesson')!;
@@ -161,8 +169,6 @@ test('a stale tab leaves homework that is further along, also after a reload, an
   await press('Open', await region('Notices'));
   await says('Will customers get an answer now?');
 });
-
-const LINK = lessonLink({ source: example, translation: '' }, '#homework=');
 
 const waysOn: Record<string, (app: App) => Promise<void>> = {
   Continue: async () => {
@@ -181,15 +187,7 @@ const waysOn: Record<string, (app: App) => Promise<void>> = {
 };
 
 test.each(Object.keys(waysOn))("after a command in a stale tab, %s leads to the other tab's work", async (way) => {
-  const app = await openApp({ hash: LINK });
-  await start('Bo');
-  const key = Object.keys(localStorage).find((name) => name.startsWith('kubeglass.homework:'))!;
-  await fixImage(app);
-  const further = localStorage.getItem(key)!;
-  await press('Start over');
-  await says('Get the pods running');
-  localStorage.setItem(key, further);
-  await app.command({ type: 'kubectl', line: 'get pods' });
+  const { app } = await openStaleTab();
   await app.advanceBy(120_000);
 
   await waysOn[way]!(app);
