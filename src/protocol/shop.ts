@@ -50,9 +50,9 @@ const applied = (body: { readonly metadata: object }) => ({
  * The commands that set up the shop. They're in the log so that they can be explained. They're API requests instead of
  * kubectl commands, so that the first render doesn't need kubectl's code.
  */
-const setupOf = (details: Details): readonly LoggedCommand[] => [
+const setupOf = (fromUs: number, details: Details): readonly LoggedCommand[] => [
   ...objectsOf(details).map(({ group, resource, body }, index): LoggedCommand => ({
-    atUs: 6_000_000 + index * 100_000,
+    atUs: fromUs + index * 100_000,
     command: {
       type: 'api',
       call: index + 1,
@@ -69,7 +69,7 @@ const setupOf = (details: Details): readonly LoggedCommand[] => [
     },
   })),
   // Traffic starts once the pods are ready, so that no request fails.
-  { atUs: 16_000_000, command: { type: 'traffic', service: 'shop', requestsPerSecond: 12 } },
+  { atUs: fromUs + 10_000_000, command: { type: 'traffic', service: 'shop', requestsPerSecond: 12 } },
 ];
 
 /**
@@ -82,25 +82,29 @@ export const shop: SessionFile = {
   revision: CURRENT_REVISION,
   seed: 'shop',
   topology: { ...emptyCluster, name: 'A small shop' },
-  commands: setupOf({
+  // It waits until all three nodes are Ready, so that each gets one shop pod.
+  commands: setupOf(8_000_000, {
     // Ten replicas and the cart still fit on two nodes.
     shop: { ...requesting('600m', '1Gi'), readinessProbe: { httpGet: { path: '/', port: 80 }, periodSeconds: 5 } },
     cart: requesting('750m', '2Gi'),
     service: { type: 'NodePort' },
   }),
-  playheadUs: 48_000_000,
+  playheadUs: 50_000_000,
 };
 
 /** What `#start=shop` opens. Released links and scripts rely on its pod names, so it never changes. */
 export const plainShop: SessionFile = {
   ...shop,
-  commands: setupOf({ shop: requesting('100m', '64Mi'), cart: requesting('100m', '64Mi'), service: {} }),
+  commands: setupOf(6_000_000, { shop: requesting('100m', '64Mi'), cart: requesting('100m', '64Mi'), service: {} }),
+  playheadUs: 48_000_000,
 };
 
 /** Returns how many of a log's commands are initial setup and not the user's. Those can't be undone. */
 export function givenBefore({ commands, topology }: Pick<SessionFile, 'commands' | 'topology'>): number {
   const { storm } = topology;
   if (storm) return commands.filter(({ atUs }) => atUs < storm.fromUs - PREPARATION_US).length;
-  const isShop = topology.name === shop.topology.name && commands[0]?.atUs === shop.commands[0]!.atUs;
+  const isShop =
+    topology.name === shop.topology.name &&
+    [shop, plainShop].some((one) => one.commands[0]!.atUs === commands[0]?.atUs);
   return isShop ? Math.min(shop.commands.length, commands.length) : 0;
 }

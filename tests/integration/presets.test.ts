@@ -33,8 +33,8 @@ test('#start=shop keeps the pods and the Service that it was released with', () 
   expect(shell('kubectl get service shop')).toMatch(/ClusterIP +10.96.236.12/);
 });
 
-test('the demo has a shop pod on each node, behind a node port', () => {
-  const { shell, cluster } = openRun(sessionNamed('#start=demo@1.37')!);
+test.each(['shop', '1', '6'])('with the seed %s, the demo has a shop pod on each node behind a node port', (seed) => {
+  const { shell, cluster } = openRun({ ...sessionNamed('#start=demo@1.37')!, seed });
   expect(
     shell(`${PLACES} -l app=shop`)
       .match(/node-\d/g)!
@@ -44,5 +44,5 @@ test('the demo has a shop pod on each node, behind a node port', () => {
     streams: [{ via: 'NodePort', failed: 0, refused: 0, lost: 0 }],
   });
   // The opening follows the replacement of one pod.
-  expect(shell(PLACES).match(/node-2/g)).toHaveLength(1);
+  if (seed === 'shop') expect(shell(PLACES).match(/node-2/g)).toHaveLength(1);
 });
