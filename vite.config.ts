@@ -1,7 +1,9 @@
 import react from '@vitejs/plugin-react';
+import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { promisify } from 'node:util';
 import { build, defineConfig, type InlineConfig, type Plugin, type Rolldown } from 'vite';
 import { lessonCatalog } from './scripts/lesson-catalog-plugin.ts';
 import { isLessonPageFile } from './scripts/lesson-pages/pages.ts';
@@ -57,9 +59,25 @@ function wordsOf(language: string, chunks: readonly Rolldown.OutputChunk[], html
   return `<template id="words-${language}">${links.join('')}</template>`;
 }
 
+/** Computes the demo shop's first frame in another process, while the page is being bundled. */
+function firstFrame(): Plugin {
+  let computed: Promise<{ stdout: string }>;
+  return {
+    name: 'kubeglass:first-frame',
+    apply: 'build',
+    buildStart() {
+      const words = ['scripts/run-ts.mjs', 'scripts/first-frame/main.ts'];
+      computed = promisify(execFile)(process.execPath, words, { cwd: import.meta.dirname, maxBuffer: Infinity });
+    },
+    async buildEnd() {
+      this.emitFile({ type: 'asset', name: 'first-frame.json', source: (await computed).stdout });
+    },
+  };
+}
+
 /**
- * Inserts `src/first-script.ts` as an async script before the page's own scripts, and passes it the worker's URL. That
- * file explains why.
+ * Inserts `src/first-script.ts` as an async script before the page's own scripts, and passes it the URLs of the
+ * worker and the first frame. That file explains why.
  */
 const simulationFirst: Plugin = {
   name: 'kubeglass:simulation-first',
@@ -75,7 +93,8 @@ const simulationFirst: Plugin = {
       if (!filename.endsWith('index.html')) return html;
       const chunks = Object.values(bundle).filter((file) => file.type === 'chunk');
       const named = (name: string) => Object.keys(bundle).find((file) => file.startsWith(`assets/${name}-`));
-      const first = `<script async src="./${named('first-script')}" data-worker="./${named('worker')}"></script>`;
+      const urls = `data-worker="./${named('worker')}" data-frame="./${named('first-frame')}"`;
+      const first = `<script async src="./${named('first-script')}" ${urls}></script>`;
       const lines = [wordsOf('en', chunks, html), wordsOf('ko', chunks, html), first, '$&'];
       return html.replace('<script type="module"', lines.join('\n    '));
     },
@@ -175,6 +194,7 @@ export default defineConfig({
     lessonCatalog,
     lessonPages(),
     policyMeta,
+    firstFrame(),
     simulationFirst,
     compileHints,
     pageChunks,

@@ -17,6 +17,14 @@ function shownAt(selector) {
   });
 }
 
+/** Runs in the page: when the virtual clock next advances, on the page's clock. */
+function movesAt() {
+  let firstMs;
+  return new Promise((resolve) =>
+    globalThis.kubeglass.when(({ nowMs }) => nowMs > (firstMs ??= nowMs) && (resolve(performance.now()), true)),
+  );
+}
+
 const command = (page, what) => page.evaluate((given) => void globalThis.kubeglass.command(given), what);
 
 /** A first visit with an empty cache; `then` gets the page and the ms from its address to the shop. `slower`: by what factor. */
@@ -36,10 +44,13 @@ async function visit(browser, address, slower, then) {
 export async function measureOpening(browser, address) {
   const median = async (slower) => {
     const times = [];
-    while (times.length < ROUNDS) times.push(await visit(browser, address, slower, (_page, ms) => ms));
-    return times.sort((a, b) => a - b)[ROUNDS >> 1];
+    while (times.length < ROUNDS)
+      times.push(await visit(browser, address, slower, async (page, ms) => [ms, await page.evaluate(movesAt)]));
+    return [0, 1].map((column) => times.map((row) => row[column]).sort((a, b) => a - b)[ROUNDS >> 1]);
   };
-  return { shopMs: await median(1), throttledMs: await median(4) };
+  const [shopMs, movingMs] = await median(1);
+  const [throttledMs, throttledMovingMs] = await median(4);
+  return { shopMs, movingMs, throttledMs, throttledMovingMs };
 }
 
 /** From a click to what it brings. */

@@ -9,9 +9,11 @@ import type { WorkerName } from './protocol/index.ts';
  */
 export interface Begun {
   kubeglassWorker?: Worker | null;
+  /** The JSON of the demo shop's first frame, which the build computed. Empty if its download failed. */
+  kubeglassFrame?: Promise<string>;
 }
 
-const address = document.currentScript?.dataset['worker'];
+const { worker: address, frame } = document.currentScript?.dataset ?? {};
 /** A served page shows a cluster that runs on the server. A link specifies its own session. */
 const isServed = document.querySelector('meta[name="kubeglass-served"]') !== null;
 const isLinked = /^#(s|z|start|lesson|story|storm|open)=/.test(location.hash);
@@ -30,6 +32,10 @@ if (location.protocol === 'file:') {
   // Nothing handles errors yet. The next worker will fail too and report the error.
   worker.onerror = () => void ((window as Begun).kubeglassWorker = null);
   (window as Begun).kubeglassWorker = worker;
+  if (frame && (!isLinked || location.hash === '#start=demo'))
+    (window as Begun).kubeglassFrame = fetch(frame)
+      .then((response) => response.text())
+      .catch(() => '');
 }
 
 // Preload the translations that a first visit is likely to need.

@@ -4,7 +4,7 @@ import './app/ui/base.css';
 import './app/ui/controls.css';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { prefetch, simulationWorker } from './simulation-worker.ts';
+import { loadFirstFrame, prefetch, simulationWorker } from './simulation-worker.ts';
 import { App } from './app/App.tsx';
 import { changeLanguage } from './app/i18n/index.ts';
 import { afterFrame, beforeFrame, nextFrame } from './app/ui/frames.ts';
@@ -18,6 +18,7 @@ import {
   inStep,
   memorySessions,
   socketPort,
+  withFirstFrame,
   withWatchdog,
   workerPort,
   type Connect,
@@ -57,7 +58,7 @@ const embed = embedIn(location.search);
 const feed = createServerFeed();
 const toServer: Connect = (listener) => socketPort(viewerAddress(served!), listener);
 const store = createAppStore({
-  connect: inStep(connect, moments),
+  connect: inStep(withFirstFrame(connect, shop, loadFirstFrame), moments),
   connectUnseen: connect,
   ...(served ? { attach: inStep(withServerFeed(toServer, feed), moments), feed } : {}),
   // An embedded stage belongs to the page around it, not to the reader's own sessions.

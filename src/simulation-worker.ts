@@ -1,4 +1,5 @@
 import type { Begun } from './first-script.ts';
+import { unpackFirstFrame, type FirstFrame, type PackedFirstFrame } from './protocol/first-frame.ts';
 import type { Foresight } from './protocol/index.ts';
 
 /** How long an unused prefetched session is kept in its worker. */
@@ -33,4 +34,9 @@ export function simulationWorker(): Worker {
   next = undefined;
   clearTimeout(patience);
   return worker;
+}
+
+/** The demo shop's first frame. Rejects if `first-script.ts` didn't download it, as in development. */
+export async function loadFirstFrame(): Promise<FirstFrame> {
+  return unpackFirstFrame(JSON.parse((await (window as Begun).kubeglassFrame) ?? '') as PackedFirstFrame);
 }

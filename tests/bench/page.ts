@@ -18,10 +18,12 @@ export function download(): Figure[] {
 }
 
 export function startup(): Figure[] {
-  const { shopMs, throttledMs } = inBrowser('opening');
+  const { shopMs, movingMs, throttledMs, throttledMovingMs } = inBrowser('opening');
   return [
-    { name: 'first live frame, median of five', value: shopMs, unit: 'ms', target: '≤ 1,500' },
-    { name: '… with the CPU throttled 4×', value: throttledMs, unit: 'ms', target: '≤ 2,000' },
+    { name: 'first picture of the demo shop, median of five', value: shopMs, unit: 'ms', target: '≤ 600' },
+    { name: '… until its clock runs', value: movingMs, unit: 'ms', target: '' },
+    { name: 'first picture with the CPU throttled 4×', value: throttledMs, unit: 'ms', target: '≤ 1,000' },
+    { name: '… until its clock runs', value: throttledMovingMs, unit: 'ms', target: '' },
   ];
 }
 
