@@ -9,13 +9,12 @@ import type {
 import { CONFIGURATION } from '../nginx/configuration.ts';
 import { prepareNginx } from '../nginx/entrypoint.ts';
 import { nginxFiles } from '../nginx/image-files.ts';
-import { accessLine, logAt, openLogs } from '../nginx/logs.ts';
+import { accessLog, openLogs } from '../nginx/logs.ts';
 import { answering, load, type Loaded } from '../nginx/server.ts';
-import { portsIn } from '../nginx/site.ts';
 import { optionsOf } from '../tools/options.ts';
 import { rootLacks } from './data-directory.ts';
 import type { Image, ProgramCall } from './image.ts';
-import { clock, mebibytes, print, printEach, serve, versionOf } from './serve.ts';
+import { clock, mebibytes, print, serve, versionOf } from './serve.ts';
 
 const versions = ['1.29.4', '1.28.1', '1.27.5', '1.26.3', '1.25.5', '1.24.0', '1.23.4', '1.22.1', '1.21.6', '1.20.2'];
 const log = (io: ProgramCall['io'], level: string, text: string): string => {
@@ -167,31 +166,29 @@ function served(
   let connections = 0;
   const complain = (text: string): void =>
     errors(`${log(io, 'error', `*${connections} ${text}`).replace('1#1', '29#29')}\n`);
-  let loaded = first;
-  let answer = answering(io, version, loaded, complain);
+  let answer = answering(io, version, first, complain);
+  let logAccess = accessLog(io, first.site, out);
   masters.set(io.files, (next) => {
-    loaded = next;
-    answer = answering(io, version, loaded, complain);
+    answer = answering(io, version, next, complain);
+    logAccess = accessLog(io, next.site, out);
+    listener.ports = next.site.ports;
+    listener.tlsPorts = next.site.tlsPorts;
     errors(`${log(io, 'notice', 'signal 1 (SIGHUP) received from 40, reconfiguring')}\n`);
   });
   const noted = (request: HttpRequest, made: HttpAnswer): HttpAnswer => {
-    const written = accessLine(io, loaded, request, made);
-    if (written) printEach(logAt(io, written.path, out), request, written.line);
+    logAccess(request, made);
     return made;
   };
-  return {
-    get ports(): readonly number[] {
-      return portsIn(loaded.site);
-    },
-    get tlsPorts(): readonly number[] {
-      return portsIn(loaded.site, true);
-    },
+  const listener: { -readonly [Key in keyof Listener]: Listener[Key] } = {
+    ports: first.site.ports,
+    tlsPorts: first.site.tlsPorts,
     http: (request) => {
       connections++;
       const made = answer(request);
       return 'next' in made ? later(made, (one) => noted(request, one)) : noted(request, made);
     },
   };
+  return listener;
 }
 
 function* later(

@@ -46,7 +46,8 @@ export function print(out: (text: string) => void, lines: readonly string[]): vo
 
 /** Prints the line once for each request in a batch. */
 export function printEach(out: (text: string) => void, { requests }: HttpRequest, line: string): void {
-  for (let i = 0; i < requests && i < MOST_LINES; i++) out(`${line}\n`);
+  const text = `${line}\n`;
+  for (let i = 0; i < requests && i < MOST_LINES; i++) out(text);
 }
 
 /** Returns the current time in parts, for servers to assemble in their own log formats. */
@@ -70,14 +71,26 @@ const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', '
 export const longDate = (date: string, between = ' '): string =>
   [date.slice(8, 10), months[Number(date.slice(5, 7)) - 1], date.slice(0, 4)].join(between);
 
+const lastLogTime = { second: NaN, text: '' };
+
+/** Returns the current time as in the Common Log Format: `01/Jan/2025:00:00:12 +0000`. */
+export function commonLogTime(io: Pick<ProgramIo, 'nowUs'>): string {
+  const second = Math.floor(io.nowUs() / 1_000_000);
+  if (second !== lastLogTime.second) {
+    const { date, time } = clock(io);
+    lastLogTime.second = second;
+    lastLogTime.text = `${longDate(date, '/')}:${time} +0000`;
+  }
+  return lastLogTime.text;
+}
+
 /** A request in the combined format of nginx and Apache: `10.244.1.1 - - [01/Jan/2025:00:00:12 +0000] "GET / HTTP/1.1" 200 615 "-" "kube-probe/1.32"`. */
 export function combined(
   io: Pick<ProgramIo, 'nowUs'>,
   { source, method, path, agent }: HttpRequest,
   { status, body }: { readonly status: number; readonly body: string },
 ): string {
-  const { date, time } = clock(io);
-  return `${source} - - [${longDate(date, '/')}:${time} +0000] "${method} ${path} HTTP/1.1" ${status} ${body.length} "-" "${agent}"`;
+  return `${source} - - [${commonLogTime(io)}] "${method} ${path} HTTP/1.1" ${status} ${body.length} "-" "${agent}"`;
 }
 
 /** Resolves a tag to the newest matching full version. A tag with three numbers is used as is. */

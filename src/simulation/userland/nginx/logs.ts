@@ -1,9 +1,10 @@
 import { LimitError } from '../../apimachinery/limit-error.ts';
 import type { HttpAnswer, HttpRequest, ProgramIo } from '../../contracts/programs.ts';
-import { clock, combined, longDate } from '../images/serve.ts';
-import type { Loaded } from './server.ts';
-import { locationFor, serverFor, setting } from './site.ts';
-import { filled } from './visit.ts';
+import { combined, commonLogTime, printEach } from '../images/serve.ts';
+import { RequestCache } from './request-cache.ts';
+import { locationFor, type Scope, serverFor, setting, type Site } from './site.ts';
+import type { Directive } from './syntax.ts';
+import { variableFor, type VisitVariables } from './visit.ts';
 
 const FOLDER = '/var/log/nginx';
 
@@ -16,7 +17,7 @@ const isOutput = (path: string): boolean => /^\/(dev\/std(out|err)|dev\/fd\/[12]
  * Returns a writer for a log path. The image links both default logs to the container's output, unless a volume is
  * mounted over their directory.
  */
-export function logAt({ files }: ProgramIo, path: string, out: Output): Output {
+function logAt({ files }: ProgramIo, path: string, out: Output): Output {
   const isLed = path.startsWith(`${FOLDER}/`) && !files.isVolume(path);
   if (isLed || isOutput(path)) return out;
   return (text) => void files.write(path, text, true);
@@ -28,57 +29,87 @@ export function openLogs(io: ProgramIo, out: Output): Output {
   return logAt(io, `${FOLDER}/error.log`, out);
 }
 
-/** A line of an access log, and the file that it is for. */
-export interface AccessLine {
-  readonly path: string;
-  readonly line: string;
+type AccessLog = (request: HttpRequest, answer: HttpAnswer) => void;
+
+/**
+ * Returns a function that logs requests according to `access_log` and `log_format`. A line is built at the time of its
+ * request, because its length counts toward the node's disk usage.
+ */
+export function accessLog(io: ProgramIo, site: Site, out: Output): AccessLog {
+  const logs = new RequestCache<AccessLog>();
+  return (request, answer) => {
+    try {
+      (logs.get(request) ?? logs.set(request, locationLog(io, site, request, out)))(request, answer);
+    } catch (error) {
+      if (!(error instanceof LimitError)) throw error;
+      // A pattern exceeded its step budget, so the location's own log settings are unknown.
+      printEach(logAt(io, `${FOLDER}/access.log`, out), request, combined(io, request, answer));
+    }
+  };
 }
 
-/** Formats a request according to `access_log` and `log_format`. Returns undefined if it isn't logged. */
-export function accessLine(
-  io: ProgramIo,
-  loaded: Loaded,
-  request: HttpRequest,
-  made: HttpAnswer,
-): AccessLine | undefined {
-  try {
-    return configuredLine(io, loaded, request, made);
-  } catch (error) {
-    if (!(error instanceof LimitError)) throw error;
-    // A pattern exceeded its step budget, so the location's own log settings are unknown.
-    return { path: `${FOLDER}/access.log`, line: combined(io, request, made) };
-  }
-}
-
-function configuredLine(
-  io: ProgramIo,
-  { site }: Loaded,
-  request: HttpRequest,
-  made: HttpAnswer,
-): AccessLine | undefined {
-  const server = serverFor(site, request.port, request.host.replace(/:\d+$/, ''));
-  const [uri, args = ''] = request.path.split(/\?(.*)/s);
-  const [path = `${FOLDER}/access.log`, format = 'combined'] =
-    (server && setting(locationFor(server.scope, uri), 'access_log')) ?? [];
-  if (path === 'off') return undefined;
-  const own = server?.scope.flat().find(({ name, args: [title] }) => name === 'log_format' && title === format);
-  if (!server || !own) return { path, line: combined(io, request, made) };
-  const { date, time } = clock(io);
-  const variables = new Map([
-    ['status', String(made.status)],
-    ['body_bytes_sent', String(made.body.length)],
-    ['bytes_sent', String(made.body.length + 238)],
-    ['time_local', `${longDate(date, '/')}:${time} +0000`],
-    ['request_time', '0.000'],
-    ['request_length', String(70 + request.path.length)],
-    ['connection', '1'],
-    ['pid', '29'],
-  ]);
+/** Returns the log for all requests with this port, host and path. */
+function locationLog(io: ProgramIo, site: Site, { port, host, path }: HttpRequest, out: Output): AccessLog {
+  const server = serverFor(site, port, host.replace(/:\d+$/, ''))?.scope;
+  const [uri, args = ''] = path.split(/\?(.*)/s);
+  const [file = `${FOLDER}/access.log`, title = 'combined'] =
+    (server && setting(locationFor(server, uri), 'access_log')) ?? [];
+  if (file === 'off') return () => {};
+  const write = logAt(io, file, out);
+  const format = server && formatsOf(server).get(title);
+  if (!format) return (request, answer) => printEach(write, request, combined(io, request, answer));
   const around = { version: '', hostname: io.spec.podName, ip: io.ip, nowUs: io.nowUs };
-  const told = { request, around, server: server.scope, uri, args, variables };
-  const [escape, ...texts] = own.args[1]?.startsWith('escape=') ? own.args.slice(1) : ['', ...own.args.slice(1)];
+  return (request, answer) => {
+    const variables = { get: (name: string): string | undefined => LOG_VARIABLES.get(name)?.(entry) };
+    const entry: LogEntry = { request, answer, around, server, uri, args, variables };
+    printEach(write, request, format(entry));
+  };
+}
+
+interface LogEntry extends VisitVariables {
+  readonly answer: HttpAnswer;
+}
+
+type Format = (entry: LogEntry) => string;
+
+/** The variables that have a value only in a log. */
+const LOG_VARIABLES: ReadonlyMap<string, Format> = new Map<string, Format>([
+  ['status', ({ answer }) => String(answer.status)],
+  ['body_bytes_sent', ({ answer }) => String(answer.body.length)],
+  ['bytes_sent', ({ answer }) => String(answer.body.length + 238)],
+  ['time_local', ({ around }) => commonLogTime(around)],
+  ['request_time', () => '0.000'],
+  ['request_length', ({ request }) => String(70 + request.path.length)],
+  ['connection', () => '1'],
+  ['pid', () => '29'],
+]);
+
+const compiledFormats = new WeakMap<Scope, ReadonlyMap<string, Format>>();
+
+/** Returns a server block's log formats by name. Containers with the default configuration share them. */
+function formatsOf(server: Scope): ReadonlyMap<string, Format> {
+  const known = compiledFormats.get(server);
+  if (known) return known;
+  const formats = new Map<string, Format>();
+  for (const one of server.flat())
+    if (one.name === 'log_format' && !formats.has(one.args[0])) formats.set(one.args[0], compileFormat(one, server));
+  compiledFormats.set(server, formats);
+  return formats;
+}
+
+function compileFormat({ args }: Directive, server: Scope): Format {
+  const [escape, ...texts] = args[1]?.startsWith('escape=') ? args.slice(1) : ['', ...args.slice(1)];
   // An empty variable prints as a dash, except with escape=json or escape=none.
   const empty = escape === 'escape=json' || escape === 'escape=none' ? '' : '-';
-  const line = texts.join('').replace(/\$(?:\{\w+\}|\w+)/g, (variable) => filled(variable, told).replace(/^$/, empty));
-  return { path, line };
+  const [start, ...rest] = texts.join('').split(/\$(\{\w+\}|\w+)/);
+  const parts: { readonly variable: Format; readonly after: string }[] = [];
+  for (let i = 0; i < rest.length; i += 2) {
+    const name = rest[i].replace(/[{}]/g, '');
+    parts.push({ variable: LOG_VARIABLES.get(name) ?? variableFor(name, server), after: rest[i + 1] });
+  }
+  return (entry) => {
+    let line = start;
+    for (const { variable, after } of parts) line = line + (variable(entry) || empty) + after;
+    return line;
+  };
 }

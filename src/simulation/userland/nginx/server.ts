@@ -7,8 +7,9 @@ import { resolve } from '../tools/resolver.ts';
 import { CONFIGURATION, readConfiguration } from './configuration.ts';
 import { nginxFiles } from './image-files.ts';
 import { targetOf } from './proxy.ts';
+import { withResponseCache } from './request-cache.ts';
 import { respond } from './respond.ts';
-import { portsIn, type Site, siteOf } from './site.ts';
+import { type Site, siteOf } from './site.ts';
 import type { Directive } from './syntax.ts';
 import type { VisitSurroundings, Waiting } from './visit.ts';
 import { regexpModule } from '../../apimachinery/regexp/lazy.ts';
@@ -62,7 +63,7 @@ export function* load(io: ProgramIo, port: number, path = CONFIGURATION): Waitin
   const missing = io.spec.leniency?.ignoresTlsSettings ? undefined : missingCertificate(read, io);
   if (missing !== undefined) return missing;
   const site = siteOf(read);
-  if (portsIn(site, true).length > 0) io.print(notSimulatedNote('TLS in nginx', 'its ssl ports serve plain HTTP'));
+  if (site.tlsPorts.length > 0) io.print(notSimulatedNote('TLS in nginx', 'its ssl ports serve plain HTTP'));
   const known = new Map<string, string>();
   for (const { host, place } of hostsIn(read, site)) {
     const ip = isAddress(host) ? host : (known.get(host) ?? (yield* resolve(io, host)));
@@ -126,7 +127,11 @@ export function answering(
     complain,
     isForbidden: (path: string) => isForbidden(io, path),
   };
-  return (request) => atOnce(failOnLimit(respond(site, request, around), complain, () => ownPage(500, version)));
+  return withResponseCache(
+    (request, tracked) =>
+      atOnce(failOnLimit(respond(site, request, tracked), tracked.complain, () => ownPage(500, version))),
+    around,
+  );
 }
 
 /** Returns the result directly if the generator doesn't need to wait. */

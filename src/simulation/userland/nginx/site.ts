@@ -14,6 +14,8 @@ export interface Server {
 /** A parsed configuration. */
 export interface Site {
   readonly servers: readonly Server[];
+  readonly ports: readonly number[];
+  readonly tlsPorts: readonly number[];
   /** Addresses by the name of their `upstream`. */
   readonly upstreams: ReadonlyMap<string, readonly string[]>;
 }
@@ -53,10 +55,10 @@ export function siteOf(configuration: readonly Directive[]): Site {
       name,
       block.filter((one) => one.name === 'server').map(({ args }) => args[0]),
     ]);
-  return { servers, upstreams: new Map(upstreams) };
+  return { servers, ports: portsIn(servers), tlsPorts: portsIn(servers, true), upstreams: new Map(upstreams) };
 }
 
-export const portsIn = ({ servers }: Site, onlyTls = false): readonly number[] => [
+const portsIn = (servers: readonly Server[], onlyTls = false): readonly number[] => [
   ...new Set(servers.flatMap(({ ports }) => ports.flatMap(({ port, isTls }) => (isTls || !onlyTls ? port : [])))),
 ];
 

@@ -60,12 +60,12 @@ const isDirectory = ({ around }: Visit, path: string): boolean =>
 
 function directory(visit: Visit, scope: Scope, path: string): Outcome {
   const { around, uri } = visit;
-  const names = around.files.list(path.replace(/(.)\/$/, '$1'));
   for (const index of setting(scope, 'index') ?? ['index.html']) {
     const file = normal(`${path}${filled(index, visit)}`);
     const text = around.files.read(file);
     if (text !== undefined) return served(visit, file, text);
   }
+  const names = around.files.list(path.replace(/(.)\/$/, '$1'));
   if (names === undefined) {
     around.complain(`"${path}index.html" is not found (2: No such file or directory)`);
     return 404;

@@ -2,6 +2,7 @@ import { formatTime } from '../../apimachinery/time.ts';
 import type { HttpAnswer, ProgramFiles, ProgramWait } from '../../contracts/programs.ts';
 import { patternOf } from './patterns.ts';
 import type { Scope, Site } from './site.ts';
+import type { Directive } from './syntax.ts';
 
 export type Waiting<T> = Generator<ProgramWait, T, unknown>;
 
@@ -50,14 +51,16 @@ export interface VisitVariables {
   /** The path without its query; a rewrite changes it. */
   uri: string;
   args: string;
-  /** The variables defined by `set` and by regex captures. */
-  readonly variables: Map<string, string>;
+  /** Variables that take precedence over the built-in ones. */
+  readonly variables: Pick<ReadonlyMap<string, string>, 'get'>;
 }
 
 /** A request on its way through a configuration. */
 export interface Visit extends VisitVariables {
   readonly site: Site;
   readonly around: VisitSurroundings;
+  /** The variables defined by `set` and by regex captures. */
+  readonly variables: Map<string, string>;
   /** The number of internal redirects so far. */
   turns: number;
 }
@@ -68,51 +71,60 @@ export const filled = (text: string, visit: VisitVariables): string =>
     valueOf((braced ?? bare)!, visit),
   );
 
+type Variable = (visit: VisitVariables) => string;
+
+const BUILT_IN: ReadonlyMap<string, Variable> = new Map(
+  Object.entries<Variable>({
+    args: ({ args }) => args,
+    document_uri: ({ uri }) => uri,
+    host: ({ request }) => request.host.replace(/:\d+$/, ''),
+    hostname: ({ around }) => around.hostname,
+    http_host: ({ request }) => request.host,
+    http_user_agent: ({ request }) => request.agent,
+    is_args: ({ args }) => (args === '' ? '' : '?'),
+    nginx_version: ({ around }) => around.version,
+    query_string: ({ args }) => args,
+    remote_addr: ({ request }) => request.source,
+    proxy_add_x_forwarded_for: ({ request }) => request.source,
+    request: ({ request }) => `${request.method} ${request.path} HTTP/1.1`,
+    request_method: ({ request }) => request.method,
+    request_uri: ({ request }) => request.path,
+    scheme: () => 'http',
+    server_addr: ({ around }) => around.ip,
+    server_port: ({ request }) => String(request.port),
+    server_protocol: () => 'HTTP/1.1',
+    time_iso8601: ({ around }) => formatTime(around.nowUs()).replace('Z', '+00:00'),
+    uri: ({ uri }) => uri,
+  }),
+);
+
 export function valueOf(name: string, visit: VisitVariables): string {
-  const { request, around, uri, args, variables } = visit;
-  const own = variables.get(name);
-  if (own !== undefined) return own;
+  return visit.variables.get(name) ?? variableFor(name, visit.server)(visit);
+}
+
+/** Returns the function that computes a variable in a server block. It ignores `set` and regex captures. */
+export function variableFor(name: string, server: Scope): Variable {
   if (name.startsWith('arg_')) {
     const prefix = `${name.slice(4)}=`;
-    return (
+    return ({ args }) =>
       args
         .split('&')
         .find((pair) => pair.startsWith(prefix))
-        ?.slice(prefix.length) ?? ''
-    );
+        ?.slice(prefix.length) ?? '';
   }
-  const header = name.startsWith('http_') ? request.headers?.[name.slice(5).replaceAll('_', '-')] : undefined;
-  if (header !== undefined) return header;
-  const time = formatTime(around.nowUs());
-  const values: Readonly<Record<string, string>> = {
-    args,
-    document_uri: uri,
-    host: request.host.replace(/:\d+$/, ''),
-    hostname: around.hostname,
-    http_host: request.host,
-    http_user_agent: request.agent,
-    is_args: args === '' ? '' : '?',
-    nginx_version: around.version,
-    query_string: args,
-    remote_addr: request.source,
-    proxy_add_x_forwarded_for: request.source,
-    request: `${request.method} ${request.path} HTTP/1.1`,
-    request_method: request.method,
-    request_uri: request.path,
-    scheme: 'http',
-    server_addr: around.ip,
-    server_port: String(request.port),
-    server_protocol: 'HTTP/1.1',
-    time_iso8601: time.replace('Z', '+00:00'),
-    uri,
-  };
-  return values[name] ?? mapped(name, visit) ?? '';
+  const variable = BUILT_IN.get(name) ?? mapVariable(name, server);
+  if (!name.startsWith('http_')) return variable;
+  const header = name.slice(5).replaceAll('_', '-');
+  return (visit) => visit.request.headers?.[header] ?? variable(visit);
+}
+
+function mapVariable(name: string, server: Scope): Variable {
+  const map = server.flat().find((one) => one.name === 'map' && one.args[1] === `$${name}`);
+  return map ? (visit) => mapped(map, visit) : () => '';
 }
 
 /** Returns the value of a variable defined by a `map` block. Source: nginx's documentation, ngx_http_map_module. */
-function mapped(name: string, visit: VisitVariables): string | undefined {
-  const map = visit.server.flat().find((one) => one.name === 'map' && one.args[1] === `$${name}`);
-  if (!map) return undefined;
+function mapped(map: Directive, visit: VisitVariables): string {
   const value = filled(map.args[0], visit);
   const rows = (map.block ?? []).filter((row) => row.name !== 'default');
   const fits = (key: string): boolean =>
