@@ -44,6 +44,8 @@ export class Task implements Runnable, Link<Task> {
   call: Call | undefined;
   /** Inherited from the task that spawned this one. */
   origin: Origin | undefined;
+  /** The record of the packet that this task is responding to. Only packet trails read it. */
+  serving: object | undefined;
   private input: unknown = undefined;
   private entry: QueueEntry | null = null;
   private waitingFor: Waitable | null = null;

@@ -53,6 +53,45 @@ export const isMessage = (span: Span): span is MessageSpan => 'from' in span;
 const NO_PARAMS: WhyParams = Object.freeze({});
 
 /**
+ * A class, because V8 allocates an object literal in the old generation once most of its objects have survived a
+ * collection. Messages do while a cluster starts, so millions of later ones would wait for a full collection.
+ */
+class SentMessage implements MessageSpan {
+  readonly id: SpanId;
+  readonly cause: SpanId;
+  readonly kind: MessageKind;
+  readonly from: string;
+  readonly to: string;
+  readonly method: string;
+  readonly about: string;
+  readonly sentUs: number;
+  receivedUs: number;
+  fate: MessageFate = 'flying';
+
+  constructor(
+    id: SpanId,
+    cause: SpanId,
+    kind: MessageKind,
+    from: string,
+    to: string,
+    method: string,
+    about: string,
+    sentUs: number,
+    receivedUs: number,
+  ) {
+    this.id = id;
+    this.cause = cause;
+    this.kind = kind;
+    this.from = from;
+    this.to = to;
+    this.method = method;
+    this.about = about;
+    this.sentUs = sentUs;
+    this.receivedUs = receivedUs;
+  }
+}
+
+/**
  * Records all messages and marks as a tree of causes. It keeps the last `capacity` spans, and `dropped` counts the
  * older ones. A replay restores them.
  */
@@ -93,7 +132,7 @@ export class Trace {
     receivedUs: number,
   ): MessageSpan {
     const id = this.ring.put(cause, kind, from, to, method, about, sentUs, receivedUs);
-    const span: MessageSpan = { id, cause, kind, from, to, method, about, sentUs, receivedUs, fate: 'flying' };
+    const span = new SentMessage(id, cause, kind, from, to, method, about, sentUs, receivedUs);
     this.mix(sentUs, from, method);
     this.mix(receivedUs, to, about);
     this.onSpan?.(span);

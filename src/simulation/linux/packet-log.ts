@@ -39,6 +39,7 @@ class PacketLog {
   private newest = 0;
   /** Requests by sender, with the most recent sender last. */
   private readonly requests = new Map<string, Request[]>();
+  private latest: { readonly by: string; readonly group: string | boolean; readonly own: Request[] } | undefined;
   private readonly kept: FollowedRequest[] = [];
   private readonly commands: FollowedRequest[] = [];
   /** Each task's DNS lookups that no connection has used yet. */
@@ -84,15 +85,24 @@ class PacketLog {
   }
 
   private begin({ by, service, isCommand = false }: Asker): Request {
-    const request: Request = { id: ++this.newest, by, ...(service === undefined ? {} : { service }), names: [] };
-    const key = `${by} ${service ?? isCommand}`;
-    const own = this.requests.get(key) ?? [];
+    const id = ++this.newest;
+    const request: Request = service === undefined ? { id, by, names: [] } : { id, by, service, names: [] };
+    const own = this.requestsOf(by, service ?? isCommand);
     own.push(request);
     if (own.length > MOST_REQUESTS) own.shift();
+    return request;
+  }
+
+  /** Returns a sender's requests, and makes it the most recent sender. */
+  private requestsOf(by: string, group: string | boolean): Request[] {
+    if (this.latest?.by === by && this.latest.group === group) return this.latest.own;
+    const key = `${by} ${group}`;
+    const own = this.requests.get(key) ?? [];
     this.requests.delete(key);
     this.requests.set(key, own);
     if (this.requests.size > MOST_ASKERS) this.requests.delete(this.requests.keys().next().value!);
-    return request;
+    this.latest = { by, group, own };
+    return own;
   }
 }
 

@@ -27,12 +27,10 @@ export interface PacketTrail {
 }
 
 const MOST_ONWARD = 3;
-/** The hop whose packet each task is responding to. */
-const serving = new WeakMap<Task, Written<PacketHop> | undefined>();
 
 /** Records a request under the packet that `task` is responding to. Returns false if there is none. */
 export function addOnward(task: Task | null, request: FollowedRequest): boolean {
-  const hop = task && serving.get(task);
+  const hop = task?.serving as Written<PacketHop> | undefined;
   if (!hop) return false;
   const { onward = [] } = hop;
   if (onward.length < MOST_ONWARD) hop.onward = [...onward, request];
@@ -82,10 +80,10 @@ export class HopWriter {
   /** Runs the server's response in `task`, so that the requests that it makes are recorded under this hop. */
   *serve(task: Task | null, response: Process<unknown>): Process<unknown> {
     if (!task) return yield* response;
-    const outer = serving.get(task);
-    serving.set(task, this.hop);
+    const outer = task.serving;
+    task.serving = this.hop;
     const reply = yield* response;
-    serving.set(task, outer);
+    task.serving = outer;
     return reply;
   }
 

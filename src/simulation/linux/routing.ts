@@ -46,6 +46,8 @@ export class Routing {
   private readonly kernel: Kernel;
   private readonly ownerOf: (ip: string) => Kernel | undefined;
   private readonly leadsTo: (ip: string) => boolean;
+  /** The name of the random stream that chooses endpoints. */
+  private natStream: string | undefined;
 
   /** `leadsTo` returns whether the network between machines has a route to an address. */
   constructor(kernel: Kernel, ownerOf: (ip: string) => Kernel | undefined, leadsTo: (ip: string) => boolean) {
@@ -77,8 +79,8 @@ export class Routing {
   }
 
   /** Routes a packet from another machine or a local daemon to a local port, a local pod, or onward. */
-  *forward(packet: Packet, sender: Sender): Process<unknown> {
-    return yield* this.pass(packet, '', NEIGHBOUR_US * 10, sender);
+  forward(packet: Packet, sender: Sender): Process<unknown> {
+    return this.pass(packet, '', NEIGHBOUR_US * 10, sender);
   }
 
   private *pass(packet: Packet, about: string, timeoutUs: number, sender?: Sender): Process<unknown> {
@@ -93,7 +95,7 @@ export class Routing {
 
   private *lead(packet: Packet, about: string, timeoutUs: number, sender?: Sender, hop?: HopWriter): Process<unknown> {
     const { kernel } = this;
-    const { engine, id } = kernel.actor;
+    const { engine } = kernel.actor;
     const loopback = LOOPBACK.test(packet.ip);
     const flow: Flow = {
       ip: packet.ip,
@@ -108,7 +110,9 @@ export class Routing {
     const { turn } = packet;
     const verdict = kernel.netfilter.translate(
       flow,
-      turn === undefined ? (bound) => engine.random.stream(`${id}/nat`).int(bound) : (bound) => turn % bound,
+      turn === undefined
+        ? (bound) => engine.random.stream((this.natStream ??= `${kernel.actor.id}/nat`)).int(bound)
+        : (bound) => turn % bound,
     );
     hop?.judged(verdict, verdict && kernel.netfilter.rulesFor?.(flow));
     if (verdict === 'reject') return REFUSED;

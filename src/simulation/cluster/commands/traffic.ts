@@ -53,6 +53,7 @@ function targetOf(cluster: ClusterControl, command: TrafficCommand): TrafficTarg
   const nodePort = port.nodePort ?? 0;
   const localOnly = nodePort > 0 && externalTrafficPolicy === 'Local';
   const balancer = cluster.assembly.provider && status?.loadBalancer?.ingress?.[0]?.ip;
+  const withPort: TrafficCommand = { ...command, port: port.port };
   return {
     service,
     port: port.port,
@@ -62,7 +63,7 @@ function targetOf(cluster: ClusterControl, command: TrafficCommand): TrafficTarg
     localOnly,
     path,
     host,
-    recreated: () => recreatedTarget(cluster, { ...command, port: port.port }, metadata?.uid),
+    recreated: () => recreatedTarget(cluster, withPort, metadata?.uid),
   };
 }
 

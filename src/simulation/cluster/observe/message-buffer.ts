@@ -5,11 +5,15 @@ import type { Relevance } from './relevance.ts';
 /** Beyond this many messages between two frames, the older ones are reported only as rates. */
 const MAX_MESSAGES = 400;
 
+type Rate = { -readonly [K in keyof LinkRate]: LinkRate[K] };
+
 /** Collects messages for the next frame and keeps track of those that are still in flight. */
 export class MessageBuffer {
   private messages: MessageSpan[] = [];
   private flying: MessageSpan[] = [];
-  private readonly skipped = new Map<string, { -readonly [K in keyof LinkRate]: LinkRate[K] }>();
+  private readonly skipped: Rate[] = [];
+  /** The same rates by sender and receiver, so that counting a message doesn't build a key. */
+  private readonly ratesBetween = new Map<string, Map<string, Rate[]>>();
   private readonly relevance: Relevance;
   private readonly placeOf: (actor: string) => string;
 
@@ -35,8 +39,8 @@ export class MessageBuffer {
   take(): Pick<Frame, 'messages' | 'fates' | 'rates'> {
     const fates = this.readFates();
     const kept = this.messages.splice(0);
-    const rates = [...this.skipped.values()];
-    this.skipped.clear();
+    const rates = this.skipped.splice(0);
+    this.ratesBetween.clear();
     for (const span of kept) if (span.fate === 'flying' || span.fate === 'held') this.flying.push(span);
     return { messages: kept.map((span) => ({ ...span, background: !this.relevance.matters(span) })), fates, rates };
   }
@@ -44,16 +48,21 @@ export class MessageBuffer {
   clear(): void {
     this.messages = [];
     this.flying = [];
-    this.skipped.clear();
+    this.skipped.length = 0;
+    this.ratesBetween.clear();
   }
 
   private countRate({ kind, from: sender, to: receiver }: MessageSpan): void {
     const from = this.placeOf(sender);
     const to = this.placeOf(receiver);
-    const key = `${from}|${to}|${kind}`;
-    const known = this.skipped.get(key);
-    if (known) known.count++;
-    else this.skipped.set(key, { from, to, kind, count: 1 });
+    let receivers = this.ratesBetween.get(from);
+    if (!receivers) this.ratesBetween.set(from, (receivers = new Map<string, Rate[]>()));
+    let rates = receivers.get(to);
+    if (!rates) receivers.set(to, (rates = []));
+    for (const known of rates) if (known.kind === kind) return void known.count++;
+    const rate: Rate = { from, to, kind, count: 1 };
+    rates.push(rate);
+    this.skipped.push(rate);
   }
 
   /** Returns the outcome of the messages that were in flight at the last frame. */

@@ -102,7 +102,8 @@ function ask(
     requestCpuUs === 0 ? undefined : (kernel.cpuOf(process).work(nowUs, requests ?? 1, requestCpuUs) ?? NEVER_US);
   const tls = packet.secure ? tlsOf(record, server, packet.port, options.leniency) : undefined;
   if (http !== undefined && 'next' in http) return later(http, afterUs ?? 0, tls);
-  return { outcome: 'open', http, ...tls, ...(afterUs === undefined ? {} : { afterUs }) };
+  const open = afterUs === undefined ? { outcome: 'open' as const, http } : { outcome: 'open' as const, http, afterUs };
+  return tls ? { ...open, ...tls } : open;
 }
 
 type Tls = { readonly tls: 'absent' | 'unsimulated' } | undefined;
@@ -130,8 +131,10 @@ function requestOf({ sandbox }: ContainerRecord, packet: PacketRequest, hostAddr
   const { ip } = sandbox.status;
   const name = host ?? (port === 80 ? packet.ip : `${packet.ip}:${port}`);
   const sender = seenFrom(source, ip, hostAddress);
+  const request: HttpRequest = { path, port, method, agent, host: name, requests, source: sender };
+  if (data === undefined && headers === undefined) return request;
   return {
-    ...{ path, port, method, agent, host: name, requests, source: sender },
+    ...request,
     ...(data === undefined ? {} : { data }),
     ...(headers === undefined ? {} : { headers }),
   };

@@ -20,10 +20,14 @@ export function writeLine(runtime: Runtime, record: ContainerRecord, line: strin
 export function writeText(runtime: Runtime, record: ContainerRecord, text: string): void {
   if (text === '') return;
   record.console?.write(text);
-  const lines = text.split('\n');
-  lines[0] = record.openLine + lines[0];
-  let open = lines.pop()!;
-  for (const line of lines) append(runtime, record, line);
+  let open = record.openLine;
+  let start = 0;
+  for (let end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', start)) {
+    append(runtime, record, open + text.slice(start, end));
+    open = '';
+    start = end + 1;
+  }
+  open += text.slice(start);
   for (; open.length > MAX_LINE_LENGTH; open = open.slice(MAX_LINE_LENGTH))
     append(runtime, record, open.slice(0, MAX_LINE_LENGTH), true);
   record.openLine = open;

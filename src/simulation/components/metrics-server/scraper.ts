@@ -79,11 +79,11 @@ export class Scraper {
     const containers = new Map<string, MetricsPoint>();
     const pods = new Map<string, string[]>();
     for (const [name, { atUs, node, containers: found }] of answers) {
-      nodes.set(name, { ...node, atUs });
+      nodes.set(name, { atUs, ...node });
       for (const { namespace, pod, container, ...point } of found) {
         const owner = `${namespace}/${pod}`;
         const key = `${owner}/${container}`;
-        containers.set(key, { ...point, atUs });
+        containers.set(key, { atUs, ...point });
         const keys = pods.get(owner);
         if (keys) keys.push(key);
         else pods.set(owner, [key]);

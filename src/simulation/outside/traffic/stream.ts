@@ -44,6 +44,7 @@ const BROWSER = 'Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefo
 /** The number of distinct user addresses. They're in a documentation range from RFC 5737. */
 const USERS = 200;
 
+type Writable<T> = { -readonly [Key in keyof T]: T[Key] };
 type Reply = PacketAnswer | { readonly outcome: 'timeout' } | NetworkFailure;
 
 /** An even stream of requests to one port of one Service. Requests don't wait for each other. */
@@ -53,6 +54,8 @@ export class RequestStream {
   target: TrafficTarget;
   private readonly tally = new Tally();
   private readonly sinceUs: number;
+  /** The Service's key. The trace keeps one for every packet, so they share this string. */
+  private readonly about: string;
   private sent = 0;
   private running = false;
   private readonly self: Actor;
@@ -63,6 +66,7 @@ export class RequestStream {
   constructor(self: Actor, target: TrafficTarget, visits: Visits, onSecond: (second: TallyRecord) => void) {
     this.self = self;
     this.target = target;
+    this.about = `services/${target.service}`;
     this.visits = visits;
     this.router = new Router(self, visits.gates);
     this.onSecond = onSecond;
@@ -128,22 +132,23 @@ export class RequestStream {
     const trail: PacketTrail = { hops: [] };
     const reply = yield* gate ? this.send(requests, turn, gate, trail) : nobodyThere();
     const status = 'outcome' in reply && reply.outcome === 'open' ? reply.http?.status : undefined;
-    const { hops: _, request: followedRequest, ...way } = trail;
-    const request: RequestRecord = {
+    const request: Writable<RequestRecord> = {
       askedUs,
       tookUs: engine.nowUs - askedUs,
       outcome: outcomeOf(reply),
       // Uses the response's span, whose causes cover the whole path, or else the span of the packet that was sent.
       span: gate ? Math.max(first, engine.span) : 0,
-      entered: gate?.machine.name ?? '',
-      ...way,
-      ...(followedRequest ? { request: followedRequest.id } : {}),
-      ...(status === undefined ? {} : { status }),
+      entered: trail.entered ?? gate?.machine.name ?? '',
     };
-    if (this.tally.add(request, requests) && followedRequest) packetLogOf(engine).keep(followedRequest);
+    if (trail.rule !== undefined) request.rule = trail.rule;
+    if (trail.ip !== undefined) request.ip = trail.ip;
+    if (trail.stopped) request.stopped = true;
+    if (trail.request) request.request = trail.request.id;
+    if (status !== undefined) request.status = status;
+    if (this.tally.add(request, requests) && trail.request) packetLogOf(engine).keep(trail.request);
   }
 
-  private *send(requests: number, turn: number, gate: Gate, trail: PacketTrail): Process<Reply> {
+  private send(requests: number, turn: number, gate: Gate, trail: PacketTrail): Process<Reply> {
     const { service, port, clusterIP, balancer, path, host } = this.target;
     const nodePort = balancer ? 0 : this.target.nodePort;
     const packet = {
@@ -153,19 +158,19 @@ export class RequestStream {
       path,
       source: `198.51.100.${1 + (turn % USERS)}`,
       agent: BROWSER,
-      ...(host ? { host } : {}),
-      ...(port === HTTPS ? { secure: true } : {}),
       forwarded: true,
       trail,
+      ...(host ? { host } : {}),
+      ...(port === HTTPS ? { secure: true } : {}),
       ...(requests > 1 ? { requests, turn } : {}),
     };
     const { engine } = this.self;
     const sending = engine.network.call<Reply>(this.self, gate.kernel, 'packet', methodOf(packet), packet, {
       kind: 'packet',
-      about: `services/${service}`,
+      about: this.about,
       timeoutUs: PATIENCE_US,
     });
-    return yield* followed(engine, { by: 'users', service }, packet, sending);
+    return followed(engine, { by: 'users', service }, packet, sending);
   }
 }
 

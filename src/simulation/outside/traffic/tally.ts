@@ -65,22 +65,20 @@ export class Tally {
    */
   close(): boolean {
     const { second, last } = this;
-    const answers = second.answered + second.failed;
+    const { answered, failed, refused, lost } = second;
+    const answers = answered + failed;
     const latencyUs = answers === 0 ? 0 : Math.floor(this.waitedUs / answers);
-    this.last = { ...second, latencyUs, slowestUs: this.slowestUs };
+    this.last = { answered, failed, refused, lost, latencyUs, slowestUs: this.slowestUs };
     this.second = none();
     this.waitedUs = this.slowestUs = 0;
     this.example = undefined;
     this.targets.clear();
-    const same =
-      second.answered === last.answered &&
-      second.failed === last.failed &&
-      second.refused === last.refused &&
-      second.lost === last.lost;
+    const same = answered === last.answered && failed === last.failed && refused === last.refused && lost === last.lost;
     return !same || latencyUs > last.latencyUs * 1.25 || latencyUs < last.latencyUs * 0.8;
   }
 
   inspect(): TrafficOutcome & Pick<TrafficStreamInspection, 'last'> {
-    return { ...this.all, last: this.last };
+    const { answered, failed, refused, lost } = this.all;
+    return { answered, failed, refused, lost, last: this.last };
   }
 }
