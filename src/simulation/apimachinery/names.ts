@@ -21,14 +21,16 @@ export function generateName(base: string, randomInt: RandomInt): string {
   return base.slice(0, MAX_BASE_LENGTH) + randomSuffix(RANDOM_LENGTH, randomInt);
 }
 
-const HEX: readonly string[] = Array.from({ length: 0x1_0000 }, (_, i) => i.toString(16).padStart(4, '0'));
+const BYTES: readonly string[] = Array.from({ length: 0x100 }, (_, i) => i.toString(16).padStart(2, '0'));
+/** Formats a 16-bit number as four digits. */
+const hex = (value: number): string => BYTES[value >> 8]! + BYTES[value & 0xff]!;
 
 /** Generates a random version 4 UUID for an object's uid. */
 export function generateUid(randomInt: RandomInt): string {
-  const version = HEX[0x4000 + randomInt(0x1000)]!;
-  const variant = HEX[0x8000 + randomInt(0x4000)]!;
+  const version = hex(0x4000 + randomInt(0x1000));
+  const variant = hex(0x8000 + randomInt(0x4000));
   // Concatenates with +, because a template literal would convert each part to a string.
-  let uid = HEX[randomInt(0x1_0000)]! + HEX[randomInt(0x1_0000)]! + '-';
-  uid += HEX[randomInt(0x1_0000)]! + '-' + version + '-' + variant + '-';
-  return uid + HEX[randomInt(0x1_0000)]! + HEX[randomInt(0x1_0000)]! + HEX[randomInt(0x1_0000)]!;
+  let uid = hex(randomInt(0x1_0000)) + hex(randomInt(0x1_0000)) + '-';
+  uid += hex(randomInt(0x1_0000)) + '-' + version + '-' + variant + '-';
+  return uid + hex(randomInt(0x1_0000)) + hex(randomInt(0x1_0000)) + hex(randomInt(0x1_0000));
 }

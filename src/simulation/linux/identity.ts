@@ -19,8 +19,21 @@ export interface Claim extends CapabilityChange {
   readonly groups?: readonly number[];
 }
 
-const entries = (text: string): string[][] =>
-  text.split('\n').flatMap((line) => (line === '' ? [] : [line.split(':')]));
+type Entries = readonly (readonly string[])[];
+
+const parsed = new Map<string, Entries>();
+const MAX_PARSED = 16;
+const MAX_SHARED_LENGTH = 16_384;
+
+/** Parses /etc/passwd or /etc/group. The containers of an image share the result. */
+function entries(text: string): Entries {
+  const known = parsed.get(text);
+  if (known) return known;
+  const rows = text.split('\n').flatMap((line) => (line === '' ? [] : [line.split(':')]));
+  if (parsed.size >= MAX_PARSED) parsed.clear();
+  if (text.length <= MAX_SHARED_LENGTH) parsed.set(text, rows);
+  return rows;
+}
 
 /**
  * Looks up a user in /etc/passwd and /etc/group. An unknown UID gets GID 0 and no group memberships. The kernel keeps

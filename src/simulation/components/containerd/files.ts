@@ -82,7 +82,7 @@ export class ContainerFiles {
     this.isReadOnly = readOnlyRootfs === true;
     this.image = image;
     for (const path of image?.keys() ?? [])
-      for (let at = parent(path); at !== '/'; at = parent(at)) this.directories.add(at);
+      for (let at = parent(path); !this.directories.has(at); at = parent(at)) this.directories.add(at);
     // The runtime creates the working directory if the image lacks it.
     for (let at = workingDir; at.length > 1; at = parent(at)) this.directories.add(at);
     this.disk = disk;
@@ -258,16 +258,15 @@ export class ContainerFiles {
         if (name.startsWith(below) && name !== below) names.add(name.slice(below.length).split('/')[0]);
     if (names.size === 0 && !this.isDirectory(path)) return undefined;
     const prefix = path === '/' ? '/' : `${path}/`;
-    for (const known of [
-      ...this.layer.keys(),
-      ...[...(this.image?.keys() ?? [])].filter((one) => !this.removed.has(one)),
-      ...this.directories,
-      ...this.mounts.map(({ containerPath }) => containerPath),
-    ]) {
-      if (!known.startsWith(prefix) || known.length === prefix.length) continue;
-      // A mount hides the files underneath it.
-      if (files === this.layer || this.mounts.some(({ containerPath }) => containerPath === known))
-        names.add(known.slice(prefix.length).split('/')[0]);
+    const add = (known: string): void => {
+      if (known.length > prefix.length && known.startsWith(prefix)) names.add(known.slice(prefix.length).split('/')[0]);
+    };
+    for (const { containerPath } of this.mounts) add(containerPath);
+    // A mount hides the files underneath it.
+    if (files === this.layer) {
+      for (const known of this.layer.keys()) add(known);
+      for (const known of this.image?.keys() ?? []) if (!this.removed.has(known)) add(known);
+      for (const known of this.directories) add(known);
     }
     return [...names].sort((a, b) => (a < b ? -1 : a > b ? 1 : 0));
   }

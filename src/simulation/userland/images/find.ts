@@ -45,10 +45,12 @@ export const ENTRYPOINT = 'docker-entrypoint.sh';
 function ownProgram({ programs, prepare }: Image, name: string): ImageProgram | undefined {
   if (programs && Object.hasOwn(programs, name)) return programs[name];
   if (!prepare || !/^(docker-)?entrypoint(\.sh)?$/.test(name)) return undefined;
-  return function* (call) {
-    const next = yield* prepare({ ...call, words: call.words.slice(1) });
-    return typeof next === 'number' ? next : yield* call.become(next);
-  };
+  return (call) => runEntrypoint(prepare, call);
+}
+
+function* runEntrypoint(prepare: NonNullable<Image['prepare']>, call: ProgramCall): ReturnType<ImageProgram> {
+  const next = yield* prepare({ ...call, words: call.words.slice(1) });
+  return typeof next === 'number' ? next : yield* call.become(next);
 }
 
 /** Finds what a name or path runs in a container. Anything but the image's own programs needs `toolsModule`. */
@@ -66,22 +68,27 @@ export function programOf(image: string, name: string, tool: ContainerTool | und
 }
 
 /** Adapts an image's program so that a shell can call it. */
-const asTool = (program: ImageProgram): ContainerTool =>
-  function* (call) {
-    const { words, out, err, io, variables } = call;
-    // A terminal's or container's stdin has no known end, so it isn't read ahead.
-    const input = call.input.isOpen === true ? '' : yield* readAll(call.input);
-    return yield* program({
-      words,
-      input,
-      out,
-      err,
-      io,
-      folder: call.shell.folder,
-      variables,
-      become: (next) => become(call, next),
-    });
-  };
+const asTool =
+  (program: ImageProgram): ContainerTool =>
+  (call) =>
+    runAsTool(program, call);
+
+/** Not a closure, because every generator function has its own prototype, which slows down the code that resumes it. */
+function* runAsTool(program: ImageProgram, call: ContainerCall): ReturnType<ImageProgram> {
+  const { words, out, err, io, variables } = call;
+  // A terminal's or container's stdin has no known end, so it isn't read ahead.
+  const input = call.input.isOpen === true ? '' : yield* readAll(call.input);
+  return yield* program({
+    words,
+    input,
+    out,
+    err,
+    io,
+    folder: call.shell.folder,
+    variables,
+    become: (next) => become(call, next),
+  });
+}
 
 function* become(call: ContainerCall, words: readonly string[]): ReturnType<ProgramCall['become']> {
   if (call.world.find(words[0])) return yield* call.call(words);
