@@ -8,7 +8,7 @@ import type { Figure } from './table.ts';
 const SECOND_US = 1_000_000;
 const ROUNDS = 5;
 
-const large = { cpu: '32', memory: '128Gi' } as const;
+export const large = { cpu: '32', memory: '128Gi' } as const;
 
 export function booted(topology: Topology): Cluster {
   const cluster = Cluster.create({ seed: 'bench', topology });
@@ -17,7 +17,7 @@ export function booted(topology: Topology): Cluster {
 }
 
 /** Returns the CPU seconds from apply until every Deployment reports that all of its replicas are ready. */
-function rollOut(cluster: Cluster, deployments: number, replicas: number): number {
+export function rollOut(cluster: Cluster, deployments: number, replicas: number): number {
   const done = (name: string): boolean =>
     cluster.object(`deployments/default/${name}`)?.status?.readyReplicas === replicas;
   return cpuSeconds(() => {
@@ -32,8 +32,8 @@ function rollOut(cluster: Cluster, deployments: number, replicas: number): numbe
 }
 
 /**
- * The main benchmark: 1,000 pods on 10 nodes, then the cost per pod for 10,000 on 100. The first run includes JIT
- * compilation. The others measure a warm process, like a worker that has been running for a while.
+ * The main benchmark: 1,000 pods on 10 nodes, then the cost per pod for 10,000 on 100. It measures a warm
+ * process, like a worker that has been running for a while.
  */
 export function deployments(): Figure[] {
   const times: number[] = [];
@@ -48,7 +48,6 @@ export function deployments(): Figure[] {
       unit: 'CPU s',
       target: '≤ 1 (peer: 43)',
     },
-    { name: '… in a process that has just started', value: times[0], unit: 'CPU s', target: '' },
     {
       name: '10,000 pods on 100 nodes: cost per pod, ratio to 1,000',
       value: tenThousand / 10 / thousand,

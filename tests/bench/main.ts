@@ -5,6 +5,7 @@ import { deployments, idle, scale, up } from './cluster.ts';
 import { doors } from './services.ts';
 import { endurance } from './endurance.ts';
 import { wakeUps } from './engine.ts';
+import { cold, reopen } from './fresh-process.ts';
 import { http, terminal } from './http.ts';
 import { packageSize } from './package.ts';
 import { download, fleet, load, middle, newcomer, page, startup, views, world } from './page.ts';
@@ -25,6 +26,7 @@ const ofFeatures = import.meta.glob<Benchmarks>('../../src/features/*/tests/benc
 const benches: Benchmarks = {
   engine: wakeUps,
   deployments,
+  cold,
   idle,
   scheduler,
   doors,
@@ -35,6 +37,7 @@ const benches: Benchmarks = {
   terminal,
   scrub,
   fork,
+  reopen,
   ...Object.fromEntries(Object.values(ofFeatures).flatMap((own) => Object.entries(own))),
   endurance: () => endurance(minutes),
   package: packageSize,
