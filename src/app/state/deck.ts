@@ -20,6 +20,7 @@ export interface DeckState {
 export interface SlidePlayer {
   show(index: number): Promise<void>;
   walk(by: 1 | -1): Promise<void>;
+  whenComplete(): Promise<unknown>;
 }
 
 /** The user's bookmarks, which are also slides. Without a slide player, showing one only goes to its time. */
@@ -76,6 +77,11 @@ export class Deck {
   /** Handles one press of a clicker. Presses take effect in order. */
   async walk(by: 1 | -1): Promise<void> {
     return (await this.load())?.walk(by);
+  }
+
+  /** Resolves when no slide is being made in the background any more. Wait for this before exporting the deck. */
+  async whenComplete(): Promise<void> {
+    if (this.slides.length > 0) await (await this.load())?.whenComplete();
   }
 
   /** Reveals the hidden parts of the current slide. */

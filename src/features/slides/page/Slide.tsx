@@ -6,6 +6,7 @@ import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
 import { DocumentView } from '../../../app/guide/document/DocumentView.tsx';
 import { compact, type Block, type GuideDocument } from '../../../app/guide/document/model.ts';
+import { isPlaceholder } from '../logic/placeholders.ts';
 import { slideContent } from './blocks.ts';
 import { commandsOn, pressButton, pressNth } from './buttons.ts';
 import { figureDocument } from './figure.ts';
@@ -46,10 +47,11 @@ export function Slide({ presenting }: { readonly presenting: boolean }) {
       !showsVotes && { kind: 'note', text: tGuide('votes', { count: votes.reduce((sum, one) => sum + one, 0) }) },
     isLast && !presenting && { kind: 'actions', actions: [{ label: t('explore'), run: leave }] },
   );
+  const ready = total - slides.filter(isPlaceholder).length;
   const document: GuideDocument = {
     source: 'slides',
     label: t('place', { at: at + 1, count: total }),
-    eyebrow: t('title'),
+    eyebrow: ready < total ? t('pending.progress', { ready }) : t('title'),
     progress: { current: at + 1, total, label: tGuide('progress', { current: at + 1, total }) },
     step: { id: String(at), title, blocks: [...blocks, ...ending] },
     back: { label: tGuide('back'), run: at > 0 ? () => void deck.walk(-1) : undefined },

@@ -1,4 +1,4 @@
-import { useState, type KeyboardEvent } from 'react';
+import { useEffect, useState, type KeyboardEvent } from 'react';
 import { useStore } from 'zustand';
 import { inlineOf } from '../../lesson/logic/format/markdown.ts';
 import { plainText } from '../../lesson/logic/lesson.ts';
@@ -6,6 +6,9 @@ import { isAnswerHidden } from '../../../protocol/slide-audience.ts';
 import { translate, useLanguage, useTexts, type Language } from '../../../app/i18n/index.ts';
 import { setPage, store } from '../../../app/state/index.ts';
 import { Button, Icon } from '../../../app/ui/index.ts';
+import { isPlaceholder } from '../logic/placeholders.ts';
+import { completeDeck } from './complete-deck.ts';
+import { playerOf } from './deck-player.ts';
 import { defaultSlideName, currentView } from './current-view.ts';
 import { insertSlides, MAX_SLIDES, moveSlide } from './edit.ts';
 import { LectureButton } from './LectureButton.tsx';
@@ -41,6 +44,7 @@ export function SlidesPanel() {
   const { deck, playback } = store();
   const slides = useStore(playback, (state) => state.ownBookmarks);
   const { at, shown, open } = useStore(deck.state);
+  useCompletion(slides.some(isPlaceholder));
   // `turn` changes whenever the fields have to start again from the slide.
   const [{ chosen, isNew, turn }, setChoice] = useState({ chosen: -1, isNew: false, turn: 0 });
   const edit = (index: number, isAdded = false): void =>
@@ -94,7 +98,7 @@ export function SlidesPanel() {
         ))}
       </ol>
       {slides.length > 0 && (
-        <Button onClick={() => (edit(-1), void deck.show(0), present())}>
+        <Button onClick={() => (edit(-1), void playerOf(store()).startTalk(), present())}>
           <Icon name="present" />
           {t('present')}
         </Button>
@@ -104,6 +108,11 @@ export function SlidesPanel() {
       {slides.length > 0 && <FileButtons />}
     </section>
   );
+}
+
+/** Completes a deck that was saved before all its slides were made. */
+function useCompletion(isIncomplete: boolean): void {
+  useEffect(() => void (isIncomplete && completeDeck(store())), [isIncomplete]);
 }
 
 function FileButtons() {

@@ -4,12 +4,14 @@ import { bytesOf, MAX_IMAGE_BYTES, splitImages } from '../../lesson/logic/format
 import { MAX_LESSON_BYTES } from '../../lesson/logic/format/problems.ts';
 import { translate } from '../../../app/i18n/index.ts';
 import { replaceDrafts } from '../../lesson/page/editor/drafts.ts';
+import { waitForSlides } from './complete-deck.ts';
 import { openCluster } from './deck-clusters.ts';
 import { setPage, store } from '../../../app/state/index.ts';
 
-/** The deck as a lesson file. Resolves to undefined after telling the user that it is too large for one. */
+/** The deck as a lesson file. Resolves to undefined if it was closed, or after reporting that it is too large. */
 async function source(): Promise<string | undefined> {
   const { deck, settings } = store();
+  if (!(await waitForSlides(store()))) return undefined;
   const text = deckFile(deck.slides, await openCluster(store()), settings.getState().language);
   const parts = splitImages(text);
   const hasRoomForImages = bytesOf(parts.images) <= MAX_IMAGE_BYTES;

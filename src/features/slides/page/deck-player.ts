@@ -10,6 +10,11 @@ import { withClusters } from '../../../app/state/slide-clusters.ts';
 import { isPast, viewUs, type PlaybackState } from '../../../app/state/playback.ts';
 import type { View } from '../../../app/state/selection.ts';
 import type { Store } from '../../../app/state/store.ts';
+import { lazyAction } from '../../../app/ui/lazy.tsx';
+import { isPlaceholder } from '../logic/placeholders.ts';
+
+const completeDeck = lazyAction(() => import('./complete-deck.ts').then((module) => module.completeDeck));
+const waitForSlides = lazyAction(() => import('./complete-deck.ts').then((module) => module.waitForSlides));
 
 const VIEWS: readonly string[] = ['overview', 'why', 'yaml', 'events', 'requests', 'inside'] satisfies View[];
 
@@ -36,7 +41,7 @@ const needsPresent = (slide: OwnBookmark): boolean =>
 interface Move {
   /** Plays the change from this time of the open cluster. */
   readonly leftUs?: number | undefined;
-  /** False for a jump to any slide, as in the slide editor. */
+  /** False for a jump to any slide, as in the slide editor, unless the recording is incomplete. */
   readonly isWalk?: boolean;
 }
 
@@ -82,17 +87,19 @@ class DeckPlayer implements SlidePlayer {
    * the change to the next slide.
    */
   walk(by: 1 | -1): Promise<void> {
+    const { saved } = this.store.session;
+    const { present } = saved;
     return this.inTurn(async (hasFinishedChange) => {
-      if (hasFinishedChange && by > 0) return undefined;
+      if ((hasFinishedChange && by > 0) || saved.present !== present) return undefined;
       const { deck } = this.store;
       const { at, shown, open, ran = 0 } = deck.state.getState();
       const slide = deck.slides[at];
-      if (!shown || !slide) return this.goTo(by > 0 ? at + 1 : at);
-      if (by < 0) return this.goTo(at - 1);
+      if (!shown || !slide) return this.goWhenReady(by > 0 ? at + 1 : at);
+      if (by < 0) return this.goWhenReady(at - 1);
       const hasNothingToShow = isPrediction(deck.slides, at) && !slide.covered && isStill(slide);
       if (!open && !hasNothingToShow) return deck.open();
       if (await this.press?.(slide, ran)) return undefined;
-      return this.goTo(at + 1, { leftUs: this.startOfChange(slide) });
+      return this.goWhenReady(at + 1, { leftUs: this.startOfChange(slide) });
     });
   }
 
@@ -107,7 +114,16 @@ class DeckPlayer implements SlidePlayer {
   }
 
   show(index: number): Promise<void> {
-    return this.inTurn(() => this.goTo(index, { isWalk: false }));
+    return this.inTurn(() => this.goWhenReady(index, { isWalk: this.store.deck.slides.some(isPlaceholder) }));
+  }
+
+  /** Shows the first slide without waiting for a replay of the whole recording. */
+  startTalk(): Promise<void> {
+    return this.inTurn(() => this.goWhenReady(0));
+  }
+
+  async whenComplete(): Promise<void> {
+    if (this.store.deck.slides.some(isPlaceholder)) await waitForSlides(this.store);
   }
 
   /** Runs `work` after the slide changes that were asked for earlier. A change that is playing is finished first. */
@@ -124,6 +140,20 @@ class DeckPlayer implements SlidePlayer {
   /** Where the slide that is being left has got to in its own cluster. */
   private startOfChange({ atUs }: OwnBookmark): number {
     return this.store.deck.state.getState().live ? atUs : viewUs(this.store.playback.getState());
+  }
+
+  /** Waits for a slide that hasn't been made yet, and has the rest of the deck made in the background. */
+  private async goWhenReady(index: number, move?: Move): Promise<void> {
+    const { store } = this;
+    const { deck } = store;
+    if (isPlaceholder(deck.slides[index])) {
+      const { shown } = deck.state.getState();
+      // A link starts the clock, which would run past the slide's moment.
+      if (!shown && !store.session.isServed) store.clock({ type: 'pause' });
+      if (!(await waitForSlides(store, index)) || shown !== deck.state.getState().shown) return;
+    }
+    await this.goTo(index, move);
+    if (deck.slides.some(isPlaceholder)) void completeDeck(store);
   }
 
   /** Resolves when the change to the slide has started. */

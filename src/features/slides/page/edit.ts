@@ -1,3 +1,4 @@
+import { isPlaceholder } from '../logic/placeholders.ts';
 import { tidySlide } from '../logic/read.ts';
 import type { OwnBookmark } from '../../../protocol/index.ts';
 import { contains, openCluster } from './deck-clusters.ts';
@@ -45,7 +46,9 @@ const changed = (slide: OwnBookmark, changes: SlideChanges): OwnBookmark =>
   tidySlide({ ...slide, ...changes } as OwnBookmark);
 
 export function changeSlide({ deck }: Store, index: number, changes: SlideChanges): void {
-  deck.put(withClusters(deck.slides).map((slide, at) => (at === index ? changed(slide, changes) : slide)));
+  // An edited placeholder becomes the user's own slide, so that nothing replaces it.
+  const own = isPlaceholder(deck.slides[index]) ? { subject: undefined, ...changes } : changes;
+  deck.put(withClusters(deck.slides).map((slide, at) => (at === index ? changed(slide, own) : slide)));
 }
 
 /** Gives a slide another view, of the open cluster. */

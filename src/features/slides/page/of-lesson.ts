@@ -1,6 +1,7 @@
 import { actionOf, describeAction } from '../../lesson/logic/actions.ts';
 import { carryImages } from '../logic/images.ts';
 import { blocksOf, markdownOf } from '../logic/markdown.ts';
+import { placeholderSubject } from '../logic/placeholders.ts';
 import { clusterOf, sharedFields, slidesInFile, tidySlide } from '../logic/read.ts';
 import {
   isTask,
@@ -25,6 +26,8 @@ import { Recorder } from './recorder.ts';
 
 /** What follows a slide starts this much later, so that the slide doesn't show its beginning. */
 const GAP_US = 1_000;
+/** A stage that follows a message needs this much time after it. */
+const TAIL_US = 100_000;
 
 export interface MakeOptions {
   readonly language: Language;
@@ -33,6 +36,8 @@ export interface MakeOptions {
   readonly count?: number;
   /** Reports the fraction that is done. */
   readonly onProgress?: (fraction: number) => void;
+  /** Reports the first slides as they get ready, with the recording so far. The last slide only comes with the result. */
+  readonly onSlides?: (slides: readonly OwnBookmark[]) => void;
 }
 
 export interface MadeSlides {
@@ -134,7 +139,7 @@ async function play(
   page: Store,
   lesson: LoadedLesson,
   { from, to, before }: { from: number; to: number; before: OwnBookmark | undefined },
-  { language, signal, onProgress }: MakeOptions,
+  { language, signal, count, onProgress, onSlides }: MakeOptions,
 ): Promise<OwnBookmark[]> {
   const visit = { us: before?.atUs ?? 0, values: {} };
   if (before && !lesson.steps.slice(from, to).some(isPlayed))
@@ -147,23 +152,37 @@ async function play(
     Array.from({ length: from }, () => visit),
   );
   const recorder = new Recorder(page, signal);
+  const slides: OwnBookmark[] = [];
+  /** The slides of the steps that were reached, as far as their messages were received before `us`. */
+  const slidesBefore = (us: number): OwnBookmark[] => {
+    for (const one of playthrough.visits.slice(from + slides.length)) {
+      if (one.message && one.message.receivedUs >= us) break;
+      const at = from + slides.length;
+      slides.push(slideOf(lesson, at, drawnVisit(lesson.steps[at]!, one, recorder.store), language));
+    }
+    const { cluster } = recorder;
+    return slides.map((slide) => ({ ...slide, cluster }));
+  };
   try {
     await recorder.open(before ? cutAt(before.cluster!, before.atUs) : clusterOf(lesson.session));
     while (playthrough.index + 1 < to && (await reachNext(recorder, playthrough))) {
       onProgress?.(playthrough.visits.length / lesson.steps.length);
       await recorder.advance(GAP_US);
-      if (!(await finishStep(recorder, playthrough, lesson))) break;
+      const reached = playthrough.visits.length;
+      if (from === 0 && reached < to) onSlides?.(slidesBefore(recorder.nowUs - TAIL_US));
+      if (reached === count || !(await finishStep(recorder, playthrough, lesson))) break;
     }
-    // A stage that follows a message needs the time after it.
-    await recorder.advance(100 * GAP_US);
-    const { cluster } = recorder;
-    return playthrough.visits
-      .slice(from)
-      .map((one, index) => drawnVisit(lesson.steps[from + index]!, one, recorder.store))
-      .map((one, index) => ({ ...slideOf(lesson, from + index, one, language), cluster }));
+    await recorder.advance(TAIL_US);
+    return slidesBefore(Infinity);
   } finally {
     recorder.close();
   }
+}
+
+function slideCount({ steps, text }: LoadedLesson): number {
+  // The ending that a lesson gets after a last task shows its result. After a question, it would show nothing new.
+  const hasEmptyEnding = text.steps.at(-1)!.title.length === 0 && steps.at(-2)?.choices !== undefined;
+  return steps.length - (hasEmptyEnding ? 1 : 0);
 }
 
 /**
@@ -171,11 +190,7 @@ async function play(
  * task solved. Rejects if the signal is aborted or the simulation can't run.
  */
 export async function slidesOfLesson(page: Store, lesson: LoadedLesson, options: MakeOptions): Promise<MadeSlides> {
-  // The ending that a lesson gets after a last task shows its result. After a question, it would show nothing new.
-  const hasEmptyEnding = lesson.text.steps.at(-1)!.title.length === 0 && lesson.steps.at(-2)?.choices !== undefined;
-  const given = slidesInFile(lesson)
-    .slice(0, hasEmptyEnding ? -1 : undefined)
-    .slice(0, options.count);
+  const given = slidesInFile(lesson).slice(0, slideCount(lesson)).slice(0, options.count);
   const slides: OwnBookmark[] = [];
   while (slides.length < given.length) {
     const from = slides.length;
@@ -189,4 +204,24 @@ export async function slidesOfLesson(page: Store, lesson: LoadedLesson, options:
   const ending = (slide: OwnBookmark, at: number): OwnBookmark =>
     slide.name === '' && !given[at] ? { ...slide, name: translate('slides', options.language)('solution') } : slide;
   return { slides: slides.map(ending) };
+}
+
+/** Makes the first slide, and placeholders that `completeDeck` replaces. A saved deck has its moments, so it's whole. */
+export async function startOfDeck(page: Store, lesson: LoadedLesson, options: MakeOptions): Promise<MadeSlides> {
+  const steps = lesson.steps.slice(0, slideCount(lesson));
+  if (steps.length === 1 || steps.some(({ slide }) => slide)) return slidesOfLesson(page, lesson, options);
+  const made = await slidesOfLesson(page, lesson, { ...options, count: 1 });
+  const [first] = made.slides;
+  if (!first) return made;
+  const { atUs } = first;
+  // A link starts the clock. The stage only stays at the slide's moment if that is already in the past.
+  const cluster = { ...cutAt(first.cluster!, atUs), playheadUs: atUs + GAP_US };
+  const t = translate('slides', options.language);
+  const placeholders = steps.map((step, index) => {
+    // A prediction hides its answer only if a later slide reveals it.
+    const { predict, reveal } = sharedFields(step);
+    const subject = placeholderSubject({ lessonKey: lesson.key, index });
+    return tidySlide({ atUs, name: t('pending.name'), text: t('pending.text'), subject, predict, reveal, cluster });
+  });
+  return { slides: placeholders.with(0, { ...first, cluster }) };
 }

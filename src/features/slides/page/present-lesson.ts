@@ -6,10 +6,11 @@ import { startAndWait } from './deck-clusters.ts';
 import { translate } from '../../../app/i18n/index.ts';
 import { withClusters, withSharedClusters } from '../../../app/state/slide-clusters.ts';
 import { setPage, store, type Notice } from '../../../app/state/index.ts';
+import { isPlaceholder } from '../logic/placeholders.ts';
 import { insertSlides, MAX_SLIDES } from './edit.ts';
 import { shownFigure } from './figure.ts';
 import { cutAt } from '../../../protocol/slide-audience.ts';
-import { slidesOfLesson, type MadeSlides, type MakeOptions } from './of-lesson.ts';
+import { slidesOfLesson, startOfDeck, type MadeSlides, type MakeOptions } from './of-lesson.ts';
 import { markCluster, returnToCluster } from '../../../app/state/activity-switch.ts';
 
 /** Something that slides can be made of. */
@@ -27,14 +28,17 @@ const tell = (tone: Notice['tone'], message: string, action?: Notice['action']):
   store().tell({ tone, key: 'refused', params: { message }, action });
 
 /** `lesson` is a loaded lesson, the ID of a built-in one or the key of an own one. */
-export function lessonSource(lesson: LoadedLesson | string): SlideSource {
+export function lessonSource(
+  lesson: LoadedLesson | string,
+  slidesOf: typeof slidesOfLesson = slidesOfLesson,
+): SlideSource {
   const { language } = store().settings.getState();
   return {
     title: typeof lesson === 'string' ? (findEntry(lesson)?.title[language] ?? lesson) : textIn(lesson, language).title,
     make: async (options) => {
       const loaded = typeof lesson === 'string' ? await loadLesson(lesson) : lesson;
       if (!loaded) throw new RangeError('unknown lesson');
-      return slidesOfLesson(store(), loaded, options);
+      return slidesOf(store(), loaded, options);
     },
   };
 }
@@ -62,11 +66,13 @@ async function make({ title, make }: SlideSource): Promise<readonly OwnBookmark[
   }
 }
 
-/** A session that has these slides. The only cluster of a deck is the session's own. */
+/** A session that has these slides. The only cluster of a complete deck is the session's own. */
 function sessionOf(slides: readonly OwnBookmark[]): SessionFile {
   const { cluster, ...first } = slides[0]!;
   const stored = withSharedClusters(slides);
-  const bookmarks = stored.slice(1).some((slide) => slide.cluster) ? stored : stored.with(0, first);
+  const bookmarks = stored.slice(1).some((slide) => slide.cluster ?? isPlaceholder(slide))
+    ? stored
+    : stored.with(0, first);
   return { version: 1, ...cluster!, bookmarks };
 }
 
@@ -91,7 +97,10 @@ async function makeWithNotice(source: SlideSource): Promise<readonly OwnBookmark
 
 /** Opens a lesson as a deck at its first slide, and resolves to whether it did. Tells the user about a failure. */
 export async function presentLesson(lesson: LoadedLesson | string): Promise<boolean> {
-  const source = lessonSource(typeof lesson === 'string' ? ((await findLesson(lesson)) ?? lesson) : lesson);
+  const source = lessonSource(
+    typeof lesson === 'string' ? ((await findLesson(lesson)) ?? lesson) : lesson,
+    startOfDeck,
+  );
   const slides = await makeWithNotice(source);
   return slides.length > 0 && openDeck(slides);
 }
@@ -103,7 +112,7 @@ export const findLesson = (key: string): Promise<LoadedLesson | undefined> => lo
 export async function deckNamed(name: string): Promise<SessionFile | undefined> {
   const lesson = await findLesson(name);
   if (!lesson) return void store().tell({ tone: 'error', key: 'link-unknown.lesson', params: { name } });
-  const slides = await makeWithNotice(lessonSource(lesson));
+  const slides = await makeWithNotice(lessonSource(lesson, startOfDeck));
   return slides.length > 0 ? sessionOf(slides) : undefined;
 }
 

@@ -1,9 +1,11 @@
 import { useEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
+import { useStore } from 'zustand';
 import { useTexts } from '../../../../app/i18n/index.ts';
 import { store } from '../../../../app/state/index.ts';
 import { Dialog } from '../../../../app/ui/Dialog.tsx';
 import { Button } from '../../../../app/ui/index.ts';
+import { waitForSlides } from '../complete-deck.ts';
 import { Handout, type HandoutOptions } from './Handout.tsx';
 import { takePictures } from './pictures.ts';
 import './handout.css';
@@ -19,7 +21,11 @@ function usePictures() {
   const start = async (): Promise<void> => {
     const { signal } = (controller.current = new AbortController());
     setProblem(undefined);
+    setProgress(0);
     try {
+      const canceled = new Promise<void>((resolve) => signal.addEventListener('abort', () => resolve()));
+      if (!(await Promise.race([waitForSlides(store()), canceled]))) controller.current.abort();
+      signal.throwIfAborted();
       setPictures(await takePictures(signal, setProgress));
     } catch (error) {
       const message = error instanceof Error ? error.message : String(error);
@@ -50,7 +56,7 @@ async function printWhenLoaded(): Promise<void> {
 /** Prints the slides. While it is open, the browser prints the handout instead of the page. */
 export function HandoutDialog({ onClose }: { readonly onClose: () => void }) {
   const { t } = useTexts('handout');
-  const [slides] = useState(() => store().deck.slides);
+  const slides = useStore(store().playback, (state) => state.ownBookmarks);
   const [options, setOptions] = useState<HandoutOptions>({ notes: false, answers: false });
   const { pictures, progress, problem, start, cancel } = usePictures();
   const isBusy = progress !== undefined;

@@ -38,8 +38,8 @@ export async function takePictures(signal: AbortSignal, onSlide: (index: number)
 }
 
 function isCutOff(): boolean {
-  const drawn = stageElement().querySelector('.drawn-view');
-  if (drawn) return drawn.scrollHeight > drawn.clientHeight;
+  const drawn = stageElement().querySelector('.drawn-view__scroll');
+  if (drawn) return drawn.scrollHeight > drawn.clientHeight || drawn.querySelector('.fitted__more') !== null;
   // The graph has a toolbar while it scrolls.
   return stageElement().querySelector('.stage__toolbar') !== null;
 }
