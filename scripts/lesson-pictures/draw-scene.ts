@@ -1,9 +1,9 @@
 import { isRouter } from '../../src/app/registry/routing/status.ts';
-import { drawApp } from '../../src/app/views/app/draw.ts';
+import { appFigure } from '../../src/app/views/app/figure.ts';
 import { appFacts } from '../../src/app/views/app/facts.ts';
 import { appViewTexts } from '../../src/app/views/app/text/index.ts';
 import { readCapacity } from '../../src/app/views/capacity/facts.ts';
-import { layOutCapacity } from '../../src/app/views/capacity/layout.ts';
+import { capacityFigure } from '../../src/app/views/capacity/layout.ts';
 import { capacityTexts } from '../../src/app/views/capacity/text/index.ts';
 import { drawControlPlane, FOCUSES } from '../../src/app/views/control-plane/draw.ts';
 import { controlPlaneTexts } from '../../src/app/views/control-plane/text/index.ts';
@@ -14,9 +14,10 @@ import { drawDesired } from '../../src/app/views/data/draw-desired.ts';
 import { drawStorage } from '../../src/app/views/data/draw-storage.ts';
 import { storageFacts } from '../../src/app/views/data/storage-facts.ts';
 import { dataViewTexts } from '../../src/app/views/data/text/index.ts';
+import { fit } from '../../src/app/views/drawing/fit.ts';
 import type { Drawing, Room } from '../../src/app/views/drawing/model.ts';
 import { readHistory } from '../../src/app/views/history/facts.ts';
-import { layOutHistory } from '../../src/app/views/history/layout.ts';
+import { historyFigure } from '../../src/app/views/history/layout.ts';
 import { historyTexts } from '../../src/app/views/history/text/index.ts';
 import { drawRequest } from '../../src/app/views/network/draw-request.ts';
 import { drawRoutes } from '../../src/app/views/network/draw-routes.ts';
@@ -65,12 +66,12 @@ const views: Readonly<Record<ViewName, (scene: Scene, room: Room) => Drawing | u
   network: drawNetwork,
   app({ snapshot }, room) {
     const facts = appFacts(snapshot);
-    return facts && drawApp(facts, snapshot.world, room, {}, false);
+    return facts && fit(appFigure(facts, snapshot.world, {}), room);
   },
-  capacity: ({ snapshot }, room) => layOutCapacity(snapshot.world, readCapacity(snapshot), room),
+  capacity: ({ snapshot }, room) => fit(capacityFigure(snapshot.world, readCapacity(snapshot)), room),
   history({ snapshot }, room) {
     const facts = readHistory(snapshot, false);
-    return facts && layOutHistory(snapshot.world, facts, room, []);
+    return facts && fit(historyFigure(snapshot.world, facts), room);
   },
   'control-plane'({ snapshot, names }, room) {
     const focus = Object.entries(FOCUSES).find(([name]) => names.includes(name))?.[1];

@@ -1,5 +1,7 @@
+import { expect } from 'vitest';
+import { fit, largestScale, MORE_HEIGHT, omittedIn, type Fitted } from '../../src/app/views/drawing/fit.ts';
 import { estimateWidth, sizeOf } from '../../src/app/views/drawing/measure.ts';
-import type { Drawing, Item, LineItem, Point, Rect, Room } from '../../src/app/views/drawing/model.ts';
+import type { Drawing, Figure, Item, LineItem, Point, Rect, Room } from '../../src/app/views/drawing/model.ts';
 import { controlPoints } from '../../src/app/views/drawing/outlines.ts';
 
 /** The room that a view has on the screens that Kubeglass is made for. */
@@ -49,12 +51,28 @@ function pointsAlong({ points, curve }: LineItem): Point[] {
 
 const pairs = <T>(all: readonly T[]): [T, T][] => all.flatMap((a, at) => all.slice(at + 1).map((b): [T, T] => [a, b]));
 
-/** Describes everything that makes a drawing hard to read. Empty for a good one. */
-export function defectsOf(drawing: Drawing): string[] {
+/** Measures the items themselves against the room that the view was given. */
+function misfitsOf(drawing: Fitted, room: Room): string[] {
+  const { scale } = drawing;
+  const edges = flatten(drawing.items).flatMap((item) =>
+    item.kind === 'thing' ? [] : item.kind === 'line' ? item.points.map(({ y }) => y) : [item.y, item.y + item.height],
+  );
+  const [top, bottom] = [Math.min(...edges), Math.max(...edges) + (omittedIn(drawing) > 0 ? MORE_HEIGHT : 0)];
+  const over = Math.max(bottom - room.height / scale, drawing.width - room.width / scale);
+  if (over > SLACK) return [`It overflows by ${Math.round(over)} px.`];
+  const percent = Math.round((100 * (bottom - top) * scale) / room.height);
+  return percent < 70 && scale < largestScale(room) ? [`It fills ${percent}% of the height at scale ${scale}.`] : [];
+}
+
+/** Describes everything that makes a drawing hard to read. Empty for a good one. With a room, it must also fit and fill it. */
+export function defectsOf(drawing: Drawing): string[];
+export function defectsOf(drawing: Fitted, room: Room): string[];
+export function defectsOf(drawing: Drawing, room?: Room): string[] {
   const [texts, pods] = [itemsOf(drawing, 'text'), itemsOf(drawing, 'pod')];
   const page = { x: 0, y: 0, width: drawing.width, height: drawing.height };
   const labelOf = (item: Item) => ('text' in item ? `"${item.text}"` : 'name' in item ? item.name : item.kind);
   const defects: string[] = drawing.sentences.length === 0 ? ['There is no text equivalent.'] : [];
+  if (room) defects.push(...misfitsOf(drawing as Fitted, room));
   for (const item of flatten(drawing.items)) {
     const boxes: readonly (Point & Partial<Rect>)[] = item.kind === 'line' ? item.points : [item];
     if (!boxes.every((box) => contains(page, box))) defects.push(`${labelOf(item)} is clipped.`);
@@ -85,4 +103,10 @@ export function defectsOf(drawing: Drawing): string[] {
         defects.push(`A line passes behind ${pod.name}.`);
   }
   return defects;
+}
+
+/** Expects a figure to be without defects in every room, and returns its drawing in one of them. */
+export function fitEverywhere(figure: Figure, room: Room = rooms.desktop): Fitted {
+  for (const [name, any] of Object.entries(rooms)) expect(defectsOf(fit(figure, any), any), name).toEqual([]);
+  return fit(figure, room);
 }

@@ -1,12 +1,13 @@
 import { afterAll, expect, test } from 'vitest';
 import { changeLanguage } from '../../src/app/i18n/index.ts';
-import { drawApp } from '../../src/app/views/app/draw.ts';
+import { appFigure } from '../../src/app/views/app/figure.ts';
+import { drawAll } from '../../src/app/views/drawing/fit.ts';
 import { appFacts } from '../../src/app/views/app/facts.ts';
 import { appViewTexts } from '../../src/app/views/app/text/index.ts';
 import type { Drawing, Room } from '../../src/app/views/drawing/model.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
 import { workers } from '../../src/protocol/topology.ts';
-import { defectsOf, itemsOf, rooms, textsOf } from '../harness/drawing.ts';
+import { fitEverywhere, itemsOf, rooms, textsOf } from '../harness/drawing.ts';
 import { startCluster } from '../harness/random-cluster.ts';
 
 await changeLanguage('en');
@@ -36,9 +37,8 @@ spec:
 }
 
 function draw(room: Room = rooms.laptopWithTerminal, isUnfolded = false): Drawing {
-  const facts = appFacts(snapshotOf(store))!;
-  for (const any of Object.values(rooms)) expect(defectsOf(drawApp(facts, store.world, any, {}))).toEqual([]);
-  return drawApp(facts, store.world, room, {}, isUnfolded);
+  const figure = appFigure(appFacts(snapshotOf(store))!, store.world, {});
+  return isUnfolded ? drawAll(figure, room) : fitEverywhere(figure, room);
 }
 
 const namesOf = (drawing: Drawing, kinds: RegExp): string[] =>

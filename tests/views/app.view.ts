@@ -1,5 +1,6 @@
 import { expect } from 'vitest';
-import { drawApp } from '../../src/app/views/app/draw.ts';
+import { appFigure } from '../../src/app/views/app/figure.ts';
+import { drawAll } from '../../src/app/views/drawing/fit.ts';
 import { appFacts } from '../../src/app/views/app/facts.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
 import { defectsOf, itemsOf, rooms } from '../harness/drawing.ts';
@@ -7,11 +8,11 @@ import type { ViewUnderTest } from './views.test.ts';
 
 export { appViewTexts as texts } from '../../src/app/views/app/text/index.ts';
 
-const actions = { scale: () => {}, switchPower: () => {}, unfold: () => {} };
+const actions = { scale: () => {}, switchPower: () => {} };
 
-export const draw: ViewUnderTest['draw'] = (snapshot, room) => {
+export const figure: ViewUnderTest['figure'] = (snapshot) => {
   const facts = appFacts(snapshot);
-  return facts && drawApp(facts, snapshot.world, room, actions);
+  return facts && appFigure(facts, snapshot.world, actions);
 };
 
 /** Unfolded, it has every Service, and every workload with the READY column that kubectl prints. */
@@ -23,7 +24,7 @@ export const check: ViewUnderTest['check'] = async (_, { store, kubectl }) => {
       .filter(([namespace, name]) => name && name !== 'kubernetes' && namespace !== 'kube-system');
   const [services, deployments, statefulSets] = [await rowsOf('svc'), await rowsOf('deploy'), await rowsOf('sts')];
   for (const room of [rooms.desktop, rooms.phone]) {
-    const drawing = drawApp(appFacts(snapshotOf(store))!, store.world, room, actions, true);
+    const drawing = drawAll(figure(snapshotOf(store))!, room);
     expect(defectsOf(drawing)).toEqual([]);
     const things = new Map(itemsOf(drawing, 'thing').map(({ name, description }) => [name, description]));
     for (const [, name] of services) expect(things.get(`Service ${name}`)).toContain('endpoints ready');

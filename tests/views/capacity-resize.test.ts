@@ -1,13 +1,13 @@
 import { afterAll, expect, test } from 'vitest';
 import { changeLanguage } from '../../src/app/i18n/index.ts';
 import { readCapacity, type Choices } from '../../src/app/views/capacity/facts.ts';
-import { layOutCapacity } from '../../src/app/views/capacity/layout.ts';
+import { capacityFigure } from '../../src/app/views/capacity/layout.ts';
 import { canResizeInPlace, inPlaceCommand, resizeCommand } from '../../src/app/views/capacity/resize.ts';
 import { capacityTexts } from '../../src/app/views/capacity/text/index.ts';
 import { verdictOf } from '../../src/app/views/capacity/verdict.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
 import { workers } from '../../src/protocol/topology.ts';
-import { defectsOf, itemsOf, rooms, textsOf } from '../harness/drawing.ts';
+import { fitEverywhere, itemsOf, textsOf } from '../harness/drawing.ts';
 import { startCluster } from '../harness/random-cluster.ts';
 
 await changeLanguage('en');
@@ -25,8 +25,7 @@ const read = (subject: string, choices?: Choices) =>
 async function resizeTo(millicores: number): Promise<string[]> {
   expect(await run(inPlaceCommand(store.world.object(WEB)!, 'cpu', millicores))).toMatchObject({ exitCode: 0 });
   await wait(4);
-  for (const room of Object.values(rooms)) expect(defectsOf(layOutCapacity(store.world, read(WEB), room))).toEqual([]);
-  return itemsOf(layOutCapacity(store.world, read(WEB), rooms.desktop), 'thing')
+  return itemsOf(fitEverywhere(capacityFigure(store.world, read(WEB))), 'thing')
     .filter(({ name }) => name === 'Resize of web')
     .flatMap(({ children }) => textsOf({ items: children }));
 }

@@ -1,11 +1,11 @@
 import { afterAll, expect, test } from 'vitest';
 import { changeLanguage } from '../../src/app/i18n/index.ts';
 import { readCapacity, type Choices } from '../../src/app/views/capacity/facts.ts';
-import { layOutCapacity } from '../../src/app/views/capacity/layout.ts';
+import { capacityFigure } from '../../src/app/views/capacity/layout.ts';
 import { resizeCommand } from '../../src/app/views/capacity/resize.ts';
 import { capacityTexts } from '../../src/app/views/capacity/text/index.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
-import { defectsOf, itemsOf, rooms, textsOf } from '../harness/drawing.ts';
+import { fitEverywhere, itemsOf, textsOf } from '../harness/drawing.ts';
 import { startCluster } from '../harness/random-cluster.ts';
 
 await changeLanguage('en');
@@ -18,8 +18,7 @@ const pod = (name: string, cpu: string, more = '') =>
 
 function draw(subject: string, choices?: Choices) {
   const facts = readCapacity({ ...snapshotOf(store), subjects: [subject] }, choices);
-  for (const room of Object.values(rooms)) expect(defectsOf(layOutCapacity(store.world, facts, room))).toEqual([]);
-  return layOutCapacity(store.world, facts, rooms.desktop);
+  return fitEverywhere(capacityFigure(store.world, facts));
 }
 
 const results = (subject: string, choices?: Choices) =>

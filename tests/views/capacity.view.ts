@@ -1,14 +1,13 @@
 import { expect } from 'vitest';
 import { readCapacity } from '../../src/app/views/capacity/facts.ts';
-import { layOutCapacity } from '../../src/app/views/capacity/layout.ts';
+import { capacityFigure } from '../../src/app/views/capacity/layout.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
 import { milliValue } from '../../src/simulation/apimachinery/quantity.ts';
 import type { ViewUnderTest } from './views.test.ts';
 
 export { capacityTexts as texts } from '../../src/app/views/capacity/text/index.ts';
 
-export const draw: ViewUnderTest['draw'] = (snapshot, room) =>
-  layOutCapacity(snapshot.world, readCapacity(snapshot), room);
+export const figure: ViewUnderTest['figure'] = (snapshot) => capacityFigure(snapshot.world, readCapacity(snapshot));
 
 /** Each bin is as full as `kubectl describe node` says. */
 export const check: ViewUnderTest['check'] = async (_, { store, kubectl }) => {

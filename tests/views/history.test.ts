@@ -4,10 +4,10 @@ import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
 import { actionsOf } from '../../src/app/views/history/actions.ts';
 import { arithmeticOf } from '../../src/app/views/history/draw-autoscaler.ts';
 import { type Calculation, readHistory } from '../../src/app/views/history/facts.ts';
-import { layOutHistory } from '../../src/app/views/history/layout.ts';
+import { historyFigure } from '../../src/app/views/history/layout.ts';
 import { historyTexts } from '../../src/app/views/history/text/index.ts';
 import { workers } from '../../src/protocol/topology.ts';
-import { defectsOf, itemsOf, rooms, textsOf } from '../harness/drawing.ts';
+import { fitEverywhere, itemsOf, rooms, textsOf } from '../harness/drawing.ts';
 import { startCluster } from '../harness/random-cluster.ts';
 
 await changeLanguage('en');
@@ -20,9 +20,7 @@ const read = (subject: string, atUs = store.playback.getState().nowUs) =>
 
 function draw(subject: string, atUs?: number) {
   const facts = read(subject, atUs);
-  const layOut = (room = rooms.desktop) => layOutHistory(store.world, facts, room, actionsOf(facts));
-  for (const room of Object.values(rooms)) expect(defectsOf(layOut(room))).toEqual([]);
-  return layOut();
+  return fitEverywhere(historyFigure(store.world, facts, actionsOf(facts)));
 }
 
 test.each([
@@ -72,11 +70,10 @@ test('a rolling update shows both revisions and its bounds, and the past shows o
   );
   const states = itemsOf(draw(WEB), 'pod').map(({ state }) => state);
   expect(states.join()).toBe('gone,gone,gone,gone,ok,ok,ok,ok');
-  // In a low room, the newest pods come first.
-  const low = { ...rooms.laptopWithTerminal, height: 170 };
-  const inSight = itemsOf(layOutHistory(store.world, read(WEB), low), 'pod').filter(({ y }) => y < low.height);
-  expect(inSight.length).toBeLessThan(8);
-  expect(inSight.filter(({ state }) => state === 'ok')).toHaveLength(4);
+  // In a low room, the newest pods stay and the others are counted.
+  const low = fitEverywhere(historyFigure(store.world, read(WEB)), { ...rooms.laptopWithTerminal, height: 160 });
+  expect(itemsOf(low, 'pod').map(({ state }) => state)).toEqual(['ok', 'ok', 'ok']);
+  expect(low.omitted).toEqual({ pods: 5, details: 1 });
   expect(read(WEB, beforeUs).lifelines!.map(({ isGone }) => isGone)).toEqual([false, false, false, false]);
   await wait(100);
   expect(itemsOf(draw(WEB), 'pod')).toHaveLength(8);
@@ -102,4 +99,22 @@ test('a CronJob shows its runs and the next one, and every button has a command 
   expect(itemsOf(draw(BACKUP), 'pod')).toHaveLength(2);
   for (const { description } of [BACKUP, 'deployments/default/web'].flatMap((key) => actionsOf(read(key))))
     expect(await run({ type: 'kubectl', line: description! })).toMatchObject({ exitCode: 0 });
+});
+
+test("the users' strip has the color of the version that answered, and counts the failures in sight", async () => {
+  const WEB = 'deployments/default/web';
+  const strip = () => itemsOf(draw(WEB), 'thing').find(({ name }) => name === 'Users')!;
+  const colors = () => itemsOf({ items: strip().children }, 'line').map(({ fill }) => fill);
+  await kubectl('kubectl expose deployment web --port=80');
+  await wait(60);
+  await run({ type: 'traffic', service: 'web', requestsPerSecond: 4 });
+  await wait(10);
+  expect(strip().description).toBe('4 requests per second, 0 failed in the last minute');
+  const color = `workload:${itemsOf(draw(WEB), 'pod').at(-1)!.version}`;
+  expect(colors()).toEqual([color]);
+  await kubectl('kubectl scale deployment web --replicas=0');
+  await wait(10);
+  expect(colors()).toEqual([color, 'bad-fill']);
+  const failed = store.tallies.between(read(WEB).range.fromUs, Infinity).reduce((sum, one) => sum + one.failed, 0);
+  expect(textsOf(draw(WEB))).toContain(`${failed} failed`);
 });

@@ -1,15 +1,15 @@
 import { expect } from 'vitest';
 import { actionsOf } from '../../src/app/views/history/actions.ts';
 import { readHistory } from '../../src/app/views/history/facts.ts';
-import { layOutHistory } from '../../src/app/views/history/layout.ts';
+import { historyFigure } from '../../src/app/views/history/layout.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
 import type { ViewUnderTest } from './views.test.ts';
 
 export { historyTexts as texts } from '../../src/app/views/history/text/index.ts';
 
-export const draw: ViewUnderTest['draw'] = (snapshot, room) => {
+export const figure: ViewUnderTest['figure'] = (snapshot) => {
   const facts = readHistory(snapshot);
-  return facts && layOutHistory(snapshot.world, facts, room, actionsOf(facts));
+  return facts && historyFigure(snapshot.world, facts, actionsOf(facts));
 };
 
 /** Each Deployment's chart ends at the READY column of `kubectl get deployments`. */

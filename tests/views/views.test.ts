@@ -4,15 +4,17 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { changeLanguage, type TextBundle } from '../../src/app/i18n/index.ts';
 import { lineageOf } from '../../src/app/panels/inspector/owner-levels.ts';
 import { isOwnConfig } from '../../src/app/state/index.ts';
-import type { Drawing, Room } from '../../src/app/views/drawing/model.ts';
+import { drawAll, fit, omittedIn } from '../../src/app/views/drawing/fit.ts';
+import type { Drawing, Figure, Room } from '../../src/app/views/drawing/model.ts';
 import { snapshotOf, type Snapshot } from '../../src/app/views/drawing/snapshot.ts';
 import { defectsOf, itemsOf, rooms } from '../harness/drawing.ts';
 import { randomCluster, type TestCluster } from '../harness/random-cluster.ts';
 
-/** What a `*.view.ts` file in this folder exports. `draw` returns undefined for the view's empty state. */
+/** What a `*.view.ts` file in this folder exports. `figure` returns undefined for the view's empty state. */
 export interface ViewUnderTest {
   readonly texts: TextBundle;
   readonly draw: (snapshot: Snapshot, room: Room) => Drawing | undefined;
+  readonly figure: (snapshot: Snapshot) => Figure | undefined;
   /** A resource that the view is empty without. */
   readonly needs?: string;
   /** Checks what only this view draws against kubectl. */
@@ -23,6 +25,23 @@ const files = readdirSync(import.meta.dirname).filter((name) => name.endsWith('.
 const views = await Promise.all(
   files.map(async (file) => [file, (await import(`${import.meta.dirname}/${file}`)) as ViewUnderTest] as const),
 );
+
+const keysIn = (drawing: Drawing): string[] => [
+  ...itemsOf(drawing, 'pod').map(({ key }) => key),
+  ...itemsOf(drawing, 'thing').flatMap(({ target }) => target?.key ?? []),
+];
+
+/** The figure fits and fills the room, its subject is in sight, and what it leaves out is counted and can be opened. */
+function checkFit(figure: Figure, room: Room, label: string): Drawing {
+  const [fitted, all] = [fit(figure, room), drawAll(figure, room)];
+  expect(defectsOf(fitted, room), `${label}, level ${fitted.level}`).toEqual([]);
+  const shown = new Set(keysIn(fitted));
+  const missing = keysIn(all).filter((key) => !shown.has(key));
+  expect(missing, label).not.toContain(figure.subject);
+  if (omittedIn(fitted) === 0) expect(missing, `${label}, not counted`).toEqual([]);
+  else expect([all.omitted, defectsOf(all)], `${label}, opened`).toEqual([{}, []]);
+  return fitted;
+}
 
 describe.each([
   { seed: 1, nodes: 1, workloads: 1 },
@@ -69,25 +88,33 @@ describe.each([
     }
   });
 
-  test.for(views)('%s is legible and agrees with kubectl', async ([, { texts, draw, needs, check }]) => {
-    await texts.load();
-    const statuses = await podStatuses();
-    const drawings: Drawing[] = [];
-    for (const language of ['ko', 'en'] as const) {
-      await changeLanguage(language);
-      for (const [screen, room] of Object.entries(rooms))
+  test.for(views)(
+    '%s is legible and agrees with kubectl',
+    async ([, { texts, draw, figure: figureOf, needs, check }]) => {
+      await texts.load();
+      const statuses = await podStatuses();
+      const drawings: Drawing[] = [];
+      for (const language of ['ko', 'en'] as const) {
+        await changeLanguage(language);
         for (const keys of subjects()) {
-          const drawing = draw({ ...snapshotOf(cluster.store), subjects: keys }, room);
-          if (!drawing) continue;
-          drawings.push(drawing);
-          expect(defectsOf(drawing), `${language}, ${screen}, about ${keys[0]}`).toEqual([]);
-          for (const { key, status, state } of itemsOf(drawing, 'pod'))
-            expect([key, state === 'gone' ? undefined : status]).toEqual([key, statuses.get(key)]);
+          const snapshot = { ...snapshotOf(cluster.store), subjects: keys };
+          const figure = figureOf?.(snapshot);
+          for (const [screen, room] of Object.entries(rooms)) {
+            const label = `${language}, ${screen}, about ${keys[0]}`;
+            const drawing = figure ? checkFit(figure, room, label) : draw?.(snapshot, room);
+            if (!drawing) continue;
+            drawings.push(drawing);
+            if (!figure) expect(defectsOf(drawing), label).toEqual([]);
+            for (const { key, status, state } of itemsOf(drawing, 'pod'))
+              expect([key, state === 'gone' ? undefined : status]).toEqual([key, statuses.get(key)]);
+          }
         }
-    }
-    const isEmpty = needs !== undefined && !cluster.store.world.byResource.keys(needs).some(isOwnConfig);
-    expect(drawings.length === 0).toBe(isEmpty);
-    const english = draw(snapshotOf(cluster.store), rooms.desktop);
-    if (english) await check?.(english, cluster);
-  });
+      }
+      const isEmpty = needs !== undefined && !cluster.store.world.byResource.keys(needs).some(isOwnConfig);
+      expect(drawings.length === 0).toBe(isEmpty);
+      const plain = figureOf?.(snapshotOf(cluster.store));
+      const english = plain ? drawAll(plain, rooms.desktop) : draw?.(snapshotOf(cluster.store), rooms.desktop);
+      if (english) await check?.(english, cluster);
+    },
+  );
 });

@@ -29,11 +29,16 @@ const STAGE_TEXT = 12;
 export const presentedTextSize = ({ width, height }: Size): number =>
   Math.max(STAGE_TEXT, Math.min(width / 64, Math.max(16, height / 54, Math.min(20, width / 96))));
 
+/** The least zoom, which gives the smallest text the size `minText`. */
+export const leastZoom = (minText = STAGE_TEXT): number => Math.ceil((100 * minText) / STAGE_TEXT) / 100;
+
+/** How much a room magnifies a drawing that fills it at any scale. */
+export const naturalScale = ({ width, height }: Size): number => Math.max(1, Math.min(width / 930, height / 540));
+
 /** `minText` is the `presentedTextSize` while presenting. The layout then drops detail or scrolls to keep it. */
-export function viewportOf({ width, height }: Size, minText: number | undefined, natural = NATURAL): Viewport {
-  const base = minText ? PRESENTED : natural;
-  const least = Math.ceil((100 * (minText ?? STAGE_TEXT)) / STAGE_TEXT) / 100;
-  const zoom = Math.max(least, Math.min(width / base.width, height / base.height, minText ? 3 : 1.5));
+export function viewportOf({ width, height }: Size, minText: number | undefined): Viewport {
+  const base = minText ? PRESENTED : NATURAL;
+  const zoom = Math.max(leastZoom(minText), Math.min(width / base.width, height / base.height, minText ? 3 : 1.5));
   const margin = width < 560 ? 6 : 10;
   const toolbar = height < 170 ? 0 : width < 560 || height < 480 ? 28 : 32;
   const size = {

@@ -1,11 +1,13 @@
 import type { Node, NodeProps } from '@xyflow/react';
 import { Users } from 'lucide-react';
-import { memo } from 'react';
+import { memo, useContext } from 'react';
 import { useInspection } from '../../registry/components/use-inspection.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { failingShare, requestOutcomesOf, MARK_US, marksOf, sumOf } from './request-outcomes.ts';
 import { useTallies } from './useTallies.ts';
-import { useVersionShares } from './version-shares.ts';
+import { useAppStore } from '../../registry/components/use-app-store.ts';
+import { ColorsContext, cssColor } from '../workload-colors.ts';
+import { answersByVersion, versionsByIp } from './version-shares.ts';
 import { Strip } from './Strip.tsx';
 import { useDescription } from './useDescription.ts';
 import { useSelected } from '../components/useActor.ts';
@@ -18,7 +20,7 @@ const PITCH = 7;
 const SECOND_US = 1_000_000;
 
 /** The end users: how their requests are doing, and a chart of the last minutes. */
-export const UsersNode = memo(function UsersNode({ data: { width } }: NodeProps<UsersNodeType>) {
+export const UsersBar = memo(function UsersBar({ width }: { readonly width: number }) {
   const { t } = useTexts('stage');
   const { streams = [] } = useInspection('users/traffic', 'traffic') ?? {};
   const selected = useSelected('users/traffic');
@@ -29,7 +31,14 @@ export const UsersNode = memo(function UsersNode({ data: { width } }: NodeProps<
   const count = Math.floor(inside / PITCH);
   const { tallies, nowUs } = useTallies((count + 1) * MARK_US);
   const outcomes = requestOutcomesOf(failingShare(tallies, nowUs));
-  const marks = useVersionShares(marksOf(tallies, nowUs, count));
+  const { world, topology } = useAppStore();
+  const [colors, versions] = [useContext(ColorsContext), versionsByIp(world, topology.getState())];
+  const marks = marksOf(tallies, nowUs, count).map((mark) => ({
+    ...mark,
+    byColor: answersByVersion(mark.tallies, versions).map(
+      ([one, answers]) => [cssColor(colors.get(one)), answers] as const,
+    ),
+  }));
   const [, failed] = sumOf(tallies.filter(({ atUs }) => atUs > nowUs - 60 * SECOND_US));
   const element = useDescription<HTMLDivElement>(t('fortune.description', { count: rate, failed }));
   const well = outcomes === 'well' || outcomes === 'quiet';
@@ -54,3 +63,5 @@ export const UsersNode = memo(function UsersNode({ data: { width } }: NodeProps<
     </div>
   );
 });
+
+export const UsersNode = ({ data }: NodeProps<UsersNodeType>) => <UsersBar width={data.width} />;

@@ -6,14 +6,13 @@ import { replicasIn } from '../../stage/zone-replicas.ts';
 import { namespaceFlag, useLocked, type Store } from '../../state/index.ts';
 import { Button, Menu } from '../../ui/index.ts';
 import { Controls, EmptyView, type ViewProps } from '../drawing/Controls.tsx';
-import { Picture } from '../drawing/Picture.tsx';
+import { FittedPicture } from '../drawing/FittedPicture.tsx';
 import { useSnapshot } from '../drawing/snapshot.ts';
 import type { AppActions } from './context.ts';
-import { drawApp } from './draw.ts';
 import { appFacts } from './facts.ts';
+import { appFigure } from './figure.ts';
 import type { AppFacts, Row } from './model.ts';
 import { MAX_PLACES, zonesOf } from './places.ts';
-import { NARROW_WIDTH } from './plan.ts';
 
 /** A second click can come before etcd has the first one, so it counts from what was last asked for. */
 function createScaler(store: Store): NonNullable<AppActions['scale']> {
@@ -39,8 +38,8 @@ function switchZone(store: Store, zone: string): void {
   strikeAll(turnsOn ? 'power-on' : 'power-off', machines);
 }
 
-/** On a phone, the columns' headers do the same, so it appears only if some zones have no column. */
-function ZoneMenu({ room }: ViewProps) {
+/** The columns' headers do the same, so it appears only if some zones have no column. */
+function ZoneMenu() {
   const { t } = useTexts('appView');
   const store = useAppStore();
   const items = [...zonesOf(store.world).keys()].map((zone) => ({
@@ -49,7 +48,7 @@ function ZoneMenu({ room }: ViewProps) {
     onSelect: () => switchZone(store, zone),
   }));
   return (
-    items.length > (room.width < NARROW_WIDTH ? MAX_PLACES : 1) && (
+    items.length > MAX_PLACES && (
       <Menu items={items}>
         <Button>{t('zonePower')}</Button>
       </Menu>
@@ -63,18 +62,15 @@ export function AppView({ room }: ViewProps) {
   const store = useAppStore();
   const snapshot = useSnapshot();
   const [isLocked, language] = [useLocked(), useLanguage()];
-  const [isUnfolded, setUnfolded] = useState(false);
   const [scale] = useState(() => createScaler(store));
   // Most snapshots change nothing that is drawn, and then the picture isn't laid out or rendered again.
   const json = useMemo(() => JSON.stringify(appFacts(snapshot) ?? null), [snapshot]);
-  const drawn = useMemo(() => {
+  const figure = useMemo(() => {
     const facts = JSON.parse(json) as AppFacts | null;
     const switchPower: AppActions['switchPower'] = ({ id }) => switchZone(store, id);
-    const actions = { scale, unfold: () => setUnfolded(true), ...(!isLocked && { switchPower }) };
-    const drawing = facts && drawApp(facts, store.world, room, actions, isUnfolded);
-    return drawing && { isAbridged: drawing.isAbridged, picture: <Picture drawing={drawing} />, language };
-  }, [json, store, room, scale, isLocked, isUnfolded, language]);
-  if (!drawn)
+    return facts && { ...appFigure(facts, store.world, { scale, ...(!isLocked && { switchPower }) }), language };
+  }, [json, store, scale, isLocked, language]);
+  if (!figure)
     return (
       <EmptyView text={t('empty')}>
         <Button look="primary" onClick={() => kubectl('kubectl create deployment web --image=nginx:1.27 --replicas=3')}>
@@ -84,13 +80,8 @@ export function AppView({ room }: ViewProps) {
     );
   return (
     <>
-      <Controls>
-        {!isLocked && <ZoneMenu room={room} />}
-        {(drawn.isAbridged || isUnfolded) && (
-          <Button onClick={() => setUnfolded(!isUnfolded)}>{t(isUnfolded ? 'showLess' : 'showAll')}</Button>
-        )}
-      </Controls>
-      {drawn.picture}
+      <Controls>{!isLocked && <ZoneMenu />}</Controls>
+      <FittedPicture figure={figure} room={room} />
     </>
   );
 }

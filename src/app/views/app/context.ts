@@ -12,7 +12,6 @@ import type { Plan } from './plan.ts';
 export interface AppActions {
   readonly scale?: (row: Row, step: 1 | -1) => void;
   readonly switchPower?: (place: Place) => void;
-  readonly unfold?: () => void;
 }
 
 export interface Context extends Plan {

@@ -4,6 +4,7 @@ import { objectTarget } from '../drawing/records.ts';
 import { type Context } from './context.ts';
 import { describeDisk } from './draw-pods.ts';
 import type { Extra, Row } from './model.ts';
+import { CHIP } from './plan.ts';
 
 /** An icon with a label. */
 interface Chip {
@@ -16,8 +17,6 @@ interface Chip {
   readonly short?: string;
   readonly paint: Paint;
 }
-
-const ICON = 20;
 
 function chipOf({ t }: Context, { key, kind, name, isMissing, spare, bounds }: Extra, prefix: string): Chip {
   const chip = { key, name: `${kind} ${name}`, paint: 'ink-soft' } as const;
@@ -54,28 +53,28 @@ export function chipsOf(context: Context, { key, cause, disks, extras }: Row, pr
   return [{ key, name: label, label, description, icon: Ban, paint: 'bad' }, ...chips];
 }
 
-/** Gives each chip a line while there are enough. The last line takes the rest, of which only the first has a label. */
+/** Gives each chip a line while there are enough. Of those that share a line, only the first has a label. */
 export function drawChips({ sheet }: Context, chips: readonly Chip[], box: Rect): void {
-  const lines = Math.max(1, Math.min(chips.length, Math.floor(box.height / ICON)));
-  const top = box.y + (box.height - lines * ICON) / 2;
+  const lines = Math.max(1, Math.min(chips.length, Math.floor(box.height / CHIP)));
+  const top = box.y + (box.height - lines * CHIP) / 2;
   const draw = (chip: Chip, x: number, y: number, most: number): number => {
     const { name, description, key, icon, short, paint } = chip;
     const font = { size: 12, bold: paint !== 'ink-soft', paint } as const;
-    const label = short && ICON + sheet.widthOf(chip.label, font) > most ? short : chip.label;
-    const width = most < 56 ? ICON : Math.min(most, ICON + sheet.widthOf(label, font) + 4);
-    sheet.thing({ x, y, width, height: ICON, name, description, target: objectTarget(key) }, () => {
+    const label = short && CHIP + sheet.widthOf(chip.label, font) > most ? short : chip.label;
+    const width = most < 56 ? CHIP : Math.min(most, CHIP + sheet.widthOf(label, font) + 4);
+    sheet.thing({ x, y, width, height: CHIP, name, description, target: objectTarget(key) }, () => {
       sheet.icon(icon, { x: x + 1, y: y + 2 }, 16, paint);
-      if (width > ICON) sheet.text(label, { x: x + ICON, y: y + 2, maxWidth: width - ICON, ...font });
+      if (width > CHIP) sheet.text(label, { x: x + CHIP, y: y + 2, maxWidth: width - CHIP, ...font });
     });
     return width;
   };
-  chips.slice(0, lines - 1).forEach((chip, at) => draw(chip, box.x, top + at * ICON, box.width));
-  const last = chips.slice(lines - 1);
-  const y = top + (lines - 1) * ICON;
-  const kept = last[0]?.paint === 'bad' ? 0 : (last.length - 1) * ICON;
-  let x = box.x;
-  for (const [at, chip] of last.entries()) {
-    if (x + ICON > box.x + box.width) return;
-    x += draw(chip, x, y, at === 0 ? box.width - kept : ICON);
+  const perLine = Math.max(1, Math.floor(box.width / CHIP));
+  const rest = [...chips];
+  for (let line = 0; line < lines; line++) {
+    const mustTake = Math.min(perLine, rest.length - perLine * (lines - line - 1));
+    const own = rest.splice(0, rest[0]?.paint === 'bad' && line === 0 ? 1 : Math.max(1, mustTake));
+    const first = box.width - (own.length - 1) * CHIP;
+    own.reduce((x, chip, at) => x + draw(chip, x, top + line * CHIP, at === 0 ? first : CHIP), box.x);
   }
+  sheet.omit('details', rest.length);
 }

@@ -1,4 +1,4 @@
-import { Bot, ChevronRight, User, Users } from 'lucide-react';
+import { Bot, User, Users } from 'lucide-react';
 import type { Rect } from '../drawing/model.ts';
 import { objectTarget } from '../drawing/records.ts';
 import { labelsFor, type Context } from './context.ts';
@@ -78,26 +78,22 @@ function drawGrant({ sheet, t, columns: { frame } }: Context, { key, name, subje
   sheet.say(`RoleBinding ${name}: ${description} ${rules}`);
 }
 
-/** Draws the folded workloads as small tiles, under the button that unfolds them. Returns their height. */
-function drawFolded(context: Context, { namespace, folded, rows }: PlannedNamespace, y: number): number {
-  const { sheet, t, columns, actions, namespaces } = context;
-  const hasTrouble = namespaces.some((one) => one.rows.some(({ row }) => row.health !== 'fine'));
-  const name = t(hasTrouble ? 'unaffected' : rows.length > 0 ? 'more' : 'workloads', { count: folded.length });
+/** Draws the folded workloads as small tiles. Returns their height. */
+function drawFolded(context: Context, { namespace, folded }: PlannedNamespace, y: number): number {
+  const { sheet, t, columns, hasFoldTitle } = context;
   const x = columns.frame.x + 8;
-  const width = Math.min(columns.frame.width - 16, sheet.widthOf(name, { size: 12, bold: true }) + 26);
-  sheet.thing({ x, y, width, height: FOLD_HEIGHT, name, ...(actions.unfold && { onPress: actions.unfold }) }, () => {
-    sheet.icon(ChevronRight, { x: x + 2, y: y + 5 }, 14, 'ink-soft');
-    sheet.text(name, { x: x + 18, y: y + 4, maxWidth: width - 20, bold: true, ...SOFT });
-  });
+  const title = hasFoldTitle ? FOLD_HEIGHT : 0;
+  const place = { x: x + 2, y: y + 4, maxWidth: columns.frame.width - 20 };
+  if (hasFoldTitle) sheet.text(t('unaffected', { count: folded.length }), { ...place, bold: true, ...SOFT });
   const perLine = tilesPerLine(columns);
   const pitch = Math.floor((columns.frame.width - 12) / perLine);
   const names = folded.map((row) => row.name);
   const label = labelsFor(sheet, namespace, names, pitch - 32, { size: 12 });
   folded.forEach((row, at) => {
-    const top = y + FOLD_HEIGHT + Math.floor(at / perLine) * TILE_HEIGHT;
+    const top = y + title + Math.floor(at / perLine) * TILE_HEIGHT;
     drawTile(context, row, { x: x + (at % perLine) * pitch, y: top, width: pitch - 4, height: 21 }, label(row.name));
   });
-  return FOLD_HEIGHT + Math.ceil(folded.length / perLine) * TILE_HEIGHT;
+  return title + Math.ceil(folded.length / perLine) * TILE_HEIGHT;
 }
 
 function drawTile(context: Context, row: Row, box: Rect, label: string): void {
@@ -136,7 +132,7 @@ export const bodyOffset = ({ quotas }: Namespace): number =>
 /** Draws everything in a namespace except its routers. `services` collects the boxes of the Services. */
 export function drawNamespace(context: Context, planned: PlannedNamespace, top: number, services: Map<string, Rect>) {
   const { sheet, columns } = context;
-  const { namespace, rows, folded, grants, bodyHeight } = planned;
+  const { namespace, rows, folded, bodyHeight } = planned;
   drawTitle(context, namespace, top);
   namespace.quotas.reduce((y, quota) => y + drawQuota(context, quota, y), top + TITLE_HEIGHT);
   const workloadNames = namespace.rows.map(({ name }) => name);
@@ -154,5 +150,5 @@ export function drawNamespace(context: Context, planned: PlannedNamespace, top: 
   }
   y = top + bodyOffset(namespace) + bodyHeight;
   if (folded.length > 0) y += drawFolded(context, planned, y);
-  namespace.grants.slice(0, grants).forEach((grant, at) => drawGrant(context, grant, y + at * GRANT_HEIGHT));
+  namespace.grants.forEach((grant, at) => drawGrant(context, grant, y + at * GRANT_HEIGHT));
 }

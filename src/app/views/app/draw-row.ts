@@ -133,7 +133,12 @@ export function drawRow(
   const { sheet, density, columns } = context;
   const { row, height, mainHeight } = planned;
   const { names, extras, isNarrow } = columns;
-  const box = { x: names.x, y, width: extras.x - 8 - names.x, height };
+  const box = {
+    x: names.x,
+    y,
+    width: [...columns.places.values()].reduce((sum, { width }) => sum + width, names.width),
+    height,
+  };
   const isTroubled = row.health === 'down' || row.health === 'degraded';
   const stroke = isTroubled ? toneOf[row.health] : row.isSubject ? 'accent' : 'edge-strong';
   const outline = { stroke, strokeWidth: isTroubled || row.isSubject ? 2 : 1, dashed: row.kind === 'Service' } as const;
@@ -161,12 +166,8 @@ export function drawRow(
   sayRow(context, row, labels.prefix);
   drawServices(context, planned, y, labels, services);
   const chips = chipsOf(context, row, labels.prefix);
-  const below = {
-    x: names.x + names.width,
-    y: y + mainHeight,
-    width: box.width - names.width - 54,
-    height: LINE_HEIGHT,
-  };
   if (!isNarrow) drawChips(context, chips, { ...extras, y, height });
-  else if (density !== 'dense') drawChips(context, chips, below);
+  else if (density !== 'dense')
+    drawChips(context, chips, { ...extras, y: y + mainHeight, height: height - mainHeight - 2 });
+  else sheet.omit('details', chips.length + row.services.length);
 }

@@ -6,11 +6,6 @@ import { labelsFor, type Context } from './context.ts';
 import type { Router, Users } from './model.ts';
 import { ROUTER_HEIGHT, ROW_GAP, type PlannedNamespace } from './plan.ts';
 
-const USERS_HEIGHT = 78;
-
-export const describeUsers = ({ t }: Pick<Context, 't'>, { rate, failedLastMinute }: Users): string =>
-  t('usersDescription', { count: rate, failed: failedLastMinute });
-
 /** Connects two things that requests pass. The line is red if the Service at its end can't answer. */
 function connect(
   { sheet, namespaces }: Context,
@@ -80,22 +75,15 @@ function detour({ columns: { routers: span } }: Context, key: string, boxes: Rea
   return [span.x - 4, span.x + span.width].map((x) => ({ x, y }));
 }
 
-/** Draws the users outside the namespaces, level with where their requests enter. */
+/** Draws the users outside the namespaces, level with where their requests enter. The strip has their numbers. */
 export function drawUsers(context: Context, users: Users, top: number, boxes: ReadonlyMap<string, Rect>): void {
   const { sheet, t, columns } = context;
   const entrances = users.entrances.filter((key) => boxes.has(key));
   const first = boxes.get(entrances.find((key) => users.busy.includes(key)) ?? entrances[0] ?? '');
   const y = Math.max(top, Math.min(first ? first.y + first.height / 2 - 14 : top, top + 220));
-  const box = { ...columns.users, y, height: USERS_HEIGHT };
-  const icon = { x: box.x + box.width / 2 - 14, y, width: 32, height: 28 };
+  const { x, width } = columns.users;
+  const icon = { x: x + width / 2 - 14, y, width: 32, height: 28 };
   for (const key of entrances) connect(context, users, icon, boxes.get(key)!, key, detour(context, key, boxes));
-  const target = { kind: 'actor', key: 'users/traffic' } as const;
-  sheet.thing({ ...box, name: t('users'), description: describeUsers(context, users), target }, () => {
-    const at = { x: box.x + box.width / 2, align: 'center', maxWidth: box.width } as const;
-    sheet.icon(UsersIcon, icon, 28, 'ink');
-    sheet.text(t('users'), { ...at, y: y + 28, bold: true });
-    sheet.text(t('rate', { rate: users.rate }), { ...at, y: y + 45, size: 12, paint: 'ink-soft' });
-    const failing = t('failing', { percent: users.failingPercent });
-    if (users.failingPercent > 0) sheet.text(failing, { ...at, y: y + 61, size: 12, bold: true, paint: 'bad' });
-  });
+  sheet.icon(UsersIcon, icon, 28, 'ink');
+  sheet.text(t('users'), { x: x + width / 2, y: y + 28, align: 'center', maxWidth: width, bold: true });
 }

@@ -2,16 +2,15 @@ import { Power } from 'lucide-react';
 import { formatSpan, translate } from '../../i18n/index.ts';
 import { sharedPrefix, shortNames } from '../../stage/short-names.ts';
 import type { World } from '../../state/index.ts';
-import { lineHeight } from '../drawing/measure.ts';
 import type { Drawing, Rect, Room } from '../drawing/model.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import { objectTarget } from '../drawing/records.ts';
 import { type AppActions, type Context } from './context.ts';
 import { bodyOffset, drawNamespace } from './draw-namespace.ts';
-import { describeUsers, drawRouters, drawUsers } from './draw-traffic.ts';
-import type { AppFacts, Health } from './model.ts';
+import { drawRouters, drawUsers } from './draw-traffic.ts';
+import type { AppFacts, Health, Namespace } from './model.ts';
 import { isOff, NO_NODE, type Place } from './places.ts';
-import { NAMESPACE_GAP, planOf, ROW_GAP } from './plan.ts';
+import { NAMESPACE_GAP, planOf, ROW_GAP, type Detail } from './plan.ts';
 
 const HEADER_HEIGHT = 36;
 const HEADLINE = { size: 13, bold: true } as const;
@@ -92,27 +91,27 @@ function drawBands({ sheet, columns }: Context, places: readonly Place[], y: num
   }
 }
 
-interface AppDrawing extends Drawing {
-  /** Whether unfolding would show more. */
-  readonly isAbridged: boolean;
+function countOmitted({ sheet, namespaces }: Context, facts: AppFacts, { shown }: Detail): void {
+  const objectsIn = (all: readonly Namespace[]): number =>
+    all.reduce(
+      (sum, one) => sum + one.routers.length + one.quotas.length + one.grants.length + Number(one.rows.length === 0),
+      0,
+    );
+  sheet.omit('workloads', facts.namespaces.flatMap(({ rows }) => rows).length - shown.size);
+  sheet.omit('details', objectsIn(facts.namespaces) - objectsIn(namespaces.map(({ namespace }) => namespace)));
 }
 
-export function drawApp(
-  facts: AppFacts,
-  world: World,
-  room: Room,
-  actions: AppActions,
-  isUnfolded = false,
-): AppDrawing {
+export function drawApp(facts: AppFacts, world: World, room: Room, actions: AppActions, detail: Detail): Drawing {
   const sheet = new Sheet(room);
   const t = translate('appView');
   const { places, users } = facts;
   const { text, paint } = headlineOf(facts, t);
   const headerTop = sheet.paragraph(text, { x: 4, y: 0, maxWidth: room.width - 8, paint, ...HEADLINE }) + 3;
   const top = headerTop + HEADER_HEIGHT + 2;
-  const plan = planOf(facts, { width: room.width, height: room.height - top - 4 }, isUnfolded);
+  const plan = planOf(facts, { width: room.width, height: room.height - top }, detail);
   const context = { ...plan, sheet, world, t, actions };
   sheet.say(text);
+  countOmitted(context, facts, detail);
   drawBands(context, places, headerTop, HEADER_HEIGHT);
   drawHeader(context, places, headerTop);
   const boxes = new Map<string, Rect>();
@@ -128,17 +127,8 @@ export function drawApp(
     return body;
   });
   plan.namespaces.forEach((planned, at) => drawRouters(context, users, planned, bodies[at]!, boxes));
-  if (users) {
-    const description = `${t('users')}: ${describeUsers(context, users)}`;
-    sheet.say(description);
-    if (!plan.columns.isNarrow) drawUsers(context, users, top, boxes);
-    else
-      sheet.paragraph(description, {
-        x: 4,
-        y: y - NAMESPACE_GAP + lineHeight() / 4,
-        maxWidth: room.width - 8,
-        size: 12,
-      });
-  }
-  return { ...sheet.finish(), isAbridged: plan.isAbridged };
+  if (users)
+    sheet.say(`${t('users')}: ${t('usersDescription', { count: users.rate, failed: users.failedLastMinute })}`);
+  if (users && !detail.isNarrow) drawUsers(context, users, top, boxes);
+  return sheet.finish();
 }

@@ -2,7 +2,7 @@ import { inspectionOf } from '../../../protocol/index.ts';
 import { milliValue } from '../../../simulation/apimachinery/quantity.ts';
 import { sharedPrefix } from '../../stage/short-names.ts';
 import { entriesOf, routeOf, type Entry } from '../../stage/traffic/entries.ts';
-import { failingShare, sumOf } from '../../stage/traffic/request-outcomes.ts';
+import { sumOf } from '../../stage/traffic/request-outcomes.ts';
 import { splitObjectKey, type World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { SECOND_US } from '../drawing/time-range.ts';
@@ -50,7 +50,6 @@ function usersOf({ world, tallies, atUs }: Snapshot, entries: readonly Entry[]):
   return {
     rate: streams.reduce((sum, { requestsPerSecond }) => sum + requestsPerSecond, 0),
     failedLastMinute: sumOf(recent)[1],
-    failingPercent: Math.ceil(100 * (failingShare(recent, atUs) ?? 0)),
     entrances: [...new Set([...entries.map(({ key }) => key), ...paths.map(([first]) => first!)])],
     busy: [...new Set(paths.flat())],
   };

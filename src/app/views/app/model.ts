@@ -108,8 +108,6 @@ export interface Namespace {
 export interface Users {
   readonly rate: number;
   readonly failedLastMinute: number;
-  /** The share of recent requests that failed, in whole percent. */
-  readonly failingPercent: number;
   /** The keys of the routers and Services that they can connect to, and of everything that their requests pass. */
   readonly entrances: readonly string[];
   readonly busy: readonly string[];

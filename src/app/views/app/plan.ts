@@ -1,4 +1,4 @@
-// Decides how much of each workload fits: the columns' widths, the size of the rows, and which rows are folded.
+// Measures one level of the App view: the columns' widths and the sizes of the rows.
 import type { Room } from '../drawing/model.ts';
 import type { AppFacts, DiskFacts, Namespace, PodFacts, Row } from './model.ts';
 import { NO_NODE } from './places.ts';
@@ -10,7 +10,7 @@ interface Span {
   readonly width: number;
 }
 
-/** From left to right. A narrow room has only `names` and `places`, and the others have no width. */
+/** From left to right. A narrow room has no width for `users`, `routers` and `services`. */
 interface Columns extends Record<'users' | 'frame' | 'routers' | 'services' | 'names' | 'extras', Span> {
   readonly places: ReadonlyMap<string, Span>;
   readonly isNarrow: boolean;
@@ -18,11 +18,11 @@ interface Columns extends Record<'users' | 'frame' | 'routers' | 'services' | 'n
 
 export const [TITLE_HEIGHT, QUOTA_HEIGHT, GRANT_HEIGHT, ROUTER_HEIGHT] = [24, 22, 58, 44];
 export const [ROW_GAP, NAMESPACE_GAP, TILE_HEIGHT, FOLD_HEIGHT, LINE_HEIGHT] = [4, 8, 24, 24, 24];
-const [PADDING, TILE_WIDTH, MAX_GRANTS, MIN_ROWS] = [8, 116, 2, 3];
+/** The size of an extra's icon with its margin. */
+export const CHIP = 20;
+const [PADDING, TILE_WIDTH, MAX_GRANTS] = [8, 116, 2];
 
-export const NARROW_WIDTH = 600;
-
-function columnsOf({ places, namespaces, users }: AppFacts, width: number, isNarrow = width < NARROW_WIDTH): Columns {
+function columnsOf({ places, namespaces, users }: AppFacts, width: number, isNarrow: boolean): Columns {
   const rows = namespaces.flatMap((one) => one.rows);
   const hasNoNode = rows.some(
     (row) => row.missing > 0 || NO_NODE in row.crowds || [...row.pods, ...row.disks].some((it) => it.place === NO_NODE),
@@ -34,7 +34,7 @@ function columnsOf({ places, namespaces, users }: AppFacts, width: number, isNar
     x: (x += size + (size && gap)) - size - (size && gap),
     width: size,
   });
-  const usersSpan = next(users && !isNarrow ? 66 : 0, 4);
+  const usersSpan = next(users && !isNarrow ? 48 : 0, 4);
   const frame = { x, width: width - x - 1 };
   x += isNarrow ? 4 : PADDING;
   const routers = next(
@@ -56,12 +56,25 @@ function columnsOf({ places, namespaces, users }: AppFacts, width: number, isNar
     0.145,
   );
   const rest = width - x - extrasWidth - (isNarrow ? 6 : PADDING + 2);
-  const names = next(isNarrow ? 136 : Math.min(250, Math.max(170, Math.floor(rest * 0.47))));
+  const names = next(
+    isNarrow
+      ? 136
+      : Math.min(250, Math.max(170, Math.floor(rest * (rows.some(({ name }) => name.length > 12) ? 0.47 : 0.3)))),
+  );
   const each = Math.floor((rest - names.width) / Math.max(1, ids.length));
-  if (!isNarrow && each < 44) return columnsOf({ places, namespaces, users, evictionSeconds: undefined }, width, true);
   const spans = new Map(ids.map((id) => [id, next(each)]));
-  const extras = { x: x + 8, width: Math.max(0, extrasWidth - 6) };
+  // In a narrow room, the extras are under the pods, before the scale buttons.
+  const extras = isNarrow
+    ? { x: names.x + names.width, width: each * ids.length - 54 }
+    : { x: x + 8, width: Math.max(0, extrasWidth - 6) };
   return { users: usersSpan, frame, routers, services, names, places: spans, extras, isNarrow };
+}
+
+/** The width at which the columns fit side by side. */
+export function widthNeeded(facts: AppFacts): number {
+  let width = 560;
+  while ([...columnsOf(facts, width, false).places.values()].some((place) => place.width < 44)) width += 20;
+  return width;
 }
 
 /** A pod with the disks beside it, a disk alone, or with neither, the slot of a pod that doesn't exist. */
@@ -83,7 +96,7 @@ export interface Cell {
 
 export const CELL_GAP = 3;
 export const DISK_HEIGHT = 46;
-const POD_SIZES = { large: [112, 40, 30, 20, 12], normal: [30, 20, 12], dense: [20, 12] };
+const POD_SIZES = { large: [84, 40, 30, 20, 12], normal: [30, 20, 12], dense: [20, 12] };
 /** With more units than this in a place, they are counted instead. */
 export const MAX_UNITS = 40;
 
@@ -130,16 +143,19 @@ export interface PlannedRow {
 }
 
 /** How much taller a row gets when there is room to spare. */
-const MAX_SPARE = 36;
+const MAX_SPARE = 56;
 const MIN_HEIGHTS = { large: 62, normal: 42, dense: 26 };
 
 function planRow(row: Row, columns: Columns, density: Density, spare: number): PlannedRow {
   const cells = cellsOf(row, columns, density);
   const padding = { large: 20, normal: 8, dense: 6 }[density];
   const tallest = Math.max(0, ...[...cells.values()].map(({ height }) => height)) + padding;
-  const services = row.services.length * LINE_HEIGHT;
-  const mainHeight = Math.max(MIN_HEIGHTS[density], tallest, columns.isNarrow ? 0 : services) + spare;
-  const below = columns.isNarrow && density !== 'dense' ? Math.max(LINE_HEIGHT, services) + 2 : 0;
+  const hasCause = row.cause || row.disks.some((disk) => disk.isStranded) || row.extras[0]?.isMissing;
+  const chipLines =
+    (hasCause ? 1 : 0) + Math.ceil(row.extras.length / Math.max(1, Math.floor(columns.extras.width / CHIP)));
+  const beside = Math.max(row.services.length * LINE_HEIGHT, density === 'dense' ? 0 : chipLines * CHIP);
+  const mainHeight = Math.max(MIN_HEIGHTS[density], tallest, columns.isNarrow ? 0 : beside) + spare;
+  const below = columns.isNarrow && density !== 'dense' ? Math.max(LINE_HEIGHT, beside) + 2 : 0;
   return { row, cells, mainHeight, height: mainHeight + below };
 }
 
@@ -147,8 +163,6 @@ export interface PlannedNamespace {
   readonly namespace: Namespace;
   readonly rows: readonly PlannedRow[];
   readonly folded: readonly Row[];
-  /** How many RoleBindings are drawn. */
-  readonly grants: number;
   readonly bodyHeight: number;
   readonly height: number;
 }
@@ -157,66 +171,48 @@ export interface Plan {
   readonly columns: Columns;
   readonly density: Density;
   readonly namespaces: readonly PlannedNamespace[];
-  /** Whether anything is left out that unfolding would show. */
-  readonly isAbridged: boolean;
+  /** Whether the folded workloads get a heading that says that they aren't affected. */
+  readonly hasFoldTitle: boolean;
 }
 
 export const tilesPerLine = ({ frame }: Columns): number => Math.floor((frame.width - 2 * PADDING) / TILE_WIDTH);
 
-function planWith(facts: AppFacts, columns: Columns, density: Density, shown?: ReadonlySet<Row>, spare = 0): Plan {
-  const namespaces = facts.namespaces.map((namespace): PlannedNamespace => {
-    const isShown = (row: Row): boolean => shown?.has(row) ?? true;
-    const rows = namespace.rows.filter(isShown).map((row) => planRow(row, columns, density, spare));
-    const folded = namespace.rows.filter((row) => !isShown(row));
-    const grants = shown && namespace.grants.length > MAX_GRANTS ? 0 : namespace.grants.length;
+export interface Detail {
+  /** Puts a row's Services and extras under it instead of beside it. */
+  readonly isNarrow: boolean;
+  readonly density: Density;
+  readonly shown: ReadonlySet<Row>;
+  /** What else is drawn: also the other workloads as tiles, only the routers, quotas and grants, or nothing. */
+  readonly rest: 'tiles' | 'objects' | 'nothing';
+}
+
+function planWith(facts: AppFacts, columns: Columns, { density, shown, rest }: Detail, spare: number): Plan {
+  const hidden = facts.namespaces.flatMap(({ rows }) => rows).filter((row) => !shown.has(row));
+  const isFine = ({ health }: Row): boolean => health === 'fine';
+  const hasFoldTitle = hidden.every(isFine) && ![...shown].every(isFine);
+  const namespaces = facts.namespaces.flatMap((whole, at): PlannedNamespace[] => {
+    const grants = density === 'dense' ? whole.grants.slice(0, MAX_GRANTS) : whole.grants;
+    const namespace = rest === 'nothing' ? { ...whole, routers: [], quotas: [], grants: [] } : { ...whole, grants };
+    const rows = whole.rows.filter((row) => shown.has(row)).map((row) => planRow(row, columns, density, spare));
+    const folded = rest === 'tiles' ? whole.rows.filter((row) => !shown.has(row)) : [];
     const rowsHeight = rows.reduce((sum, { height }) => sum + height + ROW_GAP, 0);
     const routers = namespace.routers.length * (ROUTER_HEIGHT + ROW_GAP);
     const bodyHeight = columns.isNarrow ? rowsHeight + routers : Math.max(rowsHeight, routers);
-    const tiles = folded.length > 0 ? FOLD_HEIGHT + Math.ceil(folded.length / tilesPerLine(columns)) * TILE_HEIGHT : 0;
+    const tiles = Math.ceil(folded.length / tilesPerLine(columns)) * TILE_HEIGHT;
     const limits = namespace.quotas.reduce((sum, quota) => sum + Math.max(1, quota.limits.length), 0);
-    const height = TITLE_HEIGHT + limits * QUOTA_HEIGHT + bodyHeight + tiles + grants * GRANT_HEIGHT + 4;
-    return { namespace, rows, folded, grants, bodyHeight, height };
+    const content = limits * QUOTA_HEIGHT + bodyHeight + tiles + namespace.grants.length * GRANT_HEIGHT;
+    if (content === 0 && rest !== 'tiles' && (shown.size > 0 || at > 0)) return [];
+    const height = TITLE_HEIGHT + content + (tiles > 0 && hasFoldTitle ? FOLD_HEIGHT : 0) + 4;
+    return [{ namespace, rows, folded, bodyHeight, height }];
   });
-  const hides = (one: PlannedNamespace): boolean => one.folded.length > 0 || one.grants < one.namespace.grants.length;
-  return {
-    columns,
-    density,
-    namespaces,
-    isAbridged: namespaces.some(hides) || (columns.isNarrow && density === 'dense'),
-  };
+  return { columns, density, namespaces, hasFoldTitle };
 }
 
-/** Finds the most detailed plan that fits in `room.height`. Workloads in trouble and subjects are never folded. */
-export function planOf(facts: AppFacts, room: Pick<Room, 'width' | 'height'>, isUnfolded: boolean): Plan {
-  const columns = columnsOf(facts, room.width);
-  const freeIn = ({ namespaces }: Plan): number =>
-    namespaces.reduce((free, { height }) => free - height - NAMESPACE_GAP, room.height + NAMESPACE_GAP);
-  const fits = (plan: Plan): boolean => freeIn(plan) >= 0;
-  const all = facts.namespaces.flatMap(({ rows }) => rows);
-  for (const density of ['large', 'normal'] as const) {
-    if (all.length * MIN_HEIGHTS[density] > room.height) continue;
-    const plan = planWith(facts, columns, density);
-    const spare = Math.min(MAX_SPARE, Math.floor(freeIn(plan) / Math.max(1, all.length)));
-    if (spare >= 0) return planWith(facts, columns, density, undefined, spare);
-  }
-  if (isUnfolded || all.length <= 1) return planWith(facts, columns, 'normal');
-  const isBusy = ({ services }: Row): boolean => services.some(({ key }) => facts.users?.busy.includes(key));
-  const needed = all.filter((row) => row.health !== 'fine' || row.isSubject || isBusy(row));
-  if (needed.some(({ health }) => health !== 'fine')) {
-    const large = planWith(facts, columns, 'large', new Set(needed));
-    if (fits(large)) return large;
-    const plan = planWith(facts, columns, 'normal', new Set(needed));
-    const rowsHeight = needed.length * (MIN_HEIGHTS.normal + ROW_GAP + (columns.isNarrow ? LINE_HEIGHT : 0));
-    const isInSight = rowsHeight + TITLE_HEIGHT + FOLD_HEIGHT <= room.height;
-    return isInSight ? plan : planWith(facts, columns, 'dense', new Set(needed));
-  }
-  const routed = facts.namespaces.flatMap(({ routers }) => routers.flatMap(({ routes }) => routes));
-  const isCentral = ({ services, disks }: Row): boolean =>
-    disks.length > 0 || services.some(({ key }) => routed.some(({ service }) => service === key));
-  const ranked = [...new Set([...needed, ...all.filter(isCentral), ...all])];
-  const least = Math.max(needed.length, MIN_ROWS);
-  for (let count = Math.max(least, Math.min(all.length, Math.floor(room.height / 30))); ; count--) {
-    const plan = planWith(facts, columns, 'dense', new Set(ranked.slice(0, count)));
-    if (count <= least || fits(plan)) return plan;
-  }
+/** The rows share whatever height is left over. */
+export function planOf(facts: AppFacts, room: Pick<Room, 'width' | 'height'>, detail: Detail): Plan {
+  const columns = columnsOf(facts, room.width, detail.isNarrow);
+  const plan = planWith(facts, columns, detail, 0);
+  const free = plan.namespaces.reduce((left, { height }) => left - height - NAMESPACE_GAP, room.height + NAMESPACE_GAP);
+  const spare = Math.min(MAX_SPARE, Math.floor(free / Math.max(1, detail.shown.size)));
+  return spare > 0 ? planWith(facts, columns, detail, spare) : plan;
 }

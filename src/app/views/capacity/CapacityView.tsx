@@ -5,13 +5,13 @@ import { ownersOf, shortPodName } from '../../stage/pod-view.ts';
 import { store } from '../../state/index.ts';
 import { Button, Select, Slider } from '../../ui/index.ts';
 import { Controls, EmptyView, SubjectSelect, type ViewProps } from '../drawing/Controls.tsx';
-import { Picture } from '../drawing/Picture.tsx';
+import { FittedPicture } from '../drawing/FittedPicture.tsx';
 import { useSnapshot, type Snapshot } from '../drawing/snapshot.ts';
 import { keyOf } from '../drawing/workloads.ts';
 import { candidateOf, candidatesOf, recordsOf } from './candidate.ts';
 import { readCapacity, type Capacity, type Choices, type Subject } from './facts.ts';
-import { layOutLargeCluster } from './large-cluster.ts';
-import { layOutCapacity, NARROW_WIDTH } from './layout.ts';
+import { largeClusterFigure } from './large-cluster.ts';
+import { capacityFigure } from './layout.ts';
 import { canResizeInPlace, inPlaceCommand, resizeCommand } from './resize.ts';
 import { allocatableOf, amountText, GPU, requestOf, resources, stepOf, type Resource } from './resources.ts';
 import './capacity.css';
@@ -33,12 +33,11 @@ export function CapacityView({ room }: ViewProps) {
     [snapshot, chosen.resource, trial],
   );
   const { resource, subject } = facts;
-  const drawing = useMemo(() => {
-    if (largeCluster.exists)
-      return layOutLargeCluster(largeCluster, facts.resource === 'memory' ? 'memory' : 'cpu', room);
-    return facts.bins.length > 0 ? layOutCapacity(world, facts, room) : undefined;
-  }, [world, largeCluster, facts, room]);
-  if (!drawing) return <EmptyView text={t('noNodes')} />;
+  const figure = useMemo(() => {
+    if (largeCluster.exists) return largeClusterFigure(largeCluster, facts.resource === 'memory' ? 'memory' : 'cpu');
+    return facts.bins.length > 0 ? capacityFigure(world, facts) : undefined;
+  }, [world, largeCluster, facts]);
+  if (!figure) return <EmptyView text={t('noNodes')} />;
   const hasGpus = resource === GPU || recordsOf(world, 'nodes').some((node) => allocatableOf(node, GPU) > 0);
   const options = resources
     .filter((one) => one !== GPU || (hasGpus && !largeCluster.exists))
@@ -57,7 +56,6 @@ export function CapacityView({ room }: ViewProps) {
             snapshot={snapshot}
             facts={facts}
             subject={subject}
-            isNarrow={room.width < NARROW_WIDTH}
             onTry={(amount) => setChosen({ resource, trial: amount, of: key })}
           />
         )}
@@ -65,7 +63,7 @@ export function CapacityView({ room }: ViewProps) {
           <Button onClick={() => kubectl('kubectl create deployment report --image=nginx')}>{t('create')}</Button>
         )}
       </Controls>
-      <Picture drawing={drawing} />
+      <FittedPicture figure={figure} room={room} />
     </>
   );
 }
@@ -74,8 +72,6 @@ interface ResizeProps {
   readonly snapshot: Snapshot;
   readonly facts: Capacity;
   readonly subject: Subject;
-  /** Whether a second button takes a row of its own, so that it's shown only during a trial. */
-  readonly isNarrow: boolean;
   /** With undefined, returns to the pod's real request. */
   readonly onTry: (amount: number | undefined) => void;
 }
@@ -86,7 +82,7 @@ const RESIZE_EFFECT_US = 60_000_000;
 const IN_PLACE_EFFECT_US = 5_000_000;
 
 /** Chooses a pod, and tries another request for it before anything in the cluster changes. */
-function Resize({ snapshot, facts: { resource, bins }, subject, isNarrow, onTry }: ResizeProps) {
+function Resize({ snapshot, facts: { resource, bins }, subject, onTry }: ResizeProps) {
   const { pod, request, isTrial } = subject;
   const { t } = useTexts('capacity');
   const step = stepOf(resource);
@@ -131,8 +127,13 @@ function Resize({ snapshot, facts: { resource, bins }, subject, isNarrow, onTry 
       >
         {t('apply')}
       </Button>
-      {canResizeInPlace(pod, resource) && (isTrial || !isNarrow) && (
-        <Button disabled={!inPlace} title={inPlace?.line ?? t('slide')} onClick={applyInPlace}>
+      {canResizeInPlace(pod, resource) && (
+        <Button
+          className="capacity__in-place"
+          disabled={!inPlace}
+          title={inPlace?.line ?? t('slide')}
+          onClick={applyInPlace}
+        >
           {t('applyInPlace')}
         </Button>
       )}

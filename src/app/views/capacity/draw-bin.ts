@@ -189,7 +189,7 @@ function drawVerdict({ sheet }: Scene, name: string, verdict: Verdict, box: Rect
     const rows = Math.floor((height - BADGE_HEIGHT) / LINE);
     const top = (row: number): number => y + height - (rows - row) * LINE;
     const small = { size: 12, maxWidth: width } as const;
-    const lines = verdict.reason === '' ? [] : sheet.wrap(verdict.reason, width, small);
+    const lines = verdict.reason === '' || rows === 0 ? [] : sheet.wrap(verdict.reason, width, small);
     [...lines.slice(0, rows - 1), lines.slice(rows - 1).join(' ')].forEach((line, row) =>
       sheet.text(line, { x: x + width / 2, y: top(row), align: 'center', paint: verdict.tone, ...small }),
     );

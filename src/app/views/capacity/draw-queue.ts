@@ -49,7 +49,10 @@ function drawSubject({ sheet, world, facts, labelOf }: Scene, subject: Subject, 
   const size = request > 0 ? t('requests', { request: amount }) : t('noRequest');
   const { x, y, width, height } = box;
   const draw = (): void => {
-    sheet.text(label, { x: x + 8, y: y + 4, bold: true, maxWidth: width - 16 });
+    const isLine = height < 40;
+    const beside = isLine ? sheet.text(amount, { x: x + width - 8, y: y + 4, align: 'end', size: 12 }).width + 6 : 0;
+    sheet.text(label, { x: x + 8, y: y + 4, bold: true, maxWidth: width - 16 - beside });
+    if (isLine) return;
     const fits = request === 0 || sheet.widthOf(size, { size: 12 }) <= width - 16;
     sheet.text(fits ? size : amount, { x: x + 8, y: y + 21, size: 12, maxWidth: width - 16 });
     if (height >= 58 && !nodeNameOf(pod))
@@ -115,4 +118,16 @@ export function drawQueue(scene: Scene, subject: Subject, box: Rect, isStrip: bo
     .forEach((pod, at) => drawPod(sheet, world, pod, { x: box.x + at * 26, y: y + 2, width: 24, height: 24 }));
   sheet.say(t('alsoWaiting', { count: facts.waiting.length }));
   return y + LINE + 14;
+}
+
+/** Draws only the subject and its heading, in one line. Returns the lowest y. */
+export function drawQueueLine(scene: Scene, subject: Subject, { x, y, width }: Rect): number {
+  const { sheet, facts } = scene;
+  const heading = headingOf(subject);
+  const title = sheet.text(heading, { x, y: y + 4, maxWidth: width - 138, size: 12, bold: true, paint: 'ink-soft' });
+  drawSubject(scene, subject, { x: x + title.width + 8, y, width: Math.min(220, width - title.width - 8), height: 24 });
+  sheet.say(`${heading} ${subject.pod.object.metadata.name}`);
+  sheet.omit('pods', facts.waiting.length);
+  sheet.omit('details', rulesOf(subject.pod).length + Number(obstacleOf(subject) !== ''));
+  return y + 28;
 }

@@ -1,15 +1,13 @@
 import { translate } from '../../i18n/index.ts';
 import type { LargeCluster } from '../../state/index.ts';
-import type { Drawing, Room } from '../drawing/model.ts';
+import type { Drawing, Figure, Room } from '../drawing/model.ts';
 import { Sheet } from '../drawing/sheet.ts';
 
 const MAX_STEPS = 150;
-const LEAST_HEIGHT = 110;
+const LEAST_HEIGHT = 56;
 
-/** Draws each zone of a large cluster as one bin, with its nodes side by side from the fullest to the emptiest. */
-export function layOutLargeCluster(cluster: LargeCluster, resource: 'cpu' | 'memory', room: Room): Drawing {
-  const t = translate('capacity');
-  const sheet = new Sheet(room);
+/** Each zone of a large cluster as one bin, with its nodes side by side from the fullest to the emptiest. */
+export function largeClusterFigure(cluster: LargeCluster, resource: 'cpu' | 'memory'): Figure {
   const zones = new Map<string, number[]>();
   for (let index = 1; index < cluster.nodes.length; index++) {
     const node = cluster.nodeNow(index);
@@ -19,11 +17,20 @@ export function layOutLargeCluster(cluster: LargeCluster, resource: 'cpu' | 'mem
         .get(node.zone)!
         .push(node[resource]);
   }
+  const sorted = [...zones].sort(([a], [b]) => (a < b ? -1 : 1));
+  for (const [, shares] of sorted) shares.sort((a, b) => b - a);
+  const counts = { least: 1, most: zones.size };
+  return { subject: resource, levels: [{ counts, draw: (room, count) => drawZones(sorted, count, room) }] };
+}
+
+function drawZones(zones: readonly (readonly [string, readonly number[]])[], count: number, room: Room): Drawing {
+  const t = translate('capacity');
+  const sheet = new Sheet(room);
+  for (const [, shares] of zones.slice(count)) sheet.omit('nodes', shares.length);
   let y = sheet.paragraph(t('large.about'), { x: 0, y: 0, maxWidth: room.width, paint: 'ink-soft' }) + 6;
   sheet.say(t('large.about'));
-  const height = Math.max(LEAST_HEIGHT, (room.height - y) / zones.size);
-  for (const [zone, shares] of [...zones].sort(([a], [b]) => (a < b ? -1 : 1))) {
-    shares.sort((a, b) => b - a);
+  const height = Math.max(LEAST_HEIGHT, (room.height - y) / count);
+  for (const [zone, shares] of zones.slice(0, count)) {
     const percent = Math.round((100 * shares.reduce((sum, share) => sum + share, 0)) / shares.length);
     const summary = t('large.zone', { zone, count: shares.length, percent });
     sheet.say(summary);

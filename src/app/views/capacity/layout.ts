@@ -2,24 +2,22 @@ import { translate } from '../../i18n/index.ts';
 import { nameParts } from '../../stage/pod-view.ts';
 import { sharedPrefix, shortNames } from '../../stage/short-names.ts';
 import type { World } from '../../state/index.ts';
-import type { Drawing, Rect, Room } from '../drawing/model.ts';
+import type { Drawing, Figure, Level, Rect, Room } from '../drawing/model.ts';
 import { BADGE_HEIGHT } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
+import { keyOf } from '../drawing/workloads.ts';
 import { CHIP_ROW, drawBin, heightUnderFloor, LID_HEIGHT, LINE, unsizedOf, type Rows, type Scene } from './draw-bin.ts';
-import { drawQueue } from './draw-queue.ts';
+import { drawQueue, drawQueueLine } from './draw-queue.ts';
 import { RESIZE_ROW, resizingOf } from './draw-resize.ts';
 import type { Bin, Capacity } from './facts.ts';
 import { amountText, GPU, tickStep } from './resources.ts';
 import { verdictOf } from './verdict.ts';
 
-export const NARROW_WIDTH = 560;
 const QUEUE_WIDTH = 136;
 const AXIS_WIDTH = 40;
 const [LEAST_PITCH, MOST_WIDTH] = [116, 210];
 const ZONE_TITLE = 20;
 const PADDING = 8;
-/** The least height of the space in which the bins stand. */
-const LEAST_SPACE = 110;
 
 const chunks = <T>(all: readonly T[], size: number): T[][] =>
   Array.from({ length: Math.ceil(all.length / size) }, (_, at) => all.slice(at * size, (at + 1) * size));
@@ -87,12 +85,22 @@ function drawAxis({ sheet, facts, scale }: Scene, most: number, right: number, f
   });
 }
 
-/** Draws the nodes as bins on one scale, in rows, with the pod in question before them. */
-export function layOutCapacity(world: World, facts: Capacity, room: Room): Drawing {
+interface Detail {
+  /** Where the pod in question is: beside the bins with their axis, above them, or only named in a line. */
+  readonly queue: 'beside' | 'above' | 'line';
+  /** The most lines that explain a verdict. */
+  readonly reasons: number;
+  /** The least height of the space in which the bins stand. */
+  readonly space: number;
+}
+
+/** Draws nodes as bins on one scale, in rows, with the pod in question before them. */
+function layOut(world: World, facts: Capacity, bins: readonly Bin[], room: Room, detail: Detail): Drawing {
   const sheet = new Sheet(room);
-  const { bins, subject } = facts;
+  const { subject } = facts;
+  sheet.omit('nodes', facts.bins.length - bins.length);
   const asked = subject && (subject.decision || subject.isLifted) ? subject : undefined;
-  const isNarrow = room.width < NARROW_WIDTH;
+  const isNarrow = detail.queue !== 'beside';
   const left = isNarrow ? 0 : AXIS_WIDTH + 4 + (asked ? QUEUE_WIDTH : 0);
   const rowCount = Math.ceil(bins.length / Math.floor((room.width - left) / LEAST_PITCH));
   const rowsOfBins = chunks(bins, Math.ceil(bins.length / rowCount));
@@ -109,23 +117,23 @@ export function layOutCapacity(world: World, facts: Capacity, room: Room): Drawi
     resizes: bins.some((bin) => resizingOf(bin).length > 0) ? RESIZE_ROW : 0,
     unsized: bins.some((bin) => unsizedOf(bin, facts).length > 0) ? CHIP_ROW : 0,
     // At least two lines, so that the floor stays where it is while the slider moves.
-    verdict: asked?.decision ? 6 + BADGE_HEIGHT + LINE * Math.min(room.height > 500 ? 3 : 2, Math.max(2, lines)) : 0,
+    verdict: asked?.decision ? 6 + BADGE_HEIGHT + LINE * Math.min(detail.reasons, Math.max(2, lines)) : 0,
   };
   const { prefix, labelOf } = labelsOf(sheet, facts, width);
-  const note = prefix && translate('views')('prefix', { prefix });
+  const note = detail.queue !== 'line' && prefix && translate('views')('prefix', { prefix });
   let top = note
     ? sheet.text(note, { x: room.width, y: 0, align: 'end', size: 12, paint: 'ink-soft', maxWidth: room.width })
         .height + 2
     : 0;
-  if (asked && isNarrow)
-    top = drawQueue(
-      { sheet, world, facts, scale: 0, labelOf },
-      asked,
-      { x: 0, y: top, width: room.width, height: 0 },
-      true,
-    );
+  const [unscaled, strip] = [
+    { sheet, world, facts, scale: 0, labelOf },
+    { x: 0, y: top, width: room.width, height: 0 },
+  ];
+  if (asked && detail.queue === 'above') top = drawQueue(unscaled, asked, strip, true);
+  if (asked && detail.queue === 'line') top = drawQueueLine(unscaled, asked, strip);
+  if (detail.reasons === 0 && lines > 0) sheet.omit('details');
   const fixed = ZONE_TITLE + heightUnderFloor(rows) + 6;
-  const space = Math.max(LEAST_SPACE, (room.height - top) / Math.min(rowCount, 2) - fixed - 4);
+  const space = Math.max(detail.space, (room.height - top + 4) / rowCount - fixed - 4);
   const most = Math.max(1, ...bins.map(({ allocatable }) => allocatable));
   // The room above the fullest node is for a lid, and for the part of a pod that doesn't fit.
   const scale = (space - Math.max(LID_HEIGHT + 4, asked ? space * 0.2 : 0)) / most;
@@ -147,4 +155,40 @@ export function layOutCapacity(world: World, facts: Capacity, room: Room): Drawi
     top += space + fixed + 4;
   }
   return sheet.finish();
+}
+
+/** The subject's node first, then the nodes that it could go to by their scores, and then the fullest. */
+function byImportance({ bins, subject }: Capacity): Bin[] {
+  const decision = subject?.decision;
+  const weightOf = ({ name, blocks, requested, allocatable }: Bin): number => {
+    if (blocks.some(({ pod }) => pod === subject?.pod) || decision?.nominatedNode === name) return Number.MAX_VALUE;
+    const at = decision?.nodes.indexOf(name) ?? -1;
+    return at >= 0 && !decision!.verdicts[at] ? 2 + (decision!.totals[at] ?? 0) : requested / Math.max(1, allocatable);
+  };
+  return bins.toSorted((a, b) => weightOf(b) - weightOf(a));
+}
+
+export function capacityFigure(world: World, facts: Capacity): Figure {
+  const ranked = byImportance(facts);
+  const most = ranked.length;
+  const level = (detail: Detail, least = most): Level => ({
+    minWidth: detail.queue === 'beside' ? AXIS_WIDTH + 4 + QUEUE_WIDTH + 3 * LEAST_PITCH : 0,
+    counts: { least, most },
+    draw: (room, count) =>
+      layOut(
+        world,
+        facts,
+        facts.bins.filter((bin) => ranked.indexOf(bin) < count),
+        room,
+        detail,
+      ),
+  });
+  const levels = [
+    level({ queue: 'beside', reasons: 3, space: 150 }),
+    level({ queue: 'beside', reasons: 2, space: 80 }, 3),
+    level({ queue: 'above', reasons: 2, space: 110 }, 2),
+    level({ queue: 'line', reasons: 2, space: 70 }, 2),
+    level({ queue: 'line', reasons: 0, space: 56 }, 1),
+  ];
+  return { subject: facts.subject ? keyOf(facts.subject.pod) : '', levels };
 }

@@ -1,5 +1,5 @@
-// A view lays a cluster out as a `Drawing`, which is plain data, and `Picture` renders it. Coordinates are CSS pixels
-// at zoom 1, from the view's top left corner.
+// A view offers a `Figure`, `fit` turns it into a `Drawing`, which is plain data, and `Picture` renders that.
+// Coordinates are CSS pixels at zoom 1, from the view's top left corner.
 import type { LucideIcon } from 'lucide-react';
 import type { Point, Rect } from '../../stage/layout/geometry.ts';
 import type { Target } from '../../state/index.ts';
@@ -33,7 +33,7 @@ export interface Font {
 /** The width of a line of text. */
 export type Measure = (text: string, font: Font) => number;
 
-/** The space that a view has. A drawing is never wider. If it is taller, it scrolls. */
+/** The space that a view has. A drawing is never wider. If it is taller, it doesn't fit. */
 export interface Room {
   readonly width: number;
   readonly height: number;
@@ -129,11 +129,36 @@ export interface PodItem extends Rect {
 
 export type Item = ShapeItem | LineItem | TextItem | IconItem | ThingItem | PodItem;
 
+/** What a drawing can leave out. `details` are parts of the picture that have no better name. */
+export type Omission = 'nodes' | 'workloads' | 'pods' | 'containers' | 'keys' | 'files' | 'rules' | 'steps' | 'details';
+
 export interface Drawing {
   readonly width: number;
+  /** The upper edge of its highest item. */
+  readonly top: number;
+  /** The lower edge of its lowest item. */
   readonly height: number;
+  readonly omitted: Readonly<Partial<Record<Omission, number>>>;
   /** From back to front. */
   readonly items: readonly Item[];
   /** The drawing's text equivalent, as sentences. */
   readonly sentences: readonly string[];
+}
+
+/** One way to draw a figure. It starts at the top, and may stretch to use the room's height. */
+export interface Level {
+  /** The width that its arrangement needs. */
+  readonly minWidth?: number;
+  /** For a level that can draw only the most important of its things, the subject first. */
+  readonly counts?: { readonly least: number; readonly most: number };
+  /** Draws `count` things, and reports whatever it leaves out with `Sheet.omit`. */
+  readonly draw: (room: Room, count: number) => Drawing;
+}
+
+/** What a view offers to the fitter. */
+export interface Figure {
+  /** What it is about. The scale stays steady for as long as this does. */
+  readonly subject: string;
+  /** Richest first. The first one for any width leaves nothing out, and the last is little more than the subject. */
+  readonly levels: readonly Level[];
 }

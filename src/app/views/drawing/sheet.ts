@@ -6,6 +6,7 @@ import type {
   Font,
   Item,
   LineStyle,
+  Omission,
   Outline,
   Paint,
   PodItem,
@@ -29,13 +30,12 @@ export interface TextOptions extends Font {
   readonly struck?: boolean;
 }
 
-const BOTTOM_MARGIN = 4;
-
 /** Collects the items of a drawing, from back to front. */
 export class Sheet {
   readonly room: Room;
   private items: Item[] = [];
   private readonly sentences: string[] = [];
+  private readonly omitted: Partial<Record<Omission, number>> = {};
 
   constructor(room: Room) {
     this.room = room;
@@ -103,11 +103,16 @@ export class Sheet {
     this.sentences.push(sentence);
   }
 
+  /** Counts things that a richer level would draw. The "N more" button under the drawing opens them. */
+  omit(kind: Omission, count = 1): void {
+    if (count > 0) this.omitted[kind] = (this.omitted[kind] ?? 0) + count;
+  }
+
   finish(): Drawing {
-    const bottom = this.items.reduce((lowest, item) => Math.max(lowest, bottomOf(item)), 0);
-    const { width, height } = this.room;
-    const { items, sentences } = this;
-    return { width, height: bottom > height ? Math.ceil(bottom) + BOTTOM_MARGIN : height, items, sentences };
+    const { items, sentences, omitted } = this;
+    const bottom = items.reduce((lowest, item) => Math.max(lowest, bottomOf(item)), 0);
+    const top = items.reduce((highest, item) => Math.min(highest, topOf(item)), bottom);
+    return { width: this.room.width, top, height: Math.round(bottom), items, sentences, omitted };
   }
 
   private collect(draw: () => void): Item[] {
@@ -121,3 +126,6 @@ export class Sheet {
 
 export const bottomOf = (item: Item): number =>
   item.kind === 'line' ? item.points.reduce((lowest, { y }) => Math.max(lowest, y), 0) : item.y + item.height;
+
+const topOf = (item: Item): number =>
+  item.kind === 'line' ? item.points.reduce((highest, { y }) => Math.min(highest, y), Infinity) : item.y;

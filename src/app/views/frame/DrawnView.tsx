@@ -4,14 +4,15 @@ import { pointerHandlers } from '../../stage/interactions/pointer-handlers.ts';
 import { StageMenu } from '../../stage/interactions/StageMenu.tsx';
 import { useContextMenu } from '../../stage/interactions/useContextMenu.ts';
 import { useKeys } from '../../stage/interactions/useKeys.ts';
-import { viewportOf } from '../../stage/layout/viewport.ts';
+import { leastZoom, naturalScale, viewportOf } from '../../stage/layout/viewport.ts';
 import { useStageSize } from '../../stage/useStageSize.ts';
 import { ColorsContext, useAssignedColors } from '../../stage/workload-colors.ts';
 import { createMeasure } from '../drawing/measure.ts';
 import { drawnViews } from './registry.ts';
+import { STRIP_HEIGHT, useHasTraffic, UsersStrip } from './UsersStrip.tsx';
 
-/** Drawings need less room than the Cluster view, so a larger stage magnifies them sooner. */
-const NATURAL_SIZE = { width: 930, height: 560 };
+const LEAST_WIDTH = 280;
+const BOTTOM_MARGIN = 4;
 
 interface DrawnViewProps {
   readonly name: keyof typeof drawnViews;
@@ -20,7 +21,7 @@ interface DrawnViewProps {
   readonly isReadOnly: boolean;
 }
 
-/** Gives a view its room and zoom, and the gestures and keys that work on everything on the stage. */
+/** Gives a view its room, the users' requests, and the gestures and keys that work on everything on the stage. */
 export function DrawnView({ name, minText, isReadOnly }: DrawnViewProps) {
   const element = useRef<HTMLDivElement>(null);
   const size = useStageSize(element);
@@ -28,27 +29,31 @@ export function DrawnView({ name, minText, isReadOnly }: DrawnViewProps) {
   const colors = useAssignedColors(useAppStore().world);
   const { menu, close, handlers } = useContextMenu();
   const onKeyDown = useKeys();
-  const viewport = useMemo(() => size && viewportOf(size, minText, NATURAL_SIZE), [size, minText]);
-  const room = useMemo(
-    () =>
-      size &&
-      viewport && {
-        width: viewport.size.width,
-        height: Math.floor((size.height - viewport.margin) / viewport.zoom),
-        measure,
-      },
-    [size, viewport, measure],
-  );
+  const hasTraffic = useHasTraffic();
+  // The History view draws the requests itself, on its time axis.
+  const hasStrip = hasTraffic && name !== 'history';
+  const layout = useMemo(() => {
+    if (!size) return undefined;
+    const zoom = leastZoom(minText);
+    const width = Math.max(LEAST_WIDTH, Math.floor((size.width - 2 * viewportOf(size, minText).margin) / zoom));
+    const height = (size.height - BOTTOM_MARGIN) / zoom;
+    const scale = naturalScale({ width, height });
+    const room = { width, height: Math.floor(height - (hasStrip ? STRIP_HEIGHT * scale : 0)), measure };
+    return { zoom, room, strip: { zoom: zoom * scale, width: Math.floor(width / scale) } };
+  }, [size, minText, hasStrip, measure]);
   const View = drawnViews[name];
   return (
     <div ref={element} className="drawn-view" {...pointerHandlers} {...(isReadOnly ? {} : { onKeyDown, ...handlers })}>
-      <ColorsContext value={colors}>
-        {room && (
-          <div className="drawn-view__content" style={{ zoom: viewport?.zoom, width: room.width }}>
-            <View room={room} />
+      {layout && (
+        <ColorsContext value={colors}>
+          <div className="drawn-view__scroll">
+            <div className="drawn-view__content" style={{ zoom: layout.zoom, width: layout.room.width }}>
+              <View room={layout.room} />
+            </div>
           </div>
-        )}
-      </ColorsContext>
+          {hasStrip && <UsersStrip {...layout.strip} />}
+        </ColorsContext>
+      )}
       {menu && <StageMenu menu={menu} onClose={close} />}
     </div>
   );

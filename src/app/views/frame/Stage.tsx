@@ -13,7 +13,6 @@ import { useViewChanges } from './useViewChanges.ts';
 import './frame.css';
 
 const DrawnView = lazy(() => import('./DrawnView.tsx').then((module) => module.DrawnView));
-const Miniature = lazy(() => import('./Miniature.tsx').then((module) => module.Miniature));
 
 export interface StageProps {
   /** Magnifies the stage for a projector. */
@@ -72,7 +71,7 @@ export function Stage({ large = false, onlooker }: StageProps) {
           {isConcealed && <p className="view-bar__note">{t('concealed')}</p>}
           {isCloserLook && <strong className="view-bar__look">{t(`name.${name}`)}</strong>}
           <div className="view-bar__controls" ref={setControls} />
-          {name === 'cluster' ? !isReadOnly && !isConcealed && <DataButtons /> : <Miniature />}
+          {name === 'cluster' && !isReadOnly && !isConcealed && <DataButtons />}
         </div>
         <Tabs.Content value={tabOf(name)} className="stage__view" tabIndex={-1}>
           <figure aria-label={t(`figure.${name}`)}>

@@ -7,12 +7,12 @@ import { kubectl } from '../../stage/interactions/actions.ts';
 import { store, useLocked, voidsStorm } from '../../state/index.ts';
 import { Button, Slider } from '../../ui/index.ts';
 import { Controls, EmptyView, SubjectSelect, type ViewProps } from '../drawing/Controls.tsx';
-import { Picture } from '../drawing/Picture.tsx';
+import { FittedPicture } from '../drawing/FittedPicture.tsx';
 import { useSnapshot } from '../drawing/snapshot.ts';
 import { keyOf } from '../drawing/workloads.ts';
 import { actionsOf } from './actions.ts';
 import { readHistory, type Load } from './facts.ts';
-import { layOutHistory } from './layout.ts';
+import { historyFigure } from './layout.ts';
 import { workloadsOf } from './subject.ts';
 import './history.css';
 
@@ -32,11 +32,11 @@ export function HistoryView({ room }: ViewProps) {
     () => readHistory({ ...snapshot, subjects: [...snapshot.subjects, kept] }, isWhole),
     [snapshot, kept, isWhole],
   );
-  const drawing = useMemo(() => {
+  const figure = useMemo(() => {
     const zoom = { icon: ZoomOut, name: t('whole'), isPressed: isWhole, onPress: () => setWhole(!isWhole) };
-    return facts && layOutHistory(snapshot.world, facts, room, [...actionsOf(facts), zoom]);
-  }, [snapshot.world, facts, room, isWhole, t]);
-  if (!facts || !drawing)
+    return facts && historyFigure(snapshot.world, facts, [...actionsOf(facts), zoom]);
+  }, [snapshot.world, facts, isWhole, t]);
+  if (!facts || !figure)
     return (
       <EmptyView text={t('empty')}>
         <Button onClick={() => kubectl('kubectl create deployment web --image=nginx --replicas=3')}>
@@ -56,7 +56,7 @@ export function HistoryView({ room }: ViewProps) {
         <SubjectSelect label={t('workload')} value={key} options={options} />
         {facts.load && <LoadSlider key={facts.load.service} load={facts.load} />}
       </Controls>
-      <Picture drawing={drawing} />
+      <FittedPicture figure={figure} room={room} />
     </>
   );
 }

@@ -1,12 +1,11 @@
 import { AlarmClock, AlarmClockOff } from 'lucide-react';
 import { formatNumber, translate } from '../../i18n/index.ts';
 import { clockText, secondsText, type Lane, type Sample, type TimeChart } from '../drawing/time-chart.ts';
-import { SECOND_US } from '../drawing/time-range.ts';
 import type { History, Load, Tick } from './facts.ts';
 import type { Lifeline, Span } from './lifelines.ts';
 
-/** Draws the users' requests per second, with the failed ones in red. */
-export function drawLoad(chart: TimeChart, { rates, failures }: Load, lane: Lane): void {
+/** Draws the users' requests per second. */
+export function drawLoad(chart: TimeChart, { rates }: Load, lane: Lane): void {
   const t = translate('history');
   const floor = lane.y + lane.height;
   const most = Math.max(1, chart.peak(rates));
@@ -15,22 +14,12 @@ export function drawLoad(chart: TimeChart, { rates, failures }: Load, lane: Lane
   chart.level(floor);
   chart.area(points, floor, { fill: 'ink-soft', opacity: 0.15 });
   chart.guide(points, { stroke: 'ink-soft' });
-  const failing = failures.flatMap(({ atUs, failed }) => {
-    const [from, to, y] = [chart.x(atUs - SECOND_US), chart.x(atUs), Math.min(floor - 3, yOf(failed))];
-    return [floor, y, y, floor].map((at, corner) => ({ x: corner < 2 ? from : to, y: at }));
-  });
-  chart.guide(failing, { fill: 'bad-fill' });
   const rate = rates.at(-1)?.value ?? 0;
   for (const value of new Set([rate, most, ...rates.filter(({ atUs }) => chart.has(atUs)).map((one) => one.value)])) {
     const y = Math.min(floor - 14, Math.max(lane.y, yOf(value) - 8));
     if (value > 0) chart.label(formatNumber(value), { x: chart.left - 5, y, align: 'end', paint: 'ink-soft' });
   }
-  const count = failures.reduce((sum, { failed }) => sum + failed, 0);
-  const text = count > 0 ? t('load.failed', { number: formatNumber(count) }) : t('load.noneFailed');
-  const look = { y: floor - 17, bold: count > 0, paint: count > 0 ? 'bad' : 'ink-soft' } as const;
-  if (!chart.label(text, { x: chart.right + 6, ...look }) && count > 0)
-    chart.label(text, { x: chart.right, align: 'end', ...look, y: lane.y - 17 });
-  chart.sheet.say(`${t('load.title')}: ${formatNumber(rate)}. ${text}`);
+  chart.sheet.say(`${t('load.title')}: ${formatNumber(rate)}.`);
 }
 
 /** How many pods were in a matching span, over time. */

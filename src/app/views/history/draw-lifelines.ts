@@ -10,17 +10,21 @@ import { SECOND_US } from '../drawing/time-range.ts';
 import type { History } from './facts.ts';
 import type { Lifeline, Span, Stage } from './lifelines.ts';
 
-const MAX_ROWS = 40;
 const MAX_SPOKEN_SPANS = 8;
 
-/** One row for each pod name, oldest first. If there are too many, the pods that exist and are in trouble stay. */
-export function rowsOf(lifelines: readonly Lifeline[]): { rows: Lifeline[][]; hidden: number } {
+/** One row for each pod name, oldest first. Of more than `count`, those in trouble stay, and then the newest. */
+export function rowsOf(lifelines: readonly Lifeline[] = [], count = Infinity): Lifeline[][] {
   const byKey = new Map<string, Lifeline[]>();
   for (const one of lifelines) byKey.set(one.key, [...(byKey.get(one.key) ?? []), one]);
   const all = [...byKey.values()];
   const rank = (row: Lifeline[]): number => (row.at(-1)!.isGone ? 0 : podView(row.at(-1)!.pod).ready ? 1 : 2);
-  const kept = new Set(all.toSorted((a, b) => rank(a) - rank(b)).slice(-MAX_ROWS));
-  return { rows: all.filter((row) => kept.has(row)), hidden: all.length - kept.size };
+  const kept = new Set(
+    all
+      .toSorted((a, b) => rank(a) - rank(b))
+      .toReversed()
+      .slice(0, count),
+  );
+  return all.filter((row) => kept.has(row));
 }
 
 export function styleOf(stage: Stage, color: Paint): Style {
@@ -89,7 +93,7 @@ function drawEnding(chart: TimeChart, lifeline: Lifeline, facts: History, lane: 
     { x: before, align: 'end', maxWidth: before - chart.left },
   ] as const;
   // After a back-off, the outcome would seem to belong to the retry, so it goes before the run if it fits there.
-  const ordered = box ? places.toReversed() : places;
+  const ordered = [...(box ? places.toReversed() : places), { x: after }];
   if (hasRoom) texts.some((text) => ordered.some((place) => chart.label(text, { ...look, ...place })));
   return [outcome, wait].filter(Boolean).join(', ');
 }

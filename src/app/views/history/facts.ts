@@ -7,6 +7,8 @@ import {
   type TallyRecord,
   type TrafficStreamInspection,
 } from '../../../protocol/index.ts';
+import { sumOf } from '../../stage/traffic/request-outcomes.ts';
+import { versionsByIp } from '../../stage/traffic/version-shares.ts';
 import { ownerKeyOf, recordingOf, type Recording } from '../drawing/recording.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import type { Period, Sample } from '../drawing/time-chart.ts';
@@ -32,7 +34,17 @@ export interface Load {
   readonly stream: TrafficStreamInspection | undefined;
   /** Requests per second, to all Services that select the workload. */
   readonly rates: readonly Sample[];
-  readonly failures: readonly TallyRecord[];
+}
+
+/** The end users' requests to all Services. */
+export interface Users {
+  /** Requests per second now. */
+  readonly rate: number;
+  readonly failedLastMinute: number;
+  /** The outcomes in range. */
+  readonly tallies: readonly TallyRecord[];
+  /** Versions by their pods' addresses. */
+  readonly versions: ReadonlyMap<string, string>;
 }
 
 /** A time at which a CronJob was or will be due. */
@@ -53,6 +65,7 @@ export interface History {
   /** The most pods and the fewest available ones that a rolling update allows. Set if one is in range. */
   readonly bounds: Readonly<Record<'most' | 'least', readonly Sample[]>> | undefined;
   readonly load: Load | undefined;
+  readonly users: Users | undefined;
   readonly autoscaler: Autoscaler | undefined;
   /** A Job's waits before it retries, by the key of the Job. */
   readonly backOffs: readonly (Period & { readonly job: string })[];
@@ -97,6 +110,19 @@ function loadOf({ world, atUs: nowUs }: Snapshot, recording: Recording, workload
     value: streamsOf(record).reduce((sum, { requestsPerSecond }) => sum + requestsPerSecond, 0),
   }));
   return { services, stream: streamsOf(versions.at(-1)?.record)[0], rates: changesOnly(rates) };
+}
+
+function usersOf({ world, topology, tallies, atUs }: Snapshot, { fromUs }: TimeRange): Users | undefined {
+  const streams = inspectionOf(world.get('actors', 'users/traffic'), 'traffic')?.streams ?? [];
+  const inRange = tallies.between(fromUs, atUs);
+  const rate = streams.reduce((sum, { requestsPerSecond }) => sum + requestsPerSecond, 0);
+  if (rate === 0 && inRange.length === 0) return undefined;
+  return {
+    rate,
+    failedLastMinute: sumOf(tallies.between(atUs - 60 * SECOND_US, atUs))[1],
+    tallies: inRange,
+    versions: versionsByIp(world, topology),
+  };
 }
 
 function backOffsOf({ marks, atUs: nowUs }: Snapshot, lifelines: readonly Lifeline[]): History['backOffs'] {
@@ -175,7 +201,7 @@ function revisionsOf(recording: Recording, lifelines: readonly Lifeline[], nowUs
 export function readHistory(snapshot: Snapshot, isWhole = false): History | undefined {
   const workload = subjectOf(snapshot);
   if (!workload) return undefined;
-  const { world, tallies, largeCluster, atUs: nowUs } = snapshot;
+  const { world, largeCluster, atUs: nowUs } = snapshot;
   const [key, recording] = [keyOf(workload), recordingOf(world)];
   const all = (largeCluster.exists ? [] : recording.lives(key, nowUs))
     .filter(({ versions }, at, { length }) => versions.at(-1)!.record !== null || at >= length - MAX_ENDED_PODS)
@@ -203,9 +229,6 @@ export function readHistory(snapshot: Snapshot, isWhole = false): History | unde
   const lifelines = all
     .filter(({ endUs }) => endUs >= range.fromUs)
     .sort((a, b) => startOf(a) - startOf(b) || (autoscaler ? b.endUs - a.endUs : a.endUs - b.endUs));
-  const failures = tallies
-    .between(range.fromUs, nowUs)
-    .filter((one) => one.failed > 0 && services.includes(one.service));
   const service = stream?.service ?? services[0];
   const revisions = revisionsOf(recording, lifelines, nowUs);
   const bound = (side: 'most' | 'least'): Sample[] => series((object) => boundsOf(object)[side]);
@@ -216,7 +239,8 @@ export function readHistory(snapshot: Snapshot, isWhole = false): History | unde
     desired,
     ready,
     lifelines: largeCluster.exists ? undefined : lifelines,
-    load: service === undefined ? undefined : { service, stream, rates, failures },
+    load: service === undefined ? undefined : { service, stream, rates },
+    users: usersOf(snapshot, range),
     revisions,
     bounds:
       revisions.size > 1 && workload.object['spec'].strategy?.rollingUpdate

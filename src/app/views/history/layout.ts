@@ -1,18 +1,23 @@
 import { translate } from '../../i18n/index.ts';
 import type { World } from '../../state/index.ts';
-import type { Drawing, Room } from '../drawing/model.ts';
+import type { Figure, Level } from '../drawing/model.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import { AXIS_HEIGHT, TimeChart, type Lane } from '../drawing/time-chart.ts';
+import { keyOf } from '../drawing/workloads.ts';
 import { drawMetric, drawWindows, metricTitle } from './draw-autoscaler.ts';
 import { drawCounts, drawLoad, drawSchedule } from './draw-charts.ts';
 import { drawHeader, type Action } from './draw-header.ts';
 import { drawRows, rowsOf, styleOf } from './draw-lifelines.ts';
+import { drawUsers, USERS_HEIGHT } from './draw-users.ts';
 import type { History } from './facts.ts';
+import type { Lifeline } from './lifelines.ts';
 
 const GAP = 8;
 const TITLE = 18;
 /** The height of a pod's row: the least, the least with text, and the most. */
-const [THIN_ROW, TEXT_ROW, TALL_ROW] = [9, 20, 37];
+const [THIN_ROW, TEXT_ROW, TALL_ROW] = [9, 20, 44];
+/** More rows would be slow to draw, so the title counts the rest. */
+const MAX_ROWS = 100;
 const STAGES = ['starting', 'ready', 'failing', 'terminating'] as const;
 
 interface Plan {
@@ -22,7 +27,7 @@ interface Plan {
   readonly draw: (lane: Lane, bottom: number) => void;
 }
 
-/** The charts above the pods. In a narrow room they come after the pods, except for the one that explains them. */
+/** The charts above the pods. `main` is the one that explains them. */
 function chartsOf(chart: TimeChart, facts: History): { main: Plan[]; extra: Plan[]; load: Plan[] } {
   const t = translate('history');
   const { load, autoscaler, desired, workload, ticks } = facts;
@@ -35,7 +40,8 @@ function chartsOf(chart: TimeChart, facts: History): { main: Plan[]; extra: Plan
     : workload.resource === 'cronjobs'
       ? plan(t('schedule.title'), 24, 24, (lane, bottom) => drawSchedule(chart, ticks, lane, bottom))
       : counts;
-  const hasLoad = load && (chart.peak(load.rates) > 0 || autoscaler);
+  // The users' strip says enough about a steady load.
+  const hasLoad = load && (autoscaler || load.rates.some(({ atUs }, at, all) => chart.has(atUs) && all[at - 1]?.value));
   return {
     main,
     extra: autoscaler ? counts : [],
@@ -69,64 +75,92 @@ function drawLegend(chart: TimeChart, { lifelines = [], workload, revisions }: H
   }
 }
 
-/** Draws a workload's load, its replica counts and the life of each of its pods on one time axis. */
-export function layOutHistory(world: World, facts: History, room: Room, actions: readonly Action[] = []): Drawing {
+interface Detail {
+  /** Puts the charts' titles above them, and leaves no margin for notes. */
+  readonly isNarrow: boolean;
+  /** How many charts are drawn, the most important first. */
+  readonly charts: number;
+  /** The least height of a pod's row. */
+  readonly row: number;
+}
+
+function drawPods(chart: TimeChart, world: World, facts: History, rows: readonly Lifeline[][], lane: Lane): void {
   const t = translate('history');
-  const sheet = new Sheet(room);
-  const isNarrow = room.width < 560;
-  const top = drawHeader(sheet, facts, actions);
-  const [left, margin] = isNarrow ? [86, 12] : [146, facts.desired.length > 0 ? 124 : 84];
+  const total = rowsOf(facts.lifelines).length;
+  chart.sheet.omit('pods', Math.min(MAX_ROWS, total) - rows.length);
+  const title = total > MAX_ROWS ? t('somePods', { shown: rows.length, total }) : t('pods');
+  chart.label(title, { x: 0, y: lane.y - TITLE, bold: true });
+  drawLegend(chart, facts, lane.y - TITLE);
+  // With an HPA, the pods pile up like its charts.
+  if (total > 0) drawRows(chart, world, facts, facts.autoscaler ? rows.toReversed() : rows, lane);
+  else chart.label(t(facts.lifelines ? 'noPods' : 'tooLarge'), { x: 0, y: lane.y, paint: 'ink-soft' });
+}
+
+/** Draws everything under the header, which ends at `top`. The charts and the rows share the height that is left. */
+function drawLanes(sheet: Sheet, world: World, facts: History, detail: Detail & { top: number; count: number }): void {
+  const { room } = sheet;
+  const { isNarrow, row, top, count } = detail;
+  const [left, margin] = isNarrow ? [86, 12] : [146, facts.bounds || facts.autoscaler ? 124 : 84];
   const chart = new TimeChart(sheet, facts.range, facts.nowUs, left, room.width - margin);
-  const { rows, hidden } = rowsOf(facts.lifelines ?? []);
+  const rows = rowsOf(facts.lifelines, count);
+  const hasPods = count > 0 || !facts.lifelines?.length;
   const { main, extra, load } = chartsOf(chart, facts);
+  const hidden = [...main, ...load, ...extra].slice(detail.charts);
+  const plans = [...load, ...main, ...extra].filter((plan) => !hidden.includes(plan));
   const windowRow = facts.autoscaler?.windows.some((window) => window.toUs > facts.range.fromUs) ? TITLE : 0;
   const titleRow = isNarrow ? TITLE : 0;
-  const heightOf = (plans: readonly Plan[]): number =>
-    plans.reduce((sum, { least }) => sum + least + GAP + titleRow, 0);
-  const space = room.height - top - AXIS_HEIGHT - windowRow - TITLE - 4;
-  const fitsExtra = heightOf([...load, ...main, ...extra]) + 60 + rows.length * TEXT_ROW <= space;
-  const above = isNarrow ? main : [...load, ...main, ...(fitsExtra || !facts.lifelines ? extra : [])];
-  const below = isNarrow ? [...load, ...extra] : [];
-  const free = space - heightOf(above);
-  // Rows lose their text only if that brings many pods into sight.
-  const least = rows.length <= 6 || rows.length * TEXT_ROW <= free ? TEXT_ROW : Math.max(THIN_ROW, free / rows.length);
-  const wanted = above.reduce((sum, one) => sum + one.most - one.least, rows.length * (TALL_ROW - least));
-  const share = Math.max(0, Math.min(1, (free - rows.length * least) / Math.max(1, wanted)));
   let y = top + AXIS_HEIGHT + windowRow;
-  const place = (plan: Plan, grows: number) => {
-    const lane = { y: y + titleRow, height: plan.least + grows * (plan.most - plan.least) };
+  const podsHeight = (pitch: number): number => (hasPods ? TITLE + Math.max(TITLE, rows.length * pitch) : 0);
+  const usersHeight = facts.users ? USERS_HEIGHT : 0;
+  const needed = plans.reduce((sum, { least }) => sum + least + GAP + titleRow, y + podsHeight(row) + usersHeight);
+  const wanted = plans.reduce((sum, one) => sum + one.most - one.least, rows.length * (TALL_ROW - row));
+  const share = Math.max(0, Math.min(1, (room.height - needed) / Math.max(1, wanted)));
+  const lanes = plans.map((plan) => {
+    const lane = { y: y + titleRow, height: plan.least + share * (plan.most - plan.least) };
     y = lane.y + lane.height + GAP;
     return { plan, lane };
-  };
-  const lanes = above.map((plan) => place(plan, share));
-  const pods = { y: y + TITLE, height: rows.length * (least + share * (TALL_ROW - least)) };
-  // Rows that don't all fit are reversed, so that the newest stay in sight. With an HPA, they pile up like its charts.
-  const overflows = pods.y + pods.height > room.height;
-  const ordered = overflows || facts.autoscaler ? rows.toReversed() : rows;
-  y = pods.y + Math.max(pods.height, TITLE) + (below.length > 0 ? GAP : 0);
-  lanes.push(...below.map((plan) => place(plan, 0)));
-  const whole = { y: top, height: y - top };
+  });
+  const pitch = row + share * (TALL_ROW - row);
+  const bottom = y + podsHeight(pitch);
+  const whole = { y: top, height: bottom + usersHeight - top };
   if (facts.autoscaler)
-    drawWindows(chart, facts.autoscaler, { y: top + AXIS_HEIGHT, height: whole.height - AXIS_HEIGHT });
-  chart.axis(whole, t('now'));
+    drawWindows(chart, facts.autoscaler, { y: top + AXIS_HEIGHT, height: bottom - top - AXIS_HEIGHT });
+  chart.axis(whole, translate('history')('now'));
   for (const { plan, lane } of lanes) {
     const lines = isNarrow ? [plan.title] : sheet.wrap(plan.title, left - 46, { size: 12, bold: true });
     lines.forEach((line, at) => chart.label(line, { x: 0, y: lane.y - titleRow + 16 * at, bold: true }));
   }
-  chart.label(hidden > 0 ? t('somePods', { shown: rows.length, total: rows.length + hidden }) : t('pods'), {
-    x: 0,
-    y: pods.y - TITLE,
-    bold: true,
-  });
-  for (const { plan, lane } of lanes) plan.draw(lane, pods.y + pods.height);
-  drawLegend(chart, facts, pods.y - TITLE);
-  if (rows.length > 0) drawRows(chart, world, facts, ordered, pods);
-  else
-    chart.label(t(facts.lifelines ? 'noPods' : 'tooLarge'), {
-      x: isNarrow ? 0 : left + 8,
-      y: pods.y,
-      paint: 'ink-soft',
-    });
+  for (const { plan, lane } of lanes) plan.draw(lane, bottom);
+  if (hasPods) drawPods(chart, world, facts, rows, { y: y + TITLE, height: rows.length * pitch });
+  else sheet.omit('pods', rowsOf(facts.lifelines).length);
+  sheet.omit('details', hidden.length);
+  if (facts.users) drawUsers(chart, facts.users, bottom);
   chart.cursor(whole);
-  return sheet.finish();
+}
+
+/** A workload's load, its replica counts, the life of each of its pods and the users' requests, on one time axis. */
+export function historyFigure(world: World, facts: History, actions: readonly Action[] = []): Figure {
+  const most = Math.min(MAX_ROWS, rowsOf(facts.lifelines).length);
+  // An HPA's measurements and a CronJob's schedule are the point of their pictures. Otherwise the pods are.
+  const needsChart = facts.autoscaler !== undefined || facts.workload.resource === 'cronjobs' || !facts.lifelines;
+  const levels = [false, true].flatMap((isNarrow) => {
+    const level = (charts: number, row: number, least = most): Level => ({
+      minWidth: isNarrow ? 0 : 560,
+      counts: { least, most },
+      draw(room, count) {
+        const sheet = new Sheet(room);
+        drawLanes(sheet, world, facts, { isNarrow, charts, row, count, top: drawHeader(sheet, facts, actions) });
+        return sheet.finish();
+      },
+    });
+    const fewest = Number(needsChart);
+    // Rows lose their text only if that brings many pods into sight.
+    const thin = most > 6 ? [level(2, THIN_ROW), level(fewest, THIN_ROW)] : [];
+    return [
+      ...[3, 2, 1].map((charts) => level(charts, TEXT_ROW)),
+      ...(needsChart ? [...thin, level(1, TEXT_ROW, 0)] : [level(0, TEXT_ROW), ...thin]),
+      level(0, TEXT_ROW, 1),
+    ];
+  });
+  return { subject: keyOf(facts.workload), levels };
 }

@@ -1,8 +1,6 @@
 export const appView = {
   empty: 'This cluster has no workloads yet. Create one to see its Services, pods, configuration and disks.',
   create: 'Create a Deployment',
-  showAll: 'Show all',
-  showLess: 'Show less',
   zonePower: 'Power a zone off or on',
   powerOff: 'Power off {{name}}',
   powerOn: 'Power on {{name}}',
@@ -21,8 +19,6 @@ export const appView = {
   columns: { services: 'Services', workloads: 'Workloads' },
   workloads_one: '{{count}} workload',
   workloads_other: '{{count}} workloads',
-  more_one: '{{count}} more workload',
-  more_other: '{{count}} more workloads',
   unaffected_one: "{{count}} workload isn't affected",
   unaffected_other: "{{count}} workloads aren't affected",
   nodes_one: '{{count}} node',
@@ -72,6 +68,4 @@ export const appView = {
   users: 'Users',
   usersDescription_one: '{{count}} request per second, {{failed}} failed in the last minute',
   usersDescription_other: '{{count}} requests per second, {{failed}} failed in the last minute',
-  rate: '{{rate}} req/s',
-  failing: '{{percent}}% fail',
 };

@@ -4,8 +4,6 @@ import type { appView as en } from './en.ts';
 export const appView: Translation<typeof en> = {
   empty: '아직 워크로드가 없습니다. 워크로드를 만들면 서비스, 파드, 설정, 디스크가 여기에 표시됩니다.',
   create: '디플로이먼트 만들기',
-  showAll: '모두 펼치기',
-  showLess: '접기',
   zonePower: '영역 전원 끄기/켜기',
   powerOff: '{{name}} 전원 끄기',
   powerOn: '{{name}} 전원 켜기',
@@ -24,8 +22,6 @@ export const appView: Translation<typeof en> = {
   columns: { services: '서비스', workloads: '워크로드' },
   workloads_one: '워크로드 {{count}}개',
   workloads_other: '워크로드 {{count}}개',
-  more_one: '그 외 워크로드 {{count}}개',
-  more_other: '그 외 워크로드 {{count}}개',
   unaffected_one: '영향받지 않은 워크로드 {{count}}개',
   unaffected_other: '영향받지 않은 워크로드 {{count}}개',
   nodes_one: '노드 {{count}}개',
@@ -75,6 +71,4 @@ export const appView: Translation<typeof en> = {
   users: '사용자',
   usersDescription_one: '초당 요청 {{count}}건, 최근 1분간 {{failed}}건 실패',
   usersDescription_other: '초당 요청 {{count}}건, 최근 1분간 {{failed}}건 실패',
-  rate: '초당 {{rate}}건',
-  failing: '{{percent}}% 실패',
 };
