@@ -59,6 +59,7 @@ function upToSlide(
 
 /** A link that replays the session and then shows the current slide, or this view at `atUs` (null for the present). */
 async function shareLinkAt(atUs: number | null, included: Included): Promise<ShareLink> {
+  await store().deck.whenComplete();
   const [{ shareLink }, session] = await Promise.all([
     import('../state/session/share-link.ts'),
     store().session.signed(),

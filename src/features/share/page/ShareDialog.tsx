@@ -175,6 +175,7 @@ const picture = lazyModule(() => import('../../../app/export/picture.ts'));
 const settle = lazyModule(() => import('../../../app/export/settle.ts'));
 
 async function take(what: What): Promise<boolean> {
+  if (what === 'session') await store().deck.whenComplete();
   if (what === 'session') return exportFile('kubeglass-session.json', JSON.stringify(await store().session.signed()));
   if (what === 'yaml')
     return exportFile(
