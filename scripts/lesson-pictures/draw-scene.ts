@@ -5,7 +5,7 @@ import { appViewTexts } from '../../src/app/views/app/text/index.ts';
 import { readCapacity } from '../../src/app/views/capacity/facts.ts';
 import { capacityFigure } from '../../src/app/views/capacity/layout.ts';
 import { capacityTexts } from '../../src/app/views/capacity/text/index.ts';
-import { drawControlPlane, FOCUSES } from '../../src/app/views/control-plane/draw.ts';
+import { controlPlaneFigure, FOCUSES } from '../../src/app/views/control-plane/draw.ts';
 import { controlPlaneTexts } from '../../src/app/views/control-plane/text/index.ts';
 import { configFacts } from '../../src/app/views/data/config-facts.ts';
 import { desiredFacts } from '../../src/app/views/data/desired-facts.ts';
@@ -26,11 +26,11 @@ import { follow } from '../../src/app/views/network/follow.ts';
 import { journeyOf, peersOf } from '../../src/app/views/network/journey.ts';
 import { subjectService } from '../../src/app/views/network/services.ts';
 import { networkTexts } from '../../src/app/views/network/text/index.ts';
-import { drawNode } from '../../src/app/views/node/draw.ts';
+import { nodeFigure } from '../../src/app/views/node/draw.ts';
 import { chooseNode, machineNamed } from '../../src/app/views/node/subject.ts';
 import { nodeTexts } from '../../src/app/views/node/text/index.ts';
 import { readPod } from '../../src/app/views/pod/facts.ts';
-import { layOutPod } from '../../src/app/views/pod/layout.ts';
+import { podFigure } from '../../src/app/views/pod/layout.ts';
 import { podTexts } from '../../src/app/views/pod/text/index.ts';
 import type { ViewName } from '../../src/protocol/views.ts';
 import { drawCluster } from './draw-cluster.ts';
@@ -75,15 +75,17 @@ const views: Readonly<Record<ViewName, (scene: Scene, room: Room) => Drawing | u
   },
   'control-plane'({ snapshot, names }, room) {
     const focus = Object.entries(FOCUSES).find(([name]) => names.includes(name))?.[1];
-    return drawControlPlane(snapshot, room, { focus });
+    const figure = controlPlaneFigure(snapshot, { focus });
+    return figure && fit(figure, room);
   },
   node({ snapshot, names }, room) {
     const name = machineNamed(snapshot.world, names[0]) ?? chooseNode(snapshot);
-    return name ? drawNode(snapshot, room, name) : undefined;
+    const figure = name ? nodeFigure(snapshot, name) : undefined;
+    return figure && fit(figure, room);
   },
   pod({ snapshot }, room) {
     const facts = readPod(snapshot);
-    return facts && layOutPod(snapshot.world, facts, room, ignore);
+    return facts && fit(podFigure(snapshot.world, facts, ignore), room);
   },
   storage({ snapshot }, room) {
     const facts = storageFacts(snapshot);

@@ -1,11 +1,12 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { changeLanguage } from '../../src/app/i18n/index.ts';
-import { drawControlPlane, type Options } from '../../src/app/views/control-plane/draw.ts';
+import { controlPlaneFigure, type Options } from '../../src/app/views/control-plane/draw.ts';
 import { keyHistories } from '../../src/app/views/control-plane/revisions.ts';
 import { controlPlaneTexts } from '../../src/app/views/control-plane/text/index.ts';
+import { drawAll } from '../../src/app/views/drawing/fit.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
 import { workers, type Topology } from '../../src/protocol/topology.ts';
-import { defectsOf, itemsOf, rooms } from '../harness/drawing.ts';
+import { fitEverywhere, itemsOf, rooms } from '../harness/drawing.ts';
 import { startCluster, type TestCluster } from '../harness/random-cluster.ts';
 
 await changeLanguage('en');
@@ -20,8 +21,7 @@ function withCluster(topology: Topology): void {
 /** Checks the drawing in every room, and returns the text equivalent of the largest. */
 function look(options: Options = {}): string {
   const snapshot = snapshotOf(cluster.store);
-  for (const room of Object.values(rooms)) expect(defectsOf(drawControlPlane(snapshot, room, options)!)).toEqual([]);
-  return drawControlPlane(snapshot, rooms.desktop, options)!.sentences.join('\n');
+  return fitEverywhere(controlPlaneFigure(snapshot, options)!).sentences.join('\n');
 }
 
 describe('one member', () => {
@@ -86,7 +86,7 @@ describe('one member', () => {
   test('masks a Secret', async () => {
     await cluster.kubectl('kubectl create secret generic db --from-literal=password=hunter2');
     expect(look()).toContain('data.password: ••••');
-    const drawing = drawControlPlane(snapshotOf(cluster.store), rooms.desktop);
+    const drawing = drawAll(controlPlaneFigure(snapshotOf(cluster.store))!, rooms.desktop);
     expect(JSON.stringify(drawing)).not.toMatch(/hunter2|aHVudGVyMg/);
   });
 
@@ -98,7 +98,9 @@ describe('one member', () => {
     await cluster.kubectl(`kubectl patch configmap theme -p '{"data":{"color":"pink"}}'`);
     expect(look({ focus: 'keys' })).toContain('data.color: pink, was blue');
     expect(look({ focus: 'keys', selected })).toContain('data.color: blue');
-    const past = drawControlPlane({ ...snapshotOf(cluster.store), atUs: beforeUs }, rooms.desktop, { focus: 'keys' })!;
+    const past = fitEverywhere(
+      controlPlaneFigure({ ...snapshotOf(cluster.store), atUs: beforeUs }, { focus: 'keys' })!,
+    );
     expect(itemsOf(past, 'text').map(({ text }) => text)).toContain('Port 2379');
     expect(itemsOf(past, 'text').filter(({ text }) => text.includes('pink'))).toEqual([]);
     await cluster.wait(620);

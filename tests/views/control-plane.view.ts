@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { drawControlPlane, FOCUSES } from '../../src/app/views/control-plane/draw.ts';
+import { controlPlaneFigure, FOCUSES } from '../../src/app/views/control-plane/draw.ts';
 import { controlPlaneTexts } from '../../src/app/views/control-plane/text/index.ts';
 import { itemsOf } from '../harness/drawing.ts';
 import type { ViewUnderTest } from './views.test.ts';
@@ -7,8 +7,8 @@ import type { ViewUnderTest } from './views.test.ts';
 export const texts = controlPlaneTexts;
 
 /** The subject decides the focus here, so that each one is checked. */
-export const draw: ViewUnderTest['draw'] = (snapshot, room) =>
-  drawControlPlane(snapshot, room, { focus: Object.values(FOCUSES)[(snapshot.subjects[0]?.length ?? 4) % 5] });
+export const figure: ViewUnderTest['figure'] = (snapshot) =>
+  controlPlaneFigure(snapshot, { focus: Object.values(FOCUSES)[(snapshot.subjects[0]?.length ?? 4) % 5] });
 
 /** A key's last revision is its object's resourceVersion. */
 export const check: ViewUnderTest['check'] = async (drawing, cluster) => {

@@ -1,11 +1,12 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { changeLanguage } from '../../src/app/i18n/index.ts';
+import { fit } from '../../src/app/views/drawing/fit.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
-import { drawNode } from '../../src/app/views/node/draw.ts';
+import { nodeFigure } from '../../src/app/views/node/draw.ts';
 import { chooseNode } from '../../src/app/views/node/subject.ts';
 import { nodeTexts } from '../../src/app/views/node/text/index.ts';
 import { workers, type Topology } from '../../src/protocol/topology.ts';
-import { defectsOf, rooms } from '../harness/drawing.ts';
+import { fitEverywhere, rooms } from '../harness/drawing.ts';
 import { startCluster, type TestCluster } from '../harness/random-cluster.ts';
 
 await changeLanguage('en');
@@ -20,13 +21,13 @@ function withCluster(topology: Topology): void {
 /** Checks the drawing in every room, and returns its text equivalent. */
 function look(name = 'node-1'): string {
   const snapshot = snapshotOf(cluster.store);
-  for (const room of Object.values(rooms)) expect(defectsOf(drawNode(snapshot, room, name)!)).toEqual([]);
-  return drawNode(snapshot, rooms.desktop, name)!.sentences.join('\n');
+  return fitEverywhere(nodeFigure(snapshot, name)!).sentences.join('\n');
 }
 
 /** Runs the cluster in steps of half a second until the drawing matches, and returns its text. */
 async function until(pattern: RegExp, name?: string): Promise<string> {
-  const text = (): string => drawNode(snapshotOf(cluster.store), rooms.desktop, name ?? 'node-1')!.sentences.join('\n');
+  const text = (): string =>
+    fit(nodeFigure(snapshotOf(cluster.store), name ?? 'node-1')!, rooms.desktop).sentences.join('\n');
   for (let step = 0; step < 200 && !pattern.test(text()); step++) await cluster.wait(0.5);
   expect(look(name)).toMatch(pattern);
   return text();

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { drawNode } from '../../src/app/views/node/draw.ts';
+import { nodeFigure } from '../../src/app/views/node/draw.ts';
 import { chooseNode } from '../../src/app/views/node/subject.ts';
 import { nodeTexts } from '../../src/app/views/node/text/index.ts';
 import { itemsOf } from '../harness/drawing.ts';
@@ -7,7 +7,7 @@ import type { ViewUnderTest } from './views.test.ts';
 
 export const texts = nodeTexts;
 
-export const draw: ViewUnderTest['draw'] = (snapshot, room) => drawNode(snapshot, room, chooseNode(snapshot)!);
+export const figure: ViewUnderTest['figure'] = (snapshot) => nodeFigure(snapshot, chooseNode(snapshot)!);
 
 /** It draws the pods that kubectl lists for the node, and the node's status. */
 export const check: ViewUnderTest['check'] = async (drawing, cluster) => {

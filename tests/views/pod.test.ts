@@ -2,9 +2,9 @@ import { afterAll, expect, test } from 'vitest';
 import { changeLanguage } from '../../src/app/i18n/index.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
 import { readPod } from '../../src/app/views/pod/facts.ts';
-import { layOutPod } from '../../src/app/views/pod/layout.ts';
+import { podFigure } from '../../src/app/views/pod/layout.ts';
 import { podTexts } from '../../src/app/views/pod/text/index.ts';
-import { defectsOf, rooms, textsOf } from '../harness/drawing.ts';
+import { fitEverywhere, textsOf } from '../harness/drawing.ts';
 import { startCluster } from '../harness/random-cluster.ts';
 
 await changeLanguage('en');
@@ -18,8 +18,7 @@ const pod = (name: string, container: string, more = '') =>
 const read = (name: string) => readPod(snapshotOf(store), { kept: `pods/default/${name}` })!;
 
 function texts(name: string): string[] {
-  for (const room of Object.values(rooms)) expect(defectsOf(layOutPod(store.world, read(name), room))).toEqual([]);
-  return textsOf(layOutPod(store.world, read(name), rooms.desktop));
+  return textsOf(fitEverywhere(podFigure(store.world, read(name))));
 }
 
 test('a hung container fails its liveness probe three times and is restarted', async () => {
@@ -77,5 +76,5 @@ test("a changed ConfigMap reaches the file but not the variable, and a Secret's 
   await wait(95);
   expect(texts('site')).toEqual(expect.arrayContaining(['COLOR=blue', 'COLOR: green', 'No files']));
   expect(read('site').variables.get('app')![0]).toEqual({ name: 'COLOR', value: 'blue', newer: 'green' });
-  expect(JSON.stringify(layOutPod(store.world, read('site'), rooms.desktop))).not.toContain('hunter2');
+  expect(JSON.stringify(fitEverywhere(podFigure(store.world, read('site'))))).not.toContain('hunter2');
 });

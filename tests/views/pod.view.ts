@@ -1,16 +1,16 @@
 import { expect } from 'vitest';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
 import { readPod } from '../../src/app/views/pod/facts.ts';
-import { layOutPod } from '../../src/app/views/pod/layout.ts';
+import { podFigure } from '../../src/app/views/pod/layout.ts';
 import { value } from '../../src/simulation/apimachinery/quantity.ts';
 import { itemsOf } from '../harness/drawing.ts';
 import type { ViewUnderTest } from './views.test.ts';
 
 export { podTexts as texts } from '../../src/app/views/pod/text/index.ts';
 
-export const draw: ViewUnderTest['draw'] = (snapshot, room) => {
+export const figure: ViewUnderTest['figure'] = (snapshot) => {
   const facts = readPod(snapshot);
-  return facts && layOutPod(snapshot.world, facts, room);
+  return facts && podFigure(snapshot.world, facts);
 };
 
 /** The pod has the containers and the restart count that kubectl reports, and every pod has its memory limit. */

@@ -6,9 +6,9 @@ import { fault, kubectl } from '../../stage/interactions/actions.ts';
 import { currentNamespace, useLocked, type World } from '../../state/index.ts';
 import { Button, Menu, Select, type MenuItem } from '../../ui/index.ts';
 import { Controls, EmptyView, type ViewProps } from '../drawing/Controls.tsx';
-import { Picture } from '../drawing/Picture.tsx';
+import { FittedPicture } from '../drawing/FittedPicture.tsx';
 import { useSnapshot } from '../drawing/snapshot.ts';
-import { drawControlPlane, FOCUSES, type Focus } from './draw.ts';
+import { controlPlaneFigure, FOCUSES, type Focus } from './draw.ts';
 import { isUp, type Member } from './members.ts';
 import type { Version } from './revisions.ts';
 
@@ -65,11 +65,11 @@ export function ControlPlaneView({ room }: ViewProps) {
   const act = snapshot.marks.lastAct(snapshot.atUs);
   const [choice, setChoice] = useState<{ readonly version: Version; readonly act: typeof act }>();
   const selected = choice?.act === act ? choice?.version : undefined;
-  const drawing = useMemo(() => {
+  const figure = useMemo(() => {
     const onSelect = (version: Version): void => setChoice(version === selected ? undefined : { version, act });
-    return drawControlPlane(snapshot, room, { focus, selected, onSelect, onToggle: isLocked ? undefined : toggle });
-  }, [snapshot, room, focus, selected, act, isLocked]);
-  if (!drawing)
+    return controlPlaneFigure(snapshot, { focus, selected, onSelect, onToggle: isLocked ? undefined : toggle });
+  }, [snapshot, focus, selected, act, isLocked]);
+  if (!figure)
     return (
       <EmptyView text={t('empty')}>
         <Button onClick={() => view.setState({ name: 'node', subject: undefined })}>{t('openNode')}</Button>
@@ -89,7 +89,7 @@ export function ControlPlaneView({ room }: ViewProps) {
           <Button>{t('send.menu')}</Button>
         </Menu>
       </Controls>
-      <Picture drawing={drawing} />
+      <FittedPicture figure={figure} room={room} />
     </>
   );
 }

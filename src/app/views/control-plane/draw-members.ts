@@ -28,7 +28,7 @@ export function drawQuorum(sheet: Sheet, { up, total, needed, quorum }: Etcd, y:
   const t = translate('controlPlaneView');
   const tone = quorum === 'held' ? 'ok' : quorum === 'lost' ? 'bad' : 'wait';
   const [verdict, count] = [t(`quorum.${quorum}`), t('quorum.count', { up, total, needed })];
-  const seat = sheet.room.width < 620 ? 14 : 30;
+  const seat = Math.min(30, Math.round(sheet.room.width / 27));
   const seatsWidth = total * (seat + 4) + 6;
   const maxWidth = sheet.room.width - seatsWidth - 26;
   const width = Math.min(
@@ -175,10 +175,13 @@ function drawMachine(sheet: Sheet, snapshot: Snapshot, etcd: Etcd, machine: stri
   });
 }
 
-/** Draws each control plane machine with its components, and which of them lead. Returns their bottom. */
-export function drawLeaders(sheet: Sheet, snapshot: Snapshot, etcd: Etcd, top: number): number {
-  const machines = snapshot.world.machinesByRole.keys('control-plane').toSorted();
-  const columns = Math.max(1, Math.min(machines.length, Math.floor(sheet.room.width / 220)));
+/** Draws `count` control plane machines with their components, the leaders' among them. Returns their bottom. */
+export function drawLeaders(sheet: Sheet, snapshot: Snapshot, etcd: Etcd, top: number, count: number): number {
+  const all = snapshot.world.machinesByRole.keys('control-plane').toSorted();
+  const holders = COMPONENTS.flatMap((component) => leaseOf(snapshot.world, component, snapshot.atUs)?.holder ?? []);
+  const machines = [...new Set([...holders.filter((name) => all.includes(name)), ...all])].slice(0, count).sort();
+  sheet.omit('nodes', all.length - machines.length);
+  const columns = Math.max(1, Math.min(machines.length, Math.floor(sheet.room.width / 212)));
   const width = Math.min(400, (sheet.room.width + 8) / columns - 8);
   const left = (sheet.room.width - columns * (width + 8) + 8) / 2;
   const height = NODE_HEADER_HEIGHT + COMPONENTS.length * ROW + 5;

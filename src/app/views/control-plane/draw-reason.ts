@@ -8,7 +8,6 @@ import { hasFailed } from './request.ts';
 
 const GRANT_HEIGHT = 56;
 const ARROW = 18;
-const MAX_LINES = 6;
 
 /** Draws a binding or a role as a document. Without a kind, it's the empty place where one is missing. */
 function drawDocument(sheet: Sheet, box: Rect, [kind, name, rules]: readonly [string, string, string?]): void {
@@ -62,13 +61,14 @@ function drawChain(sheet: Sheet, { user, grants }: RequestReport, { x, y, width 
   return rows.length * GRANT_HEIGHT;
 }
 
-function drawMessage(sheet: Sheet, report: RequestReport, { x, y, width }: Omit<Rect, 'height'>): number {
+function drawMessage(sheet: Sheet, report: RequestReport, { x, y, width }: Omit<Rect, 'height'>, most: number): number {
   const t = translate('controlPlaneView');
   const isToken = report.refusedAt === 'authentication';
   const message = isToken ? t('refusal.token') : (report.message ?? '');
   const font = { size: 12, mono: !isToken } as const;
   const all = sheet.wrap(message, width, font);
-  const lines = all.length > MAX_LINES ? [...all.slice(0, MAX_LINES - 1), all.slice(MAX_LINES - 1).join(' ')] : all;
+  const lines = all.length > most ? [...all.slice(0, most - 1), all.slice(most - 1).join(' ')] : all;
+  sheet.omit('details', Number(all.length > most));
   lines.forEach((line, at) => sheet.text(line, { x, y: y + at * 16, maxWidth: width, ...font }));
   sheet.say(message);
   return lines.length * 16;
@@ -78,8 +78,8 @@ function drawMessage(sheet: Sheet, report: RequestReport, { x, y, width }: Omit<
 export const hasReason = (report: RequestReport | undefined): report is RequestReport =>
   hasFailed(report) || (report?.grants.length ?? 0) > 0;
 
-/** Draws why a request failed or was authorized, on a card. Returns the card's bottom. */
-export function drawReason(sheet: Sheet, report: RequestReport, card: Omit<Rect, 'height'>): number {
+/** Draws why a request failed or was authorized, on a card with about this many `lines` of text. Returns its bottom. */
+export function drawReason(sheet: Sheet, report: RequestReport, card: Omit<Rect, 'height'>, lines: number): number {
   const t = translate('controlPlaneView');
   const { refusedAt, plugin, verb, resource, subresource, namespace } = report;
   const inner = { x: card.x + 12, y: card.y + 6, width: card.width - 24 };
@@ -92,8 +92,10 @@ export function drawReason(sheet: Sheet, report: RequestReport, card: Omit<Rect,
       on.say(title);
     }
     const isDenied = refusedAt === 'authorization' && report.user !== '';
-    if (!isDenied && hasFailed(report)) return y + drawMessage(on, report, { ...inner, y });
-    y += drawChain(on, report, { ...inner, y: y + 2 }) + 3;
+    if (!isDenied && hasFailed(report)) return y + drawMessage(on, report, { ...inner, y }, lines);
+    const grants = report.grants.slice(0, Math.ceil(lines / 3));
+    on.omit('rules', report.grants.length - grants.length);
+    y += drawChain(on, { ...report, grants }, { ...inner, y: y + 2 }) + 3;
     const action = `${verb} ${resource}${subresource && `/${subresource}`}${namespace && ` -n ${namespace}`}`;
     const verdict = t(isDenied ? 'rbac.denies' : 'rbac.allows', { action });
     drawBadge(on, verdict, isDenied ? 'bad' : 'ok', { x: inner.x, y, maxWidth: inner.width });

@@ -34,7 +34,6 @@ const INKS: Readonly<Record<StageState, Paint>> = {
 const COMMAND_HEIGHT = 26;
 const TITLE_HEIGHT = 28;
 const ROW_HEIGHT = 25;
-export const NARROW = 620;
 
 /** Draws the command line as a terminal's prompt, leaving `reserved` pixels free at its end. Returns its bottom. */
 export function drawCommand(sheet: Sheet, { line }: LatestRequest, reserved = 0): number {
@@ -152,8 +151,8 @@ function drawDown(sheet: Sheet, report: RequestReport | undefined, area: Rect): 
   });
 }
 
-/** How much of the stages to draw: small marks in the title, gates, or gates with a description of each check. */
-type Detail = 'folded' | 'gates' | 'questions';
+/** How much of the stages to draw: small marks in the title, a list, gates, or gates with a description of each check. */
+export type Detail = 'folded' | 'list' | 'gates' | 'questions';
 
 function drawTitle(sheet: Sheet, request: LatestRequest, box: Rect, detail: Detail): void {
   const { report, server } = request;
@@ -188,8 +187,7 @@ function drawTitle(sheet: Sheet, request: LatestRequest, box: Rect, detail: Deta
 /** Draws the API server with the request on its way through the stages. Returns its bottom. */
 export function drawServer(sheet: Sheet, request: LatestRequest, top: number, detail: Detail): number {
   const { width } = sheet.room;
-  const isNarrow = width < NARROW;
-  const body = detail === 'folded' ? 0 : isNarrow ? STAGES.length * ROW_HEIGHT : detail === 'gates' ? 80 : 98;
+  const body = { folded: 0, list: STAGES.length * ROW_HEIGHT, gates: 80, questions: 98 }[detail];
   const box = { x: 0, y: top + 8, width, height: TITLE_HEIGHT + body + 3 };
   const isRunning = request.server?.state === 'running';
   if (request.line)
@@ -203,7 +201,7 @@ export function drawServer(sheet: Sheet, request: LatestRequest, top: number, de
   sheet.shape('box', box, isRunning ? { fill: 'card', stroke: 'accent' } : { stroke: 'bad-fill', dashed: true });
   drawTitle(sheet, request, box, detail);
   const area = { x: 4, y: box.y + TITLE_HEIGHT, width: width - 8, height: body };
-  if (detail !== 'folded' && isNarrow) drawDown(sheet, request.report, area);
+  if (detail === 'list') drawDown(sheet, request.report, area);
   else if (detail !== 'folded') drawAcross(sheet, request.report, area, detail === 'questions');
   return box.y + box.height;
 }

@@ -27,14 +27,14 @@ function nameOf(component: string, events: readonly MessageRecord[]): string {
   return component === 'kubelet' && receivers[0] ? `kubelet (${receivers[0].split('/')[0]})` : component;
 }
 
-/** Draws who watches, on wires from the API server at `wireTop`, and who was notified of a write. */
+/** Draws who watches, on wires from the API server at `wireTop`, and who was notified of a write. Returns the bottom. */
 export function drawWatchers(
   sheet: Sheet,
   snapshot: Snapshot,
   version: Version | undefined,
   box: Rect,
   wireTop: number,
-) {
+): number {
   const t = translate('controlPlaneView');
   const sent = version && notificationsOf(snapshot, version);
   const all = watchersOf(snapshot).map((one) => ({
@@ -47,9 +47,8 @@ export function drawWatchers(
       .filter((one, at, list) => list.indexOf(one) === at)
       .slice(0, room),
   );
-  const more = all.length - fitting.size;
-  const title =
-    all.length === 0 ? t('watch.none') : `${t('watch.title')}${more > 0 ? ` (${fitting.size}/${all.length})` : ''}`;
+  sheet.omit('details', all.length - fitting.size);
+  const title = t(all.length === 0 ? 'watch.none' : 'watch.title');
   sheet.text(title, { x: box.x + 2, y: box.y, size: 12, bold: true, paint: 'ink-soft', maxWidth: box.width - 16 });
   const wireX = box.x + box.width - 6;
   const shown = all.filter((one) => fitting.has(one));
@@ -88,6 +87,7 @@ export function drawWatchers(
     });
     sheet.say(`${name}: ${description}`);
   });
+  return box.y + 14 + shown.length * CARD;
 }
 
 interface Lane {
@@ -101,7 +101,9 @@ interface Lane {
   readonly open?: readonly [number, number] | undefined;
 }
 
-function lanesOf(snapshot: Snapshot, fromUs: number): Lane[] {
+/** Polling and each watch in the last minute, kubectl's first. */
+export function lanesOf(snapshot: Snapshot): Lane[] {
+  const fromUs = snapshot.atUs - WINDOW_SECONDS * SECOND_US;
   const t = translate('controlPlaneView');
   const recent = snapshot.messages.between(fromUs, snapshot.atUs);
   const events = recent.filter(isWatchEvent);
@@ -181,10 +183,10 @@ function drawLane(sheet: Sheet, lane: Lane, box: Rect, axis: Rect, xOf: (us: num
   sheet.say(`${lane.name}: ${lane.note}. ${lane.total}`);
 }
 
-function drawLegend(sheet: Sheet, y: number): void {
+function drawLegend(sheet: Sheet, y: number, isNarrow: boolean): void {
   const t = translate('controlPlaneView');
   let x = 4;
-  for (const what of sheet.room.width < 460 ? (['poll', 'event'] as const) : (['poll', 'open', 'event'] as const)) {
+  for (const what of isNarrow ? (['poll', 'event'] as const) : (['poll', 'open', 'event'] as const)) {
     if (what === 'poll') sheet.icon(ArrowUpDown, { x, y: y + 1 }, 14, 'ink');
     else if (what === 'open')
       sheet.shape('box', { x, y: y + 5, width: 14, height: 6 }, { fill: 'accent-edge', radius: 0 });
@@ -194,17 +196,22 @@ function drawLegend(sheet: Sheet, y: number): void {
 }
 
 /** Draws the last minute of polling and of each watch, side by side on one time axis. */
-export function drawWatchTimeline(sheet: Sheet, snapshot: Snapshot, top: number): void {
+export function drawWatchTimeline(
+  sheet: Sheet,
+  snapshot: Snapshot,
+  lanes: readonly Lane[],
+  top: number,
+  isNarrow: boolean,
+): void {
   const t = translate('controlPlaneView');
-  const { width, height } = sheet.room;
+  const { width } = sheet.room;
   const fromUs = snapshot.atUs - WINDOW_SECONDS * SECOND_US;
-  const left = width < 620 ? 12 : 210;
-  const axis = { x: left, y: top, width: width - left - (width < 620 ? 12 : 110), height: 16 };
+  const left = isNarrow ? 12 : 210;
+  const axis = { x: left, y: top, width: width - left - (isNarrow ? 12 : 110), height: 16 };
   const xOf = (us: number): number => axis.x + ((us - fromUs) / (snapshot.atUs - fromUs)) * axis.width;
   const soft = { y: top, size: 12, paint: 'ink-soft' } as const;
   sheet.text(t('watch.recent', { seconds: WINDOW_SECONDS }), { ...soft, x: axis.x });
   sheet.text(t('watch.now'), { ...soft, x: axis.x + axis.width, align: 'end' });
-  const lanes = lanesOf(snapshot, fromUs).slice(0, Math.max(4, Math.floor((height - top - 38) / 44)));
   lanes.forEach((lane, at) => drawLane(sheet, lane, { x: 0, y: top + 18 + at * 44, width, height: 40 }, axis, xOf));
-  drawLegend(sheet, top + 20 + lanes.length * 44);
+  drawLegend(sheet, top + 20 + lanes.length * 44, isNarrow);
 }

@@ -1,13 +1,14 @@
+import type { RequestReport } from '../../../protocol/index.ts';
 import { translate } from '../../i18n/index.ts';
-import type { Drawing, Room } from '../drawing/model.ts';
+import type { Figure, Level } from '../drawing/model.ts';
 import { drawBadge } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { DISK_BOTTOM, DISK_TOP, drawDisk, drawKeys, drawValue, KEY_ROW, type Keys } from './draw-keys.ts';
 import { drawLeaders, drawMembers, drawQuorum } from './draw-members.ts';
 import { drawReason, hasReason } from './draw-reason.ts';
-import { drawCommand, drawServer, drawStorageLink, NARROW, outcomeOf } from './draw-stages.ts';
-import { drawWatchers, drawWatchTimeline } from './draw-watches.ts';
+import { drawCommand, drawServer, drawStorageLink, outcomeOf, type Detail } from './draw-stages.ts';
+import { drawWatchers, drawWatchTimeline, lanesOf } from './draw-watches.ts';
 import { etcdOf, type Etcd, type Member } from './members.ts';
 import { latestRequest, objectKeyOf, type LatestRequest } from './request.ts';
 import { keyHistories, type Version } from './revisions.ts';
@@ -30,8 +31,7 @@ export interface Options {
   readonly onToggle?: ((member: Member) => void) | undefined;
 }
 
-interface Scene {
-  readonly sheet: Sheet;
+interface Facts {
   readonly snapshot: Snapshot;
   readonly request: LatestRequest;
   readonly etcd: Etcd;
@@ -40,10 +40,13 @@ interface Scene {
 
 const LINK = 22;
 const SIDE = 236;
+const VALUE_HEIGHT = 136;
+/** The disk's lid gives the number of all keys. */
 const MAX_KEYS = 12;
+/** The width at which the stages fit in a row, and etcd fits beside the watches. */
+const WIDE = 620;
 
-function keysOf({ snapshot, request: { report }, options }: Scene, height: number): Keys {
-  const count = Math.max(2, Math.min(MAX_KEYS, Math.floor((height - DISK_TOP - DISK_BOTTOM) / KEY_ROW)));
+function keysOf({ snapshot, request: { report }, options }: Facts, count: number): Keys {
   const wanted = [...snapshot.subjects, ...(report ? [objectKeyOf(report)] : [])];
   const { selected: chosen, onSelect = () => {} } = options;
   const usual = keyHistories(snapshot, wanted, count);
@@ -62,93 +65,155 @@ function keysOf({ snapshot, request: { report }, options }: Scene, height: numbe
   return { histories: sorted, selected: picked ?? written ?? versions.at(-1), onSelect };
 }
 
-/** Draws etcd's keys, with the selected value and the watches beside them, or under them on a phone. */
-function drawStore(scene: Scene, top: number): void {
-  const { sheet, snapshot, request, etcd, options } = scene;
+function levelOf(isNarrow: boolean, least: number, most: number, draw: (sheet: Sheet, count: number) => void): Level {
+  return {
+    minWidth: isNarrow ? 0 : WIDE,
+    counts: { least, most },
+    draw(room, count) {
+      const sheet = new Sheet(room);
+      draw(sheet, count);
+      return sheet.finish();
+    },
+  };
+}
+
+/** What goes with etcd's keys: the selected value and all watches, the value and some watches, one of them, or none. */
+type Side = 'all' | 'both' | 'one' | 'none';
+
+/** Draws etcd's keys, with the selected value and the watches beside them or under them. */
+function drawStore(
+  sheet: Sheet,
+  facts: Facts,
+  keys: Keys,
+  layout: { top: number; isNarrow: boolean; side: Side },
+): void {
+  const { snapshot, request, etcd, options } = facts;
+  const { top, isNarrow, side } = layout;
   const { width, height } = sheet.room;
-  const isNarrow = width < NARROW;
-  const y = top + LINK;
-  const available = height - y - 2;
-  const keys = keysOf(scene, isNarrow ? 0 : available);
-  const needed = DISK_TOP + DISK_BOTTOM + keys.histories.length * KEY_ROW;
   const disk = {
     x: 1,
-    y,
+    y: top + LINK,
     width: width - 2 - (isNarrow ? 0 : SIDE + 12),
-    height: isNarrow ? needed : Math.max(needed, Math.min(available, 300)),
+    height: DISK_TOP + DISK_BOTTOM + keys.histories.length * KEY_ROW,
   };
   drawStorageLink(sheet, request, { x: disk.width / 2, y: top }, LINK);
   const port = translate('controlPlaneView')('etcd.port');
   sheet.text(port, { x: disk.width / 2 - 10, y: top + 2, align: 'end', size: 12, paint: 'ink-soft' });
   drawKeys(sheet, etcd, keys, disk);
-  if (isNarrow) {
-    const value = { x: 1, y: y + disk.height + 8, width: width - 2, height: 118 };
-    drawValue(sheet, etcd, keys, value);
-    const under = { x: 0, y: value.y + value.height + 8, width, height: 190 };
-    return drawWatchers(sheet, snapshot, keys.selected, under, under.y);
-  }
-  const side = { x: width - SIDE, y: top + 6, width: SIDE, height: height - top - 6 };
   const wantsValue = options.focus === 'keys' || options.selected !== undefined;
-  const hasBoth = side.height >= 260;
-  const valueHeight = hasBoth ? 136 : wantsValue ? Math.max(side.height - 2, 100) : 0;
-  const watchHeight = side.height - valueHeight - (hasBoth ? 10 : 0);
-  if (hasBoth || !wantsValue)
-    drawWatchers(sheet, snapshot, keys.selected, { ...side, height: Math.min(watchHeight, 230) }, top);
-  const valueTop = hasBoth ? side.y + Math.min(watchHeight, 230) + 8 : side.y;
-  if (valueHeight > 0) drawValue(sheet, etcd, keys, { ...side, y: valueTop, width: SIDE - 1, height: valueHeight });
+  const hasValue = side === 'one' ? wantsValue : side !== 'none';
+  const hasWatches = side === 'one' ? !wantsValue : side !== 'none';
+  sheet.omit('details', Number(!hasValue && keys.selected !== undefined) + Number(!hasWatches));
+  const area = isNarrow
+    ? { x: 1, y: disk.y + disk.height + 8, width: width - 2 }
+    : { x: width - SIDE, y: top + 6, width: SIDE - 1 };
+  const watches = { ...area, height: side === 'all' ? Infinity : height - area.y - (hasValue ? VALUE_HEIGHT + 8 : 0) };
+  const y = hasWatches ? drawWatchers(sheet, snapshot, keys.selected, watches, isNarrow ? area.y : top) + 8 : area.y;
+  if (hasValue)
+    drawValue(sheet, etcd, keys, { ...area, y, height: hasWatches ? VALUE_HEIGHT : Math.max(100, height - y) });
 }
 
-function drawRequest(scene: Scene): void {
-  const { sheet, request, etcd, options } = scene;
-  const { width, height } = sheet.room;
-  const { report } = request;
-  const isExplained = hasReason(report) && options.focus !== 'keys';
-  const hasRoom = height >= (isExplained || options.focus === 'stages' ? 300 : 380);
-  const detail = options.focus === 'keys' && height < 520 ? 'folded' : hasRoom ? 'questions' : 'gates';
-  const bottom = drawServer(sheet, request, drawCommand(sheet, request), detail);
-  if (!isExplained) return drawStore(scene, bottom);
-  const diskWidth = width < NARROW ? 0 : 200;
-  drawReason(sheet, report, { x: 0, y: bottom + 10, width: width - diskWidth - (diskWidth && 16) });
-  if (diskWidth === 0) return;
-  const disk = { x: width - diskWidth, y: bottom + 34, width: diskWidth - 2, height: 80 };
-  drawStorageLink(sheet, request, { x: disk.x + 36, y: bottom }, 36);
-  drawDisk(sheet, etcd, disk);
+/** Draws the command and the API server. Returns the bottom. */
+function drawRequest(sheet: Sheet, { request }: Facts, stages: Detail): number {
+  if (stages === 'folded') sheet.omit('details');
+  return drawServer(sheet, request, drawCommand(sheet, request), stages);
 }
 
-function drawCluster({ sheet, snapshot, request, etcd, options }: Scene): void {
-  const { width } = sheet.room;
-  const isNarrow = width < NARROW;
-  let y = 0;
+/** Only the way through the API server. */
+const stagesLevel = (facts: Facts, stages: Detail): Level =>
+  levelOf(stages !== 'gates', 0, 0, (sheet) => (drawRequest(sheet, facts, stages), sheet.omit('details')));
+
+function storeLevels(facts: Facts): Level[] {
+  const { focus } = facts.options;
+  const most = keysOf(facts, MAX_KEYS).histories.length;
+  const level = (isNarrow: boolean, stages: Detail, side: Side, least: number): Level =>
+    levelOf(isNarrow, least, most, (sheet, count) => {
+      sheet.omit('keys', most - count);
+      drawStore(sheet, facts, keysOf(facts, count), { top: drawRequest(sheet, facts, stages), isNarrow, side });
+    });
+  const isAboutKeys = focus === 'keys';
+  return [
+    level(false, 'questions', 'all', isAboutKeys ? most : 4),
+    ...(isAboutKeys
+      ? [level(false, 'folded', 'both', 2)]
+      : [level(false, 'questions', 'both', 2), level(false, 'questions', 'one', 2), level(false, 'gates', 'one', 1)]),
+    focus === 'stages' ? stagesLevel(facts, 'gates') : level(false, 'folded', 'one', 1),
+    level(true, 'list', 'all', most),
+    ...(isAboutKeys
+      ? [level(true, 'folded', 'one', 2), level(true, 'folded', 'none', 1)]
+      : [level(true, 'list', 'none', 1), stagesLevel(facts, 'list')]),
+    stagesLevel(facts, 'folded'),
+  ];
+}
+
+function reasonLevels(facts: Facts, report: RequestReport): Level[] {
+  const level = (isNarrow: boolean, stages: Detail, lines: number): Level =>
+    levelOf(isNarrow, 0, 0, (sheet) => {
+      const bottom = drawRequest(sheet, facts, stages);
+      const disk = { x: sheet.room.width - 200, y: bottom + 34, width: 198, height: 80 };
+      drawReason(sheet, report, { x: 0, y: bottom + 10, width: isNarrow ? sheet.room.width : disk.x - 16 }, lines);
+      if (isNarrow) return;
+      drawStorageLink(sheet, facts.request, { x: disk.x + 36, y: bottom }, 36);
+      drawDisk(sheet, facts.etcd, disk);
+    });
+  return [
+    ...[level(false, 'questions', Infinity), level(false, 'gates', 6), level(false, 'gates', 3)],
+    ...[level(true, 'list', Infinity), level(true, 'list', 6), level(true, 'folded', 6), level(true, 'folded', 3)],
+    stagesLevel(facts, 'folded'),
+  ];
+}
+
+function watchLevels({ snapshot, request }: Facts): Level[] {
+  const lanes = lanesOf(snapshot);
+  return [false, true].map((isNarrow) =>
+    levelOf(isNarrow, 2, lanes.length, (sheet, count) => {
+      const top = drawServer(sheet, request, drawCommand(sheet, request), 'folded') + 6;
+      sheet.omit('details', lanes.length - count);
+      drawWatchTimeline(sheet, snapshot, lanes.slice(0, count), top, isNarrow);
+    }),
+  );
+}
+
+/** Draws the user's command with its outcome. Returns the bottom. */
+function drawOutcome(sheet: Sheet, { snapshot, request }: Facts): number {
   // A command from before the last fault says nothing about the cluster now.
-  if (request.line && request.atUs === snapshot.marks.lastAct(snapshot.atUs)?.atUs) {
-    const [outcome, tone] = outcomeOf(request);
-    y = drawCommand(sheet, request, sheet.widthOf(outcome, { size: 12, bold: true }) + 36) + 6;
-    drawBadge(sheet, outcome, tone, { x: width - 4, y: 3, align: 'end' });
-    sheet.say(outcome);
-  }
+  if (!request.line || request.atUs !== snapshot.marks.lastAct(snapshot.atUs)?.atUs) return 0;
+  const [outcome, tone] = outcomeOf(request);
+  const bottom = drawCommand(sheet, request, sheet.widthOf(outcome, { size: 12, bold: true }) + 36);
+  drawBadge(sheet, outcome, tone, { x: sheet.room.width - 4, y: 3, align: 'end' });
+  sheet.say(outcome);
+  return bottom + 6;
+}
+
+function leaderLevels(facts: Facts): Level[] {
+  const { snapshot, etcd, options } = facts;
+  const most = snapshot.world.machinesByRole.count('control-plane');
+  const level = (least: number, hasMembers: boolean): Level =>
+    levelOf(true, least, most, (sheet, count) => {
+      const y = drawLeaders(sheet, snapshot, etcd, drawOutcome(sheet, facts), count) + 8;
+      if (hasMembers) drawMembers(sheet, etcd, drawQuorum(sheet, etcd, y), options.onToggle);
+      else sheet.omit('details', etcd.members.length);
+    });
   const isAboutLeases = snapshot.subjects.some((id) => /\/kube-(scheduler|controller-manager)$/.test(id));
-  const leadersFirst = !isNarrow || isAboutLeases;
-  if (leadersFirst) y = drawLeaders(sheet, snapshot, etcd, y) + 8;
-  y = drawMembers(sheet, etcd, drawQuorum(sheet, etcd, y), options.onToggle);
-  if (!leadersFirst) drawLeaders(sheet, snapshot, etcd, y + 10);
+  return isAboutLeases ? [level(most, true), level(1, false)] : [level(0, true)];
 }
 
 /** With several members, they get the room unless all are healthy and the user's last action was a request. */
-function isAboutMembers({ snapshot: { marks, atUs, subjects }, request, etcd }: Scene): boolean {
+function isAboutMembers({ snapshot: { marks, atUs, subjects }, request, etcd }: Facts): boolean {
   if (etcd.members.length < 2) return false;
   const isHealthy = etcd.quorum === 'held' && etcd.up === etcd.total;
   return !isHealthy || request.atUs !== marks.lastAct(atUs)?.atUs || subjects.some((id) => id.endsWith('/etcd'));
 }
 
-/** Lays out the control plane. Returns undefined if there is none yet. */
-export function drawControlPlane(snapshot: Snapshot, room: Room, options: Options = {}): Drawing | undefined {
-  const [sheet, request, etcd] = [new Sheet(room), latestRequest(snapshot), etcdOf(snapshot.world)];
+/** Returns undefined if there is no control plane yet. */
+export function controlPlaneFigure(snapshot: Snapshot, options: Options = {}): Figure | undefined {
+  const [request, etcd] = [latestRequest(snapshot), etcdOf(snapshot.world)];
   if (!request.server && etcd.members.length === 0) return undefined;
-  const scene = { sheet, snapshot, request, etcd, options };
-  const { focus = isAboutMembers(scene) ? 'leader' : undefined } = options;
-  if (focus === 'leader') drawCluster(scene);
-  else if (focus === 'watch')
-    drawWatchTimeline(sheet, snapshot, drawServer(sheet, request, drawCommand(sheet, request), 'folded') + 6);
-  else drawRequest(scene);
-  return sheet.finish();
+  const facts = { snapshot, request, etcd, options };
+  const { focus = isAboutMembers(facts) ? 'leader' : undefined } = options;
+  if (focus === 'leader') return { subject: focus, levels: leaderLevels(facts) };
+  if (focus === 'watch') return { subject: focus, levels: watchLevels(facts) };
+  if (focus !== 'keys' && hasReason(request.report))
+    return { subject: 'reason', levels: reasonLevels(facts, request.report) };
+  return { subject: focus ?? 'request', levels: storeLevels(facts) };
 }

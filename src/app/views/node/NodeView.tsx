@@ -6,10 +6,10 @@ import { fault } from '../../stage/interactions/actions.ts';
 import { useLocked } from '../../state/index.ts';
 import { Button, Menu } from '../../ui/index.ts';
 import { Controls, EmptyView, SubjectSelect, type ViewProps } from '../drawing/Controls.tsx';
-import { Picture } from '../drawing/Picture.tsx';
+import { FittedPicture } from '../drawing/FittedPicture.tsx';
 import { useSnapshot, type Snapshot } from '../drawing/snapshot.ts';
 import { machineActions, toggleOf } from './actions.ts';
-import { drawNode } from './draw.ts';
+import { nodeFigure } from './draw.ts';
 import { readMachine, type Machine } from './machine.ts';
 import { chooseNode, machineNamed, nodeNames } from './subject.ts';
 
@@ -50,7 +50,7 @@ export function NodeView({ room }: ViewProps) {
   const snapshot = useSnapshot();
   const isLocked = useLocked();
   const name = useMachineName(snapshot);
-  const drawing = useMemo(() => (name ? drawNode(snapshot, room, name) : undefined), [snapshot, room, name]);
+  const figure = useMemo(() => (name ? nodeFigure(snapshot, name) : undefined), [snapshot, name]);
   const machine = name ? readMachine(snapshot, name) : undefined;
   const nodes = nodeNames(snapshot.world);
   const options = [...new Set([...nodes.slice(0, MAX_OPTIONS), ...(name ? [name] : [])])];
@@ -66,8 +66,8 @@ export function NodeView({ room }: ViewProps) {
         )}
         {machine && !isLocked && <Actions machine={machine} />}
       </Controls>
-      {drawing ? (
-        <Picture drawing={drawing} />
+      {figure ? (
+        <FittedPicture figure={figure} room={room} />
       ) : name && nodes.includes(name) ? (
         <EmptyView text={t('empty.waiting', { name })} />
       ) : (

@@ -91,6 +91,7 @@ export function drawImages({ sheet, machine }: Scene, area: Omit<Rect, 'height'>
   const all = machine.runtimeState?.images.toReversed() ?? [];
   const rows = Math.max(1, Math.floor((bottom - area.y - FOLDER_TOP - 4) / IMAGE_ROW));
   const shown = all.slice(0, rows);
+  sheet.omit('details', all.length - shown.length);
   const box = { ...area, height: FOLDER_TOP + Math.max(1, shown.length) * IMAGE_ROW + 4 };
   const title = t('images.title', { amount: all.length });
   const list = all.map(({ name, sizeBytes }) => `${imageName(name)} (${megabytes(sizeBytes)})`).join(', ');

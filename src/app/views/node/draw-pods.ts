@@ -12,7 +12,6 @@ import { isMirror, isUp, type LocalPod } from './pods.ts';
 export const POD_HEIGHT = 40;
 export const POD_STEP = 45;
 const MIN_POD_WIDTH = 205;
-const MAX_PODS = 24;
 const CHIP = 24;
 const SMALL = { size: 12 } as const;
 
@@ -112,24 +111,18 @@ export function drawLegend({ sheet }: Scene, { x, y }: Point): number {
   return y + 20;
 }
 
-/** Draws pods in a grid, and counts those that it leaves out. Returns the bottom. */
+/** Draws pods in a grid. Returns the bottom. */
 export function drawPodGrid(scene: Scene, pods: readonly LocalPod[], area: Omit<Rect, 'height'>): number {
   const { sheet } = scene;
-  const columns = pods.length > 4 ? Math.max(1, Math.floor(area.width / MIN_POD_WIDTH)) : 1;
+  const columns = pods.length > 2 ? Math.max(1, Math.floor(area.width / MIN_POD_WIDTH)) : 1;
   const width = (area.width + 5) / columns - 5;
-  const shown = pods.slice(0, MAX_PODS);
   const labels = shortNames(
-    shown.map(({ name }) => shortPodName(name)),
+    pods.map(({ name }) => shortPodName(name)),
     (text) => sheet.widthOf(text, { bold: true }) <= width - 2 * CHIP - 40,
   );
-  shown.forEach((pod, at) => {
+  pods.forEach((pod, at) => {
     const [x, y] = [area.x + (at % columns) * (width + 5), area.y + Math.floor(at / columns) * POD_STEP];
     drawLocalPod(scene, pod, { x, y, width, height: POD_HEIGHT }, labels.get(shortPodName(pod.name))!);
   });
-  const bottom = area.y + Math.ceil(shown.length / columns) * POD_STEP;
-  if (shown.length === pods.length) return bottom;
-  const more = translate('nodeView')('more', { amount: pods.length - shown.length });
-  sheet.text(more, { x: area.x + 4, y: bottom, paint: 'ink-soft', ...SMALL });
-  sheet.say(more);
-  return bottom + 20;
+  return area.y + Math.ceil(pods.length / columns) * POD_STEP;
 }

@@ -9,6 +9,8 @@ import type { Scene } from './draw-pods.ts';
 import { isRunning } from './machine.ts';
 
 export const SERVICE_HEIGHT = 108;
+/** Leaves a service only its name and its state. */
+export const BRIEF_SERVICE_HEIGHT = 54;
 export const NETWORK_HEIGHT = 24;
 const CRI_GAP = 34;
 const CALLS: Readonly<Record<CriCallInspection['result'], readonly [LucideIcon, Tone]>> = {
@@ -62,7 +64,7 @@ function drawKubelet(scene: Scene, box: Rect): void {
   drawService(scene, machine.kubelet, box, [state, note, problem].filter(Boolean).join('. '), () => {
     const at = { x: box.x + 8, maxWidth: box.width - 14 };
     drawBadge(sheet, state, tone, { ...at, y: box.y + 27 });
-    sheet.paragraph(note, { ...at, y: box.y + 53, size: 12 });
+    if (box.height === SERVICE_HEIGHT) sheet.paragraph(note, { ...at, y: box.y + 53, size: 12 });
   });
 }
 
@@ -75,7 +77,8 @@ function drawRuntime(scene: Scene, box: Rect, calls: readonly CriCallInspection[
   const description = calls.length > 0 ? `${state}. ${t('cri.calls', { pod })}: ${list}` : state;
   drawService(scene, machine.runtime, box, description, () => {
     const at = { x: box.x + 8, maxWidth: box.width - 14, size: 12 } as const;
-    if (tone !== 'ok' || calls.length === 0) return void drawBadge(sheet, state, tone, { ...at, y: box.y + 27 });
+    if (tone !== 'ok' || calls.length === 0 || box.height < SERVICE_HEIGHT)
+      return void drawBadge(sheet, state, tone, { ...at, y: box.y + 27 });
     sheet.text(t('cri.for', { pod }), { ...at, y: box.y + 23, paint: 'ink-soft' });
     calls.forEach(({ method, result }, index) => {
       const [icon, paint] = CALLS[result];
@@ -87,19 +90,19 @@ function drawRuntime(scene: Scene, box: Rect, calls: readonly CriCallInspection[
 }
 
 /** Draws the kubelet and the container runtime side by side. Returns their boxes. */
-export function drawServices(scene: Scene, { x, y, width }: Omit<Rect, 'height'>): { kubelet: Rect; runtime: Rect } {
+export function drawServices(scene: Scene, { x, y, width, height }: Rect): { kubelet: Rect; runtime: Rect } {
   const { sheet, machine } = scene;
-  const kubelet = { x, y, width: (width - CRI_GAP) / 2, height: SERVICE_HEIGHT };
+  const kubelet = { x, y, width: (width - CRI_GAP) / 2, height };
   const runtime = { ...kubelet, x: x + kubelet.width + CRI_GAP };
   const calls = inspectionOf(machine.kubelet, 'kubelet')?.criCalls ?? [];
   const isLinked = isRunning(machine, machine.kubelet) && isRunning(machine, machine.runtime);
   const flows = calls.some(({ result }) => result === 'pending');
-  const points = [kubelet.x + kubelet.width, runtime.x].map((end) => ({ x: end, y: y + 56 }));
+  const points = [kubelet.x + kubelet.width, runtime.x].map((end) => ({ x: end, y: y + height / 2 + 2 }));
   sheet.line(
     points,
     isLinked ? { stroke: 'accent', strokeWidth: 3, arrow: true, flows } : { stroke: 'wire', dashed: true },
   );
-  const link = { x: points[0]!.x, y: y + 32, width: CRI_GAP, height: 32 };
+  const link = { x: points[0]!.x, y: y + height / 2 - 22, width: CRI_GAP, height: 32 };
   sheet.thing({ ...link, name: 'CRI', description: translate('nodeView')('cri.about') }, () =>
     sheet.text('CRI', { x: link.x + CRI_GAP / 2, y: link.y + 2, align: 'center', size: 12, paint: 'ink-soft' }),
   );

@@ -1,10 +1,13 @@
 import { X } from 'lucide-react';
 import { translate } from '../../i18n/index.ts';
+import { clamp } from '../../stage/layout/geometry.ts';
+import { podView } from '../../stage/pod-view.ts';
 import { shortNames } from '../../stage/short-names.ts';
-import type { Drawing, Point, Rect, Room } from '../drawing/model.ts';
+import type { Drawing, Figure, Level, Point, Rect } from '../drawing/model.ts';
 import { drawNodeHeader, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
+import { keyOf } from '../drawing/workloads.ts';
 import {
   CONFIG_HEIGHT,
   drawConfig,
@@ -18,18 +21,26 @@ import {
 } from './draw-disk.ts';
 import { drawApiServer, drawRegistry, heartbeatOf, pullOf } from './draw-outside.ts';
 import { drawLegend, drawLocalPod, drawPodGrid, POD_HEIGHT, POD_STEP, type Scene } from './draw-pods.ts';
-import { drawNetwork, drawServices, NETWORK_HEIGHT, SERVICE_HEIGHT } from './draw-services.ts';
+import { BRIEF_SERVICE_HEIGHT, drawNetwork, drawServices, NETWORK_HEIGHT, SERVICE_HEIGHT } from './draw-services.ts';
 import { isRunning, readMachine } from './machine.ts';
-import { readPods, type Manifest } from './pods.ts';
+import { readPods, type LocalPod, type Manifest } from './pods.ts';
 
-type Pods = ReturnType<typeof readPods>;
+/** The pods that are drawn. `isEmpty` is about all of the machine's pods. */
+type Pods = ReturnType<typeof readPods> & { readonly isEmpty: boolean };
+/**
+ * Each has less than the one before it: `most` leaves out images or the disk, `core` has little but the services and the
+ * pods, and `brief` also shortens the services.
+ */
+type Detail = 'all' | 'most' | 'core' | 'brief';
 type Column = Omit<Rect, 'height'>;
 
-const NARROW = 690;
 const PAD = 8;
 const GUTTER = 24;
-const MAX_HEIGHT = 560;
+/** A machine with little on it is drawn this high, so that it doesn't grow with its first pods. */
+const USUAL_HEIGHT = 360;
 const EMPTY_FOLDER = 50;
+
+const serviceHeight = (detail: Detail): number => (detail === 'brief' ? BRIEF_SERVICE_HEIGHT : SERVICE_HEIGHT);
 
 const fileWidth = (folder: Column, pod: Column): number => Math.min(folder.width - 8, pod.x - folder.x - 20);
 
@@ -87,16 +98,16 @@ function drawManifests(scene: Scene, manifests: readonly Manifest[], folder: Col
   return folder.y + height;
 }
 
-function drawOthers(scene: Scene, { manifests, others }: Pods, column: Column): number {
+function drawOthers(scene: Scene, { isEmpty, others }: Pods, column: Column, detail: Detail): number {
   const { sheet, snapshot, machine } = scene;
+  if (!isEmpty && (detail === 'core' || detail === 'brief')) return drawPodGrid(scene, others, column);
   if (!snapshot.topology?.bare && snapshot.world.get('machines', machine.name)?.role === 'control-plane') {
     const note = translate('nodeView')('preset');
     const y = drawPodGrid(scene, others, column);
     sheet.say(note);
     return y + 6 + sheet.paragraph(note, { x: column.x, y, maxWidth: column.width, size: 12, paint: 'ink-soft' });
   }
-  if (manifests.length + others.length > 0)
-    return drawLegend(scene, { x: column.x + 4, y: drawPodGrid(scene, others, column) });
+  if (!isEmpty) return drawLegend(scene, { x: column.x + 4, y: drawPodGrid(scene, others, column) });
   const none = translate('nodeView')('pod.none');
   sheet.shape('box', { ...column, height: POD_HEIGHT }, { stroke: 'wire', dashed: true });
   const center = { x: column.x + column.width / 2, y: column.y + 12, align: 'center' } as const;
@@ -117,17 +128,20 @@ function drawUplink(scene: Scene, points: readonly Point[]): void {
 }
 
 /** The disk on the left, the services and the pods in the middle, and what is outside the machine on the right. */
-function drawWide(scene: Scene, pods: Pods, frame: Column): number {
+function drawWide(scene: Scene, pods: Pods, frame: Column, detail: Detail): number {
   const { sheet, machine } = scene;
   const { width, height } = sheet.room;
-  const left = { x: PAD, width: width < 860 ? 170 : 238 };
+  const left = { x: PAD, width: clamp(width - 520, 170, 238) };
   const middle = { x: left.x + left.width + 16, width: frame.width - left.width - 16 - 2 * PAD };
   const top = NODE_HEADER_HEIGHT + 18;
-  const { kubelet, runtime } = drawServices(scene, { ...middle, y: top });
-  const networkY = top + SERVICE_HEIGHT + 8;
-  const podsY = networkY + NETWORK_HEIGHT + 8;
-  drawNetwork(scene, { ...middle, y: networkY });
-  const configY = drawGauges(scene, { ...left, y: NODE_HEADER_HEIGHT + 8 }) + 2;
+  const isBrief = detail === 'brief';
+  const { kubelet, runtime } = drawServices(scene, { ...middle, y: top, height: serviceHeight(detail) });
+  const networkY = top + kubelet.height + 8;
+  const podsY = networkY + (isBrief ? 0 : NETWORK_HEIGHT + 8);
+  // The network, the gauges and the images.
+  if (isBrief) sheet.omit('details', 3);
+  else drawNetwork(scene, { ...middle, y: networkY });
+  const configY = isBrief ? NODE_HEADER_HEIGHT + 4 : drawGauges(scene, { ...left, y: NODE_HEADER_HEIGHT + 8 }) + 2;
   const configEnd = drawConfig(scene, { ...left, y: configY });
   const config = [configEnd + 4, kubelet.x].map((x) => ({ x, y: configY + FOLDER_TOP + 10 }));
   if (machine.host.hasConfig) sheet.line(config, { stroke: 'accent', strokeWidth: 2, arrow: true });
@@ -137,12 +151,11 @@ function drawWide(scene: Scene, pods: Pods, frame: Column): number {
     { ...left, y: configY + CONFIG_HEIGHT + 6 },
     { ...middle, y: podsY },
   );
-  const podsEnd = drawOthers(scene, pods, { ...middle, y: podsY + pods.manifests.length * POD_STEP });
-  const imagesEnd = drawImages(
-    scene,
-    { ...left, y: folderEnd + 4 },
-    Math.max(podsEnd, Math.min(height, MAX_HEIGHT) - PAD),
-  );
+  const podsEnd = drawOthers(scene, pods, { ...middle, y: podsY + pods.manifests.length * POD_STEP }, detail);
+  const bottom = Math.max(podsEnd, Math.min(height, USUAL_HEIGHT) - PAD);
+  const diskEnd = isBrief
+    ? folderEnd
+    : drawImages(scene, { ...left, y: folderEnd + 4 }, detail === 'all' ? Infinity : bottom);
 
   const right = { x: frame.width + GUTTER, width: width - frame.width - GUTTER - 1 };
   const registry = drawRegistry(scene, { ...right, y: drawApiServer(scene, { ...right, y: 1 }) + 10 });
@@ -152,7 +165,7 @@ function drawWide(scene: Scene, pods: Pods, frame: Column): number {
     { x: fromX, y: overY },
     { x: right.x, y: overY },
   ]);
-  const [turnX, fromY, toY] = [frame.width + GUTTER / 2, registry.y + 16, top + 76];
+  const [turnX, fromY, toY] = [frame.width + GUTTER / 2, registry.y + 16, runtime.y + 0.7 * runtime.height];
   const download = [
     { x: right.x, y: fromY },
     { x: turnX, y: fromY },
@@ -163,46 +176,84 @@ function drawWide(scene: Scene, pods: Pods, frame: Column): number {
     download,
     pullOf(scene) ? { stroke: 'accent', strokeWidth: 3, arrow: true, flows: true } : { stroke: 'wire', dashed: true },
   );
-  return Math.max(podsEnd, imagesEnd + 4, Math.min(height, MAX_HEIGHT) - 6) + 4;
+  return Math.max(bottom, diskEnd) + 4;
 }
 
 /** One column: the services and the pods first, then the disk, and what is outside the machine last. */
-function drawNarrow(scene: Scene, pods: Pods, frame: Column): number {
+function drawNarrow(scene: Scene, pods: Pods, frame: Column, detail: Detail): number {
   const all = { x: PAD, width: frame.width - 2 * PAD };
   const half = { x: PAD, width: (all.width - PAD) / 2 };
   const other = { ...half, x: half.width + 2 * PAD };
-  drawServices(scene, { ...all, y: NODE_HEADER_HEIGHT + 6 });
-  let y = NODE_HEADER_HEIGHT + SERVICE_HEIGHT + 12;
+  drawServices(scene, { ...all, y: NODE_HEADER_HEIGHT + 6, height: serviceHeight(detail) });
+  let y = NODE_HEADER_HEIGHT + serviceHeight(detail) + 12;
   const column = { x: all.x + 142, y: y + FOLDER_TOP, width: all.width - 145 };
   if (pods.manifests.length > 0) y = drawManifests(scene, pods.manifests, { ...all, y }, column) + 6;
-  y = drawOthers(scene, pods, { ...all, y });
-  drawNetwork(scene, { ...all, y });
-  y += NETWORK_HEIGHT + 8;
-  const configY = drawGauges(scene, { ...half, y });
-  drawConfig(scene, { ...half, y: configY });
-  const bottom = configY + CONFIG_HEIGHT + PAD;
-  drawImages(scene, { ...other, y }, bottom - PAD);
-  drawApiServer(scene, { ...half, y: bottom + PAD });
-  drawRegistry(scene, { ...other, y: bottom + PAD });
-  return bottom;
+  y = drawOthers(scene, pods, { ...all, y }, detail);
+  // The network, the gauges, the configuration and the images, and then the API server and the registry.
+  scene.sheet.omit('details', { all: 0, most: 4, core: 6, brief: 6 }[detail]);
+  if (detail === 'core' || detail === 'brief') return y + 2;
+  if (detail === 'all') {
+    drawNetwork(scene, { ...all, y });
+    y += NETWORK_HEIGHT + 8;
+    const configY = drawGauges(scene, { ...half, y });
+    drawConfig(scene, { ...half, y: configY });
+    y = Math.max(configY + CONFIG_HEIGHT, drawImages(scene, { ...other, y }, Infinity)) + PAD;
+  }
+  drawApiServer(scene, { ...half, y: y + PAD });
+  drawRegistry(scene, { ...other, y: y + PAD });
+  return y;
 }
 
-/** Lays out one machine. Returns undefined if it has no kubelet. */
-export function drawNode(snapshot: Snapshot, room: Room, name: string): Drawing | undefined {
-  const machine = readMachine(snapshot, name);
-  if (!machine) return undefined;
-  const t = translate('nodeView');
-  const [sheet, pods] = [new Sheet(room), readPods(snapshot, machine)];
-  const isNarrow = room.width < NARROW;
-  const frame = { x: 0, y: 0, width: room.width - (isNarrow ? 0 : GUTTER + (room.width < 860 ? 150 : 180)) };
+function layOut(scene: Scene, pods: Pods, isNarrow: boolean, detail: Detail): Drawing {
+  const { sheet, snapshot, machine } = scene;
+  const [{ room }, { name }, t] = [sheet, machine, translate('nodeView')];
+  const frame = { x: 0, y: 0, width: room.width - (isNarrow ? 0 : GUTTER + clamp(room.width / 5, 150, 180)) };
   const problem = machine.node && !machine.host.hasNetwork ? `${machine.node.node!.status}: ${t('noNetwork')}` : '';
   const note = !machine.isPowered ? '' : machine.node ? problem : t('notJoined');
   drawNodeHeader(sheet, snapshot.world, name, frame, note ? { note } : {});
   sheet.say(`${name}: ${note || (machine.isPowered ? machine.node!.node!.status : translate('views')('noPower'))}`);
-  const height = (isNarrow ? drawNarrow : drawWide)({ sheet, snapshot, machine }, pods, frame);
+  const height = (isNarrow ? drawNarrow : drawWide)(scene, pods, frame, detail);
   // The machine's outline goes behind everything, but its height is known only now.
   const back = new Sheet(room);
   back.shape('box', { ...frame, height }, { fill: machine.isPowered ? 'card' : 'well', stroke: 'machine', radius: 8 });
   const [behind, drawing] = [back.finish(), sheet.finish()];
   return { ...drawing, height: Math.max(behind.height, drawing.height), items: [...behind.items, ...drawing.items] };
+}
+
+/** One machine. With little room, the pods that are subjects or aren't Ready stay. Undefined if it has no kubelet. */
+export function nodeFigure(snapshot: Snapshot, name: string): Figure | undefined {
+  const machine = readMachine(snapshot, name);
+  if (!machine) return undefined;
+  const { manifests, others } = readPods(snapshot, machine);
+  const rankOf = (pod: LocalPod | undefined): number =>
+    pod?.record && snapshot.subjects.includes(keyOf(pod.record)) ? 0 : pod?.record && podView(pod.record).ready ? 2 : 1;
+  const ranks = [
+    ...manifests.map((one) => [one, rankOf(one.pod)] as const),
+    ...others.map((one) => [one, rankOf(one)] as const),
+  ];
+  const ranked = ranks.sort(([, a], [, b]) => a - b).map(([one]) => one);
+  const level = (isNarrow: boolean, detail: Detail, least: number): Level => ({
+    minWidth: isNarrow ? 0 : 690,
+    counts: { least, most: ranked.length },
+    draw(room, count) {
+      const sheet = new Sheet(room);
+      const isShown = (one: Manifest | LocalPod): boolean => ranked.indexOf(one) < count;
+      const pods = {
+        manifests: manifests.filter(isShown),
+        others: others.filter(isShown),
+        isEmpty: ranked.length === 0,
+      };
+      sheet.omit('pods', ranked.length - count);
+      return layOut({ sheet, snapshot, machine }, pods, isNarrow, detail);
+    },
+  });
+  const few = Math.max(2, manifests.length);
+  const wide = [level(false, 'all', Infinity), level(false, 'most', few), level(false, 'brief', 1)];
+  const narrow = [
+    level(true, 'all', Infinity),
+    level(true, 'most', few),
+    level(true, 'core', 1),
+    level(true, 'brief', 1),
+  ];
+  return { subject: `nodes/${name}`, levels: [...wide, ...narrow] };
 }

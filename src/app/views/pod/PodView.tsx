@@ -7,11 +7,11 @@ import { shortPodName } from '../../stage/pod-view.ts';
 import { useLocked } from '../../state/index.ts';
 import { Button } from '../../ui/index.ts';
 import { Controls, EmptyView, SubjectSelect, type ViewProps } from '../drawing/Controls.tsx';
-import { Picture } from '../drawing/Picture.tsx';
+import { FittedPicture } from '../drawing/FittedPicture.tsx';
 import { useSnapshot } from '../drawing/snapshot.ts';
 import { keyOf } from '../drawing/workloads.ts';
 import { readPod, type PodFacts } from './facts.ts';
-import { layOutPod } from './layout.ts';
+import { podFigure } from './layout.ts';
 import { podsOf } from './subject.ts';
 
 const MAX_OPTIONS = 200;
@@ -24,16 +24,13 @@ export function PodView({ room }: ViewProps) {
   const [kept, setKept] = useState('');
   const [container, setContainer] = useState<string>();
   const facts = useMemo(() => readPod(snapshot, { kept, container }), [snapshot, kept, container]);
-  const drawing = useMemo(
-    () => facts && layOutPod(snapshot.world, facts, room, setContainer),
-    [snapshot.world, facts, room],
-  );
+  const figure = useMemo(() => facts && podFigure(snapshot.world, facts, setContainer), [snapshot.world, facts]);
   const asked = useStore(store.view, ({ subject }) => (subject?.startsWith('pods/') ? subject : kept));
   useEffect(() => {
     store.lookAt('pod view', asked === '' ? [] : [asked]);
     return () => store.lookAt('pod view', []);
   }, [store, asked]);
-  if (!facts || !drawing)
+  if (!facts || !figure)
     return snapshot.largeCluster.exists ? (
       <EmptyView text={t('pickOne')}>
         <Button onClick={() => store.view.setState({ name: 'cluster', subject: undefined })}>{t('toCluster')}</Button>
@@ -55,7 +52,7 @@ export function PodView({ room }: ViewProps) {
         <SubjectSelect label={t('pod')} value={key} options={options} />
         <Faults facts={facts} />
       </Controls>
-      <Picture drawing={drawing} />
+      <FittedPicture figure={figure} room={room} />
     </>
   );
 }

@@ -73,29 +73,59 @@ function drawMounts(sheet: Sheet, boxes: ReadonlyMap<string, Rect>, volumes: rea
   });
 }
 
+export interface InsideDetail {
+  /** How many cards are drawn: that of the container in focus, then the other containers, and then the volumes. */
+  readonly cards: number;
+  /** Leaves only a name and a state on each card. */
+  readonly isBrief: boolean;
+  readonly onFocus: ((container: string) => void) | undefined;
+}
+
+/** The containers and volumes that get a card. It counts the others. */
+function shownOf(sheet: Sheet, { containers: all, volumes: mounted, focus }: PodFacts, cards: number) {
+  const ranked = [...new Set([focus, ...all])].slice(0, cards);
+  const [containers, volumes] = [all.filter((one) => ranked.includes(one)), mounted.slice(0, cards - ranked.length)];
+  sheet.omit('containers', all.length - containers.length);
+  sheet.omit('details', mounted.length - volumes.length);
+  return { containers, volumes };
+}
+
+const mountsOf = ({ mounts }: VolumeFacts): string[] => mounts.map(({ container, path }) => `${container}: ${path}`);
+
+/** Wires would cross other cards, so with several rows a volume's card says in words who mounts it. */
+function volumePart(volume: VolumeFacts, hasWires: boolean): Part {
+  const card = volumeCard(volume);
+  const mounts = hasWires ? [] : mountsOf(volume).map((text) => ({ text, mono: true, paint: 'ink-soft' }) as const);
+  return { volume, card: { ...card, rows: [...card.rows, ...mounts] } };
+}
+
 /** Draws a pod's containers on their shared localhost, and its volumes with their files. Returns the bottom edge. */
-export function drawInside(sheet: Sheet, facts: PodFacts, area: Rect, onFocus?: (container: string) => void): number {
+export function drawInside(
+  sheet: Sheet,
+  facts: PodFacts,
+  area: Rect,
+  { cards, isBrief, onFocus }: InsideDetail,
+): number {
   const t = translate('podView');
-  const { containers, volumes, focus } = facts;
+  const { containers, volumes } = shownOf(sheet, facts, cards);
+  if (cards === 0) return area.y;
   const count = containers.length + volumes.length;
   const rowCount = Math.ceil(count / Math.max(1, Math.floor((area.width + GAP) / (LEAST_WIDTH + GAP))));
   const perRow = Math.ceil(count / rowCount);
   const width = (area.width + GAP) / perRow - GAP;
-  const mountsOf = ({ mounts }: VolumeFacts) => mounts.map(({ container, path }) => `${container}: ${path}`);
   const parts: Part[] = [
     ...containers.map((container) => ({ container, card: containerCard(facts, container) })),
-    ...volumes.map((volume) => {
-      const card = volumeCard(volume);
-      // Wires would cross other cards, so several rows say in words who mounts a volume.
-      const mounts =
-        rowCount > 1 ? mountsOf(volume).map((text) => ({ text, mono: true, paint: 'ink-soft' }) as const) : [];
-      return { volume, card: { ...card, rows: [...card.rows, ...mounts] } };
-    }),
+    ...volumes.map((volume) => volumePart(volume, rowCount === 1)),
   ];
+  if (isBrief) for (const { card } of parts) sheet.omit('details', card.rows.length);
+  const measure = (part: Part) => ({
+    part,
+    ...measureCard(sheet, { ...part.card, ...(isBrief && { rows: [] }) }, width),
+  });
   const boxes = new Map<string, Rect>();
   let { y } = area;
   for (let first = 0; first < count; first += perRow) {
-    const row = parts.slice(first, first + perRow).map((part) => ({ part, ...measureCard(sheet, part.card, width) }));
+    const row = parts.slice(first, first + perRow).map(measure);
     const height = Math.max(...row.map((one) => one.height + ('volume' in one.part ? FOLDER_TAB : 0)));
     const plugged: [ContainerFacts, Rect][] = [];
     if (first < containers.length) y += BUS;
@@ -115,7 +145,7 @@ export function drawInside(sheet: Sheet, facts: PodFacts, area: Rect, onFocus?: 
           draw({ ...box, y: y + FOLDER_TAB });
         });
       plugged.push([part.container, box]);
-      const isPressed = containers.length > 1 && part.container === focus;
+      const isPressed = containers.length > 1 && part.container === facts.focus;
       const press = containers.length > 1 && onFocus && { isPressed, onPress: () => onFocus(card.name) };
       const { tone } = card.state!;
       const stroke: Paint = tone === 'bad' ? 'bad-fill' : isPressed ? 'ink' : 'edge-strong';

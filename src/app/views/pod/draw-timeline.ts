@@ -233,14 +233,27 @@ function plansOf(chart: TimeChart, facts: PodFacts): { plans: Plan[]; optional: 
   };
 }
 
-/** Draws each container's runs, and one container's probes and memory, on a time axis. Returns the bottom edge. */
-export function drawTimeline(sheet: Sheet, facts: PodFacts, area: Rect): number {
+export interface TimelineDetail {
+  /** Leaves less room for the lanes' titles. */
+  readonly isNarrow: boolean;
+  /** Every lane, those that tell something, or of these only the ones of the container in focus. */
+  readonly lanes: 'all' | 'telling' | 'focus';
+}
+
+/** Draws each container's runs, and one container's probes and memory, on a time axis. */
+export function drawTimeline(
+  sheet: Sheet,
+  facts: PodFacts,
+  area: Rect,
+  { isNarrow, lanes: shown }: TimelineDetail,
+): void {
   const t = translate('podView');
-  const isNarrow = area.width < 560;
   const chart = new TimeChart(sheet, facts.range, facts.nowUs, isNarrow ? 74 : 128, area.width - (isNarrow ? 10 : 44));
-  const { plans, optional } = plansOf(chart, facts);
+  const containers = shown === 'focus' ? [facts.focus] : facts.containers;
+  const { plans, optional } = plansOf(chart, { ...facts, containers });
   const spare = (): number => plans.reduce((rest, { least }) => rest - least - GAP, area.height - AXIS_HEIGHT);
-  for (const plan of optional) if (spare() >= plan.least + GAP) plans.push(plan);
+  if (shown === 'all') plans.push(...optional);
+  else sheet.omit('details', optional.length);
   const wanted = plans.reduce((sum, { least, most }) => sum + most - least + GAP, 0);
   const share = Math.max(0, Math.min(1, spare() / wanted));
   let y = area.y + AXIS_HEIGHT;
@@ -267,5 +280,4 @@ export function drawTimeline(sheet: Sheet, facts: PodFacts, area: Rect): number 
     sheet.say(`${plan.title}: ${description}`);
   }
   chart.cursor(whole);
-  return whole.y + whole.height;
 }

@@ -3,11 +3,12 @@ import { translate } from '../../i18n/index.ts';
 import { podView, shortPodName } from '../../stage/pod-view.ts';
 import { versionOf } from '../../stage/workload-colors.ts';
 import { conditionOf, type World } from '../../state/index.ts';
-import type { Drawing, Room } from '../drawing/model.ts';
+import type { Drawing, Figure, Level, Room } from '../drawing/model.ts';
 import { badgeWidth, drawBadge, drawPod } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
-import { drawInside } from './draw-inside.ts';
-import { drawTimeline } from './draw-timeline.ts';
+import { keyOf } from '../drawing/workloads.ts';
+import { drawInside, type InsideDetail } from './draw-inside.ts';
+import { drawTimeline, type TimelineDetail } from './draw-timeline.ts';
 import type { PodFacts } from './facts.ts';
 
 const INSET = 12;
@@ -48,20 +49,41 @@ function drawHeader(sheet: Sheet, world: World, { pod, isGone }: PodFacts, y: nu
   );
 }
 
-/** Draws what is inside a pod, and what happened there over time. */
-export function layOutPod(world: World, facts: PodFacts, room: Room, onFocus?: (container: string) => void): Drawing {
+function layOut(world: World, facts: PodFacts, room: Room, inside: InsideDetail, timeline?: TimelineDetail): Drawing {
   const sheet = new Sheet(room);
-  const { focus, pod, isGone } = facts;
-  // A phone shows one part at a time, so the timeline comes first when it has something to tell.
-  const hasStory = focus.probes.length > 0 || focus.exits.some(({ code }) => code !== 0);
-  const isTimelineFirst = room.width < 560 && hasStory;
-  const timeline = (y: number, height: number): number =>
-    drawTimeline(sheet, facts, { x: 0, y, width: room.width, height });
-  const top = isTimelineFirst ? timeline(0, room.height - HEADER - 40) + 8 : 0;
-  const y = drawHeader(sheet, world, facts, top);
-  const bottom = drawInside(sheet, facts, { x: INSET, y, width: room.width - 2 * INSET, height: 0 }, onFocus) + 3;
-  const frame = { x: 0, y: top, width: room.width, height: bottom - top };
-  sheet.shape('box', frame, { stroke: `workload:${versionOf(pod)}`, strokeWidth: 2, radius: 14, dashed: isGone });
-  if (!isTimelineFirst) timeline(bottom + 6, room.height - bottom - 8);
+  const { width, height } = room;
+  const y = drawHeader(sheet, world, facts, 0);
+  const bottom = drawInside(sheet, facts, { x: INSET, y, width: width - 2 * INSET, height: 0 }, inside) + 3;
+  const style = {
+    stroke: `workload:${versionOf(facts.pod)}`,
+    strokeWidth: 2,
+    radius: 14,
+    dashed: facts.isGone,
+  } as const;
+  sheet.shape('box', { x: 0, y: 0, width, height: bottom }, style);
+  if (timeline) drawTimeline(sheet, facts, { x: 0, y: bottom + 6, width, height: height - bottom - 8 }, timeline);
+  else sheet.omit('details');
   return sheet.finish();
+}
+
+/** What is inside a pod, and what happened there over time. If only one fits, the timeline stays if it tells something. */
+export function podFigure(world: World, facts: PodFacts, onFocus?: (container: string) => void): Figure {
+  const { focus, containers, volumes, pod } = facts;
+  const all = containers.length + volumes.length;
+  const hasStory = focus.probes.some(({ beats }) => beats.length > 0) || focus.exits.some(({ code }) => code !== 0);
+  const levels = [false, true].flatMap((isNarrow) => {
+    const level = (isBrief: boolean, lanes: TimelineDetail['lanes'] | undefined, least = all, most = all): Level => ({
+      minWidth: isNarrow ? 0 : 560,
+      counts: { least, most },
+      draw: (room, cards) => layOut(world, facts, room, { cards, isBrief, onFocus }, lanes && { isNarrow, lanes }),
+    });
+    return [
+      level(false, 'all'),
+      level(false, 'telling'),
+      ...(hasStory ? [level(true, 'telling', 0), level(true, 'focus', 0, 0)] : []),
+      level(false, undefined, 1),
+      level(true, undefined, 0),
+    ];
+  });
+  return { subject: keyOf(pod), levels };
 }

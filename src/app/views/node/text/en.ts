@@ -4,7 +4,6 @@ export const nodeView = {
   noNetwork: 'no network plugin',
   preset:
     'kubeadm runs the control plane as static pods. In this cluster, Kubeglass starts it directly, so it isn’t shown here.',
-  more: 'and {{amount}} more',
   empty: {
     waiting: 'Nothing was recorded on {{name}} at this time.',
     noKubelet: 'In this cluster, Kubeglass runs the components on {{name}} without a kubelet.',

@@ -4,7 +4,6 @@ export const nodeView = {
   noNetwork: '네트워크 플러그인 없음',
   preset:
     'kubeadm은 컨트롤 플레인을 스태틱 파드로 실행합니다. 이 클러스터에서는 Kubeglass가 직접 시작하므로 여기에 표시되지 않습니다.',
-  more: '외 {{amount}}개',
   empty: {
     waiting: '이 시점에는 {{name}}에 대한 기록이 없습니다.',
     noKubelet: '이 클러스터에서 Kubeglass는 {{name}}의 컴포넌트를 kubelet 없이 실행합니다.',
