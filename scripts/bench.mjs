@@ -10,7 +10,9 @@ ensureReady();
 if (existsSync(entry)) {
   // Some benchmarks measure the built page.
   ensureBuilt();
-  process.exitCode = await runTs(entry, process.argv.slice(2), ['--expose-gc']);
+  const { runnerImport } = await import('vite');
+  const { module } = await runnerImport(join(root, 'scripts', 'lesson-catalog-plugin.ts'));
+  process.exitCode = await runTs(entry, process.argv.slice(2), ['--expose-gc'], [module.lessonCatalog]);
 } else {
   console.error('bench: there is no tests/bench/main.ts yet');
   process.exitCode = 1;

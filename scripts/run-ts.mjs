@@ -41,8 +41,8 @@ export async function bundle(entry, { outDir = ownFolder, plugins = [], others =
 }
 
 /** Bundles and runs; answers the exit code. `nodeArgs` stand before the file, such as `--expose-gc`. */
-export async function runTs(entry, args, nodeArgs = []) {
-  const file = await bundle(entry);
+export async function runTs(entry, args, nodeArgs = [], plugins = []) {
+  const file = await bundle(entry, { plugins });
   try {
     return spawnSync(process.execPath, [...nodeArgs, file, ...args], { stdio: 'inherit' }).status ?? 1;
   } finally {
