@@ -23,6 +23,7 @@ import { useNodeDrag } from './interactions/useNodeDrag.ts';
 import { useDraggedNodes } from './interactions/useDraggedNodes.ts';
 import { usePodDrag } from './interactions/usePodDrag.ts';
 import { MessageLayer } from './messages/MessageLayer.tsx';
+import { WorkloadLegend } from './nodes/WorkloadLegend.tsx';
 import { useHighlighted } from './useHighlighted.ts';
 import { useFit } from './useFit.ts';
 import { FoldContext, useFold } from './useFold.ts';
@@ -163,6 +164,7 @@ function Graph({ routes, viewport, watching }: SizedProps & { readonly routes: R
         <MessageLayer routes={drag.routes} watching={watching} />
         <ViewButtons onReset={fit.reset} onMore={fit.hasMoreBelow ? fit.scrollDown : undefined} />
         {!watching && <Tray ref={drag.tray} open={isDragging} over={over} held={drag.routes.layout.held} />}
+        <WorkloadLegend style={{ height: viewport.toolbar }} zoom={viewport.zoom} />
         {taken && <NodesGhost {...taken} />}
         {!layout.grid && !watching && <MultiSelectBar />}
         {draggedItem && <PodGhost {...draggedItem} />}

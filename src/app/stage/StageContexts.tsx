@@ -3,11 +3,12 @@ import { useAppStore } from '../registry/components/use-app-store.ts';
 import { AttachmentsContext, useAttachments } from './attachments/useAttachments.ts';
 import { useVerdicts, VerdictsContext } from './decisions/useVerdicts.ts';
 import type { Layout } from './layout/layout.ts';
-import { createPodPorts, TrafficContext, useBackends } from './traffic/backends.ts';
+import { createPodPorts, linesFor, TrafficContext, useBackends } from './traffic/backends.ts';
 import { useEntries } from './traffic/entries.ts';
 import { ColorsContext, useAssignedColors } from './workload-colors.ts';
+import { isNameless, SharedGridContext, useSharedGrid } from './nodes/shared-grid.ts';
 
-/** Computes what several cards need, once: workload colors, the scheduler's verdicts, traffic and attachments. */
+/** Computes what several cards need, once: workload colors, the pods' size, the scheduler's verdicts, traffic and attachments. */
 export function StageContexts({ layout, children }: { readonly layout: Layout; readonly children: ReactNode }) {
   const colors = useAssignedColors(useAppStore().world);
   const verdicts = useVerdicts();
@@ -15,13 +16,16 @@ export function StageContexts({ layout, children }: { readonly layout: Layout; r
   const entries = useEntries();
   const attachments = useAttachments();
   const [ports] = useState(createPodPorts);
-  const lines = new Set([...layout.nodes.values()].map(({ y }) => y)).size === 1;
+  const shared = useSharedGrid(layout);
+  const lines = linesFor(layout, backends, isNameless(shared));
   const traffic = useMemo(() => ({ backends, entries, ports, lines }), [backends, entries, ports, lines]);
   return (
     <ColorsContext value={colors}>
       <VerdictsContext value={verdicts}>
         <TrafficContext value={traffic}>
-          <AttachmentsContext value={attachments}>{children}</AttachmentsContext>
+          <AttachmentsContext value={attachments}>
+            <SharedGridContext value={shared}>{children}</SharedGridContext>
+          </AttachmentsContext>
         </TrafficContext>
       </VerdictsContext>
     </ColorsContext>

@@ -142,6 +142,7 @@ export const stage = {
   pullNode: 'Pull {{node}} out',
   nodeKeys: 'Press Enter to inspect, P to power off or on, and Shift+F10 for more actions.',
   nodeKeysInStorm: 'Press Enter to inspect, and Shift+F10 for more actions.',
+  podColors: 'Pod colors',
   showMore: 'Show more below',
   waiting: '{{count}} unscheduled',
   noHeartbeat: 'No heartbeat',

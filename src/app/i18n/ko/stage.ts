@@ -151,6 +151,7 @@ export const stage: Translation<typeof english> = {
   pullNode: '{{node}} 아래로 끌기',
   nodeKeys: 'Enter 키로 살펴보고, P 키로 전원을 끄거나 켜고, Shift+F10으로 다른 동작을 선택하세요.',
   nodeKeysInStorm: 'Enter 키로 살펴보고, Shift+F10으로 다른 동작을 선택하세요.',
+  podColors: '파드 색상',
   showMore: '아래 내용 보기',
   waiting: '스케줄 대기 {{count}}개',
   noHeartbeat: '하트비트 없음',

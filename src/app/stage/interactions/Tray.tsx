@@ -1,5 +1,5 @@
 import { useStore as useFlow, ViewportPortal } from '@xyflow/react';
-import { useState, type PointerEvent, type Ref } from 'react';
+import { useContext, useState, type PointerEvent, type Ref } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { store, voidsStorm } from '../../state/index.ts';
@@ -10,6 +10,7 @@ import { compareNames } from '../layout/names.ts';
 import { fault } from './actions.ts';
 import { startDrag, type Spot } from './drag.ts';
 import { targetAttribute } from './targets.ts';
+import { isNameless, SharedGridContext } from '../nodes/shared-grid.ts';
 
 export interface TrayProps {
   /** Whether a node is being dragged. */
@@ -29,10 +30,9 @@ const HINT_WIDTH = 220;
 export function Tray({ open, ...target }: TrayProps) {
   const { t } = useTexts('stage');
   const off = usePoweredOff();
-  const shown = off.slice(
-    0,
-    useFlow(({ width }) => Math.max(1, Math.floor((width - RESERVED_WIDTH) / NODE_WIDTH))),
-  );
+  const fitting = useFlow(({ width }) => Math.max(1, Math.floor((width - RESERVED_WIDTH) / NODE_WIDTH)));
+  // The legend of the pods' colors takes the rest of the strip.
+  const shown = off.slice(0, isNameless(useContext(SharedGridContext)) ? 1 : fitting);
   if (open) return <DropTarget {...target} />;
   if (off.length === 0) return null;
   return (

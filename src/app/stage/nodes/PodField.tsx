@@ -12,6 +12,7 @@ import { podLine, type LineExit } from './pod-line.ts';
 import { placeAt, type Occupancy } from './slots.ts';
 import { useGrid } from './useGrid.ts';
 import { usePodSlots } from './usePodSlots.ts';
+import { useSharedField } from './shared-grid.ts';
 
 export interface PodFieldProps {
   /** The node's name, or '' for pods without a node. */
@@ -31,7 +32,8 @@ export const PodField = memo(function PodField({ node, width, height, lost, exit
   const [all, isConcealed] = [useStore(world.podsByNode.cell(node)), useConcealed()];
   const keys = useMemo(() => listedPods(all, isConcealed), [all, isConcealed]);
   const occupancy = usePodSlots(keys, node === '');
-  const { grid, ref } = useGrid(placesOf(occupancy), { width, height });
+  const places = placesOf(occupancy);
+  const { grid, ref } = useGrid(places, useSharedField(node, places, { width, height }));
   const { marks } = useContext(AttachmentsContext);
   const { slots } = occupancy;
   const lineOf = useCallback(

@@ -70,3 +70,11 @@ test('who comes back (a fold backward) is not leaving any more', () => {
 test('a field that is too narrow for a name shows its end, or a dot', () => {
   expect([42, 57, 100].map((width) => gridFor(1, { width, height: 32 }).size)).toEqual(['dot', 'suffix', 'tile']);
 });
+
+test("a node with few pods draws them at the size of the fullest node's", () => {
+  const field = { width: 104, height: 120 };
+  for (let most = 1; most <= 60; most++) {
+    const { level, width, height } = gridFor(most, field);
+    expect(nextGrid(gridFor(1, field), 1, { ...field, minLevel: level })).toMatchObject({ width, height });
+  }
+});

@@ -74,9 +74,14 @@ const sizes: readonly {
 export interface Field {
   readonly width: number;
   readonly height: number;
+  /** The lowest `level` that its pods may have. */
+  readonly minLevel?: number;
 }
 
 export interface Grid {
+  /** The rank of its pods' size, from 0 for the largest. */
+  readonly level: number;
+  readonly rows: number;
   readonly field: Field;
   readonly size: PodSize;
   readonly columns: number;
@@ -89,12 +94,13 @@ export interface Grid {
 
 /** The largest pod size at which `places` pods fit in a field. If even dots don't fit, they overflow. */
 export function gridFor(places: number, field: Field): Grid {
-  const grids = sizes.map(({ size, width, maxWidth, height, gap, minColumns = 1 }) => {
+  const grids = sizes.map(({ size, width, maxWidth, height, gap, minColumns = 1 }, level) => {
     const gutter = size === 'dot' ? gap : size === 'suffix' ? 4 : 6;
     const columns = Math.max(1, Math.floor((field.width + gutter) / (width + gutter)));
     const stretched = Math.min(maxWidth, Math.floor((field.width + gutter) / columns) - gutter);
     return {
       field,
+      level,
       size,
       columns,
       width: stretched,
@@ -104,8 +110,7 @@ export function gridFor(places: number, field: Field): Grid {
       rows: stretched < width || columns < minColumns ? 0 : Math.floor((field.height + gap) / (height + gap)),
     };
   });
-  const { rows: _, ...grid } = grids.find(({ columns, rows }) => columns * rows >= places) ?? grids.at(-1)!;
-  return grid;
+  return grids.slice(field.minLevel).find(({ columns, rows }) => columns * rows >= places) ?? grids.at(-1)!;
 }
 
 /** Pods grow again only when this many times their number would fit, so that the size doesn't flip back and forth. */
@@ -114,7 +119,7 @@ const SPARE = 1.5;
 /** The grid after the number of pods or the field changed. Returns `before` if it can stay. */
 export function nextGrid(before: Grid, places: number, field: Field): Grid {
   const fitting = gridFor(places, field);
-  const isLarger = (grid: Grid): boolean => grid.width * grid.height > before.width * before.height;
+  const isLarger = (grid: Grid): boolean => grid.level < before.level;
   if (isSameField(field, before.field) && isLarger(fitting)) {
     const roomy = gridFor(Math.ceil(places * SPARE), field);
     return isLarger(roomy) ? roomy : before;
@@ -123,8 +128,7 @@ export function nextGrid(before: Grid, places: number, field: Field): Grid {
 }
 
 export const isSameField = (a: Field, b: Field): boolean => a.width === b.width && a.height === b.height;
-const isSame = (a: Grid, b: Grid): boolean =>
-  isSameField(a.field, b.field) && a.columns === b.columns && a.width === b.width && a.height === b.height;
+const isSame = (a: Grid, b: Grid): boolean => isSameField(a.field, b.field) && a.level === b.level;
 
 /** The top left corner of a slot in the field. */
 export const placeAt = (

@@ -31,7 +31,7 @@ export function EndpointStubs({ node, lineOf, lost }: EndpointStubsProps) {
     return () =>
       ports.setState((before) => new Map([...before].filter(([key]) => !stubs.some(({ pod }) => pod === key))), true);
   }, [ports, stubs]);
-  if (!lines || lost || stubs.length === 0) return null;
+  if (lines !== 'pods' || lost || stubs.length === 0) return null;
   return (
     <svg className="pod-lines" width={1} height={1} aria-hidden="true">
       {stubs.map(

@@ -18,6 +18,7 @@ const RECENT_US = 1_500_000;
 const DETACH_MS = 600;
 
 const idOf = ({ backend }: EndpointPath): string => `${backend.service} ${backend.pod}`;
+const nodeIdOf = ({ backend }: EndpointPath): string => `${backend.service} ${backend.node}`;
 
 /** The lines from Services to their pods, the requests that travel on them, and a cross where requests fail. */
 export const RequestsNode = memo(function RequestsNode({
@@ -47,7 +48,10 @@ export const RequestsNode = memo(function RequestsNode({
       return from && to ? [[pathOf(entryLine(layout, from, to)), works] as const] : [];
     }),
   );
-  const drawn = lines ? [...endpoints, ...detached].filter(({ backend }) => backend.hasLine) : [];
+  const lined = lines === 'none' ? [] : [...endpoints, ...detached].filter(({ backend }) => backend.hasLine);
+  const keyOf = lines === 'pods' ? idOf : nodeIdOf;
+  // Of the paths that share a line, the first one is drawn, so the line stays while any of them is attached.
+  const drawn = new Map(lined.toReversed().map((path) => [keyOf(path), path]));
   const failures = [
     ...requests.filter(({ version }) => version === undefined).map(({ points }) => points.at(-1)!),
     ...endpoints.filter(({ backend }) => backend.dead).map(({ line }) => line.at(-1)!),
@@ -58,8 +62,8 @@ export const RequestsNode = memo(function RequestsNode({
         {[...new Map([...routed, ...used])].map(([d, works]) => (
           <path key={d} d={d} className={works ? undefined : 'requests__unserved'} />
         ))}
-        {drawn.map((path) => (
-          <EndpointLine key={idOf(path)} path={path} attached={endpoints.includes(path)} />
+        {[...drawn].reverse().map(([key, path]) => (
+          <EndpointLine key={key} path={path} attached={endpoints.includes(path)} />
         ))}
       </svg>
       {[...new Map(failures.map((at) => [`${at.x} ${at.y}`, at]))].map(([key, { x, y }]) => (

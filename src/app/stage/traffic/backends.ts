@@ -25,8 +25,20 @@ export interface Backend {
   readonly hasLine?: boolean;
 }
 
-/** With more endpoints, lines would hide the pods. */
-const MAX_BACKENDS = 24;
+/** With more endpoints, finding their paths would slow the page down. */
+const MAX_BACKENDS = 100;
+/** With more endpoints, lines to each would hide the pods. With more nodes, lines would fill the gaps between rows. */
+const [MAX_LINED_PODS, MAX_LINED_NODES] = [12, 12];
+
+/** Where the lines from Services end. */
+type Lines = 'pods' | 'nodes' | 'none';
+
+/** Lines reach the pods if these are few and large, and all nodes are directly above the Services. */
+export function linesFor({ nodes }: Layout, backends: readonly Backend[], arePodsSmall: boolean): Lines {
+  const cards = [...nodes.values()];
+  if (cards.some(({ y }) => y !== cards[0]!.y)) return nodes.size > MAX_LINED_NODES ? 'none' : 'nodes';
+  return arePodsSmall || backends.filter(({ hasLine }) => hasLine).length > MAX_LINED_PODS ? 'nodes' : 'pods';
+}
 
 /** With more Services, only those that are pointed at, selected, named by the guide or in use get lines. */
 const MAX_LINED_SERVICES = 3;
@@ -82,13 +94,12 @@ interface TrafficContextValue {
   readonly backends: readonly Backend[];
   readonly entries: readonly Entry[];
   readonly ports: PodPorts;
-  /** Whether endpoints are drawn as lines. That needs all nodes in one row, directly above the Services. */
-  readonly lines: boolean;
+  readonly lines: Lines;
 }
 
 export const TrafficContext = createContext<TrafficContextValue>({
   backends: [],
   entries: [],
   ports: createPodPorts(),
-  lines: false,
+  lines: 'none',
 });

@@ -1,0 +1,20 @@
+import { useTexts } from '../i18n/index.ts';
+import { useAppStore } from '../registry/components/use-app-store.ts';
+
+/** Counts the workloads that a list has no room for, and opens the App view, which has them all. */
+export function MoreWorkloads({ count, isBrief = false }: { readonly count: number; readonly isBrief?: boolean }) {
+  const { t } = useTexts('stage');
+  const label = useTexts('mechanism').t('moreWorkloads', { count });
+  const { view } = useAppStore();
+  return (
+    <button
+      type="button"
+      className="stage-more nopan"
+      aria-label={label}
+      title={label}
+      onClick={() => view.setState({ name: 'app', subject: undefined })}
+    >
+      {isBrief ? `+${count}` : t('fleet.more', { count })}
+    </button>
+  );
+}
