@@ -5,17 +5,18 @@ import { ComponentNode } from './components/ComponentCard.tsx';
 import { ControlPlaneNode } from './components/ControlPlaneNode.tsx';
 import { LabelsNode } from './components/LabelsNode.tsx';
 import { MachineCard } from './components/MachineCard.tsx';
+import { MoreNode, type MoreText } from './components/MoreNode.tsx';
 import { OutsideNode } from './components/OutsideNode.tsx';
 import { WiresNode } from './components/WiresNode.tsx';
 import { wrapperAttributes } from './interactions/targets.ts';
 import { LazyGridZone, LazyNodeCell } from './large-cluster/cells.tsx';
 import { parseCardId } from './layout/control-plane.ts';
-import { bottomOf } from './layout/geometry.ts';
+import { bottomOf, type More } from './layout/geometry.ts';
 import type { Layout, Rect } from './layout/layout.ts';
 import { NodeCard } from './nodes/NodeCard.tsx';
 import { PendingNode } from './nodes/PendingNode.tsx';
 import { EntryNode } from './traffic/EntryNode.tsx';
-import { MoreServicesNode, ServiceNode } from './traffic/ServiceNode.tsx';
+import { ServiceNode } from './traffic/ServiceNode.tsx';
 import { RequestsNode } from './traffic/RequestsNode.tsx';
 import { UsersNode } from './traffic/UsersNode.tsx';
 
@@ -32,7 +33,7 @@ export const nodeTypes: NodeTypes = {
   'fleet-zone': LazyGridZone,
   pending: PendingNode,
   service: ServiceNode,
-  'more-services': MoreServicesNode,
+  more: MoreNode,
   entry: EntryNode,
   users: UsersNode,
   outside: OutsideNode,
@@ -65,6 +66,9 @@ const group = (id: string, type: string, rect: Rect, label: string, target: Targ
   style: { pointerEvents: 'all' },
 });
 
+const listOf = (more: More | undefined, text: MoreText): Node[] =>
+  more ? [decoration(text, 'more', more.rect, { keys: more.keys, text })] : [];
+
 const actor = (key: string): Target => ({ kind: 'actor', key });
 
 function entryLabel(key: string): string {
@@ -96,6 +100,7 @@ export function graphOf(layout: Layout, keys: string): Node[] {
     ...[...nodes].map(([name, rect]) =>
       machine(`worker ${name}`, 'worker', rect, name, keys, layout.nodeLabels.get(name)),
     ),
+    ...listOf(layout.moreNodes, 'moreNodes'),
     ...[...services].map(([key, rect]) =>
       group(
         key,
@@ -106,10 +111,11 @@ export function graphOf(layout: Layout, keys: string): Node[] {
         { label: layout.serviceLabels.get(key), isAlone: services.size === 1 },
       ),
     ),
-    ...(moreServices ? [decoration('more', 'more-services', moreServices.rect, { keys: moreServices.keys })] : []),
+    ...listOf(moreServices, 'service.more'),
     ...[...entries].map(([key, rect]) =>
       group(`entry ${key}`, 'entry', rect, entryLabel(key), { kind: 'object', key }, { subject: key }),
     ),
+    ...listOf(layout.moreEntries, 'fleet.more'),
     ...(users ? [group('users', 'users', users, 'Users', actor('users/traffic'))] : []),
     ...[...outside].map(([name, rect]) => group(name, 'outside', rect, name, actor(`outside/${name}`), { name })),
     decoration('requests', 'requests', ORIGIN, { layout }),

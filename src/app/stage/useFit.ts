@@ -2,12 +2,12 @@ import { useReactFlow, type OnMove, type Viewport as FlowViewport } from '@xyflo
 import { useCallback, useContext, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { useAppStore } from '../registry/components/use-app-store.ts';
-import { isStill, nodeNameOf, type World } from '../state/index.ts';
+import { isStill, type World } from '../state/index.ts';
 import { bottomOf, clamp, type Rect } from './layout/geometry.ts';
 import type { Layout } from './layout/layout.ts';
-import { placeOf } from './layout/route.ts';
 import { TOP_MARGIN, type Viewport } from './layout/viewport.ts';
 import { InvolvedContext } from './involved.ts';
+import { nodeOf } from './useSubjectNodes.ts';
 
 /** Drag threshold, in screen pixels. */
 const DRAG_THRESHOLD = 8;
@@ -105,11 +105,4 @@ function rectOf(layout: Layout, world: World, key: string): Rect | undefined {
   if (key === 'users/kubectl') return layout.title;
   const card = services.get(key) ?? entries.get(key) ?? outside.get(key.replace('outside/', ''));
   return card ?? nodes.get(nodeOf(world, key)) ?? frame;
-}
-
-/** The name of the node that an object or actor is, or runs on. */
-function nodeOf(world: World, key: string): string {
-  if (key.startsWith('nodes/')) return key.slice('nodes/'.length);
-  const pod = key.startsWith('pods/') ? world.object(key) : undefined;
-  return pod ? (nodeNameOf(pod) ?? '') : placeOf(key).machine;
 }

@@ -47,7 +47,7 @@ export const FoldContext = createContext<(fold: Fold) => void>(() => undefined);
 
 /**
  * The control plane is open while it is the subject, and folded while the guide's step is about something else. In free
- * play it is open at first. After the user's first action, it folds if the nodes need its room, as they do with
+ * play it is open if it fits. After the user's first action, it folds if the nodes need its room, as they do with
  * many `workloads`.
  */
 export function useFold(workloads: number): readonly [Fold, (fold: Fold) => void] {
@@ -63,6 +63,6 @@ export function useFold(workloads: number): readonly [Fold, (fold: Fold) => void
   const situation = `${seed} ${isSubject} ${shown.join()}`;
   const chosen = useStore(choiceOf(world), (choice) => (choice.situation === situation ? choice.fold : undefined));
   const isInTheWay = shown.length > 0 || workloads >= MANY_WORKLOADS;
-  const fold = chosen ?? (isSubject ? 'open' : isInTheWay ? 'folded' : isFresh ? 'open' : 'auto');
+  const fold = chosen ?? (isSubject ? 'open' : isInTheWay ? 'folded' : isFresh ? 'if-needed' : 'auto');
   return useMemo(() => [fold, (next) => choiceOf(world).setState({ situation, fold: next })], [fold, world, situation]);
 }

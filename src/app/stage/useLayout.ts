@@ -7,11 +7,12 @@ import { useAppStore } from '../registry/components/use-app-store.ts';
 import { listedPods, refersTo, useConcealed, type PlaybackState } from '../state/index.ts';
 import { useThrottled } from '../ui/index.ts';
 import { isExternalEtcd, type ControlPlaneInput } from './layout/control-plane.ts';
-import { isCompact, isTight, layoutStage, type Fold, type Size } from './layout/layout.ts';
+import { isCompact, isTight, layoutStage, type Fold, type LayoutInput, type Size } from './layout/layout.ts';
 import { Routes } from './layout/route.ts';
 import type { TrafficInput } from './layout/traffic.ts';
 import { troubledServices } from './traffic/endpoints.ts';
 import { rulesFor, useEntries } from './traffic/entries.ts';
+import { useSubjectNodes } from './useSubjectNodes.ts';
 
 /** The stage's layout with the routes of its messages. Undefined until the cluster has a control plane machine. */
 export function useLayout(size: Size, fold: Fold, prefix: string): Routes | undefined {
@@ -29,34 +30,43 @@ export function useLayout(size: Size, fold: Fold, prefix: string): Routes | unde
     world.podsByNode.cell(first),
     (keys) => listedPods(keys, isConcealed).some(isDrawn) && first !== '' && !second,
   );
-  return useMemo(() => {
+  const { subjects } = useSubjectNodes();
+  const input = useMemo((): LayoutInput | undefined => {
     if (controlPlane.controlPlanes.length === 0) return undefined;
     // A control plane machine that runs the user's pods gets a whole card, in place of its name bar.
     const hasCard = runsPods && names.length < MOST_WHOLE_NODES;
     const all = hasCard ? [first, ...names] : names;
     const workers = all.map((name) => ({ name, zone: world.get('machines', name)?.zone ?? '' }));
     const machineCards = controlPlane.machineCards && !hasCard;
-    const input = { size, workers, fold, prefix, urgent, namesZones };
-    return new Routes(layoutStage({ ...input, ...controlPlane, machineCards, ...traffic }));
+    return { size, workers, fold, prefix, urgent, namesZones, ...controlPlane, machineCards, ...traffic };
   }, [world, size, names, first, runsPods, fold, prefix, urgent, namesZones, controlPlane, traffic]);
+  const usual = useMemo(() => input && new Routes(layoutStage(input)), [input]);
+  // While every node has a card, a new subject changes nothing, so nothing is drawn again.
+  return useMemo(
+    () => (input && usual?.layout.moreNodes ? new Routes(layoutStage({ ...input, subjects })) : usual),
+    [input, usual, subjects],
+  );
 }
 
 /** Every stage has room for this many Services. */
-const ALWAYS_SHOWN = 4;
+const ALWAYS_SHOWN = 2;
 
-/** The Services that must have a card: the ones that the guide names or that are in trouble. */
+/** The Services that must have a card: the ones that are selected, named by the guide or in trouble. */
 function useUrgent(services: readonly string[]): readonly string[] {
-  const { world, playback, highlight } = useAppStore();
+  const { world, playback, highlight, selection } = useAppStore();
+  const selected = useStore(selection, (state) => services.find((key) => key === state.selected?.key));
   const shown = useStore(highlight, (state) => state.shown);
   const read = useMemo(() => {
-    const named = services.filter((key) => shown.some((name) => name.includes('/') && refersTo(name, key)));
+    const named = services.filter(
+      (key) => key === selected || shown.some((name) => name.includes('/') && refersTo(name, key)),
+    );
     let [revision, found] = [-1, ''];
     return (state: PlaybackState): string => {
       if (services.length > ALWAYS_SHOWN && state.revision !== revision)
         [revision, found] = [state.revision, [...named, ...troubledServices(world, services)].join()];
       return found;
     };
-  }, [world, services, shown]);
+  }, [world, services, shown, selected]);
   const joined = useThrottled(playback, read, 500);
   return useMemo(() => joined.split(',').filter((key) => services.includes(key)), [joined, services]);
 }

@@ -162,11 +162,14 @@ export const contains = ({ key, sets, autoscaler }: Workload, selected: string |
     autoscaler?.key === selected ||
     sets.some((set) => set.key === selected || set.pods.some((pod) => pod.key === selected)));
 
+const isFailing = ({ sets }: Workload): boolean =>
+  sets.some(({ pods }) => pods.some(({ state }) => state === 'failing'));
+
 /** The number of lines that a workload takes when it is expanded, without its autoscaler and attachments. */
 const linesOf = ({ kind, sets }: Workload): number => (kind === 'Pod' ? 1 : 1 + sets.length);
 
 /**
- * Decides what a list of `lines` lines shows. Workloads that are selected or changing are expanded first, and move to
+ * Decides what a list of `lines` lines shows. Workloads that are selected, failing or changing are expanded first, and move to
  * the top if not all fit. The others take one line each, and their autoscalers and attachments.
  */
 export function arrange(
@@ -177,7 +180,17 @@ export function arrange(
 ): readonly { readonly workload: Workload; readonly expanded: boolean }[] {
   const attached = (workload: Workload): number => attachments(workload).filter(({ prominent }) => prominent).length;
   const rank = (workload: Workload): number =>
-    isSelected(workload) ? 0 : attached(workload) > 0 ? 0.5 : workload.changing ? 1 : workload.autoscaler ? 2 : 3;
+    isSelected(workload)
+      ? 0
+      : isFailing(workload)
+        ? 0.25
+        : attached(workload) > 0
+          ? 0.5
+          : workload.changing
+            ? 1
+            : workload.autoscaler
+              ? 2
+              : 3;
   const ranked = workloads.toSorted((a, b) => rank(a) - rank(b));
   const expanded = new Set<Workload>();
   let used = workloads.reduce((sum, workload) => sum + (workload.autoscaler ? 2 : 1) + attachments(workload).length, 0);

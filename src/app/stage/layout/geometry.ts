@@ -11,6 +11,12 @@ export interface Size {
 
 export interface Rect extends Point, Size {}
 
+/** A list that takes the place of the cards that have no room. `keys` are their objects' keys. */
+export interface More {
+  readonly rect: Rect;
+  readonly keys: readonly string[];
+}
+
 export const clamp = (value: number, min: number, max: number): number => Math.min(max, Math.max(min, value));
 export const rightOf = ({ x, width }: Rect): number => x + width;
 export const bottomOf = ({ y, height }: Rect): number => y + height;

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { graphOf } from '../graph.ts';
 import { exitOf, podLine } from '../nodes/pod-line.ts';
-import { gridFor, placeAt } from '../nodes/slots.ts';
+import { gridFor, placeAt, visibleSlots } from '../nodes/slots.ts';
 import { entryLine, usersLine } from '../traffic/traffic-lines.ts';
 import { layoutTraffic } from './traffic.ts';
 import { namesOf } from '../useNames.ts';
@@ -64,7 +64,7 @@ const boxesOf = (layout: Layout): Rect[] =>
     layout.title,
     layout.balancer,
     layout.desiredState,
-    layout.moreServices?.rect,
+    ...[layout.moreServices, layout.moreEntries, layout.moreNodes].map((more) => more?.rect),
     layout.users,
   ].filter((rect) => rect !== undefined);
 
@@ -127,9 +127,9 @@ describe('any cluster in any size', () => {
       expect([...layout.wires].filter(([, points]) => crosses(points)).map(([id]) => id)).toEqual([]);
     }));
 
-  test('every node has room for its name, and every Service has a card or is in the list', () =>
+  test('every node and Service has a card or is in a list, and a node has room for its name', () =>
     holds(({ input, layout }) => {
-      expect(layout.nodes.size).toBe(input.workers!.length);
+      expect(layout.nodes.size + (layout.moreNodes?.keys.length ?? 0)).toBe(input.workers!.length);
       for (const { width, height } of layout.nodes.values()) expect([width >= 70, height >= 48]).toEqual([true, true]);
       expect([...layout.services.keys(), ...(layout.moreServices?.keys ?? [])]).toEqual(input.services);
     }));
@@ -180,10 +180,11 @@ describe('any cluster in any size', () => {
 
   test("no line to a Service passes behind a pod or a label, wherever a node's pods are", () => {
     const taken = fc.uniqueArray(fc.nat(40), { minLength: 1, maxLength: 20 });
-    const property = fc.property(anyStage, taken, fc.boolean(), ({ layout }, slots, hasStatus) => {
+    const property = fc.property(anyStage, taken, fc.boolean(), ({ layout }, all, hasStatus) => {
       const [card = { width: 200, height: 200 }] = layout.nodes.values();
       const { pods: field, footer } = nodeRegions(card, hasStatus);
-      const grid = gridFor(Math.max(...slots) + 1, field);
+      const grid = gridFor(Math.max(...all) + 1, field);
+      const slots = [...visibleSlots(new Map(all.map((slot) => [`${slot}`, slot])), grid, () => 0).values()];
       const pods = slots.map((slot) => ({ ...placeAt(grid, slot), width: grid.width, height: grid.height }));
       const obstacles = [...pods, ...(footer ? [{ ...footer, x: 0, y: footer.y - field.y }] : [])];
       const lines = slots.flatMap((slot) =>
@@ -264,7 +265,7 @@ describe('any cluster in any size', () => {
           const end = isDirect ? layout.wires.get(client.split('/')[1]!)![0] : server.store;
           expect(routes.between(client, `${machine}/kube-apiserver`)!.points.at(-1)).toEqual(end);
         }
-      for (const { name } of input.workers!) expect(routes.between(API, `${name}/kubelet`)).toBeDefined();
+      for (const name of layout.nodes.keys()) expect(routes.between(API, `${name}/kubelet`)).toBeDefined();
     }));
 });
 

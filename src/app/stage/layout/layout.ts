@@ -9,14 +9,16 @@ import {
 import { layoutControlPlanes } from './control-planes.ts';
 import { bottomOf, clamp, rightOf, type Rect, type Size } from './geometry.ts';
 import type { HeldNode } from './held-node.ts';
+import { compareNames } from './names.ts';
 import { WITH_DAEMONS, WITH_FOOTER_HEIGHT } from './node-card.ts';
 import { layoutTraffic, type Traffic, type TrafficInput } from './traffic.ts';
 import { wiresOf, type Wire } from './wires.ts';
-import { layoutWorkers, preferredHeight, type Worker, type Workers } from './workers.ts';
+import { layoutWorkers, preferredHeight, type Worker, type WorkerLevel, type Workers } from './workers.ts';
 
 export type { Point, Rect, Size } from './geometry.ts';
 
-export type Fold = 'open' | 'folded' | 'auto';
+/** `auto` folds the control plane if the nodes are cramped, and `if-needed` only if they don't fit at all. */
+export type Fold = 'open' | 'folded' | 'auto' | 'if-needed';
 
 export interface LayoutInput extends ControlPlaneInput, TrafficInput {
   /** The space to fill. The result is taller only if the content doesn't fit at its smallest readable size. */
@@ -24,7 +26,9 @@ export interface LayoutInput extends ControlPlaneInput, TrafficInput {
   readonly workers: readonly Worker[];
   /** Whether zones get frames even if each has only one node. They do anyway with `detailed`. */
   readonly namesZones?: boolean;
-  /** `auto` folds the control plane if the nodes need its room. The default is `open`. */
+  /** The nodes that get a card first if not all do, most important first. */
+  readonly subjects?: readonly string[];
+  /** The default is `open`. */
   readonly fold?: Fold;
 }
 
@@ -51,17 +55,46 @@ export const PENDING_HEIGHT = 26;
 /** The height that the scheduler's card needs to have that strip. */
 export const PENDING_MIN_CARD = 104;
 
-/** Lays out the control plane, the worker nodes and the traffic from top to bottom, in the given size. */
-export function layoutStage(input: LayoutInput): Layout {
-  const layout = arrange(input, input.fold === 'folded');
-  if (input.fold !== 'auto') return layout;
-  // On a phone, a card needs room for a failure's status. Elsewhere it should keep its components too.
-  const least = layout.compact ? WITH_FOOTER_HEIGHT : WITH_DAEMONS.height;
-  const isCramped = [...layout.nodes.values()].some(({ height }) => height < least);
-  return isCramped || layout.height > input.size.height ? arrange(input, true) : layout;
+/** A level of detail. */
+interface Level extends WorkerLevel {
+  readonly folded: boolean;
+  /** Whether the Services get only one row. */
+  readonly hasFewServices?: boolean;
 }
 
-function arrange(input: LayoutInput, folded: boolean): Layout {
+/** A larger cluster scrolls instead of leaving nodes out. */
+export const MAX_FITTED_NODES = 12;
+
+/** Lays out the control plane, the worker nodes and the traffic from top to bottom, at the richest level that fits. */
+export function layoutStage(input: LayoutInput): Layout {
+  const { fold = 'open', size } = input;
+  const first = arrange(input, { folded: fold === 'folded' });
+  // On a phone, a card needs room for a failure's status. Elsewhere it should keep its components too.
+  const least = first.compact ? WITH_FOOTER_HEIGHT : WITH_DAEMONS.height;
+  const isCramped = fold === 'auto' && [...first.nodes.values()].some(({ height }) => height < least);
+  if (!isCramped && first.height <= size.height) return first;
+  const folded = fold !== 'open';
+  for (const level of levelsOf(input, folded)) {
+    const layout = arrange(input, level);
+    if (layout.height <= size.height) return layout;
+  }
+  return arrange(input, { folded });
+}
+
+/** From the richest to the poorest: lower cards, fewer Services, no zones, and then one node fewer at a time. */
+function* levelsOf({ workers, subjects = [] }: LayoutInput, folded: boolean): Generator<Level> {
+  if (workers.length > MAX_FITTED_NODES) return;
+  yield { folded };
+  yield { folded, isLow: true };
+  yield { folded, isLow: true, hasFewServices: true };
+  const names = workers.map(({ name }) => name).sort(compareNames);
+  const ranked = [...new Set([...subjects.filter((name) => names.includes(name)), ...names])];
+  for (let count = ranked.length; count > 0; count--)
+    yield { folded, isLow: true, hasFewServices: true, hidden: ranked.slice(count).sort(compareNames) };
+}
+
+function arrange(given: LayoutInput, { folded, hasFewServices = false, ...level }: Level): Layout {
+  const input = { ...given, hasFewServices };
   const { width, height } = input.size;
   const compact = isCompact(input.size);
   const tight = isTight(input.size);
@@ -76,6 +109,7 @@ function arrange(input: LayoutInput, folded: boolean): Layout {
     area,
     tight,
     input.detailed || input.namesZones === true,
+    level,
   );
   const { bottom, ...traffic } = layoutTraffic(input, width, workersBottom + networkGap, compact, tight);
   return {

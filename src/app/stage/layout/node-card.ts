@@ -16,9 +16,11 @@ export interface NodeRegions {
 
 /** The smallest card that shows its components. */
 export const WITH_DAEMONS = { width: 116, height: 124 };
-/** A lower card has no room for a failure's status or for the request bars. */
+/** A lower card has no room for the request bars. */
 export const WITH_FOOTER_HEIGHT = 100;
 const STATUS_HEIGHT = 35;
+/** A lower card has no room for a failure's status under a row of dots. */
+const WITH_STATUS_HEIGHT = 74;
 /** The height of a footer that has kube-proxy on a row of its own. */
 export const TWO_ROW_FOOTER = 40;
 /** Where a node's name starts, after its status sign. */
@@ -38,7 +40,8 @@ export function nodeRegions({ width, height }: Size, hasStatus = false): NodeReg
   const hasDaemons = width >= WITH_DAEMONS.width && height >= WITH_DAEMONS.height;
   const daemons = hasDaemons ? row(bottomOf(header) + 4, 20) : undefined;
   const usual = !hasDaemons ? 16 : height >= 196 ? TWO_ROW_FOOTER : 20;
-  const footerHeight = height < WITH_FOOTER_HEIGHT ? 0 : Math.max(usual, hasStatus ? STATUS_HEIGHT : 0);
+  const footerHeight =
+    height < (hasStatus ? WITH_STATUS_HEIGHT : WITH_FOOTER_HEIGHT) ? 0 : Math.max(usual, hasStatus ? STATUS_HEIGHT : 0);
   // A narrow card has one lane, in its padding.
   const lanes = width >= 176 ? [width - 13, width - 10, width - 7] : [width - 4];
   const textWidth = lanes[0]! - padding - (lanes.length > 1 ? 5 : 2);

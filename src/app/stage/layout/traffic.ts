@@ -1,13 +1,15 @@
-import { bottomOf, equal, splitColumns, type Rect } from './geometry.ts';
+import { bottomOf, equal, splitColumns, type More, type Rect } from './geometry.ts';
 import { serviceLabels } from './names.ts';
 
 export interface TrafficInput {
   /** The keys of the user's Services, in the order in which they are shown. */
   readonly services: readonly string[];
-  /** The Services that come first if not all get a card: those in trouble, and those that the guide names. */
+  /** The Services that get a card first if not all do. */
   readonly urgent?: readonly string[];
   /** The Services that users send requests to. If not all get a card, these take the last ones, next to the users. */
   readonly used?: readonly string[];
+  /** Whether the Services get one row, if the `urgent` and `used` ones fit in it. */
+  readonly hasFewServices?: boolean;
   /** The start that most names share, which labels leave out. */
   readonly prefix?: string;
   /** Ingresses, Gateways and load balancers, with the Service that each leads to first. Only one row is shown. */
@@ -28,7 +30,8 @@ export interface Traffic {
   /** The name on each Service's card. No two are the same. */
   readonly serviceLabels: ReadonlyMap<string, string>;
   /** A list for the Services that have no card. */
-  readonly moreServices?: { readonly rect: Rect; readonly keys: readonly string[] };
+  readonly moreServices?: More;
+  readonly moreEntries?: More;
   readonly entries: ReadonlyMap<string, Rect>;
   readonly users?: Rect;
   readonly outside: ReadonlyMap<string, Rect>;
@@ -66,7 +69,11 @@ function layoutRows(input: TrafficInput, width: number, top: number, compact: bo
   if (compact && hasUsers && input.services.length <= 1 && input.outside.length === 0 && !input.entries?.length)
     return singleRow(input, nextRow(serviceHeight), gap);
   const perRow = Math.max(1, Math.floor(width / (compact ? 120 : 145)));
-  const cells = Math.min(input.services.length, perRow * MAX_SERVICE_ROWS);
+  const needed = new Set([...(input.urgent ?? []), ...(input.used ?? [])]).size;
+  const cells = Math.min(
+    input.services.length,
+    perRow * (input.hasFewServices && needed < perRow ? 1 : MAX_SERVICE_ROWS),
+  );
   const rowCount = Math.ceil(cells / perRow);
   const rects = Array.from({ length: rowCount }, () => nextRow(serviceHeight)).flatMap((row) =>
     splitColumns(row, equal(Math.ceil(cells / rowCount)), gap),
@@ -78,13 +85,9 @@ function layoutRows(input: TrafficInput, width: number, top: number, compact: bo
   const services = new Map(
     aboveBypass(input, ordered.slice(0, shown), rects).map((key, index) => [key, rects[index]!]),
   );
-  const leftOf = (service: string): number => services.get(service)?.x ?? width;
-  const entries = (input.entries ?? []).slice(0, perRow).sort((a, b) => leftOf(a.service) - leftOf(b.service));
-  const x = input.direct ? BYPASS_WIDTH : 0;
-  const entryRects =
-    entries.length > 0
-      ? splitColumns({ ...nextRow(tight ? 24 : 28), x, width: width - x }, equal(entries.length), gap)
-      : [];
+  const entries = input.entries?.length
+    ? layoutEntries(input, services, nextRow(tight ? 24 : 28), perRow, gap)
+    : { entries: new Map<string, Rect>() };
 
   const outsideWidth = Math.min(tight ? 84 : 132, (width + gap) / Math.max(1, input.outside.length) - gap);
   const usersWidth = width - input.outside.length * (outsideWidth + gap);
@@ -98,11 +101,31 @@ function layoutRows(input: TrafficInput, width: number, top: number, compact: bo
   ]);
   return {
     services,
-    entries: new Map(entries.map(({ key }, index) => [key, entryRects[index]!])),
+    ...entries,
     ...(hidden.length > 0 && { moreServices: { rect: rects[shown]!, keys: hidden } }),
     ...(input.users && usersRow && { users: { ...usersRow, width: sharesRow ? usersWidth : width } }),
     outside: new Map(outside),
     bottom: Math.max(top, y - gap),
+  };
+}
+
+/** One row of at most `cells` cards, in the order of their Services. The last one lists any entries that have no room. */
+function layoutEntries(
+  { entries = [], direct }: TrafficInput,
+  services: Traffic['services'],
+  row: Rect,
+  cells: number,
+  gap: number,
+): Pick<Traffic, 'entries' | 'moreEntries'> {
+  const leftOf = (service: string): number => services.get(service)?.x ?? row.width;
+  const x = direct ? BYPASS_WIDTH : 0;
+  const rects = splitColumns({ ...row, x, width: row.width - x }, equal(Math.min(cells, entries.length)), gap);
+  const count = entries.length > cells ? cells - 1 : cells;
+  const shown = entries.slice(0, count).sort((a, b) => leftOf(a.service) - leftOf(b.service));
+  const keys = entries.slice(count).map(({ key }) => key);
+  return {
+    entries: new Map(shown.map(({ key }, index) => [key, rects[index]!])),
+    ...(keys.length > 0 && { moreEntries: { rect: rects.at(-1)!, keys } }),
   };
 }
 
@@ -116,7 +139,10 @@ function aboveBypass({ direct = '', entries = [] }: TrafficInput, keys: string[]
 /** Orders the Services so that the first `shown` are those that most need a card. */
 function byImportance({ services, urgent = [], used = [] }: TrafficInput, shown: number): string[] {
   const kept = services.filter((key) => used.includes(key)).slice(0, Math.ceil(shown / 4));
-  const others = [...new Set([...urgent, ...services])].filter((key) => !kept.includes(key));
+  const ranked = [...new Set([...urgent, ...services])].filter((key) => !kept.includes(key));
+  // Those with a card keep their order, so that selecting one doesn't move it.
+  const hasCard = (key: string): boolean => ranked.slice(0, shown - kept.length).includes(key);
+  const others = [...new Set([...services.filter(hasCard), ...ranked])];
   return others.toSpliced(shown - kept.length, 0, ...kept);
 }
 

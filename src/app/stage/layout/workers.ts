@@ -1,6 +1,6 @@
 import { MOST_WHOLE_NODES } from '../../../protocol/index.ts';
 import { shortNames } from '../short-names.ts';
-import { bottomOf, clamp, equal, rightOf, splitColumns, type Rect } from './geometry.ts';
+import { bottomOf, clamp, equal, rightOf, splitColumns, type More, type Rect } from './geometry.ts';
 import { compareNames, fitsIn, MONO_WIDTH, nodeLabels, textWidth } from './names.ts';
 import { NAME_INSET } from './node-card.ts';
 import { moved, nodeGrid, type NodeGrid } from './node-grid.ts';
@@ -23,6 +23,7 @@ export interface Workers {
   readonly nodes: ReadonlyMap<string, Rect>;
   /** The text in each card's name bar. No two are the same. */
   readonly nodeLabels: ReadonlyMap<string, string>;
+  readonly moreNodes?: More;
   /** The space between two cards. */
   readonly gap: number;
   /** Empty unless the nodes are grouped by zone. */
@@ -30,6 +31,17 @@ export interface Workers {
   /** Replaces the cards in a large cluster. */
   readonly grid?: NodeGrid;
 }
+
+/** What the nodes give up to fit. */
+export interface WorkerLevel {
+  /** Whether even a few cards may be too low for their request bars. */
+  readonly isLow?: boolean;
+  /** The nodes that get no card. If it is set, zones get no frames. */
+  readonly hidden?: readonly string[];
+}
+
+/** Holds the last cell for the list of hidden nodes. No node can have this name. */
+const MORE = '+';
 
 type Zones = readonly (readonly [zone: string, nodes: readonly string[]])[];
 
@@ -61,6 +73,7 @@ export function layoutWorkers(
   area: Rect,
   compact: boolean,
   namesZones: boolean,
+  { isLow = false, hidden }: WorkerLevel,
 ): Workers & { readonly bottom: number } {
   const zones = byZone(workers);
   const gap = gapFor(workers.length, compact);
@@ -71,20 +84,24 @@ export function layoutWorkers(
     return { nodes: new Map(), nodeLabels: new Map(), gap, zones: [], grid: moved(grid, origin), bottom };
   }
   // With one node per zone, the zones add nothing to a first look at the cluster.
-  const matters = namesZones || zones.length < workers.length;
+  const matters = !hidden && (namesZones || zones.length < workers.length);
   const grouped =
     matters && zones.length > 1 && zones.length <= columnsIn(area.width, NAMED_WIDTH + 2 * ZONE.padding, gap);
-  const groups: Zones = grouped ? zones : [['', workers.map(({ name }) => name).sort(compareNames)]];
+  const shown = workers.flatMap(({ name }) => (hidden?.includes(name) ? [] : name)).sort(compareNames);
+  const groups: Zones = grouped ? zones : [['', hidden?.length ? [...shown, MORE] : shown]];
   const { head, padding } = grouped ? ZONE : { head: 0, padding: 0 };
   const inner = { x: 0, y: area.y + head, width: area.width - 2 * padding * groups.length };
-  const nodes = placeNodes(groups, { ...inner, height: area.height - head - padding }, gap, padding);
+  const nodes = placeNodes(groups, { ...inner, height: area.height - head - padding }, gap, padding, isLow);
   const narrowest = Math.min(MAX.width, ...[...nodes.values()].map(({ width }) => width));
   // A wide card also has its status and a countdown in the name bar.
   const nameWidth = narrowest - NAME_INSET - (narrowest >= 220 ? 100 : 4);
   const bottom = Math.max(area.y + MIN.height, ...[...nodes.values()].map(bottomOf)) + padding;
+  const more = nodes.get(MORE);
+  nodes.delete(MORE);
   return {
     nodes,
-    nodeLabels: nodeLabels([...nodes.keys()], Math.floor(nameWidth / MONO_WIDTH)),
+    ...(more && hidden && { moreNodes: { rect: more, keys: hidden.map((name) => `nodes/${name}`) } }),
+    nodeLabels: nodeLabels([...nodes.keys(), ...(hidden ?? [])], Math.floor(nameWidth / MONO_WIDTH)),
     gap,
     zones: grouped ? framesOf(zones, nodes, narrowest, area.y, bottom) : [],
     bottom,
@@ -92,8 +109,8 @@ export function layoutWorkers(
 }
 
 /** Gives each group its own columns. `padding` is added on both sides of each group, outside the area's width. */
-function placeNodes(groups: Zones, area: Rect, gap: number, padding: number): Map<string, Rect> {
-  const { rows, height } = bestRows(groups, area, gap);
+function placeNodes(groups: Zones, area: Rect, gap: number, padding: number, isLow: boolean): Map<string, Rect> {
+  const { rows, height } = bestRows(groups, area, gap, isLow);
   const counts = groups.map(([, names]) => Math.ceil(names.length / rows));
   const total = counts.reduce((sum, count) => sum + count, 0);
   const width = Math.min(area.width, total * (MAX.width + gap) - gap);
@@ -123,14 +140,19 @@ function framesOf(zones: Zones, cards: Workers['nodes'], cardWidth: number, y: n
 }
 
 /** One row if pod names fit in it. Otherwise the number of rows that gives the most useful cards. */
-function bestRows(groups: Zones, area: Rect, gap: number): { readonly rows: number; readonly height: number } {
+function bestRows(
+  groups: Zones,
+  area: Rect,
+  gap: number,
+  isLow: boolean,
+): { readonly rows: number; readonly height: number } {
   const most = Math.max(1, ...groups.map(([, names]) => names.length));
   let best = { rows: most, height: MIN.height, score: -Infinity };
   for (let rows = 1; rows <= most; rows++) {
     const columns = groups.reduce((sum, [, names]) => sum + Math.ceil(names.length / rows), 0);
     const width = (area.width + gap) / Math.max(1, columns) - gap;
     const fitting = Math.floor((area.height + gap) / rows - gap);
-    const minHeight = most * groups.length <= 9 ? 104 : MIN.height;
+    const minHeight = !isLow && most * groups.length <= 9 ? 104 : MIN.height;
     const height = clamp(fitting, minHeight, MAX.height);
     if (rows === 1 && width >= NAMED_WIDTH) return { rows, height };
     const score =

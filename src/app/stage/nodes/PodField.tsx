@@ -7,6 +7,7 @@ import { listedPods, useConcealed } from '../../state/index.ts';
 import { AttachmentsContext } from '../attachments/useAttachments.ts';
 import { nameParts } from '../pod-view.ts';
 import { EndpointStubs } from '../traffic/EndpointStubs.tsx';
+import { MorePods, useVisibleSlots } from './MorePods.tsx';
 import { PodButton, type Lost } from './PodButton.tsx';
 import { podLine, type LineExit } from './pod-line.ts';
 import { placeAt, type Occupancy } from './slots.ts';
@@ -35,7 +36,8 @@ export const PodField = memo(function PodField({ node, width, height, lost, exit
   const places = placesOf(occupancy);
   const { grid, ref } = useGrid(places, useSharedField(node, places, { width, height }));
   const { marks } = useContext(AttachmentsContext);
-  const { slots } = occupancy;
+  const slots = useVisibleSlots(occupancy.slots, grid);
+  const hidden = keys.filter((key) => !slots.has(key)).length;
   const lineOf = useCallback(
     (pod: string, service: number) =>
       exit && slots.has(pod)
@@ -44,11 +46,11 @@ export const PodField = memo(function PodField({ node, width, height, lost, exit
     [grid, slots, height, exit],
   );
   const isMixed = grid.size === 'suffix' && new Set(keys.map((key) => workloadOf(world.object(key)))).size > 1;
-  const shown = [...occupancy.keys, ...occupancy.leaving.keys()];
+  const shown = [...occupancy.keys, ...occupancy.leaving.keys()].filter((key) => slots.has(key));
   return (
     <div ref={ref} className="pod-field" style={{ width, height }}>
       {shown.map((key) => {
-        const { x, y } = placeAt(grid, occupancy.slots.get(key) ?? 0);
+        const { x, y } = placeAt(grid, slots.get(key)!);
         return (
           <PodButton
             key={key}
@@ -61,13 +63,14 @@ export const PodField = memo(function PodField({ node, width, height, lost, exit
             lost={lost}
             isMixed={isMixed}
             gone={occupancy.leaving.has(key)}
-            first={key === keys[0]}
+            first={key === shown[0]}
             mark={marks[key]}
             t={t}
             onGrab={onGrab}
           />
         );
       })}
+      {hidden > 0 && <MorePods node={node} count={hidden} />}
       {exit && <EndpointStubs node={node} lineOf={lineOf} lost={lost === 'dead'} />}
     </div>
   );

@@ -1,6 +1,17 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { assignSlots, gridFor, nextGrid, occupy, placeAt, settle, slotAt, vacant, type Slots } from './slots.ts';
+import {
+  assignSlots,
+  gridFor,
+  nextGrid,
+  occupy,
+  placeAt,
+  settle,
+  slotAt,
+  vacant,
+  visibleSlots,
+  type Slots,
+} from './slots.ts';
 
 test('a pod never changes its place while it lives, and no two share one', () => {
   const rounds = fc.array(fc.uniqueArray(fc.constantFrom(...'abcdefghij'), { maxLength: 10 }), { maxLength: 20 });
@@ -77,4 +88,16 @@ test("a node with few pods draws them at the size of the fullest node's", () => 
     const { level, width, height } = gridFor(most, field);
     expect(nextGrid(gridFor(1, field), 1, { ...field, minLevel: level })).toMatchObject({ width, height });
   }
+});
+
+test('pods never overflow their field, and the most important one is always drawn', () => {
+  const fields = fc.record({ width: fc.integer({ min: 60, max: 300 }), height: fc.integer({ min: 7, max: 60 }) });
+  const property = fc.property(fields, fc.integer({ min: 1, max: 110 }), (field, count) => {
+    const keys = Array.from({ length: count }, (_, at) => `pod-${at}`);
+    const grid = gridFor(count, field);
+    const slots = visibleSlots(assignSlots(new Map(), keys), grid, (key) => (key === keys.at(-1) ? 0 : 1));
+    expect([slots.has(keys.at(-1)!), new Set(slots.values()).size]).toEqual([true, slots.size]);
+    expect(placeAt(grid, Math.max(...slots.values())).y + grid.height).toBeLessThanOrEqual(field.height);
+  });
+  fc.assert(property, { seed: 24 });
 });

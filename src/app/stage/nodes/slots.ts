@@ -92,7 +92,7 @@ export interface Grid {
   readonly gutter: number;
 }
 
-/** The largest pod size at which `places` pods fit in a field. If even dots don't fit, they overflow. */
+/** The largest pod size at which `places` pods fit in a field. If even dots don't fit, see `visibleSlots`. */
 export function gridFor(places: number, field: Field): Grid {
   const grids = sizes.map(({ size, width, maxWidth, height, gap, minColumns = 1 }, level) => {
     const gutter = size === 'dot' ? gap : size === 'suffix' ? 4 : 6;
@@ -111,6 +111,30 @@ export function gridFor(places: number, field: Field): Grid {
     };
   });
   return grids.slice(field.minLevel).find(({ columns, rows }) => columns * rows >= places) ?? grids.at(-1)!;
+}
+
+/** The width of the count of the pods that have no room. */
+const MORE_WIDTH = 28;
+
+/**
+ * The slots to draw. If some are outside the grid, pods are packed into it. If they are too many, those with the lowest
+ * `rank` stay, and the last columns are left free for the count of the others.
+ */
+export function visibleSlots(slots: Slots, grid: Grid, rank: (key: string) => number): Slots {
+  const rows = Math.max(1, grid.rows);
+  const room = rows * grid.columns;
+  if (grid.level < sizes.length - 1 || Math.max(...slots.values()) < room) return slots;
+  const columns = Math.max(
+    0,
+    grid.columns - (slots.size > room ? Math.ceil(MORE_WIDTH / (grid.width + grid.gutter)) : 0),
+  );
+  const keys = [...slots.keys()];
+  const kept = new Set(keys.toSorted((a, b) => rank(a) - rank(b)).slice(0, rows * columns));
+  return new Map(
+    keys
+      .filter((key) => kept.has(key))
+      .map((key, at) => [key, Math.floor(at / columns) * grid.columns + (at % columns)]),
+  );
 }
 
 /** Pods grow again only when this many times their number would fit, so that the size doesn't flip back and forth. */

@@ -6,22 +6,17 @@ import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { splitObjectKey } from '../../state/index.ts';
 import { classNames } from '../class-names.ts';
 import { useIsHighlighted, useSelected } from '../components/useActor.ts';
-import { explain } from '../interactions/actions.ts';
 import { textWidth } from '../layout/names.ts';
 import { BESIDE_SERVICE_NAME } from '../layout/traffic.ts';
 import { useHover } from '../useHover.ts';
 import { useEndpoints } from './endpoints.ts';
 import { useDescription } from './useDescription.ts';
+import { displayName } from '../components/MoreNode.tsx';
 import './traffic.css';
 
 /** The widths of the word Service, and of the number of endpoints with its word, in pixels. */
 const [KIND_WIDTH, STATUS_WIDTH] = [50, 70];
 const MIN_WIDTH_FOR_WORD = 180;
-
-const displayName = (key: string): string => {
-  const { namespace, name } = splitObjectKey(key);
-  return namespace === 'default' ? name : `${name}.${namespace}`;
-};
 
 /** A Service. It is a dashed pill, because it is not a machine: its rules are on every node. */
 export const ServiceNode = memo(function ServiceNode({
@@ -77,28 +72,5 @@ export const ServiceNode = memo(function ServiceNode({
       {wide && alias !== undefined && <span className="service__role">{t('service.alias', { name: alias })}</span>}
       <b className="service__endpoints">{alias !== undefined ? 'CNAME' : count}</b>
     </div>
-  );
-});
-
-/** Lists the Services that have no card. Choosing one opens it in the inspector. */
-export const MoreServicesNode = memo(function MoreServicesNode({
-  data: { keys },
-}: NodeProps<Node<{ readonly keys: readonly string[] }>>) {
-  const { t } = useTexts('stage');
-  const label = t('service.more', { count: keys.length });
-  return (
-    <select
-      className="service service--more nopan"
-      aria-label={label}
-      value=""
-      onChange={(event) => explain({ kind: 'object', key: event.target.value })}
-    >
-      <option value="">{label}</option>
-      {keys.map((key) => (
-        <option key={key} value={key}>
-          {displayName(key)}
-        </option>
-      ))}
-    </select>
   );
 });

@@ -45,7 +45,9 @@ export function endpointPaths(
     const exit = inside[0]!;
     const x = clamp(exit.x, service.x + INSET, rightOf(service) - INSET);
     const y = layout.networkY + ((services.indexOf(backend.service) + 1) % 3) * 3 - 3;
-    const hasNodeBelow = [...layout.nodes.values()].some((other) => other.x === node.x && other.y > node.y);
+    const hasNodeBelow = [...layout.nodes.values(), layout.moreNodes?.rect].some(
+      (other) => other?.x === node.x && other.y > node.y,
+    );
     // The middle of the gap is taken by the wires to the API server.
     const side = rightOf(node) + layout.gap / 4;
     const around = hasNodeBelow

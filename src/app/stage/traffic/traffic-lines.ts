@@ -10,8 +10,17 @@ const CLEARANCE = 3;
 const onCard = (x: number, card: Rect): number => clamp(x, card.x + INSET, rightOf(card) - INSET);
 
 /** The line from a card up to another, at `x` or else through the nearest gap in the rows between them. */
-function lineUp({ services, entries, moreServices }: Traffic, from: Rect, to: Rect, x: number): readonly Point[] {
-  const cards = [...services.values(), ...entries.values(), ...(moreServices ? [moreServices.rect] : [])];
+function lineUp(
+  { services, entries, moreServices, moreEntries }: Traffic,
+  from: Rect,
+  to: Rect,
+  x: number,
+): readonly Point[] {
+  const cards = [
+    ...services.values(),
+    ...entries.values(),
+    ...[moreServices, moreEntries].flatMap((more) => more?.rect ?? []),
+  ];
   const between = cards.filter(({ y }) => y > to.y && y < from.y);
   const isFree = (at: number): boolean =>
     between.every((card) => at <= card.x - CLEARANCE || at >= rightOf(card) + CLEARANCE);

@@ -1,0 +1,59 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { bottomOf, rightOf } from './geometry.ts';
+import { layoutStage, type LayoutInput, type Size } from './layout.ts';
+
+const numbered = (prefix: string, count: number): string[] =>
+  Array.from({ length: count }, (_, at) => `${prefix}${at + 1}`);
+
+const shop = (size: Size, nodes: number, zones = 3): LayoutInput => ({
+  size,
+  workers: numbered('node-', nodes).map((name, at) => ({ name, zone: `zone-${at % zones}` })),
+  controlPlanes: ['control-plane'],
+  machineCards: false,
+  components: ['kube-scheduler', 'kube-controller-manager'],
+  etcd: [],
+  detailed: false,
+  services: ['services/default/shop'],
+  users: true,
+  expectsUsers: true,
+  outside: [],
+});
+
+const ROOMS: readonly Size[] = [
+  { width: 900, height: 400 },
+  { width: 1040, height: 730 },
+  { width: 700, height: 480 },
+  { width: 378, height: 240 },
+];
+
+const anyCluster = fc.record({
+  fold: fc.constantFrom('folded', 'auto', 'if-needed'),
+  controlPlanes: fc.constantFrom(1, 3, 5).map((count) => numbered('control-plane-', count)),
+  detailed: fc.boolean(),
+  services: fc.nat(20).map((count) => numbered('services/default/web-', count)),
+  entries: fc.nat(8).map((count) => numbered('ingresses/default/', count).map((key) => ({ key, service: '' }))),
+  outside: fc.subarray([{ id: 'registry' }, { id: 'storage', wired: true }, { id: 'cloud' }]),
+});
+/** An open control plane is the subject. It scrolls if it is large, so only the shop's is tried. */
+const anyChanges = fc.oneof({ arbitrary: anyCluster, weight: 4 }, fc.constant({ fold: 'open' } as const));
+
+test.each(ROOMS)('up to 12 nodes fit into %o, with the subject in sight and the rest counted', (size) => {
+  const property = fc.property(fc.nat(11), fc.nat(2), fc.nat(11), anyChanges, (others, zones, at, changes) => {
+    const subject = `node-${1 + (at % (others + 1))}`;
+    const input: LayoutInput = { ...shop(size, others + 1, zones + 1), ...changes, subjects: [subject] };
+    const { height, nodes, moreNodes, services, moreServices, entries, moreEntries } = layoutStage(input);
+    expect(height).toBeLessThanOrEqual(size.height);
+    expect([...nodes.values()].filter((card) => rightOf(card) > size.width || bottomOf(card) > size.height)).toEqual(
+      [],
+    );
+    expect(nodes.has(subject)).toBe(true);
+    const listed = (moreNodes?.keys ?? []).map((key) => key.replace('nodes/', ''));
+    expect([...nodes.keys(), ...listed].sort()).toEqual(input.workers.map(({ name }) => name).sort());
+    expect(services.size + (moreServices?.keys.length ?? 0)).toBe(input.services.length);
+    expect(entries.size + (moreEntries?.keys.length ?? 0)).toBe(input.entries?.length ?? 0);
+    // Only a phone has to leave nodes out.
+    if (size.width >= 700) expect(listed).toEqual([]);
+  });
+  fc.assert(property, { seed: 24, numRuns: 300 });
+});

@@ -1,0 +1,62 @@
+import { useContext, useMemo } from 'react';
+import { useStore } from 'zustand';
+import { useAppStore } from '../registry/components/use-app-store.ts';
+import { listedPods, nodeNameOf, type PlaybackState, type World } from '../state/index.ts';
+import { useThrottled } from '../ui/index.ts';
+import { nodeFailureOf } from './failures/node-failure.ts';
+import { keeping, LOOK_MS } from './failures/useNodeFailure.ts';
+import { InvolvedContext } from './involved.ts';
+import { MAX_FITTED_NODES } from './layout/layout.ts';
+import { placeOf } from './layout/route.ts';
+import { nodeView } from './node-view.ts';
+import { usePullHint } from './nodes/PullHint.tsx';
+import { podView } from './pod-view.ts';
+
+/** The name of the node that an object or actor is, or runs on. */
+export function nodeOf(world: World, key: string): string {
+  if (key.startsWith('nodes/')) return key.slice('nodes/'.length);
+  const pod = key.startsWith('pods/') ? world.object(key) : undefined;
+  return pod ? (nodeNameOf(pod) ?? '') : placeOf(key).machine;
+}
+
+interface Trouble {
+  /** The nodes that show a failure's status. */
+  readonly failed: readonly string[];
+  /** The nodes that aren't Ready or have a failing pod. */
+  readonly unhealthy: readonly string[];
+}
+
+/** Returns a selector for the nodes in trouble. It examines pods only when an object has changed. */
+function troubleIn(world: World): (state: PlaybackState) => Trouble {
+  const isUnhealthy = (name: string): boolean =>
+    ['bad', 'lost'].includes(nodeView(world.object(`nodes/${name}`)).tone) ||
+    listedPods(world.podsByNode.keys(name), world.isConcealed).some(
+      (key) => podView(world.object(key)!).tone === 'bad',
+    );
+  let [revision, unhealthy]: [number, string[]] = [-1, []];
+  return (state) => {
+    const workers = world.machinesByRole.keys('worker');
+    const names = workers.length > MAX_FITTED_NODES ? [] : workers;
+    if (state.revision !== revision) [revision, unhealthy] = [state.revision, names.filter(isUnhealthy)];
+    // The grace period only affects a failure's countdown.
+    return { failed: names.filter((name) => nodeFailureOf(world, name, 0)), unhealthy };
+  };
+}
+
+/** The nodes to keep in sight, most important first, and those of them that have failed. */
+export function useSubjectNodes(): { readonly subjects: readonly string[]; readonly failed: readonly string[] } {
+  const { world, playback, selection, storyPlayer } = useAppStore();
+  const selected = useStore(selection, (state) => state.selected?.key ?? '');
+  const told = useStore(storyPlayer.state, ({ scene }) => scene?.subjects);
+  const involved = useContext(InvolvedContext);
+  const hinted = useStore(usePullHint());
+  const read = useMemo(() => keeping(troubleIn(world)), [world]);
+  const { failed, unhealthy } = useThrottled(playback, read, LOOK_MS);
+  return useMemo(() => {
+    const nodesOf = (keys: readonly string[] = []): string[] => keys.map((key) => nodeOf(world, key));
+    return {
+      failed,
+      subjects: [...nodesOf([selected]), ...nodesOf(told), ...failed, hinted, ...nodesOf(involved), ...unhealthy],
+    };
+  }, [world, selected, told, failed, hinted, involved, unhealthy]);
+}
