@@ -37,6 +37,7 @@ import './stage.css';
 import './cards.css';
 import './nodes/nodes.css';
 import './nodes/failure-status.css';
+import './nodes/node-rows.css';
 import './nodes/pods.css';
 import './large-cluster/large-cluster.css';
 import './highlight.css';
@@ -125,7 +126,7 @@ function Graph({ routes, viewport, watching }: SizedProps & { readonly routes: R
   const { draggedItem: taken, take } = useDraggedNodes(drag.tray);
   const [isDragging, over] = [drag.dragging || taken !== null, drag.over || taken?.over === true];
   const [large, setLarge] = useState<LargeClusterOnStage>();
-  const { fingers, handlers: touch } = useTouch(isConcealed ? () => undefined : take);
+  const { fingers, handlers: touch } = useTouch(isConcealed ? () => undefined : layout.grid ? take : drag.take);
   const zoomedIn = useFlow((state) => large !== undefined && state.transform[2] > AMONG_NODES);
   const { highlighting, nodes } = useHighlighted(drag.nodes);
   const shown = useMemo(() => (large ? [...nodes, ...large.nodes] : nodes), [nodes, large]);
@@ -164,7 +165,7 @@ function Graph({ routes, viewport, watching }: SizedProps & { readonly routes: R
         <MessageLayer routes={drag.routes} watching={watching} />
         <ViewButtons onReset={fit.reset} onMore={fit.hasMoreBelow ? fit.scrollDown : undefined} />
         {!watching && <Tray ref={drag.tray} open={isDragging} over={over} held={drag.routes.layout.held} />}
-        <WorkloadLegend style={{ height: viewport.toolbar }} zoom={viewport.zoom} />
+        {!layout.hasRows && <WorkloadLegend style={{ height: viewport.toolbar }} zoom={viewport.zoom} />}
         {taken && <NodesGhost {...taken} />}
         {!layout.grid && !watching && <MultiSelectBar />}
         {draggedItem && <PodGhost {...draggedItem} />}

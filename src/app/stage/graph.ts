@@ -13,6 +13,7 @@ import { LazyGridZone, LazyNodeCell } from './large-cluster/cells.tsx';
 import { parseCardId } from './layout/control-plane.ts';
 import { bottomOf, type More } from './layout/geometry.ts';
 import type { Layout, Rect } from './layout/layout.ts';
+import type { CardShape } from './layout/node-card.ts';
 import { NodeCard } from './nodes/NodeCard.tsx';
 import { PendingNode } from './nodes/PendingNode.tsx';
 import { EntryNode } from './traffic/EntryNode.tsx';
@@ -77,9 +78,9 @@ function entryLabel(key: string): string {
 }
 
 /** A machine can be dragged wherever the graph allows dragging. Its description lists its keys. */
-function machine(id: string, type: string, rect: Rect, name: string, keys: string, label = name): Node {
+function machine(id: string, type: string, rect: Rect & CardShape, name: string, keys: string, label = name): Node {
   const target = { kind: 'object', key: `nodes/${name}` } as const;
-  const { draggable: _, ...node } = group(id, type, rect, name, target, { name, label });
+  const { draggable: _, ...node } = group(id, type, rect, name, target, { name, label, isRow: rect.isRow === true });
   const hints = { 'aria-description': keys, 'aria-keyshortcuts': 'Enter P Shift+F10' };
   return { ...node, domAttributes: { ...node.domAttributes, ...hints } };
 }

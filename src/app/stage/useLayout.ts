@@ -30,7 +30,7 @@ export function useLayout(size: Size, fold: Fold, prefix: string): Routes | unde
     world.podsByNode.cell(first),
     (keys) => listedPods(keys, isConcealed).some(isDrawn) && first !== '' && !second,
   );
-  const { subjects } = useSubjectNodes();
+  const { subjects, failed } = useSubjectNodes();
   const input = useMemo((): LayoutInput | undefined => {
     if (controlPlane.controlPlanes.length === 0) return undefined;
     // A control plane machine that runs the user's pods gets a whole card, in place of its name bar.
@@ -38,8 +38,8 @@ export function useLayout(size: Size, fold: Fold, prefix: string): Routes | unde
     const all = hasCard ? [first, ...names] : names;
     const workers = all.map((name) => ({ name, zone: world.get('machines', name)?.zone ?? '' }));
     const machineCards = controlPlane.machineCards && !hasCard;
-    return { size, workers, fold, prefix, urgent, namesZones, ...controlPlane, machineCards, ...traffic };
-  }, [world, size, names, first, runsPods, fold, prefix, urgent, namesZones, controlPlane, traffic]);
+    return { size, workers, fold, prefix, urgent, namesZones, failed, ...controlPlane, machineCards, ...traffic };
+  }, [world, size, names, first, runsPods, fold, prefix, urgent, namesZones, failed, controlPlane, traffic]);
   const usual = useMemo(() => input && new Routes(layoutStage(input)), [input]);
   // While every node has a card, a new subject changes nothing, so nothing is drawn again.
   return useMemo(

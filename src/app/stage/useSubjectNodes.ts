@@ -34,12 +34,13 @@ function troubleIn(world: World): (state: PlaybackState) => Trouble {
       (key) => podView(world.object(key)!).tone === 'bad',
     );
   let [revision, unhealthy]: [number, string[]] = [-1, []];
+  const names = (): readonly string[] =>
+    world.machinesByRole.count('worker') > MAX_FITTED_NODES ? [] : world.machinesByRole.keys('worker');
+  // The grace period only affects a failure's countdown.
+  const failedAt = keeping(() => names().filter((name) => nodeFailureOf(world, name, 0)));
   return (state) => {
-    const workers = world.machinesByRole.keys('worker');
-    const names = workers.length > MAX_FITTED_NODES ? [] : workers;
-    if (state.revision !== revision) [revision, unhealthy] = [state.revision, names.filter(isUnhealthy)];
-    // The grace period only affects a failure's countdown.
-    return { failed: names.filter((name) => nodeFailureOf(world, name, 0)), unhealthy };
+    if (state.revision !== revision) [revision, unhealthy] = [state.revision, names().filter(isUnhealthy)];
+    return { failed: failedAt(state), unhealthy };
   };
 }
 

@@ -6,8 +6,12 @@ import { NodeLabel } from '../decisions/NodeLabel.tsx';
 import { VerdictsContext } from '../decisions/useVerdicts.ts';
 import { bottomOf } from '../layout/geometry.ts';
 import type { Layout } from '../layout/layout.ts';
+import { isNameless, SharedGridContext } from '../nodes/shared-grid.ts';
+import { WorkloadLegend } from '../nodes/WorkloadLegend.tsx';
 
 const LINE = 18;
+/** Above rows, text starts on the right of their wires. */
+const ROW_INSET = 12;
 /** With more nodes, labels would hide each other. */
 const MAX_LABELED = 12;
 /** The width of the "Worker nodes" label, in pixels. */
@@ -16,9 +20,10 @@ export const WORKERS_WIDTH = 88;
 /** The heading of the worker nodes, and the labels above them. */
 export const LabelsNode = memo(function LabelsNode({ data: { layout } }: NodeProps<Node<{ readonly layout: Layout }>>) {
   const { t } = useTexts('stage');
-  const { lane, zones, wires, nodes, grid } = layout;
+  const { lane, zones, wires, nodes, grid, hasRows } = layout;
   // The scheduler's verdicts take the place of the heading.
   const headings = useContext(VerdictsContext) === undefined;
+  const hasLegend = isNameless(useContext(SharedGridContext)) && hasRows;
   const top = bottomOf(lane) - LINE - 1;
   // The heading gives way to the first node's wire, which can carry a label of its own.
   const firstWire = Math.min(
@@ -36,10 +41,13 @@ export const LabelsNode = memo(function LabelsNode({ data: { layout } }: NodePro
     .some((name) => nodes.has(name));
   return (
     <>
-      {headings && !grid && hasHeading && areWorkers && (
+      {hasLegend && (
+        <WorkloadLegend style={{ left: ROW_INSET, top: lane.y, width: lane.width - ROW_INSET, height: lane.height }} />
+      )}
+      {headings && !hasLegend && !grid && hasHeading && areWorkers && (
         <span
           className={isBehindWire ? 'stage-label stage-label--moved' : 'stage-label'}
-          style={{ left: isBehindWire ? firstWire + 8 : 4, top }}
+          style={{ left: isBehindWire ? firstWire + 8 : hasRows ? ROW_INSET : 4, top }}
         >
           {t('workers')}
         </span>
@@ -49,7 +57,7 @@ export const LabelsNode = memo(function LabelsNode({ data: { layout } }: NodePro
           <NodeLabel
             key={name}
             node={name}
-            rect={{ ...rect, y: rect.y === firstRow ? bottomOf(lane) - 1 : rect.y + 4 }}
+            rect={{ ...rect, y: hasRows ? bottomOf(rect) : rect.y === firstRow ? bottomOf(lane) - 1 : rect.y + 4 }}
           />
         ))}
     </>

@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import type { Rect } from '../layout/layout.ts';
-import { nodeRegions } from '../layout/node-card.ts';
+import { nodeRegions, type CardShape } from '../layout/node-card.ts';
 import { useKubeletText } from './useKubeletText.ts';
 import { VerdictsContext } from './useVerdicts.ts';
 import type { Verdict } from './verdicts.ts';
@@ -41,10 +41,10 @@ const SCORES = [
 const ROOMY_WIDTH = 190;
 
 /** A label above a node: the scheduler's verdict, or else what the kubelet is doing if the card can't show that. */
-export function NodeLabel({ node, rect }: { readonly node: string; readonly rect: Rect }) {
+export function NodeLabel({ node, rect }: { readonly node: string; readonly rect: Rect & CardShape }) {
   const verdict = useContext(VerdictsContext)?.byNode.get(node);
   const kubelet = useKubeletText(node);
-  const text = useVerdictText(verdict, rect.width >= ROOMY_WIDTH);
+  const text = useVerdictText(verdict, rect.width >= ROOMY_WIDTH && !rect.isRow);
   const activity = nodeRegions(rect).daemons || rect.width < 100 ? undefined : kubelet;
   // A replayed message has a label of its own, and only the scheduler's work is about the verdicts.
   const isCovered = useStore(
@@ -54,7 +54,10 @@ export function NodeLabel({ node, rect }: { readonly node: string; readonly rect
   if (isCovered || (!verdict && !activity)) return null;
   const tone = verdict ? (verdict.fits ? (verdict.chosen ? 'ok' : 'done') : 'bad') : activity?.bad ? 'bad' : 'wait';
   return (
-    <div className="node-label" style={{ left: rect.x - 3, top: rect.y - 19, width: rect.width + 6 }}>
+    <div
+      className={rect.isRow ? 'node-label node-label--row' : 'node-label'}
+      style={{ left: rect.x - 3, top: rect.y - 19, width: rect.width + 6 }}
+    >
       <span className={`tone--${tone}`} title={verdict && detailsOf(verdict)}>
         {text ?? activity?.text}
       </span>

@@ -51,7 +51,7 @@ function DropTarget({ over, held, ref }: Omit<TrayProps, 'open'>) {
   const [x, y, zoom] = useFlow(({ transform }) => transform);
   const [width, height] = [useFlow((flow) => flow.width), useFlow((flow) => flow.height)];
   const [from, to] = held ? [held.position.x, held.position.x + held.home.width].map((at) => x + at * zoom) : [0, 0];
-  // The hint stays beside the card, on the left if there is room.
+  // The hint stays beside the card, on the left if there is room. A row leaves none on either side.
   const beside = from! >= Math.min(HINT_WIDTH, width - to!) ? { right: width - from! } : { left: to };
   return (
     <ViewportPortal>
@@ -60,7 +60,7 @@ function DropTarget({ over, held, ref }: Omit<TrayProps, 'open'>) {
         style={{ width, height, transform: `scale(${1 / zoom}) translate(${-x}px, ${-y}px)` }}
       >
         <section ref={ref} className={classNames('tray tray--open', over && 'tray--over')} aria-label={t('tray')}>
-          <b className="tray__hint" style={beside}>
+          <b className="tray__hint" style={to! - from! < width / 2 ? beside : undefined}>
             {t(over || held?.isPulled ? 'trayRelease' : 'trayHint')}
           </b>
         </section>

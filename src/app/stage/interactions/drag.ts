@@ -79,9 +79,10 @@ export function startDrag(from: DragStart, { move, drop, release, tap }: DragHan
     event.stopPropagation();
     if (event.cancelable) event.preventDefault();
   });
-  if (held) return;
+  // A second finger starts a pinch.
+  listen('pointerdown', end);
   const timers = [
-    setTimeout(() => ((held = true), move(from)), LIFT_MS),
+    ...(held ? [] : [setTimeout(() => ((held = true), move(from)), LIFT_MS)]),
     setTimeout(() => moved || end(), LONG_PRESS_MS),
   ];
   signal.addEventListener('abort', () => timers.forEach(clearTimeout));

@@ -1,18 +1,20 @@
-import { useStoreApi, type Node, type OnNodeDrag, type XYPosition } from '@xyflow/react';
-import { useCallback, useEffect, useMemo, useRef, useState, type MouseEvent } from 'react';
+import { useStoreApi, type Node, type XYPosition } from '@xyflow/react';
+import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { store, voidsStorm } from '../../state/index.ts';
 import { bindKeys } from '../../ui/index.ts';
 import type { Rect } from '../layout/geometry.ts';
 import { inSight, withHeldNode } from '../layout/held-node.ts';
 import { Routes } from '../layout/route.ts';
 import { fault, isPowered } from './actions.ts';
-import type { Spot } from './drag.ts';
-import { isOver } from './useDraggedNodes.ts';
+import { startDrag, type Spot } from './drag.ts';
+import { isOver, type TakeNodes } from './useDraggedNodes.ts';
 
 /** A node that is dropped farther than this from its place is powered off. In stage pixels. */
 const POWER_OFF_DISTANCE = 120;
 /** How much of the tray stays visible under a card, in screen pixels. */
 const TRAY_RIM = 8;
+/** Above the other cards and the tray. */
+const HELD_LAYER = 5;
 
 interface Drag {
   readonly id: string;
@@ -21,6 +23,8 @@ interface Drag {
   /** The part of the graph that is on the screen. */
   readonly sight: Rect;
 }
+
+type OnNodeDrag = (event: Spot | TouchEvent, node: Node) => void;
 
 const isFar = (position: XYPosition, home: XYPosition): boolean =>
   Math.hypot(position.x - home.x, position.y - home.y) > POWER_OFF_DISTANCE;
@@ -33,12 +37,16 @@ function withDrag(graph: Node[], routes: Routes, drag: Drag | undefined): { node
   const card = graph.find(({ id }) => id === drag?.id);
   if (!drag || !card) return { nodes: graph, routes };
   const home = { ...card.position, width: card.width!, height: card.height! };
-  const position = inSight(drag.position, home, drag.sight);
+  // A row is as wide as the stage, so it can only follow sideways by leaving it.
+  const position = {
+    ...inSight(drag.position, home, drag.sight),
+    ...(card.data['isRow'] === true && { x: drag.position.x }),
+  };
   const id = card.type === 'worker' ? String(card.data['name']) : card.id;
   const isPulled = isPowered(String(card.data['name'])) && (drag.overTray || isFar(drag.position, home));
   const layout = withHeldNode(routes.layout, { id, home, position, isPulled });
   const nodes = graph.map((node) => {
-    if (node === card) return { ...node, position, dragging: true };
+    if (node === card) return { ...node, position, dragging: true, zIndex: HELD_LAYER };
     return FOLLOWERS.has(node.id) ? { ...node, data: { ...node.data, layout } } : node;
   });
   return { nodes, routes: new Routes(layout) };
@@ -93,10 +101,28 @@ export function useNodeDrag(graph: Node[], routes: Routes) {
     },
     [graph],
   );
+  // React Flow pans on touch, so a finger's drag is tracked here.
+  const take: TakeNodes = (from, [name]) => {
+    const card = graph.find(({ type, data }) => type !== 'outside' && data['name'] === name);
+    if (!card) return;
+    const moved = (at: Spot): Node => movedBy(card, from, at, flow.getState().transform[2]);
+    startDrag(from, {
+      move: (at) => start(at, moved(at)),
+      drop: () => setDrag(undefined),
+      release: (at) => stop(at, moved(at)),
+    });
+  };
   const shown = useMemo(() => withDrag(graph, routes, drag), [graph, routes, drag]);
-  return { ...shown, tray, dragging, over: drag?.overTray === true, start, move, stop };
+  return { ...shown, tray, dragging, over: drag?.overTray === true, start, move, stop, take };
 }
 
+const movedBy = (card: Node, from: Spot, to: Spot, zoom: number): Node => ({
+  ...card,
+  position: {
+    x: card.position.x + (to.clientX - from.clientX) / zoom,
+    y: card.position.y + (to.clientY - from.clientY) / zoom,
+  },
+});
+
 /** The pointer position of a mouse or touch event. */
-const spotOf = (event: globalThis.MouseEvent | TouchEvent | MouseEvent): Spot =>
-  'changedTouches' in event ? event.changedTouches[0]! : event;
+const spotOf = (event: Spot | TouchEvent): Spot => ('changedTouches' in event ? event.changedTouches[0]! : event);

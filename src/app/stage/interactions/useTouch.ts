@@ -13,11 +13,11 @@ export function useTouch(take: TakeNodes) {
     () => ({
       onPointerDownCapture: ({ pointerType }: PointerEvent) => setFingers(pointerType === 'touch'),
       onPointerDown: (event: PointerEvent) => {
-        const found = event.pointerType === 'touch' ? targetAt(event.target) : undefined;
+        const found = event.pointerType === 'touch' && event.isPrimary ? targetAt(event.target) : undefined;
         const machine = found && machineOf(found.target);
         if (machine === undefined || !isPowered(machine)) return;
-        // The drag handle needs no hold. Anywhere else, a touch that moves right away pans the view.
-        const atOnce = (event.target as Element).closest('.pull-hint') !== null;
+        // The drag handle and a row's name need no hold. Elsewhere, a touch that moves right away pans the view.
+        const atOnce = (event.target as Element).closest('.pull-hint, .node-card--row .node-card__header') !== null;
         const { clientX, clientY, pointerType, timeStamp } = event;
         take({ clientX, clientY, pointerType, timeStamp, atOnce }, [machine]);
       },

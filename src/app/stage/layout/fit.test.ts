@@ -2,6 +2,8 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { bottomOf, rightOf } from './geometry.ts';
 import { layoutStage, type LayoutInput, type Size } from './layout.ts';
+import { nodeRegions } from './node-card.ts';
+import { viewportOf } from './viewport.ts';
 
 const numbered = (prefix: string, count: number): string[] =>
   Array.from({ length: count }, (_, at) => `${prefix}${at + 1}`);
@@ -41,7 +43,12 @@ const anyChanges = fc.oneof({ arbitrary: anyCluster, weight: 4 }, fc.constant({ 
 test.each(ROOMS)('up to 12 nodes fit into %o, with the subject in sight and the rest counted', (size) => {
   const property = fc.property(fc.nat(11), fc.nat(2), fc.nat(11), anyChanges, (others, zones, at, changes) => {
     const subject = `node-${1 + (at % (others + 1))}`;
-    const input: LayoutInput = { ...shop(size, others + 1, zones + 1), ...changes, subjects: [subject] };
+    const input: LayoutInput = {
+      ...shop(size, others + 1, zones + 1),
+      ...changes,
+      subjects: [subject],
+      failed: [subject],
+    };
     const { height, nodes, moreNodes, services, moreServices, entries, moreEntries } = layoutStage(input);
     expect(height).toBeLessThanOrEqual(size.height);
     expect([...nodes.values()].filter((card) => rightOf(card) > size.width || bottomOf(card) > size.height)).toEqual(
@@ -56,4 +63,13 @@ test.each(ROOMS)('up to 12 nodes fit into %o, with the subject in sight and the 
     if (size.width >= 700) expect(listed).toEqual([]);
   });
   fc.assert(property, { seed: 24, numRuns: 300 });
+});
+
+test.each([266, 330, 430])('on a phone with %d px, three nodes are rows, and a failed one has its status', (height) => {
+  const { size } = viewportOf({ width: 390, height }, undefined);
+  const layout = layoutStage({ ...shop(size, 3), fold: 'if-needed', failed: ['node-2'] });
+  expect([layout.folded, layout.hasRows, layout.nodes.size]).toEqual([true, true, 3]);
+  expect(layout.height).toBeLessThanOrEqual(size.height);
+  const { header, pods, footer } = nodeRegions(layout.nodes.get('node-2')!, true);
+  expect([rightOf(header) < pods.x, rightOf(pods) < footer!.x, footer!.height >= 34]).toEqual([true, true, true]);
 });

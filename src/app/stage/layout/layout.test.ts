@@ -130,7 +130,8 @@ describe('any cluster in any size', () => {
   test('every node and Service has a card or is in a list, and a node has room for its name', () =>
     holds(({ input, layout }) => {
       expect(layout.nodes.size + (layout.moreNodes?.keys.length ?? 0)).toBe(input.workers!.length);
-      for (const { width, height } of layout.nodes.values()) expect([width >= 70, height >= 48]).toEqual([true, true]);
+      for (const { width, height, isRow } of layout.nodes.values())
+        expect([width >= 70, height >= (isRow ? 25 : 48)]).toEqual([true, true]);
       expect([...layout.services.keys(), ...(layout.moreServices?.keys ?? [])]).toEqual(input.services);
     }));
 
@@ -186,7 +187,7 @@ describe('any cluster in any size', () => {
       const grid = gridFor(Math.max(...all) + 1, field);
       const slots = [...visibleSlots(new Map(all.map((slot) => [`${slot}`, slot])), grid, () => 0).values()];
       const pods = slots.map((slot) => ({ ...placeAt(grid, slot), width: grid.width, height: grid.height }));
-      const obstacles = [...pods, ...(footer ? [{ ...footer, x: 0, y: footer.y - field.y }] : [])];
+      const obstacles = [...pods, ...(footer ? [{ ...footer, x: footer.x - field.x, y: footer.y - field.y }] : [])];
       const lines = slots.flatMap((slot) =>
         segments(podLine({ grid, taken: slots, height: field.height }, slot, exitOf(card), slot)),
       );
@@ -287,9 +288,9 @@ describe('reflow', () => {
     (size) => {
       const layout = stage({ size });
       expect(layout.height).toBeLessThanOrEqual(size.height);
-      const { pods, footer } = nodeRegions(layout.nodes.get('node-2')!);
-      expect(['large', 'card', 'tile']).toContain(gridFor(3, pods).size);
-      expect(footer).toBeDefined();
+      const card = layout.nodes.get('node-2')!;
+      expect(['large', 'card', 'tile']).toContain(gridFor(3, nodeRegions(card).pods).size);
+      expect(nodeRegions(card, layout.hasRows).footer).toBeDefined();
     },
   );
 

@@ -10,14 +10,15 @@ import { layoutControlPlanes } from './control-planes.ts';
 import { bottomOf, clamp, rightOf, type Rect, type Size } from './geometry.ts';
 import type { HeldNode } from './held-node.ts';
 import { compareNames } from './names.ts';
-import { WITH_DAEMONS, WITH_FOOTER_HEIGHT } from './node-card.ts';
+import { NODE_ROW, WITH_DAEMONS, WITH_FOOTER_HEIGHT } from './node-card.ts';
+import { layoutNodeRows } from './node-rows.ts';
 import { layoutTraffic, type Traffic, type TrafficInput } from './traffic.ts';
 import { wiresOf, type Wire } from './wires.ts';
 import { layoutWorkers, preferredHeight, type Worker, type WorkerLevel, type Workers } from './workers.ts';
 
 export type { Point, Rect, Size } from './geometry.ts';
 
-/** `auto` folds the control plane if the nodes are cramped, and `if-needed` only if they don't fit at all. */
+/** `auto` folds the control plane if the nodes are cramped, and `if-needed` only if they don't fit at all. On a phone, both do. */
 export type Fold = 'open' | 'folded' | 'auto' | 'if-needed';
 
 export interface LayoutInput extends ControlPlaneInput, TrafficInput {
@@ -28,6 +29,8 @@ export interface LayoutInput extends ControlPlaneInput, TrafficInput {
   readonly namesZones?: boolean;
   /** The nodes that get a card first if not all do, most important first. */
   readonly subjects?: readonly string[];
+  /** The nodes that show a failure's status. */
+  readonly failed?: readonly string[];
   /** The default is `open`. */
   readonly fold?: Fold;
 }
@@ -36,6 +39,8 @@ export interface LayoutInput extends ControlPlaneInput, TrafficInput {
 export interface Layout extends Size, ControlPlane, Workers, Traffic {
   /** Whether the stage is phone-sized, so that cards show little more than their names. */
   readonly compact: boolean;
+  /** Whether each node is a row. */
+  readonly hasRows: boolean;
   /** Where the pods without a node are drawn. */
   readonly pending: Rect;
   /** The band between the control plane and the worker nodes. No name is in it, so labels can go there. */
@@ -46,7 +51,8 @@ export interface Layout extends Size, ControlPlane, Workers, Traffic {
   readonly held?: HeldNode;
 }
 
-export const isCompact = ({ width, height }: Size): boolean => width < 560 || height < 300;
+const isNarrow = ({ width }: Size): boolean => width < 560;
+export const isCompact = (size: Size): boolean => isNarrow(size) || size.height < 300;
 /** Whether there is so little room that gaps and bars get their smallest sizes. */
 export const isTight = (size: Size): boolean => isCompact(size) || size.height < 480;
 
@@ -60,16 +66,20 @@ interface Level extends WorkerLevel {
   readonly folded: boolean;
   /** Whether the Services get only one row. */
   readonly hasFewServices?: boolean;
+  /** Whether nodes are side by side even on a phone, which takes less height. */
+  readonly hasColumns?: boolean;
 }
 
 /** A larger cluster scrolls instead of leaving nodes out. */
 export const MAX_FITTED_NODES = 12;
+/** The number of cards with pod names that fit side by side on a phone. */
+const PHONE_COLUMNS = 3;
 
 /** Lays out the control plane, the worker nodes and the traffic from top to bottom, at the richest level that fits. */
 export function layoutStage(input: LayoutInput): Layout {
   const { fold = 'open', size } = input;
-  const first = arrange(input, { folded: fold === 'folded' });
-  // On a phone, a card needs room for a failure's status. Elsewhere it should keep its components too.
+  const first = arrange(input, { folded: fold === 'folded' || (fold !== 'open' && isNarrow(size)) });
+  // On a small stage, a card needs room for a failure's status. Elsewhere it should keep its components too.
   const least = first.compact ? WITH_FOOTER_HEIGHT : WITH_DAEMONS.height;
   const isCramped = fold === 'auto' && [...first.nodes.values()].some(({ height }) => height < least);
   if (!isCramped && first.height <= size.height) return first;
@@ -82,15 +92,19 @@ export function layoutStage(input: LayoutInput): Layout {
 }
 
 /** From the richest to the poorest: lower cards, fewer Services, no zones, and then one node fewer at a time. */
-function* levelsOf({ workers, subjects = [] }: LayoutInput, folded: boolean): Generator<Level> {
+function* levelsOf({ workers, namesZones, subjects = [] }: LayoutInput, folded: boolean): Generator<Level> {
   if (workers.length > MAX_FITTED_NODES) return;
   yield { folded };
   yield { folded, isLow: true };
-  yield { folded, isLow: true, hasFewServices: true };
+  const least = { folded, isLow: true, hasFewServices: true };
+  yield least;
+  if (namesZones) yield { ...least, hasColumns: true };
+  yield { ...least, hidden: [] };
+  if (workers.length <= PHONE_COLUMNS) yield { ...least, hidden: [], hasColumns: true };
   const names = workers.map(({ name }) => name).sort(compareNames);
   const ranked = [...new Set([...subjects.filter((name) => names.includes(name)), ...names])];
-  for (let count = ranked.length; count > 0; count--)
-    yield { folded, isLow: true, hasFewServices: true, hidden: ranked.slice(count).sort(compareNames) };
+  for (let count = ranked.length - 1; count > 0; count--)
+    yield { ...least, hidden: ranked.slice(count).sort(compareNames) };
 }
 
 function arrange(given: LayoutInput, { folded, hasFewServices = false, ...level }: Level): Layout {
@@ -98,25 +112,25 @@ function arrange(given: LayoutInput, { folded, hasFewServices = false, ...level 
   const { width, height } = input.size;
   const compact = isCompact(input.size);
   const tight = isTight(input.size);
-  const [laneHeight, networkGap] = tight ? [22, compact ? 8 : 14] : [30, 18];
+  const count = input.workers.length;
+  const hasRows = isNarrow(input.size) && !level.hasColumns && count > 0 && count <= MAX_FITTED_NODES;
+  const hasList = hasRows && Boolean(level.hidden?.length);
+  const [laneHeight, networkGap] = tight ? [hasList ? 26 : 22, compact ? 8 : 14] : [30, 18];
   const trafficHeight = layoutTraffic(input, width, 0, compact, tight).bottom;
   const below = laneHeight + networkGap + trafficHeight;
   const controlPlane = folded ? layoutFolded(input, width) : controlPlaneOf(input, height - below);
   const lane = { x: 0, y: bottomOf(controlPlane.frame), width, height: laneHeight };
   const area = { x: 0, y: bottomOf(lane), width, height: height - lane.y - below };
-  const { bottom: workersBottom, ...workers } = layoutWorkers(
-    input.workers,
-    area,
-    tight,
-    input.detailed || input.namesZones === true,
-    level,
-  );
+  const { bottom: workersBottom, ...workers } = hasRows
+    ? layoutNodeRows(input, area, level)
+    : layoutWorkers(input.workers, area, tight, input.detailed || input.namesZones === true, level);
   const { bottom, ...traffic } = layoutTraffic(input, width, workersBottom + networkGap, compact, tight);
   return {
     width: controlPlane.frame.width,
     height: bottom,
     compact,
-    lane,
+    hasRows,
+    lane: hasList ? { ...lane, width: workers.moreNodes!.rect.x } : lane,
     pending: pendingOf(controlPlane, lane),
     networkY: workersBottom + networkGap / 2,
     wires: wiresOf(controlPlane, workers, traffic, input),
@@ -134,7 +148,10 @@ function controlPlaneOf(input: LayoutInput, height: number): ControlPlane {
   const { min, max } = cardHeights(input, compact);
   const smallest = bottomOf(layoutControlPlane(input, width, min, compact, tight).frame);
   const count = input.workers.length;
-  const wanted = count > MOST_WHOLE_NODES ? Infinity : preferredHeight(count, width, compact);
+  const wanted =
+    count > MOST_WHOLE_NODES
+      ? Infinity
+      : Math.max(preferredHeight(count, width, compact), isNarrow(input.size) ? count * NODE_ROW.twoLines + 12 : 0);
   const spare = height - smallest - wanted;
   // The first 52 px make room for a whole decision and three workloads. Beyond that, the nodes get two thirds.
   const extra = Math.min(spare, 52) + Math.max(0, spare - 52) / 3;

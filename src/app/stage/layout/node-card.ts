@@ -1,4 +1,9 @@
-import { bottomOf, type Point, type Rect, type Size } from './geometry.ts';
+import { bottomOf, rightOf, type Point, type Rect, type Size } from './geometry.ts';
+
+export interface CardShape extends Size {
+  /** Whether the name is on the left and the pods are beside it, as on a phone. */
+  readonly isRow?: boolean;
+}
 
 /** The regions of a node's card, relative to its corner. A region is left out if the card is too small for it. */
 export interface NodeRegions {
@@ -26,8 +31,27 @@ export const TWO_ROW_FOOTER = 40;
 /** Where a node's name starts, after its status sign. */
 export const NAME_INSET = 22;
 
+/** The widths of a row's name plate and of a failure's status, and the heights for one line, two lines and request bars. */
+export const NODE_ROW = { plate: 98, status: 112, oneLine: 25, twoLines: 39, withBars: 80 };
+
+/** A failure's status is on the right of a row's pods, and the request bars are under them. */
+function rowRegions({ width, height }: Size, hasStatus: boolean): NodeRegions {
+  const header = { x: -1, y: -1, width: NODE_ROW.plate, height };
+  const inside = { x: NODE_ROW.plate + 2, y: 2, width: width - NODE_ROW.plate - 8, height: height - 6 };
+  const hasBars = !hasStatus && height >= NODE_ROW.withBars;
+  const pods = {
+    ...inside,
+    width: inside.width - (hasStatus ? NODE_ROW.status + 6 : 0),
+    height: inside.height - (hasBars ? 20 : 0),
+  };
+  const status = { ...inside, x: rightOf(inside) - NODE_ROW.status, width: NODE_ROW.status };
+  const footer = hasStatus ? status : hasBars && { ...inside, y: bottomOf(pods) + 3, height: 16 };
+  return { header, pods, textWidth: pods.width, lanes: [width - 2], ...(footer && { footer }) };
+}
+
 /** `hasStatus`: whether the footer must hold two lines of text, even if that takes space from the pods. */
-export function nodeRegions({ width, height }: Size, hasStatus = false): NodeRegions {
+export function nodeRegions({ width, height, isRow }: CardShape, hasStatus = false): NodeRegions {
+  if (isRow) return rowRegions({ width, height }, hasStatus);
   const padding = width >= 176 ? 7 : 4;
   // The card's border is 1 px wide.
   const row = (y: number, rowHeight: number): Rect => ({
@@ -55,8 +79,9 @@ export function nodeRegions({ width, height }: Size, hasStatus = false): NodeReg
 const NETWORKING = new Set(['kube-proxy', 'linux', 'coredns', 'ingress-nginx', 'nginx-gateway', 'webhook-certgen']);
 
 /** The point on a node's card where the messages of one of its processes start and end. */
-export function portOf(node: Rect, component: string): Point {
+export function portOf(node: Rect & CardShape, component: string): Point {
   const at = (share: number, y: number): Point => ({ x: Math.round(node.x + node.width * share), y });
+  if (node.isRow && !NETWORKING.has(component)) return at(component === 'kubelet' ? 0.3 : 0.5, node.y);
   if (NETWORKING.has(component))
     return at(component === 'kube-proxy' || component === 'linux' ? 0.7 : 0.85, bottomOf(node));
   const { header, daemons } = nodeRegions(node);

@@ -21,7 +21,7 @@ export function wiresOf(
     ...cardWires,
     ...[...nodes].map(([name, rect]): [string, Wire] => [
       name,
-      nodeWire(bar, rect, rect.y === firstRow, gap, labelEnds.get(name)),
+      nodeWire(bar, rect, rect.y === firstRow && !rect.isRow, gap, labelEnds.get(name)),
     ]),
     ...zoneWires(grid, bar),
     ...wired.map(({ id }): [string, Wire] => [id, outsideWire(bar, outside.get(id)!, rightOf(frame) + 4)]),

@@ -2,7 +2,7 @@ import { MOST_WHOLE_NODES } from '../../../protocol/index.ts';
 import { shortNames } from '../short-names.ts';
 import { bottomOf, clamp, equal, rightOf, splitColumns, type More, type Rect } from './geometry.ts';
 import { compareNames, fitsIn, MONO_WIDTH, nodeLabels, textWidth } from './names.ts';
-import { NAME_INSET } from './node-card.ts';
+import { NAME_INSET, type CardShape } from './node-card.ts';
 import { moved, nodeGrid, type NodeGrid } from './node-grid.ts';
 
 export interface Worker {
@@ -20,7 +20,7 @@ export interface Zone extends Rect {
 
 export interface Workers {
   /** The card of each worker node. Empty in a large cluster. */
-  readonly nodes: ReadonlyMap<string, Rect>;
+  readonly nodes: ReadonlyMap<string, Rect & CardShape>;
   /** The text in each card's name bar. No two are the same. */
   readonly nodeLabels: ReadonlyMap<string, string>;
   readonly moreNodes?: More;
@@ -52,7 +52,7 @@ const NAMED_WIDTH = 104;
 const MAX = { width: 460, height: 280 };
 const MIN_GRID_HEIGHT = 220;
 /** The space that a zone's frame takes above its nodes, and on their other sides. */
-const ZONE = { head: 24, padding: 4 };
+export const ZONE = { head: 24, padding: 4 };
 /** A zone's name leaves room for the first node's wire and for the power button. */
 const BESIDE_ZONE_NAME = 48;
 
@@ -83,12 +83,9 @@ export function layoutWorkers(
     const bottom = area.y + Math.ceil(grid.height);
     return { nodes: new Map(), nodeLabels: new Map(), gap, zones: [], grid: moved(grid, origin), bottom };
   }
-  // With one node per zone, the zones add nothing to a first look at the cluster.
-  const matters = !hidden && (namesZones || zones.length < workers.length);
-  const grouped =
-    matters && zones.length > 1 && zones.length <= columnsIn(area.width, NAMED_WIDTH + 2 * ZONE.padding, gap);
-  const shown = workers.flatMap(({ name }) => (hidden?.includes(name) ? [] : name)).sort(compareNames);
-  const groups: Zones = grouped ? zones : [['', hidden?.length ? [...shown, MORE] : shown]];
+  const shown = groupsOf(workers, namesZones, hidden, columnsIn(area.width, NAMED_WIDTH + 2 * ZONE.padding, gap));
+  const groups: Zones = hidden?.length ? [['', [...shown[0]![1], MORE]]] : shown;
+  const grouped = groups.length > 1;
   const { head, padding } = grouped ? ZONE : { head: 0, padding: 0 };
   const inner = { x: 0, y: area.y + head, width: area.width - 2 * padding * groups.length };
   const nodes = placeNodes(groups, { ...inner, height: area.height - head - padding }, gap, padding, isLow);
@@ -106,6 +103,20 @@ export function layoutWorkers(
     zones: grouped ? framesOf(zones, nodes, narrowest, area.y, bottom) : [],
     bottom,
   };
+}
+
+/** The nodes that are shown, by zone if there is room for the zones' frames, and otherwise as one group. */
+export function groupsOf(
+  workers: readonly Worker[],
+  namesZones: boolean,
+  hidden: WorkerLevel['hidden'],
+  maxZones: number,
+): Zones {
+  const zones = byZone(workers);
+  // With one node per zone, the zones add nothing to a first look at the cluster.
+  const matters = namesZones || zones.length < workers.length;
+  if (matters && !hidden && zones.length > 1 && zones.length <= maxZones) return zones;
+  return [['', workers.flatMap(({ name }) => (hidden?.includes(name) ? [] : name)).sort(compareNames)]];
 }
 
 /** Gives each group its own columns. `padding` is added on both sides of each group, outside the area's width. */
@@ -127,7 +138,7 @@ function placeNodes(groups: Zones, area: Rect, gap: number, padding: number, isL
   );
 }
 
-function framesOf(zones: Zones, cards: Workers['nodes'], cardWidth: number, y: number, bottom: number): Zone[] {
+export function framesOf(zones: Zones, cards: Workers['nodes'], cardWidth: number, y: number, bottom: number): Zone[] {
   const names = zones.map(([name]) => name);
   const labels = shortNames(names, fitsIn(cardWidth - BESIDE_ZONE_NAME));
   return zones.map(([name, nodes]) => {

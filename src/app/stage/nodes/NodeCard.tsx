@@ -24,6 +24,7 @@ type WorkerNode = Node<{
   readonly label: string;
   readonly width: number;
   readonly height: number;
+  readonly isRow: boolean;
 }>;
 
 const MARKS_HEIGHT = 20;
@@ -32,7 +33,7 @@ const place = ({ x, y, width, height }: Rect): CSSProperties => ({ left: x, top:
 
 /** A worker node: the kubelet and runtime at the top, pods in the middle, and kube-proxy at the bottom. */
 export const NodeCard = memo(function NodeCard({ data, dragging }: NodeProps<WorkerNode>) {
-  const { name, label, width, height } = data;
+  const { name, label, width, height, isRow } = data;
   const { world, highlight } = useAppStore();
   const machine = useStore(world.cell('machines', name));
   const view = nodeView(useStore(world.cell('objects', `nodes/${name}`)));
@@ -44,7 +45,7 @@ export const NodeCard = memo(function NodeCard({ data, dragging }: NodeProps<Wor
   const hinted = useStore(usePullHint(), (hint) => hint === name) && !dragging && !failure;
   const off = machine?.powered === false;
   const lost = isLost(machine, view) || failure !== undefined;
-  const { header, daemons, pods, footer, textWidth } = nodeRegions({ width, height }, hinted || failure !== undefined);
+  const { header, daemons, pods, footer, textWidth } = nodeRegions(data, hinted || failure !== undefined);
   const runtime = machine?.runtime ?? 'containerd';
   const shown = useStore(highlight, (state) => state.shown);
   // A card that is too small for its daemons still shows those that the guide names.
@@ -52,14 +53,15 @@ export const NodeCard = memo(function NodeCard({ data, dragging }: NodeProps<Wor
     (component) => shown.some((one) => refersTo(one, `${name}/${component}`)),
   );
   const podsLost = off ? 'dead' : lost && 'unreachable';
-  const exit = useMemo(() => exitOf({ width, height }), [width, height]);
+  const exit = useMemo(() => exitOf({ width, height, isRow }), [width, height, isRow]);
   const listed = useConcealed() ? { ...view, taints: [] } : view;
-  const marks = pods.height >= 56 && named.length === 0 ? marksOf(listed, pods.width) : [];
+  const marks = pods.height >= (isRow ? 2 * MARKS_HEIGHT : 56) && named.length === 0 ? marksOf(listed, pods.width) : [];
   const podsHeight = pods.height - (marks.length + named.length > 0 ? MARKS_HEIGHT : 0);
   const underPods = { x: pods.x, y: pods.y + podsHeight + 2, width: textWidth, height: MARKS_HEIGHT - 2 };
   const className = classNames(
     `node-card tone--${view.tone}`,
     (!daemons || width < 176) && 'node-card--small',
+    isRow && 'node-card--row',
     off && 'node-card--off',
     lost && 'node-card--lost',
     dragging && 'node-card--dragged',
@@ -70,7 +72,7 @@ export const NodeCard = memo(function NodeCard({ data, dragging }: NodeProps<Wor
   );
   return (
     <div className={className} style={{ width, height }}>
-      <NodeHeader name={name} label={label} view={view} off={off} failure={failure} rect={header} />
+      <NodeHeader name={name} label={label} view={view} off={off} failure={failure} rect={header} isRow={isRow} />
       {daemons && (
         <div className="node-card__daemons" style={place(daemons)}>
           <KubeletBadge machine={name} />

@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { Glyph } from '../../ui/index.ts';
+import { classNames } from '../class-names.ts';
 import { useShownVersion, VERSION_TAG_WIDTH, VersionTag } from '../components/VersionTag.tsx';
 import { Countdown } from '../failures/Countdown.tsx';
 import type { NodeFailure } from '../failures/node-failure.ts';
@@ -20,16 +21,19 @@ interface NodeHeaderProps {
   readonly off: boolean;
   readonly failure?: NodeFailure | undefined;
   readonly rect: Rect;
+  /** Whether it is a row's name plate, which has the status under the name if it is high enough. */
+  readonly isRow?: boolean;
 }
 
 /** If a label still doesn't fit, it keeps this many of its last characters, which tell it from its siblings. */
 const TAIL = 4;
 /** The number of a label's characters that a version tag leaves room for. */
 const SHORTEST_LABEL = 6;
+const STACKED_HEIGHT = 34;
 const [COUNTDOWN_WIDTH, RING_WIDTH, SIGN_WIDTH] = [42, 26, 16];
 
 /** A node's dark name bar: its name, and as much of its status and its Lease as there is room for. */
-export function NodeHeader({ name, label, view, off, failure, rect: { x, y, width, height } }: NodeHeaderProps) {
+export function NodeHeader({ name, label, view, off, failure, isRow, rect: { x, y, width, height } }: NodeHeaderProps) {
   const { t } = useTexts('stage');
   const { topology, settings } = useAppStore();
   const isBare = useStore(topology, (cluster) => cluster?.bare === true);
@@ -38,7 +42,8 @@ export function NodeHeader({ name, label, view, off, failure, rect: { x, y, widt
   const joining = off || isBare ? t('noNode') : t('booting');
   const word = view.status === 'joining' ? joining : view.status === 'Ready' ? t('ready') : t('notReady');
   const version = useShownVersion(view.kubeletVersion);
-  const beside = width - NAME_INSET - label.length * MONO_WIDTH - 8;
+  const isStacked = isRow === true && height >= STACKED_HEIGHT;
+  const beside = isStacked ? width : width - NAME_INSET - label.length * MONO_WIDTH - 8;
   const countdown = failure?.untilUs !== undefined && beside + SIGN_WIDTH >= COUNTDOWN_WIDTH && (
     <Countdown fromUs={failure.fromUs} untilUs={failure.untilUs} />
   );
@@ -46,12 +51,16 @@ export function NodeHeader({ name, label, view, off, failure, rect: { x, y, widt
   const needed = VERSION_TAG_WIDTH + (view.status === 'Ready' ? 0 : textWidth(word));
   const fits = beside + Math.max(0, label.length - SHORTEST_LABEL) * MONO_WIDTH >= needed;
   const tag = version && !countdown && fits && <VersionTag of="kubelet" version={version} />;
-  const hasRing = !failure && !tag && detailed && height >= 24 && beside >= textWidth(word) + RING_WIDTH;
+  const hasRing = !isRow && !failure && !tag && detailed && height >= 24 && beside >= textWidth(word) + RING_WIDTH;
   const free = beside - (countdown ? COUNTDOWN_WIDTH : tag ? VERSION_TAG_WIDTH : hasRing ? RING_WIDTH : 0);
   const whole = view.cordoned ? `${word},${t('cordoned')}` : word;
-  const status = [whole, word].find((text) => textWidth(text) <= free);
+  const status = [whole, word].find((text) => textWidth(text) <= free) ?? (isStacked && countdown ? word : undefined);
   return (
-    <div className="node-card__header" style={{ left: x, top: y, width, height }} title={whole}>
+    <div
+      className={classNames('node-card__header', isStacked && 'node-card__header--stacked')}
+      style={{ left: x, top: y, width, height }}
+      title={whole}
+    >
       {/* The name and the countdown matter more than the sign. */}
       {(!countdown || free >= 0) && (off ? <PowerOff size={12} aria-hidden="true" /> : <Glyph tone={view.tone} />)}
       <b className="node-card__name mono" title={name}>

@@ -1,19 +1,21 @@
-import type { Point, Size } from '../layout/geometry.ts';
-import { nodeRegions } from '../layout/node-card.ts';
+import type { Point } from '../layout/geometry.ts';
+import { nodeRegions, type CardShape } from '../layout/node-card.ts';
 import { lineStart, placeAt, type Grid } from './slots.ts';
 
 /** The way out of a node's card, relative to the corner of its pod field. */
 export interface LineExit {
   /** The card's bottom edge. */
   readonly depth: number;
+  /** Whether lines leave through the right edge instead. */
+  readonly isRow: boolean;
   /** The x coordinates at which lines can pass the text under the pods. */
   readonly lanes: readonly number[];
 }
 
-export function exitOf(card: Size): LineExit {
+export function exitOf(card: CardShape): LineExit {
   const { pods, lanes } = nodeRegions(card);
   // The card's border is 1 px wide.
-  return { depth: card.height - pods.y - 1, lanes: lanes.map((x) => x - pods.x) };
+  return { isRow: card.isRow === true, depth: card.height - pods.y - 1, lanes: lanes.map((x) => x - pods.x) };
 }
 
 /** How far under the pods a line turns, if there is room, and the distance between two Services' lines. */
@@ -23,11 +25,18 @@ const [DROP, PITCH] = [12, 3];
 export function podLine(
   { grid, taken, height }: { readonly grid: Grid; readonly taken: readonly number[]; readonly height: number },
   slot: number,
-  { depth, lanes }: LineExit,
+  { depth, lanes, isRow }: LineExit,
   service: number,
 ): Point[] {
   const { x, y, isBeside } = lineStart(grid, slot, taken);
   const lane = service % lanes.length;
+  if (isRow)
+    return [
+      { x, y },
+      { x, y: height + 1 },
+      { x: lanes[0]!, y: height + 1 },
+      { x: lanes[0]!, y: Math.round(depth / 2) },
+    ];
   const under = placeAt(grid, Math.max(...taken)).y + grid.height;
   const turn = under + Math.max(1, Math.min(DROP, Math.ceil((height - under) / 2)) - lane * PITCH);
   return [

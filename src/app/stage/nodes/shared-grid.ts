@@ -42,6 +42,5 @@ export function useSharedGrid({ nodes }: Layout): SharedGrid | undefined {
 export function useSharedField(node: string, needed: number, field: Field): Field {
   const { grid, places } = useContext(SharedGridContext) ?? {};
   useLayoutEffect(() => places?.setState({ [node]: needed }), [places, node, needed]);
-  if (!grid || node === '') return field;
-  return { width: Math.min(field.width, grid.field.width), height: field.height, minLevel: grid.level };
+  return grid && node !== '' ? { ...field, usual: grid } : field;
 }

@@ -86,7 +86,7 @@ test("a node with few pods draws them at the size of the fullest node's", () => 
   const field = { width: 104, height: 120 };
   for (let most = 1; most <= 60; most++) {
     const { level, width, height } = gridFor(most, field);
-    expect(nextGrid(gridFor(1, field), 1, { ...field, minLevel: level })).toMatchObject({ width, height });
+    expect(nextGrid(gridFor(1, field), 1, { ...field, usual: { level, width } })).toMatchObject({ width, height });
   }
 });
 

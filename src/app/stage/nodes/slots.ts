@@ -74,8 +74,8 @@ const sizes: readonly {
 export interface Field {
   readonly width: number;
   readonly height: number;
-  /** The lowest `level` that its pods may have. */
-  readonly minLevel?: number;
+  /** The size that its pods have, unless they need a smaller one. */
+  readonly usual?: Pick<Grid, 'level' | 'width'>;
 }
 
 export interface Grid {
@@ -94,7 +94,16 @@ export interface Grid {
 
 /** The largest pod size at which `places` pods fit in a field. If even dots don't fit, see `visibleSlots`. */
 export function gridFor(places: number, field: Field): Grid {
-  const grids = sizes.map(({ size, width, maxWidth, height, gap, minColumns = 1 }, level) => {
+  const grids = sizes.map((one, level) => {
+    const { usual } = field;
+    const {
+      size,
+      width,
+      maxWidth,
+      height,
+      gap,
+      minColumns = 1,
+    } = level === usual?.level ? { ...one, width: usual.width, maxWidth: usual.width, minColumns: 1 } : one;
     const gutter = size === 'dot' ? gap : size === 'suffix' ? 4 : 6;
     const columns = Math.max(1, Math.floor((field.width + gutter) / (width + gutter)));
     const stretched = Math.min(maxWidth, Math.floor((field.width + gutter) / columns) - gutter);
@@ -110,7 +119,7 @@ export function gridFor(places: number, field: Field): Grid {
       rows: stretched < width || columns < minColumns ? 0 : Math.floor((field.height + gap) / (height + gap)),
     };
   });
-  return grids.slice(field.minLevel).find(({ columns, rows }) => columns * rows >= places) ?? grids.at(-1)!;
+  return grids.slice(field.usual?.level).find(({ columns, rows }) => columns * rows >= places) ?? grids.at(-1)!;
 }
 
 /** The width of the count of the pods that have no room. */
@@ -152,7 +161,8 @@ export function nextGrid(before: Grid, places: number, field: Field): Grid {
 }
 
 export const isSameField = (a: Field, b: Field): boolean => a.width === b.width && a.height === b.height;
-const isSame = (a: Grid, b: Grid): boolean => isSameField(a.field, b.field) && a.level === b.level;
+const isSame = (a: Grid, b: Grid): boolean =>
+  isSameField(a.field, b.field) && a.level === b.level && a.width === b.width;
 
 /** The top left corner of a slot in the field. */
 export const placeAt = (

@@ -62,9 +62,13 @@ export const RequestsNode = memo(function RequestsNode({
         {[...new Map([...routed, ...used])].map(([d, works]) => (
           <path key={d} d={d} className={works ? undefined : 'requests__unserved'} />
         ))}
-        {[...drawn].reverse().map(([key, path]) => (
-          <EndpointLine key={key} path={path} attached={endpoints.includes(path)} />
-        ))}
+        {/* A stretch that working lines share with a failed one isn't red. */}
+        {[...drawn]
+          .reverse()
+          .sort(([, a], [, b]) => Number(b.backend.dead) - Number(a.backend.dead))
+          .map(([key, path]) => (
+            <EndpointLine key={key} path={path} attached={endpoints.includes(path)} />
+          ))}
       </svg>
       {[...new Map(failures.map((at) => [`${at.x} ${at.y}`, at]))].map(([key, { x, y }]) => (
         <i key={key} className="request-failure" style={{ left: x, top: y }} aria-hidden="true" data-text="✕" />

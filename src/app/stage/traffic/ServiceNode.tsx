@@ -41,7 +41,8 @@ export const ServiceNode = memo(function ServiceNode({
   const deadStatus = t(wide ? 'service.dead' : 'service.deadShort', { count: ready, answer: ready - dead });
   const status = dead > 0 ? deadStatus : t('service.answers', { count: ready });
   // Narrow cards all show a fraction, whatever their names, so that they can be compared.
-  const hasWord = (isAlone || width >= MIN_WIDTH_FOR_WORD) && free >= STATUS_WIDTH;
+  const hasWord =
+    (isAlone || width >= MIN_WIDTH_FOR_WORD) && free >= STATUS_WIDTH + (dead > 0 && ready > 9 ? textWidth('00') : 0);
   const count = hasWord ? status : `${ready - dead}/${expected}`;
   return (
     <div

@@ -34,9 +34,9 @@ const [MAX_LINED_PODS, MAX_LINED_NODES] = [12, 12];
 type Lines = 'pods' | 'nodes' | 'none';
 
 /** Lines reach the pods if these are few and large, and all nodes are directly above the Services. */
-export function linesFor({ nodes }: Layout, backends: readonly Backend[], arePodsSmall: boolean): Lines {
+export function linesFor({ nodes, hasRows }: Layout, backends: readonly Backend[], arePodsSmall: boolean): Lines {
   const cards = [...nodes.values()];
-  if (cards.some(({ y }) => y !== cards[0]!.y)) return nodes.size > MAX_LINED_NODES ? 'none' : 'nodes';
+  if (hasRows || cards.some(({ y }) => y !== cards[0]!.y)) return nodes.size > MAX_LINED_NODES ? 'none' : 'nodes';
   return arePodsSmall || backends.filter(({ hasLine }) => hasLine).length > MAX_LINED_PODS ? 'nodes' : 'pods';
 }
 

@@ -9,7 +9,7 @@ import { clearOfText, entryLine, INSET, usersLine } from './traffic-lines.ts';
 /** The path from a Service to one of its backends. */
 export interface EndpointPath {
   readonly backend: Backend;
-  /** From the Service's top edge to the node's bottom edge. */
+  /** From the Service's top edge to the node's bottom edge, or to a row's right edge. */
   readonly line: readonly Point[];
   /** From there to the pod. */
   readonly inside: readonly Point[];
@@ -45,6 +45,18 @@ export function endpointPaths(
     const exit = inside[0]!;
     const x = clamp(exit.x, service.x + INSET, rightOf(service) - INSET);
     const y = layout.networkY + ((services.indexOf(backend.service) + 1) % 3) * 3 - 3;
+    if (node.isRow) {
+      const [start, edge] = [rightOf(service) - INSET, rightOf(node)];
+      const margin = edge + layout.gap / 2;
+      const line = [
+        { x: start, y: service.y },
+        { x: start, y },
+        { x: margin, y },
+        { x: margin, y: exit.y },
+        { x: edge, y: exit.y },
+      ];
+      return [{ backend, inside, line }];
+    }
     const hasNodeBelow = [...layout.nodes.values(), layout.moreNodes?.rect].some(
       (other) => other?.x === node.x && other.y > node.y,
     );
