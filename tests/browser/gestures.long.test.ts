@@ -80,10 +80,13 @@ test('with a mouse', async () => {
   );
 
   const before = (await node(page, 'node-1').boundingBox())!;
+  const fit = page.getByRole('button', { name: 'Fit the stage' });
+  expect(await fit.count()).toBe(0);
   const ground = { x: before.x + before.width + 8, y: before.y + 60 };
   await mouseDrag(page, ground, { x: ground.x + 40, y: ground.y + 30 });
   const moved = (await node(page, 'node-1').boundingBox())!;
   expect([Math.round(moved.x - before.x), Math.round(moved.y - before.y)]).toEqual([40, 30]);
+  await fit.waitFor();
   await page.mouse.wheel(0, -300);
   await expect.poll(async () => (await node(page, 'node-1').boundingBox())!.width).toBeGreaterThan(before.width);
 
@@ -131,7 +134,7 @@ test('with fingers, on a phone', async () => {
   const menu = page.getByRole('menu');
   const sheet = page.getByRole('complementary', { name: 'Inspector' });
 
-  // After the first command, the control plane has folded to give the nodes its room.
+  // The control plane is folded to give the nodes its room.
   await page.getByRole('button', { name: 'Control plane', expanded: false }).tap();
   await node(page, 'kube-scheduler').tap();
   await sheet.getByRole('heading', { name: 'kube-scheduler' }).waitFor();

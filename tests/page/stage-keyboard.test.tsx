@@ -46,7 +46,8 @@ test('selected nodes are powered off together, and selected pods are deleted tog
   expect(within(nodes).getByRole('status')).toHaveTextContent(/^2 nodes$/);
   await find('button', 'Cordon', nodes);
   await app.user.click(within(nodes).getAllByRole('button', { name: /power/i })[0]!);
-  await shows('fault power-off node-1,node-3');
+  for (const node of ['node-1', 'node-3']) await card(`${node} (powered off)`);
+  expect(document.body).not.toHaveTextContent('fault power-off');
   expect(nodes).not.toBeInTheDocument();
 
   (await podOn('node-2')).focus();

@@ -8,6 +8,7 @@ import { store, useConcealed, useLocked, voidsStorm } from '../state/index.ts';
 import { AMONG_NODES, mostZoom } from './large-cluster/levels.ts';
 import type { LargeClusterOnStage } from './large-cluster/useLargeCluster.ts';
 import { classNames } from './class-names.ts';
+import { MAX_FITTED_NODES } from './layout/layout.ts';
 import type { Routes } from './layout/route.ts';
 import { viewportOf, type Viewport } from './layout/viewport.ts';
 import { graphOf, nodeTypes } from './graph.ts';
@@ -69,7 +70,11 @@ export function ClusterView({ minText, isReadOnly, bar }: ClusterViewProps) {
   const element = useRef<HTMLDivElement>(null);
   const size = useStageSize(element);
   const involved = useInvolved();
-  const viewport = useMemo(() => size && viewportOf(size, minText), [size, minText]);
+  const hasTray = useStore(store().world.poweredOff.cell(''), (names) => names.length > 0);
+  const hasMessageLegend = useStore(store().settings, ({ instruments }) => instruments);
+  const mayScroll = useStore(store().world.machinesByRole.cell('worker'), (names) => names.length > MAX_FITTED_NODES);
+  const hasButtons = mayScroll || (!isReadOnly && (hasTray || hasMessageLegend));
+  const viewport = useMemo(() => size && viewportOf(size, minText, hasButtons), [size, minText, hasButtons]);
   return (
     <div ref={element} className="cluster-view">
       <InvolvedContext value={involved}>
@@ -163,7 +168,9 @@ function Graph({ routes, viewport, watching }: SizedProps & { readonly routes: R
         />
         {fit.overflows && <div className="stage__toolbar" style={{ height: viewport.toolbar }} />}
         <MessageLayer routes={drag.routes} watching={watching} />
-        <ViewButtons onReset={fit.reset} onMore={fit.hasMoreBelow ? fit.scrollDown : undefined} />
+        {(fit.overflows || fit.isMoved || layout.grid) && (
+          <ViewButtons onReset={fit.reset} onMore={fit.hasMoreBelow ? fit.scrollDown : undefined} />
+        )}
         {!watching && <Tray ref={drag.tray} open={isDragging} over={over} held={drag.routes.layout.held} />}
         {!layout.hasRows && <WorkloadLegend style={{ height: viewport.toolbar }} zoom={viewport.zoom} />}
         {taken && <NodesGhost {...taken} />}

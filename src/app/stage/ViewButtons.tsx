@@ -1,4 +1,6 @@
 import { useReactFlow } from '@xyflow/react';
+import type { MouseEvent } from 'react';
+import { flushSync } from 'react-dom';
 import { useTexts } from '../i18n/index.ts';
 import { Icon, IconButton } from '../ui/index.ts';
 
@@ -11,6 +13,12 @@ interface ViewButtonsProps {
 export function ViewButtons({ onReset, onMore }: ViewButtonsProps) {
   const { t } = useTexts('stage');
   const { zoomIn, zoomOut } = useReactFlow();
+  const reset = ({ currentTarget }: MouseEvent): void => {
+    const stage = currentTarget.closest<HTMLElement>('.stage');
+    flushSync(onReset);
+    // The buttons are removed once everything is in sight.
+    if (!currentTarget.isConnected) stage?.focus({ preventScroll: true });
+  };
   return (
     <div className="view-buttons">
       {onMore && (
@@ -24,7 +32,7 @@ export function ViewButtons({ onReset, onMore }: ViewButtonsProps) {
       <IconButton label={t('zoomOut')} className="view-buttons__zoom" onClick={() => void zoomOut()}>
         <Icon name="minus" size={14} />
       </IconButton>
-      <IconButton label={t('fit')} onClick={onReset}>
+      <IconButton label={t('fit')} onClick={reset}>
         <Icon name="fit" size={14} />
       </IconButton>
     </div>

@@ -20,6 +20,8 @@ interface Fit {
   readonly overflows: boolean;
   /** Whether content is hidden below the default view. */
   readonly hasMoreBelow: boolean;
+  /** Whether the user has panned or zoomed. */
+  readonly isMoved: boolean;
   /** Returns to the default view. */
   readonly reset: () => void;
   readonly scrollDown: () => void;
@@ -43,11 +45,13 @@ export function useFit(layout: Layout, viewport: Viewport): Fit {
   const scroll = Math.min(wanted, maxScroll);
   const { x, y, zoom } = defaultView(layout, viewport, scroll);
   const moved = useRef(false);
+  const [isMoved, setMoved] = useState(false);
   const shownScroll = useRef(scroll);
   useLayoutEffect(() => {
     const scrolled = shownScroll.current !== scroll;
     shownScroll.current = scroll;
     if (scrolled) moved.current = false;
+    setMoved(moved.current);
     if (!moved.current) void setViewport({ x, y, zoom }, { duration: scrolled && !isStill() ? SCROLL_MS : 0 });
   }, [setViewport, x, y, zoom, scroll]);
   // A step with subjects of its own doesn't keep the position that the previous step left.
@@ -58,11 +62,13 @@ export function useFit(layout: Layout, viewport: Viewport): Fit {
       // Without an event, the page itself moved the view.
       if (event !== null && (view.zoom !== zoom || Math.hypot(view.x - x, view.y - y) > DRAG_THRESHOLD))
         moved.current = true;
+      setMoved(moved.current);
     },
     [x, y, zoom],
   );
   const reset = (): void => {
     moved.current = false;
+    setMoved(false);
     setScroll(home);
     void setViewport(defaultView(layout, viewport, home));
   };
@@ -70,6 +76,7 @@ export function useFit(layout: Layout, viewport: Viewport): Fit {
     view: { x, y, zoom },
     overflows: maxScroll > 0,
     hasMoreBelow: scroll < maxScroll - 4,
+    isMoved,
     reset,
     scrollDown: () => setScroll(Math.min(maxScroll, scroll + viewport.size.height * 0.7)),
     onMove,

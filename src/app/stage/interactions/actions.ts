@@ -2,21 +2,21 @@ import type { FaultType } from '../../../protocol/index.ts';
 import type { ViewName } from '../../../protocol/views.ts';
 import { dataViewOf, namespaceFlag, store, splitObjectKey, type Target, type View } from '../../state/index.ts';
 
-/** Runs a fault and shows the equivalent script command in a notice. */
+/** Runs a fault. Only an error gets a notice, because the stage shows the effect. */
 export function fault(
   type: FaultType,
   target: string,
   extra: { readonly peer?: string; readonly extraMs?: number; readonly percent?: number } = {},
 ): void {
   const words = [`fault ${type} ${target}`, ...Object.entries(extra).map(([name, value]) => `${name}=${value}`)];
-  void store().actAndNotify({ type: 'fault', fault: type, target, ...extra }, words.join(' '));
+  void store().actAndNotify({ type: 'fault', fault: type, target, ...extra }, words.join(' '), true);
 }
 
 /** Runs the same fault on several machines at once. */
 export function strikeAll(type: FaultType, names: readonly string[]): void {
   const [target] = names;
   if (names.length === 1 && target !== undefined) return fault(type, target);
-  void store().actAndNotify({ type: 'fault', fault: type, target: names }, `fault ${type} ${names.join(',')}`);
+  void store().actAndNotify({ type: 'fault', fault: type, target: names }, `fault ${type} ${names.join(',')}`, true);
 }
 
 export function kubectl(line: string): void {

@@ -6,7 +6,7 @@ export interface Viewport {
   readonly zoom: number;
   /** The space on the left and right of the content, in CSS pixels. */
   readonly margin: number;
-  /** The height of the strip at the bottom for the power-off tray and the view buttons, in CSS pixels. */
+  /** The height of the strip at the bottom for the tray, the legends and the view buttons, in CSS pixels. */
   readonly toolbar: number;
   /** What is left for the content, in stage pixels. */
   readonly size: Size;
@@ -35,12 +35,18 @@ export const leastZoom = (minText = STAGE_TEXT): number => Math.ceil((100 * minT
 /** How much a room magnifies a drawing that fills it at any scale. */
 export const naturalScale = ({ width, height }: Size): number => Math.max(1, Math.min(width / 930, height / 540));
 
-/** `minText` is the `presentedTextSize` while presenting. The layout then drops detail or scrolls to keep it. */
-export function viewportOf({ width, height }: Size, minText: number | undefined): Viewport {
+/** The height of the bottom strip with buttons in it, and with only text, in CSS pixels. */
+const STRIP = { buttons: 28, text: 16 };
+
+/**
+ * `minText` is the `presentedTextSize` while presenting. The layout then drops detail or scrolls to keep it. A phone's
+ * strip is low unless it `hasButtons`. A wider one keeps room for the tray, so that nothing moves when a node fails.
+ */
+export function viewportOf({ width, height }: Size, minText: number | undefined, hasButtons = true): Viewport {
   const base = minText ? PRESENTED : NATURAL;
   const zoom = Math.max(leastZoom(minText), Math.min(width / base.width, height / base.height, minText ? 3 : 1.5));
   const margin = width < 560 ? 6 : 10;
-  const toolbar = height < 170 ? 0 : width < 560 || height < 480 ? 28 : 32;
+  const toolbar = height < 170 ? 0 : width < 560 && !hasButtons ? STRIP.text : STRIP.buttons;
   const size = {
     width: Math.max(280, Math.floor((width - 2 * margin) / zoom)),
     height: Math.floor((height - toolbar - TOP_MARGIN - 2) / zoom),
