@@ -9,9 +9,9 @@ import { controlPlaneFigure, FOCUSES } from '../../src/app/views/control-plane/d
 import { controlPlaneTexts } from '../../src/app/views/control-plane/text/index.ts';
 import { configFacts } from '../../src/app/views/data/config-facts.ts';
 import { desiredFacts } from '../../src/app/views/data/desired-facts.ts';
-import { drawConfig } from '../../src/app/views/data/draw-config.ts';
-import { drawDesired } from '../../src/app/views/data/draw-desired.ts';
-import { drawStorage } from '../../src/app/views/data/draw-storage.ts';
+import { configFigure } from '../../src/app/views/data/draw-config.ts';
+import { desiredFigure } from '../../src/app/views/data/draw-desired.ts';
+import { storageFigure } from '../../src/app/views/data/draw-storage.ts';
 import { storageFacts } from '../../src/app/views/data/storage-facts.ts';
 import { dataViewTexts } from '../../src/app/views/data/text/index.ts';
 import { fit } from '../../src/app/views/drawing/fit.ts';
@@ -19,9 +19,9 @@ import type { Drawing, Room } from '../../src/app/views/drawing/model.ts';
 import { readHistory } from '../../src/app/views/history/facts.ts';
 import { historyFigure } from '../../src/app/views/history/layout.ts';
 import { historyTexts } from '../../src/app/views/history/text/index.ts';
-import { drawRequest } from '../../src/app/views/network/draw-request.ts';
-import { drawRoutes } from '../../src/app/views/network/draw-routes.ts';
-import { drawService } from '../../src/app/views/network/draw-service.ts';
+import { requestFigure } from '../../src/app/views/network/draw-request.ts';
+import { routesFigure } from '../../src/app/views/network/draw-routes.ts';
+import { serviceFigure } from '../../src/app/views/network/draw-service.ts';
 import { follow } from '../../src/app/views/network/follow.ts';
 import { journeyOf, peersOf } from '../../src/app/views/network/journey.ts';
 import { subjectService } from '../../src/app/views/network/services.ts';
@@ -54,10 +54,15 @@ function drawNetwork({ snapshot, requests }: Scene, room: Room): Drawing | undef
   const { request } = follow(undefined, requests, snapshot);
   if (request) {
     const journey = journeyOf(request, snapshot);
-    return drawRequest(journey, peersOf(journey, requests, snapshot), world, room, { at: undefined, go: ignore });
+    const peers = peersOf(journey, requests, snapshot);
+    return fit(requestFigure({ world, journey, peers, stepper: { at: undefined, go: ignore } }), room);
   }
   const [router, service] = [subjects.find(isRouter), subjectService(snapshot, undefined)];
-  return router ? drawRoutes(world, router, room) : service ? drawService(snapshot, service, room) : undefined;
+  return router
+    ? fit(routesFigure(world, router), room)
+    : service
+      ? fit(serviceFigure(snapshot, service), room)
+      : undefined;
 }
 
 /** Each view's layout, without its controls. Undefined if the view would be empty. */
@@ -89,15 +94,15 @@ const views: Readonly<Record<ViewName, (scene: Scene, room: Room) => Drawing | u
   },
   storage({ snapshot }, room) {
     const facts = storageFacts(snapshot);
-    return facts && drawStorage(facts, snapshot.world, room);
+    return facts && fit(storageFigure(facts, snapshot.world), room);
   },
   desired({ snapshot }, room) {
     const facts = desiredFacts(snapshot);
-    return facts && drawDesired(facts, snapshot.world, room);
+    return facts && fit(desiredFigure(facts, snapshot.world), room);
   },
   config({ snapshot }, room) {
     const facts = configFacts(snapshot);
-    return facts && drawConfig(facts, snapshot.world, room);
+    return facts && fit(configFigure(facts, snapshot.world), room);
   },
 };
 

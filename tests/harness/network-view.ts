@@ -1,7 +1,7 @@
 import { detailsOf } from '../../src/app/state/index.ts';
-import type { Drawing, Room } from '../../src/app/views/drawing/model.ts';
+import type { Figure } from '../../src/app/views/drawing/model.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
-import { drawRequest } from '../../src/app/views/network/draw-request.ts';
+import { requestFigure } from '../../src/app/views/network/draw-request.ts';
 import { follow, type Following } from '../../src/app/views/network/follow.ts';
 import { journeyOf, peersOf } from '../../src/app/views/network/journey.ts';
 import type { TestCluster } from './random-cluster.ts';
@@ -13,8 +13,9 @@ export async function followNow({ store }: TestCluster, before?: Following): Pro
   return follow(before, recent ?? [], snapshot);
 }
 
-export function drawFollowed({ store }: TestCluster, { request, recent }: Following, room: Room, at?: number): Drawing {
+export function followedFigure({ store }: TestCluster, { request, recent }: Following, at?: number): Figure {
   const snapshot = snapshotOf(store);
   const journey = journeyOf(request!, snapshot);
-  return drawRequest(journey, peersOf(journey, recent, snapshot), store.world, room, { at, go: () => {} });
+  const peers = peersOf(journey, recent, snapshot);
+  return requestFigure({ world: store.world, journey, peers, stepper: { at, go: () => {} } });
 }

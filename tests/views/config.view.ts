@@ -1,14 +1,14 @@
 import { expect } from 'vitest';
 import { configFacts } from '../../src/app/views/data/config-facts.ts';
-import { drawConfig } from '../../src/app/views/data/draw-config.ts';
+import { configFigure } from '../../src/app/views/data/draw-config.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
 import type { ViewUnderTest } from './views.test.ts';
 
 export { dataViewTexts as texts } from '../../src/app/views/data/text/index.ts';
 
-export const draw: ViewUnderTest['draw'] = (snapshot, room) => {
+export const figure: ViewUnderTest['figure'] = (snapshot) => {
   const facts = configFacts(snapshot);
-  return facts && drawConfig(facts, snapshot.world, room);
+  return facts && configFigure(facts, snapshot.world);
 };
 
 export const needs = 'configmaps';

@@ -2,16 +2,17 @@ import { afterAll, expect, test } from 'vitest';
 import { changeLanguage } from '../../src/app/i18n/index.ts';
 import * as commands from '../../src/app/views/data/commands.ts';
 import { configFacts } from '../../src/app/views/data/config-facts.ts';
-import { drawConfig } from '../../src/app/views/data/draw-config.ts';
+import { configFigure } from '../../src/app/views/data/draw-config.ts';
 import { desiredFacts } from '../../src/app/views/data/desired-facts.ts';
-import { drawDesired } from '../../src/app/views/data/draw-desired.ts';
-import { drawStorage } from '../../src/app/views/data/draw-storage.ts';
+import { desiredFigure } from '../../src/app/views/data/draw-desired.ts';
+import { storageFigure } from '../../src/app/views/data/draw-storage.ts';
 import { storageFacts } from '../../src/app/views/data/storage-facts.ts';
 import { dataViewTexts } from '../../src/app/views/data/text/index.ts';
-import type { Drawing, Room } from '../../src/app/views/drawing/model.ts';
+import type { Drawing, Figure } from '../../src/app/views/drawing/model.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
 import { workers } from '../../src/protocol/topology.ts';
-import { defectsOf, itemsOf, rooms, textsOf } from '../harness/drawing.ts';
+import { itemsOf, rooms, textsOf } from '../harness/drawing.ts';
+import { fitAndOpen } from '../harness/fit-and-open.ts';
 import { startCluster } from '../harness/random-cluster.ts';
 
 await changeLanguage('en');
@@ -21,15 +22,12 @@ const { store, apply, kubectl, wait, close } = await startCluster(topology);
 afterAll(close);
 const { world } = store;
 
-function inEveryRoom(draw: (room: Room) => Drawing): Drawing {
-  for (const room of Object.values(rooms)) expect(defectsOf(draw(room))).toEqual([]);
-  return draw(rooms.laptopWithTerminal);
-}
+const inEveryRoom = (figure: Figure): Drawing => fitAndOpen(figure, rooms.laptopWithTerminal);
 
 const claim = () => storageFacts(snapshotOf(store))!;
 const settings = () => configFacts(snapshotOf(store))!;
-const storage = () => inEveryRoom((room) => drawStorage(claim(), world, room));
-const config = () => inEveryRoom((room) => drawConfig(settings(), world, room));
+const storage = () => inEveryRoom(storageFigure(claim(), world));
+const config = () => inEveryRoom(configFigure(settings(), world));
 const filesIn = (drawing: Drawing) =>
   itemsOf(drawing, 'text').flatMap(({ text, struck }) => (text.endsWith('.txt') ? `${struck ? '-' : ''}${text}` : []));
 const held = () =>
@@ -51,7 +49,7 @@ test("a disk follows its pod with its files, and an emptyDir doesn't", async () 
   const before = storage();
   expect(before.sentences[0]).toBe(`The disk is attached to ${from}.`);
   expect(filesIn(before)).toEqual(['draft.txt', 'note-1.txt', 'note-1.txt']);
-  expect(before.height).toBe(rooms.laptopWithTerminal.height);
+  expect(before.omitted).toEqual({});
 
   await kubectl(`kubectl cordon ${from}`);
   await kubectl('kubectl delete pod -l app=notes --wait=false');
@@ -59,14 +57,23 @@ test("a disk follows its pod with its files, and an emptyDir doesn't", async () 
   expect(storage().sentences[0]).toBe(`The disk was detached from ${from} and attached to ${to}, with its files.`);
   expect(filesIn(storage()).sort()).toEqual(['-draft.txt', 'note-1.txt', 'note-1.txt']);
   // On a phone, the disk and the node that has it are in sight.
-  const onPhone = itemsOf(drawStorage(claim(), world, rooms.phone), 'thing');
+  const onPhone = itemsOf(fitAndOpen(storageFigure(claim(), world), rooms.phone), 'thing');
   const inSight = onPhone.filter(({ y, height }) => y + height <= rooms.phone.height).map(({ name }) => name);
   expect(inSight).toEqual(expect.arrayContaining(['Disk', to]));
 
   world.seekTo(beforeUs);
   const past = storageFacts({ ...snapshotOf(store), atUs: beforeUs })!;
-  expect(drawStorage(past, world, rooms.laptopWithTerminal).sentences).toEqual(before.sentences);
+  expect(fitAndOpen(storageFigure(past, world), rooms.laptopWithTerminal).sentences).toEqual(before.sentences);
   world.seekTo(Infinity);
+});
+
+test('files and pods that have no room are counted', async () => {
+  await kubectl('kubectl exec deploy/notes -- touch /data/a /data/b /data/c /data/d /data/e /data/f /data/g');
+  await kubectl('kubectl scale deploy/notes --replicas=6');
+  await wait(10);
+  const drawing = fitAndOpen(storageFigure(claim(), world), rooms.phone);
+  expect(itemsOf(drawing, 'pod').length + drawing.omitted.pods!).toBe(claim().pods.length);
+  expect(textsOf(drawing).filter((text) => /^([a-g]|note-1.txt)$/.test(text)).length + drawing.omitted.files!).toBe(8);
 });
 
 test('deleting the claim deletes the disk', async () => {
@@ -106,7 +113,7 @@ test("a Secret's values are hidden, even when a pod has an old one", async () =>
 
 test('a workload that was scaled by hand differs from its file until the file is applied again', async () => {
   const manifest = await kubectl('kubectl create deployment drift --image=nginx --replicas=2 --dry-run=client -o yaml');
-  const said = () => inEveryRoom((room) => drawDesired(desiredFacts(snapshotOf(store))!, world, room)).sentences;
+  const said = () => inEveryRoom(desiredFigure(desiredFacts(snapshotOf(store))!, world)).sentences;
   store.view.setState({ subject: 'deployment/drift' });
   await apply(manifest);
   await kubectl('kubectl scale deployment drift --replicas=5');

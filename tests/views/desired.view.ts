@@ -1,14 +1,14 @@
 import { expect } from 'vitest';
 import { desiredFacts } from '../../src/app/views/data/desired-facts.ts';
-import { drawDesired } from '../../src/app/views/data/draw-desired.ts';
+import { desiredFigure } from '../../src/app/views/data/draw-desired.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
 import type { ViewUnderTest } from './views.test.ts';
 
 export { dataViewTexts as texts } from '../../src/app/views/data/text/index.ts';
 
-export const draw: ViewUnderTest['draw'] = (snapshot, room) => {
+export const figure: ViewUnderTest['figure'] = (snapshot) => {
   const facts = desiredFacts(snapshot);
-  return facts && drawDesired(facts, snapshot.world, room);
+  return facts && desiredFigure(facts, snapshot.world);
 };
 
 export const needs = 'deployments';

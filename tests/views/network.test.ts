@@ -1,18 +1,19 @@
 import { afterAll, expect, test } from 'vitest';
 import { changeLanguage, loadTexts } from '../../src/app/i18n/index.ts';
 import { detailsOf } from '../../src/app/state/index.ts';
-import type { Drawing, Room } from '../../src/app/views/drawing/model.ts';
+import type { Drawing, Figure } from '../../src/app/views/drawing/model.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
-import { drawModes } from '../../src/app/views/network/draw-modes.ts';
-import { drawRoutes } from '../../src/app/views/network/draw-routes.ts';
-import { drawService } from '../../src/app/views/network/draw-service.ts';
+import { modesFigure } from '../../src/app/views/network/draw-modes.ts';
+import { routesFigure } from '../../src/app/views/network/draw-routes.ts';
+import { serviceFigure } from '../../src/app/views/network/draw-service.ts';
 import { journeyOf } from '../../src/app/views/network/journey.ts';
 import { commandFor, OUTSIDE, type Program } from '../../src/app/views/network/send.ts';
 import { subjectService, suggestionsFor } from '../../src/app/views/network/services.ts';
 import { networkTexts } from '../../src/app/views/network/text/index.ts';
 import { workers } from '../../src/protocol/index.ts';
-import { defectsOf, itemsOf, rooms, textsOf } from '../harness/drawing.ts';
-import { drawFollowed, followNow } from '../harness/network-view.ts';
+import { itemsOf, rooms, textsOf } from '../harness/drawing.ts';
+import { fitAndOpen } from '../harness/fit-and-open.ts';
+import { followedFigure, followNow } from '../harness/network-view.ts';
 import { startCluster } from '../harness/random-cluster.ts';
 
 await changeLanguage('en');
@@ -44,11 +45,9 @@ async function look() {
   const following = await followNow(cluster);
   for (const language of ['ko', 'en'] as const) {
     await changeLanguage(language);
-    for (const [name, room] of Object.entries(rooms))
-      for (const step of [undefined, 0])
-        expect(defectsOf(drawFollowed(cluster, following, room, step)), name).toEqual([]);
+    for (const step of [undefined, 0]) fitAndOpen(followedFigure(cluster, following, step));
   }
-  const drawing = drawFollowed(cluster, following, rooms.desktop);
+  const drawing = fitAndOpen(followedFigure(cluster, following), rooms.desktop);
   const steps = itemsOf(drawing, 'thing').filter(({ name }) => name.startsWith('Step '));
   const pods = itemsOf(drawing, 'pod').map(({ name }) => name.split('-')[0]);
   return { steps: steps.map(({ description }) => description), texts: textsOf(drawing), pods, drawing };
@@ -67,16 +66,16 @@ test('suggests the addresses that exist, and rejects what is not an address', ()
 });
 
 /** Checks a picture in every room and language, and returns it in English on a laptop. */
-async function inEveryRoom(draw: (room: Room) => Drawing): Promise<Drawing> {
+async function inEveryRoom(figure: () => Figure): Promise<Drawing> {
   for (const language of ['ko', 'en'] as const) {
     await changeLanguage(language);
-    for (const [name, room] of Object.entries(rooms)) expect(defectsOf(draw(room)), name).toEqual([]);
+    fitAndOpen(figure());
   }
-  return draw(rooms.laptopWithTerminal);
+  return fitAndOpen(figure(), rooms.laptopWithTerminal);
 }
 
 test("an Ingress's rules lead to their Services and pods, and a broken rule says what users see", async () => {
-  const drawing = await inEveryRoom((room) => drawRoutes(world, 'ingresses/default/store', room));
+  const drawing = await inEveryRoom(() => routesFigure(world, 'ingresses/default/store'));
   expect(drawing.sentences).toEqual([
     'Ingress store: A controller of the class “nginx” handles it.',
     'Ingress store: shop.example/cart → cart:80. 1 pod is ready.',
@@ -87,20 +86,27 @@ test("an Ingress's rules lead to their Services and pods, and a broken rule says
 });
 
 test("kube-proxy's modes are side by side, and only the cluster's own is marked as in use", async () => {
-  const drawing = await inEveryRoom((room) => drawModes(world, 'services/default/shop', room));
+  const drawing = await inEveryRoom(() => modesFigure(world, 'services/default/shop'));
   const titles = itemsOf(drawing, 'text').filter(({ text }) => /^(iptables|IPVS|nftables|userspace)$/.test(text));
   expect(titles.map(({ y }) => y)).toEqual(Array(4).fill(titles[0]!.y));
-  expect(drawing.height).toBe(rooms.laptopWithTerminal.height);
+  expect(drawing.omitted).toEqual({});
   expect(drawing.sentences.filter((one) => one.startsWith('In use:'))).toEqual([expect.stringContaining('iptables')]);
   const address = await cluster.kubectl('kubectl get service shop -o jsonpath={.spec.clusterIP}');
   expect(textsOf(drawing).filter((text) => text === address)).toHaveLength(4);
-  await inEveryRoom((room) => drawModes(world, 'services/default/empty', room));
+  await inEveryRoom(() => modesFigure(world, 'services/default/empty'));
+});
+
+test('on a phone, an exposed Service keeps its load balancer and node ports', async () => {
+  const figure = (): Figure => serviceFigure(snapshotOf(store), 'services/ingress-nginx/ingress-nginx-controller');
+  await inEveryRoom(figure);
+  const texts = textsOf(fitAndOpen(figure(), { ...rooms.phone, height: 280 }));
+  expect(texts).toEqual(expect.arrayContaining(['Load balancer', 'Node port']));
 });
 
 test('on a phone, the DNS answer and the matching Ingress rule are in sight', async () => {
   const inSight = async (from: string, address: string): Promise<string> => {
     await send(from, address);
-    const texts = itemsOf(drawFollowed(cluster, await followNow(cluster), rooms.phone), 'text');
+    const texts = itemsOf(fitAndOpen(followedFigure(cluster, await followNow(cluster)), rooms.phone), 'text');
     return texts.flatMap(({ text, y, height }) => (y + height <= rooms.phone.height ? text : [])).join(' ');
   };
   expect(await inSight(BLOG, 'shop')).toContain('blog asks DNS for shop and gets 10.');
@@ -154,6 +160,7 @@ test('a Gateway shows the HTTPRoute that matched', async () => {
   const { texts, pods } = await send(OUTSIDE, 'new.example/');
   expect(texts).toEqual(expect.arrayContaining(['HTTPRoute shop', '→ shop', 'HTTP 200']));
   expect(pods.at(-1)).toBe('shop');
+  await inEveryRoom(() => routesFigure(world, 'gateways/default/public'));
   for (const key of ['httproutes/default/shop', 'gateways/default/public'])
     expect(subjectService({ ...snapshotOf(store), subjects: [key] })).toBe('services/default/shop');
 });
@@ -195,7 +202,7 @@ test('a NetworkPolicy blocks one pod and allows another, and the past still show
   expect(texts).toContain('Allows from app=till');
   expect(drawing.sentences).toContain('till → cart: Allowed.');
   const laptop = rooms.laptopWithTerminal;
-  expect(drawFollowed(cluster, await followNow(cluster), laptop).height).toBe(laptop.height);
+  expect(fitAndOpen(followedFigure(cluster, await followNow(cluster)), laptop).omitted).toEqual({});
   store.seek(beforeUs);
   expect((await look()).steps.at(-1)).toMatch(/^cart responds with 200/);
   store.toPresent();
@@ -216,8 +223,7 @@ test('a step about EndpointSlices lists the endpoints instead of following a req
   const { request } = await followNow(cluster);
   store.highlight.setState({ shown: [] });
   expect(request).toBeUndefined();
-  const draw = (name: string, room: Room = rooms.desktop) => drawService(snapshot, `services/default/${name}`, room);
-  for (const room of Object.values(rooms)) expect(defectsOf(draw('shop', room))).toEqual([]);
+  const draw = (name: string) => fitAndOpen(serviceFigure(snapshot, `services/default/${name}`));
   const listOf = (name: string) => itemsOf(draw(name), 'thing').find((one) => one.name === 'EndpointSlice')!;
   const ips = await cluster.kubectl('kubectl get pods -l app=shop -o jsonpath={.items[*].status.podIP}');
   expect(
@@ -236,6 +242,8 @@ test('the users’ traffic is held steady until it fails on a stale rule', async
   following = await followNow(cluster, following);
   const { request } = following;
   expect(request?.by).toBe('users');
+  const things = itemsOf(fitAndOpen(followedFigure(cluster, following)), 'thing');
+  expect(things.map(({ name }) => name)).not.toContain('Users');
   await cluster.run({ type: 'fault', fault: 'stop', target: 'node-1/kube-proxy' });
   await cluster.wait(2);
   following = await followNow(cluster, following);
@@ -243,11 +251,10 @@ test('the users’ traffic is held steady until it fails on a stale rule', async
   await cluster.kubectl('kubectl delete pods -l app=shop');
   await cluster.wait(15);
   following = await followNow(cluster, following);
-  for (const room of Object.values(rooms)) expect(defectsOf(drawFollowed(cluster, following, room))).toEqual([]);
-  expect(drawFollowed(cluster, following, rooms.desktop).sentences.join(' ')).toContain(
+  expect(fitAndOpen(followedFigure(cluster, following), rooms.desktop).sentences.join(' ')).toContain(
     'The rules on node-1 are stale',
   );
-  const tables = itemsOf(drawService(snapshotOf(store), 'services/default/shop', rooms.desktop), 'thing');
+  const tables = itemsOf(fitAndOpen(serviceFigure(snapshotOf(store), 'services/default/shop'), rooms.desktop), 'thing');
   expect(tables.filter(({ description }) => description?.includes('stale')).map(({ name }) => name)).toEqual([
     'Rules on node-1',
   ]);

@@ -1,16 +1,16 @@
 import { expect } from 'vitest';
-import { drawService } from '../../src/app/views/network/draw-service.ts';
+import { serviceFigure } from '../../src/app/views/network/draw-service.ts';
 import { subjectService } from '../../src/app/views/network/services.ts';
 import { networkTexts } from '../../src/app/views/network/text/index.ts';
-import { defectsOf, itemsOf, rooms } from '../harness/drawing.ts';
-import { drawFollowed, followNow } from '../harness/network-view.ts';
+import { fitEverywhere, itemsOf } from '../harness/drawing.ts';
+import { followedFigure, followNow } from '../harness/network-view.ts';
 import type { ViewUnderTest } from './views.test.ts';
 
 export const texts = networkTexts;
 
-export const draw: ViewUnderTest['draw'] = (snapshot, room) => {
+export const figure: ViewUnderTest['figure'] = (snapshot) => {
   const service = subjectService(snapshot);
-  return service === undefined ? undefined : drawService(snapshot, service, room);
+  return service === undefined ? undefined : serviceFigure(snapshot, service);
 };
 
 export const check: ViewUnderTest['check'] = async (drawing, cluster) => {
@@ -25,6 +25,6 @@ export const check: ViewUnderTest['check'] = async (drawing, cluster) => {
   for (const address of addresses.split(' ').slice(0, 3)) {
     await cluster.run({ type: 'terminal', terminal: 'network', input: `curl -m 0.05 ${address}\n` });
     const following = await followNow(cluster);
-    for (const room of Object.values(rooms)) expect(defectsOf(drawFollowed(cluster, following, room))).toEqual([]);
+    fitEverywhere(followedFigure(cluster, following));
   }
 };

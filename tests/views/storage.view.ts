@@ -1,6 +1,6 @@
 import type { PodList } from 'kubernetes-types/core/v1.d.ts';
 import { expect } from 'vitest';
-import { drawStorage } from '../../src/app/views/data/draw-storage.ts';
+import { storageFigure } from '../../src/app/views/data/draw-storage.ts';
 import { storageFacts } from '../../src/app/views/data/storage-facts.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
 import { itemsOf } from '../harness/drawing.ts';
@@ -9,9 +9,9 @@ import type { ViewUnderTest } from './views.test.ts';
 
 export { dataViewTexts as texts } from '../../src/app/views/data/text/index.ts';
 
-export const draw: ViewUnderTest['draw'] = (snapshot, room) => {
+export const figure: ViewUnderTest['figure'] = (snapshot) => {
   const facts = storageFacts(snapshot);
-  return facts && drawStorage(facts, snapshot.world, room);
+  return facts && storageFigure(facts, snapshot.world);
 };
 
 export const needs = 'persistentvolumeclaims';

@@ -3,11 +3,11 @@ import { useTexts } from '../../i18n/index.ts';
 import { kubectl } from '../../stage/interactions/actions.ts';
 import { Button, Select } from '../../ui/index.ts';
 import { Controls, EmptyView, type ViewProps } from '../drawing/Controls.tsx';
-import { Picture } from '../drawing/Picture.tsx';
+import { FittedPicture } from '../drawing/FittedPicture.tsx';
 import { CONFIG_EXAMPLE, patchCommand, restartCommand } from './commands.ts';
 import { configFacts, configKeys, type ConfigFacts } from './config-facts.ts';
 import { ExampleButton, ObjectSelect } from './DataControls.tsx';
-import { drawConfig } from './draw-config.ts';
+import { configFigure } from './draw-config.ts';
 import { useDataSnapshot } from './useDataSnapshot.ts';
 import './data.css';
 
@@ -58,8 +58,8 @@ export function ConfigView({ room }: ViewProps) {
   const snapshot = useDataSnapshot('config');
   const { world } = snapshot;
   const facts = useMemo(() => configFacts(snapshot), [snapshot]);
-  const drawing = useMemo(() => facts && drawConfig(facts, world, room), [facts, world, room]);
-  if (!facts || !drawing)
+  const figure = useMemo(() => facts && configFigure(facts, world), [facts, world]);
+  if (!facts || !figure)
     return (
       <EmptyView text={t('config.empty')}>
         <ExampleButton label={t('config.create')} manifest={CONFIG_EXAMPLE} />
@@ -73,7 +73,7 @@ export function ConfigView({ room }: ViewProps) {
         {facts.kind === 'ConfigMap' && <ValueForm key={facts.key} facts={facts} />}
         {restart && <Button onClick={() => kubectl(restart)}>{t('config.restart')}</Button>}
       </Controls>
-      <Picture drawing={drawing} />
+      <FittedPicture figure={figure} room={room} />
     </>
   );
 }

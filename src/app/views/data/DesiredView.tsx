@@ -1,12 +1,12 @@
 import { useMemo } from 'react';
 import { useTexts } from '../../i18n/index.ts';
 import { Controls, EmptyView, type ViewProps } from '../drawing/Controls.tsx';
-import { Picture } from '../drawing/Picture.tsx';
+import { FittedPicture } from '../drawing/FittedPicture.tsx';
 import { useSnapshot } from '../drawing/snapshot.ts';
 import { CONFIG_EXAMPLE } from './commands.ts';
 import { ExampleButton, ObjectSelect } from './DataControls.tsx';
 import { desiredFacts, workloadKeys } from './desired-facts.ts';
-import { drawDesired } from './draw-desired.ts';
+import { desiredFigure } from './draw-desired.ts';
 
 /** A workload's last applied file, beside its desired state and its pods. */
 export function DesiredView({ room }: ViewProps) {
@@ -14,8 +14,8 @@ export function DesiredView({ room }: ViewProps) {
   const snapshot = useSnapshot();
   const { world } = snapshot;
   const facts = useMemo(() => desiredFacts(snapshot), [snapshot]);
-  const drawing = useMemo(() => facts && drawDesired(facts, world, room), [facts, world, room]);
-  if (!facts || !drawing)
+  const figure = useMemo(() => facts && desiredFigure(facts, world), [facts, world]);
+  if (!facts || !figure)
     return (
       <EmptyView text={t('desired.empty')}>
         <ExampleButton label={t('desired.create')} manifest={CONFIG_EXAMPLE} />
@@ -26,7 +26,7 @@ export function DesiredView({ room }: ViewProps) {
       <Controls>
         <ObjectSelect label={t('desired.subject')} value={facts.key} keys={workloadKeys(world)} />
       </Controls>
-      <Picture drawing={drawing} />
+      <FittedPicture figure={figure} room={room} />
     </>
   );
 }

@@ -4,10 +4,10 @@ import { kubectl } from '../../stage/interactions/actions.ts';
 import { setPage } from '../../state/index.ts';
 import { Button } from '../../ui/index.ts';
 import { Controls, EmptyView, type ViewProps } from '../drawing/Controls.tsx';
-import { Picture } from '../drawing/Picture.tsx';
+import { FittedPicture } from '../drawing/FittedPicture.tsx';
 import { STORAGE_EXAMPLE, writeCommand } from './commands.ts';
 import { ExampleButton, ObjectSelect } from './DataControls.tsx';
-import { drawStorage } from './draw-storage.ts';
+import { storageFigure } from './draw-storage.ts';
 import { storageFacts, storageKeys } from './storage-facts.ts';
 import { useDataSnapshot } from './useDataSnapshot.ts';
 
@@ -17,8 +17,8 @@ export function StorageView({ room }: ViewProps) {
   const snapshot = useDataSnapshot('storage');
   const { world } = snapshot;
   const facts = useMemo(() => storageFacts(snapshot), [snapshot]);
-  const drawing = useMemo(() => facts && drawStorage(facts, world, room), [facts, world, room]);
-  if (!facts || !drawing)
+  const figure = useMemo(() => facts && storageFigure(facts, world), [facts, world]);
+  if (!facts || !figure)
     return world.byResource.count('storageclasses') > 0 ? (
       <EmptyView text={t('storage.empty')}>
         <ExampleButton label={t('storage.create')} manifest={STORAGE_EXAMPLE} />
@@ -41,7 +41,7 @@ export function StorageView({ room }: ViewProps) {
           </Button>
         )}
       </Controls>
-      <Picture drawing={drawing} />
+      <FittedPicture figure={figure} room={room} />
     </>
   );
 }

@@ -1,15 +1,25 @@
 import { Check, Clock, File, FileLock, SquareTerminal } from 'lucide-react';
 import { translate } from '../../i18n/index.ts';
 import { nodeNameOf, type World } from '../../state/index.ts';
-import type { Drawing, Paint, Rect, Room } from '../drawing/model.ts';
+import type { Drawing, Figure, Level, Paint, Rect, Room } from '../drawing/model.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import { createdUs, objectTarget, oneLine } from '../drawing/records.ts';
 import { clockText } from '../drawing/time-chart.ts';
 import { isOld, type ConfigFacts, type Entry, type Holding, type Reader } from './config-facts.ts';
 import { drawHeadline, drawOpenPod, podTitleHeight, SOFT } from './draw-parts.ts';
 
-const [MAX_ENTRIES, MAX_READERS, MAX_HOLDINGS] = [8, 8, 3];
 const [DOCUMENT_TITLE_HEIGHT, PANEL_TITLE_HEIGHT, NOTE_HEIGHT, GAP] = [46, 28, 18, 8];
+
+interface Detail {
+  /**
+   * Where the pods are. `tall` is `beside` with a pod's panels one under the other. The `tight` arrangements have no
+   * headline, and `tight-beside` has one panel in each pod.
+   */
+  readonly arrangement: 'tall' | 'beside' | 'under' | 'tight-under' | 'tight-beside';
+  /** How many keys the document has at most, and how many each panel. */
+  readonly entries: number;
+  readonly holdings: number;
+}
 
 function headlineOf({ kind, name, exists, readers, entries, isLarge }: ConfigFacts): [string, Paint] {
   const t = translate('dataView');
@@ -56,28 +66,36 @@ function drawEntry(sheet: Sheet, { name, value, change }: Entry, box: Omit<Rect,
 }
 
 /** Draws the ConfigMap or Secret with its current values, and returns its box. */
-function drawDocument(sheet: Sheet, facts: ConfigFacts, at: Omit<Rect, 'height'>, most: number): Rect {
+function drawDocument(sheet: Sheet, facts: ConfigFacts, at: Omit<Rect, 'height'>, detail: Detail): Rect {
   const t = translate('dataView');
   const { key, kind, name, exists, entries } = facts;
-  const shown = entries.slice(0, most);
-  const rest = entries.length - shown.length;
-  const note = !exists
-    ? t('notFound')
-    : rest > 0
-      ? t('moreKeys', { count: rest })
-      : entries.length === 0
-        ? t('noKeys')
-        : '';
-  const height = shown.reduce((sum, entry) => sum + entryHeight(entry), DOCUMENT_TITLE_HEIGHT + (note ? 22 : 4));
+  const shown = entries.slice(0, detail.entries);
+  const note = !exists ? t('notFound') : entries.length === 0 ? t('noKeys') : '';
+  const isLow = detail.arrangement === 'tight-under';
+  const titleHeight = isLow ? 28 : DOCUMENT_TITLE_HEIGHT;
+  sheet.omit('keys', entries.length - shown.length);
+  const height = shown.reduce((sum, entry) => sum + entryHeight(entry), titleHeight + (note ? 22 : isLow ? -2 : 4));
   const box = { ...at, height };
   const description = exists ? t(kind === 'Secret' ? 'hidden' : 'keys', { count: entries.length }) : note;
   sheet.say(`${kind} ${name}: ${description}`);
   sheet.thing({ ...box, name: `${kind} ${name}`, description, ...(exists && { target: objectTarget(key) }) }, () => {
     sheet.shape('document', box, { fill: 'card', stroke: exists ? 'ink' : 'bad', strokeWidth: 2, dashed: !exists });
-    sheet.icon(kind === 'Secret' ? FileLock : File, { x: box.x + 10, y: box.y + 11 }, 24, 'ink-soft');
-    sheet.text(kind, { x: box.x + 40, y: box.y + 6, ...SOFT });
-    sheet.text(name, { x: box.x + 40, y: box.y + 22, size: 15, bold: true, maxWidth: box.width - 50 });
-    let y = box.y + DOCUMENT_TITLE_HEIGHT + 2;
+    sheet.icon(
+      kind === 'Secret' ? FileLock : File,
+      { x: box.x + 10, y: box.y + (isLow ? 5 : 11) },
+      isLow ? 20 : 24,
+      'ink-soft',
+    );
+    const label = sheet.text(kind, { x: box.x + 40, y: box.y + 6, ...SOFT });
+    const left = isLow ? 46 + label.width : 40;
+    sheet.text(name, {
+      x: box.x + left,
+      y: box.y + (isLow ? 4 : 22),
+      size: 15,
+      bold: true,
+      maxWidth: box.width - left - 10,
+    });
+    let y = box.y + titleHeight + 2;
     for (const entry of shown) {
       drawEntry(sheet, entry, { x: box.x + 12, y, width: box.width - 24 });
       y += entryHeight(entry);
@@ -98,10 +116,10 @@ const panelsOf = ({ holdings }: Reader): Panel[] =>
     .map((kind) => ({ kind, holdings: holdings.filter((one) => (one.kind === 'variable') === (kind === 'variables')) }))
     .filter((panel) => panel.holdings.length > 0);
 
-const panelHeight = ({ holdings: { length } }: Panel): number =>
-  PANEL_TITLE_HEIGHT + Math.min(length, MAX_HOLDINGS) * 28 + NOTE_HEIGHT + 4;
+const panelHeight = ({ holdings: { length } }: Panel, limit: number): number =>
+  PANEL_TITLE_HEIGHT + Math.min(length, limit) * 28 + NOTE_HEIGHT + 4;
 
-function drawPanel(sheet: Sheet, { kind, holdings }: Panel, box: Rect): void {
+function drawPanel(sheet: Sheet, { kind, holdings }: Panel, box: Rect, limit: number): void {
   const t = translate('dataView');
   const old = holdings.find(isOld);
   const state = old
@@ -111,7 +129,8 @@ function drawPanel(sheet: Sheet, { kind, holdings }: Panel, box: Rect): void {
       : 'unknown';
   const paint = old ? 'wait' : state === 'current' ? 'ok' : 'ink-soft';
   const [x, width] = [box.x + 8, box.width - 16];
-  const shown = holdings.slice(0, MAX_HOLDINGS);
+  const shown = holdings.slice(0, limit);
+  sheet.omit('details', holdings.length - shown.length);
   const isNarrow = width < 200;
   const title =
     t(kind === 'variables' && isNarrow ? 'variablesInShort' : kind) +
@@ -141,43 +160,51 @@ function drawPanel(sheet: Sheet, { kind, holdings }: Panel, box: Rect): void {
 }
 
 /** Draws a pod with what it holds, and returns its box. */
-function drawReader(sheet: Sheet, world: World, reader: Reader, at: Omit<Rect, 'height'>): Rect {
+function drawReader(sheet: Sheet, world: World, reader: Reader, at: Omit<Rect, 'height'>, detail: Detail): Rect {
   const t = translate('dataView');
   const { record } = reader;
-  const panels = panelsOf(reader);
-  const height = Math.max(0, ...panels.map(panelHeight));
-  const box = { ...at, height: podTitleHeight(at.width) + (height > 0 ? height + GAP : 2) };
-  const pitch = (box.width - GAP) / Math.max(1, panels.length);
+  const all = panelsOf(reader);
+  const panels =
+    detail.arrangement === 'tight-beside' ? all.filter(({ holdings }) => holdings[0] === reader.holdings[0]) : all;
+  sheet.omit('details', all.length - panels.length);
+  const isTall = detail.arrangement === 'tall';
+  const heights = panels.map((panel) => panelHeight(panel, detail.holdings) + GAP);
+  const height = isTall ? heights.reduce((sum, one) => sum + one, 0) : Math.max(0, ...heights);
+  const box = { ...at, height: podTitleHeight(at.width) + Math.max(2, height) };
+  const pitch = (box.width - GAP) / (isTall ? 1 : Math.max(1, panels.length));
   const note = `${t('created', { time: clockText(createdUs(record)) })} · ${nodeNameOf(record) || t('noNode')}`;
   sheet.say(`${record.object.metadata.name}: ${record.pod?.status}. ${note}`);
-  const draw = (): void =>
-    panels.forEach((panel, index) =>
-      drawPanel(sheet, panel, {
-        x: box.x + GAP + index * pitch,
-        y: box.y + podTitleHeight(at.width),
-        width: pitch - GAP,
-        height,
-      }),
-    );
+  const boxOf = (index: number): Rect => ({
+    x: box.x + GAP + (isTall ? 0 : index * pitch),
+    y: box.y + podTitleHeight(at.width) + (isTall ? index * heights[0]! : 0),
+    width: pitch - GAP,
+    height: (isTall ? heights[index]! : height) - GAP,
+  });
+  const draw = (): void => panels.forEach((panel, index) => drawPanel(sheet, panel, boxOf(index), detail.holdings));
   drawOpenPod(sheet, world, record, box, { note, draw });
   return box;
 }
 
-/** Lays out a ConfigMap or Secret beside the pods that use it, or in a narrow room above them. */
-export function drawConfig(facts: ConfigFacts, world: World, room: Room): Drawing {
-  const t = translate('dataView');
+/** The pods with old values, but also one that is up to date, to compare them with. */
+function keptReaders({ readers }: ConfigFacts, count: number): Reader[] {
+  const current = readers.findIndex(({ holdings }) => !holdings.some(isOld));
+  return count > 1 && current >= count ? [...readers.slice(0, count - 1), readers[current]!] : readers.slice(0, count);
+}
+
+function drawConfig(facts: ConfigFacts, world: World, room: Room, detail: Detail, count: number): Drawing {
   const sheet = new Sheet(room);
-  const isNarrow = room.width < 600;
-  const top = drawHeadline(sheet, ...headlineOf(facts));
-  const width = isNarrow ? room.width - 4 : Math.min(320, room.width * 0.29);
-  const source = drawDocument(sheet, facts, { x: 2, y: top, width }, isNarrow ? 2 : MAX_ENTRIES);
-  const x = isNarrow ? 24 : width + 56;
-  let y = isNarrow ? top + source.height + GAP : top;
-  for (const reader of facts.readers.slice(0, MAX_READERS)) {
-    const box = drawReader(sheet, world, reader, { x, y, width: room.width - x - 2 });
+  const [isNarrow, isTight] = [detail.arrangement.endsWith('under'), detail.arrangement.startsWith('tight')];
+  const hasHeadline = !isTight || count === 0;
+  const top = hasHeadline ? drawHeadline(sheet, ...headlineOf(facts), isNarrow || isTight ? 13 : 15) : 2;
+  const width = isNarrow ? room.width - 4 : Math.min(320, room.width * (isTight ? 0.45 : 0.3));
+  const source = drawDocument(sheet, facts, { x: 2, y: top, width }, detail);
+  const x = isNarrow ? 24 : width + (isTight ? 24 : 40);
+  let y = isNarrow ? top + source.height + (isTight ? 4 : GAP) : top;
+  for (const reader of keptReaders(facts, count)) {
+    const box = drawReader(sheet, world, reader, { x, y, width: room.width - x - 2 }, detail);
     const to = { x, y: y + (box.height > 70 ? 60 : box.height / 2) };
     const start = isNarrow ? { x: 10, y: top + source.height } : { x: width + 2, y: top + 60 };
-    const bend = isNarrow ? start.x : width + 26;
+    const bend = isNarrow ? start.x : (width + x) / 2;
     sheet.line([start, { x: bend, y: start.y }, { x: bend, y: to.y }, to], {
       stroke: 'ink-soft',
       strokeWidth: 2,
@@ -185,10 +212,31 @@ export function drawConfig(facts: ConfigFacts, world: World, room: Room): Drawin
     });
     y += box.height + GAP;
   }
-  if (facts.readers.length > MAX_READERS) {
-    const more = t('morePods', { count: facts.readers.length - MAX_READERS });
-    sheet.paragraph(more, { x, y, maxWidth: room.width - x, ...SOFT });
-    sheet.say(more);
-  }
+  sheet.omit('pods', facts.readers.length - count);
+  if (!hasHeadline) sheet.omit('details');
   return sheet.finish();
+}
+
+/** A ConfigMap or Secret with as many of the pods that use it as fit. Old values and changed keys are kept. */
+export function configFigure(facts: ConfigFacts, world: World): Figure {
+  const level = (arrangement: Detail['arrangement'], entries: number, holdings: number, least: number): Level => ({
+    minWidth: arrangement === 'tall' || arrangement === 'beside' ? 600 : 0,
+    counts: { least, most: facts.readers.length },
+    draw: (room, count) => drawConfig(facts, world, room, { arrangement, entries, holdings }, count),
+  });
+  const levels = (['beside', 'under'] as const).flatMap((arrangement) => [
+    level(arrangement, Infinity, Infinity, 2),
+    level(arrangement, 8, 3, 2),
+    level(arrangement, 4, 2, 2),
+    level(arrangement, 2, 1, 1),
+  ]);
+  return {
+    subject: facts.key,
+    levels: [
+      level('tall', Infinity, Infinity, Infinity),
+      ...levels,
+      level('tight-under', 1, 1, 1),
+      level('tight-beside', 1, 1, 1),
+    ],
+  };
 }

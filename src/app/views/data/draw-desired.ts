@@ -1,16 +1,42 @@
 import { Equal, EqualNot } from 'lucide-react';
 import { translate } from '../../i18n/index.ts';
 import type { World } from '../../state/index.ts';
-import type { Drawing, Paint, Point, Rect, Room } from '../drawing/model.ts';
+import type { Drawing, Figure, Level, Paint, Point, Rect, Room } from '../drawing/model.ts';
 import { drawPod } from '../drawing/parts.ts';
 import { objectTarget } from '../drawing/records.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import type { Declared, DesiredFacts } from './desired-facts.ts';
 import { drawHeadline, SOFT } from './draw-parts.ts';
 
-const [TITLE_HEIGHT, LID, GAP, MAX_IMAGES, MAX_SLOTS] = [42, 20, 8, 2, 30];
-/** The width of a narrow room, and that of the gap for an arrow in a wide and in a narrow one. */
-const [NARROW, LINK, NARROW_LINK] = [600, 104, 36];
+const [TITLE_HEIGHT, NARROW_TITLE_HEIGHT, LID, GAP] = [42, 22, 20, 8];
+const [SUMMARY_HEIGHT, SLOT, LINE] = [30, 24, 22];
+/** The width of the gap for an arrow, with and without its words. */
+const [LINK, NARROW_LINK] = [104, 36];
+/** `replicas` can be in the billions. The summary above the slots has the real number. */
+const MAX_EMPTY_SLOTS = 200;
+
+interface Detail {
+  /** Puts the pods under the other two columns. */
+  readonly isNarrow: boolean;
+  readonly hasHeadline: boolean;
+  /** How many fields and how many pods are drawn at most. */
+  readonly lines: number;
+  readonly slots: number;
+}
+
+interface Line {
+  readonly text: string;
+  readonly field?: keyof Declared;
+}
+
+const linesOf = ({ kind, name }: DesiredFacts, { replicas, images }: Declared): Line[] => [
+  { text: `kind: ${kind}` },
+  { text: `name: ${name}` },
+  ...(replicas === undefined ? [] : [{ text: `replicas: ${replicas}`, field: 'replicas' as const }]),
+  ...images.map((image): Line => ({ text: `image: ${image}`, field: 'images' })),
+];
+
+const slotsAcross = (width: number): number => Math.floor((width - 2 * GAP + 4) / SLOT);
 
 function headlineOf({ kind, name, file, drifted, desired, isReconciled }: DesiredFacts): [string, Paint] {
   const t = translate('dataView');
@@ -20,26 +46,23 @@ function headlineOf({ kind, name, file, drifted, desired, isReconciled }: Desire
 }
 
 /** Draws a column's heading, and returns the rest of its box. */
-function drawTitle(sheet: Sheet, column: 'file' | 'etcd' | 'pods', box: Rect): Rect {
+function drawTitle(sheet: Sheet, column: 'file' | 'etcd' | 'pods', box: Rect, { isNarrow }: Detail): Rect {
   const t = translate('dataView');
   const [x, maxWidth] = [box.x + 2, box.width - 4];
-  const isNarrow = sheet.room.width < NARROW;
   sheet.text(t(`desired.title.${column}`), { x, y: box.y, size: 15, bold: true, maxWidth });
   if (!isNarrow) sheet.text(t(`desired.where.${column}`), { x, y: box.y + 20, maxWidth, ...SOFT });
-  const used = isNarrow ? 22 : TITLE_HEIGHT;
+  const used = isNarrow ? NARROW_TITLE_HEIGHT : TITLE_HEIGHT;
   return { ...box, y: box.y + used, height: box.height - used };
 }
 
 /** Draws the compared fields as YAML, with a mark on those that differ. Returns them as a sentence. */
-function drawFields(sheet: Sheet, facts: DesiredFacts, { replicas, images }: Declared, box: Rect): string {
-  const isRoomy = box.width >= 190 && box.height >= 150;
-  const lines = [
-    ...(box.height >= 110 ? [{ text: `kind: ${facts.kind}` }, { text: `name: ${facts.name}` }] : []),
-    ...(replicas === undefined ? [] : [{ text: `replicas: ${replicas}`, field: 'replicas' as const }]),
-    ...images
-      .slice(0, box.height >= 110 ? MAX_IMAGES : 1)
-      .map((image) => ({ text: `image: ${image}`, field: 'images' as const })),
-  ] as readonly { text: string; field?: keyof Declared }[];
+function drawFields(sheet: Sheet, facts: DesiredFacts, declared: Declared, box: Rect, limit: number): string {
+  const all = linesOf(facts, declared);
+  const rank = ({ field }: Line): number => (!field ? 2 : facts.drifted.includes(field) ? 0 : 1);
+  const kept = all.toSorted((a, b) => rank(a) - rank(b)).slice(0, limit);
+  const lines = all.filter((line) => kept.includes(line));
+  const widest = Math.max(120, ...lines.map(({ text }) => sheet.widthOf(text, { mono: true, size: 15 })));
+  const isRoomy = box.width >= widest + 2 * GAP && box.height >= 30 * lines.length;
   const pitch = Math.min(isRoomy ? 36 : 26, box.height / lines.length);
   for (const [at, { text, field }] of lines.entries()) {
     const y = box.y + (box.height - pitch * lines.length) / 2 + pitch * at;
@@ -59,43 +82,41 @@ const inset = ({ x, y, width, height }: Rect, top: number, bottom = GAP): Rect =
   height: height - top - bottom,
 });
 
-function drawFile(sheet: Sheet, facts: DesiredFacts, column: Rect): void {
+function drawFile(sheet: Sheet, facts: DesiredFacts, column: Rect, detail: Detail): void {
   const t = translate('dataView');
   const { file } = facts;
-  const box = drawTitle(sheet, 'file', column);
+  const box = drawTitle(sheet, 'file', column, detail);
   const name = t('desired.title.file');
   sheet.thing({ ...box, name, description: t(file ? 'desired.aboutFile' : 'desired.noFile') }, () => {
     sheet.shape('document', box, { fill: 'card', stroke: file ? 'ink' : 'ink-faint', strokeWidth: 2, dashed: !file });
     const inner = inset(box, LID);
     if (!file) sheet.paragraph(t('desired.noFile'), { ...inner, maxWidth: inner.width, ...SOFT });
-    sheet.say(`${name}: ${file ? drawFields(sheet, facts, file, inner) : t('desired.noFile')}`);
+    sheet.say(`${name}: ${file ? drawFields(sheet, facts, file, inner, detail.lines) : t('desired.noFile')}`);
   });
 }
 
-function drawStored(sheet: Sheet, facts: DesiredFacts, column: Rect): void {
+function drawStored(sheet: Sheet, facts: DesiredFacts, column: Rect, detail: Detail): void {
   const t = translate('dataView');
-  const box = drawTitle(sheet, 'etcd', column);
+  const box = drawTitle(sheet, 'etcd', column, detail);
   const description = t('desired.ready', { ready: facts.ready, count: facts.desired.replicas ?? 0 });
   sheet.thing({ ...box, name: `${facts.kind} ${facts.name}`, description, target: objectTarget(facts.key) }, () => {
     sheet.shape('disk', box, { fill: 'card', stroke: 'accent', strokeWidth: 2 });
-    sheet.say(`${t('desired.title.etcd')}: ${drawFields(sheet, facts, facts.desired, inset(box, LID))}`);
+    sheet.say(`${t('desired.title.etcd')}: ${drawFields(sheet, facts, facts.desired, inset(box, LID), detail.lines)}`);
   });
 }
 
 /** Draws each pod, and an empty slot for each that is missing. */
-function drawPods(sheet: Sheet, world: World, facts: DesiredFacts, column: Rect): void {
+function drawPods(sheet: Sheet, world: World, facts: DesiredFacts, column: Rect, detail: Detail): void {
   const t = translate('dataView');
   const { pods, ready, desired } = facts;
-  const box = drawTitle(sheet, 'pods', column);
-  const count = Math.max(pods.length, desired.replicas ?? 0);
-  const grid = inset(box, 30, 0);
-  const shown = Math.min(count, MAX_SLOTS, Math.floor(grid.height / 24) * 8);
-  const columns = [2, 3, 4, 5, 6].find((n) => Math.ceil(shown / n) * 24 <= grid.height) ?? 8;
+  const box = drawTitle(sheet, 'pods', column, detail);
+  const grid = inset(box, SUMMARY_HEIGHT, 0);
+  const shown = detail.slots;
+  const columns = Math.max(2, Math.ceil(shown / Math.floor(grid.height / SLOT)));
   const pitch = { x: (grid.width + 4) / columns, y: Math.min(54, grid.height / Math.ceil(shown / columns)) };
   const summary = t('desired.ready', { ready, count: desired.replicas ?? 0 });
-  const more = count > shown ? ` · ${t('desired.shown', { count: shown })}` : '';
   sheet.shape('box', box, { fill: 'well', stroke: 'edge-strong' });
-  sheet.text(summary + more, { x: grid.x, y: box.y + 7, bold: true, maxWidth: grid.width });
+  sheet.text(summary, { x: grid.x, y: box.y + 7, bold: true, maxWidth: grid.width });
   sheet.say(`${t('desired.title.pods')}: ${summary}`);
   for (let at = 0; at < shown; at++) {
     const [x, y] = [grid.x + (at % columns) * pitch.x, grid.y + Math.floor(at / columns) * pitch.y];
@@ -121,24 +142,30 @@ function drawLink(sheet: Sheet, by: string, agrees: boolean | undefined, from: P
   if (hasWords) sheet.text(verdict, { x, y: icon.y + 24, align: 'center', size: 12, bold: true, paint });
 }
 
-/** The three columns side by side. In a narrow room, the pods are below the other two. */
-function columnsIn({ width: whole, height: room }: Room, top: number): [Rect, Rect, Rect] {
-  if (whole < NARROW) {
-    const first = { x: 2, y: top, width: (whole - 4 - NARROW_LINK) / 2, height: 96 };
-    const pods = { x: 2, y: top + first.height + GAP, width: whole - 4, height: 104 };
-    return [first, { ...first, x: whole - 2 - first.width }, pods];
+function columnsIn(room: Room, top: number, { isNarrow, lines, slots }: Detail): [Rect, Rect, Rect] {
+  const fields = LID + GAP + 4 + lines * LINE;
+  const gridHeight = (width: number): number =>
+    SUMMARY_HEIGHT + SLOT * Math.max(1, Math.ceil(slots / slotsAcross(width)));
+  const free = room.height - top - 2;
+  if (isNarrow) {
+    const [upper, lower] = [NARROW_TITLE_HEIGHT + fields, NARROW_TITLE_HEIGHT + gridHeight(room.width - 4)];
+    const air = Math.max(0, Math.min(80, Math.floor((free - upper - GAP - lower) / 2)));
+    const first = { x: 2, y: top, width: (room.width - 4 - NARROW_LINK) / 2, height: upper + air };
+    const pods = { x: 2, y: top + first.height + GAP, width: room.width - 4, height: lower + air };
+    return [first, { ...first, x: room.width - 2 - first.width }, pods];
   }
-  const width = (whole - 4 - 2 * LINK) / 3;
-  const height = Math.min(340, Math.max(190, room - top - GAP));
-  const y = top + Math.max(0, (room - top - height) / 3);
-  const column = (at: number): Rect => ({ x: 2 + at * (width + LINK), y, width, height });
+  const width = (room.width - 4 - 2 * LINK) / 3;
+  const height = Math.max(
+    TITLE_HEIGHT + Math.max(fields, gridHeight(width)),
+    Math.min(free, Math.max(340, free * 0.9)),
+  );
+  const column = (at: number): Rect => ({ x: 2 + at * (width + LINK), y: top, width, height });
   return [column(0), column(1), column(2)];
 }
 
-/** Lays out a workload's file, its desired state and its actual state. */
-export function drawDesired(facts: DesiredFacts, world: World, room: Room): Drawing {
-  const sheet = new Sheet(room);
-  const [file, stored, pods] = columnsIn(room, drawHeadline(sheet, ...headlineOf(facts)));
+function drawDesired(sheet: Sheet, facts: DesiredFacts, world: World, detail: Detail): Drawing {
+  const top = detail.hasHeadline ? drawHeadline(sheet, ...headlineOf(facts), detail.isNarrow ? 13 : 15) : 0;
+  const [file, stored, pods] = columnsIn(sheet.room, top, detail);
   const between = (left: Rect, right: Rect): [Point, Point] => {
     const y = left.y + left.height * 0.56;
     return [
@@ -151,11 +178,31 @@ export function drawDesired(facts: DesiredFacts, world: World, room: Room): Draw
     { x, y: pods.y - 4 },
     { x, y: pods.y + 20 },
   ];
-  drawFile(sheet, facts, file);
+  drawFile(sheet, facts, file, detail);
   drawLink(sheet, 'kubectl apply', facts.file && facts.drifted.length === 0, ...between(file, stored));
-  drawStored(sheet, facts, stored);
+  drawStored(sheet, facts, stored, detail);
   const controllers = translate('dataView')('desired.controllers');
-  drawLink(sheet, controllers, facts.isReconciled, ...(room.width < NARROW ? down : between(stored, pods)));
-  drawPods(sheet, world, facts, pods);
+  drawLink(sheet, controllers, facts.isReconciled, ...(detail.isNarrow ? down : between(stored, pods)));
+  drawPods(sheet, world, facts, pods, detail);
   return sheet.finish();
+}
+
+/** A workload's file, its desired state and its actual state. The last field to remain is one that differs. */
+export function desiredFigure(facts: DesiredFacts, world: World): Figure {
+  const { file, desired, pods } = facts;
+  const wanted = Math.max(pods.length, desired.replicas ?? 0);
+  const most = Math.min(wanted, pods.length + MAX_EMPTY_SLOTS);
+  const all = Math.max(linesOf(facts, desired).length, linesOf(facts, file ?? desired).length);
+  const level = (isNarrow: boolean, limit: number, hasHeadline = true): Level => ({
+    minWidth: isNarrow ? 0 : 680,
+    counts: { least: 1, most },
+    draw(room, slots) {
+      const [sheet, lines] = [new Sheet(room), Math.min(all, limit)];
+      if (slots < most) sheet.omit('pods', wanted - slots);
+      sheet.omit('details', all - lines + (hasHeadline ? 0 : 1));
+      return drawDesired(sheet, facts, world, { isNarrow, hasHeadline, lines, slots });
+    },
+  });
+  const narrow = [all, 2, 1].map((limit) => level(true, limit));
+  return { subject: facts.key, levels: [level(false, all), level(false, 3), ...narrow, level(true, 1, false)] };
 }

@@ -7,23 +7,22 @@ import { drawNodeHeader, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
 import type { Sheet } from '../drawing/sheet.ts';
 import { createdUs } from '../drawing/records.ts';
 import { clockText } from '../drawing/time-chart.ts';
-import { describeFiles, drawFiles, drawOpenPod, podTitleHeight, SOFT } from './draw-parts.ts';
+import { describeFiles, drawFiles, drawOpenPod, filesHeight, linesOf, podTitleHeight, SOFT } from './draw-parts.ts';
 import type { Folder, PodFacts, StorageFacts } from './storage-facts.ts';
 
-const [MIN_SLOT_WIDTH, MAX_SLOTS, MIN_SLOTS] = [170, 4, 3];
 const [ZONE_TITLE_HEIGHT, GAP] = [20, 6];
 /** In a narrower pod, its folders are stacked. */
 const SIDE_BY_SIDE_WIDTH = 260;
 
 /** A column for one pod, or for a node without one. `node` is '' for a pod that isn't scheduled. */
-interface Slot {
+export interface Slot {
   readonly node: string;
   readonly zone: string;
   readonly pod?: PodFacts | undefined;
 }
 
 /** The pods come first, then the nodes with a cable, and then other nodes, which show where the disk could go. */
-function slotsOf(world: World, { pods, cables, zones, isLarge }: StorageFacts, most: number): Slot[] {
+export function slotsOf(world: World, { pods, cables, zones, isLarge }: StorageFacts, most: number): Slot[] {
   const zoneOf = (node: string): string => world.get('machines', node)?.zone ?? '';
   const kept = pods.toSorted((a, b) => Number(a.deletedAtUs !== undefined) - Number(b.deletedAtUs !== undefined));
   const slots: Slot[] = pods
@@ -38,12 +37,12 @@ function slotsOf(world: World, { pods, cables, zones, isLarge }: StorageFacts, m
     cables.map(({ node }) => node),
     most,
   );
-  add([...workers.filter((node) => zones.includes(zoneOf(node))), ...workers], Math.min(most, MIN_SLOTS));
+  add([...workers.filter((node) => zones.includes(zoneOf(node))), ...workers], most);
   const order = ({ zone, node }: Slot): string => (node === '' ? '~' : `${zone} ${node}`);
   return slots.sort((a, b) => Number(order(a) > order(b)) - Number(order(a) < order(b)));
 }
 
-function drawFolder(sheet: Sheet, { path, kind, listing }: Folder, box: Rect, isGone: boolean): void {
+function drawFolder(sheet: Sheet, { path, kind, listing }: Folder, box: Rect, isGone: boolean, limit: number): void {
   const t = translate('dataView');
   const isLost = isGone && kind === 'emptyDir';
   const isMounted = listing !== undefined && !isGone;
@@ -57,12 +56,13 @@ function drawFolder(sheet: Sheet, { path, kind, listing }: Folder, box: Rect, is
   sheet.text(caption, { ...at, y: box.y + 27, size: 12, paint: isLost ? 'bad' : 'ink-soft' });
   const files = { x: at.x, y: box.y + 46, width: at.maxWidth, height: box.height - 48 };
   const isListed = listing && (isMounted || isLost);
-  if (isListed) drawFiles(sheet, listing, files, { isLost });
+  if (isListed) drawFiles(sheet, listing, files, limit, { isLost });
+  if (isListed && kind === 'emptyDir') sheet.omit('files', linesOf(listing) - limit);
   sheet.say(`${path}: ${caption}.${isListed ? ` ${describeFiles(listing)}` : ''}`);
 }
 
 /** Draws a pod with its folders, and returns where the disk's cable plugs into the claim's folder. */
-function drawPodWithFolders(sheet: Sheet, world: World, pod: PodFacts, box: Rect): Point {
+function drawPodWithFolders(sheet: Sheet, world: World, pod: PodFacts, box: Rect, files: number): Point {
   const t = translate('dataView');
   const { record, folders, deletedAtUs, node } = pod;
   const isGone = deletedAtUs !== undefined;
@@ -78,7 +78,7 @@ function drawPodWithFolders(sheet: Sheet, world: World, pod: PodFacts, box: Rect
   }));
   const status = isGone ? t('deletedAt', { time: clockText(deletedAtUs) }) : record.pod?.status;
   sheet.say(`${record.object.metadata.name}: ${status}, ${node || t('noNode')}.`);
-  const draw = (): void => folders.forEach((folder, at) => drawFolder(sheet, folder, boxes[at]!, isGone));
+  const draw = (): void => folders.forEach((folder, at) => drawFolder(sheet, folder, boxes[at]!, isGone, files));
   const note = isGone ? '' : t('created', { time: clockText(createdUs(record)) });
   drawOpenPod(sheet, world, record, box, { isGone, note, draw });
   const plug = (folders.at(-1)?.kind === 'claim' && boxes.at(-1)) || box;
@@ -95,25 +95,60 @@ interface DrawnNodes {
   /** Where a cable from above ends on each node. */
   readonly roofs: ReadonlyMap<string, Point>;
   readonly bottom: number;
-  readonly hiddenPods: number;
 }
 
-export function drawNodes(sheet: Sheet, world: World, facts: StorageFacts, y: number, wanted: number): DrawnNodes {
+export interface NodesDetail {
+  readonly slots: readonly Slot[];
+  /** How many files each folder and the disk list at most. */
+  readonly files: number;
+  readonly hasZones: boolean;
+}
+
+/** Shortens the names of nodes so that they can still be told apart. */
+export function nodeLabels(sheet: Sheet, names: readonly string[], width: number): (node: string) => string {
+  const hosts = new Set(names.map((name) => name.split('.')[0]));
+  const hostOf = (name: string): string => (hosts.size === new Set(names).size ? name.split('.')[0]! : name);
+  const labels = shortNames(names.map(hostOf), (text) => sheet.widthOf(text, { bold: true, mono: true }) <= width);
+  return (node) => labels.get(hostOf(node))!;
+}
+
+const pitchOf = ({ room }: Sheet, slots: readonly Slot[]): number => (room.width - 2) / Math.max(2, slots.length);
+
+/** The height that the nodes need. */
+export function nodesHeight(sheet: Sheet, { slots, files, hasZones }: NodesDetail): number {
+  const width = pitchOf(sheet, slots) - 26;
+  const heights = slots.map(({ pod }) => {
+    const folders = pod?.folders ?? [];
+    const each = 55 + Math.max(0, ...folders.map(({ listing }) => filesHeight(listing, files)));
+    return each * (width < SIDE_BY_SIDE_WIDTH ? folders.length : 1);
+  });
+  return (
+    (hasZones ? ZONE_TITLE_HEIGHT + GAP : 0) +
+    NODE_HEADER_HEIGHT +
+    3 * GAP +
+    podTitleHeight(width) +
+    Math.max(40, ...heights)
+  );
+}
+
+export function drawNodes(
+  sheet: Sheet,
+  world: World,
+  facts: StorageFacts,
+  { slots, files, hasZones }: NodesDetail,
+  { y, height }: Pick<Rect, 'y' | 'height'>,
+): DrawnNodes {
   const t = translate('dataView');
-  const total = sheet.room.width - 2;
-  const slots = slotsOf(world, facts, Math.min(MAX_SLOTS, Math.floor(total / MIN_SLOT_WIDTH)));
-  const pitch = total / Math.max(2, slots.length);
-  const left = 1 + (total - pitch * slots.length) / 2;
-  const mostFolders = Math.max(1, ...slots.map(({ pod }) => pod?.folders.length ?? 0));
-  const chrome = ZONE_TITLE_HEIGHT + NODE_HEADER_HEIGHT + 3 * GAP;
-  const least = podTitleHeight(pitch - 26) + 6 + 74 * (pitch - 26 < SIDE_BY_SIDE_WIDTH ? mostFolders : 1);
-  const height = Math.max(wanted, chrome + least);
+  const pitch = pitchOf(sheet, slots);
+  const left = (sheet.room.width - pitch * slots.length) / 2;
+  const [top, inner] = hasZones ? [y + ZONE_TITLE_HEIGHT, height - ZONE_TITLE_HEIGHT - GAP] : [y, height];
   const span = ([at, count]: readonly [number, number], inset: number) => ({
     x: left + at * pitch + inset,
     width: count * pitch - 2 * inset,
   });
   for (const run of runsOf(slots.map(({ zone }) => zone))) {
     const [{ zone, node }, box] = [slots[run[0]]!, { ...span(run, 2), y, height }];
+    if (!hasZones && node !== '') continue;
     sheet.shape('box', box, { stroke: node === '' ? 'wait' : 'edge-strong', strokeWidth: 1, dashed: true, radius: 12 });
     sheet.text(node === '' ? t('noNode') : zone, {
       x: box.x + 10,
@@ -123,20 +158,16 @@ export function drawNodes(sheet: Sheet, world: World, facts: StorageFacts, y: nu
       ...SOFT,
     });
   }
+  // The disk's title names its own zone.
+  if (!hasZones && slots.some(({ zone }) => zone !== '' && !facts.zones.includes(zone))) sheet.omit('details');
   const names = slots.map(({ node }) => node);
-  const hosts = new Set(names.map((name) => name.split('.')[0]));
-  const hostOf = (name: string): string => (hosts.size === new Set(names).size ? name.split('.')[0]! : name);
-  const labels = shortNames(names.map(hostOf), (text) => sheet.widthOf(text, { bold: true, mono: true }) <= pitch - 44);
-  const top = y + ZONE_TITLE_HEIGHT;
+  const labelOf = nodeLabels(sheet, names, pitch - 44);
   const [plugs, roofs] = [new Map<string, Point>(), new Map<string, Point>()];
   for (const run of runsOf(names)) {
-    const [{ node, zone, pod }, box] = [
-      slots[run[0]]!,
-      { ...span(run, 7), y: top, height: height - ZONE_TITLE_HEIGHT - GAP },
-    ];
+    const [{ node, zone, pod }, box] = [slots[run[0]]!, { ...span(run, 7), y: top, height: inner }];
     if (node === '') continue;
     sheet.shape('box', box, { fill: 'card', stroke: 'machine', radius: 8 });
-    drawNodeHeader(sheet, world, node, box, { label: labels.get(hostOf(node))! });
+    drawNodeHeader(sheet, world, node, box, { label: labelOf(node) });
     plugs.set(node, { x: box.x + box.width / 2, y: box.y + box.height });
     roofs.set(node, { x: box.x + box.width - 48, y: box.y });
     if (pod || facts.isLarge) continue;
@@ -151,12 +182,13 @@ export function drawNodes(sheet: Sheet, world: World, facts: StorageFacts, y: nu
   }
   slots.forEach(({ node, pod }, at) => {
     if (!pod) return;
-    const box = { ...span([at, 1], 13), y: top + NODE_HEADER_HEIGHT + GAP, height: height - chrome };
-    const plug = drawPodWithFolders(sheet, world, pod, box);
+    const box = {
+      ...span([at, 1], 13),
+      y: top + NODE_HEADER_HEIGHT + GAP,
+      height: inner - NODE_HEADER_HEIGHT - 2 * GAP,
+    };
+    const plug = drawPodWithFolders(sheet, world, pod, box, files);
     if (pod.deletedAtUs === undefined && pod.folders.at(-1)?.listing) plugs.set(node, plug);
   });
-  const hiddenPods = facts.pods.filter(
-    (pod) => pod.deletedAtUs === undefined && !slots.some((slot) => slot.pod === pod),
-  );
-  return { plugs, roofs, bottom: slots.length > 0 ? y + height : y, hiddenPods: hiddenPods.length };
+  return { plugs, roofs, bottom: slots.length > 0 ? y + height : y };
 }

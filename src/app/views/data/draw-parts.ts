@@ -17,9 +17,8 @@ export const SOFT = { size: 12, paint: 'ink-soft' } as const;
 export const podTitleHeight = (width: number): number => (width < 260 ? 52 : 30);
 
 /** Draws and says what is going on, and returns the height that it takes. */
-export function drawHeadline(sheet: Sheet, text: string, paint: Paint): number {
+export function drawHeadline(sheet: Sheet, text: string, paint: Paint, size: 13 | 15): number {
   sheet.say(text);
-  const size = sheet.room.width < 600 ? 13 : 15;
   return sheet.paragraph(text, { x: 4, y: 2, maxWidth: sheet.room.width - 8, size, bold: true, paint }) + 10;
 }
 
@@ -61,20 +60,26 @@ export function entriesOf({ files }: FileListing): string[] {
 export const describeFiles = (listing: FileListing): string =>
   entriesOf(listing).join(', ') || translate('dataView')('noFiles');
 
-/** Draws as many files as fit in a box. */
-export function drawFiles(sheet: Sheet, listing: FileListing, box: Rect, { isLost = false } = {}): void {
+/** The height of a list of at most `limit` files. */
+export const filesHeight = (listing: FileListing | undefined, limit: number): number =>
+  FILE_HEIGHT * Math.max(1, Math.min(limit, linesOf(listing)));
+
+/** A listing that wasn't recorded in full has one more line, which says so. */
+export const linesOf = (listing: FileListing | undefined): number =>
+  listing ? entriesOf(listing).length + (listing.hasMore ? 1 : 0) : 0;
+
+/** Draws at most `limit` lines. The caller counts the rest, because a disk's files are drawn in several places. */
+export function drawFiles(sheet: Sheet, listing: FileListing, box: Rect, limit: number, { isLost = false } = {}): void {
   const t = translate('dataView');
   const entries = entriesOf(listing);
-  const lines = Math.floor(box.height / FILE_HEIGHT);
-  const isCut = listing.hasMore || entries.length > lines;
-  const shown = entries.slice(0, isCut ? Math.max(1, lines - 1) : lines);
+  const shown = entries.slice(0, limit);
   const paint = isLost ? 'bad' : 'ink';
   shown.forEach((name, at) => {
     const y = box.y + at * FILE_HEIGHT;
     sheet.icon(name.endsWith('/') ? Folder : File, { x: box.x, y: y + 1 }, 15, paint);
     sheet.text(name, { x: box.x + 19, y, mono: true, bold: true, paint, struck: isLost, maxWidth: box.width - 19 });
   });
-  const rest = isCut ? t('moreFiles') : entries.length === 0 ? t('noFiles') : '';
-  if (shown.length < lines)
+  const rest = listing.hasMore ? t('moreFiles') : entries.length === 0 ? t('noFiles') : '';
+  if (shown.length < limit)
     sheet.text(rest, { x: box.x, y: box.y + shown.length * FILE_HEIGHT, maxWidth: box.width, ...SOFT });
 }

@@ -4,15 +4,16 @@ import type { FollowedRequest } from '../../../protocol/index.ts';
 import { translate, useLanguage, useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { isRouter } from '../../registry/routing/status.ts';
-import { store } from '../../state/index.ts';
+import { refersTo, store } from '../../state/index.ts';
 import { Button, Select } from '../../ui/index.ts';
 import { Controls, EmptyView, type ViewProps } from '../drawing/Controls.tsx';
-import { Picture } from '../drawing/Picture.tsx';
+import { FittedPicture } from '../drawing/FittedPicture.tsx';
+import type { Figure } from '../drawing/model.ts';
 import { useSnapshot, type Snapshot } from '../drawing/snapshot.ts';
-import { drawModes } from './draw-modes.ts';
-import { drawRequest } from './draw-request.ts';
-import { drawRoutes } from './draw-routes.ts';
-import { drawService } from './draw-service.ts';
+import { modesFigure } from './draw-modes.ts';
+import { requestFigure } from './draw-request.ts';
+import { routesFigure } from './draw-routes.ts';
+import { serviceFigure } from './draw-service.ts';
 import { journeyOf, peersOf } from './journey.ts';
 import type { Journey } from './model.ts';
 import { outcomeOf, senderOf, titleOf } from './requests.ts';
@@ -42,7 +43,7 @@ function useOverview({ world }: Snapshot): string | undefined {
   const { view, highlight } = useAppStore();
   const named = useStore(highlight, ({ shown }) => shown.find((name) => name === MODES));
   const subject = useStore(view, (state) => state.subject) ?? named ?? '';
-  return subject === MODES || (isRouter(subject) && world.object(subject)) ? subject : undefined;
+  return subject === MODES ? subject : routersOf(world).find((key) => key === subject || refersTo(subject, key));
 }
 
 const objectOptions = ({ world }: Snapshot) =>
@@ -54,6 +55,16 @@ const objectOptions = ({ world }: Snapshot) =>
     return { value, label };
   });
 
+function overviewFigure(
+  snapshot: Snapshot,
+  overview: string | undefined,
+  service: string | undefined,
+): Figure | undefined {
+  if (overview && overview !== MODES) return routesFigure(snapshot.world, overview);
+  if (!service) return undefined;
+  return overview ? modesFigure(snapshot.world, service) : serviceFigure(snapshot, service);
+}
+
 function Network({ room }: ViewProps) {
   const { t } = useTexts('networkView');
   const snapshot = useSnapshot();
@@ -64,6 +75,11 @@ function Network({ room }: ViewProps) {
   const about = snapshot.subjects.join(' ');
   const service = subjectService(shown.about === about ? { ...snapshot, subjects: [] } : snapshot, shown.service);
   if (service !== shown.service) setShown({ service });
+  const hasOverview = following !== undefined && !following.request;
+  const figure = useMemo(
+    () => (hasOverview ? overviewFigure(snapshot, overview, service) : undefined),
+    [hasOverview, snapshot, overview, service],
+  );
   if (!following) return null;
   const { request, recent } = following;
   const requests = request ? [request, ...recent.filter(({ id }) => id !== request.id)] : recent;
@@ -105,12 +121,8 @@ function Network({ room }: ViewProps) {
       </Controls>
       {request ? (
         <RequestPicture request={request} recent={recent} snapshot={snapshot} room={room} />
-      ) : overview && overview !== MODES ? (
-        <Picture drawing={drawRoutes(snapshot.world, overview, room)} />
-      ) : overview && service ? (
-        <Picture drawing={drawModes(snapshot.world, service, room)} />
-      ) : service ? (
-        <ServicePicture service={service} snapshot={snapshot} room={room} />
+      ) : figure ? (
+        <FittedPicture figure={figure} room={room} />
       ) : (
         <EmptyView text={t('empty')}>
           <Button onClick={() => void createExample()}>{t('createExample')}</Button>
@@ -124,14 +136,6 @@ function Network({ room }: ViewProps) {
 const streamOf = ({ service = '', packet }: FollowedRequest): string =>
   `GET ${packet?.host ?? service.replace(/^default\//, '')}${packet?.path ?? ''}`;
 
-interface PictureProps extends ViewProps {
-  readonly snapshot: Snapshot;
-}
-
-function ServicePicture({ service, snapshot, room }: PictureProps & { readonly service: string }) {
-  return <Picture drawing={useMemo(() => drawService(snapshot, service, room), [snapshot, service, room])} />;
-}
-
 /** A journey is worked out once for each request and language, because it has to look back through history. */
 const journeys = new WeakMap<FollowedRequest, { readonly language: string; readonly journey: Journey }>();
 
@@ -141,7 +145,8 @@ function cachedJourney(request: FollowedRequest, snapshot: Snapshot, language: s
   return journeys.get(request)!.journey;
 }
 
-interface RequestPictureProps extends PictureProps {
+interface RequestPictureProps extends ViewProps {
+  readonly snapshot: Snapshot;
   readonly request: FollowedRequest;
   readonly recent: readonly FollowedRequest[];
 }
@@ -151,7 +156,11 @@ function RequestPicture({ request, recent, snapshot, room }: RequestPictureProps
   const [step, setStep] = useState<{ readonly id: number; readonly at: number | undefined }>();
   const journey = cachedJourney(request, snapshot, language);
   const at = step?.id === request.id && journey.steps[step.at ?? -1] ? step.at : undefined;
-  const go = (next: number | undefined): void => setStep({ id: request.id, at: next });
-  const peers = peersOf(journey, recent, snapshot);
-  return <Picture drawing={drawRequest(journey, peers, snapshot.world, room, { at, go })} />;
+  const figure = useMemo(() => {
+    const go = (next: number | undefined): void => setStep({ id: request.id, at: next });
+    const peers = peersOf(journey, recent, snapshot);
+    const subject = `${request.by} ${request.service ? streamOf(request) : titleOf(request)}`;
+    return requestFigure({ world: snapshot.world, journey, peers, stepper: { at, go } }, subject);
+  }, [request, journey, recent, snapshot, at]);
+  return <FittedPicture figure={figure} room={room} />;
 }

@@ -13,9 +13,9 @@ import { MARGIN } from './place-path.ts';
 import { nameOf } from './requests.ts';
 
 const TABLE_WIDTH = 280;
-const POD = { width: 116, height: 48 };
-const POD_PITCH = POD.width + 16;
-const LINK = { stroke: 'wire', strokeWidth: 2, curve: 'y', arrow: true } as const;
+const POD = { width: 110, height: 40 };
+const POD_PITCH = POD.width + 8;
+export const LINK = { stroke: 'wire', strokeWidth: 2, curve: 'y', arrow: true } as const;
 
 /** Whether the view is asked about EndpointSlices, which then take the place of the nodes' rules. */
 export const isAboutEndpoints = ({ subjects }: Snapshot): boolean =>
@@ -33,34 +33,47 @@ function tableOf(endpoints: readonly Endpoint[]): Table {
   };
 }
 
-/** Draws the list under the Service's box, and under it the pods that fit in one row. Returns the bottom. */
-export function drawEndpoints(sheet: Sheet, world: World, endpoints: readonly Endpoint[], service: Rect, air: number) {
-  const table = trimmed(tableOf(endpoints), sheet.room.height > 500 ? 6 : 4);
-  const center = service.x + service.width / 2;
-  const [from, top] = [service.y + service.height, service.y + service.height + air];
-  const bottom = top + tableHeight(table);
-  const link = (fromX: number, fromY: number, x: number): void =>
-    sheet.line(
-      [
-        { x: fromX, y: fromY },
-        { x, y: fromY + air },
-      ],
-      LINK,
-    );
-  link(center, from, center);
-  drawTable(sheet, table, { x: center - TABLE_WIDTH / 2, y: top, width: TABLE_WIDTH, height: bottom - top });
+/** Draws at most `limit` rows of the list, `gap` under a box, and returns the list's box. */
+export function drawSlice(sheet: Sheet, endpoints: readonly Endpoint[], limit: number, above: Rect, gap: number): Rect {
+  const table = trimmed(tableOf(endpoints), limit);
+  const [x, from] = [above.x + above.width / 2, above.y + above.height];
+  const box = { x: x - TABLE_WIDTH / 2, y: from + gap, width: TABLE_WIDTH, height: tableHeight(table) };
+  sheet.line(
+    [from, box.y].map((y) => ({ x, y })),
+    LINK,
+  );
+  drawTable(sheet, table, box);
+  return box;
+}
+
+/** Draws at most `limit` pods, `gap` under a box, and keeps those that aren't ready. Returns the bottom. */
+export function drawEndpointPods(
+  sheet: Sheet,
+  world: World,
+  endpoints: readonly Endpoint[],
+  above: Rect,
+  { limit, gap }: Readonly<Record<'limit' | 'gap', number>>,
+): number {
   const listed = endpoints.filter(({ pod }) => world.object(pod));
-  const shown = listed.slice(0, Math.floor((sheet.room.width - 2 * MARGIN) / POD_PITCH));
-  shown.forEach(({ pod: key, ip, ready }, at) => {
+  const kept = new Set(listed.toSorted((a, b) => Number(a.ready) - Number(b.ready)).slice(0, limit));
+  const columns = Math.min(kept.size, Math.floor((sheet.room.width - MARGIN) / POD_PITCH));
+  const [center, from] = [above.x + above.width / 2, above.y + above.height];
+  let bottom = from;
+  for (const [at, { pod: key, ip, ready }] of listed.filter((one) => kept.has(one)).entries()) {
     const pod = world.object(key)!;
-    const offset = at - (shown.length - 1) / 2;
-    const x = center + offset * POD_PITCH;
-    if (ready) link(center + offset * 24, bottom, x);
-    const box = { x: x - POD.width / 2, y: bottom + air, ...POD };
-    drawPod(sheet, world, pod, box, { label: nameParts(pod).workload, detail: ip });
-  });
-  const end = shown.length > 0 ? bottom + air + POD.height : bottom;
-  if (shown.length === listed.length) return end;
-  const more = translate('networkView')('more', { count: listed.length - shown.length });
-  return end + 4 + sheet.text(more, { x: center, y: end + 4, align: 'center', size: 12, paint: 'ink-soft' }).height;
+    const offset = (at % columns) - (columns - 1) / 2;
+    const [x, y] = [center + offset * POD_PITCH, from + gap + Math.floor(at / columns) * (POD.height + 8)];
+    if (ready && at < columns)
+      sheet.line(
+        [
+          { x: center + offset * 20, y: from },
+          { x, y },
+        ],
+        LINK,
+      );
+    drawPod(sheet, world, pod, { x: x - POD.width / 2, y, ...POD }, { label: nameParts(pod).workload, detail: ip });
+    bottom = y + POD.height;
+  }
+  sheet.omit('pods', listed.length - kept.size);
+  return bottom;
 }

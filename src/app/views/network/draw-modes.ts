@@ -5,18 +5,21 @@ import { translate } from '../../i18n/index.ts';
 import { endpointsOf } from '../../stage/traffic/endpoints.ts';
 import { versionOf } from '../../stage/workload-colors.ts';
 import type { World } from '../../state/index.ts';
-import type { Drawing, Point, Rect, Room } from '../drawing/model.ts';
+import type { Drawing, Figure, Level, Point, Rect } from '../drawing/model.ts';
 import { drawBadge } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import { MARGIN } from './place-path.ts';
 import { nameOf } from './requests.ts';
+import { stretch } from './stretch.ts';
 
-const [GAP, ROW, MAX_RULES, MAX_PODS] = [8, 20, 3, 4];
+const [GAP, ROW, EXAMPLE_RULES, EXAMPLE_PODS] = [8, 20, 3, 4];
 const SMALL = { size: 12 } as const;
 const CODE = { size: 12, mono: true } as const;
 const PACKET = { stroke: 'accent', strokeWidth: 2.5, arrow: true } as const;
 
 interface Example {
+  readonly name: string;
+  readonly running: ReadonlySet<ProxyMode | undefined>;
   readonly address: string;
   /** The cluster IPs of some other Services, and then this Service's. */
   readonly addresses: readonly string[];
@@ -24,13 +27,27 @@ interface Example {
   readonly versions: readonly string[];
 }
 
+/** The modes that the cluster's kube-proxies run in. */
+const modesIn = (world: World): Set<ProxyMode | undefined> =>
+  new Set(
+    world.byResource
+      .keys('nodes')
+      .map((key) => inspectionOf(world.get('actors', `${nameOf(key)}/kube-proxy`), 'kube-proxy')?.mode),
+  );
+
 function exampleOf(world: World, key: string): Example {
   const addressOf = (service: string): string => String(world.object(service)!.object['spec']?.clusterIP ?? 'None');
   const others = world.byResource.keys('services').filter((one) => one !== key && addressOf(one) !== 'None');
   const pods = endpointsOf(world, key).flatMap(({ pod, ready }) => (ready && world.object(pod)) || []);
   const address = addressOf(key);
-  const addresses = [...others.slice(0, MAX_RULES - 1).map(addressOf), address];
-  return { address, addresses, versions: pods.slice(0, MAX_PODS).map(versionOf) };
+  const addresses = [...others.slice(0, EXAMPLE_RULES - 1).map(addressOf), address];
+  return {
+    name: nameOf(key),
+    running: modesIn(world),
+    address,
+    addresses,
+    versions: pods.slice(0, EXAMPLE_PODS).map(versionOf),
+  };
 }
 
 /** Draws how the kernel finds the Service. The packet enters at `entry`, on the kernel's top edge. */
@@ -58,10 +75,15 @@ function drawLookup(sheet: Sheet, mode: ProxyMode, { address, addresses }: Examp
 }
 
 /** Draws a packet's way from the top of the box to the pods, and returns the bottom of the pods. */
-function drawPath(sheet: Sheet, mode: ProxyMode, example: Example, { x, y, width }: Omit<Rect, 'height'>): number {
+function drawPath(
+  sheet: Sheet,
+  mode: ProxyMode,
+  example: Example,
+  { x, y, width }: Omit<Rect, 'height'>,
+  air: number,
+): number {
   const t = translate('networkView');
   const isRelayed = mode === 'userspace';
-  const air = sheet.room.height > 500 ? 44 : 20;
   const proxy = { x: x + width - 80, y, width: 80, height: 22 };
   const kernel = { x, y: y + 22 + air, width: width - 14, height: (example.addresses.length + 1) * ROW + 6 };
   const [entry, floor] = [{ x: x + 8, y: kernel.y }, kernel.y + kernel.height];
@@ -107,41 +129,70 @@ function drawPath(sheet: Sheet, mode: ProxyMode, example: Example, { x, y, width
   return top + 24;
 }
 
-/** The modes that the cluster's kube-proxies run in. */
-const modesIn = (world: World): Set<ProxyMode | undefined> =>
-  new Set(
-    world.byResource
-      .keys('nodes')
-      .map((key) => inspectionOf(world.get('actors', `${nameOf(key)}/kube-proxy`), 'kube-proxy')?.mode),
-  );
+interface Detail {
+  readonly columns: 2 | 4;
+  /** Whether it has its title, explanations and note. */
+  readonly hasWords: boolean;
+  readonly rules: number;
+}
 
-export function drawModes(world: World, service: string, room: Room): Drawing {
+/** Draws `count` modes. The one in use is always among them, and then userspace, which differs most from the others. */
+function drawModes(
+  sheet: Sheet,
+  whole: Example,
+  { columns, hasWords, rules }: Detail,
+  count: number,
+  air: number,
+): Drawing {
   const t = translate('networkView');
-  const sheet = new Sheet(room);
-  const [example, running] = [exampleOf(world, service), modesIn(world)];
-  const maxWidth = room.width - 2 * MARGIN;
-  const columns = room.width < 740 ? 2 : 4;
+  const { name, running } = whole;
+  const example = { ...whole, addresses: whole.addresses.slice(-rules) };
+  const rank = (mode: ProxyMode): number => (running.has(mode) ? 0 : mode === 'userspace' ? 1 : 2);
+  const kept = proxyModes.toSorted((a, b) => rank(a) - rank(b)).slice(0, count);
+  const shown = proxyModes.filter((mode) => kept.includes(mode));
+  const maxWidth = sheet.room.width - 2 * MARGIN;
   const width = (maxWidth + GAP) / columns - GAP;
-  const title = t('modes.title', { name: nameOf(service) });
-  let top = 8 + sheet.paragraph(title, { x: MARGIN, y: 2, maxWidth, bold: true, size: columns === 4 ? 15 : 13 });
+  const title = t('modes.title', { name });
+  let top = hasWords
+    ? 8 + sheet.paragraph(title, { x: MARGIN, y: 2, maxWidth, bold: true, size: columns === 4 ? 15 : 13 })
+    : 1;
   let bottom = top;
   sheet.say(title);
-  proxyModes.forEach((mode, at) => {
+  shown.forEach((mode, at) => {
     if (at % columns === 0) top = bottom;
     const [x, explanation] = [MARGIN + (at % columns) * (width + GAP), t(`rules.${mode}`)];
     const heading = sheet.text(mode === 'ipvs' ? 'IPVS' : mode, { x: x + 6, y: top + 6, size: 15, bold: true });
     const corner = { x: x + width - 6, y: top + 6, align: 'end', maxWidth: width - heading.width - 16 } as const;
     if (running.has(mode)) drawBadge(sheet, t('modes.inUse'), 'ok', corner);
-    const y = drawPath(sheet, mode, example, { x: x + 6, y: top + 32, width: width - 12 }) + 6;
+    const y = drawPath(sheet, mode, example, { x: x + 6, y: top + 32, width: width - 12 }, air) + 6;
     const text = { x: x + 6, y, maxWidth: width - 12, paint: 'ink-soft', ...SMALL } as const;
     const lines = Math.max(...proxyModes.map((one) => sheet.wrap(t(`rules.${one}`), text.maxWidth, SMALL).length));
-    const box = { x, y: top, width, height: y + lines * 16 + 6 - top };
-    sheet.paragraph(explanation, text);
+    const box = { x, y: top, width, height: y + (hasWords ? lines * 16 + 6 : 0) - top };
+    if (hasWords) sheet.paragraph(explanation, text);
     sheet.shape('box', box, { stroke: running.has(mode) ? 'ink-soft' : 'edge', radius: 10 });
     sheet.say(running.has(mode) ? `${t('modes.inUse')}: ${explanation}` : explanation);
     bottom = top + box.height + GAP;
   });
-  sheet.paragraph(t('modes.note'), { x: MARGIN, y: bottom, maxWidth, paint: 'ink-soft', ...SMALL });
+  if (hasWords) sheet.paragraph(t('modes.note'), { x: MARGIN, y: bottom, maxWidth, paint: 'ink-soft', ...SMALL });
+  else sheet.omit('details', proxyModes.length + 1);
+  sheet.omit('rules', whole.addresses.length - rules);
   sheet.say(t('modes.note'));
   return sheet.finish();
+}
+
+export function modesFigure(world: World, service: string): Figure {
+  const example = exampleOf(world, service);
+  const most = proxyModes.length;
+  const level = (detail: Detail, least: number = most): Level => ({
+    minWidth: detail.columns === 4 ? 740 : 0,
+    counts: { least, most },
+    draw: (room, count) =>
+      stretch(room.height, 56, (air) => drawModes(new Sheet(room), example, detail, count, 16 + air)),
+  });
+  const levels = ([4, 2] as const).flatMap((columns) => [
+    level({ columns, hasWords: true, rules: EXAMPLE_RULES }),
+    level({ columns, hasWords: false, rules: EXAMPLE_RULES }),
+    ...[2, 1].map((rules) => level({ columns, hasWords: false, rules }, columns)),
+  ]);
+  return { subject: 'proxy-modes', levels };
 }

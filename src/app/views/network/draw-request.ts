@@ -1,32 +1,36 @@
 import { translate } from '../../i18n/index.ts';
 import type { World } from '../../state/index.ts';
-import type { Drawing, LineStyle, Point, Rect, Room } from '../drawing/model.ts';
+import type { Figure, Level, LineStyle, Point, Rect } from '../drawing/model.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import { drawMark, drawMetPod, drawNodeFrame, drawStation, inset } from './draw-station.ts';
-import { drawNumber, drawSteps, drawSummary, drawTitle, isNarrow, stepsHeight, type Stepper } from './draw-steps.ts';
-import { drawTable, trimmed } from './draw-table.ts';
+import { drawNumber, drawSteps, drawSummary, drawTitle, keySteps, type Stepper, type StepsLook } from './draw-steps.ts';
+import { drawTable, tableHeight, tableWidth, trimmed } from './draw-table.ts';
 import type { Journey, Peer, Station, Table } from './model.ts';
 import { DNS_SERVER_WIDTH, MARGIN, placePath, type Placement } from './place-path.ts';
 import { proxyWarning } from './node-rules.ts';
+import { stretch } from './stretch.ts';
 
 const TRAVELED: LineStyle = { stroke: 'accent', strokeWidth: 2.5, arrow: true };
 const AHEAD: LineStyle = { stroke: 'wire', dashed: true };
 const LOST: LineStyle = { stroke: 'bad-fill', strokeWidth: 3, dashed: true };
-/** From roomy to tight: the rows of a table, and the extra space around each part. */
-const DENSITIES = [
-  [6, 40],
-  [6, 24],
-  [4, 16],
-  [4, 8],
-  [4, 0],
-  [3, 0],
-] as const;
+/** The width that the steps need to have their destinations beside them. */
+const WIDE = 500;
+
+interface Scene {
+  readonly world: World;
+  readonly journey: Journey;
+  readonly peers: readonly Peer[];
+  readonly stepper: Stepper;
+}
+
+/** Draws what is between the title and the steps, and returns where the steps start. */
+type DrawBody = (sheet: Sheet, scene: Scene, top: number, air: number) => number;
 
 const leftOf = ({ x, y, height }: Rect): Point => ({ x, y: y + height / 2 });
 const rightOf = ({ x, y, width, height }: Rect): Point => ({ x: x + width, y: y + height / 2 });
 
 /** A copy of the journey with at most `limit` rows in each table, and with each kube-proxy's present state. */
-function fitted(world: World, journey: Journey, peers: readonly Peer[], limit: number) {
+function abridged({ world, journey, peers, stepper }: Scene, limit: number): Scene {
   const copies = new Map<Station | Table, Station | Table>();
   const copy = <T extends Station | Table>(one: T): T => copies.get(one) as T;
   for (const station of journey.stations) {
@@ -37,6 +41,8 @@ function fitted(world: World, journey: Journey, peers: readonly Peer[], limit: n
   }
   const steps = journey.steps.map((step) => ({ ...step, at: copy(step.at), station: copy(step.station) }));
   return {
+    world,
+    stepper,
     journey: { ...journey, stations: journey.stations.map(copy), steps, end: copy(journey.end) },
     peers: peers.map((peer) => ({ ...peer, to: copy(peer.to) })),
   };
@@ -131,25 +137,8 @@ function drawNumbers(sheet: Sheet, { steps }: Journey, { boxes }: Placement, cur
   });
 }
 
-/** Draws a request's path with its numbered steps, as roomy as still fits without scrolling. */
-export function drawRequest(
-  whole: Journey,
-  others: readonly Peer[],
-  world: World,
-  room: Room,
-  stepper: Stepper,
-): Drawing {
-  const sheet = new Sheet(room);
-  const titleBottom = drawTitle(sheet, whole, stepper);
-  const top = isNarrow(sheet) ? drawSummary(sheet, whole, stepper, titleBottom) : titleBottom;
-  const layOut = ([limit, air]: readonly [number, number]) => {
-    const { journey, peers } = fitted(world, whole, others, limit);
-    const placement = placePath(sheet, journey.stations, peers, top + air / 2, air);
-    return { journey, peers, placement, air, stepsTop: placement.bottom + 8 + air / 2 };
-  };
-  const fits = (density: readonly [number, number]): boolean =>
-    layOut(density).stepsTop + stepsHeight(sheet, whole.steps, density[1]) <= room.height;
-  const { journey, peers, placement, air, stepsTop } = layOut(DENSITIES.find(fits) ?? DENSITIES.at(-1)!);
+const drawStations: DrawBody = (sheet, { world, journey, peers, stepper }, top, air) => {
+  const placement = placePath(sheet, journey.stations, peers, top + air / 2, air);
   const current = journey.steps[stepper.at ?? -1];
   drawFrames(sheet, world, placement);
   drawPath(sheet, journey, placement, current?.station ?? journey.end);
@@ -162,6 +151,84 @@ export function drawRequest(
   peers.forEach((peer, index) => drawPeer(sheet, world, peer, placement, index));
   drawVerdicts(sheet, journey, placement);
   drawNumbers(sheet, journey, placement, stepper.at);
-  drawSteps(sheet, journey.steps, stepper, stepsTop, air);
-  return sheet.finish();
+  return placement.bottom + 8 + air / 2;
+};
+
+/** The table of the step that the user is on, or else the one that did most to decide the request. */
+function keyTable({ journey, stepper }: Scene): { readonly table: Table; readonly station: Station } | undefined {
+  return [...keySteps(journey, stepper), ...journey.steps.toReversed()].flatMap(({ at, station }) => {
+    const table = 'rows' in at ? at : at.rules;
+    return table ? { table, station } : [];
+  })[0];
+}
+
+/** The tables, the peers, and one for the nodes and addresses. */
+const detailsIn = ({ journey, peers }: Scene): number =>
+  journey.stations.reduce((sum, { tables, rules }) => sum + tables.length + (rules ? 1 : 0), peers.length + 1);
+
+const drawIcons: DrawBody = (sheet, scene, top, air) => {
+  sheet.omit('details', detailsIn(scene));
+  return drawSummary(sheet, scene.journey, scene.stepper, top + air / 2) + air / 2;
+};
+
+const drawIconsAndTable: DrawBody = (sheet, scene, top, air) => {
+  const key = keyTable(scene);
+  if (!key) return drawIcons(sheet, scene, top, air);
+  const { journey, stepper } = scene;
+  const bottom = drawSummary(sheet, journey, stepper, top + air / 2);
+  const room = sheet.room.width - 2 * MARGIN;
+  const width = Math.min(room, Math.max(240, tableWidth(sheet, key.table)));
+  const center = (room * (journey.stations.indexOf(key.station) + 0.5)) / journey.stations.length;
+  const x = MARGIN + Math.max(0, Math.min(room - width, center - width / 2));
+  const box = { x, y: bottom + 8 + air / 4, width, height: tableHeight(key.table) };
+  sheet.line(
+    [bottom - 2, box.y].map((y) => ({ x: MARGIN + center, y })),
+    { stroke: 'ink-soft', dashed: true },
+  );
+  drawTable(sheet, key.table, box);
+  sheet.omit('details', detailsIn(scene) - 1);
+  return box.y + box.height + 6 + air / 2;
+};
+
+/** First the tables get shorter, then the list of steps, and then the path becomes a row of icons. */
+export function requestFigure(whole: Scene, subject = ''): Figure {
+  const most = whole.journey.steps.length;
+  const level = (
+    drawBody: DrawBody,
+    rows: number,
+    least: number,
+    destinations: StepsLook['destinations'],
+    size: StepsLook['size'] = 13,
+  ): Level => ({
+    minWidth: destinations === 'beside' ? WIDE : 0,
+    counts: { least, most },
+    draw(room, count) {
+      const scene = abridged(whole, rows);
+      const { journey, stepper } = scene;
+      return stretch(room.height, 64, (air) => {
+        const sheet = new Sheet(room);
+        const top = drawBody(
+          sheet,
+          scene,
+          drawTitle(sheet, journey, stepper, destinations === 'beside' ? 15 : 13),
+          air,
+        );
+        drawSteps(sheet, journey, stepper, { size, destinations }, { top, air, count });
+        return sheet.finish();
+      });
+    },
+  });
+  const needed = keySteps(whole.journey, { ...whole.stepper, at: undefined }).length;
+  const levels = [
+    level(drawStations, Infinity, most, 'beside', 15),
+    level(drawStations, Infinity, most, 'beside'),
+    level(drawStations, Infinity, most, 'under'),
+    level(drawStations, 4, most, 'beside'),
+    level(drawStations, 3, 1, 'beside'),
+    level(drawStations, 2, 1, 'beside'),
+    level(drawIconsAndTable, 4, needed, 'beside'),
+    level(drawIconsAndTable, 3, needed, 'none'),
+    level(drawIcons, Infinity, 1, 'none'),
+  ];
+  return { subject, levels };
 }

@@ -1,41 +1,83 @@
 // An Ingress or an HTTPRoute as a document, with an arrow from each rule to its Service and that Service's pods.
 import { Signpost } from 'lucide-react';
+import type { ObjectRecord } from '../../../protocol/index.ts';
 import { endpointsOf } from '../../stage/traffic/endpoints.ts';
 import type { World } from '../../state/index.ts';
-import type { Drawing, Rect, Room } from '../drawing/model.ts';
+import type { Drawing, Figure, Level, Room } from '../drawing/model.ts';
 import { drawPod } from '../drawing/parts.ts';
 import { objectTarget } from '../drawing/records.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import { drawTable, tableHeight, tableWidth } from './draw-table.ts';
 import { MARGIN } from './place-path.ts';
 import { nameOf } from './requests.ts';
-import { routingOf, type Backend, type RuleSet } from './routers.ts';
+import { routingOf, type Backend, type Routing, type RuleSet } from './routers.ts';
+import { stretch } from './stretch.ts';
 
 const [TITLE_HEIGHT, PILL_HEIGHT, LINE, GAP] = [42, 30, 16, 10];
 const SMALL = { size: 12 } as const;
 const CODE = { size: 12, mono: true } as const;
 
-/** The width of the documents, and where the backends start and how wide they are. */
-function columnsOf({ width }: Room) {
-  const [document, arrow] = width < 560 ? [136, 44] : [Math.min(300, width * 0.3), 90];
+const [POD_PITCH, NAMED_POD_PITCH] = [26, 100];
+
+interface Detail {
+  readonly isNarrow: boolean;
+  /** How many pods each Service has at most. */
+  readonly pods: number;
+  /** Whether it has the listeners, the warning, and the status even if that is fine. */
+  readonly hasHead: boolean;
+}
+
+interface Layout extends Detail {
+  /** The width of the documents. */
+  readonly document: number;
+  /** Where the backends start, how wide they are, and how much of that their Service takes. */
+  readonly x: number;
+  readonly width: number;
+  readonly pill: number;
+  /** The space under each backend. */
+  readonly gap: number;
+}
+
+function layoutOf(room: Room, detail: Detail, air: number): Layout {
+  const [document, arrow] = detail.isNarrow
+    ? [Math.max(136, room.width * 0.33), 44]
+    : [Math.min(300, room.width * 0.3), 70];
   const x = MARGIN + document + arrow;
-  return { document, x, width: width - MARGIN - x, pill: Math.min(220, width - MARGIN - x - 60) };
+  const width = room.width - MARGIN - x;
+  return { ...detail, document, x, width, pill: Math.min(220, detail.isNarrow ? width - 60 : width / 2), gap: 6 + air };
 }
 
-/** Draws as many of a Service's pods as fit in a box. */
-function drawPods(sheet: Sheet, world: World, service: string, { x, y, width, height }: Rect): void {
-  const pods = endpointsOf(world, service).flatMap(({ pod }) => world.object(pod) ?? []);
-  const pitch = pods.length * 124 <= width ? 124 : 26;
-  const places = Math.floor(width / pitch);
-  const shown = pods.length > places ? pods.slice(0, places - 1) : pods;
-  shown.forEach((pod, at) => drawPod(sheet, world, pod, { x: x + at * pitch, y, width: pitch - 2, height }));
-  if (shown.length < pods.length)
-    sheet.text(`+${pods.length - shown.length}`, { x: x + shown.length * pitch, y: y + 4, maxWidth: pitch, ...SMALL });
+const podsOf = (world: World, service: string): ObjectRecord[] =>
+  endpointsOf(world, service).flatMap(({ pod }) => world.object(pod) ?? []);
+
+const podsPerRow = ({ width, pill }: Layout): number => Math.floor((width - pill - 6) / POD_PITCH);
+
+/** The height of a Service with its pods. */
+function heightOf(world: World, service: string, layout: Layout): number {
+  const rows = Math.ceil(Math.min(layout.pods, podsOf(world, service).length) / podsPerRow(layout));
+  return Math.max(PILL_HEIGHT, rows * POD_PITCH + 4);
 }
 
-function drawBackend(sheet: Sheet, world: World, backend: Backend, isServed: boolean, y: number): void {
-  const { service, to, percent, works, diagnosis } = backend;
-  const { document, x, width, pill } = columnsOf(sheet.room);
+function drawPods(sheet: Sheet, world: World, service: string, layout: Layout, top: number): void {
+  const [pods, columns] = [podsOf(world, service), podsPerRow(layout)];
+  const shown = pods.slice(0, layout.pods);
+  const pitch = shown.length * NAMED_POD_PITCH <= columns * POD_PITCH ? NAMED_POD_PITCH : POD_PITCH;
+  shown.forEach((pod, at) => {
+    const [x, y] = [layout.x + layout.pill + 6 + (at % columns) * pitch, top + Math.floor(at / columns) * POD_PITCH];
+    drawPod(sheet, world, pod, { x, y, width: pitch - 2, height: POD_PITCH - 2 });
+  });
+  sheet.omit('pods', pods.length - shown.length);
+}
+
+function drawBackend(
+  sheet: Sheet,
+  world: World,
+  backend: Backend & { readonly isServed: boolean },
+  layout: Layout,
+  y: number,
+): void {
+  const { service, to, percent, works, diagnosis, isServed } = backend;
+  const { document, x, width, pill } = layout;
   const exists = world.object(service) !== undefined;
   const [left, level] = [MARGIN + document, y + PILL_HEIGHT / 2];
   const stroke = !works ? 'bad' : isServed ? 'accent' : 'edge-strong';
@@ -50,24 +92,36 @@ function drawBackend(sheet: Sheet, world: World, backend: Backend, isServed: boo
     const text = sheet.widthOf(`Service ${to}`, { bold: true }) <= pill - 20 ? `Service ${to}` : to;
     sheet.text(text, { x: x + pill / 2, y: y + 6, align: 'center', bold: true, struck: !exists, maxWidth: pill - 20 });
   });
-  drawPods(sheet, world, service, { x: x + pill + 6, y: y + 3, width: width - pill - 6, height: 24 });
+  drawPods(sheet, world, service, layout, y + 3);
   const paint = works ? 'ink-soft' : 'bad';
-  sheet.paragraph(diagnosis, { x, y: y + PILL_HEIGHT + 2, maxWidth: width, paint, bold: !works, ...SMALL });
+  sheet.paragraph(diagnosis, {
+    x,
+    y: y + heightOf(world, service, layout) + 2,
+    maxWidth: width,
+    paint,
+    bold: !works,
+    ...SMALL,
+  });
 }
 
 /** Returns the bottom of the document. */
-function drawRuleSet(sheet: Sheet, world: World, { key, kind, status, backends }: RuleSet, top: number): number {
-  const columns = columnsOf(sheet.room);
-  const text = { x: MARGIN + 8, maxWidth: columns.document - 14 };
+function drawRuleSet(
+  sheet: Sheet,
+  world: World,
+  { key, kind, status, backends }: RuleSet,
+  layout: Layout,
+  top: number,
+): number {
+  const text = { x: MARGIN + 8, maxWidth: layout.document - 14 };
   // A host and its path get a line each if they don't fit on one.
   const linesOf = (from: string): string[] =>
     sheet.widthOf(from, CODE) <= text.maxWidth ? [from] : from.replace('/', '\n/').split('\n');
   const tops = [top + TITLE_HEIGHT];
-  for (const { diagnosis, works } of backends) {
-    const lines = sheet.wrap(diagnosis, columns.width, { bold: !works, ...SMALL }).length;
-    tops.push(tops.at(-1)! + PILL_HEIGHT + lines * LINE + GAP);
+  for (const { service, diagnosis, works } of backends) {
+    const lines = sheet.wrap(diagnosis, layout.width, { bold: !works, ...SMALL }).length;
+    tops.push(tops.at(-1)! + heightOf(world, service, layout) + lines * LINE + layout.gap);
   }
-  const box = { x: MARGIN, y: top, width: columns.document, height: tops.at(-1)! - top };
+  const box = { x: MARGIN, y: top, width: layout.document, height: tops.at(-1)! - top };
   const name = `${kind} ${nameOf(key)}`;
   sheet.thing({ ...box, name, description: status.text, target: objectTarget(key) }, () => {
     sheet.shape('document', box, { fill: 'card', stroke: 'ink-soft' });
@@ -80,36 +134,75 @@ function drawRuleSet(sheet: Sheet, world: World, { key, kind, status, backends }
   });
   backends.forEach((backend, at) => {
     const { from, to, percent, diagnosis } = backend;
-    drawBackend(sheet, world, backend, status.isServed, tops[at]!);
+    drawBackend(sheet, world, { ...backend, isServed: status.isServed }, layout, tops[at]!);
     sheet.say(`${name}: ${from} → ${to}${percent === undefined ? '' : ` (${percent}%)`}. ${diagnosis}`);
   });
   return box.y + box.height;
 }
 
-/** Draws the rules of the Ingress, Gateway or HTTPRoute with this key. */
-export function drawRoutes(world: World, key: string, room: Room): Drawing {
-  const sheet = new Sheet(room);
-  const { status, warning, listeners, ruleSets } = routingOf(world, key);
-  const maxWidth = room.width - 2 * MARGIN;
+/** Keeps `count` backends, the broken ones first. One that loses its rule's first backend says what the rule matches. */
+function abridged(ruleSets: readonly RuleSet[], count: number): readonly RuleSet[] {
+  const all = ruleSets.flatMap(({ backends }) => backends);
+  if (count >= all.length) return ruleSets;
+  const kept = new Set(all.toSorted((a, b) => Number(a.works) - Number(b.works)).slice(0, count));
+  return ruleSets.flatMap((ruleSet) => {
+    const backends = ruleSet.backends.flatMap((backend, at) => {
+      const first = ruleSet.backends.slice(0, at + 1).findLast(({ from }) => from !== '') ?? backend;
+      return !kept.has(backend) ? [] : kept.has(first) ? backend : { ...backend, from: first.from };
+    });
+    return backends.length > 0 ? { ...ruleSet, backends } : [];
+  });
+}
+
+function drawRoutes(sheet: Sheet, world: World, key: string, routing: Routing, layout: Layout): Drawing {
+  const { status, warning, listeners, ruleSets } = routing;
+  const { hasHead, isNarrow } = layout;
+  const maxWidth = sheet.room.width - 2 * MARGIN;
   let y = 4;
   const state = (text: string, paint: 'ink' | 'bad' | 'wait', size: 13 | 15 = 13): void => {
     y += sheet.paragraph(text, { x: MARGIN, y, maxWidth, size, bold: true, paint }) + 6;
     sheet.say(text);
   };
-  state(
-    `${world.object(key)!.object.kind} ${nameOf(key)}: ${status.text}`,
-    status.isServed ? 'ink' : 'bad',
-    room.width < 560 ? 13 : 15,
-  );
-  if (warning) state(warning, 'wait');
-  if (listeners) {
-    const width = Math.min(maxWidth, Math.max(columnsOf(room).document, tableWidth(sheet, listeners) + 40));
+  const hasStatus = hasHead || !status.isServed || ruleSets.length === 0;
+  if (!hasHead) sheet.omit('details', [!hasStatus, warning, listeners].filter(Boolean).length);
+  if (hasStatus)
+    state(
+      `${world.object(key)!.object.kind} ${nameOf(key)}: ${status.text}`,
+      status.isServed ? 'ink' : 'bad',
+      isNarrow ? 13 : 15,
+    );
+  if (hasHead && warning) state(warning, 'wait');
+  if (hasHead && listeners) {
+    const width = Math.min(maxWidth, Math.max(layout.document, tableWidth(sheet, listeners) + 40));
     drawTable(sheet, listeners, { x: MARGIN, y, width, height: tableHeight(listeners) });
     y += tableHeight(listeners) + GAP;
   }
   for (const ruleSet of ruleSets) {
     if (ruleSet.key !== key && status.isServed && !ruleSet.status.isServed) state(ruleSet.status.text, 'bad');
-    y = drawRuleSet(sheet, world, ruleSet, y) + GAP;
+    y = drawRuleSet(sheet, world, ruleSet, layout, y) + GAP;
   }
   return sheet.finish();
+}
+
+/** The rules of the Ingress, Gateway or HTTPRoute with this key. */
+export function routesFigure(world: World, key: string): Figure {
+  const routing = routingOf(world, key);
+  const most = routing.ruleSets.flatMap(({ backends }) => backends).length;
+  const level = (least: number, detail: Detail): Level => ({
+    minWidth: detail.isNarrow ? 0 : 560,
+    counts: { least, most },
+    draw: (room, count) =>
+      stretch(room.height, 24, (air) => {
+        const sheet = new Sheet(room);
+        const ruleSets = abridged(routing.ruleSets, count);
+        sheet.omit('rules', most - count);
+        return drawRoutes(sheet, world, key, { ...routing, ruleSets }, layoutOf(room, detail, air));
+      }),
+  });
+  const levels = [false, true].flatMap((isNarrow) => [
+    level(most, { isNarrow, pods: Infinity, hasHead: true }),
+    level(3, { isNarrow, pods: isNarrow ? 2 : 5, hasHead: true }),
+    level(1, { isNarrow, pods: isNarrow ? 2 : 5, hasHead: false }),
+  ]);
+  return { subject: key, levels };
 }

@@ -2,31 +2,41 @@
 import { Boxes } from 'lucide-react';
 import { enforcesPolicies, type ObjectRecord } from '../../../protocol/index.ts';
 import { translate } from '../../i18n/index.ts';
-import { nameParts } from '../../stage/pod-view.ts';
-import { shortNames } from '../../stage/short-names.ts';
 import { endpointsOf, type Endpoint } from '../../stage/traffic/endpoints.ts';
 import { entriesOf } from '../../stage/traffic/entries.ts';
 import { splitObjectKey } from '../../state/index.ts';
-import type { Drawing, Rect, Room } from '../drawing/model.ts';
-import { drawPod, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
+import type { Drawing, Figure, Level, Rect } from '../drawing/model.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
-import { drawEndpoints, isAboutEndpoints } from './draw-endpoints.ts';
-import { drawFence, drawNodeFrame, drawStation, inset, stationSize, type Size } from './draw-station.ts';
+import { drawEndpointPods, drawSlice, isAboutEndpoints, LINK } from './draw-endpoints.ts';
+import { drawNodes, nodesOf, widthOfNodes, type NodeDetail, type NodeFacts } from './draw-service-nodes.ts';
+import { drawStation, stationSize, type Size } from './draw-station.ts';
 import { drawTable, tableHeight, tableWidth, trimmed } from './draw-table.ts';
 import type { Station, Table } from './model.ts';
-import { nodeRules, proxyWarning } from './node-rules.ts';
 import { MARGIN } from './place-path.ts';
 import { nameOf } from './requests.ts';
 import { balancerOf, hasDns, portsOf } from './services.ts';
+import { stretch } from './stretch.ts';
 import { policyTable, selectorText, selects } from './tables.ts';
 
 const GAP = 12;
-const MIN_NODE_WIDTH = 280;
-const MAX_NODE_WIDTH = 400;
-const MAX_NODES = 12;
-const POD_PITCH = 52;
-const LINK = { stroke: 'wire', strokeWidth: 2, curve: 'y', arrow: true } as const;
+/** This many nodes or endpoints are worth more than the words around them. */
+const FEW = 3;
+
+interface ServiceFacts {
+  readonly snapshot: Snapshot;
+  readonly key: string;
+  /** Undefined in a large cluster. */
+  readonly endpoints: readonly Endpoint[] | undefined;
+  readonly policies: readonly Table[];
+  readonly nodes: readonly NodeFacts[];
+}
+
+interface Detail extends NodeDetail {
+  /** What is drawn around the Service. `ways` has no title or notes, and no policies except one beside it. */
+  readonly around: 'all' | 'ways' | 'nothing';
+  readonly under: 'nodes' | 'slice' | 'pods';
+}
 
 interface Part extends Size {
   readonly draw: (box: Rect) => void;
@@ -38,7 +48,7 @@ const tablePart = (sheet: Sheet, table: Table): Part => ({
   draw: (box) => drawTable(sheet, table, box),
 });
 
-function waysIn(sheet: Sheet, { world }: Snapshot, key: string): Part[] {
+function waysIn(sheet: Sheet, { world }: Snapshot, key: string, limit: number): Part[] {
   const t = translate('networkView');
   const service = world.object(key)!;
   const { name, namespace } = splitObjectKey(key);
@@ -46,7 +56,7 @@ function waysIn(sheet: Sheet, { world }: Snapshot, key: string): Part[] {
     const rules = entry.kind === 'LoadBalancer' ? [] : entry.rules.filter((rule) => rule.service === key);
     const rows = rules.map(({ host = '', path }) => ({ text: host + path, note: `→ ${name}` }));
     const table: Table = { kind: 'routes', title: `${entry.kind} ${nameOf(entry.key)}`, rows, key: entry.key };
-    return rows.length > 0 ? [tablePart(sheet, trimmed(table, 2))] : [];
+    return rows.length > 0 ? [tablePart(sheet, trimmed(table, limit))] : [];
   });
   const station = (kind: Station['kind'], label: string, address: string): Part => {
     const one = { kind, label, address, tables: [] };
@@ -71,9 +81,9 @@ function waysIn(sheet: Sheet, { world }: Snapshot, key: string): Part[] {
     sheet.widthOf(title, { size: 12, bold: true }),
   );
   return [
-    ...routes.slice(0, 3),
+    ...routes,
     ...(type === 'LoadBalancer' ? [station('balancer', t('balancer'), balancerOf(service) ?? '<pending>')] : []),
-    ...nodePorts.slice(0, 2).map((port) => station('port', t('nodePort'), `:${port}`)),
+    ...nodePorts.map((port) => station('port', t('nodePort'), `:${port}`)),
     { width: Math.min(340, width + 38), height: 40, draw: inside },
   ];
 }
@@ -93,6 +103,17 @@ function flow(sheet: Sheet, parts: readonly Part[], top: number, gap: number): R
     return box;
   });
   return row.length < parts.length ? flow(sheet, parts.slice(row.length), bottom + GAP, gap) : boxes;
+}
+
+/** Returns the boxes that arrows start from. Ways that need several rows share a frame and one arrow. */
+function drawWays(sheet: Sheet, parts: readonly Part[], top: number): Rect[] {
+  const spare = parts.reduce((rest, { width }) => rest - width, sheet.room.width - 2 * MARGIN);
+  const gap = Math.min(28, Math.floor(spare / Math.max(1, parts.length - 1)));
+  if (gap >= 6) return flow(sheet, parts, top, gap);
+  const [last] = flow(sheet, parts, top + 6, GAP) as [Rect];
+  const frame = { x: 4, y: top, width: sheet.room.width - 8, height: last.y + last.height + 4 - top };
+  sheet.shape('box', frame, { stroke: 'wire' });
+  return [frame];
 }
 
 function servicePart(
@@ -121,109 +142,85 @@ function servicePart(
   return { width: Math.min(340, Math.max(250, sheet.widthOf(name, { bold: true }) + 40)), height: 60, draw };
 }
 
-/** Draws the Service's selector to the left of its box, if there is room. */
-function drawSelector(sheet: Sheet, { object }: ObjectRecord, { x, y }: Rect): void {
+/** Draws the Service's selector to the left of its box, or returns it as a note if there is no room. */
+function drawSelector(sheet: Sheet, { object }: ObjectRecord, { x, y }: Rect): string {
   const labels = selectorText({ matchLabels: object['spec']?.selector ?? {} });
-  if (labels === '') return;
+  if (labels === '') return '';
   const title = translate('networkView')('ways.selector');
   const place = { x: x - GAP, align: 'end', size: 12, maxWidth: x - GAP - MARGIN } as const;
+  if (place.maxWidth < sheet.widthOf(title, place)) return `${title}: ${labels}.`;
   sheet.say(`${title}: ${labels}.`);
-  if (place.maxWidth < 120) return;
   sheet.text(title, { ...place, y: y + 13, paint: 'ink-soft' });
   sheet.text(labels, { ...place, y: y + 29, mono: true, bold: true });
+  return '';
 }
 
-interface NodeFacts {
-  readonly node: string;
-  readonly label: string;
-  readonly rules: Table;
-  readonly pods: readonly ObjectRecord[];
-}
-
-function drawNode(
+/** Draws the title, the ways in and the Service, and returns the Service's box. */
+function drawHead(
   sheet: Sheet,
-  { world }: Snapshot,
-  facts: NodeFacts,
-  fences: readonly ObjectRecord[],
-  box: Rect,
-): void {
-  const { node, label, rules, pods } = facts;
-  drawNodeFrame(sheet, world, node, label, box);
-  const top = box.y + NODE_HEADER_HEIGHT + 8;
-  const width = Math.min(210, box.width - 116);
-  drawTable(sheet, rules, { x: box.x + 4, y: top, width, height: tableHeight(rules) });
-  const x = box.x + width + 8;
-  const slots = Math.floor((box.y + box.height - top - 2) / POD_PITCH);
-  const shown = pods.length > slots ? pods.slice(0, Math.max(1, slots - 1)) : pods;
-  shown.forEach((pod, at) => {
-    const place = { x, y: top + at * POD_PITCH, width: box.x + box.width - 4 - x, height: 48 };
-    const isFenced = fences.some((policy) => selects(policy, pod));
-    if (isFenced) drawFence(sheet, inset(place, -2));
-    const detail = String(pod.object['status']?.podIP ?? '');
-    drawPod(sheet, world, pod, inset(place, isFenced ? 2 : 1), { label: nameParts(pod).workload, detail });
-    sheet.say(`${node}: ${pod.object.metadata.name}, ${detail}.`);
-  });
-  const more = translate('networkView')('more', { count: pods.length - shown.length });
-  if (shown.length < pods.length)
-    sheet.text(more, { x: x + 4, y: top + shown.length * POD_PITCH, size: 12, paint: 'ink-soft' });
-}
-
-/** Returns the boxes of the first row and the bottom of the last. Nodes whose rules are wrong come first. */
-function drawNodes(sheet: Sheet, snapshot: Snapshot, key: string, fences: readonly ObjectRecord[], top: number) {
-  const { world } = snapshot;
-  const endpoints = endpointsOf(world, key);
-  const hasPods = (node: string): boolean => endpoints.some((one) => one.node === node);
-  const workers = world.machinesByRole.keys('worker').filter((node) => world.object(`nodes/${node}`));
-  const names = world.byResource
-    .keys('nodes')
-    .map(nameOf)
-    .filter((node) => workers.length === 0 || workers.includes(node) || hasPods(node) || proxyWarning(world, node))
-    .sort((a, b) => a.length - b.length || a.localeCompare(b));
-  const room = sheet.room.width - 2 * MARGIN + GAP;
-  const columns = Math.max(1, Math.min(names.length, Math.floor(room / (MIN_NODE_WIDTH + GAP))));
-  const width = Math.min(MAX_NODE_WIDTH, Math.floor(room / columns) - GAP);
-  const labels = shortNames(names, (text) => sheet.widthOf(text, { bold: true, mono: true }) <= width - 30);
-  const ready = endpoints.filter((one) => one.ready);
-  const nodes = names.map((node) => ({
-    node,
-    label: labels.get(node)!,
-    rules: trimmed(nodeRules(snapshot, node, key, ready), sheet.room.height > 500 ? 6 : 4),
-    pods: endpoints.flatMap((one) => (one.node === node ? (world.object(one.pod) ?? []) : [])),
-  }));
-  const rank = ({ rules, pods }: NodeFacts): number => (rules.warning ? 0 : pods.length > 0 ? 1 : 2);
-  const shown = (nodes.length > columns ? nodes.toSorted((a, b) => rank(a) - rank(b)) : nodes).slice(0, MAX_NODES);
-  const tallest = Math.max(
-    ...shown.map(({ rules, pods }) => Math.max(tableHeight(rules), Math.min(2, pods.length) * POD_PITCH)),
-  );
-  const height = NODE_HEADER_HEIGHT + tallest + 16;
-  const left = MARGIN + (room - columns * (width + GAP)) / 2;
-  const boxes = shown.map((facts, at) => {
-    const box = {
-      x: left + (at % columns) * (width + GAP),
-      y: top + Math.floor(at / columns) * (height + GAP),
-      width,
-      height,
-    };
-    drawNode(sheet, snapshot, facts, fences, box);
-    return box;
-  });
-  return {
-    first: boxes.slice(0, columns),
-    bottom: boxes.length > 0 ? boxes.at(-1)!.y + height : top,
-    hidden: nodes.length - shown.length,
-    modes: [...new Set(shown.flatMap(({ rules }) => rules.explanation || []))],
-  };
-}
-
-export function drawService(snapshot: Snapshot, key: string, room: Room): Drawing {
+  { snapshot, key, endpoints }: ServiceFacts,
+  { around, rows }: Detail,
+  gap: number,
+): Rect {
   const t = translate('networkView');
+  const maxWidth = sheet.room.width - 2 * MARGIN;
+  if (around === 'all') {
+    const title = sheet.text(t('ways.title', { name: nameOf(key) }), {
+      x: MARGIN,
+      y: 4,
+      size: 15,
+      bold: true,
+      maxWidth,
+    });
+    if (sheet.widthOf(t('ways.hint')) < maxWidth - title.width - 12)
+      sheet.text(t('ways.hint'), { x: title.x + title.width + 10, y: 5, paint: 'ink-soft' });
+  }
+  const parts = waysIn(sheet, snapshot, key, rows);
+  const ways = around === 'nothing' ? [] : drawWays(sheet, parts, around === 'all' ? 22 + gap / 2 : 1);
+  if (around === 'nothing') sheet.omit('details', parts.length);
+  const service = servicePart(sheet, snapshot.world.object(key)!, key, endpoints);
+  const [pill] = flow(sheet, [service], ways[0] ? ways[0].y + ways[0].height + gap : 1, 0) as [Rect];
+  ways.forEach(({ x, y, width, height }, at) => {
+    const to = { x: pill.x + pill.width / 2 + (at - (ways.length - 1) / 2) * 24, y: pill.y };
+    sheet.line([{ x: x + width / 2, y: y + height }, to], LINK);
+  });
+  return pill;
+}
+
+function drawService(sheet: Sheet, facts: ServiceFacts, detail: Detail, count: number, gap: number): Drawing {
+  const { snapshot, key, endpoints = [], policies, nodes } = facts;
+  const [{ world }, { width }, { around, under }] = [snapshot, sheet.room, detail];
+  const pill = drawHead(sheet, facts, detail, gap);
+  const notes = [
+    drawSelector(sheet, world.object(key)!, pill),
+    ...new Set(nodes.map(({ rules }) => rules.explanation ?? '')),
+    facts.endpoints ? '' : translate('networkView')('ways.large'),
+  ].filter(Boolean);
+  const tables = policies.map((policy) => tablePart(sheet, trimmed(policy, detail.rows)));
+  const [beside] = tables;
+  if (beside && beside.width < pill.x - MARGIN - GAP && beside.height <= pill.height + GAP)
+    tables.shift()!.draw({ ...beside, x: width - MARGIN - beside.width, y: pill.y });
+  const above = under === 'slice' ? drawSlice(sheet, endpoints, Math.max(2, count), pill, gap) : pill;
+  const bottom =
+    under === 'nodes'
+      ? drawNodes(sheet, world, nodes, pill, { ...detail, count, gap })
+      : drawEndpointPods(sheet, world, endpoints, above, { limit: Math.min(count, detail.pods), gap });
+  if (under === 'pods') sheet.omit('nodes', nodes.length);
+  if (around !== 'all') {
+    sheet.omit('details', notes.length + tables.length);
+    return sheet.finish();
+  }
+  let y = bottom + 8;
+  for (const text of notes) {
+    y += sheet.paragraph(text, { x: width / 2, y, align: 'center', maxWidth: width - 2 * MARGIN, paint: 'ink-soft' });
+    sheet.say(text);
+  }
+  if (tables.length > 0) flow(sheet, tables, y + 4, GAP);
+  return sheet.finish();
+}
+
+function factsOf(snapshot: Snapshot, key: string): ServiceFacts {
   const { world, largeCluster, topology } = snapshot;
-  const sheet = new Sheet(room);
-  const maxWidth = room.width - 2 * MARGIN;
-  const title = sheet.text(t('ways.title', { name: nameOf(key) }), { x: MARGIN, y: 4, size: 15, bold: true, maxWidth });
-  if (sheet.widthOf(t('ways.hint')) < maxWidth - title.width - 12)
-    sheet.text(t('ways.hint'), { x: title.x + title.width + 10, y: 5, paint: 'ink-soft' });
-  const air = room.height > 520 ? 54 : 26;
   const endpoints = largeCluster.exists ? undefined : endpointsOf(world, key);
   const pods = (endpoints ?? []).flatMap(({ pod }) => world.object(pod) ?? []);
   const policies = world.byResource
@@ -231,51 +228,51 @@ export function drawService(snapshot: Snapshot, key: string, room: Room): Drawin
     .map((one) => world.object(one)!)
     .filter((policy) => pods.some((pod) => selects(policy, pod)));
   const isEnforced = enforcesPolicies(topology);
-  const ways = flow(sheet, waysIn(sheet, snapshot, key), 8 + air, 28);
-  const part = servicePart(sheet, world.object(key)!, key, endpoints);
-  const [pill] = flow(sheet, [part], ways[0]!.y + ways[0]!.height + air, 0) as [Rect];
-  const along = (at: number, count: number): number => pill.x + pill.width / 2 + (at - (count - 1) / 2) * 24;
-  ways.forEach(({ x, y, width, height }, at) =>
-    sheet.line(
-      [
-        { x: x + width / 2, y: y + height },
-        { x: along(at, ways.length), y: pill.y },
-      ],
-      LINK,
-    ),
-  );
-  drawSelector(sheet, world.object(key)!, pill);
-  const tables = policies.slice(0, 4).map((policy) => tablePart(sheet, trimmed(policyTable(policy, isEnforced), 3)));
-  const [beside] = tables;
-  if (beside && beside.width < pill.x - MARGIN - GAP)
-    tables.shift()!.draw({ ...beside, x: room.width - MARGIN - beside.width, y: pill.y + pill.height - beside.height });
-  if (endpoints && isAboutEndpoints(snapshot)) {
-    const end = drawEndpoints(sheet, world, endpoints, pill, air);
-    if (tables.length > 0) flow(sheet, tables, end + GAP, GAP);
-    return sheet.finish();
-  }
-  const top = pill.y + pill.height + air;
-  const {
-    first = [],
-    bottom = top,
-    hidden = 0,
-    modes = [],
-  } = largeCluster.exists ? {} : drawNodes(sheet, snapshot, key, isEnforced ? policies : [], top);
-  first.forEach(({ x, y, width }, at) =>
-    sheet.line(
-      [
-        { x: along(at, first.length), y: pill.y + pill.height },
-        { x: x + width / 2, y },
-      ],
-      LINK,
-    ),
-  );
-  const note = largeCluster.exists ? t('ways.large') : hidden > 0 ? t('ways.moreNodes', { count: hidden }) : '';
-  let y = bottom + 8;
-  for (const text of [...modes, note].filter(Boolean)) {
-    y += sheet.paragraph(text, { x: room.width / 2, y, align: 'center', maxWidth, paint: 'ink-soft' });
-    sheet.say(text);
-  }
-  if (tables.length > 0) flow(sheet, tables, y + GAP, GAP);
-  return sheet.finish();
+  const nodes =
+    endpoints && !isAboutEndpoints(snapshot) ? nodesOf(snapshot, key, endpoints, isEnforced ? policies : []) : [];
+  return { snapshot, key, endpoints, nodes, policies: policies.map((policy) => policyTable(policy, isEnforced)) };
+}
+
+/** First the lists get shorter, then the words go, then the ways in, until only the Service and its pods remain. */
+export function serviceFigure(snapshot: Snapshot, key: string): Figure {
+  const facts = factsOf(snapshot, key);
+  const { nodes, endpoints } = facts;
+  const under = !endpoints ? 'pods' : isAboutEndpoints(snapshot) ? 'slice' : 'nodes';
+  const level = (least: number, changes: Partial<Detail>): Level => {
+    const detail: Detail = { around: 'all', under, rows: Infinity, pods: Infinity, isStacked: false, ...changes };
+    const hasNodes = detail.under === 'nodes';
+    return {
+      minWidth: hasNodes && !detail.isStacked ? widthOfNodes(Math.min(FEW, nodes.length)) : 0,
+      counts: { least, most: hasNodes ? nodes.length : (endpoints?.length ?? 0) },
+      draw: (room, count) =>
+        stretch(room.height, hasNodes ? room.height / 8 : 16, (air) =>
+          drawService(new Sheet(room), facts, detail, count, 14 + air),
+        ),
+    };
+  };
+  // The ways in to an exposed Service say more than the nodes' rules do, unless some of those are wrong.
+  const isAboutWays =
+    portsOf(snapshot.world.object(key)).some(({ nodePort }) => nodePort) && !nodes.some(({ rules }) => rules.warning);
+  const withNodes = (isStacked: boolean): Level[] => [
+    level(FEW, { isStacked }),
+    level(FEW, { isStacked, rows: 4, pods: 2 }),
+    level(FEW, { isStacked, rows: 4, pods: 2, around: 'ways' }),
+    level(FEW, { isStacked, rows: 3, pods: isStacked ? 1 : 2, around: 'ways' }),
+    ...(isAboutWays && isStacked ? [level(1, { rows: 2, around: 'ways', under: 'pods' })] : []),
+    level(2, { isStacked, rows: 3, pods: isStacked ? 1 : 2, around: 'nothing' }),
+  ];
+  const levels =
+    under === 'nodes'
+      ? [
+          ...[false, true].flatMap(withNodes),
+          ...[3, 2].map((rows) => level(1, { isStacked: true, rows, pods: 0, around: 'nothing' })),
+          level(1, { around: 'nothing', under: 'pods' }),
+        ]
+      : [
+          level(Infinity, {}),
+          level(FEW + 1, { around: 'ways', rows: 2 }),
+          level(FEW, { around: 'nothing' }),
+          level(1, { around: 'nothing', pods: 0 }),
+        ];
+  return { subject: key, levels };
 }

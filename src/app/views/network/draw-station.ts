@@ -100,7 +100,8 @@ export function drawStation(sheet: Sheet, world: World, station: Station, box: R
   const { x, y, width, height } = inner;
   const center = { x: x + width / 2, align: 'center', maxWidth: width } as const;
   const description = address || translate('networkView')('outside');
-  sheet.thing({ ...inner, height: height + (kind === 'port' ? 18 : 0), name: label, description }, () => {
+  const name = kind === 'users' ? translate('networkView')('sender') : label;
+  sheet.thing({ ...inner, height: height + (kind === 'port' ? 18 : 0), name, description }, () => {
     const icon = stationIcons[kind] ?? Server;
     if (kind === 'users' || kind === 'terminal') {
       sheet.icon(icon, { x: center.x - 16, y: y + 2 }, 32);

@@ -1,4 +1,4 @@
-// The words around a request's path: its title, its numbered steps, and the summary that a phone shows first.
+// The words around a request's path: its title, its numbered steps, and the summary that replaces the path in a small room.
 import { Box, ChevronLeft, ChevronRight, DoorOpen, ListTree, Split } from 'lucide-react';
 import { translate } from '../../i18n/index.ts';
 import { versionOf } from '../../stage/workload-colors.ts';
@@ -19,7 +19,11 @@ const ARROW = 26;
 const CODE = { size: 12, mono: true } as const;
 const summaryIcons = { ...stationIcons, balancer: Split, port: DoorOpen, rules: ListTree, pod: Box };
 
-export const isNarrow = ({ room }: Sheet): boolean => room.width < 560;
+export interface StepsLook {
+  readonly size: 13 | 15;
+  /** Where the packet's destination goes in each step. */
+  readonly destinations: 'beside' | 'under' | 'none';
+}
 
 export function drawNumber(sheet: Sheet, { x, y }: Point, at: number, isCurrent: boolean): void {
   sheet.shape('pill', { x: x - 9, y: y - 9, width: 18, height: 18 }, { fill: isCurrent ? 'accent' : 'ink' });
@@ -34,11 +38,15 @@ export function drawNumber(sheet: Sheet, { x, y }: Point, at: number, isCurrent:
 }
 
 /** Returns its bottom. */
-export function drawTitle(sheet: Sheet, { title, origin, outcome, steps }: Journey, { at, go }: Stepper): number {
+export function drawTitle(
+  sheet: Sheet,
+  { title, origin, outcome, steps }: Journey,
+  { at, go }: Stepper,
+  size: 13 | 15,
+): number {
   const t = translate('networkView');
   const right = sheet.room.width - MARGIN - 2 * ARROW - 4;
   const badge = badgeWidth(sheet, outcome.label, outcome.tone);
-  const size = isNarrow(sheet) ? 13 : 15;
   const name = sheet.text(title, { x: MARGIN, y: 4, size, bold: true, maxWidth: right - MARGIN - badge - 12 });
   const x = name.x + name.width + 8;
   drawBadge(sheet, outcome.label, outcome.tone, { x, y: 3 });
@@ -59,7 +67,7 @@ export function drawTitle(sheet: Sheet, { title, origin, outcome, steps }: Journ
   return 30;
 }
 
-/** The whole path as a row of icons, and the steps that matter. Returns its bottom. */
+/** The whole path as a row of icons. Returns its bottom. */
 export function drawSummary(
   sheet: Sheet,
   { stations, steps, end, outcome, isLost }: Journey,
@@ -99,47 +107,46 @@ export function drawSummary(
     const maxWidth = Math.min(pitch < 100 ? 2 * pitch - 8 : pitch - 6, 2 * Math.min(x, sheet.room.width - x));
     sheet.text(label, { x, y: y + (isLow ? 35 : 20), align: 'center', size: 12, maxWidth, paint: 'ink-soft' });
   });
-  // The icons don't show a DNS lookup or a routing rule, so those steps are spelled out before the last one.
-  const isLookup = ({ at: place }: Step): boolean => place.kind === 'names' || place.kind === 'routes';
-  let y = top + (pitch < 100 ? 78 : 64);
-  for (const { text, tone } of at === undefined ? steps.filter((one) => one === step || isLookup(one)) : [step])
-    y += 2 + sheet.paragraph(text, { x: MARGIN, y, maxWidth: width, paint: tone === 'bad' ? 'bad' : 'ink' });
-  return y + 6;
+  return top + (pitch < 100 ? 75 : 62);
 }
 
-function stepSizes(sheet: Sheet, steps: readonly Step[], air: number) {
-  const size = air >= 16 ? 15 : 13;
-  const column = isNarrow(sheet) ? 0 : 160;
-  const maxWidth = sheet.room.width - 2 * MARGIN - 42 - column;
-  const padding = 3 + Math.round(air / 4);
-  const heights = steps.map(
-    ({ text }) => sheet.wrap(text, maxWidth, { size }).length * (size + 4) + padding + (column ? 0 : 18),
-  );
-  return { size, column, maxWidth, padding, heights, header: column ? 22 : 4 } as const;
+/** The step that the user is on, the last one, and those that failed or that looked up a name or a route. */
+export function keySteps({ steps }: Journey, { at }: Stepper): Step[] {
+  const failures = steps.filter(({ tone }) => tone === 'bad');
+  const lookups = steps.filter(({ at: place }) => place.kind === 'names' || place.kind === 'routes');
+  return [...new Set([steps.at(at ?? -1)!, steps.at(-1)!, ...failures, ...lookups])];
 }
 
-export function stepsHeight(sheet: Sheet, steps: readonly Step[], air: number): number {
-  const { heights, header } = stepSizes(sheet, steps, air);
-  return heights.reduce((sum, height) => sum + height, header + 4);
-}
-
-export function drawSteps(sheet: Sheet, steps: readonly Step[], stepper: Stepper, top: number, air: number): void {
+/** Draws the `count` most important steps, in their order. */
+export function drawSteps(
+  sheet: Sheet,
+  journey: Journey,
+  stepper: Stepper,
+  { size, destinations }: StepsLook,
+  { top, air, count }: Readonly<Record<'top' | 'air' | 'count', number>>,
+): void {
   const t = translate('networkView');
-  const { size, column, maxWidth, padding, heights, header } = stepSizes(sheet, steps, air);
-  const width = sheet.room.width - 2 * MARGIN;
+  const { steps } = journey;
+  const shown = [...new Set([...keySteps(journey, stepper), ...steps.toReversed()])].slice(0, count);
+  const [width, column] = [sheet.room.width - 2 * MARGIN, destinations === 'beside' ? 160 : 0];
   const [left, right] = [MARGIN + 34, MARGIN + width - column];
-  sheet.shape(
-    'box',
-    { x: MARGIN, y: top, width, height: stepsHeight(sheet, steps, air) },
-    { fill: 'card', stroke: 'edge' },
-  );
-  if (column) {
+  const [maxWidth, padding] = [width - 42 - column, 3 + air / 4];
+  const hasHeader = column > 0 && shown.length === steps.length;
+  const header = hasHeader ? 22 : 2;
+  const heightOf = ({ text }: Step): number =>
+    sheet.wrap(text, maxWidth, { size }).length * (size + 4) + padding + (destinations === 'under' ? 18 : 0);
+  const total = shown.reduce((sum, step) => sum + heightOf(step), header + 3);
+  sheet.omit('steps', steps.length - shown.length);
+  sheet.shape('box', { x: MARGIN, y: top, width, height: total }, { fill: 'card', stroke: 'edge' });
+  if (hasHeader) {
     sheet.text(t('happens'), { x: left, y: top + 5, size: 12, bold: true, paint: 'ink-soft' });
     sheet.text(t('destination'), { x: right, y: top + 5, size: 12, paint: 'ink-soft', maxWidth: column - 4 });
   }
   let y = top + header;
-  steps.forEach(({ text, destination, tone }, at) => {
-    const box = { x: MARGIN + 4, y, width: width - 8, height: heights[at]! };
+  steps.forEach((step, at) => {
+    if (!shown.includes(step)) return;
+    const { text, destination, tone } = step;
+    const box = { x: MARGIN + 4, y, width: width - 8, height: heightOf(step) };
     const isPressed = stepper.at === at;
     const onPress = (): void => stepper.go(isPressed ? undefined : at);
     sheet.say(`${at + 1}. ${text} (${destination})`);
@@ -150,7 +157,7 @@ export function drawSteps(sheet: Sheet, steps: readonly Step[], stepper: Stepper
       drawNumber(sheet, { x: MARGIN + 18, y: line + (size + 4) / 2 }, at, isPressed);
       const height = sheet.paragraph(text, { x: left, y: line, size, maxWidth });
       const place = column ? { x: right, y: line + (size - 12) / 2 } : { x: left, y: line + height };
-      sheet.text(destination, { ...place, maxWidth: 152, paint: 'ink-soft', ...CODE });
+      if (destinations !== 'none') sheet.text(destination, { ...place, maxWidth: 152, paint: 'ink-soft', ...CODE });
     });
     y += box.height;
   });

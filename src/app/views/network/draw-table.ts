@@ -17,7 +17,12 @@ export function trimmed(table: Table, limit: number): Table {
   const weight = ({ isMarked, tone }: Row): number => (isMarked ? 0 : tone ? 1 : 2);
   const kept = rows.toSorted((a, b) => weight(a) - weight(b)).slice(0, limit - 1);
   const more = translate('networkView')('more', { count: rows.length + omitted - kept.length });
-  return { ...table, omitted: 0, rows: [...rows.filter((row) => kept.includes(row)), { text: more, tone: 'done' }] };
+  return {
+    ...table,
+    omitted: 0,
+    hidden: rows.length - kept.length,
+    rows: [...rows.filter((row) => kept.includes(row)), { text: more, tone: 'done' }],
+  };
 }
 
 export const tableHeight = ({ heading, rows, warning }: Table): number =>
@@ -68,6 +73,7 @@ export function drawTable(sheet: Sheet, table: Table, box: Rect): void {
   const target = key === undefined ? {} : { target: { kind: isRules ? 'actor' : 'object', key } as const };
   const description = `${describeTable(table)}. ${explanation}`.trim();
   sheet.say(`${name}${note && ` (${note})`}: ${describeTable(table)}.`);
+  sheet.omit(kind === 'names' || kind === 'endpoints' ? 'details' : 'rules', table.hidden ?? 0);
   sheet.thing({ ...box, name, description, ...target }, () => {
     if (isRules || kind === 'names')
       sheet.shape('box', box, { fill: isRules ? 'ground' : 'card', stroke: 'edge-strong', radius: 8 });

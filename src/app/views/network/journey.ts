@@ -210,7 +210,7 @@ class JourneyBuilder {
       .filter((policy) => own.pod && selects(policy, own.pod) && !own.tables.some(({ key }) => key === keyOf(policy)))
       .filter(({ object }) => !isEnforced || verdict?.policies.includes(object.metadata.name!))
       .map((policy) => policyTable(policy, isEnforced));
-    own.tables.push(...tables.slice(0, 2));
+    own.tables.push(...tables);
     if (!verdict) return;
     own.fence = { ...own.fence, [direction]: blocked ? 'blocked' : 'allowed' };
     const destination = targetOf(packet);

@@ -27,6 +27,8 @@ export interface Table {
   readonly rows: readonly Row[];
   /** How many rows weren't recorded. */
   readonly omitted?: number;
+  /** How many recorded rows are left out for lack of room. */
+  readonly hidden?: number;
   readonly warning?: string | undefined;
   readonly explanation?: string;
   /** The object or process that a click selects. */

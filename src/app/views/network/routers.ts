@@ -28,7 +28,7 @@ export interface RuleSet {
   readonly backends: readonly Backend[];
 }
 
-interface Routing {
+export interface Routing {
   readonly status: RouterStatus;
   readonly warning?: string | undefined;
   readonly listeners?: Table | undefined;

@@ -8,6 +8,7 @@ export const networkView = {
   empty: 'There are no Services or requests yet. A Service gives a group of pods one address.',
   createExample: 'Create an example Service',
   users: 'Users',
+  sender: 'The user who sent the request',
   terminal: 'Terminal',
   inside: 'Inside the cluster',
   outside: 'Outside the cluster',
@@ -157,7 +158,6 @@ export const networkView = {
     notReady: 'not ready',
     headless: 'Headless',
     noRules: 'No rules',
-    moreNodes: 'And {{count}} more nodes. Each has rules for this Service.',
     large: 'Every node has rules for this Service. The cluster is too large to draw them all.',
   },
   send: {

@@ -10,6 +10,7 @@ export const networkView: Translation<typeof english> = {
   empty: '아직 서비스도 요청도 없습니다. 서비스는 여러 파드에 하나의 주소를 제공합니다.',
   createExample: '예제 서비스 만들기',
   users: '사용자',
+  sender: '요청을 보낸 사용자',
   terminal: '터미널',
   inside: '클러스터 내부',
   outside: '클러스터 외부',
@@ -158,7 +159,6 @@ export const networkView: Translation<typeof english> = {
     notReady: 'Ready 아님',
     headless: '헤드리스',
     noRules: '규칙 없음',
-    moreNodes: '노드 {{count}}개가 더 있으며, 각 노드에 이 서비스의 규칙이 있습니다.',
     large: '모든 노드에 이 서비스의 규칙이 있습니다. 클러스터가 커서 모두 그리지는 않습니다.',
   },
   send: {

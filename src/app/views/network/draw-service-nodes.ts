@@ -1,0 +1,127 @@
+// Each node's rules and pods for one Service.
+import type { ObjectRecord } from '../../../protocol/index.ts';
+import { nameParts } from '../../stage/pod-view.ts';
+import { shortNames } from '../../stage/short-names.ts';
+import type { Endpoint } from '../../stage/traffic/endpoints.ts';
+import type { World } from '../../state/index.ts';
+import type { Rect } from '../drawing/model.ts';
+import { drawPod, NODE_HEADER_HEIGHT } from '../drawing/parts.ts';
+import type { Sheet } from '../drawing/sheet.ts';
+import type { Snapshot } from '../drawing/snapshot.ts';
+import { LINK } from './draw-endpoints.ts';
+import { drawFence, drawNodeFrame, inset } from './draw-station.ts';
+import { drawTable, tableHeight, trimmed } from './draw-table.ts';
+import type { Table } from './model.ts';
+import { nodeRules, proxyWarning } from './node-rules.ts';
+import { MARGIN } from './place-path.ts';
+import { nameOf } from './requests.ts';
+import { selects } from './tables.ts';
+
+const [GAP, PADDING, POD_PITCH] = [8, 5, 50];
+const [MIN_STACKED_WIDTH, MIN_WIDTH, MAX_WIDTH] = [160, 280, 400];
+
+export interface NodeFacts {
+  readonly node: string;
+  readonly rules: Table;
+  readonly pods: readonly { readonly pod: ObjectRecord; readonly isFenced: boolean }[];
+}
+
+export interface NodeDetail {
+  /** How many rows each table has at most, and how many pods each node. */
+  readonly rows: number;
+  readonly pods: number;
+  /** Puts the pods under the rules instead of beside them. */
+  readonly isStacked: boolean;
+}
+
+/** The width for a row of nodes that aren't stacked. */
+export const widthOfNodes = (count: number): number => count * (MIN_WIDTH + GAP) - GAP + 2 * MARGIN;
+
+export function nodesOf(
+  snapshot: Snapshot,
+  service: string,
+  endpoints: readonly Endpoint[],
+  fences: readonly ObjectRecord[],
+): NodeFacts[] {
+  const { world } = snapshot;
+  const hasPods = (node: string): boolean => endpoints.some((one) => one.node === node);
+  const workers = world.machinesByRole.keys('worker').filter((node) => world.object(`nodes/${node}`));
+  const ready = endpoints.filter((one) => one.ready);
+  return world.byResource
+    .keys('nodes')
+    .map(nameOf)
+    .filter((node) => workers.length === 0 || workers.includes(node) || hasPods(node) || proxyWarning(world, node))
+    .sort((a, b) => a.length - b.length || a.localeCompare(b))
+    .map((node) => ({
+      node,
+      rules: nodeRules(snapshot, node, service, ready),
+      pods: endpoints
+        .flatMap((one) => (one.node === node ? (world.object(one.pod) ?? []) : []))
+        .map((pod) => ({ pod, isFenced: fences.some((policy) => selects(policy, pod)) })),
+    }));
+}
+
+function drawContents(
+  sheet: Sheet,
+  world: World,
+  { node, rules, pods }: NodeFacts,
+  box: Rect,
+  isStacked: boolean,
+): void {
+  const width = isStacked ? box.width - 8 : Math.min(210, box.width - 116);
+  const table = { x: box.x + 4, y: box.y + NODE_HEADER_HEIGHT + PADDING, width, height: tableHeight(rules) };
+  const [x, top] = isStacked ? [table.x, table.y + table.height + 4] : [table.x + width + 4, table.y];
+  drawTable(sheet, rules, table);
+  pods.forEach(({ pod, isFenced }, at) => {
+    const place = { x, y: top + at * POD_PITCH, width: box.x + box.width - 4 - x, height: POD_PITCH - 4 };
+    if (isFenced) drawFence(sheet, inset(place, -2));
+    const detail = String(pod.object['status']?.podIP ?? '');
+    drawPod(sheet, world, pod, inset(place, isFenced ? 2 : 1), { label: nameParts(pod).workload, detail });
+    sheet.say(`${node}: ${pod.object.metadata.name}, ${detail}.`);
+  });
+}
+
+const rank = ({ rules, pods }: NodeFacts): number => (rules.warning ? 0 : pods.length > 0 ? 1 : 2);
+
+/** Draws `count` nodes, `gap` under the Service, and keeps those whose rules are wrong. Returns the bottom. */
+export function drawNodes(
+  sheet: Sheet,
+  world: World,
+  nodes: readonly NodeFacts[],
+  service: Rect,
+  detail: NodeDetail & Readonly<Record<'count' | 'gap', number>>,
+): number {
+  const { count, gap, isStacked } = detail;
+  const room = sheet.room.width - 2 * MARGIN + GAP;
+  const columns = Math.max(1, Math.min(count, Math.floor(room / ((isStacked ? MIN_STACKED_WIDTH : MIN_WIDTH) + GAP))));
+  const width = Math.min(isStacked ? MIN_WIDTH : MAX_WIDTH, Math.floor(room / columns) - GAP);
+  const left = MARGIN + (room - columns * (width + GAP)) / 2;
+  const labels = shortNames(
+    nodes.map(({ node }) => node),
+    (text) => sheet.widthOf(text, { bold: true, mono: true }) <= width - 30,
+  );
+  const kept = (nodes.length > columns ? nodes.toSorted((a, b) => rank(a) - rank(b)) : nodes).slice(0, count);
+  const shown = kept.map(({ node, rules, pods }) => ({
+    node,
+    rules: trimmed(rules, detail.rows),
+    pods: pods.slice(0, detail.pods),
+  }));
+  const heightOf = ({ rules, pods: { length } }: NodeFacts): number =>
+    isStacked ? tableHeight(rules) + length * POD_PITCH : Math.max(tableHeight(rules), length * POD_PITCH);
+  sheet.omit('nodes', nodes.length - kept.length);
+  for (const { pods } of kept) sheet.omit('pods', pods.length - detail.pods);
+  let y = service.y + service.height + gap;
+  for (let first = 0; first < shown.length; first += columns) {
+    const row = shown.slice(first, first + columns);
+    const height = NODE_HEADER_HEIGHT + Math.max(...row.map(heightOf)) + 2 * PADDING;
+    for (const [at, facts] of row.entries()) {
+      const box = { x: left + at * (width + GAP), y, width, height };
+      const from = { x: service.x + service.width / 2 + (at - (columns - 1) / 2) * 24, y: y - gap };
+      drawNodeFrame(sheet, world, facts.node, labels.get(facts.node)!, box);
+      drawContents(sheet, world, facts, box, isStacked);
+      if (first === 0) sheet.line([from, { x: box.x + width / 2, y }], LINK);
+    }
+    y += height + GAP;
+  }
+  return y - GAP;
+}
