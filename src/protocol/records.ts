@@ -223,7 +223,7 @@ export interface OutputRecord {
   readonly edit?: number;
   /** The file's name as it was typed, for `editor`. Absent for `kubectl edit`. */
   readonly file?: string;
-  /** Whether the `editor` was started as vi, and not as nano or another editor without modes. */
+  /** Whether the `editor` was started as vi or as one without modes. Absent if `kubectl edit` was given no editor. */
   readonly isVi?: boolean;
   /** Number of the fetch within its terminal, for `fetch` and `fetch-closed`. */
   readonly fetch?: number;

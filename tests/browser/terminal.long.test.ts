@@ -69,7 +69,7 @@ async function edits(page: Page): Promise<void> {
     .locator('.cm-line', { hasText: /^\s+replicas:/ })
     .first()
     .click();
-  await page.keyboard.type('A');
+  await page.keyboard.press('End');
   await page.keyboard.press('Backspace');
   await page.keyboard.type('1');
   expect(await findings(page)).toEqual([]);

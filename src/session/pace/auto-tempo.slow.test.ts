@@ -142,6 +142,11 @@ it('races through a wait that has no announced end', () => {
   expect(topSpeed(1, 2)).toBe(RACE_SPEED);
 });
 
+it("doesn't race while the user is in an editor", () => {
+  const { topSpeed } = new Viewer().prepare(traffic(0)).watch(8, typed('vi notes.txt'));
+  expect(topSpeed(6, 8)).toBe(1);
+});
+
 it("doesn't show a pod's creation slowly twice", () => {
   const viewer = new Viewer().prepare(traffic(0));
   const [first, second] = [4, 5].map(

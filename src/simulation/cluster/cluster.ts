@@ -96,7 +96,7 @@ export class Cluster {
   }
 
   get hasBusyTerminal(): boolean {
-    return this.openTerminals?.isBusy ?? false;
+    return this.openTerminals?.needsTime ?? false;
   }
 
   /** Needs `terminalsModule`. */

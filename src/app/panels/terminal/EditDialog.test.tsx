@@ -4,6 +4,7 @@ import { userEvent } from '@testing-library/user-event';
 import { afterEach, expect, test, vi } from 'vitest';
 import { openStore } from '../../../../tests/harness/component.ts';
 import { EditDialog } from './EditDialog.tsx';
+import { ViByDefault } from './vi-by-default.ts';
 import { terminalDialogTexts } from '../../i18n/index.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
@@ -12,14 +13,18 @@ Range.prototype.getClientRects = () => [] as unknown as DOMRectList;
 afterEach(() => localStorage.clear());
 
 /** Runs `vi FILE`, or another editor, and types `kind: Pod` into the editor. */
-async function openEditor(file = 'b.yaml', program = 'vi') {
+async function openEditor(file = 'b.yaml', program = 'vi', isExam = false) {
   const { store, until } = await openStore();
   await terminalDialogTexts.load();
   const find = (wanted: string) => store.transcript.getState().records.find(({ kind }) => kind === wanted);
   store.type(`${program} ${file}\n`);
   await until(() => find('editor') !== undefined);
   const record = find('editor')!;
-  render(<EditDialog record={record} />);
+  render(
+    <ViByDefault value={isExam}>
+      <EditDialog record={record} />
+    </ViByDefault>,
+  );
   const editor = await screen.findByRole('textbox', { name: 'Text' });
   const view = EditorView.findFromDOM(editor)!;
   view.dispatch({ changes: { from: 0, insert: 'kind: Pod' } });
@@ -52,7 +57,7 @@ test.each([
 test('vi opens in normal mode with a hint, keys edit the text, and ZZ saves it', async () => {
   const { closed, saved } = await openEditor();
   expect(screen.getByRole('status')).toHaveTextContent('NORMAL');
-  expect(screen.getByText(/^New to vi\? Press i/)).toBeVisible();
+  expect(screen.getByText(/^Press i to type/)).toBeVisible();
   await userEvent.keyboard('yypxi');
   expect(screen.getByRole('status')).toHaveTextContent('INSERT');
   await userEvent.keyboard('{Escape}ZZ');
@@ -60,11 +65,10 @@ test('vi opens in normal mode with a hint, keys edit the text, and ZZ saves it',
   expect(await saved()).toBe('kind: Pod\nind: Pod\n');
 });
 
-test('nano opens without vi keys; :q and a click outside keep unsaved text, and :q works after :w', async () => {
+test('nano opens without vi keys; :q keeps unsaved text, and :q works after :w', async () => {
   const { closed, saved } = await openEditor('b.yaml', 'nano');
   expect(screen.getByRole('switch', { name: 'vi keys' })).not.toBeChecked();
-  await userEvent.click(document.querySelector('.dialog__veil')!);
-  expect(await screen.findByRole('alert')).toHaveTextContent('Select Save and close');
+  await userEvent.click(screen.getByRole('switch', { name: 'vi keys' }));
   screen.getByRole('textbox', { name: 'Text' }).focus();
   await enter('q');
   await screen.findByText(/Enter :wq to save and close, or :q!/);
@@ -115,4 +119,17 @@ test('the switch is remembered, and Esc respects it when it is off', async () =>
   expect(screen.getByRole('switch', { name: 'vi keys' })).not.toBeChecked();
   await toggleAndReopen();
   expect(screen.getByText('NORMAL')).toHaveRole('status');
+});
+
+test.each([
+  ['kubectl edit', false, false],
+  ['kubectl edit', true, true],
+  ['KUBE_EDITOR=vim kubectl edit', false, true],
+  ['KUBE_EDITOR=nano kubectl edit', true, false],
+])('%s (in an exam: %s) has vi keys: %s, and folds the status', async (program, isExam, hasViKeys) => {
+  const { view } = await openEditor('namespace default', program, isExam);
+  await userEvent.keyboard('{Escape}');
+  expect(screen.getByRole('switch', { name: 'vi keys' })).toHaveProperty('checked', hasViKeys);
+  expect(view.contentDOM).toHaveTextContent('status:⋯ 1 line');
+  expect(view.state.doc.toString()).toContain('phase: Active');
 });

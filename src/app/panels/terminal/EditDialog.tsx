@@ -1,13 +1,14 @@
-import { useEffect, useRef, useState } from 'react';
+import { useContext, useEffect, useRef, useState } from 'react';
 import type { EditorCommand } from '../../../protocol/commands.ts';
 import { Excess, type OutputRecord } from '../../../protocol/index.ts';
 import { translate, useTexts } from '../../i18n/index.ts';
 import { store } from '../../state/index.ts';
-import { Dialog } from '../../ui/Dialog.tsx';
 import { Button } from '../../ui/index.ts';
 import { YamlEditor } from '../YamlEditor.tsx';
+import { foldGenerated } from './folds.ts';
 import { editId, keepEdit, unsavedEdit } from './unsaved-edits.ts';
 import { useViKeys } from './useViKeys.ts';
+import { ViByDefault } from './vi-by-default.ts';
 import type { ViCommand } from './vi.ts';
 import './edit-dialog.css';
 
@@ -64,11 +65,11 @@ function useEdit(record: OutputRecord) {
     setMessage({ role: 'status', text: file === undefined ? t('writtenForKubectl') : t('written', { file }) });
     return next;
   };
-  const run = async (command: ViCommand, hasViKeys = true): Promise<void> => {
+  const run = async (command: ViCommand): Promise<void> => {
     if (command === 'unsupported') return warn(t('noArguments'));
     const isClean = (command === 'quit' || command === 'exit') && (await saved.current) === current.current;
     if (command === 'discard' || isClean) await send({ ...editor, text: null }).then((reason) => reason ?? forget());
-    else if (command === 'quit') warn(t(hasViKeys ? 'unsaved' : 'unsavedWithoutVi'));
+    else if (command === 'quit') warn(t('unsaved'));
     else saved.current = save(command === 'write' ? 'always' : 'on-error');
   };
   const onChange = (next: string): void => {
@@ -80,29 +81,28 @@ function useEdit(record: OutputRecord) {
   return { initial, message, onChange, run };
 }
 
-/** The editor that `kubectl edit` and `vi` open, for an `editor` record. Only `:q!` and a button discard text. */
+/** The editor of `kubectl edit` and `vi`. It covers only its terminal, and only `:q!` and a button discard text. */
 export function EditDialog({ record }: { readonly record: OutputRecord }) {
   const { t } = useTexts('textEditor');
   const { initial, message, onChange, run } = useEdit(record);
-  const vi = useViKeys(record.isVi === true, (command) => void run(command));
+  const isViByDefault = useContext(ViByDefault);
+  const vi = useViKeys(record.isVi ?? isViByDefault, (command) => void run(command));
   const save = (): void => void run('write-quit');
   const { file } = record;
+  const title = file === undefined ? t('title') : t('titleWithFile', { file });
+  const [extensions] = useState(() => [
+    vi.extensions,
+    file === undefined ? foldGenerated((count) => t('folded', { count })) : [],
+  ]);
   return (
-    <Dialog
-      open
-      className="edit-dialog"
-      onClose={() => void run('quit', vi.mode !== undefined)}
-      onEscape={(event) => void (vi.escape(event) && event.preventDefault())}
-      title={file === undefined ? t('title') : t('titleWithFile', { file })}
-      text={t(vi.mode ? 'viHint' : 'hint')}
-    >
+    <div className="edit-dialog" role="dialog" aria-label={title}>
       <div className="edit-dialog__editor">
         <YamlEditor
           label={t('label')}
           text={initial}
           onChange={onChange}
           onSubmit={save}
-          extensions={vi.extensions}
+          extensions={extensions}
           autoFocus
         />
       </div>
@@ -115,14 +115,15 @@ export function EditDialog({ record }: { readonly record: OutputRecord }) {
             {message.text}
           </span>
         ) : (
-          <span>{t(`help.${vi.mode ?? (vi.isRefused ? 'off' : 'offered')}`)}</span>
+          <span>{t(`help.${vi.mode ?? 'off'}`)}</span>
         )}
       </p>
-      <div className="dialog__buttons">
+      <div className="edit-dialog__buttons">
         <Button look="primary" onClick={save}>
           {t('save')}
         </Button>
         <Button onClick={() => void run('discard')}>{t('discard')}</Button>
+        <code className="edit-dialog__file">{file}</code>
         <label className="edit-dialog__switch">
           <input
             type="checkbox"
@@ -133,6 +134,6 @@ export function EditDialog({ record }: { readonly record: OutputRecord }) {
           {t('viKeys')}
         </label>
       </div>
-    </Dialog>
+    </div>
   );
 }

@@ -58,6 +58,8 @@ export function TerminalPanel({ terminal, isActive, onInput }: TerminalPanelProp
       onComplete: (line, turn) => calls.current.complete(line, turn),
       onLine: () => calls.current.changed(),
       onSearch: setSearch,
+      // In a challenge, the clue is often at the end of a long line.
+      wrapsTables: () => store().world.isConcealed,
     });
     emulator.current = own;
     const sizes = new ResizeObserver(() => own.resize());
@@ -119,7 +121,8 @@ function useOffered(
   useEffect(() => {
     const own = emulator.current;
     if (offered === undefined || !own) return;
-    if (store().transcript.getState().focuses) completeFocusRequest(own);
+    const editor = document.querySelector<HTMLElement>('.shells__content:not([hidden]) .edit-dialog .cm-content');
+    if (store().transcript.getState().focuses) completeFocusRequest(editor ?? own);
     if (offered === '') return store().transcript.setState({ offered: undefined });
     // The prompt may not be there yet: xterm draws it a moment later.
     const timer = setInterval(() => {

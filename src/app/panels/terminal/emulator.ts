@@ -17,6 +17,8 @@ import { withNonce } from './with-nonce.ts';
 export interface EmulatorEvents {
   /** Whole lines, Ctrl-C and Ctrl-D, as a terminal sends them. */
   readonly onInput: (input: string) => void;
+  /** Whether a wide table wraps like any other text. */
+  readonly wrapsTables?: () => boolean;
   /** Requests completions for the line. */
   readonly onComplete: (line: string, turn: 1 | -1) => void;
   /** Called when the line at the prompt changes, which invalidates its completions. */
@@ -61,9 +63,9 @@ export class Emulator {
   private readonly watcher: MutationObserver;
   private readonly place: HTMLElement;
   private seenColumns = 80;
-  /** The width of the widest table on the screen, in columns. */
   /** The last output didn't end with a newline. */
   private isMidLine = false;
+  /** The width of the widest table on the screen, in columns. */
   private tableColumns = 0;
 
   constructor(place: HTMLElement, label: string, events: EmulatorEvents) {
@@ -159,7 +161,7 @@ export class Emulator {
   }
 
   private makeRoom(text: string): void {
-    const columns = tableWidth(text);
+    const columns = this.events.wrapsTables?.() ? 0 : tableWidth(text);
     if (columns <= this.tableColumns) return;
     this.tableColumns = columns;
     if (columns > this.terminal.cols) this.widen();

@@ -3,12 +3,10 @@ import { EditorView, ViewPlugin } from '@codemirror/view';
 import { useEffect, useRef, useState } from 'react';
 import { translate } from '../../i18n/index.ts';
 import { keep, kept } from '../../state/local-storage.ts';
-import { pressEscape, type ViCommand, viKeys, type ViMode } from './vi.ts';
+import { type ViCommand, viKeys, type ViMode } from './vi.ts';
 
 /** `on` or `off` once the user has used the switch. */
 const STORAGE_KEY = 'kubeglass.viKeys';
-/** How long Tab moves the focus after Esc when vi keys are off. This is CodeMirror's own value. */
-const TAB_FOCUS_MS = 2_000;
 
 /** Connects one editor to the vi keys, which can be turned on and off without losing the cursor or the undo history. */
 function createSwitch(
@@ -26,7 +24,6 @@ function createSwitch(
       compartment.of(isOn ? keys : []),
       ViewPlugin.define((own) => ((view = own), {})),
     ],
-    view: () => view,
     turn(on: boolean): void {
       view?.dispatch({ effects: compartment.reconfigure(on ? keys : []) });
       if (!on) onMode(undefined);
@@ -40,13 +37,9 @@ function startsOn(isVi: boolean): boolean {
   return chosen === 'on' || (chosen !== 'off' && isVi && !matchMedia('(pointer: coarse)').matches);
 }
 
-/**
- * The state of an editor's vi keys. `mode` is undefined while they're off. If the editor opens without them, Esc turns
- * them on, unless the user has switched them off.
- */
+/** The state of an editor's vi keys. `mode` is undefined while they're off. */
 export function useViKeys(isVi: boolean, onCommand: (command: ViCommand) => void) {
   const [mode, setMode] = useState<ViMode>();
-  const [isRefused, setRefused] = useState(() => kept(STORAGE_KEY) === 'off');
   const latest = useRef(onCommand);
   useEffect(() => {
     latest.current = onCommand;
@@ -54,19 +47,7 @@ export function useViKeys(isVi: boolean, onCommand: (command: ViCommand) => void
   const [editor] = useState(() => createSwitch(startsOn(isVi), setMode, (command) => latest.current(command)));
   const choose = (on: boolean): void => {
     keep(STORAGE_KEY, on ? 'on' : 'off');
-    setRefused(!on);
     editor.turn(on);
   };
-  /** Returns false if Esc was pressed outside the editor. */
-  const escape = ({ target, isComposing }: KeyboardEvent): boolean => {
-    const view = editor.view();
-    if (!view?.dom.contains(target as Node)) return false;
-    // The editor's own prompts and input methods handle Esc themselves.
-    if (target !== view.contentDOM || (isComposing && !mode)) return true;
-    if (mode) pressEscape(view);
-    else if (isRefused) view.setTabFocusMode(TAB_FOCUS_MS);
-    else editor.turn(true);
-    return true;
-  };
-  return { extensions: editor.extensions, mode, isRefused, choose, escape };
+  return { extensions: editor.extensions, mode, choose };
 }

@@ -1,6 +1,6 @@
 import { EditorState, type Extension, Prec } from '@codemirror/state';
 import { drawSelection, type EditorView, ViewPlugin } from '@codemirror/view';
-import { type CodeMirror, type CodeMirrorV, getCM, Vim, vim } from '@replit/codemirror-vim';
+import { type CodeMirror, getCM, Vim, vim } from '@replit/codemirror-vim';
 
 export type ViMode = 'normal' | 'insert' | 'visual' | 'replace';
 
@@ -67,10 +67,4 @@ export function viKeys(listener: ViListener): Extension {
     };
   });
   return [Prec.highest(vim()), connect, drawSelection(), EditorState.allowMultipleSelections.of(true)];
-}
-
-/** Sends Esc to vi. CodeMirror ignores the key itself, because the surrounding dialog has already handled it. */
-export function pressEscape(view: EditorView): void {
-  const cm = getCM(view);
-  if (cm) Vim.multiSelectHandleKey(cm as CodeMirrorV, '<Esc>', 'user');
 }

@@ -6,7 +6,9 @@ import type { Terminal, ToolCall } from '../../userland/terminal/index.ts';
 export function kubectlTerminal(call: ToolCall, terminal: Terminal): Pick<KubectlContext, 'edit' | 'keyboard'> {
   const { input, variables } = call;
   function* edit(text: string): Process<string> {
-    return (yield* terminal.edit(text, variables.get('KUBE_EDITOR') || variables.get('EDITOR') || 'vi')) ?? text;
+    // Every shell starts with EDITOR=vi, so that isn't the user's choice.
+    const chosen = variables.get('KUBE_EDITOR') || (variables.get('EDITOR') ?? '').replace(/^vi$/, '');
+    return (yield* terminal.edit(text, chosen)) ?? text;
   }
   if (!input.isTerminal) return { edit };
   return {

@@ -149,6 +149,11 @@ export class Terminals {
     return [...this.terminals.values()].some(({ busy }) => busy);
   }
 
+  /** Like `isBusy`, but a command that waits for the user to close an editor doesn't count. */
+  get needsTime(): boolean {
+    return [...this.terminals.values()].some(({ busy, isEditing }) => busy && !isEditing);
+  }
+
   /** Whether a terminal's next line goes to a running or unfinished command, instead of being a new one. */
   isReading(id: string): boolean {
     const terminal = this.terminals.get(id);

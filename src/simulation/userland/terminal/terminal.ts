@@ -15,7 +15,7 @@ interface OpenEditor {
   readonly edit: number;
   /** The file's name as it was typed. Absent for `kubectl edit`. */
   readonly file?: string;
-  readonly isVi: boolean;
+  readonly isVi?: boolean;
 }
 
 /** Receives the terminal's output, in virtual time order. */
@@ -356,13 +356,17 @@ export class Terminal {
     return line;
   }
 
-  /** Opens text in the editor, started as `program`. Returns the saved text, or undefined if it wasn't saved. */
+  get isEditing(): boolean {
+    return this.editing !== undefined;
+  }
+
+  /** Opens text in the editor, started as `program` ('' for any). Returns the saved text, or undefined if it wasn't saved. */
   *edit(text: string, program: string, file?: EditedFile): Process<string | undefined> {
     const saved = new Future<string | undefined>();
     const editor = {
       edit: ++this.edits,
       ...(file && { file: file.name }),
-      isVi: /^(\S*\/)?n?vim?(\s|$)/.test(program),
+      ...(program !== '' && { isVi: /^(\S*\/)?n?vim?(\s|$)/.test(program) }),
     };
     this.editing = { editor, saved, file };
     this.listener.editor(text, editor);

@@ -2,6 +2,7 @@ import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
 import { panels } from '../../../../app/panels/registry.ts';
+import { ViByDefault } from '../../../../app/panels/terminal/vi-by-default.ts';
 import { useScreen } from '../../../../app/shell/useScreen.ts';
 import { store } from '../../../../app/state/index.ts';
 import { Button, ErrorBoundary, Icon, IconButton } from '../../../../app/ui/index.ts';
@@ -57,7 +58,9 @@ export function Work({ run }: { readonly run: Run }) {
       <main className="graded__cluster">
         {showsStage && <TaskStage isOpen={isOpen} />}
         <section className="graded__terminal" aria-label={t('terminal')}>
-          <ErrorBoundary part="panel">{isOpen && <Terminal />}</ErrorBoundary>
+          <ViByDefault value>
+            <ErrorBoundary part="panel">{isOpen && <Terminal />}</ErrorBoundary>
+          </ViByDefault>
           {!isOpen && (
             <div className="graded__waiting">
               <p role="status">{error === undefined ? t('preparing') : `${t('notPrepared')} ${error}`}</p>
