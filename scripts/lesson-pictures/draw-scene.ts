@@ -15,7 +15,7 @@ import { storageFigure } from '../../src/app/views/data/draw-storage.ts';
 import { storageFacts } from '../../src/app/views/data/storage-facts.ts';
 import { dataViewTexts } from '../../src/app/views/data/text/index.ts';
 import { fit } from '../../src/app/views/drawing/fit.ts';
-import type { Drawing, Room } from '../../src/app/views/drawing/model.ts';
+import type { Drawing, Figure, Room } from '../../src/app/views/drawing/model.ts';
 import { readHistory } from '../../src/app/views/history/facts.ts';
 import { historyFigure } from '../../src/app/views/history/layout.ts';
 import { historyTexts } from '../../src/app/views/history/text/index.ts';
@@ -49,63 +49,58 @@ export const viewTexts = [
 
 const ignore = (): void => {};
 
-function drawNetwork({ snapshot, requests }: Scene, room: Room): Drawing | undefined {
+function networkFigure({ snapshot, requests }: Scene): Figure | undefined {
   const { world, subjects } = snapshot;
   const { request } = follow(undefined, requests, snapshot);
   if (request) {
     const journey = journeyOf(request, snapshot);
     const peers = peersOf(journey, requests, snapshot);
-    return fit(requestFigure({ world, journey, peers, stepper: { at: undefined, go: ignore } }), room);
+    return requestFigure({ world, journey, peers, stepper: { at: undefined, go: ignore } });
   }
   const [router, service] = [subjects.find(isRouter), subjectService(snapshot, undefined)];
-  return router
-    ? fit(routesFigure(world, router), room)
-    : service
-      ? fit(serviceFigure(snapshot, service), room)
-      : undefined;
+  return router ? routesFigure(world, router) : service ? serviceFigure(snapshot, service) : undefined;
 }
 
-/** Each view's layout, without its controls. Undefined if the view would be empty. */
-const views: Readonly<Record<ViewName, (scene: Scene, room: Room) => Drawing | undefined>> = {
-  cluster: drawCluster,
-  network: drawNetwork,
-  app({ snapshot }, room) {
+/** Each view's figure, without its controls. Undefined if the view would be empty. */
+const views: Readonly<Record<Exclude<ViewName, 'cluster'>, (scene: Scene) => Figure | undefined>> = {
+  network: networkFigure,
+  app({ snapshot }) {
     const facts = appFacts(snapshot);
-    return facts && fit(appFigure(facts, snapshot.world, {}), room);
+    return facts && appFigure(facts, snapshot.world, {});
   },
-  capacity: ({ snapshot }, room) => fit(capacityFigure(snapshot.world, readCapacity(snapshot)), room),
-  history({ snapshot }, room) {
+  capacity: ({ snapshot }) => capacityFigure(snapshot.world, readCapacity(snapshot)),
+  history({ snapshot }) {
     const facts = readHistory(snapshot, false);
-    return facts && fit(historyFigure(snapshot.world, facts), room);
+    return facts && historyFigure(snapshot.world, facts);
   },
-  'control-plane'({ snapshot, names }, room) {
+  'control-plane'({ snapshot, names }) {
     const focus = Object.entries(FOCUSES).find(([name]) => names.includes(name))?.[1];
-    const figure = controlPlaneFigure(snapshot, { focus });
-    return figure && fit(figure, room);
+    return controlPlaneFigure(snapshot, { focus });
   },
-  node({ snapshot, names }, room) {
+  node({ snapshot, names }) {
     const name = machineNamed(snapshot.world, names[0]) ?? chooseNode(snapshot);
-    const figure = name ? nodeFigure(snapshot, name) : undefined;
-    return figure && fit(figure, room);
+    return name ? nodeFigure(snapshot, name) : undefined;
   },
-  pod({ snapshot }, room) {
+  pod({ snapshot }) {
     const facts = readPod(snapshot);
-    return facts && fit(podFigure(snapshot.world, facts, ignore), room);
+    return facts && podFigure(snapshot.world, facts, ignore);
   },
-  storage({ snapshot }, room) {
+  storage({ snapshot }) {
     const facts = storageFacts(snapshot);
-    return facts && fit(storageFigure(facts, snapshot.world), room);
+    return facts && storageFigure(facts, snapshot.world);
   },
-  desired({ snapshot }, room) {
+  desired({ snapshot }) {
     const facts = desiredFacts(snapshot);
-    return facts && fit(desiredFigure(facts, snapshot.world), room);
+    return facts && desiredFigure(facts, snapshot.world);
   },
-  config({ snapshot }, room) {
+  config({ snapshot }) {
     const facts = configFacts(snapshot);
-    return facts && fit(configFigure(facts, snapshot.world), room);
+    return facts && configFigure(facts, snapshot.world);
   },
 };
 
 /** Draws a scene in the current language. */
-export const drawScene = (scene: Scene, room: Room): Drawing =>
-  views[scene.view](scene, room) ?? drawCluster(scene, room);
+export function drawScene(scene: Scene, room: Room): Drawing {
+  const figure = scene.view === 'cluster' ? undefined : views[scene.view](scene);
+  return figure ? fit(figure, room) : drawCluster(scene, room);
+}

@@ -47,7 +47,7 @@ test('a new Gateway has a canary whose weight a slider changes, and a wrong rout
   await shows('The Gateway “door” has accepted it.', inspector);
   await sendTrafficHere(app, inspector);
   const rules = await openRules(inspector);
-  await shows(/shop-canary:80 \(10%\)\. .* \d+ requests so far\.$/, rules);
+  await shows(/shop-canary:80 \(10%\)\. .* \d+ requests so far\.Users/, rules);
   (await find('slider', 'Percent of the requests to shop-canary:80', inspector)).focus();
   await app.user.keyboard('{End}');
   await shows('shop-canary:80 (100%)', rules);

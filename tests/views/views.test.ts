@@ -13,7 +13,6 @@ import { randomCluster, type TestCluster } from '../harness/random-cluster.ts';
 /** What a `*.view.ts` file in this folder exports. `figure` returns undefined for the view's empty state. */
 export interface ViewUnderTest {
   readonly texts: TextBundle;
-  readonly draw: (snapshot: Snapshot, room: Room) => Drawing | undefined;
   readonly figure: (snapshot: Snapshot) => Figure | undefined;
   /** A resource that the view is empty without. */
   readonly needs?: string;
@@ -88,33 +87,28 @@ describe.each([
     }
   });
 
-  test.for(views)(
-    '%s is legible and agrees with kubectl',
-    async ([, { texts, draw, figure: figureOf, needs, check }]) => {
-      await texts.load();
-      const statuses = await podStatuses();
-      const drawings: Drawing[] = [];
-      for (const language of ['ko', 'en'] as const) {
-        await changeLanguage(language);
-        for (const keys of subjects()) {
-          const snapshot = { ...snapshotOf(cluster.store), subjects: keys };
-          const figure = figureOf?.(snapshot);
-          for (const [screen, room] of Object.entries(rooms)) {
-            const label = `${language}, ${screen}, about ${keys[0]}`;
-            const drawing = figure ? checkFit(figure, room, label) : draw?.(snapshot, room);
-            if (!drawing) continue;
-            drawings.push(drawing);
-            if (!figure) expect(defectsOf(drawing), label).toEqual([]);
-            for (const { key, status, state } of itemsOf(drawing, 'pod'))
-              expect([key, state === 'gone' ? undefined : status]).toEqual([key, statuses.get(key)]);
-          }
+  test.for(views)('%s is legible and agrees with kubectl', async ([, { texts, figure: figureOf, needs, check }]) => {
+    await texts.load();
+    const statuses = await podStatuses();
+    const drawings: Drawing[] = [];
+    for (const language of ['ko', 'en'] as const) {
+      await changeLanguage(language);
+      for (const keys of subjects()) {
+        const snapshot = { ...snapshotOf(cluster.store), subjects: keys };
+        const figure = figureOf(snapshot);
+        if (!figure) continue;
+        for (const [screen, room] of Object.entries(rooms)) {
+          const label = `${language}, ${screen}, about ${keys[0]}`;
+          const drawing = checkFit(figure, room, label);
+          drawings.push(drawing);
+          for (const { key, status, state } of itemsOf(drawing, 'pod'))
+            expect([key, state === 'gone' ? undefined : status]).toEqual([key, statuses.get(key)]);
         }
       }
-      const isEmpty = needs !== undefined && !cluster.store.world.byResource.keys(needs).some(isOwnConfig);
-      expect(drawings.length === 0).toBe(isEmpty);
-      const plain = figureOf?.(snapshotOf(cluster.store));
-      const english = plain ? drawAll(plain, rooms.desktop) : draw?.(snapshotOf(cluster.store), rooms.desktop);
-      if (english) await check?.(english, cluster);
-    },
-  );
+    }
+    const isEmpty = needs !== undefined && !cluster.store.world.byResource.keys(needs).some(isOwnConfig);
+    expect(drawings.length === 0).toBe(isEmpty);
+    const plain = figureOf(snapshotOf(cluster.store));
+    if (plain) await check?.(drawAll(plain, rooms.desktop), cluster);
+  });
 });

@@ -41,6 +41,13 @@ function useSteadyFit({ figure, room }: FittedPictureProps, frame: { readonly cu
   return steady.place(figure);
 }
 
+/** What is left out, in at most two parts. With more kinds, all but the first count as details. */
+function summaryOf(placed: Placed): (readonly [Omission, number])[] {
+  const kinds = Object.entries(placed.omitted) as [Omission, number][];
+  kinds.sort(([a], [b]) => Number(a === 'details') - Number(b === 'details'));
+  return kinds.length <= 2 ? kinds : [kinds[0]!, ['details', omittedIn(placed) - kinds[0]![1]]];
+}
+
 /** Shows a figure as large and as detailed as its room allows, with a button that opens whatever is left out. */
 export function FittedPicture({ figure, room }: FittedPictureProps) {
   const { t } = useTexts('views');
@@ -54,7 +61,7 @@ export function FittedPicture({ figure, room }: FittedPictureProps) {
   const drawing = useMemo(() => (isOpen ? drawAll(figure, room) : placed), [isOpen, figure, room, placed]);
   const picture = useMemo(() => <Picture drawing={drawing} />, [drawing]);
   if (isText) return picture;
-  const more = Object.entries(placed.omitted).map(([kind, count]) => t(`more.${kind as Omission}`, { count }));
+  const more = summaryOf(placed).map(([kind, count]) => t(`more.${kind}`, { count }));
   const Chevron = isOpen ? ChevronUp : ChevronDown;
   return (
     <div ref={frame} className="fitted" style={{ zoom: drawing.scale, paddingTop: isOpen ? 0 : placed.offset }}>

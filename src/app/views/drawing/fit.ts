@@ -63,7 +63,8 @@ function drawMost(figure: Figure, room: Room, level: number): Fitted {
 
 const lettersIn = (items: readonly Item[]): number =>
   items.reduce(
-    (sum, item) => sum + ('children' in item ? lettersIn(item.children) : 'text' in item ? item.text.length : 0),
+    (sum, item) =>
+      sum + ('children' in item ? lettersIn(item.children) : 'text' in item ? item.text.replaceAll(' ', '').length : 0),
     0,
   );
 
