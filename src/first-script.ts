@@ -32,7 +32,7 @@ if (location.protocol === 'file:') {
   // Nothing handles errors yet. The next worker will fail too and report the error.
   worker.onerror = () => void ((window as Begun).kubeglassWorker = null);
   (window as Begun).kubeglassWorker = worker;
-  if (frame && (!isLinked || location.hash === '#start=demo'))
+  if (frame && !isLinked)
     (window as Begun).kubeglassFrame = fetch(frame)
       .then((response) => response.text())
       .catch(() => '');

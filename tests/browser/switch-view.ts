@@ -12,8 +12,10 @@ export async function switchView(
     await page.locator(`html[data-theme="${theme}"]`).waitFor();
   }
   if (language && (await page.locator('html').getAttribute('lang')) !== language) {
-    await page.getByRole('button', { name: /^(Language|언어)$/ }).dispatchEvent('click');
-    await page.getByRole('button', { name: language === 'ko' ? '언어' : 'Language', exact: true }).waitFor();
+    await page.getByRole('button', { name: /^(Language|언어)$/, includeHidden: true }).dispatchEvent('click');
+    await page
+      .getByRole('button', { name: language === 'ko' ? '언어' : 'Language', exact: true, includeHidden: true })
+      .waitFor({ state: 'attached' });
   }
   // The stage lays itself out in the frame after it was measured.
   await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))));

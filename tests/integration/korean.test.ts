@@ -49,6 +49,10 @@ describe('Korean', () => {
     expect(keys(korean)).toEqual(keys(english));
   });
 
+  test('a frozen process is never called paused, which is what the clock is', () => {
+    expect(said.filter(([path, text]) => /freeze|frozen/i.test(path) && text.includes('일시 정지'))).toEqual([]);
+  });
+
   test.each([
     ['서랍', '하단 패널'],
     ['빠르기', '속도'],
@@ -63,6 +67,7 @@ describe('Korean', () => {
     ['선언적', '선언형'],
     ['(노드|워커) (\\d+|\\{\\{\\w+\\}\\})대', '노드 3개; 대 is for machines'],
     ['네트워크 폴리시|서비스 어카운트|안티 어피니티', '네트워크폴리시, 서비스어카운트, 안티-어피니티'],
+    ['개 준비됨|준비 안 됨|준비된 (파드|엔드포인트)', 'Ready'],
     ['다운로드', '내려받기'],
     ['선생님', '강사'],
     ['클라우드 공급자', '클라우드 제공자'],

@@ -18,6 +18,6 @@ test('a lazy namespace follows the language, in components and outside them', as
   expect(screen.getByRole('heading')).toHaveTextContent('Glossary');
   await act(() => changeLanguage('ko'));
   expect(screen.getByRole('heading')).toHaveTextContent('용어집');
-  expect(translate('faults')('freeze.done', { what: 'kubelet' })).toBe('kubelet을 일시 정지했습니다.');
+  expect(translate('faults')('freeze.done', { what: 'kubelet' })).toBe('kubelet을 동결했습니다.');
   expect(messagesOf('glossary', 'en')?.title).toBe('Glossary');
 });

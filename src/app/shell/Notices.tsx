@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { exportFile } from '../export/exports.ts';
-import { formatSpan, formatVirtual, useLanguage, useTexts } from '../i18n/index.ts';
+import { formatSpan, formatVirtual, useTexts } from '../i18n/index.ts';
 import { describeFault } from '../registry/faults/index.ts';
 import { store, usersIn, type Notice } from '../state/index.ts';
 import { Button, IconButton } from '../ui/Button.tsx';
@@ -87,7 +87,7 @@ function NoticeCard({ notice, presenting }: { readonly notice: Notice; readonly 
         {/* A command's error needs the full width. */}
         {notice.failed && actionButton}
       </div>
-      {code !== undefined && (
+      {code !== undefined && !code.startsWith('fault ') && (
         <IconButton label={copied ? t('copied') : t('copy')} onClick={() => void copy()}>
           <Icon name="copy" />
         </IconButton>
@@ -117,13 +117,12 @@ function NoticeCard({ notice, presenting }: { readonly notice: Notice; readonly 
  */
 function Code({ code, isDone }: { readonly code: string; readonly isDone: boolean }) {
   const { t } = useTexts('notices');
-  const language = useLanguage();
   const users = usersIn(code);
   // The adjacent button copies the equivalent script command.
   if (users) return <p className="notice__text">{t('users', users)}</p>;
-  // A fault's line reads as English and isn't a command to learn, so other languages get a sentence.
+  // A fault's line isn't a command, so it is never shown.
   const [, fault, target = ''] = /^fault (\S+) (\S+)/.exec(code) ?? [];
-  if (fault && isDone && language !== 'en') return <p className="notice__text">{describeFault(fault, target)}</p>;
+  if (fault) return isDone && <p className="notice__text">{describeFault(fault, target)}</p>;
   if (!code.startsWith('kubectl ')) return <code className="notice__code">{code}</code>;
   return (
     <button className="notice__line" title={t('useLine', { line: code })} onClick={() => store().offerLine(code)}>

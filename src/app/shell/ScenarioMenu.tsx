@@ -41,12 +41,7 @@ export function ScenarioMenu({ actions }: { readonly actions: PageActions }) {
   ];
   return (
     <Menu items={withFeatureItems('scenario', items)}>
-      <Button
-        look="quiet"
-        className="top-bar__scenario"
-        aria-label={`${t('scenario')}: ${name}`}
-        data-version={topology ? version.slice(1) : ''}
-      >
+      <Button look="quiet" className="top-bar__scenario" aria-label={`${t('scenario')}: ${name}`}>
         <Icon name="cluster" />
         <span title={name}>{name}</span>
         {/* The key remounts the icon when the name changes, which avoids a layout shift. */}

@@ -8,6 +8,7 @@ import { Column } from './column/Column.tsx';
 import { usePanes } from './column/panes.ts';
 import { embedClass, embedIn } from './links/embed.ts';
 import { MainView } from './MainView.tsx';
+import { PhoneBar } from './PhoneBar.tsx';
 import { TimeControls } from './timeline/TimeControls.tsx';
 import { Timeline } from './timeline/Timeline.tsx';
 import { TopBar } from './TopBar.tsx';
@@ -47,7 +48,7 @@ export function Shell() {
 function Frame() {
   const { t } = useTexts('shell');
   const { presenting, maximized } = useStore(pageState);
-  const screen = useScreen();
+  const screen = useScreen(embed);
   const panes = usePanes(screen);
   const actions = usePageActions();
   const hasNotices = useNoticesNeeded();
@@ -57,18 +58,23 @@ function Frame() {
   usePanelLink();
   useOutOfSight(embed !== undefined);
   const isTyping = screen.hasKeyboard && !embed && panes.includes('drawer');
+  const isPhone = screen.isPhone && !embed && !presenting;
+  // The course is a long list that says nothing about the picture.
+  const isBrowsing = useStore(store().settings, ({ railTab }) => railTab === 'learn') && isPhone && panes[0] === 'rail';
   const isCovered = screen.isDocked
     ? maximized === 'drawer' && panes.includes('drawer')
-    : screen.isStacked && (isTyping || maximized === panes[0]);
+    : screen.isStacked && (isTyping || isBrowsing || maximized === panes[0]);
   const classes = [
     'shell',
     presenting ? 'shell--present' : embedClass(embed),
     screen.isDocked && 'shell--docked',
     screen.isWide && !presenting && !embed && 'shell--wide',
     screen.isStacked && 'shell--stacked',
+    isPhone && 'shell--phone',
     isCovered && 'shell--covered',
     isTyping && 'shell--typing',
   ];
+  const topBar = <TopBar actions={actions} isRailShown={panes.includes('rail')} isMenu={isPhone} />;
   return (
     <div className={classes.filter(Boolean).join(' ')} style={{ height: screen.heightAboveKeyboard || undefined }}>
       <a className="skip" href="#stage">
@@ -77,12 +83,12 @@ function Frame() {
       <button className="skip" onClick={actions.text}>
         {t('asText')}
       </button>
-      <TopBar actions={actions} isRailShown={panes.includes('rail')} />
+      {isPhone ? <PhoneBar hasDrawer={panes.includes('drawer')}>{topBar}</PhoneBar> : topBar}
       <Slot name="belowTopBar" />
       <Column panes={panes} screen={screen} />
       <MainView isNarrow={screen.isNarrow} />
       <footer className="time-bar">
-        <TimeControls />
+        <TimeControls hasClock={!isPhone} />
         <Timeline />
       </footer>
       {hasNotices && <Notices presenting={presenting} />}

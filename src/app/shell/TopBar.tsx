@@ -3,7 +3,7 @@ import { useTexts } from '../i18n/index.ts';
 import type { PageActions } from './palette/choice.ts';
 import { store, useLocked, type Theme } from '../state/index.ts';
 import { ColumnToggle } from './column/ColumnToggle.tsx';
-import { openRail } from './column/panes.ts';
+import { openRail, toggleColumn } from './column/panes.ts';
 import { Rail } from './rail/Rail.tsx';
 import { Button, Icon, IconButton, Menu, type MenuItem } from '../ui/index.ts';
 import { isSingleFile, SINGLE_FILE } from '../ui/single-file.ts';
@@ -21,44 +21,42 @@ function otherTheme(theme: Theme): Theme {
   return other === system ? 'system' : other;
 }
 
-export function TopBar({ actions, isRailShown }: { readonly actions: PageActions; readonly isRailShown: boolean }) {
+interface TopBarProps {
+  readonly actions: PageActions;
+  readonly isRailShown: boolean;
+  /** On a phone it is the content of a menu. */
+  readonly isMenu: boolean;
+}
+
+export function TopBar({ actions, isRailShown, isMenu }: TopBarProps) {
   const { t } = useTexts('shell');
   const { t: tPalette } = useTexts('palette');
   // The features' actions here and in the menus depend on the user's role.
   useLocked();
+  const isCollapsed = useStore(store().settings, ({ columnCollapsed }) => columnCollapsed);
+  const Bar = isMenu ? 'div' : 'header';
   return (
-    <header className="top-bar">
-      <ColumnToggle />
-      <h1 className="top-bar__brand">{t('brand')}</h1>
+    <Bar className="top-bar">
+      {isCollapsed && <ColumnToggle />}
+      {!isMenu && <h1 className="top-bar__brand">{t('brand')}</h1>}
       <Rail isShown={isRailShown} onOpen={openRail} />
-      <VersionMenu />
+      {!isMenu && <VersionMenu />}
       <div className="top-bar__tools">
         <ScenarioMenu actions={actions} />
-        <IconButton
-          label={tPalette('title')}
-          className="top-bar__wide"
-          title={`${tPalette('title')} (Ctrl K)`}
-          onClick={actions.palette}
-        >
+        <IconButton label={tPalette('title')} title={`${tPalette('title')} (Ctrl K)`} onClick={actions.palette}>
           <Icon name="search" />
         </IconButton>
         <LanguageButton />
         <ThemeButton />
         {menuActions('topBar').map(({ id, label, shortcut, icon, run }) => (
-          <Button
-            key={id}
-            look="quiet"
-            className="top-bar__wide"
-            title={shortcut ? `${label} (${shortcut})` : label}
-            onClick={run}
-          >
+          <Button key={id} look="quiet" title={shortcut ? `${label} (${shortcut})` : label} onClick={run}>
             <Icon name={icon} />
             <span className="top-bar__word">{label}</span>
           </Button>
         ))}
         <MoreMenu actions={actions} />
       </div>
-    </header>
+    </Bar>
   );
 }
 
@@ -89,7 +87,6 @@ function ThemeButton() {
   return (
     <IconButton
       label={t('theme')}
-      className="top-bar__wide"
       aria-description={names[theme]}
       onClick={() =>
         store()
@@ -106,7 +103,7 @@ function downloadSingleFile(): void {
   Object.assign(document.createElement('a'), { href: `./${SINGLE_FILE}`, download: SINGLE_FILE }).click();
 }
 
-/** Actions that are rarely needed, and those that don't fit in the bar on a phone. */
+/** Actions that are rarely needed. */
 function MoreMenu({ actions }: { readonly actions: PageActions }) {
   const { t } = useTexts('shell');
   const { t: tPalette } = useTexts('palette');
@@ -121,6 +118,7 @@ function MoreMenu({ actions }: { readonly actions: PageActions }) {
       label: settings.inspectorOpen ? t('closeInspector') : t('openInspector'),
       onSelect: () => settings.change({ inspectorOpen: !settings.inspectorOpen }),
     },
+    { id: 'column', label: t(settings.columnCollapsed ? 'showGuide' : 'hideGuide'), onSelect: toggleColumn },
     { id: 'theme', label: t('switchTheme'), onSelect: () => settings.change({ theme: otherTheme(settings.theme) }) },
     { id: 'keys', label: t('keyMap'), shortcut: '?', onSelect: actions.keyMap },
   ];

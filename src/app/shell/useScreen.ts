@@ -1,5 +1,6 @@
 import { useCallback, useSyncExternalStore } from 'react';
 import { breakpoints } from '../ui/breakpoints.ts';
+import type { Embed } from './links/embed.ts';
 
 export interface Screen {
   readonly isPhone: boolean;
@@ -48,22 +49,23 @@ function watchKeyboard(listener: () => void): () => void {
   return () => viewport?.removeEventListener('resize', measure);
 }
 
-/** The facts about the window that decide the page's layout. */
-export function useScreen(): Screen {
+/** The facts about the window that decide the page's layout. An embedded page has no bars that take its height. */
+export function useScreen(embed?: Embed): Screen {
   const isPhone = useBreakpoint('phone');
   const isNarrow = useBreakpoint('narrow');
   const isMedium = useBreakpoint('medium');
   const isShort = useBreakpoint('short');
   const isShrunk = useBreakpoint('keyboard');
   const height = useSyncExternalStore(watchKeyboard, () => heightAboveKeyboard);
+  const isStacked = isPhone || (isNarrow && !isShort && embed?.panel === undefined);
   return {
     isPhone,
     isNarrow,
     isShort: isShort || (isPhone && height > 0),
     hasKeyboard: isPhone && (isShrunk || height > 0),
-    isDocked: !isNarrow && !isShort,
+    isDocked: embed ? !isStacked : !isNarrow && !isShort,
     isWide: !isMedium && !isShort,
-    isStacked: isPhone || (isNarrow && !isShort),
+    isStacked,
     heightAboveKeyboard: height,
   };
 }

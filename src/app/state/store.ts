@@ -140,7 +140,8 @@ export class Store {
     const waiting = notifyIfPaused(this, code);
     try {
       const result = await this.act(command);
-      if (result.exitCode === 0 && !isQuiet) this.tell({ tone: 'done', key: 'done', params: {}, code });
+      const isEvident = command.type === 'fault' && command.fault.startsWith('power-');
+      if (result.exitCode === 0 && !isQuiet && !isEvident) this.tell({ tone: 'done', key: 'done', params: {}, code });
       else if (result.exitCode !== 0)
         this.tell({
           tone: 'error',

@@ -1,5 +1,5 @@
 import { useTexts } from '../../i18n/index.ts';
-import { Button, Glyph, Icon, whenNear } from '../../ui/index.ts';
+import { Button, Glyph, Icon, IconButton, Menu, whenNear } from '../../ui/index.ts';
 import type { Action, Block, Question, RichText, TimelineEntry, Verdict } from './model.ts';
 import { Text } from './Text.tsx';
 
@@ -39,7 +39,12 @@ export function BlockView({ block }: { readonly block: Exclude<Block, Question> 
     case 'command':
       return <Command {...block} />;
     case 'actions':
-      return <div className="guide__actions">{block.actions.map(actionButton)}</div>;
+      return (
+        <div className="guide__actions">
+          {block.actions.map(actionButton)}
+          {block.more?.[0] && <MoreActions actions={block.more} />}
+        </div>
+      );
     case 'menu':
       return (
         <div className="guide__menu" role="group" aria-label={block.label} data-optional={block.optional}>
@@ -66,6 +71,17 @@ const actionButton = ({ label, run, primary, focus, prefetch }: Action) => (
     {label}
   </Button>
 );
+
+function MoreActions({ actions }: { readonly actions: readonly Action[] }) {
+  const { t } = useTexts('guide');
+  return (
+    <Menu items={actions.map(({ label, run }) => ({ id: label, label, onSelect: () => run?.() }))}>
+      <IconButton label={t('moreActions')}>
+        <Icon name="more" />
+      </IconButton>
+    </Menu>
+  );
+}
 
 export function VerdictView({ correct, text }: Omit<Verdict, 'kind'>) {
   const tone = correct ? 'ok' : 'bad';

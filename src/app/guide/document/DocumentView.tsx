@@ -17,7 +17,7 @@ interface DocumentViewProps {
 /** Renders any source's document: a header, the current step, and Back and Next. */
 export function DocumentView({ document, ref }: DocumentViewProps) {
   const { t } = useTexts('guide');
-  const { source, label, notice, step, back, loading = false } = document;
+  const { source, label, notice, step, back = document.aside, loading = false } = document;
   const ownRef = useRef<HTMLElement>(null);
   const root = ref ?? ownRef;
   const body = useRef<HTMLDivElement>(null);
@@ -134,14 +134,14 @@ function Header({ document: { eyebrow, progress, restart, leave } }: { readonly 
 
 /** Uses `aria-disabled` so that the button keeps the focus while it is unavailable. */
 function FooterButton({ action, side }: { readonly action: Action; readonly side: 'back' | 'next' }) {
-  const { label, run, shortcut, primary = true } = action;
+  const { label, run, shortcut, description, primary = true } = action;
   return (
     <Button
       look={side === 'next' && run && primary ? 'primary' : 'plain'}
       className={`guide__${side}`}
       aria-disabled={!run}
       aria-keyshortcuts={shortcut}
-      title={shortcut && `${label} (${shortcut.toUpperCase()})`}
+      title={shortcut ? `${label} (${shortcut.toUpperCase()})` : description}
       onClick={() => run?.()}
     >
       {label}

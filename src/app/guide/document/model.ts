@@ -9,6 +9,8 @@ export type RichText = string | Inline;
 
 export interface Action {
   readonly label: string;
+  /** The tooltip of a button in the footer. */
+  readonly description?: string;
   /** Without it, the button is disabled. */
   readonly run?: (() => void) | undefined;
   readonly primary?: boolean;
@@ -73,7 +75,8 @@ export type Block =
   | { readonly kind: 'table'; readonly rows: readonly (readonly RichText[])[] }
   | { readonly kind: 'timeline'; readonly label: string; readonly entries: readonly TimelineEntry[] }
   | { readonly kind: 'command'; readonly line: string; readonly run?: () => void; readonly focus?: boolean }
-  | { readonly kind: 'actions'; readonly actions: readonly Action[] }
+  /** `more` are in a menu after the buttons. */
+  | { readonly kind: 'actions'; readonly actions: readonly Action[]; readonly more?: readonly Action[] }
   /** An `optional` menu is left out when another panel takes most of the column. */
   | { readonly kind: 'menu'; readonly label: string; readonly actions: readonly Action[]; readonly optional?: boolean }
   | { readonly kind: 'figure'; readonly content: ReactNode }
@@ -102,6 +105,8 @@ export interface GuideDocument {
   /** The user is asked to watch the stage, so the step's controls don't need room. */
   readonly watching?: boolean;
   readonly back?: Action | undefined;
+  /** Takes the place of Back in a document that has no steps. No key presses it. */
+  readonly aside?: Action | undefined;
   readonly next?: Action | undefined;
   readonly restart?: Action;
   readonly leave?: Action | undefined;

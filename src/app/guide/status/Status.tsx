@@ -1,5 +1,7 @@
 import { useStore } from 'zustand';
 import { formatDuration, translate, useLanguage, type Language } from '../../i18n/index.ts';
+import { runFault, targetLabel } from '../../registry/faults/index.ts';
+import { openRepairs } from '../../registry/faults/repairs.ts';
 import { watchFrom } from '../../stage/failures/watch-from.ts';
 import { isTerminalBusy, store, useLocked, canComparePlatforms } from '../../state/index.ts';
 import { CLUSTER_VIEW } from '../../state/stage-view.ts';
@@ -42,6 +44,8 @@ export function Status(props: StatusProps) {
   const { recovery, wait } = facts;
   const ending = topic === 'recovery' && recovery?.stage === 'settled' && !facts.isPast ? recovery : undefined;
   const added = ending ? menuActions('ending', ending) : [];
+  const others = added.filter(({ isNext }) => !isNext);
+  const [first, ...more] = ending ? arrange(endingActions(ending, props, language), others) : [];
   const isFailure = topic === 'recovery' || topic === 'outage';
   // The menu leads to panels that a presentation or an embedded page doesn't show.
   const hasPanels = !props.presenting && !store().options.embedded;
@@ -51,19 +55,13 @@ export function Status(props: StatusProps) {
   const blocks = compact<Block>(
     ...paragraphs(topic === 'summary' ? withSystemPods(text, language) : text),
     ...promptOf(headline, facts, view === 'cluster', language),
+    first && { kind: 'actions', actions: [first], more },
     ...(diagnosis?.comesFirst ? [...offers, ...standIns] : [...standIns, ...offers]),
     view !== 'cluster' && !props.exploring && { kind: 'note', text: translate('views', language)(`shows.${view}`) },
     ...(hasPanels && topic !== 'loading' && !isFailure
       ? contributions('statusBlocks').flatMap((blocksOf) => blocksOf())
       : []),
     ...(topic === 'problem' ? [] : timelineOf(facts, language)),
-    ending && {
-      kind: 'actions',
-      actions: arrange(
-        endingActions(ending, props, language),
-        added.filter(({ isNext }) => !isNext),
-      ),
-    },
     ...(topic !== 'problem' && hasPanels ? (diagnosis?.blocks ?? []) : []),
     !isFailure && hasMenu && menuOf(language),
     !isFailure && wait && { kind: 'note', text: waitText(wait, facts.nowUs, language) },
@@ -73,6 +71,7 @@ export function Status(props: StatusProps) {
     label: t('label'),
     eyebrow,
     step: { id: isFailure ? `${eyebrow} ${recovery?.stage}` : isImported() ? 'imported' : 'status', title, blocks },
+    aside: topic === 'loading' || facts.isPast ? undefined : repairAction(language),
     next: ending ? added.find(({ isNext }) => isNext) : skipAction(isLocked ? undefined : wait, language),
   };
   return <DocumentView document={document} />;
@@ -109,8 +108,16 @@ function waitText([untilUs, kind, about]: Wait, nowUs: number, language: Languag
   return translate('status', language)(`waits.${kind as 'eviction'}`, values);
 }
 
-const fault = (type: 'power-off' | 'power-on', target: string) => (): void =>
-  void store().actAndNotify({ type: 'fault', fault: type, target }, `fault ${type} ${target}`);
+/** Repairs whatever was broken on purpose. Undefined if nothing is. */
+function repairAction(language: Language): Action | undefined {
+  const t = translate('status', language);
+  const repairs = openRepairs();
+  const [first] = repairs;
+  if (!first) return undefined;
+  const own = first.fault === 'power-on' ? t('ending.powerOn', { node: first.target }) : t('repair');
+  const description = repairs.map((repair) => targetLabel('repair', repair)).join(', ');
+  return { label: repairs.length > 1 ? t('repairAll') : own, description, run: () => repairs.forEach(runFault) };
+}
 
 /** The one thing that the user is asked to do, if there is one. */
 function promptOf({ topic }: Headline, { setup }: StatusFacts, canDrag: boolean, language: Language): Block[] {
@@ -120,7 +127,7 @@ function promptOf({ topic }: Headline, { setup }: StatusFacts, canDrag: boolean,
   if (topic === 'opening') {
     const run = (): void => {
       store().view.setState(CLUSTER_VIEW);
-      fault('power-off', DEMO_NODE)();
+      runFault({ fault: 'power-off', target: DEMO_NODE });
     };
     const powerOff = { label: t('opening.powerOff', values), primary: true, run };
     return [...(canDrag ? paragraphs(t('opening.prompt', values)) : []), { kind: 'actions', actions: [powerOff] }];
@@ -141,14 +148,12 @@ function withSystemPods(text: string | undefined, language: Language): string | 
 
 function endingActions(recovery: Recovery, props: StatusProps, language: Language): MenuAction[] {
   const t = translate('status', language);
-  const { node, cause, startUs, failedRequests } = recovery;
+  const { startUs, failedRequests } = recovery;
   const { session } = store();
-  const canPowerOn = (cause === 'off' || cause === 'shutdown') && !store().playback.getState().isLocked;
   const canRetry = !!failedRequests && !session.isServed;
   return compact<MenuAction>(
-    canPowerOn && { id: 'powerOn', label: t('ending.powerOn', { node }), run: fault('power-on', node) },
-    { id: 'replay', label: t('ending.replay'), run: () => watchFrom(startUs) },
     canRetry && { id: 'retry', label: t('ending.retry'), run: () => void retryFrom(startUs, failedRequests) },
+    { id: 'replay', label: t('ending.replay'), run: () => watchFrom(startUs) },
     canComparePlatforms(store()) && { id: 'compare', label: t('ending.compare'), run: props.onComparePlatforms },
   );
 }

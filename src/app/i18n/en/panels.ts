@@ -38,9 +38,10 @@ export const panels = {
     now: {
       ending: "It's terminating.",
       unplaced: "It hasn't been scheduled on a node yet.",
-      fitsNowhere: "It doesn't fit on any node. See the Why tab for the reason.",
+      fitsNowhere: "It doesn't fit on any node.",
       lostPod: "Its node {{node}} is powered off. The pod isn't running, although the API still lists it.",
       readyPod: "It's running on {{node}} and is ready for requests.",
+      podStatus: "It's on {{node}}, and its status is {{status}}.",
       startingPod: "It's on {{node}}, but it's still starting or isn't Ready.",
       offNode: "It's powered off.",
       node_one: "It's healthy and runs {{count}} pod.",

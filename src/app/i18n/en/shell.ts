@@ -31,6 +31,7 @@ export const shell = {
     metrics: 'Metrics',
     causes: 'Causes',
   },
+  phone: { menu: 'Menu', view: 'Shows the other views and the controls of this one.', time: 'Tempo, rewind and undo' },
   asText: 'The stage as text',
   skipToStage: 'Skip to the stage',
   brand: 'Kubeglass',

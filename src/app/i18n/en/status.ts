@@ -139,6 +139,8 @@ export const status = {
     newPods_one: "The pod didn't move. {{names}} is a new pod with a new name and IP address.",
     newPods_other: "The pods didn't move. The replacements ({{names}}) have new names and IP addresses.",
   },
+  repair: 'Repair',
+  repairAll: 'Repair all',
   ending: {
     recovered: 'Kubernetes replaced the pods from {{node}}.',
     nothingToReplace: '{{node}} is NotReady, and has no pods left to replace.',

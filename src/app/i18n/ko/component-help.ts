@@ -51,7 +51,7 @@ export const componentHelp: Translation<typeof english> = {
     docker: '"docker run"을 대신 실행해 주는 에이전트와 비슷합니다.',
   },
   'kube-proxy': {
-    what: 'kube-proxy는 서비스 트래픽을 준비된 파드 중 하나로 전달하는 네트워크 규칙을 노드에 설정합니다.',
+    what: 'kube-proxy는 서비스 트래픽을 Ready 파드 중 하나로 전달하는 네트워크 규칙을 노드에 설정합니다.',
     talksTo: 'API 서버하고만 통신합니다. 트래픽은 규칙을 따를 뿐 kube-proxy를 거치지 않습니다.',
     without: '기존 규칙은 계속 동작하지만, 이 노드에서는 새 파드로 트래픽이 전달되지 않습니다.',
     docker: 'Compose의 "ports:"와 비슷하지만 모든 노드의 파드가 대상입니다.',

@@ -26,14 +26,14 @@ export const faults: Translation<typeof english> = {
     done: '{{what}}에서 스태틱 파드 매니페스트를 삭제했습니다.',
   },
   freeze: {
-    name: '일시 정지',
-    menu: '{{name}} 일시 정지',
-    done: '{{what}}을(를) 일시 정지했습니다.',
+    name: '동결',
+    menu: '{{name}} 동결',
+    done: '{{what}}을(를) 동결했습니다.',
   },
   thaw: {
-    repair: '{{name}} 재개',
-    repairName: '재개',
-    done: '{{what}}을(를) 재개했습니다.',
+    repair: '{{name}} 동결 해제',
+    repairName: '동결 해제',
+    done: '{{what}}의 동결을 해제했습니다.',
   },
   crash: {
     name: '강제 종료',

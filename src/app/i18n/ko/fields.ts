@@ -56,7 +56,7 @@ export const fields: Translation<typeof english> = {
     on: '켜짐',
     off: '꺼짐',
     running: '실행 중',
-    frozen: '일시 정지',
+    frozen: '동결',
     stopped: '중지됨',
   },
 };

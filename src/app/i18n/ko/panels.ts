@@ -41,10 +41,11 @@ export const panels: Translation<typeof english> = {
     now: {
       ending: '종료 중입니다.',
       unplaced: '아직 노드에 스케줄링되지 않았습니다.',
-      fitsNowhere: '배치할 수 있는 노드가 없습니다. 이유 탭에서 원인을 확인하세요.',
+      fitsNowhere: '배치할 수 있는 노드가 없습니다.',
       lostPod: '{{node}} 노드의 전원이 꺼졌습니다. API에는 남아 있지만 실제로는 실행되지 않습니다.',
       readyPod: '{{node}}에서 실행 중이며 요청을 받을 준비가 되었습니다.',
-      startingPod: '{{node}}에서 시작하는 중이거나 아직 준비되지 않았습니다.',
+      podStatus: '{{node}}에 있으며 {{status}} 상태입니다.',
+      startingPod: '{{node}}에서 시작하는 중이거나 아직 Ready가 아닙니다.',
       offNode: '전원이 꺼져 있습니다.',
       node_one: '정상이며 파드 {{count}}개를 실행합니다.',
       node_other: '정상이며 파드 {{count}}개를 실행합니다.',
@@ -58,15 +59,15 @@ export const panels: Translation<typeof english> = {
       copies: '레플리카 {{wanted}}개 중 {{ready}}개가 준비되었습니다.',
       runs: '실행 중이며, 최근에 결정할 일이 없었습니다.',
       did: '실행 중입니다. 최근 결정: {{what}}',
-      answers_one: '준비된 엔드포인트가 {{count}}개입니다.',
-      answers_other: '준비된 엔드포인트가 {{count}}개입니다.',
+      answers_one: 'Ready 엔드포인트가 {{count}}개입니다.',
+      answers_other: 'Ready 엔드포인트가 {{count}}개입니다.',
       noCloud:
         '로드 밸런서를 만들 클라우드 제공자가 없어 외부 IP가 계속 <pending>입니다. 아무 노드의 {{port}}번 포트로 접속하거나, 클라우드가 있는 클러스터를 만드세요.',
       balancerComes:
         '클라우드가 로드 밸런서를 생성하고 있습니다(약 30초). 지금도 아무 노드의 {{port}}번 포트로 접속할 수 있습니다.',
       balancerFails:
         '클라우드가 로드 밸런서를 생성하지 못했습니다. 원인은 이벤트에서 확인하세요. 간격을 늘려 가며 다시 시도합니다.',
-      nobody: '셀렉터와 일치하는 Ready 파드가 없어 준비된 엔드포인트가 없습니다.',
+      nobody: '셀렉터와 일치하는 Ready 파드가 없어 Ready 엔드포인트가 없습니다.',
       ignored:
         '적용되지 않습니다. 이 클러스터의 “bridge” 네트워크 플러그인은 flannel처럼 네트워크폴리시를 무시합니다. 적용하려면 “클러스터 만들기”에서 “policy” 플러그인을 선택하세요.',
       enforced_one: '파드 {{count}}개에 적용됩니다.',
@@ -76,7 +77,7 @@ export const panels: Translation<typeof english> = {
       worked: '완료되었습니다.',
       works: '실행 중입니다.',
       failed: '파드가 너무 자주 실패해 실패로 처리되었습니다.',
-      frozen: '일시 정지되었습니다. 상태는 유지하지만 응답하지 않습니다.',
+      frozen: '동결되었습니다. 상태는 유지하지만 응답하지 않습니다.',
       stopped: '실행되고 있지 않습니다.',
     },
   },
@@ -104,7 +105,7 @@ export const panels: Translation<typeof english> = {
     pods: '파드',
     tones: {
       ok: '실행 중이고 준비되었습니다',
-      wait: '시작하는 중이거나 아직 준비되지 않았습니다',
+      wait: '시작하는 중이거나 아직 Ready가 아닙니다',
       bad: '실패했습니다',
       lost: '노드의 하트비트가 없어 상태를 알 수 없습니다',
       done: '종료 중이거나 종료되었습니다',

@@ -34,6 +34,7 @@ export const shell: Translation<typeof english> = {
     metrics: '메트릭',
     causes: '원인',
   },
+  phone: { menu: '메뉴', view: '다른 뷰와 이 뷰의 도구를 표시합니다.', time: '속도, 되감기, 실행 취소' },
   asText: '텍스트로 보기',
   skipToStage: '스테이지로 건너뛰기',
   brand: 'Kubeglass',

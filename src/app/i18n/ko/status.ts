@@ -139,6 +139,8 @@ export const status: Translation<typeof english> = {
     newPods_one: '파드는 이동하지 않습니다. 대체 파드({{names}})는 이름과 IP 주소가 다른 새 파드입니다.',
     newPods_other: '파드는 이동하지 않습니다. 대체 파드({{names}})는 이름과 IP 주소가 다른 새 파드입니다.',
   },
+  repair: '복구',
+  repairAll: '모두 복구',
   ending: {
     recovered: '쿠버네티스가 {{node}}의 파드를 대체했습니다.',
     nothingToReplace: '{{node}}은(는) NotReady이며, 대체할 파드는 남아 있지 않습니다.',

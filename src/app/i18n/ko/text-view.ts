@@ -35,7 +35,7 @@ export const textView: Translation<typeof english> = {
   component: {
     off: '머신 전원이 꺼져 실행되지 않음',
     stopped: '중지됨',
-    frozen: '일시 정지됨',
+    frozen: '동결됨',
     cut: '실행 중이지만 링크가 끊김',
     restarted: '다시 실행 중',
     few: '쿼럼 없이 실행 중',

@@ -149,7 +149,7 @@ export const why: Readonly<Record<string, string>> = {
   'nodelifecycle.all-zones-down':
     '모든 영역에 Ready 노드가 없습니다. 노드 라이프사이클 컨트롤러는 컨트롤 플레인의 연결 문제로 보고 파드를 축출하지 않습니다.',
   'nodelifecycle.pod-not-ready':
-    '{{node}} 노드가 Ready가 아니어서 노드 라이프사이클 컨트롤러가 {{pod}} 파드를 준비되지 않음으로 표시했습니다. 트래픽은 축출 전에 다른 파드로 전환됩니다.',
+    '{{node}} 노드가 Ready가 아니어서 노드 라이프사이클 컨트롤러가 {{pod}} 파드를 Ready가 아닌 상태로 표시했습니다. 트래픽은 축출 전에 다른 파드로 전환됩니다.',
   'nodelifecycle.tainted':
     '노드 라이프사이클 컨트롤러가 {{node}} 노드에 테인트 {{taint}}:{{effect}}을(를) 추가했습니다.',
   'nodelifecycle.unknown':

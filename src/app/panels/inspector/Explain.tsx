@@ -4,17 +4,33 @@ import { componentOf } from '../../registry/components/index.ts';
 import { Glossed } from '../../guide/glossary/Glossed.tsx';
 import { messagesOf, useLanguage, useTexts } from '../../i18n/index.ts';
 import { namespaceFlag, store, splitObjectKey, type Target, voidsStorm } from '../../state/index.ts';
-import { Button } from '../../ui/index.ts';
+import { Button, useThrottled } from '../../ui/index.ts';
+import { problemOf } from './problem.ts';
 import { useNow } from './useNow.ts';
 
-/**
- * Explains the selected item: what it is, what it talks to and what breaks without it. Also shows its current state and
- * a button to try breaking it.
- */
+const revisionOf = ({ revision }: { readonly revision: number }): number => revision;
+
+/** The selected item's state and its problem, with a button that breaks or repairs it. */
+export function State({ target }: { readonly target: Target }) {
+  const { world, playback } = store();
+  const now = useNow(target);
+  // A problem can come from a pod's status or an event.
+  useThrottled(playback, revisionOf, 500);
+  const record = world.object(target.key);
+  const problem = record && problemOf(world, record);
+  return (
+    <div className="explain">
+      {now !== undefined && <p className={`explain__now tone--${now.tone}`}>{now.text}</p>}
+      {problem !== undefined && <p className="explain__problem">{problem}</p>}
+      <TryIt target={target} />
+    </div>
+  );
+}
+
+/** Explains the selected item: what it is, what it talks to and what breaks without it. */
 export function Explain({ target }: { readonly target: Target }) {
   const { t } = useTexts('panels');
   const lines = useLines(target);
-  const now = useNow(target);
   if (!lines) return null;
   return (
     <section className="explain">
@@ -37,8 +53,6 @@ export function Explain({ target }: { readonly target: Target }) {
           </>
         )}
       </dl>
-      {now !== undefined && <p className={`explain__now tone--${now.tone}`}>{now.text}</p>}
-      <TryIt target={target} />
     </section>
   );
 }
@@ -101,7 +115,10 @@ function TryIt({ target }: { readonly target: Target }) {
   const deed = useTaskRunner(target);
   if (!deed) return null;
   return (
-    <Button title={deed.code} onClick={() => void store().actAndNotify(deed.command, deed.code)}>
+    <Button
+      title={deed.word === 'delete' ? deed.code : undefined}
+      onClick={() => void store().actAndNotify(deed.command, deed.code)}
+    >
       {t(`explain.try.${deed.word}`)}
     </Button>
   );

@@ -1,7 +1,7 @@
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { store, useConcealed, viewUsEvery, type Target } from '../../state/index.ts';
-import { Explain } from './Explain.tsx';
+import { Explain, State } from './Explain.tsx';
 import { Reach } from './Reach.tsx';
 import { actorFacts } from './facts/actor.ts';
 import { Breakable } from '../../ui/Breakable.tsx';
@@ -21,20 +21,21 @@ const OpenService = lazy(() => import('../terminal/OpenService.tsx').then((modul
 
 const ROUTERS = /^(ingresses|gateways|httproutes)\//;
 
-/** A plain-language explanation of the target, followed by its details at the displayed time. */
+/** The target's state, then a plain-language explanation, and then its details at the displayed time. */
 export function Overview({ target }: { readonly target: Target }) {
   const { t } = useTexts('panels');
   const instruments = useStore(store().settings, (settings) => settings.instruments);
   if (useConcealed()) return <OutwardOverview target={target} />;
   return (
     <>
+      <State target={target} />
       {target.key.startsWith('services/') && <OpenService objectKey={target.key} />}
       {target.key.startsWith('pods/') && <PodStandIns podKey={target.key} />}
-      <Explain target={target} />
       {target.kind === 'object' && <ObjectNotes objectKey={target.key} />}
       <Reach target={target} />
       {ROUTERS.test(target.key) && <RouterActions objectKey={target.key} />}
       {target.key.startsWith('pods/') && <PodRequests pod={target.key} />}
+      <Explain target={target} />
       <details className="explain__details" open={instruments}>
         <summary>{t('explain.details')}</summary>
         {target.kind === 'object' ? <ObjectOverview objectKey={target.key} /> : <ActorOverview id={target.key} />}

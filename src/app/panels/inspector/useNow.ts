@@ -21,7 +21,7 @@ import {
   viewUsEvery,
   type Target,
 } from '../../state/index.ts';
-import type { Tone } from '../../ui/index.ts';
+import { statusTone, type Tone } from '../../ui/index.ts';
 
 export interface Now {
   readonly text: string;
@@ -103,6 +103,9 @@ const reads: Readonly<Record<string, Read>> = {
       return { text: t(fitsNowhere(record) ? 'explain.now.fitsNowhere' : 'explain.now.unplaced'), tone: 'wait' };
     if (store().world.get('machines', node)?.powered === false)
       return { text: t('explain.now.lostPod', { node }), tone: 'lost' };
+    const status = record.pod?.status ?? '';
+    const tone = statusTone(status, isReady(record));
+    if (tone === 'bad' || tone === 'done') return { text: t('explain.now.podStatus', { node, status }), tone };
     return isReady(record)
       ? { text: t('explain.now.readyPod', { node }), tone: 'ok' }
       : { text: t('explain.now.startingPod', { node }), tone: 'wait' };

@@ -1,8 +1,9 @@
-import { useState, type CSSProperties } from 'react';
+import { useState, type CSSProperties, type SyntheticEvent } from 'react';
 import { useStore } from 'zustand';
 import { Guide } from '../../guide/Guide.tsx';
 import { useTexts } from '../../i18n/index.ts';
 import { Inspector } from '../../panels/registry.ts';
+import { classNames } from '../../stage/class-names.ts';
 import { hasLesson, pageState, setPage, store, useCurrentActivity, type Pane } from '../../state/index.ts';
 import { Button, ErrorBoundary, Icon, useKeyBindings } from '../../ui/index.ts';
 import { Splitter } from '../../ui/Splitter.tsx';
@@ -39,6 +40,25 @@ function useSheetSize() {
   return [style, resize] as const;
 }
 
+/** The column's CSS classes, and the handlers that note whether the user last turned to the drawer or to the guide. */
+function useColumnState(panes: readonly Pane[]) {
+  const { columnCollapsed, railTab } = useStore(store().settings);
+  const [isInDrawer, setInDrawer] = useState(false);
+  if (isInDrawer && !panes.includes('drawer')) setInDrawer(false);
+  const turn = ({ target }: SyntheticEvent): void => setInDrawer(!(target as Element).closest('.column__guide'));
+  // A button that is being pressed must stay in place until its click.
+  const onFocus = (event: SyntheticEvent): void =>
+    void ((event.target as Element).matches(':focus-visible') && turn(event));
+  const className = classNames(
+    'column',
+    columnCollapsed && 'column--collapsed',
+    hasLesson(useCurrentActivity()) && 'column--in-lesson',
+    isInDrawer && 'column--in-drawer',
+    railTab === 'learn' && 'column--learn',
+  );
+  return { className, handlers: { onFocus, onClickCapture: turn } };
+}
+
 /**
  * The left column, or the sheet below the stage: the guide, the rail's panel and the inspector. The drawer is its child
  * even when CSS docks it under the stage, so that resizing the window doesn't unmount the terminal.
@@ -61,14 +81,11 @@ export function Column({ panes, screen: { isStacked, isDocked } }: ColumnProps) 
     '--drawer-height': pixels(settings.drawerHeight),
     '--lower-height': pixels(settings.inspectorHeight),
   } as CSSProperties;
+  const { className, handlers } = useColumnState(panes);
   const isLower = (pane: Pane): boolean => pane === inColumn[1];
   const classOf = (pane: Pane): string => `column__pane ${isLower(pane) ? 'column__pane--lower' : ''}`;
   return (
-    <div
-      className={`column ${isCollapsed ? 'column--collapsed' : ''} ${inLesson ? 'column--in-lesson' : ''}`}
-      style={style}
-      data-panes={inColumn.join(' ')}
-    >
+    <div className={className} {...handlers} style={style} data-panes={inColumn.join(' ')}>
       <div className="column__panes">
         <section className="column__frame" aria-label={t('column')}>
           {!isCollapsed && (

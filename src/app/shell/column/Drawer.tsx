@@ -20,25 +20,27 @@ interface DrawerProps {
 const focusTerminalOnRelease = (): void =>
   window.addEventListener('pointerup', () => store().offerLine(), { once: true });
 
-/** The terminal and the other panels. When it's closed, only its tabs are shown, and no panel is loaded. */
+/** The terminal and the other panels. When it's closed, only the main tabs are shown, and no panel is loaded. */
 export function Drawer({ isShown, splitter, children }: DrawerProps) {
   const { t } = useTexts('shell');
   const { drawerOpen, drawerPanel, instruments } = useStore(store().settings);
   const isBrowsing = useStore(store().transcript, (transcript) => transcript.isBrowsing);
   const current = panels.find((panel) => panel.id === drawerPanel) ?? panels[0]!;
-  const isHidden = useConcealed() && current.showsInsides;
+  const isConcealed = useConcealed();
+  const isHidden = isConcealed && current.showsInsides;
+  const listed = panels.filter((panel) => isShown || instruments || !panel.showsInsides || panel === current);
   return (
     <Tabs.Root asChild activationMode="manual" value={isShown ? current.id : ''} onValueChange={openPanel}>
       <section
         className={`drawer ${isShown ? 'drawer--open' : instruments ? 'drawer--beside-lanes' : ''}`}
         aria-label={t('drawer')}
         data-panel={current.id}
-        data-size={current.id === 'terminal' && !isBrowsing ? 'low' : 'tall'}
+        data-size={current.id !== 'terminal' || isBrowsing ? 'tall' : isConcealed ? 'work' : 'low'}
       >
         {splitter}
         <div className="tabs__bar">
           <Tabs.List className="tabs__list" aria-label={t('drawer')}>
-            {panels.map(({ id, title }) => (
+            {listed.map(({ id, title }) => (
               <Tabs.Trigger
                 key={id}
                 value={id}

@@ -32,6 +32,13 @@ export function closePane(pane: Exclude<Pane, 'guide'>): void {
   changeSettings({ inspectorOpen: false });
 }
 
+export function toggleColumn(): void {
+  const { columnCollapsed } = store().settings.getState();
+  // These would go on floating over the stage.
+  if (!columnCollapsed) (['rail', 'inspector'] as const).forEach(closePane);
+  changeSettings({ columnCollapsed: !columnCollapsed });
+}
+
 /** Closes whatever hides the guide. The drawer stays open. */
 export function showGuide(): void {
   closePane('rail');
@@ -57,6 +64,14 @@ function followRequests(): (() => void)[] {
   const { activity, settings, selection, transcript, trail, storyPlayer, deck } = store();
   // A link can open a lesson before the first render.
   if (hasLesson(activity.current)) startGuide();
+  let lastLesson = activity.current.lesson;
+  const startLesson = (lesson: string): void => {
+    // An embedded page's panel was chosen by the page around it.
+    if (lastLesson !== undefined && lesson !== lastLesson && !store().options.embedded)
+      (['inspector', 'drawer'] as const).forEach(closePane);
+    lastLesson = lesson;
+    startGuide();
+  };
   return [
     settings.subscribe((now, before) => {
       if (now.drawerOpen && (!before.drawerOpen || now.drawerPanel !== before.drawerPanel)) reveal('drawer');
@@ -67,7 +82,9 @@ function followRequests(): (() => void)[] {
       ({ offered }, before) => offered !== undefined && offered !== before.offered && reveal('drawer'),
     ),
     trail.subscribe(({ span }, before) => span !== null && span !== before.span && reveal('drawer')),
-    activity.state.subscribe(({ lesson }, before) => lesson !== undefined && lesson !== before.lesson && startGuide()),
+    activity.state.subscribe(
+      ({ lesson }, before) => lesson !== undefined && lesson !== before.lesson && startLesson(lesson),
+    ),
     storyPlayer.state.subscribe(({ story }, before) => {
       if (story && !before.story) startGuide();
       else if (!story && before.story && settings.getState().drawerOpen) raisePane('drawer');
@@ -83,8 +100,7 @@ function useGuideContent(railTab: Settings['railTab']): PaneFacts['guide'] {
 
 function roomOn({ isDocked, isPhone, isShort }: Screen): PaneFacts['room'] {
   if (isDocked) return 'docked';
-  // An embedded page is short, but it has no bars that take up its height.
-  if (isShort && (isPhone || !store().options.embedded)) return 'one';
+  if (isShort) return 'one';
   return isPhone ? 'phone' : 'two';
 }
 

@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState, type KeyboardEvent } from 'react';
-import { useTexts } from '../../i18n/index.ts';
+import { translate, useTexts } from '../../i18n/index.ts';
 import {
+  actionLabel,
   commandText,
   describeTool,
   faultsFor,
@@ -11,8 +12,9 @@ import {
   type FaultAction,
   type FaultTool,
 } from '../../registry/faults/index.ts';
+import { openRepairs } from '../../registry/faults/repairs.ts';
 import { store, useConcealed, useLocked } from '../../state/index.ts';
-import { Button, Icon } from '../../ui/index.ts';
+import { Button, Icon, useThrottled } from '../../ui/index.ts';
 import { HiddenInChallenge } from '../HiddenInChallenge.tsx';
 import { DragPreview } from './DragPreview.tsx';
 import { effectOf } from './fault-effect.ts';
@@ -27,38 +29,50 @@ export function BreakPanel(props: RailPanelProps) {
   return isLocked ? <Slot name="lockedBreakPanel" /> : <Faults {...props} />;
 }
 
+const isBroken = (): boolean => openRepairs().length > 0;
+
+/** Repair comes first while something is broken. */
+function useTools(): readonly FaultTool[] {
+  const first: FaultTool[] = useThrottled(store().playback, isBroken, 250) ? ['repair'] : [];
+  return [...new Set([...first, ...faultTools()])];
+}
+
+/** What dropping a tool on an element would do. */
+const judge =
+  (breakage: FaultTool) =>
+  (at: Element): Judgement | null => {
+    const t = translate('rail');
+    const found = targetsAt(at);
+    for (const { target, element } of found) {
+      const [blow] = faultsFor(breakage, target);
+      if (blow)
+        return { fits: true, says: t('letGoTo', { words: actionLabel(blow) }), element, act: () => runFault(blow) };
+    }
+    if (found.length === 0) return null;
+    const wrong = describeTool(breakage).needs;
+    return {
+      fits: false,
+      says: t('itNeeds', { needs: wrong }),
+      act: () =>
+        store().tell({
+          tone: 'info',
+          key: 'wrong-fault-target',
+          params: { what: describeTool(breakage).name, needs: wrong },
+        }),
+    };
+  };
+
 function Faults({ sheet }: RailPanelProps) {
   const { t } = useTexts('rail');
   const [aiming, setAiming] = useState<FaultTool | null>(null);
   const { draggedItem, grab, wasDragged } = useDragOnto();
   const list = useRef<HTMLUListElement>(null);
+  const tools = useTools();
   const back = (): void => {
     const was = aiming;
     setAiming(null);
     requestAnimationFrame(() => list.current?.querySelector<HTMLElement>(`[data-breakage="${was ?? ''}"]`)?.focus());
   };
-  const judge =
-    (breakage: FaultTool) =>
-    (at: Element): Judgement | null => {
-      const found = targetsAt(at);
-      for (const { target, element } of found) {
-        const [blow] = faultsFor(breakage, target);
-        if (blow)
-          return { fits: true, says: t('letGoTo', { words: commandText(blow) }), element, act: () => runFault(blow) };
-      }
-      if (found.length === 0) return null;
-      const wrong = describeTool(breakage).needs;
-      return {
-        fits: false,
-        says: t('itNeeds', { needs: wrong }),
-        act: () =>
-          store().tell({
-            tone: 'info',
-            key: 'wrong-fault-target',
-            params: { what: describeTool(breakage).name, needs: wrong },
-          }),
-      };
-    };
   if (aiming !== null)
     return (
       <Targets
@@ -73,7 +87,7 @@ function Faults({ sheet }: RailPanelProps) {
       <Slot name="breakPanel" />
       <p className="rail__hint">{sheet ? t('breakHintSheet') : t('breakHint')}</p>
       <ul className="rail__items" ref={list}>
-        {faultTools().map((breakage) => (
+        {tools.map((breakage) => (
           <li key={breakage} className="rail__row">
             <button
               type="button"
@@ -163,7 +177,6 @@ function Targets({ breakage, judge, onBack, onStrike }: TargetsProps) {
               className="rail__item rail__item--target"
               aria-label={targetLabel(breakage, blow)}
               aria-description={effect(blow)}
-              title={commandText(blow)}
               onClick={() => onStrike(blow)}
             >
               <span className="rail__words">

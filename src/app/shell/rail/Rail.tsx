@@ -47,7 +47,8 @@ export function Rail({ isShown, onOpen }: RailProps) {
       onOpen(id);
       // The panel doesn't follow its tab in the tab order.
       requestAnimationFrame(
-        () => document.activeElement === event.target && document.getElementById(PANEL_ID)?.focus(),
+        () =>
+          [event.target, document.body].includes(document.activeElement!) && document.getElementById(PANEL_ID)?.focus(),
       );
       return;
     }
@@ -87,7 +88,7 @@ export function RailPanel({ isSheet }: { readonly isSheet: boolean }) {
   const sheet = isSheet ? { close: closeRail } : undefined;
   const close = (): void => {
     closeRail();
-    document.getElementById(`rail-${tab}`)?.focus();
+    (document.getElementById('phone-menu') ?? document.getElementById(`rail-${tab}`))?.focus();
   };
   return (
     <div key={tab} id={PANEL_ID} className="rail__panel" role="tabpanel" aria-labelledby={`rail-${tab}`} tabIndex={-1}>

@@ -4,67 +4,73 @@ import { formatNumber, formatVirtual, useTexts } from '../../i18n/index.ts';
 import { store, isPast, useLocked, viewUs } from '../../state/index.ts';
 import { Icon, IconButton, Select, useThrottled } from '../../ui/index.ts';
 import { paceMeter } from './pace-meter.ts';
+import { useExamining } from './useExamining.ts';
 import './timeline.css';
 
 const SPEEDS: readonly number[] = [0.01, 0.1, 0.25, 0.5, 1, 2, 5, 10, 60, 300, 1_000, 10_000];
 
-/** The play and step buttons, the speed selector and the clock. */
-export function TimeControls() {
+/** The play button, the speed selector and the clock. On a phone, the first and the last are in the bar above. */
+export function TimeControls({ hasClock }: { readonly hasClock: boolean }) {
   const { t } = useTexts('timeline');
-  const { playback } = store();
-  const paused = useStore(playback, (state) => state.clock.paused);
-  const ready = useStore(playback, (state) => state.ready);
-  const past = useStore(playback, isPast);
-  const replaying = useStore(store().replay.playing);
-  const runs = past ? replaying : !paused;
-  const clock = (type: 'step' | 'next') => () => store().clock({ type });
-  if (useLocked()) return <LockedControls />;
+  const paused = useStore(store().playback, (state) => state.clock.paused);
+  const hasLanes = useStore(store().settings, ({ instruments }) => instruments);
+  const [isLocked, isExamining] = [useLocked(), useExamining()];
+  const hasSteps = isExamining && !isLocked;
   return (
-    <div className="time" role="group" aria-label={t('tempo')}>
-      <IconButton label={t('start')} className="time__extra" disabled={!ready} onClick={() => store().seek(0)}>
-        <Icon name="start" />
-      </IconButton>
-      <IconButton
-        label={runs ? t('pause') : t('play')}
-        title={past && !runs ? t('playPast') : `${runs ? t('pause') : t('play')} (${t('keys.space')})`}
-        look="primary"
-        disabled={!ready}
-        onClick={() => store().replay.toggle()}
-      >
-        <Icon name={runs ? 'pause' : 'play'} />
-      </IconButton>
-      <IconButton
-        label={t('step')}
-        title={`${t('step')} (.) · ${t('stepHint')}`}
-        disabled={!ready}
-        onClick={clock('step')}
-      >
-        <Icon name="step" />
-      </IconButton>
-      <IconButton
-        label={t('next')}
-        className="time__extra"
-        title={`${t('next')} (,) · ${t('nextHint')}`}
-        disabled={!ready}
-        onClick={clock('next')}
-      >
-        <Icon name="next" />
-      </IconButton>
-      <Tempo />
-      <Clock />
+    <div className={isExamining ? 'time' : 'time time--running'} role="group" aria-label={t('tempo')}>
+      {isLocked && <p className="time__locked">{t(paused ? 'teacherPaused' : 'teacherControls')}</p>}
+      {!isLocked && hasClock && <PlayPause look="primary" />}
+      {!isLocked && <Tempo />}
+      {hasClock && <Clock />}
+      <div className="time__slot">
+        {hasSteps && <Steps />}
+        {(!hasSteps || hasLanes) && <Pace />}
+      </div>
     </div>
   );
 }
 
-/** A student sees the class's clock, and who controls it. */
-function LockedControls() {
+export function PlayPause({ look }: { readonly look: 'primary' | 'quiet' }) {
   const { t } = useTexts('timeline');
-  const paused = useStore(store().playback, (state) => state.clock.paused);
+  const { playback, replay } = store();
+  const paused = useStore(playback, (state) => state.clock.paused);
+  const ready = useStore(playback, (state) => state.ready);
+  const past = useStore(playback, isPast);
+  const replaying = useStore(replay.playing);
+  const runs = past ? replaying : !paused;
   return (
-    <div className="time" role="group" aria-label={t('tempo')}>
-      <p className="time__locked">{t(paused ? 'teacherPaused' : 'teacherControls')}</p>
-      <Clock />
-    </div>
+    <IconButton
+      label={runs ? t('pause') : t('play')}
+      title={past && !runs ? t('playPast') : `${runs ? t('pause') : t('play')} (${t('keys.space')})`}
+      look={look}
+      disabled={!ready}
+      onClick={() => replay.toggle()}
+    >
+      <Icon name={runs ? 'pause' : 'play'} />
+    </IconButton>
+  );
+}
+
+function Steps() {
+  const { t } = useTexts('timeline');
+  const ready = useStore(store().playback, (state) => state.ready);
+  return (
+    <>
+      <IconButton label={t('start')} disabled={!ready} onClick={() => store().seek(0)}>
+        <Icon name="start" />
+      </IconButton>
+      {(['step', 'next'] as const).map((type) => (
+        <IconButton
+          key={type}
+          label={t(type)}
+          title={`${t(type)} (${type === 'step' ? '.' : ','}) · ${t(`${type}Hint`)}`}
+          disabled={!ready}
+          onClick={() => store().clock({ type })}
+        >
+          <Icon name={type} />
+        </IconButton>
+      ))}
+    </>
   );
 }
 
@@ -95,22 +101,19 @@ function Tempo() {
   );
 }
 
-function Clock() {
+export function Clock() {
   const { t } = useTexts('timeline');
   const { playback } = store();
   const past = useStore(playback, isPast);
   return (
-    <>
-      <time
-        className={`time__clock ${past ? 'time__clock--past' : ''}`}
-        role="timer"
-        aria-label={t('virtualTime')}
-        aria-live="off"
-      >
-        <Digits />
-      </time>
-      <Pace past={past} />
-    </>
+    <time
+      className={`time__clock ${past ? 'time__clock--past' : ''}`}
+      role="timer"
+      aria-label={t('virtualTime')}
+      aria-live="off"
+    >
+      <Digits />
+    </time>
   );
 }
 
@@ -138,7 +141,8 @@ function Digits() {
 }
 
 /** Shows the clock's current speed, rounded to one significant digit to keep the text stable. */
-function Pace({ past }: { readonly past: boolean }) {
+function Pace() {
+  const past = useStore(store().playback, isPast);
   const { t } = useTexts('timeline');
   const [read] = useState(() => paceMeter(() => performance.now()));
   const pace = useThrottled(store().playback, read, 0);

@@ -3,6 +3,7 @@ import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { store, useLocked } from '../../state/index.ts';
 import { Icon, IconButton } from '../../ui/index.ts';
+import { useExamining } from './useExamining.ts';
 import type { Zoom } from './useZoom.ts';
 
 interface TimeToolsProps extends Pick<Zoom, 'closer' | 'wider' | 'isWhole'> {
@@ -18,39 +19,47 @@ export const TimeTools = memo(function TimeTools({ onMoments, ...zoom }: TimeToo
   const isLocked = useLocked();
   const undoable = useStore(playback, (state) => state.done > 0 && state.progress === null);
   const redoable = useStore(playback, (state) => state.undone.length > 0 && state.progress === null);
+  const hasUndone = useStore(playback, (state) => state.undone.length > 0);
+  const hasChanged = useStore(playback, (state) => state.done > 0) || hasUndone;
+  const isExamining = useExamining();
   return (
     <div className="timeline__tools">
-      <IconButton
-        label={t('undo')}
-        title={isLocked ? tNotices('teacher.history') : `${t('undo')} (Ctrl Z)`}
-        disabled={!undoable || isLocked}
-        onClick={() => void futures.undo()}
-      >
-        <Icon name="undo" />
-      </IconButton>
-      <IconButton
-        label={t('redo')}
-        className="time__extra"
-        title={`${t('redo')} (Ctrl Shift Z)`}
-        disabled={!redoable}
-        onClick={() => void futures.redo()}
-      >
-        <Icon name="redo" />
-      </IconButton>
+      {(hasChanged || instruments) && (
+        <IconButton
+          label={t('undo')}
+          title={isLocked ? tNotices('teacher.history') : `${t('undo')} (Ctrl Z)`}
+          disabled={!undoable || isLocked}
+          onClick={() => void futures.undo()}
+        >
+          <Icon name="undo" />
+        </IconButton>
+      )}
+      {(hasUndone || instruments) && (
+        <IconButton
+          label={t('redo')}
+          title={`${t('redo')} (Ctrl Shift Z)`}
+          disabled={!redoable}
+          onClick={() => void futures.redo()}
+        >
+          <Icon name="redo" />
+        </IconButton>
+      )}
       {instruments && (
         <IconButton label={t('closer')} title={`${t('closer')} (+)`} onClick={zoom.closer}>
           <Icon name="plus" size={14} />
         </IconButton>
       )}
-      <IconButton
-        label={t(instruments ? 'hideInstruments' : 'showInstruments')}
-        aria-pressed={instruments}
-        onClick={() => change({ instruments: !instruments })}
-      >
-        <Icon name={instruments ? 'chevronDown' : 'chevronUp'} />
-      </IconButton>
-      {!isLocked && (
-        <IconButton label={t('moments')} title={`${t('moments')} (B)`} className="time__extra" onClick={onMoments}>
+      {isExamining && (
+        <IconButton
+          label={t(instruments ? 'hideInstruments' : 'showInstruments')}
+          aria-pressed={instruments}
+          onClick={() => change({ instruments: !instruments })}
+        >
+          <Icon name={instruments ? 'chevronDown' : 'chevronUp'} />
+        </IconButton>
+      )}
+      {isExamining && !isLocked && (
+        <IconButton label={t('moments')} title={`${t('moments')} (B)`} onClick={onMoments}>
           <Icon name="flag" />
         </IconButton>
       )}

@@ -189,13 +189,27 @@ const MAX_BOOKMARKS = 40;
 /** Two bookmarks closer than this would cover each other. */
 const APART_PERCENT = 1.2;
 
+/** A new cluster has started by this time. */
+const STARTED_US = 30_000_000;
+
+/** The end of the cluster's start-up and of the commands that set it up. Nothing before that gets a marker. */
+function useStartUpUs(): number {
+  const { playback, session } = store();
+  const done = useStore(playback, (state) => state.done);
+  const bookmarks = useStore(playback, (state) => state.bookmarks);
+  const setUpUs = session.file.commands.at(-done - 1)?.atUs ?? -1;
+  const firstOwnUs = bookmarks.find(({ key, atUs }) => isOwn(key) && atUs > setUpUs)?.atUs ?? Infinity;
+  return Math.max(setUpUs, Math.min(STARTED_US, firstOwnUs - 1));
+}
+
 function Bookmarks(range: Range) {
   const bookmarks = useStore(store().playback, (state) => state.bookmarks);
   const hiddenAfterUs = useHiddenAfter();
+  const startUpUs = useStartUpUs();
   const placed: { index: number; left: number }[] = [];
   for (let index = bookmarks.length - 1; index >= 0 && placed.length < MAX_BOOKMARKS; index--) {
     const left = percent(bookmarks[index]!.atUs, range);
-    if (bookmarks[index]!.atUs > hiddenAfterUs) continue;
+    if (bookmarks[index]!.atUs > hiddenAfterUs || bookmarks[index]!.atUs <= startUpUs) continue;
     if (left < 0 || left > 100 || placed.some((other) => Math.abs(other.left - left) < APART_PERCENT)) continue;
     placed.push({ index, left });
   }

@@ -27,9 +27,10 @@ const tabOf = (name: ViewName): ViewName => mainViews.find((tab) => tab === name
 export function Stage({ large = false, onlooker }: StageProps) {
   const { t } = useTexts('views');
   const label = useTexts('stage').t('stage');
-  const { view, selection, concealment } = useAppStore();
+  const { view, selection, concealment, lesson } = useAppStore();
   const isConcealed = useStore(concealment.isOn);
   const name = useStore(view, (state) => state.name);
+  const isNeeded = useStore(lesson, ({ needsControls }) => needsControls) && name !== 'cluster';
   const section = useRef<HTMLDivElement>(null);
   const [controls, setControls] = useState<HTMLElement | null>(null);
   useViewChanges(section);
@@ -55,7 +56,11 @@ export function Stage({ large = false, onlooker }: StageProps) {
         tabIndex={-1}
         onKeyDown={leaveOnEscape}
       >
-        <div className="view-bar" style={{ fontSize: minText }} inert={isReadOnly}>
+        <div
+          className={isNeeded ? 'view-bar view-bar--needed' : 'view-bar'}
+          style={{ fontSize: minText }}
+          inert={isReadOnly}
+        >
           <Tabs.List className="view-bar__tabs" aria-label={t('tabs')}>
             {(isConcealed ? (['cluster'] as const) : mainViews).map((tab) => (
               <Tabs.Trigger

@@ -33,9 +33,10 @@ export function usePublishedStep(player: Player, at: number, language: Language)
       steps: lesson.steps.length - 1,
       titles,
       pulls: nodeToPull(player),
+      needsControls: at >= 0 && needsControls(player, at),
     });
   }, [player, lesson, at, language]);
-  useEffect(() => () => store().lesson.setState({ id: '', step: 0, pulls: undefined }), []);
+  useEffect(() => () => store().lesson.setState({ id: '', step: 0, pulls: undefined, needsControls: false }), []);
   const values = visit?.values;
   const isWaiting = useStore(player.state, ({ waiting }) => waiting !== 'no');
   const isConcealed = useConcealed();
@@ -48,6 +49,11 @@ export function usePublishedStep(player: Player, at: number, language: Language)
   }, [lesson, staged, values]);
   useView(player, staged, values);
   usePanel(player, at);
+}
+
+function needsControls({ lesson }: Player, at: number): boolean {
+  const hasButton = lesson.text.steps[at]?.blocks.some((block) => block.kind === 'code' && block.button);
+  return isTask(lesson.steps[at]!) && !lesson.steps[at]!.slider && !hasButton;
 }
 
 const isKnown = (name: string): boolean => !name.includes('{{');

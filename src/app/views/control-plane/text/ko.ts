@@ -111,7 +111,7 @@ export const controlPlaneView = {
     standby: '대기',
     running: '실행 중',
     stopped: '중지됨',
-    frozen: '일시 정지',
+    frozen: '동결',
     off: '전원 꺼짐',
     revision: '리비전 {{revision}}',
     stop: '중지',

@@ -17,7 +17,7 @@ export const history: Translation<typeof en> = {
   active_one: '실행 중인 잡 {{count}}개',
   active_other: '실행 중인 잡 {{count}}개',
   revision: '리비전 {{number}}',
-  notReady: '준비 안 됨',
+  notReady: 'Ready 아님',
   deleted: '삭제됨',
   left: '제외됨',
   exited: '{{status}}, 종료 코드 {{code}}',
@@ -26,7 +26,7 @@ export const history: Translation<typeof en> = {
   restarts_other: '재시작 {{count}}회',
   memory: '메모리',
   stage: {
-    starting: '준비 안 됨',
+    starting: 'Ready 아님',
     ready: 'Ready',
     failing: '오류',
     terminating: '종료 중',

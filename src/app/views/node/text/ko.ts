@@ -24,7 +24,7 @@ export const nodeView = {
     powerOff: '전원 끄기',
     powerOn: '전원 켜기',
   },
-  service: { running: '실행 중', stopped: '중지됨', frozen: '일시 정지', restarts: '{{seconds}}초 뒤 재시작' },
+  service: { running: '실행 중', stopped: '중지됨', frozen: '동결', restarts: '{{seconds}}초 뒤 재시작' },
   kubelet: {
     unconfigured: '설정 파일이 없어 종료됩니다',
     exited: '종료됨. systemd가 다시 시작합니다',
@@ -58,7 +58,7 @@ export const nodeView = {
     starting: '시작 중',
     running: '실행 중',
     notRunning: '실행 안 됨',
-    unready: '준비 안 됨',
+    unready: 'Ready 아님',
     notInApi: 'API에 없음',
     sandbox: '샌드박스: {{ip}}',
     sandboxChip: '샌드박스',

@@ -84,7 +84,7 @@ export const requestSteps: Translation<typeof english.requestSteps> = {
       '{{node}}이(가) 요청을 {{other}}의 파드로 보냅니다.',
     ],
     text: [
-      '{{if isProxied}}kube-proxy가 준비된 파드 가운데 다음 차례를 골랐습니다.',
+      '{{if isProxied}}kube-proxy가 Ready 파드 가운데 다음 차례를 골랐습니다.',
       '{{if chosen}}규칙이 Ready 파드 중 하나를 선택했습니다. 규칙은 kube-proxy가 작성하고, 패킷은 커널이 전달합니다.',
       '이 주소와 일치하는 서비스 규칙이 없어 목적지로 바로 라우팅됩니다.',
     ],
@@ -122,7 +122,7 @@ export const requestSteps: Translation<typeof english.requestSteps> = {
       '{{node}}이(가) 요청을 거부합니다. {{service}}에 Ready 파드가 없습니다.',
       '{{node}}이(가) 요청을 거부합니다.',
     ],
-    text: ['적용된 kube-proxy 규칙: {{rule}}', '셀렉터에 맞는 레이블을 가진 파드가 없거나, 아직 준비되지 않았습니다.'],
+    text: ['적용된 kube-proxy 규칙: {{rule}}', '셀렉터에 맞는 레이블을 가진 파드가 없거나, 아직 Ready가 아닙니다.'],
   },
   stopped: {
     title: [

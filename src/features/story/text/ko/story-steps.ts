@@ -68,11 +68,11 @@ export const storySteps: Translation<typeof english.storySteps> = {
       text: '쿠버네티스는 노드가 꺼졌는지 네트워크만 단절되었는지 구분할 수 없습니다.',
     },
     unready: {
-      title: '노드 라이프사이클 컨트롤러가 이 노드의 파드를 준비되지 않음으로 표시합니다.',
+      title: '노드 라이프사이클 컨트롤러가 이 노드의 파드를 Ready가 아닌 상태로 표시합니다.',
       text: '{{pod}}이(가) 아직 실행 중일 수도 있지만 컨트롤 플레인은 확인할 수 없습니다.',
     },
     endpoints: {
-      title: '해당 파드가 서비스의 준비된 엔드포인트에서 제외됩니다.',
+      title: '해당 파드가 서비스의 Ready 엔드포인트에서 제외됩니다.',
       text: '이제 트래픽은 남은 파드로만 전달됩니다.',
     },
     toleration: {

@@ -246,7 +246,7 @@ export const diagnosis: Translation<typeof english> = {
     rebooted: {
       text: '`{{name}}` 서비스가 {{pod}} 파드로 요청을 보냈지만, 이 파드는 {{targetNode}} 노드가 재시작된 뒤 아직 실행되지 않았습니다.',
     },
-    noEndpoints: { text: '`{{name}}` 서비스에 준비된 엔드포인트가 없습니다.' },
+    noEndpoints: { text: '`{{name}}` 서비스에 Ready 엔드포인트가 없습니다.' },
     deadEntry: { text: '요청이 응답할 수 없는 노드로 전달됩니다.' },
     servicePort: { text: '요청은 {{port}}번 포트로 들어오지만 `{{name}}` 서비스에는 그 포트가 없습니다.' },
     localPolicy: { text: '`{{name}}` 서비스의 트래픽 정책이 `Local`인데 {{node}}에는 Ready 상태인 파드가 없습니다.' },
