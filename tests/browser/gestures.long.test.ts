@@ -188,6 +188,17 @@ test('with fingers, on a phone', async () => {
   await finger.lift();
   await told(page, `kubectl delete pod ${name} --wait=false`).waitFor();
 
+  // A row follows a finger on its name at once, and a slip doesn't power it off.
+  await page.getByRole('button', { name: 'Control plane', expanded: true }).tap();
+  const row = await settled(node(page, 'node-3'));
+  const plate = { x: row.x + 40, y: row.y + row.height - 12 };
+  await finger.pull(plate, { ...plate, x: plate.x + 20 });
+  await expect.poll(async () => Math.round((await node(page, 'node-3').boundingBox())!.x - row.x)).toBe(20);
+  await tray.getByText('Drop here to power off').waitFor();
+  await page.waitForTimeout(150);
+  await finger.lift();
+  await tray.waitFor({ state: 'detached' });
+
   await page.getByRole('tab', { name: 'Build' }).tap();
   await page.getByRole('tabpanel').getByRole('button', { name: 'Node', exact: true }).tap();
   await node(page, 'node-4').waitFor();

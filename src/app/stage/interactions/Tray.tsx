@@ -61,7 +61,7 @@ function DropTarget({ over, held, ref }: Omit<TrayProps, 'open'>) {
       >
         <section ref={ref} className={classNames('tray tray--open', over && 'tray--over')} aria-label={t('tray')}>
           <b className="tray__hint" style={to! - from! < width / 2 ? beside : undefined}>
-            {t(over || held?.isPulled ? 'trayRelease' : 'trayHint')}
+            {t((held?.isPulled ?? over) ? 'trayRelease' : 'trayHint')}
           </b>
         </section>
       </div>

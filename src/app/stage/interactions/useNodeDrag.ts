@@ -11,6 +11,8 @@ import { isOver, type TakeNodes } from './useDraggedNodes.ts';
 
 /** A node that is dropped farther than this from its place is powered off. In stage pixels. */
 const POWER_OFF_DISTANCE = 120;
+/** The same over the tray. That opens under a phone's last row, which a slip of the finger must not power off. */
+const TRAY_DISTANCE = 24;
 /** How much of the tray stays visible under a card, in screen pixels. */
 const TRAY_RIM = 8;
 /** Above the other cards and the tray. */
@@ -26,8 +28,8 @@ interface Drag {
 
 type OnNodeDrag = (event: Spot | TouchEvent, node: Node) => void;
 
-const isFar = (position: XYPosition, home: XYPosition): boolean =>
-  Math.hypot(position.x - home.x, position.y - home.y) > POWER_OFF_DISTANCE;
+const isPulledOut = (position: XYPosition, home: XYPosition, overTray: boolean): boolean =>
+  Math.hypot(position.x - home.x, position.y - home.y) > (overTray ? TRAY_DISTANCE : POWER_OFF_DISTANCE);
 
 /** The graph nodes that draw something between cards. */
 const FOLLOWERS = new Set(['wires', 'requests']);
@@ -43,7 +45,7 @@ function withDrag(graph: Node[], routes: Routes, drag: Drag | undefined): { node
     ...(card.data['isRow'] === true && { x: drag.position.x }),
   };
   const id = card.type === 'worker' ? String(card.data['name']) : card.id;
-  const isPulled = isPowered(String(card.data['name'])) && (drag.overTray || isFar(drag.position, home));
+  const isPulled = isPowered(String(card.data['name'])) && isPulledOut(drag.position, home, drag.overTray);
   const layout = withHeldNode(routes.layout, { id, home, position, isPulled });
   const nodes = graph.map((node) => {
     if (node === card) return { ...node, position, dragging: true, zIndex: HELD_LAYER };
@@ -94,7 +96,7 @@ export function useNodeDrag(graph: Node[], routes: Routes) {
       setDrag(undefined);
       const home = graph.find((node) => node.id === id)?.position ?? position;
       const machine = String(data['name']);
-      const pulled = inTray || isFar(position, home);
+      const pulled = isPulledOut(position, home, inTray);
       const canPowerOn = !isPowered(machine) && !voidsStorm('restore')(store().playback.getState());
       if (pulled && isPowered(machine)) fault('power-off', machine);
       else if (!inTray && canPowerOn) fault('power-on', machine);
