@@ -123,6 +123,19 @@ function drawRequest(sheet: Sheet, { request }: Facts, stages: Detail): number {
 const stagesLevel = (facts: Facts, stages: Detail): Level =>
   levelOf(stages !== 'gates', 0, 0, (sheet) => (drawRequest(sheet, facts, stages), sheet.omit('details')));
 
+/** Only etcd's keys and the selected value. */
+const valueLevel = (facts: Facts, most: number): Level =>
+  levelOf(true, 1, most, (sheet, count) => {
+    const keys = keysOf(facts, count);
+    const disk = { x: 1, y: 1, width: sheet.room.width - 2, height: DISK_TOP + DISK_BOTTOM + count * KEY_ROW };
+    const y = disk.height + 5;
+    drawKeys(sheet, facts.etcd, keys, disk);
+    drawValue(sheet, facts.etcd, keys, { ...disk, y, height: Math.max(84, sheet.room.height - y) });
+    sheet.omit('keys', most - count);
+    // The API server and the watches.
+    sheet.omit('details', 2);
+  });
+
 function storeLevels(facts: Facts): Level[] {
   const { focus } = facts.options;
   const most = keysOf(facts, MAX_KEYS).histories.length;
@@ -140,7 +153,7 @@ function storeLevels(facts: Facts): Level[] {
     focus === 'stages' ? stagesLevel(facts, 'gates') : level(false, 'folded', 'one', 1),
     level(true, 'list', 'all', most),
     ...(isAboutKeys
-      ? [level(true, 'folded', 'one', 2), level(true, 'folded', 'none', 1)]
+      ? [level(true, 'folded', 'one', 2), valueLevel(facts, most)]
       : [level(true, 'list', 'none', 1), stagesLevel(facts, 'list')]),
     stagesLevel(facts, 'folded'),
   ];
