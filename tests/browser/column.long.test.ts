@@ -2,7 +2,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { findings } from './accessibility.ts';
 import { Kubeglass } from './page.ts';
-import { command, isReady } from './steps.ts';
+import { command, isReady, openMenu } from './steps.ts';
 
 let kubeglass: Kubeglass;
 beforeAll(async () => void (kubeglass = await Kubeglass.launch()));
@@ -20,6 +20,12 @@ const stageWidth = (page: Page) => expect.poll(async () => (await stageBox(page)
 const terminalRows = (page: Page) => expect.poll(() => page.locator('.xterm-rows > div').count());
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
 const openTab = (page: Page, name: string) => page.getByRole('tab', { name, exact: true }).click();
+
+async function hideGuide(page: Page): Promise<void> {
+  await openMenu(page);
+  await press(page, 'More');
+  await page.getByRole('menuitem', { name: 'Hide the guide' }).click();
+}
 
 async function inspectNode(page: Page): Promise<void> {
   await page.getByRole('group', { name: 'node-1', exact: true }).press('Enter');
@@ -40,7 +46,7 @@ test('the column can be resized and collapsed, and a reload remembers it', async
   await page.mouse.up();
   await stageWidth(page).toBe(width + 56);
 
-  await press(page, 'Hide the guide');
+  await hideGuide(page);
   await page.reload();
   await isReady(page);
   await inspectNode(page);
@@ -73,7 +79,7 @@ test('the terminal opens under the stage, wide enough for kubectl, and can be re
   await press(page, 'Use the full height');
   await terminalRows(page).toBeGreaterThan(20);
   expect(await boxOf('.guide')).toEqual(guide);
-  await press(page, 'Hide the guide');
+  await hideGuide(page);
   await expect.poll(async () => (await boxOf('.drawer')).width).toBe(1280);
   await press(page, 'Close the panel');
   await mainHeight().toBe(closed.height);
@@ -114,7 +120,7 @@ test('on a phone the guide is a sheet, and the terminal shows six lines above th
   await command(page, { type: 'pause' });
   const { height } = await stageBox(page);
   expect(height).toBeGreaterThanOrEqual(300);
-  await press(page, 'Hide the guide and panels');
+  await hideGuide(page);
   await expect.poll(async () => (await stageBox(page)).height).toBeGreaterThan(530);
   await press(page, 'Show the guide');
   await openTab(page, 'Terminal');
@@ -149,6 +155,27 @@ test("on a phone the sheet grows to show a question's choices, and gives the roo
   await expect.poll(async () => (await stageBox(page)).height).toBeGreaterThan(height);
 });
 
+test('on a phone the picture keeps 40% of the height, whatever the sheet shows', async () => {
+  const { page, complaints } = await open(390, 664, '#lesson=pod-dies');
+  const keepsRoom = async (shown: string): Promise<void> => {
+    await page.locator(shown).first().waitFor();
+    expect((await page.locator('#stage figure').boundingBox())!.height, shown).toBeGreaterThanOrEqual(0.4 * 664);
+    expect(await findings(page)).toEqual([]);
+  };
+  await keepsRoom('.guide__question');
+  await openTab(page, 'Terminal');
+  await keepsRoom('.xterm');
+  await openMenu(page);
+  await keepsRoom('.rail');
+  await openTab(page, 'Break');
+  await keepsRoom('[data-breakage]');
+  await page.getByRole('group', { name: 'node-1', exact: true }).press('Space');
+  await keepsRoom('.inspector');
+  await press(page, 'Tempo, rewind and undo');
+  await keepsRoom('.timeline');
+  expect(complaints).toEqual([]);
+});
+
 test('at 200% zoom the stage keeps most of the height, and can have the full width', async () => {
   const { page, complaints } = await open(640, 360);
   await openTab(page, 'Terminal');
@@ -156,7 +183,7 @@ test('at 200% zoom the stage keeps most of the height, and can have the full wid
   const { width, height } = await stageBox(page);
   expect(width).toBeGreaterThanOrEqual(340);
   expect(height).toBeGreaterThanOrEqual(270);
-  await press(page, 'Hide the guide');
+  await hideGuide(page);
   await stageWidth(page).toBe(640);
   expect(complaints).toEqual([]);
 });

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Locator, Page } from 'playwright-core';
 import { Finger, middleOf, settled, type Spot } from './finger.ts';
 import { Kubeglass, phone } from './page.ts';
-import { advanceTo, command, isReady, nodesAre, state } from './steps.ts';
+import { advanceTo, command, isReady, nodesAre, openMenu, state } from './steps.ts';
 
 let kubeglass: Kubeglass;
 beforeAll(async () => {
@@ -199,10 +199,12 @@ test('with fingers, on a phone', async () => {
   await finger.lift();
   await tray.waitFor({ state: 'detached' });
 
+  await openMenu(page);
   await page.getByRole('tab', { name: 'Build' }).tap();
   await page.getByRole('tabpanel').getByRole('button', { name: 'Node', exact: true }).tap();
   await node(page, 'node-4').waitFor();
-  await page.getByRole('button', { name: 'Undo' }).tap();
+  await page.getByRole('button', { name: 'Tempo, rewind and undo' }).tap();
+  await page.getByRole('button', { name: 'Undo', exact: true }).tap();
   await node(page, 'node-4').waitFor({ state: 'detached' });
 
   await page.getByRole('button', { name: 'Pause' }).tap();

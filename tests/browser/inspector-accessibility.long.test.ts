@@ -145,6 +145,7 @@ test('two futures side by side, and the list of bookmarks', async () => {
   await page.locator('body').press('b');
   await page.getByRole('textbox', { name: 'Bookmark name' }).fill('all is well');
   await page.keyboard.press('Enter');
+  await press(page, 'Tempo, rewind and undo');
   await press(page, 'Bookmarks and futures');
   await check(page, 'bookmarks', page.getByRole('button', { name: 'Delete: all is well' }));
   expect(complaints).toEqual([]);

@@ -50,7 +50,10 @@ test('M catches a message, which can be traced to its command, exported and drop
   await command(page, { type: 'seek', virtualTimeMs: 1e9 });
   await page.locator('body').press('m');
   await page.getByRole('button', { name: 'Drop it' }).click();
-  await page.getByText(/^fault drop \d+ # create namespaces$/).waitFor();
+  await page
+    .getByRole('region', { name: 'Notices' })
+    .getByText('Dropped a message in transit (create namespaces).')
+    .waitFor();
   // After the last message in flight, Next runs the clock until there is another.
   await page.locator('body').press('m');
   const told = await card(page).textContent();
@@ -97,12 +100,20 @@ test('the mouse drops a message by dragging it off its wire, but not with a shor
   await page.getByRole('button', { name: 'Close the panel' }).click();
   await drag(20);
   await page.mouse.up();
-  expect(await page.getByText(/^fault drop/).count()).toBe(0);
+  expect(
+    await page
+      .getByRole('region', { name: 'Notices' })
+      .getByText(/^Dropped a message/)
+      .count(),
+  ).toBe(0);
   await page.mouse.move(at.x + 200, at.y + 200);
   await drag(90);
   await page.getByText('Release here to drop the message').waitFor();
   await page.mouse.up();
-  await page.getByText(/^fault drop \d+/).waitFor();
+  await page
+    .getByRole('region', { name: 'Notices' })
+    .getByText(/^Dropped a message/)
+    .waitFor();
   expect((await state(page)).branch).toBe(1);
   const heartbeats = page.getByRole('button', { name: 'heartbeat', exact: true });
   await heartbeats.click();
@@ -126,7 +137,10 @@ test('the tap after a quick drag of a message is not lost', async () => {
   const { page } = await kubeglass.open({ size: phone, touch: true });
   const at = await messageOnPhone(page);
   await (await Finger.on(page)).flick(at, { x: at.x + 90, y: at.y + 90 });
-  await page.getByText(/^fault drop \d+/).waitFor();
+  await page
+    .getByRole('region', { name: 'Notices' })
+    .getByText(/^Dropped a message/)
+    .waitFor();
   await page.getByRole('button', { name: 'Messages', exact: true }).tap();
   await page.getByRole('button', { name: 'Catch one' }).waitFor();
 });
@@ -141,7 +155,10 @@ test('on a phone, a tap catches a message, a drag drops it, and the legend catch
   await finger.pull(at, { x: at.x + 90, y: at.y + 90 });
   await page.getByText('Release here to drop the message').waitFor();
   await finger.lift();
-  await page.getByText(/^fault drop \d+/).waitFor();
+  await page
+    .getByRole('region', { name: 'Notices' })
+    .getByText(/^Dropped a message/)
+    .waitFor();
 
   await switchView(page, { theme: 'dark', language: 'ko' });
   await page.getByRole('button', { name: '메시지', exact: true }).tap();

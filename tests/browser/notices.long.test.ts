@@ -33,7 +33,7 @@ async function drop(page: Page, name: string, text: string): Promise<void> {
 
 /** Runs in the page. Lists what is wrong with the position of each displayed notice. */
 function layoutProblems(): string[] {
-  const top = document.querySelector('.top-bar')!.getBoundingClientRect().bottom;
+  const top = document.querySelector('.shell > header')!.getBoundingClientRect().bottom;
   const notices = [...document.querySelectorAll('.notice')].filter((notice) => notice.checkVisibility());
   if (notices.length === 0) return ['no notice is displayed'];
   return notices.flatMap((notice, index) => {

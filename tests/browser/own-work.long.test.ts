@@ -2,7 +2,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { Kubeglass, phone } from './page.ts';
 import { namespaces } from './reloads.ts';
-import { advanceTo, command, isReady, state } from './steps.ts';
+import { advanceTo, command, isReady, openMenu, state } from './steps.ts';
 
 let kubeglass: Kubeglass;
 beforeAll(async () => void (kubeglass = await Kubeglass.launch()));
@@ -32,6 +32,7 @@ test('canceling the start of a large cluster leaves the current one as it was', 
   await isReady(page);
   await command(page, { type: 'pause' });
   const before = (await state(page)).stateHash;
+  await openMenu(page);
   await page.getByRole('button', { name: /^Scenario/ }).click();
   await page.getByRole('menuitem', { name: 'Sessions …' }).click();
   await page

@@ -45,17 +45,17 @@ async function dragsFaults(page: Page): Promise<void> {
   await page.getByText('“Freeze” only works on a running process').waitFor();
   // The clock is paused, so any effect would change the hash.
   expect((await state(page)).stateHash).toBe(stateHash);
-  expect(await page.getByText(/^fault freeze/).count()).toBe(0);
+  expect(await page.getByText(/^Froze /).count()).toBe(0);
   await command(page, { type: 'play' });
   await drag(page, thing(page, 'Power off'), await middle(page.getByRole('group', { name: 'node-2', exact: true })));
   await page.getByRole('group', { name: 'node-2 (powered off)' }).waitFor();
-  await page.getByText('fault power-off node-2', { exact: true }).waitFor();
+  const notices = page.getByRole('region', { name: 'Notices' });
   // A wire is a target too.
   const bay = (await page.getByRole('group', { name: 'node-1', exact: true }).boundingBox())!;
   await drag(page, thing(page, 'Cut a link'), { x: bay.x + bay.width / 2, y: bay.y - 20 });
-  await page.getByText('fault cut node-1 peer=kube-apiserver', { exact: true }).waitFor();
+  await notices.getByText('Cut a network link of node-1.').waitFor();
   await drag(page, thing(page, 'Repair'), await middle(page.getByRole('group', { name: 'node-1', exact: true })));
-  await page.getByText(/^fault heal node-1/).waitFor();
+  await notices.getByText('Restored a network link of node-1.').waitFor();
 }
 
 test('faults and workloads are dragged from the rail onto the stage, and the open rail shifts nothing', async () => {

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { findings } from './accessibility.ts';
 import { Finger, middleOf } from './finger.ts';
 import { Kubeglass, phone } from './page.ts';
-import { command, isReady } from './steps.ts';
+import { command, isReady, openMenu } from './steps.ts';
 import { switchView } from './switch-view.ts';
 
 let kubeglass: Kubeglass;
@@ -15,7 +15,11 @@ afterAll(() => kubeglass.close());
 /** The names of the buttons and tabs around the stage whose center is off the screen or covered. */
 const outOfReach = (page: Page): Promise<string[]> =>
   page.evaluate(() =>
-    [...document.querySelectorAll('.top-bar button, .drawer .tabs__bar button, .time button, .timeline__tools button')]
+    [
+      ...document.querySelectorAll(
+        '.phone-bar button, .top-bar button, .drawer .tabs__bar button, .time button, .timeline__tools button',
+      ),
+    ]
       .filter((button) => {
         const { x, y, width, height } = button.getBoundingClientRect();
         if (width === 0 || (button as HTMLButtonElement).disabled) return false;
@@ -43,7 +47,8 @@ async function dragsNodeByItsHandle(page: Page): Promise<void> {
   await finger.pull(from, { x: from.x, y: from.y + 60 });
   const tray = page.getByRole('region', { name: 'Power-off tray' });
   await tray.waitFor();
-  await finger.move({ x: 20, y: 300 });
+  // As with a mouse, a node that is put back keeps its power.
+  await finger.move(from);
   await finger.lift();
   await tray.waitFor({ state: 'detached' });
   await command(page, { type: 'play' });
@@ -55,6 +60,7 @@ test('on small screens every control is in reach in both languages, and a finger
   const { page, complaints } = await kubeglass.open(touchScreen, '#start=shop');
   await isReady(page);
   for (const language of ['ko', 'en'] as const) {
+    await openMenu(page);
     await page.getByRole('button', { name: /^(Language|언어)$/ }).tap();
     await page.getByRole('tab', { name: language === 'ko' ? '터미널' : 'Terminal' }).waitFor();
     for (const size of SIZES) {
@@ -132,14 +138,16 @@ async function suggestsCommands(page: Page): Promise<void> {
 }
 
 async function showsRailAsSheet(page: Page): Promise<void> {
+  await openMenu(page);
   await page.getByRole('tab', { name: '만들기' }).click();
   await page.getByRole('tabpanel').getByRole('button', { name: '디플로이먼트', exact: true }).waitFor();
   expect(await findings(page)).toEqual([]);
+  await openMenu(page);
   await page.getByRole('tab', { name: '장애' }).click();
   await page.getByRole('button', { name: '전원 끄기', exact: true }).click();
   await page.getByRole('button', { name: 'node-1', exact: true }).click();
   await page.getByRole('tabpanel', { name: '장애' }).waitFor({ state: 'detached' });
-  await page.getByRole('region', { name: '알림' }).getByText('node-1의 전원을 껐습니다.').waitFor();
+  await page.getByRole('group', { name: 'node-1 (' }).waitFor();
 }
 
 test('on a phone, a link opens the terminal, which scrolls tables and offers keys, and the rail is a sheet', async () => {

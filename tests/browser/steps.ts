@@ -86,6 +86,13 @@ export const shifts = (page: Page): Promise<readonly string[]> =>
       }),
   );
 
+/** On a phone, opens the menu that has the rail's tabs and the top bar's buttons. Elsewhere they are in sight. */
+export async function openMenu(page: Page): Promise<void> {
+  await page.locator('.top-bar').waitFor({ state: 'attached' });
+  const menu = page.locator('#phone-menu[aria-expanded="false"]');
+  if (await menu.isVisible()) await menu.click();
+}
+
 /** Opens the manifest panel and applies what stands in it: the nginx Deployment of Kubernetes' documentation. */
 export async function applyManifest(page: Page): Promise<void> {
   await page.getByRole('tab', { name: 'Manifest' }).click();

@@ -82,7 +82,9 @@ test('after a recovery the user can try again, and the ending compares the two r
   await caption(/^The replacements were Ready after [56] minutes.* [\d,]+ requests failed\.$/);
   const ending = await region('Cluster status');
   await shows(/The scheduler picks node-[13]/, ending);
-  await find('button', /Replay/, ending);
+  await press('Other things to try', ending);
+  await find('menuitem', 'Replay');
+  await app.user.keyboard('{Escape}');
   await press('Try to lose no requests', ending);
   await caption(/^Last time, [\d,]+ requests failed/);
 

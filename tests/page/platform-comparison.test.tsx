@@ -1,4 +1,4 @@
-import { render, screen, within } from '@testing-library/react';
+import { fireEvent, render, screen, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { openStore } from '../harness/component.ts';
 import { shop, type SimulationCommand } from '../../src/protocol/index.ts';
@@ -79,10 +79,11 @@ test('the machine that is offered has a replica under Kubernetes and under the s
 test.for([
   ['power-off', 1],
   ['shutdown', 0],
-] as const)('the ending after %s has %i buttons that open the comparison', async ([type, count]) => {
+] as const)('the ending after %s has %i menu items that open the comparison', async ([type, count]) => {
   await open([fault(type)], 370);
   const callbacks = { onComparePlatforms: ignore };
   render(<Status presenting={false} exploring={false} {...callbacks} />);
-  expect(screen.getByRole('button', { name: 'Share this run' })).toBeInTheDocument();
-  expect(screen.queryAllByRole('button', { name: 'Compare without Kubernetes' })).toHaveLength(count);
+  fireEvent.keyDown(await screen.findByRole('button', { name: 'Other things to try' }), { key: 'Enter' });
+  expect(await screen.findByRole('menuitem', { name: 'Share this run' })).toBeInTheDocument();
+  expect(screen.queryAllByRole('menuitem', { name: 'Compare without Kubernetes' })).toHaveLength(count);
 });

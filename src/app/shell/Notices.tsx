@@ -121,8 +121,8 @@ function Code({ code, isDone }: { readonly code: string; readonly isDone: boolea
   // The adjacent button copies the equivalent script command.
   if (users) return <p className="notice__text">{t('users', users)}</p>;
   // A fault's line isn't a command, so it is never shown.
-  const [, fault, target = ''] = /^fault (\S+) (\S+)/.exec(code) ?? [];
-  if (fault) return isDone && <p className="notice__text">{describeFault(fault, target)}</p>;
+  const [, fault, target = '', method] = /^fault (\S+) (\S+)(?: # (.*))?/.exec(code) ?? [];
+  if (fault) return isDone && <p className="notice__text">{describeFault(fault, method ?? target)}</p>;
   if (!code.startsWith('kubectl ')) return <code className="notice__code">{code}</code>;
   return (
     <button className="notice__line" title={t('useLine', { line: code })} onClick={() => store().offerLine(code)}>

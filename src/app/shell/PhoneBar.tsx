@@ -15,7 +15,9 @@ type Bar = 'top' | 'view' | 'time';
 function watchChoices(close: () => void): (() => void)[] {
   const { settings, topology } = store();
   return [
-    settings.subscribe((now, before) => now.railTab !== before.railTab && close()),
+    settings.subscribe(
+      (now, before) => (now.railTab !== before.railTab || now.columnCollapsed !== before.columnCollapsed) && close(),
+    ),
     pageState.subscribe(
       (now, before) => (now.dialog !== before.dialog || now.paneOrder !== before.paneOrder) && close(),
     ),

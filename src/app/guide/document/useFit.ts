@@ -6,6 +6,9 @@ import type { GuideDocument } from './model.ts';
 /** What the user needs to see to go on. */
 const CONTROLS = '.guide__question, .guide__fold:has(.button), .guide__slider, [data-focus]';
 
+/** About this share of a phone's height is left for the guide, beside the bar and the picture. */
+const PHONE_SHARE = 0.5;
+
 /** The height at which the document shows its last control, if its code is folded. It's 0 without controls. */
 function heightForControls(root: HTMLElement, body: HTMLElement): number {
   const last = [...body.querySelectorAll(CONTROLS)].at(-1);
@@ -39,6 +42,10 @@ export function useFit(ref: RefObject<HTMLElement | null>, document: GuideDocume
     // A bar above the document, as in homework, needs its room too.
     const bars = root.parentElement!.offsetHeight - root.offsetHeight;
     const height = needsControls ? heightForControls(root, body) : 0;
+    root.toggleAttribute(
+      'data-tight',
+      root.closest('.shell--phone') !== null && height + bars > innerHeight * PHONE_SHARE,
+    );
     setPage({ guideHeight: height && height + bars });
   }, [ref, needsControls]);
   const content = JSON.stringify([document.notice, document.step], (key, value: unknown) =>

@@ -34,6 +34,7 @@ function useSheetSize() {
   const resize = (next: number): void => (setPage({ guideHeight: 0 }), setHeight(next));
   const style = {
     '--sheet-height': pixels(height),
+    '--panel-height': pixels(height),
     '--guide-height': `${guideHeight}px`,
     '--shared-height': isWatching ? '256px' : undefined,
   };
@@ -45,7 +46,10 @@ function useColumnState(panes: readonly Pane[]) {
   const { columnCollapsed, railTab } = useStore(store().settings);
   const [isInDrawer, setInDrawer] = useState(false);
   if (isInDrawer && !panes.includes('drawer')) setInDrawer(false);
-  const turn = ({ target }: SyntheticEvent): void => setInDrawer(!(target as Element).closest('.column__guide'));
+  const turn = ({ target }: SyntheticEvent): void => {
+    const pane = (target as Element).closest('.column__guide, .drawer');
+    if (pane) setInDrawer(pane.matches('.drawer'));
+  };
   // A button that is being pressed must stay in place until its click.
   const onFocus = (event: SyntheticEvent): void =>
     void ((event.target as Element).matches(':focus-visible') && turn(event));
@@ -56,7 +60,7 @@ function useColumnState(panes: readonly Pane[]) {
     isInDrawer && 'column--in-drawer',
     railTab === 'learn' && 'column--learn',
   );
-  return { className, handlers: { onFocus, onClickCapture: turn } };
+  return { className, handlers: { onFocus, onClick: turn } };
 }
 
 /**

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { findings } from '../../../../../tests/browser/accessibility.ts';
 import { lesson, press, says, skipTo } from './lesson-steps.ts';
 import { Kubeglass, phone } from '../../../../../tests/browser/page.ts';
-import { command, isReady } from '../../../../../tests/browser/steps.ts';
+import { command, isReady, openMenu } from '../../../../../tests/browser/steps.ts';
 import { switchView } from '../../../../../tests/browser/switch-view.ts';
 
 let kubeglass: Kubeglass;
@@ -113,6 +113,7 @@ async function showsHintBesideTerminal(page: Page): Promise<void> {
 
 async function staysClearOfNotices(page: Page): Promise<void> {
   await lesson(page).getByRole('group', { name: 'Prediction' }).waitFor();
+  await openMenu(page);
   await page.getByRole('tab', { name: 'Build' }).tap();
   await page.getByRole('button', { name: 'NetworkPolicy', exact: true }).tap();
   const notice = page.getByRole('region', { name: 'Notices' }).getByText(/kubectl apply/);
