@@ -75,12 +75,12 @@ test('on small screens every control is in reach in both languages, and a finger
 
 async function keepsUsersInView(page: Page): Promise<void> {
   const boxOf = async (selector: string) => (await page.locator(selector).first().boundingBox())!;
-  const [stage, service, users, tray, buttons] = await Promise.all(
-    ['.stage', '.service', '.users', '.tray', '.view-buttons'].map(boxOf),
+  const [stage, service, users, tray, credit] = await Promise.all(
+    ['.stage', '.service', '.users', '.tray', '.react-flow__attribution'].map(boxOf),
   );
   expect(service.y).toBeGreaterThan(stage.y);
-  expect(users.y + users.height).toBeLessThanOrEqual(Math.min(tray.y, buttons.y));
-  expect(tray.x + tray.width).toBeLessThanOrEqual(buttons.x);
+  expect(users.y + users.height).toBeLessThanOrEqual(Math.min(tray.y, credit.y));
+  expect(tray.x + tray.width).toBeLessThanOrEqual(credit.x);
 }
 
 test("on a phone, a failed node's pods stay in place and the users stay in view", async () => {
