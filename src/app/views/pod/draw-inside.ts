@@ -99,6 +99,13 @@ function volumePart(volume: VolumeFacts, hasWires: boolean): Part {
   return { volume, card: { ...card, rows: [...card.rows, ...mounts] } };
 }
 
+function drawContainerBox(sheet: Sheet, box: Rect, card: Part['card'], isPressed: boolean): void {
+  const { tone } = card.state!;
+  const stroke: Paint = tone === 'bad' ? 'bad-fill' : isPressed ? 'ink' : 'edge-strong';
+  const fill = tone === 'bad' ? 'bad-soft' : tone === 'ok' ? 'well' : 'card';
+  sheet.shape('box', box, { fill, stroke, dashed: tone === 'wait' || tone === 'done' });
+}
+
 /** Draws a pod's containers on their shared localhost, and its volumes with their files. Returns the bottom edge. */
 export function drawInside(
   sheet: Sheet,
@@ -147,14 +154,8 @@ export function drawInside(
       plugged.push([part.container, box]);
       const isPressed = containers.length > 1 && part.container === facts.focus;
       const press = containers.length > 1 && onFocus && { isPressed, onPress: () => onFocus(card.name) };
-      const { tone } = card.state!;
-      const stroke: Paint = tone === 'bad' ? 'bad-fill' : isPressed ? 'ink' : 'edge-strong';
       sheet.thing({ ...box, name, description, ...press }, () => {
-        sheet.shape('box', box, {
-          fill: tone === 'bad' ? 'bad-soft' : tone === 'ok' ? 'well' : 'card',
-          stroke,
-          dashed: tone === 'wait' || tone === 'done',
-        });
+        drawContainerBox(sheet, box, card, isPressed);
         draw(box);
       });
     });
