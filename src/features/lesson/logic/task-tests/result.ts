@@ -1,4 +1,5 @@
 import type { LoggedCommand, SessionFile } from '../../../../protocol/index.ts';
+import type { StoredValue } from '../conditions/near-miss.ts';
 import type { Reading } from '../conditions/view.ts';
 import type { TaskTest, Test } from '../schema.ts';
 import type { Values } from '../values.ts';
@@ -24,7 +25,16 @@ export interface TestReply {
 /** What a test saw instead of what it expected. */
 export type Mismatch =
   /** `exitCode` is undefined if the command didn't end. */
-  | { readonly command: string; readonly exitCode: number | undefined; readonly output: string }
+  | {
+      readonly command: string;
+      readonly exitCode: number | undefined;
+      readonly output: string;
+      /** The end of each stream, with its whitespace intact. */
+      readonly stdout?: string | undefined;
+      readonly stderr?: string | undefined;
+      /** Where the expected output may come from. */
+      readonly stored?: readonly StoredValue[];
+    }
   /** The query that decided, with its values filled in. With `isNegated`, it should have been false. */
   | { readonly condition: Test; readonly isNegated: boolean; readonly reading: Reading };
 

@@ -3,6 +3,7 @@ import { type Call, SECOND_US } from '../../../../session/headless-cluster.ts';
 import { describeAction, SETUP_TERMINAL, TEST_TERMINAL } from '../actions.ts';
 import { evaluate, type Timers } from '../conditions/evaluate.ts';
 import { matchesText, plainOutput } from '../conditions/history.ts';
+import { storedValues } from '../conditions/near-miss.ts';
 import { read } from '../conditions/query.ts';
 import type { Context } from '../conditions/view.ts';
 import { LessonCluster } from '../lesson-cluster.ts';
@@ -112,7 +113,9 @@ class Tester {
       if (this.copy.nowUs - this.stepUs >= limitUs) {
         const [exitCode, output] = [hasEnded ? result?.exitCode : undefined, text.slice(-MAX_OUTPUT)];
         const ending = exitCode === undefined ? "a command that doesn't end" : `exit code ${exitCode}`;
-        const mismatch = { command: describeAction(action), exitCode, output };
+        const [stdout, stderr] = [result?.stdout.slice(-MAX_OUTPUT), result?.stderr.slice(-MAX_OUTPUT)];
+        const stored = storedValues(this.copy.tables, wanted.output);
+        const mismatch = { command: describeAction(action), exitCode, output, stdout, stderr, stored };
         return this.fail(this.at, mismatch, `${ending}, output ${JSON.stringify(output)}`);
       }
       yield* this.until(() => false, RETRY_US);
