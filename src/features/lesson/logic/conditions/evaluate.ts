@@ -5,12 +5,20 @@ import { matchesText } from './history.ts';
 import { read } from './query.ts';
 import type { Context, Reading } from './view.ts';
 
+/** The query that decided a condition, with its values filled in. With `isNegated`, it's under a `not`. */
+export interface Evidence {
+  readonly condition: Test;
+  readonly isNegated: boolean;
+  readonly reading: Reading;
+}
+
 export interface Outcome {
   readonly holds: boolean;
   /** It is true now, but hasn't been for as long as its `for` requires. */
   readonly isSettling: boolean;
   /** What the query found, for the lesson's author. */
   readonly found: string;
+  readonly evidence: Evidence;
 }
 
 /** For each condition with `for`, the virtual µs since which it has been true. */
@@ -32,22 +40,27 @@ export function evaluate(test: Test, context: Context, timers: Timers): Outcome 
 
 function evaluateNow(test: Test, context: Context, timers: Timers): Outcome {
   if (test.not) {
-    const { holds, found } = evaluate(test.not, context, timers);
-    return { holds: !holds, isSettling: false, found };
+    const { holds, found, evidence } = evaluate(test.not, context, timers);
+    return { holds: !holds, isSettling: false, found, evidence: { ...evidence, isNegated: !evidence.isNegated } };
   }
   const parts = (test.any ?? test.all)?.map((part) => evaluate(part, context, timers));
   if (parts) {
     const found = parts.map((part) => part.found).join('; ');
-    return { holds: parts[test.any ? 'some' : 'every'](({ holds }) => holds), isSettling: false, found };
+    const holds = parts[test.any ? 'some' : 'every']((part) => part.holds);
+    const decisive = parts.find((part) => part.holds === holds);
+    const evidence = decisive?.evidence ?? { condition: test, isNegated: false, reading: { count: 0 } };
+    return { holds, isSettling: false, found, evidence };
   }
   const filled = fillAll(test, context.values);
   const reading = read(filled, context);
   const { count, value, error } = reading;
   const found = error ?? `count ${count}${value === undefined ? '' : `, value ${JSON.stringify(value)}`}`;
-  return { holds: passes(filled, reading), isSettling: false, found };
+  const evidence = { condition: filled, isNegated: false, reading };
+  return { holds: passes(filled, reading), isSettling: false, found, evidence };
 }
 
-function passes(test: Test, { count, value }: Reading): boolean {
+/** Whether a reading meets a single query's comparisons. It ignores `for`. */
+export function passes(test: Test, { count, value }: Reading): boolean {
   const { equals, matches, atLeast, atMost, exists } = test;
   const text = value === undefined ? undefined : String(value);
   const results = [

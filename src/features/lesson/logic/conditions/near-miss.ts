@@ -1,4 +1,5 @@
 import type { Tables } from '../../../../protocol/index.ts';
+import { decodeBase64, encodeBase64 } from '../../../../simulation/kinds/base64.ts';
 import { findObjects } from './objects.ts';
 
 // Finds differences that are easy to overlook. They explain a failure, and never change a verdict.
@@ -21,9 +22,10 @@ const visible = (text: string): string => [...text].filter((character) => !chara
 
 /** Undefined unless the text is base64 for UTF-8. */
 export function fromBase64(text: string): string | undefined {
+  const escaped = decodeBase64(text).replace(/[%\x80-\xFF]/g, (byte) => `%${byte.charCodeAt(0).toString(16)}`);
   try {
-    const bytes = Uint8Array.from(atob(text), (character) => character.charCodeAt(0));
-    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);
+    const decoded = decodeURIComponent(escaped);
+    return encodeBase64(decoded) === text ? decoded : undefined;
   } catch {
     return undefined;
   }

@@ -7,6 +7,7 @@ import { evaluateCel } from './cel.ts';
 import { isActor, readMarks, readMessages, readTerminal, readUsers } from './history.ts';
 import { findObjects, keyMatches, matchesName, resourceOf, selectObjects } from './objects.ts';
 import type { Context, Reading } from './view.ts';
+import { wrongField } from './wrong-field.ts';
 
 interface Source {
   /** The other fields of a query that it takes. */
@@ -60,7 +61,10 @@ function readObjects(query: Query, context: Context): Reading {
   const objects = pick === undefined ? all : pick === 'first' ? all.slice(0, 1) : all.slice(-1);
   const isOne = pick !== undefined || /\/[^*]+$/.test(get);
   if (isOne && objects.length === 0) return { count: 0, error: `${get} wasn't found` };
-  return { count: all.length, value: objects[0]?.metadata.name, ...extract(query, objects, isOne, context) };
+  const reading = { count: all.length, value: objects[0]?.metadata.name, ...extract(query, objects, isOne, context) };
+  return isOne && query.cel && !reading.value
+    ? { ...reading, wrongField: wrongField(query.cel, objects[0]!) }
+    : reading;
 }
 
 /** Applies a query's `jsonpath` or `cel`. As in kubectl, the JSONPath of a list starts at `.items`. */

@@ -33,6 +33,8 @@ export interface Reading {
   readonly value?: string | number | boolean | undefined;
   /** The requests that a share was computed from. */
   readonly requests?: { readonly answered: number; readonly failed: number };
+  /** A field that keeps a `cel` expression from being true. */
+  readonly wrongField?: { readonly path: string; readonly expected: string; readonly found: string } | undefined;
   /** Why there is no value, for the lesson's author. */
   readonly error?: string;
 }

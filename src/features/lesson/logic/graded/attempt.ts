@@ -1,4 +1,5 @@
 import type { LoggedCommand, SessionFile } from '../../../../protocol/index.ts';
+import type { Evidence } from '../conditions/evaluate.ts';
 import type { Lesson, Step } from '../lesson.ts';
 import type { TestFailure } from '../task-tests/result.ts';
 import type { Values } from '../values.ts';
@@ -29,6 +30,8 @@ export interface Criterion {
   readonly passed: boolean;
   /** What a condition found, for the lesson's author. */
   readonly found?: string | undefined;
+  /** Why a condition failed. */
+  readonly evidence?: Evidence | undefined;
   readonly failure?: TestFailure | undefined;
 }
 

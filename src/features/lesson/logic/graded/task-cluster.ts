@@ -101,8 +101,8 @@ export class TaskCluster {
 
   private judge(field: 'check' | 'keep'): Criterion[] {
     return this.step[field].map((condition, index) => {
-      const { holds, found } = evaluate(condition, this.context, this.timers);
-      return { field, index, passed: holds, found };
+      const { holds, found, evidence } = evaluate(condition, this.context, this.timers);
+      return { field, index, passed: holds, found, ...(!holds && { evidence }) };
     });
   }
 

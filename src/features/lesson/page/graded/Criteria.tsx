@@ -6,7 +6,8 @@ import type { GradedTask } from '../../logic/graded/tasks.ts';
 import type { Values } from '../../logic/values.ts';
 import { findEntry } from '../course/catalog.ts';
 import type { LoadedLesson } from '../course/load.ts';
-import { TestFailureView } from '../task-tests/FailedTest.tsx';
+import { explain } from '../task-tests/explain.ts';
+import { FailureView, TestFailureView } from '../task-tests/FailedTest.tsx';
 import { FilledText } from '../text.ts';
 
 interface CriteriaProps {
@@ -20,7 +21,8 @@ interface CriteriaProps {
 /** What a task is judged by, and why each part failed. */
 export function Criteria({ lesson, task: { at, step }, values, score }: CriteriaProps) {
   const { t } = useTexts('graded');
-  const text = new FilledText(lesson, at, useLanguage(), values);
+  const language = useLanguage();
+  const text = new FilledText(lesson, at, language, values);
   const { labels, tests } = text.step;
   const row = (field: Criterion['field'], index: number) => {
     const label = field === 'tests' ? tests[index]!.name : labels[index + (field === 'keep' ? step.check.length : 0)]!;
@@ -30,7 +32,8 @@ export function Criteria({ lesson, task: { at, step }, values, score }: Criteria
       : result.passed
         ? (['ok', 'passed'] as const)
         : (['bad', 'failed'] as const);
-    const otherwise = state === 'failed' && field !== 'tests' && text.step[field][index];
+    const otherwise = field === 'tests' ? undefined : text.step[field][index];
+    const mismatch = result?.evidence;
     return (
       <li key={`${field} ${index}`} className={`tone--${tone}`}>
         <span role="img" aria-label={t(`criterion.${state}`)}>
@@ -39,12 +42,11 @@ export function Criteria({ lesson, task: { at, step }, values, score }: Criteria
         <div>
           <Text text={text.inline(label)} />
           {field === 'keep' && <small> {t('criterion.required')}</small>}
-          {otherwise && (
-            <p className="failed-test">
-              <span>
-                <Text text={text.inline(otherwise)} />
-              </span>
-            </p>
+          {mismatch && (
+            <FailureView
+              otherwise={otherwise && text.inline(otherwise)}
+              explanation={explain({ mismatch, values }, { expect: mismatch.condition }, language)}
+            />
           )}
           {result?.failure && <TestFailureView {...{ lesson, at, index }} failure={result.failure} />}
         </div>

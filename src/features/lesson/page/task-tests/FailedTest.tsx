@@ -1,11 +1,13 @@
 import { Text } from '../../../../app/guide/document/Text.tsx';
 import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
+import type { Inline } from '../../../../protocol/rich-text.ts';
 import type { TestFailure } from '../../logic/task-tests/result.ts';
 import type { LoadedLesson } from '../course/load.ts';
 import type { Player } from '../player.ts';
 import { FilledText } from '../text.ts';
-import { explain } from './explain.ts';
-import './task-tests.css';
+import { explain, type Explanation } from './explain.ts';
+import { messageOf } from './sentence.ts';
+import './failed-test.css';
 
 interface FailedTestProps {
   readonly player: Player;
@@ -24,35 +26,46 @@ interface TestFailureProps extends Omit<FailedTestProps, 'player'> {
   readonly at: number;
 }
 
-/** The lesson's message for a failed test, with what was expected and found. */
+/** Why one of a step's tests failed. */
 export function TestFailureView({ lesson, at, index, failure }: TestFailureProps) {
-  const { t } = useTexts('taskTests');
   const language = useLanguage();
   const text = new FilledText(lesson, at, language, failure.values);
   const message = text.step.tests[index]!.otherwise[failure.at];
   const step = lesson.steps[at]!.tests[index]!.steps[failure.at]!;
-  const { subject, isCommand, expected, found } = explain(failure, step, language);
+  return <FailureView otherwise={message && text.inline(message)} explanation={explain(failure, step, language)} />;
+}
+
+interface FailureProps {
+  readonly otherwise: Inline | undefined;
+  readonly explanation: Explanation;
+}
+
+/** A failure in plain sentences. Commands, patterns and exit codes are under Details. */
+export function FailureView({ otherwise, explanation }: FailureProps) {
+  const { t } = useTexts('taskTests');
+  const { sentence, subject, isCommand, expected, found } = explanation;
   return (
-    <div className="failed-test" role="status" data-reveal>
-      {message && (
-        <p>
-          <Text text={text.inline(message)} />
-        </p>
-      )}
-      <dl>
-        <dt>{t(isCommand ? 'command' : 'query')}</dt>
-        <dd title={subject}>
-          <code>{subject}</code>
-        </dd>
-        <dt>{t('expected')}</dt>
-        <dd>
-          <Text text={expected} />
-        </dd>
-        <dt>{t('found')}</dt>
-        <dd>
-          <Text text={found} />
-        </dd>
-      </dl>
+    <div className="failed-test" data-sentence={sentence.role} data-reveal>
+      <p role="status">
+        <Text text={messageOf(otherwise, sentence)} />
+      </p>
+      <details>
+        <summary>{t('details')}</summary>
+        <dl>
+          <dt>{t(isCommand ? 'command' : 'query')}</dt>
+          <dd>
+            <code>{subject}</code>
+          </dd>
+          <dt>{t('expected')}</dt>
+          <dd>
+            <Text text={expected} />
+          </dd>
+          <dt>{t('found')}</dt>
+          <dd>
+            <Text text={found} />
+          </dd>
+        </dl>
+      </details>
     </div>
   );
 }

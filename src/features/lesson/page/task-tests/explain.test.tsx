@@ -9,7 +9,7 @@ import { explain } from './explain.ts';
 beforeAll(() => taskTestsTexts.load());
 
 function lineOf(step: TestStep, mismatch: Mismatch): string {
-  const { subject, expected, found } = explain({ at: 0, values: { name: 'web' }, mismatch, found: '' }, step, 'en');
+  const { subject, expected, found } = explain({ values: { name: 'web' }, mismatch }, step, 'en');
   return [subject, plainText(expected), plainText(found)].join(' | ');
 }
 

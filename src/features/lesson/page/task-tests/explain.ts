@@ -4,9 +4,13 @@ import { sourceOf } from '../../logic/conditions/query.ts';
 import type { Test, TestStep } from '../../logic/schema.ts';
 import type { Mismatch, TestFailure } from '../../logic/task-tests/result.ts';
 import { fill } from '../../logic/values.ts';
+import { commandSentence, type Wanted } from './command-sentence.ts';
+import { conditionSentence } from './condition-sentence.ts';
+import { durationText, type Sentence, type Translate } from './sentence.ts';
 
-/** A failed test in the learner's terms. */
-interface Explanation {
+/** A failure as a sentence, and its technical details. */
+export interface Explanation {
+  readonly sentence: Sentence;
   /** The command that ran, or the query. */
   readonly subject: string;
   readonly isCommand: boolean;
@@ -14,7 +18,6 @@ interface Explanation {
   readonly found: Inline;
 }
 
-type Translate = ReturnType<typeof translate<'taskTests'>>;
 type Sides = Pick<Explanation, 'expected' | 'found'>;
 
 const FILTERS = [
@@ -33,9 +36,6 @@ const FILTERS = [
 const code = (text: string | number | boolean): Span => ({ text: String(text), code: true });
 const listOf = (...parts: readonly (Span | false)[]): Inline =>
   parts.filter((part) => part !== false).flatMap((part, index) => (index === 0 ? [part] : [{ text: ', ' }, part]));
-
-const durationText = (duration: string, t: Translate): string =>
-  t(`units.${duration.replace(/^\d+/, '') as 'ms' | 's' | 'm'}`, { amount: parseInt(duration) });
 
 /** A query in one line, close to how kubectl would ask: `pods selector=app=web phase`. */
 function subjectOf(query: Test): string {
@@ -83,13 +83,11 @@ function conditionSides(
 
 function commandSides(
   { exitCode, output }: Extract<Mismatch, { command: string }>,
-  step: TestStep,
-  failure: TestFailure,
+  wanted: Wanted,
   t: Translate,
 ): Sides {
-  const wanted = typeof step === 'object' && 'run' in step ? step : undefined;
-  const pattern = wanted?.output && fill(wanted.output, failure.values);
-  const ending = wanted?.fails ? t('anError') : t('exitCode', { code: wanted?.exitCode ?? 0 });
+  const pattern = wanted.output;
+  const ending = wanted.fails ? t('anError') : t('exitCode', { code: wanted.exitCode ?? 0 });
   return {
     expected: listOf({ text: ending }, !!pattern && code(`/${pattern}/`)),
     found: listOf(
@@ -100,11 +98,17 @@ function commandSides(
 }
 
 /** What a test's step expected, and what it found. */
-export function explain(failure: TestFailure, step: TestStep, language: Language): Explanation {
+export function explain(
+  failure: Pick<TestFailure, 'mismatch' | 'values'>,
+  step: TestStep,
+  language: Language,
+): Explanation {
   const t = translate('taskTests', language);
   const { mismatch } = failure;
   const isCommand = 'command' in mismatch;
-  const { expected, found } = isCommand ? commandSides(mismatch, step, failure, t) : conditionSides(mismatch, t);
+  const run: Wanted = typeof step === 'object' && 'run' in step ? step : {};
+  const wanted = { ...run, output: run.output && fill(run.output, failure.values) };
+  const { expected, found } = isCommand ? commandSides(mismatch, wanted, t) : conditionSides(mismatch, t);
   const fields = typeof step === 'object' ? step : {};
   const { within } = fields as { readonly within?: string };
   const lasting = 'expect' in fields ? (fields.expect as Test).for : undefined;
@@ -114,6 +118,7 @@ export function explain(failure: TestFailure, step: TestStep, language: Language
     lasting && t('lasting', { duration: durationText(lasting, t) }),
   ].filter(Boolean);
   return {
+    sentence: isCommand ? commandSentence(mismatch, wanted, t) : conditionSentence(mismatch, t),
     subject: isCommand ? mismatch.command : subjectOf(mismatch.condition),
     isCommand,
     expected: times.length === 0 ? expected : [...expected, { text: ` (${times.join(', ')})` }],
