@@ -8,9 +8,8 @@ import { capacityTexts } from '../../src/app/views/capacity/text/index.ts';
 import { controlPlaneFigure, FOCUSES } from '../../src/app/views/control-plane/draw.ts';
 import { controlPlaneTexts } from '../../src/app/views/control-plane/text/index.ts';
 import { configFacts } from '../../src/app/views/data/config-facts.ts';
-import { desiredFacts } from '../../src/app/views/data/desired-facts.ts';
 import { configFigure } from '../../src/app/views/data/draw-config.ts';
-import { desiredFigure } from '../../src/app/views/data/draw-desired.ts';
+import { desiredViewFigure } from '../../src/app/views/data/draw-desired.ts';
 import { storageFigure } from '../../src/app/views/data/draw-storage.ts';
 import { storageFacts } from '../../src/app/views/data/storage-facts.ts';
 import { dataViewTexts } from '../../src/app/views/data/text/index.ts';
@@ -89,10 +88,7 @@ const views: Readonly<Record<Exclude<ViewName, 'cluster'>, (scene: Scene) => Fig
     const facts = storageFacts(snapshot);
     return facts && storageFigure(facts, snapshot.world);
   },
-  desired({ snapshot }) {
-    const facts = desiredFacts(snapshot);
-    return facts && desiredFigure(facts, snapshot.world);
-  },
+  desired: ({ snapshot }) => desiredViewFigure(snapshot),
   config({ snapshot }) {
     const facts = configFacts(snapshot);
     return facts && configFigure(facts, snapshot.world);

@@ -4,7 +4,7 @@ import * as commands from '../../src/app/views/data/commands.ts';
 import { configFacts } from '../../src/app/views/data/config-facts.ts';
 import { configFigure } from '../../src/app/views/data/draw-config.ts';
 import { desiredFacts } from '../../src/app/views/data/desired-facts.ts';
-import { desiredFigure } from '../../src/app/views/data/draw-desired.ts';
+import { desiredFigure, desiredViewFigure } from '../../src/app/views/data/draw-desired.ts';
 import { storageFigure } from '../../src/app/views/data/draw-storage.ts';
 import { storageFacts } from '../../src/app/views/data/storage-facts.ts';
 import { dataViewTexts } from '../../src/app/views/data/text/index.ts';
@@ -149,4 +149,23 @@ test('a disk is in use while only a sidecar runs with it', async () => {
   expect(claim().pods.at(-1)!.folders).toMatchObject([
     { container: 'sidecar', listing: { files: [{ name: 'lost+found/' }, { name: 'note-1.txt' }] } },
   ]);
+});
+
+test("a bare pod's manifest stands beside its stored object and the running pod", async () => {
+  const figureOf = (key: string) => desiredViewFigure({ ...snapshotOf(store), subjects: [key] })!;
+  const said = (name: string) => inEveryRoom(figureOf(`pods/default/${name}`)).sentences;
+  await apply('apiVersion: v1\nkind: Pod\nmetadata: {name: hello}\nspec: {containers: [{name: web, image: nginx}]}');
+  await kubectl(`kubectl run waiting --image=nginx --overrides='{"spec":{"schedulerName":"none"}}'`);
+  await wait(20);
+  const node = await kubectl('kubectl get pod hello -o jsonpath={.spec.nodeName}');
+  const fields = 'apiVersion: v1 kind: Pod metadata: name: hello spec: containers: - name: web image: nginx';
+  expect(said('hello').slice(0, 3)).toEqual([
+    `Manifest: ${fields}`,
+    `Object in etcd, /registry/pods/default/hello: ${fields} nodeName: ${node} status: phase: Running`,
+    `hello: Running, ${node}`,
+  ]);
+  expect(said('waiting')[2]).toBe('waiting: Pending, No node yet');
+  await kubectl('kubectl annotate pod hello --overwrite kubectl.kubernetes.io/last-applied-configuration=1');
+  expect(said('hello')[0]).toBe(`Manifest: ${fields}`);
+  expect(figureOf('deployments/default/drift').subject).toBe('deployments/default/drift');
 });

@@ -8,6 +8,7 @@ const KINDS: Readonly<Record<string, string>> = {
   persistentvolumes: 'pv',
   configmaps: 'configmap',
   secrets: 'secret',
+  pods: 'pod',
   deployments: 'deployment',
   statefulsets: 'statefulset',
 };

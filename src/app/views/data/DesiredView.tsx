@@ -3,19 +3,20 @@ import { useTexts } from '../../i18n/index.ts';
 import { Controls, EmptyView, type ViewProps } from '../drawing/Controls.tsx';
 import { FittedPicture } from '../drawing/FittedPicture.tsx';
 import { useSnapshot } from '../drawing/snapshot.ts';
+import { keyOf } from '../drawing/workloads.ts';
 import { CONFIG_EXAMPLE } from './commands.ts';
 import { ExampleButton, ObjectSelect } from './DataControls.tsx';
-import { desiredFacts, workloadKeys } from './desired-facts.ts';
-import { desiredFigure } from './draw-desired.ts';
+import { workloadKeys } from './desired-facts.ts';
+import { desiredViewFigure } from './draw-desired.ts';
+import { barePods } from './manifest-facts.ts';
 
-/** A workload's last applied file, beside its desired state and its pods. */
+/** The last applied file of a workload or a bare pod, beside what is stored and what runs. */
 export function DesiredView({ room }: ViewProps) {
   const { t } = useTexts('dataView');
   const snapshot = useSnapshot();
   const { world } = snapshot;
-  const facts = useMemo(() => desiredFacts(snapshot), [snapshot]);
-  const figure = useMemo(() => facts && desiredFigure(facts, world), [facts, world]);
-  if (!facts || !figure)
+  const figure = useMemo(() => desiredViewFigure(snapshot), [snapshot]);
+  if (!figure)
     return (
       <EmptyView text={t('desired.empty')}>
         <ExampleButton label={t('desired.create')} manifest={CONFIG_EXAMPLE} />
@@ -24,7 +25,11 @@ export function DesiredView({ room }: ViewProps) {
   return (
     <>
       <Controls>
-        <ObjectSelect label={t('desired.subject')} value={facts.key} keys={workloadKeys(world)} />
+        <ObjectSelect
+          label={t('desired.subject')}
+          value={figure.subject}
+          keys={[...workloadKeys(world), ...barePods(world).map(keyOf)]}
+        />
       </Controls>
       <FittedPicture figure={figure} room={room} />
     </>

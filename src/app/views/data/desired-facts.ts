@@ -5,7 +5,7 @@ import type { Snapshot } from '../drawing/snapshot.ts';
 import { keyOf, lineageOf, objectsOf } from '../drawing/workloads.ts';
 
 /** `kubectl apply` stores the file that it sent in this annotation. */
-const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
+export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
 /** The fields that are compared. A file may leave `replicas` out. */
 export interface Declared {

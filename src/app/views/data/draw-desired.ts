@@ -5,8 +5,11 @@ import type { Drawing, Figure, Level, Paint, Point, Rect, Room } from '../drawin
 import { drawPod } from '../drawing/parts.ts';
 import { objectTarget } from '../drawing/records.ts';
 import { Sheet } from '../drawing/sheet.ts';
-import type { Declared, DesiredFacts } from './desired-facts.ts';
+import type { Snapshot } from '../drawing/snapshot.ts';
+import { desiredFacts, type Declared, type DesiredFacts } from './desired-facts.ts';
+import { manifestFigure } from './draw-manifest.ts';
 import { drawHeadline, SOFT } from './draw-parts.ts';
+import { manifestFacts } from './manifest-facts.ts';
 
 const [TITLE_HEIGHT, NARROW_TITLE_HEIGHT, LID, GAP] = [42, 22, 20, 8];
 const [SUMMARY_HEIGHT, SLOT, LINE] = [30, 24, 22];
@@ -205,4 +208,12 @@ export function desiredFigure(facts: DesiredFacts, world: World): Figure {
   });
   const narrow = [all, 2, 1].map((limit) => level(true, limit));
   return { subject: facts.key, levels: [level(false, all), level(false, 3), ...narrow, level(true, 1, false)] };
+}
+
+/** The view's figure, whose subject is the key of a bare pod or a workload. Undefined if there is neither. */
+export function desiredViewFigure(snapshot: Snapshot): Figure | undefined {
+  const pod = manifestFacts(snapshot);
+  if (pod) return manifestFigure(pod, snapshot.world);
+  const workload = desiredFacts(snapshot);
+  return workload && desiredFigure(workload, snapshot.world);
 }
