@@ -53,6 +53,8 @@ test('a trial predicts the node that the scheduler then picks, and explains the 
   const [first, second] = results(REPORT, { trial: 900 });
   expect(first).toMatch(/^Score \d+ \|.* Resource fit/);
   expect(second).toMatch(/^Best: \d+ pts \|/);
+  const [total, ...parts] = first!.match(/\d+/g)!.map(Number);
+  expect(parts.reduce((sum, points) => sum + points)).toBe(total);
   expect(await run(resizeCommand(store.world.object(REPORT)!, 'cpu', 900)!)).toMatchObject({ exitCode: 0 });
   await wait(5);
   expect(await kubectl('kubectl get pod report -o jsonpath={.spec.nodeName}')).toBe('node-2');
@@ -72,4 +74,12 @@ test("a Deployment's pod is resized through its template", async () => {
   expect(resizeCommand(subject!.pod, 'memory', 2 ** 30)?.line).toBe(
     'kubectl set resources deployment/web --requests=memory=1024Mi',
   );
+});
+
+test('a node shows its own labels and its GPUs before any pod asks for them', async () => {
+  await kubectl('kubectl label node node-3 chip=a1');
+  const gpus = { 'nvidia.com/gpu': '4' };
+  const patch = JSON.stringify({ status: { capacity: gpus, allocatable: gpus } });
+  await kubectl(`kubectl patch node node-3 --subresource=status -p '${patch}'`);
+  expect(textsOf(draw('nodes/node-3'))).toEqual(expect.arrayContaining(['chip=a1', '4 GPUs']));
 });

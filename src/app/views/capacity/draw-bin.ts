@@ -1,4 +1,4 @@
-import { ArrowUp, Ban, Key, Magnet, Tag, Trash2 } from 'lucide-react';
+import { ArrowUp, Ban, Cpu, Key, Magnet, Tag, Trash2, type LucideIcon } from 'lucide-react';
 import { translate } from '../../i18n/index.ts';
 import { nameParts } from '../../stage/pod-view.ts';
 import type { World } from '../../state/index.ts';
@@ -8,7 +8,7 @@ import type { Sheet } from '../drawing/sheet.ts';
 import { drawResizes, resizingOf } from './draw-resize.ts';
 import type { Bin, Block, Capacity } from './facts.ts';
 import { amountText, limitOf } from './resources.ts';
-import type { Verdict } from './verdict.ts';
+import { scoreRows, type Verdict } from './verdict.ts';
 
 /** What all the bins of a picture share. */
 export interface Scene {
@@ -193,7 +193,7 @@ function drawVerdict({ sheet }: Scene, name: string, verdict: Verdict, box: Rect
     [...lines.slice(0, rows - 1), lines.slice(rows - 1).join(' ')].forEach((line, row) =>
       sheet.text(line, { x: x + width / 2, y: top(row), align: 'center', paint: verdict.tone, ...small }),
     );
-    verdict.parts.slice(0, rows).forEach(({ label, points, share }, row) => {
+    scoreRows(verdict, rows).forEach(({ label, points, share }, row) => {
       const bar = { x, y: top(row) + 1, width, height: LINE - 2 };
       sheet.shape('box', bar, { fill: 'card', radius: 3 });
       sheet.shape('box', { ...bar, width: width * Math.min(1, share) }, { fill: 'accent-soft', radius: 3 });
@@ -202,6 +202,12 @@ function drawVerdict({ sheet }: Scene, name: string, verdict: Verdict, box: Rect
     });
   });
 }
+
+/** The lines under a node's name: its labels and its GPUs. */
+export const traitsOf = ({ labels, gpus }: Bin): (readonly [LucideIcon, string])[] => [
+  ...(labels.length > 0 ? [[Tag, labels.join(' ')] as const] : []),
+  ...(gpus > 0 ? [[Cpu, translate('capacity')('gpus', { count: gpus })] as const] : []),
+];
 
 /** The heights of the rows under the name bars, which are the same for all nodes so that their floors line up. */
 export interface Rows {
@@ -262,10 +268,10 @@ export function drawBin(scene: Scene, bin: Bin, verdict: Verdict | undefined, ro
     });
   drawNodeHeader(sheet, world, bin.name, { x, y: floor, width }, { label: labelOf(bin.name) });
   let top = floor + NODE_HEADER_HEIGHT;
-  if (bin.labels.length > 0) {
-    sheet.icon(Tag, { x, y: top + 4 }, 12, 'ink-soft');
-    sheet.text(bin.labels.join(' '), { x: x + 15, y: top + 2, size: 12, mono: true, maxWidth: width - 15 });
-  }
+  traitsOf(bin).forEach(([icon, text], row) => {
+    sheet.icon(icon, { x, y: top + row * LINE + 4 }, 12, 'ink-soft');
+    sheet.text(text, { x: x + 15, y: top + row * LINE + 2, size: 12, mono: true, maxWidth: width - 15 });
+  });
   drawResizes(scene, resizingOf(bin), { x: x - 3, y: top + rows.labels, width: width + 6 });
   top += rows.labels + rows.resizes;
   const vacant = { ...inside, y: rim + 24, height: gap - 24 - 2 * LINE };
@@ -287,6 +293,7 @@ function describeBin({ sheet, facts }: Scene, bin: Bin, verdict: Verdict | undef
     ({ pod, request }) => `${pod.object.metadata.name} (${amountText(request, facts.resource)})`,
   );
   sheet.say(t('say.node', { name: bin.name, requested, allocatable, pods: pods.join(', ') || t('say.noPods') }));
+  for (const [, text] of traitsOf(bin)) sheet.say(`${bin.name}: ${text}`);
   if (bin.taints.length > 0) sheet.say(t('taint', { taint: bin.taints.join(', ') }));
   if (verdict) sheet.say(`${t('verdictOf', { name: bin.name })}: ${verdict.headline}. ${verdict.detail}`);
 }

@@ -28,8 +28,9 @@ export interface Bin {
   /** The blocks' total, plus what deferred resizes ask for. */
   readonly requested: number;
   readonly taints: readonly string[];
-  /** The labels that the subject's rules ask about, as `key=value`. */
+  /** The labels that the subject's rules ask about, or else those without a prefix, as `key=value`. */
   readonly labels: readonly string[];
+  readonly gpus: number;
 }
 
 export interface Subject {
@@ -99,6 +100,7 @@ function binOf(
     }));
   const taints: readonly Readonly<Record<string, string>>[] = node.object['spec']?.taints ?? [];
   const asked = subject?.decision ? labelKeysOf(subject.pod).filter((key) => key in labels) : [];
+  const shown = asked.length > 0 ? asked : Object.keys(labels).filter((key) => !key.includes('/'));
   return {
     name,
     zone: labels['topology.kubernetes.io/zone'] ?? '',
@@ -108,7 +110,8 @@ function binOf(
     taints: taints.map(
       ({ key = '', value, effect }) => `${key.replace('node.kubernetes.io/', '')}${value ? `=${value}` : ''}:${effect}`,
     ),
-    labels: asked.map((key) => `${key.slice(key.lastIndexOf('/') + 1)}=${labels[key]}`),
+    gpus: allocatableOf(node, GPU),
+    labels: shown.map((key) => `${key.slice(key.lastIndexOf('/') + 1)}=${labels[key]}`),
   };
 }
 

@@ -6,12 +6,22 @@ import type { Drawing, Figure, Level, Rect, Room } from '../drawing/model.ts';
 import { BADGE_HEIGHT } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import { keyOf } from '../drawing/workloads.ts';
-import { CHIP_ROW, drawBin, heightUnderFloor, LID_HEIGHT, LINE, unsizedOf, type Rows, type Scene } from './draw-bin.ts';
+import {
+  CHIP_ROW,
+  drawBin,
+  heightUnderFloor,
+  LID_HEIGHT,
+  LINE,
+  traitsOf,
+  unsizedOf,
+  type Rows,
+  type Scene,
+} from './draw-bin.ts';
 import { drawQueue, drawQueueLine } from './draw-queue.ts';
 import { RESIZE_ROW, resizingOf } from './draw-resize.ts';
 import type { Bin, Capacity } from './facts.ts';
 import { amountText, GPU, tickStep } from './resources.ts';
-import { verdictOf } from './verdict.ts';
+import { scoreRows, verdictOf } from './verdict.ts';
 
 const QUEUE_WIDTH = 136;
 const AXIS_WIDTH = 40;
@@ -108,16 +118,17 @@ function layOut(world: World, facts: Capacity, bins: readonly Bin[], room: Room,
   const width = Math.min(MOST_WIDTH, pitch - 2 * PADDING);
   const verdicts = new Map(bins.map((bin) => [bin, verdictOf(facts, bin)]));
   const lines = Math.max(
-    ...[...verdicts.values()].map(
-      (one) => one?.parts.length || (one?.reason ? sheet.wrap(one.reason, width + 6, { size: 12 }).length : 0),
+    ...[...verdicts.values()].map((one) =>
+      one?.reason ? sheet.wrap(one.reason, width + 6, { size: 12 }).length : one ? scoreRows(one, Infinity).length : 0,
     ),
   );
+  const traits = Math.max(...bins.map((bin) => traitsOf(bin).length));
   const rows: Rows = {
-    labels: bins.some(({ labels }) => labels.length > 0) ? LINE + 2 : 0,
+    labels: traits > 0 ? traits * LINE + 2 : 0,
     resizes: bins.some((bin) => resizingOf(bin).length > 0) ? RESIZE_ROW : 0,
     unsized: bins.some((bin) => unsizedOf(bin, facts).length > 0) ? CHIP_ROW : 0,
-    // At least two lines, so that the floor stays where it is while the slider moves.
-    verdict: asked?.decision ? 6 + BADGE_HEIGHT + LINE * Math.min(detail.reasons, Math.max(2, lines)) : 0,
+    // At least three lines, so that the floor stays where it is while the slider moves.
+    verdict: asked?.decision ? 6 + BADGE_HEIGHT + LINE * Math.min(detail.reasons, Math.max(3, lines)) : 0,
   };
   const { prefix, labelOf } = labelsOf(sheet, facts, width);
   const note = detail.queue !== 'line' && prefix && translate('views')('prefix', { prefix });
@@ -184,9 +195,10 @@ export function capacityFigure(world: World, facts: Capacity): Figure {
       ),
   });
   const levels = [
-    level({ queue: 'beside', reasons: 3, space: 150 }),
+    level({ queue: 'beside', reasons: 4, space: 150 }),
+    level({ queue: 'beside', reasons: 3, space: 80 }),
     level({ queue: 'beside', reasons: 2, space: 80 }, 3),
-    level({ queue: 'above', reasons: 2, space: 110 }, 2),
+    level({ queue: 'above', reasons: 3, space: 94 }, 2),
     level({ queue: 'line', reasons: 2, space: 70 }, 2),
     level({ queue: 'line', reasons: 0, space: 56 }, 1),
   ];

@@ -26,6 +26,16 @@ export interface Verdict {
   readonly tolerates: boolean;
   /** The parts of the score in which the nodes differ, the most decisive first. */
   readonly parts: readonly ScorePart[];
+  /** The score, if the node got one. */
+  readonly total?: number | undefined;
+}
+
+/** The score in at most `rows` parts. The last one is what the others leave, so that they add up. */
+export function scoreRows({ parts, total = 0 }: Verdict, rows: number): ScorePart[] {
+  if (parts.length === 0 || rows < 2) return [];
+  const named = parts.slice(0, rows - 1);
+  const points = named.reduce((rest, part) => rest - part.points, total);
+  return [...named, { label: translate('capacity')('otherScores'), points, share: 0 }];
 }
 
 /** What a plugin's filter or score means, in words. Undefined for a plugin that has none. */
@@ -88,5 +98,6 @@ export function verdictOf({ subject, resource, bins }: Capacity, bin: Bin): Verd
     isFull: false,
     tolerates: true,
     parts: all.filter(({ differs }) => differs),
+    total,
   };
 }

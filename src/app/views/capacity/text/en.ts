@@ -36,6 +36,8 @@ export const capacity = {
   limit: 'limit {{limit}}',
   using: 'using {{used}}',
   free: '{{free}} free',
+  gpus_one: '{{count}} GPU',
+  gpus_other: '{{count}} GPUs',
   siblings_one: '{{count}} replica',
   siblings_other: '{{count}} replicas',
   taint: 'Taint {{taint}}',
@@ -63,6 +65,7 @@ export const capacity = {
   onlyFit: 'Only fit',
   placed: 'Runs here',
   notScored: "It's the only node that fits, so the scheduler doesn't score it.",
+  otherScores: 'Other scores',
   total: {
     here: 'Here: {{total}} pts',
     best: 'Best: {{total}} pts',

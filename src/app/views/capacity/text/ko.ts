@@ -39,6 +39,8 @@ export const capacity: Translation<typeof en> = {
   limit: '제한 {{limit}}',
   using: '사용 {{used}}',
   free: '여유 {{free}}',
+  gpus_one: 'GPU {{count}}개',
+  gpus_other: 'GPU {{count}}개',
   siblings_one: '레플리카 {{count}}개',
   siblings_other: '레플리카 {{count}}개',
   taint: '테인트 {{taint}}',
@@ -66,6 +68,7 @@ export const capacity: Translation<typeof en> = {
   onlyFit: '유일한 후보',
   placed: '현재 노드',
   notScored: '배치할 수 있는 노드가 하나뿐이라 점수를 매기지 않습니다.',
+  otherScores: '나머지 점수',
   total: { here: '현재: {{total}}점', best: '최고: {{total}}점', tied: '동점: {{total}}점', fits: '점수 {{total}}' },
   filter: {
     TaintToleration: '톨러레이션 없음',
