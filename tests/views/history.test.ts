@@ -31,6 +31,14 @@ test.each([
   expect(arithmeticOf({ ...five, unit: 'percent', target: 30, measured, value } as Calculation)[1]).toBe(outcome);
 });
 
+test('an HPA that scales beyond its result says that it used an earlier one', () => {
+  const counts = { pods: 6, current: 6, recommended: 6, replicas: 7, window: { fromUs: 0, toUs: 1 } };
+  expect(arithmeticOf({ ...counts, unit: 'percent', target: 20, measured: 41, value: 17 } as Calculation)).toEqual([
+    '6 pods × 17% ÷ 20% = 5.1',
+    'scale up to 7 (a recent result was higher)',
+  ]);
+});
+
 test('an HPA shows its arithmetic, and the window that it waits for before it scales down', async () => {
   await kubectl('kubectl create deployment shop --image=registry.k8s.io/hpa-example');
   await kubectl('kubectl set resources deployment shop --requests=cpu=100m');

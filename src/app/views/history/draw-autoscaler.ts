@@ -27,7 +27,7 @@ export function arithmeticOf(one: Calculation): readonly [formula: string, outco
   const action = t(`hpa.${count > current ? 'up' : count < current ? 'down' : 'keep'}`, { count });
   const limits: Partial<Record<string, string>> = { TooManyReplicas: 'maxReplicas', TooFewReplicas: 'minReplicas' };
   const reason = window
-    ? t('hpa.held')
+    ? t(count === current ? 'hpa.held' : 'hpa.highest')
     : count !== recommended
       ? (limits[limit] ?? t('hpa.limited'))
       : Math.ceil(exact) !== count && t(value === one.measured ? 'hpa.tolerated' : 'hpa.unmeasured');

@@ -51,6 +51,7 @@ export const history = {
     down: 'scale down to {{count}}',
     keep: 'stay at {{count}}',
     held: 'stabilization window',
+    highest: 'a recent result was higher',
     limited: 'limited by its scaling policy',
     tolerated: 'within the tolerance',
     unmeasured: 'some pods have no metrics yet',

@@ -54,6 +54,7 @@ export const history: Translation<typeof en> = {
     down: '{{count}}개로 축소',
     keep: '{{count}}개 유지',
     held: '안정화 윈도우',
+    highest: '최근의 더 큰 계산값 적용',
     limited: '스케일링 정책으로 제한',
     tolerated: '허용 오차 이내',
     unmeasured: '일부 파드의 메트릭이 아직 없음',
