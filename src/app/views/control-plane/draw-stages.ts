@@ -119,7 +119,14 @@ function drawAcross(sheet: Sheet, report: RequestReport | undefined, area: Rect,
     const state = stageState(report, stage);
     const text = { x: centers[at]!.x, align: 'center', maxWidth: width - 4 } as const;
     explained(sheet, report, stage, { ...area, x: area.x + at * width, width }, () => {
-      sheet.text(t(`stage.${stage}`), { ...text, y: area.y, bold: true, size: width < 160 ? 12 : 13 });
+      // The long names have short neighbors, so they can use the gap between the columns.
+      sheet.text(t(`stage.${stage}`), {
+        ...text,
+        maxWidth: width,
+        y: area.y,
+        bold: true,
+        size: width < 160 ? 12 : 13,
+      });
       if (hasQuestions) sheet.text(t(`question.${stage}`), { ...text, y: area.y + 17, size: 12, paint: 'ink-soft' });
       drawGate(sheet, stage, state, centers[at]!, 36);
       const bold = state === 'passed' || state === 'refused';
