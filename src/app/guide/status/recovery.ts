@@ -95,7 +95,10 @@ export function readRecovery(store: Store, failure: NodeFailure, nowUs: number):
     graceUs,
     periodUs: (topology.getState()?.timings?.nodeMonitorPeriodMs ?? timingFields.nodeMonitorPeriodMs.usual) * 1_000,
     notReadyUs: cause === 'shutdown' && notReadyUs !== undefined ? startUs : notReadyUs,
-    dueUs: stage === 'unnoticed' ? failure.untilUs : earliest(remaining.flatMap(({ pod }) => pod?.evictedAtUs ?? [])),
+    dueUs:
+      stage === 'unnoticed'
+        ? failure.untilUs
+        : earliest(remaining.flatMap((pod) => evictionDueUs(pod, history(keyOf(pod))) ?? [])),
     taintedUs: earliest(timesOf(remaining, 'tainteviction.scheduled').filter((atUs) => atUs >= startUs)),
     remaining: remaining.length,
     evicted: evictions.length,
@@ -115,6 +118,13 @@ export function readRecovery(store: Store, failure: NodeFailure, nowUs: number):
     readyUs,
     ...requestsOf(tallies, startUs, stage === 'settled' ? endOf(readyUs ?? notReadyUs!, nowUs) : nowUs),
   };
+}
+
+/** A pod's record loses its eviction time when the timer ends, which is a few requests before the pod is deleted. */
+function evictionDueUs({ pod }: ObjectRecord, history: readonly MarkRecord[]): number | undefined {
+  const last = history.findLast(({ method }) => /^tainteviction\.(scheduled|cancelled)$/.test(method));
+  const isScheduled = last?.method === 'tainteviction.scheduled';
+  return pod?.evictedAtUs ?? (isScheduled ? last.atUs + Number(last.params['seconds']) * SECOND_US : undefined);
 }
 
 function requestsOf(
