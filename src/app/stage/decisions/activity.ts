@@ -97,6 +97,8 @@ export function activityAt(marks: Marks, nowUs: number, subject = ''): Activity 
     else if (SCHEDULER.test(method) && (current || atUs >= actedUs)) {
       if (!scheduler || (current && about === subject && scheduler.about !== subject)) scheduler = mark;
     } else if (REFUSAL.test(method) && current && atUs >= lastActUs) {
+      // The cluster's setup acts as an administrator, and can find that an object already exists.
+      if (lastActUs === 0 && mark.params['reason'] === 'AlreadyExists') return false;
       // A refused eviction is over once the kubelet stops the pod.
       if (!seen.has(about) || mark.params['code'] !== 429) refusal ??= mark;
     } else if (KUBELET.test(method) && !seen.has(about)) {
