@@ -34,6 +34,13 @@ test('a refused manifest is reported with its line and changes nothing', async (
   expect(await app.command({ type: 'kubectl', line: 'get pods -o name' })).toMatchObject({ exitCode: 0, stdout: '' });
 });
 
+test('a kind in lowercase is reported at its own line', async () => {
+  const { editor } = await openManifest();
+  write(editor, 'apiVersion: v1\nkind: pod\nmetadata: {name: a}\nspec: {containers: [{name: a, image: nginx}]}\n');
+  await press('Apply');
+  expect(await screen.findByRole('alert')).toHaveTextContent(/no kind "pod" is registered.*line 2/);
+});
+
 test('problems are listed before anything is applied, and a valid manifest passes a dry run', async () => {
   await openManifest();
   await pick('Broken: a field that does not exist');

@@ -109,6 +109,7 @@ function complaintsOf(status: Status): Complaint[] {
   const message = status.message ?? '';
   const unknown = [...message.matchAll(/(?:unknown|duplicate) field "([^"]+)"/g)];
   if (unknown.length > 0) return unknown.map((match) => ({ message: match[0], field: match[1] }));
+  if (/no kind "[^"]*" is registered/.test(message)) return [{ message, field: 'kind' }];
   const typed = /cannot unmarshal .* into Go struct field \w+\.(\S+) of type/.exec(message);
   return [{ message, field: typed?.[1] }];
 }
