@@ -6,7 +6,7 @@ const STEPS: Readonly<Partial<Record<string, string>>> = {
   'first-visit': 'replaced',
   'the-house': 'scheduler',
   'say-it-once': 'reconciled',
-  'first-manifest': 'stored',
+  'first-manifest': 'question',
   'nine-steps': 'chosen',
   'api-server': 'refused',
   'etcd-remembers': 'old',
