@@ -4,7 +4,7 @@ import { yaml } from '@codemirror/lang-yaml';
 import { bracketMatching, indentOnInput } from '@codemirror/language';
 import { lintGutter, setDiagnostics } from '@codemirror/lint';
 import { search, searchKeymap } from '@codemirror/search';
-import { type ChangeSet, EditorState, type Extension, Prec, Transaction } from '@codemirror/state';
+import { type ChangeSet, type ChangeSpec, EditorState, type Extension, Prec, Transaction } from '@codemirror/state';
 import { EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view';
 import { useEffect, useRef } from 'react';
 import { excessOf, MAX_GIVEN } from '../../protocol/index.ts';
@@ -64,6 +64,16 @@ function changedBy(text: string, changes: ChangeSet): string {
   return made + text.slice(at);
 }
 
+/** Replaces only the part that differs, so that a cursor elsewhere stays in place. */
+function changeTo(before: string, after: string): ChangeSpec {
+  const most = Math.min(before.length, after.length);
+  let [from, tail] = [0, 0];
+  while (from < most && before[from] === after[from]) from++;
+  // The editor would read half of a CR LF as a line of its own.
+  if (!after.includes('\r')) while (from + tail < most && before.at(-1 - tail) === after.at(-1 - tail)) tail++;
+  return { from, to: before.length - tail, insert: after.slice(from, after.length - tail) };
+}
+
 /** A YAML editor. Tab indents; Escape, then Tab, leaves it, as CodeMirror does for the keyboard. */
 export function YamlEditor({
   label,
@@ -119,8 +129,8 @@ export function YamlEditor({
     const editor = view.current;
     if (!editor || held.current === text) return;
     // Undo must not remove the text that the editor opened with.
-    const annotations = Transaction.addToHistory.of(held.current !== '' || undoDepth(editor.state) > 0);
-    editor.dispatch({ changes: { from: 0, to: editor.state.doc.length, insert: text }, annotations });
+    const isUndoable = Transaction.addToHistory.of(held.current !== '' || undoDepth(editor.state) > 0);
+    editor.dispatch({ changes: changeTo(held.current, text), annotations: [isUndoable, Transaction.remote.of(true)] });
   }, [text, label, extensions, language]);
   useEffect(() => {
     const editor = view.current;

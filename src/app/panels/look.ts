@@ -27,6 +27,14 @@ const theme = EditorView.theme({
   '.cm-changedLine, .cm-inlineChangedLine': { backgroundColor: 'var(--wait-soft) !important' },
   '.cm-changedText': { background: 'color-mix(in srgb, var(--wait-fill) 35%, transparent) !important' },
   '.cm-collapsedLines': { background: 'var(--well)', color: 'var(--ink-soft)' },
+  '.editor__fold': {
+    marginLeft: '1ch',
+    padding: '0 1ch',
+    borderRadius: 'var(--radius-small)',
+    background: 'var(--well)',
+    color: 'var(--ink-soft)',
+    cursor: 'pointer',
+  },
   '.cm-diagnostic-error': { borderLeftColor: 'var(--bad)' },
   '.cm-panels': { backgroundColor: 'var(--chrome)', color: 'var(--ink)' },
 });

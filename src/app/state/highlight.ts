@@ -7,6 +7,8 @@ export interface HighlightState {
   readonly hovered: string | null;
   /** What the guide's step is about, as kubectl names it: `configmap/greeting`, or `configmap` for all of them. */
   readonly shown: readonly string[];
+  /** The time that a recording covers. Charts show it instead of the latest events. */
+  readonly period?: { readonly fromUs: number; readonly toUs: number };
 }
 
 /** What the stage highlights apart from the selection. */

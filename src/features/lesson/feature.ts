@@ -3,6 +3,7 @@ import type { Feature } from '../../app/registry/feature/feature.ts';
 import { hasLesson, pageState, store, useCurrentActivity } from '../../app/state/index.ts';
 import { lazy, lazyAction, lazyModule } from '../../app/ui/lazy.tsx';
 import { OWN_LESSON } from '../../app/state/session/link-request.ts';
+import { activePlayer } from './page/active-player.ts';
 import { withGradedText } from './page/graded/entry.ts';
 import { shownRun } from './page/graded/shown.ts';
 import { lessonMenus } from './page/menus.ts';
@@ -52,10 +53,16 @@ export const lessonFeature: Feature = {
       before: 'stories',
       View: lazy(() => import('./page/map/CourseList.tsx').then((module) => module.CourseList)),
     },
-    overStage: {
-      View: lazy(() => import('./page/map/CourseMap.tsx').then((module) => module.CourseMap)),
-      useIsShown: useShowsMap,
-    },
+    overStage: [
+      {
+        View: lazy(() => import('./page/task-tests/TestStage.tsx').then((module) => module.TestStage)),
+        useIsShown: () => useStore(activePlayer, ({ isWatching }) => isWatching === true),
+      },
+      {
+        View: lazy(() => import('./page/map/CourseMap.tsx').then((module) => module.CourseMap)),
+        useIsShown: useShowsMap,
+      },
+    ],
   },
   menus: lessonMenus,
   palette: lazyModule(() => import('./page/listings.ts').then((module) => module.lessonChoices)),

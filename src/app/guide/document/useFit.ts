@@ -4,7 +4,7 @@ import { watchSize } from '../../ui/watch-size.ts';
 import type { GuideDocument } from './model.ts';
 
 /** What the user needs to see to go on. */
-const CONTROLS = '.guide__question, .guide__fold:has(.button), .guide__slider, [data-focus]';
+const CONTROLS = '.guide__question, .guide__fold:has(.button), .guide__slider, [data-control], [data-focus]';
 
 /** About this share of a phone's height is left for the guide, beside the bar and the picture. */
 const PHONE_SHARE = 0.5;

@@ -27,7 +27,7 @@ export function ManifestPanel() {
   const manifests = useDeferredValue(useMemo(() => [text], [text]));
   const [comparing, setComparing] = useState(false);
   const { outcome, problems, answeredProblems, warnings, busy, run, refuse } = useManifest(text);
-  const apply = (): void => run({ type: 'apply', manifest: draft.text });
+  const apply = (): void => void run({ type: 'apply', manifest: draft.text });
   const endComparing = useCallback(() => setComparing(false), []);
   const drop = async (event: DragEvent): Promise<void> => {
     if (!holdsFiles(event.dataTransfer)) return;
@@ -56,11 +56,15 @@ export function ManifestPanel() {
           <Button look="primary" disabled={busy} onClick={apply}>
             {t('manifest.apply')}
           </Button>
-          <Button disabled={busy} onClick={() => run({ type: 'apply', manifest: draft.text, dryRun: 'server' })}>
+          <Button disabled={busy} onClick={() => void run({ type: 'apply', manifest: draft.text, dryRun: 'server' })}>
             {t('manifest.dryRun')}
           </Button>
           <Button onClick={() => setComparing(true)}>{t('manifest.compare')}</Button>
-          <Button look="danger" disabled={busy} onClick={() => run({ type: 'delete-manifest', manifest: draft.text })}>
+          <Button
+            look="danger"
+            disabled={busy}
+            onClick={() => void run({ type: 'delete-manifest', manifest: draft.text })}
+          >
             {t('manifest.delete')}
           </Button>
         </div>

@@ -26,7 +26,7 @@ export const assist: Extension = [
 /** How many characters around the cursor are read. This is limited because it happens on every keystroke. */
 const REACH = 100_000;
 
-function placeIn({ doc }: EditorState, offset: number): FieldPlace | undefined {
+export function placeIn({ doc }: EditorState, offset: number): FieldPlace | undefined {
   const from = Math.max(0, offset - REACH);
   return placeAt(doc.sliceString(from, offset + REACH), offset - from);
 }
@@ -36,11 +36,12 @@ async function complete(context: CompletionContext): Promise<CompletionResult | 
   if (!place) return null;
   const typed = context.matchBefore(/[\w./-]*/)!;
   if (!context.explicit && typed.text === '' && place.value === undefined) return null;
-  const options = place.value === undefined ? await keys(place) : await values(place);
+  const indent = context.state.doc.lineAt(context.pos).text.search(/\S|$/);
+  const options = place.value === undefined ? await keys(place, indent) : await values(place);
   return options.length === 0 ? null : { from: typed.from, options, validFor: /^[\w./-]*$/ };
 }
 
-async function keys(place: FieldPlace): Promise<Completion[]> {
+async function keys(place: FieldPlace, indent: number): Promise<Completion[]> {
   if (place.kind === '' && place.path.length === 0)
     return ['apiVersion: ', 'kind: ', 'metadata:\n  name: ']
       .filter((text) => !place.siblings.includes(text.split(':')[0]!))
@@ -48,9 +49,10 @@ async function keys(place: FieldPlace): Promise<Completion[]> {
   const { fields } = await askSchema(place, place.path);
   return fields
     .filter(({ name }) => !place.siblings.includes(name) && name !== 'status')
-    .map((field) => keyOf(field, place.keyColumn));
+    .map((field) => keyOf(field, Math.max(0, place.keyColumn - indent)));
 }
 
+/** `column` counts from the line's indentation, which the editor adds to each line of a snippet. */
 function keyOf(field: SchemaField, column: number): Completion {
   const { name, type, required, description } = field;
   const inner = ' '.repeat(column + 2);

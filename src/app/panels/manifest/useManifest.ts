@@ -58,18 +58,20 @@ export function useManifest(text: string) {
     setOutcome({ exitCode: 1, stdout: '', stderr });
     setAnswered({ text, problems: NOTHING });
   };
-  const run = (command: SimulationCommand): void => {
+  const run = (command: SimulationCommand): Promise<CommandResult | undefined> => {
     setBusy(true);
     setAnswered({ text, problems: NOTHING });
-    store()
+    return store()
       .act(command)
       .then((result) => {
-        const retry = command.type === 'apply' && !command.dryRun ? () => run(command) : undefined;
+        const retry = command.type === 'apply' && !command.dryRun ? () => void run(command) : undefined;
         setOutcome({ ...result, line: wordsOf(command), retry });
         setAnswered({ text, problems: locate(text, result.problems) });
+        return result;
       })
-      .catch((error: unknown) =>
-        refuse(error instanceof Excess ? tNotices(`excess.${error.reason}`) : t('manifest.interrupted')),
+      .catch(
+        (error: unknown) =>
+          void refuse(error instanceof Excess ? tNotices(`excess.${error.reason}`) : t('manifest.interrupted')),
       )
       .finally(() => setBusy(false));
   };
@@ -78,6 +80,7 @@ export function useManifest(text: string) {
   return {
     outcome: outcome && !isAnswered ? { ...outcome, retry: undefined } : outcome,
     busy,
+    isAnswered,
     run,
     refuse,
     problems: fromServer.length > 0 ? fromServer : checked,

@@ -4,8 +4,9 @@ import { Excess, type OutputRecord } from '../../../protocol/index.ts';
 import { translate, useTexts } from '../../i18n/index.ts';
 import { store } from '../../state/index.ts';
 import { Button } from '../../ui/index.ts';
+import { foldRanges } from '../folds.ts';
 import { YamlEditor } from '../YamlEditor.tsx';
-import { foldGenerated } from './folds.ts';
+import { generatedRanges } from './folds.ts';
 import { editId, keepEdit, unsavedEdit } from './unsaved-edits.ts';
 import { useViKeys } from './useViKeys.ts';
 import { ViByDefault } from './vi-by-default.ts';
@@ -92,7 +93,7 @@ export function EditDialog({ record }: { readonly record: OutputRecord }) {
   const title = file === undefined ? t('title') : t('titleWithFile', { file });
   const [extensions] = useState(() => [
     vi.extensions,
-    file === undefined ? foldGenerated((count) => t('folded', { count })) : [],
+    file === undefined ? foldRanges(generatedRanges, (count) => t('folded', { count })) : [],
   ]);
   return (
     <div className="edit-dialog" role="dialog" aria-label={title}>

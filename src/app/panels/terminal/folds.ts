@@ -1,6 +1,3 @@
-import { codeFolding, foldEffect } from '@codemirror/language';
-import { EditorState, Transaction, type Extension } from '@codemirror/state';
-
 /** An object's `status`, also as an item of a List, and the annotation that `kubectl apply` keeps. */
 const GENERATED = /^( {0,2})status:$|^( +)kubectl\.kubernetes\.io\/last-applied-configuration: \|$/gm;
 
@@ -14,21 +11,3 @@ export function generatedRanges(text: string): { readonly from: number; readonly
     return value ? { from, to: from + value[0].length } : [];
   });
 }
-
-/** Folds those values in the text that an editor opens with. A click, a search or moving the cursor there unfolds one. */
-export const foldGenerated = (labelOf: (lines: number) => string): Extension => [
-  codeFolding({
-    preparePlaceholder: ({ doc }, { from, to }) => doc.lineAt(to).number - doc.lineAt(from).number,
-    placeholderDOM: (_view, onclick, lines: number) =>
-      Object.assign(document.createElement('span'), {
-        className: 'editor__fold',
-        textContent: labelOf(lines),
-        onclick,
-      }),
-  }),
-  EditorState.transactionExtender.of((change) =>
-    change.docChanged && change.annotation(Transaction.addToHistory) === false
-      ? { effects: generatedRanges(change.newDoc.toString()).map((range) => foldEffect.of(range)) }
-      : null,
-  ),
-];

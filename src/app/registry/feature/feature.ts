@@ -22,7 +22,7 @@ export interface Feature {
   readonly useStartup?: () => void;
   /** `setPage({ dialog })` opens one. The feature adds its names to `DialogNames`. */
   readonly dialogs?: Partial<Record<DialogName, Dialog>>;
-  readonly slots?: { readonly [Name in keyof SlotProps]?: SlotView<SlotProps[Name]> };
+  readonly slots?: { readonly [Name in keyof SlotProps]?: SlotView<SlotProps[Name]> | SlotView<SlotProps[Name]>[] };
   /** A view that replaces the whole page while it's shown, as an exam does. It renders notices and dialogs itself. */
   readonly page?: { readonly View: ComponentType; readonly useIsShown: () => boolean };
   readonly guide?: GuideSource;

@@ -124,7 +124,9 @@ function Digits() {
   const span = useRef<HTMLSpanElement>(null);
   useEffect(() => {
     const write = (): void => {
-      const { style, firstChild } = span.current!;
+      // React clears the ref before it ends this effect.
+      if (!span.current) return;
+      const { style, firstChild } = span.current;
       const digits = formatVirtual(viewUs(playback.getState()));
       if (firstChild!.nodeValue === digits) return;
       if (firstChild!.nodeValue!.length !== digits.length) style.width = `${digits.length}ch`;

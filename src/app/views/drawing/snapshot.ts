@@ -8,6 +8,7 @@ import { viewUs, type PlaybackState, type Store } from '../../state/index.ts';
 import { keysNamed } from '../../state/stage-view.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { lastChanged } from './last-changed.ts';
+import type { TimeRange } from './time-range.ts';
 
 /** The cluster at the time being viewed. The records of marks, messages and tallies may go on past `atUs`. */
 export interface Snapshot extends Pick<Store, 'world' | 'marks' | 'messages' | 'tallies' | 'largeCluster'> {
@@ -20,16 +21,20 @@ export interface Snapshot extends Pick<Store, 'world' | 'marks' | 'messages' | '
   readonly subjects: readonly string[];
   /** The keys of the objects that the user last changed. A view that picks its own subject prefers these. */
   readonly changed: readonly string[];
+  /** The time that charts are asked to cover. */
+  readonly period?: TimeRange | undefined;
 }
 
 export function snapshotOf(store: Store): Snapshot {
   const { world, marks, messages, tallies, largeCluster } = store;
   const playback = store.playback.getState();
   const { subject } = store.view.getState();
-  const subjects = keysNamed(world, [...(subject ? [subject] : []), ...store.highlight.getState().shown]);
+  const { shown, period } = store.highlight.getState();
+  const subjects = keysNamed(world, [...(subject ? [subject] : []), ...shown]);
   const { topology } = playback;
   const atUs = viewUs(playback);
-  return { world, marks, messages, tallies, largeCluster, topology, atUs, subjects, changed: lastChanged(store, atUs) };
+  const changed = lastChanged(store, atUs);
+  return { world, marks, messages, tallies, largeCluster, topology, atUs, subjects, changed, period };
 }
 
 /** Whether the view is shown as its text equivalent instead of a picture. */

@@ -46,3 +46,9 @@ export function rangeAround(moments: readonly Moment[], options: RangeOptions): 
   const isQuiet = canCompress && dueUs <= nowUs && nowUs - episode.toUs > 0.3 * (episode.toUs - episode.fromUs);
   return isQuiet ? { fromUs: episode.fromUs, quietUs: episode.toUs, toUs: nowUs } : rangeTo(Math.max(nowUs, dueUs));
 }
+
+/** The range that shows a whole period, and a little of what came before it. */
+export function rangeOver({ fromUs, toUs }: TimeRange): TimeRange {
+  const spanUs = Math.max(toUs - fromUs, 4 * SECOND_US);
+  return { fromUs: Math.max(0, fromUs - LEAD * spanUs), toUs: fromUs + spanUs / 0.98 };
+}

@@ -34,8 +34,8 @@ export function HistoryView({ room }: ViewProps) {
   );
   const figure = useMemo(() => {
     const zoom = { icon: ZoomOut, name: t('whole'), isPressed: isWhole, onPress: () => setWhole(!isWhole) };
-    return facts && historyFigure(snapshot.world, facts, [...actionsOf(facts), zoom]);
-  }, [snapshot.world, facts, isWhole, t]);
+    return facts && historyFigure(snapshot.world, facts, snapshot.period ? [] : [...actionsOf(facts), zoom]);
+  }, [snapshot.world, snapshot.period, facts, isWhole, t]);
   if (!facts || !figure)
     return (
       <EmptyView text={t('empty')}>

@@ -12,7 +12,7 @@ import { versionsByIp } from '../../stage/traffic/version-shares.ts';
 import { ownerKeyOf, recordingOf, type Recording } from '../drawing/recording.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import type { Period, Sample } from '../drawing/time-chart.ts';
-import { rangeAround, SECOND_US, type Moment, type TimeRange } from '../drawing/time-range.ts';
+import { rangeAround, rangeOver, SECOND_US, type Moment, type TimeRange } from '../drawing/time-range.ts';
 import { keyOf, objectsOf, scaledBy } from '../drawing/workloads.ts';
 import { lifelineOf, type Lifeline } from './lifelines.ts';
 import { serves, subjectOf } from './subject.ts';
@@ -157,7 +157,8 @@ function momentsOf({ spans, endUs, isGone, result }: Lifeline): Moment[] {
 
 type Parts = Pick<History, 'workload' | 'autoscaler' | 'backOffs' | 'ticks'> & { readonly moments: readonly Moment[] };
 
-function rangeOf({ world, atUs: nowUs }: Snapshot, parts: Parts, isWhole: boolean): TimeRange {
+function rangeOf({ world, atUs: nowUs, period }: Snapshot, parts: Parts, isWhole: boolean): TimeRange {
+  if (period) return rangeOver(period);
   const { workload, autoscaler, backOffs, ticks } = parts;
   const isCron = workload.resource === 'cronjobs';
   const sinceUs = isWhole ? 0 : (ticks.at(-RUNS_IN_SIGHT - 1)?.atUs ?? 0);

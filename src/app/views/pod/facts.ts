@@ -3,7 +3,7 @@ import { isReady } from '../../state/index.ts';
 import { recordingOf, type Version } from '../drawing/recording.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import type { Period, Sample } from '../drawing/time-chart.ts';
-import { rangeAround, SECOND_US, type TimeRange } from '../drawing/time-range.ts';
+import { rangeAround, rangeOver, SECOND_US, type TimeRange } from '../drawing/time-range.ts';
 import { keyOf } from '../drawing/workloads.ts';
 import { containerOf, type ContainerFacts } from './containers.ts';
 import { variablesOf, volumesOf, type Entry, type VolumeFacts } from './data.ts';
@@ -62,11 +62,12 @@ function cpuOf({ world }: Snapshot, pod: ObjectRecord, life: Period): Sample[] {
 }
 
 function rangeOf(
-  { world, atUs: nowUs }: Snapshot,
+  { world, atUs: nowUs, period }: Snapshot,
   containers: readonly ContainerFacts[],
   life: Period,
   isMeasured: boolean,
 ) {
+  if (period) return rangeOver(period);
   const times = containers.flatMap(({ phases, exits, probes, memory }) => [
     ...phases.map(({ fromUs }) => fromUs),
     ...[...exits, ...memory.slice(-1)].map(({ atUs }) => atUs),

@@ -51,7 +51,7 @@ function useRecorder(player: Player): void {
 function Bar({ player }: { readonly player: Player }) {
   const { t } = useTexts('homework');
   const { handIn } = useStore(activePlayer);
-  const isAway = useStore(player.state, ({ at, watched }) => at < 0 || watched !== undefined);
+  const isAway = useStore(player.state, ({ at }) => at < 0);
   const violation = useViolation(player);
   const isLast = useStore(store().playback, () => violation && isLastCommand(violation));
   useRecorder(player);

@@ -34,8 +34,7 @@ export function useViolation(player: Player): Violation | undefined {
   useEffect(() => {
     const timer = setInterval(() => {
       const playback = store().playback.getState();
-      // A test's copy has the test's own actions in its log.
-      if (isPast(playback) || playback.progress || player.state.getState().watched) return;
+      if (isPast(playback) || playback.progress) return;
       const found = player.visits.length > 0 ? violationIn(player.lesson, player.visits) : undefined;
       setViolation((before) => (JSON.stringify(before) === JSON.stringify(found) ? before : found));
     }, CHECK_MS);

@@ -121,10 +121,10 @@ export class WorkRecorder {
   save(): Work {
     const { session, playback } = store();
     const { lesson, visits, step, state } = this.player;
-    const { at, answers, hints: opened, left, watched } = state.getState();
+    const { at, answers, hints: opened, left } = state.getState();
     const { seed, nowUs, progress } = playback.getState();
     const { work } = this.homework;
-    if (at < 0 || left || watched || progress || seed !== lesson.session.seed || nowUs < visits.at(-1)!.us) return work;
+    if (at < 0 || left || progress || seed !== lesson.session.seed || nowUs < visits.at(-1)!.us) return work;
     // A hint that was read stays read after a rewind.
     const hints = opened > (work.hints[step!.id] ?? 0) ? { ...work.hints, [step!.id]: opened } : work.hints;
     const { commands, playheadUs, revision: simulationRevision } = session.file;

@@ -1,5 +1,5 @@
 import type { MessageRecord } from '../../../protocol/index.ts';
-import { evaluate, type Outcome, type Timers } from './conditions/evaluate.ts';
+import { evaluate, type Evidence, type Outcome, type Timers } from './conditions/evaluate.ts';
 import { messageMatches } from './conditions/history.ts';
 import { read } from './conditions/query.ts';
 import type { ClusterView, Context } from './conditions/view.ts';
@@ -42,6 +42,7 @@ export interface Failure {
   /** The position of the condition or test in its list, or the name of the value. */
   readonly index: number | string;
   readonly found: string;
+  readonly evidence?: Evidence;
 }
 
 export type Approach =
@@ -195,6 +196,11 @@ export class Playthrough {
   get rewindTarget(): number {
     const acted = this.visits.findLastIndex((visit) => visit.acted);
     return acted < 0 ? Math.max(0, this.index) : acted;
+  }
+
+  /** The last moment before anything that the learner did in a step, which can be in the µs in which it started. */
+  untouchedUs(index: number): number {
+    return Math.max(this.lesson.session.commands.at(-1)?.atUs ?? 0, this.visits[index]!.us - 1);
   }
 
   /** Returns to a step, after the cluster was rewound to `nowUs`. */

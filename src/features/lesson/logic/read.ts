@@ -42,6 +42,9 @@ function lessonIn(source: string): Parsed<Lesson> {
       );
     if (graded) problems.push(...gradedProblems(graded, steps, lineOf(file.front, 'graded')));
     else if (front) problems.push(...steps.flatMap(ungradedProblems));
+    for (const { manifest, lineOf: line } of front?.challenge ? steps : [])
+      if (manifest)
+        problems.push({ line: line('manifest'), field: 'manifest', reason: 'misplaced', detail: 'challenge' });
     for (const step of steps) blocksOf(step.explanation ?? '', step.lineOf('explanation'), problems);
   }
   return parsed(problems, () => {
@@ -82,6 +85,7 @@ const playedPart = (step: Step): unknown => ({
   view: undefined,
   subject: undefined,
   slow: undefined,
+  manifest: undefined,
   accepts: undefined,
   tests: step.tests.length === 0 ? undefined : step.tests.map((test) => test.steps),
 });

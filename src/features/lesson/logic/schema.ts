@@ -130,7 +130,7 @@ const testStep = z.union([
 ]);
 export type TestStep = Taken<typeof testStep>;
 
-const taskTest = only({ name: prose, steps: many(testStep), ...gradingFields });
+const taskTest = only({ name: prose, steps: many(testStep), view: stageView.view, ...gradingFields });
 /** Judges a task by how a copy of the learner's cluster behaves. */
 export type TaskTest = Taken<typeof taskTest>;
 
@@ -182,7 +182,18 @@ const slide = only({
 });
 
 const scenario = z.record(z.string(), z.unknown());
-const files = z.record(pattern(/^\w[\w.-]*(\/\w[\w.-]*)*$/, 'web.yaml, base/web.yaml'), text(MAX_SCRIPT));
+const filePath = pattern(/^\w[\w.-]*(\/\w[\w.-]*)*$/, 'web.yaml, base/web.yaml');
+const files = z.record(filePath, text(MAX_SCRIPT));
+
+const manifest = only({
+  objects: optional(many(pattern(/^[a-z]+\/[\w.{}-]+$/, 'deployment/web'), 10)),
+  text: optional(text(MAX_SCRIPT)),
+  file: optional(filePath),
+  fields: optional(many(pattern(/^\w+(\.\w+)*$/, 'image, spec.strategy'))),
+  replace: optional(z.boolean()),
+});
+/** What the editor in a task's step holds. */
+export type GoalManifest = Taken<typeof manifest>;
 
 const bound = whole(0, 1_000_000);
 const variable = z.union([
@@ -232,6 +243,7 @@ export const stepBlock = only({
   story: optional(only({ id: z.enum(['birth', 'choice', 'loss', 'rollout', 'request']), about: text() })),
   compare: optional(z.union([z.boolean(), z.literal('open')])),
   slider: optional(slider),
+  manifest: optional(manifest),
   check: optional(many(condition)),
   keep: optional(many(keepCondition)),
   tests: optional(many(taskTest, 10)),

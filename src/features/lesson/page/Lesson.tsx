@@ -102,6 +102,10 @@ function PlayedLesson(props: LessonProps & { readonly lesson: LoadedLesson }) {
     activePlayer.setState({ player });
     return () => activePlayer.setState({ player: undefined });
   }, [player]);
+  useEffect(() => {
+    activePlayer.setState({ isWatching: watched !== undefined && !hidden });
+    return () => activePlayer.setState({ isWatching: false });
+  }, [watched, hidden]);
   useEffect(() => void (left && onLesson(null)), [left, onLesson]);
   usePublishedStep(player, at, language);
   useEffect(() => {
@@ -111,8 +115,6 @@ function PlayedLesson(props: LessonProps & { readonly lesson: LoadedLesson }) {
     if (next) prefetchLesson(next.id);
   }, [lesson, player, at]);
   if (hidden) return null;
-  const { WatchedTest } = checklists.current() ?? {};
-  if (watched && WatchedTest) return <WatchedTest player={player} watched={watched} />;
   // Showing a message holds the clock in the past, where neither a wait nor a task would end.
   const message = waiting === 'no' && !stuck && player.step && !isTask(player.step) && player.visits[at]?.message;
   return (
@@ -134,7 +136,7 @@ function ShownMessage({ message }: { readonly message: MessageRecord }) {
 export function lessonDocument(player: Player, props: LessonProps, language: Language): GuideDocument {
   const [t, tGuide] = [translate('lesson', language), translate('guide', language)];
   const { lesson, step } = player;
-  const { at, waiting, stuck, restarted, continuedAt } = player.state.getState();
+  const { at, waiting, stuck, restarted, continuedAt, isSolved } = player.state.getState();
   const { title, summary, steps } = textIn(lesson, language);
   const total = steps.filter((text) => text.title.length > 0).length;
   const current = Math.min(Math.max(0, at) + 1, total);
@@ -157,6 +159,8 @@ export function lessonDocument(player: Player, props: LessonProps, language: Lan
     const blocks: Block[] = [{ kind: 'paragraph', text: [{ text: summary }] }];
     return { ...frame, loading: true, step: { id: 'loading', title: t('loading'), blocks } };
   }
+  const solved = isSolved && !player.isBehind && waiting === 'no' && checklists.current()?.solvedStep(player, language);
+  if (solved) return { ...frame, step: solved, next: nextAction(player, language) };
   const text = stepText(player, at, language, (block) => buttonBlock(player, block, language));
   const notice = compact<Block>(
     restarted && at === 0 && { kind: 'note', text: t('restarted') },
@@ -169,9 +173,10 @@ export function lessonDocument(player: Player, props: LessonProps, language: Lan
 
 function nextAction(player: Player, language: Language): Action {
   const [t, tGuide] = [translate('lesson', language), translate('guide', language)];
-  const { waiting } = player.state.getState();
+  const { waiting, isSolved, apply } = player.state.getState();
   if (waiting !== 'no') return { label: t('skip'), run: waiting === 'watching' ? () => player.skip() : undefined };
-  if (isTask(player.step!) && !player.isBehind)
+  if (apply) return { label: t(player.step!.manifest?.replace ? 'replace' : 'apply'), run: apply };
+  if (isTask(player.step!) && !player.isBehind && !isSolved)
     return { label: tGuide('check'), run: () => player.check(), primary: false };
   return { label: tGuide('next'), run: () => player.next() };
 }

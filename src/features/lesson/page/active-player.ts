@@ -4,6 +4,8 @@ import type { Player } from './player.ts';
 interface ActivePlayer {
   /** The player of the open lesson, once that lesson has loaded. */
   readonly player?: Player | undefined;
+  /** The stage shows one of its tests. */
+  readonly isWatching?: boolean;
   /** Opens the dialog that hands in the lesson, if it is homework. */
   readonly handIn?: (() => void) | undefined;
 }

@@ -15,15 +15,12 @@ import { performVisibly } from './perform.ts';
 import type { Player } from './player.ts';
 import { questionOf } from './question.ts';
 import { recordAnswer } from './review/missed.ts';
-import { checklists, hasChecklist } from './task-tests/load.ts';
+import { checklists, hasChecklist, isSolvedByButtons } from './task-tests/load.ts';
 import { lazyAction } from '../../../app/ui/lazy.tsx';
 
 // What the learner can do at the step that is shown.
 
 const valuesOf = ({ visits, state }: Player) => visits[state.getState().at]?.values ?? {};
-
-const isSame = (one: LessonAction, other: LessonAction): boolean =>
-  JSON.stringify(one).replaceAll('\\n"', '"') === JSON.stringify(other).replaceAll('\\n"', '"');
 
 const loadDraft = lazyAction(() =>
   import('../../../app/panels/manifest/draft.ts').then((module) => () => module.draft),
@@ -87,7 +84,7 @@ export function stepControls(player: Player, step: Step, language: Language): Bl
         ),
       },
     step.choices && questionBlock(player, step, language),
-    ...((hasChecklist(step) && checklists.current()?.checklistBlocks(player, !isActive)) || []),
+    hasChecklist(step) && checklists.current()?.checklistBlock(player, !isActive),
     ...(isTask(step) && isActive ? taskControls(player, step, language) : []),
     isTask(step) && !isActive && { kind: 'verdict', correct: true, text: t('done') },
     waiting !== 'no' && { kind: 'feedback', tone: 'info', text: t('waiting') },
@@ -133,28 +130,31 @@ export function rewindAction(player: Player, language: Language): Action {
   return { label, run: () => void player.rewindTo(target) };
 }
 
-/** Hints one at a time, the solution after the last one, and what is wrong. */
+/** The manifest, hints one at a time, the solution after the last one, and what is wrong. */
 function taskControls(player: Player, step: Step, language: Language): Block[] {
   const t = translate('lesson', language);
   const { at, hints, feedback } = player.state.getState();
   const text = textAt(player, at, language);
   const buttons = text.step.blocks.flatMap((block) => (block.kind === 'code' && actionOf(block)) || []);
-  const isInText = step.solution.every((action) => buttons.some((button) => isSame(button, action)));
+  const isInText = isSolvedByButtons(step, text.step);
   const showsSolution = !isInText && (step.showSolution || hints > text.step.hints.length);
   const hasHint = hints < text.step.hints.length;
   const types = step.solution.some((action) => typeof action === 'string') && buttons.length === 0 && !showsSolution;
   const canRewind = feedback && feedback.kind !== 'settling' && player.visits.some(({ acted }) => acted);
+  const help = { label: t(hasHint ? 'hint' : 'solution'), focus: true, run: () => player.hint() };
+  const hint = hasHint || (!isInText && !showsSolution) ? help : undefined;
+  const editor = step.manifest && checklists.current()?.manifestBlock(player, hint);
   const actions = compact<Action>(
-    types && !step.slider && { label: t('openTerminal'), primary: true, focus: true, run: () => store().offerLine() },
-    (hasHint || (!isInText && !showsSolution)) && {
-      label: t(hasHint ? 'hint' : 'solution'),
-      focus: true,
-      run: () => player.hint(),
-    },
+    types &&
+      !step.slider &&
+      !editor && { label: t('openTerminal'), primary: true, focus: true, run: () => store().offerLine() },
+    !editor && hint,
     canRewind && rewindAction(player, language),
   );
   return compact<Block>(
-    ...text.step.hints.slice(0, hints).map((hint) => ({ kind: 'hint' as const, text: text.inline(hint) })),
+    editor,
+    checklists.current()?.failureBlock(player),
+    ...text.step.hints.slice(0, hints).map((one) => ({ kind: 'hint' as const, text: text.inline(one) })),
     ...(showsSolution ? player.solution.map((action, index) => actionBlock(action, language, index === 0)) : []),
     feedbackBlock(player, language),
     actions.length > 0 && { kind: 'actions', actions },
@@ -167,7 +167,9 @@ function feedbackBlock(player: Player, language: Language): Block | undefined {
   if (!feedback) return undefined;
   if (feedback.kind === 'settling') return { kind: 'feedback', tone: 'info', text: t('settling') };
   if (feedback.kind !== 'remark') {
-    const text = diagnosisOf(player, feedback.failure, language, t(feedback.kind));
+    const written = diagnosisOf(player, feedback.failure, language, '');
+    const found = checklists.current()?.unmetCheckText(feedback.failure, written !== '', language);
+    const text = found ?? (written || t(feedback.kind));
     return { kind: 'feedback', tone: feedback.kind === 'broken' ? 'bad' : 'warn', text };
   }
   const text = textAt(player, at, language);

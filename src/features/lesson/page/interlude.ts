@@ -12,7 +12,8 @@ const objectsIn = (manifest: string): string =>
     .map(([, kind, name]) => `${kind} \`${name}\``)
     .join(', ');
 
-function describe(action: Action, language: Language): string {
+/** An action as the guide's text. */
+export function actionText(action: Action, language: Language): string {
   if (typeof action === 'object' && 'fault' in action)
     return actionLabel({ fault: action.fault, target: [action.target].flat().join(', ') });
   if (typeof action === 'object' && 'traffic' in action) {
@@ -31,10 +32,10 @@ export function interludeOf({ lesson, state, visits }: Player, language: Languag
   if (waiting === 'no' || at < 0 || setup.length === 0) return undefined;
   const t = translate('lesson', language);
   // A challenge's setup is the fault to find.
-  const actions = lesson.isChallenge ? [] : [...new Set(setup.map((action) => describe(action, language)))];
+  const actions = lesson.isChallenge ? [] : [...new Set(setup.map((action) => actionText(action, language)))];
   return {
     id: 'setup',
-    title: t('setup.title'),
+    title: '',
     blocks: [...paragraphs(...actions), { kind: 'feedback', tone: 'info', text: t('waiting') }],
   };
 }

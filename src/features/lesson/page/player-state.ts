@@ -20,16 +20,17 @@ export interface TestsState {
   /** The cluster has changed since. */
   readonly isOutdated?: boolean;
   readonly hasCrashed?: boolean;
+  /** Once the goal is solved, the watched tests' results without the learner's changes. Null stands for a crash. */
+  readonly before?: { readonly session: SessionFile; readonly results: Readonly<Record<number, TestResult | null>> };
 }
 
-/** A failed test whose copy the stage shows. */
+/** A test whose copy the stage shows. Setting a new object plays it again. */
 export interface Watched {
   readonly index: number;
+  readonly session: SessionFile;
   readonly result: TestResult;
-  /** When the test started. */
-  readonly fromUs: number;
-  /** The speed and the terminal tab to return to. */
-  readonly before: { readonly speed: number | 'auto' | 'max'; readonly active: string };
+  /** The stage shows its run in the unchanged cluster instead. */
+  readonly isBefore?: boolean;
 }
 
 export interface PlayerState {
@@ -48,6 +49,10 @@ export interface PlayerState {
   readonly conditions: Judgment['conditions'];
   readonly tests: TestsState;
   readonly watched: Watched | undefined;
+  /** The latest step is a goal that the learner has reached. */
+  readonly isSolved: boolean;
+  /** Applies the goal's manifest, if that differs from the cluster. */
+  readonly apply?: (() => void) | undefined;
   /** The lesson changed since the learner left it, so it started again. */
   readonly restarted: boolean;
   /** The step at which an unfinished lesson was opened again. */
@@ -57,15 +62,20 @@ export interface PlayerState {
 }
 
 /** The part of the state that each step starts with. */
-export const stepStart = { waiting: 'no', stuck: undefined, hints: 0, feedback: undefined } as const;
+export const stepStart = {
+  waiting: 'no',
+  stuck: undefined,
+  hints: 0,
+  feedback: undefined,
+  watched: undefined,
+} as const;
 
 /** The part that stays while the learner looks back at earlier steps. */
-export const taskStart = { conditions: [], tests: { results: [] } } as const;
+export const taskStart = { conditions: [], tests: { results: [] }, isSolved: false } as const;
 
 export const initialState: PlayerState = {
   ...stepStart,
   ...taskStart,
-  watched: undefined,
   at: -1,
   answers: {},
   restarted: false,
@@ -76,3 +86,14 @@ export const initialState: PlayerState = {
 /** What was found changes from frame to frame, but the text doesn't. */
 export const identityOf = (feedback: Feedback | undefined): string | undefined =>
   JSON.stringify(feedback, ['kind', 'index', 'failure', 'step', 'field']);
+
+export function feedbackOf(
+  { broken, remark, isSettling, holds, unmet }: Judgment,
+  asksForCheck: boolean,
+): Feedback | undefined {
+  if (broken) return { kind: 'broken', failure: broken };
+  if (isSettling) return { kind: 'settling' };
+  if (remark >= 0) return { kind: 'remark', index: remark };
+  // The checklist explains a failed test.
+  return asksForCheck && !holds ? { kind: 'unmet', failure: unmet! } : undefined;
+}

@@ -2,7 +2,7 @@ import { createStore } from 'zustand/vanilla';
 import { concealsAt } from '../logic/challenge.ts';
 import { SETUP_TERMINAL } from '../logic/format/session.ts';
 import { isTask, type Step } from '../logic/lesson.ts';
-import { Playthrough, type Judgment, type Visit } from '../logic/playthrough.ts';
+import { Playthrough, type Visit } from '../logic/playthrough.ts';
 import type { Action } from '../logic/schema.ts';
 import { fillAll } from '../logic/values.ts';
 import type { LoadedLesson } from './course/load.ts';
@@ -11,9 +11,9 @@ import { isClusterReady, isOvertaken, isUntouched } from './cluster-start.ts';
 import { viewOf } from './cluster-view.ts';
 import { performQuietly } from './perform.ts';
 import { keepPlace, placeIn, type LessonPlace } from './place.ts';
-import { identityOf, initialState, stepStart, taskStart, type Feedback, type PlayerState } from './player-state.ts';
+import { feedbackOf, identityOf, initialState, stepStart, taskStart, type PlayerState } from './player-state.ts';
 import { LessonSpeed } from './speed.ts';
-import { hasChecklist, loadChecklists } from './task-tests/load.ts';
+import { isGoal, loadChecklists } from './task-tests/load.ts';
 import type { TaskTests } from './task-tests/task-tests.ts';
 import { findUnfinished, openUnfinished, recordUnfinished, type Unfinished } from './unfinished.ts';
 
@@ -213,10 +213,9 @@ export class Player {
     this.update();
   }
 
-  /** Continues the task after a test was watched. The cluster has a new host, which needs its direction again. */
-  endWatching(): void {
-    this.state.setState({ watched: undefined, feedback: undefined });
-    this.speed.stepShown(this.playthrough);
+  /** Plays one of the latest task's tests on the stage. */
+  watch(index: number): void {
+    this.tests?.watch(this.playthrough, index);
   }
 
   /** Performs the whole solution without showing it. */
@@ -226,9 +225,7 @@ export class Player {
 
   /** Rewinds to the start of a step. What happened since stays on the timeline as another branch. */
   async rewindTo(index: number): Promise<void> {
-    const setupUs = this.lesson.session.commands.at(-1)?.atUs ?? 0;
-    // Also undo what was done at that exact moment.
-    const us = Math.max(setupUs, this.visits[index]!.us - 1);
+    const us = this.playthrough.untouchedUs(index);
     this.isRewinding = true;
     try {
       this.store.storyPlayer.over();
@@ -241,7 +238,7 @@ export class Player {
 
   /** Forgets the steps after a time, because another branch has replaced the commands that led to them. */
   forgetAfter(us: number): void {
-    if (this.isRewinding || this.state.getState().watched || us >= (this.visits.at(-1)?.us ?? 0)) return;
+    if (this.isRewinding || us >= (this.visits.at(-1)?.us ?? 0)) return;
     this.returnTo(this.stepAt(us), this.store.playback.getState().nowUs);
   }
 
@@ -255,6 +252,7 @@ export class Player {
   private show(at: number): void {
     if (at === this.playthrough.index) {
       this.store.toPresent();
+      if (this.state.getState().isSolved) return this.state.setState({ ...stepStart, at });
       return this.enter(this.state.getState().answers, this.hasLeft);
     }
     this.state.setState({ ...stepStart, at });
@@ -276,7 +274,7 @@ export class Player {
   /** After a failed download, Check tries again. */
   private loadTests(): void {
     const { index } = this.playthrough;
-    if (this.tests || !this.lesson.steps.slice(index, index + 2).some(hasChecklist)) return;
+    if (this.tests || !this.lesson.steps.slice(index, index + 2).some(isTask)) return;
     void loadChecklists().then((parts) => {
       if (!parts) return;
       this.tests ??= new parts.TaskTests(this.store, this.state, () => this.update());
@@ -287,8 +285,8 @@ export class Player {
 
   private update(): void {
     const state = this.store.playback.getState();
-    const { at, waiting, stuck, watched } = this.state.getState();
-    if (this.isRewinding || this.reopening || (watched && state.seed === this.lesson.session.seed)) return;
+    const { at, waiting, stuck, isSolved } = this.state.getState();
+    if (this.isRewinding || this.reopening) return;
     if (at < 0 && waiting === 'no' && !stuck) {
       if (isOvertaken(this.store, this.lesson.session)) return this.state.setState({ left: true });
       this.done = state.done;
@@ -298,12 +296,14 @@ export class Player {
     if (state.progress) return;
     // The learner undid something, or acted in the past.
     if (state.nowUs < (this.visits.at(-1)?.us ?? 0)) return this.returnTo(this.stepAt(state.nowUs), state.nowUs);
-    if (this.hasLeft && state.done < this.done) return this.returnTo(this.playthrough.index, state.nowUs);
+    const isUnsolved = isSolved && state.nowUs < this.visits.at(-1)!.passedUs!;
+    if (isUnsolved || (this.hasLeft && state.done < this.done))
+      return this.returnTo(this.playthrough.index, state.nowUs);
     this.noticeCommands(state);
     if (isPast(state)) return;
     if (this.isBehind) return this.state.setState({ ...stepStart, at: this.playthrough.index });
     if (waiting !== 'no') this.approach();
-    else if (!stuck && isTask(this.step!)) this.watchTask();
+    else if (!stuck && !isSolved && isTask(this.step!)) this.watchTask();
   }
 
   /** Undo stops 1 µs before a command, which may have been given in the µs in which its step started. */
@@ -323,6 +323,7 @@ export class Player {
     this.pendingSetup -= own;
     if (added <= own) return;
     const changes = isChange({ method: wordsOf(this.store.session.file.commands.at(-1)!.command) });
+    if (this.state.getState().watched) this.state.setState({ watched: undefined });
     this.action = { atUs: nowUs, changes };
     if (changes) {
       this.asksForCheck = false;
@@ -365,23 +366,23 @@ export class Player {
   private watchTask(): void {
     const judgment = this.playthrough.judge(viewOf(this.store));
     // A task doesn't end while the learner is still moving its slider.
-    if (judgment.isDone && !this.store.playback.getState().sliding) return this.next();
+    if (judgment.isDone && !this.store.playback.getState().sliding) return this.complete();
     const { conditions } = judgment;
     if (conditions.join() !== this.state.getState().conditions.join()) this.state.setState({ conditions });
     this.tests?.update(this.playthrough, judgment);
     if (this.action?.changes && this.hasActionEnded()) this.asksForCheck = true;
-    const [before, feedback] = [this.state.getState().feedback, this.feedbackOf(judgment)];
+    const [before, feedback] = [this.state.getState().feedback, feedbackOf(judgment, this.asksForCheck)];
     if (identityOf(feedback) === identityOf(before)) return;
     this.state.setState({ feedback });
     if (feedback?.kind === 'settling') this.speed.skip();
     else if (before?.kind === 'settling') this.speed.settlingEnded(this.playthrough);
   }
 
-  private feedbackOf({ broken, remark, isSettling, holds, unmet }: Judgment): Feedback | undefined {
-    if (broken) return { kind: 'broken', failure: broken };
-    if (isSettling) return { kind: 'settling' };
-    if (remark >= 0) return { kind: 'remark', index: remark };
-    // The checklist explains a failed test.
-    return this.asksForCheck && !holds ? { kind: 'unmet', failure: unmet! } : undefined;
+  /** A goal waits for Next, and plays its first test meanwhile. */
+  private complete(): void {
+    if (!this.tests || !isGoal(this.lesson, this.playthrough.index)) return this.next();
+    this.state.setState({ isSolved: true, feedback: undefined });
+    this.speed.rest();
+    this.watch(0);
   }
 }

@@ -1,13 +1,10 @@
 import { plainText, type Inline, type StepText, type TextBlock } from '../logic/lesson.ts';
-import type { Evidence } from '../logic/conditions/evaluate.ts';
 import type { Failure } from '../logic/playthrough.ts';
 import { fill, type Values } from '../logic/values.ts';
 import type { Images } from '../logic/format/images.ts';
 import { imageBlock } from './image-block.ts';
 import { textIn, type LoadedLesson } from './course/load.ts';
-import { conditionSentence } from './task-tests/condition-sentence.ts';
-import { messageOf } from './task-tests/sentence.ts';
-import { translate, withParticles, type Language } from '../../../app/i18n/index.ts';
+import { withParticles, type Language } from '../../../app/i18n/index.ts';
 import type { Block } from '../../../app/guide/document/model.ts';
 
 /** A step's text in one language, with the values of a run filled in. */
@@ -16,13 +13,11 @@ export class FilledText {
   private readonly values: Values;
   private readonly images: Images;
   private readonly isKorean: boolean;
-  private readonly language: Language;
 
   constructor(lesson: LoadedLesson, index: number, language: Language, values: Values = {}) {
     const text = textIn(lesson, language);
     this.step = text.steps[index]!;
     this.values = values;
-    this.language = language;
     this.images = text.images;
     this.isKorean = text.language === 'ko';
   }
@@ -47,17 +42,10 @@ export class FilledText {
     return this.inline(this.step.title);
   }
 
-  /**
-   * The `otherwise` text of one of this step's conditions. For a `check` that has none, or that fails by an invisible
-   * difference, it's a sentence about what was found, once the `taskTests` text has loaded.
-   */
-  otherwise({ field, index, evidence }: Failure & { readonly evidence?: Evidence }): Inline | undefined {
+  /** The `otherwise` text of one of this step's conditions. */
+  otherwise({ field, index }: Failure): Inline | undefined {
     const text =
       field === 'tests' || field === 'values' || field === 'message' ? undefined : this.step[field][index as number];
-    const sentence =
-      field === 'check' && evidence && conditionSentence(evidence, translate('taskTests', this.language));
-    if (sentence && sentence.text.trim() !== '' && (text ? sentence.role === 'cause' : sentence.role !== 'fallback'))
-      return messageOf(undefined, sentence);
     return text && this.inline(text);
   }
 

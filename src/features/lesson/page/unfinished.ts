@@ -31,10 +31,10 @@ export function findUnfinished(store: Store, lesson: LoadedLesson): Unfinished |
 export function recordUnfinished(store: Store, player: Player): () => void {
   const { lesson, state } = player;
   const record = (): void => {
-    const { at, left, watched } = state.getState();
+    const { at, left } = state.getState();
     const { seed, revision, commands, playheadUs } = store.session.file;
     const { place } = player;
-    const isOwnCluster = !left && !watched && seed === place.seed && !store.playback.getState().progress;
+    const isOwnCluster = !left && seed === place.seed && !store.playback.getState().progress;
     if (at < 0 || !isOwnCluster || !continues(store, lesson) || playheadUs < (place.visits.at(-1)?.us ?? 0)) return;
     const given = lesson.session.commands.length + lesson.steps[0]!.setup.length;
     const isBegun = place.visits.length > 1 || commands.length > given;

@@ -53,7 +53,7 @@ export function usePublishedStep(player: Player, at: number, language: Language)
 
 function needsControls({ lesson }: Player, at: number): boolean {
   const hasButton = lesson.text.steps[at]?.blocks.some((block) => block.kind === 'code' && block.button);
-  return isTask(lesson.steps[at]!) && !lesson.steps[at]!.slider && !hasButton;
+  return isTask(lesson.steps[at]!) && !(lesson.steps[at]!.slider ?? lesson.steps[at]!.manifest) && !hasButton;
 }
 
 const isKnown = (name: string): boolean => !name.includes('{{');
@@ -100,7 +100,7 @@ function usePanel({ lesson }: Player, at: number): void {
     // A question needs the space, unless the task was to read that output.
     const hasOutput =
       wasTyped &&
-      !step?.message &&
+      !(step?.message ?? step?.manifest) &&
       (!step?.choices || previous!.check.some(({ command, output }) => command ?? output));
     if (step && !wasOpen.current && !hasOutput && !types(at)) change({ drawerOpen: false });
   }, [lesson, at]);

@@ -91,6 +91,8 @@ test("a challenge accepts a real fix that isn't its solution, but not a fake one
     ),
   );
   await app.command({ type: 'kubectl', line: `kubectl patch service shop -p '{"spec":{"selector":{"app":"shop"}}}'` });
+  await says('Solved');
+  await pressInLesson('Next');
   await says('Why did the requests fail?');
   await find('tab', 'Network');
   await pressInLesson('Show what was wrong');

@@ -1,4 +1,5 @@
-import { waitFor, within } from '@testing-library/react';
+import { EditorView } from '@codemirror/view';
+import { act, screen, waitFor, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { openApp } from '../../../../tests/harness/app.tsx';
 import { store } from '../../../app/state/index.ts';
@@ -29,6 +30,8 @@ const states = () =>
     .getAllByRole('img')
     .map((icon) => icon.getAttribute('aria-label'));
 
+const results = () => [...screen.getByRole('list', { name: 'Results' }).children].map((row) => row.textContent);
+
 test("a failed test is explained and can be watched, and the learner's cluster stays as it was", async () => {
   const app = await openApp({ hash: `#md=${packText(source)}` });
   const hasMess = (): boolean => store().world.object('configmaps/default/mess') !== undefined;
@@ -41,16 +44,36 @@ test("a failed test is explained and can be watched, and the learner's cluster s
   const { commands } = store().session.file;
   expect(commands).toHaveLength(1);
 
-  await pressInLesson('Watch the test');
-  await says('It is blue');
-  await waitFor(() => expect([hasMess(), store().playback.getState().playheadUs]).toEqual([true, null]));
-  // A reload would open the saved session.
-  await app.finish(store().session.saveNow());
-  expect(await app.finish(store().session.saved.load())).toMatchObject({ commands });
-  await app.user.click(within(lesson()).getByText('Back to your cluster'));
-  await says('Make it blue');
+  await pressInLesson('Watch');
+  await waitFor(
+    () => expect(screen.getByRole('slider', { name: 'Time in the test' })).toHaveAttribute('aria-valuenow', '100'),
+    { interval: 250, timeout: 20_000 },
+  );
+  expect(results()).toEqual(['Yoursred']);
   expect([store().session.file.commands, hasMess(), states()]).toEqual([commands, false, ['Done', 'Failed']]);
+  await app.user.click(screen.getByRole('button', { name: 'Back to your cluster' }));
+  expect(screen.queryByRole('region', { name: 'Test' })).toBeNull();
+});
 
-  await app.command({ type: 'kubectl', line: `patch cm color -p '{"data":{"sky":"blue"}}'` });
+test('a goal is solved in its manifest, and waits for Next with the results before and after', async () => {
+  const fields =
+    'setup: kubectl create cm color --from-literal=sky=red\nwait: [{get: cm/color}]\nmanifest: {objects: [cm/color]}\ncheck:';
+  const app = await openApp({ hash: `#md=${packText(source.replace('check:', fields))}` });
+  const solve = async (): Promise<void> => {
+    await lessonShows('sky: red');
+    const view = EditorView.findFromDOM(screen.getByRole('textbox', { name: "The goal's manifest" }))!;
+    const from = view.state.doc.toString().indexOf('red');
+    act(() => view.dispatch({ changes: { from, to: from + 3, insert: 'blue' } }));
+    await pressInLesson('Apply');
+    await says('Solved');
+  };
+  await solve();
+  await lessonShows('ConfigMap color- sky: red+ sky: blue');
+  await waitFor(() => expect(results()).toEqual(['Beforered', 'Yoursblue']));
+  await app.finish(store().futures.undo());
+  await says('Make it blue');
+  await solve();
+  await pressInLesson('Next');
   await says('Well done');
+  expect(screen.queryByRole('region', { name: 'Test' })).toBeNull();
 });

@@ -1,5 +1,7 @@
 import { textBundle } from '../../../app/i18n/index.ts';
 import type * as curriculum from './en/curriculum.ts';
+import type * as fieldHelp from './en/field-help.ts';
+import type * as goal from './en/goal.ts';
 import type * as graded from './en/graded.ts';
 import type * as initial from './en/initial.ts';
 import type * as lazy from './en/lazy.ts';
@@ -8,7 +10,14 @@ import type * as taskTests from './en/task-tests.ts';
 
 declare module '../../../app/i18n/texts.ts' {
   interface TextOwners {
-    lesson: typeof initial & typeof lazy & typeof lessonEditor & typeof taskTests & typeof graded & typeof curriculum;
+    lesson: typeof initial &
+      typeof lazy &
+      typeof lessonEditor &
+      typeof taskTests &
+      typeof graded &
+      typeof curriculum &
+      typeof goal &
+      typeof fieldHelp;
   }
 }
 
@@ -26,6 +35,16 @@ export const texts = {
 export const taskTestsTexts = textBundle(
   () => import('./en/task-tests.ts'),
   () => import('./ko/task-tests.ts'),
+);
+
+export const goalTexts = textBundle(
+  () => import('./en/goal.ts'),
+  () => import('./ko/goal.ts'),
+);
+
+export const fieldHelpTexts = textBundle(
+  () => import('./en/field-help.ts'),
+  () => import('./ko/field-help.ts'),
 );
 
 export const gradedTexts = textBundle(

@@ -1,4 +1,5 @@
 import { actionOf, describeAction } from '../actions.ts';
+import { findObjects } from '../conditions/objects.ts';
 import { isTask, plainText, type Lesson } from '../lesson.ts';
 import type { Failure } from '../playthrough.ts';
 import { findingAt, say, warning, withGuess, type Finding, type Wording } from '../review/finding.ts';
@@ -83,6 +84,21 @@ function pressButtons(learner: Learner): Finding[] {
   });
 }
 
+function missingFromManifest(learner: Learner): Finding[] {
+  const { step, cluster, playthrough } = learner;
+  const { objects = [], file } = fillAll(step.manifest ?? {}, playthrough.values);
+  const missing = objects.filter((name) => findObjects(cluster.tables, name).length === 0);
+  if (file && learner.fork(cluster.session, playthrough.visits).perform(`test -f ~/${file}`)?.exitCode)
+    missing.push(file);
+  return missing.map((name) =>
+    findingAt(
+      step.lineOf('manifest'),
+      'manifest',
+      say(`\`${name}\` doesn't exist when the step starts`, `단계가 시작될 때 없습니다: \`${name}\``),
+    ),
+  );
+}
+
 function checkTask(learner: Learner): Finding[] {
   const { step } = learner;
   const finding = (field: string, what: Wording): Finding => ({
@@ -92,7 +108,7 @@ function checkTask(learner: Learner): Finding[] {
   const before = learner.judge();
   if (before.broken)
     return [findingOf(learner, before.broken, say("doesn't hold before the solution", '풀이 전부터 거짓입니다'))];
-  const findings = pressButtons(learner);
+  const findings = [...missingFromManifest(learner), ...pressButtons(learner)];
   const obstacle = learner.obstacle();
   const { isSettling, remark } = learner.judge();
   if (before.isDone || !obstacle || (isSettling && step.tests.length === 0))

@@ -1,3 +1,4 @@
+import { splitDocuments, tryYaml } from '../../../../yaml/index.ts';
 import { parseScenario } from '../../../../protocol/index.ts';
 import { isStageSubject } from '../../../../protocol/stage-subjects.ts';
 import { parseTemplate } from '../../../../simulation/apimachinery/jsonpath/parse.ts';
@@ -128,6 +129,18 @@ function checkStructure(steps: readonly Step[], at: number, report: Report): voi
     report('subject', 'unknownSubject', step.subject);
 }
 
+function checkManifest(step: Step, report: Report): void {
+  if (!step.manifest) return;
+  const { objects, text, file } = step.manifest;
+  if (!isTask(step)) report('manifest', 'needs', 'check');
+  if ((objects ?? text ?? file) === undefined) report('manifest', 'noSource', 'objects, text, file');
+  if (file && (objects ?? text) !== undefined) report('manifest.file', 'misplaced', objects ? 'objects' : 'text');
+  for (const part of splitDocuments(text?.replace(/\{\{\w+\}\}/g, 'x') ?? '')) {
+    const result = tryYaml(part.text);
+    if ('error' in result) report('manifest.text', 'invalid', result.error.message);
+  }
+}
+
 const SLOW_SOURCES = ['decision', 'event', 'probe', 'fault', 'message', 'users'] as const;
 
 function checkSlow({ slow = [] }: Step, report: Report): void {
@@ -145,7 +158,16 @@ function checkSlide(steps: readonly Step[], at: number, report: Report): void {
   const step = steps[at]!;
   if (!steps[0]!.slide) report('slide', 'needs', 'slide (## 1)');
   if (steps.findIndex(({ id }) => id === step.id) < at) report('id', 'duplicateId', step.id);
-  for (const field of [...conditionFields, 'tests', 'setup', 'values', 'message', 'slider', 'slow'] as const)
+  for (const field of [
+    ...conditionFields,
+    'tests',
+    'setup',
+    'values',
+    'message',
+    'slider',
+    'manifest',
+    'slow',
+  ] as const)
     if (Object.keys(step[field] ?? {}).length > 0) report(field, 'misplaced', 'slide');
   if ((step.choices ?? []).filter(({ correct }) => correct).length > 1) report('choices', 'choices');
   for (const [index, name] of (step.show ?? []).entries())
@@ -169,6 +191,7 @@ export function stepProblems(steps: readonly Step[], at: number): Problem[] {
   checkStructure(steps, at, report);
   checkConditions(steps, at, report);
   checkSlow(step, report);
+  checkManifest(step, report);
   const { tests, session: _, ...fields } = step;
   for (const [index, test] of tests.entries())
     checkTaskTest(test, `tests[${index}]`, valueNames(steps.slice(0, at + 1)), report);

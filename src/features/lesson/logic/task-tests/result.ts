@@ -1,7 +1,7 @@
-import type { LoggedCommand, SessionFile } from '../../../../protocol/index.ts';
+import type { LoggedCommand, SessionFile, TallyRecord } from '../../../../protocol/index.ts';
 import type { StoredValue } from '../conditions/near-miss.ts';
 import type { Reading } from '../conditions/view.ts';
-import type { TaskTest, Test } from '../schema.ts';
+import type { Action, TaskTest, Test } from '../schema.ts';
 import type { Values } from '../values.ts';
 
 /** What a test needs of its lesson. */
@@ -9,6 +9,8 @@ export interface TestSetting {
   readonly values: Values;
   /** When the lesson started. */
   readonly startUs: number;
+  /** The test goes on after a `keep` condition has failed, to measure all of the damage. */
+  readonly runsToEnd?: boolean;
 }
 
 /** The input of the `task-tests` job: to get a number of copies ready, or to run a test. */
@@ -48,13 +50,29 @@ export interface TestFailure {
   readonly found: string;
 }
 
+/** What happened in one step of a test. */
+export interface StepRecord {
+  readonly fromUs: number;
+  readonly endUs: number;
+  /** What it did, with the values filled in, and the end of what that printed. */
+  readonly action?: Action;
+  readonly output?: string;
+}
+
 /** The result of one test. It is plain data, so that it can be sent between threads. */
 export interface TestResult {
   /** Undefined if the test passed. */
   readonly failure: TestFailure | undefined;
-  /** What the test added to the session of its copy, and when it ended. With these, it can be replayed. */
+  /** What the test added to the session of its copy, and when it ran. With these, it can be replayed. */
   readonly commands: readonly LoggedCommand[];
+  readonly fromUs: number;
   readonly endUs: number;
+  /** The steps that were started. */
+  readonly steps: readonly StepRecord[];
+  /** The highest value that each `keep` step with `atMost` has read, by its position. */
+  readonly peaks: Readonly<Record<number, number>>;
+  /** How the users' requests ended during the test. */
+  readonly requests: readonly Pick<TallyRecord, 'atUs' | 'answered' | 'failed'>[];
 }
 
 /** The results of a task's tests, in their order, on copies of the cluster as it was at `atUs`. */

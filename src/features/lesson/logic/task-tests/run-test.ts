@@ -10,7 +10,7 @@ import { LessonCluster } from '../lesson-cluster.ts';
 import type { Action, Query, TaskTest, Test, TestStep } from '../schema.ts';
 import { perform, type Script, type ScriptTarget, waitUntil } from '../script.ts';
 import { durationUs, fill, fillAll, type Values } from '../values.ts';
-import type { Mismatch, TestFailure, TestResult, TestRun, TestSetting } from './result.ts';
+import type { Mismatch, StepRecord, TestFailure, TestResult, TestRun, TestSetting } from './result.ts';
 import { settleWork } from './settle-work.ts';
 
 /** The pause before a command with `within` is tried again. */
@@ -27,10 +27,21 @@ type Expected = Pick<CommandStep, 'output' | 'exitCode' | 'fails'>;
 export function runTest(test: TaskTest, copy: LessonCluster, setting: TestSetting): TestResult {
   settleWork(copy);
   const logged = copy.session.commands.length;
-  const script = new Tester(copy, setting).run(test.steps);
+  const tester = new Tester(copy, setting);
+  const script = tester.run(test.steps);
   let next = script.next();
   for (; !next.done; next = script.next()) copy.advance(next.value);
-  return { failure: next.value, commands: copy.session.commands.slice(logged), endUs: copy.nowUs };
+  const { fromUs, steps, peaks } = tester;
+  const requests = copy.tallies(fromUs).map(({ atUs, answered, failed }) => ({ atUs, answered, failed }));
+  return {
+    failure: next.value,
+    commands: copy.session.commands.slice(logged),
+    fromUs,
+    endUs: copy.nowUs,
+    steps,
+    peaks,
+    requests,
+  };
 }
 
 /** Runs each test in its own replay of a session, until one fails. */
@@ -48,11 +59,14 @@ function isExpected({ output, exitCode, fails }: Expected, result: CommandResult
 }
 
 class Tester {
+  readonly fromUs: number;
+  readonly steps: StepRecord[] = [];
+  readonly peaks: Record<number, number> = {};
   private readonly copy: LessonCluster;
   private readonly target: ScriptTarget;
   private readonly timers: Timers = new Map();
   private readonly startUs: number;
-  private readonly fromUs: number;
+  private readonly runsToEnd: boolean;
   private values: Values;
   /** The position of the current step, and when it started. */
   private at = 0;
@@ -60,9 +74,13 @@ class Tester {
   /** The `keep` conditions so far, by the position of their step. */
   private readonly kept = new Map<number, Test>();
   private failure: TestFailure | undefined;
+  /** The first failure of a `keep` condition in a test that runs to its end. */
+  private broken: TestFailure | undefined;
   private call: Call = {};
+  private performed: Pick<StepRecord, 'action' | 'output'> = {};
 
-  constructor(copy: LessonCluster, { values, startUs }: TestSetting) {
+  constructor(copy: LessonCluster, { values, startUs, runsToEnd = false }: TestSetting) {
+    this.runsToEnd = runsToEnd;
     this.copy = copy;
     this.values = values;
     this.startUs = startUs;
@@ -83,11 +101,12 @@ class Tester {
     this.copy.start(RESET_NAMESPACE, SETUP_TERMINAL);
     yield 1_000;
     for (const [at, step] of steps.entries()) {
-      [this.at, this.stepUs] = [at, this.copy.nowUs];
+      [this.at, this.stepUs, this.performed] = [at, this.copy.nowUs, {}];
       yield* this.step(step);
+      this.steps.push({ fromUs: this.stepUs, endUs: this.copy.nowUs, ...this.performed });
       if (this.hasFailed()) break;
     }
-    return this.failure;
+    return this.broken ?? this.failure;
   }
 
   private *step(step: TestStep): Script<void> {
@@ -108,6 +127,7 @@ class Tester {
       const hasEnded = yield* perform(this.target, action, () => this.hasFailed());
       const { result } = this.call;
       const text = plainOutput(`${result?.stdout ?? ''}${result?.stderr ?? ''}`).trimEnd();
+      this.performed = { action, output: text.slice(-MAX_OUTPUT) };
       const wanted = { ...expected, output: expected.output && fill(expected.output, this.values) };
       if (this.failure || isExpected(wanted, hasEnded ? result : undefined, text)) return;
       if (this.copy.nowUs - this.stepUs >= limitUs) {
@@ -150,23 +170,17 @@ class Tester {
   }
 
   private require(condition: Test, at: number): void {
-    const { holds, found } = evaluate(condition, this.context, this.timers);
-    if (!holds) this.fail(at, this.mismatchOf(condition, false), found);
-  }
-
-  /** Finds the first query in a combination that doesn't give the result that it should. */
-  private mismatchOf(test: Test, isNegated: boolean): Mismatch {
-    if (test.not) return this.mismatchOf(test.not, !isNegated);
-    const parts = test.any ?? test.all;
-    const isWrong = (part: Test): boolean => evaluate(part, this.context, this.timers).holds === isNegated;
-    const part = parts?.find(isWrong) ?? parts?.[0];
-    if (part) return this.mismatchOf(part, isNegated);
-    const condition = fillAll(test, this.values);
-    return { condition, isNegated, reading: parts ? { count: 0 } : read(condition, this.context) };
+    const { holds, found, evidence } = evaluate(condition, this.context, this.timers);
+    if (!holds) this.fail(at, evidence, found);
+    const value = Number(evidence.reading.value);
+    if (this.kept.has(at) && condition.atMost !== undefined && value > (this.peaks[at] ?? -Infinity))
+      this.peaks[at] = value;
   }
 
   private fail(at: number, mismatch: Mismatch, found: string): void {
-    this.failure ??= { at, values: this.values, mismatch, found };
+    const failure = { at, values: this.values, mismatch, found };
+    if (this.runsToEnd && this.kept.has(at)) this.broken ??= failure;
+    else this.failure ??= failure;
   }
 
   private get context(): Context {

@@ -12,7 +12,7 @@ import { isTask, plainText } from '../../logic/lesson.ts';
 import type { Test } from '../../logic/schema.ts';
 import { taskTestsTexts } from '../../text/index.ts';
 import { Criteria } from '../graded/Criteria.tsx';
-import { FilledText } from '../text.ts';
+import { unmetCheckText } from './unmet-check.ts';
 import { commandSentence, type Wanted } from './command-sentence.ts';
 import { conditionSentence } from './condition-sentence.ts';
 import { TestFailureView } from './FailedTest.tsx';
@@ -112,11 +112,11 @@ const diagnosis = 'sky of cm/a differs from blue in uppercase and lowercase lett
 test("an invisible difference replaces the `otherwise` text of a lesson's condition", () => {
   const lesson = lessonFrom(webLesson(['Task', check], ['End']));
   const learner = new Learner(lesson, () => undefined);
-  const message = () => plainText(new FilledText(lesson, 0, 'en').otherwise(learner.obstacle()!)!);
+  const message = () => unmetCheckText(learner.obstacle()!, true, 'en');
   learner.next();
-  expect(message()).toBe('Restart it.');
+  expect(message()).toBeUndefined();
   learner.perform(mistake);
-  expect(message()).toBe(diagnosis);
+  expect(plainText(message()!)).toBe(diagnosis);
 });
 
 test("a graded task's condition says what it found", () => {

@@ -1,5 +1,6 @@
-import { checklistBlocks } from './Checklist.tsx';
+import { manifestBlock, solvedStep } from '../goal/blocks.tsx';
+import { checklistBlock, failureBlock } from './Checklist.tsx';
 import { TaskTests } from './task-tests.ts';
-import { WatchedTest } from './WatchedTest.tsx';
+import { unmetCheckText } from './unmet-check.ts';
 
-export const parts = { checklistBlocks, TaskTests, WatchedTest };
+export const parts = { checklistBlock, failureBlock, manifestBlock, solvedStep, TaskTests, unmetCheckText };

@@ -59,11 +59,11 @@ export class TaskTests {
   }
 
   /** Call this with each judgment of a task. */
-  update(playthrough: Playthrough, { holds, needsTests }: Judgment): void {
+  update(playthrough: Playthrough, { holds, isSettling, needsTests }: Judgment): void {
     const { length } = playthrough.lesson.steps[playthrough.index]!.tests;
     if (length === 0) return;
     const hasChanged = this.hasChanged();
-    if (hasChanged || !holds || playthrough.visits.at(-1)!.acted) this.isUntouched = false;
+    if (hasChanged || !(holds || isSettling) || playthrough.visits.at(-1)!.acted) this.isUntouched = false;
     if (hasChanged) playthrough.retestAt(this.store.playback.getState().nowUs + TEST_DELAY_US);
     if (hasChanged || !holds) this.supersede();
     else if (needsTests && !this.isUntouched && this.state.running === undefined && !this.state.hasCrashed)
@@ -78,6 +78,33 @@ export class TaskTests {
     this.isUntouched = false;
     playthrough.retestAt(0);
     this.supersede();
+  }
+
+  /** Plays a test that has ended. For a solved goal, it also runs the test without the learner's changes. */
+  watch(playthrough: Playthrough, index: number): void {
+    const { session, results, before } = this.state;
+    if (!session || !results[index]) return;
+    if (this.player.getState().isSolved && !before?.results[index]) void this.runUnchanged(playthrough, index);
+    this.player.setState({ watched: { index, session, result: results[index] } });
+  }
+
+  private async runUnchanged(playthrough: Playthrough, index: number): Promise<void> {
+    const { runs } = this;
+    const { lesson, values, index: at } = playthrough;
+    const { before = { session: copyOf(this.store, playthrough.untouchedUs(at)), results: {} } } = this.state;
+    this.show({ ...this.state, before });
+    const setting = { values, startUs: lesson.session.playheadUs, runsToEnd: true };
+    let result: TestResult | null | undefined;
+    while (result === undefined) {
+      const outcome = await this.runner.run({
+        session: before.session,
+        test: lesson.steps[at]!.tests[index]!,
+        setting,
+      });
+      if (runs !== this.runs) return;
+      result = 'result' in outcome ? outcome.result.result : null;
+    }
+    this.show({ ...this.state, before: { ...before, results: { ...this.state.before?.results, [index]: result } } });
   }
 
   /** Forgets the results, for another step or after a rewind. */

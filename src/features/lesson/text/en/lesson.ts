@@ -13,7 +13,6 @@ export const lesson = {
   restarted: 'This lesson has changed since you left it, so it starts from the beginning.',
   waiting: 'Watch the cluster. The lesson continues by itself.',
   setup: {
-    title: 'The lesson is changing the cluster',
     apply: 'Applying {{objects}}',
     traffic: 'Requests per second to {{name}}: {{rate}}',
   },
@@ -22,6 +21,7 @@ export const lesson = {
   solution: 'Show the solution',
   openTerminal: 'Open the terminal',
   apply: 'Apply',
+  replace: 'Replace',
   edit: 'Edit',
   story: 'Watch it step by step',
   compare: 'Open the comparison',

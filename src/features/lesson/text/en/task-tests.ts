@@ -1,13 +1,5 @@
-/** A task's checklist and its tests. */
+/** Why a test or a condition failed. */
 export const taskTests = {
-  goal: 'Goal',
-  states: { open: 'To do', checking: 'Checking', met: 'Done', failed: 'Failed' },
-  conditions: 'The cluster is as the task describes',
-  otherConditions: 'Everything else that the task asks for',
-  test: '(test)',
-  running: 'Running test {{current}} of {{total}} on a copy of your cluster…',
-  crashed: "The tests couldn't finish. Select Check to try again.",
-  outdated: 'From the last run. The tests will run again.',
   subject: {
     field: '{{field}} of {{object}}',
     entry: '{{key}} in the {{kind}} {{name}}',
@@ -121,11 +113,4 @@ export const taskTests = {
   within: 'within {{duration}}',
   lasting: 'for {{duration}}',
   throughout: 'throughout the test',
-  watch: 'Watch the test',
-  label: 'Failed test',
-  copy: "The stage shows the test's copy. Your own cluster is paused and unchanged.",
-  actions: 'What the test did',
-  fails: 'The test fails',
-  again: 'Replay',
-  back: 'Back to your cluster',
 } as const;

@@ -15,7 +15,6 @@ export const lesson: Translation<typeof english> = {
   restarted: '그동안 레슨 내용이 바뀌어 처음부터 다시 시작합니다.',
   waiting: '클러스터를 지켜보세요. 레슨은 자동으로 이어집니다.',
   setup: {
-    title: '레슨이 클러스터를 변경하고 있습니다',
     apply: '{{objects}} 적용',
     traffic: '{{name}}에 보내는 초당 요청 수: {{rate}}',
   },
@@ -24,6 +23,7 @@ export const lesson: Translation<typeof english> = {
   solution: '정답 보기',
   openTerminal: '터미널 열기',
   apply: '적용',
+  replace: '교체',
   edit: '편집',
   story: '단계별로 보기',
   compare: '비교 화면 열기',

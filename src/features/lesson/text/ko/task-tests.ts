@@ -2,14 +2,6 @@ import type { taskTests as english } from '../en/task-tests.ts';
 import type { Translation } from '../../../../app/i18n/translation.ts';
 
 export const taskTests: Translation<typeof english> = {
-  goal: '목표',
-  states: { open: '미완료', checking: '확인 중', met: '완료', failed: '실패' },
-  conditions: '클러스터가 과제에서 설명한 상태',
-  otherConditions: '과제의 나머지 조건',
-  test: '(테스트)',
-  running: '클러스터 복사본에서 테스트 실행 중({{current}}/{{total}})…',
-  crashed: '테스트를 끝내지 못했습니다. 확인 버튼을 눌러 다시 시도하세요.',
-  outdated: '이전 실행 결과입니다. 테스트는 다시 실행됩니다.',
   subject: {
     field: '{{object}}의 {{field}} 값',
     entry: '{{kind}} {{name}}의 {{key}} 값',
@@ -123,11 +115,4 @@ export const taskTests: Translation<typeof english> = {
   within: '{{duration}} 이내',
   lasting: '{{duration}} 동안',
   throughout: '테스트 내내',
-  watch: '테스트 보기',
-  label: '실패한 테스트',
-  copy: '지금 보이는 것은 테스트용 복사본입니다. 내 클러스터는 그대로 일시 정지되어 있습니다.',
-  actions: '테스트가 한 일',
-  fails: '테스트 실패',
-  again: '다시 재생',
-  back: '내 클러스터로 돌아가기',
 };

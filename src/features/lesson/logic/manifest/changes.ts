@@ -1,0 +1,50 @@
+import type { Change, ObjectRecord, WireChange } from '../../../../protocol/index.ts';
+import { differences, fieldOf, merged } from './differences.ts';
+import { editable, yamlOf } from './editable.ts';
+
+export interface ChangedObject {
+  /** Such as `Deployment shop`. */
+  readonly name: string;
+  readonly change: 'created' | 'changed' | 'deleted';
+  /** YAML, with `+ ` or `- ` before each line. */
+  readonly lines: readonly string[];
+}
+
+type Stored = ObjectRecord['object'] | undefined;
+
+const objectOf = (record: WireChange['after']): Stored => (record as ObjectRecord | null)?.object;
+
+const fieldsOf = (object: Stored): object | undefined =>
+  object && !object.metadata.deletionTimestamp ? editable(object) : undefined;
+
+const linesOf = (before: unknown, after: unknown): string[] =>
+  differences(before, after).flatMap(({ path, ...sides }) => {
+    const signed = (sign: string, value: unknown): string[] => {
+      if (value === undefined) return [];
+      const text = yamlOf(path.at(-1)!.startsWith('[') ? [value] : { [fieldOf(path)]: value });
+      return text.split('\n').map((line) => `${sign} ${line}`);
+    };
+    return [...signed('-', sides.before), ...signed('+', sides.after)];
+  });
+
+/** The net effect of the user's own writes, without what controllers changed in between. */
+export function changedObjects(changes: readonly (Change | WireChange)[]): ChangedObject[] {
+  const objects = new Map<string, { name: string; before: unknown; after: unknown }>();
+  for (const change of changes) {
+    if (!change.isByUser || change.table !== 'objects' || !('before' in change)) continue;
+    const [from, to] = [objectOf(change.before), objectOf(change.after)];
+    const { kind, metadata } = (to ?? from)!;
+    const { before, after } = objects.get(change.key) ?? { before: fieldsOf(from), after: fieldsOf(from) };
+    objects.set(change.key, {
+      name: `${kind} ${metadata.name}`,
+      before,
+      after: merged(fieldsOf(from), fieldsOf(to), after),
+    });
+  }
+  return [...objects.values()].flatMap(({ name, before, after }): ChangedObject | [] => {
+    if (!before || !after) return before === after ? [] : { name, change: after ? 'created' : 'deleted', lines: [] };
+    // A Job that was created again has new generated labels.
+    const lines = linesOf(before, after).filter((line) => !line.includes('controller-uid: '));
+    return lines.length === 0 ? [] : { name, change: 'changed', lines };
+  });
+}

@@ -1,0 +1,52 @@
+import { matchesText } from '../conditions/history.ts';
+import type { TaskTest, TestStep } from '../schema.ts';
+import type { TestResult } from './result.ts';
+
+/** What a run of a test measured. */
+export type Measurement =
+  | { readonly kind: 'requests' }
+  | { readonly kind: 'output'; readonly line: string }
+  /** The time from the test's last action until its condition was true, or until it gave up. */
+  | { readonly kind: 'time'; readonly us: number }
+  | { readonly kind: 'peak'; readonly field: string; readonly value: number }
+  | { readonly kind: 'verdict' };
+
+/** A shorter wait only allows for delays, and isn't what the test is about. */
+const MIN_MEASURED_US = 20_000_000;
+
+const countsRequests = (step: TestStep): boolean => JSON.stringify(step).includes('"users":');
+
+/**
+ * The step at which runs of a test are compared: the one that counts requests if any failed, or else where a run
+ * failed, or else the last one that checks anything.
+ */
+export function decidingStep({ steps }: TaskTest, runs: readonly TestResult[]): number {
+  const counting = steps.findIndex(countsRequests);
+  if (
+    counting >= 0 &&
+    runs.some((run) => run.failure && run.steps[counting] && run.requests.some(({ failed }) => failed > 0))
+  )
+    return counting;
+  const failed = runs.flatMap(({ failure }) => failure?.at ?? []);
+  if (failed.length > 0) return Math.min(...failed);
+  return steps.findLastIndex(
+    (step) => typeof step === 'object' && ['run', 'expect', 'keep'].some((key) => key in step),
+  );
+}
+
+export function measurementOf(test: TaskTest, at: number, result: TestResult): Measurement {
+  const [step, record] = [test.steps[at], result.steps[at]];
+  if (!step || !record || typeof step === 'string') return { kind: 'verdict' };
+  if (countsRequests(step)) return { kind: 'requests' };
+  const field = 'keep' in step && /(\w+)\}$/.exec(step.keep.jsonpath ?? '')?.[1];
+  if (field && result.peaks[at] !== undefined) return { kind: 'peak', field, value: result.peaks[at] };
+  if ('run' in step) {
+    const lines = (record.output ?? '').split('\n').filter((line) => /\w/.test(line) && !/ exit code \d+$/.test(line));
+    // A wrong answer is easiest to compare on the line that starts like the right one.
+    const patterns = step.output === undefined ? [] : [step.output, step.output.split(' ')[0]!];
+    const line = patterns.flatMap((pattern) => lines.filter((one) => matchesText(pattern, one)))[0] ?? lines.at(-1);
+    return line === undefined ? { kind: 'verdict' } : { kind: 'output', line };
+  }
+  const us = record.endUs - (result.commands.findLast(({ atUs }) => atUs <= record.fromUs)?.atUs ?? result.fromUs);
+  return 'expect' in step && step.within && us >= MIN_MEASURED_US ? { kind: 'time', us } : { kind: 'verdict' };
+}

@@ -1,0 +1,43 @@
+import { useEffect, useState } from 'react';
+import { useTexts } from '../../../../app/i18n/index.ts';
+import type { FieldPlace } from '../../../../app/panels/manifest/place.ts';
+import { store } from '../../../../app/state/index.ts';
+
+/** The first sentence about a field in the API's schema, which is in English. */
+function useDescription(place: FieldPlace | undefined): string {
+  const question = place ? [place.apiVersion, place.kind, ...place.path, place.key].join('\n') : '';
+  const [answer, setAnswer] = useState({ question: '', text: '' });
+  useEffect(() => {
+    if (question === '') return;
+    const [apiVersion = '', kind = '', ...path] = question.split('\n');
+    store()
+      .session.ask({ about: 'schema', apiVersion, kind, path })
+      .then(({ description }) => setAnswer({ question, text: description.split(/(?<=\.)\s+(?=[A-Z])/)[0]! }))
+      .catch(() => undefined);
+  }, [question]);
+  return answer.question === question ? answer.text : '';
+}
+
+/** One line about the field under the cursor. */
+export function FieldHelp({ place }: { readonly place: FieldPlace | undefined }) {
+  const { t } = useTexts('goal');
+  const description = useDescription(place);
+  const texts = new Map<string, string>(Object.entries(useTexts('fieldHelp').t('fields', { returnObjects: true })));
+  const parent = place?.path.at(-1) ?? 'root';
+  // The key of a label or a ConfigMap has no description, and may look like a field.
+  const name = /^(data|stringData|labels|matchLabels|nodeSelector)$/.test(parent) ? parent : place?.key;
+  const help =
+    [`${place?.kind}/${name}`, `${parent}/${name}`, `${name}`].map((key) => texts.get(key)).find(Boolean) ??
+    description;
+  return (
+    <p className="goal-manifest__help" title={help}>
+      {help === '' ? (
+        t('manifest.help')
+      ) : (
+        <>
+          <code>{name}</code>: {help}
+        </>
+      )}
+    </p>
+  );
+}

@@ -1,0 +1,113 @@
+import type { Extension } from '@codemirror/state';
+import { Decoration, EditorView } from '@codemirror/view';
+import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
+import type { Action } from '../../../../app/guide/document/model.ts';
+import { translate, useTexts } from '../../../../app/i18n/index.ts';
+import { foldRanges } from '../../../../app/panels/folds.ts';
+import { assist, placeIn } from '../../../../app/panels/manifest/assist.ts';
+import type { FieldPlace } from '../../../../app/panels/manifest/place.ts';
+import { useManifest } from '../../../../app/panels/manifest/useManifest.ts';
+import { YamlEditor } from '../../../../app/panels/YamlEditor.tsx';
+import type { GoalManifest } from '../../logic/schema.ts';
+import type { Player } from '../player.ts';
+import { Examples } from './Examples.tsx';
+import { FieldHelp } from './FieldHelp.tsx';
+import { foldedRanges } from './folded-lines.ts';
+import { indentation } from './indentation.ts';
+import { useGoalDraft } from './useGoalDraft.ts';
+
+interface GoalEditorProps {
+  readonly player: Player;
+  readonly manifest: GoalManifest;
+  readonly hint: Action | undefined;
+}
+
+const changedLine = Decoration.line({ class: 'cm-changedLine' });
+
+function extensionsOf(
+  { fields }: GoalManifest,
+  original: () => string,
+  onPlace: (place: FieldPlace | undefined) => void,
+): Extension {
+  return [
+    assist,
+    indentation,
+    foldRanges(
+      (text) => foldedRanges(text, fields, original()),
+      (count) => translate('goal')('manifest.folded', { count }),
+    ),
+    EditorView.decorations.compute(['doc'], ({ doc }) => {
+      const known = new Set(original().split('\n'));
+      const lines = Array.from({ length: doc.lines }, (_, at) => doc.line(at + 1));
+      return Decoration.set(lines.flatMap(({ text, from }) => (known.has(text) ? [] : changedLine.range(from))));
+    }),
+    EditorView.updateListener.of(({ state, selectionSet }) => {
+      if (selectionSet) onPlace(placeIn(state, state.doc.lineAt(state.selection.main.head).to));
+    }),
+  ];
+}
+
+/** A goal's manifest in the guide. It gives the player the action for the guide's Apply button. */
+export function GoalEditor({ player, manifest, hint }: GoalEditorProps) {
+  const { t } = useTexts('goal');
+  const id = JSON.stringify([player.lesson.session.seed, player.step!.id]);
+  const { draft, text, base, conflicts, drift, isPending } = useGoalDraft(manifest, id);
+  const { run, outcome, problems, isAnswered, busy } = useManifest(text);
+  const [place, setPlace] = useState<FieldPlace>();
+  const [extensions] = useState(() => extensionsOf(manifest, () => draft.original, setPlace));
+  const [isReported, setReported] = useState(false);
+  const box = useRef<HTMLDivElement>(null);
+  const apply = (): void => void draft.apply(run).then(() => setReported(true));
+  const onApply = useEffectEvent(apply);
+  useEffect(() => {
+    player.state.setState({ apply: isPending ? () => onApply() : undefined });
+    return () => player.state.setState({ apply: undefined });
+  }, [player, isPending]);
+  useEffect(() => setReported(false), [place]);
+  // What is still missing from the starting text is the task, and not a mistake.
+  const isJudged = isAnswered || text !== base;
+  const marked = useMemo(() => problems.filter(({ line }) => isJudged && line !== undefined), [problems, isJudged]);
+  const error =
+    isAnswered && !busy && outcome?.exitCode ? problems.map(({ message }) => message).join('\n') || outcome.stderr : '';
+  const overwritten = [...new Set([...conflicts, ...drift])];
+  return (
+    <div ref={box} className="goal-manifest__box">
+      <p className="goal-manifest__bar">
+        <strong>{manifest.file ?? t('manifest.title')}</strong>
+        {hint && (
+          <button type="button" className="link" onClick={hint.run}>
+            {hint.label}
+          </button>
+        )}
+        <Examples player={player} beside={box} />
+        <button type="button" className="link" title={t('manifest.resets')} onClick={() => void draft.reset()}>
+          {t('manifest.reset')}
+        </button>
+      </p>
+      <YamlEditor
+        label={t('manifest.label')}
+        text={text}
+        problems={marked}
+        onChange={(next) => draft.edit(next)}
+        onSubmit={apply}
+        extensions={extensions}
+      />
+      {overwritten.length > 0 && (
+        <p className="guide__feedback guide__feedback--warn" role="alert">
+          {t(conflicts.length > 0 ? 'manifest.conflict' : 'manifest.drift', { names: overwritten.join(', ') })}
+        </p>
+      )}
+      {error !== '' ? (
+        <p className="goal-manifest__error" role="alert" tabIndex={0}>
+          {error.trim()}
+        </p>
+      ) : isReported && outcome?.exitCode === 0 ? (
+        <p className="goal-manifest__help" role="status">
+          <samp>{outcome.stdout.trim()}</samp>
+        </p>
+      ) : (
+        <FieldHelp place={place} />
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,61 @@
+import { Fragment, useState } from 'react';
+import type { Action, Block, GuideStep } from '../../../../app/guide/document/model.ts';
+import { translate, useTexts, type Language } from '../../../../app/i18n/index.ts';
+import { store } from '../../../../app/state/index.ts';
+import { lazy } from '../../../../app/ui/lazy.tsx';
+import { changedObjects } from '../../logic/manifest/changes.ts';
+import { fillAll } from '../../logic/values.ts';
+import { fieldHelpTexts } from '../../text/index.ts';
+import { textAt } from '../document.ts';
+import type { Player } from '../player.ts';
+import { checklistBlock } from '../task-tests/Checklist.tsx';
+import './goal.css';
+
+const GoalEditor = lazy(() => import('./GoalEditor.tsx').then((module) => module.GoalEditor), {
+  needs: [fieldHelpTexts],
+});
+
+/** The editor has its room before its code has loaded. */
+export function manifestBlock(player: Player, hint: Action | undefined): Block {
+  const { id, manifest } = player.step!;
+  const content = (
+    <div className="goal-manifest" data-control>
+      <GoalEditor key={id} player={player} manifest={fillAll(manifest!, player.visits.at(-1)!.values)} hint={hint} />
+    </div>
+  );
+  return { kind: 'figure', content };
+}
+
+function Changes({ player }: { readonly player: Player }) {
+  const { t } = useTexts('goal');
+  const [objects] = useState(() => changedObjects(store().world.between(player.visits.at(-1)!.us, Infinity)));
+  if (objects.length === 0) return null;
+  return (
+    <div className="goal-changes" data-wide={player.step!.manifest && ''}>
+      <strong>{t('changes.title')}</strong>
+      <pre>
+        {objects.map(({ name, change, lines }, index) => (
+          <Fragment key={index}>
+            <b>{t(`changes.${change}`, { name })}</b>
+            {lines.map((line, at) => (line.startsWith('+') ? <ins key={at}>{line}</ins> : <del key={at}>{line}</del>))}
+          </Fragment>
+        ))}
+      </pre>
+    </div>
+  );
+}
+
+/** What the guide shows once a goal is reached, until the learner goes on. */
+export function solvedStep(player: Player, language: Language): GuideStep {
+  const { at } = player.state.getState();
+  const text = textAt(player, at, language);
+  return {
+    id: `${at} solved`,
+    title: translate('goal', language)('solved'),
+    blocks: [
+      { kind: 'verdict', correct: true, text: text.plain(text.step.title) },
+      checklistBlock(player, true),
+      { kind: 'figure', content: <Changes player={player} /> },
+    ],
+  };
+}

@@ -1,0 +1,51 @@
+import { placeAt } from '../../../../app/panels/manifest/place.ts';
+import type { Range } from '../../../../yaml/index.ts';
+
+/** Finding each line's field takes quadratic time, so a longer text isn't folded. */
+const MAX_LINES = 400;
+
+interface Line extends Range {
+  readonly text: string;
+  /** Such as `.spec.template.metadata.`. */
+  readonly path: string;
+}
+
+function linesOf(text: string): Line[] {
+  return [...text.matchAll(/^.*$/gm)].map(({ 0: line, index }) => {
+    const place = placeAt(text, index + line.length);
+    const path = place ? `.${[...place.path, place.key].join('.')}.` : '';
+    return { from: index, to: index + line.length, text: line, path };
+  });
+}
+
+/** An item's dash is deeper than its list's key, and less deep than the item's other fields. */
+const depthOf = ({ text }: Line): number => text.search(/\S|$/) + (/^\s*- /.test(text) ? 1 : 0);
+
+/**
+ * The ranges of a manifest to fold. What stays is `kind`, the named fields, the lines that `original` doesn't have,
+ * and the lines that contain any of these. With several objects, their names stay too.
+ */
+export function foldedRanges(text: string, fields: readonly string[] | undefined, original: string): Range[] {
+  if (!fields || text.split('\n').length > MAX_LINES) return [];
+  const lines = linesOf(text);
+  const known = new Set(linesOf(original).map((line) => line.path + line.text));
+  const hasSeveral = /^---/m.test(text);
+  const isShown = lines.map(
+    (line, at) =>
+      at === 0 ||
+      /^(kind:|---|\s*#)/.test(line.text) ||
+      (hasSeveral && (line.path === '.metadata.name.' || line.text.startsWith('metadata:'))) ||
+      !known.has(line.path + line.text) ||
+      fields.some((field) => line.path.includes(`.${field}.`)),
+  );
+  let depth = 0;
+  for (let at = lines.length - 1; at >= 0; at--) {
+    isShown[at] ||= depthOf(lines[at]!) < depth;
+    if (isShown[at] && lines[at]!.text.trim() !== '') depth = depthOf(lines[at]!);
+  }
+  return lines.flatMap((line, at) => {
+    if (!isShown[at] || isShown[at + 1] !== false) return [];
+    const next = isShown.indexOf(true, at + 1);
+    return { from: line.to, to: next < 0 ? text.length : lines[next - 1]!.to };
+  });
+}

@@ -1,0 +1,19 @@
+import { indentService } from '@codemirror/language';
+import type { Extension } from '@codemirror/state';
+import { EditorView } from '@codemirror/view';
+
+/** Indents the line after a key without a value, and all lines of a pasted example like its first one. */
+export const indentation: Extension = [
+  indentService.of((context, position) => {
+    if (context.simulatedBreak !== position) return undefined;
+    const lead = /^([ -]*)[\w./-]+: *$/.exec(context.lineAt(position, -1).text)?.[1];
+    return lead === undefined ? undefined : lead.length + context.unit;
+  }),
+  EditorView.clipboardInputFilter.of((text, { doc, selection }) => {
+    const { from } = selection.main;
+    const lead = doc.sliceString(doc.lineAt(from).from, from);
+    // Lines that were copied from the manifest itself already have their indentation.
+    const isOutdented = /^\S/.test(text) && !doc.toString().includes(text);
+    return isOutdented && lead.trim() === '' ? text.replace(/\n(?=.)/g, `\n${lead}`) : text;
+  }),
+];
