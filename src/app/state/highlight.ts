@@ -7,6 +7,8 @@ export interface HighlightState {
   readonly hovered: string | null;
   /** What the guide's step is about, as kubectl names it: `configmap/greeting`, or `configmap` for all of them. */
   readonly shown: readonly string[];
+  /** What happened before this time doesn't count for the guide's step, so the History view starts here. */
+  readonly sinceUs?: number | undefined;
   /** The time that a recording covers. Charts show it instead of the latest events. */
   readonly period?: { readonly fromUs: number; readonly toUs: number };
 }

@@ -21,20 +21,21 @@ export interface Snapshot extends Pick<Store, 'world' | 'marks' | 'messages' | '
   readonly subjects: readonly string[];
   /** The keys of the objects that the user last changed. A view that picks its own subject prefers these. */
   readonly changed: readonly string[];
-  /** The time that charts are asked to cover. */
+  /** The time that charts are asked to cover, or to start at. */
   readonly period?: TimeRange | undefined;
+  readonly sinceUs?: number | undefined;
 }
 
 export function snapshotOf(store: Store): Snapshot {
   const { world, marks, messages, tallies, largeCluster } = store;
   const playback = store.playback.getState();
   const { subject } = store.view.getState();
-  const { shown, period } = store.highlight.getState();
+  const { shown, period, sinceUs } = store.highlight.getState();
   const subjects = keysNamed(world, [...(subject ? [subject] : []), ...shown]);
   const { topology } = playback;
   const atUs = viewUs(playback);
   const changed = lastChanged(store, atUs);
-  return { world, marks, messages, tallies, largeCluster, topology, atUs, subjects, changed, period };
+  return { world, marks, messages, tallies, largeCluster, topology, atUs, subjects, changed, period, sinceUs };
 }
 
 /** Whether the view is shown as its text equivalent instead of a picture. */

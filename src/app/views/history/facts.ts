@@ -157,11 +157,13 @@ function momentsOf({ spans, endUs, isGone, result }: Lifeline): Moment[] {
 
 type Parts = Pick<History, 'workload' | 'autoscaler' | 'backOffs' | 'ticks'> & { readonly moments: readonly Moment[] };
 
-function rangeOf({ world, atUs: nowUs, period }: Snapshot, parts: Parts, isWhole: boolean): TimeRange {
+function rangeOf(snapshot: Snapshot, parts: Parts, isWhole: boolean): TimeRange {
+  const { world, atUs: nowUs, period, sinceUs: askedUs = 0 } = snapshot;
+  const startUs = isWhole || askedUs > nowUs ? 0 : askedUs;
   if (period) return rangeOver(period);
   const { workload, autoscaler, backOffs, ticks } = parts;
   const isCron = workload.resource === 'cronjobs';
-  const sinceUs = isWhole ? 0 : (ticks.at(-RUNS_IN_SIGHT - 1)?.atUs ?? 0);
+  const sinceUs = isWhole ? 0 : (ticks.at(-RUNS_IN_SIGHT - 1)?.atUs ?? startUs);
   const reachUs = isWhole || isCron || workload.resource === 'jobs' ? Infinity : autoscaler ? FAR_US : 0;
   const moments = [...parts.moments, ...ticks.filter(({ atUs }) => atUs <= nowUs)]
     .filter(({ atUs }) => atUs >= sinceUs)
@@ -169,7 +171,7 @@ function rangeOf({ world, atUs: nowUs, period }: Snapshot, parts: Parts, isWhole
   const ends = [...backOffs, ...(autoscaler?.windows ?? [])].map(({ toUs }) => toUs);
   return rangeAround(moments, {
     nowUs,
-    earliestUs: world.earliestUs,
+    earliestUs: Math.max(world.earliestUs, startUs - 2 * SECOND_US),
     dueUs: Math.max(nowUs, ...ends, Math.min(ticks.at(-1)?.atUs ?? 0, nowUs + 3_600 * SECOND_US)),
     leastUs: (autoscaler || isCron ? 180 : 15) * SECOND_US,
     mostUs: isWhole || isCron ? Infinity : 1_800 * SECOND_US,

@@ -149,7 +149,8 @@ function taskControls(player: Player, step: Step, language: Language): Block[] {
       !step.slider &&
       !editor && { label: t('openTerminal'), primary: true, focus: true, run: () => store().offerLine() },
     !editor && hint,
-    canRewind && rewindAction(player, language),
+    // A manifest can just be edited again, and needs the room.
+    canRewind && (!editor || feedback.kind === 'broken') && rewindAction(player, language),
   );
   return compact<Block>(
     editor,

@@ -42,11 +42,14 @@ export function usePublishedStep(player: Player, at: number, language: Language)
   const isConcealed = useConcealed();
   // The step after a challenge's task names the cause.
   const staged = isWaiting && !isConcealed && canStage(lesson.steps[at + 1]!, values) ? at + 1 : at;
+  // A permanent condition judges what happens from this step on. Earlier failures would seem to break it.
+  const sinceUs =
+    lesson.steps[at]?.keep.some(({ permanent }) => permanent) && isTask(lesson.steps[at]) ? visit?.us : undefined;
   useEffect(() => {
     const { highlight } = store();
-    highlight.setState({ shown: fillAll(lesson.steps[staged]?.show ?? [], values ?? {}).filter(isKnown) });
-    return () => highlight.setState({ shown: [] });
-  }, [lesson, staged, values]);
+    highlight.setState({ shown: fillAll(lesson.steps[staged]?.show ?? [], values ?? {}).filter(isKnown), sinceUs });
+    return () => highlight.setState({ shown: [], sinceUs: undefined });
+  }, [lesson, staged, values, sinceUs]);
   useView(player, staged, values);
   usePanel(player, at);
 }

@@ -77,3 +77,13 @@ test('a goal is solved in its manifest, and waits for Next with the results befo
   await says('Well done');
   expect(screen.queryByRole('region', { name: 'Test' })).toBeNull();
 });
+
+test("a goal's file is shown, and follows the terminal", async () => {
+  const text = source
+    .replace('check:', 'manifest: {file: a.yaml}\ncheck:')
+    .replace('startAtMs', "files: {a.yaml: 'sky: red'}\nstartAtMs");
+  const app = await openApp({ hash: `#md=${packText(text)}` });
+  await lessonShows('sky: red');
+  await app.command({ type: 'terminal', terminal: 'page', input: 'sed -i s/red/gray/ a.yaml\n' });
+  await lessonShows('sky: gray');
+});

@@ -18,10 +18,12 @@ const fieldsOf = (object: Stored): object | undefined =>
   object && !object.metadata.deletionTimestamp ? editable(object) : undefined;
 
 const linesOf = (before: unknown, after: unknown): string[] =>
-  differences(before, after).flatMap(({ path, ...sides }) => {
+  differences(before, after).flatMap(({ path, ...sides }, _, all) => {
+    const isAmbiguous = all.filter((other) => fieldOf(other.path) === fieldOf(path)).length > 1;
+    const name = isAmbiguous ? `${fieldOf(path.slice(0, -1))}.${fieldOf(path)}` : fieldOf(path);
     const signed = (sign: string, value: unknown): string[] => {
       if (value === undefined) return [];
-      const text = yamlOf(path.at(-1)!.startsWith('[') ? [value] : { [fieldOf(path)]: value });
+      const text = yamlOf(path.at(-1)!.startsWith('[') ? [value] : { [name]: value });
       return text.split('\n').map((line) => `${sign} ${line}`);
     };
     return [...signed('-', sides.before), ...signed('+', sides.after)];

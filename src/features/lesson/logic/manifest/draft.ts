@@ -57,7 +57,11 @@ export const isReadable = (text: string): boolean => documentsIn(text) !== undef
 
 /** The goal's objects as they are in the cluster, followed by those of `known` that exist. */
 export function objectsText({ objects = [], text = '' }: GoalManifest, tables: Tables, known = ''): string {
-  const shown = (object: object): Document => documentOf(yamlOf(editable(object)), editable(object));
+  const earlier = documentsIn(known) ?? [];
+  const shown = (object: object): Document => {
+    const document = documentOf('', editable(object));
+    return { ...document, text: yamlOf(document.value, sameIn(earlier, document)?.value) };
+  };
   const current = (document: Document): Document | undefined => {
     const stored = storedAs(tables, document);
     return stored && shown(stored);
@@ -65,7 +69,7 @@ export function objectsText({ objects = [], text = '' }: GoalManifest, tables: T
   const all = [
     ...objects.flatMap((reference) => findObjects(tables, reference)).map(({ object }) => shown(object)),
     ...(documentsIn(text) ?? []).map((document) => current(document) ?? document),
-    ...(documentsIn(known) ?? []).flatMap((document) => current(document) ?? []),
+    ...earlier.flatMap((document) => current(document) ?? []),
   ];
   return joined(all.filter((one) => sameIn(all, one) === one).map((one) => one.text));
 }

@@ -35,8 +35,9 @@ export function decidingStep({ steps }: TaskTest, runs: readonly TestResult[]): 
 }
 
 export function measurementOf(test: TaskTest, at: number, result: TestResult): Measurement {
-  const [step, record] = [test.steps[at], result.steps[at]];
-  if (!step || !record || typeof step === 'string') return { kind: 'verdict' };
+  const [given, record] = [test.steps[at], result.steps[at]];
+  const step = typeof given === 'string' ? result.failure && { run: given, output: undefined } : given;
+  if (!step || !record) return { kind: 'verdict' };
   if (countsRequests(step)) return { kind: 'requests' };
   const field = 'keep' in step && /(\w+)\}$/.exec(step.keep.jsonpath ?? '')?.[1];
   if (field && result.peaks[at] !== undefined) return { kind: 'peak', field, value: result.peaks[at] };

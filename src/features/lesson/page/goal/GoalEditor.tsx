@@ -1,5 +1,5 @@
 import type { Extension } from '@codemirror/state';
-import { Decoration, EditorView } from '@codemirror/view';
+import { Decoration, EditorView, ViewPlugin } from '@codemirror/view';
 import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
 import type { Action } from '../../../../app/guide/document/model.ts';
 import { translate, useTexts } from '../../../../app/i18n/index.ts';
@@ -8,6 +8,7 @@ import { assist, placeIn } from '../../../../app/panels/manifest/assist.ts';
 import type { FieldPlace } from '../../../../app/panels/manifest/place.ts';
 import { useManifest } from '../../../../app/panels/manifest/useManifest.ts';
 import { YamlEditor } from '../../../../app/panels/YamlEditor.tsx';
+import { watchSize } from '../../../../app/ui/watch-size.ts';
 import type { GoalManifest } from '../../logic/schema.ts';
 import type { Player } from '../player.ts';
 import { Examples } from './Examples.tsx';
@@ -24,6 +25,20 @@ interface GoalEditorProps {
 
 const changedLine = Decoration.line({ class: 'cm-changedLine' });
 
+/** When a message takes some of the editor's height, the cursor stays in sight, or else the first of the fields. */
+const subjectInSight = (fields: readonly string[] = []): Extension =>
+  ViewPlugin.define((view) => {
+    const scroll = (): void => {
+      const { doc, selection } = view.state;
+      const names = fields.map((field) => field.split('.').at(-1)).join('|');
+      const first = Math.max(0, doc.toString().search(new RegExp(`^[ -]*(${names}):`, 'm')));
+      const { head } = selection.main;
+      // `scrollIntoView` would scroll the guide too.
+      view.scrollDOM.scrollTop = view.lineBlockAt(head || first).top - view.scrollDOM.clientHeight * (head ? 0.5 : 0.2);
+    };
+    return { destroy: watchSize(view.dom, () => queueMicrotask(scroll)) };
+  });
+
 function extensionsOf(
   { fields }: GoalManifest,
   original: () => string,
@@ -32,6 +47,7 @@ function extensionsOf(
   return [
     assist,
     indentation,
+    subjectInSight(fields),
     foldRanges(
       (text) => foldedRanges(text, fields, original()),
       (count) => translate('goal')('manifest.folded', { count }),
@@ -66,7 +82,11 @@ export function GoalEditor({ player, manifest, hint }: GoalEditorProps) {
   useEffect(() => setReported(false), [place]);
   // What is still missing from the starting text is the task, and not a mistake.
   const isJudged = isAnswered || text !== base;
-  const marked = useMemo(() => problems.filter(({ line }) => isJudged && line !== undefined), [problems, isJudged]);
+  // An error about a whole object has its first line and no column.
+  const marked = useMemo(
+    () => problems.filter(({ line = 1, column }) => isJudged && (line > 1 || column)),
+    [problems, isJudged],
+  );
   const error =
     isAnswered && !busy && outcome?.exitCode ? problems.map(({ message }) => message).join('\n') || outcome.stderr : '';
   const overwritten = [...new Set([...conflicts, ...drift])];

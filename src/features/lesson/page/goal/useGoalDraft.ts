@@ -4,6 +4,7 @@ import { createStore } from 'zustand/vanilla';
 import { keepEdit, unsavedEdit } from '../../../../app/panels/terminal/unsaved-edits.ts';
 import { isPast, store } from '../../../../app/state/index.ts';
 import { Interrupted } from '../../../../app/state/session/index.ts';
+import { when } from '../../../../app/state/waiting.ts';
 import type { CommandResult, SimulationCommand } from '../../../../protocol/index.ts';
 import {
   applied,
@@ -86,6 +87,9 @@ class GoalDraft {
       const commands = applyCommands(this.manifest, text, store().world.tables);
       for (const command of commands.slice(0, -1)) await store().act(command);
       const result = await send(commands.at(-1)!);
+      // A command's result can arrive before the frame that has its changes.
+      const { nowUs } = store().playback.getState();
+      await when(store(), (playback) => playback.nowUs !== nowUs);
       if (this.manifest.file !== undefined) this.show({ base: text, text: this.state.getState().text, conflicts: [] });
       else if (result?.exitCode === 0 && this.state.getState().text === text)
         this.show(applied(this.manifest, store().world.tables, text));
@@ -103,7 +107,7 @@ class GoalDraft {
     const { file } = this.manifest;
     if (file === undefined) return objectsText(this.manifest, world.tables, this.state.getState().base);
     const answer = await session.ask({ about: 'files' }).catch(() => undefined);
-    return answer && (answer.files.find(({ path }) => path === file)?.text ?? '').replace(/\n$/, '');
+    return answer && (answer.files.find(({ path }) => path === `/home/you/${file}`)?.text ?? '').replace(/\n$/, '');
   }
 
   private show({ base, text, conflicts }: Draft): void {
