@@ -3,6 +3,7 @@ import { useLanguage, useTexts } from '../../i18n/index.ts';
 import type { panels } from '../../i18n/en/panels.ts';
 import { store } from '../../state/index.ts';
 import { Select } from '../../ui/index.ts';
+import { HOME } from '../home.ts';
 import { examples } from './examples.ts';
 import { inLanguage } from './in-language.ts';
 
@@ -12,8 +13,6 @@ interface Sample {
   readonly id: string;
   readonly text: string;
 }
-
-const HOME = '/home/you/';
 
 /** Lists starter manifests: the terminal's examples in order, then the files that the user wrote there. */
 export function Gallery({ text, onPick }: { readonly text: string; readonly onPick: (text: string) => void }) {
@@ -50,8 +49,8 @@ function useSamples(): readonly Sample[] {
           here &&
           setFiles(
             answer.files
-              .filter(({ path }) => path.startsWith(HOME) && /\.(ya?ml|json)$/.test(path))
-              .map(({ path, text }) => ({ id: path.slice(HOME.length), text })),
+              .filter(({ path }) => path.startsWith(`${HOME}/`) && /\.(ya?ml|json)$/.test(path))
+              .map(({ path, text }) => ({ id: path.slice(HOME.length + 1), text })),
           ),
       )
       .catch(() => undefined);

@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react';
 import type { OutputRecord } from '../../../protocol/index.ts';
 import { store } from '../../state/index.ts';
+import { HOME } from '../home.ts';
 
-const HOME = '/home/you';
 const NONE: readonly string[] = [];
 const SENDS_MANIFEST = /\b(kubectl|k)\b.*\b(apply|create|replace)\b.* (-f|--filename)/;
 const HEREDOC = /(<<-?\s*['"]?(\w+)['"]?[^\n]*\n)(.*?)^\s*\2$/gms;

@@ -47,6 +47,7 @@ function extensionsOf(
   return [
     assist,
     indentation,
+    EditorView.lineWrapping,
     subjectInSight(fields),
     foldRanges(
       (text) => foldedRanges(text, fields, original()),

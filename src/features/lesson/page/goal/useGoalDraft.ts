@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
+import { HOME } from '../../../../app/panels/home.ts';
 import { keepEdit, unsavedEdit } from '../../../../app/panels/terminal/unsaved-edits.ts';
 import { isPast, store } from '../../../../app/state/index.ts';
 import { Interrupted } from '../../../../app/state/session/index.ts';
@@ -107,7 +108,7 @@ class GoalDraft {
     const { file } = this.manifest;
     if (file === undefined) return objectsText(this.manifest, world.tables, this.state.getState().base);
     const answer = await session.ask({ about: 'files' }).catch(() => undefined);
-    return answer && (answer.files.find(({ path }) => path === `/home/you/${file}`)?.text ?? '').replace(/\n$/, '');
+    return answer && (answer.files.find(({ path }) => path === `${HOME}/${file}`)?.text ?? '').replace(/\n$/, '');
   }
 
   private show({ base, text, conflicts }: Draft): void {

@@ -1,0 +1,2 @@
+/** The terminal's home directory. */
+export const HOME = '/home/you';
