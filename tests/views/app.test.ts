@@ -60,6 +60,10 @@ test('a shared prefix is shown once, and every workload and Service can be reach
   expect(new Set(services.flatMap(({ children }) => textsOf({ items: children }))).size).toBe(12);
 });
 
+test('a zone with one node names it', () => {
+  expect(textsOf(draw(rooms.desktop))).toEqual(expect.arrayContaining(['zone-a', 'node-1', 'zone-b', 'node-2']));
+});
+
 test('after a zone fails, its workloads come first, and only the one with a disk there stays down', async () => {
   await run({ type: 'fault', fault: 'power-off', target: 'node-2' });
   await wait(1);
@@ -84,4 +88,13 @@ test('a namespace shows its quota, the pods that it rejects, and who may do what
   await wait(10);
   const texts = ['pods 1/1', 'Exceeded quota', 'ann', 'reader', 'get: pods'];
   expect(textsOf(draw(rooms.desktop))).toEqual(expect.arrayContaining(texts));
+});
+
+test('pods and disks keep their names in a taller room', async ({ onTestFinished }) => {
+  const small = await startCluster(workers({ count: 3, storage: true }));
+  onTestFinished(small.close);
+  await small.apply(workload('db', 'zone-a', 'StatefulSet').replaceAll(PREFIX, ''));
+  await small.wait(20);
+  const figure = appFigure(appFacts(snapshotOf(small.store))!, small.store.world, {});
+  expect(textsOf(fitEverywhere(figure, { ...rooms.laptopWithTerminal, height: 570 }))).toContain('data-db-0');
 });

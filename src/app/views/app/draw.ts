@@ -37,8 +37,9 @@ function headlineOf({ places, namespaces, evictionSeconds }: AppFacts, t: Contex
 
 /** Draws a column's name. A zone's is the button that switches its power. */
 function drawPlaceHeader({ sheet, t, actions }: Context, place: Place, box: Rect, label: string): void {
-  const { id, kind, nodes, off, members } = place;
-  const count = kind === 'node' ? '' : t('nodes', { count: nodes });
+  const { id, kind, nodes, off, members, onlyNode } = place;
+  const namesNode = onlyNode !== undefined && sheet.widthOf(onlyNode, { size: 12 }) <= box.width - 2;
+  const count = kind === 'node' ? '' : namesNode ? onlyNode : t('nodes', { count: nodes });
   const status = isOff(place) ? t('noPower') : off > 0 ? t('nodesOff', { off, nodes }) : count;
   const switchPower = kind === 'zone' ? actions.switchPower : undefined;
   const thing = switchPower

@@ -14,6 +14,8 @@ export interface Place {
   /** The zones or the node that it stands for. */
   readonly members: readonly string[];
   readonly nodes: number;
+  /** The node's name, in a zone that has just one. */
+  readonly onlyNode?: string | undefined;
   /** How many of its nodes have no power, and how many of those Kubernetes still reports as Ready. */
   readonly off: number;
   readonly unnoticed: number;
@@ -48,7 +50,8 @@ export function placesOf({ world, largeCluster }: Snapshot): Place[] {
     const lost = off.filter(({ name, zone }) => members.includes(kind === 'node' ? name : zone));
     const nodes = members.reduce((sum, member) => sum + (kind === 'node' ? 1 : zones.get(member)!), 0);
     const id = kind === 'others' ? '…' : members[0]!;
-    return { id, kind, members, nodes, off: lost.length, unnoticed: lost.filter(seemsReady).length };
+    const onlyNode = kind === 'zone' && nodes === 1 ? world.nodesByZone.keys(id)[0] : undefined;
+    return { id, kind, members, nodes, onlyNode, off: lost.length, unnoticed: lost.filter(seemsReady).length };
   };
   if (zones.size === 1 && workers.length <= MAX_PLACES) return workers.map((name) => place('node', [name]));
   const all = [...zones.keys()].map((zone) => place('zone', [zone]));

@@ -52,7 +52,7 @@ function columnsOf({ places, namespaces, users }: AppFacts, width: number, isNar
     14,
   );
   const extrasWidth = share(
-    rows.some((row) => row.extras.length + row.disks.length > 0 || row.cause),
+    rows.some((row) => row.extras.length > 0 || row.cause || row.disks.some((disk) => disk.isStranded)),
     0.145,
   );
   const rest = width - x - extrasWidth - (isNarrow ? 6 : PADDING + 2);

@@ -45,7 +45,7 @@ export const appView = {
     refused: 'The API server rejects new pods. The FailedCreate events say why.',
     unschedulable: "The scheduler found no node for a pod. The pod's events say why.",
   },
-  headless: 'Headless Service',
+  headless: 'Headless',
   endpoints: '{{ready}} of {{total}} endpoints ready',
   deadEndpoints: "{{count}} of them can't respond",
   selectsNothing: 'Its selector matches no workload',

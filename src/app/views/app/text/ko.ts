@@ -48,7 +48,7 @@ export const appView: Translation<typeof en> = {
     refused: 'API 서버가 새 파드를 거부합니다. 이유는 FailedCreate 이벤트에서 확인하세요.',
     unschedulable: '스케줄러가 파드에 맞는 노드를 찾지 못했습니다. 이유는 파드의 이벤트에서 확인하세요.',
   },
-  headless: '헤드리스 서비스',
+  headless: '헤드리스',
   endpoints: '엔드포인트 {{total}}개 중 {{ready}}개 Ready',
   deadEndpoints: '그중 {{count}}개는 응답할 수 없음',
   selectsNothing: '셀렉터와 일치하는 워크로드 없음',
