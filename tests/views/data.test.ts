@@ -83,6 +83,25 @@ test('deleting the claim deletes the disk', async () => {
   expect(textsOf(storage())).not.toContain('note-1.txt');
 });
 
+test.for([
+  ['name: drafts', 'PVC drafts'],
+  ['name: data, subPath: drafts', 'On the disk'],
+])('a second folder on a claim is drawn (%s)', async ([mount, caption]) => {
+  await apply(commands.STORAGE_EXAMPLE.split('---')[0]!.replace('name: data', 'name: drafts'));
+  const mounted = commands.STORAGE_EXAMPLE.replace('/data}', `$&, {${mount}, mountPath: /drafts}`);
+  await apply(mounted.replace('volumes: [', '$&{name: drafts, persistentVolumeClaim: {claimName: drafts}}, '));
+  await wait(20);
+  await kubectl('kubectl exec deploy/notes -- touch /drafts/idea.txt');
+  await wait(1);
+  const facts = storageFacts({ ...snapshotOf(store), subjects: ['persistentvolumeclaims/default/data'] })!;
+  expect(inEveryRoom(storageFigure(facts, world)).sentences.join('\n')).toMatch(
+    new RegExp(`/drafts: ${caption}.*idea.txt`),
+  );
+  expect(commands.writeCommand(facts)).toContain('/data/note-1.txt');
+  await kubectl('kubectl delete deploy/notes pvc/data pvc/drafts --wait=false');
+  await wait(40);
+});
+
 test('a changed ConfigMap reaches a file later, and a variable only after a restart', async () => {
   await apply(commands.CONFIG_EXAMPLE);
   await wait(10);
@@ -168,4 +187,14 @@ test("a bare pod's manifest stands beside its stored object and the running pod"
   await kubectl('kubectl annotate pod hello --overwrite kubectl.kubernetes.io/last-applied-configuration=1');
   expect(said('hello')[0]).toBe(`Manifest: ${fields}`);
   expect(figureOf('deployments/default/drift').subject).toBe('deployments/default/drift');
+});
+
+test("three pods with a variable fit above the terminal and the users' requests", async () => {
+  await kubectl('kubectl create secret generic login --from-literal=PASSWORD=a');
+  await kubectl('kubectl create deployment login --image=nginx:1.27 --replicas=3');
+  await kubectl('kubectl set env deployment/login --from=secret/login');
+  await wait(30);
+  const facts = configFacts({ ...snapshotOf(store), subjects: ['secrets/default/login'] })!;
+  const drawing = fitAndOpen(configFigure(facts, world), { ...rooms.laptopWithTerminal, height: 360 });
+  expect([facts.readers.length, drawing.omitted]).toEqual([3, {}]);
 });

@@ -13,9 +13,9 @@ const [DOCUMENT_TITLE_HEIGHT, PANEL_TITLE_HEIGHT, NOTE_HEIGHT, GAP] = [46, 28, 1
 interface Detail {
   /**
    * Where the pods are. `tall` is `beside` with a pod's panels one under the other. The `tight` arrangements have no
-   * headline, and `tight-beside` has one panel in each pod.
+   * headline, and `tight-beside` has one panel in each pod. `low` is `beside` with a panel's note on its title's line.
    */
-  readonly arrangement: 'tall' | 'beside' | 'under' | 'tight-under' | 'tight-beside';
+  readonly arrangement: 'tall' | 'beside' | 'low' | 'under' | 'tight-under' | 'tight-beside';
   /** How many keys the document has at most, and how many each panel. */
   readonly entries: number;
   readonly holdings: number;
@@ -116,10 +116,10 @@ const panelsOf = ({ holdings }: Reader): Panel[] =>
     .map((kind) => ({ kind, holdings: holdings.filter((one) => (one.kind === 'variable') === (kind === 'variables')) }))
     .filter((panel) => panel.holdings.length > 0);
 
-const panelHeight = ({ holdings: { length } }: Panel, limit: number): number =>
-  PANEL_TITLE_HEIGHT + Math.min(length, limit) * 28 + NOTE_HEIGHT + 4;
+const panelHeight = ({ holdings: { length } }: Panel, { holdings: limit, arrangement }: Detail): number =>
+  PANEL_TITLE_HEIGHT + Math.min(length, limit) * 28 + (arrangement === 'low' ? 0 : NOTE_HEIGHT) + 4;
 
-function drawPanel(sheet: Sheet, { kind, holdings }: Panel, box: Rect, limit: number): void {
+function drawPanel(sheet: Sheet, { kind, holdings }: Panel, box: Rect, { holdings: limit, arrangement }: Detail): void {
   const t = translate('dataView');
   const old = holdings.find(isOld);
   const state = old
@@ -141,7 +141,7 @@ function drawPanel(sheet: Sheet, { kind, holdings }: Panel, box: Rect, limit: nu
     radius: 6,
   });
   sheet.icon(kind === 'files' ? File : SquareTerminal, { x, y: box.y + 11 }, 14, 'ink-soft');
-  sheet.text(title, { x: x + 18, y: box.y + 10, maxWidth: width - 18, ...SOFT });
+  const heading = sheet.text(title, { x: x + 18, y: box.y + 10, maxWidth: width - 18, ...SOFT });
   sheet.say(`${title}: ${t(`held.${state}`)}`);
   shown.forEach((holding, at) => {
     const value = holding.value === undefined ? (isOld(holding) ? t('notSet') : '?') : oneLine(holding.value);
@@ -150,9 +150,10 @@ function drawPanel(sheet: Sheet, { kind, holdings }: Panel, box: Rect, limit: nu
     drawPair(sheet, name + (kind === 'files' ? ':' : ' ='), value, place, isOld(holding) ? 'wait' : undefined);
     sheet.say(`${holding.name}: ${value}`);
   });
-  const y = box.y + box.height - NOTE_HEIGHT - 3;
-  const inset = state === 'unknown' ? 0 : 18;
-  if (inset > 0) sheet.icon(old ? Clock : Check, { x, y: y + 1 }, 14, paint);
+  const [indent, y] =
+    arrangement === 'low' ? [heading.width + 34, box.y + 10] : [0, box.y + box.height - NOTE_HEIGHT - 3];
+  const inset = indent + (state === 'unknown' ? 0 : 18);
+  if (state !== 'unknown') sheet.icon(old ? Clock : Check, { x: x + indent, y: y + 1 }, 14, paint);
   const font = { size: 12, bold: true, paint } as const;
   const note =
     old && sheet.widthOf(t(`held.${state}`), font) > width - inset ? t('held.oldInShort') : t(`held.${state}`);
@@ -168,7 +169,7 @@ function drawReader(sheet: Sheet, world: World, reader: Reader, at: Omit<Rect, '
     detail.arrangement === 'tight-beside' ? all.filter(({ holdings }) => holdings[0] === reader.holdings[0]) : all;
   sheet.omit('details', all.length - panels.length);
   const isTall = detail.arrangement === 'tall';
-  const heights = panels.map((panel) => panelHeight(panel, detail.holdings) + GAP);
+  const heights = panels.map((panel) => panelHeight(panel, detail) + GAP);
   const height = isTall ? heights.reduce((sum, one) => sum + one, 0) : Math.max(0, ...heights);
   const box = { ...at, height: podTitleHeight(at.width) + Math.max(2, height) };
   const pitch = (box.width - GAP) / (isTall ? 1 : Math.max(1, panels.length));
@@ -180,7 +181,7 @@ function drawReader(sheet: Sheet, world: World, reader: Reader, at: Omit<Rect, '
     width: pitch - GAP,
     height: (isTall ? heights[index]! : height) - GAP,
   });
-  const draw = (): void => panels.forEach((panel, index) => drawPanel(sheet, panel, boxOf(index), detail.holdings));
+  const draw = (): void => panels.forEach((panel, index) => drawPanel(sheet, panel, boxOf(index), detail));
   drawOpenPod(sheet, world, record, box, { note, draw });
   return box;
 }
@@ -220,7 +221,7 @@ function drawConfig(facts: ConfigFacts, world: World, room: Room, detail: Detail
 /** A ConfigMap or Secret with as many of the pods that use it as fit. Old values and changed keys are kept. */
 export function configFigure(facts: ConfigFacts, world: World): Figure {
   const level = (arrangement: Detail['arrangement'], entries: number, holdings: number, least: number): Level => ({
-    minWidth: arrangement === 'tall' || arrangement === 'beside' ? 600 : 0,
+    minWidth: ['tall', 'beside', 'low'].includes(arrangement) ? 600 : 0,
     counts: { least, most: facts.readers.length },
     draw: (room, count) => drawConfig(facts, world, room, { arrangement, entries, holdings }, count),
   });
@@ -230,10 +231,12 @@ export function configFigure(facts: ConfigFacts, world: World): Figure {
     level(arrangement, 4, 2, 2),
     level(arrangement, 2, 1, 1),
   ]);
+  const hasWidePanels = facts.readers.every((reader) => panelsOf(reader).length < 2);
   return {
     subject: facts.key,
     levels: [
       level('tall', Infinity, Infinity, Infinity),
+      ...(hasWidePanels ? [level('low', Infinity, Infinity, Infinity)] : []),
       ...levels,
       level('tight-under', 1, 1, 1),
       level('tight-beside', 1, 1, 1),

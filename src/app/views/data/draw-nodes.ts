@@ -11,8 +11,8 @@ import { describeFiles, drawFiles, drawOpenPod, filesHeight, linesOf, podTitleHe
 import type { Folder, PodFacts, StorageFacts } from './storage-facts.ts';
 
 const [ZONE_TITLE_HEIGHT, GAP] = [20, 6];
-/** In a narrower pod, its folders are stacked. */
-const SIDE_BY_SIDE_WIDTH = 260;
+/** A pod's folders are stacked unless it has this width for each. */
+const FOLDER_WIDTH = 130;
 
 /** A column for one pod, or for a node without one. `node` is '' for a pod that isn't scheduled. */
 export interface Slot {
@@ -42,7 +42,13 @@ export function slotsOf(world: World, { pods, cables, zones, isLarge }: StorageF
   return slots.sort((a, b) => Number(order(a) > order(b)) - Number(order(a) < order(b)));
 }
 
-function drawFolder(sheet: Sheet, { path, kind, listing }: Folder, box: Rect, isGone: boolean, limit: number): void {
+function drawFolder(
+  sheet: Sheet,
+  { path, kind, claim, listing }: Folder,
+  box: Rect,
+  isGone: boolean,
+  limit: number,
+): void {
   const t = translate('dataView');
   const isLost = isGone && kind === 'emptyDir';
   const isMounted = listing !== undefined && !isGone;
@@ -51,13 +57,13 @@ function drawFolder(sheet: Sheet, { path, kind, listing }: Folder, box: Rect, is
   const stroke = isLost ? 'bad' : isOnDisk ? 'accent' : 'edge-strong';
   sheet.shape('folder', box, { fill, stroke, dashed: !isMounted });
   const at = { x: box.x + 8, maxWidth: box.width - 14 };
-  const caption = isLost ? t('folder.lost') : t(isOnDisk || kind === 'emptyDir' ? `folder.${kind}` : 'folder.unused');
+  const caption = t(`folder.${isLost ? 'lost' : isMounted || kind === 'emptyDir' ? kind : 'unused'}`, { claim });
   sheet.text(path, { ...at, y: box.y + 10, mono: true, bold: true, paint: isMounted ? 'ink' : 'ink-soft' });
   sheet.text(caption, { ...at, y: box.y + 27, size: 12, paint: isLost ? 'bad' : 'ink-soft' });
   const files = { x: at.x, y: box.y + 46, width: at.maxWidth, height: box.height - 48 };
   const isListed = listing && (isMounted || isLost);
   if (isListed) drawFiles(sheet, listing, files, limit, { isLost });
-  if (isListed && kind === 'emptyDir') sheet.omit('files', linesOf(listing) - limit);
+  if (isListed && kind !== 'claim') sheet.omit('files', linesOf(listing) - limit);
   sheet.say(`${path}: ${caption}.${isListed ? ` ${describeFiles(listing)}` : ''}`);
 }
 
@@ -66,7 +72,7 @@ function drawPodWithFolders(sheet: Sheet, world: World, pod: PodFacts, box: Rect
   const t = translate('dataView');
   const { record, folders, deletedAtUs, node } = pod;
   const isGone = deletedAtUs !== undefined;
-  const isStacked = box.width < SIDE_BY_SIDE_WIDTH;
+  const isStacked = box.width < FOLDER_WIDTH * folders.length;
   const [across, down] = isStacked ? [1, folders.length] : [folders.length, 1];
   const width = (box.width - 16 + GAP) / across - GAP;
   const height = (box.height - podTitleHeight(box.width) - 10 + GAP) / down - GAP;
@@ -120,7 +126,7 @@ export function nodesHeight(sheet: Sheet, { slots, files, hasZones }: NodesDetai
   const heights = slots.map(({ pod }) => {
     const folders = pod?.folders ?? [];
     const each = 55 + Math.max(0, ...folders.map(({ listing }) => filesHeight(listing, files)));
-    return each * (width < SIDE_BY_SIDE_WIDTH ? folders.length : 1);
+    return each * (width < FOLDER_WIDTH * folders.length ? folders.length : 1);
   });
   return (
     (hasZones ? ZONE_TITLE_HEIGHT + GAP : 0) +

@@ -16,7 +16,8 @@ export interface Folder {
   /** A container that mounts it, and one that is running if there is one. */
   readonly container: string;
   readonly path: string;
-  readonly kind: 'claim' | 'emptyDir';
+  readonly kind: 'claim' | 'otherClaim' | 'emptyDir';
+  readonly claim: string | undefined;
   /** Undefined while no container is running with it. */
   readonly listing: FileListing | undefined;
 }
@@ -88,18 +89,16 @@ function subjectOf({ world, subjects, changed }: Snapshot, endings: readonly End
   return picked ?? endings.findLast(({ key }) => key.startsWith(CLAIM))?.key;
 }
 
+/** An emptyDir, one more folder on this claim or another, and then the claim's own folder. */
 function foldersOf(pod: ObjectRecord, claimName: string, contents: Contents): Folder[] {
-  const volumes = volumesOf(pod);
-  const chosen = [
-    ...volumes.filter((volume) => 'emptyDir' in volume).slice(0, 1),
-    ...volumes.filter(({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName === claimName).slice(0, 1),
-  ];
   const { containers = [], initContainers = [] } = pod.object['spec'] as Record<
     string,
     readonly Container[] | undefined
   >;
-  return chosen.flatMap((volume) => {
-    const kind = 'emptyDir' in volume ? 'emptyDir' : 'claim';
+  const all = volumesOf(pod).flatMap((volume) => {
+    const claim = volume.persistentVolumeClaim?.claimName;
+    if (claim === undefined && !('emptyDir' in volume)) return [];
+    const kind = claim === undefined ? 'emptyDir' : claim === claimName ? 'claim' : 'otherClaim';
     const folders = [...containers, ...initContainers].flatMap(({ name, volumeMounts = [] }) =>
       volumeMounts
         .filter((mount) => mount.name === volume.name)
@@ -107,11 +106,16 @@ function foldersOf(pod: ObjectRecord, claimName: string, contents: Contents): Fo
           container: name,
           path,
           kind,
+          claim,
           listing: mountAt(contents.get(name), path),
         })),
     );
-    return folders.find(({ listing }) => listing) ?? folders.slice(0, 1);
+    const first = folders.find(({ listing }) => listing) ?? folders[0];
+    return folders.filter(({ container }) => container === first?.container);
   });
+  const own = all.find(({ kind }) => kind === 'claim');
+  const second = all.find((folder) => folder !== own && folder.kind !== 'emptyDir');
+  return [all.find(({ kind }) => kind === 'emptyDir'), second, own].filter((folder) => folder !== undefined);
 }
 
 /** The pods that use a claim, oldest first, after the last one that was deleted. */

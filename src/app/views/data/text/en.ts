@@ -30,6 +30,7 @@ export const dataView = {
   },
   folder: {
     claim: 'On the disk',
+    otherClaim: 'PVC {{claim}}',
     emptyDir: 'emptyDir',
     unused: 'Not in use',
     lost: 'emptyDir, deleted',

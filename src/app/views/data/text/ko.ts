@@ -33,6 +33,7 @@ export const dataView: Translation<typeof en> = {
   },
   folder: {
     claim: '디스크에 저장',
+    otherClaim: 'PVC {{claim}}에 저장',
     emptyDir: 'emptyDir 볼륨',
     unused: '사용 중 아님',
     lost: 'emptyDir, 삭제됨',
