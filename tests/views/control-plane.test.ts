@@ -112,6 +112,12 @@ describe('one member', () => {
 describe('three members', () => {
   withCluster(workers({ count: 1, replicas: 3 }));
 
+  test("shows each member's revision under the keys", () => {
+    const figure = controlPlaneFigure(snapshotOf(cluster.store), { focus: 'keys' })!;
+    const { sentences } = fitEverywhere(figure, rooms.laptopWithTerminal);
+    expect(sentences.filter((line) => /^etcd-\d: revision \d+$/.test(line))).toHaveLength(3);
+  });
+
   test('shows the leaders, and loses the quorum with the second member', async () => {
     expect(look().match(/^(etcd-\d|.*kube-scheduler|.*manager): Leader/gm)).toHaveLength(3);
     await cluster.run({ type: 'fault', fault: 'stop', target: 'etcd-1/etcd' });

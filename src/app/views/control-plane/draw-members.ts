@@ -94,16 +94,19 @@ function drawSwitch(sheet: Sheet, member: Member, under: Rect, onToggle: (member
   );
 }
 
+const labelsOf = (sheet: Sheet, members: readonly Member[], width: number) =>
+  shortNames(
+    members.map(({ machine }) => machine),
+    (text) => sheet.widthOf(text, { size: 12, mono: true, bold: true }) <= width - 12,
+  );
+
 /** Draws etcd's members, with an arrow from the leader to each member that follows it. Returns their bottom. */
 export function drawMembers(sheet: Sheet, { members }: Etcd, top: number, onToggle?: (member: Member) => void): number {
   const step = Math.min(240, sheet.room.width / members.length);
   const width = Math.min(150, step - 8);
   const left = (sheet.room.width - step * members.length + step - width) / 2;
   const boxes = members.map((_, at) => ({ x: left + at * step, y: top + 20, width, height: MEMBER_HEIGHT }));
-  const labels = shortNames(
-    members.map(({ machine }) => machine),
-    (text) => sheet.widthOf(text, { size: 12, mono: true, bold: true }) <= width - 12,
-  );
+  const labels = labelsOf(sheet, members, width);
   members.forEach((member, at) => {
     const leader = members.findIndex(({ machine, state }) => machine === member.leader && state === 'leader');
     if (leader >= 0 && leader !== at && isUp(member)) {
@@ -120,6 +123,29 @@ export function drawMembers(sheet: Sheet, { members }: Etcd, top: number, onTogg
     if (onToggle) drawSwitch(sheet, member, boxes[at]!, onToggle);
   });
   return top + 20 + MEMBER_HEIGHT + (onToggle ? 28 : 0);
+}
+
+/** Draws etcd's members in a low row, each with the revision that it has applied. Returns their bottom. */
+export function drawMemberRevisions(sheet: Sheet, { members }: Etcd, under: Rect): number {
+  const t = translate('controlPlaneView');
+  const [step, top, height] = [under.width / members.length, under.y + under.height, 56];
+  const width = Math.min(130, step - 6);
+  const labels = labelsOf(sheet, members, width);
+  members.forEach((member, at) => {
+    const { machine, revision, state } = member;
+    const x = under.x + (at + 0.5) * step;
+    const box = { x: x - width / 2, y: top + 4, width, height };
+    const hasRevision = isUp(member) && revision !== undefined;
+    const description = hasRevision ? t('member.revision', { revision }) : t(`member.${state}`);
+    sheet.thing({ ...box, name: machine, description, target: { kind: 'actor', key: `${machine}/etcd` } }, () => {
+      const text = { x, align: 'center', maxWidth: width - 2, size: 12 } as const;
+      sheet.shape('disk', box, { fill: 'card', stroke: isUp(member) ? 'ink-soft' : 'bad-fill', dashed: !isUp(member) });
+      sheet.text(labels.get(machine)!, { ...text, y: box.y + 19, mono: true, bold: true });
+      sheet.text(hasRevision && width < 96 ? String(revision) : description, { ...text, y: box.y + 35 });
+    });
+    sheet.say(`${machine}: ${description}`);
+  });
+  return top + 4 + height;
 }
 
 function statusOf(

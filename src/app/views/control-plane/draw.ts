@@ -5,7 +5,7 @@ import { drawBadge } from '../drawing/parts.ts';
 import { Sheet } from '../drawing/sheet.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { DISK_BOTTOM, DISK_TOP, drawDisk, drawKeys, drawValue, KEY_ROW, type Keys } from './draw-keys.ts';
-import { drawLeaders, drawMembers, drawQuorum } from './draw-members.ts';
+import { drawLeaders, drawMemberRevisions, drawMembers, drawQuorum } from './draw-members.ts';
 import { drawReason, hasReason } from './draw-reason.ts';
 import { drawCommand, drawServer, drawStorageLink, outcomeOf, type Detail } from './draw-stages.ts';
 import { drawWatchers, drawWatchTimeline, lanesOf } from './draw-watches.ts';
@@ -100,13 +100,13 @@ function drawStore(
   const port = translate('controlPlaneView')('etcd.port');
   sheet.text(port, { x: disk.width / 2 - 10, y: top + 2, align: 'end', size: 12, paint: 'ink-soft' });
   drawKeys(sheet, etcd, keys, disk);
+  const hasMembers = options.focus === 'keys' && etcd.members.length > 1;
+  const bottom = hasMembers ? drawMemberRevisions(sheet, etcd, disk) : disk.y + disk.height;
   const wantsValue = options.focus === 'keys' || options.selected !== undefined;
   const hasValue = side === 'one' ? wantsValue : side !== 'none';
   const hasWatches = side === 'one' ? !wantsValue : side !== 'none';
   sheet.omit('details', Number(!hasValue && keys.selected !== undefined) + Number(!hasWatches));
-  const area = isNarrow
-    ? { x: 1, y: disk.y + disk.height + 8, width: width - 2 }
-    : { x: width - SIDE, y: top + 6, width: SIDE - 1 };
+  const area = isNarrow ? { x: 1, y: bottom + 8, width: width - 2 } : { x: width - SIDE, y: top + 6, width: SIDE - 1 };
   const watches = { ...area, height: side === 'all' ? Infinity : height - area.y - (hasValue ? VALUE_HEIGHT + 8 : 0) };
   const y = hasWatches ? drawWatchers(sheet, snapshot, keys.selected, watches, isNarrow ? area.y : top) + 8 : area.y;
   if (hasValue)
