@@ -65,3 +65,11 @@ test('one good second ends an outage of all, and not the loss of every third', (
     );
   expect([after(12), after(4)]).toEqual(['well', 'fourth']);
 });
+
+test.for([0, 1, 4, 15])('light traffic that only failed for %i s has recovered once it is answered', (seconds) => {
+  const outage = Array.from({ length: seconds }, (_, at) => tally(at, 0, 3));
+  const after = [tally(seconds, 2, 1), tally(seconds + 1, 3), tally(seconds + 2, 3)];
+  expect(failingShare([...outage, ...after], (seconds + 2) * SECOND)).toBe(0);
+  const earlier = [tally(-2, 2, 1), tally(-1, 3)].map((one) => ({ ...one, service: 'default/other' }));
+  expect(failingShare([...earlier, ...outage, ...after], (seconds + 2) * SECOND)).toBe(0);
+});

@@ -59,9 +59,20 @@ export function failingShare(tallies: readonly TallyRecord[], nowUs: number): nu
   const share = failed / (answered + failed);
   const lastUs = recent.findLast((tally) => tally.failed > 0)!.atUs;
   const [since] = sumOf(recent.filter(({ atUs }) => atUs >= lastUs + SECOND_US));
-  if ((1 - share) ** since < NO_LUCK) return 0;
+  if ((1 - share) ** since < NO_LUCK || (since >= AFTER_TOTAL_OUTAGE && wasTotal(recent, lastUs))) return 0;
   const fromUs = Math.max(recent[first]!.atUs, nowUs - STEADY_US);
   return expectedShare(recent.filter(({ atUs }) => atUs > fromUs)) || share;
+}
+
+/** This many successful requests in a row end an outage in which none succeeded. */
+const AFTER_TOTAL_OUTAGE = 3;
+
+/** Whether the Services that last failed at `lastUs` answered nothing before that. */
+function wasTotal(tallies: readonly TallyRecord[], lastUs: number): boolean {
+  const failing = new Set(
+    tallies.filter(({ failed, atUs }) => failed > 0 && atUs > lastUs - SECOND_US).map(({ service }) => service),
+  );
+  return !tallies.some(({ service, atUs, answered }) => failing.has(service) && atUs < lastUs && answered > 0);
 }
 
 /** Long enough for each of a few endpoints to have had a request. */
