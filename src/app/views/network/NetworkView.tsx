@@ -10,10 +10,12 @@ import { Controls, EmptyView, type ViewProps } from '../drawing/Controls.tsx';
 import { FittedPicture } from '../drawing/FittedPicture.tsx';
 import type { Figure } from '../drawing/model.ts';
 import { useSnapshot, type Snapshot } from '../drawing/snapshot.ts';
+import { accessFigure, POLICIES } from './draw-access.ts';
 import { modesFigure } from './draw-modes.ts';
 import { requestFigure } from './draw-request.ts';
 import { routesFigure } from './draw-routes.ts';
 import { serviceFigure } from './draw-service.ts';
+import { unexposedFigure, unexposedSubject } from './draw-unexposed.ts';
 import { journeyOf, peersOf } from './journey.ts';
 import type { Journey } from './model.ts';
 import { outcomeOf, senderOf, titleOf } from './requests.ts';
@@ -38,20 +40,23 @@ export function NetworkView({ room }: ViewProps) {
   return <Network key={epoch} room={room} />;
 }
 
-/** The subject's name if it has a picture of its own, which a router and kube-proxy's modes do. */
+/** The subject's name if it has a picture of its own, which a router, the policies and kube-proxy's modes do. */
 function useOverview({ world }: Snapshot): string | undefined {
   const { view, highlight } = useAppStore();
   const named = useStore(highlight, ({ shown }) => shown.find((name) => name === MODES));
   const subject = useStore(view, (state) => state.subject) ?? named ?? '';
-  return subject === MODES ? subject : routersOf(world).find((key) => key === subject || refersTo(subject, key));
+  return subject === MODES || subject === POLICIES
+    ? subject
+    : routersOf(world).find((key) => key === subject || refersTo(subject, key));
 }
 
-const objectOptions = ({ world }: Snapshot) =>
-  [...servicesOf(world), ...routersOf(world)].map((value) => {
+const objectOptions = ({ world }: Snapshot, unexposed: string | undefined) =>
+  [...(unexposed ? [unexposed] : []), ...servicesOf(world), ...routersOf(world)].map((value) => {
     const name = value.replace(/^\w+\/(default\/)?/, '');
-    const label = isRouter(value)
-      ? `${world.object(value)!.object.kind} ${name}`
-      : translate('networkView')('serviceOption', { name });
+    const label =
+      isRouter(value) || value === unexposed
+        ? `${world.object(value)!.object.kind} ${name}`
+        : translate('networkView')('serviceOption', { name });
     return { value, label };
   });
 
@@ -59,7 +64,10 @@ function overviewFigure(
   snapshot: Snapshot,
   overview: string | undefined,
   service: string | undefined,
+  unexposed: string | undefined,
 ): Figure | undefined {
+  if (overview === POLICIES) return accessFigure(snapshot) ?? overviewFigure(snapshot, undefined, service, unexposed);
+  if (unexposed && !overview) return unexposedFigure(snapshot, unexposed);
   if (overview && overview !== MODES) return routesFigure(snapshot.world, overview);
   if (!service) return undefined;
   return overview ? modesFigure(snapshot.world, service) : serviceFigure(snapshot, service);
@@ -75,10 +83,12 @@ function Network({ room }: ViewProps) {
   const about = snapshot.subjects.join(' ');
   const service = subjectService(shown.about === about ? { ...snapshot, subjects: [] } : snapshot, shown.service);
   if (service !== shown.service) setShown({ service });
+  const unexposed = shown.about === about ? undefined : unexposedSubject(snapshot);
+  const hasPolicies = overview === POLICIES || snapshot.world.byResource.keys('networkpolicies').length > 0;
   const hasOverview = following !== undefined && !following.request;
   const figure = useMemo(
-    () => (hasOverview ? overviewFigure(snapshot, overview, service) : undefined),
-    [hasOverview, snapshot, overview, service],
+    () => (hasOverview ? overviewFigure(snapshot, overview, service, unexposed) : undefined),
+    [hasOverview, snapshot, overview, service, unexposed],
   );
   if (!following) return null;
   const { request, recent } = following;
@@ -100,7 +110,8 @@ function Network({ room }: ViewProps) {
         outcome: outcomeOf(one).label,
       }),
     })),
-    ...objectOptions(snapshot),
+    ...objectOptions(snapshot, unexposed),
+    ...(hasPolicies ? [{ value: POLICIES, label: t('access.option') }] : []),
     ...(service ? [{ value: MODES, label: t('modes.option') }] : []),
   ];
   const choose = (value: string): void => {
@@ -110,7 +121,7 @@ function Network({ room }: ViewProps) {
     if (overview || !isService) view.setState({ subject: value });
     if (isService) setShown({ service: value, about });
   };
-  const value = request ? options[0]!.value : (overview ?? service);
+  const value = request ? options[0]!.value : (overview ?? unexposed ?? service);
   return (
     <>
       <Controls>

@@ -50,7 +50,7 @@ export function drawSlice(sheet: Sheet, endpoints: readonly Endpoint[], limit: n
 export function drawEndpointPods(
   sheet: Sheet,
   world: World,
-  endpoints: readonly Endpoint[],
+  endpoints: readonly Pick<Endpoint, 'pod' | 'ip' | 'ready'>[],
   above: Rect,
   { limit, gap }: Readonly<Record<'limit' | 'gap', number>>,
 ): number {

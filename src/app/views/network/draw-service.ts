@@ -42,7 +42,7 @@ interface Part extends Size {
   readonly draw: (box: Rect) => void;
 }
 
-const tablePart = (sheet: Sheet, table: Table): Part => ({
+export const tablePart = (sheet: Sheet, table: Table): Part => ({
   width: Math.min(300, tableWidth(sheet, table)),
   height: tableHeight(table),
   draw: (box) => drawTable(sheet, table, box),
@@ -89,7 +89,7 @@ function waysIn(sheet: Sheet, { world }: Snapshot, key: string, limit: number): 
 }
 
 /** Draws parts in centered rows. Returns the boxes of the last row, which all end at the same height. */
-function flow(sheet: Sheet, parts: readonly Part[], top: number, gap: number): Rect[] {
+export function flow(sheet: Sheet, parts: readonly Part[], top: number, gap: number): Rect[] {
   const room = sheet.room.width - 2 * MARGIN;
   let total = -gap;
   const count = parts.findIndex(({ width }) => (total += width + gap) > room);

@@ -106,7 +106,9 @@ export function follow(
   snapshot: Snapshot,
   prefersOverview = false,
 ): Following {
-  const about = snapshot.subjects.join(' ');
+  // Editing a policy or a route brings its overview back, because the shown request is from before the edit.
+  const versioned = (key: string): string => `${key}@${snapshot.world.object(key)?.object.metadata.generation}`;
+  const about = (prefersOverview ? snapshot.subjects.map(versioned) : snapshot.subjects).join(' ');
   const options = prefersOverview ? [] : candidates(recent, snapshot);
   const showing = (request: FollowedRequest | undefined, isPinned = false): Following => ({
     request,

@@ -29,7 +29,7 @@ export function servicesOf(world: World): string[] {
   return [...all.filter((key) => !SYSTEM.test(key)), ...all.filter((key) => SYSTEM.test(key))];
 }
 
-function serviceFor(world: World, key: string): string | undefined {
+export function serviceFor(world: World, key: string): string | undefined {
   const record = world.object(key);
   if (!record) return undefined;
   const { resource, object } = record;

@@ -99,6 +99,12 @@ export const networkView = {
     blocked: 'Blocked',
     unenforced: 'Not enforced by this network plugin',
   },
+  access: { option: 'NetworkPolicies', title: 'Which pods may connect to which Services', axes: 'From ↓ to →' },
+  unexposed: {
+    title: 'No Service selects {{name}}',
+    effect: 'Its pods have no stable name or address.',
+    labels: 'Pod labels: {{labels}}',
+  },
   step: {
     lookup: '{{who}} asks DNS for {{name}} and gets {{address}}.',
     asks: '{{who}} asks the DNS server for {{name}}.',

@@ -100,6 +100,12 @@ export const networkView: Translation<typeof english> = {
     blocked: '차단됨',
     unenforced: '네트워크 플러그인이 적용하지 않음',
   },
+  access: { option: '네트워크폴리시', title: '파드별로 접속할 수 있는 서비스', axes: '출발↓ 도착→' },
+  unexposed: {
+    title: '{{name}} 파드를 선택하는 서비스 없음',
+    effect: '고정된 이름과 주소가 없습니다.',
+    labels: '파드 레이블: {{labels}}',
+  },
   step: {
     lookup: '{{who}}이(가) DNS에서 {{name}}을(를) 조회해 {{address}}을(를) 받습니다.',
     asks: '{{who}}이(가) DNS 서버에 {{name}}을(를) 조회합니다.',

@@ -1,0 +1,101 @@
+// Which pods the NetworkPolicies allow to connect to which Services, worked out from the API objects.
+import type { ContainerPort, PodSpec, ServicePort } from 'kubernetes-types/core/v1.d.ts';
+import type { NetworkPolicyPeer, NetworkPolicyPort } from 'kubernetes-types/networking/v1.d.ts';
+import type { ObjectRecord } from '../../../protocol/index.ts';
+import { isInCidr } from '../../../simulation/apimachinery/cidr.ts';
+import { selectorFromLabelSelector } from '../../../simulation/apimachinery/labels.ts';
+import { endpointsOf } from '../../stage/traffic/endpoints.ts';
+import type { World } from '../../state/index.ts';
+import { objectsOf } from '../drawing/workloads.ts';
+import { portsOf, servicesOf } from './services.ts';
+import { selects } from './tables.ts';
+
+export const DNS = 'services/kube-system/kube-dns';
+const SYSTEM = /^(kube-[\w-]+|ingress-nginx|nginx-gateway)$/;
+
+/** A port of a pod behind a Service. Policies see this port, not the Service's. */
+export interface Destination {
+  readonly service: string;
+  readonly pod: ObjectRecord;
+  readonly port: number;
+  readonly protocol: string;
+}
+
+interface Rule {
+  readonly from?: readonly NetworkPolicyPeer[];
+  readonly to?: readonly NetworkPolicyPeer[];
+  readonly ports?: readonly NetworkPolicyPort[];
+}
+
+const isOwn = ({ object }: ObjectRecord): boolean => !SYSTEM.test(object.metadata.namespace ?? '');
+
+/** One pod for each set of labels, because selectors can't tell the others from it. */
+function distinct(pods: readonly ObjectRecord[]): ObjectRecord[] {
+  const idOf = ({ object: { metadata } }: ObjectRecord): string =>
+    JSON.stringify([metadata.namespace, metadata.labels]);
+  return [...new Map(pods.map((pod) => [idOf(pod), pod])).values()];
+}
+
+function portNumber({ object }: ObjectRecord, port: number | string): number | undefined {
+  if (typeof port === 'number') return port;
+  const declared = (object['spec'] as PodSpec).containers.flatMap(({ ports = [] }): ContainerPort[] => ports);
+  return declared.find(({ name }) => name === port)?.containerPort;
+}
+
+export const clientsOf = (world: World): ObjectRecord[] =>
+  distinct(
+    objectsOf(world, 'pods').filter(
+      (pod) => isOwn(pod) && pod.object['status']?.phase === 'Running' && !pod.object['spec']?.hostNetwork,
+    ),
+  );
+
+/** The ports behind the user's Services, and then DNS. */
+export const destinationsOf = (world: World): Destination[] =>
+  servicesOf(world)
+    .filter((service) => service === DNS || isOwn(world.object(service)!))
+    .flatMap((service) => {
+      const pods = distinct(endpointsOf(world, service).flatMap(({ pod }) => world.object(pod) ?? []));
+      const ports: readonly ServicePort[] =
+        service === DNS ? [{ port: 53, protocol: 'UDP' }] : portsOf(world.object(service));
+      return pods.flatMap((pod) =>
+        ports.flatMap(({ port: own, targetPort = own, protocol = 'TCP' }) => {
+          const port = portNumber(pod, targetPort);
+          return port === undefined ? [] : [{ service, pod, port, protocol }];
+        }),
+      );
+    });
+
+function isPeer(world: World, peer: NetworkPolicyPeer, policy: ObjectRecord, { object }: ObjectRecord): boolean {
+  const { ipBlock, namespaceSelector, podSelector = {} } = peer;
+  const contains = (cidr: string): boolean => isInCidr(String(object['status']?.podIP), cidr);
+  if (ipBlock) return contains(ipBlock.cidr) && !ipBlock.except?.some(contains);
+  const { namespace, labels = {} } = object.metadata;
+  const namespaceLabels = world.object(`namespaces/${namespace}`)?.object.metadata.labels ?? {};
+  const isInNamespace = namespaceSelector
+    ? selectorFromLabelSelector(namespaceSelector).matches(namespaceLabels)
+    : namespace === policy.object.metadata.namespace;
+  return isInNamespace && selectorFromLabelSelector(podSelector).matches(labels);
+}
+
+function isPort({ protocol = 'TCP', port, endPort }: NetworkPolicyPort, to: Destination): boolean {
+  const first = portNumber(to.pod, port ?? to.port);
+  return protocol === to.protocol && first !== undefined && to.port >= first && to.port <= (endPort ?? first);
+}
+
+/** The ends of a connection at which policies select the pod and none of them allows it. */
+export function blockedAt(world: World, client: ObjectRecord, destination: Destination): ('egress' | 'ingress')[] {
+  return (['egress', 'ingress'] as const).filter((direction) => {
+    const [own, other] = direction === 'egress' ? [client, destination.pod] : [destination.pod, client];
+    const type = direction === 'egress' ? 'Egress' : 'Ingress';
+    const policies = objectsOf(world, 'networkpolicies').filter(
+      (policy) => policy.object['spec']?.policyTypes?.includes(type) && selects(policy, own),
+    );
+    const allows = (policy: ObjectRecord): boolean =>
+      ((policy.object['spec'][direction] ?? []) as readonly Rule[]).some(
+        ({ from, to: peers = from, ports }) =>
+          (!peers?.length || peers.some((peer) => isPeer(world, peer, policy, other))) &&
+          (!ports?.length || ports.some((port) => isPort(port, destination))),
+      );
+    return policies.length > 0 && !policies.some(allows);
+  });
+}

@@ -1,0 +1,105 @@
+// A grid of who may connect to whom: a row for each client pod, and a column for each port behind a Service.
+import { enforcesPolicies, type ObjectRecord } from '../../../protocol/index.ts';
+import { translate } from '../../i18n/index.ts';
+import { nameParts } from '../../stage/pod-view.ts';
+import type { Drawing, Figure, Level, Rect } from '../drawing/model.ts';
+import { drawPod } from '../drawing/parts.ts';
+import { Sheet } from '../drawing/sheet.ts';
+import type { Snapshot } from '../drawing/snapshot.ts';
+import { objectsOf } from '../drawing/workloads.ts';
+import { blockedAt, clientsOf, destinationsOf, DNS, type Destination } from './access.ts';
+import { flow, tablePart } from './draw-service.ts';
+import { MARGIN } from './place-path.ts';
+import { nameOf } from './requests.ts';
+import { policyTable } from './tables.ts';
+
+/** The subject that asks for this picture. */
+export const POLICIES = 'networkpolicy';
+const COLUMN = { least: 88, most: 160 };
+const GAP = 4;
+
+const labelOf = ({ service, port }: Destination): string => `${service === DNS ? 'DNS' : nameOf(service)}:${port}`;
+
+function drawCell(sheet: Sheet, { world, topology }: Snapshot, client: ObjectRecord, to: Destination, box: Rect): void {
+  const t = translate('networkView');
+  if (client === to.pod) return sheet.shape('box', box, { fill: 'well', radius: 6 });
+  const ends = enforcesPolicies(topology) ? blockedAt(world, client, to) : [];
+  const tone = ends.length > 0 ? 'bad' : 'ok';
+  const verdict = t(ends.length > 0 ? 'policy.blocked' : 'policy.allowed');
+  const reason = ends.join(', ');
+  const name = `${nameParts(client).workload} → ${labelOf(to)}`;
+  const description = reason ? `${verdict} (${reason})` : verdict;
+  sheet.say(`${name}: ${description}.`);
+  sheet.thing({ ...box, name, description }, () => {
+    const hasReason = reason !== '' && box.height >= 38;
+    const y = box.y + (box.height - (hasReason ? 34 : 17)) / 2;
+    const center = { x: box.x + box.width / 2, align: 'center', maxWidth: box.width - 4 } as const;
+    sheet.shape('box', box, { fill: `${tone}-soft`, stroke: tone, strokeWidth: 1, radius: 6 });
+    sheet.text(verdict, { ...center, y, bold: true, paint: tone });
+    if (hasReason) sheet.text(reason, { ...center, y: y + 17, size: 12 });
+  });
+}
+
+/** Returns the bottom. */
+function drawGrid(
+  sheet: Sheet,
+  snapshot: Snapshot,
+  clients: readonly ObjectRecord[],
+  columns: readonly Destination[],
+  first: Rect,
+): number {
+  const { x, y: top, width, height } = first;
+  const xOf = (column: number): number => x + (column + 1) * (width + GAP);
+  const heading = { y: top + 5, align: 'center', size: 12, maxWidth: width - 8 } as const;
+  sheet.text(translate('networkView')('access.axes'), { ...heading, x: x + width / 2, paint: 'ink-soft' });
+  columns.forEach((to, at) => {
+    const box = { x: xOf(at), y: top, width, height: 26 };
+    sheet.thing({ ...box, name: labelOf(to), target: { kind: 'object', key: to.service } }, () => {
+      sheet.shape('pill', box, { fill: 'card', stroke: 'accent', dashed: true });
+      sheet.text(labelOf(to), { ...heading, x: box.x + width / 2, bold: true });
+    });
+  });
+  let y = top + 26 + GAP;
+  for (const client of clients) {
+    const [label = []] = Object.entries(client.object.metadata.labels ?? {});
+    drawPod(sheet, snapshot.world, client, { ...first, y }, { detail: label.join('=') });
+    for (const [at, to] of columns.entries()) drawCell(sheet, snapshot, client, to, { ...first, x: xOf(at), y });
+    y += height + GAP;
+  }
+  return y;
+}
+
+/** Undefined if there is nothing to connect, or the cluster is too large. */
+export function accessFigure(snapshot: Snapshot): Figure | undefined {
+  const { world, topology, largeCluster } = snapshot;
+  if (largeCluster.exists) return undefined;
+  const [clients, destinations] = [clientsOf(world), destinationsOf(world)];
+  if (clients.length === 0 || destinations.length === 0) return undefined;
+  const policies = objectsOf(world, 'networkpolicies').map((one) => policyTable(one, enforcesPolicies(topology)));
+  const draw = (sheet: Sheet, count: number, height: number, isComplete: boolean): Drawing => {
+    const maxWidth = sheet.room.width - 2 * MARGIN;
+    const title = translate('networkView')('access.title');
+    sheet.text(title, { x: sheet.room.width / 2, y: 2, align: 'center', size: 15, bold: true, maxWidth });
+    const across = Math.max(1, Math.min(destinations.length, Math.floor(maxWidth / COLUMN.least) - 1));
+    const pitch = Math.min(COLUMN.most, maxWidth / (across + 1));
+    const cell = { x: (sheet.room.width - pitch * (across + 1) + GAP) / 2, width: pitch - GAP, height };
+    let y = 28;
+    for (let at = 0; at < (isComplete ? destinations.length : 1); at += across)
+      y = drawGrid(sheet, snapshot, clients.slice(0, count), destinations.slice(at, at + across), { ...cell, y }) + 8;
+    sheet.omit('pods', clients.length - count);
+    if (!isComplete) sheet.omit('details', policies.length + destinations.length - across);
+    else if (policies.length > 0)
+      flow(
+        sheet,
+        policies.map((table) => tablePart(sheet, table)),
+        y,
+        8,
+      );
+    return sheet.finish();
+  };
+  const level = (least: number, height: number, isComplete: boolean): Level => ({
+    counts: { least, most: clients.length },
+    draw: (room, count) => draw(new Sheet(room), count, height, isComplete),
+  });
+  return { subject: POLICIES, levels: [level(Infinity, 40, true), level(Infinity, 40, false), level(1, 24, false)] };
+}
