@@ -11,6 +11,7 @@ const STEPS: Readonly<Partial<Record<string, string>>> = {
   'api-server': 'refused',
   'etcd-remembers': 'old',
   'container-runtime': 'start',
+  'be-the-control-plane': 'its-failure',
   'push-once': 'noticed',
   'pod-dies': 'replaced',
   deployment: 'predict-typo',

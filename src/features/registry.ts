@@ -4,6 +4,7 @@ import { drillFeature } from './drill/feature.ts';
 import { homeworkFeature } from './homework/feature.ts';
 import { importFeature } from './import/feature.ts';
 import { lessonFeature } from './lesson/feature.ts';
+import { rolesFeature } from './roles/feature.ts';
 import { shareFeature } from './share/feature.ts';
 import { slidesFeature } from './slides/feature.ts';
 import { stormFeature } from './storm/feature.ts';
@@ -23,4 +24,5 @@ export const features: readonly Feature[] = [
   drillFeature,
   classroomFeature,
   stormFeature,
+  rolesFeature,
 ];

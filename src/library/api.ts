@@ -74,6 +74,8 @@ export interface FaultOptions {
   readonly percent?: number;
   /** For `set-controllers`: the value of `--controllers`. */
   readonly controllers?: string;
+  /** For `stop` and `set-controllers`: whoever opens the session in the page does the work of what is turned off. */
+  readonly takeOver?: boolean;
   /** For `write-manifest` and `remove-manifest`: the static pod's file name. Default: `pod.yaml`. */
   readonly file?: string;
   /** For `write-manifest`: the static pod. */

@@ -54,6 +54,8 @@ export const fault = z.object({
   exitCode: z.optional(whole(0, 255)),
   /** Value of `--controllers` for `set-controllers`: `*,-deployment-controller`. */
   controllers: z.optional(text(4_000)),
+  /** With `stop` or `set-controllers`: the user does the work of what this turns off. The simulation ignores it. */
+  takeOver: z.optional(z.boolean()),
   /** How full `fill-disk` and `fill-memory` make the resource. Default: 95. 0 releases it. */
   percent: z.optional(whole(0, 100)),
   /** File name for `write-manifest` and `remove-manifest`. Default: `pod.yaml`. */

@@ -7,7 +7,7 @@ export function HiddenInChallenge({ control = 'view' }: { readonly control?: 'vi
   const { t } = useTexts('notices');
   return (
     <div className="empty-view">
-      <p>{t(`challenge.${control}`)}</p>
+      <p>{t(`challenge.${store().concealment.reasonFor(control)}`)}</p>
       <Button onClick={() => store().offerLine()}>{t('challenge.terminal')}</Button>
     </div>
   );

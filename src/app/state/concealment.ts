@@ -24,6 +24,7 @@ interface Withheld {
 export class Concealment {
   readonly isOn = createStore<boolean>()(() => false);
   private challenge: Challenge | undefined;
+  private isPlaying = false;
   private withheld: Withheld | undefined;
   private readonly store: Store;
 
@@ -40,6 +41,16 @@ export class Concealment {
     this.update();
   }
 
+  /** Conceals the open cluster while the user stands in for a component. */
+  setPlaying(isPlaying: boolean): void {
+    this.isPlaying = isPlaying;
+    this.update();
+  }
+
+  get isChallenge(): boolean {
+    return this.challenge?.seed === this.store.playback.getState().seed;
+  }
+
   /** The earliest time that may be viewed. Anything earlier would show how the cluster was broken. */
   get fromUs(): number {
     return this.withheld?.fromUs ?? 0;
@@ -53,8 +64,14 @@ export class Concealment {
 
   /** Whether this kind of control is off. If so, tells the learner. */
   refuses(control: 'view' | 'faults'): boolean {
-    if (this.withheld) this.store.tell({ tone: 'info', key: `challenge.${control}`, params: {} });
-    return this.withheld !== undefined;
+    const isOff = control === 'view' ? this.withheld !== undefined : this.isChallenge;
+    if (isOff) this.store.tell({ tone: 'info', key: `challenge.${this.reasonFor(control)}`, params: {} });
+    return isOff;
+  }
+
+  /** The key of the text that says why a control is off. */
+  reasonFor(control: 'view' | 'faults'): 'view' | 'faults' | 'role' {
+    return this.isChallenge ? control : 'role';
   }
 
   /** Returns the part of a frame that the page may show. `World` filters the changes itself. */
@@ -81,7 +98,7 @@ export class Concealment {
 
   private update(): void {
     const { world, marks, messages, playback, view } = this.store;
-    const fromUs = this.challenge?.seed === playback.getState().seed ? this.challenge.fromUs : undefined;
+    const fromUs = this.isChallenge ? this.challenge!.fromUs : this.isPlaying ? 0 : undefined;
     if (fromUs === this.withheld?.fromUs) return;
     const isOn = fromUs !== undefined;
     const from = this.withheld ?? { marks, messages, bookmarks: playback.getState().bookmarks };

@@ -44,8 +44,10 @@ export function Status(props: StatusProps) {
   const { recovery, wait } = facts;
   const ending = topic === 'recovery' && recovery?.stage === 'settled' && !facts.isPast ? recovery : undefined;
   const added = ending ? menuActions('ending', ending) : [];
-  const others = added.filter(({ isNext }) => !isNext);
-  const [first, ...more] = ending ? arrange(endingActions(ending, props, language), others) : [];
+  const others = added.filter(({ isNext, isFirst }) => !isNext && !isFirst);
+  const [first, ...more] = ending
+    ? arrange([...added.filter(({ isFirst }) => isFirst), ...endingActions(ending, props, language)], others)
+    : [];
   const isFailure = topic === 'recovery' || topic === 'outage';
   // The menu leads to panels that a presentation or an embedded page doesn't show.
   const hasPanels = !props.presenting && !store().options.embedded;

@@ -141,6 +141,7 @@ export const notices = {
   challenge: {
     view: 'This is hidden until you solve the challenge. Investigate with commands, as you would in a real cluster.',
     faults: 'Faults and one-click repairs are off during a challenge. Use commands instead.',
+    role: 'This is hidden while you stand in for a component. Hand back to see it.',
     terminal: 'Go to the terminal',
   },
   teacher: {

@@ -139,6 +139,7 @@ export const notices: Translation<typeof english> = {
   challenge: {
     view: '도전 과제를 해결하면 표시됩니다. 실제 클러스터에서처럼 명령으로 조사하세요.',
     faults: '도전 과제에서는 장애 주입과 원클릭 복구를 사용할 수 없습니다. 명령을 사용하세요.',
+    role: '컴포넌트를 맡고 있는 동안에는 표시되지 않습니다. 역할을 돌려주면 볼 수 있습니다.',
     terminal: '터미널로 이동',
   },
   teacher: {

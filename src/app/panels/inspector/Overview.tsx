@@ -47,7 +47,7 @@ export function Overview({ target }: { readonly target: Target }) {
 /** During a challenge: an object's fields without any conclusions, and nothing about a process's state. */
 function OutwardOverview({ target }: { readonly target: Target }) {
   const { t } = useTexts('notices');
-  if (target.kind === 'actor') return <p className="soft">{t('challenge.view')}</p>;
+  if (target.kind === 'actor') return <p className="soft">{t(`challenge.${store().concealment.reasonFor('view')}`)}</p>;
   return (
     <>
       {target.key.startsWith('services/') && <OpenService objectKey={target.key} />}

@@ -8,7 +8,7 @@ import type { Choice } from '../../shell/palette/choice.ts';
 import type { DialogName, Pane, Settings, StoreOptions, Target } from '../../state/index.ts';
 import type { Asked } from '../../state/session/link-request.ts';
 import type { FileSource } from '../../ui/dropped-files.ts';
-import type { IconName } from '../../ui/index.ts';
+import type { IconName, MenuItem } from '../../ui/index.ts';
 import type { LazyModule, Loadable } from '../../ui/lazy.tsx';
 import type { Placed } from './arrange.ts';
 
@@ -28,6 +28,8 @@ export interface Feature {
   readonly guide?: GuideSource;
   readonly railTab?: RailTab;
   readonly menus?: Menus;
+  /** Entries for the menu of something on the stage. */
+  readonly targetItems?: (target: Target) => MenuItem[];
   /** What the status offers below its headline, when it also shows its menu. */
   readonly statusBlocks?: () => Block[];
   /** Entries for the command palette, which asks for both languages. */
@@ -139,8 +141,8 @@ export interface Menus {
   readonly scenario?: () => Actions;
   /** The list at the end of the status. */
   readonly status?: () => Actions;
-  /** What the status offers after a node's failure has been handled. `isNext` makes an action the main button. */
-  readonly ending?: (recovery: Recovery) => Actions<{ readonly isNext?: boolean }>;
+  /** What the status offers after a node's failure. `isNext` is the main button, and `isFirst` the one in the text. */
+  readonly ending?: (recovery: Recovery) => Actions<{ readonly isNext?: boolean; readonly isFirst?: boolean }>;
   /** The buttons at the top of the Learn panel. */
   readonly learn?: () => Actions<{ readonly opensDialog?: boolean }>;
 }

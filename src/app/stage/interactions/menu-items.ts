@@ -1,5 +1,6 @@
 import { translate, type Translate } from '../../i18n/index.ts';
 import { faultMenuItems } from '../../registry/faults/index.ts';
+import { contributions } from '../../registry/feature/index.ts';
 import { store, splitObjectKey, type Target } from '../../state/index.ts';
 import type { MenuItem } from '../../ui/index.ts';
 import { closerLookOf, deleteObject, inspect, kubectl, lookCloser, machineOf } from './actions.ts';
@@ -18,7 +19,13 @@ export function menuItems(target: Target, t: Translate<'stage'>): readonly MenuI
   }
   if (target.kind === 'object' && isPickable(target.key))
     head.push({ id: 'pick', label: t('many.pick'), shortcut: 'Shift ⏎', onSelect: () => togglePicked(target.key) });
-  return [...head, ...section('faults', faultMenuItems(target)), ...section('kubectl', kubectlItems(target, t))];
+  const added = contributions('targetItems').flatMap((itemsOf) => itemsOf(target));
+  return [
+    ...head,
+    ...section('features', added),
+    ...section('faults', faultMenuItems(target)),
+    ...section('kubectl', kubectlItems(target, t)),
+  ];
 }
 
 const section = (id: string, items: readonly MenuItem[]): readonly MenuItem[] =>

@@ -18,6 +18,7 @@ export const SKIPPING: Direction = { cues: [], skips: true };
 /** The direction while the latest step is shown: real time in a task, and nearly still for reading. */
 export function directionDuring({ lesson: { steps }, index, values }: Playthrough): Direction {
   const [step, next] = [steps[index]!, steps[index + 1]];
+  if (step.speed) return { cues: [], restSpeed: step.speed };
   if (!isTask(step)) return { cues: cuesDuring(step, values), restSpeed: READING_SPEED };
   // What the next step is about can start before the task is complete.
   const coming = next && next.setup.length === 0 ? cuesBefore(next, values) : [];
@@ -32,4 +33,5 @@ export function directionToNext({ lesson: { steps }, index, values }: Playthroug
 }
 
 /** The most virtual time for which the effect of a change plays during a step. */
-export const effectUsIn = (step: Step): number => (isTask(step) ? taskTimeoutUs(step) : READING_EFFECT_US);
+export const effectUsIn = (step: Step): number =>
+  step.speed ? 0 : isTask(step) ? taskTimeoutUs(step) : READING_EFFECT_US;

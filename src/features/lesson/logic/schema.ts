@@ -238,6 +238,7 @@ export const stepBlock = only({
   verify: optional(many(condition)),
   timeout: optional(duration),
   slow: optional(many(slowEvent)),
+  speed: optional(decimal(0.1, 10)),
   values: optional(values),
   message: optional(messagePattern),
   story: optional(only({ id: z.enum(['birth', 'choice', 'loss', 'rollout', 'request']), about: text() })),

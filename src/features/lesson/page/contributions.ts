@@ -8,6 +8,11 @@ import type { LessonFiles } from './editor/drafts.ts';
 import type { Run } from './graded/run.ts';
 
 declare module '../../../app/registry/feature/feature.ts' {
+  interface SlotProps {
+    /** Below the checklist of a task, which started at `sinceUs`. */
+    readonly lessonTask: { readonly sinceUs: number };
+  }
+
   interface Feature {
     /** Is asked for every key that isn't a built-in or own lesson's. Rejects if a download fails. */
     readonly findAssignment?: (key: string) => Promise<Assignment | undefined>;

@@ -6,6 +6,7 @@ import type { Action as LessonAction } from '../logic/schema.ts';
 import { fill, fillAll } from '../logic/values.ts';
 import { translate, type Language } from '../../../app/i18n/index.ts';
 import { actionLabel } from '../../../app/registry/faults/index.ts';
+import { Slot } from '../../../app/registry/feature/Slot.tsx';
 import { canComparePlatforms, pageState, setPage, store } from '../../../app/state/index.ts';
 import { compact, type Action, type Block, type Question } from '../../../app/guide/document/model.ts';
 import { brokenClusterAction } from './broken-cluster.ts';
@@ -141,12 +142,12 @@ function taskControls(player: Player, step: Step, language: Language): Block[] {
   const hasHint = hints < text.step.hints.length;
   const types = step.solution.some((action) => typeof action === 'string') && buttons.length === 0 && !showsSolution;
   const canRewind = feedback && feedback.kind !== 'settling' && player.visits.some(({ acted }) => acted);
-  const help = { label: t(hasHint ? 'hint' : 'solution'), focus: true, run: () => player.hint() };
+  const help = { label: t(hasHint ? 'hint' : 'solution'), focus: !step.speed, run: () => player.hint() };
   const hint = hasHint || (!isInText && !showsSolution) ? help : undefined;
   const editor = step.manifest && checklists.current()?.manifestBlock(player, hint);
   const actions = compact<Action>(
     types &&
-      !step.slider &&
+      !(step.slider ?? step.speed) &&
       !editor && { label: t('openTerminal'), primary: true, focus: true, run: () => store().offerLine() },
     !editor && hint,
     // A manifest can just be edited again, and needs the room.
@@ -154,6 +155,7 @@ function taskControls(player: Player, step: Step, language: Language): Block[] {
   );
   return compact<Block>(
     editor,
+    { kind: 'figure', content: <Slot name="lessonTask" sinceUs={player.visits.at(-1)!.us} /> },
     checklists.current()?.failureBlock(player),
     ...text.step.hints.slice(0, hints).map((one) => ({ kind: 'hint' as const, text: text.inline(one) })),
     ...(showsSolution ? player.solution.map((action, index) => actionBlock(action, language, index === 0)) : []),

@@ -1,6 +1,7 @@
 import { translate, type Language } from '../../../app/i18n/index.ts';
 import { paragraphs, type GuideDocument } from '../../../app/guide/document/model.ts';
 import { actionLabel } from '../../../app/registry/faults/index.ts';
+import { store } from '../../../app/state/index.ts';
 import type { Action } from '../logic/schema.ts';
 import { describeAction } from '../logic/actions.ts';
 import { fillAll } from '../logic/values.ts';
@@ -31,8 +32,12 @@ export function interludeOf({ lesson, state, visits }: Player, language: Languag
   const setup = fillAll(lesson.steps[at + 1]?.setup ?? [], visits.at(-1)?.values ?? {});
   if (waiting === 'no' || at < 0 || setup.length === 0) return undefined;
   const t = translate('lesson', language);
-  // A challenge's setup is the fault to find.
-  const actions = lesson.isChallenge ? [] : [...new Set(setup.map((action) => actionText(action, language)))];
+  // In a challenge or a role, the setup is the fault to find.
+  const isSecret =
+    lesson.isChallenge ||
+    store().world.isConcealed ||
+    setup.some((one) => typeof one === 'object' && 'takeOver' in one);
+  const actions = isSecret ? [] : [...new Set(setup.map((action) => actionText(action, language)))];
   return {
     id: 'setup',
     title: '',

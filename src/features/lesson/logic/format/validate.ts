@@ -113,6 +113,7 @@ function checkStructure(steps: readonly Step[], at: number, report: Report): voi
   if (choices && isTask(step)) report('choices', 'misplaced', 'check');
   if (choices && !isGraded && (choices.length < 2 || choices.filter(({ correct }) => correct).length !== 1))
     report('choices', 'choices');
+  if (step.speed && !isTask(step)) report('speed', 'needs', 'check');
   if (predict && !choices) report('predict', 'needs', 'choices');
   if (predict && !steps.slice(at + 1).some((later) => later.reveal === id)) report('predict', 'unrevealed', id);
   if (reveal !== undefined && !steps.slice(0, at).some((earlier) => earlier.id === reveal && earlier.predict))

@@ -8,7 +8,7 @@ type Report = (field: string, reason: ProblemCode, detail?: string) => void;
 
 /** These need steps that are played in order. */
 const SEQUENTIAL = [
-  ...['verify', 'message', 'story', 'compare', 'slider', 'manifest', 'remarks', 'slow'],
+  ...['verify', 'message', 'story', 'compare', 'slider', 'manifest', 'remarks', 'slow', 'speed'],
   ...['showSolution', 'predict', 'reveal', 'slide'],
 ] as readonly (keyof Step)[];
 

@@ -1,0 +1,31 @@
+import { conditionOf, nodeNameOf, type Change, type ObjectRecord, type WireChange } from '../../../protocol/index.ts';
+
+export interface LoggedMove {
+  readonly atUs: number;
+  readonly kind: 'bound' | 'created' | 'deleted' | 'evicted' | 'marked' | 'untainted';
+  readonly name: string;
+  readonly node: string;
+}
+
+function kindOf(before: ObjectRecord | null, after: ObjectRecord | null): LoggedMove['kind'] | undefined {
+  const { resource } = (after ?? before)!;
+  if (resource === 'nodes' && before && after) {
+    const isUnknown = (node: ObjectRecord): boolean => conditionOf(node, 'Ready')?.status === 'Unknown';
+    if (isUnknown(after) && !isUnknown(before)) return 'marked';
+    return (after.object.spec.taints?.length ?? 0) < before.object.spec.taints?.length ? 'untainted' : undefined;
+  }
+  if (resource !== 'pods' || before?.object.metadata.deletionTimestamp) return undefined;
+  if (!before) return 'created';
+  if (!after || after.object.metadata.deletionTimestamp)
+    return conditionOf(before, 'DisruptionTarget') ? 'evicted' : 'deleted';
+  return nodeNameOf(before) === nodeNameOf(after) ? undefined : 'bound';
+}
+
+/** What the user's requests did. It's read from the stored objects, so a refused request isn't listed. */
+export const loggedMoves = (changes: readonly (Change | WireChange)[]): LoggedMove[] =>
+  changes.flatMap((change) => {
+    if (!change.isByUser || change.table !== 'objects' || !('before' in change)) return [];
+    const [before, after] = [change.before as ObjectRecord | null, change.after as ObjectRecord | null];
+    const [kind, record] = [kindOf(before, after), (after ?? before)!];
+    return kind ? { atUs: change.atUs, kind, name: record.object.metadata.name!, node: nodeNameOf(record) } : [];
+  });

@@ -1,0 +1,96 @@
+import { useRef, useState } from 'react';
+import { useTexts } from '../../../app/i18n/index.ts';
+import { useStageSize } from '../../../app/stage/useStageSize.ts';
+import { ColorsContext, useAssignedColors } from '../../../app/stage/workload-colors.ts';
+import { store } from '../../../app/state/index.ts';
+import { memoryText } from '../../../app/ui/amounts.ts';
+import { useSnapshot } from '../../../app/views/drawing/snapshot.ts';
+import { useHasTraffic, UsersStrip } from '../../../app/views/frame/UsersStrip.tsx';
+import { inputsOf } from '../logic/inputs.ts';
+import { bind } from '../logic/moves.ts';
+import { BoardNode } from './BoardNode.tsx';
+import { Card, NodeController, ReplicaSetController } from './cards.tsx';
+import { currentRoles } from './played.ts';
+import { PodTile } from './PodTile.tsx';
+import { useMoves } from './useMoves.ts';
+import { usePodDrag } from './usePodDrag.ts';
+import './board.css';
+
+/** The room that three cards above three nodes need, in em. */
+const [WIDTH, HEIGHT] = [56, 35];
+const MIN_TYPE = 12;
+const NARROW_PIXELS = 620;
+
+/** Takes the stage's place while a role is played. It draws only API objects and the users' results. */
+export function Board() {
+  const { t } = useTexts('roles');
+  const board = useRef<HTMLElement>(null);
+  const { width = 0, height = 0 } = useStageSize(board) ?? {};
+  const { world, atUs } = useSnapshot();
+  const { nodes, sets, unscheduled } = inputsOf(world.tables);
+  const roles = currentRoles();
+  const moves = useMoves(board);
+  const [picked, pick] = useState('');
+  const pod = roles.includes('scheduler')
+    ? (unscheduled.find(({ object }) => object.metadata.uid === picked) ?? unscheduled[0])
+    : undefined;
+  const bindTo = (node: string) => moves.actionFor(pod && bind(pod, node));
+  const drag = usePodDrag(pick, (node) => bindTo(node)?.());
+  const fontSize = Math.max(
+    MIN_TYPE,
+    Math.min(width / WIDTH, height / (HEIGHT + 10 * Math.floor((nodes.length - 1) / 4))),
+  );
+  const zoom = Math.max(1, fontSize / 14);
+  const memory = pod?.pod!.requests.memoryBytes;
+  return (
+    <section
+      ref={board}
+      className={width < NARROW_PIXELS ? 'board board--narrow' : 'board'}
+      style={{ fontSize }}
+      aria-label={t('label')}
+    >
+      <ColorsContext value={useAssignedColors(store().world)}>
+        <div className="board__plane">
+          <Card role="node" isPlayed={roles.includes('node')}>
+            <NodeController nodes={nodes} nowUs={atUs} moves={moves} />
+          </Card>
+          <Card role="replicaset" isPlayed={roles.includes('replicaset')}>
+            <ReplicaSetController sets={sets} moves={moves} />
+          </Card>
+          <Card role="scheduler" isPlayed={roles.includes('scheduler')}>
+            <p className="board__about">{t('unscheduled')}</p>
+            <div className="board__pods">
+              {unscheduled.map((one) => (
+                <PodTile
+                  key={one.object.metadata.uid}
+                  pod={one}
+                  aria-pressed={one === pod}
+                  {...drag.propsOf(one.object.metadata.uid!)}
+                />
+              ))}
+            </div>
+            <p className="board__prompt" data-due={!!pod}>
+              {t(pod ? 'drag' : 'allBound')} {!!memory && t('memory', { memory: memoryText(memory) })}
+            </p>
+          </Card>
+          <p className="board__api" data-place="api" role="status">
+            <b>kube-apiserver</b>
+            <span>{moves.last?.request ?? t('api')}</span>
+            {moves.last && <b>→ {moves.last.response}</b>}
+          </p>
+        </div>
+        <div className="board__nodes">
+          {nodes.map((node) => (
+            <BoardNode
+              key={node.name}
+              node={node}
+              dragged={drag.over === node.name ? pod : undefined}
+              onBind={bindTo(node.name)}
+            />
+          ))}
+        </div>
+        {useHasTraffic() && width > 0 && <UsersStrip zoom={zoom} width={Math.floor((width - 2 * fontSize) / zoom)} />}
+      </ColorsContext>
+    </section>
+  );
+}

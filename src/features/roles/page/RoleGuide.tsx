@@ -1,0 +1,73 @@
+import { useEffect } from 'react';
+import { useStore } from 'zustand';
+import { DocumentView } from '../../../app/guide/document/DocumentView.tsx';
+import { compact, paragraphs, type Action, type GuideDocument } from '../../../app/guide/document/model.ts';
+import { useTexts } from '../../../app/i18n/index.ts';
+import { kubectl } from '../../../app/stage/interactions/actions.ts';
+import { store } from '../../../app/state/index.ts';
+import { inputsOf } from '../logic/inputs.ts';
+import { MoveLog } from './MoveLog.tsx';
+import { currentRoles, switchRoles } from './played.ts';
+
+const anyOf = <T,>(items: readonly T[]): T | undefined => items[Math.floor(Math.random() * items.length)];
+
+/** Powers off a node or cuts its link, without saying which. */
+function breakNode(): void {
+  const { world } = store();
+  const node = anyOf(inputsOf(world.tables).nodes.filter(({ name }) => world.actualTables.machines.get(name)?.powered));
+  if (node)
+    void store().actAndNotify(
+      { type: 'fault', fault: anyOf(['power-off', 'cut'] as const)!, target: node.name },
+      '',
+      true,
+    );
+}
+
+/** Deletes a pod of a ReplicaSet, which gives the scheduler and the ReplicaSet controller work. */
+function deletePod(): void {
+  const pod = anyOf(inputsOf(store().world.tables).sets.flatMap(({ pods }) => pods))?.object.metadata;
+  kubectl(
+    pod
+      ? `kubectl delete pod ${pod.name} -n ${pod.namespace} --wait=false`
+      : 'kubectl create deployment web --image=nginx:1.27 --replicas=2',
+  );
+}
+
+/** The guide while a role is played outside a lesson. It keeps Auto tempo at real time. */
+export function RoleGuide() {
+  const { t } = useTexts('roles');
+  const { t: tMenu } = useTexts('roleMenu');
+  const { playback, session, world } = store();
+  const played = useStore(playback, () => currentRoles().join());
+  const branch = useStore(playback, (state) => state.branch);
+  const hasPods = useStore(world.byResource.cell('pods'), () =>
+    inputsOf(world.tables).sets.some(({ pods }) => pods.length > 0),
+  );
+  useEffect(() => {
+    session.advise({ type: 'direct', direction: { cues: [], restSpeed: 1 } });
+    return () => session.advise({ type: 'direct', direction: null });
+  }, [session, branch]);
+  const roles = currentRoles();
+  const sinceUs = session.file.commands.find(({ command }) => command.type === 'fault' && command.takeOver)?.atUs ?? 0;
+  const actions = compact<Action>(
+    played !== 'node' && { label: t(hasPods ? 'guide.deletePod' : 'guide.deploy'), run: deletePod },
+    { label: t('guide.breakNode'), run: breakNode },
+  );
+  const document: GuideDocument = {
+    source: 'status',
+    label: tMenu('lesson'),
+    eyebrow: tMenu('lesson'),
+    step: {
+      id: played,
+      title: t(`guide.title.${roles.length === 1 ? roles[0]! : 'several'}`),
+      blocks: [
+        ...paragraphs(...roles.map((role) => t(`guide.job.${role}`))),
+        { kind: 'actions', actions },
+        { kind: 'figure', content: <MoveLog sinceUs={sinceUs} /> },
+        { kind: 'note', text: [t('guide.hidden'), roles.includes('replicaset') ? t('guide.status') : ''].join(' ') },
+      ],
+    },
+    next: { label: tMenu('handBack'), primary: false, run: () => void switchRoles(roles, false) },
+  };
+  return <DocumentView document={document} />;
+}
