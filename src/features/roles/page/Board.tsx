@@ -1,8 +1,9 @@
 import { useRef, useState } from 'react';
+import { useStore } from 'zustand';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { useStageSize } from '../../../app/stage/useStageSize.ts';
 import { ColorsContext, useAssignedColors } from '../../../app/stage/workload-colors.ts';
-import { store } from '../../../app/state/index.ts';
+import { pageState, store } from '../../../app/state/index.ts';
 import { memoryText } from '../../../app/ui/amounts.ts';
 import { useSnapshot } from '../../../app/views/drawing/snapshot.ts';
 import { useHasTraffic, UsersStrip } from '../../../app/views/frame/UsersStrip.tsx';
@@ -12,7 +13,7 @@ import { BoardNode } from './BoardNode.tsx';
 import { Card, NodeController, ReplicaSetController } from './cards.tsx';
 import { currentRoles } from './played.ts';
 import { PodTile } from './PodTile.tsx';
-import { useMoves } from './useMoves.ts';
+import { useMoves, type Moves } from './useMoves.ts';
 import { usePodDrag } from './usePodDrag.ts';
 import './board.css';
 
@@ -20,6 +21,25 @@ import './board.css';
 const [WIDTH, HEIGHT] = [56, 35];
 const MIN_TYPE = 12;
 const NARROW_PIXELS = 620;
+
+/** While presenting, the page has no time controls, so this bar has one. */
+function ApiServer({ last }: Pick<Moves, 'last'>) {
+  const { t } = useTexts('roles');
+  const isPresenting = useStore(pageState, ({ presenting }) => presenting);
+  const isPaused = useStore(store().playback, ({ clock }) => clock.paused);
+  return (
+    <p className="board__api" data-place="api" role="status">
+      <b>kube-apiserver</b>
+      <span>{last?.request ?? t('api')}</span>
+      {last && <b>→ {last.response}</b>}
+      {isPresenting && (
+        <button type="button" className="board__button" onClick={() => store().replay.toggle()}>
+          {t(isPaused ? 'play' : 'pause')}
+        </button>
+      )}
+    </p>
+  );
+}
 
 /** Takes the stage's place while a role is played. It draws only API objects and the users' results. */
 export function Board() {
@@ -73,11 +93,7 @@ export function Board() {
               {t(pod ? 'drag' : 'allBound')} {!!memory && t('memory', { memory: memoryText(memory) })}
             </p>
           </Card>
-          <p className="board__api" data-place="api" role="status">
-            <b>kube-apiserver</b>
-            <span>{moves.last?.request ?? t('api')}</span>
-            {moves.last && <b>→ {moves.last.response}</b>}
-          </p>
+          <ApiServer last={moves.last} />
         </div>
         <div className="board__nodes">
           {nodes.map((node) => (

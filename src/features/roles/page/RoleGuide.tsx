@@ -3,7 +3,6 @@ import { useStore } from 'zustand';
 import { DocumentView } from '../../../app/guide/document/DocumentView.tsx';
 import { compact, paragraphs, type Action, type GuideDocument } from '../../../app/guide/document/model.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
-import { kubectl } from '../../../app/stage/interactions/actions.ts';
 import { store } from '../../../app/state/index.ts';
 import { inputsOf } from '../logic/inputs.ts';
 import { MoveLog } from './MoveLog.tsx';
@@ -26,11 +25,10 @@ function breakNode(): void {
 /** Deletes a pod of a ReplicaSet, which gives the scheduler and the ReplicaSet controller work. */
 function deletePod(): void {
   const pod = anyOf(inputsOf(store().world.tables).sets.flatMap(({ pods }) => pods))?.object.metadata;
-  kubectl(
-    pod
-      ? `kubectl delete pod ${pod.name} -n ${pod.namespace} --wait=false`
-      : 'kubectl create deployment web --image=nginx:1.27 --replicas=2',
-  );
+  const line = pod
+    ? `kubectl delete pod ${pod.name} -n ${pod.namespace} --wait=false`
+    : 'kubectl create deployment web --image=nginx:1.27 --replicas=2';
+  void store().actAndNotify({ type: 'kubectl', line }, line, true);
 }
 
 /** The guide while a role is played outside a lesson. It keeps Auto tempo at real time. */

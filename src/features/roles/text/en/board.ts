@@ -1,6 +1,8 @@
 /** The stage and the guide while a role is played. */
 export const roles = {
   label: 'Your roles',
+  pause: 'Stop the clock',
+  play: 'Continue',
   you: 'You',
   automatic: 'Auto',
   does: {

@@ -3,6 +3,8 @@ import type { roles as english } from '../en/board.ts';
 
 export const roles: Translation<typeof english> = {
   label: '내가 맡은 역할',
+  pause: '시간 멈추기',
+  play: '계속',
   you: '나',
   automatic: '자동',
   does: {
@@ -19,7 +21,7 @@ export const roles: Translation<typeof english> = {
   untaint: '테인트 제거',
   evict: '파드 축출',
   noSets: '아직 레플리카셋이 없습니다.',
-  counts: '의도 {{desired}}개, 현재 {{actual}}개',
+  counts: '목표 {{desired}}개, 현재 {{actual}}개',
   create: '파드 생성',
   delete: '파드 삭제',
   unscheduled: '노드가 없는 파드',
