@@ -22,6 +22,7 @@ export const textEditor = {
   writtenForKubectl: 'Saved. kubectl applies it when you close the editor.',
   unsaved: 'You have unsaved changes. Enter :wq to save and close, or :q! to discard them.',
   failed: "Your text wasn't saved ({{reason}}). Copy it before you close the editor.",
+  options: 'This editor has only these options: paste, et, ai, nu, ts=N, sw=N and sts=N.',
   noArguments: "Saving under another name or saving a range isn't supported. Enter :w, then use cp in the terminal.",
 } as const;
 

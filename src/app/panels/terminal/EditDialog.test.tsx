@@ -65,6 +65,20 @@ test('vi opens in normal mode with a hint, keys edit the text, and ZZ saves it',
   expect(await saved()).toBe('kind: Pod\nind: Pod\n');
 });
 
+test(':set takes several options, and names the supported ones after an unknown one', async () => {
+  const { closed, saved } = await openEditor();
+  await enter('set et ts=4 sw=4');
+  await userEvent.keyboard('>>');
+  await enter('set paste');
+  expect(screen.queryByRole('alert')).toBeNull();
+  await userEvent.keyboard('o');
+  await enter('set spell');
+  await screen.findByText(/has only these options/);
+  await enter('wq');
+  await closed();
+  expect(await saved()).toBe('    kind: Pod\n');
+});
+
 test('nano opens without vi keys; :q keeps unsaved text, and :q works after :w', async () => {
   const { closed, saved } = await openEditor('b.yaml', 'nano');
   expect(screen.getByRole('switch', { name: 'vi keys' })).not.toBeChecked();

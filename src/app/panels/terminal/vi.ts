@@ -1,11 +1,12 @@
 import { EditorState, type Extension, Prec } from '@codemirror/state';
 import { drawSelection, type EditorView, ViewPlugin } from '@codemirror/view';
 import { type CodeMirror, getCM, Vim, vim } from '@replit/codemirror-vim';
+import { setOptions, viOptions } from './vi-options.ts';
 
 export type ViMode = 'normal' | 'insert' | 'visual' | 'replace';
 
 /** What a command such as `:wq` asks for. `exit` saves only if the text changed. `unsupported` is `:w FILE` or `:1,2w`. */
-export type ViCommand = 'write' | 'write-quit' | 'exit' | 'quit' | 'discard' | 'unsupported';
+export type ViCommand = 'write' | 'write-quit' | 'exit' | 'quit' | 'discard' | 'unsupported' | 'unknown-option';
 
 export interface ViListener {
   readonly onMode: (mode: ViMode) => void;
@@ -32,6 +33,10 @@ for (const [name, shortName, command] of exCommands)
     if ((rest !== '' && rest !== '!') || !/^[\s:]*[a-z]/.test(input)) send(cm, 'unsupported');
     else send(cm, command === 'quit' && rest === '!' ? 'discard' : command);
   });
+
+Vim.defineEx('set', 'se', (cm, { args = [] }) => {
+  if (setOptions(cm.cm6, args) !== undefined) send(cm, 'unknown-option');
+});
 
 for (const [keys, command] of [
   ['ZZ', 'exit'],
@@ -66,5 +71,5 @@ export function viKeys(listener: ViListener): Extension {
       },
     };
   });
-  return [Prec.highest(vim()), connect, drawSelection(), EditorState.allowMultipleSelections.of(true)];
+  return [Prec.highest([vim(), viOptions]), connect, drawSelection(), EditorState.allowMultipleSelections.of(true)];
 }

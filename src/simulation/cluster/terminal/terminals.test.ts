@@ -348,10 +348,23 @@ describe('completion', () => {
     ['cat exa', ['examples/']],
     ['kubectl get ns | gre', ['grep']],
     ['kubectl drain node-', ['node-1', 'node-2', 'node-3']],
+    ['kubectl config use-context ', ['kubernetes-admin@kubernetes']],
+    ['kubectl config set-context --current --namespace kube-s', ['kube-system']],
     ['kubectl nothing ', []],
   ])('%s', (line, expected) => {
     const found = complete(line);
     expect(found).toEqual(expected);
+  });
+
+  it("uses the current context's namespace", () => {
+    expect(complete('kubectl get leases node-2')).toEqual([]);
+    run.execute({
+      type: 'terminal',
+      terminal: 't',
+      input: 'kubectl config set-context --current --namespace kube-node-lease\n',
+    });
+    run.cluster.runUntil(31 * S);
+    expect(complete('kubectl get leases node-2')).toEqual(['node-2']);
   });
 });
 

@@ -12,6 +12,7 @@ const commands = [...commonCommands, ...rareCommands].sort((a, b) => compareStri
 export interface ClusterNames {
   /** The namespace to use without `-n`, if it isn't `default`. */
   readonly namespace?: string | undefined;
+  readonly contexts?: readonly string[];
   /** The objects of a resource such as `pods`. */
   objects(resource: string): readonly KubeObject[];
 }
@@ -129,7 +130,7 @@ function valuesOf(flag: Flag | undefined, start: string, prefix: string, names: 
     case 'dry-run':
       return plain(['client', 'server', 'none'], start, prefix);
     case 'context':
-      return plain(['kubernetes-admin@kubernetes'], start, prefix);
+      return plain(names.contexts ?? [], start, prefix);
     default:
       return [];
   }
@@ -151,6 +152,7 @@ function argumentsOf(
   namespace: string | undefined,
   names: ClusterNames,
 ): Suggestions {
+  if (/-contexts?$/.test(verb)) return args.length === 0 ? plain(names.contexts ?? [], word) : [];
   if (kindless.has(verb)) return verb === 'kustomize' ? undefined : [];
   const own = ownKind[verb];
   if (own !== undefined)

@@ -132,6 +132,11 @@ export class Terminal {
     return this.world.files;
   }
 
+  /** A variable of the current shell. */
+  variable(name: string): string | undefined {
+    return this.shell.variables.get(name);
+  }
+
   /** Creates a root shell on another machine. */
   shellOn(machine: Machine, tools: readonly (readonly [string, Tool])[]): Shell {
     const { engine } = this.actor;

@@ -100,7 +100,8 @@ export function isMissing(program: string, image: string): boolean {
     return system === 'busybox' && /^(curl|dig|host|git|jq|nano|bash|ss)$/.test(program);
   const [name, tag = ''] = baseName(image).split('@')[0].split(':');
   const own = Object.hasOwn(extras, name) ? extras[name] : whole.test(name) && !/slim|alpine/.test(tag) ? ofWhole : '';
-  if (own.split(' ').includes(program) && system !== 'alpine') return false;
+  // Of the Alpine variants, only nginx's installs curl.
+  if (own.split(' ').includes(program) && (system !== 'alpine' || name.startsWith('nginx'))) return false;
   return !(program === 'bash' && (system !== 'alpine' || name === 'bash'));
 }
 

@@ -1,5 +1,8 @@
+import { generatorFlags } from './generator-flags.ts';
+
 /** What the common flags do. A key of the form `COMMAND --FLAG` applies to that command, and takes precedence. */
 export const flagSummaries: Readonly<Record<string, string>> = {
+  ...generatorFlags,
   all: 'Select every object of the type in the namespace.',
   'all-containers': "Include all of a pod's containers.",
   'all-namespaces': 'Look in every namespace.',

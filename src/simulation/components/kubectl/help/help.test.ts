@@ -26,6 +26,17 @@ test('examples use only flags that their command has', () => {
     }
 });
 
+test('create, run and expose describe every flag and have examples', () => {
+  for (const [path, { flags = [], run }] of all) {
+    if (!/^(create|run|expose)\b/.test(path) || !run) continue;
+    const missing = flags.filter(
+      ({ name, isRejected }) => !isRejected && !(flagSummaries[`${path} --${name}`] ?? flagSummaries[name]),
+    );
+    expect(missing, path).toEqual([]);
+    expect(manuals[path].length, path).toBeGreaterThan(2);
+  }
+});
+
 test('every described flag exists', () => {
   const known = new Set(globalFlags.map(({ name }) => name));
   for (const [path, { flags = [] }] of all) for (const { name } of flags) known.add(name).add(`${path} --${name}`);

@@ -54,7 +54,7 @@ const initial: Kubeconfig = {
 export const pathOf = (context: KubectlContext): string => context.kubeconfig ?? '/root/.kube/config';
 
 /** Returns the current kubeconfig, or the cluster's initial one if there is no file. */
-export function readKubeconfig(context: KubectlContext): Kubeconfig {
+export function readKubeconfig(context: Omit<KubectlContext, 'client'>): Kubeconfig {
   const text = context.kubeconfig === undefined ? undefined : context.readFile?.(context.kubeconfig);
   if (text === undefined && !context.isKubeconfigNew) {
     if (context.defaultUser) return ofUser(context.defaultUser);
