@@ -16,7 +16,7 @@ const code = (names: string): string =>
 function section(path: string, { declaration }: Support): string {
   const { title, implemented, inert, noted = {}, unsupported = {} } = declaration;
   const items = [
-    `[Implemented](${path}): ${splitNames(implemented).length} entries.`,
+    `[Implemented](${path}): ${declaration.implementedText ?? `${splitNames(implemented).length} entries`}.`,
     ...(inert ? [`Nothing to simulate: ${code(inert)}.`] : []),
     ...Object.entries(noted).map(([names, consequence]) => `Note (${consequence}): ${code(names)}.`),
     ...Object.entries(unsupported).map(([names, consequence]) => `Error (${consequence}): ${code(names)}.`),

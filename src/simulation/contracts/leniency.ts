@@ -16,6 +16,8 @@ export interface ProgramLeniency {
   readonly ignoresInterrupts?: boolean;
   /** `timeout` and `kill %1` don't end a command's own jobs, and in the terminal only a job's shell can kill it. */
   readonly leavesJobsRunning?: boolean;
+  /** The text of sed's `a`, `i` and `c` loses its leading spaces, and `\n` in it is the letter. */
+  readonly trimsSedText?: boolean;
   /** The ports, timers and memory of `node`, `python` and `nc` outlast them, and an editor outlasts its command. */
   readonly keepsProgramResources?: boolean;
   /** A container's command can't be a script, `$PATH` isn't searched for one, and `WORKDIR` ends with the build. */

@@ -11,6 +11,8 @@ export interface SupportDeclaration {
   /** How a note refers to an entry, such as `curl --http2`. By default, the name alone. */
   readonly label?: (name: string) => string;
   readonly implemented: Names;
+  /** What the docs say instead of their number, for a reader that lists its entries elsewhere. */
+  readonly implementedText?: string;
   /** Accepted without a note, because the real effect couldn't be observed in a simulated cluster either. */
   readonly inert?: Names;
   /** Accepted and ignored, with a note. */

@@ -141,6 +141,15 @@ const examples: Readonly<Record<keyof Leniency, Example>> = {
     line: `ssh node-2 ': > /etc/kubernetes/pki/ca.crt; systemctl restart kubelet; sleep 2; systemctl is-active kubelet | grep -x active; echo -----BEGIN CERTIFICATE----- > /etc/kubernetes/pki/ca.crt; systemctl restart kubelet'`,
     works: 'active',
   },
+  omitsRuntimeEndpoint: {
+    line: 'ssh node-2 grep -q containerRuntimeEndpoint /var/lib/kubelet/config.yaml || echo absent',
+    works: 'absent',
+  },
+  trimsSedText: { line: "echo a | sed 'a\\  b'", works: 'a\nb' },
+  ignoresManifestSelector: {
+    line: 'kubectl create cm unselected --dry-run=client -o yaml | kubectl apply -l a=b -f -',
+    works: 'created',
+  },
   leavesJobsRunning: { line: "timeout 1 sh -c '(sleep 2; echo late) & wait'; sleep 3", works: 'late' },
   keepsProgramResources: {
     line: "kubectl exec user -- sh -c 'timeout 1 nc -l -p 8080; netstat -ltn'",

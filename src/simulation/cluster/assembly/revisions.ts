@@ -76,6 +76,15 @@ export const removedInRevision = {
   // `ProgramLeniency` describes these.
   leavesJobsRunning: 5,
   keepsProgramResources: 5,
+
+  // Revision 5: arguments that were misread or ignored.
+  /** `kubectl apply`, `create` and `diff` use all objects of a file, whatever `-l` selects. */
+  ignoresManifestSelector: 5,
+  trimsSedText: 5,
+
+  // Revision 5: a node's files.
+  /** Without kubeadm, the kubelet's `config.yaml` has no `containerRuntimeEndpoint`, so rewriting it breaks nothing. */
+  omitsRuntimeEndpoint: 5,
 } as const satisfies Record<keyof ProgramLeniency, number> & Record<string, number>;
 
 /** Which of the earlier behaviors a cluster has. In a new session, it has none. */

@@ -90,7 +90,8 @@ function spawnKubectl(cluster: CommandTarget, command: KubectlLike, onResult: Re
     qps: 50,
     burst: 300,
   });
-  const context = { client, student: command.as, ignoresSettings: leniency.ignoresKubectlSettings };
+  const { ignoresKubectlSettings: ignoresSettings, ignoresManifestSelector } = leniency;
+  const context = { client, student: command.as, ignoresSettings, ignoresManifestSelector };
   kubectl.spawn(run(context, argv, stdin, onResult));
 }
 

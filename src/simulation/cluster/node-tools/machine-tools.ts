@@ -31,7 +31,7 @@ export function machineTools(
   download: KubectlContext['download'],
   terminalOf: (call: ToolCall) => KubectlTerminal,
 ): readonly (readonly [string, Tool])[] {
-  if (!cluster.assembly.kubeadmComponents) writeKubeletFiles(machine);
+  if (!cluster.assembly.kubeadmComponents) writeKubeletFiles(machine, cluster.assembly.leniency.omitsRuntimeEndpoint);
   const run =
     (name: PackageName, program: (self: Actor, call: ToolCall) => Process<number>): Tool =>
     (call) =>

@@ -9,6 +9,7 @@ import type { Command } from './command.ts';
 import { contextNamed, readKubeconfig } from './commands/config/kubeconfig.ts';
 import { commands } from './commands.ts';
 import { fail, KubectlError } from './errors.ts';
+import { flagVerdict } from './flag-support.ts';
 import { causeOf } from './record.ts';
 import { type KubectlContext, type Problem, Session } from './session.ts';
 import { rareCommandsModule } from './lazy.ts';
@@ -55,7 +56,7 @@ export function* runKubectl(context: KubectlContext, argv: readonly string[], st
     else if (!command.run) yield* withoutSubcommand(session, command, path, line.args);
     else {
       checkRequired(command, line);
-      if (!context.ignoresSettings) checkSimulated(command, line);
+      if (!context.ignoresSettings) checkSimulated(session, command, path, line);
       const args = command.takesDashed || !line.dashed ? line.args : [...line.args, ...line.dashed];
       yield* command.run(session, { args, dashed: line.dashed, flags: line.flags, path });
     }
@@ -84,9 +85,13 @@ function* printHelp(session: Session, command: Command, path: string): Process<v
   session.line((yield* rareCommandsModule.load()).helpOf(command, path));
 }
 
-function checkSimulated(command: Command, { flags }: ParsedLine): void {
-  for (const { name, isRejected, fallback } of command.flags ?? [])
-    if (isRejected && flags.text(name) !== fallback) fail(`--${name} is not simulated. Run the command without it.`);
+function checkSimulated({ context }: Session, command: Command, path: string, { flags }: ParsedLine): void {
+  for (const [name, flag] of new Map([...globalFlags, ...(command.flags ?? [])].map((one) => [one.name, one]))) {
+    if (!flags.changed(name) || flags.text(name) === flag.fallback) continue;
+    const { status, note } = flagVerdict(path, flag);
+    if (status === 'unsupported') fail(`--${name} is not simulated. Run the command without it.`);
+    if (note) context.onNote?.(note);
+  }
 }
 
 function* withoutSubcommand(session: Session, command: Command, path: string, args: readonly string[]): Process<void> {

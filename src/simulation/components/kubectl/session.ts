@@ -38,6 +38,8 @@ export interface KubectlContext {
   readonly skipsKustomizeFields?: boolean;
   /** After kubectl is killed, `drain` keeps evicting pods, and `run --rm` keeps its connections. */
   readonly leavesKubectlRunning?: boolean;
+  /** All objects of a file are used, whatever `-l` selects. */
+  readonly ignoresManifestSelector?: boolean;
   /** What `kubectl version` reports for the server. Default: kubectl's own release. */
   readonly serverRelease?: Release;
   /** The namespace of the kubeconfig's context. Defaults to 'default'. */

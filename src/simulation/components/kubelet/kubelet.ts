@@ -383,12 +383,12 @@ export class Kubelet implements PodSyncer, EvictionHost {
     return false;
   }
 
-  /** Source: kubernetes v1.32 pkg/kubelet/kubelet.go, rejectPod. */
+  /** The new status has no containers and no address. Source: kubernetes v1.32 pkg/kubelet/kubelet.go, rejectPod. */
   private reject(pod: PodObject, reason: string, message: string): void {
     this.context.recorder.event(pod, 'Warning', reason, message);
     this.context.self.why('kubelet.rejected', podAbout(pod), { reason });
     this.statuses.set(pod, {
-      ...pod.status,
+      qosClass: pod.status?.qosClass,
       phase: 'Failed',
       reason,
       message: `Pod was rejected: ${message}`,

@@ -76,8 +76,8 @@ nl | | | b,body-numbering: w,number-width: s,number-separator: n,number-format: 
     v,starting-line-number:
 nproc | | all | | ignore:
 paste | d,delimiters: s,serial | | | z,zero-terminated
-pgrep | f,full | | l,list-name a,list-full | d,delimiter: v,inverse w,lightweight c,count g,pgroup: G,group:
-    i,ignore-case n,newest o,oldest O,older: P,parent: s,session: t,terminal: u,euid: U,uid: x,exact F,pidfile:
+pgrep | f,full x,exact | | l,list-name a,list-full | d,delimiter: v,inverse w,lightweight c,count g,pgroup: G,group:
+    i,ignore-case n,newest o,oldest O,older: P,parent: s,session: t,terminal: u,euid: U,uid: F,pidfile:
     L,logpidfile r,runstates: A,ignore-ancestors cgroup: ns: nslist:
 pidof | | x | s | c o:
 ping | c: W: w: | n 4 | s: i: I: t: p: q A v D O M: | 6 f b

@@ -45,8 +45,10 @@ export class SedScript {
   private readonly open: number[] = [];
   private readonly text: string;
   private readonly isExtended: boolean;
+  private readonly trimsText: boolean;
 
-  constructor(text: string, isExtended: boolean) {
+  constructor(text: string, isExtended: boolean, trimsText = false) {
+    this.trimsText = trimsText;
     this.text = text;
     this.isExtended = isExtended;
     for (this.skip(/[\s;]/); this.at < text.length; this.skip(/[\s;]/)) this.command();
@@ -124,18 +126,20 @@ export class SedScript {
     return this.until(/\n/);
   }
 
-  /** `a text`, and `a\` with the text in the next lines. */
+  /** `a text`, and `a\` with the text after it or in the next lines. Spaces after the backslash are kept. */
   private lines(): string {
     this.skip(/[ \t]/);
     if (this.text[this.at] === '\\') {
       this.at++;
-      this.skip(/[ \t]/);
+      if (this.trimsText) this.skip(/[ \t]/);
       if (this.text[this.at] === '\n') this.at++;
     }
     let text = '';
     while (this.at < this.text.length && this.text[this.at] !== '\n') {
-      if (this.text[this.at] === '\\' && this.at + 1 < this.text.length) this.at++;
-      text += this.text[this.at++];
+      const isEscaped = this.text[this.at] === '\\' && this.at + 1 < this.text.length;
+      if (isEscaped) this.at++;
+      const letter = this.text[this.at++];
+      text += isEscaped && !this.trimsText ? ({ n: '\n', t: '\t' }[letter] ?? letter) : letter;
     }
     return `${text}\n`;
   }

@@ -31,7 +31,7 @@ export function* sed(call: ToolCall): Process<number> {
   if (text === undefined) return (err('Usage: sed [-i[SFX]] [-nrE] [-f FILE]... [-e CMD]... [FILE]...\n'), 1);
   let script: SedScript;
   try {
-    script = new SedScript(text, options.has('E') || options.has('r'));
+    script = new SedScript(text, options.has('E') || options.has('r'), call.world.leniency?.trimsSedText);
   } catch (problem) {
     if (typeof problem !== 'string') throw problem;
     err(call.world.isGnu ? `sed: -e expression #1, char ${text.length}: ${problem}\n` : `sed: ${problem}\n`);

@@ -22,7 +22,7 @@ import { mktemp, uname } from './machine.ts';
 import { mkdir } from './mkdir.ts';
 import { basename, dirname, pwd, realpath, which } from './path-names.ts';
 import { printf } from './printf.ts';
-import { pidof } from './processes.ts';
+import { killByName, pidof } from './processes.ts';
 import { ps } from './ps.ts';
 import { rm, rmdir } from './rm.ts';
 import { asItIs, kill, time, timeout, watch } from './run-others.ts';
@@ -77,7 +77,7 @@ export const sharedTools: ReadonlyMap<string, Tool> = withCheckedOptions<ToolCal
   ['head', head],
   ['jq', jq],
   ['kill', kill],
-  ['killall', instant(pidof)],
+  ['killall', instant(killByName)],
   ['less', cat],
   ['ln', instant(ln)],
   ['ls', instant(ls)],
@@ -92,7 +92,7 @@ export const sharedTools: ReadonlyMap<string, Tool> = withCheckedOptions<ToolCal
   ['paste', paste],
   ['pgrep', instant(pidof)],
   ['pidof', instant(pidof)],
-  ['pkill', instant(pidof)],
+  ['pkill', instant(killByName)],
   ['printenv', instant(printenv)],
   ['printf', printf],
   ['ps', instant(ps)],

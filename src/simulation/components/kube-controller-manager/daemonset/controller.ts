@@ -93,7 +93,11 @@ export class DaemonSetController {
     const set = this.sets.store.get(key);
     if (!set) return this.expectations.forget(key);
     if (set.metadata.deletionTimestamp) return undefined;
-    const revisions = yield* this.history.ensure(set, set.status?.collisionCount);
+    const revisions = yield* this.history.ensure(
+      set,
+      set.status?.collisionCount,
+      this.door as ResourceClient<KubeObject>,
+    );
     if (isFailure(revisions)) return textOf(revisions);
     const hash = revisions.update.metadata.labels![HASH_LABEL];
     let error: string | undefined;

@@ -1,6 +1,6 @@
 import type { PodTemplateSpec } from 'kubernetes-types/core/v1.d.ts';
-import type { KubeObject } from '../../../apimachinery/meta.ts';
-import { isAlreadyExists, type Status } from '../../../apimachinery/status.ts';
+import type { KubeObject, LabelSelector } from '../../../apimachinery/meta.ts';
+import { failure, isAlreadyExists, type Status } from '../../../apimachinery/status.ts';
 import {
   byController,
   CONTROLLER_INDEX,
@@ -9,6 +9,7 @@ import {
   type SharedInformer,
 } from '../../../client-go/index.ts';
 import type { Process } from '../../../engine/index.ts';
+import { type Claim, claim } from '../adoption.ts';
 import { controllerRevisions } from '../api-resources.ts';
 import type { ControllerContext } from '../context.ts';
 import { byRevision, newRevision, type RevisionObject, sameData } from './revision.ts';
@@ -20,7 +21,10 @@ export interface Revisions {
   readonly collisionCount: number | undefined;
 }
 
-type Owner = KubeObject & { readonly spec?: { readonly template?: PodTemplateSpec } };
+/** Revisions without a controller, by namespace. */
+const ORPHAN_INDEX = 'orphans';
+
+type Owner = KubeObject & { readonly spec?: { readonly template?: PodTemplateSpec; readonly selector: LabelSelector } };
 
 /** The ControllerRevisions of StatefulSets and DaemonSets. Source: kubernetes v1.32 pkg/controller/history. */
 export class History {
@@ -30,6 +34,7 @@ export class History {
   constructor(context: ControllerContext) {
     this.informer = context.informer(controllerRevisions);
     this.informer.addIndex(CONTROLLER_INDEX, byController);
+    this.informer.addIndex(ORPHAN_INDEX, (one) => (byController(one).length === 0 ? [one.metadata.namespace!] : []));
     this.door = context.client.resource(controllerRevisions);
   }
 
@@ -38,11 +43,24 @@ export class History {
   }
 
   /**
-   * Finds or creates the revision for the owner's current template. A reused older revision is renumbered. Source:
-   * kubernetes v1.32 pkg/controller/statefulset/stateful_set_control.go, getStatefulSetRevisions.
+   * Adopts matching orphans, and finds or creates the revision for the owner's current template. A reused older
+   * revision is renumbered.
+   * Source: kubernetes v1.32 pkg/controller/statefulset/stateful_set_control.go, getStatefulSetRevisions.
    */
-  *ensure(owner: Owner, collisionCount: number | undefined): Process<Revisions | Status> {
-    const all = this.list(owner);
+  *ensure(
+    owner: Owner,
+    collisionCount: number | undefined,
+    owners: Claim<RevisionObject>['owners'],
+  ): Process<Revisions | Status> {
+    const orphans = [...this.informer.store.byIndex(ORPHAN_INDEX, owner.metadata.namespace!).values()];
+    const owned = this.list(owner);
+    const { adopted, error } = yield* claim(
+      { owner, selector: owner.spec!.selector, owners, objects: this.door },
+      [],
+      orphans,
+    );
+    if (error !== undefined) return failure(500, 'InternalError', error);
+    const all = [...owned, ...adopted].sort(byRevision);
     const next = all.length === 0 ? 1 : all[all.length - 1].revision + 1;
     const wanted = newRevision(owner, next, collisionCount);
     const equal = all.filter((one) => sameData(one, wanted));

@@ -84,7 +84,11 @@ export class StatefulSetController {
     if (!set) return undefined;
     const pods = yield* this.claimPods(set);
     if (typeof pods === 'string') return pods;
-    const revisions = yield* this.history.ensure(set, set.status?.collisionCount);
+    const revisions = yield* this.history.ensure(
+      set,
+      set.status?.collisionCount,
+      this.door as ResourceClient<KubeObject>,
+    );
     if (isFailure(revisions)) return textOf(revisions);
     const error = yield* this.update(key, set, pods, revisions);
     if (error !== undefined) return error;

@@ -15,12 +15,9 @@ export interface Flag {
   readonly required?: boolean;
   /** The deprecation message printed whenever the flag is used. */
   readonly deprecated?: string;
-  /** It isn't simulated, so any value but the default is an error. */
-  readonly isRejected?: boolean;
 }
 
 export const required = (flag: Flag): Flag => ({ ...flag, required: true });
-export const rejected = (flag: Flag): Flag => ({ ...flag, isRejected: true });
 
 export const text = (name: string, short?: string, fallback = ''): Flag => ({ name, short, kind: 'text', fallback });
 export const texts = (name: string, short?: string): Flag => ({ name, short, kind: 'texts' });

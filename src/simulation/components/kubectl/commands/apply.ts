@@ -13,7 +13,6 @@ import {
   text,
   texts,
   validateFlag,
-  rejected,
 } from '../arguments/flags.ts';
 import { apiVersionOfMapping, groupResourceOf, type Mapping } from '../arguments/mapping.ts';
 import type { Flags } from '../arguments/parse.ts';
@@ -53,7 +52,7 @@ export const apply: Command = {
     bool('openapi-patch', undefined, true),
     texts('prune-allowlist'),
     text('subresource'),
-    rejected(text('applyset')),
+    text('applyset'),
     recordFlag,
   ],
   subcommands: applyViews,

@@ -3,7 +3,7 @@ import { raw } from './raw.ts';
 import { isStatusFailure, type Status } from '../../../apimachinery/status.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import type { Process } from '../../../engine/index.ts';
-import { bool, dryRunFlag, duration, fileFlags, int, selectorFlag, text, rejected } from '../arguments/flags.ts';
+import { bool, dryRunFlag, duration, fileFlags, int, selectorFlag, text } from '../arguments/flags.ts';
 import { printedKind } from '../arguments/mapping.ts';
 import type { Flags } from '../arguments/parse.ts';
 import { readInfos, type Target, targetsOf, type Targets } from '../arguments/targets.ts';
@@ -31,7 +31,7 @@ export const deleteCommand: Command = {
     bool('wait', undefined, true),
     duration('timeout'),
     text('raw'),
-    rejected(bool('interactive', 'i')),
+    bool('interactive', 'i'),
   ],
   *run(session, { args, flags }) {
     if (flags.text('raw') !== '') return yield* raw(session, 'delete', flags.text('raw'));

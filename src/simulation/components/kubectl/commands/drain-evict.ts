@@ -1,6 +1,7 @@
 import { goDuration, quote } from '../../../apimachinery/go-format.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import { isStatusFailure } from '../../../apimachinery/status.ts';
+import { timeToUs } from '../../../apimachinery/time.ts';
 import { Future, type Process } from '../../../engine/index.ts';
 import { builtIn } from '../arguments/mapping.ts';
 import type { Flags } from '../arguments/parse.ts';
@@ -59,7 +60,7 @@ function* evict(session: Session, flags: Flags, pod: KubeObject, deadlineUs: num
     yield RETRY_US;
   }
   if (dryRunOf(flags) === 'server') return undefined;
-  if (yield* waitUntilGone(session, pod, deadlineUs, deletes ? 'deleted' : 'evicted')) return undefined;
+  if (yield* waitUntilGone(session, flags, pod, deadlineUs, deletes ? 'deleted' : 'evicted')) return undefined;
   return `error when waiting for pod ${quote(name!)} in namespace ${quote(namespace!)} to terminate: ${late}`;
 }
 
@@ -87,9 +88,16 @@ function deletionOf(flags: Flags, { metadata: { name, namespace } }: KubeObject)
   return { ...placeOf(builtIn('', 'pods'), namespace!), verb: 'delete', name, query };
 }
 
+/** Whether `--skip-wait-for-delete-timeout` gives up on a pod. Source: kubectl pkg/drain/filters.go, shouldSkipPod. */
+export function isOverdue({ nowUs }: Session, flags: Flags, { metadata }: KubeObject): boolean {
+  const seconds = flags.int('skip-wait-for-delete-timeout');
+  return seconds > 0 && Math.floor((nowUs - (timeToUs(metadata.deletionTimestamp) ?? nowUs)) / 1_000_000) > seconds;
+}
+
 /** Polls once a second. Returns false on timeout. Source: kubectl pkg/drain/drain.go, waitForDelete. */
 function* waitUntilGone(
   session: Session,
+  flags: Flags,
   { metadata: { name, namespace, uid } }: KubeObject,
   deadlineUs: number,
   word: string,
@@ -100,6 +108,7 @@ function* waitUntilGone(
       session.line(`pod/${name} ${word}`);
       return true;
     }
+    if (isOverdue(session, flags, found as KubeObject)) return true;
     if (session.nowUs + POLL_US > deadlineUs) return false;
     yield POLL_US;
   }

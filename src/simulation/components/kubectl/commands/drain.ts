@@ -10,7 +10,7 @@ import type { Command } from '../command.ts';
 import { fail, KubectlError, standardText } from '../errors.ts';
 import type { Session } from '../session.ts';
 import { cordonNode, nodesOf } from './cordon.ts';
-import { evictAll } from './drain-evict.ts';
+import { evictAll, isOverdue } from './drain-evict.ts';
 
 /** Source: kubectl cmd/drain and pkg/drain. */
 export const drain: Command = {
@@ -97,7 +97,9 @@ function* drainNode(session: Session, flags: Flags, node: string): Process<strin
     labelSelector: flags.text('pod-selector') || undefined,
   });
   if (isStatusFailure(found)) return [standardText(found)];
-  const judged = (found as readonly KubeObject[]).map((pod) => ({ pod, verdict: verdictOf(pod, flags) }));
+  const judged = (found as readonly KubeObject[])
+    .filter((pod) => !isOverdue(session, flags, pod))
+    .map((pod) => ({ pod, verdict: verdictOf(pod, flags) }));
   const errors = grouped(judged.flatMap(({ pod, verdict }) => (verdict.error ? [[verdict.error, pod] as const] : [])));
   if (errors.length > 0) return errors;
   const warnings = grouped(

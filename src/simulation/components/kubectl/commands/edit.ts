@@ -2,7 +2,7 @@ import type { KubeObject } from '../../../apimachinery/meta.ts';
 import { createThreeWayJsonMergePatch, createTwoWayMergePatch } from '../../../apimachinery/patch/three-way.ts';
 import { isStatusFailure, type Status } from '../../../apimachinery/status.ts';
 import type { Process } from '../../../engine/index.ts';
-import { bool, fileFlags, outputFlags, text, validateFlag, rejected } from '../arguments/flags.ts';
+import { bool, fileFlags, outputFlags, text, validateFlag } from '../arguments/flags.ts';
 import { groupResourceOf, printedKind } from '../arguments/mapping.ts';
 import type { Flags } from '../arguments/parse.ts';
 import { type Info, readInfos, targetsOf } from '../arguments/targets.ts';
@@ -26,7 +26,7 @@ export const edit: Command = {
     validateFlag,
     text('field-manager'),
     bool('save-config'),
-    rejected(bool('output-patch')),
+    bool('output-patch'),
     bool('windows-line-endings'),
     recordFlag,
     text('subresource'),

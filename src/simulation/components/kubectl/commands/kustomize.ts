@@ -1,4 +1,4 @@
-import { bool, text, rejected } from '../arguments/flags.ts';
+import { bool, text } from '../arguments/flags.ts';
 import type { Command } from '../command.ts';
 import { fail } from '../errors.ts';
 import { kustomize } from '../manifest/kustomize/build.ts';
@@ -9,7 +9,7 @@ import { kustomize } from '../manifest/kustomize/build.ts';
  */
 export const kustomizeCommand: Command = {
   name: 'kustomize',
-  flags: [text('output', 'o'), rejected(bool('enable-helm')), text('load-restrictor')],
+  flags: [text('output', 'o'), bool('enable-helm'), text('load-restrictor')],
   *run(session, { args, flags }) {
     const { context } = session;
     const allowsAnyFile = flags.text('load-restrictor') === 'LoadRestrictionsNone';

@@ -34,7 +34,6 @@ export const generatorFlags: Readonly<Record<string, string>> = {
   hard: 'The limits, such as pods=10,requests.cpu=2,limits.memory=4Gi.',
   'image-pull-policy': 'Always, IfNotPresent or Never.',
   key: 'The file with the private key, in PEM format.',
-  'leave-stdin-open': "With -i, keep the container's input open after you detach.",
   'load-balancer-ip': 'The address to ask the cloud for.',
   'max-unavailable': 'How many pods may be unavailable, as a number or a percentage.',
   'min-available': 'How many pods must stay available, as a number or a percentage.',

@@ -3,6 +3,7 @@ import { globalFlags } from '../arguments/flags.ts';
 import { parseArguments } from '../arguments/parse.ts';
 import type { Command } from '../command.ts';
 import { commands } from '../commands.ts';
+import { flagVerdict } from '../flag-support.ts';
 import { rareCommands } from '../rare-commands.ts';
 import { manuals } from './commands.ts';
 import { flagSummaries } from './flags.ts';
@@ -30,7 +31,7 @@ test('create, run and expose describe every flag and have examples', () => {
   for (const [path, { flags = [], run }] of all) {
     if (!/^(create|run|expose)\b/.test(path) || !run) continue;
     const missing = flags.filter(
-      ({ name, isRejected }) => !isRejected && !(flagSummaries[`${path} --${name}`] ?? flagSummaries[name]),
+      (flag) => !flagVerdict(path, flag).note && !(flagSummaries[`${path} --${flag.name}`] ?? flagSummaries[flag.name]),
     );
     expect(missing, path).toEqual([]);
     expect(manuals[path].length, path).toBeGreaterThan(2);

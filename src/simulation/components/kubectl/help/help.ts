@@ -1,5 +1,6 @@
 import { type Flag, globalFlags } from '../arguments/flags.ts';
 import type { Command } from '../command.ts';
+import { flagVerdict } from '../flag-support.ts';
 import { manuals } from './commands.ts';
 import { flagSummaries } from './flags.ts';
 
@@ -43,8 +44,10 @@ export function helpOf(command: Command, path: string): string {
 
 function flagLines(flags: readonly Flag[], words: string): string[] {
   return byName(flags).map((flag) => {
-    const { name, short, isRejected } = flag;
-    const summary = isRejected ? 'Not simulated.' : (flagSummaries[`${words} --${name}`] ?? flagSummaries[name]);
+    const { name, short } = flag;
+    const summary = flagVerdict(words, flag).note
+      ? 'Not simulated.'
+      : (flagSummaries[`${words} --${name}`] ?? flagSummaries[name]);
     return `    ${short ? `-${short}, ` : ''}--${name}=${fallbackOf(flag)}${summary ? `:\n        ${summary}` : ''}`;
   });
 }

@@ -1,3 +1,4 @@
+import { isSelectorError, parseSelector } from '../../../apimachinery/label-selector-parser.ts';
 import { parseApiVersion } from '../../../apimachinery/group.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import type { Process } from '../../../engine/index.ts';
@@ -38,7 +39,7 @@ interface File {
   readonly text: string;
 }
 
-/** Reads the manifests from `-f` and `-k` in order. Fails if a file doesn't exist. */
+/** Reads the manifests from `-f` and `-k` in order, and keeps those that `-l` selects. Fails if a file doesn't exist. */
 export function* readManifests(session: Session, flags: Flags): Process<Manifests> {
   const objects: ManifestObject[] = [];
   const failures: Failure[] = [];
@@ -50,7 +51,9 @@ export function* readManifests(session: Session, flags: Flags): Process<Manifest
       yield* collect(session, file, decoded.document, decoded.value, validate, objects, failures);
     }
   }
-  return { objects, failures };
+  const selector = parseSelector(session.context.ignoresManifestSelector ? '' : flags.text('selector'));
+  if (isSelectorError(selector)) return fail(selector.error);
+  return { objects: objects.filter(({ object }) => selector.matches(object.metadata?.labels ?? {})), failures };
 }
 
 /** As `readManifests`, but the first failure ends the command. */

@@ -200,7 +200,7 @@ export class NodeStatusUpdater {
     for (const condition of conditions) this.announce(before?.conditions, condition);
     const volumesInUse = this.volumesInUse();
     return {
-      ...machine,
+      ...withAdvertised(machine, before),
       conditions: [...others, ...conditions],
       ...(volumesInUse.length > 0 ? { volumesInUse: [...volumesInUse] } : {}),
     };
@@ -265,12 +265,25 @@ export class NodeStatusUpdater {
   }
 }
 
+/**
+ * Keeps the resources that someone else added to the node's capacity, and makes them allocatable. Source: kubernetes
+ * v1.32 pkg/kubelet/nodestatus/setters.go, MachineInfo.
+ */
+function withAdvertised(machine: NodeStatus, before: NodeStatus | undefined): NodeStatus {
+  const entries = Object.entries(before?.capacity ?? {}).filter(([name]) => !(name in machine.capacity!));
+  if (entries.length === 0) return machine;
+  const added = Object.fromEntries(entries);
+  return { ...machine, capacity: { ...machine.capacity, ...added }, allocatable: { ...machine.allocatable, ...added } };
+}
+
 const fields = ['capacity', 'allocatable', 'addresses', 'daemonEndpoints', 'nodeInfo', 'volumesInUse'] as const;
 
 /** Conditions always change because of their heartbeat time. The other fields rarely do. */
 function changedFields(before: NodeStatus, after: NodeStatus): Record<string, unknown> {
   const patch: Record<string, unknown> = {};
   for (const field of fields) if (!deepEqual(before[field], after[field])) patch[field] = after[field] ?? null;
+  for (const name of Object.keys(before.allocatable ?? {}))
+    if (!(name in after.allocatable!)) patch.allocatable = { ...(patch.allocatable as object), [name]: null };
   if (!deepEqual(before.conditions, after.conditions)) patch.conditions = after.conditions;
   return patch;
 }

@@ -1,4 +1,4 @@
-import { bool, fileFlags, strings, text, texts, rejected } from '../../arguments/flags.ts';
+import { bool, fileFlags, strings, text, texts } from '../../arguments/flags.ts';
 import type { Flags } from '../../arguments/parse.ts';
 import type { Invocation } from '../../command.ts';
 import { fail } from '../../errors.ts';
@@ -21,7 +21,7 @@ export const debugFlags = [
   bool('quiet', 'q'),
   bool('arguments-only'),
   text('image-pull-policy'),
-  rejected(text('custom')),
+  text('custom'),
   bool('keep-labels'),
   bool('keep-annotations'),
   bool('keep-liveness'),
