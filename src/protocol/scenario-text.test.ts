@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { contentOf } from './scenario-text.ts';
+import { contentOf, readScenarioText } from './scenario-text.ts';
 
 test.each([
   ['', 'nothing'],
@@ -14,3 +14,10 @@ test.each([
   ['a: [', 'unknown'],
   ['- a', 'unknown'],
 ])('%j is %s', (text, content) => expect(contentOf(text)).toBe(content));
+
+test.each([
+  ['```yaml\nnodes: 3\n```\n', 'line 1 is a Markdown code fence'],
+  ['nodes: 3\n```\n', 'line 2 is a Markdown code fence'],
+  ['nodes:\u00a03\n', 'line 1 has a no-break space'],
+  ['name: a\nnodes:\n- name: a\n\u00a0\u00a0cpu: 2\n', 'line 4 has a no-break space'],
+])('the pasted scenario %j names its cause', (text, cause) => expect(readScenarioText(text).broken).toContain(cause));

@@ -1,6 +1,9 @@
 import {
   lineStart,
+  noBreakKeyIn,
   parseYaml,
+  pasteMistakeAt,
+  positionAt,
   type Range,
   rangeOf,
   readYaml,
@@ -21,7 +24,7 @@ export interface ScenarioReading {
   readonly session?: SessionFile;
   /** The first invalid field, with a path relative to the scenario: `nodes[0].cpu`. */
   readonly refusal?: Refusal;
-  /** The parser's message if the text isn't valid YAML. */
+  /** The parser's message if the text isn't valid YAML, or else what went wrong when it was pasted. */
   readonly broken?: string;
   /** Unknown fields and their positions in the text. */
   readonly unknown?: readonly ({ readonly field: string } & Range)[];
@@ -31,6 +34,17 @@ export interface ScenarioReading {
 
 /** Reads a scenario or a saved session, in YAML or JSON. An empty text gives the default cluster. */
 export function readScenarioText(text: string, options: ScenarioOptions = {}): ScenarioReading {
+  const reading = readingOf(text, options);
+  if (!reading.at) return reading;
+  const document = { text, firstLine: 1, index: 0 };
+  const mistake =
+    noBreakKeyIn(document, reading.value) ?? pasteMistakeAt(document, positionAt(text, reading.at.from).line);
+  if (!mistake) return reading;
+  const from = lineStart(text, mistake.line);
+  return { value: undefined, broken: `line ${mistake.line} ${mistake.cause}`, at: { from, to: from } };
+}
+
+function readingOf(text: string, options: ScenarioOptions): ScenarioReading {
   const data = dataOf(text);
   if ('broken' in data) return data;
   const parsed = parseScenario(data.value ?? {}, { kubernetesVersion: IMPLIED_VERSION, ...options });

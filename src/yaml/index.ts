@@ -3,5 +3,6 @@ export { YamlError } from './error.ts';
 export { lineStart, type Position, positionAt, positionOf, type Range, rangeOf, stepsOf } from './field-place.ts';
 export type { YamlNode } from './nodes.ts';
 export { parseYaml } from './parser.ts';
+export { noBreakKeyIn, type PasteMistake, pasteMistakeAt } from './paste-mistakes.ts';
 export { type ReadOptions } from './values.ts';
 export { toYaml } from './write.ts';

@@ -3,11 +3,12 @@ import { isMap } from '../../../simulation/apimachinery/managed-fields/merge-typ
 import type { KubeObject } from '../../../simulation/apimachinery/meta.ts';
 import { type Decoded, decodeManifest, decodeYaml } from '../../../simulation/components/kubectl/manifest/decode.ts';
 import {
+  type DocumentText,
   noBreakKeyIn,
   type PasteMistake,
   pasteMistakeAt,
-} from '../../../simulation/components/kubectl/manifest/paste-notes.ts';
-import { type DocumentText, splitDocuments } from '../../../yaml/index.ts';
+  splitDocuments,
+} from '../../../yaml/index.ts';
 import { hintFor, syntaxMessage } from './hints.ts';
 
 /** An object with its file and line. Items of a list have no line. */

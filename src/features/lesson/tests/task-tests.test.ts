@@ -87,7 +87,7 @@ test('`lesson check` tries `accepts` and `rejects` with the tests', () => {
   const answers = `accepts: [${red}]\nrejects: [${red}, ${red.replace('red', 'blue')}]`;
   const findings = checkLesson(lessonFrom(webLesson(['Color', `${task}\n${answers}`])), () => undefined);
   expect(findings.map(({ message }) => message)).toEqual([
-    'tests[0]: fails at steps[0] after accepts[0] (found: exit code 0, output "red")',
+    'tests[0]: "It is blue" fails at steps[0] after accepts[0] (found: exit code 0, output "red")',
     'rejects[1]: completes the task; add a `keep` condition or a test',
   ]);
 });

@@ -28,7 +28,11 @@ export function findingOf({ playthrough, cluster }: Learner, failure: Failure, w
       : field === 'tests' || field === 'message'
         ? {}
         : step[field][Number(index)];
-  const wording = say(`${what.message} (found: ${found})`, `${what.korean ?? what.message}(결과: ${found})`);
+  const name = field === 'tests' ? `"${step.tests[Number(index)]!.name}" ` : '';
+  const wording = say(
+    `${name}${what.message} (found: ${found})`,
+    `${name}${what.korean ?? what.message}(결과: ${found})`,
+  );
   const guess = queryGuess(fillAll(query ?? {}, playthrough.values), cluster.tables);
   return findingAt(step.lineOf(path), path, withGuess(wording, guess));
 }

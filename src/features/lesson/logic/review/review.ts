@@ -7,9 +7,11 @@ import { bodyWarnings, untaggedSteps, type ImageSources } from './body.ts';
 import type { Finding, Wording } from './finding.ts';
 import { missingQuotes } from './quotes.ts';
 import { misspelling } from './spelling.ts';
+import { outlineMistake } from './structure.ts';
 
 /** Explaining a problem reads the file again, and the first problems often cause the rest. */
 const MAX_EXPLAINED = 10;
+const LOST_BLOCK: readonly Problem['reason'][] = ['openFence', 'unknownFence', 'strayBlock'];
 /** A step block that is missing causes these in other steps. */
 const CONSEQUENCES: readonly Problem['reason'][] = ['unknownStep', 'unknownValue', 'unrevealed', 'mismatch'];
 
@@ -31,13 +33,21 @@ export function reviewFile(source: string, { read, describe, images, refused }: 
     .split(/\r\n?|\n/);
   const file = splitFile(source, []);
   const sections = file ? sectionsOf(file.body, file.bodyLine, []) : [];
+  const problems = problemsIn(source);
+  const outline = outlineMistake(lines, sections, problems);
+  if (outline) return [outline];
   const untagged = untaggedSteps(sections);
+  const lacksBlock = untagged.length > 0 || problems.some(({ reason }) => LOST_BLOCK.includes(reason));
+  const isConsequence = ({ reason }: Problem): boolean =>
+    lacksBlock
+      ? CONSEQUENCES.includes(reason)
+      : reason === 'unrevealed' && problems.some(({ field }) => field === 'reveal');
   const explain = (problem: Problem): Finding | undefined =>
     misspelling(problem, lines) ?? missingQuotes(problem, lines, (changed) => problemsIn(changed.join('\n')));
   return [
     ...untagged,
-    ...problemsIn(source)
-      .filter(({ reason }) => untagged.length === 0 || !CONSEQUENCES.includes(reason))
+    ...problems
+      .filter((problem) => !isConsequence(problem))
       .map((problem, at) => (at < MAX_EXPLAINED && explain(problem)) || { line: problem.line, ...describe(problem) }),
     ...bodyWarnings(sections, lines, { images: { ...images, ...file?.images }, refused }),
   ].toSorted((a, b) => a.line - b.line);

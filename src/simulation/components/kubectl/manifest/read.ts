@@ -12,7 +12,8 @@ import { goJson } from '../printers/json.ts';
 import type { Session } from '../session.ts';
 import type { DocumentText } from '../../../../yaml/index.ts';
 import { decodeManifest, type Decoded } from './decode.ts';
-import { noBreakKeyIn, notePasteMistake, pasteMistakeAt } from './paste-notes.ts';
+import { noBreakKeyIn, pasteMistakeAt } from '../../../../yaml/paste-mistakes.ts';
+import { notePasteMistake } from './paste-notes.ts';
 import { kustomizeModule } from '../lazy.ts';
 
 /** One object of a manifest. */
