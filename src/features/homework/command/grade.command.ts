@@ -10,6 +10,7 @@ import { isUnconfirmed, type Row } from '../logic/result.ts';
 import { cleanName } from '../../lesson/logic/student.ts';
 import type { Lesson, LessonLanguage } from '../../lesson/logic/lesson.ts';
 import { readLesson } from '../../lesson/logic/read.ts';
+import { readTranslation } from '../../lesson/logic/translate.ts';
 import { textOf } from '../../lesson/command/lesson-file.ts';
 import { readInputs, type Input } from './inputs.ts';
 import { tableOf } from './table.ts';
@@ -36,6 +37,16 @@ function lessonAt(path: string): Lesson {
   throw new Error(`the first file must be the lesson, but ${path}:${problem.line}: ${problemMessage(problem)}`);
 }
 
+/** Adds the translation beside a graded lesson's file, if there is one, for the names of its tests. */
+function withTranslation(lesson: Lesson, path: string) {
+  if (!lesson.graded || !existsSync(path)) return lesson;
+  const translation = readTranslation(textOf(path), lesson);
+  if (translation.ok) return { ...lesson, translation: translation.value };
+  const problem = translation.problems[0]!;
+  console.error(`Test names aren't translated: ${path}:${problem.line}: ${problemMessage(problem)}`);
+  return lesson;
+}
+
 /** Fails before the grading starts. A misplaced `--csv` must not overwrite a hand-in. */
 function checkCsvPath(csv: string, paths: readonly string[]): void {
   if (existsSync(csv) && (!/\.csv$/i.test(csv) || paths.some((path) => resolve(path) === resolve(csv))))
@@ -59,10 +70,11 @@ function parse(argv: readonly string[]): Job {
   if (csv !== undefined) checkCsvPath(csv, positionals);
   const gradebook = gradebooks.find((name) => name === values.gradebook);
   if (gradebook !== values.gradebook) throw new Error(`--gradebook must be one of: ${gradebooks.join(', ')}`);
-  const lesson = lessonAt(path);
+  const translationPath = `${path.replace(/\.md$/i, '')}.${language}.md`;
+  const lesson = withTranslation(lessonAt(path), translationPath);
   if (gradebook && (csv === undefined || !lesson.graded))
     throw new Error('--gradebook needs --csv and a graded lesson');
-  const inputs = readInputs(words, [path, csv ?? path]);
+  const inputs = readInputs(words, [path, translationPath, csv ?? path]);
   if (inputs.length === 0)
     throw new Error(words.length === 0 ? 'no hand-ins given' : `no hand-ins in ${words.join(', ')}`);
   return {

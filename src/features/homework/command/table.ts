@@ -1,3 +1,4 @@
+import { feedbackOf } from '../logic/feedback.ts';
 import { remarksOf, totalIn } from '../logic/report.ts';
 import { isUnconfirmed, type Row, type Score } from '../logic/result.ts';
 import { cleanName } from '../../lesson/logic/student.ts';
@@ -28,9 +29,10 @@ function gradedCells(lesson: Lesson, row: Row): string[] {
   return [row.studentId ?? '-', total ? `${total.points}/${total.possible}` : '-'];
 }
 
-/** The lines of the table, with each row's notes indented below it. They contain no control characters. */
+/** The lines of the table, with each row's notes and failed tests indented below it. They contain no control characters. */
 export function tableOf(lesson: Lesson, rows: readonly Row[], language: LessonLanguage): string[] {
   const remarks = [[], ...remarksOf(lesson, rows, language)];
+  const feedback = [[], ...rows.map((row) => feedbackOf(lesson, row, language))];
   // In a graded lesson, the ID and the points replace the steps.
   const table = lesson.graded
     ? [
@@ -45,5 +47,6 @@ export function tableOf(lesson: Lesson, rows: readonly Row[], language: LessonLa
       .join('  ')
       .trimEnd(),
     ...remarks[index]!.map((remark) => `  ! ${remark}`),
+    ...feedback[index]!.map((sentence) => `  - ${sentence}`),
   ]);
 }

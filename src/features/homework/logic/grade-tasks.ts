@@ -5,7 +5,7 @@ import { entryOf, scoreWithoutReplay, type TaskScore, type TaskWork } from '../.
 import { TaskCluster } from '../../lesson/logic/graded/task-cluster.ts';
 import { type GradedTask, tasksOf } from '../../lesson/logic/graded/tasks.ts';
 import type { Lesson } from '../../lesson/logic/lesson.ts';
-import { durationUs } from '../../lesson/logic/values.ts';
+import { durationUs, type Values } from '../../lesson/logic/values.ts';
 import type { HandIn } from './hand-in.ts';
 import { firstViolation } from './means.ts';
 import type { Grade, Note, Score } from './result.ts';
@@ -29,18 +29,28 @@ function violationIn(lesson: Lesson, { step }: GradedTask, { cluster, start }: T
   return firstViolation(alone, visits, cluster.session.commands, cluster)?.means;
 }
 
-function gradeTask(lesson: Lesson, task: GradedTask, handIn: HandIn): { score: TaskScore; means?: string } {
+interface TaskResult {
+  readonly score: TaskScore;
+  readonly means?: string;
+  /** Absent if the student skipped the task. */
+  readonly values?: Values;
+}
+
+function gradeTask(lesson: Lesson, task: GradedTask, handIn: HandIn): TaskResult {
   const { id } = task.step;
   const work = entryOf(handIn.tasks ?? {}, id);
-  const known = scoreWithoutReplay(task.step, work, entryOf(handIn.answers, id));
-  if (known) return { score: known };
-  if (work!.commands.some(usesHiddenTerminal)) return { score: { points: 0, criteria: [] }, means: 'setup' };
+  const answer = entryOf(handIn.answers, id);
+  const known = scoreWithoutReplay(task.step, work, answer);
+  if (known) return { score: known, ...(answer !== undefined && { values: {} }) };
+  if (work!.commands.some(usesHiddenTerminal))
+    return { score: { points: 0, criteria: [] }, means: 'setup', values: {} };
   const cluster = new TaskCluster(lesson, task.at);
   if (cluster.failure) throw new Error(`${id}: ${cluster.failure.field}: ${cluster.failure.found}`);
   cluster.replay(work!);
   const means = violationIn(lesson, task, cluster);
   const score = cluster.score();
-  return means === undefined ? { score } : { score: { ...score, points: 0 }, means };
+  const { values } = cluster.start;
+  return means === undefined ? { score, values } : { score: { ...score, points: 0 }, means, values };
 }
 
 /** A task's clock runs in real time, and only while the task is shown. */
@@ -73,6 +83,7 @@ export function gradeTasks(lesson: Lesson, handIn: HandIn): Grade {
   ];
   return {
     scores: Object.fromEntries(results.map(({ step, score }) => [step.id, score])),
+    attempted: Object.fromEntries(results.flatMap(({ step, values }) => (values ? [[step.id, values]] : []))),
     steps: complete(results),
     tasks: complete(results.filter(({ step }) => !step.choices)),
     answers: complete(results.filter(({ step }) => step.choices)),

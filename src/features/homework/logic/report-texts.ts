@@ -7,6 +7,13 @@ interface ReportTexts {
   readonly columns: readonly string[];
   /** The columns that a graded lesson adds, before those of its tasks. */
   readonly pointColumns: readonly string[];
+  readonly feedback: {
+    readonly column: string;
+    readonly failed: (task: number, tests: string) => string;
+    readonly required: string;
+    readonly wrongAnswer: (task: number) => string;
+    readonly skipped: (tasks: readonly number[]) => string;
+  };
   readonly problems: Readonly<Record<HandInProblem['reason'], (detail: string) => string>>;
   readonly notes: Readonly<Record<Note['reason'], (step: number, detail: string) => string>>;
   readonly identical: (names: string) => string;
@@ -30,6 +37,13 @@ const en: ReportTexts = {
     'Source',
   ],
   pointColumns: ['Student ID', 'Points', 'Points possible', 'Percent'],
+  feedback: {
+    column: 'Failed tests',
+    failed: (task, tests) => `Task ${task} failed: ${tests}.`,
+    required: ' (required for any points)',
+    wrongAnswer: (task) => `Task ${task}: wrong answer.`,
+    skipped: (tasks) => `Skipped ${tasks.length === 1 ? 'task' : 'tasks'} ${tasks.join(', ')}.`,
+  },
   problems: {
     notHandIn: () => "This isn't a hand-in. Ask for the file or link that Hand in gives.",
     damaged: () => 'The hand-in is damaged or cut off. Ask for it again, as a file.',
@@ -83,6 +97,13 @@ const ko: ReportTexts = {
     '출처',
   ],
   pointColumns: ['학번', '점수', '만점', '백분율'],
+  feedback: {
+    column: '실패한 테스트',
+    failed: (task, tests) => `${task}번 문제 실패: ${tests}.`,
+    required: '(필수 조건)',
+    wrongAnswer: (task) => `${task}번 문제: 오답.`,
+    skipped: (tasks) => `건너뛴 문제: ${tasks.join(', ')}번.`,
+  },
   problems: {
     notHandIn: () => '제출물이 아닙니다. 제출할 때 받은 파일이나 링크를 요청하세요.',
     damaged: () => '제출물이 손상되었거나 잘렸습니다. 파일로 다시 요청하세요.',

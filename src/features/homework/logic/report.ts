@@ -2,6 +2,7 @@ import { entryOf, totalOf } from '../../lesson/logic/graded/attempt.ts';
 import { tasksOf } from '../../lesson/logic/graded/tasks.ts';
 import type { Lesson, LessonLanguage } from '../../lesson/logic/lesson.ts';
 import { findCopies } from './copies.ts';
+import { feedbackOf } from './feedback.ts';
 import { reportTexts } from './report-texts.ts';
 import { isUnconfirmed, type Row } from './result.ts';
 import { cleanName } from '../../lesson/logic/student.ts';
@@ -47,24 +48,25 @@ export const totalIn = (lesson: Lesson, { grade }: Pick<Row, 'grade'>) =>
   grade?.scores && totalOf(lesson, (id) => entryOf(grade.scores!, id)?.points);
 
 /** A valid ID has no quotes. Excel would turn `007` into 7, and `1-2` into a date. */
-function pointCells(lesson: Lesson, row: Row): Cell[] {
+function pointCells(lesson: Lesson, row: Row, language: LessonLanguage): Cell[] {
   const { studentId = '', grade } = row;
   const total = totalIn(lesson, row);
   return [
     /\d/.test(studentId) ? { digits: studentId } : studentId,
     ...[total?.points, total?.possible, total?.percent],
     ...tasksOf(lesson).map(({ step }) => entryOf(grade?.scores ?? {}, step.id)?.points),
+    feedbackOf(lesson, row, language).join(' '),
   ];
 }
 
 /**
  * The table as CSV (RFC 4180). It starts with a byte-order mark, without which Excel doesn't read it as UTF-8. Scores
  * have two columns each, because Excel reads `3/5` as a date. They are empty in a row that wasn't graded. A graded
- * lesson adds the student's ID and points after the other columns.
+ * lesson adds the student's ID, points and failed tests after the other columns.
  */
 export function csvOf(original: Lesson, rows: readonly Row[], language: LessonLanguage): string {
   const remarks = remarksOf(original, rows, language);
-  const { columns, pointColumns } = reportTexts[language];
+  const { columns, pointColumns, feedback } = reportTexts[language];
   const taskColumns = tasksOf(original).map(({ step }) => `${step.id} (${step.points})`);
   const lines = rows.map(({ name, source, grade }, index) => [
     name,
@@ -77,7 +79,7 @@ export function csvOf(original: Lesson, rows: readonly Row[], language: LessonLa
     grade && Math.round(grade.seconds / 6) / 10,
     remarks[index]!.join(' '),
     source,
-    ...(original.graded ? pointCells(original, rows[index]!) : []),
+    ...(original.graded ? pointCells(original, rows[index]!, language) : []),
   ]);
-  return `\uFEFF${csvText([original.graded ? [...columns, ...pointColumns, ...taskColumns] : columns, ...lines])}`;
+  return `\uFEFF${csvText([original.graded ? [...columns, ...pointColumns, ...taskColumns, feedback.column] : columns, ...lines])}`;
 }

@@ -1,5 +1,6 @@
 import type { LoggedCommand } from '../../../protocol/index.ts';
 import type { TaskScore } from '../../lesson/logic/graded/attempt.ts';
+import type { Values } from '../../lesson/logic/values.ts';
 
 /** Why a hand-in couldn't be graded at all. */
 export interface HandInProblem {
@@ -70,6 +71,8 @@ export interface Score {
 export interface Grade {
   /** Only for a graded lesson, by task ID. The counts below are then of the tasks that earned all of their points. */
   readonly scores?: Readonly<Record<string, TaskScore>>;
+  /** The values in the text of each task that the student worked on or answered, by task ID. */
+  readonly attempted?: Readonly<Record<string, Values>>;
   /** Steps are passed in order. The ending doesn't count. */
   readonly steps: Score;
   /** The steps that have a `check`. */

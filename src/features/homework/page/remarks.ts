@@ -1,3 +1,4 @@
+import { feedbackOf } from '../logic/feedback.ts';
 import { remarksOf as sentencesOf } from '../logic/report.ts';
 import { isUnconfirmed, type Note, type Row } from '../logic/result.ts';
 import { plainText, type LessonText } from '../../lesson/logic/lesson.ts';
@@ -36,6 +37,10 @@ export function remarksOf(lesson: LoadedLesson, rows: readonly Row[], language: 
   return sentencesOf(lesson, rows, language).map((sentences, index) => {
     const row = rows[index]!;
     const toneOf = (at: number): Tone => (row.problem || isFailure(row.grade?.notes[at]) ? 'bad' : 'lost');
-    return [...outcomeOf(row, lesson, language), ...sentences.map((text, at) => ({ tone: toneOf(at), text }))];
+    return [
+      ...outcomeOf(row, lesson, language),
+      ...sentences.map((text, at) => ({ tone: toneOf(at), text })),
+      ...feedbackOf(lesson, row, language).map((text) => ({ tone: 'bad' as const, text })),
+    ];
   });
 }

@@ -3,11 +3,13 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test, vi } from 'vitest';
+import { lessonFor } from '../../lesson/logic/student.ts';
 import { command } from '../command/grade.command.ts';
-import { handInLink, handInText } from '../logic/hand-in.ts';
+import { handInLink, handInOf, handInText } from '../logic/hand-in.ts';
 import { lessonFrom, webLesson } from '../../../../tests/harness/lessons.ts';
 import { Student } from './student.ts';
 
+const bin = join(import.meta.dirname, '../../../../bin/kubeglass.mjs');
 const folder = mkdtempSync(join(tmpdir(), 'kubeglass-grade-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 const at = (name: string): string => join(folder, name);
@@ -27,7 +29,6 @@ test('a damaged or endless hand-in fails alone', { timeout: 240_000 }, () => {
   writeFileSync(at('in/c.json'), '{"kubeglass":"hand-in","name":"Cy\\u001b[2J"}');
   writeFileSync(at('in/.DS_Store'), '');
   writeFileSync(at('links.txt'), `https://example.test/${handInLink(partial)}\r\n#handin=AAAA\r\n`);
-  const bin = join(import.meta.dirname, '../../../../bin/kubeglass.mjs');
   const argv = [bin, 'grade', 'web.md', 'in', 'links.txt', '--csv', 'out.csv', '--timeout', '6'];
   const { status, stdout, stderr } = spawnSync(process.execPath, argv, { cwd: folder, encoding: 'utf8' });
   expect(stdout.split('\n')).toEqual([
@@ -48,6 +49,27 @@ test('a damaged or endless hand-in fails alone', { timeout: 240_000 }, () => {
   ]);
   expect([status, stderr]).toEqual([1, expect.stringContaining('Replayed 3 of 3')]);
   expect(readFileSync(at('out.csv'), 'utf8')).toContain('\r\n"김민준",1,2,0,1,0,0,0,0,5,"","links.txt, link 1"\r\n');
+});
+
+test('failed tests are named in the language of the results', { timeout: 240_000 }, () => {
+  const file = (head: string, step: string) =>
+    `---\nkubeglass: 1\nid: quiz\ntitle: Quiz\n${head}\n---\n## Task\n\`\`\`yaml step\nid: task\n${step}\n\`\`\`\n`;
+  const quiz = file(
+    'graded: {}\nscenario: {nodes: 1}',
+    'points: 1\ncheck: [{get: cm/a, label: Exists}]\nsolution: kubectl create cm a',
+  );
+  writeFileSync(at('quiz.md'), quiz);
+  writeFileSync(at('quiz.ko.md'), file('translation: ko', 'labels: [컨피그맵 생성]'));
+  const work = { name: 'Ada', commands: [], nowUs: 0, visits: [], answers: {}, hints: {}, seconds: 60 };
+  const commands = [{ atUs: 0, command: { type: 'kubectl', line: 'create cm b' } }] as const;
+  const tasks = { task: { startUs: 0, endUs: 0, commands } };
+  writeFileSync(
+    at('ada.json'),
+    handInText({ ...handInOf(lessonFor(lessonFrom(quiz), 'Ada'), work), studentId: '1', tasks }),
+  );
+  const argv = [bin, 'grade', 'quiz.md', 'ada.json', '--language', 'ko'];
+  const { stdout } = spawnSync(process.execPath, argv, { cwd: folder, encoding: 'utf8' });
+  expect(stdout).toContain('  - 1번 문제 실패: “컨피그맵 생성”.');
 });
 
 test.each([

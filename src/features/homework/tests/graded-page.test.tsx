@@ -61,8 +61,9 @@ test('graded homework goes from hand-out to CSV, with an honest, a partial and a
   await shows('Graded 3 of 3');
   expect(rowOf('honest.json')).toMatch(/^Ada007honest.json\|6 of 10\|6 · 0 · 0\|/);
   expect(rowOf('partial.json')).toContain('|2 of 10|2 · 0 · 0|');
+  expect(rowOf('partial.json')).toContain('Task 1 failed: “The containers get the variable”.');
   expect(rowOf('copied.json')).toMatch(/\|0 of 10\|.*Same commands as Ada/);
-  expect(await download('Download CSV')).toContain('"honest.json","=""007""",6,10,60,6,0,0\r\n');
+  expect(await download('Download CSV')).toContain('"honest.json","=""007""",6,10,60,6,0,0,"Skipped tasks 2, 3."\r\n');
   fireEvent.change(await find('combobox', 'CSV format'), { target: { value: 'moodle' } });
   expect(await download('Download CSV')).toContain('"007","Ada",6\r\n');
 

@@ -6,6 +6,8 @@ import { studentsCopy } from '../../lesson/logic/graded/students-copy.ts';
 import { TaskCluster } from '../../lesson/logic/graded/task-cluster.ts';
 import type { Action } from '../../lesson/logic/schema.ts';
 import { lessonFor } from '../../lesson/logic/student.ts';
+import { tableOf } from '../command/table.ts';
+import { feedbackOf } from '../logic/feedback.ts';
 import { gradeHandIn } from '../logic/grade.ts';
 import { gradebookCsv } from '../logic/gradebook.ts';
 import { handInOf, readHandIns, type HandIn } from '../logic/hand-in.ts';
@@ -34,7 +36,7 @@ explanation: 비밀 해설
 ## 수정
 \`\`\`yaml step
 labels: [교체 금지]
-tests: [{name: 응답}]
+tests: [{name: '{{uid}} 응답'}]
 explanation: 비밀 해설
 \`\`\`
 ## 질문
@@ -100,10 +102,10 @@ test('the CSV adds the ID and the points after the usual columns, and gradebooks
   const rows = [ada, { name: 'Bo', studentId: '007', source: 'x', problem: { reason: 'timeout' } } as const];
   const [head, first, second] = csvOf(original, rows, 'en').split('\r\n');
   expect(head).toMatch(
-    /"Source","Student ID","Points","Points possible","Percent","create \(6\)","repair \(3\)","who \(1\)"$/,
+    /"Source","Student ID","Points","Points possible","Percent","create \(6\)","repair \(3\)","who \(1\)","Failed tests"$/,
   );
-  expect(first).toBe('"Ada",2,3,1,2,1,1,0,0,1,"","file","=""007""",4,10,40,0,3,1');
-  expect(second).toMatch(/"=""007""",,,,,,$/);
+  expect(first).toBe('"Ada",2,3,1,2,1,1,0,0,1,"","file","=""007""",4,10,40,0,3,1,"Skipped task 1."');
+  expect(second).toMatch(/"=""007""",,,,,,,""$/);
   expect(gradebookCsv(original, rows, 'brightspace')).toBe(
     '"OrgDefinedId","Deployments and Services Points Grade","End-of-Line Indicator"\r\n"007",4,"#"\r\n',
   );
@@ -119,4 +121,16 @@ test('an ID that could end its CSV cell is refused, and work beyond the time lim
   const [read] = readHandIns(JSON.stringify({ ...honest, studentId: '1"&A1&"' }));
   expect(read).toMatchObject({ problem: { reason: 'invalid', detail: 'studentId' } });
   expect(rowOf({ ...honest, tasks: {}, seconds: 1_900 }).grade!.notes).toEqual([{ reason: 'late' }]);
+});
+
+test('feedback tells failed tests, wrong answers and skipped tasks apart, in both languages', () => {
+  const row = rowOf({ ...handIn('Bo', '1', ['kubectl delete deployment web']), answers: { who: 0 } });
+  expect(tableOf(original, [row], 'en').slice(2)).toEqual([
+    "  - Task 2 failed: “The Deployment isn't replaced” (required for any points), “The Service answers”.",
+    '  - Task 3: wrong answer.',
+    '  - Skipped task 1.',
+  ]);
+  expect(feedbackOf(original, row, 'ko')[0]).toMatch(
+    /^2번 문제 실패: “교체 금지”\(필수 조건\), “[\da-f-]{36} 응답”\.$/,
+  );
 });

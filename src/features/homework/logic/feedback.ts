@@ -1,0 +1,42 @@
+import { withParticles } from '../../../protocol/particles.ts';
+import { entryOf, type Criterion } from '../../lesson/logic/graded/attempt.ts';
+import { tasksOf, type GradedTask } from '../../lesson/logic/graded/tasks.ts';
+import { plainText, type Lesson, type LessonLanguage, type LessonText } from '../../lesson/logic/lesson.ts';
+import { cleanName } from '../../lesson/logic/student.ts';
+import { fill } from '../../lesson/logic/values.ts';
+import { reportTexts } from './report-texts.ts';
+import type { Row } from './result.ts';
+
+function labelOf({ steps }: LessonText, { at, step }: GradedTask, { field, index }: Criterion): string {
+  const { tests, labels } = steps[at]!;
+  const label = field === 'tests' ? tests[index]?.name : labels[index + (field === 'keep' ? step.check.length : 0)];
+  return label ? plainText(label) : `${field}[${index}]`;
+}
+
+/**
+ * Sentences that name a student's failed conditions and tests, wrong answers and skipped tasks in a graded lesson. They
+ * name no other student and no correct answer, so the teacher can pass them on. Tasks count from 1.
+ */
+export function feedbackOf(
+  lesson: Lesson & { readonly translation?: LessonText | undefined },
+  { grade }: Row,
+  language: LessonLanguage,
+): string[] {
+  const { scores, attempted } = grade ?? {};
+  if (!scores || !attempted) return [];
+  const texts = reportTexts[language].feedback;
+  const text = lesson.translation?.language === language ? lesson.translation : lesson.text;
+  const tasks = tasksOf(lesson);
+  const failures = tasks.flatMap((task, index) => {
+    const { id, choices, points } = task.step;
+    const [score, values] = [entryOf(scores, id), entryOf(attempted, id)];
+    if (!score || !values) return [];
+    if (choices) return score.points < points ? texts.wrongAnswer(index + 1) : [];
+    const names = score.criteria
+      .filter(({ passed }) => !passed)
+      .map((one) => `“${fill(labelOf(text, task, one), values)}”${one.field === 'keep' ? texts.required : ''}`);
+    return names.length > 0 ? cleanName(withParticles(texts.failed(index + 1, names.join(', ')))) : [];
+  });
+  const skipped = tasks.flatMap(({ step }, index) => (entryOf(attempted, step.id) ? [] : index + 1));
+  return skipped.length > 0 ? [...failures, texts.skipped(skipped)] : failures;
+}
