@@ -132,6 +132,11 @@ export class HeadlessCluster {
   }
 
   /** Digests of all messages so far and of the stored objects. */
+  /** The files on the user's machine. */
+  files(): readonly { readonly path: string; readonly text: string }[] {
+    return this.run.cluster.terminals.of(undefined).home.all();
+  }
+
   hash(): { readonly trace: string; readonly state: string } {
     return this.run.cluster.hash();
   }

@@ -212,6 +212,7 @@ export const gradedTaskFields = {
   variables: optional(z.record(valueName, variable)),
   scenario: optional(scenario),
   files: optional(files),
+  diagnosis: optional(many(z.union([text(MAX_SCRIPT), only({ run: text(MAX_SCRIPT), output: text(MAX_TEXT) })]), 20)),
   explanation: optional(text(MAX_NOTES)),
 };
 

@@ -3,6 +3,7 @@ import { expect, test, vi } from 'vitest';
 import { openApp } from '../../../../tests/harness/app.tsx';
 import { click, find, press, region, shows } from '../../../../tests/harness/app/find.ts';
 import { terminalShows, terminalText } from '../../../../tests/harness/app/terminal.ts';
+import { store } from '../../../app/state/index.ts';
 import { lessonLink } from '../page/editor/link.ts';
 import example from './graded-example.md?raw';
 import { askedDeployment, enter, finish, taskShows } from './graded-page.ts';
@@ -69,6 +70,37 @@ test('an exam survives a reload and another link, is scored by domain, and can b
   await shows('30% · 3 of 10 points');
   location.hash = '#lesson=pod-dies';
   await region('Lesson');
+});
+
+test("the review has a task's time, view, diagnosis and saved files, but not its setup", async () => {
+  const app = await openApp({ hash });
+  await press('Start');
+  await askedDeployment();
+  vi.setSystemTime(Date.now() + 120_000);
+  await press('Next task');
+  await taskShows("doesn't answer");
+  await enter(app, 'kubectl get service web -o yaml > web.yaml');
+  vi.setSystemTime(Date.now() + 300_000);
+  await finish();
+  await shows('0% · 0 of 10 points');
+  expect(rowOf('1. Create a Deployment')).toMatch(/2\smin.*Skipped/);
+  expect(rowOf('2. Repair a Service')).toMatch(/5\smin.*0 of 3/);
+
+  await press('2. Repair a Service');
+  const review = await region('Task review');
+  await shows(/Time spent: 5\smin.*TargetPort: +8080\/TCP.*~\/web.yaml.*kind: Service.*Model answer/s, review);
+  expect(store().view.getState()).toEqual({ name: 'network', subject: 'service/web' });
+  const commands = store()
+    .marks.about('')
+    .filter(({ kind }) => kind === 'command');
+  expect(JSON.stringify([commands, store().playback.getState().bookmarks])).not.toContain('create');
+  await press('Compare side by side');
+  const dialog = await screen.findByRole('dialog');
+  await shows(/targetPort: 8080.*kubectl patch/s, dialog);
+  await press('Close', dialog);
+  await click('button', 'Previous task', review);
+  await shows('Skipped · 0 of 6 points');
+  expect(store().view.getState().name).toBe('cluster');
 });
 
 test('a reset can be undone, leaving keeps the attempt, and the time limit ends it', async () => {

@@ -1,5 +1,6 @@
 // `lesson check` for a graded lesson. Each answer is tried in a new cluster of its task.
 import { describeAction } from '../actions.ts';
+import { matchesText } from '../conditions/history.ts';
 import type { Criterion } from '../graded/attempt.ts';
 import { TaskCluster } from '../graded/task-cluster.ts';
 import { type GradedTask, tasksOf } from '../graded/tasks.ts';
@@ -10,6 +11,9 @@ import { fillAll } from '../values.ts';
 import { queryGuess } from './guesses.ts';
 import type { Log } from './learner.ts';
 import { failureAt, hasFailed, scenarioFailures } from './setup.ts';
+
+/** A finding quotes this many characters from the end of a command's output. */
+const MAX_FOUND = 600;
 
 const pathOf = ({ field, index }: Criterion): string => `${field}[${index}]`;
 
@@ -31,13 +35,15 @@ class TaskCheck {
     this.log(`\n## ${id}`);
     for (const [name, value] of Object.entries(untouched.start.values)) this.log(`{{${name}}} = ${value}`);
     const setup = this.setupFindings(untouched);
-    if (setup.length > 0 || choices) return setup;
+    if (setup.length > 0) return setup;
+    if (choices) return this.diagnose();
     if (solution.length === 0)
       return [
         this.finding('points', say("has no `solution`, so it can't be tested", '`solution`이 없어 검사할 수 없습니다')),
       ];
     return [
       ...this.doNothing(untouched),
+      ...this.diagnose(),
       ...this.accept(solution, 'solution'),
       ...accepts.flatMap((actions, index) => this.accept(actions, `accepts[${index}]`)),
       ...rejects.flatMap((actions, index) => this.reject(actions, `rejects[${index}]`)),
@@ -74,6 +80,24 @@ class TaskCheck {
         `풀이 전부터 거짓입니다(결과: ${found})`,
       );
       return criterion.passed ? [] : this.finding(pathOf(criterion), broken);
+    });
+  }
+
+  private diagnose(): Finding[] {
+    if (!this.task.step.diagnosis) return [];
+    const task = this.newCluster();
+    const entries = fillAll(this.task.step.diagnosis, task.start.values);
+    this.log('(diagnosis)');
+    return task.diagnose().flatMap(({ command, output }, index) => {
+      this.log(`$ ${command}\n${output}`.trimEnd());
+      const entry = entries[index]!;
+      if (typeof entry === 'string' || matchesText(entry.output, output)) return [];
+      const found = JSON.stringify(output.slice(-MAX_FOUND));
+      const wording = say(
+        `doesn't print what \`output\` expects (found: ${found})`,
+        `출력이 \`output\`과 맞지 않습니다(결과: ${found})`,
+      );
+      return this.finding(`diagnosis[${index}]`, wording);
     });
   }
 

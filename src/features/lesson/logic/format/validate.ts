@@ -196,6 +196,8 @@ export function stepProblems(steps: readonly Step[], at: number): Problem[] {
   const { tests, session: _, ...fields } = step;
   for (const [index, test] of tests.entries())
     checkTaskTest(test, `tests[${index}]`, valueNames(steps.slice(0, at + 1)), report);
+  for (const [index, entry] of step.diagnosis?.entries() ?? [])
+    if (typeof entry !== 'string') checkTest({ output: entry.output }, `diagnosis[${index}]`, [], report);
   for (const [field, data] of Object.entries(fields)) {
     // These are used before the step's own values are read.
     const isEarly = ['setup', 'wait', 'message', 'files'].includes(field);

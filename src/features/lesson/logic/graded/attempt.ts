@@ -42,16 +42,35 @@ export interface TaskScore {
   readonly criteria: readonly Criterion[];
 }
 
+/** A command of a task's `diagnosis`, and what it printed. */
+export interface DiagnosisStep {
+  readonly command: string;
+  readonly output: string;
+}
+
+/** A file or a manifest that a student wrote. */
+export interface SavedText {
+  /** The file's path, or else the command that took the text. */
+  readonly name: string;
+  readonly text: string;
+  /** The text before the student's changes, if there was one. */
+  readonly before?: string | undefined;
+}
+
 /** The input of the `graded-task` job. `lesson` is JSON, because a message can't carry the steps' functions. */
 export interface TaskRequest {
   readonly lesson: string;
   readonly at: number;
   readonly work?: TaskWork | undefined;
+  /** What to reply with besides the start. By default, the score of the work. */
+  readonly wants?: 'diagnosis' | 'saved' | undefined;
 }
 
 export interface TaskReply {
   readonly start: TaskStart;
   readonly score?: TaskScore;
+  readonly diagnosis?: readonly DiagnosisStep[];
+  readonly saved?: readonly SavedText[];
 }
 
 /** A record's own entry. A task's ID can be `constructor`. */
@@ -63,6 +82,15 @@ export function scoreWithoutReplay({ choices, points = 0 }: Step, work?: TaskWor
   if (!choices && work && work.commands.length > 0) return undefined;
   return { points: choices?.[answer]?.correct ? points : 0, criteria: [] };
 }
+
+/** Whether a question has no answer, or another task no commands. */
+export const isSkipped = (
+  { id, choices }: Step,
+  {
+    work,
+    answers,
+  }: { readonly work: Readonly<Record<string, TaskWork>>; readonly answers: Readonly<Record<string, number>> },
+): boolean => (choices ? entryOf(answers, id) === undefined : !entryOf(work, id)?.commands.length);
 
 export const roundPoints = (points: number): number => Math.round(points * 100) / 100;
 

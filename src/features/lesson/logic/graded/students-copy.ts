@@ -16,7 +16,13 @@ function withoutHelp(fields: StepBlock | TranslatedStepBlock, { exam, hints = tr
     ...fields,
     ...{ accepts: undefined, rejects: undefined, notes: undefined },
     ...((exam || !hints) && { hints: undefined }),
-    ...((exam || !solutions) && { solution: undefined, explanation: undefined, choices }),
+    ...((exam || !solutions) && {
+      solution: undefined,
+      diagnosis: undefined,
+      subject: undefined,
+      explanation: undefined,
+      choices,
+    }),
   };
 }
 

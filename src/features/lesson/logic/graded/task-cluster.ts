@@ -2,6 +2,7 @@ import type { CommandResult } from '../../../../protocol/index.ts';
 import { type Call, SECOND_US } from '../../../../session/headless-cluster.ts';
 import { SETUP_TERMINAL } from '../actions.ts';
 import { evaluate, type Timers } from '../conditions/evaluate.ts';
+import { plainOutput } from '../conditions/history.ts';
 import { read } from '../conditions/query.ts';
 import type { Context } from '../conditions/view.ts';
 import { fileInput } from '../format/session.ts';
@@ -12,7 +13,15 @@ import { COMMAND_TIMEOUT_US, perform, type Script, type ScriptTarget, waitUntil 
 import { runTest } from '../task-tests/run-test.ts';
 import { settleWork } from '../task-tests/settle-work.ts';
 import { durationUs, fillAll, type Values } from '../values.ts';
-import { type Criterion, roundPoints, sessionAfter, type TaskScore, type TaskStart, type TaskWork } from './attempt.ts';
+import {
+  type Criterion,
+  type DiagnosisStep,
+  roundPoints,
+  sessionAfter,
+  type TaskScore,
+  type TaskStart,
+  type TaskWork,
+} from './attempt.ts';
 import { variablesOf } from './tasks.ts';
 
 const MAX_WAIT_US = 600 * SECOND_US;
@@ -61,6 +70,21 @@ export class TaskCluster {
     return hasEnded ? this.call.result : undefined;
   }
 
+  /** Runs the task's `diagnosis`. A command may fail, because its error can be what shows the cause. */
+  diagnose(): DiagnosisStep[] {
+    return (this.step.diagnosis ?? []).map((entry) => {
+      const line = typeof entry === 'string' ? entry : entry.run;
+      const printed = () => this.cluster.output(-1).filter(({ kind }) => kind === 'stdout' || kind === 'stderr');
+      const earlier = printed().length;
+      this.perform(line);
+      // Unlike the command's result, the records have stdout and stderr in their order.
+      const output = printed()
+        .slice(earlier)
+        .map(({ text }) => text);
+      return { command: fillAll(line, this.values).trimEnd(), output: plainOutput(output.join('')).trimEnd() };
+    });
+  }
+
   /** Repeats a student's work. */
   replay(work: TaskWork): void {
     const { commands, playheadUs } = sessionAfter(this.start, work);
@@ -71,6 +95,11 @@ export class TaskCluster {
     this.runTo(playheadUs);
   }
 
+  /** Waits for replayed commands, because pasted lines may still be waiting for their turn. */
+  finishReplay(): void {
+    this.until(() => this.replayed.every(({ result }) => result), COMMAND_TIMEOUT_US);
+  }
+
   /**
    * Judges the cluster as it is, which is of no use afterward. The tests run in it one after the other. With
    * `stopsEarly`, none runs after a failure, so the points say only whether everything passed.
@@ -78,8 +107,7 @@ export class TaskCluster {
   score({ stopsEarly = false } = {}): TaskScore {
     const { points = 0, check, tests, timeout = DEFAULT_TIMEOUT } = this.step;
     const conditions = (): Criterion[] => [...this.judge('check'), ...this.judge('keep')];
-    // Pasted lines may still be waiting for their turn.
-    this.until(() => this.replayed.every(({ result }) => result), COMMAND_TIMEOUT_US);
+    this.finishReplay();
     this.cluster.advance(MIN_SETTLING_US);
     settleWork(this.cluster);
     this.until(() => conditions().every(({ passed }) => passed), durationUs(timeout) - MIN_SETTLING_US);

@@ -8,7 +8,7 @@ import { textIn } from '../course/load.ts';
 import { titleOf } from './blocks.tsx';
 import { CurriculumLink } from './CurriculumLink.tsx';
 import { practice, resumeAttempt, show, startOver } from './open.ts';
-import { openReview } from './review.ts';
+import { openReview, timeOn } from './review.ts';
 import type { Run } from './run.ts';
 import { Sheet } from './Sheet.tsx';
 
@@ -101,7 +101,9 @@ function Tasks({ run }: { readonly run: Run }) {
       <tbody>
         {run.tasks.map((task, index) => {
           const [points, possible] = [pointsIn(run, task.step.id), task.step.points];
-          const tone = points === undefined ? 'done' : points === possible ? 'ok' : points > 0 ? 'wait' : 'bad';
+          const [isTouched, time] = [run.isTouched(task), timeOn(task, run.now)];
+          const tone =
+            points === undefined || !isTouched ? 'done' : points === possible ? 'ok' : points > 0 ? 'wait' : 'bad';
           const title = titleOf(run.lesson, task, language);
           return (
             <tr key={task.at} className={`tone--${tone}`}>
@@ -110,8 +112,11 @@ function Tasks({ run }: { readonly run: Run }) {
                   {index + 1}. {title}
                 </button>
               </th>
+              <td className="graded__facts" title={time && t('timeSpent', { time })}>
+                {time}
+              </td>
               <td>
-                <Glyph tone={tone} /> {t('outOf', { points: points ?? '…', possible })}
+                <Glyph tone={tone} /> {isTouched ? t('outOf', { points: points ?? '…', possible }) : t('skipped')}
               </td>
               <td>
                 <Button look="quiet" aria-description={title} onClick={() => void practice(run, task.step.id)}>

@@ -1,17 +1,21 @@
-import { useMemo } from 'react';
+import { useEffect, useMemo } from 'react';
 import { DocumentView } from '../../../../app/guide/document/DocumentView.tsx';
 import { compact, type Block, type GuideDocument } from '../../../../app/guide/document/model.ts';
 import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
 import { leaveActivity } from '../../../../app/state/activity-switch.ts';
 import { store } from '../../../../app/state/index.ts';
-import { entryOf } from '../../logic/graded/attempt.ts';
+import { CLUSTER_VIEW } from '../../../../app/state/stage-view.ts';
+import { entryOf, isSkipped } from '../../logic/graded/attempt.ts';
 import { tasksOf } from '../../logic/graded/tasks.ts';
+import { viewOfStep } from '../../logic/lesson.ts';
+import { fillAll } from '../../logic/values.ts';
 import { textIn } from '../course/load.ts';
 import { commandMoments, Moments, useCurrentMoment } from '../Moments.tsx';
 import { FilledText } from '../text.ts';
-import { modelAnswer } from './blocks.tsx';
+import { Blocks, modelAnswer } from './blocks.tsx';
 import { Criteria, Revisit } from './Criteria.tsx';
-import { openReview, type Review } from './review.ts';
+import { Diagnosis, SavedWork } from './Details.tsx';
+import { openReview, timeOn, type Review } from './review.ts';
 import './graded.css';
 
 function Commands({ start, session }: Review) {
@@ -26,6 +30,14 @@ function Commands({ start, session }: Review) {
   );
   const position = useCurrentMoment(moments, session.playheadUs);
   return <Moments label={t('review.commands')} moments={moments} {...position} />;
+}
+
+/** Opens the view of the task's subject. */
+function useTaskView({ task: { step }, start }: Review): void {
+  useEffect(() => {
+    store().view.setState({ name: viewOfStep(step), subject: step.subject && fillAll(step.subject, start.values) });
+    return () => store().view.setState(CLUSTER_VIEW);
+  }, [step, start]);
 }
 
 /** Beside the stage while it replays a graded task: what was asked, what passed, the commands and a model answer. */
@@ -44,12 +56,17 @@ export function TaskReview({ review }: { readonly review: Review }) {
   const index = tasks.findIndex(({ at }) => at === task.at);
   const goTo = (other = task) => (other === task ? undefined : () => void openReview(reviewed, other));
   const leave = (): void => void leaveActivity(store()).then(back.run);
+  useTaskView(review);
+  const [work, time] = [entryOf(reviewed.work, id), timeOn(task, reviewed)];
+  const earned = t('pointsOf', { points: score?.points ?? 0, count: points });
+  const answer = modelAnswer(lesson, task, language, values);
+  const key = `${start.session.seed} ${id}`;
+  const wasSkipped = isSkipped(task.step, reviewed);
   const blocks = compact<Block>(
-    {
-      kind: 'verdict',
-      correct: score?.points === points,
-      text: t('pointsOf', { points: score?.points ?? 0, count: points }),
-    },
+    wasSkipped
+      ? { kind: 'paragraph', text: `**${t('skipped')}** · ${earned}` }
+      : { kind: 'verdict', correct: score?.points === points, text: earned },
+    time !== undefined && { kind: 'paragraph', text: t('timeSpent', { time }) },
     remark !== undefined && { kind: 'feedback', tone: 'bad', text: [{ text: remark }] },
     ...text.step.blocks.map((block) => text.block(block)),
     { kind: 'figure', content: <Criteria {...{ lesson, task, values, score }} /> },
@@ -57,7 +74,13 @@ export function TaskReview({ review }: { readonly review: Review }) {
     choices
       ? { kind: 'paragraph', text: chosen ? text.inline(chosen.text) : t('review.noAnswer') }
       : { kind: 'figure', content: <Commands key={id} {...review} /> },
-    ...modelAnswer(lesson, task, language, values),
+    task.step.diagnosis && { kind: 'figure', content: <Diagnosis key={key} {...{ lesson, task }} /> },
+    work &&
+      !choices && {
+        kind: 'figure',
+        content: <SavedWork key={key} {...{ lesson, task, work }} answer={<Blocks blocks={answer} />} />,
+      },
+    ...answer,
     { kind: 'figure', content: <Revisit task={task} /> },
     { kind: 'actions', actions: [{ label: back.label(), run: leave }] },
   );

@@ -11,6 +11,7 @@ import { textIn } from '../course/load.ts';
 import { FilledText } from '../text.ts';
 import { Blocks, modelAnswer } from './blocks.tsx';
 import { Criteria, Revisit } from './Criteria.tsx';
+import { Diagnosis } from './Details.tsx';
 import { startOver, tell } from './open.ts';
 import type { Run } from './run.ts';
 import { shownRun } from './shown.ts';
@@ -124,6 +125,7 @@ function Help({ run, text, values }: { readonly run: Run; readonly text: FilledT
   const blocks = compact<Block>(
     ...hints.slice(0, opened).map((hint): Block => ({ kind: 'hint', text: text.inline(hint) })),
     opened < hints.length + Number(hasAnswer) && { kind: 'actions', actions: [{ label, run: openNext }] },
+    showsAnswer && task.step.diagnosis && { kind: 'figure', content: <Diagnosis lesson={lesson} task={task} /> },
     ...(showsAnswer ? modelAnswer(lesson, task, language, values) : []),
     showsAnswer && !now.student && { kind: 'figure', content: <Revisit task={task} /> },
   );
@@ -153,7 +155,6 @@ function TaskActions({ run, session }: TaskTextProps) {
     });
     replaceWork(undefined);
   };
-  const next = tasks[tasks.indexOf(task) + 1];
   return (
     <div className="guide__actions graded__actions">
       {tasks.length > 1 && (
@@ -164,7 +165,6 @@ function TaskActions({ run, session }: TaskTextProps) {
       )}
       {run.workOn(task) && <Button onClick={reset}>{t('reset')}</Button>}
       {now.practiced !== undefined && <Button onClick={() => startOver(run)}>{t('newValues')}</Button>}
-      {next && <Button onClick={() => run.goTo(next)}>{t('next')}</Button>}
     </div>
   );
 }

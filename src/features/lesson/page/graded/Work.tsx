@@ -54,6 +54,7 @@ export function Work({ run }: { readonly run: Run }) {
         <div key={task.at} className="graded__text" tabIndex={0}>
           {values && <TaskText {...{ run, session, values, isOpen }} />}
         </div>
+        {run.tasks.length > 1 && <Footer run={run} />}
       </section>
       <main className="graded__cluster">
         {showsStage && <TaskStage isOpen={isOpen} />}
@@ -74,6 +75,23 @@ export function Work({ run }: { readonly run: Run }) {
         </section>
       </main>
     </>
+  );
+}
+
+/** Below the scrolling text, so that the buttons are in the same place for every task. */
+function Footer({ run }: { readonly run: Run }) {
+  const { t } = useTexts('graded');
+  const index = run.tasks.indexOf(run.task);
+  const button = (label: string, task: Run['task'] | undefined) => (
+    <Button aria-disabled={!task} onClick={() => task && run.goTo(task)}>
+      {label}
+    </Button>
+  );
+  return (
+    <div className="graded__footer">
+      {button(t('previous'), run.tasks[index - 1])}
+      {button(t('next'), run.tasks[index + 1])}
+    </div>
   );
 }
 

@@ -32,7 +32,7 @@ const newAttempt = ({ lesson, student, practiced }: Subject, { session }: Loaded
   seedName: student?.name ?? Math.random().toString(36).slice(2),
   simulationRevision: session.revision,
   startedAtMs: practiced === undefined ? undefined : Date.now(),
-  ...{ seconds: 0, work: {}, answers: {}, hints: {}, flagged: [], scores: {}, changes: 0 },
+  ...{ seconds: 0, taskSeconds: {}, work: {}, answers: {}, hints: {}, flagged: [], scores: {}, changes: 0 },
 });
 
 /** Shows a run in place of the page, or with undefined the page again. The run that was shown stays saved. */

@@ -1,4 +1,4 @@
-import { translate } from '../../../../app/i18n/index.ts';
+import { formatSpan, translate } from '../../../../app/i18n/index.ts';
 import { enterActivity } from '../../../../app/state/activity-switch.ts';
 import { setPage, store } from '../../../../app/state/index.ts';
 import type { SessionFile } from '../../../../protocol/index.ts';
@@ -10,7 +10,7 @@ import type { Attempt } from './stored-attempt.ts';
 import { TaskJobs } from './task-jobs.ts';
 
 /** Scored work: the user's own, or a student's hand-in. */
-export interface Reviewed extends Pick<Attempt, 'work' | 'answers' | 'scores' | 'student'> {
+export interface Reviewed extends Pick<Attempt, 'work' | 'answers' | 'scores' | 'student' | 'taskSeconds'> {
   /** With the seed that the work was done with. */
   readonly lesson: LoadedLesson;
   /** The way back to the scores. */
@@ -31,6 +31,16 @@ declare module '../../../../app/state/activity.ts' {
     /** The stage replays the work on a graded task. */
     'task-review': { readonly lesson: string; readonly review: Review };
   }
+}
+
+/** The time spent on a task, as text. Where it wasn't recorded, it's how long the task's cluster ran. */
+export function timeOn(
+  { step }: GradedTask,
+  { taskSeconds, work }: Pick<Attempt, 'taskSeconds' | 'work'>,
+): string | undefined {
+  const { startUs = 0, endUs = 0 } = entryOf(work, step.id) ?? {};
+  const seconds = Math.round(entryOf(taskSeconds ?? {}, step.id) ?? (endUs - startUs) / 1_000_000);
+  return seconds > 0 ? formatSpan(seconds * 1_000_000) : undefined;
 }
 
 /** The time after the last command in which the replay shows its effects. */
@@ -56,5 +66,14 @@ export async function openReview(reviewed: Reviewed, task: GradedTask, onReady?:
   const activity = { kind: 'task-review', lesson: `task-review:${task.step.id}`, review } as const;
   onReady?.();
   setPage({ mode: 'stage' });
-  await enterActivity(store(), activity, session, { paused: true });
+  if (await enterActivity(store(), activity, session, { paused: true })) hideSetup(start.session.playheadUs);
+}
+
+/** The stage and the timeline would show the commands that prepared the task as the student's own. */
+function hideSetup(startUs: number): void {
+  const { marks, playback } = store();
+  const kept = marks.about('').filter(({ kind, atUs }) => kind !== 'command' || atUs >= startUs);
+  marks.clear();
+  marks.take(kept);
+  playback.setState(({ bookmarks }) => ({ bookmarks: bookmarks.filter(({ atUs }) => atUs >= startUs) }));
 }

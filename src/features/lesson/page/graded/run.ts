@@ -3,7 +3,7 @@ import { translate } from '../../../../app/i18n/index.ts';
 import { store } from '../../../../app/state/index.ts';
 import { StorageWarning } from '../../../../app/state/storage-warning.ts';
 import type { StoredWork } from '../../../../app/state/stored-work.ts';
-import { entryOf, type TaskScore, type TaskWork, scoreWithoutReplay } from '../../logic/graded/attempt.ts';
+import { entryOf, isSkipped, type TaskScore, type TaskWork, scoreWithoutReplay } from '../../logic/graded/attempt.ts';
 import { type GradedTask, tasksOf } from '../../logic/graded/tasks.ts';
 import { lessonFor } from '../../logic/student.ts';
 import { durationUs } from '../../logic/values.ts';
@@ -76,9 +76,7 @@ export class Run {
   }
 
   isTouched(task: GradedTask): boolean {
-    return task.step.choices
-      ? entryOf(this.now.answers, task.step.id) !== undefined
-      : !!this.workOn(task)?.commands.length;
+    return !isSkipped(task.step, this.now);
   }
 
   change(changes: Partial<Attempt>): void {

@@ -25,6 +25,8 @@ export interface Attempt {
   readonly finishedAtMs?: number | undefined;
   /** The real time spent on the page. */
   readonly seconds: number;
+  /** How long each task was open, also behind another tab. Attempts from earlier versions don't have it. */
+  readonly taskSeconds?: Readonly<Record<string, number>> | undefined;
   /** The ID of the task that is shown. */
   readonly current?: string | undefined;
   readonly work: Readonly<Record<string, TaskWork>>;

@@ -35,17 +35,27 @@ export class TaskJobs {
     return (await this.run(this.scorer, at, work)).score!;
   }
 
+  /** A part of a task's review. */
+  details(at: number, wants: TaskRequest['wants'], work?: TaskWork): Promise<TaskReply> {
+    return this.run(this.starter, at, work, wants);
+  }
+
   close(): void {
     this.starter.close();
     this.scorer.close();
     this.replies.clear();
   }
 
-  private run(runner: TaskJobs['starter'], at: number, work?: TaskWork): Promise<TaskReply> {
-    const key = JSON.stringify([at, work]);
+  private run(
+    runner: TaskJobs['starter'],
+    at: number,
+    work?: TaskWork,
+    wants?: TaskRequest['wants'],
+  ): Promise<TaskReply> {
+    const key = JSON.stringify([at, work, wants]);
     const reply =
       this.replies.get(key) ??
-      runner.run({ lesson: this.lesson, at, work }).then((outcome) => {
+      runner.run({ lesson: this.lesson, at, work, wants }).then((outcome) => {
         if ('result' in outcome) return outcome.result;
         this.replies.delete(key);
         throw new Error(outcome.detail || outcome.reason);

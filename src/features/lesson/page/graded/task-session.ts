@@ -1,7 +1,7 @@
 import { createStore } from 'zustand/vanilla';
 import { store } from '../../../../app/state/index.ts';
 import { startSession, whenLoaded } from '../../../../app/state/waiting.ts';
-import { sessionAfter, type TaskStart } from '../../logic/graded/attempt.ts';
+import { entryOf, sessionAfter, type TaskStart } from '../../logic/graded/attempt.ts';
 import type { GradedTask } from '../../logic/graded/tasks.ts';
 import type { Values } from '../../logic/values.ts';
 import type { Run } from './run.ts';
@@ -43,6 +43,8 @@ export class TaskSession {
   private opened: { readonly task: GradedTask; readonly start: TaskStart } | undefined;
   /** Counts the requests to open a task. Only the latest one is carried out. */
   private requests = 0;
+  /** The real time up to which the open task's time has been counted. */
+  private countedAtMs = 0;
 
   constructor(run: Run) {
     this.run = run;
@@ -80,6 +82,7 @@ export class TaskSession {
       this.state.setState({ values: start.values });
       if (!(await this.show(task, start, () => request === this.requests))) return;
       this.opened = { task, start };
+      this.countedAtMs = Date.now();
       this.state.setState({ isOpen: true });
       const next = run.tasks[run.tasks.indexOf(task) + 1];
       // Opening that task reports a failure.
@@ -117,6 +120,14 @@ export class TaskSession {
     const own = { startUs: start.session.playheadUs, endUs: file.playheadUs, commands };
     const work = commands.length === 0 ? run.now.work : { ...run.now.work, [task.step.id]: own };
     const isChanged = commands.length !== (run.workOn(task)?.commands.length ?? 0);
-    run[isChanged ? 'change' : 'tick']({ work, seconds: run.now.seconds + seconds });
+    run[isChanged ? 'change' : 'tick']({ work, seconds: run.now.seconds + seconds, taskSeconds: this.countTime(task) });
+  }
+
+  /** Reading the documentation in another tab is part of a task, so this also counts while the page is hidden. */
+  private countTime({ step: { id } }: GradedTask): Run['now']['taskSeconds'] {
+    const { taskSeconds } = this.run.now;
+    const elapsedMs = Math.max(0, Math.min(Date.now(), this.run.deadlineAtMs) - this.countedAtMs);
+    this.countedAtMs = Date.now();
+    return taskSeconds && { ...taskSeconds, [id]: (entryOf(taskSeconds, id) ?? 0) + elapsedMs / 1_000 };
   }
 }
