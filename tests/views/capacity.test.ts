@@ -61,6 +61,12 @@ test('a trial predicts the node that the scheduler then picks, and explains the 
   expect(results(REPORT)[1]).toMatch(/^Here: /);
 });
 
+test('a pod that has a node is outlined on the others only during a trial', () => {
+  expect(textsOf(draw(REPORT)).join(' ')).toContain('Assigned to node-2.');
+  expect(textsOf(draw(REPORT))).not.toContain('report?');
+  expect(textsOf(draw(REPORT, { trial: 950 }))).toContain('report?');
+});
+
 test('the past shows the results of its own time', () => {
   store.seek(pendingUs);
   expect(results(REPORT)).toEqual(whilePending);

@@ -9,6 +9,10 @@ export interface HighlightState {
   readonly shown: readonly string[];
   /** What happened before this time doesn't count for the guide's step, so the History view starts here. */
   readonly sinceUs?: number | undefined;
+  /** The previous slide's moment. The stage doesn't present what happened up to then as new. */
+  readonly previousSlideUs?: number | undefined;
+  /** A slide has asked for a prediction, so the stage doesn't announce what will happen. */
+  readonly awaitsAnswer?: boolean;
   /** The time that a recording covers. Charts show it instead of the latest events. */
   readonly period?: { readonly fromUs: number; readonly toUs: number };
 }

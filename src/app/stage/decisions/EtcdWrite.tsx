@@ -17,13 +17,14 @@ const everySecond = viewUsEvery(1_000_000);
 /** The key and field that etcd has just written, or else its role. A large cluster doesn't report single writes. */
 export function EtcdWrite({ role, narrow }: { readonly role: string; readonly narrow: boolean }) {
   const { t } = useTexts('mechanism');
-  const { world, playback, largeCluster } = useAppStore();
+  const { world, playback, largeCluster, highlight } = useAppStore();
+  const sinceUs = useStore(highlight, (state) => state.previousSlideUs);
   const large = useStore(largeCluster.changes, () => largeCluster.exists);
   const moment = `${useRevision()} ${useThrottled(playback, everySecond, 300)}`;
   const write = useMemo(
-    () => (large || world.isConcealed ? undefined : lastWrite(world, viewUs(playback.getState()))),
+    () => (large || world.isConcealed ? undefined : lastWrite(world, viewUs(playback.getState()), sinceUs)),
     // oxlint-disable-next-line react-hooks/exhaustive-deps -- `moment` says when the world or the time has changed
-    [world, playback, large, moment],
+    [world, playback, large, moment, sinceUs],
   );
   if (!write)
     return (

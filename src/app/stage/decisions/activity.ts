@@ -1,5 +1,6 @@
 import type { MarkRecord } from '../../../protocol/index.ts';
 import { isReady, nodeNameOf, type Marks, type World } from '../../state/index.ts';
+import { refersTo, type HighlightState } from '../../state/highlight.ts';
 import { placeOf } from '../layout/route.ts';
 
 const SECOND_US = 1_000_000;
@@ -46,6 +47,7 @@ const CONTROLLER = new Set<string>(controllerDecisions);
 /** The cluster's own objects, and those that only accompany a Node and have its name. */
 const BACKGROUND = /\/kube-system\/|^(leases|csinodes)\//;
 const SCHEDULER = /^kube-scheduler\.(bound|bound-only|failed|preempted)$/;
+const ANNOUNCEMENT = /^(tainteviction\.scheduled|job\.backoff)$/;
 const REFUSAL = /^kube-apiserver\.(unauthorized|forbidden|rejected)$/;
 const KUBELET =
   /^kubelet\.(pulling|image-pull-back-off|started-container|probe|back-off|killing|evicted|mounted-volume|waits-for-volume|refreshed-volume|ready|deleted)$/;
@@ -55,6 +57,15 @@ export function isCurrent({ atUs, params }: MarkRecord, nowUs: number): boolean 
   const waitUs = typeof params['seconds'] === 'number' ? params['seconds'] * SECOND_US : 0;
   return nowUs - atUs < Math.max(CURRENT_US, waitUs);
 }
+
+/** Decisions that describe a state, for as long as they hold. */
+const LASTING = /^(kubelet\.|kube-scheduler\.failed|tainteviction\.scheduled|attachdetach\.multi-attach|job\.backoff)/;
+
+/** Whether a decision belongs to an earlier slide. A slide about a component keeps that component's last decision. */
+export const isFromEarlierSlide = (
+  { atUs, method, actor }: MarkRecord,
+  { previousSlideUs = -1, shown }: HighlightState,
+): boolean => atUs <= previousSlideUs && !LASTING.test(method) && !shown.some((name) => refersTo(name, actor));
 
 /** Whether what a decision says about the present or the future is still so. One about the past always is. */
 export function holds({ method, about, params, atUs }: MarkRecord, world: World, nowUs: number): boolean {
@@ -79,9 +90,10 @@ export function holds({ method, about, params, atUs }: MarkRecord, world: World,
 
 /**
  * Finds the latest decisions about the user's own objects at `nowUs`. The scheduler's current decision about `subject`,
- * which is the key of the object that a story follows, comes before its later ones.
+ * which is the key of the object that a story follows, comes before its later ones. With `awaitsAnswer`, decisions that
+ * announce a later action are left out.
  */
-export function activityAt(marks: Marks, nowUs: number, subject = ''): Activity {
+export function activityAt(marks: Marks, nowUs: number, subject = '', awaitsAnswer = false): Activity {
   let [controller, scheduler, refusal]: (MarkRecord | undefined)[] = [];
   const kubelets = new Map<string, MarkRecord>();
   const seen = new Set<string>();
@@ -91,7 +103,7 @@ export function activityAt(marks: Marks, nowUs: number, subject = ''): Activity 
   const actedUs = marks.isJustImported(nowUs) ? Infinity : lastActUs;
   const visit = (mark: MarkRecord): boolean => {
     const { kind, method, about, actor, atUs } = mark;
-    if (kind !== 'why' || BACKGROUND.test(about)) return false;
+    if (kind !== 'why' || BACKGROUND.test(about) || (awaitsAnswer && ANNOUNCEMENT.test(method))) return false;
     const current = isCurrent(mark, nowUs);
     if (CONTROLLER.has(method) && (current || atUs >= actedUs)) controller ??= mark;
     else if (SCHEDULER.test(method) && (current || atUs >= actedUs)) {

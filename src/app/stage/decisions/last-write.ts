@@ -23,8 +23,8 @@ function changedField(before: ObjectRecord, after: ObjectRecord): string | undef
 }
 
 /** The latest write to one of the user's objects or to a Node, if there was one in the last few seconds. */
-export function lastWrite(world: World, nowUs: number): Write | undefined {
-  const changes = world.between(nowUs - SHOWN_US, nowUs);
+export function lastWrite(world: World, nowUs: number, sinceUs = -Infinity): Write | undefined {
+  const changes = world.between(Math.max(nowUs - SHOWN_US, sinceUs), nowUs);
   for (let index = changes.length - 1; index >= 0; index--) {
     const { table, key, before, after } = changes[index] as Change;
     if (table !== 'objects' || BACKGROUND.test(key)) continue;

@@ -4,7 +4,7 @@ import type { MarkRecord } from '../../../protocol/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { viewUs, type PlaybackState, type Store } from '../../state/index.ts';
 import { useThrottled } from '../../ui/index.ts';
-import { activityAt, holds, isCurrent, type Activity } from './activity.ts';
+import { activityAt, holds, isCurrent, isFromEarlierSlide, type Activity } from './activity.ts';
 
 const REFRESH_MS = 120;
 /** While nothing is recorded, decisions are searched again after this much virtual time, because they expire. */
@@ -13,14 +13,14 @@ const EXPIRY_STEP_US = 1_000_000;
 const cache = new WeakMap<Store, { readonly moment: string; readonly activity: Activity }>();
 
 /** Searches the marks once for all components that ask about the same moment. */
-function activityOf(store: Store, state: PlaybackState): Activity {
+function activityOf(store: Store, state: PlaybackState, awaitsAnswer: boolean): Activity {
   const nowUs = viewUs(state);
   const lastMark = store.marks.lastBefore(nowUs, ({ kind }) => kind !== 'commit', 50);
   const subject = store.storyPlayer.state.getState().story?.about;
-  const moment = `${subject} ${state.seed} ${state.branch} ${lastMark?.id} ${Math.floor(nowUs / EXPIRY_STEP_US)}`;
+  const moment = `${subject} ${awaitsAnswer} ${state.seed} ${state.branch} ${lastMark?.id} ${Math.floor(nowUs / EXPIRY_STEP_US)}`;
   const known = cache.get(store);
   if (known?.moment === moment) return known.activity;
-  const activity = activityAt(store.marks, nowUs, subject);
+  const activity = activityAt(store.marks, nowUs, subject, awaitsAnswer);
   cache.set(store, { moment, activity });
   return activity;
 }
@@ -28,15 +28,17 @@ function activityOf(store: Store, state: PlaybackState): Activity {
 /** The latest decision of the controller manager, the scheduler or the API server, or of the kubelet on a node, if it still holds. */
 export function useDecision(of: 'controller' | 'scheduler' | 'refusal' | 'kubelet', node = ''): MarkRecord | undefined {
   const store = useAppStore();
+  const awaitsAnswer = useStore(store.highlight, (state) => state.awaitsAnswer === true);
   const read = useCallback(
     (state: PlaybackState) => {
-      const activity = activityOf(store, state);
+      const activity = activityOf(store, state, awaitsAnswer);
       const mark = of === 'kubelet' ? activity.kubelets.get(node) : activity[of];
       return mark && holds(mark, store.world, viewUs(state)) ? mark : undefined;
     },
-    [store, of, node],
+    [store, of, node, awaitsAnswer],
   );
-  return useThrottled(store.playback, read, REFRESH_MS);
+  const latest = useThrottled(store.playback, read, REFRESH_MS);
+  return useStore(store.highlight, (state) => (latest && !isFromEarlierSlide(latest, state) ? latest : undefined));
 }
 
 /** Whether a decision is still in effect at the moment that is shown. */

@@ -197,12 +197,18 @@ const NEW_US = 30_000_000;
 
 /** Marks a pod that was created a moment ago for a ReplicaSet or other owner that existed before. */
 export function NewBadge({ record, t }: Pick<FaceProps, 'record' | 't'>) {
-  const { world, playback } = useAppStore();
-  const { namespace, creationTimestamp } = record.object.metadata;
+  const { world, playback, highlight, marks } = useAppStore();
+  const { namespace, name, creationTimestamp } = record.object.metadata;
   const owner = controllerOf(record);
   const parent = owner && world.object(`${owner.kind.toLowerCase()}s/${namespace}/${owner.name}`);
   const createdUs = parseTime(creationTimestamp);
   const isLater = createdUs - parseTime(parent?.object.metadata.creationTimestamp) > 5_000_000;
   const isNew = useStore(playback, (state) => isLater && viewUs(state) - createdUs < NEW_US);
-  return isNew ? <span className="pod__new" data-text={t('pod.new')} /> : null;
+  const isFromEarlierSlide = useStore(highlight, ({ previousSlideUs }) => {
+    if (!isNew || previousSlideUs === undefined) return false;
+    // The timestamp has only whole seconds.
+    const first = marks.about(`pods/${namespace}/${name}`).find(({ atUs }) => atUs >= createdUs);
+    return (first?.atUs ?? createdUs) <= previousSlideUs;
+  });
+  return isNew && !isFromEarlierSlide ? <span className="pod__new" data-text={t('pod.new')} /> : null;
 }

@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react';
+import { useStore } from 'zustand';
 import { isPast } from '../../state/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { occupy, settle, vacant, type Occupancy } from './slots.ts';
@@ -8,7 +9,7 @@ const FAREWELL_MS = 320;
 
 /** The slots of a node's pods, including those that are fading out. `waits` is true for the pending pods. */
 export function usePodSlots(keys: readonly string[], waits: boolean): Occupancy {
-  const { playback, world } = useAppStore();
+  const { playback, world, highlight } = useAppStore();
   const [occupancy, setOccupancy] = useState(() => occupy(vacant, keys));
   if (occupancy.keys !== keys) {
     const next = occupy(occupancy, keys);
@@ -22,5 +23,11 @@ export function usePodSlots(keys: readonly string[], waits: boolean): Occupancy 
     // The timer isn't canceled by the next round, because this round's pods still have to be removed on time.
     if (anybodyLeaves) setTimeout(() => setOccupancy((before) => settle(before, round)), FAREWELL_MS);
   }, [round, anybodyLeaves]);
+  // The gaps that deleted pods leave depend on how a slide was reached, so they close once its change has played.
+  const isOnSlide = useStore(highlight, (state) => state.previousSlideUs !== undefined);
+  const closesGaps = useStore(playback, (state) => isOnSlide && !anybodyLeaves && state.clock.paused && !isPast(state));
+  useEffect(() => {
+    if (closesGaps) setOccupancy((before) => ({ ...occupy(vacant, keys), round: before.round }));
+  }, [closesGaps, keys]);
   return occupancy;
 }

@@ -233,7 +233,12 @@ export function drawBin(scene: Scene, bin: Bin, verdict: Verdict | undefined, ro
   const walls = [rim, floor + 8, floor + 8, rim].map((wallY, at) => ({ x: at < 2 ? x + 1 : x + width - 1, y: wallY }));
   sheet.line(walls, { stroke: 'ink-soft', strokeWidth: 2, isGuide: true });
   const isElsewhere = !bin.blocks.some(({ pod }) => pod === facts.subject?.pod);
-  const hasGhost = verdict && isElsewhere && (verdict.fits || verdict.isFull) && facts.subject!.request > 0;
+  // Once the pod has a node, a green outline on another one would look like a second placement.
+  const hasGhost =
+    verdict &&
+    isElsewhere &&
+    ((verdict.fits && facts.subject!.isLifted) || verdict.isFull) &&
+    facts.subject!.request > 0;
   const hasLid = bin.taints.length > 0;
   drawDeferred(scene, bin, { ...inside, y: level, height: floor - level });
   drawStack(scene, bin.blocks, inside, hasGhost ? 0 : level - rim);

@@ -36,8 +36,9 @@ function rulesOf(pod: ObjectRecord): (readonly [LucideIcon, string])[] {
   ];
 }
 
-function headingOf({ isLifted, isTrial }: Subject): string {
-  return translate('capacity')(isTrial ? 'trying' : isLifted ? 'waiting' : 'again');
+function headingOf({ pod, isLifted, isTrial }: Subject): string {
+  const t = translate('capacity');
+  return isLifted ? t(isTrial ? 'trying' : 'waiting') : t('assigned', { node: nodeNameOf(pod) });
 }
 
 /** The subject, at the same scale as the blocks in the nodes. A pod that has a node is drawn there, so this is a copy. */

@@ -30,7 +30,7 @@ export function FollowedSlide() {
   const { t: tGuide } = useTexts('guide');
   const language = useLanguage();
   const view = useClassView();
-  const { slides = [], at = -1, open = true, count = 0, current } = useDeckView() ?? {};
+  const { slides = [], at = -1, open = true, count = 0, current, cluster } = useDeckView() ?? {};
   useHiddenCountdowns(slides, at);
   const slide = audienceSlide(slides, at, open);
   const { asked, revealed } = pollsOf({ slides, at, open });
@@ -39,10 +39,12 @@ export function FollowedSlide() {
   const [votes, revealedVotes] = [useResults(resultOf(slide?.question)), useResults(resultOf(slide?.revealed))];
   if (!slide) return null;
   const student = view?.role === 'student' ? view.student.id : undefined;
+  // A student's commands run in the shared cluster, which lacks the objects of a slide's own. A cover hides which it is.
+  const isAboutShared = cluster === undefined && (open || !slides[at]?.covered);
   const content = slideContent({ ...slide, images: current?.images }, language, {
     votes,
     revealedVotes,
-    ...(student && { run: press }),
+    ...(student && isAboutShared && { run: press }),
   });
   const blocks = content.blocks.flatMap((block): Block[] => {
     if (block.kind !== 'question' || !view) return [block];

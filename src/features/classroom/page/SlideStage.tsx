@@ -7,6 +7,7 @@ import { AppStoreContext } from '../../../app/registry/components/use-app-store.
 import { store, viewUs, type Store } from '../../../app/state/index.ts';
 import { Button } from '../../../app/ui/index.ts';
 import { Stage } from '../../../app/views/frame/Stage.tsx';
+import { contextOf, NO_SLIDE, type SlideContext } from '../../slides/page/slide-context.ts';
 import { SlideStore } from './slide-store.ts';
 import { classroomState } from './state.ts';
 import { useDeckView } from './use-server.ts';
@@ -57,7 +58,7 @@ export function SlideStage() {
   const isShown = useStore(classroomState, ({ showsShared }) => showsShared === 'no');
   const isCovered = slide?.covered === true && !open;
   const own = useSlideStore(isShown);
-  useSharedMoment(isShown && !isCovered && cluster === undefined ? slide : undefined);
+  useSharedMoment(isShown && !isCovered && cluster === undefined ? slide : undefined, contextOf(slides ?? [], at));
   useHiddenPageStage(isShown && (isCovered || typeof cluster === 'object'));
   if (!isShown) return null;
   if (isCovered) return <p className="slide-stage slide-stage__wait">{t('stage.covered')}</p>;
@@ -82,7 +83,9 @@ function useSlideStore(isShown: boolean): Store | undefined {
     return () => created.close();
   }, []);
   const slide = slides?.[at];
-  const show = useEffectEvent(() => void (slide && typeof cluster === 'object' && own?.show(at, slide, cluster)));
+  const show = useEffectEvent(
+    () => void (slide && typeof cluster === 'object' && own?.show(at, slide, cluster, contextOf(slides, at))),
+  );
   // Revealing an answer sends the same slide again.
   const key = typeof cluster === 'object' && [at, cluster.seed, slide?.atUs, slide?.view, slide?.subject].join();
   useEffect(() => void (isShown && key && show()), [own, isShown, key]);
@@ -90,19 +93,19 @@ function useSlideStore(isShown: boolean): Store | undefined {
 }
 
 /** Shows the moment and view of a slide that is about the shared cluster, if the page's history reaches that far. */
-function useSharedMoment(slide: OwnBookmark | undefined): void {
-  const key = slide && JSON.stringify([slide.atUs, slide.view, slide.subject, slide.show]);
+function useSharedMoment(slide: OwnBookmark | undefined, context: SlideContext): void {
+  const key = slide && JSON.stringify([slide.atUs, slide.view, slide.subject, context]);
   const show = useEffectEvent(() => {
     const page = store();
     if (slide!.atUs >= page.playback.getState().earliestUs) page.seek(slide!.atUs);
     page.view.setState({ name: viewOfScene(slide!), subject: slide!.subject });
-    page.highlight.setState({ shown: slide!.show ?? [] });
+    page.highlight.setState(context);
   });
   useEffect(() => {
     if (key === undefined) return undefined;
     show();
     return () => {
-      store().highlight.setState({ shown: [] });
+      store().highlight.setState(NO_SLIDE);
       store().toPresent();
     };
   }, [key]);

@@ -3,6 +3,7 @@ import { Store } from '../../../app/state/index.ts';
 import { memorySessions } from '../../../app/state/session/index.ts';
 import { startAndWait } from '../../slides/page/deck-clusters.ts';
 import { playerOf } from '../../slides/page/deck-player.ts';
+import type { SlideContext } from '../../slides/page/slide-context.ts';
 
 /**
  * Replays the cluster of the presenter's slide in this browser, beside the page's own session, which stays connected.
@@ -22,7 +23,12 @@ export class SlideStore {
   }
 
   /** Shows a slide's moment. If it follows the slide before, the change between them is played. */
-  async show(at: number, { atUs, name, show, view, subject, message }: OwnBookmark, cluster: SlideCluster) {
+  async show(
+    at: number,
+    { atUs, name, show, view, subject, message }: OwnBookmark,
+    cluster: SlideCluster,
+    context: SlideContext,
+  ) {
     const { store } = this;
     const isNext = at === this.at + 1;
     this.at = at;
@@ -32,7 +38,7 @@ export class SlideStore {
     const player = playerOf(store);
     await player.inTurn(() => Promise.resolve());
     if (this.at !== at) return;
-    store.highlight.setState({ shown: show ?? [] });
+    store.highlight.setState(context);
     await player.follow({ atUs, name, show, view, subject, message, cluster }, isNext);
   }
 

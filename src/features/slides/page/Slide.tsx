@@ -1,18 +1,18 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
-import type { OwnBookmark } from '../../../protocol/index.ts';
 import { audienceSlide, isPrediction, type SlideQuestion } from '../../../protocol/slide-audience.ts';
 import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
-import { store } from '../../../app/state/index.ts';
+import { setPage, store } from '../../../app/state/index.ts';
 import { DocumentView } from '../../../app/guide/document/DocumentView.tsx';
 import { compact, type Block, type GuideDocument } from '../../../app/guide/document/model.ts';
 import { isPlaceholder } from '../logic/placeholders.ts';
 import { slideContent } from './blocks.ts';
 import { commandsOn, pressButton, pressNth } from './buttons.ts';
-import { figureDocument } from './figure.ts';
+import { figureDocument, figureShownBy } from './figure.ts';
 import { useHiddenCountdowns } from './useHiddenCountdowns.ts';
 import { useSlide } from './useSlide.ts';
 import { playerOf } from './deck-player.ts';
+import { contextOf, NO_SLIDE, type SlideContext } from './slide-context.ts';
 import { useCounts } from './votes.ts';
 import './deck.css';
 
@@ -29,7 +29,8 @@ export function Slide({ presenting }: { readonly presenting: boolean }) {
   const slides = useStore(playback, (state) => state.ownBookmarks);
   const [slide, visible, total] = [slides[at], audienceSlide(slides, at, open), slides.length];
   const [votes, revealedVotes] = [useVotes(visible?.question), useVotes(visible?.revealed)];
-  useSubjects(slide?.show);
+  useSubjects(contextOf(slides, at));
+  useComparison(figureShownBy(slides)?.opensComparison === true);
   useHiddenCountdowns(slides, at);
   useEffect(() => void (playerOf(store()).press = (one, nth) => pressNth(store(), one, nth)), []);
   if (!slide || !visible) return null;
@@ -62,12 +63,20 @@ export function Slide({ presenting }: { readonly presenting: boolean }) {
 }
 
 /** Tells the stage what to draw and highlight. */
-function useSubjects(show: OwnBookmark['show']): void {
+function useSubjects({ shown, previousSlideUs, awaitsAnswer = false }: SlideContext): void {
   useEffect(() => {
     const { highlight } = store();
-    highlight.setState({ shown: show ?? [] });
-    return () => highlight.setState({ shown: [] });
-  }, [show]);
+    highlight.setState({ shown, previousSlideUs, awaitsAnswer });
+    return () => highlight.setState(NO_SLIDE);
+  }, [shown, previousSlideUs, awaitsAnswer]);
+}
+
+function useComparison(isOpen: boolean): void {
+  useEffect(() => {
+    if (!isOpen) return undefined;
+    setPage({ mode: 'platforms' });
+    return () => setPage({ mode: 'stage' });
+  }, [isOpen]);
 }
 
 /** Hides the stage until the next key press or click. */

@@ -199,7 +199,10 @@ class DeckPlayer implements SlidePlayer {
     // A shared cluster keeps its whole log.
     const isShared = session.isServed && cluster && hasSameStart(store.deck.cluster(), cluster);
     if (cluster && !(await goToCluster(store, isCut && !isShared ? cutAt(cluster, toUs) : cluster))) return false;
-    if (needsPresent(slide) && isCut && atUs + MESSAGE_US < playback.getState().nowUs && !session.isServed)
+    // Components report their memory only where the simulation stops, and the last slide's message may have run past this
+    // moment. A deck that has just opened is a little ahead of its first slide on purpose.
+    const latestUs = store.deck.state.getState().shown ? toUs : atUs + MESSAGE_US;
+    if (needsPresent(slide) && isCut && latestUs < playback.getState().nowUs && !session.isServed)
       return replayUpTo(store, index, toUs);
     // The slides keep their log, so the next one returns to it.
     if (atUs < playback.getState().earliestUs && !session.isServed)

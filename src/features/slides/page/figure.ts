@@ -10,9 +10,18 @@ interface Figure {
   /** The lesson's title, and the URL fragment that opens all of it. */
   readonly title: string;
   readonly link: string;
+  /** Whether the step has `compare: open`. */
+  readonly opensComparison: boolean;
 }
 
 export const shownFigure = createStore<Figure | undefined>()(() => undefined);
+
+/** The figure that this deck is, if it is one. */
+export function figureShownBy([slide, ...others]: readonly OwnBookmark[]): Figure | undefined {
+  const figure = shownFigure.getState();
+  const isSame = slide?.atUs === figure?.slide.atUs && slide?.name === figure?.slide.name;
+  return isSame && others.length === 0 ? figure : undefined;
+}
 
 /** If the deck is a figure, its document: the slide's `content`, without the controls of a deck. */
 export function figureDocument(
@@ -20,10 +29,8 @@ export function figureDocument(
   { title, blocks }: { readonly title: GuideDocument['step']['title']; readonly blocks: readonly Block[] },
   language: Language,
 ): GuideDocument | undefined {
-  const figure = shownFigure.getState();
-  const [slide, ...others] = slides;
-  if (!figure || others.length > 0 || slide?.atUs !== figure.slide.atUs || slide.name !== figure.slide.name)
-    return undefined;
+  const figure = figureShownBy(slides);
+  if (!figure) return undefined;
   const t = translate('slides', language);
   const { deck } = store();
   const href = new URL(`?lang=${language}${figure.link}`, location.href).href;

@@ -127,7 +127,7 @@ export async function figureOf(lesson: LoadedLesson, index: number, link: string
   // No other slide is there to reveal a prediction, so it becomes a question.
   const { notes: _, predict: _predict, reveal: _reveal, cluster, ...slide } = made;
   const playheadUs = slide.atUs + FIGURE_TAIL_US;
-  shownFigure.setState({ slide, title, link }, true);
+  shownFigure.setState({ slide, title, link, opensComparison: lesson.steps[index]!.compare === 'open' }, true);
   return sessionOf([{ ...slide, cluster: { ...cutAt(cluster!, slide.atUs), playheadUs } }]);
 }
 

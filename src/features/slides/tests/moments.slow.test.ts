@@ -153,3 +153,16 @@ test('a cluster that stopped at one slide runs on to the next, without a replay 
   await finish(tab, tab.store.act({ type: 'kubectl', line: 'get nodes' }));
   expect(deck.state.getState()).toMatchObject({ at: 2, shown: true, live: true });
 });
+
+test("a view of a component's memory stops at its own moment, even if the last slide's message ran past it", async () => {
+  const tab = await openLecture();
+  const { deck, playback } = tab.store;
+  const atUs = 20 * S + 5_000;
+  deck.put([
+    { ...deck.slides[0]!, message: 0 },
+    { atUs, name: 'Stored', view: 'control-plane' },
+  ]);
+  await show(tab, 0);
+  await finish(tab, deck.walk(1));
+  expect(playback.getState().nowUs).toBe(atUs);
+});

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { openApp } from '../../../../tests/harness/app.tsx';
 import { region, shows } from '../../../../tests/harness/app/find.ts';
 import { builtInLesson, webLesson } from '../../../../tests/harness/lessons.ts';
-import { store } from '../../../app/state/index.ts';
+import { pageState, store } from '../../../app/state/index.ts';
 import { plainText } from '../../lesson/logic/lesson.ts';
 import { lessonLink } from '../../lesson/page/editor/link.ts';
 import { says } from '../../lesson/tests/lesson-page.ts';
@@ -37,4 +37,11 @@ test.each(['step', 'slide'])("an unknown %s of a lesson's slides opens the first
 test("a slide's released number follows its step", async () => {
   await openApp({ hash: '#slides=watch&slide=9' });
   await showsSlide(indexOf('summary'));
+});
+
+test('a step with `compare: open` opens the comparison as a figure too', async () => {
+  const { id } = builtInLesson('push-once').steps.find(({ compare }) => compare === 'open')!;
+  await openApp({ hash: `#step=${id}&lesson=push-once` });
+  await region('Figure');
+  await waitFor(() => expect(pageState.getState().mode).toBe('platforms'));
 });
