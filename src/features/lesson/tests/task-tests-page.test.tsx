@@ -61,7 +61,7 @@ test('a goal is solved in its manifest, and waits for Next with the results befo
   const app = await openApp({ hash: `#md=${packText(source.replace('check:', fields))}` });
   const solve = async (): Promise<void> => {
     await lessonShows('sky: red');
-    const view = EditorView.findFromDOM(screen.getByRole('textbox', { name: "The goal's manifest" }))!;
+    const view = EditorView.findFromDOM(screen.getByRole('textbox', { name: 'Goal manifest' }))!;
     const from = view.state.doc.toString().indexOf('red');
     act(() => view.dispatch({ changes: { from, to: from + 3, insert: 'blue' } }));
     await pressInLesson('Apply');

@@ -1,11 +1,12 @@
 import type { Change, ObjectRecord, WireChange } from '../../../../protocol/index.ts';
-import { differences, fieldOf, merged } from './differences.ts';
+import { isObject } from '../../../../simulation/apimachinery/patch/json-value.ts';
+import { fieldOf, merged, readableDifferences, type Difference } from './differences.ts';
 import { editable, yamlOf } from './editable.ts';
 
 export interface ChangedObject {
   /** Such as `Deployment shop`. */
   readonly name: string;
-  readonly change: 'created' | 'changed' | 'deleted';
+  readonly change: 'created' | 'changed' | 'restarted' | 'deleted';
   /** YAML, with `+ ` or `- ` before each line. */
   readonly lines: readonly string[];
 }
@@ -17,8 +18,14 @@ const objectOf = (record: WireChange['after']): Stored => (record as ObjectRecor
 const fieldsOf = (object: Stored): object | undefined =>
   object && !object.metadata.deletionTimestamp ? editable(object) : undefined;
 
-const linesOf = (before: unknown, after: unknown): string[] =>
-  differences(before, after).flatMap(({ path, ...sides }, _, all) => {
+/** What `kubectl rollout restart` sets in a pod template. */
+const RESTARTED_AT = 'kubectl.kubernetes.io/restartedAt';
+
+const isRestart = ({ path, after }: Difference): boolean =>
+  path.at(-1) === RESTARTED_AT || (isObject(after) && Object.keys(after).join() === RESTARTED_AT);
+
+const linesOf = (differences: readonly Difference[]): string[] =>
+  differences.flatMap(({ path, ...sides }, _, all) => {
     const isAmbiguous = all.filter((other) => fieldOf(other.path) === fieldOf(path)).length > 1;
     const name = isAmbiguous ? `${fieldOf(path.slice(0, -1))}.${fieldOf(path)}` : fieldOf(path);
     const signed = (sign: string, value: unknown): string[] => {
@@ -45,8 +52,12 @@ export function changedObjects(changes: readonly (Change | WireChange)[]): Chang
   }
   return [...objects.values()].flatMap(({ name, before, after }): ChangedObject | [] => {
     if (!before || !after) return before === after ? [] : { name, change: after ? 'created' : 'deleted', lines: [] };
+    const differences = readableDifferences(before, after);
     // A Job that was created again has new generated labels.
-    const lines = linesOf(before, after).filter((line) => !line.includes('controller-uid: '));
-    return lines.length === 0 ? [] : { name, change: 'changed', lines };
+    const lines = linesOf(differences.filter((one) => !isRestart(one))).filter(
+      (line) => !line.includes('controller-uid: '),
+    );
+    if (lines.length > 0) return { name, change: 'changed', lines };
+    return differences.some(isRestart) ? { name, change: 'restarted', lines } : [];
   });
 }

@@ -34,6 +34,23 @@ export function differences(before: unknown, after: unknown, path: readonly stri
   return keysOf(parts).flatMap((key) => differences(parts[0]!.get(key), parts[1]!.get(key), [...path, key]));
 }
 
+/** An item that was inserted or removed moves the others, which would then all look changed. */
+function withoutSharedItems(before: unknown, after: unknown): unknown[] {
+  if (!isList(before) || !isList(after) || before.length === after.length) return [before, after];
+  if (![...before, ...after].every(isObject)) return [before, after];
+  const onlyIn = (list: readonly unknown[], other: readonly unknown[]): unknown[] =>
+    list.filter((item) => !other.some((one) => deepEqual(one, item)));
+  return [onlyIn(before, after), onlyIn(after, before)];
+}
+
+/** Like `differences`, but for people to read. An `[INDEX]` in these paths doesn't identify an item. */
+export function readableDifferences(before: unknown, after: unknown, path: readonly string[] = []): Difference[] {
+  if (deepEqual(before, after)) return [];
+  const parts = partsOf(...withoutSharedItems(before, after));
+  if (!parts) return [{ path, before, after }];
+  return keysOf(parts).flatMap((key) => readableDifferences(parts[0]!.get(key), parts[1]!.get(key), [...path, key]));
+}
+
 /** Combines two edits of `base`. Where both have changed the same field, `mine` wins. */
 export function merged(base: unknown, mine: unknown, theirs: unknown): unknown {
   if (deepEqual(base, mine)) return theirs;

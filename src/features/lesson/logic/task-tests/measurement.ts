@@ -51,3 +51,13 @@ export function measurementOf(test: TaskTest, at: number, result: TestResult): M
   const us = record.endUs - (result.commands.findLast(({ atUs }) => atUs <= record.fromUs)?.atUs ?? result.fromUs);
   return 'expect' in step && step.within && us >= MIN_MEASURED_US ? { kind: 'time', us } : { kind: 'verdict' };
 }
+
+/**
+ * Whether a run's verdict can be shown after playing `playedUs` of it, which is Infinity at its end. Requests are
+ * counted as they are played, so their verdict waits for the first failure or the end.
+ */
+export const isDecided = ({ kind }: Measurement, result: TestResult, playedUs: number): boolean =>
+  kind !== 'requests' ||
+  playedUs === Infinity ||
+  (result.failure !== undefined &&
+    result.requests.some(({ atUs, failed }) => failed > 0 && atUs - result.fromUs <= playedUs));

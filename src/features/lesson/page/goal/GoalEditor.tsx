@@ -9,6 +9,7 @@ import type { FieldPlace } from '../../../../app/panels/manifest/place.ts';
 import { useManifest } from '../../../../app/panels/manifest/useManifest.ts';
 import { YamlEditor } from '../../../../app/panels/YamlEditor.tsx';
 import { watchSize } from '../../../../app/ui/watch-size.ts';
+import { applySummary } from '../../logic/manifest/apply-summary.ts';
 import type { GoalManifest } from '../../logic/schema.ts';
 import type { Player } from '../player.ts';
 import { Examples } from './Examples.tsx';
@@ -123,8 +124,8 @@ export function GoalEditor({ player, manifest, hint }: GoalEditorProps) {
           {error.trim()}
         </p>
       ) : isReported && outcome?.exitCode === 0 ? (
-        <p className="goal-manifest__help" role="status">
-          <samp>{outcome.stdout.trim()}</samp>
+        <p className="goal-manifest__help" role="status" title={outcome.stdout.trim()}>
+          <samp>{applySummary(outcome.stdout)}</samp>
         </p>
       ) : (
         <FieldHelp place={place} />

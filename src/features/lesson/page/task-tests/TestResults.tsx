@@ -1,11 +1,11 @@
-import { CircleCheck, CircleX } from 'lucide-react';
+import { Circle, CircleCheck, CircleX } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { Text } from '../../../../app/guide/document/Text.tsx';
 import { formatSpan, useLanguage, useTexts } from '../../../../app/i18n/index.ts';
 import { Marks } from '../../../../app/stage/traffic/Strip.tsx';
 import { Button } from '../../../../app/ui/index.ts';
 import { watchSize } from '../../../../app/ui/watch-size.ts';
-import { decidingStep, measurementOf } from '../../logic/task-tests/measurement.ts';
+import { decidingStep, isDecided, measurementOf } from '../../logic/task-tests/measurement.ts';
 import type { TestResult } from '../../logic/task-tests/result.ts';
 import type { Watched } from '../player-state.ts';
 import type { Player } from '../player.ts';
@@ -46,6 +46,14 @@ function Requests({ result, spanUs, playedUs }: RequestsProps) {
   );
 }
 
+/** `tone` is undefined while the test is still playing. */
+function Verdict({ tone }: { readonly tone: 'ok' | 'bad' | undefined }) {
+  const { t } = useTexts('goal');
+  if (tone === 'bad') return <CircleX role="img" aria-label={t('states.failed')} />;
+  if (tone === 'ok') return <CircleCheck role="img" aria-label={t('states.met')} />;
+  return <Circle role="img" aria-label={t('states.checking')} />;
+}
+
 interface ResultsProps {
   readonly player: Player;
   readonly watched: Watched;
@@ -83,8 +91,12 @@ export function TestResults({ player, watched, playedUs }: ResultsProps) {
     const said = reason && text.plain(reason).split(/(?<=\.)\s/)[0]!;
     return <span>{said ?? t(failure ? 'result.fails' : 'result.passes')}</span>;
   };
+  const toneOf = (result: TestResult) => {
+    if (!isDecided(measurementOf(test, step, result), result, playedUs)) return undefined;
+    return result.failure ? 'bad' : 'ok';
+  };
   const row = (side: 'before' | 'yours', result: TestResult | null | undefined) => (
-    <li data-tone={result && (result.failure ? 'bad' : 'ok')}>
+    <li data-tone={result && toneOf(result)}>
       <Button
         look="quiet"
         disabled={!result}
@@ -94,12 +106,7 @@ export function TestResults({ player, watched, playedUs }: ResultsProps) {
       >
         {t(`result.${side}`)}
       </Button>
-      {result &&
-        (result.failure ? (
-          <CircleX role="img" aria-label={t('states.failed')} />
-        ) : (
-          <CircleCheck role="img" aria-label={t('states.met')} />
-        ))}
+      {result && <Verdict tone={toneOf(result)} />}
       {result ? outcomeOf(result) : <span>{t(result === null ? 'result.crashed' : 'result.running')}</span>}
     </li>
   );

@@ -18,11 +18,12 @@ export const goal = {
     title: 'What you changed',
     created: '{{name}} (created)',
     changed: '{{name}}',
+    restarted: '{{name}} (restarted)',
     deleted: '{{name}} (deleted)',
   },
   manifest: {
     title: 'Manifest',
-    label: "The goal's manifest",
+    label: 'Goal manifest',
     help: 'Edit and apply the manifest, or use the terminal. Ctrl+Space lists the fields that you can add.',
     folded_one: '⋯ {{count}} line',
     folded_other: '⋯ {{count}} lines',

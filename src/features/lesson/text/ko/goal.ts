@@ -20,11 +20,12 @@ export const goal: Translation<typeof english> = {
     title: '변경한 내용',
     created: '{{name}} (생성)',
     changed: '{{name}}',
+    restarted: '{{name}} (재시작)',
     deleted: '{{name}} (삭제)',
   },
   manifest: {
     title: '매니페스트',
-    label: '목표의 매니페스트',
+    label: '목표 매니페스트',
     help: '매니페스트를 수정해서 적용하거나 터미널을 사용하세요. Ctrl+Space를 누르면 추가할 수 있는 필드가 나옵니다.',
     folded_one: '⋯ {{count}}줄',
     folded_other: '⋯ {{count}}줄',

@@ -1,0 +1,45 @@
+import { expect, test } from 'vitest';
+import type { WireChange } from '../../../protocol/index.ts';
+import { applySummary } from '../logic/manifest/apply-summary.ts';
+import { changedObjects } from '../logic/manifest/changes.ts';
+import { isDecided } from '../logic/task-tests/measurement.ts';
+import type { TestResult } from '../logic/task-tests/result.ts';
+
+function changeOf(from: object, to: object) {
+  const [before, after] = [from, to].map((spec) => ({ object: { kind: 'Kind', metadata: { name: 'a' }, spec } }));
+  return changedObjects([{ isByUser: true, table: 'objects', key: 'a', before, after } as unknown as WireChange])[0];
+}
+
+test('an item that is inserted or removed before others is the only change', () => {
+  const [one, two] = [{ egress: [{ to: 'api' }] }, { egress: [{ to: 'db' }, { to: 'api' }] }];
+  expect(changeOf(one, two)?.lines).toEqual(['+ - to: db']);
+  expect(changeOf(two, one)?.lines).toEqual(['- - to: db']);
+  expect(changeOf({ args: ['a'] }, { args: ['a', 'b'] })?.lines.join()).toBe('- args:,- - a,+ args:,+ - a,+ - b');
+});
+
+test('a rolling restart is named instead of its annotation', () => {
+  const at = (time: string) => ({ metadata: { annotations: { 'kubectl.kubernetes.io/restartedAt': time } } });
+  const restarted = { name: 'Kind a', change: 'restarted', lines: [] };
+  expect(changeOf({ metadata: {} }, at('1'))).toEqual(restarted);
+  expect(changeOf(at('1'), at('2'))).toEqual(restarted);
+  expect(changeOf(at('1'), { ...at('2'), replicas: 2 })).toMatchObject({ change: 'changed', lines: ['+ replicas: 2'] });
+});
+
+test.each([
+  [
+    'networkpolicy.networking.k8s.io/a unchanged\nnetworkpolicy.networking.k8s.io/b created\n',
+    'networkpolicy/b created',
+  ],
+  ['secret/a.b unchanged\n', 'secret/a.b unchanged'],
+  ['job.batch "a" deleted\njob.batch/a replaced\n', 'job "a" deleted\njob/a replaced'],
+])('the result of Apply starts with what changed: %j', (stdout, summary) => {
+  expect(applySummary(stdout)).toBe(summary);
+});
+
+test("a run isn't marked as failed beside a count of zero failed requests", () => {
+  const failed = { fromUs: 10, failure: {}, requests: [{ atUs: 15, failed: 1 }] } as unknown as TestResult;
+  const decided = (result: TestResult) => [4, 5, Infinity].map((us) => isDecided({ kind: 'requests' }, result, us));
+  expect(decided(failed)).toEqual([false, true, true]);
+  expect(decided({ ...failed, failure: undefined })).toEqual([false, false, true]);
+  expect(isDecided({ kind: 'verdict' }, failed, 0)).toBe(true);
+});
