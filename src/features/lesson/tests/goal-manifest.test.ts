@@ -129,6 +129,11 @@ test('everything is folded but the named fields, the changed lines and their par
   );
 });
 
+test("a final newline isn't folded as if it were a field", () => {
+  const text = 'kind: NetworkPolicy\nspec:\n  ingress:\n';
+  expect(foldedRanges(text, ['ingress'], text)).toEqual([]);
+});
+
 test("adding a manifest keeps a lesson's revision, so hand-ins stay valid", () => {
   expect(valid('manifest: {file: a.yaml}').revision).toBe(valid('').revision);
 });

@@ -23,7 +23,7 @@ const depthOf = ({ text }: Line): number => text.search(/\S|$/) + (/^\s*- /.test
 
 /**
  * The ranges of a manifest to fold. What stays is `kind`, the named fields, the lines that `original` doesn't have,
- * and the lines that contain any of these. With several objects, their names stay too.
+ * an empty last line, and the lines that contain any of these. With several objects, their names stay too.
  */
 export function foldedRanges(text: string, fields: readonly string[] | undefined, original: string): Range[] {
   if (!fields || text.split('\n').length > MAX_LINES) return [];
@@ -33,6 +33,7 @@ export function foldedRanges(text: string, fields: readonly string[] | undefined
   const isShown = lines.map(
     (line, at) =>
       at === 0 ||
+      line.from === text.length ||
       /^(kind:|---|\s*#)/.test(line.text) ||
       (hasSeveral && (line.path === '.metadata.name.' || line.text.startsWith('metadata:'))) ||
       !known.has(line.path + line.text) ||
