@@ -39,6 +39,16 @@ test('an HPA that scales beyond its result says that it used an earlier one', ()
   ]);
 });
 
+test.each([
+  [1, 'DesiredWithinRange', 'minReplicas'],
+  [4, 'DesiredWithinRange', 'stabilization window'],
+  [4, 'ScaleUpLimit', 'limited by its scaling policy'],
+])('an HPA that stays at 2 instead of %d with the reason %s names the cause', (recommended, limit, cause) => {
+  const counts = { pods: 2, current: 2, recommended, replicas: 2, limit };
+  const calculation = { ...counts, unit: 'percent', target: 30, value: 15 * recommended } as Calculation;
+  expect(arithmeticOf(calculation)[1]).toBe(`stay at 2 (${cause})`);
+});
+
 test('an HPA shows its arithmetic, and the window that it waits for before it scales down', async () => {
   await kubectl('kubectl create deployment shop --image=registry.k8s.io/hpa-example');
   await kubectl('kubectl set resources deployment shop --requests=cpu=100m');

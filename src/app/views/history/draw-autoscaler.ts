@@ -25,7 +25,12 @@ export function arithmeticOf(one: Calculation): readonly [formula: string, outco
     result: formatNumber(Math.round(exact * 100) / 100),
   });
   const action = t(`hpa.${count > current ? 'up' : count < current ? 'down' : 'keep'}`, { count });
-  const limits: Partial<Record<string, string>> = { TooManyReplicas: 'maxReplicas', TooFewReplicas: 'minReplicas' };
+  const limits: Partial<Record<string, string>> = {
+    TooManyReplicas: 'maxReplicas',
+    TooFewReplicas: 'minReplicas',
+    // Stabilization changed the result. A scale-down has no `window` only if `minReplicas` would stop it anyway.
+    DesiredWithinRange: count > recommended ? 'minReplicas' : t('hpa.held'),
+  };
   const reason = window
     ? t(count === current ? 'hpa.held' : 'hpa.highest')
     : count !== recommended
