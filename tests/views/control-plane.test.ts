@@ -78,6 +78,8 @@ describe('one member', () => {
     const { versions } = keyHistories(snapshotOf(store), ['pods/default/timed'], 1)[0]!;
     store.seek(versions[0]!.atUs);
     expect(look({ focus: 'keys' })).toMatch(/kube-apiserver: Request received[^]*spec…image: nginx:1.27/);
+    const drawing = drawAll(controlPlaneFigure(snapshotOf(store), { focus: 'keys' })!, rooms.desktop);
+    expect(JSON.stringify(drawing)).toContain(`revision ${versions[0]!.revision}, `);
     store.seek(versions.at(-1)!.atUs);
     expect(look({ focus: 'keys' })).toContain('status.phase: Running, was Pending');
     store.toPresent();

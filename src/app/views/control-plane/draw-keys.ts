@@ -3,6 +3,7 @@ import { translate } from '../../i18n/index.ts';
 import { shortNames } from '../../stage/short-names.ts';
 import type { Rect } from '../drawing/model.ts';
 import type { Sheet } from '../drawing/sheet.ts';
+import { SECOND_US } from '../drawing/time-range.ts';
 import { isUp, type Etcd } from './members.ts';
 import { isCompacted, type KeyHistory, type Version } from './revisions.ts';
 import { fieldsOf, labelerOf } from './values.ts';
@@ -19,6 +20,8 @@ const REGISTRY = '/registry/';
 
 /** The keys to draw, the first of which is the subject, and the version whose value is shown. */
 export interface Keys {
+  /** The moment that is shown. */
+  readonly atUs: number;
   readonly histories: readonly KeyHistory[];
   readonly selected: Version | undefined;
   readonly onSelect: (version: Version) => void;
@@ -135,10 +138,19 @@ function drawColumns(sheet: Sheet, grid: Grid, selected: Version | undefined): v
   }
 }
 
+/** etcd reports its state a moment after a write, which would leave its revision behind that of a key. */
+function caughtUp(etcd: Etcd, { histories, atUs }: Keys): Etcd {
+  if (!etcd.store) return etcd;
+  // An older version may have been undone by a restore.
+  const fresh = histories.flatMap(({ versions }) => versions.filter((one) => one.atUs > atUs - SECOND_US));
+  const revision = Math.max(etcd.store.revision, ...fresh.map((one) => one.revision));
+  return { ...etcd, store: { ...etcd.store, revision } };
+}
+
 /** Draws etcd with a row for each key and a column for each revision. */
 export function drawKeys(sheet: Sheet, etcd: Etcd, keys: Keys, box: Rect): void {
   const t = translate('controlPlaneView');
-  drawDisk(sheet, etcd, box);
+  drawDisk(sheet, caughtUp(etcd, keys), box);
   const paths = keys.histories.map(({ path }) => path.slice(REGISTRY.length));
   const font = { size: 12, mono: true } as const;
   const longest = Math.max(130, ...paths.map((path) => sheet.widthOf(path, { ...font, bold: true })));

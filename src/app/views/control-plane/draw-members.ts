@@ -193,8 +193,9 @@ function drawMachine(sheet: Sheet, snapshot: Snapshot, etcd: Etcd, machine: stri
           bold: isLeader,
           paint,
         });
-        const name = { x: row.x + 24, y: row.y + 3, size: 12, mono: true, maxWidth: right.x - row.x - 28 } as const;
-        sheet.text(row.width < 330 ? component.replace('kube-', '') : component, name);
+        const isWide = row.width >= 330;
+        const name = { x: row.x + 24, y: row.y + 3, size: 12, mono: isWide, maxWidth: right.x - row.x - 28 } as const;
+        sheet.text(isWide ? component : component.replace('kube-', ''), name);
       },
     );
     sheet.say(`${machine}, ${component}: ${status}`);

@@ -62,7 +62,7 @@ function keysOf({ snapshot, request: { report }, options }: Facts, count: number
   const written =
     versions.find(({ atUs }) => atUs === snapshot.atUs) ??
     versions.find(({ atUs }) => report?.verb !== 'get' && atUs >= (report?.atUs ?? Infinity));
-  return { histories: sorted, selected: picked ?? written ?? versions.at(-1), onSelect };
+  return { atUs: snapshot.atUs, histories: sorted, selected: picked ?? written ?? versions.at(-1), onSelect };
 }
 
 function levelOf(isNarrow: boolean, least: number, most: number, draw: (sheet: Sheet, count: number) => void): Level {
