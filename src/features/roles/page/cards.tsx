@@ -1,11 +1,11 @@
 // Each role's card: what the component sees, and what it can do.
 import { useState, type ReactNode } from 'react';
 import { useTexts } from '../../../app/i18n/index.ts';
-import { store } from '../../../app/state/index.ts';
+import { store, viewUs } from '../../../app/state/index.ts';
 import { Menu, MenuAt } from '../../../app/ui/index.ts';
 import { inspectionOf, isReady, type WireChange } from '../../../protocol/index.ts';
-import type { NodeInput, SetInput } from '../logic/inputs.ts';
-import { createPod, deletePod, evictPods, markNotReady, removeTaints } from '../logic/moves.ts';
+import { inputsOf, type NodeInput, type SetInput } from '../logic/inputs.ts';
+import { createPod, deletePod, evictPods, markNotReady, removeTaints, type Move } from '../logic/moves.ts';
 import { processesOf, type Role } from '../logic/roles.ts';
 import { switchItem } from './played.ts';
 import type { Moves } from './useMoves.ts';
@@ -113,7 +113,12 @@ export function NodeController({
   const [picked, pick] = useState('');
   const node = nodes.find(({ name }) => name === picked);
   const changes = store().world.between(nowUs - TRACE_SECONDS * SECOND_US, nowUs);
-  const untaint = moves.actionFor(node && removeTaints(node));
+  const actionFor = (plan: (node: NodeInput, nowUs: number) => Move) =>
+    moves.actionFor(node && plan(node, nowUs), () => {
+      const current = inputsOf(store().world.tables).nodes.find(({ name }) => name === picked);
+      return current && plan(current, viewUs(store().playback.getState()));
+    });
+  const untaint = actionFor(removeTaints);
   return (
     <>
       <p className="board__about">{t('heartbeats')}</p>
@@ -126,11 +131,8 @@ export function NodeController({
         ))}
       </div>
       <div className="board__actions">
-        <MoveButton
-          label={t(untaint ? 'untaint' : 'mark')}
-          run={untaint ?? moves.actionFor(node && markNotReady(node, nowUs))}
-        />
-        <MoveButton label={t('evict')} run={moves.actionFor(node && evictPods(node, nowUs))} />
+        <MoveButton label={t(untaint ? 'untaint' : 'mark')} run={untaint ?? actionFor(markNotReady)} />
+        <MoveButton label={t('evict')} run={actionFor(evictPods)} />
       </div>
     </>
   );
