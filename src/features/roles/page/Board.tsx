@@ -21,16 +21,21 @@ import './board.css';
 const [WIDTH, HEIGHT] = [56, 35];
 const MIN_TYPE = 12;
 const NARROW_PIXELS = 620;
+/** Below this height, as with a panel open, the board drops details to keep the nodes in sight. */
+const SHORT_PIXELS = 400;
+
+const classOf = (width: number, height: number): string =>
+  width < NARROW_PIXELS ? 'board board--narrow' : height < SHORT_PIXELS ? 'board board--short' : 'board';
 
 /** While presenting, the page has no time controls, so this bar has one. */
-function ApiServer({ last }: Pick<Moves, 'last'>) {
+function ApiServer({ last, isBrief }: Pick<Moves, 'last'> & { readonly isBrief: boolean }) {
   const { t } = useTexts('roles');
   const isPresenting = useStore(pageState, ({ presenting }) => presenting);
   const isPaused = useStore(store().playback, ({ clock }) => clock.paused);
   return (
     <p className="board__api" data-place="api" role="status">
       <b>kube-apiserver</b>
-      <span>{last?.request ?? t('api')}</span>
+      <span>{(isBrief ? last?.brief : last?.request) ?? t('api')}</span>
       {last && <b>→ {last.response}</b>}
       {isPresenting && (
         <button type="button" className="board__button" onClick={() => store().replay.toggle()}>
@@ -63,12 +68,7 @@ export function Board() {
   const zoom = Math.max(1, fontSize / 14);
   const memory = pod?.pod!.requests.memoryBytes;
   return (
-    <section
-      ref={board}
-      className={width < NARROW_PIXELS ? 'board board--narrow' : 'board'}
-      style={{ fontSize }}
-      aria-label={t('label')}
-    >
+    <section ref={board} className={classOf(width, height)} style={{ fontSize }} aria-label={t('label')}>
       <ColorsContext value={useAssignedColors(store().world)}>
         <div className="board__plane">
           <Card role="node" isPlayed={roles.includes('node')}>
@@ -93,7 +93,7 @@ export function Board() {
               {t(pod ? 'drag' : 'allBound')} {!!memory && t('memory', { memory: memoryText(memory) })}
             </p>
           </Card>
-          <ApiServer last={moves.last} />
+          <ApiServer last={moves.last} isBrief={width < NARROW_PIXELS} />
         </div>
         <div className="board__nodes">
           {nodes.map((node) => (

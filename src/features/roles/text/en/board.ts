@@ -30,7 +30,7 @@ export const roles = {
   api: 'Each of your actions is an API request',
   cpu_one: '{{count}} CPU',
   cpu_other: '{{count}} CPUs',
-  free: 'Free: {{cpu}}, {{memory}}',
+  free: 'Free: {{cpu}}, {{memory}} memory',
   taints: 'Taint: {{keys}}',
   notReady: 'Not ready',
   log: {

@@ -32,7 +32,7 @@ export const roles: Translation<typeof english> = {
   api: '모든 동작은 API 요청입니다',
   cpu_one: 'CPU {{count}}개',
   cpu_other: 'CPU {{count}}개',
-  free: '여유: {{cpu}}, {{memory}}',
+  free: '여유: {{cpu}}, 메모리 {{memory}}',
   taints: '테인트: {{keys}}',
   notReady: 'Ready 아님',
   log: {

@@ -1,0 +1,53 @@
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { Finger, middleOf } from '../../../../../tests/browser/finger.ts';
+import { Kubeglass } from '../../../../../tests/browser/page.ts';
+import { command, isLoaded } from '../../../../../tests/browser/steps.ts';
+
+let kubeglass: Kubeglass;
+beforeAll(async () => {
+  kubeglass = await Kubeglass.launch();
+});
+afterAll(() => kubeglass.close());
+
+/** The elements that are partly or wholly covered or scrolled away. */
+const hidden = (page: Page, selector: string): Promise<string[]> =>
+  page.locator(selector).evaluateAll((elements) =>
+    elements
+      .filter((element) => {
+        const { x, width, top, bottom } = element.getBoundingClientRect();
+        return [top + 2, bottom - 2].some((y) => !element.contains(document.elementFromPoint(x + width / 2, y)));
+      })
+      .map((element) => element.textContent),
+  );
+
+test.each([
+  { start: 'zones', nodes: 6, hasPanel: false },
+  { start: 'demo', nodes: 3, hasPanel: true },
+])(
+  'the node controller sees all $nodes heartbeats and nodes in $start (panel: $hasPanel)',
+  async ({ start, nodes, hasPanel }) => {
+    const { page } = await kubeglass.open({ size: { width: 1280, height: 720 } }, `#start=${start}`);
+    await isLoaded(page);
+    if (hasPanel) await page.getByRole('tab', { name: 'Terminal' }).click();
+    if (hasPanel) await page.getByRole('textbox', { name: 'Terminal' }).waitFor();
+    const controllers = '*,-replicaset-controller,-node-lifecycle-controller,-taint-eviction-controller';
+    const target = 'kube-controller-manager';
+    await command(page, { type: 'fault', fault: 'set-controllers', target, controllers, takeOver: true });
+    await expect.poll(() => page.locator('.board__rows label').count()).toBe(nodes);
+    await expect.poll(() => hidden(page, '.board__rows label, .board__free')).toEqual([]);
+  },
+);
+
+test('a finger drags a pod to a full node, and the phone shows the request and its result', async () => {
+  const view = { size: { width: 390, height: 664 }, touch: true };
+  const { page, complaints } = await kubeglass.open(view, '#lesson=be-the-control-plane');
+  const board = page.getByRole('region', { name: 'Your roles' });
+  const node = board.getByRole('group', { name: 'node-1' });
+  await board.getByText('Pods without a node').waitFor();
+  const from = await middleOf(board.getByRole('button', { name: /^shop-/, pressed: true }));
+  await (await Finger.on(page)).drag(from, await middleOf(node.getByText('node-1')));
+  await board.getByText('POST /pods/…/binding').waitFor();
+  await node.getByText('OutOfcpu').waitFor();
+  expect(complaints).toEqual([]);
+});
