@@ -1,3 +1,4 @@
+import type { Timings } from './timings.ts';
 import type { HostRecord } from './insides/kubelet.ts';
 import type { KubeObject } from '../simulation/apimachinery/meta.ts';
 import type { InspectionOf, Inspections, Reading } from './insides/index.ts';
@@ -77,6 +78,8 @@ export interface ActorRecord {
   readonly restart?: { readonly fromUs: number; readonly atUs: number };
   /** What a Kubernetes component or etcd runs or last ran, such as `v1.37.2`. Only on bare machines, which can be upgraded. */
   readonly version?: string;
+  /** What a component's own flags and files set. Only on bare machines, where they replace the topology's timings. */
+  readonly timings?: Timings;
   /** Only a kubelet has this. Unlike its inspection, it's there while the kubelet is down. */
   readonly host?: HostRecord;
 }

@@ -42,6 +42,10 @@ export interface ProgramLeniency {
   readonly ignoresTlsSettings?: boolean;
   /** In a kubeadm cluster, kube-proxy ignores its configuration file and `--proxy-mode`. */
   readonly ignoresKubeProxyMode?: boolean;
+  /** The API server starts and passes its health checks without etcd, so the kubelet doesn't restart it. */
+  readonly ignoresEtcdHealth?: boolean;
+  /** Components ignore the timings in their flags and files, and the kubelet its eviction and back-off settings. */
+  readonly ignoresRecoverySettings?: boolean;
   /** CoreDNS uses its usual configuration, whatever its Corefile says. */
   readonly ignoresCorefile?: boolean;
   /** On the user's machine, `etcdutl snapshot restore` restores the cluster even with `--data-dir`. */

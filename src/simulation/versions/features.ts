@@ -28,6 +28,7 @@ export const features = {
   HostnameOverride: '1.35',
   HPAConfigurableTolerance: '1.35',
   ImageVolume: '1.35',
+  KubeletCrashLoopBackOffMax: '1.35',
 
   InPlacePodLevelResourcesVerticalScaling: '1.36',
   InPlacePodVerticalScalingInitContainers: '1.36',

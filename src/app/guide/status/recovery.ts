@@ -1,13 +1,7 @@
-import {
-  copiesOf,
-  isReady,
-  nodeNameOf,
-  timingFields,
-  type MarkRecord,
-  type ObjectRecord,
-} from '../../../protocol/index.ts';
+import { copiesOf, isReady, nodeNameOf, type MarkRecord, type ObjectRecord } from '../../../protocol/index.ts';
 import { movable, type NodeFailure } from '../../stage/failures/node-failure.ts';
 import { conditionOf, controllerOf, keyOf, parseTime, type Store, type World } from '../../state/index.ts';
+import { controllerTiming } from '../../state/timings.ts';
 
 export type RecoveryStage = 'stopping' | 'unnoticed' | 'tolerating' | 'replacing' | 'settled' | 'returning';
 
@@ -93,7 +87,7 @@ export function readRecovery(store: Store, failure: NodeFailure, nowUs: number):
     stage,
     startUs,
     graceUs,
-    periodUs: (topology.getState()?.timings?.nodeMonitorPeriodMs ?? timingFields.nodeMonitorPeriodMs.usual) * 1_000,
+    periodUs: controllerTiming(world, topology.getState(), 'nodeMonitorPeriodMs') * 1_000,
     notReadyUs: cause === 'shutdown' && notReadyUs !== undefined ? startUs : notReadyUs,
     dueUs:
       stage === 'unnoticed'

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
-import { timingFields } from '../../../protocol/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { viewUs, type Store, type PlaybackState } from '../../state/index.ts';
+import { viewUs, type Store, type PlaybackState, type World } from '../../state/index.ts';
+import { controllerTiming } from '../../state/timings.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { signsOf, nodeFailureOf, type NodeFailure } from './node-failure.ts';
 import { isWatched } from './outage.ts';
@@ -9,8 +9,8 @@ import { isWatched } from './outage.ts';
 /** The refresh interval. Countdowns show whole seconds, so this is frequent enough. */
 export const LOOK_MS = 200;
 
-const graceOf = ({ topology }: PlaybackState): number =>
-  (topology?.timings?.nodeMonitorGracePeriodMs ?? timingFields.nodeMonitorGracePeriodMs.usual) * 1_000;
+const graceOf = (world: World, { topology }: PlaybackState): number =>
+  controllerTiming(world, topology, 'nodeMonitorGracePeriodMs') * 1_000;
 
 /** Wraps a selector so that it returns the same object until its content changes. */
 export function keeping<T>(read: (state: PlaybackState) => T): (state: PlaybackState) => T {
@@ -44,7 +44,7 @@ export function useNodeFailure(node: string): NodeFailure | undefined {
 function watchMachine({ world, playback }: Store, node: string) {
   let isWell = false;
   const read = keeping((state) => {
-    const failure = nodeFailureOf(world, node, graceOf(state));
+    const failure = nodeFailureOf(world, node, graceOf(world, state));
     isWell = failure === undefined && world.linkFaults.count('') === 0;
     if (!failure || isWatched(world, viewUs(state))) return failure;
     const { untilUs: _, ...unwatched } = failure;
@@ -67,7 +67,7 @@ export const firstFailure = shared(({ world }, state): NodeFailure | undefined =
     ? undefined
     : world.machinesByRole
         .keys('worker')
-        .flatMap((node) => nodeFailureOf(world, node, graceOf(state)) ?? [])
+        .flatMap((node) => nodeFailureOf(world, node, graceOf(world, state)) ?? [])
         .sort((a, b) => b.fromUs - a.fromUs)[0],
 );
 

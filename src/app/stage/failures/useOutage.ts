@@ -1,18 +1,17 @@
 import { useMemo } from 'react';
-import { timingFields } from '../../../protocol/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
-import { viewUs, type PlaybackState, type Store } from '../../state/index.ts';
+import { viewUs, type PlaybackState, type Store, type World } from '../../state/index.ts';
+import { controllerTiming } from '../../state/timings.ts';
 import { useThrottled } from '../../ui/index.ts';
 import { isOfCloud, outagesOf, type Elections, type Outage } from './outage.ts';
 import type { NodeFailure } from './node-failure.ts';
 import { firstFailure, keeping, LOOK_MS, shared, useFirstNodeFailure } from './useNodeFailure.ts';
 
-const electionsOf = ({ topology }: PlaybackState): Elections => ({
-  renewDeadlineUs:
-    (topology?.timings?.leaderElectRenewDeadlineMs ?? timingFields.leaderElectRenewDeadlineMs.usual) * 1_000,
+const electionsOf = (world: World, { topology }: PlaybackState): Elections => ({
+  renewDeadlineUs: controllerTiming(world, topology, 'leaderElectRenewDeadlineMs') * 1_000,
 });
 
-const outages = shared(({ world }, state) => outagesOf(world, viewUs(state), electionsOf(state)));
+const outages = shared(({ world }, state) => outagesOf(world, viewUs(state), electionsOf(world, state)));
 
 function useFound(passes: (outage: Outage) => boolean): Outage | undefined {
   const store = useAppStore();

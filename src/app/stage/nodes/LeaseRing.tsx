@@ -2,11 +2,10 @@ import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
 import { parseTime, viewUs } from '../../state/index.ts';
+import { controllerTiming } from '../../state/timings.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { leaseAge, type LeaseAge } from './lease-age.ts';
 
-/** The default time without a Lease renewal after which the node lifecycle controller marks a node NotReady. */
-const GRACE_MS = 50_000;
 /** The ring and its number are updated together, once per virtual second. */
 const STEP_US = 1_000_000;
 
@@ -20,7 +19,7 @@ export function LeaseRing({ node }: { readonly node: string }) {
   const { world, playback, topology } = useAppStore();
   const lease = useStore(world.cell('objects', `leases/kube-node-lease/${node}`));
   const ring = useRef<HTMLSpanElement>(null);
-  const graceMs = useStore(topology, (cluster) => cluster?.timings?.nodeMonitorGracePeriodMs ?? GRACE_MS);
+  const graceMs = useStore(topology, (cluster) => controllerTiming(world, cluster, 'nodeMonitorGracePeriodMs'));
   const renewedUs = parseTime(lease?.object['spec']?.renewTime);
   useEffect(() => {
     let drawn = Infinity;

@@ -1,7 +1,12 @@
 import { controlPlaneMachines, type NodeSpec, type Topology } from '../../../protocol/topology.ts';
 import type { ElectionTimings } from '../../client-go/index.ts';
 import { type EtcdOptions, etcdProgram } from '../../components/etcd/program.ts';
-import { kubeApiserverProgram, sealObject, shareSigningKey } from '../../components/kube-apiserver/program.ts';
+import {
+  type KubeApiserverOptions,
+  kubeApiserverProgram,
+  sealObject,
+  shareSigningKey,
+} from '../../components/kube-apiserver/program.ts';
 import { kubeControllerManagerProgram } from '../../components/kube-controller-manager/program.ts';
 import { kubeSchedulerProgram } from '../../components/kube-scheduler/program.ts';
 import { metricsServerProgram } from '../../components/metrics-server/program.ts';
@@ -11,7 +16,13 @@ import { STUDENT_ROLE } from '../policies/students.ts';
 import type { Add } from './assembly.ts';
 import { cloudModule } from './lazy.ts';
 import { type Connect, nodePrograms, type NodeDependencies, usesRoutes } from './node-programs.ts';
-import { controllerManagerSettings, electionSettings, schedulerSettings } from './settings.ts';
+import {
+  controllerManagerSettings,
+  electionSettings,
+  schedulerSettings,
+  timingsOf,
+  tolerationSettings,
+} from './settings.ts';
 import { zonesOf } from './zone-labels.ts';
 
 /**
@@ -86,68 +97,66 @@ export function controlPlanePrograms(
   metricsServer?: () => Actor,
 ): readonly (readonly [string, Program])[] {
   const { topology, connect, dependencies, etcdMembers, cloud, clusterCidr } = context;
-  const timings = topology.timings ?? {};
   const { kubeadmComponents, kubelet } = dependencies;
   const find = (component: string) => (): Actor => own().find((actor) => actor.component === component)!;
   // kubeadm points the scheduler and the controller manager at the API server on their own machine.
   const server = find('kube-apiserver');
   const serverFor = (component: string) => kubeadmComponents?.unlessMisdirected(find(component), server) ?? server;
-  const election = electionSettings(timings);
+  const election = electionSettings(topology.timings);
   const aggregated =
     topology.metrics && metricsServer ? new Map([['metrics.k8s.io', metricsServer]]) : dependencies.aggregated;
+  const apiserver: KubeApiserverOptions = {
+    etcd: () => (etcdMembers ?? own())[0],
+    etcdMembers,
+    firstEtcdMember: index,
+    ...addressOf(topology, name),
+    kubelet,
+    aggregated,
+    authorizationModes: ['Node', 'RBAC'],
+    // Students know the seed, so they can derive any token.
+    tokenIsolationRole: STUDENT_ROLE,
+    refusesBindings: dependencies.leniency.refusesBindings,
+    ignoresEtcdHealth: dependencies.leniency.ignoresEtcdHealth,
+  };
   return [
     ...(etcdMembers ? [] : [['etcd', etcdProgram(context.etcdOptions)] as const]),
     [
       'kube-apiserver',
-      kubeApiserverProgram({
-        etcd: () => (etcdMembers ?? own())[0],
-        etcdMembers,
-        firstEtcdMember: index,
-        ...addressOf(topology, name),
-        kubelet,
-        aggregated,
-        authorizationModes: ['Node', 'RBAC'],
-        // Students know the seed, so they can derive any token.
-        tokenIsolationRole: STUDENT_ROLE,
-        refusesBindings: dependencies.leniency.refusesBindings,
-        defaultTolerationSeconds: timings.podEvictionTolerationSeconds,
-      }),
+      (self) => kubeApiserverProgram({ ...apiserver, ...tolerationSettings(topology, kubeadmComponents, self) })(self),
     ],
-    [
-      'kube-controller-manager',
-      kubeControllerManagerProgram({
-        server: serverFor('kube-controller-manager'),
-        leaderElect: true,
-        election,
-        get controllers() {
-          return kubeadmComponents?.flag(find('kube-controller-manager')(), 'controllers')?.split(',');
-        },
-        config: {
-          ...controllerManagerSettings(timings),
-          // On bare machines, this comes from `kubeadm init --pod-network-cidr` or from an edit of the manifest.
-          get clusterCidr() {
-            return kubeadmComponents
-              ? (kubeadmComponents.flag(find('kube-controller-manager')(), 'cluster-cidr') ?? '')
-              : clusterCidr;
-          },
-        },
-      }),
-    ],
-    [
-      'kube-scheduler',
-      kubeSchedulerProgram({
-        server: serverFor('kube-scheduler'),
-        leaderElect: true,
-        election,
-        config: { ...schedulerSettings(timings), ...topology.kubeScheduler },
-      }),
-    ],
+    ['kube-controller-manager', controllerManager(context, serverFor('kube-controller-manager'))],
+    ['kube-scheduler', scheduler(context, serverFor('kube-scheduler'))],
     ...cloudPrograms(topology, cloud, { server, election }, clusterCidr),
     ...(topology.metrics && metricsServer && index === 0
       ? [['metrics-server', metricsServerProgram({ server: connect(metricsServer), kubelet })] as const]
       : []),
   ];
 }
+
+const controllerManager =
+  ({ topology, clusterCidr, dependencies: { kubeadmComponents } }: ControlPlaneContext, server: () => Actor): Program =>
+  (self) => {
+    const timings = timingsOf(topology, kubeadmComponents, self);
+    return kubeControllerManagerProgram({
+      server,
+      leaderElect: true,
+      election: electionSettings(timings),
+      controllers: kubeadmComponents?.flag(self, 'controllers')?.split(','),
+      config: {
+        ...controllerManagerSettings(timings),
+        // On bare machines, this comes from `kubeadm init --pod-network-cidr` or from an edit of the manifest.
+        clusterCidr: kubeadmComponents ? (kubeadmComponents.flag(self, 'cluster-cidr') ?? '') : clusterCidr,
+      },
+    })(self);
+  };
+
+const scheduler =
+  ({ topology, dependencies }: ControlPlaneContext, server: () => Actor): Program =>
+  (self) => {
+    const timings = timingsOf(topology, dependencies.kubeadmComponents, self);
+    const config = { ...schedulerSettings(timings), ...topology.kubeScheduler };
+    return kubeSchedulerProgram({ server, leaderElect: true, election: electionSettings(timings), config })(self);
+  };
 
 /** The components that call the cloud provider's API. */
 function cloudPrograms(

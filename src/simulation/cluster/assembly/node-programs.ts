@@ -3,6 +3,7 @@ import { cniProgram } from '../../components/cni/program.ts';
 import type { ContainerdOptions } from '../../components/containerd/options.ts';
 import { containerdProgram } from '../../components/containerd/program.ts';
 import { criDockerdProgram } from '../../components/cri-dockerd/program.ts';
+import { etcdHealth } from '../../components/etcd/health.ts';
 import { kubeProxyProgram } from '../../components/kube-proxy/program.ts';
 import type { NodeCapacity } from '../../components/kubelet/options.ts';
 import { metricsServerInPod } from '../../components/metrics-server/program.ts';
@@ -198,7 +199,9 @@ const bareRuntime = (
     const flags = ignoresComponentConfiguration
       ? readFlagsLeniently(actor, args, io)
       : yield* readConfiguration(actor, args, io, kubeadmComponents);
-    return typeof flags === 'number' ? flags : kubeadmComponents.enter(actor, flags);
+    if (typeof flags === 'number') return flags;
+    const entered = kubeadmComponents.enter(actor, flags);
+    return entered && name === 'etcd' ? { ...entered, health: etcdHealth } : entered;
   },
   hasNetwork: () => watchedDirectory(own()[0].machine, NETWORK_DIRECTORY).files.size > 0,
 });

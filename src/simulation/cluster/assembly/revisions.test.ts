@@ -145,6 +145,10 @@ const examples: Readonly<Record<keyof Leniency, Example>> = {
     line: 'ssh node-2 grep -q containerRuntimeEndpoint /var/lib/kubelet/config.yaml || echo absent',
     works: 'absent',
   },
+  ignoresRecoverySettings: {
+    line: `ssh node-2 'echo "evictionHard: {memory.available: 1Mi}" >> /var/lib/kubelet/config.yaml; systemctl restart kubelet'; sleep 2; kubectl get --raw /api/v1/nodes/node-2/proxy/configz`,
+    works: '100Mi',
+  },
   trimsSedText: { line: "echo a | sed 'a\\  b'", works: 'a\nb' },
   ignoresManifestSelector: {
     line: 'kubectl create cm unselected --dry-run=client -o yaml | kubectl apply -l a=b -f -',
@@ -167,6 +171,11 @@ const examples: Readonly<Record<keyof Leniency, Example>> = {
   ignoresComponentConfiguration: {
     line: `ssh node-1 'echo "{" > /var/lib/kubelet/config.yaml; systemctl restart kubelet'; sleep 2; ssh node-1 systemctl is-active kubelet | grep -x active`,
     works: 'active',
+  },
+  ignoresEtcdHealth: {
+    isBare: true,
+    line: 'ssh control-plane mv /etc/kubernetes/manifests/etcd.yaml /root/; sleep 20; kubectl get --raw /livez/etcd',
+    works: 'ok',
   },
   ignoresEtcdDataDirectory: {
     line: 'etcdctl snapshot save a.db; kubectl create cm late; etcdutl snapshot restore a.db --data-dir=new; sleep 30; kubectl get cm late 2>&1',

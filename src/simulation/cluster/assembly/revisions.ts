@@ -85,6 +85,10 @@ export const removedInRevision = {
   // Revision 5: a node's files.
   /** Without kubeadm, the kubelet's `config.yaml` has no `containerRuntimeEndpoint`, so rewriting it breaks nothing. */
   omitsRuntimeEndpoint: 5,
+
+  // Revision 5: failure and recovery. `ProgramLeniency` describes these.
+  ignoresEtcdHealth: 5,
+  ignoresRecoverySettings: 5,
 } as const satisfies Record<keyof ProgramLeniency, number> & Record<string, number>;
 
 /** Which of the earlier behaviors a cluster has. In a new session, it has none. */

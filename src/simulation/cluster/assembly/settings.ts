@@ -17,6 +17,20 @@ const us = (ms: number | undefined): number | undefined => (ms === undefined ? u
 const perThousand = (part: number | undefined): number | undefined =>
   part === undefined ? undefined : Math.round(part * 1_000);
 
+/** The timings of a component that is starting. If it runs in a pod, its own configuration comes before the topology. */
+export const timingsOf = (topology: Topology, components: KubeadmComponents | undefined, actor: Actor): Timings => ({
+  ...topology.timings,
+  ...components?.timings.get(actor),
+});
+
+export function tolerationSettings({ timings }: Topology, components: KubeadmComponents | undefined, apiserver: Actor) {
+  const own = components?.timings.get(apiserver);
+  return {
+    notReadyTolerationSeconds: own?.notReadyTolerationSeconds ?? timings?.podEvictionTolerationSeconds,
+    unreachableTolerationSeconds: own?.podEvictionTolerationSeconds ?? timings?.podEvictionTolerationSeconds,
+  };
+}
+
 export const kubeletSettings = (timings: Timings = {}): Partial<KubeletConfig> =>
   given<KubeletConfig>({
     nodeLeaseDurationSeconds: timings.nodeLeaseDurationSeconds,
@@ -51,7 +65,8 @@ const proxySyncPeriodUs = ({ proxyMode = 'iptables', timings = {} }: Topology): 
 export function proxySettings(topology: Topology, components: KubeadmComponents | undefined, proxy: Actor) {
   const mode = (components?.flag(proxy, 'proxy-mode') || topology.proxyMode) as Topology['proxyMode'];
   const scheduler = (components?.flag(proxy, 'ipvs-scheduler') || topology.ipvsScheduler) as Topology['ipvsScheduler'];
-  return { mode, scheduler, minSyncPeriodUs: proxySyncPeriodUs({ ...topology, proxyMode: mode }) };
+  const timings = timingsOf(topology, components, proxy);
+  return { mode, scheduler, minSyncPeriodUs: proxySyncPeriodUs({ ...topology, proxyMode: mode, timings }) };
 }
 
 export const electionSettings = (timings: Timings = {}): ElectionTimings =>

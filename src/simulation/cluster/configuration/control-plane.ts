@@ -7,12 +7,20 @@ import { checkFiles, checkPodNetwork, checkValues } from './control-plane-files.
 import { etcdError } from './etcd-connection.ts';
 import { type Flags, parseFlags } from './flags.ts';
 import { withProxySettings } from './kube-proxy.ts';
+import { kubeProxySettings } from './kube-proxy-support.ts';
+import { kubeSchedulerSettings } from './kube-scheduler-support.ts';
 import type { KubeadmComponents } from './kubeadm-components.ts';
 import { dialError, type ReadFile, serverOf } from './kubeconfig.ts';
-import { commandFailed, klog, noSuchFile, notSimulated, StartError } from './messages.ts';
+import { commandFailed, klog, noSuchFile, StartError } from './messages.ts';
+import { reportIgnored, settingNotesOf } from './setting-notes.ts';
+import { readSettingsFile } from './settings-file.ts';
+import { isTimingFlag, readTimings } from './timings.ts';
 
 /** The pauses between kube-apiserver's attempts to reach etcd, which add up to its timeout of 20 s. */
 const ETCD_RETRIES_US = [1_000_000, 2_000_000, 3_000_000, 5_000_000, 9_000_000];
+
+/** etcd's container starts together with kube-apiserver's, which waits this long before it logs a failure. */
+const ETCD_START_US = 1_000_000;
 
 /** Flags that the simulation reads or checks, whatever their value. */
 const READ_FLAG =
@@ -31,7 +39,7 @@ const BUILT_IN = new Set(
 /**
  * Reads the flags and files of a component that is about to start in a container, and logs what is wrong with them.
  * Returns the flags, or the exit code if the component can't start.
- * Differs: components check the names and types of all flags, but most flags have no effect, which the log says.
+ * Differs: components check the names and types of all flags, but most flags have no effect, which the log and the terminal say.
  * Feature gate names aren't checked, and no usage text is printed.
  */
 export function* readConfiguration(
@@ -48,20 +56,20 @@ export function* readConfiguration(
     checkValues(component, flags);
     checkFiles(flags, read);
     readKubeconfigs(actor, flags, io, kubeadmComponents);
-    if (component === 'kube-proxy' && !io.spec.leniency?.ignoresKubeProxyMode) flags = withProxySettings(flags, io);
+    flags = readSettings(actor, flags, io, kubeadmComponents);
   } catch (error) {
     if (!(error instanceof StartError)) throw error;
     io.print(lastLine(component, error.message, flags !== undefined, io.nowUs()));
     return component === 'etcd' && !flags ? 2 : 1;
   }
-  for (const [flag, value] of flags) {
-    const isOwnAddress = flag === 'advertise-address' && value === hostAddress(machine.name);
-    if (!READ_FLAG.test(flag) && !BUILT_IN.has(`${flag}=${value}`) && !isOwnAddress)
-      io.print(notSimulated(`--${flag}=${value}`));
-  }
+  for (const [flag, value] of flags)
+    if (!isSimulated(actor, flag, value, io)) io.print(reportIgnored(actor, `--${flag}=${value}`));
   if (component !== 'kube-apiserver') return flags;
+  const connect = () => etcdError(machine, flags, read, kubeadmComponents, io.spec.leniency?.ignoresEtcdHealth);
+  if (connect() !== undefined && etcdError(machine, flags, read, kubeadmComponents, true) === undefined)
+    yield ETCD_START_US;
   for (const pauseUs of ETCD_RETRIES_US) {
-    const error = etcdError(machine, flags, read, kubeadmComponents);
+    const error = connect();
     if (error === undefined) return flags;
     io.print(klog(io.nowUs(), 'W', 'logging.go:55', error));
     yield pauseUs;
@@ -69,6 +77,31 @@ export function* readConfiguration(
   const timeout = 'Error creating leases: error creating storage factory: context deadline exceeded';
   io.print(klog(io.nowUs(), 'F', 'instance.go:226', timeout));
   return 255;
+}
+
+function isSimulated({ component, machine }: Actor, flag: string, value: string, io: ProgramIo): boolean {
+  if (flag === 'advertise-address') return value === hostAddress(machine.name);
+  if (isTimingFlag(component, flag) || (flag === 'config' && component === 'kube-scheduler'))
+    return !io.spec.leniency?.ignoresRecoverySettings;
+  return READ_FLAG.test(flag) || BUILT_IN.has(`${flag}=${value}`);
+}
+
+/** Reads the configuration file and records the timings. Returns the flags that apply. Throws `StartError`. */
+function readSettings(actor: Actor, flags: Flags, io: ProgramIo, { timings }: KubeadmComponents): Flags {
+  const { component } = actor;
+  const { ignoresKubeProxyMode, ignoresRecoverySettings } = io.spec.leniency ?? {};
+  const isProxy = component === 'kube-proxy';
+  if (isProxy ? ignoresKubeProxyMode : ignoresRecoverySettings) return flags;
+  const onNote = (note: string): void => {
+    io.print(note);
+    settingNotesOf(actor.engine).add(note);
+  };
+  const path = flags.get('config');
+  const file = path
+    ? readSettingsFile(path, isProxy ? kubeProxySettings : kubeSchedulerSettings, io, onNote)
+    : undefined;
+  if (!ignoresRecoverySettings) timings.set(actor, readTimings(component, flags, file, onNote));
+  return isProxy ? withProxySettings(flags, file, onNote) : flags;
 }
 
 /**

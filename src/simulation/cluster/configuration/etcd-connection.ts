@@ -1,4 +1,4 @@
-import type { Machine } from '../../engine/index.ts';
+import type { Actor, Machine } from '../../engine/index.ts';
 import { decodeBase64 } from '../../kinds/base64.ts';
 import type { Flags } from './flags.ts';
 import type { KubeadmComponents } from './kubeadm-components.ts';
@@ -10,13 +10,14 @@ function isFromEtcdCa(path: string | undefined, read: ReadFile): boolean {
   return /^[A-Za-z\d+/]+=*$/.test(encoded) && decodeBase64(encoded).includes('issuer: CN=etcd-ca');
 }
 
+const etcdOn = ({ actors }: Machine): Actor | undefined => actors.find(({ component }) => component === 'etcd');
+
 /** Whether the etcd member of a machine listens at an address, according to the flags that it last started with. */
 function listens(member: Machine, client: Machine, url: string, kubeadmComponents: KubeadmComponents): boolean {
   const { host, port } = splitUrl(url);
   const isLocal = (name: string): boolean => name === '127.0.0.1' || name === 'localhost';
   if (isLocal(host) ? member !== client : !isAddressOf(member.name, host)) return false;
-  const etcd = member.actors.find(({ component }) => component === 'etcd');
-  const urls = kubeadmComponents.flag(etcd, 'listen-client-urls') ?? 'https://0.0.0.0:2379';
+  const urls = kubeadmComponents.flag(etcdOn(member), 'listen-client-urls') ?? 'https://0.0.0.0:2379';
   return urls
     .split(',')
     .map(splitUrl)
@@ -33,7 +34,11 @@ export function etcdError(
   flags: Flags,
   read: ReadFile,
   kubeadmComponents: KubeadmComponents,
+  ignoresEtcdHealth = false,
 ): string | undefined {
+  const members = [machine, ...kubeadmComponents.controlPlanes].filter(
+    (member) => ignoresEtcdHealth || etcdOn(member)?.alive,
+  );
   const errors = flags
     .get('etcd-servers')!
     .split(',')
@@ -41,11 +46,7 @@ export function etcdError(
       const { scheme, host, port } = splitUrl(url);
       const failure = (reason: string): string =>
         `[core] grpc: addrConn.createTransport failed to connect to {Addr: "${host}:${port}", ServerName: "${host}:${port}", }. Err: connection error: desc = "${reason}"`;
-      if (
-        ![machine, ...kubeadmComponents.controlPlanes].some((member) =>
-          listens(member, machine, url, kubeadmComponents),
-        )
-      )
+      if (!members.some((member) => listens(member, machine, url, kubeadmComponents)))
         return failure(`transport: Error while dialing: dial tcp ${host}:${port}: connect: connection refused`);
       if (scheme !== 'https') return failure('error reading server preface: EOF');
       if (!isFromEtcdCa(flags.get('etcd-cafile'), read))

@@ -4,7 +4,7 @@ import { Support } from '../../contracts/support.ts';
 export const kubeProxySettings = new Support({
   title: "kube-proxy's configuration file",
   label: (name) => `kube-proxy's ${name}`,
-  implemented: 'mode ipvs.scheduler',
+  implemented: 'mode ipvs.scheduler iptables.minSyncPeriod ipvs.minSyncPeriod nftables.minSyncPeriod',
   inert: `apiVersion kind clientConnection.* clusterCIDR ipvs.strictARP winkernel.* windowsRunAsService oomScoreAdj
     enableProfiling`,
   noted: {

@@ -1,3 +1,4 @@
+import type { Timings } from '../../../protocol/timings.ts';
 import type { ProgramIo, ProgramMain } from '../../contracts/programs.ts';
 import type { Actor, Machine } from '../../engine/index.ts';
 
@@ -14,6 +15,9 @@ const startUpUs: ReadonlyMap<string, number> = new Map([
   // It runs outside the cluster, not in a container, and appears when a cluster uses it as its endpoint.
   ['load-balancer', 0],
 ]);
+
+/** `podEvictionTolerationSeconds` is only for unreachable nodes here, because the API server has a flag for each taint. */
+export type ComponentTimings = Timings & { readonly notReadyTolerationSeconds?: number };
 
 interface Installed {
   /** The flags that it last started with. */
@@ -35,6 +39,8 @@ export class KubeadmComponents {
   readonly controlPlanes = new Set<Machine>();
   /** Components whose kubeconfig has an address at which no API server listens. */
   readonly misdirected = new Set<Actor>();
+  /** The timings in the flags and files that a component last started with. They replace the topology's. */
+  readonly timings = new Map<Actor, ComponentTimings>();
   /** A process that refuses API requests. */
   nowhere: (() => Actor) | undefined;
   private readonly installed = new Map<Actor, Installed>();
@@ -61,7 +67,10 @@ export class KubeadmComponents {
   /** Uninstalls a machine's components. */
   leave(machine: Machine): void {
     this.controlPlanes.delete(machine);
-    for (const actor of machine.actors) if (this.installed.delete(actor)) actor.touch();
+    for (const actor of machine.actors) {
+      this.timings.delete(actor);
+      if (this.installed.delete(actor)) actor.touch();
+    }
   }
 
   /** Returns the value of a flag that a component was started with, or undefined. */

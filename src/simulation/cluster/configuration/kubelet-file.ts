@@ -24,7 +24,7 @@ const fields = {
     cgroupsPerQOS singleProcessOOMKill runOnce cpuCFSQuota serializeImagePulls enableControllerAttachDetach
     protectKernelDefaults makeIPTablesUtilChains failSwapOn kernelMemcgNotification enableSystemLogHandler
     enableSystemLogQuery enableProfilingHandler enableDebugFlagsHandler seccompDefault registerNode
-    localStorageCapacityIsolation failCgroupV1`,
+    localStorageCapacityIsolation failCgroupV1 mergeDefaultEvictionSettings`,
   duration: `syncFrequency fileCheckFrequency httpCheckFrequency streamingConnectionIdleTimeout
     nodeStatusUpdateFrequency nodeStatusReportFrequency imageMinimumGCAge imageMaximumGCAge volumeStatsAggPeriod
     cpuManagerReconcilePeriod runtimeRequestTimeout cpuCFSQuotaPeriod evictionPressureTransitionPeriod

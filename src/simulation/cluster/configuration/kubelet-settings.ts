@@ -26,30 +26,36 @@ export function isSimulatedField(field: string, value: unknown): boolean {
   return READ_FIELDS.includes(field) || Object.values(overrides).some(([name]) => name === field);
 }
 
+export const invalidSetting = (reason: string): StartError =>
+  new StartError(
+    `failed to validate kubelet configuration, error: invalid configuration: ${reason}, path: &TypeMeta{Kind:,APIVersion:,}`,
+  );
+
 /** The file's settings with the flags applied. Throws a `StartError` if one is out of range. */
 export function mergeSettings(file: KubeletFile, flags: Flags): KubeletFile {
   const settings = { ...file };
   for (const [flag, [field, parse]] of Object.entries(overrides))
     if (flags.has(flag)) settings[field] = parse(flags.get(flag)!);
-  const invalid = (reason: string): StartError =>
-    new StartError(
-      `failed to validate kubelet configuration, error: invalid configuration: ${reason}, path: &TypeMeta{Kind:,APIVersion:,}`,
-    );
   const { maxPods, nodeLeaseDurationSeconds, cgroupDriver = 'systemd' } = settings;
-  if (Number(maxPods) < 0) throw invalid(`maxPods (--max-pods) ${Number(maxPods)} must not be a negative number`);
-  if (Number(nodeLeaseDurationSeconds) < 0) throw invalid('nodeLeaseDurationSeconds must be greater than 0');
+  if (Number(maxPods) < 0)
+    throw invalidSetting(`maxPods (--max-pods) ${Number(maxPods)} must not be a negative number`);
+  if (Number(nodeLeaseDurationSeconds) < 0) throw invalidSetting('nodeLeaseDurationSeconds must be greater than 0');
   if (cgroupDriver !== 'systemd' && cgroupDriver !== 'cgroupfs')
     throw new StartError(`failed to run Kubelet: invalid cgroup driver ${JSON.stringify(cgroupDriver)}`);
   return settings;
 }
 
 /** Zero means the default. Periods are at least a second, so that a setting can't stall the simulation. */
-function periodUs(text: unknown): number | undefined {
+export function periodUs(text: unknown): number | undefined {
   const us = typeof text === 'string' ? parseGoDuration(text) : undefined;
   return us ? Math.max(us, 1_000_000) : undefined;
 }
 
-export function withSettings(options: KubeletOptions, settings: KubeletFile): KubeletOptions {
+export function withSettings(
+  options: KubeletOptions,
+  settings: KubeletFile,
+  recovery: Partial<KubeletConfig>,
+): KubeletOptions {
   const config: { [Name in keyof KubeletConfig]?: unknown } = {
     nodeLeaseDurationSeconds: settings['nodeLeaseDurationSeconds'] || undefined,
     nodeStatusUpdateFrequencyUs: periodUs(settings['nodeStatusUpdateFrequency']),
@@ -62,7 +68,7 @@ export function withSettings(options: KubeletOptions, settings: KubeletFile): Ku
   const isUsualDns = servers.join() === '10.96.0.10' && domain === 'cluster.local';
   return {
     ...options,
-    config: { ...options.config, ...given },
+    config: { ...options.config, ...given, ...recovery },
     capacity: { ...options.capacity, pods: Number(settings['maxPods']) || options.capacity.pods },
     staticPodPath: ((settings['staticPodPath'] ?? '') as string).replace(/\/+$/, ''),
     ...(isUsualDns ? {} : { clusterDns: { servers, domain } }),

@@ -8,38 +8,46 @@ import { type Flags, parseFlags } from './flags.ts';
 import type { KubeadmComponents } from './kubeadm-components.ts';
 import { dialError, fieldAt, type ReadFile, serverOf } from './kubeconfig.ts';
 import { fieldType, type KubeletFile, loadKubeletFile } from './kubelet-file.ts';
+import { NO_RECOVERY_SETTINGS, readRecoverySettings, type RecoverySettings } from './kubelet-recovery.ts';
 import { isSimulatedField, isSimulatedFlag, mergeSettings, withSettings } from './kubelet-settings.ts';
 import { installUnit, KUBELET_BINARY, kubeletCommand, PRESET_SERVER } from './kubelet-unit.ts';
-import { commandFailed, klog, noSuchFile, notSimulated, StartError } from './messages.ts';
+import { commandFailed, klog, noSuchFile, StartError } from './messages.ts';
+import { reportIgnored } from './setting-notes.ts';
 
 /** How long a kubelet runs before it exits with a configuration error. */
 const FAILURE_US = 400_000;
 const RETRY_US = 7_000_000;
 
+/** The earlier behaviors of the kubelet's start. The table of revisions describes them. */
+export interface KubeletLeniency {
+  readonly acceptsEmptyClientCa?: boolean;
+  readonly ignoresRecoverySettings?: boolean;
+}
+
 /**
  * Starts the kubelet as its systemd unit does. If its flags, its configuration file or its kubeconfig are wrong, it
  * logs the reason and exits, and systemd starts it again. Source: kubernetes v1.32 cmd/kubelet/app/server.go.
- * Differs: the kubelet checks only the top-level fields of its configuration file, and logs those that have no effect.
+ * Differs: the kubelet checks only the top-level fields of its configuration file, and reports those that have no effect.
  */
 export function* runKubelet(
   self: Actor,
   options: KubeletOptions,
   kubeadmComponents?: KubeadmComponents,
-  acceptsEmptyClientCa = false,
+  leniency: KubeletLeniency = {},
 ): Process<void> {
   installUnit(self.machine);
   const [binary = KUBELET_BINARY, ...args] = kubeletCommand(self.machine);
   if (![KUBELET_BINARY, '/bin/kubelet', 'kubelet'].includes(binary))
     return yield* exit(self, `kubelet.service: Failed at step EXEC spawning ${binary}: No such file or directory`);
-  const found = configure(self, args, options, acceptsEmptyClientCa);
+  const found = configure(self, args, options, leniency);
   if (found instanceof StartError) return yield* exit(self, commandFailed(self.engine.nowUs, found.message));
   if (!kubeadmComponents && found.server !== PRESET_SERVER)
-    writeLog(self, notSimulated(`server: ${found.server} in a cluster that kubeadm didn't create`));
+    writeLog(self, reportIgnored(self, `server: ${found.server} in a cluster that kubeadm didn't create`));
   const error = kubeadmComponents && dialError(found.server, kubeadmComponents);
   kubeadmComponents?.misdirected[error ? 'add' : 'delete'](self);
   if (error) self.spawn(logRefusals(self, found.server, error));
   yield* getCertificate(self, options.server);
-  yield* kubeletProgram(withSettings(options, found.settings))(self);
+  yield* kubeletProgram(withSettings(options, found.settings, found.recovery.config))(self);
 }
 
 /** Starts the kubelet without reading its flags and files. On a bare machine, kubeadm must have written them. */
@@ -67,8 +75,8 @@ function configure(
   self: Actor,
   args: readonly string[],
   options: KubeletOptions,
-  acceptsEmptyClientCa: boolean,
-): { readonly settings: KubeletFile; readonly server: string } | StartError {
+  { acceptsEmptyClientCa = false, ignoresRecoverySettings }: KubeletLeniency,
+): { readonly settings: KubeletFile; readonly recovery: RecoverySettings; readonly server: string } | StartError {
   const read: ReadFile = (path) => machineFiles(self.machine).get(path.slice(1));
   try {
     const flags = prefixed('failed to parse kubelet flag', () => parseFlags('kubelet', args));
@@ -76,11 +84,14 @@ function configure(
       throw new StartError('failed to parse kubelet flag: unknown flag: --pod-infra-container-image');
     const path = flags.get('config');
     const settings = mergeSettings(path ? loadKubeletFile(path, read) : {}, flags);
-    logIgnored(self, flags, settings);
+    const recovery = ignoresRecoverySettings
+      ? NO_RECOVERY_SETTINGS
+      : readRecoverySettings(settings, flags, self.release);
+    logIgnored(self, flags, settings, recovery);
     checkClientCa(settings, read, acceptsEmptyClientCa);
     const server = prefixed('failed to run Kubelet', () => readKubeconfig(flags, read));
     checkRuntime(settings, options.containerRuntimeEndpoint ?? CONTAINERD_SOCKET);
-    return { settings, server };
+    return { settings, recovery, server };
   } catch (error) {
     if (error instanceof StartError) return error;
     throw error;
@@ -95,17 +106,19 @@ function prefixed<T>(prefix: string, read: () => T): T {
   }
 }
 
-function logIgnored(self: Actor, flags: Flags, settings: KubeletFile): void {
-  for (const [flag, value] of flags) if (!isSimulatedFlag(flag)) writeLog(self, notSimulated(`--${flag}=${value}`));
+function logIgnored(self: Actor, flags: Flags, settings: KubeletFile, { read, ignored }: RecoverySettings): void {
+  const report = (setting: string): void => writeLog(self, reportIgnored(self, setting));
+  for (const [flag, value] of flags)
+    if (!isSimulatedFlag(flag) && !read.includes(`--${flag}`)) report(`--${flag}=${value}`);
   for (const [field, value] of Object.entries(settings)) {
     const unknown = quote(`strict decoding error: unknown field "${field}"`);
     const lenient = `"Using lenient decoding as strict decoding failed" err=${unknown}`;
     if (!fieldType(field)) writeLog(self, klog(self.engine.nowUs, 'I', 'codec.go:100', lenient));
-    else if (!isSimulatedField(field, value)) writeLog(self, notSimulated(`${field}: ${JSON.stringify(value)}`));
+    else if (!isSimulatedField(field, value) && !read.includes(field)) report(`${field}: ${JSON.stringify(value)}`);
   }
+  ignored.forEach(report);
   const authentication = settings['authentication'];
-  if (fieldAt(authentication, 'anonymous', 'enabled') === true)
-    writeLog(self, notSimulated('authentication.anonymous.enabled: true'));
+  if (fieldAt(authentication, 'anonymous', 'enabled') === true) report('authentication.anonymous.enabled: true');
 }
 
 function checkClientCa(settings: KubeletFile, read: ReadFile, acceptsEmpty: boolean): void {

@@ -11,8 +11,6 @@ export function klog(nowUs: number, severity: 'I' | 'W' | 'E' | 'F', source: str
 export const commandFailed = (nowUs: number, error: string): string =>
   klog(nowUs, 'E', 'run.go:72', `"command failed" err=${quote(error)}`);
 
-export const notSimulated = (setting: string): string => `Kubeglass doesn't simulate ${setting}, so it has no effect.`;
-
 export const noSuchFile = (path: string, call = 'open'): string => `${call} ${path}: no such file or directory`;
 
 /** Thrown while a component reads its configuration. The message is the one that the real component exits with. */

@@ -1,7 +1,7 @@
 import type { HostRecord, ResourceUse } from '../../../protocol/index.ts';
-import { type Starved, thresholds } from '../../components/kubelet/eviction/thresholds.ts';
+import { EVICTION_HARD, type Starved, thresholdsOf } from '../../components/kubelet/eviction/thresholds.ts';
 import { KUBELET_UNIT } from '../../components/kubelet/options.ts';
-import type { Actor } from '../../engine/index.ts';
+import type { Actor, Machine } from '../../engine/index.ts';
 import {
   diskOf,
   MANIFEST_DIRECTORY,
@@ -12,9 +12,10 @@ import {
 } from '../../linux/index.ts';
 import { type PackageName, packageRelease } from '../assembly/package-releases.ts';
 
-function useOf(resource: Starved, usedBytes: number, capacityBytes: number): ResourceUse {
+function useOf({ disk }: Machine, resource: Starved, usedBytes: number, capacityBytes: number): ResourceUse {
+  const thresholds = thresholdsOf(disk.get(EVICTION_HARD) as Record<string, string> | undefined);
   const reserves = thresholds.filter((one) => one.resource === resource).map(({ quantity }) => quantity(capacityBytes));
-  return { usedBytes, capacityBytes, evictionBytes: capacityBytes - Math.max(...reserves) };
+  return { usedBytes, capacityBytes, evictionBytes: Math.max(0, capacityBytes - Math.max(0, ...reserves)) };
 }
 
 /** Reads a kubelet's machine without changing it. `isBare` means that the user sets it up with kubeadm. */
@@ -29,8 +30,8 @@ export function hostRecordOf(kubelet: Actor, isBare: boolean): HostRecord {
     manifests: peekDirectory(machine, MANIFEST_DIRECTORY).filter((file) => !/^\.|\//.test(file)),
     hasConfig: !hasFiles || peekDirectory(machine, '/var/lib/kubelet').includes('config.yaml'),
     hasNetwork: !isBare || peekDirectory(machine, NETWORK_DIRECTORY).length > 0,
-    ...(kernel && { memory: useOf('memory', kernel.takenBytes + kernel.ballastBytes, kernel.memoryBytes) }),
-    disk: useOf('ephemeral-storage', disk.usedBytes, disk.capacityBytes),
+    ...(kernel && { memory: useOf(machine, 'memory', kernel.takenBytes + kernel.ballastBytes, kernel.memoryBytes) }),
+    disk: useOf(machine, 'ephemeral-storage', disk.usedBytes, disk.capacityBytes),
     ...(isBare && { packages: { kubeadm: installed('kubeadm'), kubelet: installed('kubelet') } }),
     ...(line?.start === starts && { exitMessage: line.text }),
   };

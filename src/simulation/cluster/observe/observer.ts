@@ -99,7 +99,8 @@ export class Observer {
     this.cluster = cluster;
     this.relevance = new Relevance(cluster.engine);
     this.messages = new MessageBuffer(this.relevance, (actor) => this.largeCluster?.placeOf(actor) ?? actor);
-    this.waits = new Waits(cluster.topology.timings?.nodeMonitorGracePeriodMs);
+    this.waits = new Waits();
+    this.waits.useGracePeriod(cluster.topology.timings?.nodeMonitorGracePeriodMs);
     if (isFleet(cluster.topology))
       this.largeCluster = new LargeClusterObserver(cluster, this.keys, (key, object) =>
         this.change(cluster.nowUs, 'objects', key, object && this.recordOf(key, object), this.writing),
@@ -306,7 +307,10 @@ export class Observer {
     const restart = this.cluster.supervisor.restartOf(actor);
     const inspection = shownBy(actor);
     const isBare = this.cluster.assembly.kubeadmComponents !== undefined;
-    const optional = { ...(restart && { restart }), ...(isBare && versionOf(actor)) };
+    const timings = this.cluster.assembly.kubeadmComponents?.timings.get(actor);
+    if (timings && component === 'kube-controller-manager' && (inspection as { leader?: boolean } | null)?.leader)
+      this.waits.useGracePeriod({ ...this.cluster.topology.timings, ...timings }.nodeMonitorGracePeriodMs);
+    const optional = { ...(restart && { restart }), ...(isBare && versionOf(actor)), ...(timings && { timings }) };
     const record = { id, component, machine: machine.name, state, starts, inspection, ...optional };
     this.change(
       atUs,

@@ -60,9 +60,10 @@ export class Waits {
   /** When each node last renewed its Lease, oldest first. */
   private readonly renewedUs = new Map<string, number>();
   private readonly notReady = new Set<string>();
-  private readonly graceUs: number;
+  private graceUs = GRACE_MS * 1_000;
 
-  constructor(nodeMonitorGracePeriodMs = GRACE_MS) {
+  /** Sets the grace period of the controller manager that is in charge. */
+  useGracePeriod(nodeMonitorGracePeriodMs = GRACE_MS): void {
     this.graceUs = nodeMonitorGracePeriodMs * 1_000;
   }
 

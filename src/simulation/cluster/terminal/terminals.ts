@@ -29,6 +29,7 @@ import {
 } from '../../userland/terminal/index.ts';
 import { instant } from '../../userland/tools/call.ts';
 import type { Assembly } from '../assembly/assembly.ts';
+import { settingNotesOf } from '../configuration/setting-notes.ts';
 import { ClosableClient } from '../kubectl/closable-client.ts';
 import { kubectlIo, readsInput } from '../kubectl/kubectl-io.ts';
 import { kubectlLeniency } from '../kubectl/kubectl-leniency.ts';
@@ -247,6 +248,7 @@ export class Terminals {
         stdout: print('stdout'),
         stderr: print('stderr'),
         prompt: (text) => this.show(id, 'prompt', text),
+        ended: () => this.printSettingNotes(id),
         clear: () => this.show(id, 'clear', ''),
         editor: (text, editor) => this.show(id, 'editor', text, editor),
         editorClosed: (edit) => this.show(id, 'editor-closed', '', { edit }),
@@ -315,6 +317,14 @@ export class Terminals {
       },
       own,
     );
+  }
+
+  private printSettingNotes(id: string): void {
+    if (this.student !== undefined) return;
+    const notes = settingNotesOf(this.callers.kubectl.engine).take();
+    if (notes.length === 0) return;
+    const isInLine = /[^\n]/.test(this.answering.get(id)![0]?.stdout.at(-1) ?? '');
+    this.print(id, 'stderr', `${isInLine ? '\n' : ''}${notes.join('\n')}\n`);
   }
 
   private print(id: string, kind: 'stdout' | 'stderr', text: string): void {

@@ -1,7 +1,7 @@
 import type { PacketRequest, ProgramIo } from '../../contracts/programs.ts';
 import { Actor, Future, type Process } from '../../engine/index.ts';
 import { processLog } from '../../linux/index.ts';
-import type { DaemonAnswer } from './options.ts';
+import type { DaemonAnswer, MachineProcess } from './options.ts';
 import type { Runtime } from './runtime.ts';
 import type { ContainerRecord } from './store.ts';
 
@@ -20,7 +20,7 @@ export function* runDaemon(
   const { command, args } = record.status;
   const wrapped = options.machineProcess && (yield* options.machineProcess(name, [...command, ...args], io));
   if (typeof wrapped === 'number') return wrapped;
-  if (wrapped) return yield* runMachineProcess(wrapped.actor, record, wrapped.startUpUs, io);
+  if (wrapped) return yield* runMachineProcess(wrapped, record, io);
   const ended = new Future<number>();
   const program = options.daemon?.(name)?.(
     io,
@@ -43,14 +43,20 @@ export function* runDaemon(
 const SILENT = { outcome: 'open', afterUs: 120_000_000 } as const;
 
 /** Runs a container that wraps one of the machine's processes. Both exit together. */
-function* runMachineProcess(actor: Actor, record: ContainerRecord, startUpUs: number, io: ProgramIo): Process<number> {
+function* runMachineProcess(
+  { actor, startUpUs, health }: MachineProcess,
+  record: ContainerRecord,
+  io: ProgramIo,
+): Process<number> {
   yield startUpUs;
   // Another container on this machine already runs the process and holds its ports.
   if (actor.state !== 'stopped') return 1;
   const ended = new Future<number>();
   actor.onStop = () => ended.resolve(1);
-  answers.set(record, () =>
-    actor.state === 'running' ? { outcome: 'open', http: { status: 200, body: 'ok' } } : SILENT,
+  answers.set(record, ({ path }) =>
+    actor.state === 'running'
+      ? { outcome: 'open', http: health?.(actor, path) ?? { status: 200, body: 'ok' } }
+      : SILENT,
   );
   const log = processLog(actor);
   log.container = io.print;

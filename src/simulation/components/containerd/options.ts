@@ -1,5 +1,6 @@
 import type { ProgramLeniency } from '../../contracts/leniency.ts';
 import type {
+  HttpAnswer,
   KubectlCall,
   PacketAnswer,
   PacketRequest,
@@ -24,8 +25,13 @@ export type Daemon = (
 /** Handles a packet. It returns a process if it must make other requests first. */
 export type DaemonAnswer = (packet: PacketRequest) => PacketAnswer | Process<PacketAnswer>;
 
-/** A machine process wrapped by a container, with its startup time, or the exit code if it can't start. */
-export type MachineProcess = { readonly actor: Actor; readonly startUpUs: number } | number;
+/** A machine process that a container wraps. */
+export interface MachineProcess {
+  readonly actor: Actor;
+  readonly startUpUs: number;
+  /** Answers a request on the container's ports while the process runs. By default, the answer is `ok`. */
+  readonly health?: (actor: Actor, path: string) => HttpAnswer;
+}
 
 export interface ContainerdOptions {
   readonly registry: () => Actor;
@@ -52,12 +58,12 @@ export interface ContainerdOptions {
   readonly daemonRefusal?: (namespace: string | undefined) => string | undefined;
   /** The programs that `ProgramDescription.daemon` names. */
   readonly daemon?: (name: string) => Daemon | undefined;
-  /** Returns the machine process for the named program and its command line, or undefined if there is none. */
+  /** Returns the machine process for the named program, its exit code if it can't start, or undefined if there is none. */
   readonly machineProcess?: (
     name: string,
     command: readonly string[],
     io: ProgramIo,
-  ) => Process<MachineProcess | undefined>;
+  ) => Process<MachineProcess | number | undefined>;
   /** Returns whether a network plugin is installed. If absent, the machine has one preinstalled. */
   readonly hasNetwork?: () => boolean;
   /** Runs a kubectl command for a container's program, using `actor` for its connections. */

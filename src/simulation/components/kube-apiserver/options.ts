@@ -13,8 +13,9 @@ export interface KubeApiserverOptions {
   readonly firstEtcdMember?: number;
   /** The authorizers, in order. system:masters bypasses them. By default, everything is allowed. */
   readonly authorizationModes?: readonly AuthorizationMode[];
-  /** How long pods stay on a node that is not ready or unreachable. Default 300. */
-  readonly defaultTolerationSeconds?: number;
+  /** How long pods stay on a node that is not ready, and on one that is unreachable. Both default to 300. */
+  readonly notReadyTolerationSeconds?: number;
+  readonly unreachableTolerationSeconds?: number;
   /** Default `10.96.0.0/16`. */
   readonly serviceCidr?: string;
   /** Default 30000–32767. */
@@ -30,6 +31,8 @@ export interface KubeApiserverOptions {
   readonly tokenIsolationRole?: string;
   /** Refuses to create a Binding, except through `pods/binding`. */
   readonly refusesBindings?: boolean;
+  /** The health endpoints succeed even without etcd. */
+  readonly ignoresEtcdHealth?: boolean;
   readonly inFlight?: InFlightLimits;
   /** Whether responses to writes include the time at which each stage finished. Defaults to true. */
   readonly recordStations?: boolean;

@@ -40,6 +40,7 @@ import { withErrorValues } from './error-values.ts';
 /** The state shared by all requests. It's recreated on every start, because persistent state is in etcd. */
 export class ApiServer {
   readonly clock: Clock;
+  readonly etcd: EtcdClient;
   readonly storage: Storage;
   readonly resources: ResourceTable;
   readonly leases: LeaseManager;
@@ -69,6 +70,7 @@ export class ApiServer {
     const etcd = options.etcdMembers
       ? new EtcdClusterClient(self, options.etcdMembers, options.firstEtcdMember)
       : new EtcdClient(self, options.etcd);
+    this.etcd = etcd;
     this.storage = new Storage(etcd);
     this.resources = new ResourceTable(self, etcd, options.kinds ?? kinds);
     this.leases = new LeaseManager(self, this.storage);
@@ -279,7 +281,8 @@ export class ApiServer {
     return new AdmissionChain(
       admissionPlugins(world, {
         release: this.self.release,
-        defaultTolerationSeconds: this.options.defaultTolerationSeconds ?? 300,
+        notReadyTolerationSeconds: this.options.notReadyTolerationSeconds ?? 300,
+        unreachableTolerationSeconds: this.options.unreachableTolerationSeconds ?? 300,
         loopback: loopbackOf(this),
         access: this.access,
       }),

@@ -13,7 +13,7 @@ export class Backoff {
   private readonly maxUs: number;
 
   constructor(initialUs: number, maxUs: number) {
-    this.initialUs = initialUs;
+    this.initialUs = Math.min(initialUs, maxUs);
     this.maxUs = maxUs;
   }
 

@@ -23,6 +23,10 @@ export interface KubeletConfig {
   /** How often the generic PLEG lists the runtime's containers. */
   readonly relistPeriodUs: number;
   readonly maxContainerBackOffUs: number;
+  /** Quantities or percentages by signal, such as `nodefs.available`. They replace all of the default thresholds. */
+  readonly evictionHard?: Readonly<Record<string, string>>;
+  /** How long a pressure condition stays after its cause is gone. */
+  readonly evictionPressureTransitionPeriodUs: number;
   readonly serializeImagePulls: boolean;
   readonly kubeAPIQPS: number;
   readonly kubeAPIBurst: number;
@@ -43,6 +47,7 @@ export const defaultConfig: KubeletConfig = {
   nodeLeaseDurationSeconds: 40,
   relistPeriodUs: 1_000_000,
   maxContainerBackOffUs: 300_000_000,
+  evictionPressureTransitionPeriodUs: 300_000_000,
   serializeImagePulls: true,
   kubeAPIQPS: 50,
   kubeAPIBurst: 100,

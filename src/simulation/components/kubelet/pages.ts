@@ -3,6 +3,7 @@ import { formatTime } from '../../apimachinery/time.ts';
 import type { ResourceMetrics, ResourcePoint } from '../../contracts/kubelet.ts';
 import type { HttpAnswer } from '../../contracts/programs.ts';
 import type { KubeletContext } from './context.ts';
+import { defaultEvictionHard } from './eviction/thresholds.ts';
 import type { PodWorkers } from './pod-workers.ts';
 
 /** What the kubelet serves on port 10250 besides logs and streams. */
@@ -47,6 +48,8 @@ function configuration({ config }: KubeletContext): object {
     nodeStatusUpdateFrequency: seconds(config.nodeStatusUpdateFrequencyUs),
     nodeStatusReportFrequency: seconds(config.nodeStatusReportFrequencyUs),
     nodeLeaseDurationSeconds: config.nodeLeaseDurationSeconds,
+    evictionHard: config.evictionHard ?? defaultEvictionHard,
+    evictionPressureTransitionPeriod: seconds(config.evictionPressureTransitionPeriodUs),
     serializeImagePulls: config.serializeImagePulls,
     eventRecordQPS: config.eventRecordQPS,
     eventBurst: config.eventBurst,

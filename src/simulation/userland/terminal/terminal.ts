@@ -24,6 +24,8 @@ export interface TerminalListener {
   stderr(text: string): void;
   /** Called when the shell is ready for the next line. */
   prompt(text: string): void;
+  /** Called when a command has ended, before the prompt. What it prints still belongs to that command. */
+  ended?(): void;
   clear(): void;
   /** Called again with the same `edit` after each save that leaves the editor open. */
   editor(text: string, editor: OpenEditor): void;
@@ -338,6 +340,7 @@ export class Terminal {
 
   private done(): void {
     this.job = undefined;
+    this.listener.ended?.();
     this.ready();
     this.next();
   }

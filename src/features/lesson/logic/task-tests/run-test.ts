@@ -21,6 +21,9 @@ const MAX_OUTPUT = 600;
 const RESET_NAMESPACE = 'kubectl config set-context --current --namespace=default';
 
 type CommandStep = Extract<TestStep, { readonly run: string }>;
+/** A note can be about the learner's earlier change, so it doesn't count as a test's output. */
+const NOTE = /^Kubeglass note: .*\n/gm;
+
 type Expected = Pick<CommandStep, 'output' | 'exitCode' | 'fails'>;
 
 /** Runs a test in a copy of the learner's cluster, once that has settled. The copy is of no use afterward. */
@@ -126,7 +129,7 @@ class Tester {
     for (;;) {
       const hasEnded = yield* perform(this.target, action, () => this.hasFailed());
       const { result } = this.call;
-      const text = plainOutput(`${result?.stdout ?? ''}${result?.stderr ?? ''}`).trimEnd();
+      const text = plainOutput(`${result?.stdout ?? ''}${result?.stderr.replace(NOTE, '') ?? ''}`).trimEnd();
       this.performed = { action, output: text.slice(-MAX_OUTPUT) };
       const wanted = { ...expected, output: expected.output && fill(expected.output, this.values) };
       if (this.failure || isExpected(wanted, hasEnded ? result : undefined, text)) return;

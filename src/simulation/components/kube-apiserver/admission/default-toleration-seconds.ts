@@ -2,15 +2,16 @@ import type { PodSpec, Toleration } from 'kubernetes-types/core/v1.d.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import { type AdmissionPlugin, writesPods } from './plugin.ts';
 
-const KEYS = ['node.kubernetes.io/not-ready', 'node.kubernetes.io/unreachable'] as const;
-
 /**
- * Adds default tolerations of `seconds` for not-ready and unreachable nodes, unless the pod has its own. Source:
+ * Adds default tolerations for not-ready and unreachable nodes, unless the pod has its own. Source:
  * kubernetes v1.32 plugin/pkg/admission/defaulttolerationseconds/admission.go.
  */
-export function defaultTolerationSeconds(seconds: number): AdmissionPlugin {
+export function defaultTolerationSeconds(notReadySeconds: number, unreachableSeconds: number): AdmissionPlugin {
   const tolerating = new WeakMap<PodSpec, PodSpec>();
-  const defaults: Toleration[] = KEYS.map((key) => ({
+  const defaults: Toleration[] = Object.entries({
+    'node.kubernetes.io/not-ready': notReadySeconds,
+    'node.kubernetes.io/unreachable': unreachableSeconds,
+  }).map(([key, seconds]) => ({
     key,
     operator: 'Exists',
     effect: 'NoExecute',

@@ -22,7 +22,8 @@ import { taintNodesByCondition } from './taint-nodes-by-condition.ts';
 import { type PolicyWorld, validatingAdmissionPolicy } from './validating-admission-policy.ts';
 
 interface AdmissionOptions {
-  readonly defaultTolerationSeconds: number;
+  readonly notReadyTolerationSeconds: number;
+  readonly unreachableTolerationSeconds: number;
   readonly loopback: Loopback;
   readonly access: Access;
   readonly release: Release;
@@ -44,7 +45,7 @@ export function admissionPlugins(
     taintNodesByCondition,
     podSecurity(world),
     priority(world),
-    defaultTolerationSeconds(options.defaultTolerationSeconds),
+    defaultTolerationSeconds(options.notReadyTolerationSeconds, options.unreachableTolerationSeconds),
     defaultStorageClass(world),
     storageObjectInUseProtection,
     persistentVolumeClaimResize(world),

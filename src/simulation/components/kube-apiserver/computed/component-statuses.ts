@@ -1,3 +1,4 @@
+import type { EtcdInspection } from '../../../../protocol/insides/etcd.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import type { Actor } from '../../../engine/index.ts';
 import type { ApiServer } from '../server.ts';
@@ -26,10 +27,13 @@ export function componentStatuses({ self, options }: ApiServer): readonly KubeOb
     );
   });
   const members = options.etcdMembers ?? [options.etcd()];
-  return [
-    ...neighbours,
-    ...members.map((member, index) => statusOf(`etcd-${index}`, failureOf(member, '', 'context deadline exceeded'))),
-  ];
+  return [...neighbours, ...members.map((member, index) => statusOf(`etcd-${index}`, etcdFailureOf(member)))];
+}
+
+function etcdFailureOf(member: Actor): string | undefined {
+  const timeout = 'context deadline exceeded';
+  const raft = (member.inspect?.() as EtcdInspection | undefined)?.raft;
+  return raft?.leader === '' ? timeout : failureOf(member, '', timeout);
 }
 
 function failureOf(process: Actor | undefined, prefix: string, whenGone: string): string | undefined {

@@ -37,7 +37,7 @@ export class Discovery {
         ...(this.release.hasSchemaChanges ? [laterSchemasModule, laterDescriptionsModule] : []),
       ])
         yield* module.load();
-    const response = refusal === undefined ? this.answer(request) : json(refusal, 'application/json', refusal.code);
+    const response = refusal ? json(refusal, 'application/json', refusal.code) : yield* this.answer(request);
     this.server.counts.count('get', response.code);
     return response;
   }
@@ -61,7 +61,7 @@ export class Discovery {
     return this.known;
   }
 
-  private answer({ path, accept, search }: NonResourceRequest): NonResourceResponse {
+  private *answer({ path, accept, search }: NonResourceRequest): Process<NonResourceResponse> {
     const parts = path.split('/').filter((part) => part !== '');
     switch (parts[0]) {
       case 'api':
@@ -74,7 +74,7 @@ export class Discovery {
       case 'healthz':
       case 'livez':
       case 'readyz':
-        return health(parts, String(search ?? ''));
+        return yield* health(parts, String(search ?? ''), () => this.checkEtcd());
       case 'metrics':
         return parts.length === 1 ? serverMetrics(this.server) : missing();
       case undefined:
@@ -82,6 +82,10 @@ export class Discovery {
       default:
         return missing();
     }
+  }
+
+  private *checkEtcd(): Process<boolean> {
+    return this.server.options.ignoresEtcdHealth === true || (yield* this.server.etcd.checkHealth());
   }
 
   private apis(parts: readonly string[], accept: string): NonResourceResponse {

@@ -1,14 +1,20 @@
 import { expect, test } from 'vitest';
+import type { NonResourceResponse } from '../../../apimachinery/request.ts';
 import { health } from './health.ts';
 
+const ask = (path: string, search = '', hasEtcd = true) =>
+  health(path.split('/'), search, function* () {
+    return hasEtcd;
+  }).next().value as NonResourceResponse;
+
 test('healthy, in a word', () => {
-  expect(health(['readyz'], '')).toMatchObject({ code: 200, body: 'ok' });
-  expect(health(['livez', 'poststarthook', 'rbac', 'bootstrap-roles'], '')).toMatchObject({ code: 200, body: 'ok' });
-  expect(health(['livez', 'informer-sync'], '')).toMatchObject({ code: 404, body: '404 page not found\n' });
+  expect(ask('readyz')).toMatchObject({ code: 200, body: 'ok' });
+  expect(ask('livez/poststarthook/rbac/bootstrap-roles')).toMatchObject({ code: 200, body: 'ok' });
+  expect(ask('livez/informer-sync')).toMatchObject({ code: 404, body: '404 page not found\n' });
 });
 
 test('every check, when asked for', () => {
-  const lines = (health(['readyz'], 'verbose&exclude=etcd&exclude=luck').body as string).split('\n');
+  const lines = (ask('readyz', 'verbose&exclude=etcd&exclude=luck').body as string).split('\n');
   expect(lines.slice(0, 5)).toEqual([
     '[+]ping ok',
     '[+]log ok',
@@ -23,3 +29,12 @@ test('every check, when asked for', () => {
     '',
   ]);
 });
+
+test.each([
+  ['healthz', '', 500],
+  ['livez', 'exclude=etcd', 200],
+  ['readyz', 'exclude=etcd', 500],
+  ['readyz', 'exclude=etcd&exclude=etcd-readiness', 200],
+  ['readyz/etcd-readiness', '', 500],
+  ['livez/ping', '', 200],
+])('without etcd, /%s?%s answers %i', (path, search, code) => expect(ask(path, search, false).code).toBe(code));

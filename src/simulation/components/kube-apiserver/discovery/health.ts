@@ -1,5 +1,6 @@
 import { compareStrings } from '../../../apimachinery/equality.ts';
 import type { NonResourceResponse } from '../../../apimachinery/request.ts';
+import type { Process } from '../../../engine/index.ts';
 
 const first = ['ping', 'log', 'etcd'];
 const onlyReady = ['etcd-readiness', 'informer-sync'];
@@ -37,25 +38,43 @@ const last = [
 ];
 
 /**
- * Serves `/healthz`, `/livez` and `/readyz`, and their individual checks. A server that responds is always healthy.
+ * Serves `/healthz`, `/livez` and `/readyz`, and their individual checks. A failure has the status 500 and lists every
+ * check. `checkEtcd` is called only if the answer depends on it.
  * Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/server/healthz/healthz.go, handleRootHealth.
+ * Differs: of the API server's health checks, only those for etcd can fail.
  */
-export function health([name, ...check]: readonly string[], search: string): NonResourceResponse {
+export function* health(
+  [name, ...path]: readonly string[],
+  search: string,
+  checkEtcd: () => Process<boolean>,
+): Process<NonResourceResponse> {
   const ready = name === 'readyz';
   const checks = [...first, ...(ready ? onlyReady : []), ...hooks, ...last, ...(ready ? ['shutdown'] : [])];
-  if (check.length > 0) return checks.includes(check.join('/')) ? text(200, 'ok') : text(404, '404 page not found\n');
+  if (path.length > 0) {
+    const check = path.join('/');
+    if (!checks.includes(check)) return text(404, '404 page not found\n');
+    return !needsEtcd(check) || (yield* checkEtcd()) ? text(200, 'ok') : text(500, ETCD_ERROR);
+  }
   const parameters = search.split('&').map((pair) => pair.split('='));
-  if (!parameters.some(([key]) => key === 'verbose')) return text(200, 'ok');
   const excluded = parameters.filter(([key]) => key === 'exclude').map(([, value = '']) => value);
+  const passed = !checks.some((one) => needsEtcd(one) && !excluded.includes(one)) || (yield* checkEtcd());
+  if (passed && !parameters.some(([key]) => key === 'verbose')) return text(200, 'ok');
   const unknown = excluded
     .filter((one) => !checks.includes(one))
     .sort(compareStrings)
     .map((one) => `"${one}"`);
-  const lines = checks.map((one) => `[+]${one} ${excluded.includes(one) ? 'excluded: ' : ''}ok\n`);
+  const lines = checks.map((one) => {
+    if (excluded.includes(one)) return `[+]${one} excluded: ok\n`;
+    return passed || !needsEtcd(one) ? `[+]${one} ok\n` : `[-]${one} failed: reason withheld\n`;
+  });
   const warning =
     unknown.length > 0 ? `warn: some health checks cannot be excluded: no matches for ${unknown.join(', ')}\n` : '';
-  return text(200, `${lines.join('')}${warning}${name} check passed\n`);
+  return text(passed ? 200 : 500, `${lines.join('')}${warning}${name} check ${passed ? 'passed' : 'failed'}\n`);
 }
+
+const ETCD_ERROR = 'internal server error: error getting data from etcd: context deadline exceeded\n';
+
+const needsEtcd = (check: string): boolean => check.startsWith('etcd');
 
 const text = (code: number, body: string): NonResourceResponse => ({
   code,

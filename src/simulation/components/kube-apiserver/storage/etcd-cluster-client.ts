@@ -31,6 +31,7 @@ export class EtcdClusterClient extends EtcdClient {
     for (let attempt = 1, backoffUs = BACKOFF_MIN_US; ; attempt++) {
       const member = this.members[this.at];
       const reply = (yield this.request(member, body, about, kind)) as T | EtcdError | NetworkFailure;
+      if (isNetworkFailure(reply)) this.log.add(member, body, reply);
       const answer = isNetworkFailure(reply) ? new EtcdUnavailable(reply.reason) : reply;
       if (answer instanceof EtcdUnavailable || (isEtcdError(answer) && answer.error === 'no-leader'))
         this.leave(member);
@@ -42,6 +43,10 @@ export class EtcdClusterClient extends EtcdClient {
       yield backoffUs;
       backoffUs = Math.min(2 * backoffUs, BACKOFF_MAX_US);
     }
+  }
+
+  protected override endpoints(): readonly Actor[] {
+    return [...this.members.slice(this.at), ...this.members.slice(0, this.at)];
   }
 
   /** Fails over to the next member. Watches on the old member are closed so that they restart. */

@@ -3,7 +3,7 @@ import { goEscaped } from '../../../apimachinery/json-escapes.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import type { Process } from '../../../engine/index.ts';
 import type { ApiQuery, WatchEvent } from '../../../apimachinery/request.ts';
-import { badRequest, failure, isStatusFailure } from '../../../apimachinery/status.ts';
+import { badRequest, failure, isStatusFailure, type Status } from '../../../apimachinery/status.ts';
 import type { HttpAnswer } from '../../../contracts/programs.ts';
 import type { WatchAnswer } from '../../../client-go/index.ts';
 import { inGoOrder, isCustomKind } from '../../../kinds/schema/in-go-order.ts';
@@ -14,14 +14,19 @@ import type { Request, Session } from '../session.ts';
 /** Prints a non-resource response such as discovery or health: text as it is, and anything else as JSON. */
 function* document(session: Session, uri: string): Process<void> {
   const { code, body } = yield* session.fetch(uri);
-  if (code !== 200) failWith(isStatusFailure(body) ? body : MISSING);
+  if (code !== 200) failWith(isStatusFailure(body) ? body : errorOf(code, body));
   session.out(
     typeof body === 'string' ? body : uri === '/version' ? JSON.stringify(body, null, 2) : `${JSON.stringify(body)}\n`,
   );
 }
 
-/** The error to use when a failed response isn't a Status. */
-const MISSING = failure(404, 'NotFound', 'the server could not find the requested resource');
+/** The error for a failed response that isn't a Status. Source: apimachinery v0.32, NewGenericServerResponse. */
+function errorOf(code: number, body: unknown): Status {
+  if (code < 500) return failure(404, 'NotFound', 'the server could not find the requested resource');
+  if (code === 503) return failure(code, 'ServiceUnavailable', 'the server is currently unable to handle the request');
+  const message = `an error on the server (${quote(String(body).trim())}) has prevented the request from succeeding`;
+  return failure(code, 'InternalError', message);
+}
 
 interface RawPlace extends Pick<Request, 'group' | 'version' | 'resource' | 'namespace' | 'name' | 'subresource'> {
   /** The path segments after the subresource. */
@@ -59,7 +64,7 @@ function* page(session: Session, request: Request): Process<void> {
   const reply = yield* session.send<{ readonly http: HttpAnswer }>(request);
   if (isStatusFailure(reply)) failWith(reply);
   const { status, body } = (reply as { readonly http: HttpAnswer }).http;
-  if (status >= 400) failWith(MISSING);
+  if (status >= 400) failWith(errorOf(status, body));
   session.out(body);
 }
 

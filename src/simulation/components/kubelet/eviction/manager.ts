@@ -7,11 +7,9 @@ import type { PodWorker } from '../pod-workers.ts';
 import { isLimited, overItsLimit } from './local-storage.ts';
 import { pressureMessage } from './messages.ts';
 import { type PodUsage, rank, usageOf } from './pod-usage.ts';
-import { type Observations, type Starved, type Threshold, thresholds, thresholdsMet } from './thresholds.ts';
+import { type Observations, type Starved, type Threshold, thresholdsMet, thresholdsOf } from './thresholds.ts';
 import type { EvictionHost, EvictionManager, PressureCondition } from './watch.ts';
 
-/** `evictionPressureTransitionPeriod`: how long a pressure condition stays after its cause is gone. */
-const TRANSITION_PERIOD_US = 300_000_000;
 /** The interval between image garbage collections (`ImageGCPeriod` in pkg/kubelet/kubelet.go). */
 const IMAGE_GC_PERIOD_US = 300_000_000;
 /** Image garbage collection is scheduled when less than this percentage of the disk is free. */
@@ -28,11 +26,13 @@ export class NodeEvictionManager implements EvictionManager {
   readonly conditions = new Set<PressureCondition>();
   private readonly lastMetUs = new Map<PressureCondition, number>();
   private readonly images: ImageCollector;
+  private readonly thresholds: readonly Threshold[];
   private collecting = false;
   private readonly host: EvictionHost;
 
   constructor(host: EvictionHost) {
     this.host = host;
+    this.thresholds = thresholdsOf(host.context.config.evictionHard);
     this.images = new ImageCollector(host.context, host.runtime.images.uses);
   }
 
@@ -47,7 +47,7 @@ export class NodeEvictionManager implements EvictionManager {
     const stats = yield* this.host.context.cri.call<ContainerStats[]>({ method: 'ListContainerStats' });
     if (isCriError(stats)) return NOBODY;
     const observations = this.observe(stats);
-    const met = thresholdsMet(observations);
+    const met = thresholdsMet(this.thresholds, observations);
     this.noteConditions(met);
     this.collectImages(observations);
     if (met.length === 0 && !this.hasLimits()) return NOBODY;
@@ -73,11 +73,11 @@ export class NodeEvictionManager implements EvictionManager {
 
   /** Source: nodeConditionsLastObservedAt, nodeConditionsObservedSince. */
   private noteConditions(met: readonly Threshold[]): void {
-    const { nowUs } = this.host.context;
+    const { nowUs, config } = this.host.context;
     for (const { condition } of met) this.lastMetUs.set(condition, nowUs);
-    for (const condition of new Set(thresholds.map((threshold) => threshold.condition))) {
+    for (const condition of new Set(this.thresholds.map((threshold) => threshold.condition))) {
       const lastUs = this.lastMetUs.get(condition);
-      const isShort = lastUs !== undefined && nowUs - lastUs < TRANSITION_PERIOD_US;
+      const isShort = lastUs !== undefined && nowUs - lastUs < config.evictionPressureTransitionPeriodUs;
       if (isShort === this.conditions.has(condition)) continue;
       if (isShort) this.conditions.add(condition);
       else this.conditions.delete(condition);
@@ -135,7 +135,7 @@ export class NodeEvictionManager implements EvictionManager {
       yield* this.host.removeEndedContainers();
       yield* this.images.deleteUnused();
       const stats = yield* context.cri.call<ContainerStats[]>({ method: 'ListContainerStats' });
-      if (!isCriError(stats) && thresholdsMet(this.observe(stats)).length === 0) return NOBODY;
+      if (!isCriError(stats) && thresholdsMet(this.thresholds, this.observe(stats)).length === 0) return NOBODY;
     }
     for (const usage of rank(usages, resource)) {
       if (this.host.evict(usage.worker, pressureMessage(resource, met, observations, usage), resource, true))

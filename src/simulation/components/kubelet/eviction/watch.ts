@@ -6,6 +6,7 @@ import type { PodWorker, PodWorkers } from '../pod-workers.ts';
 import type { PodCache } from '../runtime/pod-cache.ts';
 import type { VolumeUse } from '../volumes/usage.ts';
 import { NodeEvictionManager } from './manager.ts';
+import { EVICTION_HARD } from './thresholds.ts';
 
 const MONITOR_PERIOD_US = 10_000_000;
 /** A kubelet that starts with less than this percentage of free disk checks for eviction immediately. */
@@ -36,7 +37,7 @@ export interface EvictionHost {
 
 /** Checks the node's resources and evicts pods. */
 export interface EvictionManager {
-  /** The pressure conditions that hold now or held within the last five minutes. */
+  /** The pressure conditions that hold now or held within the transition period. */
   readonly conditions: ReadonlySet<PressureCondition>;
   /** True while another check is needed even if nothing changes. */
   readonly isWaiting: boolean;
@@ -64,13 +65,16 @@ export class EvictionWatch {
     return this.manager?.conditions ?? NONE;
   }
 
-  /** Schedules a check whenever free memory or disk shrinks, and once now if either is already low. */
+  /** Schedules a check whenever free memory or disk shrinks, and once now if either may already be low. */
   follow(): void {
-    const { self } = this.host.context;
+    const { self, config } = this.host.context;
     const disk = diskOf(self.machine);
     const kernel = kernelOf(self.engine, self.machine);
     kernel.onBallast = disk.onGrowth = () => this.look();
-    if (disk.availableBytes * 100 < disk.capacityBytes * LITTLE_PERCENT || kernel.ballastBytes > 0) this.look();
+    if (config.evictionHard) self.machine.disk.set(EVICTION_HARD, config.evictionHard);
+    else self.machine.disk.delete(EVICTION_HARD);
+    const isLow = disk.availableBytes * 100 < disk.capacityBytes * LITTLE_PERCENT || kernel.ballastBytes > 0;
+    if (isLow || config.evictionHard) this.look();
   }
 
   look(): void {

@@ -43,7 +43,7 @@ export class ImageManager {
 
   constructor(context: KubeletContext) {
     this.context = context;
-    this.backoff = new Backoff(10_000_000, context.config.maxContainerBackOffUs);
+    this.backoff = new Backoff(10_000_000, 300_000_000);
   }
 
   /** Returns the image reference to pass to the runtime, or a failure. */

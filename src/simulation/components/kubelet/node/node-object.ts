@@ -4,9 +4,8 @@ import type { Typed } from '../../../apimachinery/meta.ts';
 import { KERNEL_VERSION, machineId } from '../../../linux/index.ts';
 import type { Release } from '../../../versions/index.ts';
 import type { KubeletContext } from '../context.ts';
+import { type Threshold, thresholdsOf } from '../eviction/thresholds.ts';
 import type { KubeletOptions } from '../options.ts';
-
-const EVICTION_MEMORY_BYTES = 100 * 1_048_576;
 
 const NO_HUGE_PAGES = { 'hugepages-1Gi': '0', 'hugepages-2Mi': '0' } as const;
 
@@ -69,7 +68,11 @@ export function newNode(context: KubeletContext, status: NodeStatus): Typed<Node
  * the topology, not from device plugins. They are reported, counted and allocated, but containers see no devices, and
  * there is no device health or DRA.
  */
-export function machineResources({ capacity: given, hollow }: Pick<KubeletOptions, 'capacity' | 'hollow'>): {
+export function machineResources({
+  capacity: given,
+  hollow,
+  config,
+}: Pick<KubeletOptions, 'capacity' | 'hollow' | 'config'>): {
   readonly capacity: Record<string, string>;
   readonly allocatable: Record<string, string>;
 } {
@@ -90,12 +93,18 @@ export function machineResources({ capacity: given, hollow }: Pick<KubeletOption
     ...devices,
     pods: String(pods),
   };
+  const thresholds = thresholdsOf(config?.evictionHard);
+  const above = (signal: Threshold['signal'], bytes: number): number =>
+    Math.max(0, bytes - (thresholds.find((one) => one.signal === signal)?.quantity(bytes) ?? 0));
+  const disk = value(ephemeralStorage);
+  // The default threshold is taken as exactly a tenth, without Go's rounding.
+  const diskBytes = config?.evictionHard ? above('nodefs.available', disk) : Math.floor((disk * 9) / 10);
   const allocatable = hollow
     ? capacity
     : {
         ...capacity,
-        'ephemeral-storage': canonicalQuantity(String(Math.floor((value(ephemeralStorage) * 9) / 10))),
-        memory: kibibytes(value(memory) - EVICTION_MEMORY_BYTES),
+        'ephemeral-storage': canonicalQuantity(String(diskBytes)),
+        memory: kibibytes(above('memory.available', value(memory))),
       };
   return { capacity, allocatable: { ...allocatable, ...stated } };
 }
