@@ -3,6 +3,7 @@ import { controllerOf, type KubeObject } from '../../../simulation/apimachinery/
 import { isKind } from '../../../simulation/cluster/commands/import-objects.ts';
 import { HASH_WITHOUT_ENV } from '../../../simulation/components/kube-controller-manager/hashed-template.ts';
 import { containersOf, type Inventory, podSpecOf } from './objects.ts';
+import { REPLACED_VOLUMES } from './types.ts';
 
 /** Volume types that mount in the simulation without anything else. */
 const SIMULATED_VOLUMES: readonly string[] =
@@ -34,10 +35,18 @@ export function simulatePodSpecs(inventory: Inventory): void {
       delete volume.hostPath?.type;
       if (type === undefined) return volume;
       limit('volume', object, volume.csi?.driver ?? type);
+      noteReplaced(object, `${volume.name}=${type}`);
       return { name: volume.name, emptyDir: {} };
     });
     if (isKind(object, 'Pod')) removeTokenVolume(spec);
   }
+}
+
+/** The note isn't on the pod template, where it would change the names of the pods. */
+function noteReplaced(object: KubeObject, entry: string): void {
+  const { annotations } = object.metadata;
+  const entries = [annotations?.[REPLACED_VOLUMES], entry].filter(Boolean).join(',');
+  Object.assign(object.metadata, { annotations: { ...annotations, [REPLACED_VOLUMES]: entries } });
 }
 
 /** Admission adds this volume again. */

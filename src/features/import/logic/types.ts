@@ -8,6 +8,9 @@ export type { ImportProblem, ObjectName };
 /** The largest input that an import accepts: all files together, in characters, and the nodes and pods in them. */
 export const IMPORT_LIMITS = { characters: 40_000_000, nodes: 100, pods: 2_000 } as const;
 
+/** The annotation that lists the volumes that became emptyDirs, as `NAME=TYPE` with commas between them. */
+export const REPLACED_VOLUMES = 'kubeglass.dev/replaced-volumes';
+
 export interface ImportFile {
   /** The path within the chosen folder, or a name such as `stdin`. */
   readonly path: string;
