@@ -1,55 +1,63 @@
-import { groupBy } from '../logic/collections.ts';
 import { sayInEnglish as say } from '../logic/english.ts';
-import { causeOf, type Problem, problemsByCause } from '../logic/problems.ts';
-import { commandOf, diffOf, effectOf, failureText, objectText, remedyOf, testedText } from '../logic/sentences.ts';
+import { causeOf, lossesIn, type Problem, problemsByCause } from '../logic/problems.ts';
+import {
+  commandsOf,
+  diffOf,
+  effectOf,
+  failureText,
+  helpedBy,
+  lossSummary,
+  objectText,
+  remedyOf,
+  testedText,
+} from '../logic/sentences.ts';
+import { foldAdvice } from '../logic/similar-advice.ts';
 import type { Advice, DrillResults } from '../logic/types.ts';
 import { listOf, plain, wrap } from './text.ts';
 
-/** Changes of the same shape differ only in their values, so one diff stands for all. */
-const shapeOf = ({ fix: { before, after } }: Advice): string =>
-  (before + after).replace(/(?<=^ *[\w./-]+): .*/gm, '').replace(/^ {8,}\S+\n/gm, '');
+const titled = (title: string, lines: readonly string[]): string[] => (lines.length > 0 ? [title, ...lines] : []);
+
+/** The workloads that lose data. */
+export function lossLines({ outcomes }: DrillResults): string[] {
+  const items = lossesIn(outcomes).flatMap((one) =>
+    wrap(plain(`- ${objectText(one.loss.workload)}. ${lossSummary(say, one)}`)),
+  );
+  return items.length > 0 ? ['DATA LOSS', ...items, ...wrap(say('loss.text'), 0, 0), ''] : [];
+}
 
 /** Commands aren't wrapped or indented, so that they can be pasted. */
 function adviceLines(similar: readonly Advice[]): string[] {
-  const [first] = similar as [Advice];
-  const names = similar.flatMap(({ workloads }) => workloads.map(objectText));
-  const commands = similar.flatMap(({ fix }) => commandOf(fix).split('\n')).filter(Boolean);
+  const [{ fix }] = similar as [Advice];
+  const commands = commandsOf(similar);
   return [
-    '',
-    ...wrap(`${say(`advice.${first.fix.kind}`)}: ${listOf(names, 20)}`, 2),
-    ...wrap(testedText(say, first), 2, 0),
-    ...diffOf(first.fix).map((line) => `    ${line}`),
-    ...(commands.length > 0
-      ? [`  Apply ${similar.length > 1 ? 'this and the similar changes' : 'it'} with:`, ...commands]
+    ...wrap(`${say(`advice.${fix.kind}`)}: ${listOf(helpedBy(similar).map(objectText), 20)}`),
+    ...wrap(testedText(say, similar), 2, 0),
+    ...diffOf(fix).map((line) => `    ${line}`),
+    ...(commands
+      ? [`  Apply ${similar.length > 1 ? 'this and the similar changes' : 'it'} with:`, ...commands.split('\n')]
       : []),
+    '',
   ];
 }
 
-function causeLines(problems: readonly Problem[], all: readonly Advice[], shown: Set<Advice>): string[] {
+function causeLines(problems: readonly Problem[], all: readonly Advice[]): string[] {
   const cause = causeOf(problems[0]!);
-  const remedies = problems.map((problem) => remedyOf(say, problem, all));
-  const items = problems.flatMap((problem, index) => {
-    const { advice, options } = remedies[index]!;
+  const items = problems.flatMap((problem) => {
+    const { advice, options } = remedyOf(say, problem, all);
     const when = say('when', { failure: failureText(say, problem.outcome), effect: effectOf(say, problem) });
-    const above = advice.some((one) => shown.has(one)) ? ' See the change above.' : '';
     return [
-      ...wrap(`- ${objectText(problem.workload)}. ${when}${above}`, 2),
+      ...wrap(`- ${objectText(problem.workload)}. ${when} ${advice.length > 0 ? say('advice.above') : ''}`, 2),
       ...(options ? wrap(plain(options), 4, 0) : []),
     ];
   });
-  const fresh = remedies.flatMap(({ advice }) => advice).filter((one) => !shown.has(one) && shown.add(one));
-  const changes = groupBy(fresh, (one) => shapeOf(one) + testedText(say, one));
-  return [
-    say(`cause.${cause}.title`),
-    ...wrap(plain(say(`cause.${cause}.text`)), 2, 0),
-    ...items,
-    ...[...changes.values()].flatMap(adviceLines),
-    '',
-  ];
+  return [say(`cause.${cause}.title`), ...wrap(plain(say(`cause.${cause}.text`)), 2, 0), ...items, ''];
 }
 
-/** The problems by cause, worst first, with the changes that were tried. */
+/** The changes that were tried, and then the problems by cause, worst first. */
 export function findingLines({ outcomes, advice }: DrillResults): string[] {
-  const shown = new Set<Advice>();
-  return problemsByCause(outcomes).flatMap((problems) => causeLines(problems, advice, shown));
+  const causes = problemsByCause(outcomes).flatMap((problems) => causeLines(problems, advice));
+  return [
+    ...titled('TESTED FIXES', foldAdvice(advice).flatMap(adviceLines)),
+    ...titled('FINDINGS, WORST FIRST', causes),
+  ];
 }

@@ -1,7 +1,8 @@
 import type { ImportSummary } from '../../import/logic/types.ts';
 import { adviceFor } from '../logic/advice.ts';
-import { harmedIn } from '../logic/problems.ts';
-import { commandOf } from '../logic/sentences.ts';
+import { harmedIn, lossesIn } from '../logic/problems.ts';
+import { commandOf, commandsOf, helpedBy } from '../logic/sentences.ts';
+import { foldAdvice } from '../logic/similar-advice.ts';
 import type { Advice, DrillResults, FailureOutcome, Finding } from '../logic/types.ts';
 
 const mapValues = <T, U>(record: Readonly<Record<string, T>>, map: (value: T) => U): Record<string, U> =>
@@ -18,10 +19,11 @@ function findingJson(finding: Finding, all: readonly Advice[]): object {
 
 /** Leaves out what only the page can use: virtual times and the commands of each run. */
 function failureJson(outcome: FailureOutcome, advice: readonly Advice[]): object {
-  const { workloads, services, findings, runs, startUs, atUs, kind, target, ...rest } = outcome;
+  const { workloads, services, findings, runs, startUs, atUs, kind, target, dataLoss = [], ...rest } = outcome;
   return {
     kind,
     target,
+    dataLoss,
     outages: harmedIn(outcome, 'outage'),
     degraded: harmedIn(outcome, 'degraded'),
     workloads: mapValues(workloads, ({ before, least, after }) => ({ before, least, after })),
@@ -31,7 +33,15 @@ function failureJson(outcome: FailureOutcome, advice: readonly Advice[]): object
   };
 }
 
+function fixJson(similar: readonly Advice[]): object {
+  const [{ fix, remaining, deletesData }] = similar as [Advice];
+  const command = commandsOf(similar) || undefined;
+  return { kind: fix.kind, workloads: helpedBy(similar), command, remaining, deletesData };
+}
+
 export const jsonOf = ({ plan, outcomes, advice }: DrillResults, summary: ImportSummary): object => ({
+  dataLoss: lossesIn(outcomes).map(({ loss, kinds }) => ({ ...loss, kinds })),
+  fixes: foldAdvice(advice).map(fixJson),
   failures: outcomes.map((outcome) => failureJson(outcome, advice)),
   notReady: plan.notReady,
   notTested: plan.notTested,

@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { ImportSummary } from '../../import/logic/types.ts';
 import { shop } from '../../../protocol/index.ts';
+import { sayInEnglish } from '../logic/english.ts';
+import { markdownOf } from '../logic/markdown.ts';
 import type { Advice, DrillResults, FailureOutcome, Finding, Fix, Verdict, WorkloadOutcome } from '../logic/types.ts';
 import { type Baseline, judge } from './gate.ts';
 import { jsonOf } from './json.ts';
@@ -88,13 +90,59 @@ test('shows a change only once it has been tried, with its command', () => {
   expect(text).toContain('- replicas: 1 + replicas: 2 Apply it with: kubectl patch deployment web');
 });
 
+describe('tested fixes', () => {
+  function adviceOf(name: string, after: string, more: Partial<Advice> = {}): Advice {
+    const commands = [{ type: 'kubectl', line: `kubectl patch ${name}` }] as const;
+    const fix: Fix = { kind: 'replicas', before: '', after: `name: ${name}\n${after}\n`, commands };
+    return { workloads: [`shop/Deployment/${name}`], fix, before: 2, least: 1, remaining: [], ...more };
+  }
+  const results = resultsOf(
+    [outcome({ [WEB]: harmed('outage') })],
+    [
+      adviceOf('pinned', 'replicas: 2', { remaining: ['zone'] }),
+      adviceOf('web', 'replicas: 2'),
+      adviceOf('api', 'replicas: 3', { before: 3, least: 2 }),
+      adviceOf('scaled', 'minReplicas: 2'),
+    ],
+  );
+
+  test.each([
+    ['text', textOf(results)],
+    ['Markdown', markdownOf(sayInEnglish, shop, results)],
+  ])('precede the findings in %s, with one diff for similar patches and every command', (_, report) => {
+    expect(
+      report
+        .match(/\+ name: \w+|kubectl patch \w+|findings/gi)!
+        .join()
+        .toLowerCase(),
+    ).toBe(
+      '+ name: web,kubectl patch web,kubectl patch api,+ name: scaled,kubectl patch scaled,+ name: pinned,kubectl patch pinned,findings',
+    );
+    expect(report).toContain('each workload kept at least 1 of its pods working');
+  });
+
+  test('are folded in JSON too', () => {
+    const first = { workloads: [WEB, 'shop/Deployment/api'], command: 'kubectl patch web\nkubectl patch api' };
+    expect(jsonOf(results, {} as ImportSummary)).toMatchObject({ fixes: [first, {}, { remaining: ['zone'] }] });
+  });
+});
+
 test("says why an outage doesn't end", () => {
   const id = 'shop/StatefulSet/db';
   const down = { [id]: harmed('outage', true) };
   const pending = [{ workload: id, count: 1, state: 'terminating', message: '' } as const];
   const findings = [{ cause: 'zonal-volume', object: id, workload: id, services: [] } as const];
   expect(textOf(resultsOf([outcome(down, { pending })]))).toContain("because a StatefulSet doesn't replace a pod");
-  expect(textOf(resultsOf([outcome(down, { pending, findings })]))).toContain("because no other node in its volume's");
+  expect(textOf(resultsOf([outcome(down, { pending, findings })]))).not.toContain(
+    "because no other node in its volume's",
+  );
+  const waiting = { pending: [{ ...pending[0]!, state: 'unschedulable' } as const], findings };
+  expect(textOf(resultsOf([outcome(down, { ...waiting, kind: 'drain' })]))).toContain(
+    "because no other node in its volume's",
+  );
+  expect(textOf(resultsOf([outcome(down, { ...waiting, kind: 'zone' })]))).toContain(
+    'because its volume is in the failed zone',
+  );
 });
 
 test("doesn't say that a slow drain never finishes", () => {

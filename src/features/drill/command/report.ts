@@ -1,9 +1,9 @@
 import type { SessionFile } from '../../../protocol/index.ts';
 import { sayInEnglish as say } from '../logic/english.ts';
-import { foldFailures, harmedIn, isHarmless, workloadsWith } from '../logic/problems.ts';
+import { foldFailures, harmedIn, isHarmless, lossesIn, workloadsWith } from '../logic/problems.ts';
 import { assumptionsOf, notesOf, objectText, pendingText, untestedOf } from '../logic/sentences.ts';
 import type { DrillResults, FailureOutcome, WorkloadOutcome } from '../logic/types.ts';
-import { findingLines } from './findings-text.ts';
+import { findingLines, lossLines } from './findings-text.ts';
 import { listOf, plain, plural, wrap } from './text.ts';
 
 const NAME_COLUMNS = 52;
@@ -34,13 +34,13 @@ function failureLines(group: readonly FailureOutcome[]): string[] {
   const [outcome, ...same] = group as [FailureOutcome, ...FailureOutcome[]];
   if (isHarmless(outcome))
     return [...wrap(`${say('sections.harmless', { count: group.length })}: ${namesOf(group)}`), ''];
-  const { kind, target, workloads, blocked, orders, capped } = outcome;
+  const { kind, target, workloads, blocked, orders, capped, dataLoss } = outcome;
   const harmed = harmedIn(outcome);
   const reduced = Object.keys(workloads).filter((id) => workloads[id]!.after < workloads[id]!.before);
   const verdict = workloads[harmed[0] ?? '']?.harm?.verdict.toUpperCase() ?? 'no outage found';
   return [
     ...wrap(
-      `${FAILURES[kind]} ${target}: ${blocked ? 'UNFINISHED, ' : ''}${verdict}${orders ? ` (${orders} eviction orders)` : ''}`,
+      `${FAILURES[kind]} ${target}: ${dataLoss ? 'DATA LOSS, ' : ''}${blocked ? 'UNFINISHED, ' : ''}${verdict}${orders ? ` (${orders} eviction orders)` : ''}`,
     ),
     ...(same.length > 0 ? wrap(`The same for: ${namesOf(same)}`, 2) : []),
     ...[...new Set([...harmed, ...reduced])].flatMap((id) => workloadRow(id, workloads[id]!, capped === true)),
@@ -58,7 +58,9 @@ function summaryOf({ plan, outcomes }: DrillResults): string {
     count > 0
       ? `${count} of ${failures} left a workload without a working pod: ${listOf(out.map(objectText))}.`
       : `No outage found in ${failures}.`;
+  const lost = lossesIn(outcomes).map(({ loss }) => objectText(loss.workload));
   return [
+    lost.length > 0 && `Data loss: ${listOf(lost)}.`,
     Object.keys(plan.workloads).length > 0
       ? verdict
       : "No workload has a Ready pod, so the drill couldn't look for outages.",
@@ -77,18 +79,18 @@ const section = (title: string, items: readonly string[]): string[] =>
 export function reportLines(session: SessionFile, results: DrillResults): string[] {
   const { plan, outcomes } = results;
   const empty = Object.keys(plan.services).filter((name) => plan.services[name] === 0);
-  const findings = findingLines(results);
   const summary = wrap(summaryOf(results), 0, 0);
   const folded = foldFailures(outcomes);
   return [
     '',
     ...summary,
     '',
+    ...lossLines(results),
     ...section('BEFORE ANY FAILURE', [
       ...plan.notReady.map((pods) => pendingText(say, pods, objectText)),
       ...(empty.length > 0 ? [`Services whose selectors match no Ready pod: ${listOf(empty)}`] : []),
     ]),
-    ...(findings.length > 0 ? ['FINDINGS, WORST FIRST', ...findings] : []),
+    ...findingLines(results),
     ...section('NOT TESTED', untestedOf(say, plan)),
     ...(outcomes.every(isHarmless)
       ? ['FAILURES']

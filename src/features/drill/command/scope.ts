@@ -35,6 +35,7 @@ export function withinScope(scope: Scope, plan: DrillPlan, outcomes: readonly Fa
   const [has, hasService] = [(id: string) => includes(scope, id), serviceFilter(scope, plan)];
   const ofWorkloads = <T extends { readonly workload: string }>(all: readonly T[]): T[] =>
     all.filter(({ workload }) => has(workload));
+  const ifAny = <T>(all: T[]): T[] | undefined => (all.length > 0 ? all : undefined);
   return {
     plan: {
       ...plan,
@@ -48,6 +49,8 @@ export function withinScope(scope: Scope, plan: DrillPlan, outcomes: readonly Fa
       workloads: pick(outcome.workloads, has),
       services: pick(outcome.services, hasService),
       pending: ofWorkloads(outcome.pending),
+      dataLoss: ifAny(ofWorkloads(outcome.dataLoss ?? [])),
+      secondNode: ifAny(ofWorkloads(outcome.secondNode ?? [])),
       findings: ofWorkloads(outcome.findings),
     })),
   };

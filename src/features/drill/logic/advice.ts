@@ -2,7 +2,7 @@
 // trial costs as much as the drill. If a trial does harm, its changes are tried again in smaller groups.
 import type { SessionFile } from '../../../protocol/index.ts';
 import { distinct, groupBy, worstFirst } from './collections.ts';
-import { OUTAGE, severityOf, worstFailures } from './problems.ts';
+import { lossIn, OUTAGE, severityOf, worstFailures } from './problems.ts';
 import {
   type Advice,
   DRILL_LIMITS,
@@ -81,6 +81,8 @@ const harmTo = (id: string) => (outcome: FailureOutcome) => severityOf(outcome.w
 const pendingOf = (id: string) => (outcome: FailureOutcome) =>
   outcome.pending.find(({ workload, state }) => workload === id && state === 'unschedulable')?.count ?? 0;
 
+const lossOf = (id: string) => (outcome: FailureOutcome) => Number(lossIn(outcome, id) !== undefined);
+
 /** A pod without a controller comes back as a Deployment of the same name. */
 const idAfter = ({ fix }: Candidate, id: string): string =>
   fix.kind === 'deployment' ? id.replace('/Pod/', '/Deployment/') : id;
@@ -97,12 +99,12 @@ function helps(candidate: Candidate, before: Outcomes, after: Outcomes): boolean
   });
 }
 
-/** The workloads that some kind of failure harms more than before, or leaves with more Pending pods. */
+/** The workloads that some kind of failure harms more than before, or that newly lose data or have more Pending pods. */
 function worseOff(group: readonly Candidate[], before: Drilled, after: Drilled): string[] {
   const oldIds = new Map(group.flatMap((one) => one.workloads.map((id) => [idAfter(one, id), id])));
   return Object.keys(after.plan.workloads).filter((id) =>
     KINDS.some((kind) =>
-      [harmTo, pendingOf].some(
+      [harmTo, pendingOf, lossOf].some(
         (measure) =>
           worstOf(after.outcomes, kind, measure(id)) > worstOf(before.outcomes, kind, measure(oldIds.get(id) ?? id)),
       ),
@@ -119,7 +121,7 @@ const newlyNotReady = (before: DrillPlan, after: DrillPlan): string[] =>
 /** A zone with one node takes that node's outcome. */
 async function tryAll(ask: Ask, session: SessionFile, { failures, onlyNodes }: DrillPlan): Promise<FailureOutcome[]> {
   const needed = failures.filter(({ kind, target }) => kind !== 'zone' || !onlyNodes[target]);
-  const replies = await Promise.all(needed.map((failure) => ask({ step: 'failure', session, failure })));
+  const replies = await Promise.all(needed.map((failure) => ask({ step: 'failure', session, failure, isTrial: true })));
   const outcomes = replies.map(({ outcome }) => outcome);
   const zones = Object.entries(onlyNodes).map(([zone, node]): FailureOutcome => {
     const same = outcomes.find(({ kind, target }) => kind === 'node' && target === node)!;
@@ -128,16 +130,19 @@ async function tryAll(ask: Ask, session: SessionFile, { failures, onlyNodes }: D
   return [...outcomes, ...zones];
 }
 
-function adviceOf(candidate: Candidate, after: Outcomes): Advice {
+function adviceOf(candidate: Candidate, before: Outcomes, after: Outcomes): Advice {
   const { fix, workloads } = candidate;
   const id = idAfter(candidate, workloads[0]!);
   const counts = after.flatMap((outcome) => outcome.workloads[id] ?? []);
+  const replacesPods = /^ {2}template:/m.test(fix.after);
+  const deletesData = replacesPods && before.some((outcome) => workloads.some((one) => lossIn(outcome, one)));
   return {
     workloads,
     fix,
     before: counts[0]?.before ?? 0,
     least: counts.length > 0 ? Math.min(...counts.map(({ least }) => least)) : 0,
     remaining: KINDS.filter((kind) => worstOf(after, kind, harmTo(id)) > 0),
+    ...(deletesData && { deletesData }),
   };
 }
 
@@ -156,7 +161,7 @@ async function tryGroup(ask: Ask, base: SessionFile, before: Drilled, group: rea
   const harmed = worseOff(group, before, { plan, outcomes });
   if (harmed.length > 0) return { harmed, cost: 1 };
   const helpful = group.filter((candidate) => helps(candidate, before.outcomes, outcomes));
-  return { advice: helpful.map((candidate) => adviceOf(candidate, outcomes)), cost: 1 };
+  return { advice: helpful.map((candidate) => adviceOf(candidate, before.outcomes, outcomes)), cost: 1 };
 }
 
 /** Separates the changes whose own workloads were harmed from the others, or else halves the group. */

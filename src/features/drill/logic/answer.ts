@@ -4,6 +4,7 @@ import { startTrial } from './attempt.ts';
 import { EndpointCounter, servicesByWorkload } from './endpoints.ts';
 import { drainCommand } from './orders.ts';
 import { outcomeOf } from './outcome.ts';
+import { isAssumed, lackingNodeIn, resultFor } from './second-node.ts';
 import { zoneOf } from './spread-fix.ts';
 import { notTestedIn } from './not-tested.ts';
 import { groupBy } from './collections.ts';
@@ -51,8 +52,11 @@ export function planDrill(session: SessionFile): DrillPlan {
 }
 
 /** Tries one failure of the session's plan. Throws a RangeError if it has no such target. */
-export function tryFailure(session: SessionFile, { kind, target }: Failure): FailureOutcome {
-  const start = startTrial(session);
+export function tryFailure(
+  session: SessionFile,
+  { kind, target }: Failure,
+  start = startTrial(session),
+): FailureOutcome {
   const nodes = workersOf(start.cluster)
     .filter(({ name, zone }) => (kind === 'zone' ? zone : name) === target)
     .map(({ name }) => name);
@@ -89,10 +93,26 @@ export function applyFix(
   };
 }
 
+/** Tries a failure, and then again with a second node in the zone if pods may lack only that. */
+function explainFailure(session: SessionFile, failure: Failure): FailureOutcome {
+  const start = startTrial(session);
+  const outcome = tryFailure(session, failure, start);
+  const peer = failure.target;
+  const isMadeUp = isAssumed(session, peer);
+  const workloads = lackingNodeIn(start.cluster, outcome, isMadeUp);
+  if (workloads.length === 0) return outcome;
+  const larger = applyFix(session, [{ type: 'fault', fault: 'add-node', target: 'second-node-in-zone', peer }]);
+  if (larger.errors) return outcome;
+  const again = tryFailure(larger.session, failure);
+  const place = { zone: zoneOf(start.cluster.object(`nodes/${peer}`)!)!, isAssumed: isMadeUp };
+  const secondNode = workloads.map((workload) => ({ workload, ...place, result: resultFor(workload, again) }));
+  return { ...outcome, secondNode };
+}
+
 /** Answers one step of a drill. Every lazy module of the simulation must be loaded first, as `preload.ts` does. */
 export function answerDrill(request: DrillRequest): DrillReply {
   const { session } = request;
   if (request.step === 'plan') return { step: 'plan', plan: planDrill(session) };
-  if (request.step === 'failure') return { step: 'failure', outcome: tryFailure(session, request.failure) };
-  return { step: 'fix', ...applyFix(session, request.commands) };
+  if (request.step === 'fix') return { step: 'fix', ...applyFix(session, request.commands) };
+  return { step: 'failure', outcome: (request.isTrial ? tryFailure : explainFailure)(session, request.failure) };
 }

@@ -1,7 +1,8 @@
-import type { FailureOutcome, Finding, PendingPods } from './types.ts';
+import type { DataLoss, FailureOutcome, Finding, PendingPods } from './types.ts';
 import type { LoggedCommand, SessionFile } from '../../../protocol/index.ts';
 import { controllerOf, HeadlessCluster, isPodActive, objectKey, type PodObject } from '../../../session/index.ts';
 import { budgetsOf } from './budgets.ts';
+import { dataLossIn } from './data-loss.ts';
 import { EndpointCounter, type EndpointHistory } from './endpoints.ts';
 import { findingsOf } from './findings.ts';
 import type { Eviction } from './orders.ts';
@@ -26,6 +27,7 @@ export interface Attempt {
   readonly workloads: ReadonlyMap<string, WorkloadHistory>;
   readonly services: ReadonlyMap<string, EndpointHistory>;
   readonly pending: readonly PendingPods[];
+  readonly dataLoss: readonly DataLoss[];
   readonly blocked: FailureOutcome['blocked'];
   readonly findings: readonly Finding[];
   /** In the order in which they happened. */
@@ -93,6 +95,7 @@ export function attempt({ cluster, settler }: Start, { kind, nodes, commands }: 
     workloads,
     services,
     pending: stuck.map(withoutPods),
+    dataLoss: dataLossIn(cluster, workloads, podsBefore),
     blocked: isBlocked ? { pods: kept.map(objectKey), budgets: [...budgets], ...(error && { error }) } : undefined,
     evictions,
     podsBefore,

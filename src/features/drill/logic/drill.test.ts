@@ -298,7 +298,8 @@ describe('a candidate', () => {
     const failure = node(nodeOf(session, 'db'));
     const outcome = tryFailure(session, failure);
     expect(outcome.pending).toMatchObject([{ workload: 'default/StatefulSet/db', state: 'terminating' }]);
-    expect(causesOf(outcome)).toEqual(['one-replica', 'zonal-volume']);
+    expect(causesOf(outcome)).toEqual(['one-replica']);
+    expect(causesOf(tryFailure(session, drain(failure.target)))).toEqual(['one-replica', 'zonal-volume']);
     expect(outcome.findings.filter(({ candidate }) => candidate)).toEqual([]);
   });
 

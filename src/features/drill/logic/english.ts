@@ -5,6 +5,8 @@
 export const english = {
   title: 'Failure drill',
   headline: {
+    dataLoss_one: '1 workload loses data',
+    dataLoss_other: '{{count}} workloads lose data',
     outage_one: '1 of {{total}} workloads has an outage',
     outage_other: '{{count}} of {{total}} workloads have an outage',
     only: 'Your workload has an outage',
@@ -16,6 +18,10 @@ export const english = {
   totals: {
     tried_one: 'The drill tried 1 failure.',
     tried_other: 'The drill tried {{count}} failures.',
+    outage_one: '1 workload has an outage.',
+    outage_other: '{{count}} workloads have an outage.',
+    onlyDegraded_one: '1 workload is degraded.',
+    onlyDegraded_other: '{{count}} workloads are degraded.',
     degraded_one: '1 more workload is degraded.',
     degraded_other: '{{count}} more workloads are degraded.',
     blocked_one: "1 drain doesn't finish.",
@@ -34,11 +40,41 @@ export const english = {
   seconds_other: '{{count}} seconds',
   minutes: '{{minutes}} minutes',
   when: 'When {{failure}}: {{effect}}',
+  loss: {
+    title: 'Data loss',
+    text: "A replacement pod starts without the old pod's files. Mount a PersistentVolumeClaim at the data directory. Back up the data first, because that change replaces the pod too.",
+    has: '**{{name}}** loses data.',
+    when: 'It loses data when {{kinds}}.',
+    emptyDir:
+      '`{{image}}` keeps its data in the emptyDir volume `{{volume}}` at `{{path}}`, which is deleted with the pod.',
+    ephemeral:
+      '`{{image}}` keeps its data in the ephemeral volume `{{volume}}` at `{{path}}`, which is deleted with the pod.',
+    hostPath:
+      '`{{image}}` keeps its data in the hostPath volume `{{volume}}` at `{{path}}`, which stays behind on the old node.',
+    container:
+      "`{{image}}` has no volume at `{{path}}`, so its data is in the container's own file system, which is deleted with the pod.",
+    some: 'This affects {{pods}} of {{before}} pods. The data survives only if the others have a copy.',
+  },
+  secondNode: {
+    assumed:
+      '**{{name}}** stays Pending only because the assumed cluster has just one node in {{zone}}. With a second node there, its pods were replaced. Run the drill with as many nodes per zone as you really have.',
+    replaced: 'With a second node in {{zone}}, the pods of **{{name}}** were replaced.',
+    attached:
+      "A second node in {{zone}} didn't help **{{name}}**, because its volume stayed attached to the failed node.",
+  },
   effect: {
+    dataLost: 'Its data is lost.',
+    someDataLost: 'Some of its pods lose their data.',
+    assumed: 'Its pods stay Pending only because the assumed cluster has just one node in {{zone}}.',
     outage: 'No working pod for {{time}}.',
     down: "No working pod, and it doesn't recover.",
     stranded: "No working pod, and it doesn't recover, because no other node in its volume's zone can run it.",
     held: "No working pod, and it doesn't recover, because a StatefulSet doesn't replace a pod on an unreachable node.",
+    heldInZone:
+      "No working pod, and it doesn't recover, because a StatefulSet doesn't replace a pod on an unreachable node. Its volume is in the failed zone, too.",
+    notEvicted: "No working pod, and it doesn't recover, because its pods aren't evicted from the failed node.",
+    zoneLost: "No working pod, and it doesn't recover, because its volume is in the failed zone.",
+    attached: "No working pod, and it doesn't recover, because its volume stays attached to the failed node.",
     mayBeDown: 'No working pod, and it may not recover, depending on which pods are placed first.',
     capped: 'Still no working pod after {{time}}.',
     operator: 'No working pod until its operator replaces it.',
@@ -94,7 +130,7 @@ export const english = {
     'zonal-volume': {
       title: 'A volume that is bound to one zone',
       has: '**{{name}}** has a volume in a zone with no other node for it.',
-      text: "A pod can run only in its volume's zone. Keep a spare node in each zone, or use storage that spans zones.",
+      text: "A pod can run only in its volume's zone. A spare node in that zone lets it move in a drain. To survive the loss of the zone, replicate the data or use storage that spans zones.",
     },
     operator: {
       title: 'Pods that an operator manages',
@@ -130,10 +166,14 @@ export const english = {
     deployment: 'Run it as a Deployment',
     nodes: 'Add spare nodes like these',
     tested: 'Tested: at least {{least}} of {{before}} pods kept working in every failure.',
+    testedEach: 'Tested: in every failure, each workload kept at least {{least}} of its pods working.',
     partly: "Tested: this helps, but it's still down or degraded when {{kinds}}.",
     fits: 'Tested: the pods that were Pending in this failure got a node.',
     or: ' or ',
     caveat: 'Check first that the application can run more than once.',
+    deletesData: 'The change replaces the pods, which deletes their data. Move it to a persistent volume first.',
+    example: 'The diff is for {{name}}. The others are similar, and each has its own command.',
+    above: 'A tested fix is above.',
   },
   notes: {
     budget: 'The drain never finishes: PodDisruptionBudget {{budgets}} blocks the eviction of {{pods}}.',
@@ -165,6 +205,7 @@ export const english = {
     refused: "Workloads that couldn't be imported: {{names}}",
   },
   sections: {
+    fixes: 'Tested fixes',
     findings: 'Findings',
     failures: 'Failures',
     already: 'Not Ready before any failure',
@@ -181,6 +222,7 @@ export const english = {
     standIns:
       'Stand-ins run in place of your images. They pass their probes after {{seconds}} s, and one without a probe is Ready at once.',
     pods: "Only working pods are counted. The drill doesn't know which workloads depend on each other, or whether the remaining pods can handle the load.",
+    data: 'Data loss is detected only for known database images, from their volume mounts. Redis and similar stores count as caches unless their settings turn on persistence.',
     controlPlane:
       "The control plane stays up. No autoscaler, operator or cloud provider replaces or deletes nodes, and a failed node doesn't come back.",
     timings:

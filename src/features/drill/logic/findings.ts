@@ -81,8 +81,10 @@ function hasStrandedVolume(cluster: HeadlessCluster, { nodes }: Evidence, pod: P
   });
 }
 
+/** A pod that never leaves its failed node isn't waiting for another one. If its whole zone fails, it has both problems. */
 function volumeCauses(cluster: HeadlessCluster, evidence: Evidence): Found[] {
   return evidence.stuck
+    .filter(({ state }) => evidence.kind === 'zone' || (state !== 'terminating' && state !== 'not-evicted'))
     .filter(({ pods }) => pods.some((pod) => hasStrandedVolume(cluster, evidence, pod)))
     .map(({ workload }) => ({ cause: 'zonal-volume', object: workload }));
 }

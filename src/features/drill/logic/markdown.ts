@@ -1,13 +1,25 @@
 import type { SessionFile } from '../../../protocol/index.ts';
 import type { Say } from './english.ts';
-import { causeOf, foldFailures, harmedIn, isHarmless, type Problem, problemsByCause, problemsIn } from './problems.ts';
+import {
+  causeOf,
+  foldFailures,
+  harmedIn,
+  isHarmless,
+  type Loss,
+  lossesIn,
+  type Problem,
+  problemsByCause,
+  problemsIn,
+} from './problems.ts';
 import {
   assumptionsOf,
-  commandOf,
+  commandsOf,
   diffOf,
   effectOf,
   failureText,
   headlineOf,
+  helpedBy,
+  lossSummary,
   notesOf,
   objectText,
   pendingText,
@@ -16,6 +28,7 @@ import {
   testedText,
   untestedOf,
 } from './sentences.ts';
+import { foldAdvice } from './similar-advice.ts';
 import type { Advice, DrillResults, FailureOutcome } from './types.ts';
 
 const list = (items: readonly string[]): string[] =>
@@ -26,27 +39,34 @@ const section = (title: string, blocks: readonly string[]): string[] =>
 
 const fenced = (language: string, text: string): string[] => (text ? [`\`\`\`${language}\n${text}\n\`\`\``] : []);
 
-const adviceBlocks = (say: Say, advice: Advice): string[] => [
-  `${say(`advice.${advice.fix.kind}`)}. ${testedText(say, advice)}`,
-  `<details><summary>${say('sections.change')}</summary>`,
-  ...fenced('diff', diffOf(advice.fix).join('\n')),
-  ...fenced('sh', commandOf(advice.fix)),
-  '</details>',
-];
+function lossBlocks(say: Say, losses: readonly Loss[]): string[] {
+  const items = losses.map((one) => `**${objectText(one.loss.workload)}.** ${lossSummary(say, one)}`);
+  return items.length > 0 ? [...list(items), say('loss.text')] : [];
+}
+
+function adviceBlocks(say: Say, similar: readonly Advice[]): string[] {
+  const [{ fix }] = similar as [Advice];
+  const names = helpedBy(similar).map(objectText);
+  return [
+    `### ${say(`advice.${fix.kind}`)}`,
+    `**${someOf(say, names, 20)}.** ${testedText(say, similar)}`,
+    `<details><summary>${say('sections.change')}</summary>`,
+    ...(similar.length > 1 ? [say('advice.example', { name: names[0]! })] : []),
+    ...fenced('diff', diffOf(fix).join('\n')),
+    ...fenced('sh', commandsOf(similar)),
+    '</details>',
+  ];
+}
 
 function causeBlocks(say: Say, problems: readonly Problem[], all: readonly Advice[]): string[] {
   const cause = causeOf(problems[0]!);
-  const shown = new Set<Advice>();
-  const blocks = problems.flatMap((problem) => {
+  const items = problems.map((problem) => {
     const { advice, options } = remedyOf(say, problem, all);
     const when = say('when', { failure: failureText(say, problem.outcome), effect: effectOf(say, problem) });
-    const fresh = advice.filter((one) => !shown.has(one) && shown.add(one));
-    return [
-      `**${objectText(problem.workload)}.** ${when} ${options ?? ''}`.trim(),
-      ...fresh.flatMap((one) => adviceBlocks(say, one)),
-    ];
+    const parts = [`**${objectText(problem.workload)}.**`, when, advice.length > 0 && say('advice.above'), options];
+    return parts.filter(Boolean).join(' ');
   });
-  return [`### ${say(`cause.${cause}.title`)}`, say(`cause.${cause}.text`), ...blocks];
+  return [`### ${say(`cause.${cause}.title`)}`, say(`cause.${cause}.text`), ...list(items)];
 }
 
 function failureBlocks(say: Say, [outcome, ...same]: readonly FailureOutcome[]): string[] {
@@ -88,6 +108,11 @@ export function markdownOf(
     `# ${say('title')}: ${title}`,
     totals,
     ...lead,
+    ...section(say('loss.title'), lossBlocks(say, lossesIn(outcomes))),
+    ...section(
+      say('sections.fixes'),
+      foldAdvice(advice).flatMap((similar) => adviceBlocks(say, similar)),
+    ),
     ...section(
       say('sections.findings'),
       problemsByCause(outcomes).flatMap((problems) => causeBlocks(say, problems, advice)),

@@ -1,4 +1,12 @@
-import type { Failure, FailureOutcome, PendingPods, Range, ServiceOutcome, WorkloadOutcome } from './types.ts';
+import type {
+  DataLoss,
+  Failure,
+  FailureOutcome,
+  PendingPods,
+  Range,
+  ServiceOutcome,
+  WorkloadOutcome,
+} from './types.ts';
 import type { SessionFile } from '../../../protocol/index.ts';
 import { attempt, type Attempt, type Disruption, type Start, startTrial } from './attempt.ts';
 import { mergeFindings } from './findings.ts';
@@ -15,9 +23,10 @@ function rangeOf(numbers: readonly number[]): Range | undefined {
   return least < most ? [least, most] : undefined;
 }
 
-function harmOf({ workloads, blocked, pending }: Attempt): number[] {
+function harmOf({ workloads, dataLoss, blocked, pending }: Attempt): number[] {
   const histories = [...workloads.values()];
   return [
+    dataLoss.length,
     histories.filter(({ now }) => now === 0).length,
     histories.filter(({ least }) => least === 0).length,
     histories.filter(({ floor }) => floor).length,
@@ -85,6 +94,13 @@ function pendingOf(attempts: readonly Attempt[]): PendingPods[] {
   });
 }
 
+function dataLossOf(attempts: readonly Attempt[]): DataLoss[] {
+  const all = attempts.flatMap(({ dataLoss }) => dataLoss);
+  return [...groupBy(all, ({ workload }) => workload).values()].map(
+    (same) => worstFirst(same, ({ pods }) => [pods])[0]!,
+  );
+}
+
 /**
  * Runs a disruption from `start`. If pods compete for capacity, it also runs other eviction orders, each in a new replay
  * of the session.
@@ -111,10 +127,12 @@ export function outcomeOf(
   }
   const attempts = worstFirst([first, ...rest], harmOf);
   const blocked = attempts.find((one) => one.blocked)?.blocked;
+  const dataLoss = dataLossOf(attempts);
   return {
     workloads: Object.fromEntries([...first.workloads.keys()].map((id) => [id, workloadOutcome(attempts, id)])),
     services: Object.fromEntries([...first.services.keys()].map((name) => [name, serviceOutcome(attempts, name)])),
     pending: pendingOf(attempts),
+    ...(dataLoss.length > 0 && { dataLoss }),
     ...(blocked && { blocked }),
     findings: mergeFindings(attempts.flatMap(({ findings }) => findings)),
     runs: attempts.map(({ commands }) => commands),

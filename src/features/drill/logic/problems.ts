@@ -1,5 +1,5 @@
-import { groupBy, worstFirst } from './collections.ts';
-import type { Cause, FailureOutcome, Finding, Verdict, WorkloadOutcome } from './types.ts';
+import { distinct, groupBy, worstFirst } from './collections.ts';
+import type { Cause, DataLoss, FailureOutcome, Finding, Verdict, WorkloadOutcome } from './types.ts';
 
 /** The severity of an outage that ends. */
 export const OUTAGE = 3;
@@ -17,11 +17,14 @@ export const harmedIn = ({ workloads }: FailureOutcome, verdict?: Verdict): stri
     (id) => [severityOf(workloads[id])],
   );
 
+export const lossIn = ({ dataLoss }: FailureOutcome, id: string): DataLoss | undefined =>
+  dataLoss?.find(({ workload }) => workload === id);
+
 export function worstFailures(outcomes: readonly FailureOutcome[]): FailureOutcome[] {
-  return worstFirst(outcomes, ({ workloads, blocked, pending }) => {
+  return worstFirst(outcomes, ({ workloads, dataLoss = [], blocked, pending }) => {
     const severities = Object.values(workloads).map(severityOf);
     const counts = [4, 3, 2, 1].map((severity) => severities.filter((one) => one === severity).length);
-    return [...counts, Number(blocked !== undefined), pending.length];
+    return [dataLoss.length, ...counts, Number(blocked !== undefined), pending.length];
   });
 }
 
@@ -31,19 +34,20 @@ export const deadEndpointsIn = ({ services }: FailureOutcome): string[] =>
 /** Whether a failure harms no workload and leaves nothing behind. */
 export const isHarmless = (outcome: FailureOutcome): boolean =>
   harmedIn(outcome).length + outcome.pending.length + deadEndpointsIn(outcome).length === 0 &&
+  !outcome.dataLoss &&
   !outcome.blocked &&
   !outcome.capped;
 
 /** What a reader would compare. Durations count by the minute, and the names of pods and nodes don't count. */
 function signatureOf(outcome: FailureOutcome): string {
   if (isHarmless(outcome)) return '';
-  const { workloads, pending, blocked, capped } = outcome;
+  const { workloads, pending, blocked, capped, dataLoss, secondNode } = outcome;
   const harms = harmedIn(outcome).map((id) => {
     const { least, after, afterRange, harm } = workloads[id]!;
     return [id, least, after, afterRange, harm!.verdict, harm!.isLasting || Math.round(harm!.seconds / 60)];
   });
   const stuck = pending.map(({ workload, count, state, reason }) => [workload, count, state, reason]);
-  return JSON.stringify([harms, stuck, blocked?.budgets, deadEndpointsIn(outcome), capped]);
+  return JSON.stringify([harms, stuck, blocked?.budgets, deadEndpointsIn(outcome), capped, dataLoss, secondNode]);
 }
 
 /** Groups the failures that end the same way, worst first. The harmless ones are one group. */
@@ -83,6 +87,23 @@ export function problemsByCause(outcomes: readonly FailureOutcome[]): Problem[][
   ]);
   const worst = [...groupBy(all, (one) => `${causeOf(one)} ${one.workload}`).values()].map(([first]) => first!);
   return [...groupBy(worst, causeOf).values()];
+}
+
+/** A workload that loses data, with the failure in which it loses the most, and each kind in which it loses any. */
+export interface Loss {
+  readonly loss: DataLoss;
+  readonly outcome: FailureOutcome;
+  readonly kinds: readonly FailureOutcome['kind'][];
+}
+
+/** A drain stands for the other failures where it can, because every node upgrade has one. */
+export function lossesIn(outcomes: readonly FailureOutcome[]): Loss[] {
+  const all = outcomes.flatMap((outcome) => (outcome.dataLoss ?? []).map((loss) => ({ loss, outcome })));
+  const losses = [...groupBy(all, ({ loss }) => loss.workload).values()].map((same) => {
+    const worst = worstFirst(same, ({ loss, outcome }) => [loss.pods, Number(outcome.kind === 'drain')])[0]!;
+    return { ...worst, kinds: distinct(same.map(({ outcome }) => outcome.kind)) };
+  });
+  return worstFirst(losses, ({ loss }) => [loss.pods / loss.before]);
 }
 
 /** The workloads that some failure gives this verdict. One with an outage doesn't also count as degraded. */

@@ -3,9 +3,10 @@ import { IMPLIED_VERSION, type SessionFile } from '../../../protocol/index.ts';
 import { DEFAULT_STARTUP_SECONDS } from '../../../protocol/stand-in.ts';
 import { distinct, groupBy } from './collections.ts';
 import type { Say } from './english.ts';
-import { deadEndpointsIn, type Problem, workloadsWith } from './problems.ts';
+import { deadEndpointsIn, type Loss, lossesIn, lossIn, type Problem, workloadsWith } from './problems.ts';
 import {
   type Advice,
+  type DataLoss,
   DRILL_LIMITS,
   type DrillPlan,
   type DrillResults,
@@ -14,6 +15,7 @@ import {
   type Finding,
   type Fix,
   type PendingPods,
+  type SecondNode,
 } from './types.ts';
 
 const CAP_MINUTES = DRILL_LIMITS.capSeconds / 60;
@@ -51,22 +53,51 @@ export function headlineOf(
 ): { title: string; totals: string } {
   const total = Object.keys(plan.workloads).length;
   const [out, degraded] = [workloadsWith(outcomes, 'outage').length, workloadsWith(outcomes, 'degraded').length];
+  const lost = lossesIn(outcomes).length;
   const counts = {
     tried: outcomes.length,
+    outage: lost > 0 ? out : 0,
     degraded: out > 0 ? degraded : 0,
+    onlyDegraded: lost > 0 && out === 0 ? degraded : 0,
     blocked: outcomes.filter(({ blocked }) => blocked).length,
     untested: plan.notTested.length,
   };
   const totals = Object.entries(counts)
     .flatMap(([key, count]) => (count > 0 ? say(`totals.${key as keyof typeof counts}`, { count }) : []))
     .join(' ');
+  if (lost > 0) return { title: say('headline.dataLoss', { count: lost }), totals };
   if (out > 0) return { title: say(total === 1 ? 'headline.only' : 'headline.outage', { count: out, total }), totals };
   if (degraded > 0) return { title: say('headline.degraded', { count: degraded }), totals };
   return { title: say(total === 0 ? 'headline.untested' : 'headline.none'), totals };
 }
 
-/** What the failure does to the workload. */
-export function effectOf(say: Say, { workload, outcome, finding }: Problem): string {
+/** Where the data was, and how many pods lost theirs. */
+export function lossText(say: Say, { image, storage, volume = '', path, pods, before }: DataLoss): string {
+  const place = say(`loss.${storage}`, { image, volume, path });
+  return pods < before ? `${place} ${say('loss.some', { pods, before })}` : place;
+}
+
+/** When a workload loses data, and why. */
+export const lossSummary = (say: Say, { loss, kinds }: Loss): string =>
+  `${say('loss.when', { kinds: kindsText(say, kinds) })} ${lossText(say, loss)}`;
+
+const isArtifact = ({ isAssumed, result }: SecondNode): boolean => isAssumed && result === 'replaced';
+
+/** What the failure does to the workload: to its data first, and then to its pods. */
+export function effectOf(say: Say, problem: Problem): string {
+  const { workload, outcome } = problem;
+  const loss = lossIn(outcome, workload);
+  const artifact = outcome.secondNode?.find((one) => one.workload === workload && isArtifact(one));
+  return [
+    loss && say(loss.pods < loss.before ? 'effect.someDataLost' : 'effect.dataLost'),
+    podEffectOf(say, problem),
+    artifact && say('effect.assumed', { zone: artifact.zone }),
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+function podEffectOf(say: Say, { workload, outcome, finding }: Problem): string {
   const counts = outcome.workloads[workload];
   if (!counts) return say('effect.pending');
   const { before, least, after, afterRange, harm } = counts;
@@ -82,11 +113,16 @@ export function effectOf(say: Say, { workload, outcome, finding }: Problem): str
   return outcome.capped ? say('effect.capped', { time }) : say(`effect.${lastingReason(outcome, workload)}`);
 }
 
-/** Why an outage doesn't end, which its main cause doesn't say. */
-function lastingReason({ findings, pending }: FailureOutcome, id: string): 'stranded' | 'held' | 'down' {
-  if (findings.some(({ cause, workload }) => cause === 'zonal-volume' && workload === id)) return 'stranded';
-  const isHeld = pending.some(({ workload, state }) => workload === id && state === 'terminating');
-  return isHeld ? 'held' : 'down';
+/** Why an outage doesn't end, which its main cause doesn't say. A missing node is blamed only if nothing else is. */
+function lastingReason({ kind, findings, pending, secondNode }: FailureOutcome, id: string) {
+  const stuck = pending.find(({ workload }) => workload === id);
+  const isZonal = findings.some(({ cause, workload }) => cause === 'zonal-volume' && workload === id);
+  const retried = secondNode?.find(({ workload }) => workload === id)?.result;
+  if (stuck?.state === 'terminating') return isZonal && kind === 'zone' ? 'heldInZone' : 'held';
+  if (stuck?.state === 'not-evicted') return 'notEvicted';
+  if (isZonal && kind === 'zone') return 'zoneLost';
+  if (retried === 'attached' || stuck?.message.includes('Multi-Attach')) return 'attached';
+  return isZonal && retried !== 'pending' ? 'stranded' : 'down';
 }
 
 /** The tried changes for a problem's workload, and what else can be done if they don't solve it. */
@@ -106,13 +142,33 @@ export function remedyOf(
   return { advice, options: obstacle && say(`obstacle.${obstacle.kind}`, { detail: obstacle.detail }) };
 }
 
-/** How the drill ended with the change. */
-export function testedText(say: Say, { fix, before, least, remaining }: Advice): string {
+/** How the drill ended with the change, or with each of a group of similar ones. */
+export function testedText(say: Say, similar: readonly Advice[]): string {
+  const [{ fix, before, least, remaining, deletesData }] = similar as [Advice];
   if (fix.kind === 'nodes') return say('advice.fits');
   const kinds = kindsText(say, remaining);
-  const result = kinds ? say('advice.partly', { kinds }) : say('advice.tested', { least, before });
-  return fix.kind === 'replicas' || fix.kind === 'deployment' ? `${result} ${say('advice.caveat')}` : result;
+  const tested = similar.every((one) => one.before === before && one.least === least)
+    ? say('advice.tested', { least, before })
+    : say('advice.testedEach', { least: Math.min(...similar.map((one) => one.least)) });
+  return [
+    kinds ? say('advice.partly', { kinds }) : tested,
+    (fix.kind === 'replicas' || fix.kind === 'deployment') && say('advice.caveat'),
+    deletesData && say('advice.deletesData'),
+  ]
+    .filter(Boolean)
+    .join(' ');
 }
+
+/** The workloads that a group of similar changes helps. */
+export const helpedBy = (similar: readonly Advice[]): string[] =>
+  distinct(similar.flatMap(({ workloads }) => workloads));
+
+/** The commands of a group of similar changes, one after the other. */
+export const commandsOf = (similar: readonly Advice[]): string =>
+  similar
+    .map(({ fix }) => commandOf(fix))
+    .filter(Boolean)
+    .join('\n');
 
 /** The shell commands that make a change in a real cluster. Empty for new nodes, which kubectl can't add. */
 export const commandOf = ({ commands }: Fix): string =>
@@ -173,17 +229,28 @@ function blockedText(say: Say, { pods, budgets, error }: NonNullable<FailureOutc
   return say(budgets.length > 0 ? 'notes.budget' : 'notes.blocked', values);
 }
 
-/** What a failure leaves behind: a blocked drain, pods that don't run and endpoints that are dead. */
+function secondNodeText(say: Say, tried: SecondNode, nameOf: Namer): string | false {
+  const { workload, zone, result } = tried;
+  const key = isArtifact(tried) ? 'assumed' : result;
+  return key !== 'pending' && say(`secondNode.${key}`, { name: nameOf(workload), zone });
+}
+
+/** What a failure leaves behind: lost data, a blocked drain, pods that don't run and endpoints that are dead. */
 export function notesOf(say: Say, outcome: FailureOutcome, nameOf: Namer): string[] {
-  const { blocked, pending, capped, findings } = outcome;
+  const { blocked, pending, capped, findings, dataLoss = [], secondNode = [] } = outcome;
   const paused = pending.filter(({ reason }) => reason === 'evictions-paused');
   const terminating = pending.filter(({ state }) => state === 'terminating');
   const others = pending.filter((pods) => !paused.includes(pods) && !terminating.includes(pods));
   const dead = deadEndpointsIn(outcome);
-  const isHeld = terminating.length > 0 || pending.some(({ message }) => message.includes('Multi-Attach'));
+  const isHeld =
+    terminating.length > 0 ||
+    pending.some(({ message }) => message.includes('Multi-Attach')) ||
+    secondNode.some(({ result }) => result === 'attached');
   return [
+    ...dataLoss.map((loss) => `${say('loss.has', { name: nameOf(loss.workload) })} ${lossText(say, loss)}`),
     blocked && blockedText(say, blocked),
     ...others.map((pods) => pendingText(say, pods, nameOf, findings)),
+    ...secondNode.map((tried) => secondNodeText(say, tried, nameOf)),
     terminating.length > 0 &&
       say('notes.terminating', {
         name: someOf(
@@ -220,6 +287,7 @@ export function assumptionsOf(say: Say, { commands, topology }: SessionFile): st
     say('assume.terms'),
     ...(seconds.length > 0 ? [say('assume.standIns', { seconds: range })] : []),
     say('assume.pods'),
+    say('assume.data'),
     say('assume.controlPlane'),
     say(Object.keys(topology.timings ?? {}).length > 0 ? 'assume.ownTimings' : 'assume.timings', {
       version: topology.kubernetesVersion ?? IMPLIED_VERSION,

@@ -11,18 +11,21 @@ const DATABASES =
   eclipse-mosquitto elasticsearch opensearch solr meilisearch typesense qdrant weaviate milvus clickhouse
   clickhouse-server influxdb questdb prometheus minio`.split(/\s+/);
 
-/** Also matches names such as `postgresql-15`, `mssql/server` and `catalog-db`, but not `redis-exporter`. */
-function isDatabase(image: string): boolean {
+/** For `kubernetes-zookeeper-3:1.0`: that name without its tag, `kubernetes-zookeeper` and `zookeeper`. */
+export function productNamesOf(image: string): [name: string, product: string, suffix: string] {
   const [name = '', folder] = image
     .replace(/@.*/, '')
     .replace(/:[^/]*$/, '')
     .split('/')
     .reverse();
   const product = name === 'server' ? (folder ?? name) : name.replace(/-?\d[\d.]*(-.*)?$|-(alpine|photon)$/, '');
-  return (
-    [name, product, product.split('-').at(-1)!].some((one) => DATABASES.includes(one)) ||
-    /(^|-)(db|database)$/.test(name)
-  );
+  return [name, product, product.split('-').at(-1)!];
+}
+
+/** Also matches names such as `postgresql-15`, `mssql/server` and `catalog-db`, but not `redis-exporter`. */
+export function isDatabase(image: string): boolean {
+  const names = productNamesOf(image);
+  return names.some((one) => DATABASES.includes(one)) || /(^|-)(db|database)$/.test(names[0]);
 }
 
 /** The image of the pod's first container that is a known database, cache or message broker. */

@@ -86,6 +86,32 @@ export interface PendingPods {
   readonly message: string;
 }
 
+/** A known database whose pods the failure deleted or replaced, and whose data wasn't on a persistent volume. */
+export interface DataLoss {
+  /** `namespace/Kind/name`. */
+  readonly workload: string;
+  readonly image: string;
+  /** `container`: the container's own file system. `hostPath`: the data stays on a node that the pod has left. */
+  readonly storage: 'emptyDir' | 'ephemeral' | 'hostPath' | 'container';
+  /** The volume's name. Unset for `container`. */
+  readonly volume?: string;
+  readonly path: string;
+  /** How many of the `before` working pods lost their data. */
+  readonly pods: number;
+  readonly before: number;
+}
+
+/** How a workload's Pending pods fared when the failure ran again, with a second node in the failed node's zone. */
+export interface SecondNode {
+  /** `namespace/Kind/name`. */
+  readonly workload: string;
+  readonly zone: string;
+  /** Whether the import made up the cluster's nodes. */
+  readonly isAssumed: boolean;
+  /** `attached`: they got the node, but their volume stayed attached to the failed one. */
+  readonly result: 'replaced' | 'attached' | 'pending';
+}
+
 /**
  * `operator`: the pod belongs to an operator, which doesn't run in the simulation. `uneven`: too many of the replicas,
  * but not all, were on the failed nodes. `two-members`: a StatefulSet of two has no majority without either of them.
@@ -141,6 +167,8 @@ export interface Advice {
   readonly least: number;
   /** The kinds of failure that still harm it. */
   readonly remaining: readonly Failure['kind'][];
+  /** Set if the change replaces pods that lose their data when they're replaced. */
+  readonly deletesData?: true;
 }
 
 export interface FailureOutcome extends Failure {
@@ -149,6 +177,10 @@ export interface FailureOutcome extends Failure {
   /** By `namespace/name`. */
   readonly services: Readonly<Record<string, ServiceOutcome>>;
   readonly pending: readonly PendingPods[];
+  /** Unset if no data was lost. */
+  readonly dataLoss?: readonly DataLoss[] | undefined;
+  /** Set if pods stay Pending that may only lack a second node in their zone. */
+  readonly secondNode?: readonly SecondNode[] | undefined;
   /**
    * For a drain that doesn't finish: the pods that stay, and the PodDisruptionBudgets that keep them. `error` is kubectl's
    * reason if it gave up. Without budgets or an error, pods were still terminating at the cap.
@@ -200,10 +232,11 @@ export interface DrillResults {
 /**
  * The input of the `drill` job: one step of a drill, on the session as it is at its playhead. `fix` runs commands and
  * answers with the session once the cluster has settled, and with the error messages of the commands that failed.
+ * `isTrial` marks a failure that only tests a change, and so doesn't run again with a second node.
  */
 export type DrillRequest = { readonly session: SessionFile } & (
   | { readonly step: 'plan' }
-  | { readonly step: 'failure'; readonly failure: Failure }
+  | { readonly step: 'failure'; readonly failure: Failure; readonly isTrial?: true }
   | { readonly step: 'fix'; readonly commands: readonly SimulationCommand[] }
 );
 

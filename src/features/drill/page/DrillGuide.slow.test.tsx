@@ -142,6 +142,25 @@ test('a change is shown once it has been tried, and applying it outdates the rep
   expect(screen.getByText(/out of date/)).toBeVisible();
 });
 
+test('lost data comes first, and then the tested fixes', async () => {
+  const { reply, fail, plan } = await setUp();
+  const dataLoss = [
+    { workload: SHOP, image: 'mysql:8', storage: 'container', path: '/db', pods: 3, before: 3 },
+  ] as const;
+  await plan(planOf(1));
+  await fail(0, 3, { findings: [finding], dataLoss });
+  await reply(({ session }) => ({ step: 'fix', session }));
+  await plan(planOf(1));
+  await fail(2, 3);
+  expect(screen.getAllByRole('heading').map(({ textContent }) => textContent)).toEqual([
+    '1 workload loses data',
+    'Data loss',
+    'Spread it across nodes',
+    'All replicas on one node',
+  ]);
+  expect(screen.getByRole('button', { name: /^shop It loses data when a node fails\. mysql:8 has no/ })).toBeVisible();
+});
+
 test('the report comes back from storage, and closes when another cluster opens', async () => {
   const { store, until, workers, fail, plan } = await setUp();
   await plan(planOf(1));

@@ -100,7 +100,7 @@ function reportContent(t: T, report: Report, isOutdated: boolean): Content {
     isOutdated && { kind: 'feedback', tone: 'warn', text: t('outdated') },
     { kind: 'figure', content: <RunStatus report={report} /> },
     results &&
-      results.outcomes.length > 0 && { kind: 'figure', content: <Overview session={session} results={results} /> },
+      results.outcomes.length > 0 && { kind: 'figure', content: <Overview {...{ session, results, isOutdated }} /> },
     !isRunning && { kind: 'actions', actions: compact<Action>(save, !isOutdated && again) },
   );
   const next = isOutdated ? again : worst && { label: t('worst'), run: () => void openFailure(worst) };

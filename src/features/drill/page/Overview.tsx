@@ -1,20 +1,32 @@
 import { type ReactNode, useState } from 'react';
-import { causeOf, foldFailures, harmedIn, isHarmless, type Problem, problemsByCause } from '../logic/problems.ts';
+import {
+  causeOf,
+  foldFailures,
+  harmedIn,
+  isHarmless,
+  lossesIn,
+  type Problem,
+  problemsByCause,
+} from '../logic/problems.ts';
 import {
   assumptionsOf,
   effectOf,
   failureText,
+  helpedBy,
+  lossSummary,
   type Namer,
   pendingText,
   remedyOf,
   someOf,
   untestedOf,
 } from '../logic/sentences.ts';
+import { foldAdvice } from '../logic/similar-advice.ts';
 import type { DrillResults, FailureOutcome, Verdict } from '../logic/types.ts';
 import type { SessionFile } from '../../../protocol/index.ts';
 import { Text } from '../../../app/guide/document/Text.tsx';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { Glyph, Icon, type Tone } from '../../../app/ui/index.ts';
+import { AdviceCard } from './AdviceCard.tsx';
 import { namerOf, readablePods, say } from './labels.ts';
 import { openFailure } from './page-drill.ts';
 
@@ -23,8 +35,14 @@ const FIRST_ROWS = 4;
 
 const toneOf = (verdict: Verdict | undefined): Tone => (verdict === 'outage' ? 'bad' : 'wait');
 
-/** The findings by cause and the distinct failures, both worst first. Each row plays on the stage. */
-export function Overview({ session, results }: { readonly session: SessionFile; readonly results: DrillResults }) {
+interface OverviewProps {
+  readonly session: SessionFile;
+  readonly results: DrillResults;
+  readonly isOutdated: boolean;
+}
+
+/** Lost data, the tested fixes, the findings by cause and the distinct failures. Each row plays on the stage. */
+export function Overview({ session, results, isOutdated }: OverviewProps) {
   const { t } = useTexts('drill');
   const { plan, outcomes } = results;
   const nameOf = namerOf(plan);
@@ -35,6 +53,15 @@ export function Overview({ session, results }: { readonly session: SessionFile; 
   const already = plan.notReady.map((pods) => pendingText(say, readablePods(t, pods), nameOf));
   return (
     <>
+      <Losses outcomes={outcomes} nameOf={nameOf} />
+      {foldAdvice(results.advice).map((similar) => (
+        <AdviceCard
+          key={similar[0]!.fix.after}
+          similar={similar}
+          names={helpedBy(similar).map(nameOf)}
+          canApply={!isOutdated}
+        />
+      ))}
       {causes.map((problems) => (
         <Section key={causeOf(problems[0]!)} title={say(`cause.${causeOf(problems[0]!)}.title`)}>
           <Rows>
@@ -84,6 +111,26 @@ export function Overview({ session, results }: { readonly session: SessionFile; 
   );
 }
 
+function Losses({ outcomes, nameOf }: { readonly outcomes: readonly FailureOutcome[]; readonly nameOf: Namer }) {
+  const losses = lossesIn(outcomes);
+  if (losses.length === 0) return null;
+  return (
+    <Section title={say('loss.title')}>
+      <Rows>
+        {losses.map((one) => {
+          const { workload } = one.loss;
+          return (
+            <Row key={workload} tone="bad" title={nameOf(workload)} onClick={() => openFailure(one.outcome, workload)}>
+              <span>{lossSummary(say, one).replaceAll('`', '')}</span>
+            </Row>
+          );
+        })}
+      </Rows>
+      <p className="drill__small">{say('loss.text')}</p>
+    </Section>
+  );
+}
+
 interface ProblemRowProps {
   readonly problem: Problem;
   readonly results: DrillResults;
@@ -109,6 +156,14 @@ function FailureRow({ group, nameOf }: { readonly group: readonly FailureOutcome
   const [outcome, ...same] = group as [FailureOutcome, ...FailureOutcome[]];
   const verdicts = (['outage', 'degraded'] as const).filter((verdict) => harmedIn(outcome, verdict).length > 0);
   const parts = [
+    outcome.dataLoss &&
+      t('row.dataLoss', {
+        names: someOf(
+          say,
+          outcome.dataLoss.map(({ workload }) => nameOf(workload)),
+          3,
+        ),
+      }),
     ...verdicts.map((verdict) =>
       t(`row.${verdict}`, { names: someOf(say, harmedIn(outcome, verdict).map(nameOf), 3) }),
     ),
@@ -124,7 +179,11 @@ function FailureRow({ group, nameOf }: { readonly group: readonly FailureOutcome
       }),
   ];
   return (
-    <Row tone={toneOf(verdicts[0])} title={failureText(say, outcome)} onClick={() => openFailure(outcome)}>
+    <Row
+      tone={outcome.dataLoss ? 'bad' : toneOf(verdicts[0])}
+      title={failureText(say, outcome)}
+      onClick={() => openFailure(outcome)}
+    >
       <span>{parts.filter(Boolean).join(' ')}</span>
     </Row>
   );

@@ -23,6 +23,7 @@ export interface ShownFailure {
 
 function titleOf(t: Translate<'drill'>, outcome: FailureOutcome): string {
   const [out, degraded] = [harmedIn(outcome, 'outage').length, harmedIn(outcome, 'degraded').length];
+  if (outcome.dataLoss) return say('headline.dataLoss', { count: outcome.dataLoss.length });
   if (out > 0) return t('shown.outage', { count: out });
   if (degraded > 0) return t('shown.degraded', { count: degraded });
   return t(outcome.blocked ? 'shown.blocked' : 'shown.none');
@@ -38,7 +39,7 @@ function problemBlocks({ results, isOutdated }: ShownFailure, problems: readonly
     const { advice, options } = remedyOf(say, problem, results.advice);
     const note = options ?? (advice.length === 0 && say(`cause.${cause}.text`));
     const cards = advice.filter(isNew).map((one): Block => {
-      return { kind: 'figure', content: <AdviceCard key={one.fix.after} advice={one} canApply={!isOutdated} /> };
+      return { kind: 'figure', content: <AdviceCard key={one.fix.after} similar={[one]} canApply={!isOutdated} /> };
     });
     return compact<Block>(
       {

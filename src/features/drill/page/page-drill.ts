@@ -190,7 +190,7 @@ export async function openFailure(outcome: FailureOutcome, workload?: string): P
 }
 
 /** Makes a change in the user's cluster, which outdates the report. */
-export async function applyFix({ commands }: Fix): Promise<void> {
+export async function applyFix(commands: Fix['commands']): Promise<void> {
   if (!(await showOverview())) return;
   await whenLoaded(store());
   if (!store().session.isServed) store().clock({ type: 'play' });

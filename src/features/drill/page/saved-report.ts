@@ -4,7 +4,7 @@ import { keep, kept } from '../../../app/state/index.ts';
 import type { Report } from './drill.ts';
 
 /** Change this along with the types of a report, so that an open tab ignores one from before an update. */
-const FORMAT = 1;
+const FORMAT = 2;
 
 interface Saved {
   readonly format: number;

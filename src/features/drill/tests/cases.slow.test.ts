@@ -138,6 +138,23 @@ test("a node without a zone label is named as the cause, and isn't counted as a 
   expect(text).not.toContain('kubectl patch');
 });
 
+test('data loss leads the report, but fails no gate, and an ignored database is left out', async () => {
+  const items = [workload('postgres', 2), workload('mongo', 1)];
+  const { status, text } = await drill(items, '--ignore mongo --fail-on degraded --markdown');
+  expect(status).toBe(0);
+  expect(text).toMatch(/^# Failure drill: 1 workload loses data .*## Data loss - \*\*Deployment default\/postgres/);
+  expect(text).toContain('This affects 1 of 2 pods.');
+  expect(text).not.toContain('default/mongo');
+});
+
+test("a budget isn't relaxed if the drain would then delete data, and a patch that replaces such pods says so", async () => {
+  const budget = object('policy/v1', 'PodDisruptionBudget', 'mysql', { selector: selecting('mysql'), minAvailable: 1 });
+  const pinned = workload('mongo', 2, { nodeSelector: { [HOSTNAME]: 'node-1' } });
+  const { text } = await drill([workload('mysql', 1), budget, pinned], '--nodes 2 --zones 1');
+  expect(text).not.toContain('kubectl patch poddisruptionbudget');
+  expect(text).toMatch(/The change replaces the pods, which deletes their data.*kubectl patch deployment mongo/);
+});
+
 test('a lost majority is degraded, and an ignored workload neither shows nor fails', async () => {
   const items = [workload('vote', 3, {}, 'StatefulSet'), workload('tool', 1)];
   const { status, text } = await drill(

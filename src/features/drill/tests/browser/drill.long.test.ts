@@ -14,7 +14,7 @@ spec:
     metadata: {labels: {app: ${name}}}
     spec: {containers: [{name: main, image: "registry.example/${name}:1"}]}
 `;
-const manifests = ['checkout', 'mailer', 'postgres', 'search', 'web'].map(deployment).join('---\n');
+const manifests = ['checkout', 'mailer', 'redis', 'search', 'web'].map(deployment).join('---\n');
 
 let kubeglass: Kubeglass;
 beforeAll(async () => {

@@ -20,6 +20,7 @@ export const drill = {
   apply: 'Apply to the simulation',
   lesson: 'Lesson: {{title}}',
   row: {
+    dataLoss: 'Data loss: {{names}}.',
     outage: 'Outage: {{names}}.',
     degraded: 'Degraded: {{names}}.',
     blocked: "The drain doesn't finish.",

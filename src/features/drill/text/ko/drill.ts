@@ -22,6 +22,7 @@ export const drill: Translation<typeof english> = {
   apply: '시뮬레이션에 적용',
   lesson: '레슨: {{title}}',
   row: {
+    dataLoss: '데이터 손실: {{names}}.',
     outage: '중단: {{names}}.',
     degraded: '가용성 저하: {{names}}.',
     blocked: '드레인이 끝나지 않습니다.',

@@ -4,6 +4,8 @@ import type { drillReport as english } from '../en/drill.ts';
 export const drillReport: Translation<typeof english> = {
   title: '장애 훈련',
   headline: {
+    dataLoss_one: '워크로드 {{count}}개의 데이터가 손실됩니다',
+    dataLoss_other: '워크로드 {{count}}개의 데이터가 손실됩니다',
     outage_one: '워크로드 {{total}}개 중 {{count}}개가 중단됩니다',
     outage_other: '워크로드 {{total}}개 중 {{count}}개가 중단됩니다',
     only: '워크로드가 중단되는 장애가 있습니다',
@@ -15,6 +17,10 @@ export const drillReport: Translation<typeof english> = {
   totals: {
     tried_one: '장애 {{count}}건을 실행했습니다.',
     tried_other: '장애 {{count}}건을 실행했습니다.',
+    outage_one: '워크로드 {{count}}개가 중단됩니다.',
+    outage_other: '워크로드 {{count}}개가 중단됩니다.',
+    onlyDegraded_one: '워크로드 {{count}}개의 가용성이 저하됩니다.',
+    onlyDegraded_other: '워크로드 {{count}}개의 가용성이 저하됩니다.',
     degraded_one: '그 밖에 워크로드 {{count}}개의 가용성이 저하됩니다.',
     degraded_other: '그 밖에 워크로드 {{count}}개의 가용성이 저하됩니다.',
     blocked_one: '드레인 {{count}}건은 끝나지 않습니다.',
@@ -29,11 +35,39 @@ export const drillReport: Translation<typeof english> = {
   seconds_other: '{{count}}초',
   minutes: '{{minutes}}분',
   when: '{{failure}}: {{effect}}',
+  loss: {
+    title: '데이터 손실',
+    text: '새 파드는 이전 파드의 파일 없이 시작합니다. 데이터 디렉터리에 PVC를 마운트하세요. 이 변경도 파드를 교체하므로 먼저 데이터를 백업하세요.',
+    has: '**{{name}}**의 데이터가 손실됩니다.',
+    when: '{{kinds}} 시 데이터가 손실됩니다.',
+    emptyDir: '`{{image}}`의 데이터는 emptyDir 볼륨 `{{volume}}`(`{{path}}`)에 있어 파드와 함께 삭제됩니다.',
+    ephemeral: '`{{image}}`의 데이터는 임시(ephemeral) 볼륨 `{{volume}}`(`{{path}}`)에 있어 파드와 함께 삭제됩니다.',
+    hostPath:
+      '`{{image}}`의 데이터는 hostPath 볼륨 `{{volume}}`(`{{path}}`)에 있어 이전 노드에 남고 새 파드로 옮겨지지 않습니다.',
+    container:
+      '`{{path}}`에 볼륨이 없으므로 `{{image}}`의 데이터는 컨테이너 자체의 파일 시스템에 저장되고 파드와 함께 삭제됩니다.',
+    some: '파드 {{before}}개 중 {{pods}}개가 해당합니다. 나머지 파드에 복제본이 있어야만 데이터가 보존됩니다.',
+  },
+  secondNode: {
+    assumed:
+      '**{{name}}** 파드가 Pending 상태로 남는 것은 가정한 클러스터의 {{zone}}에 노드가 하나뿐이기 때문입니다. 그 영역에 노드를 하나 더 두자 파드가 교체되었습니다. 영역별 노드 수를 실제와 같게 설정해 다시 실행하세요.',
+    replaced: '{{zone}}에 노드를 하나 더 두자 **{{name}}** 파드가 교체되었습니다.',
+    attached:
+      '{{zone}}에 노드를 하나 더 두어도 볼륨이 장애 노드에 연결된 채로 남아 **{{name}}** 파드가 시작되지 못했습니다.',
+  },
   effect: {
+    dataLost: '데이터가 손실됩니다.',
+    someDataLost: '일부 파드의 데이터가 손실됩니다.',
+    assumed: '파드가 Pending 상태로 남는 것은 가정한 클러스터의 {{zone}}에 노드가 하나뿐이기 때문입니다.',
     outage: '{{time}} 동안 동작하는 파드가 없습니다.',
     down: '동작하는 파드가 없고 복구되지 않습니다.',
     stranded: '동작하는 파드가 없고, 볼륨이 있는 영역에 파드를 실행할 다른 노드가 없어 복구되지 않습니다.',
     held: '동작하는 파드가 없고, 스테이트풀셋은 연결이 끊긴 노드의 파드를 교체하지 않으므로 복구되지 않습니다.',
+    heldInZone:
+      '동작하는 파드가 없고, 스테이트풀셋은 연결이 끊긴 노드의 파드를 교체하지 않으므로 복구되지 않습니다. 볼륨도 장애가 난 영역에 있습니다.',
+    notEvicted: '동작하는 파드가 없고, 장애 노드의 파드가 축출되지 않아 복구되지 않습니다.',
+    zoneLost: '동작하는 파드가 없고, 볼륨이 장애가 난 영역에 있어 복구되지 않습니다.',
+    attached: '동작하는 파드가 없고, 볼륨이 장애 노드에 연결된 채로 남아 복구되지 않습니다.',
     mayBeDown: '동작하는 파드가 없고, 파드 배치 순서에 따라 복구되지 않을 수 있습니다.',
     capped: '{{time}}이 지나도 동작하는 파드가 없습니다.',
     operator: '오퍼레이터가 교체할 때까지 동작하는 파드가 없습니다.',
@@ -89,7 +123,7 @@ export const drillReport: Translation<typeof english> = {
     'zonal-volume': {
       title: '한 영역에 묶인 볼륨',
       has: '**{{name}}**의 볼륨이 있는 영역에 알맞은 노드가 더 없습니다.',
-      text: '파드는 볼륨이 있는 영역에서만 실행할 수 있습니다. 영역마다 여유 노드를 두거나 여러 영역에 걸친 스토리지를 사용하세요.',
+      text: '파드는 볼륨이 있는 영역에서만 실행할 수 있습니다. 그 영역에 여유 노드가 있으면 드레인할 때 파드를 옮길 수 있습니다. 영역 장애를 견디려면 데이터를 복제하거나 여러 영역에 걸친 스토리지를 사용하세요.',
     },
     operator: {
       title: '오퍼레이터가 관리하는 파드',
@@ -125,10 +159,14 @@ export const drillReport: Translation<typeof english> = {
     deployment: '디플로이먼트로 실행하기',
     nodes: '여유 노드 추가하기',
     tested: '시험 결과: 모든 장애에서 파드 {{before}}개 중 {{least}}개 이상이 계속 동작했습니다.',
+    testedEach: '시험 결과: 모든 장애에서 워크로드마다 파드가 {{least}}개 이상 계속 동작했습니다.',
     partly: '시험 결과: 도움이 되지만 {{kinds}} 시에는 여전히 중단되거나 가용성이 저하됩니다.',
     fits: '시험 결과: 이 장애에서 Pending이던 파드가 노드에 배치되었습니다.',
     or: ' 또는 ',
     caveat: '애플리케이션을 여러 개 실행해도 되는지 먼저 확인하세요.',
+    deletesData: '이 변경은 파드를 교체하므로 데이터가 삭제됩니다. 먼저 데이터를 퍼시스턴트 볼륨으로 옮기세요.',
+    example: '아래는 {{name}}의 변경 내용입니다. 나머지도 비슷하며 명령은 워크로드마다 따로 있습니다.',
+    above: '검증된 해결 방법은 위에 있습니다.',
   },
   notes: {
     budget: '드레인이 끝나지 않습니다. PDB {{budgets}}이(가) {{pods}} 파드의 축출을 막습니다.',
@@ -160,6 +198,7 @@ export const drillReport: Translation<typeof english> = {
     refused: '가져오지 못한 워크로드: {{names}}',
   },
   sections: {
+    fixes: '검증된 해결 방법',
     findings: '발견한 문제',
     failures: '장애별 결과',
     already: '장애 전부터 Ready가 아닌 파드',
@@ -176,6 +215,7 @@ export const drillReport: Translation<typeof english> = {
     standIns:
       '실제 이미지 대신 모의 프로그램(stand-in)이 실행됩니다. {{seconds}}초 뒤 프로브를 통과하며, 프로브가 없으면 바로 Ready가 됩니다.',
     pods: '동작하는 파드 수만 셉니다. 워크로드 사이의 의존 관계나 남은 파드가 부하를 감당할 수 있는지는 확인하지 않습니다.',
+    data: '데이터 손실은 알려진 데이터베이스 이미지에 한해 볼륨 마운트를 보고 판단합니다. Redis와 같은 저장소는 영속성을 켜는 설정이 없으면 캐시로 간주합니다.',
     controlPlane:
       '컨트롤 플레인은 계속 동작합니다. 오토스케일러, 오퍼레이터, 클라우드 제공자가 노드를 교체하거나 삭제하지 않으며, 장애가 난 노드는 복구되지 않습니다.',
     timings:
