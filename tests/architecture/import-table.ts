@@ -124,7 +124,7 @@ export const importTable: readonly Room[] = [
     packages: ['node:', 'hono', '@hono/node-server', '@peculiar/x509', 'reflect-metadata', 'ws'],
   },
   { room: 'hosts/*', mayImport: ['simulation/cluster', 'protocol'], packages: ['node:'] },
-  { room: 'app/i18n', mayImport: [], packages: ['i18next', 'react'] },
+  { room: 'app/i18n', mayImport: ['protocol'], packages: ['i18next', 'react'] },
   { room: 'app/ui', mayImport: ['app/i18n'], packages: [...ui, 'react-error-boundary'] },
   { room: 'app/state/session', mayImport: ['protocol'], packages: ['idb', 'fflate'] },
   { room: 'app/state', mayImport: ['app/state/session', 'protocol', 'simulation/apimachinery'], packages: ['zustand'] },

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { changeLanguage } from '../../src/app/i18n/index.ts';
+import { controllerTiming } from '../../src/app/state/timings.ts';
 import { fit } from '../../src/app/views/drawing/fit.ts';
 import { snapshotOf } from '../../src/app/views/drawing/snapshot.ts';
 import { nodeFigure } from '../../src/app/views/node/draw.ts';
@@ -94,5 +95,14 @@ describe('bare machines', () => {
     expect(chooseNode(snapshot, 'control-plane')).toBe('node-1');
     const subjects = ['node-1/kubelet', 'pods/kube-system/etcd-control-plane'];
     expect(chooseNode({ ...snapshot, subjects })).toBe('control-plane');
+  });
+
+  test("counts down the grace period in the controller manager's flag", async () => {
+    const edit = 's/- kube-controller-manager$/&\\n    - --node-monitor-grace-period=20s/';
+    const input = `ssh control-plane "sed -i '${edit}' /etc/kubernetes/manifests/kube-controller-manager.yaml"\n`;
+    await cluster.run({ type: 'terminal', terminal: 'main', input });
+    await cluster.wait(40);
+    const { world, topology } = snapshotOf(cluster.store);
+    expect(controllerTiming(world, topology, 'nodeMonitorGracePeriodMs')).toBe(20_000);
   });
 });

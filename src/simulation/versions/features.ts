@@ -6,8 +6,10 @@ import type { KubernetesVersion } from './names.ts';
  */
 export const features = {
   // Feature gates, under their own names. Source: kubernetes v1.37 pkg/features/kube_features.go.
+  DisableNodeKubeProxyVersion: '1.33',
   InPlacePodVerticalScaling: '1.33',
   MultiCIDRServiceAllocator: '1.33',
+  OrderedNamespaceDeletion: '1.33',
   PodLifecycleSleepActionAllowZero: '1.33',
   ProcMountType: '1.33',
   RelaxedDNSSearchValidation: '1.33',
@@ -23,21 +25,30 @@ export const features = {
   PreventStaticPodAPIReferences: '1.34',
   VolumeAttributesClass: '1.34',
 
+  ClearingNominatedNodeNameAfterBinding: '1.35',
   ContainerRestartRules: '1.35',
+  DeploymentReplicaSetTerminatingReplicas: '1.35',
   EnvFiles: '1.35',
   HostnameOverride: '1.35',
   HPAConfigurableTolerance: '1.35',
   ImageVolume: '1.35',
   KubeletCrashLoopBackOffMax: '1.35',
+  PodTopologyLabelsAdmission: '1.35',
+  /** The gate ChangeContainerStatusOnKubeletRestart is off. */
+  KeepsContainerStatusOnKubeletRestart: '1.35',
 
   InPlacePodLevelResourcesVerticalScaling: '1.36',
   InPlacePodVerticalScalingInitContainers: '1.36',
+  MutablePodResourcesForSuspendedJobs: '1.36',
+  MutableSchedulingDirectivesForSuspendedJobs: '1.36',
   MutatingAdmissionPolicy: '1.36',
   RelaxedServiceNameValidation: '1.36',
   RestartAllContainersOnContainerExits: '1.36',
+  StrictIPCIDRValidation: '1.36',
 
   ClusterTrustBundle: '1.37',
   DRADeviceTaintRules: '1.37',
+  HPAGeneration: '1.37',
   HPAScaleToZero: '1.37',
   MaxUnavailableStatefulSet: '1.37',
   PodCertificateRequest: '1.37',
@@ -58,6 +69,8 @@ export const features = {
   EmulationVersionInfo: '1.33',
   /** Every response about Endpoints has a deprecation warning. */
   EndpointsDeprecated: '1.33',
+  /** A CIDR with bits set beyond its prefix length gets a warning. */
+  AmbiguousCIDRWarning: '1.33',
   /** `kubectl autoscale` creates an autoscaling/v2 object. */
   AutoscaleV2: '1.33',
 

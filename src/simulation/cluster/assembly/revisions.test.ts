@@ -1,6 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { openRun } from '../../../../tests/harness/session-run.ts';
-import { CURRENT_REVISION, freshSession, parseScenario, type Topology, workers } from '../../../protocol/index.ts';
+import {
+  CURRENT_REVISION,
+  freshSession,
+  LATEST_VERSION,
+  parseScenario,
+  type Topology,
+  workers,
+} from '../../../protocol/index.ts';
 import { type Leniency, leniencyOf, removedInRevision } from './revisions.ts';
 
 /** `line` prints `works` under the earlier rules, and doesn't under the later ones. `setup` runs 90 s before it. */
@@ -10,8 +17,8 @@ interface Example {
   /** Pressed 5 s after `line`. */
   readonly keys?: string;
   readonly works: string;
-  /** Runs on bare machines instead of the shared cluster. */
-  readonly isBare?: true;
+  /** Runs on bare machines, or on the latest version, instead of in the shared cluster. */
+  readonly on?: 'bare' | 'latest';
 }
 
 const create = (kind: string, name: string, spec: string): string =>
@@ -124,15 +131,15 @@ const examples: Readonly<Record<keyof Leniency, Example>> = {
     works: 'Welcome to nginx',
   },
   ignoresKubeProxyMode: {
-    isBare: true,
+    on: 'bare',
     setup: `ssh control-plane kubeadm init; kubectl -n kube-system get cm kube-proxy -o yaml | sed 's/mode: ""/mode: ipvs/' | kubectl replace -f -; kubectl -n kube-system rollout restart ds kube-proxy`,
     line: 'kubectl -n kube-system logs ds/kube-proxy',
     works: 'Using iptables Proxier',
   },
   lacksSystemDirectories: succeeds('mkdir /opt'),
-  ignoresKubeadmSettings: { isBare: true, ...succeeds('ssh node-1 kubeadm version --no-such-flag=1') },
+  ignoresKubeadmSettings: { on: 'bare', ...succeeds('ssh node-1 kubeadm version --no-such-flag=1') },
   keepsPackages: {
-    isBare: true,
+    on: 'bare',
     ...succeeds(
       "ssh node-1 'sed -i s/1.32/1.33/ /etc/apt/sources.list.d/*; apt-mark hold kubectl; apt-get update; apt-get install -y kubectl'",
     ),
@@ -148,6 +155,18 @@ const examples: Readonly<Record<keyof Leniency, Example>> = {
   ignoresRecoverySettings: {
     line: `ssh node-2 'echo "evictionHard: {memory.available: 1Mi}" >> /var/lib/kubelet/config.yaml; systemctl restart kubelet'; sleep 2; kubectl get --raw /api/v1/nodes/node-2/proxy/configz`,
     works: '100Mi',
+  },
+  acceptsAmbiguousCidrs: {
+    on: 'latest',
+    ...succeeds(
+      create('Service', 'wide', 'type: LoadBalancer, ports: [{port: 80}], loadBalancerSourceRanges: [10.1.2.3/16]'),
+    ),
+  },
+  omitsTopologyLabels: {
+    on: 'latest',
+    setup: 'kubectl run plain --image=nginx',
+    line: "kubectl get pods -l '!topology.kubernetes.io/zone' -o name",
+    works: 'pod/plain',
   },
   trimsSedText: { line: "echo a | sed 'a\\  b'", works: 'a\nb' },
   ignoresManifestSelector: {
@@ -173,7 +192,7 @@ const examples: Readonly<Record<keyof Leniency, Example>> = {
     works: 'active',
   },
   ignoresEtcdHealth: {
-    isBare: true,
+    on: 'bare',
     line: 'ssh control-plane mv /etc/kubernetes/manifests/etcd.yaml /root/; sleep 20; kubectl get --raw /livez/etcd',
     works: 'ok',
   },
@@ -183,16 +202,19 @@ const examples: Readonly<Record<keyof Leniency, Example>> = {
   },
 };
 
-const topology: Topology = { ...workers({ count: 2, storage: true, dns: true }), ingress: true };
-const bareMachines: Topology = { ...workers({ count: 1 }), bare: true };
+const topologies = {
+  shared: { ...workers({ count: 2, storage: true, dns: true }), ingress: true },
+  bare: { ...workers({ count: 1 }), bare: true },
+  latest: { ...workers({ count: 1 }), kubernetesVersion: LATEST_VERSION },
+} satisfies Record<string, Topology>;
 const results = new Map<string, ReadonlyMap<string, string>>();
 
 /** What each example prints under a revision. */
-function outputsUnder(revision: number, isBare = false): ReadonlyMap<string, string> {
-  const key = `${revision} ${isBare}`;
+function outputsUnder(revision: number, on: keyof typeof topologies = 'shared'): ReadonlyMap<string, string> {
+  const key = `${revision} ${on}`;
   if (!results.has(key)) {
-    const chosen = Object.entries(examples).filter(([, example]) => (example.isBare ?? false) === isBare);
-    const { cluster, shell, answer } = openRun({ ...freshSession('1', isBare ? bareMachines : topology), revision });
+    const chosen = Object.entries(examples).filter(([, example]) => (example.on ?? 'shared') === on);
+    const { cluster, shell, answer } = openRun({ ...freshSession('1', topologies[on]), revision });
     for (const [, { setup }] of chosen) if (setup) shell(setup);
     cluster.advance(90_000_000);
     const outputOf = ({ line, keys }: Example): string => {
@@ -207,10 +229,10 @@ function outputsUnder(revision: number, isBare = false): ReadonlyMap<string, str
 }
 
 describe.each(Object.entries(removedInRevision))('%s', (name, removedIn) => {
-  const { works, isBare } = examples[name as keyof Leniency];
+  const { works, on } = examples[name as keyof Leniency];
   test(`applies before revision ${removedIn}`, () =>
-    expect(outputsUnder(removedIn - 1, isBare).get(name)).toContain(works));
-  test('is gone from then on', () => expect(outputsUnder(removedIn, isBare).get(name)).not.toContain(works));
+    expect(outputsUnder(removedIn - 1, on).get(name)).toContain(works));
+  test('is gone from then on', () => expect(outputsUnder(removedIn, on).get(name)).not.toContain(works));
 });
 
 test('new sessions get none of the earlier behaviors', () => {

@@ -89,6 +89,10 @@ export const removedInRevision = {
   // Revision 5: failure and recovery. `ProgramLeniency` describes these.
   ignoresEtcdHealth: 5,
   ignoresRecoverySettings: 5,
+
+  // Revision 5: default feature gates. `KubeApiserverOptions` describes these.
+  acceptsAmbiguousCidrs: 5,
+  omitsTopologyLabels: 5,
 } as const satisfies Record<keyof ProgramLeniency, number> & Record<string, number>;
 
 /** Which of the earlier behaviors a cluster has. In a new session, it has none. */

@@ -1,6 +1,6 @@
 import { isFleet } from '../../../protocol/fleet.ts';
+import { inspectionOf } from '../../../protocol/records.ts';
 import type {
-  ActorRecord,
   Bookmark,
   FleetBlock,
   Frame,
@@ -32,7 +32,7 @@ import { runtimeOf } from '../assembly/node-programs.ts';
 import { Changes } from './backlog.ts';
 import { bookmarkFor } from './bookmarks.ts';
 import { Highlights } from './highlights.ts';
-import { hostRecordOf, versionOf } from './host-record.ts';
+import { actorRecordOf } from './actor-record.ts';
 import { Keys } from './keys.ts';
 import { LargeClusterObserver } from './large-cluster.ts';
 import { MessageBuffer } from './message-buffer.ts';
@@ -303,22 +303,10 @@ export class Observer {
     // The page doesn't show a component that isn't installed. If it ran before, the page has a record to delete.
     if (this.cluster.assembly.kubeadmComponents?.isAbsent(actor))
       return void (actor.starts > 0 && this.change(atUs, 'actors', actor.id, null, 0));
-    const { id, component, machine, state, starts } = actor;
-    const restart = this.cluster.supervisor.restartOf(actor);
-    const inspection = shownBy(actor);
-    const isBare = this.cluster.assembly.kubeadmComponents !== undefined;
-    const timings = this.cluster.assembly.kubeadmComponents?.timings.get(actor);
-    if (timings && component === 'kube-controller-manager' && (inspection as { leader?: boolean } | null)?.leader)
-      this.waits.useGracePeriod({ ...this.cluster.topology.timings, ...timings }.nodeMonitorGracePeriodMs);
-    const optional = { ...(restart && { restart }), ...(isBare && versionOf(actor)), ...(timings && { timings }) };
-    const record = { id, component, machine: machine.name, state, starts, inspection, ...optional };
-    this.change(
-      atUs,
-      'actors',
-      id,
-      component === 'kubelet' ? { ...record, host: hostRecordOf(actor, isBare) } : record,
-      0,
-    );
+    const record = actorRecordOf(this.cluster, actor);
+    if (record.timings && inspectionOf(record, 'kube-controller-manager')?.leader)
+      this.waits.useGracePeriod({ ...this.cluster.topology.timings, ...record.timings }.nodeMonitorGracePeriodMs);
+    this.change(atUs, 'actors', actor.id, record, 0);
   }
 
   private readActors(): void {
@@ -392,10 +380,6 @@ export class Observer {
     this.changes.add({ atUs, table, key, after, span });
   }
 }
-
-/** The cast is safe because tests/architecture checks that every `inspect` function declares its component's type. */
-const shownBy = ({ inspect }: Actor): ActorRecord['inspection'] =>
-  (inspect?.() as ActorRecord['inspection'] | undefined) ?? null;
 
 function runtimeField(host: Host): Pick<MachineRecord, 'runtime'> {
   const component = runtimeOf(host)?.component;

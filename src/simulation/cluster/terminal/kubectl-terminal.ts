@@ -16,3 +16,7 @@ export function kubectlTerminal(call: ToolCall, terminal: Terminal): Pick<Kubect
     keyboard: { line: () => input.line(), onInterrupt: (handler) => void (terminal.onInterrupt = handler) },
   };
 }
+
+/** A command's words as they could be typed. */
+export const commandLine = (words: readonly string[]): string =>
+  words.map((word) => (/^[\w@%+=:,./{}[\]*?-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`)).join(' ');

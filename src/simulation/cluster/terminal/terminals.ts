@@ -29,7 +29,6 @@ import {
 } from '../../userland/terminal/index.ts';
 import { instant } from '../../userland/tools/call.ts';
 import type { Assembly } from '../assembly/assembly.ts';
-import { settingNotesOf } from '../configuration/setting-notes.ts';
 import { ClosableClient } from '../kubectl/closable-client.ts';
 import { kubectlIo, readsInput } from '../kubectl/kubectl-io.ts';
 import { kubectlLeniency } from '../kubectl/kubectl-leniency.ts';
@@ -37,13 +36,14 @@ import { runKubectl } from '../kubectl/run-kubectl.ts';
 import { findKubeconfig } from '../node-tools/kubeconfig.ts';
 import { machineTools } from '../node-tools/machine-tools.ts';
 import { nslookupOn } from '../node-tools/network.ts';
+import { takePendingNotes } from '../node-tools/pending-notes.ts';
 import { processTable } from '../node-tools/processes.ts';
 import type { Origins } from '../trace/origins.ts';
 import { collectNotes } from '../kubectl/object-notes.ts';
 import { Browser } from './browser.ts';
 import { etcdTools } from './etcd-tools.ts';
 import { Fetches } from './fetches.ts';
-import { kubectlTerminal } from './kubectl-terminal.ts';
+import { commandLine, kubectlTerminal } from './kubectl-terminal.ts';
 import { minikubeTool } from './minikube.ts';
 import { machineNetwork, usersNetwork } from './users-network.ts';
 import { writeFiles } from './write-files.ts';
@@ -248,7 +248,7 @@ export class Terminals {
         stdout: print('stdout'),
         stderr: print('stderr'),
         prompt: (text) => this.show(id, 'prompt', text),
-        ended: () => this.printSettingNotes(id),
+        ended: () => this.printNotes(id),
         clear: () => this.show(id, 'clear', ''),
         editor: (text, editor) => this.show(id, 'editor', text, editor),
         editorClosed: (edit) => this.show(id, 'editor-closed', '', { edit }),
@@ -319,12 +319,9 @@ export class Terminals {
     );
   }
 
-  private printSettingNotes(id: string): void {
+  private printNotes(id: string): void {
     if (this.student !== undefined) return;
-    const notes = settingNotesOf(this.callers.kubectl.engine).take();
-    if (notes.length === 0) return;
-    const isInLine = /[^\n]/.test(this.answering.get(id)![0]?.stdout.at(-1) ?? '');
-    this.print(id, 'stderr', `${isInLine ? '\n' : ''}${notes.join('\n')}\n`);
+    this.print(id, 'stderr', takePendingNotes(this.callers.kubectl.engine, this.answering.get(id)![0]?.stdout));
   }
 
   private print(id: string, kind: 'stdout' | 'stderr', text: string): void {
@@ -391,9 +388,7 @@ export class Terminals {
 
   /** Returns the trace mark for a kubectl line, which is the cause of everything that follows from it. */
   private markFor({ words }: ToolCall, by: Terminal): number {
-    const line = words
-      .map((word) => (/^[\w@%+=:,./{}[\]*?-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`))
-      .join(' ');
+    const line = commandLine(words);
     const { engine } = this.callers.kubectl;
     const typed = by.history.length;
     if (this.marked?.line !== line || this.marked.typed !== typed || this.marked.by !== by)

@@ -1,12 +1,14 @@
 import type { SharedInformer } from '../../client-go/index.ts';
 import { byController, CONTROLLER_INDEX } from '../../client-go/index.ts';
-import { isPodActive, isPodReady, type PodObject } from './pod-state.ts';
+import { isPodActive, isPodFinished, isPodReady, type PodObject } from './pod-state.ts';
 
 /** A controller's number of active pods, and how many of those are ready and have the template's labels. */
 export interface PodCounts {
   readonly active: number;
   readonly ready: number;
   readonly labelled: number;
+  /** The pods that are being deleted and haven't finished. They aren't active. */
+  readonly terminating: number;
 }
 
 interface Tally {
@@ -14,6 +16,7 @@ interface Tally {
   active: number;
   ready: number;
   labelled: number;
+  terminating: number;
   labels: Labels;
 }
 
@@ -84,18 +87,19 @@ export class ControlledPods {
 
   private add(uid: string, pod: PodObject, sign: 1 | -1): void {
     let tally = this.tallies.get(uid);
-    if (!tally) this.tallies.set(uid, (tally = { pods: 0, active: 0, ready: 0, labelled: 0, labels: NO_LABELS }));
+    if (!tally)
+      this.tallies.set(uid, (tally = { pods: 0, active: 0, ready: 0, labelled: 0, terminating: 0, labels: NO_LABELS }));
     tally.pods += sign;
     if (isPodActive(pod)) {
       tally.active += sign;
       if (isPodReady(pod)) tally.ready += sign;
       if (hasLabels(pod, tally.labels)) tally.labelled += sign;
-    }
+    } else if (!isPodFinished(pod)) tally.terminating += sign;
     if (tally.pods === 0) this.tallies.delete(uid);
   }
 
   private rebuild(uid: string, tally: Tally): void {
-    tally.pods = tally.active = tally.ready = tally.labelled = 0;
+    tally.pods = tally.active = tally.ready = tally.labelled = tally.terminating = 0;
     const pods = this.of(uid);
     if (pods.size === 0) this.tallies.delete(uid);
     for (const pod of pods.values()) this.add(uid, pod, 1);
@@ -108,7 +112,7 @@ export class ControlledPods {
   }
 }
 
-const NO_PODS: PodCounts = { active: 0, ready: 0, labelled: 0 };
+const NO_PODS: PodCounts = { active: 0, ready: 0, labelled: 0, terminating: 0 };
 
 function ownerOf(pod: PodObject): string | undefined {
   const references = pod.metadata.ownerReferences;

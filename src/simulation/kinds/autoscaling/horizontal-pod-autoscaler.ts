@@ -12,9 +12,12 @@ import { ageOf } from '../age.ts';
 import { ageColumn, column, nameColumn, orNone } from '../columns.ts';
 import { declareKind } from '../declare.ts';
 import { changeField, fill, withField } from '../fill.ts';
-import { statusOnly } from '../strategies.ts';
+import { specAndStatus, statusOnly, withGeneration } from '../strategies.ts';
 import type { TolerantRules } from './tolerance.ts';
 import { validateAutoscaler, validateAutoscalerStatus } from './validation.ts';
+
+const uncounted = statusOnly<Typed<HorizontalPodAutoscaler>>({ currentMetrics: null, desiredReplicas: 0 });
+const counted = specAndStatus<Typed<HorizontalPodAutoscaler>>();
 
 /** Source: kubernetes v1.32 pkg/registry/autoscaling/horizontalpodautoscaler/strategy.go; pkg/printers/internalversion/printers.go, printHorizontalPodAutoscaler. */
 export const horizontalPodAutoscalerKind = declareKind<Typed<HorizontalPodAutoscaler>>({
@@ -32,7 +35,13 @@ export const horizontalPodAutoscalerKind = declareKind<Typed<HorizontalPodAutosc
       defaultSpec(spec, release),
     ),
   strategy: {
-    ...statusOnly({ currentMetrics: null, desiredReplicas: 0 }),
+    ...uncounted,
+    prepareForCreate: (scaler, context) => {
+      const prepared = uncounted.prepareForCreate(scaler, context);
+      return context.release?.has('HPAGeneration') ? withGeneration(prepared, 1) : prepared;
+    },
+    prepareForUpdate: (scaler, old, context) =>
+      (context.release?.has('HPAGeneration') ? counted : uncounted).prepareForUpdate(scaler, old, context),
     validate: validateAutoscaler,
     validateUpdate: (scaler, old, release) => (scaler.spec === old.spec ? [] : validateAutoscaler(scaler, release)),
     validateStatusUpdate: validateAutoscalerStatus,

@@ -89,8 +89,7 @@ export function validateJobUpdate(job: Typed<Job>, old: Typed<Job>, release?: Re
   const errors = [...validateWithSelector(spec, release), ...validateCompletions(spec, before)];
   if (!deepEqual(spec.selector, before.selector))
     errors.push(invalid(at.child('selector'), goLabelSelector(spec.selector), immutableError));
-  const mayBeDirected = before.suspend === true && !old.status?.startTime;
-  if (!deepEqual(spec.template, mayBeDirected ? redirected(before.template, spec.template) : before.template)) {
+  if (!deepEqual(spec.template, withAllowedChanges(old, spec.template, release))) {
     errors.push(invalid(at.child('template'), goPodTemplate(spec.template), immutableError));
   }
   for (const field of [
@@ -118,6 +117,31 @@ function validateCompletions(spec: JobSpec, before: JobSpec): FieldError[] {
 }
 
 type Template = JobSpec['template'];
+
+/**
+ * The old template with those of `template`'s changes that a suspended Job allows. From v1.36 on, that includes
+ * resources, and a Job that has run before if it has no active pods. Source: kubernetes v1.36
+ * pkg/registry/batch/job/strategy.go, validationOptionsForJob.
+ */
+function withAllowedChanges({ spec, status }: Typed<Job>, template: Template, release?: Release): Template | undefined {
+  if (spec?.suspend !== true) return spec?.template;
+  const hasStopped = status?.conditions?.some((one) => one.type === 'Suspended' && one.status === 'True');
+  const isIdle = (!status?.startTime || hasStopped) && !status?.active;
+  const mayBeDirected = release?.has('MutableSchedulingDirectivesForSuspendedJobs') ? isIdle : !status?.startTime;
+  const directed = mayBeDirected ? redirected(spec.template, template) : spec.template;
+  return isIdle && release?.has('MutablePodResourcesForSuspendedJobs') ? resized(directed, template) : directed;
+}
+
+function resized(before: Template | undefined, template: Template | undefined): Template | undefined {
+  if (!before?.spec || !template?.spec) return before;
+  let pods = before.spec;
+  for (const field of ['containers', 'initContainers'] as const) {
+    const wanted = template.spec[field];
+    const containers = pods[field]?.map((one, index) => withField(one, 'resources', wanted?.[index]?.resources));
+    pods = withField(pods, field, containers as never);
+  }
+  return { ...before, spec: pods };
+}
 
 // The pod template's scheduling directives are mutable until a suspended Job first starts.
 function redirected(before: Template | undefined, template: Template | undefined): Template | undefined {

@@ -16,6 +16,7 @@ import { stampLedger } from '../field-manager/ledger.ts';
 import type { Scope } from '../scope.ts';
 import type { ApiServer } from '../server.ts';
 import { allocatorFor } from './allocation.ts';
+import { checkCidrs } from './ambiguous-cidrs.ts';
 
 /** Source: kubernetes v1.32 staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go, maxNameGenerationCreateAttempts. */
 const NAME_ATTEMPTS = 8;
@@ -61,7 +62,8 @@ function* store(server: ApiServer, scope: Scope, admitted: KubeObject): Process<
 /** Runs validation and validating admission, and returns the first rejection. */
 function refuse(server: ApiServer, scope: Scope, object: KubeObject): Status | undefined {
   const { group, kind, strategy } = scope.resource.kind;
-  const errors = strategy.validate(object, scope.release);
+  const own = strategy.validate(object, scope.release);
+  const errors = own.length > 0 ? own : checkCidrs(server, scope, object);
   if (errors.length > 0) return invalid(group, kind, object.metadata.name ?? '', errors);
   if (strategy.warningsOnCreate)
     scope.warnings = [...scope.warnings, ...strategy.warningsOnCreate(object, scope.release)];

@@ -16,6 +16,7 @@ import { decode } from '../decode.ts';
 import { respond, Scope } from '../scope.ts';
 import type { ApiServer } from '../server.ts';
 import { readSubresource } from './subresource-body.ts';
+import { withTopologyLabels } from './topology-labels.ts';
 
 /**
  * POST pods/binding: assigns a pod to a node. A pod can be bound only once. Source: kubernetes v1.32
@@ -82,11 +83,14 @@ function assigned(server: ApiServer, scope: Scope, pod: KubeObject | undefined, 
     added && Object.keys(added).length > 0
       ? { ...pod.metadata, annotations: { ...pod.metadata.annotations, ...added } }
       : pod.metadata;
+  const status = scheduled(pod.status as PodStatus | undefined, server.clock.now());
+  if (scope.release.has('ClearingNominatedNodeNameAfterBinding') && status.nominatedNodeName)
+    delete status.nominatedNodeName;
   return {
     ...pod,
-    metadata,
+    metadata: withTopologyLabels(server, metadata, binding.target.name!),
     spec: { ...spec, nodeName: binding.target.name },
-    status: scheduled(pod.status as PodStatus | undefined, server.clock.now()),
+    status,
   };
 }
 

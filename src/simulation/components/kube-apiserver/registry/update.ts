@@ -10,6 +10,7 @@ import { refuseCreation } from '../request-attributes.ts';
 import type { Scope } from '../scope.ts';
 import type { ApiServer } from '../server.ts';
 import { type Allocation, allocatorFor } from './allocation.ts';
+import { checkCidrs } from './ambiguous-cidrs.ts';
 import { createObject } from './create.ts';
 import { deleteNow } from './delete.ts';
 
@@ -162,10 +163,11 @@ function prepare(
         ? strategy.prepareForStatusUpdate(made, current, server.strategyContext)
         : { ...current, status: made.status };
   if (next === current) return current;
-  const errors =
+  const own =
     (rules === 'object'
       ? part.validateUpdate(next, current, scope.release)
       : strategy.validateStatusUpdate?.(next, current)) ?? [];
+  const errors = own.length > 0 || rules !== 'object' ? own : checkCidrs(server, scope, next, current);
   if (errors.length > 0) return invalid(kind.group, kind.kind, scope.name, errors);
   if (rules === 'object' && strategy.warningsOnUpdate)
     scope.warnings = [...scope.warnings, ...strategy.warningsOnUpdate(next, current, scope.release)];

@@ -1,6 +1,7 @@
 import type { DeploymentStatus } from 'kubernetes-types/apps/v1.d.ts';
 import { formatTime, timeToUs } from '../../../apimachinery/time.ts';
 import { fencepostsOf } from '../../../kinds/apps/deployment/fenceposts.ts';
+import type { NewerReplicaSetStatus } from '../replicaset/status.ts';
 import { isComplete } from './arithmetic.ts';
 import { condition, conditionOf, type Conditions, withCondition, withoutCondition } from './conditions.ts';
 import {
@@ -47,18 +48,27 @@ export function calculateStatus(
     readyReplicas: ready(all),
     availableReplicas,
     unavailableReplicas: unavailable > 0 ? unavailable : 0,
+    ...terminating(all),
     collisionCount: deployment.status?.collisionCount,
     conditions: withCondition(deployment.status?.conditions ?? [], availability) as DeploymentStatus['conditions'],
   });
 }
 
+/** Absent until every ReplicaSet reports it, which they do from v1.35 on. */
+function terminating(all: readonly ReplicaSetObject[]): { readonly terminatingReplicas?: number } {
+  const counts = all
+    .filter(({ status }) => status?.observedGeneration)
+    .map(({ status }) => (status as NewerReplicaSetStatus).terminatingReplicas);
+  if (counts.length === 0 || counts.includes(undefined)) return {};
+  return { terminatingReplicas: counts.reduce<number>((sum, count) => sum + count!, 0) };
+}
+
+const KEPT_AT_ZERO = new Set(['observedGeneration', 'collisionCount', 'terminatingReplicas']);
+
 /** Go leaves zero counts out of JSON. */
 function lean(status: DeploymentStatus): DeploymentStatus {
   return Object.fromEntries(
-    Object.entries(status).filter(
-      ([key, value]) =>
-        value !== undefined && (value !== 0 || key === 'observedGeneration' || key === 'collisionCount'),
-    ),
+    Object.entries(status).filter(([key, value]) => value !== undefined && (value !== 0 || KEPT_AT_ZERO.has(key))),
   );
 }
 

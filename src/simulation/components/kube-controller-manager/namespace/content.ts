@@ -21,8 +21,12 @@ export interface Remains {
 /** The namespaced kinds. events.k8s.io is skipped because its Events are the same objects as core Events. */
 const namespaced = kinds.filter((kind) => kind.namespaced && kind.group !== 'events.k8s.io');
 
+const isPods = ({ group, resource }: { readonly group: string; readonly resource: string }): boolean =>
+  group === '' && resource === 'pods';
+
 /**
- * Deletes everything in a namespace, kind by kind, and counts the objects that remain. Source: kubernetes v1.32
+ * Deletes everything in a namespace, kind by kind, and counts the objects that remain. From v1.33 on, other objects
+ * stay until the pods are gone, so that no pod outlives its NetworkPolicy. Source: kubernetes v1.33
  * pkg/controller/namespace/deletion/namespaced_resources_deleter.go, deleteAllContent.
  */
 export function* deleteContent(client: Client, namespace: string): Process<Remains> {
@@ -34,7 +38,10 @@ export function* deleteContent(client: Client, namespace: string): Process<Remai
   };
   const custom = (yield* discoverCustomKinds(client)) ?? [];
   const others = [...laterKindsOf(client.actor.release), ...custom];
-  for (const kind of [...namespaced, ...others.filter((one) => one.namespaced)]) {
+  const all = [...namespaced, ...others.filter((one) => one.namespaced)];
+  const isOrdered = client.actor.release.has('OrderedNamespaceDeletion');
+  for (const kind of isOrdered ? [...all.filter(isPods), ...all.filter((one) => !isPods(one))] : all) {
+    if (isOrdered && remains.resources.has('pods.')) break;
     const door = client.resource<KubeObject>({
       group: kind.group,
       version: kind.version,
@@ -48,8 +55,7 @@ export function* deleteContent(client: Client, namespace: string): Process<Remai
       continue;
     }
     if (before.items.length === 0) continue;
-    if (kind.resource === 'pods')
-      remains.estimateSeconds = longestGrace(before.items as unknown as readonly PodObject[]);
+    if (isPods(kind)) remains.estimateSeconds = longestGrace(before.items as unknown as readonly PodObject[]);
     const deleted = yield* door.deleteCollection(namespace, { query: { propagationPolicy: 'Background' } });
     if (isFailure(deleted)) remains.errors.push(deleted.message ?? '');
     const after = yield* door.list(namespace);

@@ -94,6 +94,9 @@ export class HorizontalController {
     this.queue.addAfter(key, PERIOD_US);
     const draft = new StatusDraft(autoscaler.status, formatTime(this.context.nowUs));
     const problem = yield* this.reconcile(key, autoscaler, draft);
+    const { generation } = autoscaler.metadata;
+    if (generation && this.context.client.actor.release.has('HPAGeneration'))
+      draft.status = { ...draft.status, observedGeneration: generation };
     if (!deepEqual(autoscaler.status, draft.status)) {
       const reply = yield* this.context.client
         .resource(horizontalPodAutoscalers)

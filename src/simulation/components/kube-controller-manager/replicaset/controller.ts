@@ -73,6 +73,11 @@ export class ReplicaSetController {
     context.work(this.queue, WORKERS, (key) => this.sync(key));
   }
 
+  private get reportsTerminating(): boolean {
+    const { release } = this.context.client.actor;
+    return this.flavour.kind === 'ReplicaSet' && release.has('DeploymentReplicaSetTerminatingReplicas');
+  }
+
   private setDeleted(set: ReplicaSetObject): void {
     this.expectations.forget(objectKey(set));
     this.queue.add(objectKey(set));
@@ -136,7 +141,7 @@ export class ReplicaSetController {
     const satisfied = this.expectations.satisfied(key);
     const template = set.spec?.template;
     const seen = this.pods.counts(set.metadata.uid!, template?.metadata?.labels ?? {});
-    const counts = { active: seen.active, ready: seen.ready, labelled: seen.labelled };
+    const counts = { active: seen.active, ready: seen.ready, labelled: seen.labelled, terminating: seen.terminating };
     const available = this.countAvailable(set, counts.ready);
     const claimed = yield* this.claimPods(set, counts.labelled === counts.active);
     if (claimed.error !== undefined) return claimed.error;
@@ -144,7 +149,8 @@ export class ReplicaSetController {
     const missing = (set.spec?.replicas ?? 1) - counts.active;
     const error =
       satisfied && !set.metadata.deletionTimestamp ? yield* this.manageReplicas(key, set, missing) : undefined;
-    const status = calculateStatus(set, counts, available, { error, missing, now: formatTime(this.context.nowUs) });
+    const outcome = { error, missing, now: formatTime(this.context.nowUs) };
+    const status = calculateStatus(set, counts, available, outcome, this.reportsTerminating);
     const failed = sameStatus(set.status, status) ? undefined : yield* this.updateStatus(set, status);
     if (failed !== undefined) return textOf(failed);
     const minReadySeconds = set.spec?.minReadySeconds ?? 0;

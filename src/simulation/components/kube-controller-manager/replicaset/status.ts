@@ -2,6 +2,9 @@ import type { ReplicaSetCondition, ReplicaSetStatus } from 'kubernetes-types/app
 import type { PodCounts } from '../controlled-pods.ts';
 import type { ReplicaSetObject } from './flavour.ts';
 
+/** `terminatingReplicas` is newer than the `kubernetes-types` package. Unlike the other counts, it's there when it's 0. */
+export type NewerReplicaSetStatus = ReplicaSetStatus & { terminatingReplicas?: number };
+
 /** The results of a sync other than the pod counts. */
 export interface SyncOutcome {
   /** Set when creating or deleting pods failed. */
@@ -17,14 +20,16 @@ export function calculateStatus(
   counts: PodCounts,
   available: number,
   outcome: SyncOutcome,
-): ReplicaSetStatus {
+  reportsTerminating: boolean,
+): NewerReplicaSetStatus {
   const conditions = withFailure(set.status?.conditions, outcome);
   // Go leaves zero counts out of JSON.
-  const status: ReplicaSetStatus = {
+  const status: NewerReplicaSetStatus = {
     replicas: counts.active,
     ...(counts.labelled > 0 ? { fullyLabeledReplicas: counts.labelled } : {}),
     ...(counts.ready > 0 ? { readyReplicas: counts.ready } : {}),
     ...(available > 0 ? { availableReplicas: available } : {}),
+    ...(reportsTerminating && { terminatingReplicas: counts.terminating }),
     observedGeneration: set.metadata.generation,
   };
   return conditions && conditions.length > 0 ? { ...status, conditions } : status;
@@ -46,13 +51,14 @@ function withFailure(
 }
 
 /** Returns true if a status update would change nothing. Source: replica_set_utils.go, updateReplicaSetStatus. */
-export function sameStatus(a: ReplicaSetStatus | undefined, b: ReplicaSetStatus): boolean {
+export function sameStatus(a: NewerReplicaSetStatus | undefined, b: NewerReplicaSetStatus): boolean {
   return (
     a !== undefined &&
     (a.replicas ?? 0) === b.replicas &&
     a.fullyLabeledReplicas === b.fullyLabeledReplicas &&
     a.readyReplicas === b.readyReplicas &&
     a.availableReplicas === b.availableReplicas &&
+    a.terminatingReplicas === b.terminatingReplicas &&
     a.observedGeneration === b.observedGeneration &&
     (a.conditions === b.conditions || ((a.conditions?.length ?? 0) === 0 && (b.conditions?.length ?? 0) === 0))
   );

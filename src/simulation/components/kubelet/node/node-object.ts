@@ -138,7 +138,7 @@ function nodeInfo(
     bootID: uuidOf(boots === 0 ? id : machineId(`${nodeName}/boot/${boots}`), '8'),
     containerRuntimeVersion,
     kernelVersion: KERNEL_VERSION,
-    kubeProxyVersion: release.gitVersion,
+    kubeProxyVersion: release.has('DisableNodeKubeProxyVersion') ? '' : release.gitVersion,
     kubeletVersion: release.gitVersion,
     machineID: id,
     operatingSystem: 'linux',

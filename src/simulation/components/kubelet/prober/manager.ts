@@ -91,12 +91,25 @@ export class ProbeManager implements ProbeResults, FailedProbes, WorkerHost {
   isStarted(podUid: string, container: string, containerId: string): boolean {
     const result = this.results.startup.get(containerId);
     if (result !== undefined) return result === 'success';
-    return !this.triggerOf(podUid, container, 'startup');
+    return !this.triggerOf(podUid, container, 'startup') || this.inherited(podUid, containerId, 'startup');
   }
 
   isReady(podUid: string, container: string, containerId: string): boolean {
-    if (this.results.readiness.get(containerId) === 'success') return true;
-    return !this.triggerOf(podUid, container, 'readiness');
+    const result = this.results.readiness.get(containerId);
+    if (result === 'success' || !this.triggerOf(podUid, container, 'readiness')) return true;
+    return result === undefined && this.inherited(podUid, containerId, 'readiness');
+  }
+
+  /**
+   * Whether the API says that a container has passed this probe. From v1.35 on, a restarted kubelet starts from that.
+   * Source: kubernetes v1.35 pkg/kubelet/prober/prober_manager.go, setReadyStateOnKubeletRestart.
+   */
+  inherited(podUid: string, containerId: string, type: ProbeType): boolean {
+    if (type === 'liveness' || !this.context.release.has('KeepsContainerStatusOnKubeletRestart')) return false;
+    const { containerStatuses = [], initContainerStatuses = [], conditions } = this.pod(podUid)?.status ?? {};
+    const known = [...containerStatuses, ...initContainerStatuses].find((one) => one.containerID === containerId);
+    if (type === 'startup') return known?.started === true;
+    return known?.ready === true && conditions?.find((one) => one.type === 'Ready')?.status === 'True';
   }
 
   livenessFailed(containerId: string): boolean {

@@ -23,6 +23,7 @@ export interface WorkerHost {
   readonly prober: Prober;
   status(uid: string): PodStatus | undefined;
   pod(uid: string): PodObject | undefined;
+  inherited(uid: string, containerId: string, type: ProbeType): boolean;
   report(worker: ProbeWorker, containerId: string, result: ProbeResult): void;
 }
 
@@ -175,7 +176,7 @@ export class ProbeWorker {
     if (containerId === this.containerId) return;
     if (this.containerId !== '') this.results.remove(this.containerId);
     this.containerId = containerId;
-    this.set(initial[this.type]);
+    this.set(this.host.inherited(this.podUid, containerId, this.type) ? 'success' : initial[this.type]);
     this.override = undefined;
     this.onHold = false;
     this.last = undefined;
