@@ -76,7 +76,7 @@ describe.each(['a first visit', 'a later visit', 'a hard reload'])('after %s', (
     vi.stubGlobal('location', { href: 'http://localhost/', pathname: '/', reload });
     if (visit !== 'a first visit') browser.activate(browser.install());
     if (visit === 'a hard reload') browser.controller = null;
-    await keepOffline((goOver) => offers.push(goOver));
+    await keepOffline((activateUpdate) => offers.push(activateUpdate));
     if (visit === 'a first visit') browser.activate(browser.install());
     await settle();
   });

@@ -7,7 +7,7 @@ const LOOK_MS = 3_600_000;
  * Caches the page for offline use. Calls `onNewer` when a new build is ready, passing a function that switches to it.
  * Nothing changes until that function is called.
  */
-export async function keepOffline(onNewer: (goOver: () => void) => void): Promise<void> {
+export async function keepOffline(onNewer: (activateUpdate: () => void) => void): Promise<void> {
   const workbox = new Workbox('./service-worker.js');
   const { serviceWorker } = navigator;
   let current = serviceWorker.controller;

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { MAX_FILE_BYTES, MAX_GIVEN } from './excess.ts';
+import { MAX_FILE_BYTES, MAX_COMMAND_LENGTH } from './excess.ts';
 import { apiRequest } from './request-file.ts';
 import { type Checked, form, instant, list, meets, refused, take, type Taken, text, whole } from './schema.ts';
 import { MAX_STARTUP_SECONDS } from './stand-in.ts';
@@ -186,8 +186,10 @@ export type ApiCommand = CommandOf<'api'>;
 /** A command that a person or a script may give. */
 export const visibleCommand: z.ZodMiniType<SimulationCommand> = z.discriminatedUnion('type', visible).check(
   refused((command) => {
-    const long = Object.entries(command).find(([, said]) => typeof said === 'string' && said.length > MAX_GIVEN);
-    return long && { at: [long[0]], code: 'long', limit: String(MAX_GIVEN) };
+    const long = Object.entries(command).find(
+      ([, said]) => typeof said === 'string' && said.length > MAX_COMMAND_LENGTH,
+    );
+    return long && { at: [long[0]], code: 'long', limit: String(MAX_COMMAND_LENGTH) };
   }),
 );
 

@@ -4,13 +4,13 @@ import type { LoggedCommand } from './session-file.ts';
 /**
  * The longest text that one command accepts, in characters. It's twice the size of the largest custom resource bundles.
  */
-export const MAX_GIVEN = 8_000_000;
+export const MAX_COMMAND_LENGTH = 8_000_000;
 /** The limit on all text in a session's log, in characters. It keeps the file within MAX_FILE_BYTES in any language. */
 export const MAX_LOG = 16_000_000;
 /** The largest session file, in bytes. */
 export const MAX_FILE_BYTES = 48 * 1024 * 1024;
-/** How many abandoned branches (futures) a session keeps. */
-export const MAX_FUTURES = 6;
+/** How many abandoned branches a session keeps. */
+export const MAX_BRANCHES = 6;
 /** The maximum bracket nesting. kubectl's own limit is 10,000, and real manifests have a few dozen levels. */
 const MAX_DEPTH = 1_000;
 /** Text shorter than this, such as typed commands, is always accepted. */
@@ -33,7 +33,7 @@ export class Excess extends Error {
 
 /** Checks a text's length and nesting cheaply, before anything slower parses it. */
 export function excessOf(text: string): 'long' | 'deep' | undefined {
-  if (text.length > MAX_GIVEN) return 'long';
+  if (text.length > MAX_COMMAND_LENGTH) return 'long';
   if (text.length <= MAX_DEPTH) return undefined;
   let depth = 0;
   for (const [bracket] of text.matchAll(/[[\]{}]/g)) {
@@ -65,7 +65,7 @@ export function newestThatFit<T extends { readonly commands: readonly LoggedComm
 ): readonly T[] {
   let length = lengthOfLog(present);
   const first = futures.findLastIndex(({ commands }) => (length += lengthOfLog(commands)) > MAX_LOG) + 1;
-  return futures.slice(Math.max(first, futures.length - MAX_FUTURES));
+  return futures.slice(Math.max(first, futures.length - MAX_BRANCHES));
 }
 
 /** Returns why a command can't be added to a log, or undefined if it can. */
@@ -73,10 +73,10 @@ export function excess(command: SimulationCommand, log: readonly LoggedCommand[]
   for (const text of textsOf(command)) {
     // Nesting doesn't matter for these: terminal input is read line by line, and files are only stored.
     const isStored = command.type === 'terminal' || command.type === 'write-files';
-    const reason = isStored && text.length <= MAX_GIVEN ? undefined : excessOf(text);
+    const reason = isStored && text.length <= MAX_COMMAND_LENGTH ? undefined : excessOf(text);
     if (reason) return reason;
   }
   const length = lengthOf(command);
-  if (command.type === 'write-files' && length > MAX_GIVEN) return 'long';
+  if (command.type === 'write-files' && length > MAX_COMMAND_LENGTH) return 'long';
   return length > SMALL && length + lengthOfLog(log) > MAX_LOG ? 'full' : undefined;
 }

@@ -2,11 +2,11 @@ import type { Topology } from './topology.ts';
 
 /**
  * Above this many worker nodes, the viewer receives packed changes, and full records only for the objects in its
- * `Look`.
+ * `DetailKeys`.
  */
-export const MOST_WHOLE_NODES = 60;
+export const MAX_DETAILED_NODES = 60;
 
-export const isFleet = ({ nodes }: Pick<Topology, 'nodes'>): boolean => nodes.length > MOST_WHOLE_NODES;
+export const isFleet = ({ nodes }: Pick<Topology, 'nodes'>): boolean => nodes.length > MAX_DETAILED_NODES;
 
 /**
  * A pod's state as a number. `gone` means deleted from the API. `failing` means that its containers fail but are
@@ -96,7 +96,7 @@ export interface FleetBlock {
  * The keys of the objects for which a viewer wants full records. A node includes everything on it, a pod its node, a
  * Service its EndpointSlices, and an owner its pods. Each object includes its events.
  */
-export type Look = readonly string[];
+export type DetailKeys = readonly string[];
 
 export const SEATS = 65_536;
 export const KINDS = 16;

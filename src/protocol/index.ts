@@ -15,7 +15,15 @@ export {
 } from './commands.ts';
 export * from './diff.ts';
 export { thisEngine } from './engine.ts';
-export { Excess, excess, excessOf, MAX_FILE_BYTES, MAX_GIVEN, newestThatFit, type ExcessReason } from './excess.ts';
+export {
+  Excess,
+  excess,
+  excessOf,
+  MAX_FILE_BYTES,
+  MAX_COMMAND_LENGTH,
+  newestThatFit,
+  type ExcessReason,
+} from './excess.ts';
 export * from './fleet.ts';
 export * from './frames.ts';
 export type * from './pacing.ts';
@@ -32,7 +40,7 @@ export { parseScenario, scenarioOf, type ScenarioOptions } from './scenario.ts';
 export {
   type Arrival,
   type Engine,
-  type Future,
+  type SavedBranch,
   type LoggedCommand,
   type Naming,
   parseSessionFile,

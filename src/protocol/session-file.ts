@@ -1,5 +1,5 @@
 import * as z from 'zod/mini';
-import { MAX_FUTURES } from './excess.ts';
+import { MAX_BRANCHES } from './excess.ts';
 import { withRevision } from './revision.ts';
 import { type Checked, instant, list, refused, take, type Taken, text } from './schema.ts';
 import { commandLog as log, ownBookmark, revision } from './slide-file.ts';
@@ -10,7 +10,7 @@ export type LoggedCommand = Taken<typeof log>[number];
 
 export const future = z.object({ toUs: instant, commands: log });
 /** An abandoned branch of a session: its whole log, and how far it had run. */
-export type Future = Taken<typeof future>;
+export type SavedBranch = Taken<typeof future>;
 
 const engine = z.object({ name: text(), version: text() });
 /** The program that created a session, such as `kubeglass` `0.1.0`. */
@@ -55,7 +55,7 @@ const sessionFields = z.object({
   /** The user's bookmarks, in display order. They don't affect the run. */
   bookmarks: z.optional(list(ownBookmark, 500)),
   /** Abandoned branches. Each can be replayed, because it has the same seed, naming, revision and topology. */
-  futures: z.optional(list(future, MAX_FUTURES)),
+  futures: z.optional(list(future, MAX_BRANCHES)),
   /** The program that saved the file. Early versions wrote neither this nor `arrivesAt`. */
   engine: z.optional(engine),
   /** The state that the run had reached when it was saved. Another engine may reach a different state. */

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { kubernetesVersions, versionNamed } from '../simulation/versions/names.ts';
 import { fault, traffic } from './commands.ts';
-import { MOST_WHOLE_NODES } from './fleet.ts';
+import { MAX_DETAILED_NODES } from './fleet.ts';
 import { schedulerConfiguration } from './scheduler-file.ts';
 import { instant, list, map, meets, refused, subdomain, type Taken, text, whole } from './schema.ts';
 import { timings } from './timings-file.ts';
@@ -199,9 +199,10 @@ function namesakes({ controlPlane, nodes }: Topology) {
 function outOfBounds({ autoscaler, cloud, nodes }: Topology) {
   if (!autoscaler) return undefined;
   if (!cloud) return { at: ['cloud'], code: 'choice', limit: 'true' } as const;
-  if (nodes.length > MOST_WHOLE_NODES) return { at: ['nodes'], code: 'range', limit: `1–${MOST_WHOLE_NODES}` } as const;
+  if (nodes.length > MAX_DETAILED_NODES)
+    return { at: ['nodes'], code: 'range', limit: `1–${MAX_DETAILED_NODES}` } as const;
   const { length } = autoscaledNodes(nodes);
-  const bounds = { min: [1, length], max: [length, MOST_WHOLE_NODES - nodes.length + length] } as const;
+  const bounds = { min: [1, length], max: [length, MAX_DETAILED_NODES - nodes.length + length] } as const;
   for (const side of ['min', 'max'] as const) {
     const [least, most] = bounds[side];
     const count = autoscaler[side];

@@ -1,7 +1,7 @@
 import * as z from 'zod/mini';
 import { clockCommand, visibleCommand } from './commands.ts';
 import type { PaceMessage } from './pacing.ts';
-import { MAX_GIVEN } from './excess.ts';
+import { MAX_COMMAND_LENGTH } from './excess.ts';
 import { type Checked, instant, list, take, type Taken, text, whole } from './schema.ts';
 import { future, sessionFile } from './session-file.ts';
 
@@ -9,7 +9,7 @@ const id = whole(0, 2 ** 52);
 /** Long enough for a key such as `pods/default/web` with names of the maximum length. */
 const objectKey = text(600);
 const objectKeys = list(objectKey, 1_000);
-const manifest = text(MAX_GIVEN);
+const manifest = text(MAX_COMMAND_LENGTH);
 
 const question = z.discriminatedUnion('about', [
   /** The chain of spans from this one back to its root cause. */

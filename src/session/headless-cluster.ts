@@ -2,7 +2,7 @@ import type { CommandResult, SessionFile, SimulationCommand, Topology } from '..
 import type { KubeObject, NodeObject, PodObject } from '../simulation/cluster/objects.ts';
 import { Keys } from '../simulation/cluster/observe/keys.ts';
 import type { Observation } from '../simulation/cluster/observe/observer.ts';
-import { Run } from '../simulation/cluster/run.ts';
+import { RunningSession } from '../simulation/cluster/running-session.ts';
 import type { Pace } from './pace/pace.ts';
 import { play } from './pace/stride.ts';
 
@@ -30,12 +30,12 @@ type ChangeListener<T = KubeObject> = (key: string, object: T | undefined) => vo
 export class HeadlessCluster {
   /** The results of the session's own commands, as far as they have ended. */
   readonly replayed = new Map<SimulationCommand, CommandResult>();
-  private readonly run: Run;
+  private readonly run: RunningSession;
   private readonly listeners = new Map<string, ChangeListener[]>();
 
   /** Replays a session up to its playhead. `observe` enables `takeRecords`, which makes the cluster slower. */
   constructor(session: SessionFile, { observe = false } = {}) {
-    this.run = new Run(session, { observe });
+    this.run = new RunningSession(session, { observe });
     this.run.onReplayed = (command, result) => void this.replayed.set(command, result);
     for (const _ of this.run.replay(session.commands, session.playheadUs));
   }

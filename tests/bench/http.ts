@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { Run } from '../../src/simulation/cluster/run.ts';
+import { RunningSession } from '../../src/simulation/cluster/running-session.ts';
 import { freshSession, workers } from '../../src/protocol/index.ts';
 import type { Figure } from './table.ts';
 
@@ -30,7 +30,7 @@ const PODS = 1_000;
 
 /** Measures how much of the worker's time the built-in `kubectl get pods -A` takes. */
 export function terminal(): Figure {
-  const run = new Run(freshSession('bench', workers({ count: 20, hollow: true })));
+  const run = new RunningSession(freshSession('bench', workers({ count: 20, hollow: true })));
   const { cluster } = run;
   const execute = (line: string, stdin?: string): number => {
     let done = false;

@@ -1,5 +1,5 @@
 import { defaultTopology, type LoggedCommand } from '../../src/protocol/index.ts';
-import { Run } from '../../src/simulation/cluster/run.ts';
+import { RunningSession } from '../../src/simulation/cluster/running-session.ts';
 import { nginxDeployment, nginxService } from '../harness/manifests.ts';
 import { cpuSeconds, median } from './cpu.ts';
 import type { Figure } from './table.ts';
@@ -22,7 +22,10 @@ const commands: readonly LoggedCommand[] = [
 export function fork(): Figure {
   const hour = (): number =>
     cpuSeconds(() => {
-      const replay = new Run({ seed: 'bench', topology: defaultTopology }).replay(commands, 3_600 * SECOND_US);
+      const replay = new RunningSession({ seed: 'bench', topology: defaultTopology }).replay(
+        commands,
+        3_600 * SECOND_US,
+      );
       while (!replay.next().done);
     });
   return {

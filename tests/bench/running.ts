@@ -1,5 +1,5 @@
 import { freshSession, MAX_NODES, MAX_PODS, workers } from '../../src/protocol/index.ts';
-import { Run } from '../../src/simulation/cluster/run.ts';
+import { RunningSession } from '../../src/simulation/cluster/running-session.ts';
 import { cpuSeconds, heapMegabytes } from './cpu.ts';
 import type { Figure } from './table.ts';
 
@@ -41,11 +41,11 @@ export function running(): Figure[] {
   ];
 }
 
-function begun(session: ReturnType<typeof freshSession>): { run: Run; seconds: number; longestMs: number } {
+function begun(session: ReturnType<typeof freshSession>): { run: RunningSession; seconds: number; longestMs: number } {
   const longest = { seconds: 0 };
-  const made: { run?: Run } = {};
+  const made: { run?: RunningSession } = {};
   const seconds = cpuSeconds(() => {
-    const run = (made.run = new Run(session));
+    const run = (made.run = new RunningSession(session));
     const steps = run.replay([], session.playheadUs);
     for (let done = false; !done;) {
       const step = cpuSeconds(() => (done = steps.next().done === true));
@@ -57,7 +57,7 @@ function begun(session: ReturnType<typeof freshSession>): { run: Run; seconds: n
 }
 
 /** Returns the CPU seconds for `seconds` of virtual time, taking frames as often as a page does. */
-function play(run: Run, seconds: number): number {
+function play(run: RunningSession, seconds: number): number {
   const { cluster, observer } = run;
   const endUs = cluster.nowUs + seconds * SECOND_US;
   return cpuSeconds(() => {
@@ -69,7 +69,7 @@ function play(run: Run, seconds: number): number {
 }
 
 /** Returns the worker's CPU ms between a power command and the frame that reports it. */
-function powerMs(run: Run, fault: 'power-off' | 'power-on'): number {
+function powerMs(run: RunningSession, fault: 'power-off' | 'power-on'): number {
   let told = false;
   const seconds = cpuSeconds(() => {
     run.execute({ type: 'fault', fault, target: 'node-77' });
@@ -79,7 +79,7 @@ function powerMs(run: Run, fault: 'power-off' | 'power-on'): number {
   return seconds * 1000;
 }
 
-function isRolledOut({ cluster }: Run): boolean {
+function isRolledOut({ cluster }: RunningSession): boolean {
   const { metadata, status } = cluster.object('deployments/default/web-7')!;
   return (
     metadata.generation! > 1 &&

@@ -1,6 +1,6 @@
 import { World } from '../../src/app/state/world.ts';
 import { defaultTopology, type SimulationCommand } from '../../src/protocol/index.ts';
-import { Run } from '../../src/simulation/cluster/run.ts';
+import { RunningSession } from '../../src/simulation/cluster/running-session.ts';
 import { nginxDeployment } from '../harness/manifests.ts';
 import { cpuSeconds } from './cpu.ts';
 import type { Figure } from './table.ts';
@@ -22,7 +22,7 @@ const orders: readonly (readonly [number, SimulationCommand])[] = [
 
 /** Builds the page's history of one hour of the default cluster. */
 function hour(): World {
-  const run = new Run({ seed: 'bench', topology: defaultTopology });
+  const run = new RunningSession({ seed: 'bench', topology: defaultTopology });
   const world = new World();
   const due = [...orders];
   for (let us = 0; us <= HOUR_US; us += FRAME_US) {

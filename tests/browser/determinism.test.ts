@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { Run } from '../../src/simulation/cluster/run.ts';
+import { RunningSession } from '../../src/simulation/cluster/running-session.ts';
 import { emptyCluster, type LoggedCommand } from '../../src/protocol/index.ts';
 import { nginxDeployment } from '../harness/manifests.ts';
 import { Kubeglass } from './page.ts';
@@ -30,7 +30,7 @@ test("the browser's worker and Node come to the same state from the same log", a
     { atUs: Math.round(at * 1_000), command: { type: 'apply', manifest: nginxDeployment() } },
     { atUs: 90_000_000, command: { type: 'fault', fault: 'power-off', target: 'node-2' } },
   ];
-  const run = new Run({ seed: '1', topology: emptyCluster });
+  const run = new RunningSession({ seed: '1', topology: emptyCluster });
   const replay = run.replay(commands, 500_000_000);
   while (!replay.next().done);
   expect(inBrowser.stateHash).toBe(run.cluster.hash().state);

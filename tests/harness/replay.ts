@@ -4,7 +4,7 @@
 // node scripts/run-ts.mjs --inspect-brk tests/harness/replay.ts SESSION.json EVENT
 import { readFileSync } from 'node:fs';
 import { parseSessionFile } from '../../src/protocol/index.ts';
-import { Run, SimulationCrash } from '../../src/simulation/cluster/run.ts';
+import { RunningSession, SimulationCrash } from '../../src/simulation/cluster/running-session.ts';
 import { isMessage, type Engine, type Span } from '../../src/simulation/engine/index.ts';
 import '../../src/simulation/cluster/preload.ts';
 
@@ -29,7 +29,7 @@ const [file = '', event] = process.argv.slice(2);
 const session = parseSessionFile(JSON.parse(readFileSync(file, 'utf8')));
 if (!session.ok) throw new Error(`${file}: ${session.refusal.field}: ${session.refusal.code}`);
 const { commands, playheadUs } = session.value;
-const run = new Run(session.value);
+const run = new RunningSession(session.value);
 const { engine } = run.cluster;
 if (event !== undefined) stopBefore(engine, Number(event));
 try {

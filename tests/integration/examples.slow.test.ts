@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { panels } from '../../src/app/i18n/en/panels.ts';
 import { inLanguage } from '../../src/app/panels/manifest/in-language.ts';
 import { type CommandResult, shop } from '../../src/protocol/index.ts';
-import { Run } from '../../src/simulation/cluster/run.ts';
+import { RunningSession } from '../../src/simulation/cluster/running-session.ts';
 import { examples } from '../../src/simulation/userland/terminal/examples.ts';
 
 const SECOND = 1_000_000;
@@ -11,10 +11,10 @@ const LIMIT_S = 900;
 
 /** A terminal on the default cluster that a first-time visitor gets. */
 class Class {
-  private readonly run: Run;
+  private readonly run: RunningSession;
 
   constructor(topology = shop.topology) {
-    this.run = new Run({ ...shop, topology }, { freeze: true });
+    this.run = new RunningSession({ ...shop, topology }, { freeze: true });
     this.pass(shop.playheadUs / SECOND);
   }
 

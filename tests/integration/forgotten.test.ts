@@ -5,7 +5,7 @@ const SECOND_US = 1_000_000;
 
 test('a moment that the page has forgotten comes back by replay, and the present can be returned to', async () => {
   const { store, until, close } = await openTab();
-  const { playback, world, futures } = store;
+  const { playback, world, branches } = store;
   const now = (): number => playback.getState().nowUs;
   const advance = async (seconds: number): Promise<void> => {
     store.clock({ type: 'advance', toUs: seconds * SECOND_US });
@@ -22,7 +22,7 @@ test('a moment that the page has forgotten comes back by replay, and the present
   store.seek(0);
   expect(playback.getState().playheadUs).toBe(50 * SECOND_US);
 
-  void futures.replayTo(35 * SECOND_US);
+  void branches.replayTo(35 * SECOND_US);
   await until(() => playback.getState().ghosts.length === 1 && world.byResource.count('namespaces') > 0);
   expect(playback.getState()).toMatchObject({ nowUs: 35 * SECOND_US, earliestUs: 0, clock: { paused: true } });
   expect(world.object('namespaces/blue')).toBeUndefined();
@@ -32,7 +32,7 @@ test('a moment that the page has forgotten comes back by replay, and the present
 
   const [ghost] = playback.getState().ghosts;
   expect(ghost).toMatchObject({ fromUs: 40 * SECOND_US - 1, toUs: 61 * SECOND_US });
-  void futures.returnTo(ghost!.id);
+  void branches.returnTo(ghost!.id);
   await until(() => now() === 61 * SECOND_US);
   expect(world.object('namespaces/blue')).toBeDefined();
   close();

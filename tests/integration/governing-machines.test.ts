@@ -1,15 +1,15 @@
 import { expect, it } from 'vitest';
 import { World } from '../../src/app/state/world.ts';
 import { type Topology, workers } from '../../src/protocol/index.ts';
-import { Run } from '../../src/simulation/cluster/run.ts';
+import { RunningSession } from '../../src/simulation/cluster/running-session.ts';
 
 /** Machines without Kubernetes installed, and the page's view of them. */
 class Machines {
   readonly world = new World();
-  readonly run: Run;
+  readonly run: RunningSession;
 
   constructor(topology: Topology) {
-    this.run = new Run({ seed: 'governing', topology: { ...topology, bare: true } });
+    this.run = new RunningSession({ seed: 'governing', topology: { ...topology, bare: true } });
     this.advance(10);
   }
 

@@ -149,8 +149,8 @@ describe('the HTTP door', () => {
     await ask('POST', '/kubeglass/v1/clock', { paused: true });
     const { stateHash } = (await ask('GET', '/kubeglass/v1/state')).body;
     const session = (await ask('GET', '/kubeglass/v1/share')).body;
-    const { Run } = await import('../../src/simulation/cluster/run.ts');
-    const again = new Run(session as never);
+    const { RunningSession } = await import('../../src/simulation/cluster/running-session.ts');
+    const again = new RunningSession(session as never);
     for (const _ of again.replay(session.commands, session.playheadUs)) void _;
     expect(again.cluster.hash().state).toBe(stateHash);
     await ask('POST', '/kubeglass/v1/clock', { paused: false });

@@ -27,7 +27,7 @@ async function type(...lines: readonly string[]): Promise<void> {
 /** Returns the command that was undone, or else the notice's key. */
 async function undo(): Promise<string> {
   let isOver = false;
-  void store.futures.undo().then(() => (isOver = true));
+  void store.branches.undo().then(() => (isOver = true));
   await until(() => isOver);
   const { code, key } = store.notices.getState().notices.findLast((notice) => notice.key.includes('undo'))!;
   return code ?? key;

@@ -2,17 +2,17 @@ import { expect, it } from 'vitest';
 import { World } from '../../src/app/state/world.ts';
 import { isWatched, outagesOf, type Outage } from '../../src/app/stage/failures/outage.ts';
 import { shop, workers, type FaultCommand, type SessionFile } from '../../src/protocol/index.ts';
-import { Run } from '../../src/simulation/cluster/run.ts';
+import { RunningSession } from '../../src/simulation/cluster/running-session.ts';
 
 const THEN_US = 50_000_000;
 
 /** Runs the demo shop from a fixed time, with the page's view of it. */
 class Watched {
   readonly world = new World();
-  private readonly run: Run;
+  private readonly run: RunningSession;
 
   constructor(session: SessionFile = shop) {
-    this.run = new Run(session);
+    this.run = new RunningSession(session);
     for (const _ of this.run.replay(session.commands, THEN_US));
   }
 

@@ -82,7 +82,7 @@ const openSaved: Action = async (_, { page: { store } }, choice) => {
 
 const returnToFuture: Action = (_, { page: { store } }, choice) => {
   const { ghosts } = store.playback.getState();
-  if (ghosts.length > 0) void store.futures.returnTo(ghosts[choice % ghosts.length]!.id);
+  if (ghosts.length > 0) void store.branches.returnTo(ghosts[choice % ghosts.length]!.id);
 };
 
 const switchTabs: Action = async (user, tab) => {
@@ -95,8 +95,8 @@ const switchTabs: Action = async (user, tab) => {
 const actions: Readonly<Record<string, readonly [weight: number, Action]>> = {
   command: [12, runCommand],
   slide: [5, (user, { page }) => page.addSlide(user.make('slide'))],
-  undo: [8, (_, { page }) => void page.store.futures.undo()],
-  redo: [2, (_, { page }) => void page.store.futures.redo()],
+  undo: [8, (_, { page }) => void page.store.branches.undo()],
+  redo: [2, (_, { page }) => void page.store.branches.redo()],
   returnToFuture: [2, returnToFuture],
   lookBack: [4, (_, { page: { store } }, choice) => store.seek(store.playback.getState().nowUs - choice * 50_000)],
   preset: [1, (_, { page }, choice) => page.store.start(freshSession(String(choice)))],

@@ -3,7 +3,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { leaveActivity, stayInCluster } from '../../src/app/state/activity-switch.ts';
 import { encodeShareLink } from '../../src/app/state/session/share-link.ts';
 import { readyStories } from '../../src/features/story/page/ready.ts';
-import { MAX_FUTURES } from '../../src/protocol/excess.ts';
+import { MAX_BRANCHES } from '../../src/protocol/excess.ts';
 import { freshSession, shop } from '../../src/protocol/index.ts';
 import { FakeBrowser, FakePage, fakeStorage, turns } from '../harness/fake-browser.ts';
 import { builtInLesson } from '../harness/lessons.ts';
@@ -56,7 +56,7 @@ describe('starting another cluster', () => {
 
   test('keeps a cluster that the user designed, and one whose only command was undone', async () => {
     const { browser, page } = await withWork();
-    void page.store.futures.undo();
+    void page.store.branches.undo();
     await page.settle();
     await start(page, freshSession('DESIGNED'), 'custom');
     await start(page, other);
@@ -150,18 +150,18 @@ describe('within a session', () => {
 
   test('a future that no longer fits the timeline becomes one backup', async () => {
     const { browser, page } = await withWork();
-    for (let index = 0; index < MAX_FUTURES + 3; index++) page.run(`STEP-${index}`);
-    for (let index = 0; index < MAX_FUTURES + 3; index++) {
-      void (await page.settle()).store.futures.undo();
+    for (let index = 0; index < MAX_BRANCHES + 3; index++) page.run(`STEP-${index}`);
+    for (let index = 0; index < MAX_BRANCHES + 3; index++) {
+      void (await page.settle()).store.branches.undo();
     }
-    expect(fileOf(await page.settle())).not.toContain(`STEP-${MAX_FUTURES + 2}`);
-    expect(await browser.savedText()).toContain(`STEP-${MAX_FUTURES + 2}`);
+    expect(fileOf(await page.settle())).not.toContain(`STEP-${MAX_BRANCHES + 2}`);
+    expect(await browser.savedText()).toContain(`STEP-${MAX_BRANCHES + 2}`);
     expect([await countOf(page), noticeOf(page, 'future-kept')?.tone]).toEqual([2, 'info']);
   });
 
   test('a command given while an undo is replaying stays in the future that was left', async () => {
     const { page } = await withWork();
-    void page.store.futures.undo();
+    void page.store.branches.undo();
     await turns(1);
     page.run('MEANWHILE');
     expect(fileOf(await page.settle())).toContain('MEANWHILE');

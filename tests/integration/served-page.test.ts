@@ -215,7 +215,7 @@ test("in a class, a student's controls are off, and the teacher's command in the
   });
   const ada = await visit({ cookie: joined.headers.get('set-cookie')!.split(';')[0]! }, room);
   ada.store.clock({ type: 'pause' });
-  await ada.store.futures.undo();
+  await ada.store.branches.undo();
   await ada.store.actAndNotify({ type: 'fault', fault: 'power-off', target: 'node-0' }, 'fault');
   const told = ada.store.notices.getState().notices.map(({ key }) => key);
   expect(told).toEqual(['teacher.clock', 'teacher.history', 'teacher.faults']);

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { parseServeOptions } from '../../src/hosts/node/options.ts';
 import { startServer } from '../../src/hosts/node/server.ts';
 import { parseSessionFile } from '../../src/protocol/index.ts';
-import { Run } from '../../src/simulation/cluster/run.ts';
+import { RunningSession } from '../../src/simulation/cluster/running-session.ts';
 import { requests, type WireRequest } from './http-requests.ts';
 
 export interface Fuzzed {
@@ -60,7 +60,7 @@ export async function fuzz(count: number, seed: number): Promise<Fuzzed> {
       stateHash,
       replayedHash: `${session.refusal.field} ${session.refusal.code}`,
     };
-  const run = new Run(session.value);
+  const run = new RunningSession(session.value);
   for (const _ of run.replay(session.value.commands, session.value.playheadUs)) void _;
   return { crashes, statuses, failures, alive, stateHash: after, replayedHash: run.cluster.hash().state };
 }

@@ -22,7 +22,7 @@ import { homeworkTexts } from '../../src/features/homework/text/index.ts';
 import { lessonFor } from '../../src/features/lesson/logic/student.ts';
 import { drafts } from '../../src/features/lesson/page/editor/drafts.ts';
 import { lessonLink } from '../../src/features/lesson/page/editor/link.ts';
-import { Run } from '../../src/features/lesson/page/graded/run.ts';
+import { AttemptController } from '../../src/features/lesson/page/graded/attempt-controller.ts';
 import gradedSource from '../../src/features/lesson/tests/graded-example.md?raw';
 import { gradedTexts } from '../../src/features/lesson/text/index.ts';
 import { Player } from '../../src/features/lesson/page/player.ts';
@@ -107,7 +107,7 @@ const items: Record<(typeof WORK_KEYS)[number], SavedItem> = {
     key: 'kubeglass.graded:quiz',
     theirs: JSON.stringify({ ...attempt, flagged: [THEIRS], changes: 100 }),
     open: () => {
-      const run = new Run('quiz', lessonFrom(gradedSource), attempt);
+      const run = new AttemptController('quiz', lessonFrom(gradedSource), attempt);
       return { save: (word) => run.change({ flagged: [word] }) };
     },
   },
@@ -269,7 +269,11 @@ describe('two copies of an exam', () => {
 
   test("a stale tab doesn't overwrite another attempt, however many changes it has made", async () => {
     await Promise.all([openStore(), gradedTexts.load()]);
-    const run = new Run('exam-cka', lessonFrom(gradedSource), { ...attempt, startedAtMs: 1, changes: 50 });
+    const run = new AttemptController('exam-cka', lessonFrom(gradedSource), {
+      ...attempt,
+      startedAtMs: 1,
+      changes: 50,
+    });
     localStorage.setItem(KEY, mine);
     run.change({});
     expect([localStorage.getItem(KEY), run.isStale.getState()]).toEqual([mine, true]);

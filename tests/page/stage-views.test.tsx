@@ -2,7 +2,7 @@ import { act, waitFor, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import { store } from '../../src/app/state/index.ts';
 import { currentView } from '../../src/features/slides/page/current-view.ts';
-import { freshSession, MOST_WHOLE_NODES, workers } from '../../src/protocol/index.ts';
+import { freshSession, MAX_DETAILED_NODES, workers } from '../../src/protocol/index.ts';
 import { viewNames, type ViewName } from '../../src/protocol/views.ts';
 import { openApp } from '../harness/app.tsx';
 import { click, find, press, region } from '../harness/app/find.ts';
@@ -56,8 +56,8 @@ test('every view outlives its subject, and draws the past and a large cluster', 
   for (const name of drawnViews) await show(name);
 
   const running = [{ name: 'web', replicas: 70, image: 'nginx' }];
-  act(() => store().start(freshSession('large', workers({ count: MOST_WHOLE_NODES + 1, hollow: true, running }))));
-  await waitFor(() => expect(store().world.machinesByRole.count('worker')).toBe(MOST_WHOLE_NODES + 1), {
+  act(() => store().start(freshSession('large', workers({ count: MAX_DETAILED_NODES + 1, hollow: true, running }))));
+  await waitFor(() => expect(store().world.machinesByRole.count('worker')).toBe(MAX_DETAILED_NODES + 1), {
     timeout: 60_000,
   });
   for (const name of drawnViews) await show(name);

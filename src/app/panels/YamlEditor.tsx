@@ -7,7 +7,7 @@ import { search, searchKeymap } from '@codemirror/search';
 import { type ChangeSet, type ChangeSpec, EditorState, type Extension, Prec, Transaction } from '@codemirror/state';
 import { EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view';
 import { useEffect, useRef } from 'react';
-import { excessOf, MAX_GIVEN } from '../../protocol/index.ts';
+import { excessOf, MAX_COMMAND_LENGTH } from '../../protocol/index.ts';
 import { store } from '../state/index.ts';
 import { look } from './look.ts';
 
@@ -40,7 +40,7 @@ const NONE: readonly EditorProblem[] = [];
  */
 function refuseExcess(transfer: DataTransfer | null, event: Event, view: EditorView): boolean {
   const text = transfer?.getData('text/plain') ?? '';
-  const reason = view.state.doc.length + text.length > MAX_GIVEN ? 'long' : excessOf(text);
+  const reason = view.state.doc.length + text.length > MAX_COMMAND_LENGTH ? 'long' : excessOf(text);
   if (!reason) return false;
   event.preventDefault();
   store().tell({ tone: 'error', key: `excess.${reason}`, params: {} });

@@ -15,7 +15,9 @@ import { useOpenSources } from '../registry/feature/index.ts';
 import { Slot } from '../registry/feature/Slot.tsx';
 
 const Explore = lazy(() => import('../views/explore/Explore.tsx').then((module) => module.Explore));
-const Futures = lazy(() => import('../views/compare/Futures.tsx').then((module) => module.Futures));
+const BranchComparison = lazy(() =>
+  import('../views/compare/BranchComparison.tsx').then((module) => module.BranchComparison),
+);
 const PlatformComparison = lazy(() =>
   import('../views/compare/platforms/PlatformComparison.tsx').then((module) => module.PlatformComparison),
 );
@@ -77,9 +79,9 @@ function View({ needsStage, isNarrow }: { readonly needsStage: boolean; readonly
     case 'platforms':
       return <PlatformComparison onClose={showStage} />;
     case 'explore':
-      return isComparing ? <Futures narrow={isNarrow} /> : <Explore />;
+      return isComparing ? <BranchComparison narrow={isNarrow} /> : <Explore />;
     case 'stage':
-      if (isComparing) return <Futures narrow={isNarrow} />;
+      if (isComparing) return <BranchComparison narrow={isNarrow} />;
       return (
         <PullHintContext value={hint}>
           <Stage large={presenting} />

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
-import { inspectionOf, MOST_WHOLE_NODES } from '../../protocol/index.ts';
+import { inspectionOf, MAX_DETAILED_NODES } from '../../protocol/index.ts';
 import { componentsAt } from '../registry/components/index.ts';
 import { useAppStore } from '../registry/components/use-app-store.ts';
 import { listedPods, refersTo, useConcealed, type PlaybackState } from '../state/index.ts';
@@ -34,7 +34,7 @@ export function useLayout(size: Size, fold: Fold, prefix: string): Routes | unde
   const input = useMemo((): LayoutInput | undefined => {
     if (controlPlane.controlPlanes.length === 0) return undefined;
     // A control plane machine that runs the user's pods gets a whole card, in place of its name bar.
-    const hasCard = runsPods && names.length < MOST_WHOLE_NODES;
+    const hasCard = runsPods && names.length < MAX_DETAILED_NODES;
     const all = hasCard ? [first, ...names] : names;
     const workers = all.map((name) => ({ name, zone: world.get('machines', name)?.zone ?? '' }));
     const machineCards = controlPlane.machineCards && !hasCard;

@@ -23,7 +23,7 @@ export {
 export { isPast, viewUs, viewUsEvery, type GhostLane, type PlaybackState } from './playback.ts';
 export { voidsStorm } from './storm.ts';
 export { isWorthSkipping } from './skipping.ts';
-export { type SelectionState, type Target, type View } from './selection.ts';
+export { type SelectionState, type Target, type InspectorTab } from './selection.ts';
 export { RECENT, type Language, type Settings, type SettingsState, type Theme } from './settings.ts';
 export { matches, type Selector } from './label-selector.ts';
 export { parseTime } from './parse-time.ts';

@@ -1,8 +1,8 @@
 import { createStore } from 'zustand/vanilla';
-import type { Bookmark, ClockState, Future, OwnBookmark, Topology } from '../../protocol/index.ts';
+import type { Bookmark, ClockState, SavedBranch, OwnBookmark, Topology } from '../../protocol/index.ts';
 
 /** An inactive timeline branch, left when the user acted in the past. Replaying its log restores it. */
-export interface GhostLane extends Future {
+export interface GhostLane extends SavedBranch {
   readonly id: number;
   /** The time at which it diverges from the current branch. */
   readonly fromUs: number;

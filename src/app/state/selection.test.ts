@@ -10,7 +10,7 @@ test('the next thing is seen from the same side, unless it has nothing to show t
   expect(choose('old', 'why')).toBe('why');
   expect(choose('older')).toBe('why');
   expect(choose('young')).toBe('overview');
-  selection().look('why');
+  selection().showTab('why');
   expect(choose('young')).toBe('why');
   expect(choose('old')).toBe('why');
   expect(choose('young', 'why')).toBe('why');

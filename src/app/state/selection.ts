@@ -7,20 +7,20 @@ export interface Target {
 }
 
 /** The inspector's tabs. */
-export type View = 'overview' | 'why' | 'yaml' | 'events' | 'requests' | 'inside';
+export type InspectorTab = 'overview' | 'why' | 'yaml' | 'events' | 'requests' | 'inside';
 
 export interface SelectionState {
   readonly selected: Target | null;
-  readonly view: View;
+  readonly view: InspectorTab;
   /** Without `view`, keeps the current tab unless it would be empty for the new target. */
-  select(target: Target | null, view?: View): void;
-  look(view: View): void;
+  select(target: Target | null, view?: InspectorTab): void;
+  showTab(view: InspectorTab): void;
 }
 
 const sameTarget = (a: Target | null, b: Target | null): boolean => a?.kind === b?.kind && a?.key === b?.key;
 
 /** `isEmpty` returns whether a tab has nothing to show for a target. */
-export const createSelection = (isEmpty: (target: Target, view: View) => boolean = () => false) =>
+export const createSelection = (isEmpty: (target: Target, view: InspectorTab) => boolean = () => false) =>
   createStore<SelectionState>()((set, get) => ({
     selected: null,
     view: 'overview',
@@ -31,6 +31,6 @@ export const createSelection = (isEmpty: (target: Target, view: View) => boolean
       // Selecting the same target again also notifies subscribers, because the inspector may be covered.
       if (target || !same || view !== last) set({ selected: same ? selected : target, view });
     },
-    look: (view) => set({ view }),
+    showTab: (view) => set({ view }),
   }));
 export type SelectionStore = ReturnType<typeof createSelection>;

@@ -35,7 +35,7 @@ test('a drag applies its latest value at once, even while paused, as one undo st
   expect(store.notices.getState().notices.filter(({ key }) => key === 'done')).toMatchObject([{ code: lines()[1] }]);
 
   let isUndone = false;
-  void store.futures.undo().then(() => (isUndone = true));
+  void store.branches.undo().then(() => (isUndone = true));
   await until(() => isUndone);
   expect([replicas(), lines()]).toEqual([before, []]);
   close();

@@ -77,7 +77,7 @@ export class SliderGesture {
     const { command, code } = action.commandOf(value);
     store.session.advise({ type: 'rush', forUs: action.effectUs });
     const result = await store.actAndNotify(command, code, true);
-    if (result && continues) store.futures.joinToPrevious(command);
+    if (result && continues) store.branches.joinToPrevious(command);
     return result?.exitCode === 0 ? code : undefined;
   }
 }

@@ -325,7 +325,7 @@ describe('undo and redo', () => {
 
   test('undo is a fork one step back that leaves the last command away; redo goes back to the future in which it was done', async () => {
     const { store, host } = await withOneCommand();
-    const undone = store.futures.undo();
+    const undone = store.branches.undo();
     await settle();
     expect(host().said('branch').at(-1)).toEqual({ type: 'branch', atUs: 19, future: { commands: [], toUs: 20 } });
     host().reset(19, 2, true);
@@ -338,7 +338,7 @@ describe('undo and redo', () => {
       ghosts: [{ id: 1, fromUs: 19, toUs: 40, commands: [blue] }],
     });
     expect(store.session.file.futures).toEqual([{ toUs: 40, commands: [blue] }]);
-    const redone = store.futures.redo();
+    const redone = store.branches.redo();
     await settle();
     expect(host().said('branch').at(-1)).toEqual({ type: 'branch', atUs: 19, future: { commands: [blue], toUs: 40 } });
     host().reset(19, 3, true, [blue]);
@@ -351,7 +351,7 @@ describe('undo and redo', () => {
     const { store, host } = open();
     await store.open('');
     host().reset(10);
-    await store.futures.undo();
+    await store.branches.undo();
     expect(host().said('branch')).toEqual([]);
     expect(notices(store).map(({ key }) => key)).toEqual(['nothing-to-undo']);
   });
@@ -365,7 +365,7 @@ describe('undo and redo', () => {
     one.store.deck.add({ atUs: 9, name: 'later' });
     deleteSlide(one.store, 1);
     one.host().say({ type: 'logged', entry: blue });
-    const undone = one.store.futures.undo();
+    const undone = one.store.branches.undo();
     await settle();
     one.host().reset(19, 2, true);
     await undone;

@@ -6,7 +6,7 @@ import {
   type ClockCommand,
   type CommandResult,
   type Frame,
-  type Look,
+  type DetailKeys,
   type MessageRecord,
   type SessionFile,
   type SimulationCommand,
@@ -27,9 +27,9 @@ import { Deck } from './deck.ts';
 import { LargeCluster } from './large-cluster/large-cluster.ts';
 import type { StoreOptions } from './store-options.ts';
 import { createLesson } from './lesson.ts';
-import { Futures } from './futures.ts';
+import { Branches } from './branches.ts';
 import { createHighlight } from './highlight.ts';
-import { Looks } from './looks.ts';
+import { DetailRequests } from './detail-requests.ts';
 import { Marks, MAX_BOOKMARKS } from './marks.ts';
 import { createNotices, type Notice } from './notices.ts';
 import { notifyIfPaused } from './paused-notice.ts';
@@ -38,7 +38,7 @@ import { Replay } from './replay.ts';
 import { createSelection, type SelectionStore } from './selection.ts';
 import { notifySessionEvent } from './session-notices.ts';
 import { createSettings } from './settings.ts';
-import { isEmptySide } from './sides.ts';
+import { isEmptyTab } from './inspector-tabs.ts';
 import { Skipper } from './skipping.ts';
 import { CLUSTER_VIEW, createStageView } from './stage-view.ts';
 import { Tallies } from './tallies.ts';
@@ -64,7 +64,7 @@ export class Store {
   readonly transcript = createTranscript();
   readonly activity = new Activities(this);
   readonly lesson = createLesson();
-  readonly futures = new Futures(this);
+  readonly branches = new Branches(this);
   readonly trail = createTrail();
   readonly highlight = createHighlight();
   readonly view: ReturnType<typeof createStageView>;
@@ -79,7 +79,7 @@ export class Store {
   onFrame: ((workMs: number) => void) | undefined;
   /** True if rewinding paused the clock, which then resumes on returning to the present. */
   private pausedToLook = false;
-  private readonly looks = new Looks((look) => this.session.advise({ type: 'look', look }));
+  private readonly detailRequests = new DetailRequests((look) => this.session.advise({ type: 'look', look }));
   private readonly skipper = new Skipper(this);
   readonly options: StoreOptions;
 
@@ -87,7 +87,7 @@ export class Store {
     this.session = new Session(options);
     this.options = options;
     this.replay = new Replay(this, options.nextFrame);
-    this.selection = options.beside?.selection ?? createSelection((target, view) => isEmptySide(this, target, view));
+    this.selection = options.beside?.selection ?? createSelection((target, view) => isEmptyTab(this, target, view));
     this.view = options.beside?.view ?? createStageView();
     this.concealment = new Concealment(this);
     this.settings = options.beside?.settings ?? createSettings(options.storage, options.languages, options.wishes);
@@ -104,7 +104,7 @@ export class Store {
       notice: (notice) => this.showSessionNotice(notice),
     });
     this.selection.subscribe(({ selected }) =>
-      this.lookAt('selection', selected?.kind === 'object' ? [selected.key] : []),
+      this.requestDetails('selection', selected?.kind === 'object' ? [selected.key] : []),
     );
   }
 
@@ -129,7 +129,7 @@ export class Store {
   async act(command: SimulationCommand): Promise<CommandResult> {
     const reason = excess(command, this.session.file.commands);
     if (reason) throw new Excess(reason);
-    await this.futures.forkHere();
+    await this.branches.forkHere();
     return this.session.command(command);
   }
 
@@ -182,9 +182,9 @@ export class Store {
   }
 
   /** In a large cluster, requests the full records of these objects, replacing the previous request from `who`. */
-  lookAt(who: string, keys: Look): void {
+  requestDetails(who: string, keys: DetailKeys): void {
     const { topology } = this.playback.getState();
-    if (topology && isFleet(topology)) this.looks.at(who, keys);
+    if (topology && isFleet(topology)) this.detailRequests.set(who, keys);
   }
 
   tell(notice: Omit<Notice, 'id'>): void {
@@ -249,7 +249,7 @@ export class Store {
   }
 
   /** Starts the clock in a new branch, because a command completes only as time passes. */
-  runInNewFuture(): void {
+  runInNewBranch(): void {
     this.pausedToLook = false;
     this.session.clock({ type: 'play' });
   }
@@ -282,7 +282,7 @@ export class Store {
       upcoming: [],
       bookmarks: keepsPast ? state.bookmarks.filter((bookmark) => bookmark.atUs <= atUs) : [],
     }));
-    if (isFleet(topology)) this.looks.again();
+    if (isFleet(topology)) this.detailRequests.resend();
     this.countCommands();
     // A different branch reuses the same IDs for different messages.
     this.follow(null);
@@ -295,7 +295,7 @@ export class Store {
     this.deck.over();
     const { bookmarks = [], futures = [] } = this.session.file;
     this.playback.setState({ ownBookmarks: bookmarks });
-    this.futures.take(futures);
+    this.branches.take(futures);
   }
 
   /**

@@ -1,7 +1,7 @@
 import { createStore } from 'zustand/vanilla';
 import type { MessageRecord } from '../../protocol/index.ts';
 import type { Store } from './store.ts';
-import type { Target, View } from './selection.ts';
+import type { Target, InspectorTab } from './selection.ts';
 import { CLUSTER_VIEW, type StageViewState } from './stage-view.ts';
 
 /** A story and the key of the object it is about. `step` selects a single step, for use on a slide. */
@@ -33,7 +33,7 @@ export interface StoryPlayerState {
 interface ToldPlace {
   readonly playheadUs: number | null;
   readonly selected: Target | null;
-  readonly view: View;
+  readonly view: InspectorTab;
   readonly stage: StageViewState;
 }
 

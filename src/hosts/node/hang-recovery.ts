@@ -1,5 +1,5 @@
 import { HangPolicy, type HangReport, type SessionFile, type Topology } from '../../protocol/index.ts';
-import { Run } from '../../simulation/cluster/run.ts';
+import { RunningSession } from '../../simulation/cluster/running-session.ts';
 import { ProgressMonitor } from '../../session/pace/progress-monitor.ts';
 import { type InterruptReason, Watchdog } from './watchdog.ts';
 
@@ -19,9 +19,9 @@ export class HangRecovery {
   private readonly policy = new HangPolicy();
 
   /** Creates a run that reports its progress, and sets the limit for its cluster. */
-  createRun(session: SessionFile): Run {
+  createRun(session: SessionFile): RunningSession {
     this.setLimit(session.topology);
-    const run = new Run(session);
+    const run = new RunningSession(session);
     this.monitor.watch(run);
     return run;
   }
@@ -36,7 +36,7 @@ export class HangRecovery {
   }
 
   /** Prints what happened. `run` was interrupted while running `session`. */
-  recover(session: SessionFile, { cluster }: Run, reason: InterruptReason): Recovery {
+  recover(session: SessionFile, { cluster }: RunningSession, reason: InterruptReason): Recovery {
     const hang = { atUs: cluster.nowUs, cause: cluster.origins.cause() };
     const { session: next, report } = this.policy.recover(session, hang);
     const message = messageOf(report, reason, this.limitMs);
@@ -45,7 +45,7 @@ export class HangRecovery {
   }
 
   /** Replays the server's first session, without the commands that hang. Rejects if the simulation crashes. */
-  async start(first: SessionFile): Promise<Run> {
+  async start(first: SessionFile): Promise<RunningSession> {
     try {
       for (let session = first; ;) {
         const run = this.createRun(session);
@@ -59,7 +59,7 @@ export class HangRecovery {
     }
   }
 
-  private replay(run: Run, { commands, playheadUs }: SessionFile): Promise<InterruptReason | undefined> {
+  private replay(run: RunningSession, { commands, playheadUs }: SessionFile): Promise<InterruptReason | undefined> {
     return new Promise((resolve, reject) => {
       this.watchdog.onInterrupt = resolve;
       this.watchdog.run(() => {

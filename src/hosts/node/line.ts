@@ -1,6 +1,6 @@
 import type { ApiCommand } from '../../protocol/index.ts';
 import { type ApiAnswer, type ApiSink, internalError, type Status } from '../../simulation/cluster/api.ts';
-import type { Run } from '../../simulation/cluster/run.ts';
+import type { RunningSession } from '../../simulation/cluster/running-session.ts';
 
 /** Limits on some users' requests. Those requests never make the clock run ahead. */
 export interface LineLimits {
@@ -17,7 +17,7 @@ export class Line {
   answered = false;
   ended = false;
   /** The run that handles the request. Undefined until the request is submitted. */
-  run: Run | undefined;
+  run: RunningSession | undefined;
   number = 0;
   /** Called for each event. */
   onEvent: (() => void) | undefined;

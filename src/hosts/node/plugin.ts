@@ -13,7 +13,7 @@ import type {
   SimulationCommand,
 } from '../../protocol/index.ts';
 import type { Status } from '../../simulation/cluster/api.ts';
-import type { Run } from '../../simulation/cluster/run.ts';
+import type { RunningSession } from '../../simulation/cluster/running-session.ts';
 import type { Pki } from './auth/certificates.ts';
 import type { ServeOptions } from './options.ts';
 import type { ServerHost } from './server-host.ts';
@@ -83,7 +83,7 @@ export interface Seat {
   /** Called when a command that `admit` returned has finished. */
   onResult(command: SimulationCommand, result: CommandResult): void;
   /** Answers a read-only page. */
-  answer(run: Run, question: Question): Answer;
+  answer(run: RunningSession, question: Question): Answer;
 }
 
 export interface ConnectedPage {

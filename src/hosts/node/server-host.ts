@@ -2,13 +2,13 @@ import type {
   ApiCommand,
   ClockState,
   CommandResult,
-  Future,
+  SavedBranch,
   HangReport,
   SessionFile,
   SimulationCommand,
 } from '../../protocol/index.ts';
 import type { ApiSink } from '../../simulation/cluster/api.ts';
-import type { Run } from '../../simulation/cluster/run.ts';
+import type { RunningSession } from '../../simulation/cluster/running-session.ts';
 import { Driver, forkOf } from '../../session/pace/driver.ts';
 import type { Journal } from './data/journal.ts';
 import { HangRecovery, type Recovery } from './hang-recovery.ts';
@@ -36,7 +36,7 @@ const heartbeat = /^\/registry\/(leases|minions|masterleases)\//;
 /** A session that is being replayed to replace the running one. */
 interface Successor {
   readonly session: SessionFile;
-  readonly run: Run;
+  readonly run: RunningSession;
   /** The hangs that occurred during the replay. */
   readonly recoveries: readonly Recovery[];
   readonly done: (warnings: readonly string[]) => void;
@@ -89,7 +89,7 @@ export class ServerHost {
     return new ServerHost(await hangs.start(session), hangs, speed, onCrash);
   }
 
-  private constructor(run: Run, hangs: HangRecovery, speed: Speed, onCrash: (error: unknown) => void) {
+  private constructor(run: RunningSession, hangs: HangRecovery, speed: Speed, onCrash: (error: unknown) => void) {
     this.onCrash = onCrash;
     this.hangs = hangs;
     hangs.watchdog.onInterrupt = (reason) => this.interrupted(reason);
@@ -101,7 +101,7 @@ export class ServerHost {
     this.schedule();
   }
 
-  get run(): Run {
+  get run(): RunningSession {
     return this.driver.run!;
   }
 
@@ -152,7 +152,7 @@ export class ServerHost {
    * Rewinds to `atUs` and continues from there, dropping later commands. With `future`, it replays to the end of that
    * future instead. `resend` means that viewers no longer have the history for that time.
    */
-  fork(atUs: number, future?: Future, resend = false): Promise<readonly string[]> {
+  fork(atUs: number, future?: SavedBranch, resend = false): Promise<readonly string[]> {
     const { session, toUs } = forkOf(this.run, future ? atUs : Math.min(atUs, this.nowUs), future);
     return this.succeed(session, toUs, future === undefined && !resend);
   }
@@ -207,7 +207,7 @@ export class ServerHost {
   }
 
   /** Reads from the run after all earlier commands. Rejects if that throws or hangs; the run continues. */
-  read<T>(read: (run: Run) => T): Promise<T> {
+  read<T>(read: (run: RunningSession) => T): Promise<T> {
     return new Promise((resolve, reject) =>
       this.hangs.watchdog.run(() => {
         this.job = reject;
@@ -311,7 +311,7 @@ export class ServerHost {
     return recovery;
   }
 
-  private replace(run: Run, { seed }: SessionFile, keepsPast: boolean): void {
+  private replace(run: RunningSession, { seed }: SessionFile, keepsPast: boolean): void {
     const keeps = keepsPast && this.chronicle.reaches(run.cluster.nowUs);
     this.run.observer.detach();
     for (const line of [...this.lines]) line.cut();
@@ -327,7 +327,7 @@ export class ServerHost {
   }
 
   /** Switches to the run. Returns the position from which viewers that already have the history continue reading. */
-  private takeOver(run: Run): ChroniclePlace {
+  private takeOver(run: RunningSession): ChroniclePlace {
     this.driver.take(run);
     const { cluster } = run;
     this.chronicle = new Chronicle();

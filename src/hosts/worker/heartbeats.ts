@@ -1,5 +1,5 @@
 import type { Hang, Heartbeat } from '../../protocol/index.ts';
-import type { Run } from '../../simulation/cluster/run.ts';
+import type { RunningSession } from '../../simulation/cluster/running-session.ts';
 import { ProgressMonitor } from '../../session/pace/progress-monitor.ts';
 
 const INTERVAL_MS = 400;
@@ -25,7 +25,7 @@ export class Heartbeats {
   private tracedBeats = 0;
   private isTracing = false;
   /** A replay of another branch has a different log than the page, so its indexes would blame the wrong commands. */
-  private otherBranch: Run | undefined;
+  private otherBranch: RunningSession | undefined;
   private readonly post: (heartbeat: Heartbeat) => void;
   private readonly nowMs: () => number;
 
@@ -41,7 +41,7 @@ export class Heartbeats {
     this.beat();
   }
 
-  watch(run: Run, isOtherBranch: boolean): void {
+  watch(run: RunningSession, isOtherBranch: boolean): void {
     const { engine, origins } = run.cluster;
     this.otherBranch = isOtherBranch ? run : undefined;
     this.monitor.watch(run);

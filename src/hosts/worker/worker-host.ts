@@ -4,7 +4,7 @@ import type {
   Heartbeat,
   HostMessage,
   LoggedCommand,
-  Look,
+  DetailKeys,
   Question,
   SessionFile,
   SimulationCommand,
@@ -12,7 +12,7 @@ import type {
 } from '../../protocol/index.ts';
 import { answerQuestion } from '../../simulation/cluster/answers.ts';
 import { type LazyModule, modulesForQuestion } from '../../simulation/cluster/required-modules.ts';
-import { Run, SimulationCrash } from '../../simulation/cluster/run.ts';
+import { RunningSession, SimulationCrash } from '../../simulation/cluster/running-session.ts';
 import { Driver, forkOf } from '../../session/pace/driver.ts';
 import { Downloads } from './downloads.ts';
 import { Heartbeats } from './heartbeats.ts';
@@ -43,7 +43,7 @@ const habits = { budgetMs: 10, advanceMs: 20, lateMs: 100, lagMs: 0 };
 
 /** Replays a log, reporting only the changes after `keptUs` to the viewer. */
 function* replayTold(
-  run: Run,
+  run: RunningSession,
   commands: readonly LoggedCommand[],
   toUs: number,
   keptUs: number | undefined,
@@ -75,7 +75,7 @@ export class WorkerHost {
   /** Counts scheduled turns. Only the most recently scheduled one runs. */
   private turns = 0;
   private waitsForAck = false;
-  private looksAt: Look = [];
+  private looksAt: DetailKeys = [];
   private readonly world: WorkerHostOptions;
 
   constructor(world: WorkerHostOptions) {
@@ -94,7 +94,7 @@ export class WorkerHost {
     this.tick();
   }
 
-  private get run(): Run | undefined {
+  private get run(): RunningSession | undefined {
     return this.driver.run;
   }
 
@@ -198,7 +198,7 @@ export class WorkerHost {
    */
   private begin(session: SessionFile, atUs: number, keptUs?: number, pauses = false): void {
     const before = this.run;
-    const run = new Run(session, { freeze: this.world.freeze });
+    const run = new RunningSession(session, { freeze: this.world.freeze });
     run.cluster.engine.onMissingModule = (module) => this.holdFor(module);
     this.awaited.clear();
     this.heartbeats.watch(run, before !== undefined);
@@ -278,7 +278,7 @@ export class WorkerHost {
     this.world.post({ type: 'answer', id, answer });
   }
 
-  private look(keys: Look): void {
+  private look(keys: DetailKeys): void {
     this.looksAt = keys;
     this.dirty = true;
     this.run?.observer.look(keys);

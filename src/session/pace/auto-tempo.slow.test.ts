@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type MessageRecord, type SessionFile, shop, type SimulationCommand, workers } from '../../protocol/index.ts';
-import { Run } from '../../simulation/cluster/run.ts';
+import { RunningSession } from '../../simulation/cluster/running-session.ts';
 import { Driver } from './driver.ts';
 import { RACE_SPEED } from './pace.ts';
 
@@ -11,12 +11,12 @@ const traffic = (requestsPerSecond: number) => ({ type: 'traffic', service: 'sho
 
 /** Watches a session at Auto tempo. Real time advances by one frame per turn. */
 class Viewer {
-  readonly run: Run;
+  readonly run: RunningSession;
   readonly driver: Driver;
   private nowMs = 0;
 
   constructor(session: SessionFile = shop) {
-    this.run = new Run(session);
+    this.run = new RunningSession(session);
     Array.from(this.run.replay(session.commands, session.playheadUs));
     this.driver = new Driver({ nowMs: () => this.nowMs, budgetMs: 10, advanceMs: 20, lateMs: 100, lagMs: 0 });
     this.driver.take(this.run);
@@ -96,7 +96,7 @@ describe('the opening', () => {
     viewer.watch(15, powerOff);
     const { cluster, log } = viewer.run;
     cluster.runUntil(cluster.nowUs);
-    const replayed = new Run(shop);
+    const replayed = new RunningSession(shop);
     Array.from(replayed.replay(log, cluster.nowUs));
     expect(replayed.cluster.engine.trace.hash).toBe(cluster.engine.trace.hash);
   });
@@ -221,7 +221,7 @@ describe('a direction', () => {
   it("doesn't change the result", () => {
     const { cluster, log } = viewer.run;
     cluster.runUntil(cluster.nowUs);
-    const replayed = new Run(shop);
+    const replayed = new RunningSession(shop);
     Array.from(replayed.replay(log, cluster.nowUs));
     expect(replayed.cluster.engine.trace.hash).toBe(cluster.engine.trace.hash);
   });

@@ -1,6 +1,6 @@
 import type { Direction, PaceMessage } from '../../protocol/index.ts';
 import type { Highlight } from '../../simulation/cluster/observe/highlights.ts';
-import type { Run } from '../../simulation/cluster/run.ts';
+import type { RunningSession } from '../../simulation/cluster/running-session.ts';
 import { beatOf, type Beat, type Emphasis } from './emphasis.ts';
 
 /** A command's effect plays at least this long, which covers a request and its response. */
@@ -32,7 +32,7 @@ export class Director {
   direction: Direction | undefined;
   private readonly emphasis: Emphasis;
   private cues: ArmedCue[] = [];
-  private run: Run | undefined;
+  private run: RunningSession | undefined;
   private commands = 0;
   private commandUs = -Infinity;
   private effectUntilUs = 0;
@@ -84,7 +84,7 @@ export class Director {
   }
 
   /** Call this before each turn. Returns whether a command was given since the last call. */
-  look(run: Run): boolean {
+  look(run: RunningSession): boolean {
     const isSameRun = run === this.run;
     const hasCommand = isSameRun && run.log.length > this.commands;
     [this.run, this.commands] = [run, run.log.length];
@@ -106,7 +106,7 @@ export class Director {
   }
 
   /** The speed at which the clock rests, or undefined while it races. */
-  restSpeed({ nowUs, hasBusyTerminal }: Run['cluster'], isCalm: boolean): number | undefined {
+  restSpeed({ nowUs, hasBusyTerminal }: RunningSession['cluster'], isCalm: boolean): number | undefined {
     const isRunning = nowUs - this.commandUs < (hasBusyTerminal ? COMMAND_US : LEAST_EFFECT_US);
     const isTakingEffect = isRunning || (nowUs < this.effectUntilUs && !isCalm);
     return this.isRushing || isTakingEffect ? undefined : this.direction?.restSpeed;

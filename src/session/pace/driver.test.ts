@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { freshSession, workers } from '../../protocol/index.ts';
-import { Run } from '../../simulation/cluster/run.ts';
+import { RunningSession } from '../../simulation/cluster/running-session.ts';
 import { Driver, forkOf } from './driver.ts';
 
 const SECOND_US = 1_000_000;
@@ -10,7 +10,7 @@ const session = freshSession('driver', workers({ count: 1 }));
 function driven(lagMs: number, lookMs = 0) {
   const clock = { nowMs: 0 };
   const driver = new Driver({ nowMs: () => (clock.nowMs += lookMs), budgetMs: 10, advanceMs: 10, lateMs: 100, lagMs });
-  const run = new Run(session);
+  const run = new RunningSession(session);
   driver.take(run);
   driver.pace.setSpeed(1);
   const pass = (ms: number): string => ((clock.nowMs += ms), driver.turn());
@@ -47,7 +47,7 @@ it('replays another run turn by turn while the present one stands, and can give 
   const { driver, run, pass } = driven(0, 15);
   driver.play();
   const { session: past, toUs } = forkOf(run, 2 * SECOND_US);
-  const next = new Run(past);
+  const next = new RunningSession(past);
   const begin = (): void => driver.prepare(next.replay(past.commands, toUs), () => driver.take(next));
   begin();
   expect(pass(10)).toBe('replayed');

@@ -1,5 +1,5 @@
-import type { Future, SessionFile } from '../../protocol/index.ts';
-import type { Run } from '../../simulation/cluster/run.ts';
+import type { SavedBranch, SessionFile } from '../../protocol/index.ts';
+import type { RunningSession } from '../../simulation/cluster/running-session.ts';
 import { Pace } from './pace.ts';
 import { next, play, step } from './stride.ts';
 
@@ -47,9 +47,9 @@ interface Goal {
  * that time, the session continues to the end of that future.
  */
 export function forkOf(
-  run: Run,
+  run: RunningSession,
   atUs: number,
-  future?: Future,
+  future?: SavedBranch,
 ): { readonly session: SessionFile; readonly toUs: number } {
   const session = run.session();
   const commands = future?.commands ?? session.commands.filter((entry) => entry.atUs <= atUs);
@@ -62,7 +62,7 @@ export function forkOf(
  */
 export class Driver {
   readonly pace = new Pace();
-  run: Run | undefined;
+  run: RunningSession | undefined;
   /** Called after each turn of a replay with the fraction done. */
   onProgress: ((fraction: number, done: boolean) => void) | undefined;
   private successor: Successor | undefined;
@@ -92,7 +92,7 @@ export class Driver {
   }
 
   /** Switches to another run and cancels pending `advance` calls. */
-  take(run: Run | undefined): void {
+  take(run: RunningSession | undefined): void {
     this.drop();
     this.run = run;
     if (run) this.pace.director.look(run);
@@ -181,7 +181,7 @@ export class Driver {
     successor.arrived();
   }
 
-  private runToGoal(run: Run, startMs: number): void {
+  private runToGoal(run: RunningSession, startMs: number): void {
     const [{ toUs, reached }] = this.goals as [Goal];
     this.pace.emphasis.clear();
     this.runTo(run, toUs, () => this.isOver(startMs, this.habits.advanceMs));
@@ -191,7 +191,7 @@ export class Driver {
     reached();
   }
 
-  private keepPace(run: Run, startMs: number, elapsedMs: number): void {
+  private keepPace(run: RunningSession, startMs: number, elapsedMs: number): void {
     const { pace, habits } = this;
     const timeIsUp = (): boolean => this.isOver(startMs, habits.budgetMs * (pace.isDirected ? RACE_TURNS : 1));
     if (pace.mode !== 'fixed' || habits.lagMs === 0) {
@@ -204,7 +204,7 @@ export class Driver {
     this.targetUs = Math.min(this.targetUs, run.cluster.nowUs + Math.round(pace.speed * habits.lagMs * 1000));
   }
 
-  private runTo({ cluster }: Run, toUs: number, timeIsUp: () => boolean): void {
+  private runTo({ cluster }: RunningSession, toUs: number, timeIsUp: () => boolean): void {
     while (cluster.nowUs < toUs && !cluster.runUntil(toUs, CHUNK_EVENTS)) if (timeIsUp()) return;
   }
 }

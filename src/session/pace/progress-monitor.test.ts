@@ -1,12 +1,12 @@
 import { expect, test, vi } from 'vitest';
 import { freshSession } from '../../protocol/index.ts';
-import { Run } from '../../simulation/cluster/run.ts';
+import { RunningSession } from '../../simulation/cluster/running-session.ts';
 import { ProgressMonitor } from './progress-monitor.ts';
 
 test('progress is reported within one long call, but not for endless events at the same virtual time', () => {
   const onProgress = vi.fn();
   const monitor = new ProgressMonitor(onProgress);
-  const run = new Run(freshSession('progress'));
+  const run = new RunningSession(freshSession('progress'));
   const { engine } = run.cluster;
   monitor.watch(run);
   engine.runUntil(10_000_000);

@@ -1,4 +1,4 @@
-import type { Run } from '../../simulation/cluster/run.ts';
+import type { RunningSession } from '../../simulation/cluster/running-session.ts';
 
 /**
  * Tells a watchdog whenever the simulation makes progress, even in the middle of a long turn. Events that don't advance
@@ -6,7 +6,7 @@ import type { Run } from '../../simulation/cluster/run.ts';
  */
 export class ProgressMonitor {
   /** The run that was active last. */
-  run: Run | undefined;
+  run: RunningSession | undefined;
   private nowUs = -1;
   private lastTurn = { nowUs: -1, events: 0 };
   private readonly onProgress: () => void;
@@ -15,7 +15,7 @@ export class ProgressMonitor {
     this.onProgress = onProgress;
   }
 
-  watch(run: Run): void {
+  watch(run: RunningSession): void {
     this.progress(run);
     run.onCommand = () => this.progress(run);
     run.cluster.engine.onEvents = () => {
@@ -33,7 +33,7 @@ export class ProgressMonitor {
     return !isStuck;
   }
 
-  private progress(run: Run): void {
+  private progress(run: RunningSession): void {
     this.run = run;
     this.nowUs = run.cluster.nowUs;
     this.onProgress();

@@ -1,5 +1,5 @@
 import { givenBefore, type LoggedCommand } from '../../protocol/index.ts';
-import type { Run } from '../../simulation/cluster/run.ts';
+import type { RunningSession } from '../../simulation/cluster/running-session.ts';
 
 /** The real ms that one command gets. Its first messages would use them all, so decisions have their own share. */
 const SHARES = { messages: 2_000, decisions: 2_200 };
@@ -9,19 +9,19 @@ const INTERRUPTS_US = 500_000;
 const isPowerOff = ({ command }: LoggedCommand): boolean => command.type === 'fault' && command.fault === 'power-off';
 
 /** Whether the latest command is the demo shop's first power failure. */
-const isOpening = ({ log, cluster: { topology } }: Run): boolean =>
+const isOpening = ({ log, cluster: { topology } }: RunningSession): boolean =>
   log.findIndex(isPowerOff) === log.length - 1 && givenBefore({ commands: log, topology }) > 0;
 
 /** Limits how long a command's effects play slower than 1× in free play. The opening has no limit. */
 export class SlowMotion {
-  private run: Run | undefined;
+  private run: RunningSession | undefined;
   private command: LoggedCommand | undefined;
   private leftMs: typeof SHARES | undefined;
   private nowUs = 0;
   private spentAtUs = -Infinity;
 
   /** Call this before each turn. A command that interrupts slow motion ends it, and gets none of its own. */
-  look(run: Run): void {
+  look(run: RunningSession): void {
     const command = run.log.at(-1);
     this.nowUs = run.cluster.nowUs;
     if (run !== this.run) this.spentAtUs = -Infinity;

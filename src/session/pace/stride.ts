@@ -1,5 +1,5 @@
 import { isFleet } from '../../protocol/index.ts';
-import type { Run } from '../../simulation/cluster/run.ts';
+import type { RunningSession } from '../../simulation/cluster/running-session.ts';
 import type { Familiarity } from './familiarity.ts';
 import type { Pace, Traffic } from './pace.ts';
 
@@ -25,26 +25,27 @@ const CRUISE_AFTER_US = 900_000_000;
 const ACTIVITY_SPEED = 15;
 const CHUNK_EVENTS = 2_000;
 
-const isPending = ({ observer, cluster }: Run): boolean =>
+const isPending = ({ observer, cluster }: RunningSession): boolean =>
   observer.pendingWork.exists(cluster.nowUs) || cluster.hasBusyTerminal || cluster.topology.autoscaler !== undefined;
 
-const hasNoWait = ({ observer, cluster }: Run): boolean => observer.waits.upcoming(cluster.nowUs).length === 0;
+const hasNoWait = ({ observer, cluster }: RunningSession): boolean =>
+  observer.waits.upcoming(cluster.nowUs).length === 0;
 
 /** Whether no command has run yet, or all effects have finished and nothing is pending. */
-function isCalm(run: Run): boolean {
+function isCalm(run: RunningSession): boolean {
   if (run.log.length === 0) return true;
   const quietUs = run.cluster.nowUs - run.observer.lastInterestingUs;
   return quietUs > (isPending(run) ? LONGEST_WAIT_US : CALM_AFTER_US) && hasNoWait(run);
 }
 
 /** Whether a pod has just become Ready, and nothing is left to wait for. */
-function hasRecovered(run: Run): boolean {
+function hasRecovered(run: RunningSession): boolean {
   const { name, atUs = 0 } = run.observer.highlights.latest ?? {};
   return name === 'kubelet.ready' && run.cluster.nowUs - atUs < RECOVERY_US && !isPending(run) && hasNoWait(run);
 }
 
 /** Summarizes the foreground messages in flight. A familiar message counts as longer, so it plays faster. */
-function trafficOf(run: Run, familiarity: Familiarity): Traffic {
+function trafficOf(run: RunningSession, familiarity: Familiarity): Traffic {
   let count = 0;
   let shortestUs = Infinity;
   const last = run.log.at(-1);
@@ -58,14 +59,15 @@ function trafficOf(run: Run, familiarity: Familiarity): Traffic {
 }
 
 /** Whether something just happened or nothing is pending. In both cases the clock runs at 1×. */
-const isBusy = (run: Run): boolean => isCalm(run) || run.cluster.nowUs - run.observer.lastInterestingUs < BUSY_US;
+const isBusy = (run: RunningSession): boolean =>
+  isCalm(run) || run.cluster.nowUs - run.observer.lastInterestingUs < BUSY_US;
 
 /** Whether there are too many messages to follow: in a large cluster, or while kubeadm is installing one. */
-const isCrowd = ({ topology, assembly }: Run['cluster']): boolean =>
+const isCrowd = ({ topology, assembly }: RunningSession['cluster']): boolean =>
   isFleet(topology) || (assembly.kubeadmComponents?.installing ?? 0) > 0;
 
 /** Runs as far as the pace allows for `elapsedMs` of real time, or until `timeIsUp`. */
-export function play(run: Run, pace: Pace, elapsedMs: number, timeIsUp: () => boolean): void {
+export function play(run: RunningSession, pace: Pace, elapsedMs: number, timeIsUp: () => boolean): void {
   const { cluster, log } = run;
   if (pace.director.look(run)) pace.restartRace();
   if (pace.director.isRushing) pace.director.spend(elapsedMs, cluster.nowUs, isCalm(run));
@@ -73,7 +75,7 @@ export function play(run: Run, pace: Pace, elapsedMs: number, timeIsUp: () => bo
   (pace.isDirected ? playDirected : playFreely)(run, pace, elapsedMs, timeIsUp);
 }
 
-function playFreely(run: Run, pace: Pace, elapsedMs: number, timeIsUp: () => boolean): void {
+function playFreely(run: RunningSession, pace: Pace, elapsedMs: number, timeIsUp: () => boolean): void {
   const { cluster, observer } = run;
   const highlight = observer.highlights.latest;
   const crowded = isCrowd(cluster);
@@ -89,7 +91,7 @@ function playFreely(run: Run, pace: Pace, elapsedMs: number, timeIsUp: () => boo
   runUntil(run, cluster.nowUs + runUs, pace.mode === 'auto' ? hasNews : undefined, timeIsUp);
 }
 
-function playDirected(run: Run, pace: Pace, elapsedMs: number, timeIsUp: () => boolean): void {
+function playDirected(run: RunningSession, pace: Pace, elapsedMs: number, timeIsUp: () => boolean): void {
   const { cluster, observer } = run;
   const restSpeed = pace.director.restSpeed(cluster, isCalm(run));
   const { runUs, stopsAtTraffic } = pace.planDirected(elapsedMs, restSpeed);
@@ -101,20 +103,25 @@ function playDirected(run: Run, pace: Pace, elapsedMs: number, timeIsUp: () => b
   runUntil(run, Math.min(targetUs, cluster.nowUs + Math.round(ACTIVITY_SPEED * elapsedMs * 1000)), hasBeat, timeIsUp);
 }
 
-function runUntil({ cluster }: Run, toUs: number, stop: (() => boolean) | undefined, timeIsUp: () => boolean): void {
+function runUntil(
+  { cluster }: RunningSession,
+  toUs: number,
+  stop: (() => boolean) | undefined,
+  timeIsUp: () => boolean,
+): void {
   while (!cluster.runUntil(Math.min(toUs, cluster.nowUs + 1_000_000_000), CHUNK_EVENTS, stop)) {
     if (stop?.() || timeIsUp()) return;
   }
 }
 
 /** Runs events until the trace has a new entry. */
-export function step({ cluster }: Run): void {
+export function step({ cluster }: RunningSession): void {
   const before = cluster.engine.trace.next;
   cluster.runUntil(cluster.nowUs + NEXT_LIMIT_US, Infinity, () => cluster.engine.trace.next !== before);
 }
 
 /** Runs events until something other than background traffic happens. */
-export function next({ cluster, observer }: Run): void {
+export function next({ cluster, observer }: RunningSession): void {
   const before = observer.interesting;
   cluster.runUntil(cluster.nowUs + NEXT_LIMIT_US, Infinity, () => observer.interesting !== before);
 }

@@ -1,7 +1,7 @@
 import type { Answer, DetailsOf, Question } from '../../protocol/index.ts';
 import { objectNotesModule } from './kubectl/lazy.ts';
 import { completionsModule, manifestAnswersModule, schemaAnswersModule } from './queries/lazy.ts';
-import type { Run } from './run.ts';
+import type { RunningSession } from './running-session.ts';
 import { completedWork } from './trace/completed-work.ts';
 import { explain } from './trace/explanation.ts';
 import { messagesAbout } from './trace/object-messages.ts';
@@ -11,7 +11,7 @@ import { traceBetween } from './trace/spans.ts';
  * Answers a read-only question about the simulation. The modules that `modulesForQuestion` lists must be loaded. With
  * `student`, the answer uses that student's files and namespace.
  */
-export function answerQuestion(run: Run, question: Question, student?: string): Answer {
+export function answerQuestion(run: RunningSession, question: Question, student?: string): Answer {
   const { cluster } = run;
   switch (question.about) {
     case 'chain':

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { freshSession, defaultTopology } from '../../protocol/index.ts';
-import { Run } from './run.ts';
+import { RunningSession } from './running-session.ts';
 
 /** Returns a session that was saved right after a commit, when more events may be due at the same time. */
 function saved() {
-  const run = new Run(freshSession('one', defaultTopology));
+  const run = new RunningSession(freshSession('one', defaultTopology));
   for (const _ of run.replay([], 30_000_000)) void _;
   run.execute({ type: 'kubectl', line: 'create deployment web --image=nginx --replicas=2' });
   run.cluster.runUntil(31_000_000);
@@ -15,7 +15,7 @@ function saved() {
 }
 
 function opened(session: ReturnType<typeof saved>, toUs = session.playheadUs) {
-  const run = new Run(session);
+  const run = new RunningSession(session);
   for (const _ of run.replay(session.commands, toUs)) void _;
   return run;
 }

@@ -13,6 +13,6 @@ export const lastRetry = createStore<Retry | null>()(() => null);
 /** Goes back to just before a node failed. The run so far stays on the timeline as another branch. */
 export async function retryFrom(atUs: number, failed: number): Promise<void> {
   lastRetry.setState({ seed: store().playback.getState().seed, atUs, failed }, true);
-  await store().futures.replayTo(atUs - 1);
+  await store().branches.replayTo(atUs - 1);
   store().clock({ type: 'play' });
 }

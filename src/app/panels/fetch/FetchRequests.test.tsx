@@ -62,7 +62,7 @@ test('replays use the logged text, and undo removes a line together with its fil
   const { epoch } = store.transcript.getState();
   store.start(JSON.parse(JSON.stringify(store.session.file)));
   await until(() => store.transcript.getState().epoch !== epoch && shown().includes('configmap/fetched created'));
-  const undone = store.futures.undo();
+  const undone = store.branches.undo();
   await until(() => !store.session.file.commands.some(({ command }) => 'terminal' in command));
   await undone;
   expect(screen.queryByRole('dialog')).toBeNull();

@@ -1,6 +1,6 @@
 import { useStore } from 'zustand';
 import { useTexts } from '../../i18n/index.ts';
-import { dataViewOf, store, splitObjectKey, useConcealed, type Target, type View as Side } from '../../state/index.ts';
+import { dataViewOf, store, splitObjectKey, useConcealed, type Target, type InspectorTab } from '../../state/index.ts';
 import { Icon, IconButton, Tabs } from '../../ui/index.ts';
 import { EventList } from '../EventList.tsx';
 import { RequestsAbout } from '../RequestsAbout.tsx';
@@ -17,18 +17,18 @@ import { Slot } from '../../registry/feature/Slot.tsx';
 /** Loaded lazily, because the editor is large and the inspector loads with the page. */
 const Yaml = lazy(() => import('./Yaml.tsx').then((module) => module.Yaml));
 
-const OBJECT: readonly Side[] = ['overview', 'why', 'yaml', 'events', 'requests'];
-const PROCESS: readonly Side[] = ['overview', 'why', 'inside'];
-const IN_CHALLENGE: readonly Side[] = ['overview', 'yaml', 'events'];
+const OBJECT: readonly InspectorTab[] = ['overview', 'why', 'yaml', 'events', 'requests'];
+const PROCESS: readonly InspectorTab[] = ['overview', 'why', 'inside'];
+const IN_CHALLENGE: readonly InspectorTab[] = ['overview', 'yaml', 'events'];
 
 /** Nodes get an extra tab that lists their daemons. */
-const tabsOf = ({ kind, key }: Target): readonly Side[] =>
+const tabsOf = ({ kind, key }: Target): readonly InspectorTab[] =>
   kind === 'actor' ? PROCESS : key.startsWith('nodes/') ? [...OBJECT, 'inside'] : OBJECT;
 
 /** Shows the selected object or process in several tabs. */
 export function Inspector({ onClose }: { readonly onClose: () => void }) {
   const { t } = useTexts('panels');
-  const { selected: target, view, look } = useStore(store().selection);
+  const { selected: target, view, showTab } = useStore(store().selection);
   const isConcealed = useConcealed();
   if (!target) return <StageKey onClose={onClose} />;
   const tabs = tabsOf(target).filter((tab) => !isConcealed || IN_CHALLENGE.includes(tab));
@@ -51,7 +51,7 @@ export function Inspector({ onClose }: { readonly onClose: () => void }) {
         className="inspector__tabs"
         label={t('inspector.views')}
         value={shown}
-        onChange={(id) => look(id as Side)}
+        onChange={(id) => showTab(id as InspectorTab)}
         tabs={tabs.map((id) => ({ id, label: t(`inspector.tabs.${id}`) }))}
       >
         <View tab={shown} target={target} key={target.key} />
@@ -60,7 +60,7 @@ export function Inspector({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-function View({ tab, target }: { readonly tab: Side; readonly target: Target }) {
+function View({ tab, target }: { readonly tab: InspectorTab; readonly target: Target }) {
   switch (tab) {
     case 'overview':
       return <Overview target={target} />;

@@ -1,8 +1,8 @@
-import { MAX_GIVEN } from '../../../protocol/index.ts';
+import { MAX_COMMAND_LENGTH } from '../../../protocol/index.ts';
 import { type FileSource, isFolder } from '../../ui/dropped-files.ts';
 import { MAX_ENTRIES, readFiles } from '../read-files.ts';
 
-const LIMITS = { maxFileBytes: MAX_GIVEN, maxTotalBytes: MAX_GIVEN, maxFiles: MAX_ENTRIES };
+const LIMITS = { maxFileBytes: MAX_COMMAND_LENGTH, maxTotalBytes: MAX_COMMAND_LENGTH, maxFiles: MAX_ENTRIES };
 
 const isManifestName = (path: string): boolean => /\.(ya?ml|json)$/i.test(path);
 

@@ -1,5 +1,5 @@
 import { autoscaledNodes } from '../../../protocol/topology.ts';
-import { MOST_WHOLE_NODES } from '../../../protocol/fleet.ts';
+import { MAX_DETAILED_NODES } from '../../../protocol/fleet.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { Check } from './Check.tsx';
 import { Field, numberFrom } from './Field.tsx';
@@ -21,7 +21,7 @@ export function CloudFields({ scenario, written: { cloud, autoscaler } }: Props)
   };
   const setAutoscaler = (scales: boolean): void => {
     const count = autoscaledNodes(scenario.session?.topology.nodes ?? []).length || 1;
-    const bounds = { min: count, max: Math.min(MOST_WHOLE_NODES, Math.max(10, 2 * count)) };
+    const bounds = { min: count, max: Math.min(MAX_DETAILED_NODES, Math.max(10, 2 * count)) };
     scenario.set(['autoscaler'], scales ? bounds : undefined);
   };
   return (

@@ -92,7 +92,7 @@ export function useCopy() {
     const { commands } = await store().session.whole();
     if (commands.at(-1)?.command.type !== 'write-files')
       return setCopy({ phase: 'done', report, message: t('cannotUndo') });
-    await store().futures.undo();
+    await store().branches.undo();
     setCopy({ phase: 'choosing', message: t('undone') });
   };
   return { copy, undo };

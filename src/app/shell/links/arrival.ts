@@ -24,9 +24,9 @@ export function whenThere(before: Topology | null | undefined, callback: () => v
 
 /** Goes to a time. Replays the session if that time is no longer in memory, and runs forward if it's in the future. */
 function look(us: number): void {
-  const { playback, futures, session } = store();
+  const { playback, branches, session } = store();
   const { nowUs, earliestUs } = playback.getState();
   if (us > nowUs) return store().clock({ type: 'advance', toUs: us });
-  if (us < earliestUs && !session.isServed) return void futures.replayTo(us);
+  if (us < earliestUs && !session.isServed) return void branches.replayTo(us);
   store().seek(us);
 }

@@ -73,13 +73,13 @@ function Ghost({
   readonly onClose: () => void;
 }) {
   const { t } = useTexts('timeline');
-  const { playback, futures } = store();
+  const { playback, branches } = store();
   const after = commands.filter(({ atUs }) => atUs > fromUs);
   const compare = (): void => {
     if (!store().concealment.refuses('view')) playback.setState({ comparedId: id });
     onClose();
   };
-  const go = (): void => (void futures.returnTo(id), onClose());
+  const go = (): void => (void branches.returnTo(id), onClose());
   return (
     <li className="moments__ghost">
       <span className="moments__what">
@@ -88,7 +88,7 @@ function Ghost({
       </span>
       <Button onClick={compare}>{t('compare')}</Button>
       <Button onClick={go}>{t('returnTo')}</Button>
-      <IconButton label={t('forget')} onClick={() => futures.forget(id)}>
+      <IconButton label={t('forget')} onClick={() => branches.forget(id)}>
         <Icon name="trash" />
       </IconButton>
     </li>

@@ -10,12 +10,12 @@ const MINUTE_US = 60_000_000;
 /** Explains how much history is in memory and offers to replay to an earlier time. */
 export function Replay({ onClose }: { readonly onClose: () => void }) {
   const { t } = useTexts('timeline');
-  const { playback, futures, session } = store();
+  const { playback, branches, session } = store();
   // Capture the value once, because more history is discarded while the clock runs.
   const [earliestUs] = useState(() => playback.getState().earliestUs);
   const [atUs, setAtUs] = useState(0);
   const params = { time: formatVirtual(earliestUs), megabytes: Math.round(REMEMBERED_BYTES / 1_048_576) };
-  const go = (): void => (void futures.replayTo(atUs), onClose());
+  const go = (): void => (void branches.replayTo(atUs), onClose());
   return (
     <Dialog
       open

@@ -13,7 +13,7 @@ interface TimeToolsProps extends Pick<Zoom, 'closer' | 'wider' | 'isWhole'> {
 /** The timeline's tools: undo, redo, bookmark, and the list of bookmarks and branches. */
 export const TimeTools = memo(function TimeTools({ onMoments, ...zoom }: TimeToolsProps) {
   const { t } = useTexts('timeline');
-  const { playback, futures } = store();
+  const { playback, branches } = store();
   const { instruments, change } = useStore(store().settings);
   const { t: tNotices } = useTexts('notices');
   const isLocked = useLocked();
@@ -29,7 +29,7 @@ export const TimeTools = memo(function TimeTools({ onMoments, ...zoom }: TimeToo
           label={t('undo')}
           title={isLocked ? tNotices('teacher.history') : `${t('undo')} (Ctrl Z)`}
           disabled={!undoable || isLocked}
-          onClick={() => void futures.undo()}
+          onClick={() => void branches.undo()}
         >
           <Icon name="undo" />
         </IconButton>
@@ -39,7 +39,7 @@ export const TimeTools = memo(function TimeTools({ onMoments, ...zoom }: TimeToo
           label={t('redo')}
           title={`${t('redo')} (Ctrl Shift Z)`}
           disabled={!redoable}
-          onClick={() => void futures.redo()}
+          onClick={() => void branches.redo()}
         >
           <Icon name="redo" />
         </IconButton>

@@ -6,10 +6,10 @@ const whenReady = (run: (event: KeyboardEvent) => unknown) => (event: KeyboardEv
 
 /** Ctrl/⌘ Z undoes, and with Shift it redoes. B bookmarks the moment on the screen. */
 export function useTimeKeys(onMoments: () => void): void {
-  const { futures } = store();
+  const { branches } = store();
   useKeyBindings('page', {
-    'mod+z': whenReady(({ shiftKey }) => (shiftKey ? futures.redo() : futures.undo())),
-    'mod+y': whenReady(() => futures.redo()),
+    'mod+z': whenReady(({ shiftKey }) => (shiftKey ? branches.redo() : branches.undo())),
+    'mod+y': whenReady(() => branches.redo()),
     b: whenReady(() => store().playback.getState().isLocked || onMoments()),
   });
 }

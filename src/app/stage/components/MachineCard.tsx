@@ -14,8 +14,8 @@ export const MachineCard = memo(function MachineCard({ data: { name, width, heig
   const store = useAppStore();
   // A large cluster sends a node's Lease only on request.
   useEffect(() => {
-    store.lookAt(`card ${name}`, [`nodes/${name}`]);
-    return () => store.lookAt(`card ${name}`, []);
+    store.requestDetails(`card ${name}`, [`nodes/${name}`]);
+    return () => store.requestDetails(`card ${name}`, []);
   }, [store, name]);
   const machine = useStore(store.world.cell('machines', name));
   const view = nodeView(useStore(store.world.cell('objects', `nodes/${name}`)));

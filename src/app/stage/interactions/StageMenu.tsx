@@ -13,8 +13,8 @@ export function StageMenu({ menu, onClose }: { readonly menu: OpenMenu; readonly
   const key = target.kind === 'object' ? target.key : '';
   // The menu items depend on the full object, which a large cluster sends only on request.
   useEffect(() => {
-    store().lookAt('menu', key === '' ? [] : [key]);
-    return () => store().lookAt('menu', []);
+    store().requestDetails('menu', key === '' ? [] : [key]);
+    return () => store().requestDetails('menu', []);
   }, [key]);
   useStore(store().world.cell('objects', key));
   return <MenuAt at={menu} items={menuItems(target, t)} label={splitObjectKey(target.key).name} onClose={onClose} />;

@@ -1,6 +1,6 @@
 import type { FaultType } from '../../../protocol/index.ts';
 import type { ViewName } from '../../../protocol/views.ts';
-import { dataViewOf, namespaceFlag, store, splitObjectKey, type Target, type View } from '../../state/index.ts';
+import { dataViewOf, namespaceFlag, store, splitObjectKey, type Target, type InspectorTab } from '../../state/index.ts';
 
 /** Runs a fault. Only an error gets a notice, because the stage shows the effect. */
 export function fault(
@@ -77,4 +77,5 @@ export function lookCloser(target: Target): void {
 /** Opens a target in the inspector, on its overview. */
 export const explain = (target: Target): void => open(target, 'overview');
 
-const open = (target: Target, view: View | undefined): void => store().selection.getState().select(target, view);
+const open = (target: Target, view: InspectorTab | undefined): void =>
+  store().selection.getState().select(target, view);

@@ -49,7 +49,7 @@ export function LargeClusterLayer({ ground, view }: { readonly ground: Ground; r
     return () => {
       stopPainting();
       for (const stop of stops) stop();
-      own.lookAt('stage', []);
+      own.requestDetails('stage', []);
     };
   }, [ground, view, own, flow]);
 
@@ -115,7 +115,7 @@ function rest(
       ? []
       : ground.nodesIn({ x: -x / zoom, y: -y / zoom, width: width / zoom, height: height / zoom }, MOST_NEAR);
   view.setState({ near, zoom });
-  own.lookAt(
+  own.requestDetails(
     'stage',
     near.map((name) => `nodes/${name}`),
   );

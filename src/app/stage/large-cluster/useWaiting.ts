@@ -16,6 +16,6 @@ export function useWaiting(): number {
       .map((slot) => largeCluster.podKey(slot))
       .join(' '),
   );
-  useEffect(() => own.lookAt('waiting', first === '' ? [] : first.split(' ')), [own, first]);
+  useEffect(() => own.requestDetails('waiting', first === '' ? [] : first.split(' ')), [own, first]);
   return count;
 }

@@ -1,4 +1,4 @@
-import { MOST_WHOLE_NODES } from '../../../protocol/index.ts';
+import { MAX_DETAILED_NODES } from '../../../protocol/index.ts';
 import {
   cardHeights,
   layoutControlPlane,
@@ -149,7 +149,7 @@ function controlPlaneOf(input: LayoutInput, height: number): ControlPlane {
   const smallest = bottomOf(layoutControlPlane(input, width, min, compact, tight).frame);
   const count = input.workers.length;
   const wanted =
-    count > MOST_WHOLE_NODES
+    count > MAX_DETAILED_NODES
       ? Infinity
       : Math.max(preferredHeight(count, width, compact), isNarrow(input.size) ? count * NODE_ROW.twoLines + 12 : 0);
   const spare = height - smallest - wanted;

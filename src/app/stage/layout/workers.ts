@@ -1,4 +1,4 @@
-import { MOST_WHOLE_NODES } from '../../../protocol/index.ts';
+import { MAX_DETAILED_NODES } from '../../../protocol/index.ts';
 import { shortNames } from '../short-names.ts';
 import { bottomOf, clamp, equal, rightOf, splitColumns, type More, type Rect } from './geometry.ts';
 import { compareNames, fitsIn, MONO_WIDTH, nodeLabels, textWidth } from './names.ts';
@@ -77,7 +77,7 @@ export function layoutWorkers(
 ): Workers & { readonly bottom: number } {
   const zones = byZone(workers);
   const gap = gapFor(workers.length, compact);
-  if (workers.length > MOST_WHOLE_NODES) {
+  if (workers.length > MAX_DETAILED_NODES) {
     const grid = nodeGrid(zones, { ...area, height: Math.max(MIN_GRID_HEIGHT, area.height) }, area.width < 560);
     const origin = { x: Math.round((area.width - grid.width) / 2), y: area.y };
     const bottom = area.y + Math.ceil(grid.height);

@@ -1,5 +1,5 @@
 import type { HostMessage, ViewerMessage } from '../../../protocol/index.ts';
-import { feelPulse } from './pulse.ts';
+import { monitorWorker } from './worker-monitor.ts';
 
 /** Receives a host's messages. `failed` means that the host itself broke, for example a worker that can't load. */
 export interface HostListener {
@@ -23,9 +23,9 @@ function whenFree(lock: string, signal: AbortSignal, call: () => void): void {
 
 /** Uses a Web Worker as a host. `patient` disables the liveness check, for a worker that may be at a breakpoint. */
 export function workerPort(worker: Worker, listener: HostListener, patient = false): HostPort {
-  const pulse = patient
+  const monitor = patient
     ? undefined
-    : feelPulse(
+    : monitorWorker(
         (message) => worker.postMessage(message),
         () => listener.failed('it stopped answering'),
       );
@@ -33,7 +33,7 @@ export function workerPort(worker: Worker, listener: HostListener, patient = fal
   worker.onmessage = ({ data }: MessageEvent<HostMessage>) => {
     if (data.type === 'lives')
       whenFree(data.lock, closed.signal, () => listener.failed('the worker stopped unexpectedly'));
-    else if (pulse?.heard(data) !== true) listener.message(data);
+    else if (monitor?.receive(data) !== true) listener.message(data);
   };
   worker.onerror = (event) => {
     event.preventDefault();
@@ -43,7 +43,7 @@ export function workerPort(worker: Worker, listener: HostListener, patient = fal
   return {
     post: (message) => worker.postMessage(message),
     close: () => {
-      pulse?.end();
+      monitor?.end();
       closed.abort();
       worker.onmessage = worker.onerror = worker.onmessageerror = null;
       worker.terminate();

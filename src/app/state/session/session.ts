@@ -4,7 +4,7 @@ import {
   type ClockCommand,
   type CommandResult,
   type Frame,
-  type Future,
+  type SavedBranch,
   type HostMessage,
   type PaceMessage,
   type Question,
@@ -275,7 +275,7 @@ export class Session {
    * Rewinds to `atUs` and continues from there, or replays `future` to its end. Set `resend` if the page no longer has
    * that history. Resolves, once the host is there, to the previous log, including commands given during the replay.
    */
-  branch(atUs: number, future?: Future, resend = false): Promise<SessionFile['commands']> {
+  branch(atUs: number, future?: SavedBranch, resend = false): Promise<SessionFile['commands']> {
     this.playsAfterReset = false;
     return new Promise((resolve) => {
       this.resets.push(resolve);

@@ -9,11 +9,11 @@ const MAX_KEYS = 20;
  * The objects that the user's last change up to `atUs` was about. A deleted object's owner takes its place. A lesson
  * chooses its own subjects, and a cluster's setup isn't the user's change.
  */
-export function lastChanged({ world, marks, lesson, futures }: Store, atUs: number): string[] {
+export function lastChanged({ world, marks, lesson, branches }: Store, atUs: number): string[] {
   if (lesson.getState().id !== '') return [];
   const writtenUs = world.userWrites.findLast((write) => write.atUs <= atUs)?.atUs ?? -1;
   const aimed = marks.actsUntil(atUs).findLast(({ about }) => about !== '');
-  if (Math.max(writtenUs, aimed?.atUs ?? -1) < futures.ownFromUs) return [];
+  if (Math.max(writtenUs, aimed?.atUs ?? -1) < branches.ownFromUs) return [];
   if (aimed && aimed.atUs > writtenUs) {
     const pod = aimed.about
       .replace(/^pods\//, '')

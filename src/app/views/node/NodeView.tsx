@@ -23,8 +23,8 @@ function useMachineName(snapshot: Snapshot): string | undefined {
   const name = machineNamed(snapshot.world, subject) ?? chooseNode(snapshot, previous);
   if (name !== previous) setPrevious(name);
   useEffect(() => {
-    store.lookAt('node view', name ? [`nodes/${name}`] : []);
-    return () => store.lookAt('node view', []);
+    store.requestDetails('node view', name ? [`nodes/${name}`] : []);
+    return () => store.requestDetails('node view', []);
   }, [store, name]);
   return name;
 }

@@ -27,8 +27,8 @@ export function PodView({ room }: ViewProps) {
   const figure = useMemo(() => facts && podFigure(snapshot.world, facts, setContainer), [snapshot.world, facts]);
   const asked = useStore(store.view, ({ subject }) => (subject?.startsWith('pods/') ? subject : kept));
   useEffect(() => {
-    store.lookAt('pod view', asked === '' ? [] : [asked]);
-    return () => store.lookAt('pod view', []);
+    store.requestDetails('pod view', asked === '' ? [] : [asked]);
+    return () => store.requestDetails('pod view', []);
   }, [store, asked]);
   if (!facts || !figure)
     return snapshot.largeCluster.exists ? (

@@ -8,7 +8,7 @@ import {
 } from '../../../protocol/index.ts';
 import { answerQuestion } from '../../../simulation/cluster/answers.ts';
 import { STUDENT_PREFIX } from '../../../simulation/cluster/api.ts';
-import type { Run } from '../../../simulation/cluster/run.ts';
+import type { RunningSession } from '../../../simulation/cluster/running-session.ts';
 import type { Seat } from '../../../hosts/node/plugin.ts';
 import { hasSecrets } from '../../../hosts/node/auth/secret-access.ts';
 import { redactedAnswer } from '../../../hosts/node/viewers/redact.ts';
@@ -87,7 +87,7 @@ export class ClassSeat implements Seat {
   }
 
   /** Answers a student or a guest. They never get the log, which has everyone's terminal input. */
-  answer(run: Run, question: Question): Answer {
+  answer(run: RunningSession, question: Question): Answer {
     const { student } = this;
     switch (question.about) {
       case 'completions':

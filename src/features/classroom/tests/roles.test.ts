@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { Run } from '../../../simulation/cluster/run.ts';
+import { RunningSession } from '../../../simulation/cluster/running-session.ts';
 import { eventually, type Person, ServedClass } from './served-class.ts';
 import { hasKubectl } from '../../../../tests/integration/served-kubectl.ts';
 
@@ -190,7 +190,7 @@ test('requests from terminals and pods share 25 per virtual second after their b
 test("the session replays with the students' commands", async () => {
   await teacher.request('POST', 'clock', { paused: true, advanceMs: 1 });
   const session = (await teacher.request('GET', 'share')).body;
-  const run = new Run(session);
+  const run = new RunningSession(session);
   for (const _ of run.replay(session.commands, session.playheadUs));
   expect(run.cluster.stateHash()).toBe((await teacher.request('GET', 'state')).body.stateHash);
   expect(run.cluster.object('pods/student-ana/web')).toBeDefined();

@@ -1,4 +1,4 @@
-import { MOST_WHOLE_NODES, type SimulationCommand } from '../../../protocol/index.ts';
+import { MAX_DETAILED_NODES, type SimulationCommand } from '../../../protocol/index.ts';
 import {
   type HeadlessCluster,
   type KubeObject,
@@ -70,7 +70,8 @@ export function spareNodeFix(cluster: HeadlessCluster, like: string, pods: reado
   const count = Math.ceil(pods.reduce((sum, { spec }) => sum + 1 / podsPerNode(spec!, node), 0));
   const machines = cluster.machines();
   const workers = machines.filter(({ isWorker }) => isWorker).length;
-  if (workers + count > MOST_WHOLE_NODES || !cluster.topology.nodes.some(({ name }) => name === like)) return undefined;
+  if (workers + count > MAX_DETAILED_NODES || !cluster.topology.nodes.some(({ name }) => name === like))
+    return undefined;
   const names: string[] = [];
   for (let number = 1; names.length < count; number++) {
     const name = `spare-${number}-${like.split('.')[0]!.slice(-40)}`;

@@ -10,7 +10,7 @@ import type { FailureOutcome } from '../logic/types.ts';
 import type { LoggedCommand, SessionFile, SimulationCommand } from '../../../protocol/index.ts';
 import type { ImportResult } from '../../import/logic/types.ts';
 import { runImport } from '../../import/logic/index.ts';
-import { Run } from '../../../simulation/cluster/run.ts';
+import { RunningSession } from '../../../simulation/cluster/running-session.ts';
 import {
   isPodReady,
   isPodTerminating,
@@ -93,7 +93,7 @@ describe('the simulation ends as the real cluster did', () => {
 
     // The page opens the worst order by replaying its commands with an observer.
     const worst = sessionAfter(runs[0]!, atUs);
-    const run = new Run(worst);
+    const run = new RunningSession(worst);
     for (const _ of run.replay(worst.commands, atUs));
     expect(run.cluster.hash()).toEqual(new HeadlessCluster(worst).hash());
   });

@@ -1,14 +1,14 @@
 import { useMemo } from 'react';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { Button } from '../../../app/ui/index.ts';
-import type { Run } from '../../lesson/page/graded/run.ts';
+import type { AttemptController } from '../../lesson/page/graded/attempt-controller.ts';
 import { Sheet } from '../../lesson/page/graded/Sheet.tsx';
 import { handInOf } from '../logic/hand-in.ts';
 import { Send } from './HandIn.tsx';
 import './homework.css';
 
 /** What a student sees after finishing graded homework. The score needs the teacher's original. */
-export function GradedHandIn({ run }: { readonly run: Run }) {
+export function GradedHandIn({ run }: { readonly run: AttemptController }) {
   const { t } = useTexts('homework');
   const { t: tGraded } = useTexts('graded');
   const { lesson, tasks, now } = run;

@@ -23,7 +23,7 @@ export const isLastCommand = ({ atUs }: Violation): boolean =>
   (store().session.file.commands.at(-1)?.atUs ?? 0) <= atUs;
 
 export function takeBack(player: Player, violation: Violation): void {
-  if (isLastCommand(violation)) void store().futures.undo();
+  if (isLastCommand(violation)) void store().branches.undo();
   else if (violation.means === 'past') player.startOver();
   else void player.rewindTo(violation.step);
 }

@@ -9,7 +9,7 @@ import type { LoadedLesson } from '../../lesson/page/course/load.ts';
 import type { Player } from '../../lesson/page/player.ts';
 import { translate } from '../../../app/i18n/index.ts';
 import { setPage, store, type Notice } from '../../../app/state/index.ts';
-import { commonPastUs } from '../../../app/state/futures.ts';
+import { commonPastUs } from '../../../app/state/branches.ts';
 import { beforeReplacing } from '../../../app/state/session/index.ts';
 import type { LessonFiles } from '../../lesson/page/editor/drafts.ts';
 import { StorageWarning } from '../../../app/state/storage-warning.ts';

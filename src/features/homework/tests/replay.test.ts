@@ -69,7 +69,7 @@ test('the grader confirms what the page passed, after rewinds, a reload and an u
   await tab.until(isSetUp);
   expect(gradeOf(tab, player)).toEqual([3]);
   // Undoing the setup during the wait performs it again.
-  await finish(tab, tab.store.futures.undo());
+  await finish(tab, tab.store.branches.undo());
   await tab.until(isSetUp);
   player.skip();
   await reach(tab, player, 3);

@@ -1,5 +1,5 @@
 import type { SimulationCommand } from '../../../protocol/commands.ts';
-import { MAX_GIVEN } from '../../../protocol/excess.ts';
+import { MAX_COMMAND_LENGTH } from '../../../protocol/excess.ts';
 import { freshSession, SETTLED_US } from '../../../protocol/fresh-session.ts';
 import {
   type ClusterShape,
@@ -77,7 +77,7 @@ export function planImport(given: readonly ImportFile[], options: ImportOptions 
   if (pods > IMPORT_LIMITS.pods) return tooLarge('pods');
   const { objects, added, limitations } = inventory;
   const manifest = serialize(objects.map(forCreation));
-  if (manifest.length > MAX_GIVEN) return tooLarge('characters');
+  if (manifest.length > MAX_COMMAND_LENGTH) return tooLarge('characters');
   const cluster = {
     nodes: ownNodes.length,
     zones: new Set(ownNodes.flatMap(({ labels }) => labels?.[ZONE_LABEL] ?? [])).size,
@@ -158,7 +158,7 @@ function countPods(inventory: Inventory, nodes: number): number {
 
 function serialize(objects: readonly KubeObject[]): string {
   const whole = JSON.stringify(objects);
-  if (whole.length <= MAX_GIVEN) return whole;
+  if (whole.length <= MAX_COMMAND_LENGTH) return whole;
   for (const { data = {}, binaryData = {} } of objects.filter((object) => isKind(object, 'ConfigMap'))) {
     for (const key of Object.keys(data)) if (data[key].length > MAX_VALUE_LENGTH) data[key] = PLACEHOLDER;
     for (const key of Object.keys(binaryData)) binaryData[key] = '';

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
-import { MAX_GIVEN } from '../../../protocol/index.ts';
+import { MAX_COMMAND_LENGTH } from '../../../protocol/index.ts';
 import type { ImportOptions, ImportResult } from '../logic/types.ts';
 import { translate, useTexts } from '../../../app/i18n/index.ts';
 import { setPage, store } from '../../../app/state/index.ts';
@@ -171,6 +171,6 @@ function Alternative({ sources, trial }: { readonly sources: readonly FileSource
   );
   if (sources.length > 1 || sources.some(isFolder)) return offer(t('copyInstead'), () => copyToHome(sources));
   const file = input?.files[0];
-  if (!file || failure || file.text.length > MAX_GIVEN || needsImport(file.text)) return null;
+  if (!file || failure || file.text.length > MAX_COMMAND_LENGTH || needsImport(file.text)) return null;
   return offer(t('applyInstead'), () => (setPage({ dialog: null }), void applyFile(file.path, file.text)));
 }

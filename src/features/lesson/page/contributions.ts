@@ -5,7 +5,7 @@ import type { Visit } from '../logic/playthrough.ts';
 import type { LoadedLesson } from './course/load.ts';
 import type { OwnLesson } from './course/own-lessons.ts';
 import type { LessonFiles } from './editor/drafts.ts';
-import type { Run } from './graded/run.ts';
+import type { AttemptController } from './graded/attempt-controller.ts';
 
 declare module '../../../app/registry/feature/feature.ts' {
   interface SlotProps {
@@ -19,7 +19,7 @@ declare module '../../../app/registry/feature/feature.ts' {
     /** A button in the lesson editor, for a draft without mistakes. */
     readonly lessonEditorAction?: { readonly label: () => string; readonly run: (draft: Draft) => void };
     /** What a student sees instead of the result after finishing graded homework. */
-    readonly HandInPage?: ComponentType<{ readonly run: Run }>;
+    readonly HandInPage?: ComponentType<{ readonly run: AttemptController }>;
     /** Opens a lesson file that is written as a deck. Resolves to true if it did. */
     readonly presentLesson?: (key: string) => Promise<boolean | undefined>;
   }

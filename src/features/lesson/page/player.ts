@@ -229,7 +229,7 @@ export class Player {
     this.isRewinding = true;
     try {
       this.store.storyPlayer.over();
-      await this.store.futures.replayTo(us);
+      await this.store.branches.replayTo(us);
     } finally {
       this.isRewinding = false;
     }

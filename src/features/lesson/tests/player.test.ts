@@ -198,9 +198,9 @@ test("a step's setup runs once and isn't counted as the learner's action, and Un
   expect(JSON.stringify(tab.store.session.file.commands).match(/configmap once/g)).toHaveLength(1);
   expect(player.rewindTarget).toBe(1);
   let undone = false;
-  void tab.store.futures
+  void tab.store.branches
     .undo()
-    .then(() => tab.store.futures.undo())
+    .then(() => tab.store.branches.undo())
     .then(() => (undone = true));
   await tab.until(() => undone);
   expect(player.state.getState().at).toBe(1);

@@ -70,7 +70,7 @@ test('a goal is solved in its manifest, and waits for Next with the results befo
   await solve();
   await lessonShows('ConfigMap color- sky: red+ sky: blue');
   await waitFor(() => expect(results()).toEqual(['Beforered', 'Yoursblue']));
-  await app.finish(store().futures.undo());
+  await app.finish(store().branches.undo());
   await says('Make it blue');
   await solve();
   await pressInLesson('Next');

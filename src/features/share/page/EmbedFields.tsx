@@ -80,7 +80,7 @@ export function EmbedFields({ seenUs, included }: EmbedFieldsProps) {
           />
         )}
         {hasView && <ViewOption value={view.name} onChange={(name) => setView({ ...view, name })} />}
-        <Looks wishes={wishes} onChange={change} />
+        <Appearance wishes={wishes} onChange={change} />
       </div>
       <Parts chosen={wishes.parts} onChange={(parts) => change({ parts })} />
       {begins === undefined && shared.status !== 'loading' ? (
@@ -140,12 +140,12 @@ function useReadyOnes(): ReadyOne[] {
   ];
 }
 
-interface LooksProps {
+interface AppearanceProps {
   readonly wishes: FrameOptions;
   readonly onChange: (changes: Partial<FrameOptions>) => void;
 }
 
-function Looks({ wishes: { form, size, language, theme }, onChange }: LooksProps) {
+function Appearance({ wishes: { form, size, language, theme }, onChange }: AppearanceProps) {
   const { t } = useTexts('share');
   const sizes = Object.entries(frameSizes).map(([value, [width, height]]) => ({
     value,

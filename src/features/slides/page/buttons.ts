@@ -12,7 +12,7 @@ export const commandsOn = ({ text = '' }: OwnBookmark): CodeBlock[] =>
 
 /** Presses a button on the current slide. A command runs live, in a branch that starts at the moment on the stage. */
 export async function pressButton(store: Store, block: CodeBlock): Promise<void> {
-  const { deck, futures } = store;
+  const { deck, branches } = store;
   const action = actionOf(block);
   if (action === undefined) return editManifest(block.text);
   const { at } = deck.state.getState();
@@ -21,9 +21,9 @@ export async function pressButton(store: Store, block: CodeBlock): Promise<void>
     ran: commandsOn(deck.slides[at]!).findIndex(({ line }) => line === block.line) + 1,
   });
   store.replay.pause();
-  await futures.forkHere();
+  await branches.forkHere();
   // The player starts the clock once the command is given. Until then, time would race past the slide's moment.
-  if (store.session.isServed) store.runInNewFuture();
+  if (store.session.isServed) store.runInNewBranch();
   else store.clock({ type: 'pause' });
   performVisibly(store, action);
 }

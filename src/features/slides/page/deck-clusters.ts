@@ -1,7 +1,7 @@
 import type { LoggedCommand, SessionFile, SlideCluster } from '../../../protocol/index.ts';
 import { backUp } from '../../../app/state/backup.ts';
 import { withClusters } from '../../../app/state/slide-clusters.ts';
-import { isPrefix } from '../../../app/state/futures.ts';
+import { isPrefix } from '../../../app/state/branches.ts';
 import { hasWork } from '../../../app/state/session/user-work.ts';
 import { beforeReplacing, type StartOptions } from '../../../app/state/session/index.ts';
 import type { Store } from '../../../app/state/store.ts';
@@ -87,14 +87,14 @@ export async function runOn(store: Store, { commands }: SlideCluster, toUs: numb
 
 /** Switches to another branch of the open session. */
 async function switchBranch(store: Store, cluster: SlideCluster): Promise<boolean> {
-  const { playback, futures, session } = store;
+  const { playback, branches, session } = store;
   const find = () => playback.getState().ghosts.find(({ commands }) => continues(commands, cluster));
   if (!find())
-    futures.take([...(session.file.futures ?? []), { commands: cluster.commands, toUs: cluster.playheadUs }]);
+    branches.take([...(session.file.futures ?? []), { commands: cluster.commands, toUs: cluster.playheadUs }]);
   const { id, toUs } = find()!;
   // Pause so that the branch stays at the time where it was left.
   store.clock({ type: 'pause' });
-  if (!(await unlessCanceled(store, futures.returnTo(id)))) return false;
+  if (!(await unlessCanceled(store, branches.returnTo(id)))) return false;
   // The page stays at the fork until the next frame. Until then, later slides would seem to be in the future.
   const { branch } = playback.getState();
   await when(store, (state) => state.nowUs >= toUs || state.branch !== branch);
@@ -149,7 +149,7 @@ export async function replayUpTo(store: Store, index: number, toUs: number): Pro
   deck.keepMoments(session.file.commands, 0);
   const cluster = withClusters(deck.slides)[index]!.cluster!;
   // Commands that were given after the end of the recording are kept as a branch.
-  if (!isPrefix(session.file.commands, cluster.commands)) return unlessCanceled(store, store.futures.replayTo(toUs));
+  if (!isPrefix(session.file.commands, cluster.commands)) return unlessCanceled(store, store.branches.replayTo(toUs));
   store.clock({ type: 'pause' });
   const commands = cluster.commands.filter(({ atUs }) => atUs <= toUs);
   if (!(await unlessCanceled(store, session.branch(toUs, { commands, toUs }, true)))) return false;

@@ -8,7 +8,7 @@ import type { SlidePlayer } from '../../../app/state/deck.ts';
 import { isChange } from '../../../app/state/marks.ts';
 import { withClusters } from '../../../app/state/slide-clusters.ts';
 import { isPast, viewUs, type PlaybackState } from '../../../app/state/playback.ts';
-import type { View } from '../../../app/state/selection.ts';
+import type { InspectorTab } from '../../../app/state/selection.ts';
 import type { Store } from '../../../app/state/store.ts';
 import { lazyAction } from '../../../app/ui/lazy.tsx';
 import { isPlaceholder } from '../logic/placeholders.ts';
@@ -16,11 +16,11 @@ import { isPlaceholder } from '../logic/placeholders.ts';
 const completeDeck = lazyAction(() => import('./complete-deck.ts').then((module) => module.completeDeck));
 const waitForSlides = lazyAction(() => import('./complete-deck.ts').then((module) => module.waitForSlides));
 
-const VIEWS: readonly string[] = ['overview', 'why', 'yaml', 'events', 'requests', 'inside'] satisfies View[];
+const VIEWS: readonly string[] = ['overview', 'why', 'yaml', 'events', 'requests', 'inside'] satisfies InspectorTab[];
 
 /** Ignores unknown view names. */
-const viewOf = (selected: OwnBookmark['selected']): View | undefined =>
-  VIEWS.includes(selected?.view ?? '') ? (selected!.view as View) : undefined;
+const viewOf = (selected: OwnBookmark['selected']): InspectorTab | undefined =>
+  VIEWS.includes(selected?.view ?? '') ? (selected!.view as InspectorTab) : undefined;
 
 /** These details and views are drawn from a component's memory, which only has its latest work. */
 const MEMORY_DETAILS = /^(kube-scheduler|cri|rules|watch|kube-apiserver\/stages)$/;
@@ -194,7 +194,7 @@ class DeckPlayer implements SlidePlayer {
   private async reach(slide: OwnBookmark, index: number, isCut: boolean): Promise<boolean> {
     const { cluster, atUs, story } = slide;
     const { store } = this;
-    const { playback, futures, session } = store;
+    const { playback, branches, session } = store;
     const toUs = endOf(slide);
     // A shared cluster keeps its whole log.
     const isShared = session.isServed && cluster && hasSameStart(store.deck.cluster(), cluster);
@@ -206,7 +206,7 @@ class DeckPlayer implements SlidePlayer {
       return replayUpTo(store, index, toUs);
     // The slides keep their log, so the next one returns to it.
     if (atUs < playback.getState().earliestUs && !session.isServed)
-      return unlessCanceled(store, futures.replayTo(atUs));
+      return unlessCanceled(store, branches.replayTo(atUs));
     // A story is told from what happened after its moment.
     const untilUs = story && cluster ? cluster.playheadUs : toUs;
     // A shared clock may be someone else's to move.
@@ -223,7 +223,7 @@ class DeckPlayer implements SlidePlayer {
     // A command completes only as time passes, also where it starts no branch.
     if (state.done > before.done && !this.store.session.isServed) {
       deck.state.setState({ live: true });
-      return this.store.runInNewFuture();
+      return this.store.runInNewBranch();
     }
     // A change notices by itself when something else moves the page.
     if (this.change) return;

@@ -138,8 +138,8 @@ test.each([
   const tab = await open(talk);
   const { store } = tab;
   await show(tab, 0);
-  await finish(tab, store.futures.forkHere());
-  store.runInNewFuture();
+  await finish(tab, store.branches.forkHere());
+  store.runInNewBranch();
   await finish(tab, store.act({ type: 'terminal', terminal: 'page', input: `${line}\n` }));
   await tab.until(() => store.transcript.getState().records.at(-1)?.kind === 'prompt');
   await tab.until(() => store.playback.getState().clock.paused || store.playback.getState().nowUs > 50 * S);

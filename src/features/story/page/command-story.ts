@@ -24,11 +24,11 @@ function storyAfter(change: MarkRecord): StoryRef | undefined {
 
 /** Offers the steps of the user's last change, of which Auto tempo slows down only the first. */
 export function commandStoryOffer(): Block[] {
-  const { playback, world, storyPlayer, futures, isInClass } = store();
+  const { playback, world, storyPlayer, branches, isInClass } = store();
   const state = playback.getState();
   if (isPast(state) || world.isConcealed || isInClass) return [];
   const change = lastChange(store(), state.nowUs);
-  if (!change || change.atUs < futures.ownFromUs || change.method === 'import') return [];
+  if (!change || change.atUs < branches.ownFromUs || change.method === 'import') return [];
   const write = world.userWrites.findLast(({ atUs }) => atUs >= change.atUs);
   if (change.kind !== 'fault' && !write) return [];
   const run = (): void => {

@@ -2,15 +2,15 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { buildStory, textOf, type LoadedStory } from '../page/build.ts';
 import { shop, type Answer } from '../../../protocol/index.ts';
 import { answerQuestion } from '../../../simulation/cluster/answers.ts';
-import { Run } from '../../../simulation/cluster/run.ts';
+import { RunningSession } from '../../../simulation/cluster/running-session.ts';
 import { loadTexts } from '../../../app/i18n/index.ts';
 import '../../../../tests/harness/features.ts';
 
 await Promise.all([loadTexts('en'), loadTexts('ko')]);
 
-let run: Run;
+let run: RunningSession;
 beforeAll(() => {
-  run = new Run(shop);
+  run = new RunningSession(shop);
   for (const _ of run.replay(shop.commands, 20_000_000));
 });
 

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { HangPolicy, isChange } from '../../../protocol/hang.ts';
 import type { ApiSink } from '../../../simulation/cluster/api.ts';
-import type { Run } from '../../../simulation/cluster/run.ts';
+import type { RunningSession } from '../../../simulation/cluster/running-session.ts';
 import type { Speed } from '../options.ts';
 import type { LogFile } from './log-file.ts';
 import { commandRecord, type JournalRecord, type SavedClock, sessionRecord, valueRecord } from './records.ts';
@@ -12,7 +12,7 @@ const CLOCK_EVERY_MS = 1_000;
 
 /** What a journal records: a ServerHost. */
 interface Source {
-  readonly run: Run;
+  readonly run: RunningSession;
   readonly speed: Speed;
   readonly paused: boolean;
 }
@@ -24,7 +24,7 @@ export class Journal {
   private readonly values: Map<string, unknown>;
   private readonly onFailure: (error: unknown) => void;
   /** The run in the file, and how many of its commands are there. */
-  private run: Run;
+  private run: RunningSession;
   private commands: number;
   private clock: SavedClock | undefined;
   private clockWrittenAtMs = 0;

@@ -12,7 +12,7 @@ import { projectable } from '../../../protocol/projectable.ts';
 import { inspectionOf } from '../../../protocol/records.ts';
 import { answerQuestion } from '../../../simulation/cluster/answers.ts';
 import type { Observation } from '../../../simulation/cluster/observe/observer.ts';
-import type { Run } from '../../../simulation/cluster/run.ts';
+import type { RunningSession } from '../../../simulation/cluster/running-session.ts';
 import { traceBetween } from '../../../simulation/cluster/trace/spans.ts';
 import { withoutTerminationMessages } from '../auth/secret-access.ts';
 
@@ -51,7 +51,7 @@ export const withProjectableCommands = (observation: Observation): Observation =
 });
 
 /** Answers a question from a viewer who may not read Secrets, in a run that has some. */
-export function redactedAnswer(run: Run, question: Question): Answer {
+export function redactedAnswer(run: RunningSession, question: Question): Answer {
   if (question.about === 'trace') {
     const trace = traceBetween(run.cluster, question.fromUs, question.toUs, redactSpan);
     return { about: 'trace', json: JSON.stringify(trace) };

@@ -1,4 +1,4 @@
-import type { ClassMessage, HostMessage, Look, OutputRecord } from '../../../protocol/index.ts';
+import type { ClassMessage, HostMessage, DetailKeys, OutputRecord } from '../../../protocol/index.ts';
 import type { ConnectedPage, Seat } from '../plugin.ts';
 import type { ServerHost } from '../server-host.ts';
 import type { ChroniclePlace } from './chronicle.ts';
@@ -34,7 +34,7 @@ export class Viewer implements ConnectedPage {
   private clock = '';
   private nowUs = 0;
   /** The parts of a large cluster that the page wants in full detail. */
-  looksAt: Look = [];
+  looksAt: DetailKeys = [];
   private readonly serverHost: ServerHost;
   private readonly frames: Frames;
   private readonly wire: ViewerWire;

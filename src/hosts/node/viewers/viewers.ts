@@ -7,7 +7,7 @@ import type {
   ViewerMessage,
 } from '../../../protocol/index.ts';
 import { answerQuestion } from '../../../simulation/cluster/answers.ts';
-import type { Run } from '../../../simulation/cluster/run.ts';
+import type { RunningSession } from '../../../simulation/cluster/running-session.ts';
 import { hasSecrets } from '../auth/secret-access.ts';
 import type { Seat, ServerHooks } from '../plugin.ts';
 import type { ServerHost } from '../server-host.ts';
@@ -181,7 +181,7 @@ export class Viewers {
   }
 }
 
-function answerFor({ readOnly, seat }: Viewer, run: Run, question: Question): Answer {
+function answerFor({ readOnly, seat }: Viewer, run: RunningSession, question: Question): Answer {
   if (readOnly && seat) return seat.answer(run, question);
   return (readOnly && hasSecrets(run) ? redactedAnswer : answerQuestion)(run, question);
 }

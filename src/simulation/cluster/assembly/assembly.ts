@@ -1,4 +1,4 @@
-import { MOST_WHOLE_NODES } from '../../../protocol/fleet.ts';
+import { MAX_DETAILED_NODES } from '../../../protocol/fleet.ts';
 import { controlPlaneMachines, etcdMachines, type NodeSpec, type Topology } from '../../../protocol/topology.ts';
 import { milliValue } from '../../apimachinery/quantity.ts';
 import { etcdProgram } from '../../components/etcd/program.ts';
@@ -163,7 +163,7 @@ export function assemble(
 }
 
 /** Whether workers can join the control plane, which any bare machine in a small cluster can. */
-const mayControl = ({ bare, nodes }: Topology): boolean => bare === true && nodes.length <= MOST_WHOLE_NODES;
+const mayControl = ({ bare, nodes }: Topology): boolean => bare === true && nodes.length <= MAX_DETAILED_NODES;
 
 /** Adds a worker. If it can join the control plane, the control plane's processes come first in its list. */
 function addWorkerTo(

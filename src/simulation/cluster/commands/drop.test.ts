@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type CommandResult, type SessionFile, workers } from '../../../protocol/index.ts';
 import { CURRENT_REVISION } from '../../../protocol/revision.ts';
 import { isMessage, type MessageSpan } from '../../engine/index.ts';
-import { Run } from '../run.ts';
+import { RunningSession } from '../running-session.ts';
 
 const SECOND_US = 1_000_000;
 const session: SessionFile = {
@@ -16,7 +16,7 @@ const session: SessionFile = {
 };
 
 function world() {
-  const run = new Run(session, { freeze: true });
+  const run = new RunningSession(session, { freeze: true });
   run.cluster.runUntil(session.playheadUs);
   const { cluster } = run;
   /** Runs until a matching message is in flight. */
@@ -81,7 +81,7 @@ describe('dropping one message', () => {
     run.execute({ type: 'kubectl', line: 'run web --image=nginx:1.14.2' });
     drop(wait(({ kind, about }) => kind === 'watch' && about === 'pods/default/web'));
     cluster.runUntil(cluster.nowUs + 60 * SECOND_US);
-    const again = new Run(session, { freeze: true });
+    const again = new RunningSession(session, { freeze: true });
     const file = run.session();
     for (const _ of again.replay(file.commands, file.playheadUs));
     expect(again.cluster.hash()).toEqual(cluster.hash());

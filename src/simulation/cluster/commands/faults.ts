@@ -1,5 +1,5 @@
 import type { FaultCommand } from '../../../protocol/commands.ts';
-import { MOST_WHOLE_NODES } from '../../../protocol/fleet.ts';
+import { MAX_DETAILED_NODES } from '../../../protocol/fleet.ts';
 import { isDNS1123Subdomain } from '../../apimachinery/validation.ts';
 import { unknownController, writeControllersFlag } from '../../components/kube-controller-manager/controllers-flag.ts';
 import { decodeManifest } from '../../components/kubectl/manifest/decode.ts';
@@ -105,8 +105,8 @@ function addNode(cluster: ClusterControl, { target: name, peer }: FaultCommand):
   if (typeof name !== 'string' || isDNS1123Subdomain(name).length > 0)
     throw new FaultRefused(`target: "${String(name)}" cannot be the name of a node`);
   if (hosts.has(name)) throw new FaultRefused(`target: there is a machine named "${name}" already`);
-  if (cluster.topology.nodes.length === 0 || workers.length >= MOST_WHOLE_NODES)
-    throw new FaultRefused(`target: a running cluster grows to at most ${MOST_WHOLE_NODES} nodes`);
+  if (cluster.topology.nodes.length === 0 || workers.length >= MAX_DETAILED_NODES)
+    throw new FaultRefused(`target: a running cluster grows to at most ${MAX_DETAILED_NODES} nodes`);
   const refusal = cluster.assembly.provider?.refuseMachine();
   if (refusal) throw new FaultRefused(`target: ${refusal.error}`);
   const like = cluster.topology.nodes.find((node) => node.name === peer);

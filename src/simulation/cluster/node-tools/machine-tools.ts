@@ -1,4 +1,4 @@
-import { MOST_WHOLE_NODES } from '../../../protocol/fleet.ts';
+import { MAX_DETAILED_NODES } from '../../../protocol/fleet.ts';
 import { Client } from '../../client-go/index.ts';
 import { EtcdDisk } from '../../components/etcd/index.ts';
 import type { KubeadmContext, MachineDirectory } from '../../components/kubeadm/index.ts';
@@ -128,7 +128,7 @@ function contextOf(cluster: ClusterControl, self: Actor, call: ToolCall): Kubead
     controlPlanes: () => [...kubeadmComponents.controlPlanes].map(({ name }) => name),
     unfit: actors.some(({ component }) => component === 'kube-apiserver')
       ? undefined
-      : `with more than ${MOST_WHOLE_NODES} machines, only ${assembly.apiserver.machine.name} can run the control plane`,
+      : `with more than ${MAX_DETAILED_NODES} machines, only ${assembly.apiserver.machine.name} can run the control plane`,
     control(endpoint) {
       apiEndpoints.endpoint = endpoint ?? apiEndpoints.endpoint;
       kubeadmComponents.controlPlanes.add(machine);

@@ -1,4 +1,4 @@
-import type { Look } from '../../../protocol/fleet.ts';
+import type { DetailKeys } from '../../../protocol/fleet.ts';
 import { controllerOf, type KubeObject } from '../../apimachinery/meta.ts';
 import type { Packer } from './packer.ts';
 
@@ -41,7 +41,7 @@ export class DetailFilter {
   }
 
   /** Replaces the set of inspected keys. */
-  look(keys: Look): void {
+  look(keys: DetailKeys): void {
     this.keys = new Set(keys);
     this.machines = new Set(keys.filter((key) => key.startsWith('nodes/')).map((key) => key.slice('nodes/'.length)));
     const wanted = new Set([...this.sentEvents, ...keys.flatMap((key) => this.relatedKeys(key))]);

@@ -1,4 +1,4 @@
-import type { FleetBlock, Look } from '../../../protocol/fleet.ts';
+import type { FleetBlock, DetailKeys } from '../../../protocol/fleet.ts';
 import type { KubeObject } from '../../apimachinery/meta.ts';
 import type { Actor } from '../../engine/index.ts';
 import { DetailFilter } from './detail-filter.ts';
@@ -68,7 +68,7 @@ export class LargeClusterObserver {
   }
 
   /** Replaces the set of inspected keys, and returns the actors that start or stop being sent. */
-  look(keys: Look): readonly Actor[] {
+  look(keys: DetailKeys): readonly Actor[] {
     const before = this.details.machines;
     this.details.look(keys);
     const after = this.details.machines;

@@ -4,7 +4,7 @@ import type {
   Bookmark,
   FleetBlock,
   Frame,
-  Look,
+  DetailKeys,
   MachineRecord,
   MarkRecord,
   ObjectRecord,
@@ -148,7 +148,7 @@ export class Observer {
    * Sets which objects of a large cluster are sent in full. It has no effect on smaller clusters, which send all of
    * them.
    */
-  look(keys: Look): void {
+  look(keys: DetailKeys): void {
     this.writing = 0;
     for (const actor of this.largeCluster?.look(keys) ?? []) {
       if (this.largeCluster!.sends(actor)) this.touched.add(actor);

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { workers } from '../../../protocol/index.ts';
-import { Run } from '../run.ts';
+import { RunningSession } from '../running-session.ts';
 
 const SECOND_US = 1_000_000;
 
 it('foretells that a silent node is given up and when its pods are evicted, and both happen then', () => {
-  const run = new Run({ seed: 'waits', topology: workers({ count: 2 }) });
+  const run = new RunningSession({ seed: 'waits', topology: workers({ count: 2 }) });
   const { cluster, observer } = run;
   const seen: string[] = [];
   const until = (us: number): void => {
@@ -39,7 +39,7 @@ it('foretells that a silent node is given up and when its pods are evicted, and 
 });
 
 it('foretells when the cloud is asked again for a machine, unless the pod has one by then', () => {
-  const run = new Run({
+  const run = new RunningSession({
     seed: 'refused',
     topology: workers({ count: 1, cloud: true, autoscaler: { min: 1, max: 5 } }),
   });

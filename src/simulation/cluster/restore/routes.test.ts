@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { freshSession } from '../../../protocol/fresh-session.ts';
 import { workers } from '../../../protocol/topology.ts';
-import { Run } from '../run.ts';
+import { RunningSession } from '../running-session.ts';
 
 test('a cloud has routes to the nodes of a cluster that was up before, and makes none anew', () => {
   const running = [{ name: 'web', replicas: 4, image: 'nginx' }];
-  const { cluster } = new Run(freshSession('routes', workers({ count: 3, cloud: true, running })));
+  const { cluster } = new RunningSession(freshSession('routes', workers({ count: 3, cloud: true, running })));
   cluster.runUntil(1_000_000);
   const before = cluster.assembly.provider!.routes.list;
   expect(before.map(({ targetNode }) => targetNode).sort()).toEqual(['control-plane', 'node-1', 'node-2', 'node-3']);

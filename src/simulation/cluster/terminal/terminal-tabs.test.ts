@@ -6,10 +6,10 @@ import {
   freshSession,
   type OutputRecord,
 } from '../../../protocol/index.ts';
-import { Run } from '../run.ts';
+import { RunningSession } from '../running-session.ts';
 
 const SECOND_US = 1_000_000;
-let run: Run;
+let run: RunningSession;
 let records: OutputRecord[] = [];
 
 /** Types a line and lets time pass. Returns the result if the command has ended. */
@@ -29,7 +29,7 @@ function visit(line: string, seconds?: number): OutputRecord | undefined {
 const requestsGoTo = (): string[] => records.filter(({ kind }) => kind === 'request').map(({ terminal }) => terminal);
 
 beforeAll(() => {
-  run = new Run(freshSession('one', defaultTopology));
+  run = new RunningSession(freshSession('one', defaultTopology));
   run.cluster.runUntil(30 * SECOND_US);
   type('a', 'kubectl create deploy web --image=nginx; kubectl create svc nodeport web --tcp=80 --node-port=30001', 40);
 });

@@ -1,13 +1,13 @@
 import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { freshSession, defaultTopology, type CommandResult, type OutputRecord } from '../../../protocol/index.ts';
 import { answerQuestion } from '../answers.ts';
-import { Run } from '../run.ts';
+import { RunningSession } from '../running-session.ts';
 
 const S = 1_000_000;
 
 /** A run with a terminal, and all of that terminal's output. */
 class Desk {
-  readonly run = new Run(freshSession('one', defaultTopology), { freeze: true });
+  readonly run = new RunningSession(freshSession('one', defaultTopology), { freeze: true });
   readonly records: OutputRecord[] = [];
 
   constructor() {
@@ -314,7 +314,7 @@ describe('a session with typed, streamed and interrupted commands', () => {
     desk.pass(1);
     desk.type('\u0003echo done\n');
     desk.pass(3);
-    const again = new Run(desk.run.session(), { freeze: true });
+    const again = new RunningSession(desk.run.session(), { freeze: true });
     for (const _ of again.replay(desk.run.log, desk.run.cluster.nowUs)) void _;
     const text = (records: readonly OutputRecord[]): string[] => records.map((record) => JSON.stringify(record));
     const merged = again.observer.take().output;
@@ -325,7 +325,7 @@ describe('a session with typed, streamed and interrupted commands', () => {
 });
 
 describe('completion', () => {
-  const run = new Run(freshSession('one', defaultTopology));
+  const run = new RunningSession(freshSession('one', defaultTopology));
   run.cluster.runUntil(30 * S);
   const complete = (line: string): string[] => {
     const answer = answerQuestion(run, { about: 'completions', terminal: 't', line, cursor: line.length });
@@ -370,7 +370,7 @@ describe('completion', () => {
 
 describe('a manifest', () => {
   // The canary example says that it needs the Gateway API's kinds.
-  const run = new Run(freshSession('one', { ...defaultTopology, gateway: true }));
+  const run = new RunningSession(freshSession('one', { ...defaultTopology, gateway: true }));
   run.cluster.runUntil(30 * S);
   const problems = (manifest: string) => {
     const answer = answerQuestion(run, { about: 'problems', manifest });

@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { type SessionFile, workers } from '../../../protocol/index.ts';
 import { CURRENT_REVISION } from '../../../protocol/revision.ts';
 import { isMessage } from '../../engine/index.ts';
-import { Run } from '../run.ts';
+import { RunningSession } from '../running-session.ts';
 import type { TraceEvent } from './chrome-trace.ts';
 import { explain } from './explanation.ts';
 import { spansBetween, traceBetween } from './spans.ts';
@@ -17,10 +17,10 @@ const session: SessionFile = {
   commands: [],
   playheadUs: 30 * SECOND_US,
 };
-let run: Run;
+let run: RunningSession;
 let keystroke: number;
 beforeAll(() => {
-  run = new Run(session);
+  run = new RunningSession(session);
   run.cluster.runUntil(session.playheadUs);
   keystroke = run.cluster.engine.trace.next;
   run.execute({ type: 'kubectl', line: 'create deployment web --image=nginx --replicas=2' });

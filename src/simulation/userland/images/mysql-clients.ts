@@ -1,6 +1,6 @@
 import type { ProgramMain, ProgramWait } from '../../contracts/programs.ts';
 import { firstRows, type Told } from '../sql/answer.ts';
-import { type Looks, mysqlText } from '../sql/mysql-tables.ts';
+import { type TableStyle, mysqlText } from '../sql/mysql-tables.ts';
 import { statementsOf } from '../sql/tokens.ts';
 import { optionsOf } from '../tools/options.ts';
 import { lineOf, say } from './client.ts';
@@ -85,7 +85,7 @@ export function* mysqlClient(call: ProgramCall): ProgramMain {
   const { problem, database, options, ask } = yield* connect(call);
   if (problem !== '') return (err(`ERROR ${problem}\n`), 1);
   const short = words.map((word) => /^-([NBstvfr]+)e?$/.exec(word)?.[1] ?? '').join('');
-  const looks: Looks = {
+  const style: TableStyle = {
     inBoxes: (io.stdin?.tty === true && !/[Bs]/.test(short)) || short.includes('t') || options.has('table'),
     withTitles: !short.includes('N') && !short.includes('ss') && !options.has('skip-column-names'),
     talks: false,
@@ -93,7 +93,7 @@ export function* mysqlClient(call: ProgramCall): ProgramMain {
   const command = options.get('e') ?? options.get('execute') ?? input;
   if (command.trim() === '') return io.stdin ? yield* converse(call, ask, database) : 0;
   const told = yield* ask(command, database);
-  out(mysqlText(told, looks));
+  out(mysqlText(told, style));
   if (!told.problem) return 0;
   const { text, line } = told.problem;
   err(`ERROR ${text.replace(':', ` at line ${line}:`)}\n`);
@@ -103,7 +103,7 @@ export function* mysqlClient(call: ProgramCall): ProgramMain {
 /** Reads statements from a terminal. A statement can span several lines and ends with a semicolon. */
 function* converse({ io, out }: ProgramCall, ask: Connection['ask'], first: string): ProgramMain {
   const isTerminal = io.stdin!.tty;
-  const looks = { inBoxes: isTerminal, withTitles: true, talks: isTerminal };
+  const style = { inBoxes: isTerminal, withTitles: true, talks: isTerminal };
   let database = first;
   let before = '';
   if (isTerminal) out('Welcome to the MySQL monitor.  Commands end with ; or \\g.\n\n');
@@ -123,7 +123,7 @@ function* converse({ io, out }: ProgramCall, ask: Connection['ask'], first: stri
     for (const statement of statements) {
       const told = yield* ask(statement.text, database);
       ({ database } = told);
-      out(mysqlText(told, looks));
+      out(mysqlText(told, style));
       if (told.problem) out(`ERROR ${told.problem.text}\n`);
     }
   }

@@ -1,7 +1,7 @@
 import type { ProgramMain, ProgramWait } from '../../contracts/programs.ts';
 import { firstRows, type Told } from '../sql/answer.ts';
 import { psqlCommand, type Ask } from '../sql/psql-commands.ts';
-import { type Looks, psqlText } from '../sql/psql-tables.ts';
+import { type TableStyle, psqlText } from '../sql/psql-tables.ts';
 import { statementsOf } from '../sql/tokens.ts';
 import { optionsOf } from '../tools/options.ts';
 import { lineOf, say } from './client.ts';
@@ -111,7 +111,7 @@ export function* psql(call: ProgramCall): ProgramMain {
   const { problem, options } = connection;
   if (problem !== '') return (err(`psql: error: ${problem}\n`), 2);
   const isPlain = options.has('A') || options.has('no-align');
-  const looks: Looks = {
+  const style: TableStyle = {
     isBare: options.has('t') || options.has('tuples-only'),
     isQuiet: options.has('q') || options.has('quiet'),
     ...(isPlain ? { between: options.get('F') ?? '|' } : {}),
@@ -120,22 +120,22 @@ export function* psql(call: ProgramCall): ProgramMain {
   const commands = shortened(words).flatMap((word, i, all) => (/^-[A-Za-z]*c$/.test(word) ? [all[i + 1] ?? ''] : []));
   if (commands.length > 0) {
     let code = 0;
-    for (const command of commands) code = yield* once(call, connection, command, looks);
+    for (const command of commands) code = yield* once(call, connection, command, style);
     return code;
   }
   const file = options.get('f');
   const text = file === undefined || file === '-' ? input : io.files.read(file);
   if (text === undefined) return (err(`psql: error: ${file}: No such file or directory\n`), 1);
-  if (text.trim() === '' && io.stdin) return yield* converse(call, connection, looks);
+  if (text.trim() === '' && io.stdin) return yield* converse(call, connection, style);
   const stops = /ON_ERROR_STOP=(1|on)/i.test(words.join(' '));
-  return yield* script(call, connection, text, looks, stops);
+  return yield* script(call, connection, text, style, stops);
 }
 
 function* once(
   { out, err }: ProgramCall,
   { ask, database, user }: Connection,
   command: string,
-  looks: Looks,
+  style: TableStyle,
 ): ProgramMain {
   if (command.trim().startsWith('\\')) {
     const { text, hasFailed } = yield* psqlCommand(command, { database, user, ask });
@@ -143,7 +143,7 @@ function* once(
     return hasFailed ? 1 : 0;
   }
   const told = yield* ask(command, database);
-  out(psqlText(told, looks));
+  out(psqlText(told, style));
   if (told.problem) err(`${told.problem.text}\n`);
   return Number(told.problem !== undefined);
 }
@@ -153,7 +153,7 @@ function* script(
   { out, err }: ProgramCall,
   connection: Connection,
   text: string,
-  looks: Looks,
+  style: TableStyle,
   stops: boolean,
 ): ProgramMain {
   const { ask, user } = connection;
@@ -169,7 +169,7 @@ function* script(
     for (const statement of [...statements.map((one) => one.text), rest]) {
       if (statement.trim() === '') continue;
       const told = yield* ask(statement, database);
-      out(psqlText(told, looks));
+      out(psqlText(told, style));
       if (told.problem) err(`${told.problem.text}\n`);
       if (told.problem && stops) return 3;
     }
@@ -178,7 +178,11 @@ function* script(
 }
 
 /** Reads statements from a terminal. A statement can span several lines and ends with a semicolon. */
-function* converse({ io, out }: ProgramCall, { ask, user, database: first }: Connection, looks: Looks): ProgramMain {
+function* converse(
+  { io, out }: ProgramCall,
+  { ask, user, database: first }: Connection,
+  style: TableStyle,
+): ProgramMain {
   const { tty, editLine: read } = io.stdin!;
   let database = first;
   let before = '';
@@ -202,7 +206,7 @@ function* converse({ io, out }: ProgramCall, { ask, user, database: first }: Con
     before = rest;
     for (const { text } of statements) {
       const told = yield* ask(text, database);
-      out(psqlText(told, looks));
+      out(psqlText(told, style));
       if (told.problem) out(`${told.problem.text}\n`);
     }
   }

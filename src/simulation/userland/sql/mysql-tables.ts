@@ -3,7 +3,7 @@ import type { Rows } from './printed.ts';
 import type { Outcome } from './session.ts';
 
 /** The output options of `mysql`. */
-export interface Looks {
+export interface TableStyle {
   /** Whether to draw tables with borders, as on a terminal, instead of separating cells with tabs. */
   readonly inBoxes: boolean;
   readonly withTitles: boolean;
@@ -12,22 +12,23 @@ export interface Looks {
 }
 
 /** Formats a server's response as the `mysql` client does. */
-export const mysqlText = ({ results }: Told, looks: Looks): string => results.map((one) => ofOne(one, looks)).join('');
+export const mysqlText = ({ results }: Told, style: TableStyle): string =>
+  results.map((one) => ofOne(one, style)).join('');
 
-function ofOne(result: Outcome, looks: Looks): string {
+function ofOne(result: Outcome, style: TableStyle): string {
   if ('tag' in result) {
-    if (!looks.talks) return '';
+    if (!style.talks) return '';
     if (result.tag === 'USE') return 'Database changed\n';
     return `Query OK, ${result.count} ${result.count === 1 ? 'row' : 'rows'} affected (0.01 sec)\n\n`;
   }
   const { length } = result.rows;
-  const ended = !looks.talks
+  const ended = !style.talks
     ? ''
     : length === 0
       ? 'Empty set (0.00 sec)\n\n'
       : `${length} ${length === 1 ? 'row' : 'rows'} in set (0.00 sec)\n\n`;
   if (length === 0) return ended;
-  return (looks.inBoxes ? box(result, looks.withTitles) : tabs(result, looks.withTitles)) + ended;
+  return (style.inBoxes ? box(result, style.withTitles) : tabs(result, style.withTitles)) + ended;
 }
 
 const tabs = ({ columns, rows }: Rows, withTitles: boolean): string =>

@@ -3,7 +3,7 @@ import type { Rows } from './printed.ts';
 import type { Outcome } from './session.ts';
 
 /** The output options of `psql`. */
-export interface Looks {
+export interface TableStyle {
   /** `-t`: no column headers or row counts. */
   readonly isBare: boolean;
   /** `-A`: unaligned output with this separator. If undefined, columns are aligned. */
@@ -13,23 +13,24 @@ export interface Looks {
 }
 
 /** Formats a server's response as `psql` does. */
-export const psqlText = ({ results }: Told, looks: Looks): string => results.map((one) => ofOne(one, looks)).join('');
+export const psqlText = ({ results }: Told, style: TableStyle): string =>
+  results.map((one) => ofOne(one, style)).join('');
 
-function ofOne(result: Outcome, looks: Looks): string {
+function ofOne(result: Outcome, style: TableStyle): string {
   if ('tag' in result) {
     const notes = (result.notes ?? []).map((note) => `NOTICE:  ${note}\n`).join('');
-    return notes + (looks.isQuiet ? '' : `${result.tag}\n`);
+    return notes + (style.isQuiet ? '' : `${result.tag}\n`);
   }
   const { did, ...shown } = result;
-  if (did !== undefined) return ofOne(shown, looks) + (looks.isQuiet ? '' : `${did}\n`);
+  if (did !== undefined) return ofOne(shown, style) + (style.isQuiet ? '' : `${did}\n`);
   const { rows, columns } = result;
   const count = `(${rows.length} ${rows.length === 1 ? 'row' : 'rows'})\n`;
-  if (looks.between === undefined) {
-    if (!looks.isBare) return `${table(result)}${count}\n`;
+  if (style.between === undefined) {
+    if (!style.isBare) return `${table(result)}${count}\n`;
     return `${bodyOf(result, widthsOf({ columns: columns.map((one) => ({ ...one, title: '' })), rows }))}\n`;
   }
-  const lines = rows.map((row) => `${row.map((cell) => cell ?? '').join(looks.between)}\n`).join('');
-  return looks.isBare ? lines : `${columns.map(({ title }) => title).join(looks.between)}\n${lines}${count}`;
+  const lines = rows.map((row) => `${row.map((cell) => cell ?? '').join(style.between)}\n`).join('');
+  return style.isBare ? lines : `${columns.map(({ title }) => title).join(style.between)}\n${lines}${count}`;
 }
 
 /** Formats a table with its header and an optional title. */

@@ -1,10 +1,10 @@
 import { useTexts } from '../../../../app/i18n/index.ts';
 import { exams } from '../exams/exams.ts';
 import { openCurriculum } from '../exams/open-curriculum.ts';
-import type { Run } from './run.ts';
+import type { AttemptController } from './attempt-controller.ts';
 
 /** Opens the curriculum of a built-in exam. Any other lesson has none. */
-export function CurriculumLink({ run }: { readonly run: Run }) {
+export function CurriculumLink({ run }: { readonly run: AttemptController }) {
   const { t } = useTexts('lesson');
   const exam = exams.find(({ id }) => id === run.now.lesson);
   return (

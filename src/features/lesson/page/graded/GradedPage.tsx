@@ -14,7 +14,7 @@ import { textIn } from '../course/load.ts';
 import { Introduction } from './Introduction.tsx';
 import { leave, resumeAttempt } from './open.ts';
 import { Result } from './Result.tsx';
-import type { Run } from './run.ts';
+import type { AttemptController } from './attempt-controller.ts';
 import { shownRun } from './shown.ts';
 import { leaveTaskCluster } from './task-session.ts';
 import { isRunning, useLeaveGuard } from './useLeaveGuard.ts';
@@ -22,11 +22,11 @@ import { Work } from './Work.tsx';
 import '../../../../app/guide/document/guide.css';
 import './graded.css';
 
-const runIds = new WeakMap<Run, number>();
+const runIds = new WeakMap<AttemptController, number>();
 let lastId = 0;
 
 /** A new attempt has the key of the one that it replaces. */
-const idOf = (run: Run): number => runIds.get(run) ?? (runIds.set(run, ++lastId), lastId);
+const idOf = (run: AttemptController): number => runIds.get(run) ?? (runIds.set(run, ++lastId), lastId);
 
 /** The whole page during a graded lesson or an exam. It has no timeline and no undo. */
 export function GradedPage() {
@@ -34,7 +34,7 @@ export function GradedPage() {
   return run && <RunPage key={idOf(run)} run={run} />;
 }
 
-function RunPage({ run }: { readonly run: Run }) {
+function RunPage({ run }: { readonly run: AttemptController }) {
   const { t } = useTexts('graded');
   const { student } = useStore(run.attempt);
   const screen = useScreen();
@@ -100,7 +100,7 @@ function Question({ children, ...props }: QuestionProps) {
   );
 }
 
-function StaleDialog({ run }: { readonly run: Run }) {
+function StaleDialog({ run }: { readonly run: AttemptController }) {
   const { t } = useTexts('graded');
   const reload = (): void => void resumeAttempt(run.key);
   return (
@@ -116,7 +116,7 @@ const WARNING_SECONDS = 300;
 const twoDigits = (value: number): string => String(Math.floor(value)).padStart(2, '0');
 
 /** Counts down, and finishes the attempt when the time is up. */
-function TimeLeft({ run }: { readonly run: Run }) {
+function TimeLeft({ run }: { readonly run: AttemptController }) {
   const { t } = useTexts('graded');
   const [nowMs, setNowMs] = useState(Date.now);
   const { deadlineAtMs } = run;
@@ -142,7 +142,7 @@ function TimeLeft({ run }: { readonly run: Run }) {
   );
 }
 
-function Finish({ run }: { readonly run: Run }) {
+function Finish({ run }: { readonly run: AttemptController }) {
   const { t } = useTexts('graded');
   const [isAsking, setAsking] = useState(false);
   const { student, flagged } = run.now;

@@ -8,11 +8,11 @@ import { FilledText } from '../text.ts';
 import { Blocks, titleOf } from './blocks.tsx';
 import { CurriculumLink } from './CurriculumLink.tsx';
 import { practice } from './open.ts';
-import type { Run } from './run.ts';
+import type { AttemptController } from './attempt-controller.ts';
 import { Sheet } from './Sheet.tsx';
 
 /** The rules and the Start button. The time starts to run only here. */
-export function Introduction({ run }: { readonly run: Run }) {
+export function Introduction({ run }: { readonly run: AttemptController }) {
   const { t } = useTexts('graded');
   const language = useLanguage();
   const { lesson, tasks, limitMs } = run;

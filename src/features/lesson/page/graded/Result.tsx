@@ -9,13 +9,13 @@ import { titleOf } from './blocks.tsx';
 import { CurriculumLink } from './CurriculumLink.tsx';
 import { practice, resumeAttempt, show, startOver } from './open.ts';
 import { openReview, timeOn } from './review.ts';
-import type { Run } from './run.ts';
+import type { AttemptController } from './attempt-controller.ts';
 import { Sheet } from './Sheet.tsx';
 
-const pointsIn = ({ now }: Run, id: string): number | undefined => entryOf(now.scores, id)?.points;
+const pointsIn = ({ now }: AttemptController, id: string): number | undefined => entryOf(now.scores, id)?.points;
 
 /** Scores a finished attempt, and shows its points in all, by domain and by task. */
-export function Result({ run }: { readonly run: Run }) {
+export function Result({ run }: { readonly run: AttemptController }) {
   const { t } = useTexts('graded');
   const [error, setError] = useState<string>();
   useEffect(() => void (error === undefined && run.scoreAll().then(setError)), [run, error]);
@@ -56,7 +56,7 @@ export function Result({ run }: { readonly run: Run }) {
   );
 }
 
-function Domains({ run }: { readonly run: Run }) {
+function Domains({ run }: { readonly run: AttemptController }) {
   const { t } = useTexts('graded');
   const rows = Object.entries(textIn(run.lesson, useLanguage()).domains ?? {})
     .map(([domain, title]) => ({ title, ...totalOf(run.lesson, (id) => pointsIn(run, id), domain) }))
@@ -83,13 +83,13 @@ function Domains({ run }: { readonly run: Run }) {
   );
 }
 
-function review(run: Run, task: GradedTask): void {
+function review(run: AttemptController, task: GradedTask): void {
   const { key, lesson, now } = run;
   const back = { label: () => translate('graded')('review.back'), run: () => void resumeAttempt(key) };
   void openReview({ ...now, lesson, back }, task, () => show(undefined));
 }
 
-function Tasks({ run }: { readonly run: Run }) {
+function Tasks({ run }: { readonly run: AttemptController }) {
   const { t } = useTexts('graded');
   const language = useLanguage();
   const isScored = run.tasks.every(({ step }) => pointsIn(run, step.id) !== undefined);

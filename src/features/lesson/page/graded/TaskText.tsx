@@ -13,12 +13,12 @@ import { Blocks, modelAnswer } from './blocks.tsx';
 import { Criteria, Revisit } from './Criteria.tsx';
 import { Diagnosis } from './Details.tsx';
 import { startOver, tell } from './open.ts';
-import type { Run } from './run.ts';
+import type { AttemptController } from './attempt-controller.ts';
 import { shownRun } from './shown.ts';
 import type { TaskSession } from './task-session.ts';
 
 interface TaskTextProps {
-  readonly run: Run;
+  readonly run: AttemptController;
   readonly session: TaskSession;
   readonly values: Values;
   /** Whether the task's cluster is open. */
@@ -53,7 +53,7 @@ export function TaskText(props: TaskTextProps) {
   );
 }
 
-function Choices({ run, text }: { readonly run: Run; readonly text: FilledText }) {
+function Choices({ run, text }: { readonly run: AttemptController; readonly text: FilledText }) {
   const { id } = run.task.step;
   const { answers } = run.now;
   return (
@@ -111,7 +111,15 @@ function Check({ run, values, isOpen }: TaskTextProps) {
   );
 }
 
-function Help({ run, text, values }: { readonly run: Run; readonly text: FilledText; readonly values: Values }) {
+function Help({
+  run,
+  text,
+  values,
+}: {
+  readonly run: AttemptController;
+  readonly text: FilledText;
+  readonly values: Values;
+}) {
   const { t } = useTexts('graded');
   const language = useLanguage();
   const { lesson, task, offers, now } = run;

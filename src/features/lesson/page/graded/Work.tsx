@@ -8,7 +8,7 @@ import { store } from '../../../../app/state/index.ts';
 import { Button, ErrorBoundary, Icon, IconButton } from '../../../../app/ui/index.ts';
 import { requestFocus } from '../../../../app/ui/pending-focus.ts';
 import { titleOf } from './blocks.tsx';
-import type { Run } from './run.ts';
+import type { AttemptController } from './attempt-controller.ts';
 import { TaskSession } from './task-session.ts';
 import { TaskStage } from './TaskStage.tsx';
 import { TaskText } from './TaskText.tsx';
@@ -16,7 +16,7 @@ import { TaskText } from './TaskText.tsx';
 const Terminal = panels.find(({ id }) => id === 'terminal')!.component;
 
 /** The current task beside its stage and terminal, or on a phone above them. An exam has no stage. */
-export function Work({ run }: { readonly run: Run }) {
+export function Work({ run }: { readonly run: AttemptController }) {
   const { t } = useTexts('graded');
   const [session] = useState(() => new TaskSession(run));
   const [isFolded, setFolded] = useState(false);
@@ -79,10 +79,10 @@ export function Work({ run }: { readonly run: Run }) {
 }
 
 /** Below the scrolling text, so that the buttons are in the same place for every task. */
-function Footer({ run }: { readonly run: Run }) {
+function Footer({ run }: { readonly run: AttemptController }) {
   const { t } = useTexts('graded');
   const index = run.tasks.indexOf(run.task);
-  const button = (label: string, task: Run['task'] | undefined) => (
+  const button = (label: string, task: AttemptController['task'] | undefined) => (
     <Button aria-disabled={!task} onClick={() => task && run.goTo(task)}>
       {label}
     </Button>
@@ -95,7 +95,7 @@ function Footer({ run }: { readonly run: Run }) {
   );
 }
 
-function TaskList({ run }: { readonly run: Run }) {
+function TaskList({ run }: { readonly run: AttemptController }) {
   const { t } = useTexts('graded');
   const language = useLanguage();
   const list = useRef<HTMLElement>(null);

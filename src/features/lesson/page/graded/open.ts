@@ -7,7 +7,7 @@ import { tasksOf } from '../../logic/graded/tasks.ts';
 import { isExam, loadLesson, sourcesOf, type LoadedLesson } from '../course/load.ts';
 import { readFiles } from '../editor/reading.ts';
 import { openCurriculum } from '../exams/open-curriculum.ts';
-import { Run } from './run.ts';
+import { AttemptController } from './attempt-controller.ts';
 import { shownRun } from './shown.ts';
 import { type Attempt, findAttempt } from './stored-attempt.ts';
 import { leaveTaskCluster } from './task-session.ts';
@@ -36,7 +36,7 @@ const newAttempt = ({ lesson, student, practiced }: Subject, { session }: Loaded
 });
 
 /** Shows a run in place of the page, or with undefined the page again. The run that was shown stays saved. */
-export function show(run: Run | undefined): void {
+export function show(run: AttemptController | undefined): void {
   const before = shownRun.getState();
   before?.record();
   before?.jobs.close();
@@ -62,7 +62,7 @@ export async function openAttempt(key: string, subject: Subject, outer?: string)
   const stored = findAttempt(key) ?? newAttempt(subject, lesson);
   // Its author may have changed the lesson's tests since.
   const scores = JSON.stringify(stored.lesson) === JSON.stringify(subject.lesson) ? stored.scores : {};
-  const run = new Run(key, lesson, { ...stored, lesson: subject.lesson, scores });
+  const run = new AttemptController(key, lesson, { ...stored, lesson: subject.lesson, scores });
   run.outer = outer;
   run.tick({});
   if (run.phase === 'work' && Date.now() >= run.deadlineAtMs) run.finish();
@@ -91,11 +91,11 @@ export async function openOwnLesson({ key, id, revision }: LoadedLesson): Promis
   await openAttempt(`own:${id}@${revision}`, { lesson: { source, translation } });
 }
 
-export const practice = ({ key, now: { lesson } }: Run, practiced: string): Promise<void> =>
+export const practice = ({ key, now: { lesson } }: AttemptController, practiced: string): Promise<void> =>
   openAttempt(`${key}/${practiced}`, { lesson, practiced }, key);
 
 /** Goes back to where the run was opened. A notice leads back to one that isn't finished. */
-export function leave(run: Run): void {
+export function leave(run: AttemptController): void {
   if (run.outer !== undefined && run.outer !== CURRICULUM) return void resumeAttempt(run.outer);
   show(undefined);
   if (run.outer === CURRICULUM) openCurriculum();
@@ -106,13 +106,13 @@ export function leave(run: Run): void {
 }
 
 /** Replaces an attempt with a new one, which has other names and values. A notice offers to undo that. */
-export function startOver(run: Run): void {
+export function startOver(run: AttemptController): void {
   const replace = (attempt: Attempt): void => {
     const current = shownRun.getState();
     current?.record();
     const changes = (findAttempt(run.key)?.changes ?? 0) + 1;
     void lessonOf(attempt).then((lesson) => {
-      const next = new Run(run.key, lesson!, { ...attempt, changes });
+      const next = new AttemptController(run.key, lesson!, { ...attempt, changes });
       next.outer = run.outer;
       show(next);
       next.change({});

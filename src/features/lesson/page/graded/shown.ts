@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla';
-import type { Run } from './run.ts';
+import type { AttemptController } from './attempt-controller.ts';
 
 /** The attempt that replaces the page, if any. */
-export const shownRun = createStore<Run | undefined>()(() => undefined);
+export const shownRun = createStore<AttemptController | undefined>()(() => undefined);

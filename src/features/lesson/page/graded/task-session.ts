@@ -4,7 +4,7 @@ import { startSession, whenLoaded } from '../../../../app/state/waiting.ts';
 import { entryOf, sessionAfter, type TaskStart } from '../../logic/graded/attempt.ts';
 import type { GradedTask } from '../../logic/graded/tasks.ts';
 import type { Values } from '../../logic/values.ts';
-import type { Run } from './run.ts';
+import type { AttemptController } from './attempt-controller.ts';
 
 /** Time spent is counted, and the clock's position saved, this often. */
 const TICK_MS = 2_000;
@@ -39,14 +39,14 @@ export function leaveTaskCluster(): void {
  */
 export class TaskSession {
   readonly state = createStore<TaskSessionState>()(() => ({}));
-  private readonly run: Run;
+  private readonly run: AttemptController;
   private opened: { readonly task: GradedTask; readonly start: TaskStart } | undefined;
   /** Counts the requests to open a task. Only the latest one is carried out. */
   private requests = 0;
   /** The real time up to which the open task's time has been counted. */
   private countedAtMs = 0;
 
-  constructor(run: Run) {
+  constructor(run: AttemptController) {
     this.run = run;
   }
 
@@ -124,7 +124,7 @@ export class TaskSession {
   }
 
   /** Reading the documentation in another tab is part of a task, so this also counts while the page is hidden. */
-  private countTime({ step: { id } }: GradedTask): Run['now']['taskSeconds'] {
+  private countTime({ step: { id } }: GradedTask): AttemptController['now']['taskSeconds'] {
     const { taskSeconds } = this.run.now;
     const elapsedMs = Math.max(0, Math.min(Date.now(), this.run.deadlineAtMs) - this.countedAtMs);
     this.countedAtMs = Date.now();

@@ -3,17 +3,17 @@ import { store } from '../../../../app/state/index.ts';
 import { askedBy } from '../../../../app/state/session/link-request.ts';
 import { showLesson } from '../activity.ts';
 import { show } from './open.ts';
-import type { Run } from './run.ts';
+import type { AttemptController } from './attempt-controller.ts';
 import { shownRun } from './shown.ts';
 
 /** Whether leaving needs the user's consent. */
-export const isRunning = (run: Run): boolean => run.phase === 'work' && run.now.practiced === undefined;
+export const isRunning = (run: AttemptController): boolean => run.phase === 'work' && run.now.practiced === undefined;
 
 /**
  * Holds back a link or a lesson file that is opened during an attempt. Returns the way to go on to it, for the caller
  * to ask about, and a setter with which the caller can ask about its own ways out.
  */
-export function useLeaveGuard(run: Run) {
+export function useLeaveGuard(run: AttemptController) {
   const [pending, setPending] = useState<{ readonly proceed: () => void }>();
   useEffect(() => {
     const request = (open: () => void): void => {

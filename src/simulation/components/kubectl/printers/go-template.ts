@@ -11,7 +11,7 @@ type Token = { readonly text: string } | { readonly action: string };
 export function goTemplateOf(template: string): (root: unknown) => string {
   const tokens = tokensOf(template);
   check(template, tokens);
-  return (root) => new Run(tokens, root).block(root, () => false).text;
+  return (root) => new TemplateExecution(tokens, root).block(root, () => false).text;
 }
 
 /** Reports the errors that Go finds when it parses a template. */
@@ -80,7 +80,7 @@ interface Block {
   readonly end: string;
 }
 
-class Run {
+class TemplateExecution {
   private at = 0;
   private readonly variables = new Map<string, unknown>();
   private readonly tokens: readonly Token[];

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { freshSession } from '../../protocol/fresh-session.ts';
 import { workers } from '../../protocol/topology.ts';
-import { Run } from './run.ts';
+import { RunningSession } from './running-session.ts';
 
 test('a replay tells how much is done, also while what ran before is put in its place', () => {
   const running = [{ name: 'web', replicas: 500, image: 'nginx' }];
-  const run = new Run(freshSession('steps', workers({ count: 20, hollow: true, running })));
+  const run = new RunningSession(freshSession('steps', workers({ count: 20, hollow: true, running })));
   const steps = [...run.replay([], 10_000_000)];
   expect(steps.length).toBeGreaterThan(20);
   expect(steps.every((done, index) => done >= (steps[index - 1] ?? 0) && done <= 1)).toBe(true);
@@ -16,7 +16,7 @@ test('a replay tells how much is done, also while what ran before is put in its 
 });
 
 test("a replay records a process's state soon after a command, however long the session is", () => {
-  const run = new Run(freshSession('samples', workers({ count: 1, hollow: true })));
+  const run = new RunningSession(freshSession('samples', workers({ count: 1, hollow: true })));
   const atUs = 11_500_000;
   Array.from(run.replay([{ atUs, command: { type: 'kubectl', line: 'kubectl get nodes' } }], 600_000_000));
   const sampled = run.observer

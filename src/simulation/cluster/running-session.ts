@@ -32,7 +32,7 @@ const SECOND_NODE_MS = 0.02;
  * A running session: a cluster, its observer, and the command log that reproduces both. It has no real clock, so a host
  * must advance it.
  */
-export class Run {
+export class RunningSession {
   readonly cluster: Cluster;
   readonly log: LoggedCommand[] = [];
   /** The time of the saved checkpoint that this replay didn't match, or undefined if there was no mismatch. */

@@ -12,7 +12,7 @@ import { type Attempt, storedAttempt } from './stored-attempt.ts';
 import { TaskJobs } from './task-jobs.ts';
 
 /** An open attempt: its rules, its saving and its scoring. `TaskSession` connects it to the cluster on the page. */
-export class Run {
+export class AttemptController {
   readonly key: string;
   /** With the attempt's own seed. */
   readonly lesson: LoadedLesson;

@@ -9,10 +9,10 @@ import { Differences } from './Differences.tsx';
 import { differencesOf, type Difference } from './facts.ts';
 import { largeClusterDifferencesOf } from './large-cluster-facts.ts';
 import { useBothWorlds, useSibling } from './useSibling.ts';
-import './futures.css';
+import './branch-comparison.css';
 
 /** Compares the current branch with an abandoned one at the same time. A narrow screen shows one at a time. */
-export function Futures({ narrow }: { readonly narrow: boolean }) {
+export function BranchComparison({ narrow }: { readonly narrow: boolean }) {
   const ghost = useStore(store().playback, ({ ghosts, comparedId }) => ghosts.find(({ id }) => id === comparedId));
   return ghost ? <Pair key={ghost.id} ghost={ghost} narrow={narrow} /> : null;
 }
@@ -26,11 +26,11 @@ function Pair({ ghost, narrow }: { readonly ghost: GhostLane; readonly narrow: b
   const [side, setSide] = useState<Side>('there');
   useRoomForTwo();
   return (
-    <div className="futures">
+    <div className="branch-comparison">
       {narrow && <Switch side={side} onChange={setSide} />}
       {(!narrow || side === 'here') && (
-        <div className="futures__side">
-          {!narrow && <p className="futures__name">{t('here')}</p>}
+        <div className="branch-comparison__side">
+          {!narrow && <p className="branch-comparison__name">{t('here')}</p>}
           <Stage />
         </div>
       )}
@@ -44,7 +44,7 @@ function Pair({ ghost, narrow }: { readonly ghost: GhostLane; readonly narrow: b
 function Switch({ side, onChange }: { readonly side: Side; readonly onChange: (side: Side) => void }) {
   const { t } = useTexts('timeline');
   return (
-    <div className="futures__name" role="group" aria-label={t('compare')}>
+    <div className="branch-comparison__name" role="group" aria-label={t('compare')}>
       {(['here', 'there'] as const).map((one) => (
         <Button key={one} look="quiet" aria-pressed={side === one} onClick={() => onChange(one)}>
           {t(one)}
@@ -60,7 +60,7 @@ function Close() {
   return (
     <IconButton
       label={t('stopComparing')}
-      className="futures__close"
+      className="branch-comparison__close"
       onClick={() => store().playback.setState({ comparedId: null })}
     >
       <Icon name="close" />
@@ -80,10 +80,10 @@ function OtherSide({
   const { t } = useTexts('timeline');
   const ready = useStore(other.playback, (state) => state.ready);
   return (
-    <div className="futures__side futures__side--other">
-      <div className="futures__name">
+    <div className="branch-comparison__side branch-comparison__side--other">
+      <div className="branch-comparison__name">
         <span>{t('ghost', { time: formatVirtual(ghost.fromUs + 1) })}</span>
-        <Button onClick={() => void store().futures.returnTo(ghost.id)}>{t('returnTo')}</Button>
+        <Button onClick={() => void store().branches.returnTo(ghost.id)}>{t('returnTo')}</Button>
         {!narrow && <Close />}
       </div>
       {ready ? (
@@ -91,7 +91,7 @@ function OtherSide({
           <Stage onlooker={t('there')} />
         </AppStoreContext>
       ) : (
-        <p className="futures__wait" role="status">
+        <p className="branch-comparison__wait" role="status">
           {t('preparing')} …
         </p>
       )}
@@ -129,7 +129,7 @@ function useMarks(differences: readonly Difference[] | undefined): void {
     return () => void (document.adoptedStyleSheets = document.adoptedStyleSheets.filter((other) => other !== sheet));
   }, [sheet]);
   useEffect(() => {
-    const selectorOf = ({ target }: Difference): string => `.futures [data-target=${JSON.stringify(target)}]`;
+    const selectorOf = ({ target }: Difference): string => `.branch-comparison [data-target=${JSON.stringify(target)}]`;
     const rule = (some: readonly Difference[], style: string): string =>
       some.length === 0 ? '' : `${some.map(selectorOf).join(',')}{${style}}`;
     const all = differences ?? [];

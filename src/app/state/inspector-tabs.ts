@@ -1,13 +1,13 @@
 import type { Marks } from './marks.ts';
-import type { Target, View } from './selection.ts';
+import type { Target, InspectorTab } from './selection.ts';
 import { splitObjectKey } from './objects.ts';
 import type { World } from './world.ts';
 
 /** Whether an inspector tab is empty for a target. If so, selecting the target opens the overview instead. */
-export function isEmptySide(
+export function isEmptyTab(
   { marks, world }: { readonly marks: Marks; readonly world: World },
   to: Target,
-  view: View,
+  view: InspectorTab,
 ) {
   switch (view) {
     case 'why':

@@ -1,4 +1,4 @@
-import { newestThatFit, type Future, type LoggedCommand, type SimulationCommand } from '../../protocol/index.ts';
+import { newestThatFit, type SavedBranch, type LoggedCommand, type SimulationCommand } from '../../protocol/index.ts';
 import { beforeReplacing } from './session/index.ts';
 import { backUp } from './backup.ts';
 import type { Store } from './store.ts';
@@ -38,7 +38,7 @@ const isPartOf = (part: readonly LoggedCommand[], whole: readonly LoggedCommand[
   isPrefix(part.filter(isDone), whole.filter(isDone));
 
 /** The time at which a branch diverges from the current one, or `otherwiseUs` if their commands don't differ yet. */
-function partsUs({ commands, toUs }: Future, present: readonly LoggedCommand[], otherwiseUs = toUs): number {
+function partsUs({ commands, toUs }: SavedBranch, present: readonly LoggedCommand[], otherwiseUs = toUs): number {
   const us = commonPastUs(present, commands);
   return us < toUs ? Math.max(0, us) : otherwiseUs;
 }
@@ -47,7 +47,7 @@ function partsUs({ commands, toUs }: Future, present: readonly LoggedCommand[], 
  * Manages inactive timeline branches, which are created by acting in the past or by undoing. Only their command logs
  * are kept, and returning to a branch replays its log.
  */
-export class Futures {
+export class Branches {
   private readonly store: Store;
   private nextId = 1;
   /** The log entries, as JSON, that continue a gesture. */
@@ -80,7 +80,7 @@ export class Futures {
     if (playheadUs === null) return;
     const { commands } = await session.whole();
     const ghost = await this.branch(this.ghost(commands, playheadUs), playheadUs);
-    this.store.runInNewFuture();
+    this.store.runInNewBranch();
     this.keep(
       [...playback.getState().ghosts, ghost],
       commands.filter(({ atUs }) => atUs <= playheadUs),
@@ -102,7 +102,7 @@ export class Futures {
   }
 
   /** Leaves the present, which `ghost` describes. Resolves to `ghost` plus the commands given during the replay. */
-  private async branch(ghost: GhostLane, atUs: number, future?: Future): Promise<GhostLane> {
+  private async branch(ghost: GhostLane, atUs: number, future?: SavedBranch): Promise<GhostLane> {
     const { session, playback } = this.store;
     this.store.deck.keepMoments(ghost.commands, atUs);
     const commands = await session.branch(atUs, future, atUs < playback.getState().earliestUs);
@@ -176,10 +176,10 @@ export class Futures {
   }
 
   /** Sets the ghost lanes from a saved session or a link, reusing those that already exist. */
-  take(futures: readonly Future[]): void {
+  take(futures: readonly SavedBranch[]): void {
     const { playback, session } = this.store;
     const { ghosts: before, undone } = playback.getState();
-    const known = (future: Future): GhostLane | undefined =>
+    const known = (future: SavedBranch): GhostLane | undefined =>
       before.find(({ commands }) => commands === future.commands);
     const ghosts = futures.map(
       (future) =>
