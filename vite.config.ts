@@ -176,8 +176,16 @@ const scripts: Plugin = {
   },
 };
 
-/** Protocol modules have no side effects, so unused exports, such as a validator next to a type, can be dropped. */
-const treeshake = { moduleSideEffects: [{ test: /\/src\/protocol\//, sideEffects: false }] };
+/**
+ * Protocol modules have no side effects, so unused exports, such as a validator next to a type, can be dropped. Neither
+ * have the files that list a feature's exports, so importing one name doesn't load the others.
+ */
+const treeshake = {
+  moduleSideEffects: [
+    { test: /\/src\/protocol\//, sideEffects: false },
+    { test: /\/src\/features\/\w+\/(logic|page)\/(\w+\/)?index\.ts$/, sideEffects: false },
+  ],
+};
 
 /** The names of the features' folders that notes.html shows. */
 const windowFolders = readdirSync(join(import.meta.dirname, 'src/features'), { recursive: true, withFileTypes: true })

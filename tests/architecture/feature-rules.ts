@@ -4,6 +4,8 @@ import { read, sourceFiles } from './sources.ts';
 interface FeatureRules {
   /** The features that it may import. Removing one of them means removing this one too. */
   readonly dependsOn: readonly string[];
+  /** The files that other features may import, from its folder. If absent, they may import any. */
+  readonly exports?: readonly string[];
   /** Replaces the import table's row for its `logic`, which then may use no other package than `kubernetes-types`. */
   readonly logicMayImport?: readonly string[];
   /** For each rule in saved-work.test.ts, the files that are exempt from it, and why. */

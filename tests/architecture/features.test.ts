@@ -44,6 +44,18 @@ test.each(names)('%s imports exactly the features that its architecture.json lis
   expect(new Set(imported)).toEqual(new Set(dependenciesOf(name)));
 });
 
+test('a feature imports only the files that another feature exports', () => {
+  const found = sourceFiles()
+    .filter((file) => featureOf(file) !== undefined && !isTest(file))
+    .flatMap((file) => importsOf(file).map(({ target = '' }) => ({ file, target, other: featureOf(target) })))
+    .filter(({ file, other }) => other !== undefined && other !== featureOf(file))
+    .filter(
+      ({ target, other }) =>
+        featureRules.get(other!)?.exports?.includes(target.replace(`features/${other}/`, '')) === false,
+    );
+  expect(found.map(({ file, target }) => `${file}: ${target}`)).toEqual([]);
+});
+
 test("no script, configuration, test harness or other source has the path of a feature's folder", () => {
   const path = new RegExp(`features/(${names.join('|')})\\b`, 'g');
   const found = ['', '.ci', '.github', 'bin', 'scripts', 'src', 'tests', 'tsconfig']

@@ -2,7 +2,7 @@ import { translate } from '../../app/i18n/index.ts';
 import type { Feature } from '../../app/registry/feature/feature.ts';
 import { useCurrentActivity } from '../../app/state/index.ts';
 import { lazy, lazyAction, lazyModule } from '../../app/ui/lazy.tsx';
-import { withGradedText } from '../lesson/page/graded/entry.ts';
+import { withGradedText } from '../lesson/page/startup.ts';
 import { editorTexts } from '../lesson/text/index.ts';
 import { openTeacherDialog } from './page/open.ts';
 import { homeworkTexts, texts } from './text/index.ts';

@@ -1,7 +1,7 @@
 import { translate } from '../../app/i18n/index.ts';
 import type { Feature } from '../../app/registry/feature/feature.ts';
 import { lazy } from '../../app/ui/lazy.tsx';
-import { enterLesson } from '../lesson/page/activity.ts';
+import { enterLesson } from '../lesson/page/startup.ts';
 import { roleItems, useIsPlaying, useRoleConcealment } from './page/played.ts';
 import { boardTexts, texts } from './text/index.ts';
 

@@ -1,10 +1,8 @@
-import { actionOf } from '../../lesson/logic/actions.ts';
-import type { CodeBlock } from '../../lesson/logic/lesson.ts';
+import { actionOf, type CodeBlock } from '../../lesson/logic/index.ts';
 import { audienceSlide, type SlideQuestion } from '../../../protocol/slide-audience.ts';
 import { DocumentView } from '../../../app/guide/document/DocumentView.tsx';
 import type { Block } from '../../../app/guide/document/model.ts';
-import { editManifest } from '../../lesson/page/controls.tsx';
-import { performVisibly } from '../../lesson/page/perform.ts';
+import { editManifest, performVisibly } from '../../lesson/page/index.ts';
 import { slideContent } from '../../slides/page/blocks.ts';
 import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';

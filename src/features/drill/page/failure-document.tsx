@@ -1,5 +1,5 @@
-import { showLesson } from '../../lesson/page/activity.ts';
-import { findEntry } from '../../lesson/page/course/catalog.ts';
+import { showLesson } from '../../lesson/page/startup.ts';
+import { findEntry } from '../../lesson/page/index.ts';
 import { distinct, worstFirst } from '../logic/collections.ts';
 import { causeOf, foldFailures, harmedIn, isHarmless, type Problem, problemsIn } from '../logic/problems.ts';
 import { effectOf, failureText, notesOf, remedyOf, someOf } from '../logic/sentences.ts';

@@ -2,15 +2,18 @@ import { accessSync, constants, existsSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import type { Command, CommandContext } from '../../../hosts/node/command.ts';
-import { problemMessage } from '../../lesson/logic/format/problems.ts';
+import {
+  cleanName,
+  type Lesson,
+  type LessonLanguage,
+  problemMessage,
+  readLesson,
+  readTranslation,
+} from '../../lesson/logic/index.ts';
 import { csvOf } from '../logic/report.ts';
 import { gradebookCsv, gradebooks, type Gradebook } from '../logic/gradebook.ts';
 import { effortOf } from '../logic/grade-request.ts';
 import { isUnconfirmed, type Row } from '../logic/result.ts';
-import { cleanName } from '../../lesson/logic/student.ts';
-import type { Lesson, LessonLanguage } from '../../lesson/logic/lesson.ts';
-import { readLesson } from '../../lesson/logic/read.ts';
-import { readTranslation } from '../../lesson/logic/translate.ts';
 import { textOf } from '../../lesson/command/lesson-file.ts';
 import { readInputs, type Input } from './inputs.ts';
 import { tableOf } from './table.ts';

@@ -1,8 +1,7 @@
 import { feedbackOf } from '../logic/feedback.ts';
 import { remarksOf, totalIn } from '../logic/report.ts';
 import { isUnconfirmed, type Row, type Score } from '../logic/result.ts';
-import { cleanName } from '../../lesson/logic/student.ts';
-import type { Lesson, LessonLanguage } from '../../lesson/logic/lesson.ts';
+import { cleanName, type Lesson, type LessonLanguage } from '../../lesson/logic/index.ts';
 
 const HEADINGS = ['NAME', 'STEPS', 'TASKS', 'ANSWERS', 'HINTS', 'SOLUTIONS', 'MINUTES', 'SOURCE'];
 /** Characters that take two cells of a terminal. */

@@ -1,7 +1,7 @@
 import type { CommandContext } from '../../../hosts/node/command.ts';
 import { MAX_THREADS } from '../../../hosts/node/thread.ts';
 import { JobRunner } from '../../../session/jobs/runner.ts';
-import type { Lesson } from '../../lesson/logic/lesson.ts';
+import type { Lesson } from '../../lesson/logic/index.ts';
 import { type GradeRequest, type Verdict, verdictOf } from '../logic/grade-request.ts';
 import type { HandIn } from '../logic/hand-in.ts';
 

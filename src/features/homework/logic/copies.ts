@@ -1,6 +1,5 @@
 import type { LoggedCommand, SimulationCommand } from '../../../protocol/index.ts';
-import { commandOf } from '../../lesson/logic/actions.ts';
-import type { Lesson } from '../../lesson/logic/lesson.ts';
+import { commandOf, type Lesson } from '../../lesson/logic/index.ts';
 import type { Row } from './result.ts';
 
 /** Logs with different times are compared if they have this many different commands that the lesson doesn't supply, … */

@@ -1,9 +1,16 @@
 import { withParticles } from '../../../protocol/particles.ts';
-import { entryOf, type Criterion } from '../../lesson/logic/graded/attempt.ts';
-import { tasksOf, type GradedTask } from '../../lesson/logic/graded/tasks.ts';
-import { plainText, type Lesson, type LessonLanguage, type LessonText } from '../../lesson/logic/lesson.ts';
-import { cleanName } from '../../lesson/logic/student.ts';
-import { fill } from '../../lesson/logic/values.ts';
+import {
+  cleanName,
+  type Criterion,
+  entryOf,
+  fill,
+  type GradedTask,
+  type Lesson,
+  type LessonLanguage,
+  type LessonText,
+  plainText,
+  tasksOf,
+} from '../../lesson/logic/index.ts';
 import { reportTexts } from './report-texts.ts';
 import type { Row } from './result.ts';
 

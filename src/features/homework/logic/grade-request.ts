@@ -1,6 +1,5 @@
 import type { JobOutcome } from '../../../session/jobs/runner.ts';
-import { tasksOf } from '../../lesson/logic/graded/tasks.ts';
-import type { Lesson } from '../../lesson/logic/lesson.ts';
+import { type Lesson, tasksOf } from '../../lesson/logic/index.ts';
 import type { HandIn } from './hand-in.ts';
 import type { Row } from './result.ts';
 

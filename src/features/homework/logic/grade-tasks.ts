@@ -1,11 +1,19 @@
 import { thisEngine } from '../../../protocol/engine.ts';
 import type { LoggedCommand } from '../../../protocol/index.ts';
-import { SETUP_TERMINAL, TEST_TERMINAL } from '../../lesson/logic/actions.ts';
-import { entryOf, scoreWithoutReplay, type TaskScore, type TaskWork } from '../../lesson/logic/graded/attempt.ts';
-import { TaskCluster } from '../../lesson/logic/graded/task-cluster.ts';
-import { type GradedTask, tasksOf } from '../../lesson/logic/graded/tasks.ts';
-import type { Lesson } from '../../lesson/logic/lesson.ts';
-import { durationUs, type Values } from '../../lesson/logic/values.ts';
+import {
+  durationUs,
+  entryOf,
+  type GradedTask,
+  type Lesson,
+  scoreWithoutReplay,
+  SETUP_TERMINAL,
+  type TaskScore,
+  tasksOf,
+  type TaskWork,
+  TEST_TERMINAL,
+  type Values,
+} from '../../lesson/logic/index.ts';
+import { TaskCluster } from '../../lesson/logic/headless.ts';
 import type { HandIn } from './hand-in.ts';
 import { firstViolation } from './means.ts';
 import type { Grade, Note, Score } from './result.ts';

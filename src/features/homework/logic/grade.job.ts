@@ -1,6 +1,6 @@
 import type { Job } from '../../../session/jobs/job.ts';
 import '../../../session/preload.ts';
-import type { Lesson } from '../../lesson/logic/lesson.ts';
+import type { Lesson } from '../../lesson/logic/index.ts';
 import { gradeHandIn } from './grade.ts';
 import type { GradeRequest, Verdict } from './grade-request.ts';
 

@@ -1,9 +1,8 @@
-import { SETUP_TERMINAL } from '../../lesson/logic/actions.ts';
+import { isTask, type Lesson, SETUP_TERMINAL, type Step } from '../../lesson/logic/index.ts';
 import { gradeTasks } from './grade-tasks.ts';
 import { type HandIn, lessonOf } from './hand-in.ts';
 import { firstViolation, ownCommands, passedSteps, type Violation } from './means.ts';
 import type { Grade, HandInProblem, Note, Row, Score } from './result.ts';
-import { isTask, type Lesson, type Step } from '../../lesson/logic/lesson.ts';
 import { thisEngine } from '../../../protocol/engine.ts';
 import { CURRENT_REVISION, type LoggedCommand } from '../../../protocol/index.ts';
 import { Replay } from './replay.ts';

@@ -1,5 +1,4 @@
-import { totalOf } from '../../lesson/logic/graded/attempt.ts';
-import type { Lesson } from '../../lesson/logic/lesson.ts';
+import { type Lesson, totalOf } from '../../lesson/logic/index.ts';
 import { type Cell, csvText, totalIn } from './report.ts';
 import type { Row } from './result.ts';
 

@@ -5,10 +5,8 @@ import { packText, unpackText } from '../../../protocol/packed-text.ts';
 import { LAST_UNRECORDED_REVISION } from '../../../protocol/revision.ts';
 import { instant, list, meets, take, text, whole, type Taken } from '../../../protocol/schema.ts';
 import { commandLog, revision as simulationRevision } from '../../../protocol/slide-file.ts';
-import type { Lesson } from '../../lesson/logic/lesson.ts';
-import type { Visit } from '../../lesson/logic/playthrough.ts';
+import { cleanName, type Lesson, lessonFor, MAX_NAME_LENGTH, type Visit } from '../../lesson/logic/index.ts';
 import type { HandInProblem } from './result.ts';
-import { cleanName, lessonFor, MAX_NAME_LENGTH } from '../../lesson/logic/student.ts';
 
 // docs/FORMATS.md describes each field.
 

@@ -1,10 +1,17 @@
 import type { FaultType, LoggedCommand, SimulationCommand } from '../../../protocol/index.ts';
-import { actionOf, commandOf, describeAction, SETUP_TERMINAL } from '../../lesson/logic/actions.ts';
-import type { ClusterView } from '../../lesson/logic/conditions/view.ts';
-import { isTask, type Lesson, type Step } from '../../lesson/logic/lesson.ts';
-import type { Visit } from '../../lesson/logic/playthrough.ts';
-import type { Action } from '../../lesson/logic/schema.ts';
-import { fillAll } from '../../lesson/logic/values.ts';
+import {
+  type Action,
+  actionOf,
+  type ClusterView,
+  commandOf,
+  describeAction,
+  fillAll,
+  isTask,
+  type Lesson,
+  SETUP_TERMINAL,
+  type Step,
+  type Visit,
+} from '../../lesson/logic/index.ts';
 
 // A means is a way to change the cluster: a fault's type, `traffic`, `api`, `ssh`, `etcdctl`, or `kubectl VERB`.
 // No lesson allows `stand-in`, or `past`, which stands for changing the cluster before the lesson's start.

@@ -1,12 +1,17 @@
 import type { StepRecord } from './hand-in.ts';
 import { isSameCommand, setupAfter } from './means.ts';
 import type { Note } from './result.ts';
-import { isTask, type Lesson, type Step } from '../../lesson/logic/lesson.ts';
-import { Playthrough, TEST_DELAY_US } from '../../lesson/logic/playthrough.ts';
-import { runTests } from '../../lesson/logic/task-tests/run-test.ts';
-import type { Condition, Test } from '../../lesson/logic/schema.ts';
+import {
+  type Condition,
+  isTask,
+  type Lesson,
+  Playthrough,
+  type Step,
+  type Test,
+  TEST_DELAY_US,
+} from '../../lesson/logic/index.ts';
+import { LessonCluster, runTests } from '../../lesson/logic/headless.ts';
 import type { LoggedCommand, SimulationCommand } from '../../../protocol/index.ts';
-import { LessonCluster } from '../../lesson/logic/lesson-cluster.ts';
 
 /** A frame of the page can end between the events of one µs, and each rewind moves a step's start back by 1 µs. */
 const GRACE_US = 100;

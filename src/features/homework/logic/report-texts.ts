@@ -1,4 +1,4 @@
-import type { LessonLanguage } from '../../lesson/logic/lesson.ts';
+import type { LessonLanguage } from '../../lesson/logic/index.ts';
 import type { HandInProblem, Note } from './result.ts';
 
 // These aren't in src/app/i18n, because `kubeglass grade` writes them too.

@@ -1,11 +1,8 @@
-import { entryOf, totalOf } from '../../lesson/logic/graded/attempt.ts';
-import { tasksOf } from '../../lesson/logic/graded/tasks.ts';
-import type { Lesson, LessonLanguage } from '../../lesson/logic/lesson.ts';
+import { cleanName, entryOf, type Lesson, type LessonLanguage, tasksOf, totalOf } from '../../lesson/logic/index.ts';
 import { findCopies } from './copies.ts';
 import { feedbackOf } from './feedback.ts';
 import { reportTexts } from './report-texts.ts';
 import { isUnconfirmed, type Row } from './result.ts';
-import { cleanName } from '../../lesson/logic/student.ts';
 
 /** For each row, the sentences that tell the teacher why it wasn't graded or what to look at. Steps count from 1. */
 export function remarksOf(original: Lesson, rows: readonly Row[], language: LessonLanguage): string[][] {

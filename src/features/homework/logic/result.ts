@@ -1,6 +1,5 @@
 import type { LoggedCommand } from '../../../protocol/index.ts';
-import type { TaskScore } from '../../lesson/logic/graded/attempt.ts';
-import type { Values } from '../../lesson/logic/values.ts';
+import type { TaskScore, Values } from '../../lesson/logic/index.ts';
 
 /** Why a hand-in couldn't be graded at all. */
 export interface HandInProblem {

@@ -2,12 +2,8 @@ import { useEffect, useMemo, useState, type ReactNode } from 'react';
 import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
 import { setPage } from '../../../app/state/index.ts';
 import { Button } from '../../../app/ui/index.ts';
-import { findEntry } from '../../lesson/page/course/catalog.ts';
-import { sourcesOf } from '../../lesson/page/course/load.ts';
-import { replaceDrafts } from '../../lesson/page/editor/drafts.ts';
-import { inFile, isError, reviewFiles } from '../../lesson/page/editor/findings.ts';
-import { Problems } from '../../lesson/page/editor/Problems.tsx';
-import { usePlay } from '../../lesson/page/editor/usePlay.ts';
+import { findEntry, sourcesOf } from '../../lesson/page/index.ts';
+import { inFile, isError, Problems, replaceDrafts, reviewFiles, usePlay } from '../../lesson/page/editor/index.ts';
 import type { Original } from './original.ts';
 
 /** Each student's name gives other generated names, so the lesson is played as someone's homework. */

@@ -1,8 +1,7 @@
 import { useMemo } from 'react';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { Button } from '../../../app/ui/index.ts';
-import type { AttemptController } from '../../lesson/page/graded/attempt-controller.ts';
-import { Sheet } from '../../lesson/page/graded/Sheet.tsx';
+import { type AttemptController, Sheet } from '../../lesson/page/graded/index.ts';
 import { handInOf } from '../logic/hand-in.ts';
 import { Send } from './HandIn.tsx';
 import './homework.css';

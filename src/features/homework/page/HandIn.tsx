@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react';
 import { exportFile } from '../../../app/export/exports.ts';
 import { handInLink, handInOf, handInText, type HandIn as HandInFile, type Work } from '../logic/hand-in.ts';
 import { passedSteps, type Violation } from '../logic/means.ts';
-import type { Lesson } from '../../lesson/logic/lesson.ts';
+import type { Lesson } from '../../lesson/logic/index.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { Button, Icon } from '../../../app/ui/index.ts';
 import { pageAddress } from '../../../app/ui/page-address.ts';

@@ -1,6 +1,5 @@
 import { useMemo } from 'react';
-import { commandMoments, Moments, useCurrentMoment, type Moment } from '../../lesson/page/Moments.tsx';
-import { textIn } from '../../lesson/page/course/load.ts';
+import { commandMoments, type Moment, Moments, textIn, useCurrentMoment } from '../../lesson/page/index.ts';
 import { DocumentView } from '../../../app/guide/document/DocumentView.tsx';
 import type { GuideDocument } from '../../../app/guide/document/model.ts';
 import { translate, useLanguage, useTexts, type Language } from '../../../app/i18n/index.ts';

@@ -1,8 +1,7 @@
 import { useEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { findHomework } from './kept-homework.ts';
-import { activePlayer } from '../../lesson/page/active-player.ts';
-import type { Player } from '../../lesson/page/player.ts';
+import { activePlayer, type Player } from '../../lesson/page/index.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { store, useCurrentActivity } from '../../../app/state/index.ts';
 import { Button, Glyph } from '../../../app/ui/index.ts';

@@ -1,7 +1,6 @@
 import { useId } from 'react';
 import { useStore } from 'zustand';
-import { catalog } from '../../lesson/page/course/catalog.ts';
-import { textIn } from '../../lesson/page/course/load.ts';
+import { catalog, textIn } from '../../lesson/page/index.ts';
 import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
 import { FileButton } from '../../../app/ui/FileButton.tsx';
 import { original } from './original.ts';

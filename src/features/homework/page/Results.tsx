@@ -1,8 +1,8 @@
 import { useEffect, useMemo, useRef, type MouseEvent } from 'react';
-import { tasksOf } from '../../lesson/logic/graded/tasks.ts';
+import { tasksOf } from '../../lesson/logic/index.ts';
 import { totalIn } from '../logic/report.ts';
 import { type Grade, isUnconfirmed, type Score } from '../logic/result.ts';
-import { type LoadedLesson } from '../../lesson/page/course/load.ts';
+import type { LoadedLesson } from '../../lesson/page/index.ts';
 import { formatSpan, useLanguage, useTexts } from '../../../app/i18n/index.ts';
 import { Glyph } from '../../../app/ui/index.ts';
 import type { Entry } from './grader.ts';

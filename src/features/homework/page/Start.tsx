@@ -1,12 +1,12 @@
 import { useId, useState, type FormEvent } from 'react';
-import { cleanName, MAX_NAME_LENGTH } from '../../lesson/logic/student.ts';
+import { cleanName, MAX_NAME_LENGTH } from '../../lesson/logic/index.ts';
 import { startedWork } from './kept-homework.ts';
-import { textIn, type LoadedLesson } from '../../lesson/page/course/load.ts';
+import { type LoadedLesson, textIn } from '../../lesson/page/index.ts';
 import { translate, useLanguage, useTexts } from '../../../app/i18n/index.ts';
 import { setPage, store } from '../../../app/state/index.ts';
 import { canSaveWork } from '../../../app/state/stored-work.ts';
 import { Button } from '../../../app/ui/index.ts';
-import type { LessonFiles } from '../../lesson/page/editor/drafts.ts';
+import type { LessonFiles } from '../../lesson/page/editor/index.ts';
 import { Frame } from './Frame.tsx';
 import { openHomework } from './open.ts';
 import { startHomework } from './work.ts';

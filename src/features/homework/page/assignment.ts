@@ -1,5 +1,5 @@
 import { translate } from '../../../app/i18n/index.ts';
-import type { Assignment } from '../../lesson/page/contributions.ts';
+import type { Assignment } from '../../lesson/page/index.ts';
 import { findHomework } from './kept-homework.ts';
 import { catchUp } from './work.ts';
 

@@ -1,6 +1,6 @@
 import { translate, type Language } from '../../../app/i18n/index.ts';
 import type { WorkDescription } from '../../../app/registry/feature/feature.ts';
-import { readFiles } from '../../lesson/page/editor/reading.ts';
+import { readFiles } from '../../lesson/page/editor/index.ts';
 import { homeworkAt } from './kept-homework.ts';
 import { ORIGINAL_KEY, originalIn } from './original.ts';
 

@@ -3,7 +3,7 @@ import { JobRunner, type RunnerOptions } from '../../../session/jobs/runner.ts';
 import { handInText, readHandIns, type HandIn } from '../logic/hand-in.ts';
 import { type GradeRequest, type Verdict, verdictOf } from '../logic/grade-request.ts';
 import type { Row } from '../logic/result.ts';
-import type { Lesson } from '../../lesson/logic/lesson.ts';
+import type { Lesson } from '../../lesson/logic/index.ts';
 
 /** A row of the teacher's table. It is waiting for its replay while it has neither a grade nor a problem. */
 export interface Entry extends Row {

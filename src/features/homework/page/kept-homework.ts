@@ -1,8 +1,7 @@
 import type { Work } from '../logic/hand-in.ts';
-import type { Lesson } from '../../lesson/logic/lesson.ts';
+import { containingText, continuesLog, hasAnswersOf, type Lesson } from '../../lesson/logic/index.ts';
 import { StoredWork, workKeys, workText } from '../../../app/state/stored-work.ts';
-import { containingText, continuesLog, hasAnswersOf } from '../../lesson/logic/contained-work.ts';
-import type { OwnLesson } from '../../lesson/page/course/own-lessons.ts';
+import type { OwnLesson } from '../../lesson/page/index.ts';
 
 /** A lesson that a student has started as homework. The browser keeps it after they leave the lesson. */
 export interface Homework extends OwnLesson {

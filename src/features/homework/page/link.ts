@@ -1,6 +1,6 @@
 import { translate } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
-import { filesInLink } from '../../lesson/page/editor/link.ts';
+import { filesInLink } from '../../lesson/page/editor/index.ts';
 import { openHomework } from './open.ts';
 import { readOriginal } from './original.ts';
 import { gradeText } from './teacher.ts';

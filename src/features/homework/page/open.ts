@@ -1,9 +1,9 @@
 import { createStore } from 'zustand/vanilla';
 import type { Work } from '../logic/hand-in.ts';
 import type { Violation } from '../logic/means.ts';
-import type { LoadedLesson } from '../../lesson/page/course/load.ts';
+import type { LoadedLesson } from '../../lesson/page/index.ts';
 import { setPage } from '../../../app/state/index.ts';
-import type { LessonFiles } from '../../lesson/page/editor/drafts.ts';
+import type { LessonFiles } from '../../lesson/page/editor/index.ts';
 
 /** What the homework dialog shows. The first two views are the teacher's tabs, and the others are the student's. */
 type HomeworkView =

@@ -1,11 +1,10 @@
 import { createStore } from 'zustand/vanilla';
-import type { LoadedLesson } from '../../lesson/page/course/load.ts';
+import type { LoadedLesson } from '../../lesson/page/index.ts';
 import { translate } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
 import { StorageWarning } from '../../../app/state/storage-warning.ts';
 import { StoredWork } from '../../../app/state/stored-work.ts';
-import { drafts, type LessonFiles } from '../../lesson/page/editor/drafts.ts';
-import { readFiles, type FileProblem } from '../../lesson/page/editor/reading.ts';
+import { drafts, type FileProblem, type LessonFiles, readFiles } from '../../lesson/page/editor/index.ts';
 
 /** The lesson that the teacher hands out and grades with. It never comes from a hand-in or a homework link. */
 export interface Original {

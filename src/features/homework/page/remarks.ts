@@ -1,8 +1,8 @@
 import { feedbackOf } from '../logic/feedback.ts';
 import { remarksOf as sentencesOf } from '../logic/report.ts';
 import { isUnconfirmed, type Note, type Row } from '../logic/result.ts';
-import { plainText, type LessonText } from '../../lesson/logic/lesson.ts';
-import { textIn, type LoadedLesson } from '../../lesson/page/course/load.ts';
+import { type LessonText, plainText } from '../../lesson/logic/index.ts';
+import { type LoadedLesson, textIn } from '../../lesson/page/index.ts';
 import { translate, type Language } from '../../../app/i18n/index.ts';
 import type { Tone } from '../../../app/ui/index.ts';
 

@@ -1,11 +1,11 @@
 import { translate } from '../../../app/i18n/index.ts';
-import { tasksOf } from '../../lesson/logic/graded/tasks.ts';
-import { openReview } from '../../lesson/page/graded/review.ts';
+import { tasksOf } from '../../lesson/logic/index.ts';
+import { openReview } from '../../lesson/page/graded/index.ts';
 import { lessonOf, replayOf } from '../logic/hand-in.ts';
 import { reportTexts } from '../logic/report-texts.ts';
 import { openTeacherDialog } from './open.ts';
 import type { SessionFile } from '../../../protocol/index.ts';
-import type { LoadedLesson } from '../../lesson/page/course/load.ts';
+import type { LoadedLesson } from '../../lesson/page/index.ts';
 import { setPage, store } from '../../../app/state/index.ts';
 import type { Entry } from './grader.ts';
 import { enterActivity } from '../../../app/state/activity-switch.ts';

@@ -1,4 +1,4 @@
-import type { LessonFiles } from '../../lesson/page/editor/drafts.ts';
+import type { LessonFiles } from '../../lesson/page/editor/index.ts';
 import { openHomework } from './open.ts';
 import { chooseOriginal } from './original.ts';
 import { grader } from './page-grader.ts';

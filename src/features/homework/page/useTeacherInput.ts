@@ -1,9 +1,8 @@
 import { useEffect, useMemo, useState } from 'react';
-import { isTranslation, splitFile } from '../../lesson/logic/format/file.ts';
-import { IMAGE_FILE, splitImages } from '../../lesson/logic/format/images.ts';
-import { withImageFiles } from '../../lesson/page/editor/add-images.ts';
+import { IMAGE_FILE, isTranslation, splitFile, splitImages } from '../../lesson/logic/index.ts';
+import { withImageFiles } from '../../lesson/page/editor/index.ts';
 import { MAX_HAND_IN_BYTES } from '../logic/hand-in.ts';
-import { sourcesOf as lessonSourcesOf } from '../../lesson/page/course/load.ts';
+import { sourcesOf as lessonSourcesOf } from '../../lesson/page/index.ts';
 import { translate } from '../../../app/i18n/index.ts';
 import { readFiles, type ReadFiles } from '../../../app/panels/read-files.ts';
 import { sourcesOf, type FileSource } from '../../../app/ui/dropped-files.ts';

@@ -1,9 +1,7 @@
 import { useEffect, useState } from 'react';
 import { firstViolation, type Violation } from '../logic/means.ts';
-import type { Lesson } from '../../lesson/logic/lesson.ts';
-import type { Visit } from '../../lesson/logic/playthrough.ts';
-import { viewOf } from '../../lesson/page/cluster-view.ts';
-import type { Player } from '../../lesson/page/player.ts';
+import type { Lesson, Visit } from '../../lesson/logic/index.ts';
+import { type Player, viewOf } from '../../lesson/page/index.ts';
 import { translate } from '../../../app/i18n/index.ts';
 import { isPast, store } from '../../../app/state/index.ts';
 

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { TOUR } from '../logic/index.ts';
+import { TOUR } from '../logic/first-lessons.ts';
 import { isDeck, isTask } from '../logic/lesson.ts';
 import type { Failure } from '../logic/playthrough.ts';
 import type { MessageRecord } from '../../../protocol/index.ts';

@@ -4,7 +4,7 @@ import type { Menus } from '../../../app/registry/feature/feature.ts';
 import { openRail } from '../../../app/shell/column/panes.ts';
 import { learnLink } from '../../../app/shell/rail/learn-link.ts';
 import { store } from '../../../app/state/index.ts';
-import { FIRST_LESSON, TOUR } from '../logic/index.ts';
+import { FIRST_LESSON, TOUR } from '../logic/first-lessons.ts';
 import { enterLesson, showLesson } from './activity.ts';
 
 export const startTour = (): void => showLesson(TOUR);

@@ -2,7 +2,7 @@
 import { keep, kept, type Store } from '../../../app/state/index.ts';
 import { foundSaved } from '../../../app/state/session/found.ts';
 import { startSession, whenLoaded } from '../../../app/state/waiting.ts';
-import { TOUR } from '../logic/index.ts';
+import { TOUR } from '../logic/first-lessons.ts';
 import type { LoadedLesson } from './course/load.ts';
 import { progressKeyOf } from './course/own-lessons.ts';
 import { wasPlayed } from './editor/played.ts';

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { CheckedLink } from '../../../app/export/CheckedLink.tsx';
 import type { StageAsks } from '../../../embed/stage.ts';
-import { catalog, type CatalogEntry } from '../../lesson/page/course/catalog.ts';
+import { catalog, type CatalogEntry } from '../../lesson/page/index.ts';
 import { formatVirtual, useLanguage, useTexts } from '../../../app/i18n/index.ts';
 import { readyStories } from '../../story/page/ready.ts';
 import { Button, copyText, Icon, Select, type SelectOption } from '../../../app/ui/index.ts';

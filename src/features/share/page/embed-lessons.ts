@@ -1,11 +1,16 @@
 import { useEffect, useState } from 'react';
-import { plainText } from '../../lesson/logic/lesson.ts';
-import { loadedLesson, loadLesson, textIn, type LoadedLesson } from '../../lesson/page/course/load.ts';
-import { findOwnLesson } from '../../lesson/page/course/own-lessons.ts';
-import { stepLinkName } from '../../lesson/page/course/step-links.ts';
+import { plainText } from '../../lesson/logic/index.ts';
+import {
+  findOwnLesson,
+  loadedLesson,
+  type LoadedLesson,
+  loadLesson,
+  stepLinkName,
+  textIn,
+} from '../../lesson/page/index.ts';
 import type { Language } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
-import { lessonLink, linkedText } from '../../lesson/page/editor/link.ts';
+import { lessonLink, linkedText } from '../../lesson/page/editor/index.ts';
 
 /** The lesson file that is being played, if any, and a link that contains it. */
 export function openLessonFile() {

@@ -1,5 +1,4 @@
-import { imageUrlOf, type Images } from '../../lesson/logic/format/images.ts';
-import type { TextBlock } from '../../lesson/logic/lesson.ts';
+import { type Images, imageUrlOf, type TextBlock } from '../../lesson/logic/index.ts';
 import { isSlideImage } from '../../../protocol/slide-file.ts';
 
 /** Returns the images that a slide's blocks show. One that is written as a data URL gets a name in the blocks. */

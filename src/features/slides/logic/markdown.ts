@@ -1,6 +1,4 @@
-import { sectionsOf } from '../../lesson/logic/format/markdown.ts';
-import type { Problem } from '../../lesson/logic/format/problems.ts';
-import type { Inline, Span, TextBlock } from '../../lesson/logic/lesson.ts';
+import { type Inline, type Problem, sectionsOf, type Span, type TextBlock } from '../../lesson/logic/index.ts';
 
 /** Reads the Markdown of a slide or of its notes. Lines in `problems` are counted from 1. */
 export function blocksOf(text: string, problems: Problem[] = []): TextBlock[] {

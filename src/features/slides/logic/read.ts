@@ -1,7 +1,6 @@
 import { MAX_CHOICES, MAX_NAME, MAX_NOTES, parseScenario } from '../../../protocol/index.ts';
 import type { OwnBookmark, SessionFile, SlideCluster } from '../../../protocol/index.ts';
-import type { Lesson, Step, StepText } from '../../lesson/logic/lesson.ts';
-import type { Images } from '../../lesson/logic/format/images.ts';
+import type { Images, Lesson, Step, StepText } from '../../lesson/logic/index.ts';
 import { carryImages } from './images.ts';
 import { blocksOf } from './markdown.ts';
 

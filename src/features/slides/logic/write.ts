@@ -1,10 +1,6 @@
 import { CORE_SCHEMA, dump } from 'js-yaml';
 import type { OwnBookmark, SlideCluster } from '../../../protocol/index.ts';
-import { sectionsOf } from '../../lesson/logic/format/markdown.ts';
-import type { Problem } from '../../lesson/logic/format/problems.ts';
-import type { LessonLanguage } from '../../lesson/logic/lesson.ts';
-import { stepBlock } from '../../lesson/logic/schema.ts';
-import { joinImages } from '../../lesson/logic/format/images.ts';
+import { joinImages, type LessonLanguage, type Problem, sectionsOf, stepBlock } from '../../lesson/logic/index.ts';
 import { blocksOf, fenceFor, markdownOf } from './markdown.ts';
 
 const yamlOf = (fields: object, flowLevel: number): string =>

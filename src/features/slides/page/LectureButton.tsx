@@ -1,4 +1,4 @@
-import { LECTURE } from '../../lesson/page/course/load.ts';
+import { LECTURE } from '../../lesson/page/index.ts';
 import { useTexts } from '../../../app/i18n/index.ts';
 import { Button } from '../../../app/ui/index.ts';
 import { presentLesson } from './present-lesson.ts';

@@ -1,8 +1,7 @@
 import { useStore } from 'zustand';
-import { course } from '../../lesson/page/course/catalog.ts';
-import { loadLesson } from '../../lesson/page/course/load.ts';
+import { course, loadLesson } from '../../lesson/page/index.ts';
 import { useLanguage, useTexts } from '../../../app/i18n/index.ts';
-import { pickLesson } from '../../lesson/page/editor/pick.ts';
+import { pickLesson } from '../../lesson/page/editor/index.ts';
 import { store } from '../../../app/state/index.ts';
 import { Button, Icon, Menu, type MenuItem } from '../../../app/ui/index.ts';
 import { readyStories } from '../../story/page/ready.ts';

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState, type KeyboardEvent } from 'react';
 import { blocksOf } from '../logic/markdown.ts';
-import type { Problem } from '../../lesson/logic/format/problems.ts';
+import type { Problem } from '../../lesson/logic/index.ts';
 import { MAX_CHOICES, MAX_NAME, MAX_NOTES, type OwnBookmark } from '../../../protocol/index.ts';
 import { isStageSubject, viewOfScene } from '../../../protocol/stage-subjects.ts';
 import { useTexts } from '../../../app/i18n/index.ts';

@@ -1,7 +1,6 @@
 import { useEffect, useState, type KeyboardEvent } from 'react';
 import { useStore } from 'zustand';
-import { inlineOf } from '../../lesson/logic/format/markdown.ts';
-import { plainText } from '../../lesson/logic/lesson.ts';
+import { inlineOf, plainText } from '../../lesson/logic/index.ts';
 import { isAnswerHidden } from '../../../protocol/slide-audience.ts';
 import { translate, useLanguage, useTexts, type Language } from '../../../app/i18n/index.ts';
 import { setPage, store } from '../../../app/state/index.ts';

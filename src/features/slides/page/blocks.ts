@@ -1,8 +1,6 @@
 import { blocksOf } from '../logic/markdown.ts';
-import type { Images } from '../../lesson/logic/format/images.ts';
-import { inlineOf } from '../../lesson/logic/format/markdown.ts';
-import type { CodeBlock } from '../../lesson/logic/lesson.ts';
-import { imageBlock } from '../../lesson/page/image-block.ts';
+import { type CodeBlock, type Images, inlineOf } from '../../lesson/logic/index.ts';
+import { imageBlock } from '../../lesson/page/index.ts';
 import type { AudienceSlide, SlideQuestion } from '../../../protocol/slide-audience.ts';
 import { translate, type Language } from '../../../app/i18n/index.ts';
 import { compact, type Block, type GuideStep } from '../../../app/guide/document/model.ts';

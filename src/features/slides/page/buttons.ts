@@ -1,10 +1,8 @@
-import { actionOf } from '../../lesson/logic/actions.ts';
+import { actionOf, type CodeBlock } from '../../lesson/logic/index.ts';
 import { blocksOf } from '../logic/markdown.ts';
-import type { CodeBlock } from '../../lesson/logic/lesson.ts';
 import type { OwnBookmark } from '../../../protocol/index.ts';
 import type { Store } from '../../../app/state/index.ts';
-import { editManifest } from '../../lesson/page/controls.tsx';
-import { performVisibly } from '../../lesson/page/perform.ts';
+import { editManifest, performVisibly } from '../../lesson/page/index.ts';
 
 /** The slide's code blocks that have a Run or Apply button. */
 export const commandsOn = ({ text = '' }: OwnBookmark): CodeBlock[] =>

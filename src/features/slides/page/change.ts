@@ -1,7 +1,7 @@
 import type { MessageRecord } from '../../../protocol/index.ts';
 import { isNews } from '../../../app/state/marks.ts';
 import type { Store } from '../../../app/state/store.ts';
-import { sceneOf } from '../../lesson/page/scene.ts';
+import { sceneOf } from '../../lesson/page/index.ts';
 import { elapsedAt, timeAt, timingOf, type Keyframe } from '../logic/timing.ts';
 
 /** How long a slide's message takes to reach its receiver, in real ms. */

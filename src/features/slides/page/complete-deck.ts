@@ -3,7 +3,7 @@ import { translate } from '../../../app/i18n/index.ts';
 import type { Store } from '../../../app/state/index.ts';
 import { withClusters } from '../../../app/state/slide-clusters.ts';
 import { when } from '../../../app/state/waiting.ts';
-import { loadLesson, textIn } from '../../lesson/page/course/load.ts';
+import { loadLesson, textIn } from '../../lesson/page/index.ts';
 import { isPlaceholder, pendingStepOf } from '../logic/placeholders.ts';
 import { tidySlide } from '../logic/read.ts';
 import { contains } from './deck-clusters.ts';

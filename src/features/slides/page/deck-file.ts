@@ -1,9 +1,8 @@
 import { exportFile } from '../../../app/export/exports.ts';
 import { deckFile } from '../logic/write.ts';
-import { bytesOf, MAX_IMAGE_BYTES, splitImages } from '../../lesson/logic/format/images.ts';
-import { MAX_LESSON_BYTES } from '../../lesson/logic/format/problems.ts';
+import { bytesOf, MAX_IMAGE_BYTES, MAX_LESSON_BYTES, splitImages } from '../../lesson/logic/index.ts';
 import { translate } from '../../../app/i18n/index.ts';
-import { replaceDrafts } from '../../lesson/page/editor/drafts.ts';
+import { replaceDrafts } from '../../lesson/page/editor/index.ts';
 import { waitForSlides } from './complete-deck.ts';
 import { openCluster } from './deck-clusters.ts';
 import { setPage, store } from '../../../app/state/index.ts';

@@ -1,18 +1,21 @@
 import type { SessionFile } from '../../../protocol/index.ts';
-import { isDeck } from '../../lesson/logic/lesson.ts';
-import { startLessonOnArrival } from '../../lesson/page/arrival.ts';
-import { concealEarly } from '../../lesson/page/conceal-early.ts';
-import { loadLesson, type LoadedLesson } from '../../lesson/page/course/load.ts';
-import { linkedStepIndex } from '../../lesson/page/course/step-links.ts';
+import { isDeck } from '../../lesson/logic/index.ts';
+import {
+  concealEarly,
+  linkedStepIndex,
+  type LoadedLesson,
+  loadLesson,
+  ownLessonLinks,
+  startLessonOnArrival,
+} from '../../lesson/page/index.ts';
 import { deckNamed, figureOf, lessonSource } from './present-lesson.ts';
 import { translate } from '../../../app/i18n/index.ts';
 import { store } from '../../../app/state/index.ts';
 import { decoded, OWN_LESSON } from '../../../app/state/session/link-request.ts';
-import type { LessonFiles } from '../../lesson/page/editor/drafts.ts';
-import { ownLessonLinks } from '../../lesson/page/link.ts';
+import type { LessonFiles } from '../../lesson/page/editor/index.ts';
 import { lazyAction } from '../../../app/ui/lazy.tsx';
 
-const admit = lazyAction(() => import('../../lesson/page/editor/open.ts').then((module) => module.admit));
+const admit = lazyAction(() => import('../../lesson/page/editor/index.ts').then((module) => module.admit));
 
 /** Tells the user that the whole lesson opens, because it doesn't have the step that a link names. */
 export function reportUnknownStep(lesson: LoadedLesson, step: string): void {

@@ -1,6 +1,6 @@
 import type { SessionFile } from '../../../protocol/index.ts';
 import { partsOf } from '../../../app/shell/links/link-name.ts';
-import { linkedStepIndex } from '../../lesson/page/course/step-links.ts';
+import { linkedStepIndex } from '../../lesson/page/index.ts';
 import { figureIn, reportUnknownStep } from './figure-link.ts';
 import { deckNamed, findLesson } from './present-lesson.ts';
 

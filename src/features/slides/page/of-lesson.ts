@@ -1,27 +1,31 @@
-import { actionOf, describeAction } from '../../lesson/logic/actions.ts';
+import {
+  type Action,
+  actionOf,
+  type CodeBlock,
+  describeAction,
+  fill,
+  fillAll,
+  goToNextStep,
+  type Inline,
+  isTask,
+  perform,
+  Playthrough,
+  type Step,
+  taskTimeoutUs,
+  type TextBlock,
+  viewOfStep,
+  type Visit,
+  waitUntil,
+} from '../../lesson/logic/index.ts';
 import { carryImages } from '../logic/images.ts';
 import { blocksOf, markdownOf } from '../logic/markdown.ts';
 import { placeholderSubject } from '../logic/placeholders.ts';
 import { clusterOf, sharedFields, slidesInFile, tidySlide } from '../logic/read.ts';
-import {
-  isTask,
-  viewOfStep,
-  type CodeBlock,
-  type Inline,
-  type Step,
-  type TextBlock,
-} from '../../lesson/logic/lesson.ts';
-import { Playthrough, type Visit } from '../../lesson/logic/playthrough.ts';
-import type { Action } from '../../lesson/logic/schema.ts';
-import { goToNextStep, perform, taskTimeoutUs, waitUntil } from '../../lesson/logic/script.ts';
-import { fill, fillAll } from '../../lesson/logic/values.ts';
 import type { OwnBookmark } from '../../../protocol/index.ts';
 import { cutAt } from '../../../protocol/slide-audience.ts';
-import { textIn, type LoadedLesson } from '../../lesson/page/course/load.ts';
+import { FilledText, type LoadedLesson, sceneOf, textIn } from '../../lesson/page/index.ts';
 import { translate, withParticles, type Language } from '../../../app/i18n/index.ts';
 import type { Store } from '../../../app/state/index.ts';
-import { sceneOf } from '../../lesson/page/scene.ts';
-import { FilledText } from '../../lesson/page/text.ts';
 import { Recorder } from './recorder.ts';
 
 /** What follows a slide starts this much later, so that the slide doesn't show its beginning. */

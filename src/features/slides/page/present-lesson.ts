@@ -1,7 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 import type { OwnBookmark, SessionFile } from '../../../protocol/index.ts';
-import { findEntry } from '../../lesson/page/course/catalog.ts';
-import { loadLesson, textIn, type LoadedLesson } from '../../lesson/page/course/load.ts';
+import { findEntry, type LoadedLesson, loadLesson, textIn } from '../../lesson/page/index.ts';
 import { startAndWait } from './deck-clusters.ts';
 import { translate } from '../../../app/i18n/index.ts';
 import { withClusters, withSharedClusters } from '../../../app/state/slide-clusters.ts';

@@ -1,8 +1,5 @@
-import { commandOf } from '../../lesson/logic/actions.ts';
-import type { ClusterView } from '../../lesson/logic/conditions/view.ts';
-import type { Action } from '../../lesson/logic/schema.ts';
-import type { Script, ScriptTarget } from '../../lesson/logic/script.ts';
-import { viewOf } from '../../lesson/page/cluster-view.ts';
+import { type Action, type ClusterView, commandOf, type Script, type ScriptTarget } from '../../lesson/logic/index.ts';
+import { viewOf } from '../../lesson/page/index.ts';
 import type { SlideCluster } from '../../../protocol/index.ts';
 import { when } from '../../../app/state/waiting.ts';
 import { Store, TERMINAL } from '../../../app/state/index.ts';

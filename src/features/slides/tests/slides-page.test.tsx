@@ -5,7 +5,7 @@ import { card } from '../../../../tests/harness/app/select.ts';
 import { click, find, inspector, isRemoved, press, region, shows } from '../../../../tests/harness/app/find.ts';
 import { builtInLesson } from '../../../../tests/harness/lessons.ts';
 import { store } from '../../../app/state/index.ts';
-import { FIRST_LESSON } from '../../lesson/logic/index.ts';
+import { FIRST_LESSON } from '../../lesson/logic/first-lessons.ts';
 import { channelOf, type StageWord } from '../page/presenter/channel.ts';
 
 async function openSlidesPanel(): Promise<{ app: App; panel: HTMLElement }> {

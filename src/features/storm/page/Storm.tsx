@@ -17,7 +17,7 @@ import { shopImages } from './record.ts';
 import { StormResult } from './StormResult.tsx';
 import { Strip } from './Strip.tsx';
 import { formatCoins, useMinutes, usePhase } from './use-storm.ts';
-import { enterLesson } from '../../lesson/page/activity.ts';
+import { enterLesson } from '../../lesson/page/startup.ts';
 
 /** "Start the storm" skips to this long before it. */
 const LEAD_US = 5_000_000;

@@ -1,5 +1,5 @@
 import { Fragment, useEffect } from 'react';
-import { TOUR } from '../../logic/index.ts';
+import { TOUR } from '../../logic/first-lessons.ts';
 import { useLanguage, useTexts } from '../../../../app/i18n/index.ts';
 import { Button, whenNear } from '../../../../app/ui/index.ts';
 import { course as lessons, type CatalogEntry } from '../course/catalog.ts';

@@ -1,6 +1,5 @@
 import { useMemo, type ReactNode } from 'react';
-import type { Inline, Span, TextBlock } from '../../../lesson/logic/lesson.ts';
-import { inlineOf } from '../../../lesson/logic/format/markdown.ts';
+import { type Inline, inlineOf, type Span, type TextBlock } from '../../../lesson/logic/index.ts';
 import { blocksOf } from '../../logic/markdown.ts';
 
 // The guide's own blocks need the page's store, which the presenter window doesn't have.
