@@ -1,4 +1,4 @@
-# Runs every test each night. Start it by hand before a release.
+# Runs every test each night.
 name: Full suite
 
 on:

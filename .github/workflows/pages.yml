@@ -6,6 +6,8 @@ on:
   push:
     branches: [main]
   workflow_dispatch:
+  # The Release workflow calls this one after the full suite.
+  workflow_call:
 
 permissions:
   contents: read
@@ -15,7 +17,7 @@ concurrency:
 
 jobs:
   test:
-    if: ${{ !github.event.repository.fork && vars.KUBEGLASS_SKIP_TESTS != 'true' }}
+    if: ${{ github.ref_type != 'tag' && !github.event.repository.fork && vars.KUBEGLASS_SKIP_TESTS != 'true' }}
     uses: ./.github/workflows/test.yml
 
   build:

@@ -16,9 +16,14 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-latest
+    strategy:
+      fail-fast: false
+      matrix:
+        # The oldest supported Node.js, and for npm test also the current long-term support release.
+        node: ${{ fromJSON(inputs.full && '["20"]' || '["20", "lts"]') }}
     # As root on Debian, the tests install their browsers and the fonts that the screenshots were made with.
     container:
-      image: node:20-bookworm
+      image: node:${{ matrix.node }}-bookworm
       options: --init --shm-size=2g
     timeout-minutes: ${{ inputs.full && 150 || 30 }}
     steps:
@@ -39,6 +44,6 @@ jobs:
         if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: screenshots
+          name: screenshots-${{ matrix.node }}
           path: tests/browser/artifacts
           if-no-files-found: ignore
