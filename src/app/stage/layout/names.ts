@@ -12,9 +12,16 @@ const hostOf = (name: string): string => name.replace(/\.[a-z].*/, '');
 /** The width of a character of 12 px monospace text, in pixels. */
 export const MONO_WIDTH = 7.3;
 
-/** A generous estimate of the width of 12 px bold text, in pixels. The layout runs without a font to measure with. */
-export const textWidth = (text: string): number =>
-  [...text].reduce((sum, letter) => sum + (/[-.:fijlrt]/.test(letter) ? 4.7 : /[mwMW…]/.test(letter) ? 11.4 : 7.4), 0);
+/** In pixels, at 12 px. CJK characters and emoji are square. */
+function letterWidth(letter: string, bold: boolean, mono: boolean): number {
+  if (letter >= '\u1100' && letter !== '…') return 12;
+  if (mono) return MONO_WIDTH;
+  return (/[-.:fijlrt]/.test(letter) ? 4.7 : /[mwMW…]/.test(letter) ? 11.4 : 7.4) * (bold ? 1 : 0.93);
+}
+
+/** A generous estimate of a text's width in pixels, for layouts that run without a font to measure with. */
+export const textWidth = (text: string, { size = 12, bold = true, mono = false } = {}): number =>
+  [...text].reduce((sum, letter) => sum + letterWidth(letter, bold, mono), 0) * (size / 12);
 
 export const fitsIn =
   (width: number): Fits =>

@@ -1,3 +1,4 @@
+import { textWidth } from '../../stage/layout/names.ts';
 import type { Font, Measure } from './model.ts';
 
 const DEFAULT_SIZE = 13;
@@ -8,11 +9,9 @@ export const sizeOf = (font: Font): number => font.size ?? DEFAULT_SIZE;
 /** The height of a line of text, in pixels. */
 export const lineHeight = (font: Font = {}): number => sizeOf(font) + 4;
 
-/** A generous width for text whose font isn't available, as in Node.js. CJK characters and emoji are square. */
-export const estimateWidth: Measure = (text, font) => {
-  const narrow = font.mono ? 0.61 : font.bold ? 0.6 : 0.56;
-  return Math.ceil([...text].reduce((sum, letter) => sum + (letter < '\u1100' ? narrow : 1), 0) * sizeOf(font));
-};
+/** For where the fonts aren't available, as in Node.js. */
+export const estimateWidth: Measure = (text, font) =>
+  Math.ceil(textWidth(text, { bold: false, ...font, size: sizeOf(font) }));
 
 /** Measures text in the page's fonts. Where there is no canvas to measure with, it estimates. */
 export function createMeasure(): Measure {
