@@ -4,13 +4,10 @@ import { useAppStore } from '../../registry/components/use-app-store.ts';
 import { classNames } from '../../stage/class-names.ts';
 import { targetAttribute } from '../../stage/interactions/targets.ts';
 import { useHover } from '../../stage/useHover.ts';
-import { ColorsContext, cssColor, useWorkloadStyle, type Colors } from '../../stage/workload-colors.ts';
+import { ColorsContext, useWorkloadStyle, type Colors } from '../../stage/workload-colors.ts';
 import { sizeOf } from './measure.ts';
-import type { Item, LineItem, Paint, PodItem, Point, Rect, ShapeItem, Style, TextItem, ThingItem } from './model.ts';
-import { arrowPath, linePath, outlinePaths } from './outlines.ts';
-
-const WORKLOAD = 'workload:';
-const STROKE_WIDTH = 1.5;
+import type { Item, PodItem, Point, Rect, ShapeItem, TextItem, ThingItem } from './model.ts';
+import { cssPaint, line, outline, RADIUS, STROKE_WIDTH } from './paths.tsx';
 
 /** An item, and the corner of the element that contains it. */
 interface Placed<T> {
@@ -18,24 +15,11 @@ interface Placed<T> {
   readonly origin: Point;
 }
 
-function cssPaint(paint: Paint | undefined, colors: Colors): string | undefined {
-  if (paint === undefined) return undefined;
-  return paint.startsWith(WORKLOAD) ? cssColor(colors.get(paint.slice(WORKLOAD.length))) : `var(--${paint})`;
-}
-
 const place = ({ x, y, width, height }: Rect, origin: Point): CSSProperties => ({
   left: x - origin.x,
   top: y - origin.y,
   width,
   height,
-});
-
-const svgStyle = ({ fill, stroke, strokeWidth, dashed, opacity }: Style, colors: Colors): CSSProperties => ({
-  fill: cssPaint(fill, colors) ?? 'none',
-  stroke: cssPaint(stroke, colors),
-  strokeWidth: strokeWidth ?? STROKE_WIDTH,
-  strokeDasharray: dashed ? '5 4' : undefined,
-  opacity,
 });
 
 interface ItemsProps {
@@ -57,7 +41,11 @@ export function Items({ items, origin, isInButton = false }: ItemsProps): ReactN
       case 'shape':
         return shape(key, { item, origin }, colors);
       case 'line':
-        return line(key, { item, origin }, colors);
+        return (
+          <svg key={key} style={place({ x: 0, y: 0, width: 1, height: 1 }, origin)} aria-hidden="true">
+            {line(item, colors)}
+          </svg>
+        );
       case 'text':
         return text(key, { item, origin }, colors, isInButton);
       case 'icon':
@@ -71,14 +59,14 @@ export function Items({ items, origin, isInButton = false }: ItemsProps): ReactN
 }
 
 function shape(key: string, { item, origin }: Placed<ShapeItem>, colors: Colors): ReactNode {
-  const path = outlinePaths[item.outline]?.(item.width, item.height);
-  if (path !== undefined)
+  const path = outline(item, colors);
+  if (path)
     return (
       <svg key={key} style={place(item, origin)} aria-hidden="true">
-        <path d={path} style={svgStyle(item, colors)} />
+        {path}
       </svg>
     );
-  const { fill, stroke, strokeWidth = STROKE_WIDTH, dashed, opacity, radius = 10 } = item;
+  const { fill, stroke, strokeWidth = STROKE_WIDTH, dashed, opacity, radius = RADIUS } = item;
   const style: CSSProperties = {
     ...place(item, origin),
     background: cssPaint(fill, colors),
@@ -87,15 +75,6 @@ function shape(key: string, { item, origin }: Placed<ShapeItem>, colors: Colors)
     opacity,
   };
   return <i key={key} style={style} />;
-}
-
-function line(key: string, { item, origin }: Placed<LineItem>, colors: Colors): ReactNode {
-  return (
-    <svg key={key} style={place({ x: 0, y: 0, width: 1, height: 1 }, origin)} aria-hidden="true">
-      <path d={linePath(item)} className={item.flows ? 'picture__flow' : undefined} style={svgStyle(item, colors)} />
-      {item.arrow && <path d={arrowPath(item)} style={{ fill: cssPaint(item.stroke, colors) }} />}
-    </svg>
-  );
 }
 
 function text(key: string, { item, origin }: Placed<TextItem>, colors: Colors, isGenerated: boolean): ReactNode {

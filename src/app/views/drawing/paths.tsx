@@ -1,0 +1,35 @@
+// The parts of a drawing that are SVG both in the page and in the lessons' link previews.
+import type { CSSProperties, ReactNode } from 'react';
+import { cssColor, type Colors } from '../../stage/workload-colors.ts';
+import type { LineItem, Paint, ShapeItem, Style } from './model.ts';
+import { arrowPath, linePath, outlinePaths } from './outlines.ts';
+
+const WORKLOAD = 'workload:';
+export const STROKE_WIDTH = 1.5;
+export const RADIUS = 10;
+
+export function cssPaint(paint: Paint | undefined, colors: Colors): string | undefined {
+  if (paint === undefined) return undefined;
+  return paint.startsWith(WORKLOAD) ? cssColor(colors.get(paint.slice(WORKLOAD.length))) : `var(--${paint})`;
+}
+
+export const svgStyle = ({ fill, stroke, strokeWidth, dashed, opacity }: Style, colors: Colors): CSSProperties => ({
+  fill: cssPaint(fill, colors) ?? 'none',
+  stroke: cssPaint(stroke, colors),
+  strokeWidth: strokeWidth ?? STROKE_WIDTH,
+  strokeDasharray: dashed ? '5 4' : undefined,
+  opacity,
+});
+
+/** A shape's outline at the origin, or undefined for a box or a pill. */
+export function outline(item: ShapeItem, colors: Colors): ReactNode {
+  const path = outlinePaths[item.outline]?.(item.width, item.height);
+  return path && <path d={path} style={svgStyle(item, colors)} />;
+}
+
+export const line = (item: LineItem, colors: Colors): ReactNode => (
+  <>
+    <path d={linePath(item)} className={item.flows ? 'picture__flow' : undefined} style={svgStyle(item, colors)} />
+    {item.arrow && <path d={arrowPath(item)} style={{ fill: cssPaint(item.stroke, colors) }} />}
+  </>
+);
