@@ -1,4 +1,5 @@
 import type { ObjectRecord } from '../../../protocol/index.ts';
+import { parseSchedulerMessage, type SchedulerReason } from '../../../protocol/scheduler-message.ts';
 import { conditionOf, nodeNameOf } from '../../state/index.ts';
 import {
   keyIn,
@@ -21,9 +22,12 @@ export const gpusOf = (pod: PodLike): number =>
     0,
   );
 
-/** Whether the scheduler gave this reason for not placing one of the pods. */
-const isUnschedulable = (pods: readonly ObjectRecord[], reason: string): boolean =>
-  pods.some((pod) => (conditionOf(pod, 'PodScheduled') as { message?: string } | undefined)?.message?.includes(reason));
+/** The scheduler's reasons for not placing the pods. */
+const reasonsOf = (pods: readonly ObjectRecord[]): SchedulerReason[] =>
+  pods.flatMap(
+    (pod) =>
+      parseSchedulerMessage((conditionOf(pod, 'PodScheduled') as { message?: string } | undefined)?.message).reasons,
+  );
 
 export const gpu: AttachmentKind = {
   isField: true,
@@ -31,7 +35,11 @@ export const gpu: AttachmentKind = {
   describe: (_, { t, sample, pods }) => ({
     kind: 'GPU',
     name: t('attached.perPod', { amount: gpusOf(sample) }),
-    ...(isUnschedulable(pods, `Insufficient ${GPU}`) && { status: t('attached.noGpu'), short: '✕', cause: 'bad' }),
+    ...(reasonsOf(pods).some(({ resource }) => resource === GPU) && {
+      status: t('attached.noGpu'),
+      short: '✕',
+      cause: 'bad',
+    }),
     markOf: (pod) =>
       nodeNameOf(pod) ? { icon: 'memory', text: `${gpusOf(pod.object)} GPU`, always: true } : undefined,
   }),
@@ -60,7 +68,7 @@ export const nodeSelector: AttachmentKind = {
   describe: (_, { sample, pods }) => ({
     kind: 'nodeSelector',
     name: labelText(sample.spec?.nodeSelector),
-    cause: isUnschedulable(pods, 'node affinity/selector') ? 'wait' : undefined,
+    cause: reasonsOf(pods).some(({ kind }) => kind === 'labels') ? 'wait' : undefined,
   }),
 };
 

@@ -1,5 +1,6 @@
 import { useContext } from 'react';
 import { useStore } from 'zustand';
+import { parseReason } from '../../../protocol/scheduler-message.ts';
 import { useTexts } from '../../i18n/index.ts';
 import { useAppStore } from '../../registry/components/use-app-store.ts';
 import type { Rect } from '../layout/layout.ts';
@@ -18,12 +19,12 @@ const FILTERS = [
   'InterPodAffinity',
   'VolumeBinding',
 ] as const;
-/** Text keys by the scheduler's reason. The English text is the reason itself, as `kubectl describe pod` shows it. */
+/** Text keys by the resource that is short. The English text is the scheduler's reason, as `kubectl describe pod` shows it. */
 const SHORTAGES: Readonly<Partial<Record<string, 'cpu' | 'memory' | 'gpu' | 'pods'>>> = {
-  'Insufficient cpu': 'cpu',
-  'Insufficient memory': 'memory',
-  'Insufficient nvidia.com/gpu': 'gpu',
-  'Too many pods': 'pods',
+  cpu: 'cpu',
+  memory: 'memory',
+  'nvidia.com/gpu': 'gpu',
+  pods: 'pods',
 };
 
 /** The score plugins that have a text under `mechanism.chosenFor`. */
@@ -73,9 +74,10 @@ function useVerdictText(verdict: Verdict | undefined, roomy: boolean): string | 
   const { t } = useTexts('mechanism');
   if (!verdict) return undefined;
   if (!verdict.fits) {
-    const filter = FILTERS.find((name) => name === verdict.plugin) ?? SHORTAGES[verdict.reasons[0] ?? ''];
-    const isAnti = verdict.reasons.some((text) => text.includes('anti-affinity'));
-    const reason = filter ? t(`filter.${isAnti ? 'antiAffinity' : filter}`) : (verdict.reasons[0] ?? verdict.plugin);
+    const { kind, resource = '' } = parseReason(verdict.reasons[0]);
+    const filter =
+      kind === 'antiAffinity' ? kind : (FILTERS.find((name) => name === verdict.plugin) ?? SHORTAGES[resource]);
+    const reason = filter ? t(`filter.${filter}`) : (verdict.reasons[0] ?? verdict.plugin);
     return `✕ ${roomy ? t('filtered', { reason }) : reason}`;
   }
   if (verdict.parts.length === 0) return `✓ ${t('onlyFit')}`;

@@ -1,4 +1,5 @@
 import { conditionOf, nodeNameOf, type ObjectRecord, type SchedulingDecision } from '../../../protocol/index.ts';
+import { parseSchedulerMessage } from '../../../protocol/scheduler-message.ts';
 import { matches, type Selector, type World } from '../../state/index.ts';
 import type { Snapshot } from '../drawing/snapshot.ts';
 import { candidateOf, candidatesOf, decide, isActive, recordsOf } from './candidate.ts';
@@ -119,7 +120,8 @@ function binOf(
 function resourceFor(pod: ObjectRecord | undefined): Resource {
   if (!pod) return 'cpu';
   const { message = '' } = (conditionOf(pod, 'PodScheduled') ?? {}) as { readonly message?: string };
-  const lacking = resources.find((resource) => message.includes(`Insufficient ${resource}`));
+  const { reasons } = parseSchedulerMessage(message);
+  const lacking = resources.find((resource) => reasons.some((reason) => reason.resource === resource));
   return lacking ?? ([GPU, 'cpu', 'memory'] as const).find((resource) => requestOf(pod, resource) > 0) ?? 'cpu';
 }
 

@@ -1,4 +1,5 @@
 import { nodeNameOf } from '../../../protocol/index.ts';
+import { parseReason } from '../../../protocol/scheduler-message.ts';
 import { messagesOf, translate } from '../../i18n/index.ts';
 import type { Tone } from '../../ui/index.ts';
 import type { Bin, Capacity } from './facts.ts';
@@ -50,11 +51,12 @@ export function verdictOf({ subject, resource, bins }: Capacity, bin: Bin): Verd
   const refusal = decision.verdicts[at];
   if (refusal) {
     const { plugin, reasons } = refusal;
-    const isFull = reasons.includes(`Insufficient ${resource}`);
+    const isFull = reasons.some((text) => parseReason(text).resource === resource);
     const own = bin.blocks.some(({ pod }) => pod === subject.pod) ? subject.request : 0;
     const free = amountText(Math.max(0, bin.allocatable - bin.requested + own), resource);
     const why =
-      wordsFor('filter', reasons[0]?.includes('anti-affinity') ? 'antiAffinity' : plugin) ?? reasons.join(', ');
+      wordsFor('filter', parseReason(reasons[0]).kind === 'antiAffinity' ? 'antiAffinity' : plugin) ??
+      reasons.join(', ');
     const isNominated = decision.nominatedNode === bin.name;
     return {
       tone: isNominated ? 'wait' : 'bad',

@@ -1,4 +1,5 @@
 import type { Node, PodSpec } from 'kubernetes-types/core/v1.d.ts';
+import { parseSchedulerMessage } from '../../../protocol/scheduler-message.ts';
 import {
   DryRun,
   type DryRunCluster,
@@ -11,7 +12,8 @@ import {
 import { isNodeBound } from './workloads.ts';
 
 /** Whether a scheduler's message says that at least one node lacks resources. */
-export const lacksCapacity = (message: string): boolean => /Insufficient |Too many pods/.test(message);
+export const lacksCapacity = (message: string): boolean =>
+  parseSchedulerMessage(message).reasons.some(({ kind }) => kind === 'resources');
 
 export const dryRunCluster = (cluster: HeadlessCluster): DryRunCluster => ({
   nodes: cluster.nodes(),

@@ -1,5 +1,6 @@
 // The page, the terminal and Markdown all describe a drill with these functions.
 import { IMPLIED_VERSION, type SessionFile } from '../../../protocol/index.ts';
+import { parseSchedulerMessage } from '../../../protocol/scheduler-message.ts';
 import { DEFAULT_STARTUP_SECONDS } from '../../../protocol/stand-in.ts';
 import { distinct, groupBy } from './collections.ts';
 import type { Say } from './english.ts';
@@ -200,14 +201,12 @@ export function diffOf({ before, after }: Fix): string[] {
     .flatMap((text, index) => [...(index > 0 ? ['  ---'] : []), ...documentDiff(old[index] ?? '', text)]);
 }
 
-const TAINTED = /(\d+) node\(s\) had untolerated taint(?: \{.*?\}|\(s\))(, |\.$)/g;
-
 /** Drops the scheduler's remarks about preemption, and adds up the tainted nodes. */
 function shorten(message: string): string {
-  const text = message.replace(/ (no new claims to deallocate, )?preemption: .*/, '');
-  const counts = [...text.matchAll(TAINTED)].map(([, count]) => Number(count));
-  if (counts.length === 0) return text;
-  return `${text.replace(TAINTED, '').replace(/\.$/, ', ')}${counts.reduce((sum, count) => sum + count)} tainted.`;
+  const { summary, nodeCount, reasons } = parseSchedulerMessage(message);
+  const tainted = reasons.reduce((sum, { kind, count }) => sum + (kind === 'taint' ? count : 0), 0);
+  const others = reasons.filter(({ kind }) => kind !== 'taint').map(({ count, text }) => `${count} ${text}, `);
+  return tainted === 0 ? summary : `0/${nodeCount} nodes are available: ${others.join('')}${tainted} tainted.`;
 }
 
 /** Why pods aren't running. */

@@ -1,4 +1,5 @@
 import type { ViewName } from '../../../../protocol/views.ts';
+import { parseSchedulerMessage } from '../../../../protocol/scheduler-message.ts';
 import { fillIn, translate, whyText, type Language } from '../../../i18n/index.ts';
 import { shortPodName } from '../../../stage/pod-view.ts';
 import { requestOutcomesOf } from '../../../stage/traffic/request-outcomes.ts';
@@ -66,7 +67,8 @@ function variantOf(problem: Problem): string | undefined {
 /** The scheduler's reasons, and what the cluster autoscaler is doing about them. */
 function schedulingText({ obstacles, detail = '', key }: PodSigns, { store, facts, language }: Context): string[] {
   if (!obstacles) return [];
-  const rule = /anti-affinity/.test(detail) ? 'antiAffinity' : /spread/.test(detail) ? 'spread' : 'affinity';
+  const kinds = parseSchedulerMessage(detail).reasons.map(({ kind }) => kind);
+  const rule = (['antiAffinity', 'spread'] as const).find((kind) => kinds.includes(kind)) ?? 'affinity';
   const reasons = obstacles.slice(0, 3).map(({ what, count }) => {
     const nodes = textOf(language, 'nodes', { count });
     return textOf(language, `obstacle.${what === 'affinity' ? rule : what}`, { nodes });

@@ -1,5 +1,6 @@
 import type { Container, ContainerStatus } from 'kubernetes-types/core/v1.d.ts';
 import type { ContainerReading, ObjectRecord } from '../../../../protocol/index.ts';
+import { parseSchedulerMessage } from '../../../../protocol/scheduler-message.ts';
 import { specOf, statusesOf } from '../../../registry/stand-ins/containers.ts';
 import { shortPodName } from '../../../stage/pod-view.ts';
 import { conditionOf, isReady, nodeNameOf, parseTime, splitObjectKey, type World } from '../../../state/index.ts';
@@ -149,7 +150,7 @@ export function podSigns(
     warning: warning?.reason ?? '',
     isUnknownImage: unknownImages.includes(container.image ?? ''),
     detail: isUnschedulable
-      ? scheduled.message?.replace(/ (no new claims to deallocate, )?preemption:.*/, '')
+      ? scheduled.message && parseSchedulerMessage(scheduled.message).summary
       : (podStatus.message ?? waitingMessage(status, warnings) ?? warning?.message),
     values: {
       ...namesOf(pod),
