@@ -10,7 +10,7 @@ import { CommitFollower, type CommitListener, EtcdDisk, type MvccStore } from '.
 import type { KeyValue } from '../contracts/etcd.ts';
 import { type Actor, Engine } from '../engine/index.ts';
 import { type Release, releaseOf } from '../versions/index.ts';
-import { leniencyOf } from './assembly/revisions.ts';
+import { leniencyOf, withoutLaterGates } from './assembly/revisions.ts';
 import { ApiCalls } from './commands/api-calls.ts';
 import { assemble, type Assembly } from './assembly/assembly.ts';
 import { restoreModule } from './restore/lazy.ts';
@@ -70,8 +70,10 @@ export class Cluster {
     const { seed, naming, revision = CURRENT_REVISION, topology, freeze, traceCapacity } = options;
     this.topology = topology;
     const [network, release] = [networkSettings(topology.timings), releaseOf(topology.kubernetesVersion)];
-    this.engine = new Engine({ seed, naming, freeze, traceCapacity, network, release });
-    this.assembly = assemble(this.engine, topology, leniencyOf(revision));
+    const leniency = leniencyOf(revision);
+    const adaptRelease = leniency.lacksLaterGates ? withoutLaterGates : undefined;
+    this.engine = new Engine({ seed, naming, freeze, traceCapacity, network, release, adaptRelease });
+    this.assembly = assemble(this.engine, topology, leniency);
     this.calls = new ApiCalls(this.assembly);
     this.origins = new Origins(this.engine);
     this.supervisor = new Supervisor(this.engine, topology.hollow ?? false, this.assembly.kubeadmComponents);

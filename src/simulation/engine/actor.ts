@@ -110,7 +110,8 @@ export class Actor {
     this.component = component;
     this.id = `${machine.name}/${component}`;
     this.program = program;
-    this.release = this.installedRelease = engine.release;
+    this.installedRelease = engine.release;
+    this.release = engine.adaptRelease(engine.release);
     machine.actors.push(this);
   }
 
@@ -122,7 +123,7 @@ export class Actor {
   start(): void {
     if (this.state !== 'stopped' || !this.machine.powered) return;
     this.state = 'running';
-    this.release = this.installedRelease;
+    this.release = this.engine.adaptRelease(this.installedRelease);
     this.starts++;
     this.changesAtUs.push(this.engine.nowUs);
     this.onStart?.();

@@ -18,6 +18,8 @@ export interface EngineOptions {
   readonly naming?: NamingWay;
   readonly network?: NetworkOptions;
   readonly release?: Release;
+  /** Changes the release that a process runs. */
+  readonly adaptRelease?: (release: Release) => Release;
   /** How many spans the trace keeps. Defaults to 262,144. */
   readonly traceCapacity?: number;
   /** Freeze objects deeply where they are shared, so that a mutation throws. For tests and development. */
@@ -53,6 +55,7 @@ export class Engine {
   readonly freeze: boolean;
   /** The Kubernetes release that the cluster starts with. A process asks its own, `actor.release`. */
   readonly release: Release;
+  readonly adaptRelease: (release: Release) => Release;
   /** Called when an actor's visible state may have changed. Observers must not touch the simulation. */
   onTouch: ((actor: Actor) => void) | undefined;
   /** Called when an actor has a measurement for observers. `read` builds it. */
@@ -69,6 +72,7 @@ export class Engine {
   constructor(options: EngineOptions) {
     this.seed = options.seed;
     this.release = options.release ?? releaseOf();
+    this.adaptRelease = options.adaptRelease ?? ((release) => release);
     this.freeze = options.freeze ?? false;
     this.random = new RandomSource(options.seed);
     this.naming = new Naming(options.naming ?? 'asked', this.random, this);

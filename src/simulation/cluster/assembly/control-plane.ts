@@ -117,8 +117,6 @@ export function controlPlanePrograms(
     tokenIsolationRole: STUDENT_ROLE,
     refusesBindings: dependencies.leniency.refusesBindings,
     ignoresEtcdHealth: dependencies.leniency.ignoresEtcdHealth,
-    acceptsAmbiguousCidrs: dependencies.leniency.acceptsAmbiguousCidrs,
-    omitsTopologyLabels: dependencies.leniency.omitsTopologyLabels,
   };
   return [
     ...(etcdMembers ? [] : [['etcd', etcdProgram(context.etcdOptions)] as const]),

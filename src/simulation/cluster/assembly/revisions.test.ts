@@ -156,17 +156,11 @@ const examples: Readonly<Record<keyof Leniency, Example>> = {
     line: `ssh node-2 'echo "evictionHard: {memory.available: 1Mi}" >> /var/lib/kubelet/config.yaml; systemctl restart kubelet'; sleep 2; kubectl get --raw /api/v1/nodes/node-2/proxy/configz`,
     works: '100Mi',
   },
-  acceptsAmbiguousCidrs: {
+  lacksLaterGates: {
     on: 'latest',
     ...succeeds(
       create('Service', 'wide', 'type: LoadBalancer, ports: [{port: 80}], loadBalancerSourceRanges: [10.1.2.3/16]'),
     ),
-  },
-  omitsTopologyLabels: {
-    on: 'latest',
-    setup: 'kubectl run plain --image=nginx',
-    line: "kubectl get pods -l '!topology.kubernetes.io/zone' -o name",
-    works: 'pod/plain',
   },
   trimsSedText: { line: "echo a | sed 'a\\  b'", works: 'a\nb' },
   ignoresManifestSelector: {

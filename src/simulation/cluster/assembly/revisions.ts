@@ -1,4 +1,5 @@
 import type { ProgramLeniency } from '../../contracts/leniency.ts';
+import type { Feature, Release } from '../../versions/index.ts';
 
 /**
  * Every change that made something fail that used to work. A row names the earlier behavior, and the first revision
@@ -90,9 +91,9 @@ export const removedInRevision = {
   ignoresEtcdHealth: 5,
   ignoresRecoverySettings: 5,
 
-  // Revision 5: default feature gates. `KubeApiserverOptions` describes these.
-  acceptsAmbiguousCidrs: 5,
-  omitsTopologyLabels: 5,
+  // Revision 5: default feature gates.
+  /** No version has the features in `laterGates`. */
+  lacksLaterGates: 5,
 } as const satisfies Record<keyof ProgramLeniency, number> & Record<string, number>;
 
 /** Which of the earlier behaviors a cluster has. In a new session, it has none. */
@@ -102,3 +103,29 @@ export const leniencyOf = (revision: number): Leniency =>
   Object.fromEntries(
     Object.entries(removedInRevision).map(([name, removedIn]) => [name, revision < removedIn]),
   ) as Leniency;
+
+/**
+ * The gates that are simulated from revision 5 on. Even one that refuses nothing can break an earlier session: a saved
+ * `kubectl edit` has a resourceVersion, which every additional write before it changes.
+ */
+const laterGates: ReadonlySet<Feature> = new Set([
+  'ClearingNominatedNodeNameAfterBinding',
+  'DeploymentReplicaSetTerminatingReplicas',
+  'DisableNodeKubeProxyVersion',
+  'HPAGeneration',
+  'KeepsContainerStatusOnKubeletRestart',
+  'MutablePodResourcesForSuspendedJobs',
+  'MutableSchedulingDirectivesForSuspendedJobs',
+  'OrderedNamespaceDeletion',
+  'PodTopologyLabelsAdmission',
+  'StrictIPCIDRValidation',
+]);
+
+const earlierReleases = new WeakMap<Release, Release>();
+
+/** A release without `laterGates`. Returns the same object for the same release, because caches are keyed by it. */
+export function withoutLaterGates(release: Release): Release {
+  const has = (feature: Feature): boolean => !laterGates.has(feature) && release.has(feature);
+  if (!earlierReleases.has(release)) earlierReleases.set(release, { ...release, has });
+  return earlierReleases.get(release)!;
+}

@@ -33,10 +33,6 @@ export interface KubeApiserverOptions {
   readonly refusesBindings?: boolean;
   /** The health endpoints succeed even without etcd. */
   readonly ignoresEtcdHealth?: boolean;
-  /** A CIDR with bits set beyond its prefix length gets only a warning, also from v1.36 on. */
-  readonly acceptsAmbiguousCidrs?: boolean;
-  /** A pod doesn't get its node's region and zone, also from v1.35 on. */
-  readonly omitsTopologyLabels?: boolean;
   readonly inFlight?: InFlightLimits;
   /** Whether responses to writes include the time at which each stage finished. Defaults to true. */
   readonly recordStations?: boolean;

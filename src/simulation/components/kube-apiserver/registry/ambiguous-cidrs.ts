@@ -3,7 +3,6 @@ import { networkOf } from '../../../apimachinery/cidr.ts';
 import { type FieldError, invalid, path, type Path } from '../../../apimachinery/field.ts';
 import type { KubeObject } from '../../../apimachinery/meta.ts';
 import type { Scope } from '../scope.ts';
-import type { ApiServer } from '../server.ts';
 
 type Field = readonly [at: Path, cidr: string];
 
@@ -36,10 +35,10 @@ const cidrFields: Readonly<Record<string, ((object: KubeObject) => Field[]) | un
  * Source: the responses of a real v1.34.3 API server, with and without StrictIPCIDRValidation. Differs: an IPv4 address
  * with leading zeros is an error in every version, and an IPv4-mapped IPv6 address in none.
  */
-export function checkCidrs({ options }: ApiServer, scope: Scope, object: KubeObject, old?: KubeObject): FieldError[] {
+export function checkCidrs(scope: Scope, object: KubeObject, old?: KubeObject): FieldError[] {
   const fieldsOf = cidrFields[scope.resource.id];
   if (!fieldsOf || !scope.release.has('AmbiguousCIDRWarning')) return [];
-  const isStrict = scope.release.has('StrictIPCIDRValidation') && !options.acceptsAmbiguousCidrs;
+  const isStrict = scope.release.has('StrictIPCIDRValidation');
   const errors: FieldError[] = [];
   for (const [at, cidr] of fieldsOf(object)) {
     const { network, host } = networkOf(cidr);

@@ -63,7 +63,7 @@ function* store(server: ApiServer, scope: Scope, admitted: KubeObject): Process<
 function refuse(server: ApiServer, scope: Scope, object: KubeObject): Status | undefined {
   const { group, kind, strategy } = scope.resource.kind;
   const own = strategy.validate(object, scope.release);
-  const errors = own.length > 0 ? own : checkCidrs(server, scope, object);
+  const errors = own.length > 0 ? own : checkCidrs(scope, object);
   if (errors.length > 0) return invalid(group, kind, object.metadata.name ?? '', errors);
   if (strategy.warningsOnCreate)
     scope.warnings = [...scope.warnings, ...strategy.warningsOnCreate(object, scope.release)];

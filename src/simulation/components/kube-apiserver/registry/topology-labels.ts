@@ -14,12 +14,8 @@ const known = new WeakMap<Labels, Map<string, Labels>>();
  * plugin/pkg/admission/podtopologylabels/admission.go. Differs: a pod that is created with a `nodeName` doesn't get its
  * node's region and zone labels.
  */
-export function withTopologyLabels(
-  { self, options, resources }: ApiServer,
-  metadata: ObjectMeta,
-  node: string,
-): ObjectMeta {
-  if (options.omitsTopologyLabels || !self.release.has('PodTopologyLabelsAdmission')) return metadata;
+export function withTopologyLabels({ self, resources }: ApiServer, metadata: ObjectMeta, node: string): ObjectMeta {
+  if (!self.release.has('PodTopologyLabelsAdmission')) return metadata;
   const ofNode = resources.get('', 'nodes')?.cached('', node)?.metadata.labels ?? NO_LABELS;
   const added = KEYS.filter((key) => Object.hasOwn(ofNode, key)).map((key) => [key, ofNode[key]] as const);
   if (added.length === 0) return metadata;

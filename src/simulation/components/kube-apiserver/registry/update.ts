@@ -167,7 +167,7 @@ function prepare(
     (rules === 'object'
       ? part.validateUpdate(next, current, scope.release)
       : strategy.validateStatusUpdate?.(next, current)) ?? [];
-  const errors = own.length > 0 || rules !== 'object' ? own : checkCidrs(server, scope, next, current);
+  const errors = own.length > 0 || rules !== 'object' ? own : checkCidrs(scope, next, current);
   if (errors.length > 0) return invalid(kind.group, kind.kind, scope.name, errors);
   if (rules === 'object' && strategy.warningsOnUpdate)
     scope.warnings = [...scope.warnings, ...strategy.warningsOnUpdate(next, current, scope.release)];
